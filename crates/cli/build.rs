@@ -28,7 +28,7 @@ const SOURCES: [&str; 9] = [
 ];
 
 /// Prefixes of the variables that describe the outer build and would mislead the inner one.
-const OUTER: [&str; 7] = [
+const OUTER_BUILD_VARIABLES: [&str; 7] = [
     "CARGO_BUILD_BUILD_DIR",
     "CARGO_BUILD_TARGET",
     "CARGO_CFG_",
@@ -40,7 +40,7 @@ const OUTER: [&str; 7] = [
 
 fn main() {
     println!("cargo::rerun-if-env-changed=REGIONSCOPE_BUNDLE");
-    if let Err(error) = embed() {
+    if let Err(error) = embed_bundle() {
         println!("cargo::error={error}");
         // Cargo shows the output of the inner build only after a failure.
         std::process::exit(1);
@@ -48,10 +48,10 @@ fn main() {
 }
 
 /// Writes the list of files that `src/bundle.rs` includes.
-fn embed() -> Result<()> {
+fn embed_bundle() -> Result<()> {
     let out_dir = PathBuf::from(env::var("OUT_DIR")?);
     let mut entries = Vec::new();
-    if let Some(bundle) = bundle(&out_dir)? {
+    if let Some(bundle) = bundle_folder(&out_dir)? {
         for file in fs::read_dir(bundle)? {
             let file = file?;
             entries.push(format!("({:?}, include_bytes!({:?})),", file.file_name(), file.path()));
@@ -63,7 +63,7 @@ fn embed() -> Result<()> {
 
 /// Builds the bundle below `out_dir` if necessary, and returns its folder. `None` if this build of
 /// the program is not to have the site.
-fn bundle(out_dir: &Path) -> Result<Option<PathBuf>> {
+fn bundle_folder(out_dir: &Path) -> Result<Option<PathBuf>> {
     if let Ok(folder) = env::var("REGIONSCOPE_BUNDLE") {
         println!("cargo::rerun-if-changed={folder}");
         return Ok(Some(std::path::absolute(folder)?));
@@ -91,16 +91,16 @@ fn build_bundle(root: &Path, target_dir: &Path) -> Result<PathBuf> {
     cargo.args(["run", "--locked", "--package", "xtask", "--", "bundle"]).current_dir(root);
     // The variables of the outer build would mislead the inner one.
     for (name, _) in env::vars_os() {
-        if OUTER.iter().any(|prefix| name.to_string_lossy().starts_with(prefix)) {
+        if OUTER_BUILD_VARIABLES.iter().any(|prefix| name.to_string_lossy().starts_with(prefix)) {
             cargo.env_remove(name);
         }
     }
 
-    tell("building the site's WebAssembly modules for the program, which takes minutes");
+    print_progress("building the site's WebAssembly modules for the program, which takes minutes");
     let mut xtask = cargo.env("CARGO_TARGET_DIR", target_dir).stdout(Stdio::piped()).spawn()?;
     let progress = xtask.stdout.take().ok_or("xtask has no output")?;
     for line in BufReader::new(progress).lines() {
-        tell(&line?);
+        print_progress(&line?);
     }
     if !xtask.wait()?.success() {
         return Err("the site does not build; --no-default-features leaves it out".into());
@@ -110,7 +110,7 @@ fn build_bundle(root: &Path, target_dir: &Path) -> Result<PathBuf> {
 
 /// Prints a line of progress. Cargo shows a build script's output only after a failure, so the line
 /// also goes straight to the terminal, if there is one, in place of Cargo's progress bar.
-fn tell(line: &str) {
+fn print_progress(line: &str) {
     eprintln!("{line}");
     if let Ok(mut terminal) = fs::OpenOptions::new().write(true).open("/dev/tty") {
         let _ignored = writeln!(terminal, "\r\x1b[K{:>12} {}", "Site", line.trim_start());

@@ -22,10 +22,10 @@ pub fn bench_workload_fingerprint() -> String {
 pub fn incident_fingerprints(id: &str) -> String {
     let Some(scenario) = scenario::library::load(id) else { return String::new() };
     let releases = scenario.releases;
-    let mut run = scenario::Run::of_releases(scenario, &releases, None)
+    let mut run = scenario::Run::from_releases(scenario, &releases, None)
         .expect("the incidents are built by the tests of their crate");
     run.run_to_end();
-    let fingerprints = run.worlds().iter().map(|simulated| simulated.cluster.fingerprint());
+    let fingerprints = run.clusters().iter().map(|simulated| simulated.cluster.fingerprint());
     fingerprints.map(|fingerprint| format!("{fingerprint:016x}")).collect::<Vec<_>>().join(" ")
 }
 

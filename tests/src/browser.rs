@@ -16,19 +16,19 @@ use serde_json::{Value, json};
 
 use crate::{
     element::Element,
-    engine::{Engine, Running},
+    engine::{BrowserProcess, Engine},
     project,
     webdriver::{DocumentLeft, Session},
 };
 
 /// How long an element or a state of the page is waited for. It only ends a test that has failed.
-const PATIENCE: Duration = Duration::from_secs(180);
+const WAIT_TIMEOUT: Duration = Duration::from_secs(180);
 
 /// How often a condition is checked during a wait.
-const GLANCE: Duration = Duration::from_millis(50);
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// Below this width, in CSS pixels, a page is on a phone.
-const PHONE: u32 = 600;
+const PHONE_WIDTH: u32 = 600;
 
 /// A script that resolves to `true` when no element has `data-busy` (see
 /// `web/src/effects/rest.rs`), or after a timeout to the name of one that still has. After an
@@ -56,16 +56,16 @@ const NEXT_FRAME: &str = "return document.hidden
     || new Promise(done => requestAnimationFrame(() => setTimeout(done)));";
 
 /// The Chromium processes that earlier tests have left for the next ones.
-static IDLE: Mutex<Vec<Running>> = Mutex::new(Vec::new());
+static IDLE: Mutex<Vec<BrowserProcess>> = Mutex::new(Vec::new());
 
 /// The number of [`Browser`]s that this program has created.
-static MADE: AtomicU32 = AtomicU32::new(0);
+static BROWSER_COUNT: AtomicU32 = AtomicU32::new(0);
 
 /// A browser with the page in it. Dropping it leaves a screenshot in `target/browser`, which
 /// `cargo xtask test` names if the test has failed.
 pub struct Browser {
     /// `None` only while it is dropped.
-    running: Option<Running>,
+    running: Option<BrowserProcess>,
     number: u32,
     /// Its own host name for loopback, if its process serves other tests too. Each name is an
     /// origin, with its own storage, caches and service worker.
@@ -86,11 +86,11 @@ impl Browser {
     /// A tab of 1440 by 900 pixels that has never seen the site. In Chromium it has reduced motion,
     /// and reuses the process of an earlier test.
     pub fn blank() -> Result<Browser> {
-        if Engine::asked_for()? != Engine::Chromium {
+        if Engine::from_environment()? != Engine::Chromium {
             return Browser::with_own_process();
         }
         let idle = IDLE.lock().expect("nobody panics with the list").pop();
-        let mut browser = Browser::of(idle, true)?;
+        let mut browser = Browser::new(idle, true)?;
         browser.host = Some(format!("test-{}.localhost", browser.number));
         browser.emulate_media("prefers-reduced-motion", "reduce")?;
         // Discard the errors of the previous test.
@@ -101,19 +101,19 @@ impl Browser {
     /// A newly started browser with its usual settings, for measurements and pictures, and for
     /// tests of its [requests](Browser::requests) or of an access outside wasm's memory.
     pub fn with_own_process() -> Result<Browser> {
-        Browser::of(None, false)
+        Browser::new(None, false)
     }
 
     /// Wraps a running browser, or starts one. Errors unless REGIONSCOPE_PAGE holds the address of
     /// the lab, as `cargo xtask test` sets it.
-    fn of(running: Option<Running>, is_shared: bool) -> Result<Browser> {
+    fn new(running: Option<BrowserProcess>, is_shared: bool) -> Result<Browser> {
         let address = env::var("REGIONSCOPE_PAGE")
             .context("the page is not served; run `cargo xtask test browser`")?;
-        let engine = Engine::asked_for()?;
-        let number = MADE.fetch_add(1, Ordering::Relaxed);
+        let engine = Engine::from_environment()?;
+        let number = BROWSER_COUNT.fetch_add(1, Ordering::Relaxed);
         let folder = target().join("browser").join(format!("{}-{number}", engine.name()));
         let running = match running {
-            None => Some(Running::start(engine, &folder, is_shared)?),
+            None => Some(BrowserProcess::start(engine, &folder, is_shared)?),
             reused => reused,
         };
         let browser =
@@ -149,7 +149,7 @@ impl Browser {
     /// Performs a user's action once the page is at rest, and waits until it is at rest again.
     pub fn act(&self, action: impl FnOnce() -> Result<()>) -> Result<()> {
         if self.waits_for_rest.get() {
-            self.rest(false)?;
+            self.wait_until_at_rest(false)?;
         }
         action()?;
         self.rest_after_action()
@@ -165,15 +165,15 @@ impl Browser {
 
     /// Waits until no start, movement, replay, change of focus or deferred panel is pending.
     pub fn wait_for_rest(&self) -> Result<()> {
-        self.rest(true)
+        self.wait_until_at_rest(true)
     }
 
     fn rest_after_action(&self) -> Result<()> {
-        if self.waits_for_rest.get() { self.rest(true) } else { Ok(()) }
+        if self.waits_for_rest.get() { self.wait_until_at_rest(true) } else { Ok(()) }
     }
 
     /// Waits until the page is at rest. With `paints`, lets the browser paint a frame first.
-    fn rest(&self, paints: bool) -> Result<()> {
+    fn wait_until_at_rest(&self, paints: bool) -> Result<()> {
         self.wait_until("a document that stays", || {
             let answer = self.execute(AT_REST, &[json!(paints)])?;
             ensure!(answer == true, "the page does not come to rest: {answer} stays busy");
@@ -188,7 +188,7 @@ impl Browser {
 
     /// The first element that matches the CSS `selector`, as soon as there is one.
     pub fn find(&self, selector: &str) -> Result<Element<'_>> {
-        self.wait_until(format!("an element {selector}"), || Ok(0 < self.count(selector)?))?;
+        self.wait_until(format!("an element {selector}"), || Ok(self.count(selector)? > 0))?;
         Ok(Element { browser: self, selector: selector.to_owned() })
     }
 
@@ -278,11 +278,11 @@ impl Browser {
         mut holds: impl FnMut() -> Result<bool>,
     ) -> Result<()> {
         let began = std::time::Instant::now();
-        while began.elapsed() < PATIENCE {
+        while began.elapsed() < WAIT_TIMEOUT {
             match holds() {
                 Ok(true) => return Ok(()),
                 Err(error) if !error.is::<DocumentLeft>() => return Err(error),
-                Ok(false) | Err(_) => thread::sleep(GLANCE),
+                Ok(false) | Err(_) => thread::sleep(POLL_INTERVAL),
             }
         }
         bail!("there was never {what}");
@@ -320,7 +320,7 @@ impl Browser {
 
     /// Moves the mouse to a point, in CSS pixels of the window, and clicks if so asked.
     pub fn mouse(&self, point: (f64, f64), clicks: bool) -> Result<()> {
-        let mut actions = vec![moved(point)];
+        let mut actions = vec![pointer_move(point)];
         if clicks {
             actions.push(json!({ "type": "pointerDown", "button": 0 }));
             actions.push(json!({ "type": "pointerUp", "button": 0 }));
@@ -331,7 +331,7 @@ impl Browser {
     /// Rests a finger on a point, in CSS pixels of the window, for `ms` milliseconds.
     pub fn touch(&self, point: (f64, f64), ms: u64) -> Result<()> {
         let actions = [
-            moved(point),
+            pointer_move(point),
             json!({ "type": "pointerDown", "button": 0 }),
             json!({ "type": "pause", "duration": ms }),
             json!({ "type": "pointerUp", "button": 0 }),
@@ -355,7 +355,7 @@ impl Browser {
     pub fn resize(&self, width: u32, height: u32) -> Result<()> {
         match self.engine() {
             Engine::Chromium => {
-                let is_phone = width < PHONE;
+                let is_phone = width < PHONE_WIDTH;
                 let metrics = json!({
                     "width": width, "height": height, "deviceScaleFactor": 1, "mobile": is_phone,
                 });
@@ -422,7 +422,7 @@ impl Browser {
         self.running().session()
     }
 
-    fn running(&self) -> &Running {
+    fn running(&self) -> &BrowserProcess {
         self.running.as_ref().expect("it is taken only when the browser is dropped")
     }
 }
@@ -450,7 +450,7 @@ fn target() -> PathBuf {
 }
 
 /// The WebDriver action that moves a pointer to a point of the window.
-fn moved((x, y): (f64, f64)) -> Value {
+fn pointer_move((x, y): (f64, f64)) -> Value {
     json!({
         "type": "pointerMove", "duration": 0, "x": x.round(), "y": y.round(), "origin": "viewport",
     })

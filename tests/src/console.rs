@@ -1,6 +1,6 @@
 //! Types lines into a run and reads the answers, as at the console.
 
-use scenario::{LineFilter, Request, Run, Target, parse};
+use scenario::{ClusterTarget, LineFilter, Request, Run, parse};
 use tool_output::Answer;
 use view::Lang;
 
@@ -10,7 +10,7 @@ pub fn type_line(run: &mut Run, line: &str) -> String {
         Ok(request) => request,
         Err(error) => return error.to_string(),
     };
-    run.issue(request.clone(), Target::All);
+    run.issue(request.clone(), ClusterTarget::All);
     run.finish_script();
     let text = last_answer(run, &request).map(|answer| answer.text).unwrap_or_default();
     if let Request::Query(query) = &request
@@ -24,5 +24,5 @@ pub fn type_line(run: &mut Run, line: &str) -> String {
 /// The first cluster's answer to the request that was issued last.
 pub(crate) fn last_answer(run: &Run, request: &Request) -> Option<Answer> {
     let outcome = run.issued().last().expect("it was issued").outcomes[0].as_ref()?;
-    Answer::of(&run.worlds()[0].cluster, request, outcome, Lang::En)
+    Answer::from_outcome(&run.clusters()[0].cluster, request, outcome, Lang::En)
 }

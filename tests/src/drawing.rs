@@ -1,6 +1,6 @@
 //! The rules of legibility that every drawing must follow, whatever it shows.
 
-use figure::drawing::{Drawing, Role, Shape, Text};
+use figure::drawing::{ControlRole, Drawing, Shape, TextShape};
 use view::picture::Size;
 
 /// The ways in which a drawing for a size is hard to read: text that is too small, leaves the
@@ -19,7 +19,7 @@ pub fn faults(drawing: &Drawing, size: Size) -> Vec<String> {
     });
     let texts: Vec<_> = texts.collect();
     for (index, text) in texts.iter().enumerate() {
-        let words = &text.words;
+        let words = &text.content;
         let area = text.area();
         if text.size < f64::from(size.font) {
             faults.push(format!("“{words}” has {:.1} px", text.size));
@@ -29,12 +29,12 @@ pub fn faults(drawing: &Drawing, size: Size) -> Vec<String> {
             faults.push(format!("“{words}” leaves the picture"));
         }
         for other in texts[..index].iter().filter(|other| other.area().overlaps(area)) {
-            faults.push(format!("“{words}” runs into “{}”", other.words));
+            faults.push(format!("“{words}” runs into “{}”", other.content));
         }
         if is_between_replicas(text, drawing) {
             faults.push(format!("“{words}” may be taken for the replica below it"));
         }
-        let is_contrast = drawing.items.iter().any(|item| item.side() > 0);
+        let is_contrast = drawing.items.iter().any(|item| item.panel_index() > 0);
         if is_contrast && words == "△ Degraded" {
             faults.push("a side is called degraded without a reason".to_owned());
         }
@@ -51,15 +51,16 @@ pub fn faults(drawing: &Drawing, size: Size) -> Vec<String> {
 }
 
 /// Whether the name of a role is not clearly nearer to the replica above it than to the next below.
-fn is_between_replicas(text: &Text, drawing: &Drawing) -> bool {
-    if !["Leader", "Follower", "Learner"].contains(&text.words.as_str()) {
+fn is_between_replicas(text: &TextShape, drawing: &Drawing) -> bool {
+    if !["Leader", "Follower", "Learner"].contains(&text.content.as_str()) {
         return false;
     }
-    let (x, y) = text.at;
+    let (x, y) = text.position;
     let replicas = drawing.controls.iter().filter(|control| {
-        matches!(control.role, Role::Replica(_)) && (control.area.span.middle() - x).abs() < 1.0
+        matches!(control.role, ControlRole::Replica(_))
+            && (control.area.span.middle() - x).abs() < 1.0
     });
-    let offsets = Vec::from_iter(replicas.map(|control| control.area.band.middle() - y));
+    let offsets: Vec<_> = replicas.map(|control| control.area.band.middle() - y).collect();
     let nearest = |sign: f64| {
         let distances = offsets.iter().map(|offset| offset * sign);
         distances.filter(|distance| *distance > 0.0).fold(f64::INFINITY, f64::min)

@@ -41,7 +41,7 @@ const CHROMIUM_FLAGS: [&str; 9] = [
 
 impl Engine {
     /// The engine that REGIONSCOPE_BROWSER names, or else Chromium.
-    pub fn asked_for() -> Result<Engine> {
+    pub fn from_environment() -> Result<Engine> {
         match env::var("REGIONSCOPE_BROWSER").as_deref() {
             Err(_) | Ok("chromium") => Ok(Engine::Chromium),
             Ok("firefox") => Ok(Engine::Firefox),
@@ -73,7 +73,7 @@ impl Engine {
     }
 
     /// Starts its driver; files go to `folder`.
-    fn driver(self, folder: &Path) -> Result<Driver> {
+    fn start_driver(self, folder: &Path) -> Result<Driver> {
         match self {
             Engine::Chromium => {
                 let mut command = Command::new("chromedriver");
@@ -155,25 +155,25 @@ impl Engine {
 }
 
 /// A running browser. Dropping it ends the browser and its driver.
-pub struct Running {
+pub struct BrowserProcess {
     engine: Engine,
     session: Session,
     driver: Driver,
 }
 
-impl Running {
+impl BrowserProcess {
     /// Starts a browser whose files lie in `folder`, which is emptied first. A Chromium that many
     /// tests share does without two things that slow every page down: the log of requests, which
     /// has a copy of each `data:` address, and explicit checks of wasm's bounds.
-    pub fn start(engine: Engine, folder: &Path, is_shared: bool) -> Result<Running> {
+    pub fn start(engine: Engine, folder: &Path, is_shared: bool) -> Result<BrowserProcess> {
         if folder.exists() {
             fs::remove_dir_all(folder).context("the last run's profile cannot be removed")?;
         }
         fs::create_dir_all(folder).context("no folder for the browser")?;
-        let driver = engine.driver(folder)?;
+        let driver = engine.start_driver(folder)?;
         let profile = folder.join("profile");
         let session = Session::new(driver.port(), engine.capabilities(&profile, is_shared)?)?;
-        Ok(Running { engine, session, driver })
+        Ok(BrowserProcess { engine, session, driver })
     }
 
     pub fn engine(&self) -> Engine {
@@ -239,7 +239,7 @@ impl Running {
     }
 }
 
-impl Drop for Running {
+impl Drop for BrowserProcess {
     fn drop(&mut self) {
         // If the browser does not answer, it ends with its driver.
         let _closed = self.session.close();

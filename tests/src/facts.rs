@@ -24,7 +24,7 @@ pub fn facts(cluster: &Cluster, what: &str) -> Vec<String> {
         "leaders" => leaders(cluster, rest),
         "log" => log_lines(cluster, rest),
         "lost" => vec![cluster.client_stats().lost().to_string()],
-        "messages" => vec![cluster.delivered().to_string()],
+        "messages" => vec![cluster.delivered_messages().to_string()],
         "peers" => peers(cluster, RegionId(number(rest))),
         "recovery" => recovery(cluster, rest),
         "regions" => regions(cluster, rest),
@@ -64,7 +64,7 @@ fn regions(cluster: &Cluster, text: &str) -> Vec<String> {
         match cluster.pd().region(region.id).filter(|info| info.region == **region) {
             Some(info) => {
                 line += &format!(", {} MiB", info.approximate_size_mib);
-                if 0 < info.approximate_keys {
+                if info.approximate_keys > 0 {
                     line += &format!(", {} keys", info.approximate_keys);
                 }
             }
@@ -127,7 +127,7 @@ fn leaders(cluster: &Cluster, only: &str) -> Vec<String> {
 /// Compares a table's rows, in TiKV and in TiFlash, with the acknowledged writes. The clients must
 /// write to no other table.
 fn rows(cluster: &Cluster, table: &str) -> Vec<String> {
-    let written = cluster.client_stats().taken();
+    let written = cluster.client_stats().acknowledged_writes();
     let line = |from| match cluster.count_rows(table, from).expect("there is such a table") {
         Ok(rows) if rows == written => format!("{from:?}: every acknowledged row"),
         Ok(rows) => format!("{from:?}: {rows} rows, {written} were acknowledged"),
@@ -160,7 +160,7 @@ fn clients(cluster: &Cluster) -> Vec<String> {
         let counts =
             RequestOutcome::ALL.iter().map(count).chain([("given up", stats.given_up(kind))]);
         let counts: Vec<String> = counts
-            .filter(|(_, count)| 0 < *count)
+            .filter(|(_, count)| *count > 0)
             .map(|(name, count)| format!("{name} {count}"))
             .collect();
         lines.push(format!("{kind:?}: {}", counts.join(", ")));
@@ -178,7 +178,7 @@ fn clients(cluster: &Cluster) -> Vec<String> {
 /// followed by the text.
 fn log_lines(cluster: &Cluster, what: &str) -> Vec<String> {
     let (store, text) = what.split_once(' ').expect("a store or `tidb`, and a text");
-    let behaviors = cluster.knobs();
+    let behaviors = cluster.behaviors();
     let all = cluster.events().iter().flat_map(|event| log::lines(event, &behaviors));
     let file = match store {
         "tidb" => LogFile::TiDb,
@@ -205,14 +205,14 @@ pub fn terse(debug: &str) -> String {
         let is_name = |c: char| c.is_ascii_alphanumeric() || c == '_';
         let before = text[..start].trim_end();
         let name_start = before.trim_end_matches(is_name).len();
-        let shortened = short(&before[name_start..], text[start + 1..end].trim());
+        let shortened = short_form(&before[name_start..], text[start + 1..end].trim());
         text.replace_range(name_start..=end, &shortened);
     }
     text.replace('"', "")
 }
 
 /// The short form of a struct or a tuple that contains no other.
-fn short(name: &str, fields: &str) -> String {
+fn short_form(name: &str, fields: &str) -> String {
     let field = |name: &str| {
         let (_, rest) = fields.split_once(&format!("{name}: ")).unwrap_or_default();
         let end = if rest.starts_with('[') { ']' } else { ',' };

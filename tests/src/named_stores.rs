@@ -8,7 +8,7 @@ use scenario::{Scenario, library};
 /// # Panics
 /// If the incident has changed so that its steps are not found.
 pub fn tikv_18440() -> Scenario {
-    let text = library::text("tikv-18440").expect("it is in the library");
+    let text = library::source_text("tikv-18440").expect("it is in the library");
     let expectation = "the sites are switched so";
     let (before, rest) = text.split_once("    stop store 5,6,8,503\n").expect(expectation);
     let (_, after) =

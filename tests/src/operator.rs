@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use cluster_files::{Reader, Snapshot};
 use diagnosis::cure::commands::PlannedCommand;
-use diagnosis::cure::waits::Until;
-use scenario::{Outcome, Run};
+use diagnosis::cure::waits::ExpectedAnswer;
+use scenario::{ConsoleOutcome, Run};
 use sim::Cluster;
 use tool_output::log::{self, LogFile};
 
@@ -34,11 +34,11 @@ const LOGGED_EVENTS: usize = 1_000;
 
 /// The pauses between the queries of a wait, each with its number of repetitions. After the last,
 /// the wait fails.
-const LOOKS: [(usize, &str); 3] = [(6, "wait 10s"), (4, "wait 1m"), (6, "wait 5m")];
+const WAIT_PAUSES: [(usize, &str); 3] = [(6, "wait 10s"), (4, "wait 1m"), (6, "wait 5m")];
 
 /// The only cluster of a run.
 pub fn cluster(run: &Run) -> &Cluster {
-    &run.worlds()[0].cluster
+    &run.clusters()[0].cluster
 }
 
 /// The answers of pd-ctl and SQL, and the logs, each with the name of its file.
@@ -51,7 +51,7 @@ pub fn files(run: &mut Run) -> Vec<(String, String)> {
 
     let cluster = cluster(run);
     let events = cluster.events();
-    let behaviors = cluster.knobs();
+    let behaviors = cluster.behaviors();
     let mut logs: BTreeMap<LogFile, String> = BTreeMap::new();
     for event in &events[events.len().saturating_sub(LOGGED_EVENTS)..] {
         for line in log::lines(event, &behaviors) {
@@ -91,11 +91,11 @@ pub fn follow(run: &mut Run, steps: &[PlannedCommand]) -> Result<(), String> {
         match (step, step.until()) {
             (_, Some(until)) => wait(run, &line, until)?,
             // The simulation has no indexes to compare, and no shell that saves files.
-            (PlannedCommand::CheckTable(_) | PlannedCommand::Save(_), _) => {}
+            (PlannedCommand::CheckTable(_) | PlannedCommand::SaveOutput(_), _) => {}
             (PlannedCommand::MayFail(_) | PlannedCommand::RecoverAgain(_), _) => {}
             (PlannedCommand::CheckMount, _) => {
                 let unmounted = cluster(run).stores().filter(|store| store.is_unmounted());
-                for store in Vec::from_iter(unmounted.map(|store| store.id())) {
+                for store in unmounted.map(|store| store.id()).collect::<Vec<_>>() {
                     enter(run, &format!("mount disk of {store}"))?;
                 }
             }
@@ -125,7 +125,9 @@ pub fn enter(run: &mut Run, line: &str) -> Result<(), String> {
     let before = run.issued().len();
     let answer = type_line(run, line);
     let outcome = run.issued().get(before).map(|issued| &issued.outcomes[0]);
-    if matches!(outcome, None | Some(Some(Outcome::Refused(_)))) || answer.starts_with("Error") {
+    if matches!(outcome, None | Some(Some(ConsoleOutcome::Refused(_))))
+        || answer.starts_with("Error")
+    {
         return Err(format!("{line}: {answer}"));
     }
     if cluster(run).tiup().is_busy() && line.starts_with("tiup") {
@@ -135,14 +137,16 @@ pub fn enter(run: &mut Run, line: &str) -> Result<(), String> {
 }
 
 /// Repeats `query`, with simulated pauses, until its answer meets the condition.
-fn wait(run: &mut Run, query: &str, until: Until) -> Result<(), String> {
+fn wait(run: &mut Run, query: &str, until: ExpectedAnswer) -> Result<(), String> {
     let mut answer = String::new();
-    for pause in LOOKS.into_iter().flat_map(|(count, pause)| std::iter::repeat_n(pause, count)) {
+    for pause in
+        WAIT_PAUSES.into_iter().flat_map(|(count, pause)| std::iter::repeat_n(pause, count))
+    {
         answer = type_line(run, query);
         let has_ended = match until {
-            Until::True => answer.trim() == "true",
-            Until::Row => answer.contains("1 row in set"),
-            Until::Says(words) => answer.contains(words),
+            ExpectedAnswer::True => answer.trim() == "true",
+            ExpectedAnswer::Row => answer.contains("1 row in set"),
+            ExpectedAnswer::Says(words) => answer.contains(words),
         };
         if has_ended {
             return Ok(());

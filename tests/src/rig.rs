@@ -2,7 +2,7 @@
 //! internal state.
 
 use scenario::{Request, parse};
-use sim::{Cluster, Command, EventKind, Knobs, Refusal, StoreId};
+use sim::{Cluster, Command, EventKind, Refusal, ReleaseBehaviors, StoreId};
 use tool_output::log::{self, LogFile, LogLine};
 
 use crate::script;
@@ -28,7 +28,7 @@ impl Rig {
     ///
     /// # Panics
     /// If the lines are wrong.
-    pub fn new(lines: &str, behaviors: Knobs, seed: u64) -> Rig {
+    pub fn new(lines: &str, behaviors: ReleaseBehaviors, seed: u64) -> Rig {
         let scenario = script::cluster_of("world", lines);
         let cluster = Cluster::new(&scenario.setup, behaviors, seed);
         Rig { cluster: cluster.expect("the parser has checked it") }
@@ -73,7 +73,7 @@ impl Rig {
 
     /// The lines of a store's log with this message.
     pub fn lines(&self, store: u64, message: &str) -> Vec<LogLine> {
-        let behaviors = self.cluster.knobs();
+        let behaviors = self.cluster.behaviors();
         let all = self.cluster.events().iter().flat_map(|event| log::lines(event, &behaviors));
         let of_store = |line: &LogLine| line.file == LogFile::Store(StoreId(store));
         all.filter(|line| of_store(line) && line.message == message).collect()
@@ -99,7 +99,7 @@ pub fn command(line: &str) -> Command {
 #[track_caller]
 pub fn pass(cluster: &mut Cluster, ms: u64) {
     cluster.advance(cluster.now().after(ms));
-    assert_eq!(cluster.broken_invariants(), [""; 0]);
+    assert_eq!(cluster.violations(), [""; 0]);
 }
 
 /// Lets time pass until `condition` holds, checking every `every_ms`. Returns whether it held

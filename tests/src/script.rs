@@ -17,11 +17,13 @@ use std::fmt::Write as _;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread;
 
-use scenario::{ClusterConfig, Outcome, Request, Run, Scenario, Target, library, parse};
+use scenario::{
+    ClusterConfig, ClusterTarget, ConsoleOutcome, Request, Run, Scenario, library, parse,
+};
 use sim::ids::{MINUTE, SECOND};
-use sim::release::Knob;
-use sim::{Command, Knobs, Millis, Release};
-use tool_output::{Answer, Status};
+use sim::release::ReleaseBehavior;
+use sim::{Command, Millis, Release, ReleaseBehaviors};
+use tool_output::{Answer, AnswerStatus};
 
 use crate::console::last_answer;
 use crate::facts::{facts, terse};
@@ -29,7 +31,7 @@ use crate::golden;
 use crate::project::{self, File};
 
 /// The line that divides a script from its recorded results.
-const RULE: &str = "---\n";
+const SEPARATOR: &str = "---\n";
 
 /// All scripts of the project.
 ///
@@ -62,19 +64,19 @@ pub fn check_all() {
 }
 
 fn check(File { path, text }: &File) {
-    let script = text.split_once(RULE).map_or(text.as_str(), |(script, _)| script);
+    let script = text.split_once(SEPARATOR).map_or(text.as_str(), |(script, _)| script);
     assert!(script.starts_with("# "), "{path}: a script begins with what it shows");
     let recorded = Script::parse(path, script).play();
-    golden::compare(&format!("../../{path}"), &format!("{script}{RULE}{recorded}"));
+    golden::compare(&format!("../../{path}"), &format!("{script}{SEPARATOR}{recorded}"));
 }
 
 /// The length at which a recorded event is cut: an event may name dozens of regions.
-const MOST_CHARACTERS: usize = 200;
+const MAX_EVENT_CHARACTERS: usize = 200;
 
 struct Script<'a> {
     path: &'a str,
     /// The variants to play, each with the name that the recorded lines have in brackets.
-    worlds: Vec<(String, Knobs)>,
+    variants: Vec<(String, ReleaseBehaviors)>,
     /// The kinds of events that are recorded.
     shown: Vec<&'a str>,
     seeds: u64,
@@ -82,7 +84,7 @@ struct Script<'a> {
     /// Whether the scenario's own steps come first.
     is_incident: bool,
     /// The commands: the lines after the first empty one.
-    asked: &'a str,
+    commands: &'a str,
 }
 
 /// A line of the recorded results.
@@ -111,7 +113,7 @@ impl<'a> Script<'a> {
             let mut words = rest.split_whitespace();
             match word {
                 "releases" => {
-                    variants.extend(words.map(|name| (name.to_owned(), release(name).knobs())))
+                    variants.extend(words.map(|name| (name.to_owned(), release(name).behaviors())))
                 }
                 "knob" => {
                     let field = words.next().expect("the knob's name follows");
@@ -119,7 +121,7 @@ impl<'a> Script<'a> {
                     for name in &releases {
                         let prefix =
                             if releases.len() == 1 { String::new() } else { format!("{name} ") };
-                        for (value, behaviors) in values(field, release(name)) {
+                        for (value, behaviors) in behavior_variants(field, release(name)) {
                             variants.push((format!("{prefix}{value}"), behaviors));
                         }
                     }
@@ -132,20 +134,20 @@ impl<'a> Script<'a> {
         }
 
         if variants.is_empty() {
-            variants.push((String::new(), Release::V8_5_8.knobs()));
+            variants.push((String::new(), Release::V8_5_8.behaviors()));
         }
         let scenario = match incident {
             Some(id) => library::load(id).unwrap_or_else(|| panic!("{path}: no incident {id}")),
             None => cluster_of(path, &cluster),
         };
         let is_incident = incident.is_some();
-        Script { path, worlds: variants, shown, seeds, scenario, is_incident, asked: commands }
+        Script { path, variants, shown, seeds, scenario, is_incident, commands }
     }
 
     /// Plays the script in every variant and with every seed, and returns the text to record.
     fn play(&self) -> String {
         let mut merged: Vec<(Line, Vec<&str>)> = Vec::new();
-        for (name, behaviors) in &self.worlds {
+        for (name, behaviors) in &self.variants {
             let lines = self.play_in(*behaviors, 1);
             for seed in 2..=self.seeds {
                 let again = self.play_in(*behaviors, seed);
@@ -157,7 +159,7 @@ impl<'a> Script<'a> {
 
         let mut recorded = String::new();
         for (line, variants) in merged {
-            let is_everywhere = variants.len() == self.worlds.len();
+            let is_everywhere = variants.len() == self.variants.len();
             let brackets =
                 if is_everywhere { String::new() } else { format!("[{}] ", variants.join(", ")) };
             let repeats = match line.repeats {
@@ -173,7 +175,7 @@ impl<'a> Script<'a> {
     }
 
     /// Plays the script in one variant with one seed, and returns the lines to record.
-    fn play_in(&self, behaviors: Knobs, seed: u64) -> Vec<Line> {
+    fn play_in(&self, behaviors: ReleaseBehaviors, seed: u64) -> Vec<Line> {
         let run = Run::new(
             self.scenario.clone(),
             &[ClusterConfig::from_behaviors(behaviors)],
@@ -186,26 +188,26 @@ impl<'a> Script<'a> {
             run.run_to_end();
         }
 
-        for (index, line) in self.asked.lines().filter(|line| !line.is_empty()).enumerate() {
-            seen_events = self.record(&run, index, seen_events, &mut lines);
+        for (index, line) in self.commands.lines().filter(|line| !line.is_empty()).enumerate() {
+            seen_events = self.record_events(&run, index, seen_events, &mut lines);
             let is_wait = line.starts_with("wait ");
             if !is_wait {
                 lines.push(Line::answer(index + 1, run.now(), format!("> {line}")));
             }
             let answers = match line.strip_prefix("print ") {
-                Some(what) => facts(&run.worlds()[0].cluster, what),
+                Some(what) => facts(&run.clusters()[0].cluster, what),
                 None => self.ask(&mut run, line),
             };
             // The events during a wait come before the wait's result.
             if is_wait && !answers.is_empty() {
-                seen_events = self.record(&run, index, seen_events, &mut lines);
+                seen_events = self.record_events(&run, index, seen_events, &mut lines);
             }
             let answers = answers.iter().map(|text| format!("  {text}"));
             lines.extend(answers.map(|text| Line::answer(index + 1, run.now(), text)));
         }
 
-        self.record(&run, self.asked.lines().count(), seen_events, &mut lines);
-        let broken = run.worlds()[0].cluster.broken_invariants();
+        self.record_events(&run, self.commands.lines().count(), seen_events, &mut lines);
+        let broken = run.clusters()[0].cluster.violations();
         assert!(broken.is_empty(), "{}, seed {seed}: {broken:?}", self.path);
         lines
     }
@@ -214,16 +216,16 @@ impl<'a> Script<'a> {
     /// reports success.
     fn ask(&self, run: &mut Run, line: &str) -> Vec<String> {
         let request = parse(line).unwrap_or_else(|error| panic!("{}: {error}", self.path));
-        run.issue(request.clone(), Target::All);
+        run.issue(request.clone(), ClusterTarget::All);
         run.finish_script();
-        if let Some(Outcome::NotReached(_)) =
+        if let Some(ConsoleOutcome::NotReached(_)) =
             run.issued().last().expect("it was issued").outcomes[0]
         {
             return vec![format!("{line}: not reached")];
         }
         let Some(Answer { text, status }) = last_answer(run, &request) else { return Vec::new() };
         // Of the commands that succeed, only those for tables say more than that they did.
-        if let (Request::Command(command), Status::Done) = (&request, status)
+        if let (Request::Command(command), AnswerStatus::Done) = (&request, status)
             && !matches!(command, Command::Table(_))
         {
             return Vec::new();
@@ -233,14 +235,14 @@ impl<'a> Script<'a> {
 
     /// Appends the events after the first `seen` to `lines`, if their kind is shown. Equal events
     /// become one line. Returns the number of all events so far, as `seen` for the next call.
-    fn record(&self, run: &Run, after: usize, seen: usize, lines: &mut Vec<Line>) -> usize {
-        let events = run.worlds()[0].cluster.events();
+    fn record_events(&self, run: &Run, after: usize, seen: usize, lines: &mut Vec<Line>) -> usize {
+        let events = run.clusters()[0].cluster.events();
         let first = lines.len();
         for event in &events[seen..] {
             let mut text = terse(&format!("{:?}", event.kind));
             let end = ONLY_LOGGED.iter().find_map(|field| text.find(field));
             text.truncate(end.unwrap_or(text.len()));
-            if let Some((end, _)) = text.char_indices().nth(MOST_CHARACTERS) {
+            if let Some((end, _)) = text.char_indices().nth(MAX_EVENT_CHARACTERS) {
                 text.replace_range(end.., "…");
             }
             if !self.shown.contains(&text.split(' ').next().unwrap_or_default()) {
@@ -306,17 +308,17 @@ fn release(name: &str) -> Release {
 }
 
 /// A release's behaviors with each value of the knob `field`, each with the value's name.
-fn values(field: &str, release: Release) -> Vec<(String, Knobs)> {
-    let knob = Knob::ALL.iter().find(|knob| knob.field() == field);
-    let knob = knob.unwrap_or_else(|| panic!("there is no knob {field}"));
+fn behavior_variants(field: &str, release: Release) -> Vec<(String, ReleaseBehaviors)> {
+    let behavior = ReleaseBehavior::ALL.iter().find(|behavior| behavior.field() == field);
+    let behavior = behavior.unwrap_or_else(|| panic!("there is no knob {field}"));
     let with_value = |value| {
-        let knobs = knob.set(release.knobs(), value);
-        let text = format!("{knobs:?}");
+        let behaviors = behavior.set(release.behaviors(), value);
+        let text = format!("{behaviors:?}");
         let (_, rest) = text.split_once(&format!("{field}: ")).expect("it is one of its fields");
         let name = rest.split([',', ' ']).next().unwrap_or_default();
-        (name.to_owned(), knobs)
+        (name.to_owned(), behaviors)
     };
-    (0..knob.values()).map(with_value).collect()
+    (0..behavior.values()).map(with_value).collect()
 }
 
 /// A minimal scenario around the lines of a cluster, with placeholders for the required texts.

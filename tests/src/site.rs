@@ -67,7 +67,7 @@ impl Site {
     }
 
     /// Ends the failure.
-    pub fn mend(&self) {
+    pub fn clear_failure(&self) {
         lock(&self.state).failure = None;
     }
 }
@@ -99,5 +99,5 @@ fn answer(request: &Request, state: &Mutex<State>) -> Response {
         Some(Failure::Stall) => thread::sleep(STALL),
         None => {}
     }
-    response.with("Cache-Control", "max-age=600")
+    response.with_header("Cache-Control", "max-age=600")
 }

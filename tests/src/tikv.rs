@@ -12,7 +12,7 @@ use sim::region::{Key, Peer, PeerRole, Region, RegionEpoch};
 use sim::setup::{RegionSetup, StoreSetup};
 use sim::sorted::{SortedMap, SortedSet};
 use sim::store::{Engine, StoreMeta, StoreState};
-use sim::{Cluster, Knobs, PeerId, Refusal, RegionId, Setup, StoreId};
+use sim::{Cluster, PeerId, Refusal, RegionId, ReleaseBehaviors, Setup, StoreId};
 
 use crate::rig::{self, command};
 
@@ -20,7 +20,7 @@ pub const ELECTION_MS: u64 = ELECTION_TICKS as u64 * TICK_MS;
 
 /// How long a condition is waited for: TiKV's helpers poll for two seconds, which are eight of
 /// their election timeouts.
-const PATIENCE: u64 = 8 * ELECTION_MS;
+const WAIT_TIMEOUT_MS: u64 = 8 * ELECTION_MS;
 
 pub const SEEDS: std::ops::RangeInclusive<u64> = 1..=5;
 
@@ -36,7 +36,7 @@ pub struct TikvCluster {
 
 impl TikvCluster {
     /// `stores` stores, each with a voter of the region.
-    pub fn new(stores: u64, behaviors: Knobs, seed: u64) -> TikvCluster {
+    pub fn new(stores: u64, behaviors: ReleaseBehaviors, seed: u64) -> TikvCluster {
         TikvCluster::with_learners(stores, &[], behaviors, seed)
     }
 
@@ -44,7 +44,7 @@ impl TikvCluster {
     pub fn with_learners(
         stores: u64,
         learners: &[u64],
-        behaviors: Knobs,
+        behaviors: ReleaseBehaviors,
         seed: u64,
     ) -> TikvCluster {
         let ids = 1..=stores;
@@ -60,15 +60,15 @@ impl TikvCluster {
             epoch: RegionEpoch { version: 1, conf_ver: 1 },
             peers: peers.collect(),
         };
-        TikvCluster::of(ids.map(store).collect(), vec![region], behaviors, seed)
+        TikvCluster::from_regions(ids.map(store).collect(), vec![region], behaviors, seed)
     }
 
     /// A cluster of these stores and regions, with scheduling halted. Each region's first voter
     /// campaigns at once.
-    pub fn of(
+    pub fn from_regions(
         stores: Vec<StoreSetup>,
         regions: Vec<Region>,
-        behaviors: Knobs,
+        behaviors: ReleaseBehaviors,
         seed: u64,
     ) -> TikvCluster {
         let regions = regions.into_iter().map(|region| RegionSetup {
@@ -106,7 +106,7 @@ impl TikvCluster {
     #[track_caller]
     pub fn ask(&mut self, line: &str) -> Result<(), Refusal> {
         let answer = self.cluster.apply(&command(line)).map(drop);
-        self.check();
+        self.assert_invariants();
         answer
     }
 
@@ -124,12 +124,12 @@ impl TikvCluster {
     /// Waits until `holds` is true, and panics with the description `what` if it never is.
     #[track_caller]
     pub fn until(&mut self, what: &str, holds: impl Fn(&Cluster) -> bool) {
-        assert!(self.comes_true(PATIENCE, holds), "it never came to this: {what}");
+        assert!(self.comes_true(WAIT_TIMEOUT_MS, holds), "it never came to this: {what}");
     }
 
     #[track_caller]
-    fn check(&self) {
-        let broken = self.cluster.broken_invariants();
+    fn assert_invariants(&self) {
+        let broken = self.cluster.violations();
         assert!(broken.is_empty(), "broken: {broken:?}");
     }
 
@@ -228,7 +228,7 @@ impl TikvCluster {
     #[track_caller]
     pub fn change_peers(&mut self, changes: &str) {
         let before = self.conf_ver();
-        for _ in 0..PATIENCE / TICK_MS {
+        for _ in 0..WAIT_TIMEOUT_MS / TICK_MS {
             if self.conf_ver() > before {
                 break;
             }
@@ -356,7 +356,7 @@ impl TikvCluster {
 /// Store 2 was the only voter of three members, and was handing its vote to store 1 when it failed,
 /// and store 3 with it: the region is in a joint state that it need only leave.
 #[track_caller]
-pub fn residual_joint_state(behaviors: Knobs, seed: u64) -> TikvCluster {
+pub fn residual_joint_state(behaviors: ReleaseBehaviors, seed: u64) -> TikvCluster {
     let mut cluster = TikvCluster::new(3, behaviors, seed);
     cluster.transfer_leader(2);
     cluster.replace_by_learner(1, 21);
@@ -374,7 +374,10 @@ pub fn residual_joint_state(behaviors: Knobs, seed: u64) -> TikvCluster {
 /// A cluster with a force leader on store 3, the step of its plan, and its last log index before.
 /// Stores 1 and 2 are declared failed. The learner on store 4 is stopped too, but not declared.
 #[track_caller]
-pub fn led_beside_a_silent_learner(behaviors: Knobs, seed: u64) -> (TikvCluster, u64, u64) {
+pub fn led_beside_a_silent_learner(
+    behaviors: ReleaseBehaviors,
+    seed: u64,
+) -> (TikvCluster, u64, u64) {
     let mut cluster = TikvCluster::with_learners(4, &[4], behaviors, seed);
     cluster.transfer_leader(3);
     cluster.must_put();

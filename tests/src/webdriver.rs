@@ -11,14 +11,14 @@ use serde_json::{Value, json};
 const ELEMENT_KEY: &str = "element-6066-11e4-a52e-4f735466cecf";
 
 /// How long the driver may take for one answer: a little longer than a script may run.
-const PATIENCE: Duration = Duration::from_secs(150);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(150);
 
 /// How long a script in the page may run.
 const SCRIPT_LIMIT: Duration = Duration::from_secs(120);
 
 /// The drivers' error texts for a page that has navigated away during a command. Chromium's driver
 /// reports it as a script timeout.
-const LEFT: [&str; 4] =
+const NAVIGATION_ERRORS: [&str; 4] =
     ["script timeout", "aborted by navigation", "document unloaded", "Document was unloaded"];
 
 /// The page has gone to another document before it answered, for example by a link.
@@ -48,29 +48,29 @@ impl Session {
         capabilities["timeouts"] = json!({ "script": SCRIPT_LIMIT.as_millis() as u64 });
         let body = json!({ "capabilities": { "alwaysMatch": capabilities } });
         let driver = format!("http://127.0.0.1:{port}/session");
-        let answer = ask(minreq::post(&driver), Some(&body)).context("no browser")?;
+        let answer = send_request(minreq::post(&driver), Some(&body)).context("no browser")?;
         let id = answer["sessionId"].as_str().context("a session without an id")?;
         Ok(Session { address: format!("{driver}/{id}") })
     }
 
     /// Sends a GET request to `path` of this session.
     pub fn get(&self, path: &str) -> Result<Value> {
-        ask(minreq::get(format!("{}/{path}", self.address)), None)
+        send_request(minreq::get(format!("{}/{path}", self.address)), None)
     }
 
     /// Sends the command at `path` of this session.
     pub fn post(&self, path: &str, body: &Value) -> Result<Value> {
-        ask(minreq::post(format!("{}/{path}", self.address)), Some(body))
+        send_request(minreq::post(format!("{}/{path}", self.address)), Some(body))
     }
 
     /// Closes the current tab.
     pub fn close_tab(&self) -> Result<()> {
-        ask(minreq::delete(format!("{}/window", self.address)), None).map(drop)
+        send_request(minreq::delete(format!("{}/window", self.address)), None).map(drop)
     }
 
     /// Closes the browser.
     pub fn close(&self) -> Result<()> {
-        ask(minreq::delete(&self.address), None).map(drop)
+        send_request(minreq::delete(&self.address), None).map(drop)
     }
 
     /// The elements that match the CSS `selector`, in the order of the document.
@@ -99,8 +99,8 @@ impl Session {
 }
 
 /// Sends one request, and returns the response's `value` or the driver's error.
-fn ask(request: minreq::Request, body: Option<&Value>) -> Result<Value> {
-    let mut request = request.with_timeout(PATIENCE.as_secs());
+fn send_request(request: minreq::Request, body: Option<&Value>) -> Result<Value> {
+    let mut request = request.with_timeout(REQUEST_TIMEOUT.as_secs());
     if let Some(body) = body {
         request = request.with_header("Content-Type", "application/json");
         request = request.with_body(body.to_string());
@@ -111,7 +111,7 @@ fn ask(request: minreq::Request, body: Option<&Value>) -> Result<Value> {
     let value = answer["value"].take();
     let Some(error) = value["error"].as_str() else { return Ok(value) };
     let message = format!("{error}: {}", value["message"].as_str().unwrap_or_default());
-    if LEFT.iter().any(|words| message.contains(words)) {
+    if NAVIGATION_ERRORS.iter().any(|words| message.contains(words)) {
         return Err(DocumentLeft(message).into());
     }
     Err(anyhow!(message))

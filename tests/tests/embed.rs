@@ -59,7 +59,7 @@ fn look(browser: &Browser, dark: Option<(&str, &str)>) -> Result<()> {
         return picture.decode().then(() => picture.naturalWidth);";
     browser.find(PICTURE)?;
     let width = browser.execute(is_loaded, &[json!(PICTURE)])?;
-    ensure!(width.as_u64().is_some_and(|width| 0 < width), "the picture is {width} px wide");
+    ensure!(width.as_u64().is_some_and(|width| width > 0), "the picture is {width} px wide");
 
     let scroll = "document.querySelector(arguments[0]).scrollIntoView()";
     browser.execute(scroll, &[json!(PICTURE)])?;

@@ -193,7 +193,7 @@ fn clicks(browser: &Browser) -> Result<()> {
 fn scrubbing(browser: &Browser) -> Result<()> {
     browser.type_all("speed", "6")?;
     browser
-        .wait_until("ten recorded minutes", || Ok(600_000 <= elapsed(browser)?.parse::<u64>()?))?;
+        .wait_until("ten recorded minutes", || Ok(elapsed(browser)?.parse::<u64>()? >= 600_000))?;
     browser.test_id("play")?.click()?;
     let script = "const slider = document.querySelector('[data-testid=scrubber]');
         const shown = () => document.querySelector('[data-testid=elapsed]').dataset.ms;
@@ -278,7 +278,7 @@ fn large(browser: &Browser) -> Result<()> {
 /// frames a second it has meanwhile, and what a step of one of them takes until it is painted.
 fn figures(browser: &Browser) -> Result<()> {
     browser.visit("../404.html")?;
-    let ids: Vec<&str> = library::ids().chain(library::ids()).take(20).collect();
+    let ids: Vec<&str> = library::incident_ids().chain(library::incident_ids()).take(20).collect();
     let script = "const [ids] = arguments;
         const figure = id => `<p>Text.</p><p><a href='incidents/${id}.html'>
             <img src='pictures/${id}-1.svg' width='700' height='420' alt='${id}'></a></p>`;

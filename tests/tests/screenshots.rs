@@ -134,7 +134,7 @@ fn take_stories(browser: &Browser) -> Result<()> {
                     &format!("&step={step}"),
                 )?;
             }
-            for id in scenario::library::ids() {
+            for id in scenario::library::incident_ids() {
                 visit(&format!("story-{id}"), &format!("{kind}/{id}"), "")?;
             }
         }

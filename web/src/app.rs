@@ -13,33 +13,33 @@ use yew::{Callback, Component, Context, Html, Properties};
 
 use crate::components::live_picture::SceneFeed;
 use crate::components::page;
-use crate::effects::rest::Busy;
+use crate::effects::busy::BusyGuard;
 use crate::effects::storage::{self, BrowserArea};
-use crate::effects::{self, Gesture, Gestures, crash, editor, screen, share};
+use crate::effects::{self, Gesture, GestureListeners, crash, editor, screen, share};
 use crate::model::classroom::editor::EditorMsg;
-use crate::model::clock::LONGEST_FRAME_MS;
-use crate::model::exploring::Task;
-use crate::model::hunt::HuntMsg;
+use crate::model::clock::MAX_FRAME_MS;
+use crate::model::difference_search::SearchMsg;
 use crate::model::keys::key_msg;
 use crate::model::library::LibraryMsg;
 use crate::model::menu::MenuMsg;
 use crate::model::palette::PaletteMsg;
+use crate::model::release_comparison::ComparisonMsg;
 use crate::model::storage::RunStorage;
-use crate::model::strip::StripMsg;
+use crate::model::workers::WorkerTask;
 use crate::model::{
-    AddressMsg, ClassroomMsg, ConsoleMsg, Effect, Mode, Model, Msg, SavingMsg, ScreenMsg, ShareMsg,
-    Update, journal,
+    AddressMsg, ClassroomMsg, ConsoleMsg, Effect, LayoutMode, Model, Msg, SavingMsg, ScreenMsg,
+    ShareMsg, Update, journal,
 };
-use crate::opening::Opened;
+use crate::opening::StartedPage;
 
 /// How long one frame may simulate, in milliseconds, so that drawing keeps its share.
-const WORK_MS: f64 = 8.0;
+const WORK_BUDGET_MS: f64 = 8.0;
 /// The same while a run is replayed, when there is little to draw.
-const REPLAY_MS: f64 = 14.0;
+const REPLAY_BUDGET_MS: f64 = 14.0;
 
 /// Shows the app in place of the page's static picture.
-pub(crate) fn show(opened: Opened) {
-    if let Some(root) = effects::element("app") {
+pub(crate) fn show(opened: StartedPage) {
+    if let Some(root) = effects::element_by_id("app") {
         let props = Props { opened: Rc::new(Cell::new(Some(opened))) };
         yew::Renderer::<App>::with_root_and_props(root, props).render();
     }
@@ -48,7 +48,7 @@ pub(crate) fn show(opened: Opened) {
 #[derive(Properties)]
 pub(crate) struct Props {
     /// The model, until [`App`] takes it over.
-    opened: Rc<Cell<Option<Opened>>>,
+    opened: Rc<Cell<Option<StartedPage>>>,
 }
 
 impl PartialEq for Props {
@@ -69,20 +69,20 @@ pub(crate) struct App {
     /// The animation frame that has been requested.
     frame: Option<AnimationFrame>,
     /// A timer in place of the next frame, while the browser animates all that moves.
-    doze: Option<Timeout>,
+    idle_timeout: Option<Timeout>,
     /// Marks the page as busy, for the browser tests, while a replay or a movement is unfinished.
-    busy: Option<Busy>,
+    busy: Option<BusyGuard>,
     /// Marks the page as busy until a change is drawn, which Yew may do in several turns.
-    drawing: Option<Busy>,
+    drawing: Option<BusyGuard>,
     /// The element that gets the focus once it is drawn.
-    focus: Option<String>,
+    pending_focus: Option<String>,
     /// The part of a picture that had the focus before the redraw.
-    focused_part: Option<effects::Focus>,
+    focused_part: Option<effects::SavedFocus>,
     /// The timestamp of the last frame; `None` while no frames are requested.
     last_frame: Option<f64>,
     send: Callback<Msg>,
     _keys: Option<EventListener>,
-    _gestures: Option<Gestures>,
+    _gestures: Option<GestureListeners>,
     _fragment: Option<EventListener>,
     _return: Option<EventListener>,
     _storage: Option<EventListener>,
@@ -90,15 +90,15 @@ pub(crate) struct App {
     leave_guard: Option<EventListener>,
     _story: Option<EventListener>,
     /// The line of the editor to select once it is drawn.
-    line: Option<usize>,
+    pending_line: Option<usize>,
     shortcuts: Shortcuts,
 }
 
 /// The mode, and whether keys of one character are enabled, for the key listener. A page without a
 /// run has no shortcuts.
-type Shortcuts = Rc<Cell<Option<(Mode, bool)>>>;
+type Shortcuts = Rc<Cell<Option<(LayoutMode, bool)>>>;
 
-fn shortcuts_of(model: &Model) -> Option<(Mode, bool)> {
+fn shortcut_settings(model: &Model) -> Option<(LayoutMode, bool)> {
     model.activity().shows_run().then_some((model.mode, model.settings.shortcuts))
 }
 
@@ -109,21 +109,21 @@ impl Component for App {
     /// Takes over the model that was prepared behind the static picture, and installs the
     /// listeners.
     fn create(ctx: &Context<Self>) -> App {
-        let Opened { model, effects, storage } =
+        let StartedPage { model, effects, storage } =
             ctx.props().opened.take().expect("the page is shown once");
-        let shortcuts = Rc::new(Cell::new(shortcuts_of(&model)));
+        let shortcuts = Rc::new(Cell::new(shortcut_settings(&model)));
         // These gestures would bypass the choice of actions in an embedded cluster.
-        let gestures = if model.mode == Mode::Embed { None } else { listen_to_gestures(ctx) };
-        let is_course = model.mode == Mode::Course;
+        let gestures = if model.mode == LayoutMode::Embed { None } else { listen_to_gestures(ctx) };
+        let is_course = model.mode == LayoutMode::Course;
 
         let mut app = App {
             model,
             storage,
             frame: None,
-            doze: None,
+            idle_timeout: None,
             busy: None,
             drawing: None,
-            focus: None,
+            pending_focus: None,
             focused_part: None,
             last_frame: None,
             send: ctx.link().callback(|msg| msg),
@@ -134,12 +134,12 @@ impl Component for App {
             _return: if is_course { listen_to_return(ctx) } else { None },
             _storage: if is_course { listen_to_storage(ctx) } else { None },
             leave_guard: None,
-            _story: screen::on_parent_line(ctx.link().callback(ScreenMsg::FromStory)),
-            line: None,
+            _story: screen::on_parent_message(ctx.link().callback(ScreenMsg::FromStory)),
+            pending_line: None,
             feed: Rc::default(),
             is_ready: false,
         };
-        app.perform(ctx, Update { redraw: true, effects });
+        app.perform_effects(ctx, Update { redraw: true, effects });
         app.feed.publish(app.model.draw_scene(0.0, false));
         app
     }
@@ -151,7 +151,7 @@ impl Component for App {
             return false;
         }
         // A click on the static picture, before the app had loaded, has no point in this one yet.
-        if let Msg::Screen(ScreenMsg::Touch(target, cluster, point @ None)) = &mut msg {
+        if let Msg::Screen(ScreenMsg::ClickPicture(target, cluster, point @ None)) = &mut msg {
             *point = screen::focus_part(target, *cluster);
         }
 
@@ -164,22 +164,22 @@ impl Component for App {
             self.model.update(msg)
         };
 
-        let redraw = self.perform(ctx, update);
+        let redraw = self.perform_effects(ctx, update);
         if redraw {
-            self.focused_part = effects::Focus::in_picture().or(self.focused_part.take());
+            self.focused_part = effects::SavedFocus::in_picture().or(self.focused_part.take());
             // A running clock redraws all the time, and must not keep the page busy.
             if !is_clock_frame {
-                self.drawing = Some(Busy::begin());
+                self.drawing = Some(BusyGuard::begin());
             }
         }
 
-        let has_motion = screen::setting("data-motion").as_deref() != Some("less");
-        self.feed.publish(self.model.draw_scene(elapsed_ms.min(LONGEST_FRAME_MS), has_motion));
+        let has_motion = screen::root_attribute("data-motion").as_deref() != Some("less");
+        self.feed.publish(self.model.draw_scene(elapsed_ms.min(MAX_FRAME_MS), has_motion));
         if let Some(line) = self.model.line_for_story() {
-            screen::tell_parent(&line);
+            screen::post_to_parent(&line);
         }
-        self.shortcuts.set(shortcuts_of(&self.model));
-        self.ask_for_frame(ctx);
+        self.shortcuts.set(shortcut_settings(&self.model));
+        self.request_frame(ctx);
         redraw
     }
 
@@ -191,9 +191,9 @@ impl Component for App {
     fn rendered(&mut self, ctx: &Context<Self>, is_first_render: bool) {
         self.drawing = None;
         if let Some(part) = self.focused_part.take() {
-            part.keep();
+            part.restore_if_lost();
         }
-        if let Some(id) = self.focus.take() {
+        if let Some(id) = self.pending_focus.take() {
             effects::focus(&id);
         }
         if let Some(title) =
@@ -201,24 +201,26 @@ impl Component for App {
         {
             effects::set_title(&title);
         }
-        if let Some(line) = self.line.take() {
+        if let Some(line) = self.pending_line.take() {
             editor::select_line(line);
         }
 
         if is_first_render {
             let send = self.send.clone();
-            screen::watch_room(move |size| send.emit(ScreenMsg::Resized(size).into()));
+            screen::watch_scene_size(move |size| send.emit(ScreenMsg::Resized(size).into()));
             let send = self.send.clone();
-            screen::watch_sight(move |is_visible| send.emit(ScreenMsg::InSight(is_visible).into()));
+            screen::watch_visibility(move |is_visible| {
+                send.emit(ScreenMsg::InSight(is_visible).into())
+            });
         }
         // Once the first run is drawn, the model gets the clicks that the static picture collected.
-        if !self.is_ready && self.model.screen.room.is_some() && !self.model.is_replaying() {
+        if !self.is_ready && self.model.screen.scene_box.is_some() && !self.model.is_replaying() {
             self.is_ready = true;
-            let clicks = screen::setting("data-touch").unwrap_or_default();
+            let clicks = screen::root_attribute("data-touch").unwrap_or_default();
             self.send.emit(ScreenMsg::Ready(clicks).into());
         }
 
-        self.ask_for_frame(ctx);
+        self.request_frame(ctx);
         if self.model.sheet.is_some() {
             effects::show_sheet();
         }
@@ -229,7 +231,7 @@ impl App {
     /// Notes that the requested frame has arrived. Returns the milliseconds since the last one.
     fn note_frame(&mut self, timestamp: f64) -> f64 {
         self.frame = None;
-        self.doze = None;
+        self.idle_timeout = None;
         let previous = self.last_frame.replace(timestamp).unwrap_or(timestamp);
         (timestamp - previous).max(0.0)
     }
@@ -237,9 +239,9 @@ impl App {
     /// Lets the model simulate one frame, `elapsed_ms` after the last, within the time budget.
     fn frame(&mut self, elapsed_ms: f64) -> Update {
         let mut update = self.model.update(Msg::Frame(elapsed_ms));
-        let budget_ms = if self.model.is_replaying() { REPLAY_MS } else { WORK_MS };
+        let budget_ms = if self.model.is_replaying() { REPLAY_BUDGET_MS } else { WORK_BUDGET_MS };
         let deadline = effects::now_ms() + budget_ms;
-        while self.model.work() && effects::now_ms() < deadline {}
+        while self.model.work_slice() && effects::now_ms() < deadline {}
 
         let result = self.model.end_frame();
         update.redraw |= result.redraw;
@@ -249,23 +251,23 @@ impl App {
 
     /// Saves the journal of all runs in browser storage, and tells the model whether that worked.
     /// The crash handler gets a copy, to offer it as a download.
-    fn keep(&mut self, runs: &str) {
+    fn persist_runs(&mut self, runs: &str) {
         let Some(run_storage) = &mut self.storage else { return };
         let is_stored = run_storage.save(runs, storage::unix_ms());
         crash::hold_runs(journal::FILE_NAME, runs, is_stored);
-        crash::reset_count();
+        crash::reset_crash_count();
         self.send.emit(Msg::Saving(SavingMsg::Stored(is_stored)));
     }
 
     /// Carries out an effect on the course's storage, which an embedded lesson leaves alone. While
     /// some work could not be stored, the browser asks before it leaves the page.
-    fn keep_course(&mut self, ctx: &Context<Self>, effect: &Effect) {
+    fn sync_course_storage(&mut self, ctx: &Context<Self>, effect: &Effect) {
         if self.storage.is_none() {
             return;
         }
-        let (shared, tab) = (storage::shared(), storage::tab());
-        let update = self.model.classroom.keep(effect, &shared, &tab, storage::unix_ms());
-        self.perform(ctx, update);
+        let (shared, tab) = (storage::local(), storage::session());
+        let update = self.model.classroom.sync_storage(effect, &shared, &tab, storage::unix_ms());
+        self.perform_effects(ctx, update);
 
         if !self.model.classroom.has_unsaved_work() {
             self.leave_guard = None;
@@ -283,20 +285,20 @@ impl App {
     /// run instead of opening the address again.
     fn mark_address_applied(&self) {
         let Some(run_storage) = &self.storage else { return };
-        run_storage.set_applied(&share::address().request());
+        run_storage.set_applied(&share::address().query_and_fragment());
         // A stored crash count, even of zero, tells the next page that it was reloaded.
-        if crash::count().is_none() {
-            crash::reset_count();
+        if crash::crash_count().is_none() {
+            crash::reset_crash_count();
         }
     }
 
     /// Schedules the next `Msg::Frame` if the model needs one: as an animation frame, or with a
     /// timer if the model allows the page to sleep until then.
-    fn ask_for_frame(&mut self, ctx: &Context<Self>) {
+    fn request_frame(&mut self, ctx: &Context<Self>) {
         self.update_busy_mark();
         if !self.model.wants_frames() || self.model.is_suspended() {
             self.frame = None;
-            self.doze = None;
+            self.idle_timeout = None;
             self.last_frame = None;
             return;
         }
@@ -306,20 +308,21 @@ impl App {
 
         let link = ctx.link().clone();
         let send_frame = move |timestamp| link.send_message(Msg::Frame(timestamp));
-        if let (Some(delay_ms), Some(last_frame)) = (self.model.doze_ms(), self.last_frame) {
-            if self.doze.is_some() {
+        if let (Some(delay_ms), Some(last_frame)) = (self.model.idle_delay_ms(), self.last_frame) {
+            if self.idle_timeout.is_some() {
                 return;
             }
             // A hidden page gets no timer and no animation frames, so its clock stands still.
-            if !effects::is_hidden() {
+            if !effects::is_tab_hidden() {
                 let remaining_ms = (last_frame + delay_ms - effects::now_ms()).max(0.0) as u32;
-                self.doze = Some(Timeout::new(remaining_ms, move || send_frame(effects::now_ms())));
+                self.idle_timeout =
+                    Some(Timeout::new(remaining_ms, move || send_frame(effects::now_ms())));
                 return;
             }
         }
 
         // The time asleep must not count for a movement that has just begun.
-        if self.doze.take().is_some() {
+        if self.idle_timeout.take().is_some() {
             self.last_frame = Some(effects::now_ms());
         }
         self.frame = Some(effects::next_frame(send_frame));
@@ -330,13 +333,13 @@ impl App {
         if self.model.is_at_rest() || self.model.is_suspended() {
             self.busy = None;
         } else if self.busy.is_none() {
-            self.busy = Some(Busy::begin());
+            self.busy = Some(BusyGuard::begin());
         }
     }
 
     /// Hands the console's pending `--jq` filters to jq. Each result comes back as a message.
     fn start_jq_filters(&mut self) {
-        for (json, filter) in self.model.console.take_unfiltered() {
+        for (json, filter) in self.model.console.take_jq_queue() {
             let send = self.send.clone();
             effects::filter_json(json, filter, move |json, filter, text| {
                 send.emit(Msg::Console(ConsoleMsg::Filtered { json, filter, text }));
@@ -345,50 +348,50 @@ impl App {
     }
 
     /// Starts the worker for a task on a run file. Its reports come back as messages.
-    fn start_worker(&self, task: Task, run_file: &str) {
+    fn start_worker(&self, task: WorkerTask, run_file: &str) {
         let start_ms = effects::now_ms();
         let on_reports = self.send.reform(move |batch| match task {
-            Task::Releases => {
-                StripMsg::Reports(batch, (effects::now_ms() - start_ms) as u64).into()
+            WorkerTask::CompareReleases => {
+                ComparisonMsg::Reports(batch, (effects::now_ms() - start_ms) as u64).into()
             }
-            Task::Search => HuntMsg::Reports(batch).into(),
+            WorkerTask::Search => SearchMsg::Reports(batch).into(),
         });
-        effects::exploring::start(task, run_file, move |batch| on_reports.emit(batch));
+        effects::workers::start(task, run_file, move |batch| on_reports.emit(batch));
     }
 
     /// Carries out the effects of an update in the browser, in order. Returns whether the page has
     /// to be redrawn.
-    fn perform(&mut self, ctx: &Context<Self>, update: Update) -> bool {
+    fn perform_effects(&mut self, ctx: &Context<Self>, update: Update) -> bool {
         self.start_jq_filters();
         let mut redraw = update.redraw;
         for effect in update.effects {
             match effect {
-                Effect::Keep(text) => self.keep(&text),
-                Effect::Discard(run) => {
+                Effect::PersistRuns(text) => self.persist_runs(&text),
+                Effect::DiscardRun(run) => {
                     if let Some(run_storage) = &mut self.storage {
                         run_storage.discard(&run);
                     }
                 }
-                Effect::AddressApplied => self.mark_address_applied(),
-                Effect::Then(msg) => ctx.link().send_message(msg),
-                Effect::Focus(id) => self.focus = Some(id),
-                Effect::Later(msg) => self.send_after(0, msg),
-                Effect::After(ms, msg) => self.send_after(ms, msg),
-                Effect::KeepProgress
-                | Effect::KeepOwn
-                | Effect::KeepAnswers
+                Effect::MarkAddressApplied => self.mark_address_applied(),
+                Effect::Send(msg) => ctx.link().send_message(msg),
+                Effect::Focus(id) => self.pending_focus = Some(id),
+                Effect::SendNextTurn(msg) => self.send_after(0, msg),
+                Effect::SendAfter(ms, msg) => self.send_after(ms, msg),
+                Effect::SyncProgress
+                | Effect::SyncOwnLessons
+                | Effect::PersistAnswers
                 | Effect::ReadLearner => {
-                    self.keep_course(ctx, &effect);
+                    self.sync_course_storage(ctx, &effect);
                     redraw = true;
                 }
-                Effect::Preview(address) => editor::preview(&address),
-                Effect::SelectLine(line) => self.line = Some(line),
+                Effect::ShowPreview(address) => editor::show_preview(&address),
+                Effect::SelectLine(line) => self.pending_line = Some(line),
                 Effect::PackLesson { run, title } => {
                     let on_packed = self.send.reform(|html| EditorMsg::Packed(html).into());
-                    editor::pack(&run, &title, move |html| on_packed.emit(html));
+                    editor::pack_lesson(&run, &title, move |html| on_packed.emit(html));
                 }
-                Effect::Explore(task, run_file) => self.start_worker(task, &run_file),
-                Effect::StopExploring(task) => effects::exploring::stop(task),
+                Effect::StartWorker(task, run_file) => self.start_worker(task, &run_file),
+                Effect::StopWorker(task) => effects::workers::stop(task),
                 Effect::FetchLibrary => {
                     let send = self.send.reform(Msg::Library);
                     effects::library::fetch(move |has_arrived| {
@@ -402,26 +405,28 @@ impl App {
                 Effect::FocusPicture => effects::defer(0, screen::focus_picture),
                 Effect::ScrollToPicture => screen::scroll_to_top(),
                 Effect::ScrollTo(id) => screen::scroll_to(id),
-                Effect::TellParent(line) => screen::tell_parent(&line),
+                Effect::PostToParent(line) => screen::post_to_parent(&line),
                 Effect::SetBarHeight(height) => screen::set_bar_height(height),
                 Effect::OpenTab(address) => screen::open_tab(&address),
-                Effect::Remember(..) if self.storage.is_none() => {}
-                Effect::Remember(stored, value) => storage::remember(stored.name(), &value),
+                Effect::PersistValue(..) if self.storage.is_none() => {}
+                Effect::PersistValue(stored, value) => {
+                    storage::save_preference(stored.name(), &value)
+                }
                 Effect::SetLang(lang) => effects::set_lang(lang),
                 Effect::SetTheme(theme) => effects::set_theme(theme),
                 Effect::SetContrast(more) => effects::set_contrast(more),
                 Effect::SetMotion(less) => effects::set_motion(less),
-                Effect::Copy(text) => {
+                Effect::CopyToClipboard(text) => {
                     let send = self.send.clone();
                     let on_copied = move |copied| send.emit(Msg::Share(ShareMsg::Copied(copied)));
-                    share::copy(&text, on_copied);
+                    share::copy_to_clipboard(&text, on_copied);
                 }
                 Effect::SetAddress(address) => {
                     share::set_address(&address);
                     self.mark_address_applied();
                 }
-                Effect::Save { name, kind, text } => share::save(&name, kind, &text),
-                Effect::SavePng { name, svg } => share::save_png(&name, &svg),
+                Effect::Download { name, kind, text } => share::download_text(&name, kind, &text),
+                Effect::DownloadPng { name, svg } => share::download_png(&name, &svg),
                 Effect::ShowDialog(id) => share::show_dialog(id),
                 Effect::CloseDialog(id) => share::close_dialog(id),
                 Effect::CloseSheet => effects::close_sheet(),
@@ -434,7 +439,7 @@ impl App {
 /// Opens a link that is put into the address bar of the open page.
 fn listen_to_fragment(ctx: &Context<App>) -> Option<EventListener> {
     let link = ctx.link().clone();
-    share::on_fragment(move |address| {
+    share::on_fragment_change(move |address| {
         link.send_message(Msg::Address(AddressMsg::Fragment(address)));
     })
 }
@@ -442,7 +447,7 @@ fn listen_to_fragment(ctx: &Context<App>) -> Option<EventListener> {
 /// The browser's Back button may show a page as it was left, before the progress of a lesson.
 fn listen_to_return(ctx: &Context<App>) -> Option<EventListener> {
     let link = ctx.link().clone();
-    screen::on_return(move || link.send_message(ClassroomMsg::Refresh))
+    screen::on_page_show(move || link.send_message(ClassroomMsg::Refresh))
 }
 
 /// Another tab may change the lessons or the progress that this page shows.
@@ -463,18 +468,18 @@ fn listen_to_keys(ctx: &Context<App>, shortcuts: Shortcuts) -> Option<EventListe
 }
 
 /// Opens the context menu or the palette at the gesture or key for it.
-fn listen_to_gestures(ctx: &Context<App>) -> Option<Gestures> {
+fn listen_to_gestures(ctx: &Context<App>) -> Option<GestureListeners> {
     let link = ctx.link().clone();
     effects::on_gesture(move |gesture| {
         link.send_message::<Msg>(match gesture {
-            Gesture::On(entity, point) => MenuMsg::Open(Some(entity), Some(point)).into(),
-            Gesture::MenuKey => MenuMsg::OpenHeld.into(),
+            Gesture::ContextMenu(entity, point) => MenuMsg::Open(Some(entity), Some(point)).into(),
+            Gesture::MenuKey => MenuMsg::OpenForSelection.into(),
             Gesture::Palette => PaletteMsg::Toggle.into(),
         });
     })
 }
 
 /// The line that was typed, as a message.
-pub(crate) fn typed(line: String) -> Msg {
+pub(crate) fn console_input_msg(line: String) -> Msg {
     Msg::Console(ConsoleMsg::Input(line))
 }

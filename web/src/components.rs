@@ -7,8 +7,8 @@
 
 #![allow(clippy::wildcard_enum_match_arm, reason = "these matches only decide what is drawn")]
 
-mod above;
-mod beliefs;
+mod overlays;
+mod members_by_source;
 mod build;
 mod classroom;
 mod console;
@@ -18,12 +18,12 @@ mod exercise;
 mod filter;
 mod guide;
 mod header;
-mod heat;
-mod heat_signs;
-mod inspect;
+mod heatmap;
+mod heatmap_symbols;
+mod inspector_blocks;
 mod instruments;
 mod just_happened;
-mod knobs;
+mod behaviors;
 mod lab_history;
 pub(crate) mod live_picture;
 mod log;
@@ -37,31 +37,31 @@ mod region_table;
 mod settings;
 mod share;
 mod sheet;
-mod side;
+mod inspectors;
 mod steps;
-mod term;
+mod glossary;
 mod time_bar;
-mod time_line;
+mod timeline;
 mod time_tools;
-mod time_marks;
-mod hunt;
-mod strip;
+mod timeline_buttons;
+mod difference_search;
+mod release_comparison;
 mod tour;
 mod why;
-mod world;
+mod cluster;
 
 use yew::{Callback, Html, KeyboardEvent, html};
 
 use crate::model::Msg;
 
 /// A callback that ignores its event and sends `msg`.
-fn sends<E>(send: &Callback<Msg>, msg: Msg) -> Callback<E> {
+fn send_on_event<E>(send: &Callback<Msg>, msg: Msg) -> Callback<E> {
     let send = send.clone();
     Callback::from(move |_| send.emit(msg.clone()))
 }
 
 /// A callback that converts its event with `to_msg`, and sends the message if there is one.
-fn when<E: 'static>(
+fn send_if_some<E: 'static>(
     send: &Callback<Msg>,
     to_msg: impl Fn(E) -> Option<Msg> + 'static,
 ) -> Callback<E> {
@@ -74,7 +74,7 @@ fn when<E: 'static>(
 }
 
 /// Renders `text`, with each part between backquotes as a `<code>` element.
-fn with_code(text: &str) -> Html {
+fn with_inline_code(text: &str) -> Html {
     let part = |(index, part): (usize, &str)| match index % 2 {
         0 => html! { part },
         _ => html! { <code>{ part }</code> },
@@ -83,6 +83,6 @@ fn with_code(text: &str) -> Html {
 }
 
 /// Whether Ctrl, Meta or Alt is held, so that the key press should be left to the browser.
-fn is_for_browser(event: &KeyboardEvent) -> bool {
+fn has_browser_modifier(event: &KeyboardEvent) -> bool {
     event.ctrl_key() || event.meta_key() || event.alt_key()
 }

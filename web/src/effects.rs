@@ -1,7 +1,7 @@
 //! The page's calls to the browser. The model decides what happens, and these functions do it.
 //!
 //! This file has the small, general calls: document attributes, timers, keys, focus and scrolling.
-//! Each submodule wraps one subject, such as `storage` or `animation`. Start at `App::perform`,
+//! Each submodule wraps one subject, such as `storage` or `animation`. Start at `App::perform_effects`,
 //! which maps each `Effect` to its call. The *sheet* is the modal dialog over the page.
 
 use gloo::events::EventListener;
@@ -17,27 +17,28 @@ use web_sys::{
 pub(crate) mod animation;
 pub(crate) mod crash;
 pub(crate) mod editor;
-pub(crate) mod exploring;
+pub(crate) mod workers;
 pub(crate) mod history;
 pub(crate) mod library;
 mod overlays;
-pub(crate) mod rest;
+pub(crate) mod busy;
 pub(crate) mod share;
 pub(crate) mod storage;
 pub(crate) mod screen;
 
 pub(crate) use overlays::{
-    Focus, Gesture, Gestures, has_command_key, on_gesture, place, reveal, select_part,
+    Gesture, GestureListeners, SavedFocus, has_command_key, on_gesture, position_popup,
+    scroll_into_view, select_range,
 };
 
 use crate::model::Theme;
 use crate::model::keys::Keystroke;
 
-pub(crate) fn element(id: &str) -> Option<Element> {
-    gloo_document()?.get_element_by_id(id)
+pub(crate) fn element_by_id(id: &str) -> Option<Element> {
+    document()?.get_element_by_id(id)
 }
 
-fn gloo_document() -> Option<web_sys::Document> {
+fn document() -> Option<web_sys::Document> {
     web_sys::window()?.document()
 }
 
@@ -45,11 +46,11 @@ fn gloo_document() -> Option<web_sys::Document> {
 extern "C" {
     /// Returns a promise of jq's output for `json` and `filter`. Defined by `jq-runner.js`.
     #[wasm_bindgen(js_name = filterJson)]
-    fn promise_filtered(json: &str, filter: &str) -> js_sys::Object;
+    fn run_jq(json: &str, filter: &str) -> js_sys::Object;
 }
 
 /// The text that is being pasted.
-pub(crate) fn pasted(event: &Event) -> Option<String> {
+pub(crate) fn pasted_text(event: &Event) -> Option<String> {
     let event: &web_sys::ClipboardEvent = event.dyn_ref()?;
     event.clipboard_data()?.get_data("text").ok()
 }
@@ -61,7 +62,7 @@ pub(crate) fn filter_json(
     filter: String,
     callback: impl FnOnce(String, String, Option<String>) + 'static,
 ) {
-    let promise = promise_filtered(&json, &filter);
+    let promise = run_jq(&json, &filter);
     when_settled(&promise, move |text| callback(json, filter, text.as_string()));
 }
 
@@ -77,40 +78,40 @@ fn when_settled(promise: &js_sys::Object, callback: impl FnOnce(JsValue) + 'stat
 
 /// Sets the language of the document.
 pub(crate) fn set_lang(lang: Lang) {
-    set_on_document("lang", lang.tag());
+    set_root_attribute("lang", lang.tag());
 }
 
 /// Sets the title of the document.
 pub(crate) fn set_title(title: &str) {
-    if let Some(document) = gloo_document().filter(|document| document.title() != title) {
+    if let Some(document) = document().filter(|document| document.title() != title) {
         document.set_title(title);
     }
 }
 
 /// Sets the colours of the document.
 pub(crate) fn set_theme(theme: Theme) {
-    set_on_document("data-theme", theme.name());
+    set_root_attribute("data-theme", theme.name());
 }
 
 /// Turns high contrast on if the page's setting (`more`) or the system asks for it.
 pub(crate) fn set_contrast(more: bool) {
-    let more = more || system_asks("(prefers-contrast: more)");
-    set_on_document("data-contrast", if more { "more" } else { "auto" });
+    let more = more || matches_media_query("(prefers-contrast: more)");
+    set_root_attribute("data-contrast", if more { "more" } else { "auto" });
 }
 
 /// Reduces motion if the page's setting (`less`) or the system asks for it.
 pub(crate) fn set_motion(less: bool) {
-    let less = less || system_asks("(prefers-reduced-motion: reduce)");
-    set_on_document("data-motion", if less { "less" } else { "auto" });
+    let less = less || matches_media_query("(prefers-reduced-motion: reduce)");
+    set_root_attribute("data-motion", if less { "less" } else { "auto" });
 }
 
-fn system_asks(query: &str) -> bool {
+fn matches_media_query(query: &str) -> bool {
     let media = web_sys::window().and_then(|window| window.match_media(query).ok()).flatten();
     media.is_some_and(|media| media.matches())
 }
 
-fn set_on_document(attribute: &str, value: &str) {
-    if let Some(root) = gloo_document().and_then(|document| document.document_element()) {
+fn set_root_attribute(attribute: &str, value: &str) {
+    if let Some(root) = document().and_then(|document| document.document_element()) {
         let _ = root.set_attribute(attribute, value);
     }
 }
@@ -126,13 +127,13 @@ pub(crate) fn next_frame(callback: impl FnOnce(f64) + 'static) -> AnimationFrame
 }
 
 /// Whether the page is in a tab or window that is not shown.
-pub(crate) fn is_hidden() -> bool {
-    gloo_document().is_some_and(|document| document.hidden())
+pub(crate) fn is_tab_hidden() -> bool {
+    document().is_some_and(|document| document.hidden())
 }
 
 /// Calls back after `ms` milliseconds. The page counts as busy until then (see `rest`).
 pub(crate) fn defer(ms: u32, callback: impl FnOnce() + 'static) {
-    let busy = rest::Busy::begin();
+    let busy = busy::BusyGuard::begin();
     let timeout = Timeout::new(ms, move || {
         callback();
         drop(busy);
@@ -145,7 +146,7 @@ pub(crate) fn defer(ms: u32, callback: impl FnOnce() + 'static) {
 pub(crate) fn on_key(
     mut callback: impl FnMut(Keystroke) -> bool + 'static,
 ) -> Option<EventListener> {
-    let document = gloo_document()?;
+    let document = document()?;
     let options = gloo::events::EventListenerOptions::enable_prevent_default();
     let listener = EventListener::new_with_options(&document, "keydown", options, move |event| {
         let Some(event) = event.dyn_ref::<web_sys::KeyboardEvent>() else { return };
@@ -154,10 +155,10 @@ pub(crate) fn on_key(
         let with_shift = event.shift_key();
 
         // Escape first closes open panels. The browser closes a popover, wherever the focus is.
-        if key == "Escape" && (fold_up() || document_has(":popover-open")) {
+        if key == "Escape" && (close_open_details() || document_has(":popover-open")) {
             return;
         }
-        if event.alt_key() || event.default_prevented() || has_own_meaning(event, &key) {
+        if event.alt_key() || event.default_prevented() || is_key_used_by_target(event, &key) {
             return;
         }
 
@@ -170,15 +171,15 @@ pub(crate) fn on_key(
 }
 
 fn document_has(selector: &str) -> bool {
-    let Some(document) = gloo_document() else { return false };
+    let Some(document) = document() else { return false };
     matches!(document.query_selector(selector), Ok(Some(_)))
 }
 
 /// Closes the `<details>` panels that are open over or beside the page, and returns whether there
 /// were any. If the focus was inside a panel, it moves to that panel's summary.
-fn fold_up() -> bool {
+fn close_open_details() -> bool {
     let selector = "details:is(.knobs, .layers, .ran, .turn .to-try)[open]";
-    let first_open = || gloo_document()?.query_selector(selector).ok()?;
+    let first_open = || document()?.query_selector(selector).ok()?;
     let was_open = first_open().is_some();
     while let Some(details) = first_open() {
         let had_focus = details.matches(":focus-within").unwrap_or(false);
@@ -191,7 +192,7 @@ fn fold_up() -> bool {
 }
 
 /// Whether the focused element uses this key itself, so that it must not act as a shortcut.
-fn has_own_meaning(event: &Event, key: &str) -> bool {
+fn is_key_used_by_target(event: &Event, key: &str) -> bool {
     let Some(target) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) else {
         return false;
     };
@@ -208,13 +209,13 @@ fn has_own_meaning(event: &Event, key: &str) -> bool {
         "svg" => false,
         _ => {
             let scrolls = key == " " || key.starts_with("Arrow") || key.starts_with("Page");
-            (scrolls || matches!(key, "Home" | "End")) && is_scrolled(&target)
+            (scrolls || matches!(key, "Home" | "End")) && is_keyboard_scrollable(&target)
         }
     }
 }
 
 /// Whether an element overflows and is focusable, so that the keyboard scrolls it.
-fn is_scrolled(element: &Element) -> bool {
+fn is_keyboard_scrollable(element: &Element) -> bool {
     let overflows = element.client_height() < element.scroll_height()
         || element.client_width() < element.scroll_width();
     overflows && element.get_attribute("tabindex").as_deref() == Some("0")
@@ -223,31 +224,31 @@ fn is_scrolled(element: &Element) -> bool {
 /// Shows the sheet as a modal dialog, if it is rendered and not open yet. The focused element gets
 /// the focus back when the sheet closes.
 pub(crate) fn show_sheet() {
-    if let Some(dialog) = sheet().filter(|dialog| !dialog.open()) {
+    if let Some(dialog) = sheet_dialog().filter(|dialog| !dialog.open()) {
         let _ = dialog.show_modal();
     }
 }
 
 /// Closes the sheet.
 pub(crate) fn close_sheet() {
-    if let Some(dialog) = sheet() {
+    if let Some(dialog) = sheet_dialog() {
         dialog.close();
     }
 }
 
-fn sheet() -> Option<HtmlDialogElement> {
-    element("keys-sheet")?.dyn_into().ok()
+fn sheet_dialog() -> Option<HtmlDialogElement> {
+    element_by_id("keys-sheet")?.dyn_into().ok()
 }
 
 /// The pointer's position in pixels from the upper left corner of the element `id`.
-pub(crate) fn point_in(event: &MouseEvent, id: &str) -> Option<(f64, f64)> {
-    let area = element(id)?.get_bounding_client_rect();
+pub(crate) fn pointer_position_in(event: &MouseEvent, id: &str) -> Option<(f64, f64)> {
+    let area = element_by_id(id)?.get_bounding_client_rect();
     let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
     Some((x - area.left(), y - area.top()))
 }
 
 /// The value of the `<input>` or `<select>` that fired `event`. Empty for any other target.
-pub(crate) fn value_of(event: &Event) -> String {
+pub(crate) fn target_value(event: &Event) -> String {
     let Some(target) = event.target() else {
         return String::new();
     };
@@ -260,13 +261,13 @@ pub(crate) fn value_of(event: &Event) -> String {
 }
 
 /// Whether the `<details>` element that fired this toggle event is now open.
-pub(crate) fn is_unfolded(event: &Event) -> bool {
+pub(crate) fn is_details_open(event: &Event) -> bool {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     target.is_some_and(|target| target.has_attribute("open"))
 }
 
 /// Takes the focus from the field in which a key was pressed.
-pub(crate) fn blur(event: &web_sys::KeyboardEvent) {
+pub(crate) fn blur_target(event: &web_sys::KeyboardEvent) {
     let field = event.target().and_then(|target| target.dyn_into::<HtmlElement>().ok());
     if let Some(field) = field {
         let _ = field.blur();
@@ -277,11 +278,11 @@ pub(crate) fn blur(event: &web_sys::KeyboardEvent) {
 /// the screen, so that the focus is never lost.
 pub(crate) fn focus(id: &str) {
     for id in [id, "sheet", "screen"] {
-        let Some(element) = element(id) else { continue };
+        let Some(element) = element_by_id(id) else { continue };
         if let Some(element) = element.dyn_ref::<HtmlElement>() {
             let _ = element.focus();
         }
-        let active = gloo_document().and_then(|document| document.active_element());
+        let active = document().and_then(|document| document.active_element());
         if active.is_some_and(|active| active == element) {
             return;
         }
@@ -290,7 +291,7 @@ pub(crate) fn focus(id: &str) {
 
 /// Scrolls the element `id` until `child` is at its top. The rest of the page does not move.
 pub(crate) fn scroll_to_child(id: &str, child: &str) {
-    if let (Some(element), Some(child)) = (element(id), element(child)) {
+    if let (Some(element), Some(child)) = (element_by_id(id), element_by_id(child)) {
         let offset =
             child.get_bounding_client_rect().top() - element.get_bounding_client_rect().top();
         element.scroll_by_with_x_and_y(0.0, offset);
@@ -299,7 +300,7 @@ pub(crate) fn scroll_to_child(id: &str, child: &str) {
 
 /// Scrolls an element to its end.
 pub(crate) fn scroll_to_end(id: &str) {
-    if let Some(element) = element(id) {
+    if let Some(element) = element_by_id(id) {
         element.set_scroll_top(element.scroll_height());
     }
 }

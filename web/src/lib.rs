@@ -29,5 +29,5 @@ pub fn provide_library(packed: String) {
 /// Runs a task of `explore-worker.js` on a run file, and posts its reports to the page.
 #[wasm_bindgen]
 pub fn explore(task: &str, run: &str) {
-    effects::exploring::work(task, run);
+    effects::workers::run_task(task, run);
 }

@@ -10,20 +10,20 @@
 
 mod activity;
 pub(crate) mod advice;
-pub(crate) mod build;
+pub(crate) mod build_forms;
 pub(crate) mod classroom;
 pub(crate) mod clock;
 pub(crate) mod console;
 pub(crate) mod exercise;
 pub(crate) mod file;
-pub(crate) mod exploring;
-pub(crate) mod graph;
-pub(crate) mod hunt;
-pub(crate) mod strip;
+pub(crate) mod workers;
+pub(crate) mod filter_and_zoom;
+pub(crate) mod difference_search;
+pub(crate) mod release_comparison;
 pub(crate) mod guide;
 mod hand_in;
 pub(crate) mod history;
-pub(crate) mod inspect;
+pub(crate) mod side_panel;
 pub(crate) mod overlays;
 pub(crate) mod journal;
 pub(crate) mod library;
@@ -43,11 +43,11 @@ pub(crate) mod share;
 pub(crate) mod sheet;
 pub(crate) mod storage;
 pub(crate) mod side_texts;
-pub(crate) mod stage;
+pub(crate) mod story_frame;
 pub(crate) mod tour;
 mod update;
 pub(crate) mod viewing;
-mod worlds;
+mod clusters;
 
 use sim::sorted::SortedSet;
 use std::rc::Rc;
@@ -56,43 +56,43 @@ use scenario::{Query, Request, RunInput, RunLimit, Text};
 use sim::{Millis, RegionId, Release};
 use view::EntityRef;
 use view::Lang;
-use view::guide::Allowed;
+use view::guide::AllowedActions;
 use view::state::cluster_view::ClusterView;
 use view::state::timeline::Frame;
-use view::words::knob::Knob;
+use view::words::behavior::ReleaseBehavior;
 
-use advice::Advice;
-use build::{Build, BuildMsg};
+use advice::AdviceQueue;
+use build_forms::{BuildForms, BuildMsg};
 use classroom::Classroom;
 pub(crate) use classroom::ClassroomMsg;
+pub(crate) use clusters::ClusterMsg;
 pub(crate) use console::{Console, ConsoleMsg};
-use exercise::{Exercise, ExerciseMsg};
-pub(crate) use graph::{Graph, GraphMsg};
+use exercise::{ExerciseMsg, ExerciseState};
+pub(crate) use filter_and_zoom::{FilterAndZoom, FilterMsg};
 use guide::{Guide, GuideMsg};
-use history::Past;
+use history::PastReplay;
 pub(crate) use history::{BookmarkMsg, BranchMsg};
-use inspect::{Side, SideMsg};
 pub(crate) use overlays::{OverlayMsg, Overlays};
-use pictures::Pictures;
+use pictures::PictureAnimator;
 use playback::Playback;
-use refresh::Stale;
+use refresh::StaleParts;
 pub(crate) use runs::Runs;
-use saving::Saving;
 pub(crate) use saving::SavingMsg;
+use saving::SavingStatus;
 use screen::Screen;
-pub(crate) use screen::{Mode, ScreenMsg};
+pub(crate) use screen::{LayoutMode, ScreenMsg};
 #[cfg(test)]
-use session::OnReady;
+use session::AfterReplay;
 use session::Session;
-pub(crate) use settings::Remembered;
 pub(crate) use settings::Settings;
-pub(crate) use share::{AddressMsg, Share, ShareMsg};
-pub(crate) use sheet::Sheet;
+pub(crate) use settings::StoredValue;
+pub(crate) use share::{AddressMsg, ShareDialog, ShareMsg};
+pub(crate) use sheet::SheetKind;
+use side_panel::{SidePanel, SidePanelMsg};
 use side_texts::SideTexts;
 use tour::{Tour, TourMsg};
-use update::Submission;
-use viewing::{ViewMsg, Viewing};
-pub(crate) use worlds::WorldMsg;
+use update::InputSubmission;
+use viewing::{SceneChooser, ViewMsg};
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Msg {
@@ -102,43 +102,43 @@ pub(crate) enum Msg {
     /// Use the speed at this index of [`clock::SPEEDS`].
     SetSpeed(usize),
     /// Speed quiet stretches up, or stop doing so.
-    ToggleSkip,
-    Seek(Seek),
+    ToggleQuietSpeedUp,
+    Seek(SeekTarget),
     /// Play the scenario's step at this index, or else the next one.
-    Step(Option<usize>),
+    PlayStep(Option<usize>),
     PlayAll,
     Restart,
     Exercise(ExerciseMsg),
     /// Open the library's scenario with this ID.
-    Open(String),
+    OpenScenario(String),
     /// Give the cluster at this index another release.
     SetRelease(usize, Release),
     /// In the cluster at this index, set a behavior to its value at that index.
-    SetKnob(usize, Knob, usize),
-    World(WorldMsg),
+    SetBehavior(usize, ReleaseBehavior, usize),
+    Clusters(ClusterMsg),
     Branch(BranchMsg),
     Bookmark(BookmarkMsg),
     /// Choose the unit by which the step buttons move.
-    Unit(Unit),
+    SetStepUnit(StepUnit),
     /// Open this sheet, or close the open one.
-    Sheet(Option<Sheet>),
+    Sheet(Option<SheetKind>),
     Build(BuildMsg),
     Console(ConsoleMsg),
     Overlays(OverlayMsg),
     /// Perform an input that has been saved in browser storage.
-    CarryOut(RunInput),
+    PerformSaved(RunInput),
     /// Select an entity, or deselect.
     Select(Option<EntityRef>),
     /// The mouse is over this entity, or over none.
     Hover(Option<EntityRef>),
-    Graph(GraphMsg),
-    Prefer(Preference),
-    Side(SideMsg),
+    Filter(FilterMsg),
+    SetPreference(Preference),
+    SidePanel(SidePanelMsg),
     Screen(ScreenMsg),
     View(ViewMsg),
     Tour(TourMsg),
-    Strip(strip::StripMsg),
-    Hunt(hunt::HuntMsg),
+    Comparison(release_comparison::ComparisonMsg),
+    Search(difference_search::SearchMsg),
     Address(AddressMsg),
     Share(ShareMsg),
     Saving(SavingMsg),
@@ -161,11 +161,11 @@ macro_rules! into_msg {
 
 into_msg! {
     classroom::ClassroomMsg => Msg::Classroom,
-    hunt::HuntMsg => Msg::Hunt,
+    difference_search::SearchMsg => Msg::Search,
     menu::MenuMsg => OverlayMsg::Menu,
     palette::PaletteMsg => OverlayMsg::Palette,
     screen::ScreenMsg => Msg::Screen,
-    strip::StripMsg => Msg::Strip,
+    release_comparison::ComparisonMsg => Msg::Comparison,
     tour::TourMsg => Msg::Tour,
     viewing::ViewMsg => Msg::View,
     classroom::drill::DrillMsg => ClassroomMsg::Drill,
@@ -178,26 +178,26 @@ into_msg! {
 
 /// A destination on the timeline.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Seek {
+pub(crate) enum SeekTarget {
     /// A position of the timeline's slider.
-    Place(u64),
+    SliderPosition(u64),
     Moment(Millis),
     /// The newest moment.
-    Now,
+    Newest,
     /// One unit away from the shown moment.
-    Go(Unit, Way),
+    Step(StepUnit, TimeDirection),
     /// The moment at which the clusters begin to differ.
     Divergence,
 }
 
 /// The size of a step on the timeline.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Unit {
+pub(crate) enum StepUnit {
     /// To where something notable happened.
     #[default]
     Event,
     /// By a second.
-    Tick,
+    Second,
     Command,
     /// To where something failed.
     Failure,
@@ -206,17 +206,23 @@ pub(crate) enum Unit {
     Bookmark,
 }
 
-impl Unit {
+impl StepUnit {
     /// All of them, in the order of the list.
-    pub(crate) const ALL: [Unit; 6] =
-        [Unit::Event, Unit::Tick, Unit::Command, Unit::Failure, Unit::Divergence, Unit::Bookmark];
+    pub(crate) const ALL: [StepUnit; 6] = [
+        StepUnit::Event,
+        StepUnit::Second,
+        StepUnit::Command,
+        StepUnit::Failure,
+        StepUnit::Divergence,
+        StepUnit::Bookmark,
+    ];
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Way {
+pub(crate) enum TimeDirection {
     Back,
     /// Towards the newest moment, and beyond it.
-    Forth,
+    Forward,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -224,11 +230,11 @@ pub(crate) enum Preference {
     Lang(Lang),
     Theme(Theme),
     /// Whether to use more contrast, whatever the system's setting is.
-    Contrast(bool),
+    MoreContrast(bool),
     /// Whether to use less motion, whatever the system's setting is.
-    Motion(bool),
-    Log(LogFilter),
-    View(ViewForm),
+    LessMotion(bool),
+    LogFilter(LogFilter),
+    RegionDisplay(RegionDisplay),
     /// Whether single-character keyboard shortcuts are enabled.
     Shortcuts(bool),
 }
@@ -246,45 +252,45 @@ pub(crate) enum Theme {
 pub(crate) enum LogFilter {
     /// Warnings and errors.
     #[default]
-    Trouble,
+    WarningsAndErrors,
     All,
 }
 
 /// How the lab shows the Regions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum ViewForm {
+pub(crate) enum RegionDisplay {
     #[default]
     Picture,
     /// A heatmap whose cells stand for several Regions each.
-    Heat,
+    Heatmap,
     Table,
 }
 
-/// Something that the browser has to do. `App::perform` carries it out.
+/// Something that the browser has to do. `App::perform_effects` carries it out.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Effect {
     /// Save this journal of all runs in browser storage, so that they survive a crash.
-    Keep(String),
+    PersistRuns(String),
     /// Remove a run from browser storage.
-    Discard(journal::Section),
+    DiscardRun(journal::JournalSection),
     /// Note that a reload must not open the current address again.
-    AddressApplied,
+    MarkAddressApplied,
     /// Send this message to the model, after the effects before it.
-    Then(Msg),
+    Send(Msg),
     /// Send this message in a new turn of the event loop, after all earlier messages' effects.
-    Later(Msg),
+    SendNextTurn(Msg),
     /// Send this message after so many milliseconds.
-    After(u32, Msg),
+    SendAfter(u32, Msg),
     /// Store the changes to the learners' progress, and read those of other tabs.
-    KeepProgress,
+    SyncProgress,
     /// Store the changes to own lessons and courses, and read those of other tabs.
-    KeepOwn,
+    SyncOwnLessons,
     /// Store the answers that the trainer has collected, for a reload.
-    KeepAnswers,
+    PersistAnswers,
     /// Continue as the learner who was last selected in any tab.
     ReadLearner,
     /// Show this address in the frame of the editor's preview.
-    Preview(String),
+    ShowPreview(String),
     /// Select this line of the editor's text, once it is drawn.
     SelectLine(usize),
     /// Make the single HTML file of a lesson.
@@ -294,8 +300,8 @@ pub(crate) enum Effect {
         title: String,
     },
     /// Start workers for a task on this run file, in place of those that have the task now.
-    Explore(exploring::Task, String),
-    StopExploring(exploring::Task),
+    StartWorker(workers::WorkerTask, String),
+    StopWorker(workers::WorkerTask),
     FetchLibrary,
     FocusPicture,
     /// Scroll to the picture, which is at the top of a lesson's page.
@@ -303,12 +309,12 @@ pub(crate) enum Effect {
     /// Scroll to the element of this ID, and give it the focus.
     ScrollTo(&'static str),
     /// Post a line to the page that embeds this frame.
-    TellParent(String),
+    PostToParent(String),
     /// Keep this many pixels below the scene for the controls, as the story around the frame does.
     SetBarHeight(u32),
     OpenTab(String),
     /// Save a value in browser storage for the next visit.
-    Remember(Remembered, String),
+    PersistValue(StoredValue, String),
     /// Give the focus to the element of this id, once it is drawn.
     Focus(String),
     SetLang(Lang),
@@ -318,17 +324,17 @@ pub(crate) enum Effect {
     /// Set whether things move less than the system asks for.
     SetMotion(bool),
     /// Copy this text to the clipboard, and report whether that worked.
-    Copy(String),
+    CopyToClipboard(String),
     SetAddress(String),
     /// Offer a text as a download.
-    Save {
+    Download {
         name: String,
         /// The media type.
         kind: &'static str,
         text: String,
     },
     /// Offer an SVG picture as a PNG download.
-    SavePng {
+    DownloadPng {
         name: String,
         svg: String,
     },
@@ -364,66 +370,66 @@ pub(crate) struct Model {
     /// The messages that wait for the library's download; `None` once it has arrived.
     pub(crate) awaiting_library: Option<Vec<Msg>>,
     pub(crate) runs: Runs,
-    past: Past,
+    past_replay: PastReplay,
     pub(crate) guide: Guide,
     pub(crate) playback: Playback,
     pub(crate) settings: Settings,
     pub(crate) selected: Option<EntityRef>,
     pub(crate) hovered: Option<EntityRef>,
     pub(crate) console: Console,
-    advice: Advice,
+    advice: AdviceQueue,
     pub(crate) overlays: Overlays,
     pub(crate) lang: Lang,
-    pub(crate) graph: Graph,
-    pub(crate) mode: Mode,
+    pub(crate) filter: FilterAndZoom,
+    pub(crate) mode: LayoutMode,
     /// The actions that the author of an embedded cluster offers.
-    pub(crate) allowed: Allowed,
+    pub(crate) allowed_actions: AllowedActions,
     pub(crate) screen: Screen,
-    pub(crate) viewing: Viewing,
+    pub(crate) viewing: SceneChooser,
     pub(crate) tour: Tour,
-    pub(crate) strip: strip::Strip,
+    pub(crate) comparison: release_comparison::ReleaseComparison,
     /// The search for a difference, while its dialog is open.
-    pub(crate) hunt: Option<hunt::Hunt>,
+    pub(crate) search: Option<difference_search::DifferenceSearch>,
     /// The number of searches that were started.
-    hunts: u32,
-    pub(crate) pictures: Pictures,
-    pub(crate) sheet: Option<Sheet>,
-    pub(crate) build: Build,
-    pub(crate) exercise: Exercise,
+    search_count: u32,
+    pub(crate) pictures: PictureAnimator,
+    pub(crate) sheet: Option<SheetKind>,
+    pub(crate) build_forms: BuildForms,
+    pub(crate) exercise: ExerciseState,
     pub(crate) classroom: Classroom,
     pub(crate) notice: Option<Notice>,
-    pub(crate) share: Share,
-    pub(crate) saving: Saving,
+    pub(crate) share: ShareDialog,
+    pub(crate) saving: SavingStatus,
     /// The views of all clusters at the shown moment.
     pub(crate) frame: Rc<Frame>,
     pub(crate) side_texts: SideTexts,
-    pub(crate) side: Side,
+    pub(crate) side_panel: SidePanel,
     /// The Regions in which some cluster differs from the first.
-    pub(crate) differing: Rc<SortedSet<RegionId>>,
-    stale: Stale,
+    pub(crate) differing_regions: Rc<SortedSet<RegionId>>,
+    stale: StaleParts,
 }
 
 /// A message in the banner above the picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Notice {
     /// The page crashed, and the last run was restored without its last input.
-    Restored,
+    RestoredAfterCrash,
     /// The page was reloaded or left, and continues the last run.
     Continued,
     /// Another scenario was opened. The visitor can go back to the run with this number.
-    Suspended(u32),
+    OtherRunSaved(u32),
     /// The tab's last run is a drill, which the lab opens only on request.
-    DrillKept,
+    DrillSaved,
     /// A cluster was removed. The run with this number still has it.
-    Removed(u32),
+    ClusterRemoved(u32),
     /// The page crashed while it opened a run, which was not opened again.
-    Skipped,
+    SkippedAfterCrash,
     /// The clock has stopped, because nothing new has happened for a long time.
-    Quiet,
+    PausedWhileQuiet,
     /// The run cannot go on.
     Limit(RunLimit),
     /// The exercise is suspended, because the first cluster no longer has this release.
-    ExerciseNeeds(Release),
+    ExerciseNeedsRelease(Release),
     JqMissing,
     LibraryMissing,
 }
@@ -434,72 +440,82 @@ impl Notice {
     fn ends_with_next_input(self) -> bool {
         matches!(
             self,
-            Notice::Suspended(_) | Notice::DrillKept | Notice::Removed(_) | Notice::Quiet
+            Notice::OtherRunSaved(_)
+                | Notice::DrillSaved
+                | Notice::ClusterRemoved(_)
+                | Notice::PausedWhileQuiet
         )
     }
 }
 
 /// How the page that stored the runs has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Ended {
+pub(crate) enum PreviousExit {
     /// The page was left, or loaded again.
     Left,
     /// The page crashed, so many times in a row.
     Crashed(u32),
     /// Its tab was closed: this is a new one.
-    Closed,
+    TabClosed,
 }
 
 impl Model {
     /// A page that shows the beginning of a scenario in these releases.
     #[cfg(test)]
     pub(crate) fn new(scenario: scenario::Scenario, releases: &[Release]) -> Model {
-        let mut saved = scenario::Saved::opening(scenario);
-        saved.record.worlds = releases.iter().copied().map(ClusterConfig::from_release).collect();
-        Model::with(Session::open(Rc::new(saved.scenario), saved.record, OnReady::default()))
+        let mut saved = scenario::SavedRun::at_start(scenario);
+        saved.record.clusters =
+            releases.iter().copied().map(scenario::ClusterConfig::from_release).collect();
+        Model::from_session(Session::open(
+            Rc::new(saved.scenario),
+            saved.record,
+            AfterReplay::default(),
+        ))
     }
 
-    pub(crate) fn with(session: Session) -> Model {
+    pub(crate) fn from_session(session: Session) -> Model {
         let runs = Runs::new(session);
-        let frame = runs.shown.timeline().newest().expect("its beginning is recorded").clone();
+        let frame = runs.current.timeline().newest().expect("its beginning is recorded").clone();
         let mut model = Model {
-            incidents: scenario::library::titles().chain(scenario::library::clusters()).collect(),
+            incidents: scenario::library::incident_titles()
+                .chain(scenario::library::cluster_titles())
+                .collect(),
             awaiting_library: None,
             runs,
-            past: Past::default(),
+            past_replay: PastReplay::default(),
             playback: Playback::default(),
             settings: Settings::default(),
             selected: None,
             hovered: None,
             console: Console::default(),
-            advice: Advice::default(),
+            advice: AdviceQueue::default(),
             overlays: Overlays::default(),
             lang: Lang::default(),
-            graph: Graph::default(),
-            mode: Mode::default(),
-            allowed: Allowed::default(),
+            filter: FilterAndZoom::default(),
+            mode: LayoutMode::default(),
+            allowed_actions: AllowedActions::default(),
             screen: Screen::default(),
-            viewing: Viewing::default(),
+            viewing: SceneChooser::default(),
             tour: Tour::default(),
-            strip: strip::Strip::default(),
-            hunt: None,
-            hunts: 0,
-            pictures: Pictures::default(),
+            comparison: release_comparison::ReleaseComparison::default(),
+            search: None,
+            search_count: 0,
+            pictures: PictureAnimator::default(),
             sheet: None,
             guide: Guide::default(),
-            build: Build::default(),
-            exercise: Exercise::default(),
+            build_forms: BuildForms::default(),
+            exercise: ExerciseState::default(),
             classroom: Classroom::default(),
             notice: None,
-            share: Share::default(),
-            saving: Saving::default(),
+            share: ShareDialog::default(),
+            saving: SavingStatus::default(),
             frame,
             side_texts: SideTexts::default(),
-            side: Side::default(),
-            differing: Rc::default(),
-            stale: Stale::default(),
+            side_panel: SidePanel::default(),
+            differing_regions: Rc::default(),
+            stale: StaleParts::default(),
         };
-        model.look();
+        model.select_frame();
         model.refresh();
         model
     }
@@ -510,32 +526,32 @@ impl Model {
     }
 
     /// Whether the run is paused at its very beginning.
-    pub(crate) fn is_opening(&self) -> bool {
+    pub(crate) fn is_paused_at_start(&self) -> bool {
         self.run().now() == Millis::ZERO && !self.playback.clock.is_playing()
     }
 
     /// Whether the scenario has steps that are played in order, and not only optional ones.
     pub(crate) fn has_steps(&self) -> bool {
-        self.run().scenario().has_steps()
+        self.run().scenario().has_story()
     }
 
     /// The view of a cluster at the shown moment.
-    pub(crate) fn world(&self, cluster: usize) -> &ClusterView {
-        &self.frame.worlds[cluster]
+    pub(crate) fn cluster_view(&self, cluster: usize) -> &ClusterView {
+        &self.frame.clusters[cluster]
     }
 
     /// The Region that the inspectors show. In order of preference, it is selected, hovered,
     /// different between the clusters, queried by the scenario, or simply the first.
-    pub(crate) fn focus(&self) -> Option<RegionId> {
+    pub(crate) fn focused_region(&self) -> Option<RegionId> {
         let region_of = |entity: Option<EntityRef>| entity.and_then(EntityRef::region);
         if let Some(region) = region_of(self.selected).or(region_of(self.hovered)) {
             return Some(region);
         }
 
-        let regions = || self.world(0).matrix.rows.iter().map(|row| row.region);
+        let regions = || self.cluster_view(0).matrix.rows.iter().map(|row| row.region);
         let exists = |wanted: &RegionId| regions().any(|region| region == *wanted);
-        let differs = |region: &RegionId| self.differing.contains(region);
-        let queried = self.region_in_question().filter(exists);
+        let differs = |region: &RegionId| self.differing_regions.contains(region);
+        let queried = self.queried_region().filter(exists);
         if queried.as_ref().is_some_and(differs) {
             return queried;
         }
@@ -543,7 +559,7 @@ impl Model {
     }
 
     /// The first Region that a step of the scenario queries in PD.
-    fn region_in_question(&self) -> Option<RegionId> {
+    fn queried_region(&self) -> Option<RegionId> {
         let mut lines = self.run().scenario().steps.iter().flat_map(|step| &step.lines);
         lines.find_map(|line| match &line.request {
             Request::Query(Query::Region(region)) => Some(*region),

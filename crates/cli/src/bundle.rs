@@ -12,13 +12,13 @@ static BUILT_IN: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/bundle.r
 
 /// The source of the lab and the planner.
 #[derive(Args)]
-pub(crate) struct Source {
+pub(crate) struct BundleSource {
     /// Take the lab from this built site [default: the lab inside the program, or else dist]
     #[arg(long, value_name = "FOLDER")]
     site: Option<PathBuf>,
 }
 
-impl Source {
+impl BundleSource {
     /// Reads the bundle from the site of `--site`, else from this program, else from `dist`.
     pub(crate) fn read(&self) -> Result<Bundle> {
         let folder = self.site.as_deref().unwrap_or(Path::new("dist"));
@@ -35,6 +35,6 @@ impl Source {
             "there is no built site in {}: run `cargo xtask build`, or name one with --site",
             folder.display()
         );
-        Bundle::of_site(folder)
+        Bundle::from_site(folder)
     }
 }

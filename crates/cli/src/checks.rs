@@ -3,9 +3,12 @@
 
 use std::collections::BTreeMap;
 
-use scenario::story::Health;
-use scenario::{Bound, Claim, Condition, Issued, LineCheck, Measure, Origin, Request, Run, Wait};
-use scenario::{FIRST_ELECTIONS, Step, holds, measured, revision};
+use scenario::story::StatedHealth;
+use scenario::{
+    Bound, Claim, ClusterMeasure, Condition, IssuedRequest, LineCheck, Request, RequestOrigin, Run,
+    Wait,
+};
+use scenario::{FIRST_ELECTIONS, Step, holds, measure_value, revision};
 use serde::Serialize;
 use sim::Cluster;
 use tool_output::log;
@@ -17,7 +20,7 @@ use view::{Lang, Projector};
 const TOLERATED_LEADERS: u64 = 10;
 
 /// The checks that apply to a run's first cluster, by the number of the line that they follow.
-pub(crate) struct Checks(BTreeMap<usize, Vec<LineCheck>>);
+pub(crate) struct LineChecks(BTreeMap<usize, Vec<LineCheck>>);
 
 /// The result of one `check` line.
 #[derive(Clone, Debug, Serialize)]
@@ -33,10 +36,10 @@ pub(crate) struct CheckResult {
     pub(crate) expects_failure: bool,
 }
 
-impl Checks {
+impl LineChecks {
     /// Collects the scenario's checks, except those that are limited to other releases.
-    pub(crate) fn of(run: &Run) -> Checks {
-        let release = run.record().worlds[0].release;
+    pub(crate) fn from_run(run: &Run) -> LineChecks {
+        let release = run.record().clusters[0].release;
         let applies = |check: &&LineCheck| {
             check.releases.is_empty()
                 || release.is_some_and(|release| check.releases.contains(&release))
@@ -44,42 +47,43 @@ impl Checks {
 
         let mut by_line = BTreeMap::new();
         for line in run.scenario().steps.iter().flat_map(|step| &step.lines) {
-            by_line.insert(line.number, line.checks.iter().filter(applies).cloned().collect());
+            by_line.insert(line.line_number, line.checks.iter().filter(applies).cloned().collect());
         }
-        Checks(by_line)
+        LineChecks(by_line)
     }
 
     /// Evaluates the checks that follow a request, which has just got this `answer`. A request that
     /// was typed, and is not a line of a step, has no checks.
-    pub(crate) fn judge(
+    pub(crate) fn evaluate_after(
         &self,
-        issued: &Issued,
+        issued: &IssuedRequest,
         answer: &str,
         has_failed: bool,
         cluster: &Cluster,
     ) -> Vec<CheckResult> {
-        let Origin::Step { line, .. } = issued.origin else { return Vec::new() };
-        let Checks(by_line) = self;
+        let RequestOrigin::Step { line, .. } = issued.origin else { return Vec::new() };
+        let LineChecks(by_line) = self;
         let Some(checks) = by_line.get(&line) else { return Vec::new() };
 
         let evaluate = |check: &LineCheck| {
             let is_true = match &check.claim {
                 Claim::Condition(condition) => holds(condition, cluster),
-                Claim::Refused(text) => has_failed && contains(answer, text),
-                Claim::Answer(text) => contains(answer, text),
+                Claim::Refused(text) => has_failed && contains_ignoring_layout(answer, text),
+                Claim::Answer(text) => contains_ignoring_layout(answer, text),
                 Claim::Log(file, text) => {
-                    let knobs = cluster.knobs();
-                    let lines = cluster.events().iter().flat_map(|event| log::lines(event, &knobs));
+                    let behaviors = cluster.behaviors();
+                    let lines =
+                        cluster.events().iter().flat_map(|event| log::lines(event, &behaviors));
                     let mut lines = lines.filter(|line| line.file == *file);
-                    lines.any(|line| contains(&line.without_time(), text))
+                    lines.any(|line| contains_ignoring_layout(&line.without_time(), text))
                 }
             };
             let measured_value = match &check.claim {
-                Claim::Condition(Condition::Within(measure, _)) => measured(measure, cluster),
+                Claim::Condition(Condition::Within(measure, _)) => measure_value(measure, cluster),
                 Claim::Condition(_) | Claim::Refused(_) | Claim::Answer(_) | Claim::Log(..) => None,
             };
             CheckResult {
-                line: check.number,
+                line: check.line_number,
                 check: check.to_string(),
                 as_expected: is_true == check.holds,
                 found: measured_value,
@@ -91,22 +95,22 @@ impl Checks {
 }
 
 /// Sentences that explain why a wait timed out before `condition` held.
-pub(crate) fn obstacles(condition: &Condition, cluster: &Cluster) -> Vec<String> {
+pub(crate) fn explain_timeout(condition: &Condition, cluster: &Cluster) -> Vec<String> {
     let mut sentences = Vec::new();
     if let Condition::Within(measure, _) = condition
-        && let Some(value) = measured(measure, cluster)
+        && let Some(value) = measure_value(measure, cluster)
     {
         sentences.push(format!("Found {value}"));
     }
 
-    let verdict = Verdict::of(&Projector::default().project(cluster));
+    let verdict = Verdict::from_view(&Projector::default().project(cluster));
     if verdict.health != guide::Health::Healthy {
-        sentences.push(format!("State of the cluster: {}", verdict.finding(Lang::En)));
+        sentences.push(format!("State of the cluster: {}", verdict.finding_text(Lang::En)));
     }
 
     // A running store gets no more leaders once all counts are within PD's tolerance of its own.
-    let leader_count = |store| measured(&Measure::Leaders(store), cluster).unwrap_or(0);
-    if let Condition::Within(Measure::Leaders(store), Bound::AtLeast(_)) = condition
+    let leader_count = |store| measure_value(&ClusterMeasure::Leaders(store), cluster).unwrap_or(0);
+    if let Condition::Within(ClusterMeasure::Leaders(store), Bound::AtLeast(_)) = condition
         && cluster.store(*store).is_some_and(|store| store.is_running())
         && let Some(max_leaders) = cluster.stores().map(|store| leader_count(store.id())).max()
         && max_leaders <= leader_count(*store) + TOLERATED_LEADERS
@@ -124,21 +128,21 @@ pub(crate) fn obstacles(condition: &Condition, cluster: &Cluster) -> Vec<String>
 pub(crate) fn unexpected_outage(run: &Run) -> Option<String> {
     // An outage is intended in the library's scenarios, and in one that a reader has to repair.
     let scenario = run.scenario();
-    let is_in_library = revision::of(scenario).is_some();
+    let is_in_library = revision::number_of(scenario).is_some();
     if is_in_library || scenario.exercise.is_some() {
         return None;
     }
 
     let steps: Vec<&Step> = scenario.steps.iter().filter(|step| !step.optional).collect();
-    let mut final_outcomes = steps.last()?.looks.iter().filter_map(|spec| spec.outcome.as_ref());
-    let states_broken = final_outcomes.any(|(health, _)| *health == Health::Broken);
+    let mut final_outcomes = steps.last()?.scenes.iter().filter_map(|spec| spec.outcome.as_ref());
+    let states_broken = final_outcomes.any(|(health, _)| *health == StatedHealth::Broken);
     // No table can be written before the first leaders are elected.
     if states_broken || run.now() < FIRST_ELECTIONS || claims_outage(run, &steps) {
         return None;
     }
 
-    let cluster = &run.worlds()[0].cluster;
-    let mut unwritable = Vec::from_iter(cluster.tidb().tables().map(|table| table.name.clone()));
+    let cluster = &run.clusters()[0].cluster;
+    let mut unwritable: Vec<_> = cluster.tidb().tables().map(|table| table.name.clone()).collect();
     unwritable.retain(|table| !holds(&Condition::Writable(table.clone()), cluster));
     let first = unwritable.first()?;
     Some(format!(
@@ -181,6 +185,6 @@ fn expects_failure(check: &LineCheck, request: &Request) -> bool {
 
 /// Whether `text` contains `part`. Each run of white space in `text` counts as one space, so that
 /// the layout of tables and JSON does not matter.
-fn contains(text: &str, part: &str) -> bool {
+fn contains_ignoring_layout(text: &str, part: &str) -> bool {
     text.split_whitespace().collect::<Vec<_>>().join(" ").contains(part)
 }

@@ -6,7 +6,7 @@ use anyhow::{Context, Result, anyhow};
 use clap::Args;
 use sim_checks::conform::{CaseStatus, conform as run_cases};
 
-use crate::{Ending, terminal};
+use crate::{ExitReason, terminal};
 
 /// What to hold the model against.
 #[derive(Args)]
@@ -18,7 +18,7 @@ pub(crate) struct Options {
 
 /// Prints a line for each case, the differences of those that fail, and the totals. All files are
 /// read first, so nothing is printed if one of them has an error.
-pub(crate) fn conform(options: &Options) -> Result<Ending> {
+pub(crate) fn conform(options: &Options) -> Result<ExitReason> {
     let mut outcomes = Vec::new();
     for file in &options.files {
         let text = std::fs::read_to_string(file).with_context(|| format!("cannot read {file}"))?;
@@ -51,5 +51,5 @@ pub(crate) fn conform(options: &Options) -> Result<Ending> {
 
     writeln!(out, "{passed} passed, {failed} failed, {skipped} skipped")?;
     out.flush()?;
-    Ok(Ending::of(failed == 0))
+    Ok(ExitReason::from_expectation(failed == 0))
 }

@@ -12,33 +12,36 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use anyhow::{Context, Result};
 use clap::Args;
 use clap_complete::engine::ArgValueCompleter;
-use scenario::{Input, Request, Run, RunInput, Saved, Target, World, help_first, parse, pasted};
+use scenario::{
+    ClusterTarget, RecordedInput, Request, Run, RunInput, SavedRun, SimulatedCluster, lesson_help,
+    parse, split_pasted,
+};
 use sim::ids::SECOND;
 use sim::{Millis, Release};
 use tool_output::answer::Precheck;
 use view::Lang;
-use view::export::summary::WorldSummary;
-use view::why::refused::{command, full_width};
+use view::export::summary::ClusterSummary;
+use view::why::refused::{command_hint, full_width_hint};
 use view::words::clock::Elapsed;
 
-use crate::progress::Progress;
-use crate::source::{self, Playback, Source};
+use crate::progress::ProgressLine;
+use crate::source::{self, Playback, ScenarioSource};
 use crate::terminal::{self, BAD, BOLD, DIM};
 use crate::transcript::{Transcript, prompt};
-use crate::{Ending, help, report};
-use editor::{Editor, Typed};
+use crate::{ExitReason, help, report};
+use editor::{Editor, PromptInput};
 
 /// The cluster, and its moment.
 #[derive(Args)]
 pub(crate) struct Options {
     /// The incident or scenario file whose cluster to use, as in `regionscope run`
-    #[arg(default_value = "own-cluster", add = ArgValueCompleter::new(help::scenarios))]
+    #[arg(default_value = "own-cluster", add = ArgValueCompleter::new(help::complete_scenario))]
     scenario: String,
     /// The release of TiKV and PD [default: the faulty release of the scenario]
-    #[arg(long, value_name = "RELEASE", value_parser = source::release)]
+    #[arg(long, value_name = "RELEASE", value_parser = source::parse_release)]
     tikv: Option<Release>,
     /// When to begin, in simulated time, such as 90s or 1h30m [default: the start of the scenario]
-    #[arg(long, value_name = "TIME", value_parser = source::moment)]
+    #[arg(long, value_name = "TIME", value_parser = source::parse_time)]
     at: Option<Millis>,
     /// The seed of the simulation [default: the seed of the scenario]
     #[arg(long)]
@@ -46,7 +49,7 @@ pub(crate) struct Options {
 }
 
 /// The usage and description of the commands that only this console has.
-pub(crate) const OWN: [(&str, &str); 4] = [
+pub(crate) const CONSOLE_COMMANDS: [(&str, &str); 4] = [
     ("summary", "Show what was lost and what is missing, as `regionscope run` does at the end"),
     ("step [N]", "List the scenario's steps, or run one"),
     ("save FILE", "Save the run as a scenario file: `regionscope run` and the page open it"),
@@ -54,43 +57,47 @@ pub(crate) const OWN: [(&str, &str); 4] = [
 ];
 
 /// The simulated time that passes after each typed command, as time would on a real cluster.
-const TYPED_MS: u64 = SECOND;
+const COMMAND_DURATION_MS: u64 = SECOND;
 
 /// The ANSI escape codes that move the cursor to the top left corner, and erase the screen.
 const CLEAR_SCREEN: &str = "\x1b[H\x1b[2J";
 
 /// Opens the console: interactively on a terminal, and otherwise with commands from standard input.
-pub(crate) fn console(options: &Options) -> Result<Ending> {
+pub(crate) fn console(options: &Options) -> Result<ExitReason> {
     let Options { scenario, tikv, at, seed } = options;
-    let source = Source { scenario: scenario.clone(), seed: *seed };
-    let mut saved = source.load_in(*tikv)?;
+    let source = ScenarioSource { scenario: scenario.clone(), seed: *seed };
+    let mut saved = source.load_single_cluster(*tikv)?;
     if let Some(at) = at {
-        saved = typed_until(saved, *at)?;
+        saved = cut_off_at(saved, *at)?;
     }
 
     let run = Run::replay(saved.scenario, &saved.record)?;
-    let mut console = Console::of(run);
-    if io::stdin().is_terminal() { console.interact() } else { console.read(io::stdin().lock()) }
+    let mut console = Console::new(run);
+    if io::stdin().is_terminal() {
+        console.run_interactively()
+    } else {
+        console.run_from_input(io::stdin().lock())
+    }
 }
 
 /// Plays a saved run until `at`, and returns it cut off there. If a step is in progress then, its
 /// remaining lines must not run in the console, so the commands so far are recorded as typed ones.
-fn typed_until(saved: Saved, at: Millis) -> Result<Saved> {
-    let run = Playback::begin(saved.clone(), Some(at))?.finish(|_| {}).run;
+fn cut_off_at(saved: SavedRun, at: Millis) -> Result<SavedRun> {
+    let run = Playback::begin(saved.clone(), Some(at))?.play_to_end(|_| {}).run;
     if run.is_idle() {
-        return Ok(Saved { record: run.record().clone(), ..saved });
+        return Ok(SavedRun { record: run.record().clone(), ..saved });
     }
 
     let commands =
         run.issued().iter().filter(|issued| matches!(issued.request, Request::Command(_)));
-    let inputs = commands.map(|issued| Input {
+    let inputs = commands.map(|issued| RecordedInput {
         at: issued.at,
-        action: RunInput::Issue { request: issued.request.clone(), target: Target::All },
+        action: RunInput::Issue { request: issued.request.clone(), target: ClusterTarget::All },
     });
     let mut record = saved.record;
     record.inputs = inputs.collect();
     record.until = at;
-    Ok(Saved { record, ..saved })
+    Ok(SavedRun { record, ..saved })
 }
 
 /// A run into which commands are typed.
@@ -105,21 +112,21 @@ struct Console {
 
 /// Whether the console continues after a line.
 #[derive(PartialEq, Eq)]
-enum Next {
-    Line,
+enum AfterLine {
+    Continue,
     Exit,
 }
 
 impl Console {
-    fn of(mut run: Run) -> Console {
-        let transcript = Transcript::of(&mut run);
+    fn new(mut run: Run) -> Console {
+        let transcript = Transcript::attach(&mut run);
         Console { run, transcript, has_failed: false, is_interrupted: Arc::default() }
     }
 
     /// Greets the user, and then executes the lines typed at the prompt until the user leaves.
-    fn interact(&mut self) -> Result<Ending> {
+    fn run_interactively(&mut self) -> Result<ExitReason> {
         let mut out = terminal::stdout();
-        let release = self.run.worlds()[0].release.map_or("", Release::name);
+        let release = self.run.clusters()[0].release.map_or("", Release::name);
         let title = self.run.scenario().title.get(Lang::En);
         writeln!(out, "{BOLD}{title}{BOLD:#}  TiKV {release}")?;
         let hint =
@@ -131,21 +138,22 @@ impl Console {
         signal_hook::flag::register(signal_hook::consts::SIGINT, Arc::clone(&self.is_interrupted))?;
         let mut editor = Editor::new();
         loop {
-            let lines = match editor.read(prompt(self.run.now()), &self.run.worlds()[0].cluster)? {
-                Typed::Lines(lines) => lines,
-                Typed::Nothing => continue,
-                Typed::End => return Ok(Ending::AsExpected),
-            };
+            let lines =
+                match editor.read(prompt(self.run.now()), &self.run.clusters()[0].cluster)? {
+                    PromptInput::Lines(lines) => lines,
+                    PromptInput::Canceled => continue,
+                    PromptInput::End => return Ok(ExitReason::AsExpected),
+                };
             self.is_interrupted.store(false, Ordering::Relaxed);
 
             if scenario::is_commented_command(&lines) {
                 writeln!(terminal::stdout(), "{}", view::Lang::En.text("console-comment"))?;
             }
-            for line in pasted(lines.lines()) {
+            for line in split_pasted(lines.lines()) {
                 // Print the line only if it differs from the input, as pasted lines do.
                 let should_echo = line != lines.trim();
-                if self.line(&line, should_echo)? == Next::Exit {
-                    return Ok(Ending::AsExpected);
+                if self.execute_line(&line, should_echo)? == AfterLine::Exit {
+                    return Ok(ExitReason::AsExpected);
                 }
                 if self.is_interrupted.load(Ordering::Relaxed) {
                     writeln!(terminal::stdout(), "interrupted at {}", Elapsed(self.run.now()))?;
@@ -156,27 +164,27 @@ impl Console {
     }
 
     /// Executes the lines from a file or a pipe, and prints each with its answer.
-    fn read(&mut self, input: impl BufRead) -> Result<Ending> {
+    fn run_from_input(&mut self, input: impl BufRead) -> Result<ExitReason> {
         // Stop at the first read error, and report it after the lines before it have run.
         let mut read_result = Ok(());
         let lines =
             input.lines().map_while(|line| line.map_err(|error| read_result = Err(error)).ok());
-        for line in pasted(lines) {
+        for line in split_pasted(lines) {
             // The input may be endless, so stop without a verdict once nobody reads the output.
             if terminal::is_closed() {
-                return Ok(Ending::OutputClosed);
+                return Ok(ExitReason::OutputClosed);
             }
-            if self.line(&line, true)? == Next::Exit {
+            if self.execute_line(&line, true)? == AfterLine::Exit {
                 break;
             }
         }
         read_result.context("cannot read standard input")?;
-        Ok(Ending::of(!self.has_failed))
+        Ok(ExitReason::from_expectation(!self.has_failed))
     }
 
     /// Executes one of the console's own commands, or else a command for the simulation, and prints
     /// the answer. With `should_echo`, the prompt and the line are printed first.
-    fn line(&mut self, line: &str, should_echo: bool) -> Result<Next> {
+    fn execute_line(&mut self, line: &str, should_echo: bool) -> Result<AfterLine> {
         let mut out = terminal::stdout();
         let prompt = prompt(self.run.now());
         if should_echo {
@@ -186,62 +194,64 @@ impl Console {
 
         let words: Vec<&str> = line.split_whitespace().collect();
         match words.as_slice() {
-            ["exit" | "quit" | "\\q"] => return Ok(Next::Exit),
+            ["exit" | "quit" | "\\q"] => return Ok(AfterLine::Exit),
             ["clear"] if io::stdout().is_terminal() => write!(io::stdout(), "{CLEAR_SCREEN}")?,
             ["clear"] => {}
             ["summary"] => {
-                let World { cluster, release, .. } = &self.run.worlds()[0];
-                report::print(&WorldSummary::of(cluster, *release), &mut out)?;
+                let SimulatedCluster { cluster, release, .. } = &self.run.clusters()[0];
+                report::print_facts(&ClusterSummary::new(cluster, *release), &mut out)?;
             }
             ["precheck", table] => self.precheck_table(&mut out, table)?,
             ["step"] => self.list_steps(&mut out)?,
-            ["step", number] => self.step(&mut out, number)?,
+            ["step", number] => self.run_step(&mut out, number)?,
             ["save", file] => match save::save(&self.run, Path::new(file)) {
                 Ok(()) => writeln!(out, "saved; `regionscope run {file}` runs it again")?,
-                Err(error) => self.refuse(&mut out, &format!("{error:#}"))?,
+                Err(error) => self.print_failure(&mut out, &format!("{error:#}"))?,
             },
             _ => match parse(line) {
-                Ok(request) => self.issue(&mut out, request)?,
+                Ok(request) => self.issue_request(&mut out, request)?,
                 Err(error) => {
                     let padding = " ".repeat(prompt.len() + error.column - 1);
-                    self.refuse(&mut out, &format!("{padding}^\n{error}"))?;
-                    if let Some(hint) = full_width(line).or(error.problem.right().map(command)) {
+                    self.print_failure(&mut out, &format!("{padding}^\n{error}"))?;
+                    if let Some(hint) =
+                        full_width_hint(line).or(error.problem.hint_key().map(command_hint))
+                    {
                         writeln!(out, "{DIM}{}{DIM:#}", hint.text(true, Lang::En))?;
                     }
                 }
             },
         }
         out.flush()?;
-        Ok(Next::Line)
+        Ok(AfterLine::Continue)
     }
 
     /// Prints whether the table's TiFlash replicas can be changed safely. Unlike the same query in
     /// a scenario, this also searches for advice, which takes seconds.
     fn precheck_table(&mut self, out: &mut impl Write, table: &str) -> io::Result<()> {
-        let cluster = &self.run.worlds()[0].cluster;
-        let mut precheck = match Precheck::of(cluster, table, Lang::En) {
+        let cluster = &self.run.clusters()[0].cluster;
+        let mut precheck = match Precheck::new(cluster, table, Lang::En) {
             Ok(precheck) => precheck,
-            Err(refusal) => return self.refuse(out, &refusal),
+            Err(refusal) => return self.print_failure(out, &refusal),
         };
-        let mut progress = Progress::begin();
-        precheck.advise(cluster, || progress.of_search());
+        let mut progress = ProgressLine::new();
+        precheck.add_advice(cluster, || progress.show_advice_search());
         drop(progress);
         writeln!(out, "{}", precheck.text(Lang::En))
     }
 
     /// Sends a request to the simulation, and prints its answer. The answer to `help` is framed by
     /// the scenario's own commands and those of this console.
-    fn issue(&mut self, out: &mut impl Write, request: Request) -> Result<()> {
+    fn issue_request(&mut self, out: &mut impl Write, request: Request) -> Result<()> {
         let is_help = request == Request::Query(scenario::Query::Help);
         let is_wait = matches!(request, Request::Wait(_));
         if is_help {
-            write!(out, "{}", help_first(&self.run.scenario().real_commands(), Lang::En))?;
+            write!(out, "{}", lesson_help(&self.run.scenario().real_commands(), Lang::En))?;
         }
 
-        self.run.issue(request, Target::All);
-        self.finish();
+        self.run.issue(request, ClusterTarget::All);
+        self.finish_script();
         if !is_wait {
-            self.run.advance(self.run.now().after(TYPED_MS));
+            self.run.advance(self.run.now().after(COMMAND_DURATION_MS));
         }
 
         for exchange in self.transcript.take() {
@@ -253,7 +263,7 @@ impl Console {
         }
         if is_help {
             writeln!(out, "Only in this console")?;
-            for (usage, description) in OWN {
+            for (usage, description) in CONSOLE_COMMANDS {
                 writeln!(out, "  {usage}  # {description}")?;
             }
         }
@@ -262,13 +272,13 @@ impl Console {
 
     /// Advances time until all queued lines are done, like [`Run::finish_script`], but shows the
     /// progress and stops at Ctrl-C.
-    fn finish(&mut self) {
-        let deadline = self.run.waiting().map(|waiting| waiting.deadline);
+    fn finish_script(&mut self) {
+        let deadline = self.run.active_wait().map(|waiting| waiting.deadline);
         let until = deadline.unwrap_or(self.run.now());
-        let mut progress = Progress::begin();
+        let mut progress = ProgressLine::new();
         while !self.run.is_idle() {
             self.run.advance_script(self.run.now().after(SECOND));
-            progress.of_run(self.run.now(), until);
+            progress.show_run(self.run.now(), until);
             if self.is_interrupted.load(Ordering::Relaxed) {
                 self.run.interrupt();
             }
@@ -278,7 +288,7 @@ impl Console {
     fn list_steps(&self, out: &mut impl Write) -> io::Result<()> {
         let steps = &self.run.scenario().steps;
         for (index, step) in steps.iter().enumerate() {
-            let done = if self.run.is_started(index) { "  (done)" } else { "" };
+            let done = if self.run.is_step_started(index) { "  (done)" } else { "" };
             writeln!(out, "{:>3}  {}{done}", index + 1, step.title.get(Lang::En))?;
         }
         writeln!(out, "`step 1` runs the first one.")
@@ -286,16 +296,19 @@ impl Console {
 
     /// Runs the scenario's step with this `number`, counted from 1, and prints its commands with
     /// their answers.
-    fn step(&mut self, out: &mut impl Write, number: &str) -> Result<()> {
+    fn run_step(&mut self, out: &mut impl Write, number: &str) -> Result<()> {
         let step_count = self.run.scenario().steps.len();
         let number = number.parse().ok().filter(|number| (1..=step_count).contains(number));
         let Some(number) = number else {
-            self.refuse(out, &format!("there are steps 1 to {step_count}; `step` lists them"))?;
+            self.print_failure(
+                out,
+                &format!("there are steps 1 to {step_count}; `step` lists them"),
+            )?;
             return Ok(());
         };
 
         self.run.start_step(number - 1);
-        self.finish();
+        self.finish_script();
         let mut last_step = None;
         for exchange in self.transcript.take() {
             exchange.print(out, &self.run, &mut last_step)?;
@@ -307,11 +320,11 @@ impl Console {
     /// Says why no more time passes, if the run has reached a limit.
     fn report_limit(&mut self, out: &mut impl Write) -> io::Result<()> {
         let Some(limit) = self.run.limit() else { return Ok(()) };
-        self.refuse(out, &limit.text(Lang::En))
+        self.print_failure(out, &limit.text(Lang::En))
     }
 
     /// Prints an error, and remembers it for the exit code.
-    fn refuse(&mut self, out: &mut impl Write, message: &str) -> io::Result<()> {
+    fn print_failure(&mut self, out: &mut impl Write, message: &str) -> io::Result<()> {
         self.has_failed = true;
         writeln!(out, "{BAD}{message}{BAD:#}")
     }

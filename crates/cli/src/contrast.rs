@@ -11,29 +11,29 @@ use scenario::{ClusterConfig, Divergence, Request, Run};
 use serde::Serialize;
 use sim::{EventId, EventKind, Millis, Release};
 use view::Lang;
-use view::export::summary::WorldSummary;
+use view::export::summary::ClusterSummary;
 use view::why::WhyGraph;
 use view::words::clock::Elapsed;
-use view::words::narration::{Names, describe, describe_fixed};
+use view::words::narration::{TableNames, describe, describe_fixed};
 
-use crate::Ending;
-use crate::report::{self, Expected, Fact};
-use crate::source::{self, Playback, Played, Source};
+use crate::ExitReason;
+use crate::report::{self, ExpectationResult, ReportFact};
+use crate::source::{self, FinishedRun, Playback, ScenarioSource};
 use crate::terminal::{self, BOLD};
 
 /// What to run, under which two releases, and until when.
 #[derive(Args)]
 pub(crate) struct Options {
     #[command(flatten)]
-    source: Source,
+    source: ScenarioSource,
     /// The first release [default: the faulty release of the scenario]
-    #[arg(long, value_name = "RELEASE", value_parser = source::release)]
+    #[arg(long, value_name = "RELEASE", value_parser = source::parse_release)]
     a: Option<Release>,
     /// The second release [default: the fixed release of the scenario]
-    #[arg(long, value_name = "RELEASE", value_parser = source::release)]
+    #[arg(long, value_name = "RELEASE", value_parser = source::parse_release)]
     b: Option<Release>,
     /// When to stop, in simulated time, such as 90s or 1h30m [default: the end of the scenario]
-    #[arg(long, value_name = "TIME", value_parser = source::moment)]
+    #[arg(long, value_name = "TIME", value_parser = source::parse_time)]
     until: Option<Millis>,
     /// Print the result as JSON
     #[arg(long)]
@@ -42,19 +42,19 @@ pub(crate) struct Options {
 
 /// The output of `--json`.
 #[derive(Serialize)]
-struct Report<'a> {
+struct ContrastJson<'a> {
     scenario: &'a str,
     seed: u64,
-    divergence: Option<Difference>,
-    clusters: &'a [WorldSummary],
+    divergence: Option<DivergenceReport>,
+    clusters: &'a [ClusterSummary],
     /// Deprecated name of `clusters`.
-    worlds: &'a [WorldSummary],
-    expected: &'a [Expected],
+    worlds: &'a [ClusterSummary],
+    expected: &'a [ExpectationResult],
 }
 
 /// The divergence of the two clusters, in words.
 #[derive(Serialize)]
-struct Difference {
+struct DivergenceReport {
     at_ms: u64,
     /// The event that happened in one cluster and not, or differently, in the other.
     event: String,
@@ -68,31 +68,32 @@ struct Difference {
 }
 
 /// Runs the scenario in both releases, and prints the outcomes and their first difference.
-pub(crate) fn contrast(options: &Options) -> Result<Ending> {
+pub(crate) fn contrast(options: &Options) -> Result<ExitReason> {
     // Each release comes from its option, else from the saved run, else from the scenario.
     let mut saved = options.source.load()?;
     saved.record.keep_clusters(2);
-    let [faulty, fixed] = saved.scenario.releases.compared().map(ClusterConfig::from_release);
-    let mut recorded = saved.record.worlds.into_iter();
+    let [faulty, fixed] =
+        saved.scenario.releases.comparison_pair().map(ClusterConfig::from_release);
+    let mut recorded = saved.record.clusters.into_iter();
     let default_a = recorded.next().unwrap_or(faulty);
     let default_b = recorded.next().unwrap_or(fixed);
-    saved.record.worlds = vec![
+    saved.record.clusters = vec![
         options.a.map_or(default_a, ClusterConfig::from_release),
         options.b.map_or(default_b, ClusterConfig::from_release),
     ];
 
-    let Played { run, cut_short } = Playback::begin(saved, options.until)?.finish(|_| {});
-    let divergence = run.divergence().map(|divergence| difference(&run, divergence));
-    let summaries: Vec<WorldSummary> = run
-        .worlds()
+    let FinishedRun { run, cut_short } = Playback::begin(saved, options.until)?.play_to_end(|_| {});
+    let divergence = run.divergence().map(|divergence| describe_divergence(&run, divergence));
+    let summaries: Vec<ClusterSummary> = run
+        .clusters()
         .iter()
-        .map(|simulated| WorldSummary::of(&simulated.cluster, simulated.release))
+        .map(|simulated| ClusterSummary::new(&simulated.cluster, simulated.release))
         .collect();
-    let expected = Expected::of(&run);
+    let expected = ExpectationResult::from_run(&run);
 
     let mut out = terminal::stdout();
     if options.json {
-        let report = Report {
+        let report = ContrastJson {
             scenario: &run.scenario().id,
             seed: run.seed(),
             divergence,
@@ -103,75 +104,82 @@ pub(crate) fn contrast(options: &Options) -> Result<Ending> {
         serde_json::to_writer_pretty(&mut out, &report)?;
         writeln!(out)?;
     } else {
-        print_sides(&mut out, &summaries)?;
-        print_difference(&mut out, divergence.as_ref())?;
-        Expected::print(&expected, &run, &mut out)?;
+        print_outcome_table(&mut out, &summaries)?;
+        print_divergence(&mut out, divergence.as_ref())?;
+        ExpectationResult::print(&expected, &run, &mut out)?;
     }
     out.flush()?;
-    Ok(cut_short.unwrap_or(Expected::ending(&expected)))
+    Ok(cut_short.unwrap_or(ExpectationResult::exit_reason(&expected)))
 }
 
 /// Describes the divergence for both clusters. The main event and its causes are those of cluster
 /// A, or of cluster B if nothing happened in A.
-fn difference(run: &Run, divergence: &Divergence) -> Difference {
+fn describe_divergence(run: &Run, divergence: &Divergence) -> DivergenceReport {
     let Divergence { left: event_a, right: event_b, .. } = *divergence;
-    let a = side(run, 0, event_a, event_b);
-    let b = side(run, 1, event_b, event_a);
+    let a = describe_side(run, 0, event_a, event_b);
+    let b = describe_side(run, 1, event_b, event_a);
     let because = match (event_a, event_b) {
-        (Some(event), _) => reasons(run, 0, event),
-        (None, Some(event)) => reasons(run, 1, event),
+        (Some(event), _) => describe_causes(run, 0, event),
+        (None, Some(event)) => describe_causes(run, 1, event),
         (None, None) => Vec::new(),
     };
     let event = a.as_ref().or(b.as_ref()).cloned().unwrap_or_default();
-    Difference { at_ms: divergence.at.0, event, topic: divergence.topic.name(), a, b, because }
+    DivergenceReport {
+        at_ms: divergence.at.0,
+        event,
+        topic: divergence.topic.name(),
+        a,
+        b,
+        because,
+    }
 }
 
 /// Describes what one cluster did at the divergence: its `event`, if it has one. If `other_event`
 /// left a learner behind in the other cluster, this says how this cluster treats the learner.
-fn side(
+fn describe_side(
     run: &Run,
     cluster_index: usize,
     event: Option<EventId>,
     other_event: Option<EventId>,
 ) -> Option<String> {
     if let Some(EventId(other_index)) = other_event {
-        let other = &run.worlds()[1 - cluster_index].cluster.events()[other_index as usize];
-        let knobs = run.worlds()[cluster_index].cluster.knobs();
-        if let Some(description) = describe_fixed(&other.kind, &knobs, Lang::En) {
+        let other = &run.clusters()[1 - cluster_index].cluster.events()[other_index as usize];
+        let behaviors = run.clusters()[cluster_index].cluster.behaviors();
+        if let Some(description) = describe_fixed(&other.kind, &behaviors, Lang::En) {
             return Some(description);
         }
     }
-    event.map(|event| sentence(run, cluster_index, event))
+    event.map(|event| describe_event(run, cluster_index, event))
 }
 
 /// The chain of causes of an event as sentences, without the event itself.
-fn reasons(run: &Run, cluster_index: usize, event: EventId) -> Vec<String> {
-    let events = run.worlds()[cluster_index].cluster.events();
-    let chain = WhyGraph::of(events, event).chain(events);
-    chain.into_iter().skip(1).map(|cause| sentence(run, cluster_index, cause)).collect()
+fn describe_causes(run: &Run, cluster_index: usize, event: EventId) -> Vec<String> {
+    let events = run.clusters()[cluster_index].cluster.events();
+    let chain = WhyGraph::new(events, event).chain(events);
+    chain.into_iter().skip(1).map(|cause| describe_event(run, cluster_index, cause)).collect()
 }
 
 /// Describes an event in a sentence. A command is shown as it is typed.
-fn sentence(run: &Run, cluster_index: usize, EventId(event_index): EventId) -> String {
-    let cluster = &run.worlds()[cluster_index].cluster;
+fn describe_event(run: &Run, cluster_index: usize, EventId(event_index): EventId) -> String {
+    let cluster = &run.clusters()[cluster_index].cluster;
     let event = &cluster.events()[event_index as usize];
     if let EventKind::Commanded(command) = &event.kind {
         return Request::Command(command.clone()).to_string();
     }
-    describe(event, &Names::of_cluster(cluster), Lang::En).text
+    describe(event, &TableNames::from_cluster(cluster), Lang::En).text
 }
 
 /// Prints both outcomes side by side as a table. The header and the rows that differ are bold.
 /// Values are wrapped to fit the terminal.
-fn print_sides(out: &mut impl Write, summaries: &[WorldSummary]) -> io::Result<()> {
+fn print_outcome_table(out: &mut impl Write, summaries: &[ClusterSummary]) -> io::Result<()> {
     let [left, right] = summaries else { unreachable!("two worlds were run") };
-    let rows = rows(left, right);
+    let rows = table_rows(left, right);
     let widest = |column: fn(&[String; 3]) -> &String| {
         rows.iter().map(|row| column(row).chars().count()).max().unwrap_or(0)
     };
     let name_width = widest(|[name, ..]| name);
     let free_width = terminal::width().saturating_sub(name_width + 2 * GAP.len());
-    let max_value_width = (free_width / 2).max(NARROWEST);
+    let max_value_width = (free_width / 2).max(MIN_COLUMN_WIDTH);
     let a_width = widest(|[_, a, _]| a).min(max_value_width);
 
     for (index, [name, a, b]) in rows.iter().enumerate() {
@@ -180,7 +188,7 @@ fn print_sides(out: &mut impl Write, summaries: &[WorldSummary]) -> io::Result<(
         let b_lines = textwrap::wrap(b, max_value_width);
         for line in 0..a_lines.len().max(b_lines.len()) {
             let name = if line == 0 { name } else { "" };
-            let (a, b) = (cell(&a_lines, line), cell(&b_lines, line));
+            let (a, b) = (cell_line(&a_lines, line), cell_line(&b_lines, line));
             writeln!(out, "{name:<name_width$}{GAP}{style}{a:<a_width$}{GAP}{b}{style:#}")?;
         }
     }
@@ -188,27 +196,28 @@ fn print_sides(out: &mut impl Write, summaries: &[WorldSummary]) -> io::Result<(
 }
 
 /// One line of a wrapped cell; empty if the cell has fewer lines.
-fn cell<'a>(lines: &'a [Cow<'a, str>], line: usize) -> &'a str {
+fn cell_line<'a>(lines: &'a [Cow<'a, str>], line: usize) -> &'a str {
     lines.get(line).map_or("", AsRef::as_ref)
 }
 
 const GAP: &str = "  ";
 /// The narrowest column in which a word still fits.
-const NARROWEST: usize = 16;
+const MIN_COLUMN_WIDTH: usize = 16;
 
 /// The rows of the table: a header with the clusters' names, and then the name of each fact with
 /// its value in both clusters. A dash stands for a fact that only the other cluster has.
-fn rows(left: &WorldSummary, right: &WorldSummary) -> Vec<[String; 3]> {
+fn table_rows(left: &ClusterSummary, right: &ClusterSummary) -> Vec<[String; 3]> {
     let left_facts = report::facts(left);
     let right_facts = report::facts(right);
-    let value = |facts: &[Fact], name: &str| {
+    let value = |facts: &[ReportFact], name: &str| {
         let fact = facts.iter().find(|(fact_name, _)| fact_name == name);
         fact.map_or("–".to_owned(), |(_, value)| value.clone())
     };
     let is_in_left = |name: &str| left_facts.iter().any(|(left_name, _)| left_name == name);
     let only_right = right_facts.iter().filter(|(name, _)| !is_in_left(name));
 
-    let mut rows = vec![[String::new(), report::name(left), report::name(right)]];
+    let mut rows =
+        vec![[String::new(), report::cluster_heading(left), report::cluster_heading(right)]];
     for (name, _) in left_facts.iter().chain(only_right) {
         rows.push([name.clone(), value(&left_facts, name), value(&right_facts, name)]);
     }
@@ -216,13 +225,13 @@ fn rows(left: &WorldSummary, right: &WorldSummary) -> Vec<[String; 3]> {
 }
 
 /// Prints when the clusters diverge, what each did then, and the causes.
-fn print_difference(out: &mut impl Write, difference: Option<&Difference>) -> io::Result<()> {
+fn print_divergence(out: &mut impl Write, difference: Option<&DivergenceReport>) -> io::Result<()> {
     let Some(difference) = difference else {
         writeln!(out, "\nThe clusters do not differ.")?;
         return Ok(());
     };
 
-    let Difference { at_ms, topic, .. } = difference;
+    let DivergenceReport { at_ms, topic, .. } = difference;
     let at = Elapsed(Millis(*at_ms));
     writeln!(out, "\n{BOLD}The clusters diverge at {at}{BOLD:#} ({at_ms} ms), in: {topic}")?;
     let or_nothing =

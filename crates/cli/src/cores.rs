@@ -9,35 +9,35 @@ use std::thread;
 use explore::Host;
 use view::Lang;
 
-use crate::progress::Progress;
+use crate::progress::ProgressLine;
 
 /// The command line's implementation of [`Host`].
-pub(crate) struct Cores {
-    line: Mutex<Progress>,
+pub(crate) struct ParallelHost {
+    line: Mutex<ProgressLine>,
     /// The number of command sequences that the search has tried.
-    done: AtomicUsize,
+    try_count: AtomicUsize,
     /// The milliseconds after which a search stops.
     pub(crate) limit_ms: Option<u64>,
     /// Set by Ctrl-C.
     pub(crate) is_interrupted: Arc<AtomicBool>,
 }
 
-impl Cores {
-    pub(crate) fn begin() -> Cores {
-        Cores {
-            line: Mutex::new(Progress::begin()),
-            done: AtomicUsize::new(0),
+impl ParallelHost {
+    pub(crate) fn new() -> ParallelHost {
+        ParallelHost {
+            line: Mutex::new(ProgressLine::new()),
+            try_count: AtomicUsize::new(0),
             limit_ms: None,
             is_interrupted: Arc::default(),
         }
     }
 
-    fn progress_line(&self) -> std::sync::MutexGuard<'_, Progress> {
+    fn progress_line(&self) -> std::sync::MutexGuard<'_, ProgressLine> {
         self.line.lock().expect("nothing panics with the lock")
     }
 }
 
-impl Host for Cores {
+impl Host for ParallelHost {
     /// Runs `work` for all jobs in parallel, and returns the results in the order of the jobs. Each
     /// thread takes the next job when it is free, because jobs differ widely in their duration.
     fn map<J: Sync, R: Send>(&self, jobs: &[J], work: impl Fn(&J) -> R + Sync) -> Vec<R> {
@@ -66,7 +66,7 @@ impl Host for Cores {
         results.into_iter().map(|(_, result)| result).collect()
     }
 
-    fn is_over(&self) -> bool {
+    fn should_stop(&self) -> bool {
         let has_timed_out = self
             .limit_ms
             .is_some_and(|limit_ms| self.progress_line().waited_ms() >= u128::from(limit_ms));
@@ -74,20 +74,21 @@ impl Host for Cores {
     }
 
     /// Shows the progress of a comparison or of a search on the terminal's progress line.
-    fn show(&self, progress: explore::Progress<'_>) {
+    fn report_progress(&self, progress: explore::ExploreProgress<'_>) {
         let text = match progress {
-            explore::Progress::Played(comparison) => {
-                self.progress_line().tell(|waited_ms| comparison.text(waited_ms as u64, Lang::En));
+            explore::ExploreProgress::Played(comparison) => {
+                self.progress_line()
+                    .show_throttled(|waited_ms| comparison.text(waited_ms as u64, Lang::En));
                 return;
             }
-            explore::Progress::Tried { .. } => {
-                let try_count = self.done.fetch_add(1, Ordering::Relaxed) + 1;
+            explore::ExploreProgress::Tried { .. } => {
+                let try_count = self.try_count.fetch_add(1, Ordering::Relaxed) + 1;
                 format!("try {try_count}")
             }
-            explore::Progress::Shrinking(actions) => {
+            explore::ExploreProgress::Shrinking(actions) => {
                 format!("shrinking a hit: {} lines", actions.len())
             }
         };
-        self.progress_line().tell(|waited_ms| format!("{text}  {} s", waited_ms / 1_000));
+        self.progress_line().show_throttled(|waited_ms| format!("{text}  {} s", waited_ms / 1_000));
     }
 }

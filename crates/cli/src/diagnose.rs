@@ -10,19 +10,19 @@ use anyhow::{Context, Result, anyhow, ensure};
 use clap::{ArgGroup, Args};
 use cluster_files::{Reader, Snapshot};
 use diagnosis::Report;
-use diagnosis::before::{Gate, Intent, Safety};
-use diagnosis::report::lines::{Line, Style};
+use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
+use diagnosis::report::lines::{Line, LineStyle};
 use diagnosis::report::script::script;
 use sim::health::{Code, Health};
 use textwrap::core::display_width;
 
-use crate::pd::Connection;
+use crate::pd::PdConnection;
 use crate::source::Language;
 use crate::terminal::{self, BOLD, DIM};
-use crate::{Ending, input};
+use crate::{ExitReason, input};
 
 /// The minimum width for wrapping text, however narrow the terminal is.
-const NARROWEST: usize = 20;
+const MIN_TEXT_WIDTH: usize = 20;
 
 /// Where the cluster is read from, and what is asked.
 #[derive(Args)]
@@ -33,7 +33,7 @@ pub(crate) struct Options {
     #[arg(value_name = "FILE")]
     files: Vec<PathBuf>,
     #[command(flatten)]
-    connection: Connection,
+    connection: PdConnection,
     /// Say whether this command is safe to run now. It is never run
     #[arg(long, value_name = "COMMAND")]
     before: Option<String>,
@@ -51,10 +51,10 @@ pub(crate) struct Options {
     earlier: Vec<PathBuf>,
     /// Codes of findings that do not count for the exit status. They stay listed, and --before
     /// ignores this
-    #[arg(long, value_name = "CODE,…", value_delimiter = ',', value_parser = code)]
+    #[arg(long, value_name = "CODE,…", value_delimiter = ',', value_parser = parse_code)]
     mute: Vec<Code>,
     /// Print a cure as a Bash script: the first one of this finding, or the one of this number
-    #[arg(long, value_name = "CODE[:NUMBER]", value_parser = cure)]
+    #[arg(long, value_name = "CODE[:NUMBER]", value_parser = parse_cure)]
     #[arg(conflicts_with_all = ["before", "json"])]
     script: Option<(Code, usize)>,
     /// The language of the texts
@@ -67,54 +67,58 @@ pub(crate) struct Options {
 
 /// Reads the cluster, and prints its diagnosis, a cure as a script, or the verdict on the command
 /// of `--before`.
-pub(crate) fn diagnose(options: &Options) -> Result<Ending> {
+pub(crate) fn diagnose(options: &Options) -> Result<ExitReason> {
     let lang = options.lang.lang();
     let mut proposed_command = None;
     if let Some(line) = &options.before {
         let mut command =
-            Intent::parse(line, lang).map_err(|error| anyhow!("--before: {error}"))?;
+            ProposedCommand::parse(line, lang).map_err(|error| anyhow!("--before: {error}"))?;
         command.accepts_tiflash_pause = options.accept_tiflash_pause;
         proposed_command = Some(command);
     }
 
     let earlier = earlier_sample(options)?;
-    let reader = earlier.as_ref().map_or_else(Reader::default, Reader::after);
-    let (snapshot, unread) = input::read(reader, &options.files, Some(&options.connection))?;
+    let reader = earlier.as_ref().map_or_else(Reader::default, Reader::for_later_sample);
+    let (snapshot, unread) =
+        input::read_cluster(reader, &options.files, Some(&options.connection))?;
 
     // Cures depend only on the cluster's own release, which comes first.
-    let is_simulated = |release: &_| diagnosis::not_simulated(*release, lang).is_none();
-    let releases =
-        diagnosis::releases(&snapshot).into_iter().take(1).filter(is_simulated).collect();
-    let report_options = diagnosis::Options { failed: None, releases, unread, lang };
-    let mut report = Report::of(&snapshot, &report_options);
+    let is_simulated = |release: &_| diagnosis::not_simulated_reason(*release, lang).is_none();
+    let releases = diagnosis::releases_to_simulate(&snapshot)
+        .into_iter()
+        .take(1)
+        .filter(is_simulated)
+        .collect();
+    let report_options = diagnosis::ReportOptions { failed: None, releases, unread, lang };
+    let mut report = Report::new(&snapshot, &report_options);
     report.note_age(input::now_ms());
     report.muted.clone_from(&options.mute);
     if let Some(earlier) = &earlier {
-        report.compare(earlier);
+        report.compare_with_earlier(earlier);
     }
 
     if let Some((code, number)) = options.script {
         return print_script(&report, code, number);
     }
-    let verdict = proposed_command.map(|command| Gate::of(&report, &command));
+    let verdict = proposed_command.map(|command| SafetyVerdict::new(&report, &command));
     let mut out = terminal::stdout();
     if options.json {
         let json = diagnosis::report::json::diagnosis(&report, verdict.as_ref());
         serde_json::to_writer(&mut out, &json)?;
         writeln!(out)?;
     } else if let Some(verdict) = &verdict {
-        print(&mut out, &diagnosis::report::lines::verdict(verdict, &report))?;
+        print_lines(&mut out, &diagnosis::report::lines::verdict(verdict, &report))?;
     } else {
-        print(&mut out, &diagnosis::report::lines::diagnosis(&report))?;
+        print_lines(&mut out, &diagnosis::report::lines::diagnosis(&report))?;
     }
     out.flush()?;
 
     // With `--before`, the exit code reflects the command's safety and not the cluster's health.
     Ok(match (verdict.map(|verdict| verdict.safety), report.health_unless_muted()) {
-        (Some(Safety::Safe), _) | (None, Health::Healthy) => Ending::AsExpected,
-        (Some(Safety::Unknown), _) | (None, Health::Unknown) => Ending::NotEnoughData,
+        (Some(Safety::Safe), _) | (None, Health::Healthy) => ExitReason::AsExpected,
+        (Some(Safety::Unknown), _) | (None, Health::Unknown) => ExitReason::NotEnoughData,
         (Some(Safety::Unsafe), _) | (None, Health::Degraded | Health::Unavailable) => {
-            Ending::NotAsExpected
+            ExitReason::NotAsExpected
         }
     })
 }
@@ -123,7 +127,8 @@ pub(crate) fn diagnose(options: &Options) -> Result<Ending> {
 /// `--again`, this reads it from PD and then sleeps until the second sample is due.
 fn earlier_sample(options: &Options) -> Result<Option<Snapshot>> {
     if let Some(seconds) = options.again {
-        let (first, unread) = input::read(Reader::default(), &[], Some(&options.connection))?;
+        let (first, unread) =
+            input::read_cluster(Reader::default(), &[], Some(&options.connection))?;
         // If PD did not answer, there is no point in waiting: the report will say why it fails.
         if unread.is_empty() {
             terminal::print_note(&format!("asking PD again in {seconds} s"));
@@ -135,56 +140,58 @@ fn earlier_sample(options: &Options) -> Result<Option<Snapshot>> {
     if options.earlier.is_empty() {
         return Ok(None);
     }
-    let (earlier, unread) = input::read(Reader::default(), &options.earlier, None)?;
+    let (earlier, unread) = input::read_cluster(Reader::default(), &options.earlier, None)?;
     ensure!(unread.is_empty(), "--earlier: {}", unread.join("; "));
     Ok(Some(earlier))
 }
 
 /// Prints a cure of the finding with this `code` as a Bash script. `number` counts from 1.
-fn print_script(report: &Report<'_>, code: Code, number: usize) -> Result<Ending> {
+fn print_script(report: &Report<'_>, code: Code, number: usize) -> Result<ExitReason> {
     let finding = report.findings.iter().find(|finding| finding.code == code);
     let cure = finding.and_then(|finding| finding.cures.get(number - 1));
     let cure =
         cure.with_context(|| format!("--script: {} has no cure {number} here", code.name()))?;
     terminal::print_document(script(cure, report.lang).as_bytes())?;
-    Ok(Ending::AsExpected)
+    Ok(ExitReason::AsExpected)
 }
 
 /// Parses the code of a finding, for clap.
-fn code(name: &str) -> Result<Code, String> {
+fn parse_code(name: &str) -> Result<Code, String> {
     let known = Code::ALL.iter().copied().find(|code| code.name() == name.trim());
     known.ok_or_else(|| "expected the code of a finding, such as low-space".to_owned())
 }
 
 /// Parses `CODE` or `CODE:NUMBER`, for clap. The number defaults to 1.
-fn cure(text: &str) -> Result<(Code, usize), String> {
+fn parse_cure(text: &str) -> Result<(Code, usize), String> {
     let (name, number) = text.split_once(':').unwrap_or((text, "1"));
     let number = number.parse().ok().filter(|number| *number > 0);
-    Ok((code(name)?, number.ok_or("expected the number of a cure, from 1")?))
+    Ok((parse_code(name)?, number.ok_or("expected the number of a cure, from 1")?))
 }
 
 /// Prints a report. Prose is wrapped. Commands are not, so that they can be copied.
-pub(crate) fn print(out: &mut impl Write, lines: &[Line]) -> io::Result<()> {
+pub(crate) fn print_lines(out: &mut impl Write, lines: &[Line]) -> io::Result<()> {
     for Line { indent, style, text } in lines {
         let margin = " ".repeat(*indent);
         match style {
-            Style::Heading => {
+            LineStyle::Heading => {
                 write!(out, "{margin}{BOLD}")?;
                 print_wrapped(out, text, *indent)?;
                 write!(out, "{BOLD:#}")?;
             }
-            Style::Prose => {
+            LineStyle::Prose => {
                 write!(out, "{margin}")?;
                 print_wrapped(out, text, *indent)?;
             }
-            Style::Beside { heading } => {
+            LineStyle::Beside { heading } => {
                 // The heading takes the place of the start of the margin.
                 write!(out, "{BOLD}{heading}{BOLD:#}{}", &margin[display_width(heading)..])?;
                 print_wrapped(out, text, *indent)?;
             }
-            Style::Command => writeln!(out, "{margin}{text}")?,
-            Style::CommandWith { note } => writeln!(out, "{margin}{text}  {DIM}# {note}{DIM:#}")?,
-            Style::Comment => writeln!(out, "{margin}{DIM}# {text}{DIM:#}")?,
+            LineStyle::Command => writeln!(out, "{margin}{text}")?,
+            LineStyle::CommandWith { note } => {
+                writeln!(out, "{margin}{text}  {DIM}# {note}{DIM:#}")?
+            }
+            LineStyle::Comment => writeln!(out, "{margin}{DIM}# {text}{DIM:#}")?,
         }
     }
     Ok(())
@@ -193,7 +200,7 @@ pub(crate) fn print(out: &mut impl Write, lines: &[Line]) -> io::Result<()> {
 /// Prints a line, with the cursor already at `column`. Text that does not fit on the terminal
 /// continues below, indented by two more spaces.
 fn print_wrapped(out: &mut impl Write, line: &str, column: usize) -> io::Result<()> {
-    let width = terminal::width().saturating_sub(column).max(NARROWEST);
+    let width = terminal::width().saturating_sub(column).max(MIN_TEXT_WIDTH);
     let lines = textwrap::wrap(line, textwrap::Options::new(width).subsequent_indent("  "));
     let lines: Vec<&str> = lines.iter().map(|line| &**line).collect();
     writeln!(out, "{}", lines.join(&format!("\n{}", " ".repeat(column))))

@@ -9,9 +9,9 @@ use anyhow::{Result, ensure};
 use clap::Args;
 use figure::Story;
 
-use crate::folder::{self, Kind};
+use crate::folder::{self, FolderKind};
 use crate::source::{self, Language};
-use crate::{Ending, bundle, output, soundness, terminal};
+use crate::{ExitReason, bundle, output, soundness, terminal};
 
 /// What to write, and where.
 #[derive(Args)]
@@ -22,7 +22,7 @@ pub(crate) struct Options {
     #[arg(long, value_name = "FOLDER")]
     out: Option<PathBuf>,
     #[command(flatten)]
-    source: bundle::Source,
+    source: bundle::BundleSource,
     /// Write one HTML file that needs nothing else, for a talk
     #[arg(long)]
     single_file: bool,
@@ -32,19 +32,19 @@ pub(crate) struct Options {
 }
 
 /// Checks the scenario, writes its figure, and prints the path of the page to open.
-pub(crate) fn figure(options: &Options) -> Result<Ending> {
-    let scenario = source::saved(&options.scenario)?.scenario;
-    let has_story = scenario.steps.iter().any(|step| !step.looks.is_empty());
+pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
+    let scenario = source::load_saved(&options.scenario)?.scenario;
+    let has_story = scenario.steps.iter().any(|step| !step.scenes.is_empty());
     ensure!(
         has_story || !options.single_file,
         "a single file tells a story, and no step has a `look`"
     );
     if !soundness::check(&scenario)? {
-        return Ok(Ending::NotAsExpected);
+        return Ok(ExitReason::NotAsExpected);
     }
 
     let bundle = options.source.read()?;
-    let story = Story::tell(&scenario);
+    let story = Story::from_scenario(&scenario);
     let mut out = options.out.clone().unwrap_or_else(|| story.id.clone().into());
     if options.single_file {
         if out.extension().is_none_or(|extension| !extension.eq_ignore_ascii_case("html")) {
@@ -58,9 +58,9 @@ pub(crate) fn figure(options: &Options) -> Result<Ending> {
             output::create(&out, |file| file.write_all(page.as_bytes()))?;
         }
     } else {
-        folder::write(&out, &site::build_figure(&bundle, story)?, Kind::Figure)?;
+        folder::write(&out, &site::build_for_scenario(&bundle, story)?, FolderKind::Figure)?;
         out.push(if has_story { "index.html".to_owned() } else { site::live_page(&scenario) });
     }
     writeln!(terminal::stdout(), "{}", out.display())?;
-    Ok(Ending::AsExpected)
+    Ok(ExitReason::AsExpected)
 }

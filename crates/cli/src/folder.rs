@@ -14,7 +14,7 @@ use site::{Files, digest};
 
 use crate::output;
 
-const RECORD: &str = ".regionscope.json";
+const RECORD_FILE: &str = ".regionscope.json";
 
 /// The version of the record's format.
 const FORMAT: u32 = 1;
@@ -22,7 +22,7 @@ const FORMAT: u32 = 1;
 /// The content of a folder.
 #[derive(Clone, Copy, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "lowercase")]
-pub(crate) enum Kind {
+pub(crate) enum FolderKind {
     Site,
     /// The pages of single scenarios.
     Figure,
@@ -30,43 +30,44 @@ pub(crate) enum Kind {
 
 /// The files that RegionScope has written into a folder.
 #[derive(Deserialize, Serialize)]
-struct Record {
+struct FolderRecord {
     format: u32,
-    kind: Kind,
+    kind: FolderKind,
     /// The hashes of each path. While a file is being replaced, it has the old and the new one.
     files: BTreeMap<String, BTreeSet<String>>,
 }
 
-impl Record {
+impl FolderRecord {
     /// Reads the folder's record; `None` if it has none.
-    fn read(folder: &Path) -> Result<Option<Record>> {
-        let path = folder.join(RECORD);
+    fn read(folder: &Path) -> Result<Option<FolderRecord>> {
+        let path = folder.join(RECORD_FILE);
         let Some(content) = read_if_present(&path)? else { return Ok(None) };
-        let record: Record = serde_json::from_slice(&content)
+        let record: FolderRecord = serde_json::from_slice(&content)
             .with_context(|| format!("cannot read {}", path.display()))?;
         ensure!(record.format == FORMAT, "a newer RegionScope wrote {}", folder.display());
         Ok(Some(record))
     }
 
     fn write(&self, folder: &Path) -> Result<()> {
-        put(folder, RECORD, &serde_json::to_vec_pretty(self)?)
+        write_file(folder, RECORD_FILE, &serde_json::to_vec_pretty(self)?)
     }
 }
 
 /// Whether a version of RegionScope without content hashes and records wrote this folder.
 pub(crate) fn is_legacy(folder: &Path) -> bool {
-    folder.join("lab/split_lazy.wasm").is_file() && !folder.join(RECORD).exists()
+    folder.join("lab/split_lazy.wasm").is_file() && !folder.join(RECORD_FILE).exists()
 }
 
 /// Writes all `files` into `folder`, or none if one would replace a file that RegionScope did not
 /// write, or that was changed since.
-pub(crate) fn write(folder: &Path, files: &Files, kind: Kind) -> Result<()> {
+pub(crate) fn write(folder: &Path, files: &Files, kind: FolderKind) -> Result<()> {
     // A legacy folder has no record of its kind, but only a whole site has the planner.
     let is_legacy = is_legacy(folder);
-    let assumed_kind = if is_legacy && folder.join("plan").is_dir() { Kind::Site } else { kind };
-    let empty_record = Record { format: FORMAT, kind: assumed_kind, files: BTreeMap::new() };
-    let mut record = Record::read(folder)?.unwrap_or(empty_record);
-    let would_overwrite_site = record.kind == Kind::Site && kind == Kind::Figure;
+    let assumed_kind =
+        if is_legacy && folder.join("plan").is_dir() { FolderKind::Site } else { kind };
+    let empty_record = FolderRecord { format: FORMAT, kind: assumed_kind, files: BTreeMap::new() };
+    let mut record = FolderRecord::read(folder)?.unwrap_or(empty_record);
+    let would_overwrite_site = record.kind == FolderKind::Site && kind == FolderKind::Figure;
     ensure!(
         !would_overwrite_site,
         "{} holds the whole site: name another folder with --out",
@@ -101,7 +102,7 @@ pub(crate) fn write(folder: &Path, files: &Files, kind: Kind) -> Result<()> {
     // Write assets first, so that a server never has a page without its assets.
     changed.sort_by_key(|name| !name.starts_with("assets/"));
     for name in changed {
-        put(folder, name, &files[name])?;
+        write_file(folder, name, &files[name])?;
     }
 
     // Now only the new hashes are valid.
@@ -131,7 +132,7 @@ fn read_if_present(path: &Path) -> Result<Option<Vec<u8>>> {
 }
 
 /// Writes or replaces the file `name` in `folder`, and creates its parent folders.
-fn put(folder: &Path, name: &str, content: &[u8]) -> Result<()> {
+fn write_file(folder: &Path, name: &str, content: &[u8]) -> Result<()> {
     let path = folder.join(name);
     let parent = path.parent().unwrap_or(folder);
     fs::create_dir_all(parent).with_context(|| format!("cannot create {}", parent.display()))?;

@@ -12,7 +12,7 @@ use clap_complete::env::Shells;
 use scenario::library;
 
 use crate::terminal::{self, HEADING};
-use crate::{Arguments, Ending};
+use crate::{Arguments, ExitReason};
 
 /// Commands that can be copied, each with its purpose. A test parses every one.
 pub(crate) type Examples = &'static [(&'static str, &'static str)];
@@ -109,39 +109,39 @@ pub(crate) const MAN: Examples = &[
 
 /// The examples as `--help` shows them.
 pub(crate) fn examples(examples: Examples) -> StyledStr {
-    listed(examples).into()
+    format_examples(examples).into()
 }
 
 /// The examples of `search`, and its exit codes.
-pub(crate) fn search_status() -> StyledStr {
-    with_codes(SEARCH, "0   nothing was found\n  1   something was found\n  64  wrong usage")
+pub(crate) fn search_epilog() -> StyledStr {
+    format_epilog(SEARCH, "0   nothing was found\n  1   something was found\n  64  wrong usage")
 }
 
 /// The examples and the exit codes of a command that checks whether a result is as expected.
-pub(crate) fn exit_status(examples: Examples) -> StyledStr {
+pub(crate) fn examples_and_exit_codes(examples: Examples) -> StyledStr {
     let codes = "0   as expected\n  1   not as expected\n  64  wrong usage, or a file with errors";
-    with_codes(examples, codes)
+    format_epilog(examples, codes)
 }
 
 /// The examples of `diagnose`, and its exit codes.
-pub(crate) fn diagnose_status() -> StyledStr {
+pub(crate) fn diagnose_epilog() -> StyledStr {
     let codes = "0   healthy; with --before, safe\n  1   degraded or unavailable; with --before, \
                  unsafe\n  2   unknown\n  64  wrong usage";
-    with_codes(DIAGNOSE, codes)
+    format_epilog(DIAGNOSE, codes)
 }
 
 /// The examples of `plan`, and its exit codes.
-pub(crate) fn plan_status() -> StyledStr {
+pub(crate) fn plan_epilog() -> StyledStr {
     let codes = "0   every Region has its majority\n  1   a Region has lost its majority\n  \
                  2   not enough data, or dead stores are not among the failed\n  64  wrong usage";
-    with_codes(PLAN, codes)
+    format_epilog(PLAN, codes)
 }
 
-fn with_codes(examples: Examples, codes: &str) -> StyledStr {
-    format!("{}\n\n{HEADING}Exit status:{HEADING:#}\n  {codes}", listed(examples)).into()
+fn format_epilog(examples: Examples, codes: &str) -> StyledStr {
+    format!("{}\n\n{HEADING}Exit status:{HEADING:#}\n  {codes}", format_examples(examples)).into()
 }
 
-fn listed(examples: Examples) -> String {
+fn format_examples(examples: Examples) -> String {
     let lines =
         examples.iter().map(|(command, purpose)| format!("\n  {command}\n          {purpose}"));
     format!("{HEADING}Examples:{HEADING:#}{}", lines.collect::<String>())
@@ -157,7 +157,7 @@ pub(crate) struct Completions {
 impl Completions {
     /// Prints the shell's completion script. The script calls this program for the candidates, so
     /// it never goes out of date.
-    pub(crate) fn print(&self) -> Result<Ending> {
+    pub(crate) fn print(&self) -> Result<ExitReason> {
         let name = self.shell.to_possible_value().context("every shell has a name")?;
         let shells = Shells::builtins();
         let shell = shells.completer(name.get_name()).context("this shell cannot complete")?;
@@ -166,7 +166,7 @@ impl Completions {
         let mut script = Vec::new();
         shell.write_registration("COMPLETE", program, program, program, &mut script)?;
         terminal::print_document(&script)?;
-        Ok(Ending::AsExpected)
+        Ok(ExitReason::AsExpected)
     }
 }
 
@@ -179,7 +179,7 @@ pub(crate) struct Man {
 
 impl Man {
     /// Prints the manual page of the program or of one subcommand, in roff.
-    pub(crate) fn print(&self) -> Result<Ending> {
+    pub(crate) fn print(&self) -> Result<ExitReason> {
         let mut command = Arguments::command().disable_help_subcommand(true);
         command.build();
         if let Some(name) = &self.command {
@@ -190,15 +190,15 @@ impl Man {
         let mut page = Vec::new();
         clap_mangen::Man::new(command).render(&mut page)?;
         terminal::print_document(&page)?;
-        Ok(Ending::AsExpected)
+        Ok(ExitReason::AsExpected)
     }
 }
 
 /// The shell completions for a scenario argument that begins with `prefix`: the library's incidents
 /// and clusters, and files.
-pub(crate) fn scenarios(prefix: &OsStr) -> Vec<CompletionCandidate> {
+pub(crate) fn complete_scenario(prefix: &OsStr) -> Vec<CompletionCandidate> {
     let mut candidates = Vec::new();
-    for (id, title) in library::titles().chain(library::clusters()) {
+    for (id, title) in library::incident_titles().chain(library::cluster_titles()) {
         if prefix.to_str().is_some_and(|prefix| id.starts_with(prefix)) {
             let help = title.get(view::Lang::En).to_owned();
             candidates.push(CompletionCandidate::new(id).help(Some(help.into())));
@@ -255,7 +255,7 @@ mod tests {
 
     #[test]
     fn incidents_are_completed_by_id() {
-        let found = scenarios(OsStr::new("tikv-184"));
+        let found = complete_scenario(OsStr::new("tikv-184"));
         let found: Vec<_> = found.iter().map(|found| found.get_value()).collect();
         assert_eq!(found, ["tikv-18440", "tikv-18458"]);
     }

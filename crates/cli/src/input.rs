@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 use anyhow::Result;
 use cluster_files::{Reader, Snapshot};
 
-use crate::pd::Connection;
-use crate::progress::Progress;
+use crate::pd::PdConnection;
+use crate::progress::ProgressLine;
 use crate::snapshot::Download;
 
 /// Reads PD's answers, if `--pd` is given, and then the files. Returns the cluster's snapshot, and
@@ -16,10 +16,10 @@ use crate::snapshot::Download;
 ///
 /// # Errors
 /// If the options of the connection are invalid.
-pub(crate) fn read(
+pub(crate) fn read_cluster(
     mut reader: Reader,
     files: &[PathBuf],
-    connection: Option<&Connection>,
+    connection: Option<&PdConnection>,
 ) -> Result<(Snapshot, Vec<String>)> {
     let mut errors = Vec::new();
     if let Some(connection) = connection
@@ -30,7 +30,7 @@ pub(crate) fn read(
         if let Err(error) = download.fetch(&connection.open()?, &std::env::temp_dir()) {
             errors.push(format!("{error:#}"));
         }
-        errors.extend(download.without_health);
+        errors.extend(download.health_error);
         for (name, answer) in download.files {
             if let Err(error) = reader.read(name, BufReader::new(answer)) {
                 errors.push(format!("cannot read PD's {name} again: {error}"));
@@ -61,7 +61,7 @@ fn read_files(reader: &mut Reader, paths: &[PathBuf]) -> Vec<String> {
 
     let size = |file: &PathBuf| fs::metadata(file).map_or(0, |metadata| metadata.len());
     let total_bytes = files.iter().map(size).sum();
-    let mut reading = Reading { progress: Progress::begin(), read_bytes: 0, total_bytes };
+    let mut reading = ReadProgress { progress: ProgressLine::new(), read_bytes: 0, total_bytes };
     for file in &files {
         if let Err(error) = read_file(reader, file, &mut reading) {
             errors.push(format!("{}: {error}", file.display()));
@@ -91,33 +91,33 @@ fn add_files(path: &Path, files: &mut Vec<PathBuf>) -> io::Result<()> {
 }
 
 /// Reads one file into `reader`. The path `-` stands for standard input.
-fn read_file(reader: &mut Reader, path: &Path, reading: &mut Reading) -> io::Result<()> {
+fn read_file(reader: &mut Reader, path: &Path, reading: &mut ReadProgress) -> io::Result<()> {
     if path == Path::new("-") {
         return reader.read("standard input", io::stdin().lock());
     }
-    let file = Watched { file: File::open(path)?, reading };
+    let file = FileWithProgress { file: File::open(path)?, reading };
     reader.read(&path.display().to_string(), BufReader::new(file))
 }
 
 /// The progress of reading all input files.
-struct Reading {
-    progress: Progress,
+struct ReadProgress {
+    progress: ProgressLine,
     read_bytes: u64,
     total_bytes: u64,
 }
 
 /// A file that updates the progress line as it is read.
-struct Watched<'a> {
+struct FileWithProgress<'a> {
     file: File,
-    reading: &'a mut Reading,
+    reading: &'a mut ReadProgress,
 }
 
-impl Read for Watched<'_> {
+impl Read for FileWithProgress<'_> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let count = self.file.read(buffer)?;
-        let Reading { progress, read_bytes, total_bytes } = &mut *self.reading;
+        let ReadProgress { progress, read_bytes, total_bytes } = &mut *self.reading;
         *read_bytes += count as u64;
-        progress.of_reading(*read_bytes, *total_bytes);
+        progress.show_reading(*read_bytes, *total_bytes);
         Ok(count)
     }
 }

@@ -15,10 +15,10 @@ use memory_stats::memory_stats;
 use crate::terminal;
 
 /// The child's only argument. It is not part of the documented command line.
-const CHILD: &str = "--internal-jq";
+const CHILD_ARGUMENT: &str = "--internal-jq";
 
 /// How often the child checks its time and memory.
-const CHECK_EVERY: Duration = Duration::from_millis(10);
+const CHECK_INTERVAL: Duration = Duration::from_millis(10);
 
 /// Applies a jq filter to `json`. Returns its output, or the message why it failed or was stopped.
 pub(crate) fn filter(json: &str, filter: &str) -> Result<String, String> {
@@ -40,7 +40,7 @@ pub(crate) fn filter(json: &str, filter: &str) -> Result<String, String> {
 fn run_child(json: &str, filter: &str) -> io::Result<Output> {
     let input = serde_json::to_vec(&(json, filter))?;
     let mut command = Command::new(env::current_exe()?);
-    command.arg(CHILD).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    command.arg(CHILD_ARGUMENT).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.spawn()?;
     // The write fails only if the child has ended, and then its status says why.
     let _ = child.stdin.take().expect("it is piped").write_all(&input);
@@ -49,7 +49,7 @@ fn run_child(json: &str, filter: &str) -> io::Result<Output> {
 
 /// Whether this process was started by [`filter`].
 pub(crate) fn is_child() -> bool {
-    env::args_os().nth(1).is_some_and(|argument| argument == CHILD)
+    env::args_os().nth(1).is_some_and(|argument| argument == CHILD_ARGUMENT)
 }
 
 /// The child's `main`. Returning from it also ends the thread that runs the filter.
@@ -70,7 +70,7 @@ fn evaluate_within_limits() -> Result<()> {
     #[expect(clippy::disallowed_types, reason = "the limit is real time, not simulated time")]
     let started_at = std::time::Instant::now();
     let exceeded = loop {
-        match receiver.recv_timeout(CHECK_EVERY) {
+        match receiver.recv_timeout(CHECK_INTERVAL) {
             Ok(Ok(text)) => return Ok(terminal::print_document(text.as_bytes())?),
             Ok(Err(limit)) => break limit,
             Err(RecvTimeoutError::Disconnected) => bail!("jq: error: the filter crashed"),

@@ -9,13 +9,13 @@ use std::path::Path;
 
 use anyhow::{Context, Result, anyhow, bail};
 use clap::Args;
-use course::drill::Number;
+use course::drill::DrillKey;
 use course::{Course, Lesson};
-use scenario::{Run, Saved, library};
+use scenario::{Run, SavedRun, library};
 
 use crate::terminal::{self, BAD, GOOD};
 use crate::transcript::Transcript;
-use crate::{Ending, run, source};
+use crate::{ExitReason, run, source};
 
 /// The lessons to check.
 #[derive(Args)]
@@ -41,11 +41,11 @@ pub(crate) struct Options {
 }
 
 /// Plays each lesson and prints its flaws.
-pub(crate) fn check(options: &Options) -> Result<Ending> {
+pub(crate) fn check(options: &Options) -> Result<ExitReason> {
     let mut out = terminal::stdout();
     let mut all_work = true;
-    for (name, lesson, mut variants) in options.selected()? {
-        if !lesson.varies() {
+    for (name, lesson, mut variants) in options.open_selected()? {
+        if !lesson.has_variants() {
             variants.truncate(1);
         }
         let flaws = find_flaws(&lesson, &variants);
@@ -60,20 +60,21 @@ pub(crate) fn check(options: &Options) -> Result<Ending> {
             writeln!(out, "{BAD}FAILED{BAD:#}  {name}{count}")?;
         }
         for (variant, flaw) in &flaws {
-            let variant = if lesson.varies() { format!("variant {variant}, ") } else { "".into() };
+            let variant =
+                if lesson.has_variants() { format!("variant {variant}, ") } else { "".into() };
             writeln!(out, "        {variant}{flaw}")?;
         }
         out.flush()?;
         all_work &= flaws.is_empty();
     }
-    Ok(Ending::of(all_work))
+    Ok(ExitReason::from_expectation(all_work))
 }
 
 /// The flaws of a lesson, each with the number of its variant. Failed lines are reported only for
 /// the first variant that has any.
 fn find_flaws(lesson: &Lesson, variants: &[u32]) -> Vec<(u32, String)> {
     let mut flaws = Vec::new();
-    for finding in course::check(lesson, variants) {
+    for finding in course::check_lesson(lesson, variants) {
         flaws.push((finding.variant, format!("line {}: {}", finding.line, finding.message.en)));
     }
     for variant in variants {
@@ -89,10 +90,10 @@ fn find_flaws(lesson: &Lesson, variants: &[u32]) -> Vec<(u32, String)> {
 impl Options {
     /// Opens the lessons to check, and returns each with its name and its variants. A course is
     /// expanded into its lessons.
-    fn selected(&self) -> Result<Vec<(String, Lesson, Vec<u32>)>> {
+    fn open_selected(&self) -> Result<Vec<(String, Lesson, Vec<u32>)>> {
         let mut lessons = Vec::new();
         for (name, variants) in self.names_and_variants() {
-            let Some(course) = course(&name)? else {
+            let Some(course) = read_course(&name)? else {
                 let lesson = open(&name)?;
                 lessons.push((name, lesson, variants));
                 continue;
@@ -114,20 +115,20 @@ impl Options {
             Some(variant) => vec![variant],
             None => (0..self.variants).collect(),
         };
-        let mut selected =
-            Vec::from_iter(self.lessons.iter().map(|name| (name.clone(), variants.clone())));
+        let mut selected: Vec<_> =
+            self.lessons.iter().map(|name| (name.clone(), variants.clone())).collect();
 
         if self.drills.is_some() || self.tickets.is_some() {
             // Each number in a link stands for a kind of drill, and a seed that is its variant.
-            let drills = (1..=self.drills.unwrap_or(0)).map(Number::Drill);
-            let tickets = (1..=self.tickets.unwrap_or(0)).map(Number::Ticket);
+            let drills = (1..=self.drills.unwrap_or(0)).map(DrillKey::Drill);
+            let tickets = (1..=self.tickets.unwrap_or(0)).map(DrillKey::Ticket);
             let mut seeds_by_kind: BTreeMap<String, Vec<u32>> = BTreeMap::new();
             for key in drills.chain(tickets) {
-                seeds_by_kind.entry(key.kind().to_owned()).or_default().push(key.seed());
+                seeds_by_kind.entry(key.scenario_id().to_owned()).or_default().push(key.seed());
             }
             selected.extend(seeds_by_kind);
         } else if selected.is_empty() {
-            let lessons = course::parts().into_iter().flat_map(|part| part.lessons);
+            let lessons = course::built_in_parts().into_iter().flat_map(|part| part.lessons);
             let drill_ids = library::DRILLS.iter().map(|id| (*id).to_owned());
             let ids = lessons.map(|lesson| lesson.id).chain(drill_ids);
             selected.extend(ids.map(|id| (id, variants.clone())));
@@ -137,9 +138,10 @@ impl Options {
 }
 
 /// The course that a file or a link holds; `None` if it holds anything else.
-fn course(name: &str) -> Result<Option<Course>> {
-    let text = if Path::new(name).is_file() { source::file_text(name)? } else { name.to_owned() };
-    Course::read(&text)
+fn read_course(name: &str) -> Result<Option<Course>> {
+    let text =
+        if Path::new(name).is_file() { source::read_file_text(name)? } else { name.to_owned() };
+    Course::from_file_or_link(&text)
         .transpose()
         .map_err(|error| anyhow!("the course cannot be opened: {}", error.en))
 }
@@ -149,10 +151,10 @@ fn course(name: &str) -> Result<Option<Course>> {
 fn failed_lines(lesson: &Lesson, variant: u32) -> Vec<(u32, String)> {
     let Ok(scenario) = lesson.scenario(variant) else { return Vec::new() };
     let release = scenario.releases[0];
-    let solution = scenario.solution();
-    let Ok(mut run) = Run::of_releases(scenario, &[release], None) else { return Vec::new() };
+    let solution = scenario.solution_step();
+    let Ok(mut run) = Run::from_releases(scenario, &[release], None) else { return Vec::new() };
 
-    let transcript = Transcript::of(&mut run);
+    let transcript = Transcript::attach(&mut run);
     run.play_to_exercise();
     if let Some(step) = solution {
         run.start_step(step);
@@ -164,24 +166,24 @@ fn failed_lines(lesson: &Lesson, variant: u32) -> Vec<(u32, String)> {
 /// Opens a lesson with its variants: a file, a link, or the ID of one that is built in.
 pub(crate) fn open(name: &str) -> Result<Lesson> {
     let text = match name {
-        "-" => source::standard_input()?,
-        _ if Path::new(name).is_file() => source::file_text(name)?,
-        _ if Saved::is_link(name) && !name.ends_with(".scn") => name.to_owned(),
+        "-" => source::read_standard_input()?,
+        _ if Path::new(name).is_file() => source::read_file_text(name)?,
+        _ if SavedRun::is_link(name) && !name.ends_with(".scn") => name.to_owned(),
         _ => {
-            let id = source::find(name)?.saved.scenario.id;
+            let id = source::open_without_notices(name)?.saved.scenario.id;
             return Lesson::built_in(&id).with_context(|| format!("there is no lesson {name}"));
         }
     };
-    read(name, &text)
+    parse_lesson(name, &text)
 }
 
 /// Parses a lesson from the text of its file or link. `name` appears in error messages.
-pub(crate) fn read(name: &str, text: &str) -> Result<Lesson> {
-    if scenario::Opened::from_address(text).is_some() {
+pub(crate) fn parse_lesson(name: &str, text: &str) -> Result<Lesson> {
+    if scenario::OpenedRun::from_address(text).is_some() {
         let link = Lesson::from_link(text);
         return link.map_err(|error| anyhow!("the link cannot be opened: {}", error.en));
     }
     // Parse it as a scenario first, for error messages that point at the line.
-    source::read(name, text)?;
+    source::parse_file(name, text)?;
     Ok(Lesson::parse(text)?)
 }

@@ -10,7 +10,7 @@ use sim::Release;
 use textwrap::Options as Wrap;
 use view::Lang;
 
-use crate::Ending;
+use crate::ExitReason;
 use crate::terminal::{self, BOLD, HEADING};
 
 /// Text is wrapped at this width even on a wider terminal, as longer lines are hard to read.
@@ -25,15 +25,15 @@ pub(crate) struct Options {
 }
 
 #[derive(Serialize)]
-struct Report {
-    incidents: Vec<Listed>,
-    clusters: Vec<Listed>,
+struct ListJson {
+    incidents: Vec<ListedScenario>,
+    clusters: Vec<ListedScenario>,
     releases: Vec<&'static str>,
 }
 
 /// A scenario of the library.
 #[derive(Serialize)]
-struct Listed {
+struct ListedScenario {
     id: String,
     title: String,
     opening: String,
@@ -41,20 +41,23 @@ struct Listed {
     releases: Vec<&'static str>,
 }
 
-impl Listed {
-    fn of(scenario: Scenario) -> Listed {
+impl ListedScenario {
+    fn from_scenario(scenario: Scenario) -> ListedScenario {
         let Scenario { title, opening, releases, id, .. } = scenario;
         let [title, opening] = [title, opening].map(|text| text.get(Lang::En).to_owned());
-        Listed { id, title, opening, releases: releases.names() }
+        ListedScenario { id, title, opening, releases: releases.names() }
     }
 }
 
 /// Prints the incidents, the clusters and the releases.
-pub(crate) fn list(options: &Options) -> Result<Ending> {
-    let clusters = library::clusters().map(|(id, _)| id);
-    let report = Report {
-        incidents: library::ids().filter_map(library::load).map(Listed::of).collect(),
-        clusters: clusters.filter_map(library::load).map(Listed::of).collect(),
+pub(crate) fn list(options: &Options) -> Result<ExitReason> {
+    let clusters = library::cluster_titles().map(|(id, _)| id);
+    let report = ListJson {
+        incidents: library::incident_ids()
+            .filter_map(library::load)
+            .map(ListedScenario::from_scenario)
+            .collect(),
+        clusters: clusters.filter_map(library::load).map(ListedScenario::from_scenario).collect(),
         releases: Release::ALL.map(Release::name).to_vec(),
     };
 
@@ -63,26 +66,26 @@ pub(crate) fn list(options: &Options) -> Result<Ending> {
         serde_json::to_writer_pretty(&mut out, &report)?;
         writeln!(out)?;
     } else {
-        print(&mut out, &report)?;
+        print_list(&mut out, &report)?;
     }
     out.flush()?;
-    Ok(Ending::AsExpected)
+    Ok(ExitReason::AsExpected)
 }
 
 /// Prints the list as text, with a section each for incidents, clusters and releases.
-fn print(out: &mut impl Write, report: &Report) -> Result<()> {
+fn print_list(out: &mut impl Write, report: &ListJson) -> Result<()> {
     let width = terminal::width().min(MAX_TEXT_WIDTH);
     let wrap = || Wrap::new(width).initial_indent("    ").subsequent_indent("    ");
 
     writeln!(out, "{HEADING}Incidents{HEADING:#}")?;
-    for Listed { id, title, opening, releases } in &report.incidents {
+    for ListedScenario { id, title, opening, releases } in &report.incidents {
         writeln!(out, "  {BOLD}{id}{BOLD:#}  {title}")?;
         writeln!(out, "{}", textwrap::fill(opening, wrap()))?;
         writeln!(out, "    {}", releases.join(" against "))?;
     }
 
     writeln!(out, "\n{HEADING}Clusters in which nothing has happened{HEADING:#}")?;
-    for Listed { id, title, .. } in &report.clusters {
+    for ListedScenario { id, title, .. } in &report.clusters {
         writeln!(out, "  {BOLD}{id}{BOLD:#}  {title}")?;
     }
 

@@ -48,16 +48,16 @@ use clap_complete::CompleteEnv;
 /// Simulate incidents of TiKV clusters, in one release or in two side by side
 #[derive(Parser)]
 #[command(name = "regionscope", version, after_help = help::examples(help::ALL))]
-#[command(after_long_help = help::exit_status(help::ALL))]
+#[command(after_long_help = help::examples_and_exit_codes(help::ALL))]
 struct Arguments {
     #[command(subcommand)]
-    what: What,
+    command: CliCommand,
     #[command(flatten)]
     color: colorchoice_clap::Color,
 }
 
 #[derive(Subcommand)]
-enum What {
+enum CliCommand {
     /// Serve the site with the lab, the incidents and the planner. Needs no internet
     #[command(after_help = help::examples(help::SERVE))]
     Serve(serve::Options),
@@ -65,25 +65,25 @@ enum What {
     #[command(after_help = help::examples(help::SITE))]
     Site(site::Options),
     /// Run a scenario in one release, and print each command with its answer, and the outcome
-    #[command(after_help = help::exit_status(help::RUN))]
+    #[command(after_help = help::examples_and_exit_codes(help::RUN))]
     Run(run::Options),
     /// Run a scenario in two releases, and print both outcomes and the first difference
-    #[command(after_help = help::exit_status(help::CONTRAST))]
+    #[command(after_help = help::examples_and_exit_codes(help::CONTRAST))]
     Contrast(contrast::Options),
     /// Run a scenario in every release, and group the releases by how it ends
     #[command(after_help = help::examples(help::RELEASES))]
     Releases(releases::Options),
     /// Search for steps after which two releases end differently, or one loses data or availability
-    #[command(after_help = help::search_status())]
+    #[command(after_help = help::search_epilog())]
     Search(search::Options),
     /// Check whether the TiFlash replicas of a table can be changed safely
-    #[command(after_help = help::exit_status(help::PRECHECK))]
+    #[command(after_help = help::examples_and_exit_codes(help::PRECHECK))]
     Precheck(precheck::Options),
     /// Say what is wrong with a real cluster, why, and what to type. Changes nothing
-    #[command(after_help = help::diagnose_status())]
+    #[command(after_help = help::diagnose_epilog())]
     Diagnose(diagnose::Options),
     /// Say what `unsafe remove-failed-stores` would do to a real cluster, and what to do instead
-    #[command(after_help = help::plan_status())]
+    #[command(after_help = help::plan_epilog())]
     Plan(plan::Options),
     /// Save what PD knows of a real cluster, to make a plan of it. Changes nothing
     #[command(after_help = help::examples(help::SNAPSHOT))]
@@ -101,13 +101,13 @@ enum What {
     #[command(after_help = help::examples(help::LIST))]
     List(list::Options),
     /// Run test cases of PD's unsafe recovery against the simulation
-    #[command(after_help = help::exit_status(help::CONFORM))]
+    #[command(after_help = help::examples_and_exit_codes(help::CONFORM))]
     Conform(conformance::Options),
     /// Check that lessons and drills work: yours, or those of the course
-    #[command(after_help = help::exit_status(help::CHECK))]
+    #[command(after_help = help::examples_and_exit_codes(help::CHECK))]
     Check(lesson::Options),
     /// Check whether runs solve their exercise, and print a table of the results
-    #[command(after_help = help::exit_status(help::VERIFY))]
+    #[command(after_help = help::examples_and_exit_codes(help::VERIFY))]
     Verify(verify::Options),
     /// Print a script with which your shell completes commands and incidents
     #[command(after_help = help::examples(help::COMPLETIONS))]
@@ -119,7 +119,7 @@ enum What {
 
 /// The result of a command that ran without an error, which decides the exit code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Ending {
+enum ExitReason {
     /// As expected; exit code 0.
     AsExpected,
     /// Not as expected, and the differences have been printed; exit code 1.
@@ -130,9 +130,9 @@ enum Ending {
     OutputClosed,
 }
 
-impl Ending {
-    fn of(as_expected: bool) -> Ending {
-        if as_expected { Ending::AsExpected } else { Ending::NotAsExpected }
+impl ExitReason {
+    fn from_expectation(as_expected: bool) -> ExitReason {
+        if as_expected { ExitReason::AsExpected } else { ExitReason::NotAsExpected }
     }
 }
 
@@ -156,7 +156,7 @@ fn main() -> ExitCode {
     let result = match Arguments::try_parse() {
         Ok(arguments) => {
             arguments.color.write_global();
-            arguments.what.perform()
+            arguments.command.perform()
         }
         Err(error) if error.use_stderr() => {
             // A failure of standard error cannot be reported anywhere.
@@ -164,16 +164,16 @@ fn main() -> ExitCode {
             return WRONG_USAGE.into();
         }
         // clap also returns `--help` and `--version` as errors.
-        Err(help) => {
-            terminal::checked(help.print()).map(|()| Ending::AsExpected).map_err(Into::into)
-        }
+        Err(help) => terminal::record_write_result(help.print())
+            .map(|()| ExitReason::AsExpected)
+            .map_err(Into::into),
     };
 
     match terminal::finish().and(result) {
-        Ok(Ending::AsExpected) => ExitCode::SUCCESS,
-        Ok(Ending::NotAsExpected) => ExitCode::FAILURE,
-        Ok(Ending::NotEnoughData) => NOT_ENOUGH_DATA.into(),
-        Ok(Ending::OutputClosed) => OUTPUT_CLOSED.into(),
+        Ok(ExitReason::AsExpected) => ExitCode::SUCCESS,
+        Ok(ExitReason::NotAsExpected) => ExitCode::FAILURE,
+        Ok(ExitReason::NotEnoughData) => NOT_ENOUGH_DATA.into(),
+        Ok(ExitReason::OutputClosed) => OUTPUT_CLOSED.into(),
         Err(error) => {
             terminal::print_error(&format!("{error:#}"));
             WRONG_USAGE.into()
@@ -181,32 +181,32 @@ fn main() -> ExitCode {
     }
 }
 
-impl What {
-    fn perform(&self) -> Result<Ending> {
+impl CliCommand {
+    fn perform(&self) -> Result<ExitReason> {
         // The console and the search handle Ctrl-C themselves.
-        if !matches!(self, What::Console(_) | What::Search(_)) {
+        if !matches!(self, CliCommand::Console(_) | CliCommand::Search(_)) {
             output::finish_writes_on_ctrl_c()?;
         }
         match self {
-            What::Serve(options) => serve::serve(options),
-            What::Site(options) => site::site(options),
-            What::Run(options) => run::run(options),
-            What::Contrast(options) => contrast::contrast(options),
-            What::Releases(options) => releases::releases(options),
-            What::Search(options) => search::search(options),
-            What::Precheck(options) => precheck::precheck(options),
-            What::Diagnose(options) => diagnose::diagnose(options),
-            What::Plan(options) => plan::plan(options),
-            What::Snapshot(options) => snapshot::snapshot(options),
-            What::Console(options) => console::console(options),
-            What::Figure(options) => figure::figure(options),
-            What::Render(options) => render::render(options),
-            What::List(options) => list::list(options),
-            What::Conform(options) => conformance::conform(options),
-            What::Check(options) => lesson::check(options),
-            What::Verify(options) => verify::verify(options),
-            What::Completions(options) => options.print(),
-            What::Man(options) => options.print(),
+            CliCommand::Serve(options) => serve::serve(options),
+            CliCommand::Site(options) => site::site(options),
+            CliCommand::Run(options) => run::run(options),
+            CliCommand::Contrast(options) => contrast::contrast(options),
+            CliCommand::Releases(options) => releases::releases(options),
+            CliCommand::Search(options) => search::search(options),
+            CliCommand::Precheck(options) => precheck::precheck(options),
+            CliCommand::Diagnose(options) => diagnose::diagnose(options),
+            CliCommand::Plan(options) => plan::plan(options),
+            CliCommand::Snapshot(options) => snapshot::snapshot(options),
+            CliCommand::Console(options) => console::console(options),
+            CliCommand::Figure(options) => figure::figure(options),
+            CliCommand::Render(options) => render::render(options),
+            CliCommand::List(options) => list::list(options),
+            CliCommand::Conform(options) => conformance::conform(options),
+            CliCommand::Check(options) => lesson::check(options),
+            CliCommand::Verify(options) => verify::verify(options),
+            CliCommand::Completions(options) => options.print(),
+            CliCommand::Man(options) => options.print(),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The manual keeps up with the program. `UPDATE_EXPECT=1` writes the lists of docs/console.md.
 
 use clap::CommandFactory;
-use commands::Tool;
+use commands::CommandTool;
 use expect_test::expect_file;
 use view::Lang;
 
@@ -15,28 +15,35 @@ fn the_console_page_lists_the_grammar() {
     let recorded = file.data();
     let (introduction, _) = recorded.split_once(GENERATED).expect("the place is marked");
     let mut page = format!("{introduction}{GENERATED}");
-    let of_tool = |tool: Tool| commands::syntaxes().filter(move |syntax| syntax.tool() == tool);
+    let of_tool =
+        |tool: CommandTool| commands::syntaxes().filter(move |syntax| syntax.tool() == tool);
     // Real commands do what their own documentation says, so their usage is enough.
     for (tool, heading) in [
-        (Tool::PdCtl, "pd-ctl"),
-        (Tool::Sql, "SQL"),
-        (Tool::Tiup, "tiup cluster"),
-        (Tool::Shell, "Other real tools"),
+        (CommandTool::PdCtl, "pd-ctl"),
+        (CommandTool::Sql, "SQL"),
+        (CommandTool::Tiup, "tiup cluster"),
+        (CommandTool::Shell, "Other real tools"),
     ] {
         let usages: String = of_tool(tool).map(|syntax| syntax.usage() + "\n").collect();
         page += &format!("\n### {heading}\n\n```text\n{usages}```\n");
     }
     // docs/scenario-format.md has the conditions of `wait until`.
-    let own = of_tool(Tool::Simulator).filter(|syntax| !syntax.arguments.starts_with("until"));
+    let own =
+        of_tool(CommandTool::Simulator).filter(|syntax| !syntax.arguments.starts_with("until"));
     let rows = own.map(|syntax| row(&syntax.usage(), Lang::En.text(syntax.help)));
     page += &table("Only in the simulator", rows);
-    page +=
-        &table("Only in `regionscope console`", console::OWN.map(|(usage, help)| row(usage, help)));
+    page += &table(
+        "Only in `regionscope console`",
+        console::CONSOLE_COMMANDS.map(|(usage, help)| row(usage, help)),
+    );
     file.assert_eq(&page);
 }
 
 fn table(heading: &str, rows: impl IntoIterator<Item = String>) -> String {
-    format!("\n### {heading}\n\n| Command | Effect |\n|---|---|\n{}", String::from_iter(rows))
+    format!(
+        "\n### {heading}\n\n| Command | Effect |\n|---|---|\n{}",
+        rows.into_iter().collect::<String>()
+    )
 }
 
 fn row(usage: &str, help: &str) -> String {

@@ -28,7 +28,7 @@ pub(crate) fn finish_writes_on_ctrl_c() -> io::Result<()> {
 
 /// Creates a temporary file beside `path`, and passes it to `fill_and_rename`. If Ctrl-C is
 /// pressed meanwhile, the program ends afterwards.
-fn through_temporary(
+fn with_temporary_file(
     path: &Path,
     fill_and_rename: impl FnOnce(NamedTempFile) -> io::Result<()>,
 ) -> io::Result<()> {
@@ -47,7 +47,7 @@ pub(crate) fn create(
     write: impl FnOnce(&mut dyn Write) -> io::Result<()>,
 ) -> Result<()> {
     ensure_absent(path)?;
-    let written = through_temporary(path, |file| {
+    let written = with_temporary_file(path, |file| {
         fill(&file, write)?;
         // Another program may have taken the name in the meantime.
         file.persist_noclobber(path)?;
@@ -71,7 +71,7 @@ pub(crate) fn replace(
         }
         drop(opened);
         let target = fs::canonicalize(path)?;
-        through_temporary(&target, |file| {
+        with_temporary_file(&target, |file| {
             file.as_file().set_permissions(existing.permissions())?;
             fill(&file, write)?;
             file.persist(&target)?;

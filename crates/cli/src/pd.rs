@@ -20,7 +20,7 @@ use ureq::tls::{Certificate, ClientCert, PrivateKey, RootCerts, TlsConfig};
 use crate::terminal;
 
 /// The maximum size of a response, in bytes. A page of Regions has about a megabyte.
-const LARGEST: u64 = 1 << 30;
+const MAX_RESPONSE_BYTES: u64 = 1 << 30;
 
 /// The timeout for connecting. It is short, so that a member whose machine is gone is skipped soon.
 const CONNECT_SECONDS: u64 = 5;
@@ -30,27 +30,28 @@ const MAX_QUOTED_CHARS: usize = 300;
 
 /// The timeout of a request, and how often it is retried.
 #[derive(Clone, Copy)]
-pub(crate) struct Patience {
+pub(crate) struct RetryPolicy {
     /// The timeout of one attempt.
-    seconds: u64,
+    timeout_seconds: u64,
     /// The pause before each retry, in milliseconds.
     pauses_ms: &'static [u64],
 }
 
-impl Patience {
+impl RetryPolicy {
     /// For a response that is required. It outlasts a failover of PD, which takes about 12 s.
-    pub(crate) const LONG: Patience =
-        Patience { seconds: 30, pauses_ms: &[200, 1_000, 2_000, 4_000, 4_000, 4_000] };
+    pub(crate) const LONG: RetryPolicy =
+        RetryPolicy { timeout_seconds: 30, pauses_ms: &[200, 1_000, 2_000, 4_000, 4_000, 4_000] };
     /// For a response that the report can do without.
-    pub(crate) const SHORT: Patience = Patience { seconds: 30, pauses_ms: &[200, 1_000] };
+    pub(crate) const SHORT: RetryPolicy =
+        RetryPolicy { timeout_seconds: 30, pauses_ms: &[200, 1_000] };
     /// For the health of the members. PD asks them in turn, and waits 3 s for each that hangs.
     /// The timeout allows for four of those. PD: `cluster.go:CheckHealth`.
-    pub(crate) const HEALTH: Patience = Patience { seconds: 15, pauses_ms: &[] };
+    pub(crate) const HEALTH: RetryPolicy = RetryPolicy { timeout_seconds: 15, pauses_ms: &[] };
 }
 
 /// How to reach PD.
 #[derive(Args)]
-pub(crate) struct Connection {
+pub(crate) struct PdConnection {
     /// The address of PD, such as http://10.0.1.10:2379; with TLS, such as https://10.0.1.10:2379.
     /// Of several, with commas between them, the first that answers is used. Proxy variables are
     /// ignored
@@ -67,14 +68,14 @@ pub(crate) struct Connection {
     key: Option<PathBuf>,
 }
 
-impl Connection {
+impl PdConnection {
     /// Validates the addresses, reads the certificates, and builds the client. Nothing is sent yet,
     /// so every error is one of usage.
-    pub(crate) fn open(&self) -> Result<Pd> {
+    pub(crate) fn open(&self) -> Result<PdHttpClient> {
         let mut addresses = Vec::new();
         for address in self.pd.as_deref().unwrap_or_default().split(',').map(str::trim) {
             if !address.is_empty() {
-                addresses.push(self.url(address)?);
+                addresses.push(self.to_url(address)?);
             }
         }
         ensure!(!addresses.is_empty(), "`--pd` needs an address, such as http://10.0.1.10:2379");
@@ -83,15 +84,19 @@ impl Connection {
             Agent::config_builder().http_status_as_error(false).proxy(None).max_redirects(0);
         let config = config.timeout_connect(Some(Duration::from_secs(CONNECT_SECONDS)));
         let config = match &self.cacert {
-            Some(cacert) => config.tls_config(self.tls(cacert)?),
+            Some(cacert) => config.tls_config(self.tls_config(cacert)?),
             None => config,
         };
-        Ok(Pd { addresses, current: Cell::new(0), agent: config.build().new_agent() })
+        Ok(PdHttpClient {
+            addresses,
+            current_member: Cell::new(0),
+            agent: config.build().new_agent(),
+        })
     }
 
     /// Converts an address in any form that pd-ctl accepts into a URL. The scheme has to be `https`
     /// with `--cacert`, and `http` without. pd-ctl: `global.go:checkURL`.
-    fn url(&self, address: &str) -> Result<String> {
+    fn to_url(&self, address: &str) -> Result<String> {
         let expected_scheme = if self.cacert.is_some() { "https" } else { "http" };
         let (scheme, host) = match address.split_once("://") {
             Some(("tikv", host)) => (expected_scheme, host),
@@ -109,10 +114,10 @@ impl Connection {
     }
 
     /// The TLS settings: trust only the CA in `cacert`, and use the client certificate if given.
-    fn tls(&self, cacert: &Path) -> Result<TlsConfig> {
+    fn tls_config(&self, cacert: &Path) -> Result<TlsConfig> {
         #[expect(deprecated, reason = "the other provider takes a minute more to build")]
         let provider = Arc::new(ring::default_provider());
-        let trusted = for_agent(&certificates(cacert)?);
+        let trusted = to_ureq_certificates(&read_certificates(cacert)?);
         let client_cert = match (&self.cert, &self.key) {
             (Some(cert), Some(key)) => Some(read_client_cert(cert, key, &provider)?),
             (None, _) | (_, None) => None,
@@ -127,8 +132,8 @@ impl Connection {
 
 /// Reads the client's certificate chain and its private key, and checks that they belong together.
 fn read_client_cert(cert: &Path, key: &Path, provider: &CryptoProvider) -> Result<ClientCert> {
-    let chain = certificates(cert)?;
-    let ureq_chain = for_agent(&chain);
+    let chain = read_certificates(cert)?;
+    let ureq_chain = to_ureq_certificates(&chain);
     let no_key = || format!("no private key can be read from {}", key.display());
     let key_pem = fs::read(key).with_context(no_key)?;
     let key_der = PrivateKeyDer::from_pem_slice(&key_pem).with_context(no_key)?;
@@ -148,7 +153,7 @@ fn read_client_cert(cert: &Path, key: &Path, provider: &CryptoProvider) -> Resul
 }
 
 /// Reads the certificates in a PEM file, which has to contain at least one.
-fn certificates(path: &Path) -> Result<Vec<CertificateDer<'static>>> {
+fn read_certificates(path: &Path) -> Result<Vec<CertificateDer<'static>>> {
     let message = || format!("no certificate can be read from {}", path.display());
     let certificates = CertificateDer::pem_file_iter(path).with_context(message)?;
     let certificates = certificates.collect::<Result<Vec<_>, _>>().with_context(message)?;
@@ -156,49 +161,50 @@ fn certificates(path: &Path) -> Result<Vec<CertificateDer<'static>>> {
     Ok(certificates)
 }
 
-fn for_agent(certificates: &[CertificateDer<'_>]) -> Vec<Certificate<'static>> {
+fn to_ureq_certificates(certificates: &[CertificateDer<'_>]) -> Vec<Certificate<'static>> {
     certificates.iter().map(|der| Certificate::from_der(der).to_owned()).collect()
 }
 
 /// A client for the members of one PD cluster.
-pub(crate) struct Pd {
+pub(crate) struct PdHttpClient {
     /// The URLs of the members, without a trailing `/`.
     addresses: Vec<String>,
     /// The index of the member to ask first, modulo their number. It advances after a failure.
-    current: Cell<usize>,
+    current_member: Cell<usize>,
     agent: Agent,
 }
 
 /// The outcome of one request to a PD member that could be reached.
-enum Try {
+enum AttemptOutcome {
     Answered(Vec<u8>),
     /// A retry may work: PD is electing a leader or limiting the rate, or the response was cut off.
-    Again(String),
+    Retryable(String),
     Refused(String),
 }
 
-impl Pd {
+impl PdHttpClient {
     /// Requests `path`, and returns the response's body or the reason why PD refused. A temporary
     /// failure is retried at the next member.
     ///
     /// # Errors
     /// If no member can be reached.
-    pub(crate) fn get(&self, path: &str, patience: Patience) -> Result<Result<Vec<u8>, String>> {
+    pub(crate) fn get(&self, path: &str, patience: RetryPolicy) -> Result<Result<Vec<u8>, String>> {
         let mut pauses = patience.pauses_ms.iter();
         loop {
-            match (self.try_any(path, patience.seconds)?, pauses.next()) {
-                (Try::Answered(body), _) => return Ok(Ok(body)),
-                (Try::Again(_), Some(pause_ms)) => {
+            match (self.try_members(path, patience.timeout_seconds)?, pauses.next()) {
+                (AttemptOutcome::Answered(body), _) => return Ok(Ok(body)),
+                (AttemptOutcome::Retryable(_), Some(pause_ms)) => {
                     self.switch_to_next_member();
                     thread::sleep(Duration::from_millis(*pause_ms));
                 }
-                (Try::Again(reason), None) | (Try::Refused(reason), _) => return Ok(Err(reason)),
+                (AttemptOutcome::Retryable(reason), None)
+                | (AttemptOutcome::Refused(reason), _) => return Ok(Err(reason)),
             }
         }
     }
 
     /// A hint about a likely mistake in the addresses, for the error message after a failure.
-    pub(crate) fn mistake(&self) -> Option<&'static str> {
+    pub(crate) fn address_hint(&self) -> Option<&'static str> {
         self.addresses.iter().find_map(|address| {
             if address.contains("/dashboard") {
                 Some("That is the address of TiDB Dashboard. Leave out everything after the port")
@@ -214,14 +220,14 @@ impl Pd {
 
     /// Requests `path` once from the first member that can be reached, starting at the current one.
     /// Fails if none can.
-    fn try_any(&self, path: &str, timeout_seconds: u64) -> Result<Try> {
+    fn try_members(&self, path: &str, timeout_seconds: u64) -> Result<AttemptOutcome> {
         let timeout = Some(Duration::from_secs(timeout_seconds));
         let mut errors = Vec::new();
         for remaining_members in (0..self.addresses.len()).rev() {
-            let address = &self.addresses[self.current.get() % self.addresses.len()];
+            let address = &self.addresses[self.current_member.get() % self.addresses.len()];
             let url = format!("{address}{path}");
             match self.agent.get(&url).config().timeout_global(timeout).build().call() {
-                Ok(response) => return Ok(read(&url, response)),
+                Ok(response) => return Ok(read_response(&url, response)),
                 Err(ureq::Error::Timeout(phase)) => {
                     let was_connecting = matches!(phase, ureq::Timeout::Connect);
                     let seconds = if was_connecting { CONNECT_SECONDS } else { timeout_seconds };
@@ -240,16 +246,18 @@ impl Pd {
     }
 
     fn switch_to_next_member(&self) {
-        self.current.set(self.current.get() + 1);
+        self.current_member.set(self.current_member.get() + 1);
     }
 }
 
 /// Reads the body of a response, and decides by its HTTP status whether a retry may help.
-fn read(url: &str, mut response: ureq::http::Response<ureq::Body>) -> Try {
+fn read_response(url: &str, mut response: ureq::http::Response<ureq::Body>) -> AttemptOutcome {
     let status = response.status().as_u16();
-    let body = match response.body_mut().with_config().limit(LARGEST).read_to_vec() {
+    let body = match response.body_mut().with_config().limit(MAX_RESPONSE_BYTES).read_to_vec() {
         Ok(body) => body,
-        Err(error) => return Try::Again(format!("the answer to {url} was cut: {error}")),
+        Err(error) => {
+            return AttemptOutcome::Retryable(format!("the answer to {url} was cut: {error}"));
+        }
     };
 
     let error_message = || {
@@ -258,11 +266,11 @@ fn read(url: &str, mut response: ureq::http::Response<ureq::Body>) -> Try {
         format!("PD answers {status} to {url}: {}", text.replace(char::is_control, " "))
     };
     match status {
-        200 => Try::Answered(body),
-        300..400 => {
-            Try::Refused(format!("{url} redirects to another address, which is not followed"))
-        }
-        429 | 500.. => Try::Again(error_message()),
-        _ => Try::Refused(error_message()),
+        200 => AttemptOutcome::Answered(body),
+        300..400 => AttemptOutcome::Refused(format!(
+            "{url} redirects to another address, which is not followed"
+        )),
+        429 | 500.. => AttemptOutcome::Retryable(error_message()),
+        _ => AttemptOutcome::Refused(error_message()),
     }
 }

@@ -8,13 +8,13 @@ use clap::{ArgGroup, Args};
 use cluster_files::{Reader, Snapshot};
 use diagnosis::report::lines;
 use diagnosis::report::plan_json::PlanJson;
-use diagnosis::{Majorities, Report};
+use diagnosis::{MajorityVerdict, Report};
 use sim::{Release, StoreId};
 use view::Lang;
 
-use crate::pd::Connection;
+use crate::pd::PdConnection;
 use crate::source::{self, Language};
-use crate::{Ending, diagnose, input, output, terminal};
+use crate::{ExitReason, diagnose, input, output, terminal};
 
 /// What is known of the cluster, and which stores have failed.
 #[derive(Args)]
@@ -25,13 +25,13 @@ pub(crate) struct Options {
     #[arg(value_name = "FILE")]
     files: Vec<PathBuf>,
     #[command(flatten)]
-    connection: Connection,
+    connection: PdConnection,
     /// The IDs of the failed stores [default: those that PD does not hear from]
-    #[arg(long, value_name = "STORE,…", value_delimiter = ',', value_parser = store)]
+    #[arg(long, value_name = "STORE,…", value_delimiter = ',', value_parser = parse_store_id)]
     failed: Option<Vec<StoreId>>,
     /// The releases of TiKV and PD to simulate the recovery on [default: that of the stores, and
     /// the latest]
-    #[arg(long, value_name = "RELEASE,…", value_delimiter = ',', value_parser = source::release)]
+    #[arg(long, value_name = "RELEASE,…", value_delimiter = ',', value_parser = source::parse_release)]
     tikv: Vec<Release>,
     /// The language of the texts
     #[arg(long, value_enum, default_value = "en")]
@@ -46,38 +46,40 @@ pub(crate) struct Options {
 
 /// Reads the cluster, and prints its recovery plan. The exit code says whether any Region has lost
 /// its majority.
-pub(crate) fn plan(options: &Options) -> Result<Ending> {
+pub(crate) fn plan(options: &Options) -> Result<ExitReason> {
     let lang = options.lang.lang();
     let (snapshot, unread) =
-        input::read(Reader::default(), &options.files, Some(&options.connection))?;
+        input::read_cluster(Reader::default(), &options.files, Some(&options.connection))?;
     if let Some(path) = &options.save_masked {
         output::create(path, |file| write_masked(&snapshot, file, lang))?;
     }
 
     let failed = options.failed.as_ref().map(|failed| failed.iter().copied().collect());
     let report_options =
-        diagnosis::Options { failed, releases: options.tikv.clone(), unread, lang };
-    let mut report = Report::of(&snapshot, &report_options);
+        diagnosis::ReportOptions { failed, releases: options.tikv.clone(), unread, lang };
+    let mut report = Report::new(&snapshot, &report_options);
     report.note_age(input::now_ms());
 
     let mut out = terminal::stdout();
     if options.json {
-        serde_json::to_writer(&mut out, &PlanJson::of(&report))?;
+        serde_json::to_writer(&mut out, &PlanJson::from_report(&report))?;
         writeln!(out)?;
     } else {
-        diagnose::print(&mut out, &lines::plan(&report))?;
+        diagnose::print_lines(&mut out, &lines::plan(&report))?;
         // If no recovery is needed, print the cluster's other faults. In the other cases, the plan
         // already names the next step: a recovery, or more input files.
-        if report.plan_verdict() == Majorities::NoMajorityLost && report.faults().next().is_some() {
-            diagnose::print(&mut out, &lines::findings(&report))?;
+        if report.plan_verdict() == MajorityVerdict::NoMajorityLost
+            && report.faults().next().is_some()
+        {
+            diagnose::print_lines(&mut out, &lines::findings(&report))?;
         }
     }
     out.flush()?;
 
     Ok(match report.plan_verdict() {
-        Majorities::NoMajorityLost => Ending::AsExpected,
-        Majorities::NotEnoughData => Ending::NotEnoughData,
-        Majorities::MajorityLost => Ending::NotAsExpected,
+        MajorityVerdict::NoMajorityLost => ExitReason::AsExpected,
+        MajorityVerdict::NotEnoughData => ExitReason::NotEnoughData,
+        MajorityVerdict::MajorityLost => ExitReason::NotAsExpected,
     })
 }
 
@@ -89,6 +91,6 @@ fn write_masked(snapshot: &Snapshot, mut file: &mut dyn Write, lang: Lang) -> io
 }
 
 /// Parses a store's ID, for clap.
-fn store(text: &str) -> Result<StoreId, String> {
+fn parse_store_id(text: &str) -> Result<StoreId, String> {
     text.trim().parse().map(StoreId).map_err(|_| "expected a store ID".to_owned())
 }

@@ -9,23 +9,23 @@ use sim::{Cluster, Millis, Release};
 use tool_output::answer::Precheck;
 use view::Lang;
 
-use crate::Ending;
-use crate::progress::Progress;
-use crate::source::{self, Playback, Played, Source};
+use crate::ExitReason;
+use crate::progress::ProgressLine;
+use crate::source::{self, FinishedRun, Playback, ScenarioSource};
 use crate::terminal;
 
 /// What to check, and when.
 #[derive(Args)]
 pub(crate) struct Options {
     #[command(flatten)]
-    source: Source,
+    source: ScenarioSource,
     /// The table with its database, such as tpcc.stock
     table: String,
     /// The release of TiKV and PD [default: the faulty release of the scenario]
-    #[arg(long, value_name = "RELEASE", value_parser = source::release)]
+    #[arg(long, value_name = "RELEASE", value_parser = source::parse_release)]
     tikv: Option<Release>,
     /// When to check, in simulated time, such as 90s or 1h30m [default: the end of the scenario]
-    #[arg(long, value_name = "TIME", value_parser = source::moment)]
+    #[arg(long, value_name = "TIME", value_parser = source::parse_time)]
     at: Option<Millis>,
     /// Print the result as JSON
     #[arg(long)]
@@ -33,16 +33,16 @@ pub(crate) struct Options {
 }
 
 /// Plays the scenario, checks the table, and prints the result with advice.
-pub(crate) fn precheck(options: &Options) -> Result<Ending> {
+pub(crate) fn precheck(options: &Options) -> Result<ExitReason> {
     let Options { source, table, tikv, at, json } = options;
-    let saved = source.load_in(*tikv)?;
-    let Played { run, cut_short } = Playback::begin(saved, *at)?.finish(|_| {});
+    let saved = source.load_single_cluster(*tikv)?;
+    let FinishedRun { run, cut_short } = Playback::begin(saved, *at)?.play_to_end(|_| {});
 
-    let cluster = &run.worlds()[0].cluster;
-    let mut precheck = Precheck::of(cluster, table, Lang::En)
-        .map_err(|_| anyhow!("there is no table {table}; {}", tables(cluster)))?;
-    let mut progress = Progress::begin();
-    precheck.advise(cluster, || progress.of_search());
+    let cluster = &run.clusters()[0].cluster;
+    let mut precheck = Precheck::new(cluster, table, Lang::En)
+        .map_err(|_| anyhow!("there is no table {table}; {}", list_tables(cluster)))?;
+    let mut progress = ProgressLine::new();
+    precheck.add_advice(cluster, || progress.show_advice_search());
     drop(progress);
 
     let mut out = terminal::stdout();
@@ -53,10 +53,10 @@ pub(crate) fn precheck(options: &Options) -> Result<Ending> {
         writeln!(out, "{}", precheck.text(Lang::En))?;
     }
     out.flush()?;
-    Ok(cut_short.unwrap_or(Ending::of(precheck.healthy)))
+    Ok(cut_short.unwrap_or(ExitReason::from_expectation(precheck.healthy)))
 }
 
-fn tables(cluster: &Cluster) -> String {
+fn list_tables(cluster: &Cluster) -> String {
     let names: Vec<&str> = cluster.tidb().tables().map(|table| table.name.as_str()).collect();
     format!("there are: {}", names.join(", "))
 }

@@ -9,59 +9,60 @@ use view::Lang;
 use view::words::clock::Elapsed;
 
 /// The delay before the line first appears, and the interval between redraws.
-const PATIENCE_MS: u128 = 1_000;
-const REDRAWN_EVERY_MS: u128 = 200;
+const FIRST_DRAW_AFTER_MS: u128 = 1_000;
+const REDRAW_INTERVAL_MS: u128 = 200;
 
 /// The progress line. It is drawn on standard error, and only if that is a terminal.
 #[expect(clippy::disallowed_types, reason = "how long a person waits is no simulated time")]
-pub(crate) struct Progress {
-    began: Instant,
+pub(crate) struct ProgressLine {
+    started_at: Instant,
     drawn_at_ms: Option<u128>,
     is_terminal: bool,
 }
 
-impl Progress {
+impl ProgressLine {
     #[expect(clippy::disallowed_types, reason = "how long a person waits is no simulated time")]
-    pub(crate) fn begin() -> Progress {
+    pub(crate) fn new() -> ProgressLine {
         let is_terminal = std::io::stderr().is_terminal();
-        Progress { began: Instant::now(), drawn_at_ms: None, is_terminal }
+        ProgressLine { started_at: Instant::now(), drawn_at_ms: None, is_terminal }
     }
 
     /// Shows that a run has reached the simulated time `now`, of `until`.
-    pub(crate) fn of_run(&mut self, now: Millis, until: Millis) {
-        self.tell(|_| {
+    pub(crate) fn show_run(&mut self, now: Millis, until: Millis) {
+        self.show_throttled(|_| {
             let percent = now.0 * 100 / until.0.max(now.0).max(1);
             format!("{percent:3}%  simulated {} of {}", Elapsed(now), Elapsed(until))
         });
     }
 
     /// Shows that `done` of `all` bytes of the input files have been read.
-    pub(crate) fn of_reading(&mut self, done: u64, all: u64) {
-        self.tell(|_| {
+    pub(crate) fn show_reading(&mut self, done: u64, all: u64) {
+        self.show_throttled(|_| {
             let percent = done * 100 / all.max(done).max(1);
             format!("{percent:3}%  of {} MB read", all / 1_000_000)
         });
     }
 
     /// Shows how long the search for advice has taken. Its total time is not known.
-    pub(crate) fn of_search(&mut self) {
+    pub(crate) fn show_advice_search(&mut self) {
         let label = Lang::En.text("advice-pending");
-        self.tell(|waited_ms| format!("{label}  {} s", waited_ms / 1_000));
+        self.show_throttled(|waited_ms| format!("{label}  {} s", waited_ms / 1_000));
     }
 
     /// The milliseconds since the work began.
     pub(crate) fn waited_ms(&self) -> u128 {
-        self.began.elapsed().as_millis()
+        self.started_at.elapsed().as_millis()
     }
 
     /// Redraws the line, but not too soon after the start or the last redraw. `text` receives the
     /// milliseconds since the start, and is called only for a redraw.
-    pub(crate) fn tell(&mut self, text: impl FnOnce(u128) -> String) {
+    pub(crate) fn show_throttled(&mut self, text: impl FnOnce(u128) -> String) {
         if !self.is_terminal {
             return;
         }
         let waited_ms = self.waited_ms();
-        let due_ms = self.drawn_at_ms.map_or(PATIENCE_MS, |drawn_at| drawn_at + REDRAWN_EVERY_MS);
+        let due_ms =
+            self.drawn_at_ms.map_or(FIRST_DRAW_AFTER_MS, |drawn_at| drawn_at + REDRAW_INTERVAL_MS);
         if waited_ms >= due_ms {
             self.drawn_at_ms = Some(waited_ms);
             self.draw(&text(waited_ms));
@@ -77,7 +78,7 @@ impl Progress {
 }
 
 /// Clears the line before the result is printed.
-impl Drop for Progress {
+impl Drop for ProgressLine {
     fn drop(&mut self) {
         if self.drawn_at_ms.is_some() {
             self.draw("");

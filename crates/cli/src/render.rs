@@ -12,17 +12,17 @@ use anyhow::{Context, Result, ensure};
 use clap::{Args, ValueEnum};
 use figure::drawing::{export, export_slide};
 use figure::{Story, slides};
-use scenario::{Releases, Saved};
+use scenario::{Releases, SavedRun};
 use sim::{Millis, Release};
 use view::export::itf::itf;
-use view::export::mermaid::{last_drawn, mermaid};
+use view::export::mermaid::{last_drawn_time, mermaid};
 use view::export::shiviz::shiviz;
-use view::words::narration::Names;
+use view::words::narration::TableNames;
 use view::{ClusterView, Projector};
 
-use self::raster::{MARK, Painter};
-use crate::source::{self, Language, Playback, Played, Source};
-use crate::{Ending, output, soundness, terminal};
+use self::raster::{Painter, WATERMARK};
+use crate::source::{self, FinishedRun, Language, Playback, ScenarioSource};
+use crate::{ExitReason, output, soundness, terminal};
 
 /// The width of a PNG: that of a projector.
 const PNG_WIDTH: u32 = 1920;
@@ -31,7 +31,7 @@ const PNG_WIDTH: u32 = 1920;
 #[derive(Args)]
 pub(crate) struct Options {
     #[command(flatten)]
-    source: Source,
+    source: ScenarioSource,
     /// The format
     #[arg(long, value_enum)]
     format: Format,
@@ -43,14 +43,14 @@ pub(crate) struct Options {
     #[arg(long, value_name = "NUMBER", conflicts_with = "at")]
     step: Option<usize>,
     /// The time to export, such as 90s or 1h30m [default: the end of the run]
-    #[arg(long, value_name = "TIME", value_parser = moment)]
+    #[arg(long, value_name = "TIME", value_parser = parse_time_or_ms)]
     at: Option<Millis>,
     /// Where the sequence diagram begins [default: two minutes before its last event]
-    #[arg(long, value_name = "TIME", value_parser = moment)]
+    #[arg(long, value_name = "TIME", value_parser = parse_time_or_ms)]
     from: Option<Millis>,
     /// The release of TiKV and PD [default: the faulty release of the scenario; both releases for
     /// the steps of a story]
-    #[arg(long, value_name = "RELEASE", value_parser = source::release)]
+    #[arg(long, value_name = "RELEASE", value_parser = source::parse_release)]
     tikv: Option<Release>,
     /// The language of the texts
     #[arg(long, value_enum, default_value = "en")]
@@ -74,21 +74,21 @@ enum Format {
 }
 
 /// The time that a sequence diagram covers if `--from` is not given.
-const STRETCH_MS: u64 = 120_000;
+const DEFAULT_SEQUENCE_MS: u64 = 120_000;
 
 /// RegionScope's watermark begins within this many bytes of the start of an image.
 const WATERMARK_SEARCH_BYTES: usize = 1_000;
 
 /// Parses a time, for clap. A bare number is milliseconds, which older scripts rely on.
-fn moment(text: &str) -> Result<Millis, String> {
+fn parse_time_or_ms(text: &str) -> Result<Millis, String> {
     match text.parse::<u64>() {
-        Ok(ms) => source::moment(&format!("{ms}ms")),
-        Err(_) => source::moment(text),
+        Ok(ms) => source::parse_time(&format!("{ms}ms")),
+        Err(_) => source::parse_time(text),
     }
 }
 
 /// Validates the options, and renders the steps of the story or one moment of the run.
-pub(crate) fn render(options: &Options) -> Result<Ending> {
+pub(crate) fn render(options: &Options) -> Result<ExitReason> {
     let is_image = matches!(options.format, Format::Png | Format::Gif);
     let is_for_terminal = options.out.is_none() && io::stdout().is_terminal();
     ensure!(!is_image || !is_for_terminal, "a terminal cannot show an image: add `--out FILE`");
@@ -98,7 +98,7 @@ pub(crate) fn render(options: &Options) -> Result<Ending> {
             [(Format::Png, "png"), (Format::Gif, "gif"), (Format::Svg, "svg")]
         {
             ensure!(
-                format == options.format || !has_ending(out, extension),
+                format == options.format || !has_extension(out, extension),
                 "{} is a name for `--format {extension}`: change the name or the format",
                 out.display()
             );
@@ -112,7 +112,7 @@ pub(crate) fn render(options: &Options) -> Result<Ending> {
 
     // An image shows the story, unless a time is given or the saved run has inputs of its own,
     // which the steps of its scenario would not show.
-    let fresh_record = Saved::opening(saved.scenario.clone()).record;
+    let fresh_record = SavedRun::at_start(saved.scenario.clone()).record;
     let has_own_inputs = saved.record.inputs != fresh_record.inputs;
     let has_steps = saved.scenario.steps.iter().any(|step| !step.optional);
     if has_steps && options.at.is_none() && !has_own_inputs {
@@ -126,38 +126,42 @@ pub(crate) fn render(options: &Options) -> Result<Ending> {
 }
 
 /// Renders the scenario's steps: as a GIF, as a folder with a PNG for each, or as one step's PNG.
-fn render_story(saved: Saved, options: &Options) -> Result<Ending> {
+fn render_story(saved: SavedRun, options: &Options) -> Result<ExitReason> {
     let lang = options.lang.lang();
     let mut scenario = saved.scenario;
     scenario.seed = saved.record.seed;
     if !soundness::check(&scenario)? {
-        return Ok(Ending::NotAsExpected);
+        return Ok(ExitReason::NotAsExpected);
     }
     if let Some(release) = options.tikv {
         scenario.releases = Releases::two(release, release);
     }
 
-    let story = Story::tell(&scenario);
+    let story = Story::from_scenario(&scenario);
     let painter = Painter::new(lang)?;
     let out = options.out.as_deref();
     if options.format == Format::Gif {
-        deliver(&animation::gif(&slides::animation(&story, lang), &painter)?, out)?;
-        return Ok(Ending::AsExpected);
+        write_output(
+            &animation::encode_gif(&slides::animation_frames(&story, lang), &painter)?,
+            out,
+        )?;
+        return Ok(ExitReason::AsExpected);
     }
 
-    let png =
-        |moment| raster::png(&painter.paint(&slides::slide(&story, moment, lang), PNG_WIDTH)?);
+    let png = |moment| {
+        raster::encode_png(&painter.paint(&slides::slide(&story, moment, lang), PNG_WIDTH)?)
+    };
     let step_count = story.moments.len();
     // A path that does not end in `.png` is a folder for all steps.
     if let Some(folder) = out
-        && !has_ending(folder, "png")
+        && !has_extension(folder, "png")
         && options.step.is_none()
     {
         fs::create_dir_all(folder)
             .with_context(|| format!("cannot create {}", folder.display()))?;
         let slide_path = |number: usize| folder.join(format!("{}-{number}.png", story.id));
         for (moment, number) in story.moments.iter().zip(1..) {
-            deliver(&png(moment)?, Some(&slide_path(number)))?;
+            write_output(&png(moment)?, Some(&slide_path(number)))?;
         }
         // An earlier version of the story may have had more steps.
         for path in (step_count + 1..).map(slide_path).take_while(|path| path.exists()) {
@@ -167,16 +171,16 @@ fn render_story(saved: Saved, options: &Options) -> Result<Ending> {
         let number = options.step.unwrap_or(step_count);
         let moment = number.checked_sub(1).and_then(|index| story.moments.get(index));
         let moment = moment.with_context(|| format!("the steps are 1 to {step_count}"))?;
-        deliver(&png(moment)?, out)?;
+        write_output(&png(moment)?, out)?;
     }
-    Ok(Ending::AsExpected)
+    Ok(ExitReason::AsExpected)
 }
 
 /// Removes the slide of a step that the story no longer has. If RegionScope did not make the file,
 /// this only prints a warning.
 fn remove_stale_slide(path: &Path) -> Result<()> {
     let name = path.display();
-    if is_own(path) {
+    if has_watermark(path) {
         fs::remove_file(path).with_context(|| format!("cannot remove {name}"))?;
         terminal::print_note(&format!("Removed {name}: the story has no such step"));
     } else {
@@ -185,21 +189,24 @@ fn remove_stale_slide(path: &Path) -> Result<()> {
     Ok(())
 }
 
-fn has_ending(path: &Path, expected: &str) -> bool {
+fn has_extension(path: &Path, expected: &str) -> bool {
     path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case(expected))
 }
 
 /// Whether the file has RegionScope's watermark, which only its PNG and GIF images get.
-fn is_own(path: &Path) -> bool {
+fn has_watermark(path: &Path) -> bool {
     let Ok(content) = fs::read(path) else { return false };
-    content.windows(MARK.len()).take(WATERMARK_SEARCH_BYTES).any(|bytes| bytes == MARK.as_bytes())
+    content
+        .windows(WATERMARK.len())
+        .take(WATERMARK_SEARCH_BYTES)
+        .any(|bytes| bytes == WATERMARK.as_bytes())
 }
 
 /// Writes `content` to the file `out` and prints its name, or else to standard output. An existing
 /// file is replaced only if it is an image that RegionScope made.
-fn deliver(content: &[u8], out: Option<&Path>) -> Result<()> {
+fn write_output(content: &[u8], out: Option<&Path>) -> Result<()> {
     let Some(path) = out else { return Ok(terminal::print_document(content)?) };
-    if is_own(path) {
+    if has_watermark(path) {
         output::replace(path, |file| file.write_all(content))?;
     } else {
         output::create(path, |file| file.write_all(content))?;
@@ -208,22 +215,22 @@ fn deliver(content: &[u8], out: Option<&Path>) -> Result<()> {
 }
 
 /// Plays the run in one cluster, until `--at` or its end, and exports it in the requested format.
-fn render_moment(saved: Saved, options: &Options) -> Result<Ending> {
+fn render_moment(saved: SavedRun, options: &Options) -> Result<ExitReason> {
     let lang = options.lang.lang();
-    let playback = Playback::begin(source::only_in(saved, options.tikv), options.at)?;
+    let playback = Playback::begin(source::with_single_cluster(saved, options.tikv), options.at)?;
     let mut projector = Projector::default();
     let mut views: Vec<ClusterView> = Vec::new();
-    let Played { run, cut_short } = playback.finish(|run| {
+    let FinishedRun { run, cut_short } = playback.play_to_end(|run| {
         // Only an ITF trace needs more than the last view.
         if !matches!(options.format, Format::Itf) {
             views.clear();
         }
-        views.push(projector.project(&run.worlds()[0].cluster));
+        views.push(projector.project(&run.clusters()[0].cluster));
     });
 
-    let simulated = &run.worlds()[0];
+    let simulated = &run.clusters()[0];
     let events = simulated.cluster.events();
-    let names = Names::of_cluster(&simulated.cluster);
+    let names = TableNames::from_cluster(&simulated.cluster);
     let until = run.now();
     let release =
         simulated.release.map_or_else(String::new, |release| format!(" · TiKV {release}"));
@@ -234,17 +241,20 @@ fn render_moment(saved: Saved, options: &Options) -> Result<Ending> {
         Format::Svg => export(view, &title, lang).into_bytes(),
         Format::Png | Format::Gif => {
             let pixels = Painter::new(lang)?.paint(&export_slide(view, &title, lang), PNG_WIDTH)?;
-            raster::png(&pixels)?
+            raster::encode_png(&pixels)?
         }
         Format::Mermaid => {
-            let Millis(last_event_ms) = last_drawn(events).unwrap_or(until);
-            let from = options.from.unwrap_or(Millis(last_event_ms.saturating_sub(STRETCH_MS)));
+            let Millis(last_event_ms) = last_drawn_time(events).unwrap_or(until);
+            let from =
+                options.from.unwrap_or(Millis(last_event_ms.saturating_sub(DEFAULT_SEQUENCE_MS)));
             ensure!(from <= until, "--from is after --at");
-            run.scenario().named(mermaid(events, from, until, &names, lang)).into_bytes()
+            run.scenario()
+                .with_cluster_name(mermaid(events, from, until, &names, lang))
+                .into_bytes()
         }
         Format::Itf => itf(&title, views.iter()).into_bytes(),
         Format::Shiviz => shiviz(events, until, &names).into_bytes(),
     };
-    deliver(&content, options.out.as_deref())?;
-    Ok(cut_short.unwrap_or(Ending::AsExpected))
+    write_output(&content, options.out.as_deref())?;
+    Ok(cut_short.unwrap_or(ExitReason::AsExpected))
 }

@@ -8,25 +8,25 @@ use scenario::Run;
 use serde::Serialize;
 use sim::event::RecoveryStage;
 use view::Lang;
-use view::export::summary::{TableSummary, WorldSummary};
+use view::export::summary::{ClusterSummary, TableSummary};
 use view::state::affected;
 use view::words::clock::Elapsed;
 
-use crate::Ending;
-use crate::source::is_whole;
+use crate::ExitReason;
+use crate::source::has_played_whole_scenario;
 use crate::terminal::{BAD, BOLD, GOOD};
 
 /// The name and the value of one line of the report, such as `unsafe recovery` and `Finished`.
-pub(crate) type Fact = (String, String);
+pub(crate) type ReportFact = (String, String);
 
 /// The heading of a cluster, such as `TiKV 8.5.2`.
-pub(crate) fn name(summary: &WorldSummary) -> String {
+pub(crate) fn cluster_heading(summary: &ClusterSummary) -> String {
     format!("TiKV {}", summary.release.unwrap_or("with changed behavior"))
 }
 
 /// Prints a cluster's heading, and a line for each of its facts.
-pub(crate) fn print(summary: &WorldSummary, out: &mut impl Write) -> io::Result<()> {
-    writeln!(out, "\n{BOLD}{}{BOLD:#}", name(summary))?;
+pub(crate) fn print_facts(summary: &ClusterSummary, out: &mut impl Write) -> io::Result<()> {
+    writeln!(out, "\n{BOLD}{}{BOLD:#}", cluster_heading(summary))?;
     let facts = facts(summary);
     let name_width = facts.iter().map(|(name, _)| name.chars().count()).max().unwrap_or(0);
     for (name, value) in &facts {
@@ -36,7 +36,7 @@ pub(crate) fn print(summary: &WorldSummary, out: &mut impl Write) -> io::Result<
 }
 
 /// The facts about a cluster's state, the most important first.
-pub(crate) fn facts(summary: &WorldSummary) -> Vec<Fact> {
+pub(crate) fn facts(summary: &ClusterSummary) -> Vec<ReportFact> {
     let mut facts = outage_facts(summary);
 
     // Damage to the data.
@@ -47,7 +47,7 @@ pub(crate) fn facts(summary: &WorldSummary) -> Vec<Fact> {
         let value = format!("{split_brain_count} {regions} had two leaders: {cause}");
         facts.push(fact("split brain", value));
     }
-    for (harm, tables) in affected::harms(&summary.affected_tables, usize::MAX, Lang::En) {
+    for (harm, tables) in affected::describe_harms(&summary.affected_tables, usize::MAX, Lang::En) {
         facts.push(fact(harm, tables));
     }
     // "No lost writes" means something only if a recovery has finished, and there were clients.
@@ -59,8 +59,10 @@ pub(crate) fn facts(summary: &WorldSummary) -> Vec<Fact> {
 
     // The general state.
     facts.push(fact("unsafe recovery", summary.recovery.stage.to_owned()));
-    facts.extend(summary.tables.iter().map(|table| (table.name.clone(), replicas(table))));
-    facts.push(fact("dead peers", dead_peers(summary)));
+    facts.extend(
+        summary.tables.iter().map(|table| (table.name.clone(), describe_tiflash_replicas(table))),
+    );
+    facts.push(fact("dead peers", describe_dead_peers(summary)));
     facts.push(fact("failed resolves", summary.failed_resolves.to_string()));
     if !summary.clients.is_empty() {
         facts.push(fact("clients", summary.clients.clone()));
@@ -73,7 +75,7 @@ pub(crate) fn facts(summary: &WorldSummary) -> Vec<Fact> {
 }
 
 /// The facts about unavailable parts of the cluster: PD, Regions and tables.
-fn outage_facts(summary: &WorldSummary) -> Vec<Fact> {
+fn outage_facts(summary: &ClusterSummary) -> Vec<ReportFact> {
     let mut facts = Vec::new();
     if !summary.pd.gives_timestamps {
         let outage = "no timestamps from PD: reads and writes fail with ERROR 9001";
@@ -99,13 +101,13 @@ fn outage_facts(summary: &WorldSummary) -> Vec<Fact> {
     facts
 }
 
-fn fact(name: &str, value: String) -> Fact {
+fn fact(name: &str, value: String) -> ReportFact {
     (name.to_owned(), value)
 }
 
 /// Describes a table's TiFlash replicas: their number, whether they are available, and any change
 /// of their number that is held back.
-fn replicas(table: &TableSummary) -> String {
+fn describe_tiflash_replicas(table: &TableSummary) -> String {
     let count = table.replica_count;
     let replicas = if count == 1 { "replica" } else { "replicas" };
     let progress = table.progress;
@@ -121,7 +123,7 @@ fn replicas(table: &TableSummary) -> String {
 }
 
 /// The number of dead peers and their stores. They are not listed: a large cluster has thousands.
-fn dead_peers(summary: &WorldSummary) -> String {
+fn describe_dead_peers(summary: &ClusterSummary) -> String {
     let dead = &summary.dead_peers;
     let stores: BTreeSet<u64> = dead.iter().map(|peer| peer.store).collect();
     let stores: Vec<String> = stores.iter().map(u64::to_string).collect();
@@ -134,35 +136,33 @@ fn dead_peers(summary: &WorldSummary) -> String {
 
 /// A scenario's `expect` lines for one release, with their results.
 #[derive(Serialize)]
-pub(crate) struct Expected {
+pub(crate) struct ExpectationResult {
     release: &'static str,
     text: String,
-    checks: Vec<Checked>,
+    checks: Vec<ConditionResult>,
 }
 
 /// One expected condition, and whether it was met.
 #[derive(Serialize)]
-struct Checked {
+struct ConditionResult {
     condition: String,
     as_expected: bool,
 }
 
-impl Expected {
+impl ExpectationResult {
     /// The expectations for each cluster whose release has any. Empty unless the run has played the
     /// unchanged scenario to its end, because only then do they apply.
-    pub(crate) fn of(run: &Run) -> Vec<Expected> {
-        if !is_whole(run) {
+    pub(crate) fn from_run(run: &Run) -> Vec<ExpectationResult> {
+        if !has_played_whole_scenario(run) {
             return Vec::new();
         }
         let mut all = Vec::new();
-        for cluster_index in 0..run.worlds().len() {
+        for cluster_index in 0..run.clusters().len() {
             let Some((expectation, results)) = run.expectation(cluster_index) else { continue };
-            let checks = expectation
-                .checks
-                .iter()
-                .zip(results)
-                .map(|(check, as_expected)| Checked { condition: check.to_string(), as_expected });
-            all.push(Expected {
+            let checks = expectation.checks.iter().zip(results).map(|(check, as_expected)| {
+                ConditionResult { condition: check.to_string(), as_expected }
+            });
+            all.push(ExpectationResult {
                 release: expectation.release.name(),
                 text: expectation.text.get(Lang::En).to_owned(),
                 checks: checks.collect(),
@@ -172,15 +172,19 @@ impl Expected {
     }
 
     /// The command's result: as expected only if every condition was met.
-    pub(crate) fn ending(all: &[Expected]) -> Ending {
+    pub(crate) fn exit_reason(all: &[ExpectationResult]) -> ExitReason {
         let mut checks = all.iter().flat_map(|expected| &expected.checks);
-        Ending::of(checks.all(|check| check.as_expected))
+        ExitReason::from_expectation(checks.all(|check| check.as_expected))
     }
 
     /// Prints each expectation with its results, or a note that they did not apply to this run.
-    pub(crate) fn print(all: &[Expected], run: &Run, out: &mut impl Write) -> io::Result<()> {
+    pub(crate) fn print(
+        all: &[ExpectationResult],
+        run: &Run,
+        out: &mut impl Write,
+    ) -> io::Result<()> {
         let scenario = run.scenario();
-        if !is_whole(run) && !scenario.expectations.is_empty() {
+        if !has_played_whole_scenario(run) && !scenario.expectations.is_empty() {
             let end = Elapsed(scenario.end);
             writeln!(
                 out,
@@ -188,9 +192,9 @@ impl Expected {
             )?;
         }
 
-        for Expected { release, text, checks } in all {
+        for ExpectationResult { release, text, checks } in all {
             writeln!(out, "\n{BOLD}Expected of {release}{BOLD:#}  {text}")?;
-            for Checked { condition, as_expected } in checks {
+            for ConditionResult { condition, as_expected } in checks {
                 if *as_expected {
                     writeln!(out, "  {GOOD}as expected{GOOD:#}      {condition}")?;
                 } else {
@@ -211,7 +215,7 @@ mod tests {
         let line = |available_in_tidb| {
             let (name, held) = ("test.t".to_owned(), None);
             let (replica_count, available, progress) = (2, false, 0.5);
-            replicas(&TableSummary {
+            describe_tiflash_replicas(&TableSummary {
                 name,
                 replica_count,
                 held,

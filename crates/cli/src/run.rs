@@ -5,29 +5,29 @@ use std::io::{self, Write};
 
 use anyhow::Result;
 use clap::{Args, ValueEnum};
-use scenario::{Origin, Run, is_unknown_release};
+use scenario::{RequestOrigin, Run, is_unknown_release};
 use serde::Serialize;
 use sim::{Millis, Release, StoreId};
 use tool_output::log::{self, LogFile, LogLine};
 use view::Lang;
-use view::export::summary::WorldSummary;
+use view::export::summary::ClusterSummary;
 
-use crate::report::{self, Expected};
-use crate::source::{self, Playback, Played, Source};
+use crate::report::{self, ExpectationResult};
+use crate::source::{self, FinishedRun, Playback, ScenarioSource};
 use crate::terminal::{self, BAD, WARNING};
 use crate::transcript::{Exchange, Transcript};
-use crate::{Ending, checks};
+use crate::{ExitReason, checks};
 
 /// What to run, until when, and what to print.
 #[derive(Args)]
 pub(crate) struct Options {
     #[command(flatten)]
-    source: Source,
+    source: ScenarioSource,
     /// The release of TiKV and PD [default: the faulty release of the scenario]
-    #[arg(long, value_name = "RELEASE", value_parser = named_release)]
+    #[arg(long, value_name = "RELEASE", value_parser = parse_named_release)]
     tikv: Option<(Release, String)>,
     /// When to stop, in simulated time, such as 90s or 1h30m [default: the end of the scenario]
-    #[arg(long, value_name = "TIME", value_parser = source::moment)]
+    #[arg(long, value_name = "TIME", value_parser = source::parse_time)]
     until: Option<Millis>,
     /// Also fail on an unexpected refusal, a `wait until` that was not reached, a broken
     /// invariant, or a release that is not known here
@@ -37,7 +37,7 @@ pub(crate) struct Options {
     #[arg(long)]
     log: bool,
     /// Print only the logs of these store IDs, `pd` or `tidb`
-    #[arg(long, value_name = "STORE,…", value_delimiter = ',', value_parser = log_file)]
+    #[arg(long, value_name = "STORE,…", value_delimiter = ',', value_parser = parse_log_file)]
     log_of: Vec<LogFile>,
     /// Print only log lines of this level and above
     #[arg(long, value_name = "LEVEL")]
@@ -65,31 +65,32 @@ enum Level {
 
 /// The output of `--json`.
 #[derive(Serialize)]
-struct Report<'a> {
+struct RunJson<'a> {
     scenario: &'a str,
     seed: u64,
     commands: Vec<Exchange>,
     #[serde(flatten)]
-    world: WorldSummary,
-    expected: &'a [Expected],
+    world: ClusterSummary,
+    expected: &'a [ExpectationResult],
     failures: &'a [String],
 }
 
 /// Plays the scenario, and prints the transcript, the final state, the expectations and failures.
-pub(crate) fn run(options: &Options) -> Result<Ending> {
+pub(crate) fn run(options: &Options) -> Result<ExitReason> {
     let release = options.tikv.as_ref().map(|(release, _)| *release);
-    let mut playback = Playback::begin(options.source.load_in(release)?, options.until)?;
-    let transcript = Transcript::of(&mut playback.run);
-    let Played { run, cut_short } = playback.finish(|_| {});
-    let simulated = &run.worlds()[0];
-    let summary = WorldSummary::of(&simulated.cluster, simulated.release);
-    let expected = Expected::of(&run);
+    let mut playback =
+        Playback::begin(options.source.load_single_cluster(release)?, options.until)?;
+    let transcript = Transcript::attach(&mut playback.run);
+    let FinishedRun { run, cut_short } = playback.play_to_end(|_| {});
+    let simulated = &run.clusters()[0];
+    let summary = ClusterSummary::new(&simulated.cluster, simulated.release);
+    let expected = ExpectationResult::from_run(&run);
     let commands = transcript.take();
 
     let mut failures = failed_lines(&commands, options.strict);
     if options.strict {
-        failures.extend(substitutions(&run, options));
-        failures.extend(other_cluster_names(run.scenario()));
+        failures.extend(unknown_release_failures(&run, options));
+        failures.extend(cluster_name_failures(run.scenario()));
         if let Some(violation) = summary.invariants.broken.first() {
             failures.push(format!("broken invariant: {violation}"));
         }
@@ -102,7 +103,7 @@ pub(crate) fn run(options: &Options) -> Result<Ending> {
 
     let mut out = terminal::stdout();
     if options.json {
-        let report = Report {
+        let report = RunJson {
             scenario: &run.scenario().id,
             seed: run.seed(),
             commands,
@@ -113,9 +114,9 @@ pub(crate) fn run(options: &Options) -> Result<Ending> {
         serde_json::to_writer_pretty(&mut out, &report)?;
         writeln!(out)?;
     } else {
-        print_events(&mut out, &run, commands, options)?;
-        report::print(&summary, &mut out)?;
-        Expected::print(&expected, &run, &mut out)?;
+        print_transcript(&mut out, &run, commands, options)?;
+        report::print_facts(&summary, &mut out)?;
+        ExpectationResult::print(&expected, &run, &mut out)?;
         if !failures.is_empty() {
             writeln!(out, "\n{BAD}Failed{BAD:#}\n  {}", failures.join("\n  "))?;
         }
@@ -126,20 +127,20 @@ pub(crate) fn run(options: &Options) -> Result<Ending> {
     }
     out.flush()?;
 
-    if source::is_whole(&run)
+    if source::has_played_whole_scenario(&run)
         && let Some(warning) = checks::unexpected_outage(&run)
     {
         terminal::print_note(&warning);
     }
     Ok(match cut_short {
         Some(reason) => reason,
-        None if !failures.is_empty() => Ending::NotAsExpected,
-        None => Expected::ending(&expected),
+        None if !failures.is_empty() => ExitReason::NotAsExpected,
+        None => ExpectationResult::exit_reason(&expected),
     })
 }
 
 /// A failure for each TiUP command that names a different cluster than the scenario's first did.
-pub(crate) fn other_cluster_names(scenario: &scenario::Scenario) -> Vec<String> {
+pub(crate) fn cluster_name_failures(scenario: &scenario::Scenario) -> Vec<String> {
     let first = scenario.cluster_name.as_deref().unwrap_or_default();
     let mut failures = Vec::new();
     for (line, name) in scenario.other_cluster_names() {
@@ -156,8 +157,8 @@ pub(crate) fn failed_lines(commands: &[Exchange], strict: bool) -> Vec<String> {
         if strict && exchange.fails_unexpectedly() {
             let answer = answer.lines().next().unwrap_or_default();
             failures.push(match origin {
-                Origin::Step { line, .. } => format!("line {line}: {command}: {answer}"),
-                Origin::Console => format!("{command}: {answer}"),
+                RequestOrigin::Step { line, .. } => format!("line {line}: {command}: {answer}"),
+                RequestOrigin::Console => format!("{command}: {answer}"),
             });
         }
         let unmet = checks.iter().filter(|check| !check.as_expected);
@@ -168,7 +169,7 @@ pub(crate) fn failed_lines(commands: &[Exchange], strict: bool) -> Vec<String> {
 
 /// A failure for each release that RegionScope does not know, and for which this run has simulated
 /// a known one instead.
-fn substitutions(run: &Run, options: &Options) -> Vec<String> {
+fn unknown_release_failures(run: &Run, options: &Options) -> Vec<String> {
     let failure =
         |name: &str| format!("{name} is not known here, so this run proves nothing of it");
     let mut failures = Vec::new();
@@ -180,10 +181,10 @@ fn substitutions(run: &Run, options: &Options) -> Vec<String> {
 
     // A release in the file matters only if a step upgrades to it, or the run began in it.
     let scenario = run.scenario();
-    let initial_release = run.record().worlds[0].release;
+    let initial_release = run.record().clusters[0].release;
     for (line_number, name) in &scenario.unknown_releases {
         let mut step_lines = scenario.steps.iter().flat_map(|step| &step.lines);
-        let is_upgrade = step_lines.any(|line| line.number == *line_number);
+        let is_upgrade = step_lines.any(|line| line.line_number == *line_number);
         let is_initial = options.tikv.is_none() && Release::from_name(name) == initial_release;
         if is_upgrade || is_initial {
             failures.push(format!("line {line_number}: {}", failure(name)));
@@ -193,8 +194,8 @@ fn substitutions(run: &Run, options: &Options) -> Vec<String> {
 }
 
 /// Parses a release for clap, and keeps the name as it was typed.
-fn named_release(name: &str) -> Result<(Release, String), String> {
-    Ok((source::release(name)?, name.to_owned()))
+fn parse_named_release(name: &str) -> Result<(Release, String), String> {
+    Ok((source::parse_release(name)?, name.to_owned()))
 }
 
 /// Whether the run's scenario has any `expect` or `check` line.
@@ -204,14 +205,14 @@ fn has_checks(run: &Run) -> bool {
 }
 
 /// Prints the commands with their answers and the requested log lines, in the order of time.
-fn print_events(
+fn print_transcript(
     out: &mut impl Write,
     run: &Run,
     exchanges: Vec<Exchange>,
     options: &Options,
 ) -> io::Result<()> {
-    let cluster = &run.worlds()[0].cluster;
-    let knobs = cluster.knobs();
+    let cluster = &run.clusters()[0].cluster;
+    let behaviors = cluster.behaviors();
     let mut exchanges = exchanges.into_iter().peekable();
     let mut last_step = None;
     let events = if options.wants_log() { cluster.events() } else { &[] };
@@ -221,8 +222,10 @@ fn print_events(
         while let Some(exchange) = exchanges.next_if(|exchange| exchange.at_ms <= event_ms) {
             exchange.print(out, run, &mut last_step)?;
         }
-        for line in log::lines(event, &knobs).into_iter().filter(|line| options.wants(line)) {
-            print_line(out, &line.by_clock_of(cluster))?;
+        for line in
+            log::lines(event, &behaviors).into_iter().filter(|line| options.wants_line(line))
+        {
+            print_log_line(out, &line.with_clock_skew(cluster))?;
         }
     }
     exchanges.try_for_each(|exchange| exchange.print(out, run, &mut last_step))
@@ -234,7 +237,7 @@ impl Options {
     }
 
     /// Whether a log line passes the filters `--log-level` and `--log-of`.
-    fn wants(&self, line: &LogLine) -> bool {
+    fn wants_line(&self, line: &LogLine) -> bool {
         let min_level = match self.log_level {
             None | Some(Level::Info) => log::Level::Info,
             Some(Level::Warn) => log::Level::Warn,
@@ -246,7 +249,7 @@ impl Options {
 }
 
 /// Prints a log line after the name of its log file, in the color of its level.
-fn print_line(out: &mut impl Write, line: &LogLine) -> io::Result<()> {
+fn print_log_line(out: &mut impl Write, line: &LogLine) -> io::Result<()> {
     let file = line.file.to_string();
     match line.level {
         log::Level::Info => writeln!(out, "{file:<10}{line}"),
@@ -256,7 +259,7 @@ fn print_line(out: &mut impl Write, line: &LogLine) -> io::Result<()> {
 }
 
 /// Parses the owner of a log, for clap: a store's ID, `pd` or `tidb`.
-fn log_file(name: &str) -> Result<LogFile, String> {
+fn parse_log_file(name: &str) -> Result<LogFile, String> {
     match name {
         "pd" => Ok(LogFile::Pd),
         "tidb" => Ok(LogFile::TiDb),

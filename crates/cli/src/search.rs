@@ -11,20 +11,20 @@ use clap::Args;
 use clap_complete::engine::ArgValueCompleter;
 use cluster_files::Reader;
 use diagnosis::Report;
-use explore::{Fact, Finding, Goal, Host, Search};
+use explore::{Host, OutcomeFact, Search, SearchFinding, SearchGoal};
 use scenario::{Releases, Scenario, library};
 use serde_json::{Value, json};
 use sim::ids::SECOND;
 use sim::{Command, Millis, Release};
 use view::Lang;
 
-use crate::cores::Cores;
+use crate::cores::ParallelHost;
 use crate::releases::{self, wrapped};
 use crate::terminal::{self, BOLD};
-use crate::{Ending, help, input, output, source};
+use crate::{ExitReason, help, input, output, source};
 
 /// The time limit of a search if neither `--time` nor `--tries` is given.
-const USUAL_TIME_MS: u64 = 30 * SECOND;
+const DEFAULT_TIME_MS: u64 = 30 * SECOND;
 
 const BYTE_ORDER_MARK: char = '\u{feff}';
 
@@ -33,20 +33,20 @@ const BYTE_ORDER_MARK: char = '\u{feff}';
 pub(crate) struct Options {
     /// An incident, a scenario file or a link, of which the cluster counts; or the files of a real
     /// cluster, as for `diagnose`
-    #[arg(required = true, value_name = "SCENARIO", add = ArgValueCompleter::new(help::scenarios))]
+    #[arg(required = true, value_name = "SCENARIO", add = ArgValueCompleter::new(help::complete_scenario))]
     cluster: Vec<String>,
     /// The first release. Without --b, search for the fewest failures that harm it [default: the
     /// releases of the scenario, or that of the real cluster]
-    #[arg(long, value_name = "RELEASE", value_parser = source::release)]
+    #[arg(long, value_name = "RELEASE", value_parser = source::parse_release)]
     a: Option<Release>,
     /// The release to compare it with
-    #[arg(long, value_name = "RELEASE", value_parser = source::release)]
+    #[arg(long, value_name = "RELEASE", value_parser = source::parse_release)]
     b: Option<Release>,
     /// Stop after this time, such as 10s or 5m [default: 30s, unless --tries is given]
-    #[arg(long, value_name = "TIME", value_parser = time)]
+    #[arg(long, value_name = "TIME", value_parser = parse_time_limit)]
     time: Option<Millis>,
     /// Stop after so many tries
-    #[arg(long, value_name = "N", value_parser = tries)]
+    #[arg(long, value_name = "N", value_parser = parse_tries)]
     tries: Option<u64>,
     /// The seed. The same seed and --tries give the same findings
     #[arg(long, default_value_t = 1)]
@@ -60,26 +60,26 @@ pub(crate) struct Options {
 }
 
 /// Parses a time limit, for clap. A bare number is seconds.
-fn time(text: &str) -> Result<Millis, String> {
+fn parse_time_limit(text: &str) -> Result<Millis, String> {
     let is_bare = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     let with_unit = if is_bare { format!("{text}s") } else { text.to_owned() };
-    let time = source::moment(&with_unit)?;
+    let time = source::parse_time(&with_unit)?;
     if time == Millis::ZERO { Err("a search needs some time".to_owned()) } else { Ok(time) }
 }
 
 /// Parses a number of tries, for clap.
-fn tries(text: &str) -> Result<u64, &'static str> {
-    text.parse().ok().filter(|tries| 0 < *tries).ok_or("give a whole number, at least 1")
+fn parse_tries(text: &str) -> Result<u64, &'static str> {
+    text.parse().ok().filter(|tries| *tries > 0).ok_or("give a whole number, at least 1")
 }
 
 /// Searches until a limit or Ctrl-C, and then prints and saves the findings.
-pub(crate) fn search(options: &Options) -> Result<Ending> {
-    let (cluster, prelude) = load(&options.cluster)?;
+pub(crate) fn search(options: &Options) -> Result<ExitReason> {
+    let (cluster, prelude) = load_cluster(&options.cluster)?;
     // Two releases are compared. A single one is searched for the failures that harm it.
     let goal = match (options.a, options.b, cluster.releases.pair()) {
-        (Some(a), Some(b), _) | (None, None, Some([a, b])) => Goal::Difference(a, b),
-        (None, Some(b), _) => Goal::Difference(cluster.releases[0], b),
-        (a, None, _) => Goal::Damage(a.unwrap_or(cluster.releases[0])),
+        (Some(a), Some(b), _) | (None, None, Some([a, b])) => SearchGoal::Difference(a, b),
+        (None, Some(b), _) => SearchGoal::Difference(cluster.releases[0], b),
+        (a, None, _) => SearchGoal::Damage(a.unwrap_or(cluster.releases[0])),
     };
     let mut search = prepare_search(cluster, prelude, goal, options.seed)?;
     if let Some(folder) = &options.out {
@@ -92,10 +92,10 @@ pub(crate) fn search(options: &Options) -> Result<Ending> {
     // The findings are printed first, so that a folder that cannot be written does not lose them.
     let mut out = terminal::stdout();
     if options.json {
-        serde_json::to_writer_pretty(&mut out, &report(&search, goal, options.seed))?;
+        serde_json::to_writer_pretty(&mut out, &findings_json(&search, goal, options.seed))?;
         writeln!(out)?;
     } else {
-        print(&mut out, &search, goal)?;
+        print_findings(&mut out, &search, goal)?;
     }
     out.flush()?;
 
@@ -103,10 +103,10 @@ pub(crate) fn search(options: &Options) -> Result<Ending> {
     if options.out.is_some() || !options.json {
         let folder = options.out.clone().unwrap_or_default();
         for finding in search.found() {
-            write(finding, &folder)?;
+            write_finding(finding, &folder)?;
         }
     }
-    Ok(Ending::of(search.found().is_empty()))
+    Ok(ExitReason::from_expectation(search.found().is_empty()))
 }
 
 /// Sets up the search, and prints notes on what limits it. A real cluster has a `prelude`, the
@@ -114,7 +114,7 @@ pub(crate) fn search(options: &Options) -> Result<Ending> {
 fn prepare_search(
     cluster: Scenario,
     prelude: Option<Vec<Command>>,
-    goal: Goal,
+    goal: SearchGoal,
     seed: u64,
 ) -> Result<Search> {
     let regions = cluster.setup.regions.len();
@@ -124,7 +124,7 @@ fn prepare_search(
     }
 
     let search = match prelude {
-        Some(commands) => Search::reduced(cluster, commands, goal, seed),
+        Some(commands) => Search::on_reduced_cluster(cluster, commands, goal, seed),
         None => Search::new(cluster, goal, seed),
     };
     let search =
@@ -137,7 +137,7 @@ fn prepare_search(
              fill the gaps, and PD does not balance Regions"
         ));
     }
-    let harms = Fact::texts(search.harms_before(), Lang::En);
+    let harms = OutcomeFact::clauses(search.baseline_harms(), Lang::En);
     if !harms.is_empty() {
         terminal::print_note(&format!("Without any further failure: {}", harms.join("; ")));
     }
@@ -146,11 +146,11 @@ fn prepare_search(
 
 /// Runs the search on all cores until its time or its tries are used up, or Ctrl-C is pressed.
 fn run_until_limit(search: &mut Search, options: &Options) -> io::Result<()> {
-    let mut host = Cores::begin();
+    let mut host = ParallelHost::new();
     host.limit_ms = match (options.time, options.tries) {
         (Some(Millis(time_ms)), _) => Some(time_ms),
         (None, Some(_)) => None,
-        (None, None) => Some(USUAL_TIME_MS),
+        (None, None) => Some(DEFAULT_TIME_MS),
     };
 
     // The first Ctrl-C ends the search, and a second one the program.
@@ -159,27 +159,27 @@ fn run_until_limit(search: &mut Search, options: &Options) -> io::Result<()> {
     signal_hook::flag::register(sigint, Arc::clone(&host.is_interrupted))?;
 
     let max_tries = options.tries.unwrap_or(u64::MAX);
-    while search.tries() < max_tries && !host.is_over() {
-        search.round(max_tries, &host);
+    while search.tries() < max_tries && !host.should_stop() {
+        search.run_round(max_tries, &host);
     }
     Ok(())
 }
 
 /// Loads the cluster to search, from one scenario or from the files of a real cluster. Only a real
 /// cluster comes with commands, which bring the simulation into its state.
-fn load(names: &[String]) -> Result<(Scenario, Option<Vec<Command>>)> {
+fn load_cluster(names: &[String]) -> Result<(Scenario, Option<Vec<Command>>)> {
     match names {
         [name] if !is_real_cluster_input(name) => Ok((source::open(name)?.saved.scenario, None)),
         _ if !names.iter().any(|name| is_real_cluster_input(name)) => {
             bail!("a search takes one scenario at a time")
         }
-        _ => real_cluster(&Vec::from_iter(names.iter().map(PathBuf::from))),
+        _ => load_real_cluster(&names.iter().map(PathBuf::from).collect::<Vec<_>>()),
     }
 }
 
 /// Whether an argument names data of a real cluster: a folder, or a file that is not a scenario.
 fn is_real_cluster_input(name: &str) -> bool {
-    if library::text(name).is_some() {
+    if library::source_text(name).is_some() {
         return false;
     }
     let has_scenario_line = |text: String| {
@@ -187,29 +187,30 @@ fn is_real_cluster_input(name: &str) -> bool {
         lines.any(|line| line.starts_with("scenario "))
     };
     let is_scenario =
-        || name.ends_with(".scn") || source::file_text(name).is_ok_and(has_scenario_line);
+        || name.ends_with(".scn") || source::read_file_text(name).is_ok_and(has_scenario_line);
     let path = Path::new(name);
     path.is_dir() || (path.is_file() && !is_scenario())
 }
 
 /// Reads a real cluster's files. Returns a scenario with its stores and Regions, and the commands
 /// that bring the simulation into its state.
-fn real_cluster(files: &[PathBuf]) -> Result<(Scenario, Option<Vec<Command>>)> {
-    let (snapshot, unread) = input::read(Reader::default(), files, None)?;
+fn load_real_cluster(files: &[PathBuf]) -> Result<(Scenario, Option<Vec<Command>>)> {
+    let (snapshot, unread) = input::read_cluster(Reader::default(), files, None)?;
     ensure!(unread.is_empty(), "cannot read {}", unread.join("\n"));
 
-    let report = Report::of(&snapshot, &diagnosis::Options::default());
-    let (setup, commands) = real_cluster::start(&report).context(
+    let report = Report::new(&snapshot, &diagnosis::ReportOptions::default());
+    let (setup, commands) = real_cluster::initial_state(&report).context(
         "a search needs a scenario, or all stores and all Regions of a cluster without keyspaces. \
          `regionscope diagnose` says what these files lack",
     )?;
-    let release = diagnosis::releases(&snapshot).first().copied().unwrap_or(Release::V8_5_8);
-    Ok((Scenario::of_setup("cluster", setup, Releases::one(release)), Some(commands)))
+    let release =
+        diagnosis::releases_to_simulate(&snapshot).first().copied().unwrap_or(Release::V8_5_8);
+    Ok((Scenario::from_setup("cluster", setup, Releases::one(release)), Some(commands)))
 }
 
 /// Writes a finding as a scenario file, and appends a number to its name if that is taken. A file
 /// that already has the same content is reused.
-fn write(finding: &Finding, folder: &Path) -> Result<()> {
+fn write_finding(finding: &SearchFinding, folder: &Path) -> Result<()> {
     let id = &finding.scenario.id;
     let content = format!("# Found by regionscope search\n{}", finding.scenario);
     let is_same = |path: &Path| std::fs::read_to_string(path).is_ok_and(|old| old == content);
@@ -229,14 +230,14 @@ fn write(finding: &Finding, folder: &Path) -> Result<()> {
 }
 
 /// Prints each finding with its cause and its commands, and then a summary of the search.
-fn print(out: &mut impl Write, search: &Search, goal: Goal) -> io::Result<()> {
+fn print_findings(out: &mut impl Write, search: &Search, goal: SearchGoal) -> io::Result<()> {
     for (number, finding) in (1..).zip(search.found()) {
         let title = format!("{number}. {}", finding.scenario.opening.en);
         writeln!(out, "{BOLD}{}{BOLD:#}", wrapped(&title, "", "   "))?;
-        if let Some(unaffected) = finding.spared {
+        if let Some(unaffected) = finding.unaffected_release {
             releases::print_behaviors(out, &finding.behaviors, finding.release, unaffected)?;
         } else {
-            writeln!(out, "    The fewest failures that were found: {}", finding.failures())?;
+            writeln!(out, "    The fewest failures that were found: {}", finding.failure_count())?;
         }
         writeln!(out)?;
         for action in &finding.actions {
@@ -247,15 +248,17 @@ fn print(out: &mut impl Write, search: &Search, goal: Goal) -> io::Result<()> {
 
     let tries = search.tries();
     let label = match goal {
-        Goal::Difference(a, b) => format!("{a} against {b}"),
-        Goal::Damage(release) => release.to_string(),
+        SearchGoal::Difference(a, b) => format!("{a} against {b}"),
+        SearchGoal::Damage(release) => release.to_string(),
     };
     match search.found().len() {
-        0 if matches!(goal, Goal::Difference(a, b) if a.knobs() == b.knobs()) => writeln!(
-            out,
-            "{label}: nothing in {tries} tries. RegionScope simulates both with the same \
+        0 if matches!(goal, SearchGoal::Difference(a, b) if a.behaviors() == b.behaviors()) => {
+            writeln!(
+                out,
+                "{label}: nothing in {tries} tries. RegionScope simulates both with the same \
              behaviors, so it cannot tell how they differ."
-        ),
+            )
+        }
         0 => {
             writeln!(out, "{label}: nothing in {tries} tries. More tries may still find something.")
         }
@@ -264,30 +267,30 @@ fn print(out: &mut impl Write, search: &Search, goal: Goal) -> io::Result<()> {
 }
 
 /// The output of `--json`.
-fn report(search: &Search, goal: Goal, seed: u64) -> Value {
+fn findings_json(search: &Search, goal: SearchGoal, seed: u64) -> Value {
     let findings = search.found().iter().map(|finding| {
         // If only one release was searched, the behaviors are described for that one alone.
-        let other_release = finding.spared.unwrap_or(finding.release);
+        let other_release = finding.unaffected_release.unwrap_or(finding.release);
         json!({
-            "fact": releases::fact(&finding.fact),
+            "fact": releases::fact_json(&finding.fact),
             "release": finding.release.name(),
-            "spared": finding.spared.map(Release::name),
-            "behaviors": releases::behaviors(&finding.behaviors, finding.release, other_release),
+            "spared": finding.unaffected_release.map(Release::name),
+            "behaviors": releases::behaviors_json(&finding.behaviors, finding.release, other_release),
             "together": finding.behaviors.are_together,
-            "failures": finding.failures(),
-            "try": finding.found_in,
+            "failures": finding.failure_count(),
+            "try": finding.try_number,
             "scenario": finding.scenario.to_string(),
         })
     });
     let searched = match goal {
-        Goal::Difference(a, b) => vec![a.name(), b.name()],
-        Goal::Damage(release) => vec![release.name()],
+        SearchGoal::Difference(a, b) => vec![a.name(), b.name()],
+        SearchGoal::Damage(release) => vec![release.name()],
     };
     json!({
-        "format": releases::FORMAT,
+        "format": releases::JSON_FORMAT,
         "releases": searched,
         "seed": seed,
         "tries": search.tries(),
-        "found": Vec::from_iter(findings),
+        "found": findings.collect::<Vec<_>>(),
     })
 }

@@ -8,7 +8,7 @@ use anyhow::{Context, Result};
 use clap::Args;
 use server::Server;
 
-use crate::{Ending, bundle, terminal};
+use crate::{ExitReason, bundle, terminal};
 
 /// The ports that are tried unless one is named.
 const DEFAULT_PORTS: RangeInclusive<u16> = 8080..=8089;
@@ -26,18 +26,18 @@ pub(crate) struct Options {
     #[arg(long)]
     open: bool,
     #[command(flatten)]
-    source: bundle::Source,
+    source: bundle::BundleSource,
 }
 
 /// Serves the site until the program is ended.
-pub(crate) fn serve(options: &Options) -> Result<Ending> {
+pub(crate) fn serve(options: &Options) -> Result<ExitReason> {
     let bundle = options.source.read()?;
     let ports = options.port.map_or(DEFAULT_PORTS, |port| port..=port);
     let listener = server::listen(options.host.trim_matches(['[', ']']), ports.clone())
         .with_context(|| format!("cannot listen on {}, port {}", options.host, ports.start()))?;
     let address = listener.local_addr()?;
 
-    let site = site::OnDemand::of(bundle)?;
+    let site = site::OnDemand::new(bundle)?;
     let server = Server::start(listener, move |request| {
         let response = server::respond(request, |path| site.file(path));
         // Compression is worth its time only over a network.

@@ -6,8 +6,8 @@ use std::path::PathBuf;
 use anyhow::{Result, ensure};
 use clap::Args;
 
-use crate::folder::{self, Kind};
-use crate::{Ending, bundle, terminal};
+use crate::folder::{self, FolderKind};
+use crate::{ExitReason, bundle, terminal};
 
 /// The options of `site`.
 #[derive(Args)]
@@ -16,22 +16,22 @@ pub(crate) struct Options {
     #[arg(long, value_name = "DIR")]
     out: PathBuf,
     /// The public address of the site, for embed codes, the 404 page and search engines
-    #[arg(long, value_name = "URL", value_parser = address)]
+    #[arg(long, value_name = "URL", value_parser = parse_address)]
     address: Option<String>,
     #[command(flatten)]
-    source: bundle::Source,
+    source: bundle::BundleSource,
 }
 
-pub(crate) fn site(options: &Options) -> Result<Ending> {
+pub(crate) fn site(options: &Options) -> Result<ExitReason> {
     let files = site::build(&options.source.read()?, &site::stories(), options.address.as_deref())?;
-    folder::write(&options.out, &files, Kind::Site)?;
+    folder::write(&options.out, &files, FolderKind::Site)?;
     writeln!(terminal::stdout(), "{}", options.out.join("index.html").display())?;
-    Ok(Ending::AsExpected)
+    Ok(ExitReason::AsExpected)
 }
 
 /// Validates the site's public address, for clap: an HTTP or HTTPS URL without a query, a fragment
 /// or characters that HTML would need to escape.
-fn address(text: &str) -> Result<String> {
+fn parse_address(text: &str) -> Result<String> {
     let rest = text.strip_prefix("https://").or(text.strip_prefix("http://")).unwrap_or_default();
     let is_plain = !rest.is_empty() && !rest.contains([' ', '"', '<', '>', '&', '?', '#']);
     ensure!(is_plain, "expected an address such as https://example.org/regionscope/");

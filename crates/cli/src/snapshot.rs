@@ -15,22 +15,22 @@ use anyhow::{Context, Result, anyhow, bail, ensure};
 use clap::Args;
 use serde::Deserialize;
 
-use crate::pd::{Connection, Patience, Pd};
-use crate::{Ending, output, terminal};
+use crate::pd::{PdConnection, PdHttpClient, RetryPolicy};
+use crate::{ExitReason, output, terminal};
 
 /// The name of the file that a response is saved in, and the path that is requested.
-type Request = (&'static str, &'static str);
+type PdEndpoint = (&'static str, &'static str);
 
 /// The health of PD's members. It is requested first, because from 8.5.5 on, PD answers it even
 /// without a leader.
-const HEALTH: Request = ("health.json", "/pd/api/v1/health");
+const HEALTH: PdEndpoint = ("health.json", "/pd/api/v1/health");
 
 /// Up, Offline and Tombstone; PD leaves Tombstones out unless it is asked for them.
-const STORES: Request = ("store.json", "/pd/api/v1/stores?state=0&state=1&state=2");
+const STORES: PdEndpoint = ("store.json", "/pd/api/v1/stores?state=0&state=1&state=2");
 
 /// The responses that a report can do without. PD refuses the rules if placement rules are off,
 /// and older releases do not know all of these paths.
-const OPTIONAL: [Request; 10] = [
+const OPTIONAL: [PdEndpoint; 10] = [
     // Only an empty list shows that there are no Tombstones.
     ("tombstone.json", "/pd/api/v1/stores?state=2"),
     ("members.json", "/pd/api/v1/members"),
@@ -41,26 +41,26 @@ const OPTIONAL: [Request; 10] = [
     ("config-schedule.json", "/pd/api/v1/config/schedule"),
     ("config-replication.json", "/pd/api/v1/config/replicate"),
     ("config-replication-mode.json", "/pd/api/v1/config/replication-mode"),
-    (SCHEDULERS, "/pd/api/v1/schedulers"),
+    (SCHEDULERS_FILE, "/pd/api/v1/schedulers"),
     ("operators.json", "/pd/api/v1/operators"),
 ];
 
-const SCHEDULERS: &str = "schedulers.json";
+const SCHEDULERS_FILE: &str = "schedulers.json";
 
 /// Requested only if the response in [`SCHEDULERS`] lists this scheduler.
-const EVICT_LEADER: Request =
+const EVICT_LEADER: PdEndpoint =
     ("evict-leader.json", "/pd/api/v1/scheduler-config/evict-leader-scheduler/list");
 
 /// The Regions, in pages of a thousand, so that PD never has to put all of them into one response.
 /// The start key of the page is appended to the path.
-const REGIONS: Request = ("region.json", "/pd/api/v1/regions/key?limit=1000&key=");
+const REGIONS: PdEndpoint = ("region.json", "/pd/api/v1/regions/key?limit=1000&key=");
 
 /// Whose, and where to.
 #[derive(Args)]
 #[command(mut_arg("pd", |pd| pd.required(true)))]
 pub(crate) struct Options {
     #[command(flatten)]
-    connection: Connection,
+    connection: PdConnection,
     /// The folder to save the answers in
     folder: PathBuf,
 }
@@ -73,37 +73,37 @@ pub(crate) struct Download {
     /// A line about each request, for the user.
     report: Vec<String>,
     /// An error message if the Regions do not reach the end of the key space.
-    shortfall: Option<&'static str>,
+    incomplete_regions: Option<&'static str>,
     /// The error if the request for the members' health reached no member, although PD then listed
     /// its stores.
-    pub(crate) without_health: Option<String>,
+    pub(crate) health_error: Option<String>,
 }
 
 /// Saves PD's responses, and prints a line for each. If the download fails or its Regions are
 /// incomplete, the exit code is that for "not enough data", and not that for wrong usage.
-pub(crate) fn snapshot(Options { connection, folder }: &Options) -> Result<Ending> {
+pub(crate) fn snapshot(Options { connection, folder }: &Options) -> Result<ExitReason> {
     let pd = connection.open()?;
     fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()))?;
     let download = match save(&pd, folder) {
         Ok(download) => download,
         Err(error) => {
             terminal::print_error(&format!("{error:#}"));
-            return Ok(Ending::NotEnoughData);
+            return Ok(ExitReason::NotEnoughData);
         }
     };
 
     let report = download.report.join("\n");
     writeln!(terminal::stdout(), "{report}\n\nregionscope plan {}", folder.display())?;
-    if let Some(message) = download.shortfall {
+    if let Some(message) = download.incomplete_regions {
         terminal::print_error(message);
-        return Ok(Ending::NotEnoughData);
+        return Ok(ExitReason::NotEnoughData);
     }
-    Ok(Ending::AsExpected)
+    Ok(ExitReason::AsExpected)
 }
 
 /// Downloads PD's responses, and saves all of them or none: a plan from half a snapshot would miss
 /// Regions, and its files would block the next attempt.
-fn save(pd: &Pd, folder: &Path) -> Result<Download> {
+fn save(pd: &PdHttpClient, folder: &Path) -> Result<Download> {
     // Never overwrite an earlier snapshot or mix with it: it may be all that is left of a cluster.
     for (name, _) in OPTIONAL.into_iter().chain([HEALTH, STORES, EVICT_LEADER, REGIONS]) {
         output::ensure_absent(&folder.join(name))?;
@@ -134,8 +134,8 @@ struct Member {
 impl Download {
     /// Makes all requests, and adds a hint to an error if its cause is likely. The Regions are kept
     /// in a temporary file in `folder`. After an error, the earlier responses are still in `self`.
-    pub(crate) fn fetch(&mut self, pd: &Pd, folder: &Path) -> Result<()> {
-        self.fetch_all(pd, folder).map_err(|error| match pd.mistake() {
+    pub(crate) fn fetch(&mut self, pd: &PdHttpClient, folder: &Path) -> Result<()> {
+        self.fetch_all(pd, folder).map_err(|error| match pd.address_hint() {
             Some(hint) => anyhow!("{error:#}\n{hint}"),
             None if error.to_string().contains("no leader") => {
                 anyhow!("{error:#}\nPD has no leader. Check that most of its members run")
@@ -144,14 +144,14 @@ impl Download {
         })
     }
 
-    fn fetch_all(&mut self, pd: &Pd, folder: &Path) -> Result<()> {
+    fn fetch_all(&mut self, pd: &PdHttpClient, folder: &Path) -> Result<()> {
         let health_error = self.fetch_health(pd)?;
 
         let (name, path) = STORES;
-        let stores = pd.get(path, Patience::LONG)?.map_err(anyhow::Error::msg)?;
-        self.add(name, Ok(stores));
+        let stores = pd.get(path, RetryPolicy::LONG)?.map_err(anyhow::Error::msg)?;
+        self.add_response(name, Ok(stores));
         // The missing health is worth reporting only now that PD has proved to be reachable.
-        self.without_health = health_error;
+        self.health_error = health_error;
 
         self.fetch_optional(pd);
         self.fetch_regions(pd, folder)
@@ -161,9 +161,9 @@ impl Download {
     ///
     /// # Errors
     /// If the healthy members are no majority: every further request would be retried in vain.
-    fn fetch_health(&mut self, pd: &Pd) -> Result<Option<String>> {
+    fn fetch_health(&mut self, pd: &PdHttpClient) -> Result<Option<String>> {
         let (name, path) = HEALTH;
-        let (response, connection_error) = match pd.get(path, Patience::HEALTH) {
+        let (response, connection_error) = match pd.get(path, RetryPolicy::HEALTH) {
             Ok(response) => (response, None),
             Err(error) => (Err(error.to_string()), Some(error.to_string())),
         };
@@ -171,7 +171,7 @@ impl Download {
             Ok(body) => serde_json::from_slice(body).unwrap_or_default(),
             Err(_) => Vec::new(),
         };
-        self.add(name, response);
+        self.add_response(name, response);
 
         let down: Vec<&str> =
             members.iter().filter(|member| !member.health).map(|member| &*member.name).collect();
@@ -183,22 +183,22 @@ impl Download {
     }
 
     /// Makes the requests that a report can do without. A failure is only noted for the user.
-    fn fetch_optional(&mut self, pd: &Pd) {
+    fn fetch_optional(&mut self, pd: &PdHttpClient) {
         let lists_evict_leader =
             |body: &Vec<u8>| String::from_utf8_lossy(body).contains("evict-leader");
         let mut requests = VecDeque::from(OPTIONAL);
         while let Some((name, path)) = requests.pop_front() {
             let response =
-                pd.get(path, Patience::SHORT).unwrap_or_else(|error| Err(error.to_string()));
-            if name == SCHEDULERS && response.as_ref().is_ok_and(lists_evict_leader) {
+                pd.get(path, RetryPolicy::SHORT).unwrap_or_else(|error| Err(error.to_string()));
+            if name == SCHEDULERS_FILE && response.as_ref().is_ok_and(lists_evict_leader) {
                 requests.push_front(EVICT_LEADER);
             }
-            self.add(name, response);
+            self.add_response(name, response);
         }
     }
 
     /// Downloads all Regions into a temporary file in `folder`, which becomes the first of `files`.
-    fn fetch_regions(&mut self, pd: &Pd, folder: &Path) -> Result<()> {
+    fn fetch_regions(&mut self, pd: &PdHttpClient, folder: &Path) -> Result<()> {
         // A file without a name also disappears when Ctrl-C ends a long download.
         let cannot_write = || format!("cannot write a temporary file in {}", folder.display());
         let mut pages = tempfile::tempfile_in(folder).with_context(cannot_write)?;
@@ -208,7 +208,8 @@ impl Download {
             "PD knows no Region. If it has just started or changed its leader, try again"
         );
         if !reaches_last_key {
-            self.shortfall = Some("the snapshot is not whole: PD has no Region for the last keys");
+            self.incomplete_regions =
+                Some("the snapshot is not whole: PD has no Region for the last keys");
         }
 
         let (name, _) = REGIONS;
@@ -219,7 +220,7 @@ impl Download {
     }
 
     /// Keeps a response's body as the file `name`, or notes for the user why it is missing.
-    fn add(&mut self, name: &'static str, response: Result<Vec<u8>, String>) {
+    fn add_response(&mut self, name: &'static str, response: Result<Vec<u8>, String>) {
         match response {
             Ok(body) => {
                 self.files.push((name, Box::new(io::Cursor::new(body))));
@@ -250,7 +251,7 @@ struct Region {
 const SPLIT_PAUSE: Duration = Duration::from_secs(3);
 
 /// The number of pages with a gap that are requested again. More gaps have a lasting cause.
-const MOST_REPEATS: usize = 3;
+const MAX_PAGE_RETRIES: usize = 3;
 
 /// Whether these Regions leave out any keys between `from` and the end of the last one.
 fn has_gap(from: &str, regions: &[Region]) -> bool {
@@ -261,7 +262,7 @@ fn has_gap(from: &str, regions: &[Region]) -> bool {
 /// Downloads the Regions page by page, and writes each page as one line of `file`. Returns the
 /// number of Regions, and whether they reach the end of the key space.
 fn save_regions(
-    pd: &Pd,
+    pd: &PdHttpClient,
     file: &mut File,
     cannot_write: impl Fn() -> String,
 ) -> Result<(usize, bool)> {
@@ -271,12 +272,12 @@ fn save_regions(
     let mut retried_keys = Vec::new();
     loop {
         let path = format!("{base_path}{}", percent_encoded(&key));
-        let body = pd.get(&path, Patience::LONG)?.map_err(anyhow::Error::msg)?;
+        let body = pd.get(&path, RetryPolicy::LONG)?.map_err(anyhow::Error::msg)?;
         let page: Page = serde_json::from_slice(&body).context("PD's Regions are no JSON")?;
         let regions = page.regions.unwrap_or_default();
 
         // A gap may come from a split in progress, so request the page once more after a pause.
-        let may_retry = retried_keys.len() < MOST_REPEATS && !retried_keys.contains(&key);
+        let may_retry = retried_keys.len() < MAX_PAGE_RETRIES && !retried_keys.contains(&key);
         if has_gap(&key, &regions) && may_retry {
             retried_keys.push(key.clone());
             thread::sleep(SPLIT_PAUSE);

@@ -3,12 +3,12 @@
 //! that names a store, table or Region that does not exist.
 
 use anyhow::Result;
-use scenario::story::{Look, Subject};
-use scenario::{Condition, Origin, Outcome, Request, Run, Scenario, Wait};
+use scenario::story::{SceneSpec, SceneSubject};
+use scenario::{Condition, ConsoleOutcome, Request, RequestOrigin, Run, Scenario, Wait};
 use sim::{Cluster, Command, Release};
 
 use crate::checks::unexpected_outage;
-use crate::run::{failed_lines, other_cluster_names};
+use crate::run::{cluster_name_failures, failed_lines};
 use crate::terminal;
 use crate::transcript::{Exchange, Transcript};
 
@@ -16,16 +16,16 @@ use crate::transcript::{Exchange, Transcript};
 #[derive(Default)]
 struct Flaws {
     /// A message for each flaw, with its line number.
-    all: Vec<String>,
+    messages: Vec<String>,
     /// The messages of the flaws that are refusals, each with the origin of the refused command.
-    refusals: Vec<(Origin, String)>,
+    refusals: Vec<(RequestOrigin, String)>,
 }
 
 /// Plays the scenario in each of its releases, and prints its flaws. Returns whether it has none.
 pub(crate) fn check(scenario: &Scenario) -> Result<bool> {
     let mut flaws_by_release = Vec::new();
     for release in scenario.releases {
-        flaws_by_release.push(flaws(scenario, release)?);
+        flaws_by_release.push(find_flaws(scenario, release)?);
     }
     let messages_by_release = without_intended_refusals(scenario, &flaws_by_release);
 
@@ -54,14 +54,14 @@ pub(crate) fn check(scenario: &Scenario) -> Result<bool> {
 /// The messages of each release's flaws, except for intended refusals. If the scenario has
 /// expectations for two releases, a command that only one refuses is the difference that it shows.
 fn without_intended_refusals(scenario: &Scenario, flaws_by_release: &[Flaws]) -> Vec<Vec<String>> {
-    let is_intended = |origin: &Origin| {
+    let is_intended = |origin: &RequestOrigin| {
         let refuses = |flaws: &Flaws| flaws.refusals.iter().any(|(refused, _)| refused == origin);
         scenario.expectations.len() > 1 && !flaws_by_release.iter().all(refuses)
     };
 
     let mut messages_by_release = Vec::new();
     for flaws in flaws_by_release {
-        let mut messages = flaws.all.clone();
+        let mut messages = flaws.messages.clone();
         for (origin, refusal) in &flaws.refusals {
             if is_intended(origin) {
                 messages.retain(|message| message != refusal);
@@ -74,25 +74,25 @@ fn without_intended_refusals(scenario: &Scenario, flaws_by_release: &[Flaws]) ->
 
 /// Plays the scenario in one release, and collects its flaws. Likely mistakes that are not flaws
 /// are printed as warnings.
-fn flaws(scenario: &Scenario, release: Release) -> Result<Flaws> {
-    let mut run = Run::of_releases(scenario.clone(), &[release], None)?;
-    let transcript = Transcript::of(&mut run);
-    let mut flaws = Flaws { all: other_cluster_names(scenario), refusals: Vec::new() };
+fn find_flaws(scenario: &Scenario, release: Release) -> Result<Flaws> {
+    let mut run = Run::from_releases(scenario.clone(), &[release], None)?;
+    let transcript = Transcript::attach(&mut run);
+    let mut flaws = Flaws { messages: cluster_name_failures(scenario), refusals: Vec::new() };
     while let Some(step_index) = run.start_next_step() {
         run.finish_script();
         for exchange in transcript.take() {
             flaws.check_exchange(&exchange, &run);
         }
         if scenario.releases.len() == 1 {
-            for warning in early_waits(&run, step_index) {
+            for warning in early_wait_warnings(&run, step_index) {
                 terminal::print_note(&format!("warning: {warning}"));
             }
         }
 
-        let specs = scenario.steps[step_index].looks.iter();
+        let specs = scenario.steps[step_index].scenes.iter();
         for spec in specs.filter(|spec| spec.release.is_none_or(|only| only == release)) {
-            for problem in missing(spec, &run.worlds()[0].cluster) {
-                flaws.all.push(format!("line {}: look: {problem}", spec.line));
+            for problem in missing_subjects(spec, &run.clusters()[0].cluster) {
+                flaws.messages.push(format!("line {}: look: {problem}", spec.line));
             }
         }
     }
@@ -107,7 +107,7 @@ fn flaws(scenario: &Scenario, release: Release) -> Result<Flaws> {
     if let Some((expectation, results)) = run.expectation(0) {
         for (check, is_met) in expectation.checks.iter().zip(results) {
             if !is_met {
-                flaws.all.push(format!("line {}: expected {check}", check.number));
+                flaws.messages.push(format!("line {}: expected {check}", check.line_number));
             }
         }
     }
@@ -121,10 +121,10 @@ impl Flaws {
     /// story shows that something does not happen.
     fn check_exchange(&mut self, exchange: &Exchange, run: &Run) {
         let request = run.issued().iter().rfind(|issued| issued.origin == exchange.origin);
-        let is_refused =
-            request.is_some_and(|issued| matches!(issued.outcomes[0], Some(Outcome::Refused(_))));
+        let is_refused = request
+            .is_some_and(|issued| matches!(issued.outcomes[0], Some(ConsoleOutcome::Refused(_))));
         let messages = |is_strict| failed_lines(std::slice::from_ref(exchange), is_strict);
-        self.all.extend(messages(is_refused));
+        self.messages.extend(messages(is_refused));
         if !exchange.fails_unexpectedly() {
             return;
         }
@@ -143,7 +143,7 @@ impl Flaws {
 /// A warning for each wait of a step for a TiFlash replica that ended at the very time when that
 /// replica was changed. Such a wait saw old values: TiDB keeps `AVAILABLE` and `PROGRESS` until its
 /// next poll.
-fn early_waits(run: &Run, step_index: usize) -> Vec<String> {
+fn early_wait_warnings(run: &Run, step_index: usize) -> Vec<String> {
     let mut warnings = Vec::new();
     let mut changes = Vec::new();
     for issued in run.issued() {
@@ -152,8 +152,8 @@ fn early_waits(run: &Run, step_index: usize) -> Vec<String> {
         }
         if let Request::Wait(Wait::Until { condition, .. }) = &issued.request
             && let Condition::Available(table) = condition
-            && let Some(Outcome::Reached(reached_at)) = issued.outcomes[0]
-            && let Origin::Step { step, line } = issued.origin
+            && let Some(ConsoleOutcome::Reached(reached_at)) = issued.outcomes[0]
+            && let RequestOrigin::Step { step, line } = issued.origin
             && step == step_index
             && changes.contains(&(table, reached_at))
         {
@@ -168,14 +168,14 @@ fn early_waits(run: &Run, step_index: usize) -> Vec<String> {
 
 /// A message for each store, table or Region that a `look` line names, but that the cluster does
 /// not have. A table or Region of the initial setup is accepted, even if it is gone by now.
-fn missing(spec: &Look, cluster: &Cluster) -> Vec<String> {
+fn missing_subjects(spec: &SceneSpec, cluster: &Cluster) -> Vec<String> {
     let mut missing = Vec::new();
     for store in spec.stores.iter().filter(|store| cluster.store(**store).is_none()) {
-        let store_ids = Vec::from_iter(cluster.stores().map(|store| store.id().to_string()));
+        let store_ids: Vec<_> = cluster.stores().map(|store| store.id().to_string()).collect();
         missing.push(format!("there is no store {store}, only {}", store_ids.join(", ")));
     }
 
-    if let Subject::Tables(names) = &spec.subject {
+    if let SceneSubject::Tables(names) = &spec.subject {
         for name in names {
             let is_in_setup = cluster.setup().tables.iter().any(|table| table.name == *name);
             if !is_in_setup && cluster.tidb().table(name).is_none() {
@@ -184,7 +184,7 @@ fn missing(spec: &Look, cluster: &Cluster) -> Vec<String> {
         }
     }
 
-    if let Some(id) = spec.open {
+    if let Some(id) = spec.open_region {
         let is_in_setup = cluster.setup().regions.iter().any(|setup| setup.region.id == id);
         if !is_in_setup && cluster.newest_region(id).is_none() && cluster.pd().region(id).is_none()
         {
@@ -209,15 +209,15 @@ mod tests {
                  ALTER TABLE a.t SET TIFLASH REPLICA 2;\n{pause}\nwait until available a.t"
             );
             let scenario = Scenario::parse("more", &file).expect("it is sound");
-            let mut run = Run::of_releases(scenario, &[Release::V8_5_8], None).expect("it runs");
+            let mut run = Run::from_releases(scenario, &[Release::V8_5_8], None).expect("it runs");
             run.run_to_end();
-            assert_eq!(early_waits(&run, 0).len(), early, "{pause}");
+            assert_eq!(early_wait_warnings(&run, 0).len(), early, "{pause}");
         }
     }
 
     #[test]
     fn the_stories_of_the_library_are_sound() {
-        for id in library::ids().chain(library::tour()) {
+        for id in library::incident_ids().chain(library::tour_ids()) {
             let scenario = library::load(id).expect("it is in the library");
             assert!(check(&scenario).expect("it can be run"), "{id}");
         }

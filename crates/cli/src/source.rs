@@ -11,25 +11,25 @@ use anyhow::{Context, Result, anyhow, bail, ensure};
 use clap::{Args, ValueEnum};
 use clap_complete::engine::ArgValueCompleter;
 use scenario::{
-    ClusterConfig, FileError, Input, Opened, Outcome, RecordedOutcome, Replay, Run, RunInput,
-    Saved, Scenario, library, release_named, release_note,
+    ClusterConfig, ConsoleOutcome, FileError, OpenedRun, RecordedInput, RecordedOutcome, Replay,
+    Run, RunInput, SavedRun, Scenario, library, release_named, release_note,
 };
 use sim::ids::SECOND;
 use sim::{Millis, Release};
 use view::Lang;
 
-use crate::progress::Progress;
-use crate::{Ending, help, terminal};
+use crate::progress::ProgressLine;
+use crate::{ExitReason, help, terminal};
 
 /// A longer line of a file is not quoted in an error message.
 const MAX_QUOTED_LINE_BYTES: usize = 200;
 
 /// What to run, and how long.
 #[derive(Args)]
-pub(crate) struct Source {
+pub(crate) struct ScenarioSource {
     /// The ID or number of an incident (see `regionscope list`), the address of its issue, a
     /// scenario file, a link, or `-` for standard input
-    #[arg(add = ArgValueCompleter::new(help::scenarios))]
+    #[arg(add = ArgValueCompleter::new(help::complete_scenario))]
     pub(crate) scenario: String,
     /// The seed of the simulation [default: the seed of the scenario]
     #[arg(long)]
@@ -55,25 +55,25 @@ impl Language {
     }
 }
 
-impl Source {
+impl ScenarioSource {
     /// Loads the named scenario or run, and applies `--seed`.
-    pub(crate) fn load(&self) -> Result<Saved> {
-        let mut saved = saved(&self.scenario)?;
+    pub(crate) fn load(&self) -> Result<SavedRun> {
+        let mut saved = load_saved(&self.scenario)?;
         saved.record.seed = self.seed.unwrap_or(saved.record.seed);
         Ok(saved)
     }
 
     /// Loads the run with a single cluster: of this release, or else of its first one.
-    pub(crate) fn load_in(&self, release: Option<Release>) -> Result<Saved> {
-        Ok(only_in(self.load()?, release))
+    pub(crate) fn load_single_cluster(&self, release: Option<Release>) -> Result<SavedRun> {
+        Ok(with_single_cluster(self.load()?, release))
     }
 }
 
 /// Reduces a run to a single cluster: of this release, or else of its first one.
-pub(crate) fn only_in(mut saved: Saved, release: Option<Release>) -> Saved {
+pub(crate) fn with_single_cluster(mut saved: SavedRun, release: Option<Release>) -> SavedRun {
     saved.record.keep_clusters(1);
     if let Some(release) = release {
-        saved.record.worlds = vec![ClusterConfig::from_release(release)];
+        saved.record.clusters = vec![ClusterConfig::from_release(release)];
     }
     saved
 }
@@ -89,11 +89,11 @@ pub(crate) struct Playback {
 impl Playback {
     /// Starts a replay. A run that was saved midway plays as far as it had got. A plain scenario
     /// plays all steps that are not optional, up to its stated end. `until` overrides either end.
-    pub(crate) fn begin(saved: Saved, until: Option<Millis>) -> Result<Playback> {
-        let Saved { scenario, mut record, .. } = saved;
-        let plays_whole_scenario = record.begin_all(&scenario);
+    pub(crate) fn begin(saved: SavedRun, until: Option<Millis>) -> Result<Playback> {
+        let SavedRun { scenario, mut record, .. } = saved;
+        let plays_whole_scenario = record.start_all_steps(&scenario);
         if let Some(until) = until {
-            record = record.cut(until);
+            record = record.truncated(until);
             record.until = until;
         }
         let (run, replay) = Replay::begin(scenario, record)?;
@@ -101,12 +101,12 @@ impl Playback {
     }
 
     /// Plays the run to its end, and calls `observe` at least once per simulated second.
-    pub(crate) fn finish(mut self, mut observe: impl FnMut(&Run)) -> Played {
-        let mut progress = Progress::begin();
+    pub(crate) fn play_to_end(mut self, mut observe: impl FnMut(&Run)) -> FinishedRun {
+        let mut progress = ProgressLine::new();
         loop {
-            let next_input_at = self.replay.next(&mut self.run);
+            let next_input_at = self.replay.perform_due_inputs(&mut self.run);
             observe(&self.run);
-            progress.of_run(self.run.now(), self.replay.until());
+            progress.show_run(self.run.now(), self.replay.until());
             let next_second = self.run.now().after(SECOND);
             match next_input_at {
                 Some(time) => self.run.advance(time.min(next_second)),
@@ -122,7 +122,7 @@ impl Playback {
                 .outcomes
                 .iter()
                 .flatten()
-                .any(|outcome| matches!(outcome, Outcome::NotReached(_)))
+                .any(|outcome| matches!(outcome, ConsoleOutcome::NotReached(_)))
         });
         let had_more = self.run.now() < self.replay.until() || (self.awaits_script && was_waiting);
         let limit = if had_more { self.run.limit() } else { None };
@@ -130,24 +130,24 @@ impl Playback {
         if let Some(limit) = limit {
             terminal::print_note(&limit.text(Lang::En));
         }
-        Played { run: self.run, cut_short: limit.map(|_| Ending::NotEnoughData) }
+        FinishedRun { run: self.run, cut_short: limit.map(|_| ExitReason::NotEnoughData) }
     }
 }
 
 /// A run at the end of its playback.
-pub(crate) struct Played {
+pub(crate) struct FinishedRun {
     pub(crate) run: Run,
     /// Set if a limit has stopped the run early. It then replaces the command's verdict.
-    pub(crate) cut_short: Option<Ending>,
+    pub(crate) cut_short: Option<ExitReason>,
 }
 
 /// Whether a run has played the unchanged scenario to its end. Only then do its `expect` lines
 /// apply.
-pub(crate) fn is_whole(run: &Run) -> bool {
+pub(crate) fn has_played_whole_scenario(run: &Run) -> bool {
     let scenario = run.scenario();
-    let starts_required_step = |input: &Input| match input.action {
+    let starts_required_step = |input: &RecordedInput| match input.action {
         RunInput::StartStep(step) => !scenario.steps[step].optional,
-        RunInput::Issue { .. } | RunInput::SetKnobs { .. } | RunInput::NameCause(_) => false,
+        RunInput::Issue { .. } | RunInput::SetBehaviors { .. } | RunInput::NameCause(_) => false,
     };
     let has_ended = run.next_step().is_none() && run.is_idle() && run.now() >= scenario.end;
     has_ended && run.record().inputs.iter().all(starts_required_step)
@@ -158,11 +158,11 @@ pub(crate) fn is_whole(run: &Run) -> bool {
 ///
 /// That needs a separate replay: subcommands change the clusters, the seed or the end, and even
 /// dropping a cluster changes when a wait ends.
-pub(crate) fn saved(name: &str) -> Result<Saved> {
-    let Opened { saved, outcome, .. } = open(name)?;
+pub(crate) fn load_saved(name: &str) -> Result<SavedRun> {
+    let OpenedRun { saved, outcome, .. } = open(name)?;
     if outcome.is_some() {
         let (run, replay) = Replay::begin(saved.scenario.clone(), saved.record.clone())?;
-        let run = Playback { run, replay, awaits_script: false }.finish(|_| {}).run;
+        let run = Playback { run, replay, awaits_script: false }.play_to_end(|_| {}).run;
         compare_outcome(outcome.as_ref(), &run);
     }
     Ok(saved)
@@ -176,15 +176,15 @@ pub(crate) fn compare_outcome(outcome: Option<&RecordedOutcome>, run: &Run) {
 }
 
 /// Opens a scenario of the library, a link or a file, and prints its notices.
-pub(crate) fn open(name: &str) -> Result<Opened> {
-    let opened = find(name)?;
+pub(crate) fn open(name: &str) -> Result<OpenedRun> {
+    let opened = open_without_notices(name)?;
     for notice in &opened.notices {
         terminal::print_note(&notice.en);
     }
     Ok(opened)
 }
 
-pub(crate) fn standard_input() -> Result<String> {
+pub(crate) fn read_standard_input() -> Result<String> {
     read_text(io::stdin()).context("cannot read standard input")
 }
 
@@ -196,46 +196,46 @@ fn read_text(mut input: impl io::Read) -> Result<String> {
 }
 
 /// Opens `name` as standard input (`-`), an incident, a link or a file, in that order.
-pub(crate) fn find(name: &str) -> Result<Opened> {
+pub(crate) fn open_without_notices(name: &str) -> Result<OpenedRun> {
     if name == "-" {
-        return read("standard input", &standard_input()?);
+        return parse_file("standard input", &read_standard_input()?);
     }
-    if let Some(scenario) = incident(name) {
-        return Ok(Saved::opening(scenario).into());
+    if let Some(scenario) = load_from_library(name) {
+        return Ok(SavedRun::at_start(scenario).into());
     }
 
     // An existing file wins, because its name may look like a link: `v2.scn`.
     let exists = Path::new(name).exists();
-    if !exists && let Some(opened) = Opened::from_address(name) {
+    if !exists && let Some(opened) = OpenedRun::from_address(name) {
         return opened.map_err(|error| anyhow!("the link cannot be opened: {}", error.en));
     }
 
     ensure!(!Path::new(name).is_dir(), "{name} is a folder. Give a scenario, a run file or a link");
     if exists || name.ends_with(".scn") || name.contains(['/', '\\']) {
-        return read(name, &file_text(name)?);
+        return parse_file(name, &read_file_text(name)?);
     }
 
-    let known_ids = library::ids().chain(library::clusters().map(|(id, _)| id));
+    let known_ids = library::incident_ids().chain(library::cluster_titles().map(|(id, _)| id));
     let known_ids: Vec<&str> = known_ids.collect();
     bail!("there is no incident or file {name}\n\nIncidents: {}", known_ids.join(", "));
 }
 
-pub(crate) fn file_text(name: &str) -> Result<String> {
+pub(crate) fn read_file_text(name: &str) -> Result<String> {
     let text = File::open(name).map_err(Into::into).and_then(read_text);
     text.with_context(|| format!("cannot read {name}"))
 }
 
 /// Parses the text of a scenario file. An error quotes the line that it is in.
-pub(crate) fn read(name: &str, text: &str) -> Result<Opened> {
-    Opened::from_file(name, text).map_err(|error| {
+pub(crate) fn parse_file(name: &str, text: &str) -> Result<OpenedRun> {
+    OpenedRun::from_file(name, text).map_err(|error| {
         let FileError { error: located, .. } = &error;
         let line = text.lines().nth(located.line - 1).unwrap_or_default();
-        anyhow!("{error}{}", pointed_at(line, located.column))
+        anyhow!("{error}{}", line_with_caret(line, located.column))
     })
 }
 
 /// The line with a caret below the column, as compilers show it. Empty for a blank or long line.
-fn pointed_at(line: &str, column: usize) -> String {
+fn line_with_caret(line: &str, column: usize) -> String {
     if line.trim().is_empty() || line.len() > MAX_QUOTED_LINE_BYTES {
         return String::new();
     }
@@ -247,7 +247,7 @@ fn pointed_at(line: &str, column: usize) -> String {
 
 /// Loads a scenario of the library by its ID (`tikv-18440`), its number (`18440`), or its issue
 /// (`tikv#18440`, or the issue's URL).
-fn incident(name: &str) -> Option<Scenario> {
+fn load_from_library(name: &str) -> Option<Scenario> {
     // Reduce a URL to `…/tikv#18440`, and that to the ID.
     let name = name.split("#issuecomment").next().unwrap_or(name).trim_end_matches('/');
     let name = name.replace("/issues/", "#").replace("/pull/", "#");
@@ -265,12 +265,12 @@ fn incident(name: &str) -> Option<Scenario> {
     // Otherwise, the name may be only the number at the end of an ID.
     let ends_in_number =
         |full_id: &&str| full_id.rsplit_once('-').is_some_and(|(_, number)| number == id);
-    library::load(library::ids().find(ends_in_number)?)
+    library::load(library::incident_ids().find(ends_in_number)?)
 }
 
 /// Parses a release such as `8.5.2`, for clap. Prints a note if another release is simulated in
 /// its place.
-pub(crate) fn release(name: &str) -> Result<Release, String> {
+pub(crate) fn parse_release(name: &str) -> Result<Release, String> {
     if let Some(note) = release_note(name) {
         terminal::print_note(&note.en);
     }
@@ -279,8 +279,8 @@ pub(crate) fn release(name: &str) -> Result<Release, String> {
 }
 
 /// Parses a simulated time such as `90s` or `1h30m`, for clap.
-pub(crate) fn moment(text: &str) -> Result<Millis, String> {
-    scenario::moment(text).map_err(|error| error.to_string())
+pub(crate) fn parse_time(text: &str) -> Result<Millis, String> {
+    scenario::parse_moment(text).map_err(|error| error.to_string())
 }
 
 #[cfg(test)]
@@ -289,11 +289,11 @@ mod tests {
 
     #[test]
     fn moments_are_read_as_in_scenario_files() {
-        assert_eq!(moment("90s"), Ok(Millis(90_000)));
-        assert_eq!(moment("1h30m"), Ok(Millis(5_400_000)));
-        assert_eq!(moment("30d"), Ok(Millis(30 * 86_400_000)));
+        assert_eq!(parse_time("90s"), Ok(Millis(90_000)));
+        assert_eq!(parse_time("1h30m"), Ok(Millis(5_400_000)));
+        assert_eq!(parse_time("30d"), Ok(Millis(30 * 86_400_000)));
         for wrong in ["", "2", "h", "2 h", "-1s", "99999999999999999999h", "1000h"] {
-            assert!(moment(wrong).is_err(), "{wrong:?} is no moment");
+            assert!(parse_time(wrong).is_err(), "{wrong:?} is no moment");
         }
     }
 
@@ -308,22 +308,25 @@ mod tests {
             "https://github.com/tikv/tikv/issues/18440#issuecomment-2868171354",
             "github.com/tikv/tikv/issues/18440/",
         ] {
-            assert_eq!(incident(name).map(|scenario| scenario.id).as_deref(), Some("tikv-18440"));
+            assert_eq!(
+                load_from_library(name).map(|scenario| scenario.id).as_deref(),
+                Some("tikv-18440")
+            );
         }
         for name in ["1844", "pd#18440", "", "#", "-"] {
-            assert!(incident(name).is_none(), "{name:?} is no incident");
+            assert!(load_from_library(name).is_none(), "{name:?} is no incident");
         }
     }
 
     #[test]
     fn an_unknown_incident_is_answered_with_those_there_are() {
-        let error = saved("tikv-1").expect_err("there is none").to_string();
+        let error = load_saved("tikv-1").expect_err("there is none").to_string();
         assert!(error.contains("tikv-18440"), "{error}");
     }
 
     #[test]
     fn an_error_in_a_file_is_pointed_at() {
-        let error = read("x.scn", "scenario x\nseed one\n").expect_err("`one` is no number");
+        let error = parse_file("x.scn", "scenario x\nseed one\n").expect_err("`one` is no number");
         let text = error.to_string();
         assert!(text.ends_with("found `one`\n\n    seed one\n         ^"), "{text}");
     }

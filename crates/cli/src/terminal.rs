@@ -26,12 +26,12 @@ static FAILURE: OnceLock<String> = OnceLock::new();
 ///
 /// Text for a closed pipe is discarded, so that the command still reaches its verdict.
 pub(crate) fn stdout() -> impl Write {
-    BufWriter::new(Checked(anstream::stdout().lock()))
+    BufWriter::new(CheckedWriter(anstream::stdout().lock()))
 }
 
 /// Prints a document to standard output byte for byte.
 pub(crate) fn print_document(bytes: &[u8]) -> io::Result<()> {
-    Checked(io::stdout().lock()).write_all(bytes)
+    CheckedWriter(io::stdout().lock()).write_all(bytes)
 }
 
 /// Whether nobody reads standard output any more.
@@ -41,7 +41,7 @@ pub(crate) fn is_closed() -> bool {
 
 /// Flushes standard output, and fails if any write to it has failed.
 pub(crate) fn finish() -> anyhow::Result<()> {
-    let flushed = checked(io::stdout().flush());
+    let flushed = record_write_result(io::stdout().flush());
     match FAILURE.get() {
         Some(failure) => anyhow::bail!("cannot write to standard output: {failure}"),
         None => Ok(flushed?),
@@ -49,7 +49,7 @@ pub(crate) fn finish() -> anyhow::Result<()> {
 }
 
 /// Records the result of a write to standard output. A closed pipe is not an error.
-pub(crate) fn checked(written: io::Result<()>) -> io::Result<()> {
+pub(crate) fn record_write_result(written: io::Result<()>) -> io::Result<()> {
     let Err(error) = written else { return Ok(()) };
     if error.kind() == io::ErrorKind::BrokenPipe {
         IS_CLOSED.store(true, Ordering::Relaxed);
@@ -60,15 +60,15 @@ pub(crate) fn checked(written: io::Result<()>) -> io::Result<()> {
 }
 
 /// A writer that passes each result through [`checked`].
-struct Checked<W>(W);
+struct CheckedWriter<W>(W);
 
-impl<W: Write> Write for Checked<W> {
+impl<W: Write> Write for CheckedWriter<W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        checked(self.0.write_all(bytes)).map(|()| bytes.len())
+        record_write_result(self.0.write_all(bytes)).map(|()| bytes.len())
     }
 
     fn flush(&mut self) -> io::Result<()> {
-        checked(self.0.flush())
+        record_write_result(self.0.flush())
     }
 }
 

@@ -4,15 +4,18 @@
 use std::io::{self, Write};
 use std::sync::mpsc::{self, Receiver};
 
-use scenario::{Issued, LineFilter, Origin, Outcome, Request, Run, Scenario, Wait, World};
+use scenario::{
+    ConsoleOutcome, IssuedRequest, LineFilter, Request, RequestOrigin, Run, Scenario,
+    SimulatedCluster, Wait,
+};
 use serde::Serialize;
 use sim::{Cluster, Millis};
-use tool_output::{Answer, Status};
+use tool_output::{Answer, AnswerStatus};
 use view::Lang;
-use view::why::refused::{full_width, right};
+use view::why::refused::{full_width_hint, refusal_hint};
 use view::words::clock::Elapsed;
 
-use crate::checks::{CheckResult, Checks, obstacles};
+use crate::checks::{CheckResult, LineChecks, explain_timeout};
 use crate::jq_process;
 use crate::terminal::{BAD, BOLD, DIM, GOOD};
 
@@ -33,7 +36,7 @@ pub(crate) struct Exchange {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) checks: Vec<CheckResult>,
     #[serde(skip)]
-    pub(crate) origin: Origin,
+    pub(crate) origin: RequestOrigin,
 }
 
 /// Collects the exchanges of a run's first cluster while the run is played.
@@ -42,14 +45,14 @@ pub(crate) struct Transcript(Receiver<Exchange>);
 impl Transcript {
     /// Starts recording. The run's observer builds each exchange as soon as its request is
     /// answered, because the answer and the checks depend on the cluster's state at that time.
-    pub(crate) fn of(run: &mut Run) -> Transcript {
+    pub(crate) fn attach(run: &mut Run) -> Transcript {
         let (sender, receiver) = mpsc::channel();
-        let checks = Checks::of(run);
+        let checks = LineChecks::from_run(run);
         let scenario = Scenario::clone(run.scenario());
-        run.observe(Box::new(move |issued, clusters: &[World]| {
-            let mut exchange = Exchange::of(issued, &clusters[0].cluster, &checks);
+        run.set_observer(Box::new(move |issued, clusters: &[SimulatedCluster]| {
+            let mut exchange = Exchange::new(issued, &clusters[0].cluster, &checks);
             // Show TiUP commands with the name that the scenario gives its cluster.
-            exchange.command = scenario.named(&exchange.command);
+            exchange.command = scenario.with_cluster_name(&exchange.command);
             // Sending fails only if the transcript was dropped, and then nobody needs the exchange.
             let _ = sender.send(exchange);
         }));
@@ -68,26 +71,29 @@ impl Transcript {
 
 impl Exchange {
     /// Builds the exchange of a request that `cluster` has just answered, and evaluates its checks.
-    fn of(issued: &Issued, cluster: &Cluster, checks: &Checks) -> Exchange {
+    fn new(issued: &IssuedRequest, cluster: &Cluster, checks: &LineChecks) -> Exchange {
         let lang = Lang::En;
         let request = &issued.request;
         let outcome = issued.outcomes[0].as_ref();
         // Full-width characters, as a Chinese keyboard types them, may be why a command failed.
-        let full_width_hint = || full_width(&request.to_string());
+        let full_width_hint = || full_width_hint(&request.to_string());
 
-        let tool_answer = outcome.and_then(|outcome| Answer::of(cluster, request, outcome, lang));
+        let tool_answer =
+            outcome.and_then(|outcome| Answer::from_outcome(cluster, request, outcome, lang));
         let (answer, hint, failed) = match tool_answer {
-            Some(Answer { text, status: Status::Done }) => match filtered(request, text) {
-                Ok(text) => (text, None, false),
-                Err(error) => (error, full_width_hint(), true),
-            },
-            Some(Answer { text, status: Status::Failed }) => (text, full_width_hint(), true),
-            Some(Answer { text, status: Status::Refused(refusal) }) => {
-                (text, full_width_hint().or(Some(right(&refusal))), true)
+            Some(Answer { text, status: AnswerStatus::Done }) => {
+                match apply_jq_filter(request, text) {
+                    Ok(text) => (text, None, false),
+                    Err(error) => (error, full_width_hint(), true),
+                }
+            }
+            Some(Answer { text, status: AnswerStatus::Failed }) => (text, full_width_hint(), true),
+            Some(Answer { text, status: AnswerStatus::Refused(refusal) }) => {
+                (text, full_width_hint().or(Some(refusal_hint(&refusal))), true)
             }
             // No tool answers a wait. It gets a message only if it has timed out.
             None => match outcome {
-                Some(Outcome::NotReached(at)) => {
+                Some(ConsoleOutcome::NotReached(at)) => {
                     (timeout_message(request, *at, cluster), None, true)
                 }
                 _ => (String::new(), None, false),
@@ -98,7 +104,7 @@ impl Exchange {
             at_ms: issued.at.0,
             command: request.to_string(),
             hint: hint.map(|hint| hint.text(true, lang)),
-            checks: checks.judge(issued, &answer, failed, cluster),
+            checks: checks.evaluate_after(issued, &answer, failed, cluster),
             answer,
             failed,
             origin: issued.origin,
@@ -161,14 +167,14 @@ impl Exchange {
 fn timeout_message(request: &Request, timed_out_at: Millis, cluster: &Cluster) -> String {
     let mut sentences = vec![format!("not reached by {}", Elapsed(timed_out_at))];
     if let Request::Wait(Wait::Until { condition, .. }) = request {
-        sentences.extend(obstacles(condition, cluster));
+        sentences.extend(explain_timeout(condition, cluster));
     }
     sentences.join(". ")
 }
 
 /// Passes an answer through the request's `--jq` filter, if it has one, and through the line
 /// filters after that.
-fn filtered(request: &Request, text: String) -> Result<String, String> {
+fn apply_jq_filter(request: &Request, text: String) -> Result<String, String> {
     let Request::Query(query) = request else { return Ok(text) };
     let Some((filter, line_filters)) = query.jq() else { return Ok(text) };
     Ok(LineFilter::apply_all(line_filters, &jq_process::filter(&text, filter)?))

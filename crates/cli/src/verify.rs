@@ -6,15 +6,15 @@ use std::path::Path;
 
 use anyhow::{Result, anyhow, bail, ensure};
 use clap::Args;
-use course::class::{self, Assessment, COLUMNS, Lessons, Submission, Table};
+use course::class::{self, AcceptedLessons, Assessment, COLUMNS, ResultsTable, Submission};
 use course::{Course, Lesson};
-use scenario::{Opened, Text};
+use scenario::{OpenedRun, Text};
 use textwrap::core::display_width;
 use view::Lang;
 
 use crate::source::{self, Language};
 use crate::terminal::{self, BAD, BOLD, GOOD};
-use crate::{Ending, lesson};
+use crate::{ExitReason, lesson};
 
 /// The spaces between two columns of the table.
 const COLUMN_GAP: usize = 2;
@@ -45,22 +45,22 @@ pub(crate) struct Options {
 }
 
 /// Replays each run and prints the table of results.
-pub(crate) fn verify(options: &Options) -> Result<Ending> {
+pub(crate) fn verify(options: &Options) -> Result<ExitReason> {
     let mut handed_out_lessons = Vec::new();
     for name in &options.exercise {
-        handed_out_lessons.extend(handed_out(name)?);
+        handed_out_lessons.extend(open_lessons(name)?);
     }
     let lessons = if options.exercise.is_empty() {
-        Lessons::WithLibrary(handed_out_lessons)
+        AcceptedLessons::WithLibrary(handed_out_lessons)
     } else {
-        Lessons::Only(handed_out_lessons)
+        AcceptedLessons::Only(handed_out_lessons)
     };
 
     let mut submissions = Vec::new();
     for run in &options.runs {
         match run.as_str() {
-            "-" => submissions.extend(listed(&source::standard_input()?)),
-            _ => submissions.push(named(run)),
+            "-" => submissions.extend(find_submissions(&source::read_standard_input()?)),
+            _ => submissions.push(open_submission(run)),
         }
     }
     ensure!(!submissions.is_empty(), "standard input has no link");
@@ -69,8 +69,8 @@ pub(crate) fn verify(options: &Options) -> Result<Ending> {
         bail!("{}", reason.en);
     }
 
-    let budget = if options.no_budget { None } else { Some(class::BUDGET) };
-    let mut table = Table::with_budget(lessons, budget);
+    let budget = if options.no_budget { None } else { Some(class::ANSWER_BUDGET) };
+    let mut table = ResultsTable::with_budget(lessons, budget);
     for submission in &submissions {
         table.add(submission);
     }
@@ -86,9 +86,9 @@ pub(crate) fn verify(options: &Options) -> Result<Ending> {
     let mut out = terminal::stdout();
     let lang = options.lang.lang();
     if options.csv {
-        out.write_all(table.csv(lang, &options.page).as_bytes())?;
+        out.write_all(table.to_csv(lang, &options.page).as_bytes())?;
     } else {
-        print(&table, lang, &mut out)?;
+        print_table(&table, lang, &mut out)?;
     }
     out.flush()?;
 
@@ -96,42 +96,43 @@ pub(crate) fn verify(options: &Options) -> Result<Ending> {
     if are_all(Assessment::Unreadable) {
         return Err(anyhow!("no run can be opened"));
     }
-    Ok(Ending::of(are_all(Assessment::Solved)))
+    Ok(ExitReason::from_expectation(are_all(Assessment::Solved)))
 }
 
 /// Opens an `--exercise` argument (a file, a link, an ID or `-`): all lessons of a course, or one
 /// lesson.
-fn handed_out(name: &str) -> Result<Vec<Lesson>> {
+fn open_lessons(name: &str) -> Result<Vec<Lesson>> {
     let is_file = Path::new(name).is_file();
     let is_stdin = name == "-";
     let text = if is_stdin {
-        source::standard_input()?
+        source::read_standard_input()?
     } else if is_file {
-        source::file_text(name)?
+        source::read_file_text(name)?
     } else {
         name.to_owned()
     };
-    match Course::read(&text) {
+    match Course::from_file_or_link(&text) {
         Some(Ok(course)) => Ok(course.lessons),
         Some(Err(error)) => bail!("the course cannot be opened: {}", error.en),
-        None if is_stdin || is_file => Ok(vec![lesson::read(name, &text)?]),
+        None if is_stdin || is_file => Ok(vec![lesson::parse_lesson(name, &text)?]),
         None => Ok(vec![lesson::open(name)?]),
     }
 }
 
 /// Opens the submission that an argument names: a link, a file, or an incident (as an unplayed
 /// run). Its line number is 0, since it does not come from a text.
-fn named(name: &str) -> Submission {
+fn open_submission(name: &str) -> Submission {
     let is_file = Path::new(name).exists();
     if !is_file
-        && Opened::from_address(name).is_some()
-        && let [link] = class::split(name).as_slice()
+        && OpenedRun::from_address(name).is_some()
+        && let [link] = class::find_submissions(name).as_slice()
     {
         return Submission { line: 0, ..link.clone() };
     }
 
     // If the student has not put a name into a file, the file's name stands for the sender.
-    let opened = source::find(name).map_err(|error| Text::of(|_| format!("{error:#}")));
+    let opened =
+        source::open_without_notices(name).map_err(|error| Text::from_fn(|_| format!("{error:#}")));
     let has_student_name = opened.as_ref().is_ok_and(|opened| !opened.hand_in.learner.is_empty());
     let sender = if is_file && !has_student_name { name } else { "" };
     Submission { line: 0, sender: sender.to_owned(), opened }
@@ -139,11 +140,12 @@ fn named(name: &str) -> Submission {
 
 /// Finds the submissions in a text, such as a chat, in the order of their lines. A line either
 /// lists only files and incidents, or is searched for links.
-fn listed(text: &str) -> Vec<Submission> {
+fn find_submissions(text: &str) -> Vec<Submission> {
     let names_run = |word: &str| {
         word.ends_with(".scn")
             || Path::new(word).is_file()
-            || scenario::library::ids().any(|id| id == word || id.ends_with(&format!("-{word}")))
+            || scenario::library::incident_ids()
+                .any(|id| id == word || id.ends_with(&format!("-{word}")))
     };
 
     let mut submissions = Vec::new();
@@ -151,7 +153,7 @@ fn listed(text: &str) -> Vec<Submission> {
     for (line, line_number) in text.lines().zip(1..) {
         if line.split_whitespace().all(names_run) {
             for name in line.split_whitespace() {
-                submissions.push(Submission { line: line_number, ..named(name) });
+                submissions.push(Submission { line: line_number, ..open_submission(name) });
             }
         } else {
             chat_text += line;
@@ -160,13 +162,13 @@ fn listed(text: &str) -> Vec<Submission> {
         chat_text.push('\n');
     }
 
-    submissions.extend(class::split(&chat_text));
+    submissions.extend(class::find_submissions(&chat_text));
     submissions.sort_by_key(|submission| submission.line);
     submissions
 }
 
 /// Prints the table of results with aligned columns, and leaves out the columns that are empty.
-fn print(table: &Table, lang: Lang, out: &mut impl Write) -> io::Result<()> {
+fn print_table(table: &ResultsTable, lang: Lang, out: &mut impl Write) -> io::Result<()> {
     // Names and titles are other people's text, and must not control the terminal.
     let sanitize =
         |cell: String| cell.lines().next().unwrap_or_default().replace(char::is_control, " ");

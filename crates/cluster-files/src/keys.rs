@@ -28,13 +28,13 @@ pub(crate) fn keyspace_and_table(key: &Key) -> Option<(u32, TableId)> {
     (table < 1 << TABLE_BITS).then_some((keyspace, TableId(table)))
 }
 
-fn prefix(keyspace: u32) -> Vec<u8> {
+fn keyspace_prefix(keyspace: u32) -> Vec<u8> {
     [b"x", &keyspace.to_be_bytes()[1..]].concat()
 }
 
 /// Puts an encoded key into a keyspace. The prefix shifts all bytes, so the key is encoded anew.
 pub(crate) fn in_keyspace(keyspace: u32, key: &Key) -> Key {
-    let mut raw = prefix(keyspace);
+    let mut raw = keyspace_prefix(keyspace);
     for group in key.bytes().chunks_exact(GROUP_BYTES + 1) {
         let padding = usize::from(0xFF - group[GROUP_BYTES]);
         raw.extend(&group[..GROUP_BYTES.saturating_sub(padding)]);
@@ -81,21 +81,21 @@ impl Snapshot {
 
     /// The first key of a table. That of the next ID is the first key after it.
     pub fn table_prefix(&self, table: TableId) -> Key {
-        self.key_of(table, Key::table_prefix)
+        self.table_key(table, Key::table_prefix)
     }
 
     /// The first key of a table's rows, which follow its indexes.
     pub fn record_prefix(&self, table: TableId) -> Key {
-        self.key_of(table, Key::record_prefix)
+        self.table_key(table, Key::record_prefix)
     }
 
     /// The key ranges that hold the schemas of these tables: the keys that begin with `m`, in each
     /// of the tables' keyspaces.
-    pub fn definitions(&self, tables: impl Iterator<Item = TableId>) -> Vec<(Key, Key)> {
+    pub fn schema_key_ranges(&self, tables: impl Iterator<Item = TableId>) -> Vec<(Key, Key)> {
         let keyspaces: BTreeSet<Option<u32>> =
             tables.map(|id| self.keyspace_of(id)).map(|(keyspace, _)| keyspace).collect();
         let range = |keyspace: Option<u32>| {
-            let prefix = keyspace.map(prefix).unwrap_or_default();
+            let prefix = keyspace.map(keyspace_prefix).unwrap_or_default();
             let key = |first_byte: &[u8]| Key::new(&[&prefix[..], first_byte].concat());
             (key(b"m"), key(b"n"))
         };
@@ -103,7 +103,7 @@ impl Snapshot {
     }
 
     /// Builds a key of a table with `make_key`, inside the table's keyspace if it has one.
-    fn key_of(&self, table: TableId, make_key: fn(TableId) -> Key) -> Key {
+    fn table_key(&self, table: TableId, make_key: fn(TableId) -> Key) -> Key {
         match self.keyspace_of(table) {
             (Some(keyspace), table) => in_keyspace(keyspace, &make_key(table)),
             (None, table) => make_key(table),

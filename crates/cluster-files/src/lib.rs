@@ -13,11 +13,11 @@ mod names;
 mod stores;
 pub mod problem;
 pub mod read;
-mod marks;
+mod metadata;
 mod write;
 pub mod mask;
 
 pub use problem::Problem;
 pub use read::{Reader, decode};
-pub use sim::health::log::{Message, Sighting};
+pub use sim::health::log::{LogMatch, LogMessage};
 pub use snapshot::{Config, LogPosition, RecoveryStage, Snapshot, Store, TiflashProgress};

@@ -9,10 +9,10 @@ use sim::tiup::host_and_port;
 use sim::{StoreId, TableId};
 
 use crate::keys::{in_keyspace, keyspace_and_table};
-use crate::{Message, Problem, Snapshot, Store};
+use crate::{LogMessage, Problem, Snapshot, Store};
 
 /// The words that PD and TiDB use in the IDs of rules and groups. Any other word is a user's.
-const WORDS: [&str; 13] = [
+const SYSTEM_RULE_WORDS: [&str; 13] = [
     "pd",
     "default",
     "tiflash",
@@ -29,19 +29,19 @@ const WORDS: [&str; 13] = [
 ];
 
 /// The length of the shortest encoded key in hexadecimal. No ID is that long.
-const KEY: usize = 18;
+const MIN_KEY_DIGITS: usize = 18;
 
 /// The bytes that stay of a key in a keyspace: `x`, the keyspace's ID, and the first byte in it.
 const KEYSPACE_PREFIX_BYTES: usize = 5;
 
 /// The placeholder for a store's address in a command, which obviously has to be replaced.
-pub fn address(store: StoreId) -> String {
+pub fn address_placeholder(store: StoreId) -> String {
     format!("ADDRESS_OF_STORE_{store}")
 }
 
 /// The masked address of each store, in the order of their IDs. Stores on one machine keep a
 /// common host, named after the first of them, since their labels may not show that.
-fn addresses(stores: &BTreeMap<StoreId, Store>) -> Vec<String> {
+fn masked_addresses(stores: &BTreeMap<StoreId, Store>) -> Vec<String> {
     let mut first_store_on: BTreeMap<&str, StoreId> = BTreeMap::new();
     let mut masked = Vec::new();
     for (id, store) in stores {
@@ -51,7 +51,7 @@ fn addresses(stores: &BTreeMap<StoreId, Store>) -> Vec<String> {
             let first_store = first_store_on.entry(host).or_insert(*id);
             masked.push(format!("HOST_OF_STORE_{first_store}:{port}"));
         } else {
-            masked.push(address(*id));
+            masked.push(address_placeholder(*id));
         }
     }
     masked
@@ -81,7 +81,8 @@ impl Snapshot {
         let groups = self.rules.iter().map(|rule| rule.group.id.clone());
         let names: BTreeSet<String> =
             groups.chain(self.rules.iter().map(|rule| rule.id.clone())).collect();
-        let user_names: Vec<&String> = names.iter().filter(|name| !is_usual(name)).collect();
+        let user_names: Vec<&String> =
+            names.iter().filter(|name| !is_system_rule_name(name)).collect();
         for rule in &mut self.rules {
             for name in [&mut rule.group.id, &mut rule.id] {
                 if let Ok(index) = user_names.binary_search(&&*name) {
@@ -94,8 +95,8 @@ impl Snapshot {
     /// Replaces the file names in problems and log matches by `file 1`, `file 2`, ...
     fn mask_file_names(&mut self) {
         let mut real_names: Vec<String> = Vec::new();
-        let log_files = self.sightings.iter_mut().map(|log_match| &mut log_match.file);
-        for file in self.problems.iter_mut().flat_map(files_of).chain(log_files) {
+        let log_files = self.log_matches.iter_mut().map(|log_match| &mut log_match.file);
+        for file in self.problems.iter_mut().flat_map(file_names_mut).chain(log_files) {
             let index = real_names.iter().position(|name| name == file).unwrap_or_else(|| {
                 real_names.push(file.clone());
                 real_names.len() - 1
@@ -103,14 +104,16 @@ impl Snapshot {
             *file = format!("file {}", index + 1);
         }
         // The new names may sort differently.
-        self.sightings.sort();
+        self.log_matches.sort();
     }
 
     /// Masks the addresses of PD's members, those that stores failed to reach PD at, and those of
     /// TiUP's other nodes. A node on the machine of a store keeps a common host with it.
     fn mask_nodes(&mut self) {
-        let failures =
-            self.sightings.iter().filter(|log_match| log_match.message == Message::PdConnectFailed);
+        let failures = self
+            .log_matches
+            .iter()
+            .filter(|log_match| log_match.message == LogMessage::PdConnectFailed);
         let mut addresses: BTreeSet<String> =
             failures.flat_map(|log_match| log_match.details.clone()).collect();
         addresses.extend(self.pd_members.keys().chain(&self.listed_pd_members).cloned());
@@ -133,8 +136,8 @@ impl Snapshot {
         let members = self.pd_members.iter().map(|(id, is_up)| (mask(id), *is_up)).collect();
         let listed = self.listed_pd_members.iter().map(mask).collect();
         let nodes = self.nodes.iter().map(|(id, state)| (mask(id), *state)).collect();
-        for log_match in &mut self.sightings {
-            if log_match.message == Message::PdConnectFailed {
+        for log_match in &mut self.log_matches {
+            if log_match.message == LogMessage::PdConnectFailed {
                 log_match.details = log_match.details.iter().map(mask).collect();
             }
         }
@@ -191,7 +194,7 @@ impl Snapshot {
     fn mask_recovery(&mut self) {
         let real_addresses = self.stores.values().map(|store| store.meta.address.clone());
         let replacements: Vec<(String, String)> =
-            real_addresses.zip(addresses(&self.stores)).collect();
+            real_addresses.zip(masked_addresses(&self.stores)).collect();
         for stage in &mut self.recovery {
             mask_recovery_line(&mut stage.info, &replacements);
             for line in stage.actions.values_mut().flatten().chain(&mut stage.details) {
@@ -211,7 +214,7 @@ impl Snapshot {
             }
         };
 
-        let addresses = addresses(&self.stores);
+        let addresses = masked_addresses(&self.stores);
         for (store, address) in self.stores.values_mut().zip(addresses) {
             // The store's other addresses get the same host, and keep their ports.
             let host = address.rsplit_once(':').map_or(address.as_str(), |(host, _)| host);
@@ -253,13 +256,13 @@ impl Snapshot {
         keys.sort_unstable();
         keys.dedup();
 
-        let group = |key: &Key| (self.table_of(key), kept(key, self.has_keyspaces).to_vec());
+        let group = |key: &Key| (self.table_of(key), kept_prefix(key, self.has_keyspaces).to_vec());
         let mut masked_keys: Vec<Key> = Vec::with_capacity(keys.len());
         let mut rank = 0;
         for (index, key) in keys.iter().enumerate() {
             let continues_group = index > 0 && group(&keys[index - 1]) == group(key);
             rank = if continues_group { rank + 1 } else { 1 };
-            masked_keys.push(mask(key, rank, self.has_keyspaces));
+            masked_keys.push(mask_key(key, rank, self.has_keyspaces));
         }
 
         let replace = |key: &mut Key| {
@@ -284,21 +287,22 @@ fn mask_recovery_line(line: &mut String, replacements: &[(String, String)]) {
         *line = line.replace(address, masked);
     }
 
-    let is_key =
-        |word: &&str| word.len() >= KEY && word.bytes().all(|byte| byte.is_ascii_hexdigit());
+    let is_key = |word: &&str| {
+        word.len() >= MIN_KEY_DIGITS && word.bytes().all(|byte| byte.is_ascii_hexdigit())
+    };
     let keys = line.split(|c: char| !c.is_ascii_alphanumeric()).filter(is_key);
     for key in keys.map(str::to_owned).collect::<Vec<_>>() {
         *line = line.replace(&key, "KEY");
     }
 
     let words = line.split(|c: char| !c.is_alphanumeric() && !"._-".contains(c));
-    for name in words.filter(is_name).map(str::to_owned).collect::<Vec<_>>() {
+    for name in words.filter(is_host_or_table_name).map(str::to_owned).collect::<Vec<_>>() {
         *line = line.replace(&name, "NAME");
     }
 }
 
 /// The bytes that masking keeps of a key outside any table: its first byte, after any keyspace.
-fn kept(key: &Key, has_keyspaces: bool) -> &[u8] {
+fn kept_prefix(key: &Key, has_keyspaces: bool) -> &[u8] {
     let bytes = key.bytes();
     let length = if has_keyspaces && bytes.starts_with(b"x") { KEYSPACE_PREFIX_BYTES } else { 1 };
     &bytes[..bytes.len().min(length)]
@@ -306,13 +310,13 @@ fn kept(key: &Key, has_keyspaces: bool) -> &[u8] {
 
 /// Replaces a key by one that has only its prefix and `rank`, its position among the keys with that
 /// prefix. The first key of a table and of its rows stay, so that TiFlash covers the same Regions.
-fn mask(key: &Key, rank: u64, has_keyspaces: bool) -> Key {
+fn mask_key(key: &Key, rank: u64, has_keyspaces: bool) -> Key {
     let (keyspace, table) = match keyspace_and_table(key) {
         Some((keyspace, table)) if has_keyspaces => (Some(keyspace), Some(table)),
         Some(_) | None => (None, key.table()),
     };
     let Some(table) = table else {
-        let prefix = kept(key, has_keyspaces);
+        let prefix = kept_prefix(key, has_keyspaces);
         let is_keyspace_bound =
             has_keyspaces && prefix.starts_with(b"x") && prefix.len() < KEYSPACE_PREFIX_BYTES;
         if key.is_empty() || is_keyspace_bound {
@@ -337,7 +341,7 @@ fn mask(key: &Key, rank: u64, has_keyspaces: bool) -> Key {
 }
 
 /// Whether a word of a sentence names a machine or a table, such as `10.0.1.1` or `shop.orders`.
-fn is_name(word: &&str) -> bool {
+fn is_host_or_table_name(word: &&str) -> bool {
     let parts = word.trim_matches('.').split('.');
     let has_letter = word.contains(char::is_alphabetic);
     let min_parts = if has_letter { 2 } else { 4 };
@@ -345,13 +349,13 @@ fn is_name(word: &&str) -> bool {
 }
 
 /// Whether PD or TiDB has chosen this name of a rule or group, such as `table-45-r`.
-fn is_usual(name: &str) -> bool {
+fn is_system_rule_name(name: &str) -> bool {
     let is_number = |word: &str| word.bytes().all(|byte| byte.is_ascii_digit());
-    name.split(['-', '_']).all(|word| WORDS.contains(&word) || is_number(word))
+    name.split(['-', '_']).all(|word| SYSTEM_RULE_WORDS.contains(&word) || is_number(word))
 }
 
 /// The file names in a problem, so that they can be masked.
-fn files_of(problem: &mut Problem) -> &mut [String] {
+fn file_names_mut(problem: &mut Problem) -> &mut [String] {
     match problem {
         Problem::CountTooHigh { place, .. }
         | Problem::Cut { place, .. }
@@ -369,7 +373,7 @@ fn files_of(problem: &mut Problem) -> &mut [String] {
         | Problem::Gaps { .. }
         | Problem::NoRanges { .. }
         | Problem::NoRoles { .. }
-        | Problem::NoMarks { .. }
+        | Problem::NoPeerStatus { .. }
         | Problem::MissingRows { .. }
         | Problem::UncheckedRows
         | Problem::UnknownStores { .. }

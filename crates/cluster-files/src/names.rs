@@ -8,7 +8,7 @@ use text::{Lang, text};
 use crate::Snapshot;
 
 /// Words that MySQL 8.0 or TiDB reserves, in lower case. Quoting one word too many does no harm.
-const RESERVED: &str = "accessible add all alter analyze and array as asc asensitive before \
+const RESERVED_WORDS: &str = "accessible add all alter analyze and array as asc asensitive before \
     between bigint binary blob both by call cascade case change char character check collate \
     column condition constraint continue convert create cross cube cume_dist current_date \
     current_role current_time current_timestamp current_user cursor database databases day_hour \
@@ -36,7 +36,7 @@ const RESERVED: &str = "accessible add all alter analyze and array as asc asensi
 
 impl Snapshot {
     /// `database.table` for a table, and for each of its partitions.
-    pub fn whole_table(&self, id: TableId) -> Option<&str> {
+    pub fn base_table_name(&self, id: TableId) -> Option<&str> {
         let name = self.table_names.get(&id)?;
         let partition = self.partitions.get(&id);
         let base_name =
@@ -45,21 +45,21 @@ impl Snapshot {
     }
 
     /// What a report calls a table or partition: its name, or else its ID.
-    pub fn name_of_table(&self, id: TableId, lang: Lang) -> String {
+    pub fn table_label(&self, id: TableId, lang: Lang) -> String {
         self.table_names.get(&id).cloned().unwrap_or_else(|| text!(lang, "report-table", id))
     }
 
     /// What a report calls these tables, without duplicates. A partition counts as its table.
-    pub fn names_of(&self, ids: &[TableId], lang: Lang) -> Vec<String> {
+    pub fn table_labels(&self, ids: &[TableId], lang: Lang) -> Vec<String> {
         let name = |id: &TableId| {
-            self.whole_table(*id).map_or_else(|| self.name_of_table(*id, lang), str::to_owned)
+            self.base_table_name(*id).map_or_else(|| self.table_label(*id, lang), str::to_owned)
         };
         let mut seen = BTreeSet::new();
         ids.iter().map(name).filter(|name| seen.insert(name.clone())).collect()
     }
 
     /// `TiKV 4 (10.0.1.4:20160)`, or `store 4` if it is not listed.
-    pub fn described(&self, id: StoreId, lang: Lang) -> String {
+    pub fn describe_store(&self, id: StoreId, lang: Lang) -> String {
         match self.stores.get(&id).map(|store| &store.meta).filter(|meta| !meta.address.is_empty())
         {
             Some(meta) => format!("{} {id} ({})", meta.engine.name(), meta.address),
@@ -69,7 +69,7 @@ impl Snapshot {
 
     /// The database and the name of a table; for a partition those of its table.
     pub fn database_and_name(&self, id: TableId) -> Option<(&str, &str)> {
-        let full_name = self.whole_table(id)?;
+        let full_name = self.base_table_name(id)?;
         match self.dotted_databases.get(&id) {
             Some(database) => {
                 Some((database, full_name.strip_prefix(database)?.strip_prefix('.')?))
@@ -82,12 +82,12 @@ impl Snapshot {
     /// if the name is not known, or was garbled.
     pub fn sql_name(&self, table: TableId) -> Option<String> {
         let (database, name) = self.database_and_name(table)?;
-        let sql = format!("{}.{}", quoted(database), quoted(name));
+        let sql = format!("{}.{}", quote_identifier(database), quote_identifier(name));
         (!sql.contains(char::REPLACEMENT_CHARACTER)).then_some(sql)
     }
 
     /// The IDs of the tables with this name, and of their partitions. Case does not matter.
-    pub fn table_named(&self, database: Option<&str>, name: &str) -> Vec<TableId> {
+    pub fn find_tables(&self, database: Option<&str>, name: &str) -> Vec<TableId> {
         let database = database.map(str::to_lowercase);
         let name = name.to_lowercase();
         let matches = |id: &TableId| {
@@ -102,9 +102,9 @@ impl Snapshot {
 }
 
 /// Puts a name in backticks, unless SQL accepts it as it is.
-fn quoted(name: &str) -> String {
+fn quote_identifier(name: &str) -> String {
     let is_plain = name.starts_with(|c: char| c.is_ascii_alphabetic())
         && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
-        && !RESERVED.split(' ').any(|word| word.eq_ignore_ascii_case(name));
+        && !RESERVED_WORDS.split(' ').any(|word| word.eq_ignore_ascii_case(name));
     if is_plain { name.to_owned() } else { format!("`{}`", name.replace('`', "``")) }
 }

@@ -4,11 +4,11 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 use sim::{RegionId, StoreId};
-use text::{Lang, list, text};
+use text::{Lang, short_list, text};
 
-use crate::marks::{region_ids, store_ids};
-pub use crate::read::Kind;
-use crate::read::{FILES, LAYERS, UNPACKED_BYTES, ZIP_BYTES};
+use crate::metadata::{region_ids, store_ids};
+pub use crate::read::ContentKind;
+use crate::read::{MAX_FILES, MAX_LAYERS, MAX_UNPACKED_BYTES, MAX_ZIP_BYTES};
 
 /// Something in the input that is missing, unreadable or implausible. The variants are in the
 /// order of their importance. Masked files store the names of variants and fields.
@@ -24,8 +24,8 @@ pub enum Problem {
     /// A file was altered after it was saved, in a way that cannot be undone with certainty.
     Damaged {
         /// The first line where that shows.
-        place: Place,
-        cause: Cause,
+        place: FileLine,
+        cause: DamageCause,
     },
     /// A file has nothing usable where an answer should be.
     FailedExport {
@@ -36,24 +36,24 @@ pub enum Problem {
     NoRegions,
     /// A list has fewer entries, `read`, than its field `count` says.
     CountTooHigh {
-        of: ListOf,
+        of: ListKind,
         /// Where it begins.
-        place: Place,
+        place: FileLine,
         count: u64,
         read: u64,
     },
     /// Something was cut from a list, or `...` stands in its place.
     Cut {
-        of: ListOf,
+        of: ListKind,
         /// Where the list begins, or the `...` stands.
-        place: Place,
+        place: FileLine,
     },
     /// Entries were cut or damaged, and are not used.
     Unreadable {
         /// What they were.
-        of: ListOf,
+        of: ListKind,
         /// The first of them.
-        place: Place,
+        place: FileLine,
         count: u64,
     },
     /// Some ranges of keys belong to no Region that was read.
@@ -72,7 +72,7 @@ pub enum Problem {
     },
     /// Some Regions were given in a form that cannot show leaders, or down and pending peers.
     #[serde(rename = "no-marks")]
-    NoMarks {
+    NoPeerStatus {
         count: usize,
     },
     /// The stores have more peers than `tikv_region_peers` has rows.
@@ -173,7 +173,7 @@ pub enum Problem {
     },
     /// Nothing in some files could be used.
     NotUsed {
-        kind: Kind,
+        kind: ContentKind,
         files: Vec<String>,
     },
 }
@@ -181,7 +181,7 @@ pub enum Problem {
 /// What a list in the input is a list of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum ListOf {
+pub enum ListKind {
     Stores,
     Regions,
     /// Tables: their names or TiFlash replicas.
@@ -192,7 +192,7 @@ pub enum ListOf {
 /// How a file was altered after it was saved.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Cause {
+pub enum DamageCause {
     /// A terminal or a mail program has broken long lines of JSON.
     Wrapped,
     /// A word processor has replaced the quotes of JSON.
@@ -233,14 +233,14 @@ pub enum ArchiveFault {
 
 /// A line of a file.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct Place {
+pub struct FileLine {
     /// The file's name, as it was given.
     pub file: String,
     /// The line, counted from 1.
     pub line: u64,
 }
 
-impl fmt::Display for Place {
+impl fmt::Display for FileLine {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}:{}", self.file, self.line)
     }
@@ -252,17 +252,17 @@ impl Problem {
         match self {
             Problem::Archive { file, fault } => fault.text(file, lang),
             Problem::Damaged { place, cause } => match cause {
-                Cause::Wrapped => text!(lang, "input-wrapped", place),
-                Cause::CurlyQuotes => text!(lang, "input-curly-quotes", place),
-                Cause::Exponent => text!(lang, "input-exponent", place),
-                Cause::Garbled => text!(lang, "input-garbled", place),
+                DamageCause::Wrapped => text!(lang, "input-wrapped", place),
+                DamageCause::CurlyQuotes => text!(lang, "input-curly-quotes", place),
+                DamageCause::Exponent => text!(lang, "input-exponent", place),
+                DamageCause::Garbled => text!(lang, "input-garbled", place),
             },
             Problem::FailedExport { file, fault } => match fault {
                 ExportFault::Empty => text!(lang, "input-export-empty", file),
                 ExportFault::Cut => text!(lang, "input-export-cut", file),
                 ExportFault::Error => text!(lang, "input-export-error", file),
             },
-            Problem::NoMarks { count } => text!(lang, "input-no-marks", count),
+            Problem::NoPeerStatus { count } => text!(lang, "input-no-marks", count),
             Problem::MissingRows { count } => text!(lang, "input-missing-rows", count),
             Problem::UncheckedRows => lang.text("input-unchecked-rows").to_owned(),
             Problem::NoStores => lang.text("plan-no-stores").to_owned(),
@@ -278,58 +278,58 @@ impl Problem {
             Problem::NoRanges { count } => text!(lang, "plan-no-ranges", count),
             Problem::NoRoles { count } => text!(lang, "plan-no-roles", count),
             Problem::UnknownStores { stores } => {
-                text!(lang, "plan-unknown-stores", stores = list(lang, stores))
+                text!(lang, "plan-unknown-stores", stores = short_list(lang, stores))
             }
             Problem::NewLeader { .. } => text!(lang, "plan-new-leader"),
             Problem::Dropped { file } => text!(lang, "plan-dropped", file),
             Problem::UnknownStates { stores } => {
-                text!(lang, "plan-unknown-states", stores = list(lang, stores))
+                text!(lang, "plan-unknown-states", stores = short_list(lang, stores))
             }
             Problem::StatesConflict { stores } => {
-                text!(lang, "plan-states-conflict", stores = list(lang, stores))
+                text!(lang, "plan-states-conflict", stores = short_list(lang, stores))
             }
             Problem::ErasedStores { stores } => {
-                text!(lang, "plan-erased-stores", stores = list(lang, stores))
+                text!(lang, "plan-erased-stores", stores = short_list(lang, stores))
             }
             Problem::UnknownEngines { stores } => {
-                text!(lang, "plan-unknown-engines", stores = list(lang, stores))
+                text!(lang, "plan-unknown-engines", stores = short_list(lang, stores))
             }
             Problem::ShortDump { store, read, count } => {
                 text!(lang, "plan-short-dump", store, read, count)
             }
             Problem::StoresDiffer { stores } => {
-                text!(lang, "plan-stores-differ", stores = list(lang, stores))
+                text!(lang, "plan-stores-differ", stores = short_list(lang, stores))
             }
             Problem::RegionsDiffer { regions } => {
-                text!(lang, "input-regions-differ", regions = list(lang, regions))
+                text!(lang, "input-regions-differ", regions = short_list(lang, regions))
             }
             Problem::TwoMoments { files: [older, newer], regions } => {
                 text!(lang, "plan-two-moments", older, newer, regions)
             }
             Problem::ReportedDown { stores } => {
-                text!(lang, "plan-reported-down", stores = list(lang, stores))
+                text!(lang, "plan-reported-down", stores = short_list(lang, stores))
             }
             Problem::OtherCounts { stores } => {
-                text!(lang, "plan-other-counts", stores = list(lang, stores))
+                text!(lang, "plan-other-counts", stores = short_list(lang, stores))
             }
             Problem::Outdated { regions } => {
                 let count = regions.len();
-                text!(lang, "plan-outdated", count, regions = list(lang, regions))
+                text!(lang, "plan-outdated", count, regions = short_list(lang, regions))
             }
             Problem::Keyspaces { count } => text!(lang, "input-keyspaces", count),
             Problem::WhichStore { file, stores } => {
-                text!(lang, "plan-which-store", file, stores = list(lang, stores))
+                text!(lang, "plan-which-store", file, stores = short_list(lang, stores))
             }
             Problem::NotUsed { kind, files } => {
                 let count = files.len();
-                let files = list(lang, files);
+                let files = short_list(lang, files);
                 text!(lang, "plan-not-used", count, files, kind = kind.name(lang))
             }
         }
     }
 
     /// The command whose output would help most to resolve the problem.
-    pub fn command(&self) -> Option<&'static str> {
+    pub fn suggested_command(&self) -> Option<&'static str> {
         match self {
             Problem::NoStores
             | Problem::UnknownStates { .. }
@@ -342,15 +342,15 @@ impl Problem {
             Problem::CountTooHigh { of, .. }
             | Problem::Cut { of, .. }
             | Problem::Unreadable { of, .. } => match of {
-                ListOf::Stores => Some("pd-ctl store"),
-                ListOf::Regions => Some("pd-ctl region"),
-                ListOf::Tables | ListOf::Rules => None,
+                ListKind::Stores => Some("pd-ctl store"),
+                ListKind::Regions => Some("pd-ctl region"),
+                ListKind::Tables | ListKind::Rules => None,
             },
             Problem::NoRegions
             | Problem::Gaps { .. }
             | Problem::NoRanges { .. }
             | Problem::NoRoles { .. }
-            | Problem::NoMarks { .. }
+            | Problem::NoPeerStatus { .. }
             | Problem::MissingRows { .. }
             | Problem::RegionsDiffer { .. } => Some("pd-ctl region"),
             Problem::UnknownStores { .. } => Some("pd-ctl store check Tombstone"),
@@ -370,7 +370,7 @@ impl Problem {
     }
 
     /// Whether entries of this list were lost when it was read.
-    pub(crate) fn cuts(&self, list: ListOf) -> bool {
+    pub(crate) fn is_cut_in(&self, list: ListKind) -> bool {
         use Problem::{CountTooHigh, Cut, Unreadable};
         let (CountTooHigh { of, .. } | Cut { of, .. } | Unreadable { of, .. }) = self else {
             return false;
@@ -379,15 +379,15 @@ impl Problem {
     }
 
     /// Whether entries of any list were lost.
-    pub fn cuts_a_list(&self) -> bool {
+    pub fn is_cut_list(&self) -> bool {
         use Problem::{CountTooHigh, Cut, Unreadable};
         matches!(self, CountTooHigh { .. } | Cut { .. } | Unreadable { .. })
     }
 
     /// Whether the problem leaves open which stores are alive, or which of them vote. That matters
     /// because a recovery cannot be undone, and has to name every failed store.
-    pub fn hides_stores(&self) -> bool {
-        self.cuts(ListOf::Stores)
+    pub fn may_hide_failed_stores(&self) -> bool {
+        self.is_cut_in(ListKind::Stores)
             || matches!(
                 self,
                 Problem::NoStores
@@ -395,22 +395,22 @@ impl Problem {
                     | Problem::NewLeader { .. }
                     | Problem::StatesConflict { .. }
                     | Problem::NoRoles { .. }
-                    | Problem::Damaged { cause: Cause::Wrapped, .. }
+                    | Problem::Damaged { cause: DamageCause::Wrapped, .. }
             )
     }
 
     /// Whether stores or Regions may be missing from the input, or may have failed without the
     /// input showing it. A diagnosis cannot call the cluster unharmed then.
-    pub fn hides_harm(&self) -> bool {
+    pub fn may_hide_failures(&self) -> bool {
         match self {
             Problem::CountTooHigh { .. } | Problem::Cut { .. } | Problem::Unreadable { .. } => {
-                self.cuts(ListOf::Stores) || self.cuts(ListOf::Regions)
+                self.is_cut_in(ListKind::Stores) || self.is_cut_in(ListKind::Regions)
             }
             Problem::Archive { .. }
             | Problem::NewLeader { .. }
             | Problem::NoStores
             | Problem::NoRegions
-            | Problem::NoMarks { .. }
+            | Problem::NoPeerStatus { .. }
             | Problem::MissingRows { .. }
             | Problem::UncheckedRows
             | Problem::Gaps { .. }
@@ -445,48 +445,50 @@ impl ArchiveFault {
             ArchiveFault::Damaged => text!(lang, "input-archive-damaged", file),
             ArchiveFault::Unsupported => text!(lang, "input-archive-unsupported", file),
             ArchiveFault::TooLarge => {
-                text!(lang, "input-archive-too-large", file, gib = UNPACKED_BYTES >> 30)
+                text!(lang, "input-archive-too-large", file, gib = MAX_UNPACKED_BYTES >> 30)
             }
             ArchiveFault::ZipTooLarge => {
-                text!(lang, "input-zip-too-large", file, mib = ZIP_BYTES >> 20)
+                text!(lang, "input-zip-too-large", file, mib = MAX_ZIP_BYTES >> 20)
             }
-            ArchiveFault::TooManyFiles => text!(lang, "input-archive-too-many", file, most = FILES),
-            ArchiveFault::TooDeep => text!(lang, "input-archive-too-deep", file, most = LAYERS),
+            ArchiveFault::TooManyFiles => {
+                text!(lang, "input-archive-too-many", file, most = MAX_FILES)
+            }
+            ArchiveFault::TooDeep => text!(lang, "input-archive-too-deep", file, most = MAX_LAYERS),
         }
     }
 }
 
-impl ListOf {
+impl ListKind {
     fn name(self, lang: Lang) -> &'static str {
         match self {
-            ListOf::Stores => lang.text("plan-stores"),
-            ListOf::Regions => lang.text("plan-regions"),
-            ListOf::Tables => lang.text("input-tables"),
-            ListOf::Rules => lang.text("input-rules"),
+            ListKind::Stores => lang.text("plan-stores"),
+            ListKind::Regions => lang.text("plan-regions"),
+            ListKind::Tables => lang.text("input-tables"),
+            ListKind::Rules => lang.text("input-rules"),
         }
     }
 }
 
-impl Kind {
+impl ContentKind {
     /// How a report describes a file with this kind of content.
     pub fn name(self, lang: Lang) -> &'static str {
         lang.text(match self {
-            Kind::Empty => "plan-kind-empty",
-            Kind::Text => "plan-kind-text",
-            Kind::Json => "plan-kind-json",
-            Kind::Table => "plan-kind-table",
-            Kind::Yaml => "plan-kind-yaml",
-            Kind::Toml => "plan-kind-toml",
-            Kind::TikvCtl => "plan-kind-tikv-ctl",
-            Kind::TikvLog => "input-kind-tikv-log",
-            Kind::PdLog => "input-kind-pd-log",
-            Kind::Log => "input-kind-log",
-            Kind::Compressed => "input-kind-compressed",
-            Kind::EmptyAnswer => "input-kind-empty-answer",
-            Kind::Stamped => "input-kind-stamped",
-            Kind::NewerFormat => "input-kind-newer-format",
-            Kind::StoreLimits => "input-kind-store-limits",
-            Kind::Binary => "plan-kind-binary",
+            ContentKind::Empty => "plan-kind-empty",
+            ContentKind::Text => "plan-kind-text",
+            ContentKind::Json => "plan-kind-json",
+            ContentKind::Table => "plan-kind-table",
+            ContentKind::Yaml => "plan-kind-yaml",
+            ContentKind::Toml => "plan-kind-toml",
+            ContentKind::TikvCtl => "plan-kind-tikv-ctl",
+            ContentKind::TikvLog => "input-kind-tikv-log",
+            ContentKind::PdLog => "input-kind-pd-log",
+            ContentKind::Log => "input-kind-log",
+            ContentKind::Compressed => "input-kind-compressed",
+            ContentKind::EmptyAnswer => "input-kind-empty-answer",
+            ContentKind::Stamped => "input-kind-stamped",
+            ContentKind::NewerFormat => "input-kind-newer-format",
+            ContentKind::StoreLimits => "input-kind-store-limits",
+            ContentKind::Binary => "plan-kind-binary",
         })
     }
 }

@@ -10,10 +10,10 @@ use sim::sorted::{SortedMap, SortedSet};
 use sim::store::{StoreMeta, StoreStatus};
 use sim::{PeerId, RegionId, StoreId, TableId};
 
-use crate::{Problem, Sighting};
+use crate::{LogMatch, Problem};
 
 /// PD's default, used if there is neither a rule nor a Region to go by.
-const MAX_REPLICAS: u64 = 3;
+const DEFAULT_MAX_REPLICAS: u64 = 3;
 
 /// How many Regions are enough to tell the usual number of voters.
 const SAMPLED_REGIONS: usize = 1_000;
@@ -45,15 +45,15 @@ pub struct Snapshot {
     pub now_ms: Option<u64>,
     /// The Regions in the order of their keys. None overlaps another: of those that did, the one
     /// with the newer epoch is kept, as in PD. Regions of which only the peers were given come
-    /// last, with empty keys. [`Snapshot::with_ranges`] leaves them out.
+    /// last, with empty keys. [`Snapshot::regions_with_ranges`] leaves them out.
     pub regions: Vec<Region>,
     /// How many Regions at the end have no range, since it was not given.
-    pub without_range: usize,
+    pub rangeless_region_count: usize,
     /// The peer that leads each Region, as PD last heard.
     pub leaders: SortedMap<RegionId, PeerId>,
     /// The Regions whose `approximate_size` is 0. A new leader of PD shows that until a Region
     /// reports, and knows none of its down and pending peers until then.
-    pub unreported: SortedSet<RegionId>,
+    pub unreported_regions: SortedSet<RegionId>,
     /// Peers that their leader has not heard from for some time.
     pub down_peers: SortedSet<PeerId>,
     /// For how many seconds each of them has been down, where that was given.
@@ -87,15 +87,15 @@ pub struct Snapshot {
     /// What `scheduler show` printed.
     pub schedulers: Option<BTreeSet<String>>,
     /// The stores of the evict-leader scheduler; empty if there is no such scheduler.
-    pub evicted: Option<BTreeSet<StoreId>>,
+    pub evicted_stores: Option<BTreeSet<StoreId>>,
     /// The name of each running operator, such as `replace-rule-offline-peer`.
     pub operators: Option<BTreeMap<RegionId, String>>,
     /// The modeled messages in the logs, and the errors of tools, sorted.
-    pub sightings: Vec<Sighting>,
+    pub log_matches: Vec<LogMatch>,
     /// How many files had log lines of TiKV, PD or TiDB.
     pub logs_read: usize,
     /// The position of each replica's Raft log, as `tikv-ctl` printed it on its store.
-    pub logs: BTreeMap<(RegionId, StoreId), LogPosition>,
+    pub log_positions: BTreeMap<(RegionId, StoreId), LogPosition>,
     /// What `unsafe remove-failed-stores show` printed, stage by stage.
     pub recovery: Vec<RecoveryStage>,
     /// What is missing or wrong in what was read, the most important first.
@@ -232,8 +232,8 @@ pub struct RecoveryStage {
 
 impl Snapshot {
     /// The Regions whose key ranges are known, in the order of their keys.
-    pub fn with_ranges(&self) -> &[Region] {
-        &self.regions[..self.regions.len() - self.without_range]
+    pub fn regions_with_ranges(&self) -> &[Region] {
+        &self.regions[..self.regions.len() - self.rangeless_region_count]
     }
 
     /// How many voters a Region should have: the count in PD's default rule, or else the most
@@ -241,7 +241,7 @@ impl Snapshot {
     pub fn max_replicas(&self) -> u64 {
         let default_rule = self.rules.iter().find(|rule| rule.name() == ("pd", "default"));
         let count = default_rule.map(|rule| rule.count).or_else(|| self.usual_voter_count());
-        count.filter(|count| *count > 0).unwrap_or(MAX_REPLICAS)
+        count.filter(|count| *count > 0).unwrap_or(DEFAULT_MAX_REPLICAS)
     }
 
     /// The most common number of voters in a sample of the Regions. `None` without any Region.
@@ -259,6 +259,6 @@ impl Snapshot {
 
     /// Whether every store and every Region is known. If not, the missing part may hide harm.
     pub fn is_complete(&self) -> bool {
-        !self.problems.iter().any(Problem::hides_harm)
+        !self.problems.iter().any(Problem::may_hide_failures)
     }
 }

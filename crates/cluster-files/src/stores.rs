@@ -10,10 +10,12 @@ use crate::{Snapshot, Store};
 impl Snapshot {
     /// The stores that PD does not hear from. An Offline store keeps that state when it dies, so
     /// its heartbeat decides. PD: `BuildStoreInfo`.
-    pub fn unheard(&self) -> BTreeSet<StoreId> {
+    pub fn silent_stores(&self) -> BTreeSet<StoreId> {
         let is_silent = |store: &&Store| match store.status {
             Some(StoreStatus::Disconnected | StoreStatus::Down) => true,
-            Some(StoreStatus::Offline) => store.is_destroyed || self.is_heard(store) == Some(false),
+            Some(StoreStatus::Offline) => {
+                store.is_destroyed || self.has_recent_heartbeat(store) == Some(false)
+            }
             Some(StoreStatus::Up | StoreStatus::Tombstone) | None => false,
         };
         self.stores.values().filter(is_silent).map(|store| store.meta.id).collect()
@@ -21,14 +23,14 @@ impl Snapshot {
 
     /// Whether a store's heartbeat is recent; `None` if the files do not tell. They have no time of
     /// their own, so the heartbeats of the stores that are Up stand for the present.
-    pub fn is_heard(&self, store: &Store) -> Option<bool> {
+    pub fn has_recent_heartbeat(&self, store: &Store) -> Option<bool> {
         let up_stores = self.stores.values().filter(|store| store.status == Some(StoreStatus::Up));
         let now = up_stores.filter_map(|store| store.last_heartbeat).max()?;
         Some(now.saturating_sub(store.last_heartbeat?) <= DISCONNECTED_AFTER)
     }
 
     /// Whether the cluster is older than this major and minor version; `None` if unknown.
-    pub fn is_before(&self, version: (u32, u32)) -> Option<bool> {
+    pub fn is_older_than(&self, version: (u32, u32)) -> Option<bool> {
         let mut parts = self.version()?.split('.');
         let major: u32 = parts.next()?.parse().ok()?;
         let minor: u32 = parts.next()?.parse().ok()?;
@@ -43,7 +45,7 @@ impl Snapshot {
 
     /// What to call a simulated release: the cluster's own version if the release stands for it.
     /// The two may differ, because patch releases that behave alike are simulated as one.
-    pub fn name_of(&self, release: Release) -> &str {
+    pub fn release_name(&self, release: Release) -> &str {
         match self.version() {
             Some(version) if self.release() == Some(release) => version,
             Some(_) | None => release.name(),

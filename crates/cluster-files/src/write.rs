@@ -13,8 +13,8 @@ use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreStatus};
 use sim::{PeerId, RegionId};
 
-use crate::marks::{End, FORMAT, Mark, StoredSighting};
-use crate::read::Stated;
+use crate::metadata::{EndLine, FORMAT_VERSION, MetadataLine, StoredLogMatch};
+use crate::read::ParsedSettings;
 use crate::{LogPosition, Problem, RecoveryStage, Snapshot, Store};
 
 impl Snapshot {
@@ -24,13 +24,13 @@ impl Snapshot {
     /// # Errors
     /// If `out` cannot be written.
     pub fn write(&self, out: &mut impl Write) -> io::Result<()> {
-        write_mark(out, Mark::Format(FORMAT))?;
-        for problem in self.problems.iter().filter(|problem| is_of_the_files(problem)) {
-            write_mark(out, Mark::Notice(shortened(problem.clone())))?;
+        write_metadata(out, MetadataLine::Format(FORMAT_VERSION))?;
+        for problem in self.problems.iter().filter(|problem| needs_storing(problem)) {
+            write_metadata(out, MetadataLine::Notice(truncate_region_list(problem.clone())))?;
         }
 
         write_list(out, "stores", self.stores.values().map(|store| self.store_json(store)))?;
-        let regions_with_ranges = self.with_ranges().len();
+        let regions_with_ranges = self.regions_with_ranges().len();
         let regions = self.regions.iter().enumerate();
         let regions =
             regions.map(|(index, region)| self.region_json(region, index < regions_with_ranges));
@@ -44,16 +44,16 @@ impl Snapshot {
         self.write_tables(out)?;
         self.write_log_positions(out)?;
 
-        for log_match in &self.sightings {
-            write_mark(out, Mark::Sighting(StoredSighting::of(log_match)))?;
+        for log_match in &self.log_matches {
+            write_metadata(out, MetadataLine::Sighting(StoredLogMatch::from_log_match(log_match)))?;
         }
-        write_mark(out, Mark::End(Box::new(self.end_line())))
+        write_metadata(out, MetadataLine::End(Box::new(self.end_line())))
     }
 
     /// Writes the replicas' Raft log positions as a tab-separated table.
     fn write_log_positions(&self, out: &mut impl Write) -> io::Result<()> {
         writeln!(out, "REGION_ID\tSTORE_ID\tTERM\tLAST_INDEX\tCOMMIT_INDEX\tAPPLIED_INDEX")?;
-        for ((region, store), position) in &self.logs {
+        for ((region, store), position) in &self.log_positions {
             let LogPosition { term, last_index, commit, applied } = position;
             writeln!(out, "{region}\t{store}\t{term}\t{last_index}\t{commit}\t{applied}")?;
         }
@@ -61,14 +61,14 @@ impl Snapshot {
     }
 
     /// The facts that have no place in PD's or TiDB's output, for the file's last line.
-    fn end_line(&self) -> End {
+    fn end_line(&self) -> EndLine {
         let nodes = self.nodes.iter().map(|(id, status)| (id.clone(), status.name().to_owned()));
-        End {
+        EndLine {
             has_tombstones: self.has_tombstones,
             has_tiflash_replicas: self.has_tiflash_replicas,
             has_all_rules: self.has_all_rules,
             logs_read: self.logs_read.try_into().unwrap_or(u32::MAX),
-            settings: Stated::of(self),
+            settings: ParsedSettings::from_snapshot(self),
             pd_members: self.pd_members.clone(),
             listed_pd_members: self.listed_pd_members.clone(),
             unstarted_pd_members: self.unstarted_pd_members.clone(),
@@ -134,7 +134,7 @@ impl Snapshot {
                 })
                 .collect(),
             pending_peers: peers_among(&self.pending_peers),
-            approximate_size: self.unreported.contains(&region.id).then_some(0),
+            approximate_size: self.unreported_regions.contains(&region.id).then_some(0),
         }
     }
 
@@ -209,13 +209,13 @@ impl Snapshot {
     }
 }
 
-fn write_mark(out: &mut impl Write, line: Mark) -> io::Result<()> {
+fn write_metadata(out: &mut impl Write, line: MetadataLine) -> io::Result<()> {
     writeln!(out, r#"{{"regionscope":{}}}"#, serde_json::to_string(&line)?)
 }
 
 /// Whether a problem has to be stored, because only the original files show it. The others are
 /// found again when the written file is read, and go away when more files are added to it.
-fn is_of_the_files(problem: &Problem) -> bool {
+fn needs_storing(problem: &Problem) -> bool {
     match problem {
         Problem::Archive { .. }
         | Problem::Damaged { .. }
@@ -223,7 +223,7 @@ fn is_of_the_files(problem: &Problem) -> bool {
         | Problem::Cut { .. }
         | Problem::Unreadable { .. }
         | Problem::NoRoles { .. }
-        | Problem::NoMarks { .. }
+        | Problem::NoPeerStatus { .. }
         | Problem::MissingRows { .. }
         | Problem::UncheckedRows
         | Problem::StatesConflict { .. }
@@ -252,7 +252,7 @@ fn is_of_the_files(problem: &Problem) -> bool {
 }
 
 /// Shortens a problem's list of Regions, since the reader limits the size of a single JSON value.
-fn shortened(mut problem: Problem) -> Problem {
+fn truncate_region_list(mut problem: Problem) -> Problem {
     const MAX_REGIONS: usize = 100_000;
     if let Problem::RegionsDiffer { regions } | Problem::Outdated { regions } = &mut problem {
         regions.truncate(MAX_REGIONS);
@@ -336,9 +336,7 @@ fn without_nulls(mut object: Value) -> Value {
 
 /// A rule inside its group, so that the group's settings are written, too.
 fn rule_json(rule: &Rule) -> Value {
-    let constraint = |LabelConstraint { key, op, values }: &LabelConstraint| {
-        json!({ "key": key, "op": op.name(), "values": values })
-    };
+    let constraint = |LabelConstraint { key, op, values }: &LabelConstraint| json!({ "key": key, "op": op.name(), "values": values });
     json!({
         "group_id": rule.group.id,
         "group_index": rule.group.index,

@@ -4,7 +4,7 @@ use sim::Command;
 use sim::limits::MAX_PER_MINUTE;
 
 use crate::error::{ParseError, Problem};
-use crate::menu::{Group::Table, Menu, Offer, ask, offer, when};
+use crate::menu::{MenuGroup::Table, MenuItemSpec, MenuKind, offer, run, when};
 use crate::pattern::Slot;
 use crate::request::command;
 use crate::syntax::{Syntax, other};
@@ -14,66 +14,69 @@ use crate::words::{Word, Words, digits, table_name};
 pub(crate) const SYNTAX: &[Syntax] = &[
     other("load", "TABLE,…|all RATE|off", "command-load", |words| {
         let (tables, writes_per_minute) =
-            clients("expect-load", words)?;
+            parse_tables_and_rate("expect-load", words)?;
         command(Command::SetLoad { tables, writes_per_minute })
     }),
     other("read", "TABLE,…|all RATE|off", "command-read", |words| {
         let (tables, reads_per_minute) =
-            clients("expect-read", words)?;
+            parse_tables_and_rate("expect-read", words)?;
         command(Command::SetReads { tables, reads_per_minute })
     }),
     other("query", "TABLE,…|all RATE|off", "command-query", |words| {
         let (tables, queries_per_minute) =
-            clients("expect-query", words)?;
+            parse_tables_and_rate("expect-query", words)?;
         command(Command::SetQueries { tables, queries_per_minute })
     }),
 ];
 
 #[rustfmt::skip]
-pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Cluster], Table, "menu-load-all", when::always,
-        |_| ask(Command::SetLoad { tables: vec![], writes_per_minute: 60 })).edit(Slot::Rate),
-    offer(&[Menu::Cluster], Table, "menu-load-off", when::always,
-        |_| ask(Command::SetLoad { tables: vec![], writes_per_minute: 0 })),
-    offer(&[Menu::Cluster], Table, "menu-read-all", when::always,
-        |_| ask(Command::SetReads { tables: vec![], reads_per_minute: 60 })).edit(Slot::Rate),
-    offer(&[Menu::Cluster], Table, "menu-read-off", when::always,
-        |_| ask(Command::SetReads { tables: vec![], reads_per_minute: 0 })),
-    offer(&[Menu::Cluster], Table, "menu-query-all", when::always,
-        |_| ask(Command::SetQueries { tables: vec![], queries_per_minute: 30 })).edit(Slot::Rate),
-    offer(&[Menu::Cluster], Table, "menu-query-off", when::always,
-        |_| ask(Command::SetQueries { tables: vec![], queries_per_minute: 0 })),
-    offer(&[Menu::Table], Table, "command-load", when::always,
-        |ctx| ask(Command::SetLoad { tables: vec![ctx.table()?], writes_per_minute: 60 }))
+pub(crate) const OFFERS: &[MenuItemSpec] = &[
+    offer(&[MenuKind::Cluster], Table, "menu-load-all", when::always,
+        |_| run(Command::SetLoad { tables: vec![], writes_per_minute: 60 })).edit(Slot::Rate),
+    offer(&[MenuKind::Cluster], Table, "menu-load-off", when::always,
+        |_| run(Command::SetLoad { tables: vec![], writes_per_minute: 0 })),
+    offer(&[MenuKind::Cluster], Table, "menu-read-all", when::always,
+        |_| run(Command::SetReads { tables: vec![], reads_per_minute: 60 })).edit(Slot::Rate),
+    offer(&[MenuKind::Cluster], Table, "menu-read-off", when::always,
+        |_| run(Command::SetReads { tables: vec![], reads_per_minute: 0 })),
+    offer(&[MenuKind::Cluster], Table, "menu-query-all", when::always,
+        |_| run(Command::SetQueries { tables: vec![], queries_per_minute: 30 })).edit(Slot::Rate),
+    offer(&[MenuKind::Cluster], Table, "menu-query-off", when::always,
+        |_| run(Command::SetQueries { tables: vec![], queries_per_minute: 0 })),
+    offer(&[MenuKind::Table], Table, "command-load", when::always,
+        |ctx| run(Command::SetLoad { tables: vec![ctx.table()?], writes_per_minute: 60 }))
         .edit(Slot::Rate),
-    offer(&[Menu::Table], Table, "menu-load-off", when::always,
-        |ctx| ask(Command::SetLoad { tables: vec![ctx.table()?], writes_per_minute: 0 })),
-    offer(&[Menu::Table], Table, "command-read", when::always,
-        |ctx| ask(Command::SetReads { tables: vec![ctx.table()?], reads_per_minute: 60 }))
+    offer(&[MenuKind::Table], Table, "menu-load-off", when::always,
+        |ctx| run(Command::SetLoad { tables: vec![ctx.table()?], writes_per_minute: 0 })),
+    offer(&[MenuKind::Table], Table, "command-read", when::always,
+        |ctx| run(Command::SetReads { tables: vec![ctx.table()?], reads_per_minute: 60 }))
         .edit(Slot::Rate),
-    offer(&[Menu::Table], Table, "menu-read-off", when::always,
-        |ctx| ask(Command::SetReads { tables: vec![ctx.table()?], reads_per_minute: 0 })),
-    offer(&[Menu::Table], Table, "command-query", when::replica,
-        |ctx| ask(Command::SetQueries { tables: vec![ctx.table()?], queries_per_minute: 30 }))
+    offer(&[MenuKind::Table], Table, "menu-read-off", when::always,
+        |ctx| run(Command::SetReads { tables: vec![ctx.table()?], reads_per_minute: 0 })),
+    offer(&[MenuKind::Table], Table, "command-query", when::replica,
+        |ctx| run(Command::SetQueries { tables: vec![ctx.table()?], queries_per_minute: 30 }))
         .edit(Slot::Rate),
-    offer(&[Menu::Table], Table, "menu-query-off", when::replica,
-        |ctx| ask(Command::SetQueries { tables: vec![ctx.table()?], queries_per_minute: 0 })),
+    offer(&[MenuKind::Table], Table, "menu-query-off", when::replica,
+        |ctx| run(Command::SetQueries { tables: vec![ctx.table()?], queries_per_minute: 0 })),
 ];
 
 /// Parses tables and a rate per minute. An empty list means all tables.
-fn clients(what: &'static str, words: &mut Words<'_>) -> Result<(Vec<String>, u64), ParseError> {
-    let word = words.word(what)?;
+fn parse_tables_and_rate(
+    what: &'static str,
+    words: &mut Words<'_>,
+) -> Result<(Vec<String>, u64), ParseError> {
+    let word = words.next_word(what)?;
     let clients = match word.text {
         "off" => (Vec::new(), 0),
-        "all" => (Vec::new(), rate(words)?),
-        _ => (tables(word)?, rate(words)?),
+        "all" => (Vec::new(), parse_rate(words)?),
+        _ => (parse_tables(word)?, parse_rate(words)?),
     };
-    words.finish()?;
+    words.expect_end()?;
     Ok(clients)
 }
 
 /// Parses a comma-separated list of distinct table names.
-fn tables(word: Word<'_>) -> Result<Vec<String>, ParseError> {
+fn parse_tables(word: Word<'_>) -> Result<Vec<String>, ParseError> {
     let mut tables = Vec::new();
     let mut column = word.column;
     for part in word.text.split(',') {
@@ -89,9 +92,9 @@ fn tables(word: Word<'_>) -> Result<Vec<String>, ParseError> {
 }
 
 /// Parses `1/s`, `60/min` or `off` into requests per minute.
-fn rate(words: &mut Words<'_>) -> Result<u64, ParseError> {
+fn parse_rate(words: &mut Words<'_>) -> Result<u64, ParseError> {
     let what = "expect-rate";
-    let word = words.word(what)?;
+    let word = words.next_word(what)?;
     let (amount, factor) = match word.text.split_once('/') {
         Some((amount, "s")) => (amount, 60),
         Some((amount, "min")) => (amount, 1),

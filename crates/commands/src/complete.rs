@@ -12,12 +12,12 @@ use sim::store::StoreState;
 use sim::{RegionId, StoreId};
 
 use crate::pattern::{Alternative, ArgWord, DEFAULT_PD_URL, Slot, SlotWord, is_keyword, patterns};
-use crate::syntax::{Syntax, Tool};
+use crate::syntax::{CommandTool, Syntax};
 use crate::{all_syntaxes, is_visible_for};
 
 /// The IDs and names that exist in the cluster now, which completion offers as arguments.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Names {
+pub struct CompletionNames {
     pub stores: Vec<StoreId>,
     pub regions: Vec<RegionId>,
     /// The tables, `db.name`.
@@ -51,7 +51,7 @@ pub struct Candidate {
 const MAX_CANDIDATES: usize = 64;
 
 /// Completes the last word of `line`, which is empty if the line ends with a space.
-pub fn complete(line: &str, names: &Names) -> Completion {
+pub fn complete(line: &str, names: &CompletionNames) -> Completion {
     let partial = line.rsplit(char::is_whitespace).next().unwrap_or_default();
     let from = line.len() - partial.len();
     let mut typed: Vec<&str> = line[..from].split_whitespace().collect();
@@ -63,7 +63,7 @@ pub fn complete(line: &str, names: &Names) -> Completion {
     let mut possible: Vec<&'static Syntax> = Vec::new();
     for pattern in patterns() {
         let syntax = pattern.syntax;
-        if !is_visible(&syntax) || (is_for_pd_ctl && syntax.tool() != Tool::PdCtl) {
+        if !is_visible(&syntax) || (is_for_pd_ctl && syntax.tool() != CommandTool::PdCtl) {
             continue;
         }
 
@@ -112,7 +112,12 @@ fn strip_pd_ctl(typed: &mut Vec<&str>) -> bool {
 
 /// Adds to `texts` the words that begin with `partial` and can stand where a pattern has
 /// `expected`. The case of keywords is ignored.
-fn add_candidates(expected: &ArgWord, partial: &str, names: &Names, texts: &mut Vec<String>) {
+fn add_candidates(
+    expected: &ArgWord,
+    partial: &str,
+    names: &CompletionNames,
+    texts: &mut Vec<String>,
+) {
     for alternative in &expected.alternatives {
         let text = match alternative {
             Alternative::Literal(keyword) => (*keyword).to_owned(),
@@ -130,7 +135,12 @@ fn add_candidates(expected: &ArgWord, partial: &str, names: &Names, texts: &mut 
 }
 
 /// Adds to `texts` the words that begin with `partial` and have a value in the slot of `expected`.
-fn add_slot_candidates(expected: &SlotWord, partial: &str, names: &Names, texts: &mut Vec<String>) {
+fn add_slot_candidates(
+    expected: &SlotWord,
+    partial: &str,
+    names: &CompletionNames,
+    texts: &mut Vec<String>,
+) {
     // In a list, only the last item is completed, and the earlier ones are not offered again.
     let (earlier_items, last_item) = match partial.rfind(',') {
         Some(comma) if expected.is_list => partial.split_at(comma + 1),
@@ -150,7 +160,7 @@ fn add_slot_candidates(expected: &SlotWord, partial: &str, names: &Names, texts:
 
 /// The values to offer for a slot: those that exist in the cluster, or typical ones. Regions are
 /// many, so only those whose ID begins with `typed` are returned.
-fn slot_values(slot: Slot, names: &Names, typed: &str) -> Vec<String> {
+fn slot_values(slot: Slot, names: &CompletionNames, typed: &str) -> Vec<String> {
     let owned = |texts: &[&str]| texts.iter().map(|text| (*text).to_owned()).collect();
     match slot {
         Slot::Store | Slot::FromStore | Slot::ToStore => {
@@ -173,7 +183,7 @@ fn slot_values(slot: Slot, names: &Names, typed: &str) -> Vec<String> {
         // 0 disables merging. PD's default is 20, and 54 since 8.4.
         Slot::Mebibytes => owned(&["0", "20", "54"]),
         Slot::Member => sim::PdMemberId::ALL.iter().map(ToString::to_string).collect(),
-        Slot::Role => owned(&sim::tiup::Role::ALL.map(sim::tiup::Role::name)),
+        Slot::Role => owned(&sim::tiup::TiupRole::ALL.map(sim::tiup::TiupRole::name)),
         Slot::Scheduler => owned(&SchedulerKind::ALL.map(SchedulerKind::name)),
         Slot::Ratio => owned(&["0.7", "0.8", "0.9"]),
         Slot::Unit => owned(&["tikv-20160", "tiflash-9000", "pd-2379"]),

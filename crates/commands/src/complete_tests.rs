@@ -2,8 +2,8 @@
 
 use super::*;
 
-fn names() -> Names {
-    Names {
+fn names() -> CompletionNames {
+    CompletionNames {
         stores: [1, 2, 5, 502].map(StoreId).to_vec(),
         regions: [52_894, 52_973, 61].map(RegionId).to_vec(),
         tables: vec!["tpcc.stock".to_owned(), "tpcc.item".to_owned()],
@@ -88,7 +88,7 @@ fn the_end_of_a_line_has_nothing_more() {
 
 #[test]
 fn what_is_offered_begins_as_what_is_typed_and_is_not_too_much() {
-    let many = Names { regions: (1..20_000).map(RegionId).collect(), ..names() };
+    let many = CompletionNames { regions: (1..20_000).map(RegionId).collect(), ..names() };
     for line in
         ["pd-ctl region 1", "region ", "s", "", "drop ", "  stop  store  5", "é", "停 ", "-", ","]
     {

@@ -1,7 +1,7 @@
 //! Queries of PD's configuration.
 
 use crate::error::ParseError;
-use crate::menu::{Group::Look, Menu, Offer, look, offer, when};
+use crate::menu::{MenuGroup::Inspect, MenuItemSpec, MenuKind, offer, show, when};
 use crate::request::{Query, Request};
 use crate::syntax::{Syntax, pd_ctl};
 use crate::words::Words;
@@ -11,29 +11,29 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     pd_ctl("config show", "[all|schedule|replication-mode|cluster-version]", "command-config-all",
         |words| {
         if words.skip("schedule") {
-            return ConfigQuery::Schedule.ends(words);
+            return ConfigQuery::Schedule.into_request(words);
         }
         if words.skip("replication-mode") {
-            return ConfigQuery::ReplicationMode.ends(words);
+            return ConfigQuery::ReplicationMode.into_request(words);
         }
         if words.skip("cluster-version") {
-            return ConfigQuery::ClusterVersion.ends(words);
+            return ConfigQuery::ClusterVersion.into_request(words);
         }
         words.skip("all");
-        ConfigQuery::All.ends(words)
+        ConfigQuery::All.into_request(words)
     }),
-    pd_ctl("cluster", "", "command-cluster", |words| ConfigQuery::Cluster.ends(words)),
-    pd_ctl("label", "", "command-labels", |words| ConfigQuery::Labels.ends(words)),
+    pd_ctl("cluster", "", "command-cluster", |words| ConfigQuery::Cluster.into_request(words)),
+    pd_ctl("label", "", "command-labels", |words| ConfigQuery::Labels.into_request(words)),
 ];
 
 #[rustfmt::skip]
-pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Pd], Look, "command-config-all", when::always,
-        |_| look(Query::Config(ConfigQuery::All))),
-    offer(&[Menu::Pd], Look, "command-cluster", when::always,
-        |_| look(Query::Config(ConfigQuery::Cluster))),
-    offer(&[Menu::Pd], Look, "command-labels", when::always,
-        |_| look(Query::Config(ConfigQuery::Labels))),
+pub(crate) const OFFERS: &[MenuItemSpec] = &[
+    offer(&[MenuKind::Pd], Inspect, "command-config-all", when::always,
+        |_| show(Query::Config(ConfigQuery::All))),
+    offer(&[MenuKind::Pd], Inspect, "command-cluster", when::always,
+        |_| show(Query::Config(ConfigQuery::Cluster))),
+    offer(&[MenuKind::Pd], Inspect, "command-labels", when::always,
+        |_| show(Query::Config(ConfigQuery::Labels))),
 ];
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -62,8 +62,8 @@ pub enum ConfigQuery {
 
 impl ConfigQuery {
     /// Returns this query as a request, or fails if any word is left.
-    pub(crate) fn ends(self, words: &Words<'_>) -> Result<Request, ParseError> {
-        words.finish()?;
+    pub(crate) fn into_request(self, words: &Words<'_>) -> Result<Request, ParseError> {
+        words.expect_end()?;
         Ok(Request::Query(Query::Config(self)))
     }
 

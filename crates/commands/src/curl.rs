@@ -8,10 +8,10 @@ use sim::{PdCommand, RegionId, StoreId};
 
 use crate::error::{ParseError, Problem};
 use crate::files;
-use crate::flags::{Flags, plain};
-use crate::json::{self, Field};
+use crate::flags::{Flags, plain_name};
+use crate::json::{self, DocumentField};
 use crate::request::{Query, Request, command};
-use crate::rule_json::{read_bundle, read_group, read_rule};
+use crate::rule_json::{parse_bundle, parse_group, parse_rule};
 use crate::syntax::{Syntax, other};
 use crate::words::{Word, Words, number};
 
@@ -30,10 +30,10 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     other("curl -X DELETE", "http://…/pd/api/v1/config/rule_group/GROUP",
         "command-reset-rule-group", delete).replies("\"Delete rule group successfully.\""),
     other("curl -X POST", "http://…/pd/api/v1/config/rule -d JSON", "command-set-rule",
-        |words| read(Some("POST"), words)).replies("\"Update rule successfully.\""),
+        |words| parse_curl(Some("POST"), words)).replies("\"Update rule successfully.\""),
     other("curl -X POST", "http://…/pd/api/v1/store/STORE/state?state=Up", "command-up-store",
-        |words| read(Some("POST"), words)).replies("\"The store's state is updated.\""),
-    other("curl", STATUS_URL, "command-replication-status", |words| read(None, words)),
+        |words| parse_curl(Some("POST"), words)).replies("\"The store's state is updated.\""),
+    other("curl", STATUS_URL, "command-replication-status", |words| parse_curl(None, words)),
 ];
 
 /// Where printed commands find the API.
@@ -96,14 +96,14 @@ const ROUTES: &[(&str, &str)] = &[
 ];
 
 fn delete(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    read(Some("DELETE"), words)
+    parse_curl(Some("DELETE"), words)
 }
 
 /// Parses curl's arguments. `method` is the HTTP method if the row's fixed words have consumed
 /// `-X`.
-fn read(method: Option<&str>, words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let flags = Flags::read(words, FLAGS)?;
-    flags.at_most(1)?;
+fn parse_curl(method: Option<&str>, words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let flags = Flags::parse(words, FLAGS)?;
+    flags.expect_at_most(1)?;
     let url = flags.positional.first().ok_or_else(|| words.expected("expect-curl"))?.word();
 
     // The status ports of TiDB and TiKV are not simulated.
@@ -124,22 +124,23 @@ fn read(method: Option<&str>, words: &mut Words<'_>) -> Result<Request, ParseErr
     let value = &data.map_or(Ok(Value::Null), json::parse)?;
     // TiDB's guides put some URLs in angle brackets.
     let target = target.trim_end_matches(['/', '>']);
-    Call { method, target, url, body: Field { value, at: data.unwrap_or(url) } }.request()
+    ApiCall { method, target, url, body: DocumentField { value, argument: data.unwrap_or(url) } }
+        .to_request()
 }
 
 /// An HTTP request to PD's API.
-struct Call<'a> {
+struct ApiCall<'a> {
     method: &'a str,
     /// The path and the query, after `/pd/api/v1/`.
     target: &'a str,
     url: Word<'a>,
-    body: Field<'a>,
+    body: DocumentField<'a>,
 }
 
-impl Call<'_> {
+impl ApiCall<'_> {
     /// Translates the call. Calls that need more than a template are handled here, and the rest by
     /// `ROUTES`.
-    fn request(&self) -> Result<Request, ParseError> {
+    fn to_request(&self) -> Result<Request, ParseError> {
         let (path, query) = self.target.split_once('?').unwrap_or((self.target, ""));
         // PD looks only at the presence of these parameters, not at their values.
         let has = |name| query.split('&').any(|part| part.split('=').next() == Some(name));
@@ -149,66 +150,74 @@ impl Call<'_> {
 
         match (self.method, &path.split('/').collect::<Vec<_>>()[..]) {
             ("GET", ["replication_mode", "status"]) => Ok(Request::Query(Query::ReplicationStatus)),
-            ("GET", ["stores"]) if !query.is_empty() => self.stores_in(query),
+            ("GET", ["stores"]) if !query.is_empty() => self.stores_by_state(query),
             ("DELETE", ["store", store]) if has("force") => {
                 command(PdCommand::DestroyStore(StoreId(id(store)?)))
             }
             ("DELETE", ["store", store]) => command(PdCommand::DeleteStore(StoreId(id(store)?))),
-            ("DELETE", ["store", store, "label"]) => {
-                self.pd_ctl(&format!("store label {} {} --delete", id(store)?, body.name()?))
-            }
+            ("DELETE", ["store", store, "label"]) => self.parse_as_pd_ctl(&format!(
+                "store label {} {} --delete",
+                id(store)?,
+                body.name()?
+            )),
             ("DELETE", ["admin", "storage", "region", region]) => {
                 command(PdCommand::DeleteRegionStorage(RegionId(id(region)?)))
             }
             ("DELETE", ["admin", "cache", "region", region]) => {
                 command(PdCommand::DeleteRegionCache(RegionId(id(region)?)))
             }
-            ("DELETE", ["config", "rule", group, id]) => {
-                rules(RuleChange::Delete { group: self.name(group)?, id: self.name(id)? })
-            }
+            ("DELETE", ["config", "rule", group, id]) => rules(RuleChange::Delete {
+                group: self.plain_name(group)?,
+                id: self.plain_name(id)?,
+            }),
             ("DELETE", ["config", "rule_group", id]) => {
-                rules(RuleChange::DeleteGroup(self.name(id)?))
+                rules(RuleChange::DeleteGroup(self.plain_name(id)?))
             }
             ("POST", ["store", store, "state"]) if query == "state=Up" => {
                 command(PdCommand::UpStore(StoreId(id(store)?)))
             }
-            ("POST", ["config", "rule"]) => rules(RuleChange::Set(Box::new(read_rule(body, "")?))),
+            ("POST", ["config", "rule"]) => rules(RuleChange::Set(Box::new(parse_rule(body, "")?))),
             ("POST", ["config", "rules"]) => self.rule_batch(|_| false),
             ("POST", ["config", "rules", "batch"]) => {
                 self.rule_batch(|rule| rule["action"] == "del")
             }
             ("POST", ["config", "rule_group"]) => {
-                rules(RuleChange::SetGroup(read_group(body, "")?))
+                rules(RuleChange::SetGroup(parse_group(body, "")?))
             }
             ("POST", ["config", "placement-rule"]) => {
-                let file = Word { text: &format!("{} {})", files::INLINE, body.value), ..body.at };
-                files::read(FileReader::SaveBundles { partial: has("partial") }, file)
+                let file =
+                    Word { text: &format!("{} {})", files::INLINE, body.value), ..body.argument };
+                files::command_with_file(FileReader::SaveBundles { partial: has("partial") }, file)
             }
             ("POST", ["config", "placement-rule", group]) if body.value["group_id"] == *group => {
-                rules(RuleChange::SetBundles { bundles: vec![read_bundle(body)?], partial: true })
+                rules(RuleChange::SetBundles { bundles: vec![parse_bundle(body)?], partial: true })
             }
             ("POST", ["config"] | ["config", "schedule" | "replicate"]) if query.is_empty() => {
                 self.set_config()
             }
             ("POST", ["store", store, "label"]) => {
                 let force = if has("force") { "--force" } else { "" };
-                self.pd_ctl(&format!("store label {} {} {force}", id(store)?, pairs(body)?))
+                self.parse_as_pd_ctl(&format!(
+                    "store label {} {} {force}",
+                    id(store)?,
+                    label_arguments(body)?
+                ))
             }
             ("POST", ["stores", "limit"]) if query.is_empty() => {
                 let rate = body.get("rate").name()?;
                 let kind = body.get("type").name_or_empty()?;
-                self.pd_ctl(&format!(
+                self.parse_as_pd_ctl(&format!(
                     "store limit all {} {rate} {kind}",
-                    pairs(body.get("labels"))?
+                    label_arguments(body.get("labels"))?
                 ))
             }
-            ("POST", ["admin", "unsafe", "remove-failed-stores"]) => self.recover(),
-            _ => self.by_route(),
+            ("POST", ["admin", "unsafe", "remove-failed-stores"]) => self.remove_failed_stores(),
+            _ => self.translate_by_route(),
         }
     }
 
-    fn name(&self, text: &str) -> Result<String, ParseError> {
-        plain(Word { text, ..self.url })
+    fn plain_name(&self, text: &str) -> Result<String, ParseError> {
+        plain_name(Word { text, ..self.url })
     }
 
     fn not_modelled(&self, nearest: &str) -> ParseError {
@@ -216,12 +225,12 @@ impl Call<'_> {
     }
 
     /// Parses the equivalent pd-ctl line, and reports its errors at the URL.
-    fn pd_ctl(&self, line: &str) -> Result<Request, ParseError> {
+    fn parse_as_pd_ctl(&self, line: &str) -> Result<Request, ParseError> {
         crate::parse(&format!("pd-ctl {line}")).map_err(|error| self.url.error(error.problem))
     }
 
     /// Finds the call in `ROUTES`, and fills the pd-ctl template from its path and body.
-    fn by_route(&self) -> Result<Request, ParseError> {
+    fn translate_by_route(&self) -> Result<Request, ParseError> {
         let requested = format!("{} {}", self.method, self.target);
         let parts = |route: &'static str| route.split('/').zip(requested.split('/'));
         let matching_route = ROUTES.iter().find(|(route, _)| {
@@ -249,35 +258,38 @@ impl Call<'_> {
                 Some(optional) => self.body.get(optional).name_or_empty(),
                 None => self.body.get(field).name(),
             },
-            None if word == "*" => self.name(wildcard_values.next().unwrap_or_default()),
+            None if word == "*" => self.plain_name(wildcard_values.next().unwrap_or_default()),
             None => Ok(word.to_owned()),
         });
-        self.pd_ctl(&words.collect::<Result<Vec<_>, _>>()?.join(" "))
+        self.parse_as_pd_ctl(&words.collect::<Result<Vec<_>, _>>()?.join(" "))
     }
 
     /// Translates `GET stores?state=N`, where N is the number of a store state.
-    fn stores_in(&self, query: &str) -> Result<Request, ParseError> {
+    fn stores_by_state(&self, query: &str) -> Result<Request, ParseError> {
         let states = query.split('&').map(|part| match part {
             "state=0" => Ok("Up"),
             "state=1" => Ok("Offline"),
             "state=2" => Ok("Tombstone"),
             _ => Err(self.not_modelled("pd-ctl store")),
         });
-        self.pd_ctl(&format!("store --state {}", states.collect::<Result<Vec<_>, _>>()?.join(",")))
+        self.parse_as_pd_ctl(&format!(
+            "store --state {}",
+            states.collect::<Result<Vec<_>, _>>()?.join(",")
+        ))
     }
 
     /// Translates a list of placement rules. Those for which `is_deleted` holds get the count 0,
     /// which marks a deletion in a batch.
     fn rule_batch(&self, is_deleted: fn(&Value) -> bool) -> Result<Request, ParseError> {
         let rules = self.body.list(|field| {
-            let mut rule = read_rule(field, "")?;
+            let mut rule = parse_rule(field, "")?;
             if is_deleted(field.value) {
                 rule.count = 0;
             } else if rule.count == 0 {
                 // A count of 0 deletes a rule only in pd-ctl. The API rejects it.
                 let answer =
                     "\"[PD:placement:ErrRuleContent]invalid rule content, invalid count 0\"";
-                return Err(field.at.error(Problem::PdCtl(answer)));
+                return Err(field.argument.error(Problem::PdCtl(answer)));
             }
             Ok(rule)
         })?;
@@ -290,11 +302,11 @@ impl Call<'_> {
             return Err(self.not_modelled("pd-ctl config set … …"));
         };
         let key = key.trim_start_matches("schedule.").trim_start_matches("replication.");
-        self.pd_ctl(&format!("config set {key} {}", value.value))
+        self.parse_as_pd_ctl(&format!("config set {key} {}", value.value))
     }
 
     /// Translates the call that starts unsafe recovery.
-    fn recover(&self) -> Result<Request, ParseError> {
+    fn remove_failed_stores(&self) -> Result<Request, ParseError> {
         let stores = match self.body.get("auto-detect").is_true()? {
             true => "--auto-detect".to_owned(),
             false => self.body.get("stores").list(|id| Ok(id.value.to_string()))?.join(","),
@@ -305,11 +317,11 @@ impl Call<'_> {
             "300" => return Err(self.not_modelled("curl … -d '{…, \"timeout\": 301}'")),
             seconds => format!("--timeout {seconds}"),
         };
-        self.pd_ctl(&format!("unsafe remove-failed-stores {stores} {timeout}"))
+        self.parse_as_pd_ctl(&format!("unsafe remove-failed-stores {stores} {timeout}"))
     }
 }
 
 /// Labels as pd-ctl takes them: keys and values in turn.
-fn pairs(labels: Field<'_>) -> Result<String, ParseError> {
+fn label_arguments(labels: DocumentField<'_>) -> Result<String, ParseError> {
     labels.entries()?.iter().map(|(key, value)| Ok(format!("{key} {} ", value.name()?))).collect()
 }

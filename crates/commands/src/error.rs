@@ -187,7 +187,7 @@ impl std::error::Error for Problem {}
 
 impl Problem {
     /// The text key of a hint, for errors whose own message suggests nothing.
-    pub fn right(&self) -> Option<&'static str> {
+    pub fn hint_key(&self) -> Option<&'static str> {
         let is_unknown = matches!(
             self,
             Self::UnknownCommand { near, .. } | Self::NoCommand { near, .. } if near.is_empty()
@@ -258,7 +258,12 @@ impl Problem {
                 text!(lang, "problem-with-limit", problem, most)
             }
             Self::ClusterLimit(limit) => {
-                text!(lang, "problem-limit", most = limit.most(), what = lang.text(unit(*limit)))
+                text!(
+                    lang,
+                    "problem-limit",
+                    most = limit.maximum(),
+                    what = lang.text(limit_unit_key(*limit))
+                )
             }
             Self::Twice(what) => text!(lang, "problem-twice", what),
             Self::Invisible(c) => {
@@ -269,7 +274,7 @@ impl Problem {
             }
             Self::Missing(what) => text!(lang, "problem-missing", what = lang.text(what)),
             Self::UnknownTable(table) => text!(lang, "problem-unknown-table", table),
-            Self::Setup(error) => setup(error, lang),
+            Self::Setup(error) => setup_error_text(error, lang),
             Self::OtherScenario { recorded, given } => {
                 text!(lang, "replay-other-scenario", recorded, given)
             }
@@ -283,7 +288,7 @@ impl Problem {
 }
 
 /// The key of the text that names a limit's unit.
-fn unit(limit: Limit) -> &'static str {
+fn limit_unit_key(limit: Limit) -> &'static str {
     match limit {
         Limit::Stores => "limit-stores",
         Limit::Tables => "limit-tables",
@@ -298,7 +303,7 @@ fn unit(limit: Limit) -> &'static str {
 }
 
 /// Why the cluster that a file describes cannot be built.
-fn setup(error: &SetupError, lang: Lang) -> String {
+fn setup_error_text(error: &SetupError, lang: Lang) -> String {
     use SetupError as E;
     let twice = |what: String| text!(lang, "problem-twice", what);
     match error {

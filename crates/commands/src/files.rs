@@ -3,19 +3,19 @@
 
 use serde_json::Value;
 use sim::Command;
-use sim::file::{Document, FileCommand, FileReader};
+use sim::file::{FileCommand, FileContent, FileReader};
 
 use crate::error::{ParseError, Problem};
-use crate::flags::{Flags, plain};
-use crate::json::{self, Field};
+use crate::flags::{Flags, plain_name};
+use crate::json::{self, DocumentField};
 use crate::request::{Request, command};
-use crate::rule_json::{bundle_json, read_bundle, read_rule, rule_json};
+use crate::rule_json::{bundle_json, parse_bundle, parse_rule, rule_json};
 use crate::syntax::{Syntax, other};
 use crate::words::{Word, Words};
 use crate::{host, shell, topology, yaml};
 
 pub(crate) const SYNTAX: &[Syntax] = &[
-    other("echo", "TEXT… > FILE", "command-write-file", write),
+    other("echo", "TEXT… > FILE", "command-write-file", parse_echo),
     other("cat", "FILE", "command-cat", host::cat),
 ];
 
@@ -23,8 +23,8 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 pub(crate) const INLINE: &str = "<(echo";
 
 /// Parses the arguments of `echo TEXT > FILE`.
-fn write(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let flags = Flags::read(words, "-e -n")?;
+fn parse_echo(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let flags = Flags::parse(words, "-e -n")?;
     let (content, name) = match flags.positional.as_slice() {
         [content, mark, name] if mark.text == ">" => (content, name.word()),
         [content, name] if name.text.starts_with('>') => {
@@ -34,68 +34,68 @@ fn write(words: &mut Words<'_>) -> Result<Request, ParseError> {
     };
     let text =
         if flags.has("-e") { content.text.replace("\\n", "\n") } else { content.text.clone() };
-    let document = document(Word { text: &text, ..content.word() })?;
+    let document = parse_document(Word { text: &text, ..content.word() })?;
     command(Command::File(FileCommand::Write(file_name(name)?, Box::new(document))))
 }
 
 /// The last part of a path, since simulated files have no directories.
 pub(crate) fn file_name(path: Word<'_>) -> Result<String, ParseError> {
-    plain(Word { text: path.text.rsplit('/').next().unwrap_or_default(), ..path })
+    plain_name(Word { text: path.text.rsplit('/').next().unwrap_or_default(), ..path })
 }
 
 /// The request in which `reader` gets `file`, which is a file name or inline content.
-pub(crate) fn read(reader: FileReader, file: Word<'_>) -> Result<Request, ParseError> {
+pub(crate) fn command_with_file(reader: FileReader, file: Word<'_>) -> Result<Request, ParseError> {
     let Some(text) = file.text.strip_prefix(INLINE).and_then(|rest| rest.strip_suffix(')')) else {
         return command(Command::File(FileCommand::Read(file_name(file)?, reader)));
     };
     let what = if reader == FileReader::ScaleOut { "expect-topology" } else { "expect-rules" };
-    let document = document(Word { text: text.trim(), ..file })?;
+    let document = parse_document(Word { text: text.trim(), ..file })?;
     command(reader.command(document).ok_or_else(|| file.expected(what))?)
 }
 
 /// Parses a file's content as JSON or YAML, and infers from its shape whether it holds rules,
 /// bundles or a topology.
-fn document(file: Word<'_>) -> Result<Document, ParseError> {
+fn parse_document(file: Word<'_>) -> Result<FileContent, ParseError> {
     // YAML may begin with a bracket too, but only a topology has unquoted `…_servers:` keys.
     let is_json =
         file.text.trim_start().starts_with(['[', '{']) && !file.text.contains("_servers:");
     let value = &match json::parse(file) {
         Err(_) if !is_json => {
-            let value = yaml::read(file.text).filter(Value::is_object);
+            let value = yaml::parse(file.text).filter(Value::is_object);
             value.ok_or_else(|| file.expected("expect-topology"))?
         }
         parsed => parsed?,
     };
 
-    let field = Field { value, at: file };
+    let field = DocumentField { value, argument: file };
     let is_bundle = |value: &Value| value.get("rules").is_some();
     Ok(match value.as_array() {
-        Some(list) if list.iter().any(is_bundle) => Document::Bundles(field.list(read_bundle)?),
-        Some(_) => Document::Rules(field.list(|rule| read_rule(rule, ""))?),
-        None if is_bundle(value) => Document::Bundle(read_bundle(field)?),
+        Some(list) if list.iter().any(is_bundle) => FileContent::Bundles(field.list(parse_bundle)?),
+        Some(_) => FileContent::Rules(field.list(|rule| parse_rule(rule, ""))?),
+        None if is_bundle(value) => FileContent::Bundle(parse_bundle(field)?),
         None if value.get("group_id").is_some() => return Err(field.expected("expect-rules")),
-        None => topology::read(field)?,
+        None => topology::parse(field)?,
     })
 }
 
-fn content(document: &Document) -> String {
+fn quoted_content(document: &FileContent) -> String {
     shell::quoted(&file_text(document))
 }
 
 /// The content of a simulated file: the parts that count, on one line.
-pub fn file_text(document: &Document) -> String {
+pub fn file_text(document: &FileContent) -> String {
     match document {
-        Document::Topology(nodes) => topology::text(nodes),
-        Document::PdTopology(hosts) => topology::pd_text(hosts),
-        Document::Rules(rules) => Value::from_iter(rules.iter().map(rule_json)).to_string(),
-        Document::Bundle(bundle) => bundle_json(bundle).to_string(),
-        Document::Bundles(all) => Value::from_iter(all.iter().map(bundle_json)).to_string(),
+        FileContent::Topology(nodes) => topology::text(nodes),
+        FileContent::PdTopology(hosts) => topology::pd_text(hosts),
+        FileContent::Rules(rules) => Value::from_iter(rules.iter().map(rule_json)).to_string(),
+        FileContent::Bundle(bundle) => bundle_json(bundle).to_string(),
+        FileContent::Bundles(all) => Value::from_iter(all.iter().map(bundle_json)).to_string(),
     }
 }
 
 /// Prints the command of `reader` with `document` as an inline file.
-pub(crate) fn inline(reader: FileReader, document: &Document) -> String {
-    reader_line(reader, &format!("{INLINE} {})", content(document)))
+pub(crate) fn inline_line(reader: FileReader, document: &FileContent) -> String {
+    reader_line(reader, &format!("{INLINE} {})", quoted_content(document)))
 }
 
 /// Prints the command that hands `file` to `reader`.
@@ -113,7 +113,7 @@ fn reader_line(reader: FileReader, file: &str) -> String {
 /// The text of a command that names a file.
 pub(crate) fn line(command: &FileCommand) -> String {
     match command {
-        FileCommand::Write(name, document) => format!("echo {} > {name}", content(document)),
+        FileCommand::Write(name, document) => format!("echo {} > {name}", quoted_content(document)),
         FileCommand::Read(name, reader) => reader_line(*reader, name),
     }
 }

@@ -17,7 +17,7 @@ impl Argument {
         Word { text: &self.text, line: self.line, column: self.column }
     }
 
-    fn with(&self, text: &str) -> Argument {
+    fn with_text(&self, text: &str) -> Argument {
         Argument { text: text.to_owned(), ..*self }
     }
 }
@@ -32,14 +32,14 @@ pub(crate) struct Flags {
 impl Flags {
     /// Parses all remaining words. `known` lists the flags with their aliases, as in `--node|-N=
     /// --force`; `=` marks those that take a value.
-    pub(crate) fn read(words: &mut Words<'_>, known: &str) -> Result<Flags, ParseError> {
+    pub(crate) fn parse(words: &mut Words<'_>, known: &str) -> Result<Flags, ParseError> {
         let mut flags = Flags { given: Vec::new(), positional: Vec::new() };
 
         // A stack, with the next argument on top.
-        let mut pending = words.arguments();
+        let mut pending = words.shell_arguments();
         pending.reverse();
         while let Some(argument) = pending.pop() {
-            let Some((name, attached)) = split(&argument.text) else {
+            let Some((name, attached)) = split_flag(&argument.text) else {
                 flags.positional.push(argument);
                 continue;
             };
@@ -49,17 +49,17 @@ impl Flags {
 
             let takes_value = spec.ends_with('=');
             let value = if let Some(value) = attached.strip_prefix('=') {
-                argument.with(value)
+                argument.with_text(value)
             } else if takes_value && attached.is_empty() {
                 pending.pop().ok_or_else(|| words.expected("expect-flag-value"))?
             } else if takes_value {
-                argument.with(attached)
+                argument.with_text(attached)
             } else {
                 // In `-yN`, another flag follows the switch.
                 if !attached.is_empty() {
-                    pending.push(argument.with(&format!("-{attached}")));
+                    pending.push(argument.with_text(&format!("-{attached}")));
                 }
-                argument.with("true")
+                argument.with_text("true")
             };
             let main_name = spec.split(['|', '=']).next().unwrap_or_default();
             flags.given.push((main_name.to_owned(), value));
@@ -88,14 +88,14 @@ impl Flags {
     }
 
     /// Refuses more than `count` positional arguments.
-    pub(crate) fn at_most(&self, count: usize) -> Result<(), ParseError> {
+    pub(crate) fn expect_at_most(&self, count: usize) -> Result<(), ParseError> {
         self.positional.get(count).map_or(Ok(()), |extra| Err(extra.word().expected("expect-end")))
     }
 }
 
 /// Splits a flag into its name and the attached rest: `--node` and `=X`, or `-N` and `X`. `None` if
 /// the text is not a flag.
-pub(crate) fn split(text: &str) -> Option<(&str, &str)> {
+pub(crate) fn split_flag(text: &str) -> Option<(&str, &str)> {
     let length = match text.strip_prefix('-')?.chars().next()? {
         '-' => text.find('=').unwrap_or(text.len()),
         letter => 1 + letter.len_utf8(),
@@ -104,7 +104,7 @@ pub(crate) fn split(text: &str) -> Option<(&str, &str)> {
 }
 
 /// Accepts only a name that needs no quoting, so that the command can be printed and parsed again.
-pub(crate) fn plain(word: Word<'_>) -> Result<String, ParseError> {
+pub(crate) fn plain_name(word: Word<'_>) -> Result<String, ParseError> {
     let is_plain = word.text.chars().all(|c| c.is_alphanumeric() || "-_./:$[]".contains(c));
     if !is_plain || word.text.is_empty() || word.text.starts_with('-') {
         return Err(word.expected("expect-plain-name"));

@@ -22,10 +22,10 @@ pub struct Grep {
 impl Grep {
     /// Parses `grep …`. `None` for another program, and for unsupported flags or regular
     /// expressions.
-    pub(crate) fn read(program: &str) -> Option<Grep> {
-        let mut words = Words::of(1, program);
+    pub(crate) fn parse(program: &str) -> Option<Grep> {
+        let mut words = Words::new(1, program);
         let name = words.next().filter(|name| ["grep", "egrep"].contains(&name.text))?;
-        let flags = Flags::read(&mut words, "-i -v -c -E -A= -B= -C= -e=").ok()?;
+        let flags = Flags::parse(&mut words, "-i -v -c -E -A= -B= -C= -e=").ok()?;
         let pattern = match (flags.value("-e"), flags.positional.as_slice()) {
             (Some(pattern), []) if pattern.text.split(',').count() == flags.list("-e").len() => {
                 pattern.text
@@ -94,13 +94,13 @@ impl fmt::Display for Grep {
             (self.ignore_case, " -i"),
             (self.invert, " -v"),
             (self.counts, " -c"),
-            (0 < self.before, &*format!(" -B {}", self.before)),
-            (0 < self.after, &*format!(" -A {}", self.after)),
+            (self.before > 0, &*format!(" -B {}", self.before)),
+            (self.after > 0, &*format!(" -A {}", self.after)),
             (self.pattern.contains('|'), " -E"),
             (self.pattern.starts_with('-'), " -e"),
         ];
         let flags: String =
             flags.iter().filter(|(is_on, _)| *is_on).map(|(_, flag)| *flag).collect();
-        write!(f, "grep{flags} {}", shell::argument(&self.pattern))
+        write!(f, "grep{flags} {}", shell::quoted_if_needed(&self.pattern))
     }
 }

@@ -4,25 +4,25 @@ use text::Lang;
 
 use crate::error::{ParseError, Problem};
 use crate::request::{Query, Request};
-use crate::syntax::{Syntax, Tool};
+use crate::syntax::{CommandTool, Syntax};
 use crate::words::Words;
 use crate::{not_modelled, syntaxes};
 
 /// The real tools, with their names in the overview.
-const REAL: [(Tool, &str); 4] = [
-    (Tool::PdCtl, "pd-ctl"),
-    (Tool::Tiup, "tiup cluster"),
-    (Tool::Sql, "SQL"),
-    (Tool::Shell, "shell"),
+const REAL: [(CommandTool, &str); 4] = [
+    (CommandTool::PdCtl, "pd-ctl"),
+    (CommandTool::Tiup, "tiup cluster"),
+    (CommandTool::Sql, "SQL"),
+    (CommandTool::Shell, "shell"),
 ];
 
 /// Parses the topic after `help` or before `--help`. Trailing words that match no command, such as
 /// IDs, are dropped.
-pub(crate) fn read(words: &Words<'_>) -> Result<Request, ParseError> {
+pub(crate) fn parse_topic(words: &Words<'_>) -> Result<Request, ParseError> {
     let Some(first) = words.peek() else { return Ok(Request::Query(Query::Help)) };
     let mut topic: Vec<String> =
         words.rest().take(8).map(|word| word.text.to_lowercase()).collect();
-    while !topic.is_empty() && matching(&topic.join(" ")).is_empty() {
+    while !topic.is_empty() && commands_matching(&topic.join(" ")).is_empty() {
         topic.pop();
     }
 
@@ -38,19 +38,19 @@ pub(crate) fn read(words: &Words<'_>) -> Result<Request, ParseError> {
 
 /// The commands of the tool that `topic` names, or else those whose usage contains its words in a
 /// row.
-fn matching(topic: &str) -> Vec<&'static Syntax> {
+fn commands_matching(topic: &str) -> Vec<&'static Syntax> {
     let words = format!(" {topic} ");
     let is_meant = |syntax: &&Syntax| match topic {
         "all" => true,
-        "sql" => syntax.tool() == Tool::Sql,
-        "shell" => syntax.tool() == Tool::Shell,
-        "simulator" => syntax.tool() == Tool::Simulator,
+        "sql" => syntax.tool() == CommandTool::Sql,
+        "shell" => syntax.tool() == CommandTool::Shell,
+        "simulator" => syntax.tool() == CommandTool::Simulator,
         _ => {
             // Slots such as `STORE` are placeholders, and not words of the command.
             let is_value = |word: &&str| word.starts_with(|c: char| c.is_ascii_uppercase());
             let usage = syntax.usage().replace(['[', ']', '|', ';'], " ");
             let mut parts: Vec<&str> = usage.split_whitespace().collect();
-            if syntax.tool() != Tool::Sql {
+            if syntax.tool() != CommandTool::Sql {
                 parts.retain(|word| !is_value(word));
             }
             format!(" {} ", parts.join(" ")).to_lowercase().contains(&words)
@@ -66,14 +66,14 @@ pub fn help(lang: Lang) -> String {
         lines.push(format!("  {name}: {}", first_words(tool)));
     }
     lines.push(lang.text("help-simulator").to_owned());
-    lines.push(format!("  {}", first_words(Tool::Simulator)));
+    lines.push(format!("  {}", first_words(CommandTool::Simulator)));
     lines.extend(["help-more", "help-pipes"].map(|key| lang.text(key).to_owned()));
     lines.join("\n")
 }
 
 /// The different words with which the commands of a tool begin. For `ssh`, they are the programs
 /// that it runs.
-fn first_words(tool: Tool) -> String {
+fn first_words(tool: CommandTool) -> String {
     let mut first_words: Vec<String> = Vec::new();
     for syntax in syntaxes().filter(|syntax| syntax.tool() == tool) {
         let usage = syntax.usage().replace("sudo ", "");
@@ -92,21 +92,22 @@ fn first_words(tool: Tool) -> String {
 
 /// The text of `help WORDS`: the usage and the effect of each command, the real ones first.
 pub fn help_on(topic: &str, lang: Lang) -> String {
-    let (simulated, real): (Vec<&Syntax>, _) =
-        matching(topic).into_iter().partition(|syntax| syntax.tool() == Tool::Simulator);
+    let (simulated, real): (Vec<&Syntax>, _) = commands_matching(topic)
+        .into_iter()
+        .partition(|syntax| syntax.tool() == CommandTool::Simulator);
     let mut lines = Vec::new();
     for (heading, group) in [("help-real", real), ("help-simulator", simulated)] {
         if !group.is_empty() {
             lines.push(lang.text(heading).to_owned());
         }
-        lines.extend(group.iter().map(|syntax| row(&syntax.usage(), syntax, lang)));
+        lines.extend(group.iter().map(|syntax| help_line(&syntax.usage(), syntax, lang)));
     }
     lines.join("\n")
 }
 
 /// The examples that `help` shows above its overview in a lesson: the first of each kind among the
 /// lesson's `commands`, each on a line. Empty if there are none.
-pub fn help_first(commands: &[Request], lang: Lang) -> String {
+pub fn lesson_help(commands: &[Request], lang: Lang) -> String {
     let mut text = String::new();
     let mut listed = Vec::new();
     for request in commands {
@@ -119,12 +120,12 @@ pub fn help_first(commands: &[Request], lang: Lang) -> String {
             text = format!("{}\n", lang.text("help-here"));
         }
         listed.push(syntax);
-        text += &format!("{}\n", row(&request.to_string(), syntax, lang));
+        text += &format!("{}\n", help_line(&request.to_string(), syntax, lang));
     }
     text
 }
 
 /// A command with its effect as a comment, so that the line can be pasted.
-fn row(command: &str, syntax: &Syntax, lang: Lang) -> String {
+fn help_line(command: &str, syntax: &Syntax, lang: Lang) -> String {
     format!("  {command}  # {}", lang.text(syntax.help))
 }

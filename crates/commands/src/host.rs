@@ -3,41 +3,41 @@
 
 use sim::Command;
 use sim::command::MachineCommand;
-use sim::host::{HostAction, Hosts, ServiceVerb};
+use sim::host::{HostAction, HostSelector, ServiceVerb};
 use sim::tiup::host_and_port;
 
 use crate::error::{Expected, ParseError, Problem};
-use crate::flags::{Flags, plain};
-use crate::menu::{Group::Look, Menu, MenuContext, Offer, look, offer, when};
+use crate::flags::{Flags, plain_name};
+use crate::menu::{MenuContext, MenuGroup::Inspect, MenuItemSpec, MenuKind, offer, show, when};
 use crate::request::{Query, Request, command};
 use crate::syntax::{Syntax, other};
-use crate::tikv_ctl::Place;
+use crate::tikv_ctl::TikvCtlTarget;
 use crate::words::{Word, Words};
 use crate::{files, not_modelled, shell, stores, tiup};
 
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
-    other("ssh", "HOST df -h [DIR]", "command-df", ssh),
-    other("ssh", "HOST lsblk", "command-lsblk", ssh),
-    other("ssh", "HOST cat /etc/fstab", "command-fstab", ssh),
-    other("ssh", "HOST sudo mount -a|DIR", "command-mount", ssh),
-    other("ssh", "HOST sudo systemctl start|stop|restart UNIT", "command-systemctl", ssh),
-    other("ssh", "HOST systemctl status UNIT", "command-service-status", ssh),
+    other("ssh", "HOST df -h [DIR]", "command-df", parse_ssh),
+    other("ssh", "HOST lsblk", "command-lsblk", parse_ssh),
+    other("ssh", "HOST cat /etc/fstab", "command-fstab", parse_ssh),
+    other("ssh", "HOST sudo mount -a|DIR", "command-mount", parse_ssh),
+    other("ssh", "HOST sudo systemctl start|stop|restart UNIT", "command-systemctl", parse_ssh),
+    other("ssh", "HOST systemctl status UNIT", "command-service-status", parse_ssh),
     other("tiup cluster exec", "NAME [-N HOST,…] [-R ROLE,…] --command TEXT…", "command-tiup-exec",
-        exec),
+        parse_tiup_exec),
 ];
 
 #[rustfmt::skip]
-pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Store], Look, "command-df", when::always,
+pub(crate) const OFFERS: &[MenuItemSpec] = &[
+    offer(&[MenuKind::Store], Inspect, "command-df", when::always,
         |ctx| on_store(HostQuery::Df(None), ctx)),
-    offer(&[Menu::Store], Look, "command-lsblk", when::always,
+    offer(&[MenuKind::Store], Inspect, "command-lsblk", when::always,
         |ctx| on_store(HostQuery::Lsblk, ctx)),
 ];
 
 fn on_store(query: HostQuery, ctx: &MenuContext<'_>) -> Option<Request> {
     let (host, _port) = host_and_port(ctx.store?.address);
-    look(Query::Host(Hosts::Ssh(host.to_owned()), query))
+    show(Query::Host(HostSelector::Ssh(host.to_owned()), query))
 }
 
 /// A read-only shell command.
@@ -67,13 +67,13 @@ impl HostQuery {
 }
 
 /// Parses a host's shell command that is typed without `ssh`. `None` for any other program.
-pub(crate) fn read(words: &mut Words<'_>) -> Option<Result<Request, ParseError>> {
+pub(crate) fn parse_local(words: &mut Words<'_>) -> Option<Result<Request, ParseError>> {
     let program = match words.peek()?.text {
-        "df" => df,
-        "lsblk" => lsblk,
+        "df" => parse_df,
+        "lsblk" => parse_lsblk,
         // `mount disk of STORE` is the simulator's command.
-        "mount" if words.rest().nth(1).is_none_or(|word| word.text != "disk") => mount,
-        "systemctl" => systemctl,
+        "mount" if words.rest().nth(1).is_none_or(|word| word.text != "disk") => parse_mount,
+        "systemctl" => parse_systemctl,
         _ => return None,
     };
     words.next();
@@ -81,13 +81,13 @@ pub(crate) fn read(words: &mut Words<'_>) -> Option<Result<Request, ParseError>>
 }
 
 fn ask(query: HostQuery) -> Result<Request, ParseError> {
-    Ok(Request::Query(Query::Host(Hosts::Unnamed, query)))
+    Ok(Request::Query(Query::Host(HostSelector::Unnamed, query)))
 }
 
 /// Parses flags, and reports an unknown one as not modelled, with `nearest` as the suggestion: the
 /// real programs have far more flags than are simulated.
-fn flags(words: &mut Words<'_>, known: &str, nearest: &str) -> Result<Flags, ParseError> {
-    Flags::read(words, known).map_err(|mut error| {
+fn parse_flags(words: &mut Words<'_>, known: &str, nearest: &str) -> Result<Flags, ParseError> {
+    Flags::parse(words, known).map_err(|mut error| {
         if let Problem::UnknownFlag(_) = error.problem {
             error.problem = Problem::NotModelled(nearest.to_owned());
         }
@@ -95,21 +95,21 @@ fn flags(words: &mut Words<'_>, known: &str, nearest: &str) -> Result<Flags, Par
     })
 }
 
-fn path(word: Word<'_>) -> Result<String, ParseError> {
-    let path = plain(word)?;
+fn parse_path(word: Word<'_>) -> Result<String, ParseError> {
+    let path = plain_name(word)?;
     let trimmed = path.trim_end_matches('/');
     Ok(if trimmed.is_empty() { "/" } else { trimmed }.to_owned())
 }
 
-fn df(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let flags = flags(words, "--human-readable|-h", "ssh HOST df -h")?;
-    flags.at_most(1)?;
+fn parse_df(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let flags = parse_flags(words, "--human-readable|-h", "ssh HOST df -h")?;
+    flags.expect_at_most(1)?;
     ask(HostQuery::Df(
-        flags.positional.first().map(|directory| path(directory.word())).transpose()?,
+        flags.positional.first().map(|directory| parse_path(directory.word())).transpose()?,
     ))
 }
 
-fn lsblk(words: &mut Words<'_>) -> Result<Request, ParseError> {
+fn parse_lsblk(words: &mut Words<'_>) -> Result<Request, ParseError> {
     match words.peek() {
         Some(word) => Err(word.error(Problem::NotModelled("ssh HOST lsblk".to_owned()))),
         None => ask(HostQuery::Lsblk),
@@ -117,39 +117,39 @@ fn lsblk(words: &mut Words<'_>) -> Result<Request, ParseError> {
 }
 
 /// Parses the arguments of `mount`: `-a`, or a device, a directory or both.
-fn mount(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let flags = flags(words, "--all|-a --types|-t= --options|-o=", "ssh HOST sudo mount -a")?;
-    flags.at_most(if flags.has("--all") { 0 } else { 2 })?;
+fn parse_mount(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let flags = parse_flags(words, "--all|-a --types|-t= --options|-o=", "ssh HOST sudo mount -a")?;
+    flags.expect_at_most(if flags.has("--all") { 0 } else { 2 })?;
     // Without arguments, `mount` lists what is mounted.
     if flags.positional.is_empty() && !flags.has("--all") {
         return Err(words.error_at_end(Problem::NotModelled("ssh HOST df -h".to_owned())));
     }
-    let names = flags.positional.iter().map(|name| path(name.word()));
-    command(HostAction::Mount(names.collect::<Result<_, _>>()?).on(Hosts::Unnamed))
+    let names = flags.positional.iter().map(|name| parse_path(name.word()));
+    command(HostAction::Mount(names.collect::<Result<_, _>>()?).on(HostSelector::Unnamed))
 }
 
 /// Parses `VERB UNIT`. `status` is a query, and the other verbs are commands.
-fn systemctl(words: &mut Words<'_>) -> Result<Request, ParseError> {
+fn parse_systemctl(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let nearest = "ssh HOST systemctl status tikv-20160";
-    let flags = flags(words, "--no-pager --full|-l", nearest)?;
+    let flags = parse_flags(words, "--no-pager --full|-l", nearest)?;
     let verb = flags.positional.first().map_or("", |verb| verb.text.as_str());
     let change = ServiceVerb::ALL.into_iter().find(|known| known.name() == verb);
     if change.is_none() && verb != "status" {
         return Err(words.error_at_end(Problem::NotModelled(nearest.to_owned())));
     }
 
-    flags.at_most(2)?;
+    flags.expect_at_most(2)?;
     let unit = flags.positional.get(1).ok_or_else(|| words.expected("expect-unit"))?.word();
-    let unit = plain(Word { text: unit.text.trim_end_matches(".service"), ..unit })?;
+    let unit = plain_name(Word { text: unit.text.trim_end_matches(".service"), ..unit })?;
     match change {
-        Some(verb) => command(HostAction::Systemctl(verb, unit).on(Hosts::Unnamed)),
+        Some(verb) => command(HostAction::Systemctl(verb, unit).on(HostSelector::Unnamed)),
         None => ask(HostQuery::Status(unit)),
     }
 }
 
 /// `cat`, of a host's `/etc/fstab` or of a simulated file.
 pub(crate) fn cat(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let file = words.word("expect-file-name")?;
+    let file = words.next_word("expect-file-name")?;
     if file.text == ">" || !words.is_empty() {
         return Err(file.error(Problem::NotModelled("echo '…' > FILE".to_owned())));
     }
@@ -160,35 +160,40 @@ pub(crate) fn cat(words: &mut Words<'_>) -> Result<Request, ParseError> {
 }
 
 /// Parses `[FLAGS] [USER@]HOST COMMAND`.
-fn ssh(words: &mut Words<'_>) -> Result<Request, ParseError> {
+fn parse_ssh(words: &mut Words<'_>) -> Result<Request, ParseError> {
     // ssh's own flags stand before the host.
     while let Some(flag) = words.peek().filter(|word| word.text.starts_with('-')) {
         words.next();
         if ["-i", "-l", "-o", "-p"].contains(&flag.text) {
-            words.word("expect-flag-value")?;
+            words.next_word("expect-flag-value")?;
         }
     }
 
-    let login = words.word("expect-host")?;
-    let host = plain(Word { text: login.text.rsplit('@').next().unwrap_or_default(), ..login })?;
+    let login = words.next_word("expect-host")?;
+    let host =
+        plain_name(Word { text: login.text.rsplit('@').next().unwrap_or_default(), ..login })?;
     let first = words.peek().ok_or_else(|| words.expected("expect-remote-command"))?;
     let arguments: Vec<String> =
-        words.arguments().into_iter().map(|argument| argument.text).collect();
-    remote(Hosts::Ssh(host), Word { text: &arguments.join(" "), ..first })
+        words.shell_arguments().into_iter().map(|argument| argument.text).collect();
+    parse_remote(HostSelector::Ssh(host), Word { text: &arguments.join(" "), ..first })
 }
 
-fn exec(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let flags = tiup::named(words, &format!("{} --command= --sudo", tiup::FILTERS), 1)?;
+fn parse_tiup_exec(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let flags =
+        tiup::parse_with_cluster_name(words, &format!("{} --command= --sudo", tiup::FILTERS), 1)?;
     let example = "tiup cluster exec prod -N tikv-1 --command 'df -h'".to_owned();
     let missing = || words.expected(Expected::OneOf(vec!["--command".to_owned()], example));
-    remote(Hosts::Exec(tiup::nodes(&flags)?), flags.value("--command").ok_or_else(missing)?)
+    parse_remote(
+        HostSelector::Exec(tiup::selected_nodes(&flags)?),
+        flags.value("--command").ok_or_else(missing)?,
+    )
 }
 
 /// Parses `line`, the command that `ssh` or `tiup cluster exec` runs on `hosts`.
 #[expect(clippy::wildcard_enum_match_arm, reason = "few queries of many are about a host")]
-fn remote(hosts: Hosts, line: Word<'_>) -> Result<Request, ParseError> {
+fn parse_remote(hosts: HostSelector, line: Word<'_>) -> Result<Request, ParseError> {
     let unknown = || line.error(Problem::NotModelled("ssh HOST df -h".to_owned()));
-    let mut words = Words::of(1, line.text);
+    let mut words = Words::new(1, line.text);
     words.strip_path();
     let programs = ["cat", "df", "lsblk", "mount", "systemctl", "tikv-ctl"];
     if !words.peek().is_some_and(|word| programs.contains(&word.text)) {
@@ -201,9 +206,8 @@ fn remote(hosts: Hosts, line: Word<'_>) -> Result<Request, ParseError> {
     let target = match &mut request {
         Request::Command(Command::Machine(MachineCommand::OnHost(target, _))) => target,
         Request::Query(query) => match query.source_mut() {
-            Query::Host(target, _) | Query::RaftRegion { at: Place::Directory(target, _), .. } => {
-                target
-            }
+            Query::Host(target, _)
+            | Query::RaftRegion { at: TikvCtlTarget::Directory(target, _), .. } => target,
             Query::File(_) => return Err(unknown()),
             // The path that was given to tikv-ctl names its store.
             _ => return Ok(request),
@@ -215,19 +219,19 @@ fn remote(hosts: Hosts, line: Word<'_>) -> Result<Request, ParseError> {
 }
 
 /// The text of a command for the shell of these hosts.
-pub(crate) fn line(hosts: &Hosts, command: &str) -> String {
+pub(crate) fn line(hosts: &HostSelector, command: &str) -> String {
     match hosts {
-        Hosts::Unnamed => command.to_owned(),
-        Hosts::Ssh(host) => format!("ssh {host} {command}"),
-        Hosts::Exec(nodes) => {
-            let (filters, command) = (tiup::filters(nodes), shell::quoted(command));
+        HostSelector::Unnamed => command.to_owned(),
+        HostSelector::Ssh(host) => format!("ssh {host} {command}"),
+        HostSelector::Exec(nodes) => {
+            let (filters, command) = (tiup::node_flags(nodes), shell::quoted(command));
             format!("tiup cluster exec regionscope{filters} --command {command}")
         }
     }
 }
 
 /// The text of a shell command that changes something.
-pub(crate) fn action_line(hosts: &Hosts, action: &HostAction) -> String {
+pub(crate) fn action_line(hosts: &HostSelector, action: &HostAction) -> String {
     let command = match action {
         HostAction::Mount(names) if names.is_empty() => "sudo mount -a".to_owned(),
         HostAction::Mount(names) => format!("sudo mount {}", names.join(" ")),

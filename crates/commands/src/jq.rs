@@ -8,21 +8,21 @@ const FLAG: &str = "--jq";
 
 /// If the line has `--jq`, returns the line without it, and the filter. Spaces replace the flag, so
 /// that errors keep their columns.
-pub(crate) fn split(line: &str) -> Option<(String, String)> {
+pub(crate) fn split_off_filter(line: &str) -> Option<(String, String)> {
     let flag_start = line.find(" --jq").map(|flag_start| flag_start + 1)?;
     let after = &line[flag_start + FLAG.len()..];
     let value = after.strip_prefix('=').or_else(|| after.strip_prefix(' '))?;
     let start = line.len() - value.len();
-    let (filter, length) = shell::word(value);
+    let (filter, length) = shell::first_word(value);
     let end = start + length;
     let blank = " ".repeat(line[flag_start..end].chars().count());
     Some((format!("{}{blank}{}", &line[..flag_start], &line[end..]), filter))
 }
 
 /// Attaches a `--jq` filter to a query. Fails if pd-ctl has no such flag for the request.
-pub(crate) fn filtered(request: Request, filter: String) -> Result<Request, Problem> {
+pub(crate) fn with_filter(request: Request, filter: String) -> Result<Request, Problem> {
     match request {
-        Request::Query(query) if example(&query).is_some() => {
+        Request::Query(query) if example_filter(&query).is_some() => {
             Ok(Request::Query(Query::Jq { query: Box::new(query), filter }))
         }
         Request::Query(_) | Request::Command(_) | Request::Wait(_) => {
@@ -33,13 +33,13 @@ pub(crate) fn filtered(request: Request, filter: String) -> Result<Request, Prob
 
 /// Prints a filtered query: with `--jq` where pd-ctl has that flag, and otherwise with a pipe.
 pub(crate) fn line(query: &Query, filter: &str) -> String {
-    let separator = if example(query).is_some() { "--jq=" } else { "| jq " };
+    let separator = if example_filter(query).is_some() { "--jq=" } else { "| jq " };
     format!("{} {separator}{}", crate::queries::line(query), shell::quoted(filter))
 }
 
 /// Pipes the query's answer into `program`. Fails unless that is jq, and the answer is JSON and not
 /// filtered yet.
-pub(crate) fn piped(query: Query, program: &str) -> Result<Query, Problem> {
+pub(crate) fn pipe_into_jq(query: Query, program: &str) -> Result<Query, Problem> {
     let unfiltered = Problem::NotModelled(crate::queries::line(&query));
     if let Query::Jq { .. } = query {
         return Err(unfiltered);
@@ -48,9 +48,9 @@ pub(crate) fn piped(query: Query, program: &str) -> Result<Query, Problem> {
     let mut rest = program;
     let mut words = std::iter::from_fn(|| {
         rest = rest.trim_start();
-        let (word, length) = shell::word(rest);
+        let (word, length) = shell::first_word(rest);
         rest = &rest[length..];
-        (0 < length).then_some(word)
+        (length > 0).then_some(word)
     });
     let is_jq = words.next().is_some_and(|program| program == "jq");
     // The filter is jq's first argument that is not a flag.
@@ -59,7 +59,7 @@ pub(crate) fn piped(query: Query, program: &str) -> Result<Query, Problem> {
     let is_json =
         query.asks_pd() && query != Query::PdMetrics || matches!(query, Query::Members(_));
     if !is_jq || !is_json {
-        return Err(match example(&query) {
+        return Err(match example_filter(&query) {
             Some(filter) => Problem::NotModelled(line(&query, filter)),
             None => unfiltered,
         });
@@ -70,7 +70,7 @@ pub(crate) fn piped(query: Query, program: &str) -> Result<Query, Problem> {
 
 /// An example filter for the query. `None` if pd-ctl has no `--jq` for it: only queries of stores
 /// and Regions do.
-fn example(query: &Query) -> Option<&'static str> {
+fn example_filter(query: &Query) -> Option<&'static str> {
     if let Query::Stores(_) | Query::StoresShown(_) = query {
         return Some(".stores[].store.address");
     }

@@ -4,7 +4,7 @@ use serde_json::Value;
 use sim::limits::MAX_COUNT;
 
 use crate::error::{ParseError, Problem};
-use crate::flags::plain;
+use crate::flags::plain_name;
 use crate::words::{Word, number_up_to};
 
 /// Reads an argument as JSON.
@@ -15,15 +15,15 @@ pub(crate) fn parse(argument: Word<'_>) -> Result<Value, ParseError> {
 
 /// A part of a document. As in Go, one that is absent has its type's zero value.
 #[derive(Clone, Copy)]
-pub(crate) struct Field<'a> {
+pub(crate) struct DocumentField<'a> {
     pub(crate) value: &'a Value,
     /// The argument that holds the document, at which errors are reported.
-    pub(crate) at: Word<'a>,
+    pub(crate) argument: Word<'a>,
 }
 
-impl<'a> Field<'a> {
-    pub(crate) fn get(self, key: &str) -> Field<'a> {
-        Field { value: &self.value[key], ..self }
+impl<'a> DocumentField<'a> {
+    pub(crate) fn get(self, key: &str) -> DocumentField<'a> {
+        DocumentField { value: &self.value[key], ..self }
     }
 
     pub(crate) fn is_absent(self) -> bool {
@@ -35,12 +35,12 @@ impl<'a> Field<'a> {
     }
 
     pub(crate) fn expected(self, what: &'static str) -> ParseError {
-        Word { text: &self.value.to_string(), ..self.at }.expected(what)
+        Word { text: &self.value.to_string(), ..self.argument }.expected(what)
     }
 
     /// A [`plain`] name.
     pub(crate) fn name(self) -> Result<String, ParseError> {
-        match plain(Word { text: &self.text(), ..self.at }) {
+        match plain_name(Word { text: &self.text(), ..self.argument }) {
             Ok(name) if !self.is_absent() => Ok(name),
             Ok(_) | Err(_) => Err(self.expected("expect-plain-name")),
         }
@@ -54,7 +54,7 @@ impl<'a> Field<'a> {
         if self.is_absent() {
             return Ok(default);
         }
-        let shown = Word { text: &self.value.to_string(), ..self.at };
+        let shown = Word { text: &self.value.to_string(), ..self.argument };
         number_up_to(MAX_COUNT, shown, &self.text(), "expect-number")
     }
 
@@ -68,20 +68,23 @@ impl<'a> Field<'a> {
     /// Parses each item of an array with `read`. An absent field is an empty list.
     pub(crate) fn list<T>(
         self,
-        read: impl Fn(Field<'a>) -> Result<T, ParseError>,
+        read: impl Fn(DocumentField<'a>) -> Result<T, ParseError>,
     ) -> Result<Vec<T>, ParseError> {
         match self.value.as_array() {
-            Some(items) => items.iter().map(|value| read(Field { value, ..self })).collect(),
+            Some(items) => {
+                items.iter().map(|value| read(DocumentField { value, ..self })).collect()
+            }
             None if self.is_absent() => Ok(Vec::new()),
             None => Err(self.expected("expect-json-list")),
         }
     }
 
     /// The keys and values of an object. Keys must be plain names. An absent field has no entries.
-    pub(crate) fn entries(self) -> Result<Vec<(String, Field<'a>)>, ParseError> {
+    pub(crate) fn entries(self) -> Result<Vec<(String, DocumentField<'a>)>, ParseError> {
         let entry = |(key, value): (&String, &'a Value)| {
-            let key = Field { value: &key.as_str().into(), at: self.at }.name()?;
-            Ok((key, Field { value, ..self }))
+            let key =
+                DocumentField { value: &key.as_str().into(), argument: self.argument }.name()?;
+            Ok((key, DocumentField { value, ..self }))
         };
         match self.value.as_object() {
             Some(map) => map.iter().map(entry).collect(),

@@ -59,29 +59,31 @@ mod topology;
 pub mod words;
 mod yaml;
 
-use menu::Offer;
+use menu::MenuItemSpec;
 use words::{Word, Words};
 
-pub use complete::{Candidate, Completion, Names, complete};
+pub use complete::{Candidate, Completion, CompletionNames, complete};
 pub use config_queries::ConfigQuery;
 pub use error::{Expected, ParseError, Problem};
 pub use files::file_text;
-pub use help::{help, help_first, help_on};
+pub use help::{help, help_on, lesson_help};
 pub use host::HostQuery;
-pub use measure::{Bound, Measure};
-pub use pasted::{is_commented_command, pasted};
+pub use measure::{Bound, ClusterMeasure};
+pub use pasted::{is_commented_command, split_pasted};
 pub use pattern::Slot;
 pub use pd_members::MemberQuery;
 pub use pipes::LineFilter;
-pub use queries::Top;
-pub use request::{Condition, DEFAULT_LIMIT_MS, Outcome, Query, Request, Wait, sentence};
+pub use queries::TopRegionsBy;
+pub use request::{
+    Condition, ConsoleOutcome, DEFAULT_LIMIT_MS, Query, Request, Wait, describe_command,
+};
 pub use rule_json::{bundle_json, rule_json};
-pub use select::{Comparison, Select};
-pub use status::{ConditionStatus, has_rows, holds, measured, status};
-pub use syntax::{Syntax, Tool, is_real};
-pub use tikv_ctl::Place;
+pub use select::{Select, SqlComparison};
+pub use status::{ConditionStatus, has_rows, holds, measure_value, wait_status};
+pub use syntax::{CommandTool, Syntax, is_real};
+pub use tikv_ctl::TikvCtlTarget;
 pub use tiup::{cluster_name, with_cluster_name};
-pub use waits::condition;
+pub use waits::parse_condition;
 
 /// How each command is typed, in the order in which `help` lists them.
 const SYNTAX: &[&[Syntax]] = &[
@@ -112,7 +114,7 @@ const SYNTAX: &[&[Syntax]] = &[
 ];
 
 /// The items of all menus, in their order within a group.
-const OFFERS: &[&[Offer]] = &[
+const OFFERS: &[&[MenuItemSpec]] = &[
     stores::OFFERS,
     network::OFFERS,
     clients::OFFERS,
@@ -178,11 +180,11 @@ pub fn parse(line: &str) -> Result<Request, ParseError> {
 /// # Errors
 /// As [`parse`].
 pub fn parse_line(number: usize, line: &str) -> Result<Request, ParseError> {
-    Words::check(number, line)?;
-    let request = read(number, line)?;
+    Words::check_line(number, line)?;
+    let request = parse_request(number, line)?;
     // A document is printed with all its fields, and a saved run must be readable again.
     if line.contains('{') || line.contains("_servers") {
-        Words::check(number, &request.to_string())
+        Words::check_line(number, &request.to_string())
             .map_err(|error| ParseError { column: 1, ..error })?;
     }
     Ok(request)
@@ -190,15 +192,15 @@ pub fn parse_line(number: usize, line: &str) -> Result<Request, ParseError> {
 
 /// Decides whether the line is SQL, a pipeline, a request for help, a shell command or another row
 /// of the grammar, and parses it. `number` is the line number for errors.
-fn read(number: usize, line: &str) -> Result<Request, ParseError> {
-    let mut words = Words::of(number, line);
+fn parse_request(number: usize, line: &str) -> Result<Request, ParseError> {
+    let mut words = Words::new(number, line);
     if words.is_empty() {
         return Err(words.error_at_end(Problem::Empty));
     }
 
     if tables::is_sql(&words) {
         not_modelled::check(&words, 0)?;
-        return tables::read(&mut words);
+        return tables::parse_statement(&mut words);
     }
     // Articles print a flag's hyphen as a dash, which looks almost the same.
     if let Some(word) = words.rest().find(|word| word.text.starts_with(['–', '—'])) {
@@ -209,44 +211,48 @@ fn read(number: usize, line: &str) -> Result<Request, ParseError> {
     let error_at = |column, problem| ParseError { line: number, column, problem };
     if let Some((command, programs)) = shell::split_at(line, '|') {
         if let Some(joined) = piped_into_pd_ctl(command, programs) {
-            return read(number, &joined).map_err(|error| error_at(1, error.problem));
+            return parse_request(number, &joined).map_err(|error| error_at(1, error.problem));
         }
         let pipe_column = command.chars().count() + 1;
         let request = parse_line(number, command)?;
-        return pipes::piped(request, programs).map_err(|problem| error_at(pipe_column, problem));
+        return pipes::pipe_into(request, programs)
+            .map_err(|problem| error_at(pipe_column, problem));
     }
-    if let Some((command, filter)) = jq::split(line) {
+    if let Some((command, filter)) = jq::split_off_filter(line) {
         let request = parse_line(number, &command)?;
-        return jq::filtered(request, filter).map_err(|problem| error_at(1, problem));
+        return jq::with_filter(request, filter).map_err(|problem| error_at(1, problem));
     }
 
     words.unquote();
     words.strip_path();
     if let Some(topic) = help_topic(&words) {
-        return help::read(&Words::of(number, &topic)).map_err(|error| error_at(1, error.problem));
+        return help::parse_topic(&Words::new(number, &topic))
+            .map_err(|error| error_at(1, error.problem));
     }
 
-    let is_for_pd_ctl = skip_tool(&mut words)?;
+    let is_for_pd_ctl = skip_pd_ctl(&mut words)?;
     // What is left of `tiup ctl:VERSION tikv`.
     if words.skip("tikv") {
-        return tikv_ctl::read(&mut words);
+        return tikv_ctl::parse(&mut words);
     }
-    if !is_for_pd_ctl && let Some(request) = host::read(&mut words) {
+    if !is_for_pd_ctl && let Some(request) = host::parse_local(&mut words) {
         return request;
     }
 
-    let known = syntaxes_for(line).filter(|syntax| !is_for_pd_ctl || syntax.tool() == Tool::PdCtl);
+    let known =
+        syntaxes_for(line).filter(|syntax| !is_for_pd_ctl || syntax.tool() == CommandTool::PdCtl);
     let known: Vec<&Syntax> = known.collect();
-    let length = syntax::longest(&words, known.iter().copied()).map_or(0, |(length, _)| length);
+    let length =
+        syntax::longest_match(&words, known.iter().copied()).map_or(0, |(length, _)| length);
     not_modelled::check(&words, length)?;
-    syntax::read(&mut words, &known, is_for_pd_ctl)
+    syntax::parse_command(&mut words, &known, is_for_pd_ctl)
 }
 
 /// If the line asks a tool for help (`--help`, `pd-ctl help`, or `pd-ctl` alone), returns the words
 /// of the command that it asks about.
 fn help_topic(words: &Words<'_>) -> Option<String> {
     let mut rest = words.clone();
-    let is_for_pd_ctl = skip_tool(&mut rest).ok()?;
+    let is_for_pd_ctl = skip_pd_ctl(&mut rest).ok()?;
     let has_help_command = is_for_pd_ctl && (rest.is_empty() || rest.skip("help"));
     let mut topic: Vec<&str> = rest.rest().map(|word| word.text).collect();
 
@@ -266,14 +272,14 @@ fn help_topic(words: &Words<'_>) -> Option<String> {
 /// Rewrites `echo 'store 1' | pd-ctl` as `pd-ctl store 1`, because pd-ctl appends its input to its
 /// arguments. `None` for any other pipeline.
 fn piped_into_pd_ctl(command: &str, program: &str) -> Option<String> {
-    let mut echo = Words::of(1, command);
-    let mut tool = Words::of(1, program);
+    let mut echo = Words::new(1, command);
+    let mut tool = Words::new(1, program);
     tool.strip_path();
-    if !echo.skip("echo") || skip_tool(&mut tool) != Ok(true) {
+    if !echo.skip("echo") || skip_pd_ctl(&mut tool) != Ok(true) {
         return None;
     }
 
-    let input: Vec<String> = echo.arguments().into_iter().map(|word| word.text).collect();
+    let input: Vec<String> = echo.shell_arguments().into_iter().map(|word| word.text).collect();
     let pd_ctl = shell::split_at(program, '|').map_or(program, |(first, _)| first);
     let later_pipes = &program[pd_ctl.len()..];
     Some(format!("{pd_ctl} {} {later_pipes}", input.join(" ")))
@@ -281,7 +287,7 @@ fn piped_into_pd_ctl(command: &str, program: &str) -> Option<String> {
 
 /// Consumes `pd-ctl` or `tiup ctl:VERSION pd`, and the flags for connecting to PD. Returns whether
 /// the line is for pd-ctl. Of `tiup ctl:VERSION tikv`, leaves `tikv` to be read.
-fn skip_tool(words: &mut Words<'_>) -> Result<bool, ParseError> {
+fn skip_pd_ctl(words: &mut Words<'_>) -> Result<bool, ParseError> {
     let mut ahead = words.clone();
     let is_ctl = |word: Word<'_>| word.text == "ctl" || word.text.starts_with("ctl:");
     if ahead.skip("tiup") && ahead.next().is_some_and(is_ctl) {
@@ -289,7 +295,7 @@ fn skip_tool(words: &mut Words<'_>) -> Result<bool, ParseError> {
         if words.peek().is_some_and(|word| word.text == "tikv") {
             return Ok(false);
         }
-        words.demand("pd", "expect-tiup-pd")?;
+        words.expect_word("pd", "expect-tiup-pd")?;
     } else if !words.skip("pd-ctl") {
         return Ok(false);
     }

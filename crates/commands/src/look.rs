@@ -3,7 +3,7 @@
 
 /// The part of the cluster that a scene is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Subject {
+pub enum SceneSubject {
     /// The replicas of these tables, each as `db.name`; of all tables if none is named.
     Tables(Vec<String>),
     /// The state of each store in PD's records.
@@ -14,9 +14,9 @@ pub enum Subject {
     Lookups,
 }
 
-impl Default for Subject {
-    fn default() -> Subject {
-        Subject::Tables(Vec::new())
+impl Default for SceneSubject {
+    fn default() -> SceneSubject {
+        SceneSubject::Tables(Vec::new())
     }
 }
 
@@ -92,7 +92,7 @@ impl Layers {
 
 /// The quantity that a contrast shows as each side's large value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Measure {
+pub enum ContrastMeasure {
     /// Whether unsafe recovery runs, has finished or has failed.
     Recovery,
     /// The number of Regions that accept no writes.
@@ -123,42 +123,42 @@ pub enum Measure {
     Verdict,
 }
 
-impl Measure {
+impl ContrastMeasure {
     /// All measures. Of several in which two clusters differ, the first one is shown.
-    pub const ALL: [Measure; 14] = [
-        Measure::Recovery,
-        Measure::Unavailable,
-        Measure::Change,
-        Measure::Tiflash,
-        Measure::Stopped,
-        Measure::Dead,
-        Measure::Lost,
-        Measure::State,
-        Measure::Routes,
-        Measure::Blacklisted,
-        Measure::Lookups,
-        Measure::LogLines,
-        Measure::Voters,
-        Measure::Verdict,
+    pub const ALL: [ContrastMeasure; 14] = [
+        ContrastMeasure::Recovery,
+        ContrastMeasure::Unavailable,
+        ContrastMeasure::Change,
+        ContrastMeasure::Tiflash,
+        ContrastMeasure::Stopped,
+        ContrastMeasure::Dead,
+        ContrastMeasure::Lost,
+        ContrastMeasure::State,
+        ContrastMeasure::Routes,
+        ContrastMeasure::Blacklisted,
+        ContrastMeasure::Lookups,
+        ContrastMeasure::LogLines,
+        ContrastMeasure::Voters,
+        ContrastMeasure::Verdict,
     ];
 
     /// Its name after `by`.
     pub fn name(self) -> &'static str {
         match self {
-            Measure::Recovery => "recovery",
-            Measure::Unavailable => "unavailable",
-            Measure::Change => "change",
-            Measure::Tiflash => "tiflash",
-            Measure::Stopped => "stopped",
-            Measure::Dead => "dead",
-            Measure::Lost => "lost",
-            Measure::State => "state",
-            Measure::Routes => "routes",
-            Measure::Blacklisted => "blacklisted",
-            Measure::Lookups => "lookups",
-            Measure::LogLines => "log-lines",
-            Measure::Voters => "voters",
-            Measure::Verdict => "verdict",
+            ContrastMeasure::Recovery => "recovery",
+            ContrastMeasure::Unavailable => "unavailable",
+            ContrastMeasure::Change => "change",
+            ContrastMeasure::Tiflash => "tiflash",
+            ContrastMeasure::Stopped => "stopped",
+            ContrastMeasure::Dead => "dead",
+            ContrastMeasure::Lost => "lost",
+            ContrastMeasure::State => "state",
+            ContrastMeasure::Routes => "routes",
+            ContrastMeasure::Blacklisted => "blacklisted",
+            ContrastMeasure::Lookups => "lookups",
+            ContrastMeasure::LogLines => "log-lines",
+            ContrastMeasure::Voters => "voters",
+            ContrastMeasure::Verdict => "verdict",
         }
     }
 }

@@ -9,7 +9,7 @@ use crate::words::Words;
 
 /// A number that can be read from a cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Measure {
+pub enum ClusterMeasure {
     /// The Regions that a store leads.
     Leaders(StoreId),
     /// The Regions that have a member on a store, whatever PD counts.
@@ -62,13 +62,13 @@ impl Bound {
     }
 
     /// Parses `at least N`, `at most N` or `exactly N`.
-    pub(crate) fn read(words: &mut Words<'_>) -> Result<Bound, ParseError> {
+    pub(crate) fn parse(words: &mut Words<'_>) -> Result<Bound, ParseError> {
         let what = "expect-bound";
         if words.skip("exactly") {
             return words.count("expect-number").map(Bound::Exactly);
         }
-        words.demand("at", what)?;
-        let word = words.word(what)?;
+        words.expect_word("at", what)?;
+        let word = words.next_word(what)?;
         let bound = match word.text {
             "least" => Bound::AtLeast,
             "most" => Bound::AtMost,
@@ -78,24 +78,24 @@ impl Bound {
     }
 }
 
-impl fmt::Display for Measure {
+impl fmt::Display for ClusterMeasure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Measure::Leaders(store) => write!(f, "leaders on {store}"),
-            Measure::Regions(store) => write!(f, "regions on {store}"),
-            Measure::Progress(table) => write!(f, "progress {table}"),
-            Measure::TiflashReplicas(table) => write!(f, "tiflash replicas {table}"),
-            Measure::SlowLeaders => f.write_str("slow leaders"),
-            Measure::Disk(store) => write!(f, "disk of {store}"),
-            Measure::FailedWrites => f.write_str("failed writes"),
-            Measure::Errors(code) => write!(f, "errors {code}"),
-            Measure::PdMembers => f.write_str("pd members"),
-            Measure::LostWrites => f.write_str("lost writes"),
-            Measure::Replicas(table) => write!(f, "replicas {table}"),
-            Measure::Zones(table) => write!(f, "zones {table}"),
-            Measure::Starts(store) => write!(f, "starts of {store}"),
-            Measure::Operators => f.write_str("operators"),
-            Measure::EvictedStores => f.write_str("evicted stores"),
+            ClusterMeasure::Leaders(store) => write!(f, "leaders on {store}"),
+            ClusterMeasure::Regions(store) => write!(f, "regions on {store}"),
+            ClusterMeasure::Progress(table) => write!(f, "progress {table}"),
+            ClusterMeasure::TiflashReplicas(table) => write!(f, "tiflash replicas {table}"),
+            ClusterMeasure::SlowLeaders => f.write_str("slow leaders"),
+            ClusterMeasure::Disk(store) => write!(f, "disk of {store}"),
+            ClusterMeasure::FailedWrites => f.write_str("failed writes"),
+            ClusterMeasure::Errors(code) => write!(f, "errors {code}"),
+            ClusterMeasure::PdMembers => f.write_str("pd members"),
+            ClusterMeasure::LostWrites => f.write_str("lost writes"),
+            ClusterMeasure::Replicas(table) => write!(f, "replicas {table}"),
+            ClusterMeasure::Zones(table) => write!(f, "zones {table}"),
+            ClusterMeasure::Starts(store) => write!(f, "starts of {store}"),
+            ClusterMeasure::Operators => f.write_str("operators"),
+            ClusterMeasure::EvictedStores => f.write_str("evicted stores"),
         }
     }
 }

@@ -16,8 +16,8 @@ use crate::{Condition, DEFAULT_LIMIT_MS, OFFERS};
 
 /// A menu item, with its request filled in.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Action {
-    pub group: Group,
+pub struct MenuAction {
+    pub group: MenuGroup,
     pub label: String,
     pub request: Request,
     /// The argument that the user is asked to change before the request is carried out.
@@ -25,7 +25,7 @@ pub struct Action {
     /// Whether it destroys what cannot be restored.
     pub care: Care,
     /// Why the item is disabled now, if it is.
-    pub idle: Option<&'static str>,
+    pub disabled_reason: Option<&'static str>,
 }
 
 /// An argument of a menu item's command line, for which the item only has an example value.
@@ -51,7 +51,7 @@ pub enum Care {
 
 /// What an action is about. Menus keep the actions of a group together, in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Group {
+pub enum MenuGroup {
     /// Processes, disks and clocks.
     Process,
     /// Replicas of a Region or a table.
@@ -63,30 +63,30 @@ pub enum Group {
     /// Tables and the clients that use them.
     Table,
     /// Queries.
-    Look,
+    Inspect,
     /// Waits, which let simulated time pass.
     Wait,
 }
 
-impl Group {
+impl MenuGroup {
     /// The heading above its actions.
     pub fn title(self, lang: Lang) -> &'static str {
         match self {
-            Group::Process => lang.text("menu-process"),
-            Group::Replicas => lang.text("menu-replicas"),
-            Group::Ranges => lang.text("menu-ranges"),
-            Group::Network => lang.text("menu-network"),
-            Group::Pd => lang.text("menu-pd"),
-            Group::Table => lang.text("menu-table"),
-            Group::Look => lang.text("menu-look"),
-            Group::Wait => lang.text("menu-wait"),
+            MenuGroup::Process => lang.text("menu-process"),
+            MenuGroup::Replicas => lang.text("menu-replicas"),
+            MenuGroup::Ranges => lang.text("menu-ranges"),
+            MenuGroup::Network => lang.text("menu-network"),
+            MenuGroup::Pd => lang.text("menu-pd"),
+            MenuGroup::Table => lang.text("menu-table"),
+            MenuGroup::Inspect => lang.text("menu-look"),
+            MenuGroup::Wait => lang.text("menu-wait"),
         }
     }
 }
 
 /// The part of the cluster whose menu an item is in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Menu {
+pub enum MenuKind {
     Cluster,
     Pd,
     Store,
@@ -101,57 +101,57 @@ pub enum Menu {
 }
 
 /// The definition of a menu item: a row of a family's table.
-pub(crate) struct Offer {
-    menus: &'static [Menu],
-    group: Group,
+pub(crate) struct MenuItemSpec {
+    menus: &'static [MenuKind],
+    group: MenuGroup,
     /// The key of its label. `{ $store }` and `{ $neighbour }` may stand in the text.
     label: &'static str,
-    when: When,
+    when: DisabledReasonFn,
     /// The command; `None` where the cluster lacks what it needs.
-    make: fn(&MenuContext<'_>) -> Option<Request>,
+    make_request: fn(&MenuContext<'_>) -> Option<Request>,
     edit: Option<EditedArgument>,
     care: Care,
 }
 
 pub(crate) const fn offer(
-    menus: &'static [Menu],
-    group: Group,
+    menus: &'static [MenuKind],
+    group: MenuGroup,
     label: &'static str,
-    when: When,
+    when: DisabledReasonFn,
     make: fn(&MenuContext<'_>) -> Option<Request>,
-) -> Offer {
-    Offer { menus, group, label, when, make, edit: None, care: Care::Ordinary }
+) -> MenuItemSpec {
+    MenuItemSpec { menus, group, label, when, make_request: make, edit: None, care: Care::Ordinary }
 }
 
-impl Offer {
+impl MenuItemSpec {
     /// Lets the user edit the first argument that fills `slot` before the command is carried out.
-    pub(crate) const fn edit(self, slot: Slot) -> Offer {
-        Offer { edit: Some(EditedArgument::First(slot)), ..self }
+    pub(crate) const fn edit(self, slot: Slot) -> MenuItemSpec {
+        MenuItemSpec { edit: Some(EditedArgument::First(slot)), ..self }
     }
 
     /// Like [`Self::edit`], for the last argument that fills `slot`.
-    pub(crate) const fn edit_last(self, slot: Slot) -> Offer {
-        Offer { edit: Some(EditedArgument::Last(slot)), ..self }
+    pub(crate) const fn edit_last(self, slot: Slot) -> MenuItemSpec {
+        MenuItemSpec { edit: Some(EditedArgument::Last(slot)), ..self }
     }
 
     /// Like [`Self::edit`], for the argument that is a choice of keywords.
-    pub(crate) const fn edit_choice(self) -> Offer {
-        Offer { edit: Some(EditedArgument::Choice), ..self }
+    pub(crate) const fn edit_choice(self) -> MenuItemSpec {
+        MenuItemSpec { edit: Some(EditedArgument::Choice), ..self }
     }
 
     /// Like [`Self::edit`], for the value of `key` in the command's inline file.
-    pub(crate) const fn edit_after(self, key: &'static str) -> Offer {
-        Offer { edit: Some(EditedArgument::After(key)), ..self }
+    pub(crate) const fn edit_after(self, key: &'static str) -> MenuItemSpec {
+        MenuItemSpec { edit: Some(EditedArgument::After(key)), ..self }
     }
 
     /// The action destroys what cannot be restored.
-    pub(crate) const fn dangerous(self) -> Offer {
-        Offer { care: Care::Dangerous, ..self }
+    pub(crate) const fn dangerous(self) -> MenuItemSpec {
+        MenuItemSpec { care: Care::Dangerous, ..self }
     }
 
     /// The menu item for `ctx`. `None` if the cluster lacks something that the request needs.
-    fn action(&self, ctx: &MenuContext<'_>, lang: Lang) -> Option<Action> {
-        let request = (self.make)(ctx)?;
+    fn to_action(&self, ctx: &MenuContext<'_>, lang: Lang) -> Option<MenuAction> {
+        let request = (self.make_request)(ctx)?;
         let store = ctx.store.map_or(StoreId(0), |store| store.id);
         let neighbour = ctx.neighbour.unwrap_or(RegionId(0));
         let mut label = lang.format(self.label, &[("store", &store), ("neighbour", &neighbour)]);
@@ -159,18 +159,18 @@ impl Offer {
             label.push('…');
         }
         let idle = (self.when)(ctx).map(|key| lang.text(key));
-        let Offer { group, edit, care, .. } = *self;
-        Some(Action { group, label, request, edit, care, idle })
+        let MenuItemSpec { group, edit, care, .. } = *self;
+        Some(MenuAction { group, label, request, edit, care, disabled_reason: idle })
     }
 }
 
-pub fn actions(menu: Menu, ctx: &MenuContext<'_>, lang: Lang) -> Vec<Action> {
+pub fn actions(menu: MenuKind, ctx: &MenuContext<'_>, lang: Lang) -> Vec<MenuAction> {
     let offers = OFFERS.iter().flat_map(|family| family.iter());
     let of_menu = offers.filter(|offer| offer.menus.contains(&menu));
-    of_menu.filter_map(|offer| offer.action(ctx, lang)).collect()
+    of_menu.filter_map(|offer| offer.to_action(ctx, lang)).collect()
 }
 
-impl Action {
+impl MenuAction {
     /// The byte range in `line`, the printed request, that the console selects for the user to
     /// overwrite. `None` if the action has no argument to edit.
     pub fn edited_part(&self, line: &str) -> Option<Range<usize>> {
@@ -207,7 +207,7 @@ impl Action {
 
 /// The state of the cluster that menus depend on.
 #[derive(Clone, Debug, Default)]
-pub struct Facts<'a> {
+pub struct ClusterFacts<'a> {
     /// Its stores, those that PD has forgotten included.
     pub stores: Vec<StoreFacts<'a>>,
     /// The names of its tables, `db.name`.
@@ -247,22 +247,22 @@ pub struct TableFacts<'a> {
 /// The part of the cluster that a menu is for.
 #[derive(Clone, Copy, Debug)]
 pub struct MenuContext<'a> {
-    pub cluster: &'a Facts<'a>,
+    pub cluster: &'a ClusterFacts<'a>,
     pub store: Option<&'a StoreFacts<'a>>,
     pub region: Option<&'a RegionFacts>,
     pub neighbour: Option<RegionId>,
     pub table: Option<TableFacts<'a>>,
 }
 
-impl Facts<'_> {
+impl ClusterFacts<'_> {
     /// An id that no store has.
-    pub fn new_store(&self) -> StoreId {
+    pub fn unused_store_id(&self) -> StoreId {
         let highest = self.stores.iter().map(|store| store.id.0).max().unwrap_or_default();
         StoreId(highest + 1)
     }
 
     /// An address that no store has.
-    pub fn new_address(&self, engine: Engine) -> String {
+    pub fn unused_address(&self, engine: Engine) -> String {
         let port = match engine {
             Engine::TiKv => 20160,
             Engine::TiFlash => 3930,
@@ -273,7 +273,7 @@ impl Facts<'_> {
     }
 
     /// A name that no table has, in the database `test`, which always exists.
-    pub fn new_table(&self) -> String {
+    pub fn unused_table_name(&self) -> String {
         let mut names = (1..).map(|number| format!("test.t{number}"));
         let is_free = |name: &String| !self.tables.contains(&name.as_str());
         names.find(is_free).expect("there are fewer tables than numbers")
@@ -282,19 +282,19 @@ impl Facts<'_> {
     /// The stores that an unsafe recovery must name: all stopped ones that PD has a record of.
     /// `None` if there are none, or if PD does not hear a running store, whose report it would wait
     /// for.
-    pub(crate) fn failed(&self) -> Option<Vec<StoreId>> {
+    pub(crate) fn failed_stores(&self) -> Option<Vec<StoreId>> {
         let silent = [Some(StoreStatus::Disconnected), Some(StoreStatus::Down)];
         if self.stores.iter().any(|store| store.is_running && silent.contains(&store.status)) {
             return None;
         }
         let failed = self.stores.iter().filter(|store| !store.is_running && store.status.is_some());
-        some(failed.map(|store| store.id))
+        non_empty(failed.map(|store| store.id))
     }
 
     /// The stores whose process does not run, if there are any.
-    pub(crate) fn stopped(&self) -> Option<Vec<StoreId>> {
+    pub(crate) fn stopped_stores(&self) -> Option<Vec<StoreId>> {
         let stopped = self.stores.iter().filter(|store| !store.is_running);
-        some(stopped.map(|store| store.id))
+        non_empty(stopped.map(|store| store.id))
     }
 }
 
@@ -318,19 +318,19 @@ impl MenuContext<'_> {
     }
 
     /// The other stores, if there are any.
-    pub(crate) fn others(&self) -> Option<Vec<Node>> {
+    pub(crate) fn other_stores(&self) -> Option<Vec<Node>> {
         let others = self.cluster.stores.iter().filter(|store| Some(store.id) != self.store());
-        some(others.map(|store| Node::Store(store.id)))
+        non_empty(others.map(|store| Node::Store(store.id)))
     }
 
-    pub(crate) fn other(&self) -> Option<StoreId> {
+    pub(crate) fn other_store(&self) -> Option<StoreId> {
         self.cluster.stores.iter().map(|store| store.id).find(|id| Some(*id) != self.store())
     }
 
     /// The stores of the region's other members, if there are any.
     pub(crate) fn other_members(&self) -> Option<Vec<Node>> {
         let others = self.region?.peers.iter().filter(|peer| Some(peer.store) != self.store());
-        some(others.map(|peer| Node::Store(peer.store)))
+        non_empty(others.map(|peer| Node::Store(peer.store)))
     }
 
     /// A running store of the same kind that the region has no peer on.
@@ -345,18 +345,18 @@ impl MenuContext<'_> {
     }
 }
 
-fn some<T>(items: impl Iterator<Item = T>) -> Option<Vec<T>> {
+fn non_empty<T>(items: impl Iterator<Item = T>) -> Option<Vec<T>> {
     let items: Vec<T> = items.collect();
     (!items.is_empty()).then_some(items)
 }
 
 /// Wraps a command as a menu item's request.
-pub(crate) fn ask(command: impl Into<Command>) -> Option<Request> {
+pub(crate) fn run(command: impl Into<Command>) -> Option<Request> {
     Some(Request::Command(command.into()))
 }
 
 /// Wraps a query as a menu item's request.
-pub(crate) fn look(query: Query) -> Option<Request> {
+pub(crate) fn show(query: Query) -> Option<Request> {
     Some(Request::Query(query))
 }
 
@@ -366,7 +366,7 @@ pub(crate) fn until(condition: Condition) -> Option<Request> {
 }
 
 /// Returns the text key of the reason why a menu item is disabled, or `None` if it is enabled.
-pub(crate) type When = fn(&MenuContext<'_>) -> Option<&'static str>;
+pub(crate) type DisabledReasonFn = fn(&MenuContext<'_>) -> Option<&'static str>;
 
 /// The conditions under which menu items are enabled. Each returns `None` if it holds, or else the
 /// text key of the reason why the item is disabled.
@@ -392,7 +392,7 @@ pub(crate) mod when {
     }
 
     pub(crate) fn some_stopped(ctx: &MenuContext<'_>) -> Reason {
-        unless(ctx.cluster.stopped().is_some(), "idle-all-running")
+        unless(ctx.cluster.stopped_stores().is_some(), "idle-all-running")
     }
 
     pub(crate) fn known(ctx: &MenuContext<'_>) -> Reason {
@@ -459,7 +459,7 @@ pub(crate) mod when {
 
     pub(crate) fn one_of_many(ctx: &MenuContext<'_>) -> Reason {
         let members = ctx.region.map_or(0, |region| region.peers.len());
-        member(ctx).or_else(|| unless(1 < members, "idle-only-peer"))
+        member(ctx).or_else(|| unless(members > 1, "idle-only-peer"))
     }
 
     /// The region has no peer on the store, and the store can take one.
@@ -480,7 +480,7 @@ pub(crate) mod when {
     }
 
     pub(crate) fn replica(ctx: &MenuContext<'_>) -> Reason {
-        unless(ctx.table.is_some_and(|table| 0 < table.replicas), "idle-no-replica")
+        unless(ctx.table.is_some_and(|table| table.replicas > 0), "idle-no-replica")
     }
 
     /// The cluster has enough TiFlash stores for `COUNT` replicas. The item stays enabled if the
@@ -491,6 +491,6 @@ pub(crate) mod when {
             store.engine == Engine::TiFlash && !is_gone
         };
         let tiflash = ctx.cluster.stores.iter().filter(is_there).count();
-        unless(COUNT <= tiflash, "idle-few-tiflash")
+        unless(tiflash >= COUNT, "idle-few-tiflash")
     }
 }

@@ -5,7 +5,10 @@ use sim::fault::{Links, MessageFault, MessageFaults, MessageKind, Node};
 use text::{Lang, text};
 
 use crate::error::{ParseError, Problem};
-use crate::menu::{Group::Look, Group::Network, Menu, MenuContext, Offer, ask, look, offer, when};
+use crate::menu::{
+    MenuContext, MenuGroup::Inspect, MenuGroup::Network, MenuItemSpec, MenuKind, offer, run, show,
+    when,
+};
 use crate::pattern::Slot;
 use crate::request::{Query, Request, command};
 use crate::syntax::{Syntax, other};
@@ -16,66 +19,66 @@ const MESSAGES: &str = "[RATE%] [MSG] [region REGION] STORE,… [<->] STORE,…"
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     other("cut", "STORE,… [->] STORE,…|pd", "command-cut", |words| {
-        let links = links(BOTH_WAYS, words)?;
-        words.finish()?;
+        let links = parse_links(BOTH_WAYS, words)?;
+        words.expect_end()?;
         command(Command::Cut(links))
     }),
     other("delay", "STORE,… [<->] STORE,… SPAN", "command-delay", |words| {
-        let links = links(ONE_WAY, words)?;
+        let links = parse_links(ONE_WAY, words)?;
         let by_ms = words.span()?;
-        words.finish()?;
+        words.expect_end()?;
         command(Command::Delay { links, by_ms })
     }),
-    other("drop", MESSAGES, "command-drop", |words| messages(MessageFault::Drop, words)),
+    other("drop", MESSAGES, "command-drop", |words| parse_message_faults(MessageFault::Drop, words)),
     other("duplicate", MESSAGES, "command-duplicate",
-        |words| messages(MessageFault::Duplicate, words)),
-    other("reorder", MESSAGES, "command-reorder", |words| messages(MessageFault::Reorder, words)),
+        |words| parse_message_faults(MessageFault::Duplicate, words)),
+    other("reorder", MESSAGES, "command-reorder", |words| parse_message_faults(MessageFault::Reorder, words)),
     other("heal", "[STORE,… [->] STORE,…]", "command-heal", |words| {
-        let links = if words.is_empty() { None } else { Some(links(BOTH_WAYS, words)?) };
-        words.finish()?;
+        let links = if words.is_empty() { None } else { Some(parse_links(BOTH_WAYS, words)?) };
+        words.expect_end()?;
         command(Command::Heal(links))
     }),
     other("faults", "", "command-faults", |words| {
-        words.finish()?;
+        words.expect_end()?;
         Ok(Request::Query(Query::Faults))
     }),
 ];
 
 #[rustfmt::skip]
-pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Store], Network, "menu-cut-stores", when::always,
-        |ctx| ask(Command::Cut(links_to(ctx, ctx.others()?)?))),
-    offer(&[Menu::Store], Network, "menu-cut-pd", when::always,
-        |ctx| ask(Command::Cut(links_to(ctx, vec![Node::Pd])?))),
-    offer(&[Menu::Store], Network, "menu-cut-all", when::always,
-        |ctx| ask(Command::Cut(links_to_all(ctx)?))),
-    offer(&[Menu::Store], Network, "menu-cut-sent", when::always,
-        |ctx| ask(Command::Cut(Links { both_ways: false, ..links_to(ctx, ctx.others()?)? }))),
-    offer(&[Menu::Store], Network, "menu-cut-received", when::always, |ctx| {
-        let Links { from, to, .. } = links_to(ctx, ctx.others()?)?;
-        ask(Command::Cut(Links { from: to, to: from, both_ways: false }))
+pub(crate) const OFFERS: &[MenuItemSpec] = &[
+    offer(&[MenuKind::Store], Network, "menu-cut-stores", when::always,
+        |ctx| run(Command::Cut(links_to(ctx, ctx.other_stores()?)?))),
+    offer(&[MenuKind::Store], Network, "menu-cut-pd", when::always,
+        |ctx| run(Command::Cut(links_to(ctx, vec![Node::Pd])?))),
+    offer(&[MenuKind::Store], Network, "menu-cut-all", when::always,
+        |ctx| run(Command::Cut(links_to_all(ctx)?))),
+    offer(&[MenuKind::Store], Network, "menu-cut-sent", when::always,
+        |ctx| run(Command::Cut(Links { both_ways: false, ..links_to(ctx, ctx.other_stores()?)? }))),
+    offer(&[MenuKind::Store], Network, "menu-cut-received", when::always, |ctx| {
+        let Links { from, to, .. } = links_to(ctx, ctx.other_stores()?)?;
+        run(Command::Cut(Links { from: to, to: from, both_ways: false }))
     }),
-    offer(&[Menu::Store], Network, "menu-cut-some", when::always,
-        |ctx| ask(Command::Cut(links_to(ctx, vec![ctx.other()?.into()])?))).edit_last(Slot::Store),
-    offer(&[Menu::Store], Network, "menu-delay", when::always,
-        |ctx| ask(Command::Delay { links: links_to(ctx, ctx.others()?)?, by_ms: 200 }))
+    offer(&[MenuKind::Store], Network, "menu-cut-some", when::always,
+        |ctx| run(Command::Cut(links_to(ctx, vec![ctx.other_store()?.into()])?))).edit_last(Slot::Store),
+    offer(&[MenuKind::Store], Network, "menu-delay", when::always,
+        |ctx| run(Command::Delay { links: links_to(ctx, ctx.other_stores()?)?, by_ms: 200 }))
         .edit(Slot::Span),
-    offer(&[Menu::Store], Network, "menu-drop", when::always,
-        |ctx| lossy(ctx, MessageFault::Drop)).edit(Slot::Percent),
-    offer(&[Menu::Store], Network, "menu-duplicate", when::always,
-        |ctx| lossy(ctx, MessageFault::Duplicate)).edit(Slot::Percent),
-    offer(&[Menu::Store], Network, "menu-reorder", when::always,
-        |ctx| lossy(ctx, MessageFault::Reorder)).edit(Slot::Percent),
-    offer(&[Menu::Store], Network, "menu-heal-store", when::always,
-        |ctx| ask(Command::Heal(Some(links_to_all(ctx)?)))),
-    offer(&[Menu::Peer], Network, "menu-drop-peer", when::member,
-        |ctx| drop_of_peer(ctx, None, 100)).edit(Slot::Percent),
-    offer(&[Menu::Peer], Network, "menu-drop-peer-off", when::member,
-        |ctx| drop_of_peer(ctx, None, 0)),
-    offer(&[Menu::Peer], Network, "menu-drop-peer-kind", when::member,
-        |ctx| drop_of_peer(ctx, Some(MessageKind::MsgAppend), 100)).edit(Slot::Percent),
-    offer(&[Menu::Cluster], Network, "menu-heal-all", when::always, |_| ask(Command::Heal(None))),
-    offer(&[Menu::Cluster], Look, "command-faults", when::always, |_| look(Query::Faults)),
+    offer(&[MenuKind::Store], Network, "menu-drop", when::always,
+        |ctx| faulty_links_request(ctx, MessageFault::Drop)).edit(Slot::Percent),
+    offer(&[MenuKind::Store], Network, "menu-duplicate", when::always,
+        |ctx| faulty_links_request(ctx, MessageFault::Duplicate)).edit(Slot::Percent),
+    offer(&[MenuKind::Store], Network, "menu-reorder", when::always,
+        |ctx| faulty_links_request(ctx, MessageFault::Reorder)).edit(Slot::Percent),
+    offer(&[MenuKind::Store], Network, "menu-heal-store", when::always,
+        |ctx| run(Command::Heal(Some(links_to_all(ctx)?)))),
+    offer(&[MenuKind::Peer], Network, "menu-drop-peer", when::member,
+        |ctx| drop_peer_messages(ctx, None, 100)).edit(Slot::Percent),
+    offer(&[MenuKind::Peer], Network, "menu-drop-peer-off", when::member,
+        |ctx| drop_peer_messages(ctx, None, 0)),
+    offer(&[MenuKind::Peer], Network, "menu-drop-peer-kind", when::member,
+        |ctx| drop_peer_messages(ctx, Some(MessageKind::MsgAppend), 100)).edit(Slot::Percent),
+    offer(&[MenuKind::Cluster], Network, "menu-heal-all", when::always, |_| run(Command::Heal(None))),
+    offer(&[MenuKind::Cluster], Inspect, "command-faults", when::always, |_| show(Query::Faults)),
 ];
 
 /// What a command means where its groups stand without an arrow.
@@ -88,28 +91,32 @@ fn links_to(ctx: &MenuContext<'_>, to: Vec<Node>) -> Option<Links> {
 }
 
 fn links_to_all(ctx: &MenuContext<'_>) -> Option<Links> {
-    let mut others = ctx.others()?;
+    let mut others = ctx.other_stores()?;
     others.push(Node::Pd);
     links_to(ctx, others)
 }
 
 /// A request that applies the fault to 10% of the messages between the menu's store and all others.
-fn lossy(ctx: &MenuContext<'_>, message_fault: MessageFault) -> Option<Request> {
+fn faulty_links_request(ctx: &MenuContext<'_>, message_fault: MessageFault) -> Option<Request> {
     let message_faults = MessageFaults { message_fault, kind: None, region: None };
-    let links = links_to(ctx, ctx.others()?)?;
-    ask(Command::SetMessageFaults { links, message_faults, percent: 10 })
+    let links = links_to(ctx, ctx.other_stores()?)?;
+    run(Command::SetMessageFaults { links, message_faults, percent: 10 })
 }
 
-fn drop_of_peer(ctx: &MenuContext<'_>, kind: Option<MessageKind>, percent: u64) -> Option<Request> {
+fn drop_peer_messages(
+    ctx: &MenuContext<'_>,
+    kind: Option<MessageKind>,
+    percent: u64,
+) -> Option<Request> {
     let region = Some(ctx.region()?);
     let message_faults = MessageFaults { message_fault: MessageFault::Drop, kind, region };
     let links = links_to(ctx, ctx.other_members()?)?;
-    ask(Command::SetMessageFaults { links, message_faults, percent })
+    run(Command::SetMessageFaults { links, message_faults, percent })
 }
 
 /// Parses two groups of nodes: `1,2 -> 5,6` or `1,2 <-> 5,6`. `both_ways` applies if there is no
 /// arrow.
-fn links(both_ways: bool, words: &mut Words<'_>) -> Result<Links, ParseError> {
+fn parse_links(both_ways: bool, words: &mut Words<'_>) -> Result<Links, ParseError> {
     let from = words.nodes()?;
     let both_ways = !words.skip("->") && (words.skip("<->") || both_ways);
     let to = words.nodes()?;
@@ -117,7 +124,10 @@ fn links(both_ways: bool, words: &mut Words<'_>) -> Result<Links, ParseError> {
 }
 
 /// Parses `10% MsgAppend region 7 1,2 5,6`. Everything but the two groups of nodes is optional.
-fn messages(message_fault: MessageFault, words: &mut Words<'_>) -> Result<Request, ParseError> {
+fn parse_message_faults(
+    message_fault: MessageFault,
+    words: &mut Words<'_>,
+) -> Result<Request, ParseError> {
     let what = "expect-messages";
     let percent = match words.peek() {
         Some(word) if word.text.ends_with('%') => {
@@ -139,31 +149,31 @@ fn messages(message_fault: MessageFault, words: &mut Words<'_>) -> Result<Reques
     if words.is_empty() {
         return Err(words.expected(what));
     }
-    let links = links(ONE_WAY, words)?;
-    words.finish()?;
+    let links = parse_links(ONE_WAY, words)?;
+    words.expect_end()?;
     let message_faults = MessageFaults { message_fault, kind, region };
     command(Command::SetMessageFaults { links, message_faults, percent })
 }
 
 pub(crate) fn cut(links: &Links) -> String {
-    format!("cut {}", groups(links, BOTH_WAYS))
+    format!("cut {}", links_text(links, BOTH_WAYS))
 }
 
 pub(crate) fn delay(links: &Links, by_ms: u64) -> String {
-    format!("delay {} {}", groups(links, ONE_WAY), Span(by_ms))
+    format!("delay {} {}", links_text(links, ONE_WAY), Span(by_ms))
 }
 
 pub(crate) fn message_faults(links: &Links, faults: MessageFaults, percent: u64) -> String {
-    format!("{} {}", faults.text(percent), groups(links, ONE_WAY))
+    format!("{} {}", faults.command_text(percent), links_text(links, ONE_WAY))
 }
 
 pub(crate) fn heal(links: Option<&Links>) -> String {
-    links.map_or("heal".to_owned(), |links| format!("heal {}", groups(links, BOTH_WAYS)))
+    links.map_or("heal".to_owned(), |links| format!("heal {}", links_text(links, BOTH_WAYS)))
 }
 
 /// Prints the two groups of nodes. The arrow is omitted if `without_arrow`, the command's default
 /// for `both_ways`, applies.
-fn groups(links: &Links, without_arrow: bool) -> String {
+fn links_text(links: &Links, without_arrow: bool) -> String {
     if links.both_ways == without_arrow {
         return format!("{} {}", List::<Node>(&links.from), List::<Node>(&links.to));
     }
@@ -171,7 +181,7 @@ fn groups(links: &Links, without_arrow: bool) -> String {
 }
 
 /// How long messages are delayed from now on, in a sentence.
-pub(crate) fn delayed(links: &Links, by_ms: u64, lang: Lang) -> String {
+pub(crate) fn describe_delay(links: &Links, by_ms: u64, lang: Lang) -> String {
     match by_ms {
         0 => text!(lang, "links-not-delayed", links),
         _ => text!(lang, "links-delayed", links, span = Span(by_ms)),
@@ -179,7 +189,12 @@ pub(crate) fn delayed(links: &Links, by_ms: u64, lang: Lang) -> String {
 }
 
 /// Which messages are faulty from now on, in a sentence.
-pub(crate) fn faulty(links: &Links, faults: MessageFaults, percent: u64, lang: Lang) -> String {
+pub(crate) fn describe_message_faults(
+    links: &Links,
+    faults: MessageFaults,
+    percent: u64,
+    lang: Lang,
+) -> String {
     let kind = faults.kind.map_or(String::new(), |kind| format!("{}, ", kind.name()));
     let region = faults.region.map_or(String::new(), |region| format!("region {region}, "));
     let of = format!("{kind}{region}{links}");

@@ -7,9 +7,9 @@ use sim::region::Key;
 use sim::{AddOperator, PdCommand, RegionId, StoreId};
 
 use crate::error::{ParseError, Problem};
-use crate::menu::{Group, Menu, Offer, ask, offer, when};
+use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, when};
 use crate::pattern::Slot;
-use crate::pd::{argument, go_number, numbers, usage};
+use crate::pd::{go_number, next_argument, numbers, usage_error};
 use crate::request::{Request, command};
 use crate::syntax::{Syntax, pd_ctl};
 use crate::words::{Word, Words, hex};
@@ -74,15 +74,15 @@ const SPLIT_REGION: &str =
 pub(crate) const SYNTAX: &[Syntax] = &[
     pd_ctl("operator add transfer-region", "REGION STORE…", "command-transfer-region", |words| {
         let usage = "operator add transfer-region <region_id> <to_store_id>... [flags]";
-        let region = RegionId(go_number(argument(words, usage)?)?);
-        let mut stores = vec![StoreId(go_number(argument(words, usage)?)?)];
+        let region = RegionId(go_number(next_argument(words, usage)?)?);
+        let mut stores = vec![StoreId(go_number(next_argument(words, usage)?)?)];
         while let Some(word) = words.next() {
             stores.push(StoreId(go_number(word)?));
         }
         command(PdCommand::TransferRegion { region, stores })
     }),
     pd_ctl("operator add split-region", "REGION [--policy=scan|approximate|usekey] [--keys=HEX,…]",
-        "command-split-region", split_region).replies(CREATED),
+        "command-split-region", parse_split_region).replies(CREATED),
     pd_ctl("operator remove", "REGION", "command-remove-operator", |words| {
         let [region] = numbers(words, "operator remove <region_id> [flags]")?;
         command(PdCommand::RemoveOperator(RegionId(region)))
@@ -90,27 +90,27 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 ];
 
 #[rustfmt::skip]
-pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Replica], Group::Replicas, "menu-transfer-leader", when::follower,
-        |ctx| ask(AddOperator::TransferLeader { region: ctx.region()?, store: ctx.store()? })),
-    offer(&[Menu::Replica], Group::Replicas, "menu-remove-peer", when::one_of_many,
-        |ctx| ask(AddOperator::RemovePeer { region: ctx.region()?, store: ctx.store()? })),
-    offer(&[Menu::Replica], Group::Replicas, "menu-transfer-peer", when::member, |ctx| {
+pub(crate) const OFFERS: &[MenuItemSpec] = &[
+    offer(&[MenuKind::Replica], MenuGroup::Replicas, "menu-transfer-leader", when::follower,
+        |ctx| run(AddOperator::TransferLeader { region: ctx.region()?, store: ctx.store()? })),
+    offer(&[MenuKind::Replica], MenuGroup::Replicas, "menu-remove-peer", when::one_of_many,
+        |ctx| run(AddOperator::RemovePeer { region: ctx.region()?, store: ctx.store()? })),
+    offer(&[MenuKind::Replica], MenuGroup::Replicas, "menu-transfer-peer", when::member, |ctx| {
         let (region, from, to) = (ctx.region()?, ctx.store()?, ctx.free_store()?);
-        ask(AddOperator::TransferPeer { region, from, to })
+        run(AddOperator::TransferPeer { region, from, to })
     }).edit(Slot::ToStore),
-    offer(&[Menu::Replica], Group::Replicas, "menu-add-peer", when::no_member,
-        |ctx| ask(AddOperator::AddPeer { region: ctx.region()?, store: ctx.store()? })),
-    offer(&[Menu::Replica], Group::Replicas, "menu-add-learner", when::no_member,
-        |ctx| ask(AddOperator::AddLearner { region: ctx.region()?, store: ctx.store()? })),
-    offer(&[Menu::Region], Group::Ranges, "menu-split-region", when::led, |ctx| {
+    offer(&[MenuKind::Replica], MenuGroup::Replicas, "menu-add-peer", when::no_member,
+        |ctx| run(AddOperator::AddPeer { region: ctx.region()?, store: ctx.store()? })),
+    offer(&[MenuKind::Replica], MenuGroup::Replicas, "menu-add-learner", when::no_member,
+        |ctx| run(AddOperator::AddLearner { region: ctx.region()?, store: ctx.store()? })),
+    offer(&[MenuKind::Region], MenuGroup::Ranges, "menu-split-region", when::led, |ctx| {
         let (region, policy) = (ctx.region()?, SplitPolicy::Scan);
-        ask(PdCommand::SplitRegion { region, policy, keys: Vec::new() })
+        run(PdCommand::SplitRegion { region, policy, keys: Vec::new() })
     }),
-    offer(&[Menu::Neighbour], Group::Ranges, "menu-merge-region", when::led,
-        |ctx| ask(AddOperator::MergeRegion { source: ctx.region()?, target: ctx.neighbour? })),
-    offer(&[Menu::Region], Group::Pd, "command-remove-operator", when::operator,
-        |ctx| ask(PdCommand::RemoveOperator(ctx.region()?))),
+    offer(&[MenuKind::Neighbour], MenuGroup::Ranges, "menu-merge-region", when::led,
+        |ctx| run(AddOperator::MergeRegion { source: ctx.region()?, target: ctx.neighbour? })),
+    offer(&[MenuKind::Region], MenuGroup::Pd, "command-remove-operator", when::operator,
+        |ctx| run(PdCommand::RemoveOperator(ctx.region()?))),
 ];
 
 /// The text of `operator add split-region`.
@@ -125,8 +125,8 @@ pub(crate) fn split_line(region: RegionId, policy: SplitPolicy, keys: &[Key]) ->
 }
 
 /// Parses the arguments of `operator add split-region`.
-fn split_region(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let region = RegionId(go_number(argument(words, SPLIT_REGION)?)?);
+fn parse_split_region(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let region = RegionId(go_number(next_argument(words, SPLIT_REGION)?)?);
     let mut policy = SplitPolicy::Scan;
     let mut keys = Vec::new();
     while let Some(word) = words.next() {
@@ -136,7 +136,7 @@ fn split_region(words: &mut Words<'_>) -> Result<Request, ParseError> {
         };
         let value = |words: &mut Words<'_>| match value.map(|value| value.text.to_owned()) {
             Some(value) => Ok(value),
-            None => words.word("expect-flag-value").map(|word| word.text.to_owned()),
+            None => words.next_word("expect-flag-value").map(|word| word.text.to_owned()),
         };
         match flag {
             "--policy" => {
@@ -155,7 +155,7 @@ fn split_region(words: &mut Words<'_>) -> Result<Request, ParseError> {
             _ if flag.starts_with('-') => {
                 return Err(word.error(Problem::UnknownFlag(flag.to_owned())));
             }
-            _ => return Err(usage(word, SPLIT_REGION)),
+            _ => return Err(usage_error(word, SPLIT_REGION)),
         }
     }
 

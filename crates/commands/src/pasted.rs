@@ -8,8 +8,8 @@ use crate::{shell, tables};
 
 /// The commands of these lines, each as soon as its last line is there. A statement of SQL goes on
 /// until its `;` or `\G`, and any command after a `\` at the end of a line. Comments are left out.
-pub fn pasted(lines: impl IntoIterator<Item: AsRef<str>>) -> impl Iterator<Item = String> {
-    whole(lines).flat_map(statements)
+pub fn split_pasted(lines: impl IntoIterator<Item: AsRef<str>>) -> impl Iterator<Item = String> {
+    join_continued_lines(lines).flat_map(split_statements)
 }
 
 /// Whether a text is one command behind a `#`, which may have been copied as the prompt of root.
@@ -19,8 +19,8 @@ pub fn is_commented_command(text: &str) -> bool {
 }
 
 /// Splits SQL into its statements. Any other command is returned whole.
-fn statements(text: String) -> Vec<String> {
-    if !tables::is_sql(&Words::of(1, &text)) {
+fn split_statements(text: String) -> Vec<String> {
+    if !tables::is_sql(&Words::new(1, &text)) {
         return vec![text];
     }
     let mut statements = Vec::new();
@@ -50,13 +50,18 @@ fn end_of_statement(text: &str) -> Option<(&str, &str)> {
 }
 
 /// Joins the lines that belong to one command. A here-document becomes an equivalent `echo`.
-fn whole(lines: impl IntoIterator<Item: AsRef<str>>) -> impl Iterator<Item = String> {
+fn join_continued_lines(
+    lines: impl IntoIterator<Item: AsRef<str>>,
+) -> impl Iterator<Item = String> {
     let mut lines = lines.into_iter();
     iter::from_fn(move || {
         let mut command = String::new();
         while let Some(line) = lines.next() {
-            let line =
-                if has_open_quote(&command) { line.as_ref().trim() } else { typed(line.as_ref()) };
+            let line = if has_open_quote(&command) {
+                line.as_ref().trim()
+            } else {
+                without_prompt_and_comment(line.as_ref())
+            };
 
             if let Some((file, end)) = here_document(line) {
                 let body = lines.by_ref().map(|line| line.as_ref().trim_end().to_owned());
@@ -74,7 +79,7 @@ fn whole(lines: impl IntoIterator<Item: AsRef<str>>) -> impl Iterator<Item = Str
             command += if command.is_empty() { "" } else { " " };
             command += line;
 
-            let is_sql = tables::is_sql(&Words::of(1, &command));
+            let is_sql = tables::is_sql(&Words::new(1, &command));
             let is_ended = [";", "\\G", "\\g"].iter().any(|end| command.ends_with(end));
             // The MySQL client needs no semicolon after `USE`.
             let is_ended =
@@ -89,7 +94,9 @@ fn whole(lines: impl IntoIterator<Item: AsRef<str>>) -> impl Iterator<Item = Str
 
 /// Whether the body of a `curl` request goes on in the next line.
 fn has_open_quote(command: &str) -> bool {
-    command.starts_with("curl ") && command.len() < LONGEST_LINE && shell::is_open(command)
+    command.starts_with("curl ")
+        && command.len() < LONGEST_LINE
+        && shell::ends_inside_quotes(command)
 }
 
 /// The file and the closing word of `cat > FILE <<EOF`.
@@ -97,7 +104,7 @@ fn here_document(line: &str) -> Option<(String, String)> {
     let arguments = line.strip_prefix("cat ")?;
     let word_after = |operator| {
         let (_, rest) = arguments.split_once(operator)?;
-        let (word, _length) = shell::word(rest.trim());
+        let (word, _length) = shell::first_word(rest.trim());
         Some(word)
     };
     Some((word_after(">")?, word_after("<<")?))
@@ -131,7 +138,7 @@ fn without_prompt(line: &str) -> &str {
 }
 
 /// A line without the prompt before it and the comment after it.
-fn typed(line: &str) -> &str {
+fn without_prompt_and_comment(line: &str) -> &str {
     let line = without_prompt(line.trim_start());
     let line = shell::split_at(line, '#').map_or(line, |(line, _)| line).trim();
     if line.starts_with("-- ") { "" } else { line }
@@ -152,7 +159,7 @@ mod tests {
             "SELECT store_id FROM tikv_region_peers;",
             "help",
         ];
-        assert_eq!(pasted(text.lines()).collect::<Vec<_>>(), expected);
+        assert_eq!(split_pasted(text.lines()).collect::<Vec<_>>(), expected);
     }
 
     #[test]
@@ -168,11 +175,11 @@ mod tests {
             "a@b:~$ ",
         ];
         for prompt in prompts {
-            let commands: Vec<String> = pasted([format!("{prompt}df -h # look")]).collect();
+            let commands: Vec<String> = split_pasted([format!("{prompt}df -h # look")]).collect();
             assert_eq!(commands, ["df -h"], "{prompt}");
         }
         for line in ["$PD_CTL store", "region --jq='.regions[]$x'", "ssh tidb@host df"] {
-            assert_eq!(pasted([line]).collect::<Vec<_>>(), [line]);
+            assert_eq!(split_pasted([line]).collect::<Vec<_>>(), [line]);
         }
     }
 
@@ -193,6 +200,6 @@ mod tests {
             "DROP TABLE a ;",
             "lose disk of 5; 6",
         ];
-        assert_eq!(pasted(text.lines()).collect::<Vec<_>>(), expected);
+        assert_eq!(split_pasted(text.lines()).collect::<Vec<_>>(), expected);
     }
 }

@@ -10,7 +10,7 @@
 use std::sync::LazyLock;
 
 use crate::all_syntaxes;
-use crate::syntax::{Syntax, Tool};
+use crate::syntax::{CommandTool, Syntax};
 
 /// A placeholder in an argument pattern.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -113,7 +113,7 @@ impl Slot {
 
     /// Whether `word` looks like a value of this slot. The check is loose: it only has to tell
     /// which argument of a command the word is.
-    fn accepts(self, word: &str, tool: Tool) -> bool {
+    fn accepts(self, word: &str, tool: CommandTool) -> bool {
         match self {
             Slot::Count
             | Slot::FromStore
@@ -128,7 +128,7 @@ impl Slot {
             Slot::Rate => word.contains('/') || word == "off",
             Slot::Message => word.starts_with("Msg"),
             // Only SQL has a current database. `load off` has `off` in the place of its tables.
-            Slot::Table => tool == Tool::Sql || word.contains('.') || word == "off",
+            Slot::Table => tool == CommandTool::Sql || word.contains('.') || word == "off",
             Slot::Address
             | Slot::Directory
             | Slot::File
@@ -282,7 +282,7 @@ impl ArgPattern {
 fn collect_next_words<'a>(
     args: &[&'a Arg],
     typed: &[&str],
-    tool: Tool,
+    tool: CommandTool,
     next: &mut Vec<&'a ArgWord>,
 ) {
     let Some((first, later_args)) = args.split_first() else { return };
@@ -311,7 +311,11 @@ fn collect_next_words<'a>(
 
 /// Pairs each of the `typed` words with a word of `args`, or returns `None` if that is impossible.
 /// Where several pairings exist, prefers to use optional groups and not to repeat words.
-fn match_words<'a>(args: &[&'a Arg], typed: &[&str], tool: Tool) -> Option<Vec<&'a ArgWord>> {
+fn match_words<'a>(
+    args: &[&'a Arg],
+    typed: &[&str],
+    tool: CommandTool,
+) -> Option<Vec<&'a ArgWord>> {
     let Some((word, later_words)) = typed.split_first() else { return Some(Vec::new()) };
     let (first, later_args) = args.split_first()?;
     let expected = match first {
@@ -349,7 +353,7 @@ impl ArgWord {
     }
 
     /// Whether the typed `word` can stand in this place of a command of `tool`.
-    pub(crate) fn accepts(&self, word: &str, tool: Tool) -> bool {
+    pub(crate) fn accepts(&self, word: &str, tool: CommandTool) -> bool {
         self.alternatives.iter().any(|alternative| match alternative {
             Alternative::Literal(keyword) => is_keyword(keyword, word, tool),
             Alternative::Anything => true,
@@ -401,7 +405,7 @@ impl SlotWord {
     }
 
     /// Whether the typed `word` looks like this slot with its prefix.
-    fn accepts(&self, word: &str, tool: Tool) -> bool {
+    fn accepts(&self, word: &str, tool: CommandTool) -> bool {
         let value = match self.prefix {
             SlotPrefix::FlagOrPath(prefix) => return word.starts_with(prefix),
             SlotPrefix::Url(_) => return true,
@@ -448,12 +452,14 @@ fn split_at_slot(text: &'static str) -> Option<(&'static str, Slot, &'static str
 }
 
 /// Whether the typed `word` is `keyword`. A final `;` is ignored, and so is case in SQL.
-pub(crate) fn is_keyword(keyword: &str, word: &str, tool: Tool) -> bool {
+pub(crate) fn is_keyword(keyword: &str, word: &str, tool: CommandTool) -> bool {
     let keyword = keyword.trim_end_matches(';');
     let word = word.trim_end_matches(';');
     match tool {
-        Tool::Sql => keyword.eq_ignore_ascii_case(word),
-        Tool::PdCtl | Tool::Tiup | Tool::Shell | Tool::Simulator => keyword == word,
+        CommandTool::Sql => keyword.eq_ignore_ascii_case(word),
+        CommandTool::PdCtl | CommandTool::Tiup | CommandTool::Shell | CommandTool::Simulator => {
+            keyword == word
+        }
     }
 }
 

@@ -15,8 +15,8 @@ fn every_word_in_capitals_is_a_slot_or_a_keyword_of_sql() {
         let arguments = syntax.arguments.replace("-N ", "").replace("-R ", "").replace("=Up", "");
         for name in arguments.split(|c| !is_in_slot_name(c)) {
             let has_capitals = name.contains(|c: char| c.is_ascii_uppercase());
-            let is_keyword =
-                syntax.tool() == Tool::Sql && SQL_KEYWORDS.split(' ').any(|word| word == name);
+            let is_keyword = syntax.tool() == CommandTool::Sql
+                && SQL_KEYWORDS.split(' ').any(|word| word == name);
             if has_capitals && !is_keyword && Slot::parse(name).is_none() {
                 unknown.push(format!("{name} in `{}`", syntax.usage()));
             }

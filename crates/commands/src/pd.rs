@@ -9,7 +9,7 @@ use text::{Lang, text};
 
 use crate::curl::API;
 use crate::error::{ParseError, Problem};
-use crate::menu::{Group, Menu, Offer, ask, offer, when};
+use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, when};
 use crate::pattern::Slot;
 use crate::pd_config::{self, line as set};
 use crate::request::{Request, command};
@@ -20,20 +20,20 @@ use crate::{operators, pd_members, recovery, rules, schedulers, store_config};
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     other("lose pd leader", "", "command-lose-pd-leader",
-        |words| end(PdCommand::LosePdLeader, words)),
+        |words| without_arguments(PdCommand::LosePdLeader, words)),
     other("lose pd disks", "", "command-lose-pd-disks",
-        |words| end(PdCommand::LosePdDisks, words)),
+        |words| without_arguments(PdCommand::LosePdDisks, words)),
     other("pd-server --force-new-cluster", "", "command-force-new-cluster", |words| {
         while let Some(word) = words.next() {
-            flag(word, words)?;
+            flag_and_value(word, words)?;
         }
         command(PdCommand::ForceNewPdCluster)
     }),
-    other("pd-recover", "--from-old-member", "command-pd-recover", pd_recover).replies(RECOVERED),
-    other("pd-recover", "--cluster-id N --alloc-id N", "command-pd-rebuild", pd_recover)
+    other("pd-recover", "--from-old-member", "command-pd-recover", parse_pd_recover).replies(RECOVERED),
+    other("pd-recover", "--cluster-id N --alloc-id N", "command-pd-rebuild", parse_pd_recover)
         .replies(RECOVERED),
     pd_ctl("member leader resign", "", "command-resign-pd-leader", |words| {
-        no_more(words, "member leader resign [flags]")?;
+        expect_no_more(words, "member leader resign [flags]")?;
         command(PdCommand::ResignPdLeader)
     }),
     pd_ctl("store delete", "STORE", "command-delete-store", |words| {
@@ -45,15 +45,15 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         command(PdCommand::CancelDeleteStore(store))
     }),
     pd_ctl("store remove-tombstone", "", "command-remove-tombstone", |words| {
-        no_more(words, "store remove-tombstone [flags]")?;
+        expect_no_more(words, "store remove-tombstone [flags]")?;
         command(PdCommand::RemoveTombstone)
     }),
     pd_ctl("scheduler add balance-leader-scheduler", "", "command-balance-leader", |words| {
-        no_more(words, "scheduler add balance-leader-scheduler [flags]")?;
+        expect_no_more(words, "scheduler add balance-leader-scheduler [flags]")?;
         command(PdCommand::AddScheduler(Scheduler::BalanceLeader))
     }).replies(SCHEDULED),
     pd_ctl("scheduler add balance-region-scheduler", "", "command-balance-region", |words| {
-        no_more(words, "scheduler add balance-region-scheduler [flags]")?;
+        expect_no_more(words, "scheduler add balance-region-scheduler [flags]")?;
         command(PdCommand::AddScheduler(Scheduler::BalanceRegion))
     }).replies(SCHEDULED),
     pd_ctl("scheduler add evict-leader-scheduler", "STORE", "command-evict-leader", |words| {
@@ -62,46 +62,46 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     }).replies(SCHEDULED),
     pd_ctl("scheduler remove",
         "balance-leader-scheduler|balance-region-scheduler|evict-leader-scheduler-STORE",
-        "command-remove-scheduler", remove_scheduler),
+        "command-remove-scheduler", parse_remove_scheduler),
 ];
 
 #[rustfmt::skip]
-pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Pd], Group::Process, "command-lose-pd-leader", when::always,
-        |_| ask(PdCommand::LosePdLeader)),
-    offer(&[Menu::Pd], Group::Process, "command-resign-pd-leader", when::always,
-        |_| ask(PdCommand::ResignPdLeader)),
-    offer(&[Menu::Pd], Group::Process, "command-force-new-cluster", when::always,
-        |_| ask(PdCommand::ForceNewPdCluster)).dangerous(),
-    offer(&[Menu::Pd], Group::Process, "command-pd-recover", when::always,
-        |_| ask(PdCommand::RecoverPd)).dangerous(),
-    offer(&[Menu::Pd], Group::Process, "command-lose-pd-disks", when::always,
-        |_| ask(PdCommand::LosePdDisks)).dangerous(),
-    offer(&[Menu::Pd], Group::Process, "command-pd-rebuild", when::always, |_| {
+pub(crate) const OFFERS: &[MenuItemSpec] = &[
+    offer(&[MenuKind::Pd], MenuGroup::Process, "command-lose-pd-leader", when::always,
+        |_| run(PdCommand::LosePdLeader)),
+    offer(&[MenuKind::Pd], MenuGroup::Process, "command-resign-pd-leader", when::always,
+        |_| run(PdCommand::ResignPdLeader)),
+    offer(&[MenuKind::Pd], MenuGroup::Process, "command-force-new-cluster", when::always,
+        |_| run(PdCommand::ForceNewPdCluster)).dangerous(),
+    offer(&[MenuKind::Pd], MenuGroup::Process, "command-pd-recover", when::always,
+        |_| run(PdCommand::RecoverPd)).dangerous(),
+    offer(&[MenuKind::Pd], MenuGroup::Process, "command-lose-pd-disks", when::always,
+        |_| run(PdCommand::LosePdDisks)).dangerous(),
+    offer(&[MenuKind::Pd], MenuGroup::Process, "command-pd-rebuild", when::always, |_| {
         let (cluster_id, alloc_id) = (7_000_000_000_000_000_001, 100_000);
-        ask(PdCommand::RebuildPd { cluster_id, alloc_id })
+        run(PdCommand::RebuildPd { cluster_id, alloc_id })
     }).edit(Slot::Number).dangerous(),
 
-    offer(&[Menu::Store], Group::Pd, "command-delete-store", when::up,
-        |ctx| ask(PdCommand::DeleteStore(ctx.store()?))),
-    offer(&[Menu::Store], Group::Pd, "command-cancel-delete", when::offline,
-        |ctx| ask(PdCommand::CancelDeleteStore(ctx.store()?))),
-    offer(&[Menu::Store], Group::Pd, "command-destroy-store", when::not_tombstone,
-        |ctx| ask(PdCommand::DestroyStore(ctx.store()?))).dangerous(),
-    offer(&[Menu::Store, Menu::Pd], Group::Pd, "command-remove-tombstone", when::some_tombstone,
-        |_| ask(PdCommand::RemoveTombstone)).dangerous(),
-    offer(&[Menu::Store], Group::Pd, "command-evict-leader", when::up,
-        |ctx| ask(PdCommand::AddScheduler(Scheduler::EvictLeader(ctx.store()?)))),
-    offer(&[Menu::Store], Group::Pd, "menu-evict-leader-off", when::up,
-        |ctx| ask(PdCommand::RemoveScheduler(Scheduler::EvictLeader(ctx.store()?)))),
-    offer(&[Menu::Pd], Group::Pd, "command-balance-leader", when::always,
-        |_| ask(PdCommand::AddScheduler(Scheduler::BalanceLeader))),
-    offer(&[Menu::Pd], Group::Pd, "menu-balance-leader-off", when::always,
-        |_| ask(PdCommand::RemoveScheduler(Scheduler::BalanceLeader))),
-    offer(&[Menu::Pd], Group::Pd, "command-balance-region", when::always,
-        |_| ask(PdCommand::AddScheduler(Scheduler::BalanceRegion))),
-    offer(&[Menu::Pd], Group::Pd, "menu-balance-region-off", when::always,
-        |_| ask(PdCommand::RemoveScheduler(Scheduler::BalanceRegion))),
+    offer(&[MenuKind::Store], MenuGroup::Pd, "command-delete-store", when::up,
+        |ctx| run(PdCommand::DeleteStore(ctx.store()?))),
+    offer(&[MenuKind::Store], MenuGroup::Pd, "command-cancel-delete", when::offline,
+        |ctx| run(PdCommand::CancelDeleteStore(ctx.store()?))),
+    offer(&[MenuKind::Store], MenuGroup::Pd, "command-destroy-store", when::not_tombstone,
+        |ctx| run(PdCommand::DestroyStore(ctx.store()?))).dangerous(),
+    offer(&[MenuKind::Store, MenuKind::Pd], MenuGroup::Pd, "command-remove-tombstone", when::some_tombstone,
+        |_| run(PdCommand::RemoveTombstone)).dangerous(),
+    offer(&[MenuKind::Store], MenuGroup::Pd, "command-evict-leader", when::up,
+        |ctx| run(PdCommand::AddScheduler(Scheduler::EvictLeader(ctx.store()?)))),
+    offer(&[MenuKind::Store], MenuGroup::Pd, "menu-evict-leader-off", when::up,
+        |ctx| run(PdCommand::RemoveScheduler(Scheduler::EvictLeader(ctx.store()?)))),
+    offer(&[MenuKind::Pd], MenuGroup::Pd, "command-balance-leader", when::always,
+        |_| run(PdCommand::AddScheduler(Scheduler::BalanceLeader))),
+    offer(&[MenuKind::Pd], MenuGroup::Pd, "menu-balance-leader-off", when::always,
+        |_| run(PdCommand::RemoveScheduler(Scheduler::BalanceLeader))),
+    offer(&[MenuKind::Pd], MenuGroup::Pd, "command-balance-region", when::always,
+        |_| run(PdCommand::AddScheduler(Scheduler::BalanceRegion))),
+    offer(&[MenuKind::Pd], MenuGroup::Pd, "menu-balance-region-off", when::always,
+        |_| run(PdCommand::RemoveScheduler(Scheduler::BalanceRegion))),
 ];
 
 /// The text of a command to PD.
@@ -201,7 +201,7 @@ const SENTENCES: &[(PdCommand, &str)] = &[
 ];
 
 /// A sentence about a fault or restart of PD's processes. `None` for all other commands.
-pub(crate) fn sentence(command: &PdCommand, lang: Lang) -> Option<String> {
+pub(crate) fn describe(command: &PdCommand, lang: Lang) -> Option<String> {
     if let PdCommand::StopMembers(members) = command {
         return Some(text!(lang, "pd-members-stopped", members = List(members)));
     }
@@ -217,10 +217,10 @@ const RECOVERED: &str = "recover success! please restart the PD cluster";
 
 /// Parses the name after `scheduler remove`. `evict-leader-scheduler-N` removes only store N from
 /// that scheduler.
-fn remove_scheduler(words: &mut Words<'_>) -> Result<Request, ParseError> {
+fn parse_remove_scheduler(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let usage = "scheduler remove <scheduler> [flags]";
-    let name = argument(words, usage)?;
-    no_more(words, usage)?;
+    let name = next_argument(words, usage)?;
+    expect_no_more(words, usage)?;
     if name.text == "balance-leader-scheduler" {
         return command(PdCommand::RemoveScheduler(Scheduler::BalanceLeader));
     }
@@ -244,7 +244,7 @@ fn remove_scheduler(words: &mut Words<'_>) -> Result<Request, ParseError> {
 
 /// Parses pd-recover's flags. `--from-old-member` repairs the data on PD's disks. Without it, PD is
 /// rebuilt, which needs `--cluster-id` and `--alloc-id`.
-fn pd_recover(words: &mut Words<'_>) -> Result<Request, ParseError> {
+fn parse_pd_recover(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let what = "expect-pd-recover";
     if words.peek().is_none() {
         return Err(words.expected(what));
@@ -262,7 +262,7 @@ fn pd_recover(words: &mut Words<'_>) -> Result<Request, ParseError> {
         if !word.text.starts_with('-') {
             return Err(word.expected(what));
         }
-        let (name, value) = flag(word, words)?;
+        let (name, value) = flag_and_value(word, words)?;
         match name.trim_start_matches('-') {
             "cluster-id" => cluster_id = go_number(value)?,
             "alloc-id" => alloc_id = go_number(value)?,
@@ -280,19 +280,24 @@ fn pd_recover(words: &mut Words<'_>) -> Result<Request, ParseError> {
 
 /// Parses `word` as a flag whose value follows `=` or is the next word. Returns the name and the
 /// value.
-fn flag<'a>(word: Word<'a>, words: &mut Words<'a>) -> Result<(&'a str, Word<'a>), ParseError> {
+fn flag_and_value<'a>(
+    word: Word<'a>,
+    words: &mut Words<'a>,
+) -> Result<(&'a str, Word<'a>), ParseError> {
     match word.text.split_once('=') {
         Some((flag, value)) if flag.starts_with('-') && !value.is_empty() => {
             let column = word.column + flag.chars().count() + 1;
             Ok((flag, Word { text: value, column, ..word }))
         }
-        None if word.text.starts_with('-') => Ok((word.text, words.word("expect-flag-value")?)),
+        None if word.text.starts_with('-') => {
+            Ok((word.text, words.next_word("expect-flag-value")?))
+        }
         Some(_) | None => Err(word.expected("expect-flag")),
     }
 }
 
 /// Consumes the next argument, or fails with the command's `usage`, as pd-ctl does.
-pub(crate) fn argument<'a>(
+pub(crate) fn next_argument<'a>(
     words: &mut Words<'a>,
     usage: &'static str,
 ) -> Result<Word<'a>, ParseError> {
@@ -301,18 +306,18 @@ pub(crate) fn argument<'a>(
 }
 
 /// The error that pd-ctl prints its usage at a word.
-pub(crate) fn usage(word: Word<'_>, usage: &'static str) -> ParseError {
+pub(crate) fn usage_error(word: Word<'_>, usage: &'static str) -> ParseError {
     word.error(Problem::Usage { message: None, usage: usage.to_owned() })
 }
 
 /// Fails if an argument is left: with pd-ctl's error for an unknown flag, or with the usage `text`.
-pub(crate) fn no_more(words: &Words<'_>, text: &'static str) -> Result<(), ParseError> {
+pub(crate) fn expect_no_more(words: &Words<'_>, text: &'static str) -> Result<(), ParseError> {
     match words.peek() {
         None => Ok(()),
         Some(word) if word.text.starts_with('-') => {
             Err(word.error(Problem::UnknownFlag(word.text.to_owned())))
         }
-        Some(word) => Err(usage(word, text)),
+        Some(word) => Err(usage_error(word, text)),
     }
 }
 
@@ -323,9 +328,9 @@ pub(crate) fn numbers<const COUNT: usize>(
 ) -> Result<[u64; COUNT], ParseError> {
     let mut arguments = Vec::new();
     for _ in 0..COUNT {
-        arguments.push(argument(words, usage)?);
+        arguments.push(next_argument(words, usage)?);
     }
-    no_more(words, usage)?;
+    expect_no_more(words, usage)?;
     let mut numbers = [0; COUNT];
     for (number, argument) in numbers.iter_mut().zip(arguments) {
         *number = go_number(argument)?;
@@ -334,14 +339,14 @@ pub(crate) fn numbers<const COUNT: usize>(
 }
 
 fn store_id(words: &mut Words<'_>, usage: &'static str) -> Result<StoreId, ParseError> {
-    let word = argument(words, usage)?;
-    let store = pd_number(word, "store_id should be a number")?;
-    no_more(words, usage)?;
+    let word = next_argument(words, usage)?;
+    let store = number_or_message(word, "store_id should be a number")?;
+    expect_no_more(words, usage)?;
     Ok(StoreId(store))
 }
 
-fn end(pd_command: PdCommand, words: &Words<'_>) -> Result<Request, ParseError> {
-    words.finish()?;
+fn without_arguments(pd_command: PdCommand, words: &Words<'_>) -> Result<Request, ParseError> {
+    words.expect_end()?;
     command(pd_command)
 }
 
@@ -350,7 +355,7 @@ pub(crate) fn is_number(text: &str) -> bool {
 }
 
 /// Parses an ID, or fails with `message`, pd-ctl's own text for this argument.
-pub(crate) fn pd_number(word: Word<'_>, message: &'static str) -> Result<u64, ParseError> {
+pub(crate) fn number_or_message(word: Word<'_>, message: &'static str) -> Result<u64, ParseError> {
     match word.text.parse() {
         Ok(number) if is_number(word.text) => Ok(number),
         Ok(_) | Err(_) => Err(word.error(Problem::PdCtl(message))),

@@ -7,9 +7,9 @@ use sim::ids::{HOUR, MINUTE};
 use sim::{Halt, PdCommand, Setting};
 
 use crate::error::{ParseError, Problem};
-use crate::menu::{Group::Pd, Menu, Offer, ask, offer, when};
+use crate::menu::{MenuGroup::Pd, MenuItemSpec, MenuKind, offer, run, when};
 use crate::pattern::Slot;
-use crate::pd::{argument, is_number, no_more};
+use crate::pd::{expect_no_more, is_number, next_argument};
 use crate::request::{Request, command};
 use crate::syntax::{Syntax, pd_ctl};
 use crate::words::{Span, Thousandths, Word, Words};
@@ -17,177 +17,179 @@ use crate::words::{Span, Thousandths, Word, Words};
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     pd_ctl("config set max-replicas", "COUNT", "set-max-replicas", |words| {
-        let count = number("ReplicationConfig.max-replicas", words)?;
-        set(PdCommand::SetMaxReplicas(count), words)
+        let count = parse_number("ReplicationConfig.max-replicas", words)?;
+        finish_set(PdCommand::SetMaxReplicas(count), words)
     }),
     pd_ctl("config set location-labels", "KEY,…", "set-location-labels", |words| {
         let labels = label(words)?;
         let labels = labels.split(',').filter(|key| !key.is_empty());
-        set(PdCommand::SetLocationLabels(labels.map(str::to_owned).collect()), words)
+        finish_set(PdCommand::SetLocationLabels(labels.map(str::to_owned).collect()), words)
     }),
     pd_ctl("config set isolation-level", "KEY", "set-isolation-level", |words| {
         let level = label(words)?;
-        set(PdCommand::SetIsolationLevel(level), words)
+        finish_set(PdCommand::SetIsolationLevel(level), words)
     }),
     pd_ctl("config set strictly-match-label", "true|false", "set-strictly-match-label", |words| {
-        let is_strict = switch(words)?;
-        set(PdCommand::Set(Setting::StrictlyMatchLabel(is_strict)), words)
+        let is_strict = parse_bool(words)?;
+        finish_set(PdCommand::Set(Setting::StrictlyMatchLabel(is_strict)), words)
     }),
     pd_ctl("config set max-store-down-time", "SPAN", "set-max-store-down-time", |words| {
-        let ms = span(words)?;
-        set(PdCommand::Set(Setting::MaxStoreDownTime(ms)), words)
+        let ms = parse_span(words)?;
+        finish_set(PdCommand::Set(Setting::MaxStoreDownTime(ms)), words)
     }),
     pd_ctl("config set max-merge-region-size", "MIB", "set-max-merge-region-size", |words| {
-        let mib = number("ScheduleConfig.max-merge-region-size", words)?;
-        set(PdCommand::Set(Setting::MaxMergeRegionSize(mib)), words)
+        let mib = parse_number("ScheduleConfig.max-merge-region-size", words)?;
+        finish_set(PdCommand::Set(Setting::MaxMergeRegionSize(mib)), words)
     }),
     pd_ctl("config set max-merge-region-keys", "COUNT", "set-max-merge-region-keys", |words| {
-        let keys = number("ScheduleConfig.max-merge-region-keys", words)?;
-        set(PdCommand::Set(Setting::MaxMergeRegionKeys(keys)), words)
+        let keys = parse_number("ScheduleConfig.max-merge-region-keys", words)?;
+        finish_set(PdCommand::Set(Setting::MaxMergeRegionKeys(keys)), words)
     }),
     pd_ctl("config set split-merge-interval", "SPAN", "set-split-merge-interval", |words| {
-        let ms = span(words)?;
-        set(PdCommand::Set(Setting::SplitMergeInterval(ms)), words)
+        let ms = parse_span(words)?;
+        finish_set(PdCommand::Set(Setting::SplitMergeInterval(ms)), words)
     }),
     pd_ctl("config set merge-schedule-limit", "COUNT", "set-merge-schedule-limit", |words| {
-        let limit = number("ScheduleConfig.merge-schedule-limit", words)?;
-        set(PdCommand::Set(Setting::MergeScheduleLimit(limit)), words)
+        let limit = parse_number("ScheduleConfig.merge-schedule-limit", words)?;
+        finish_set(PdCommand::Set(Setting::MergeScheduleLimit(limit)), words)
     }),
     pd_ctl("config set leader-schedule-limit", "COUNT", "set-leader-schedule-limit", |words| {
-        let value = number("ScheduleConfig.leader-schedule-limit", words)?;
-        set(PdCommand::Set(Setting::LeaderScheduleLimit(value)), words)
+        let value = parse_number("ScheduleConfig.leader-schedule-limit", words)?;
+        finish_set(PdCommand::Set(Setting::LeaderScheduleLimit(value)), words)
     }),
     pd_ctl("config set region-schedule-limit", "COUNT", "set-region-schedule-limit", |words| {
-        let value = number("ScheduleConfig.region-schedule-limit", words)?;
-        set(PdCommand::Set(Setting::RegionScheduleLimit(value)), words)
+        let value = parse_number("ScheduleConfig.region-schedule-limit", words)?;
+        finish_set(PdCommand::Set(Setting::RegionScheduleLimit(value)), words)
     }),
     pd_ctl("config set replica-schedule-limit", "COUNT", "set-replica-schedule-limit", |words| {
-        let value = number("ScheduleConfig.replica-schedule-limit", words)?;
-        set(PdCommand::Set(Setting::ReplicaScheduleLimit(value)), words)
+        let value = parse_number("ScheduleConfig.replica-schedule-limit", words)?;
+        finish_set(PdCommand::Set(Setting::ReplicaScheduleLimit(value)), words)
     }),
     pd_ctl("config set hot-region-schedule-limit", "COUNT", "set-hot-region-schedule-limit",
         |words| {
-        let value = number("ScheduleConfig.hot-region-schedule-limit", words)?;
-        set(PdCommand::Set(Setting::HotRegionScheduleLimit(value)), words)
+        let value = parse_number("ScheduleConfig.hot-region-schedule-limit", words)?;
+        finish_set(PdCommand::Set(Setting::HotRegionScheduleLimit(value)), words)
     }),
     pd_ctl("config set max-pending-peer-count", "COUNT", "set-max-pending-peer-count", |words| {
-        let value = number("ScheduleConfig.max-pending-peer-count", words)?;
-        set(PdCommand::Set(Setting::MaxPendingPeerCount(value)), words)
+        let value = parse_number("ScheduleConfig.max-pending-peer-count", words)?;
+        finish_set(PdCommand::Set(Setting::MaxPendingPeerCount(value)), words)
     }),
     pd_ctl("config set max-snapshot-count", "COUNT", "set-max-snapshot-count", |words| {
-        let value = number("ScheduleConfig.max-snapshot-count", words)?;
-        set(PdCommand::Set(Setting::MaxSnapshotCount(value)), words)
+        let value = parse_number("ScheduleConfig.max-snapshot-count", words)?;
+        finish_set(PdCommand::Set(Setting::MaxSnapshotCount(value)), words)
     }),
     pd_ctl("config set low-space-ratio", "RATIO", "set-low-space-ratio", |words| {
-        let value = Thousandths::read(argument(words, USAGE)?)?;
-        set(PdCommand::Set(Setting::LowSpaceRatio(value)), words)
+        let value = Thousandths::read(next_argument(words, USAGE)?)?;
+        finish_set(PdCommand::Set(Setting::LowSpaceRatio(value)), words)
     }),
     pd_ctl("config set high-space-ratio", "RATIO", "set-high-space-ratio", |words| {
-        let value = Thousandths::read(argument(words, USAGE)?)?;
-        set(PdCommand::Set(Setting::HighSpaceRatio(value)), words)
+        let value = Thousandths::read(next_argument(words, USAGE)?)?;
+        finish_set(PdCommand::Set(Setting::HighSpaceRatio(value)), words)
     }),
     pd_ctl("config set enable-placement-rules true", "", "set-enable-rules",
-        |words| crate::ConfigQuery::EnableRules.ends(words)),
+        |words| crate::ConfigQuery::EnableRules.into_request(words)),
     pd_ctl("config set halt-scheduling", "true|false", "set-halt-scheduling", |words| {
-        let halt = if switch(words)? { Halt::Halted } else { Halt::Active };
-        set(PdCommand::SetHaltScheduling(halt), words)
+        let halt = if parse_bool(words)? { Halt::Halted } else { Halt::Active };
+        finish_set(PdCommand::SetHaltScheduling(halt), words)
     }),
     pd_ctl("config set replication-mode", "majority|dr-auto-sync [OPTION VALUE]",
         "set-replication-mode", |words| {
-            let option = replication(words)?;
-            set(PdCommand::SetReplication(option), words)
+            let option = parse_replication_mode(words)?;
+            finish_set(PdCommand::SetReplication(option), words)
         }),
 ];
 
 #[rustfmt::skip]
-pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Pd], Pd, "set-max-replicas", when::always,
-        |_| ask(PdCommand::SetMaxReplicas(5))).edit(Slot::Count),
-    offer(&[Menu::Pd], Pd, "set-location-labels", when::always,
-        |_| ask(PdCommand::SetLocationLabels(vec!["zone".to_owned()]))).edit(Slot::Key),
-    offer(&[Menu::Pd], Pd, "set-isolation-level", when::always,
-        |_| ask(PdCommand::SetIsolationLevel("zone".to_owned()))).edit(Slot::Key),
-    offer(&[Menu::Pd], Pd, "set-strictly-match-label", when::always,
-        |_| ask(PdCommand::Set(Setting::StrictlyMatchLabel(true)))).edit_choice(),
-    offer(&[Menu::Pd], Pd, "set-max-store-down-time", when::always,
-        |_| ask(PdCommand::Set(Setting::MaxStoreDownTime(10 * MINUTE)))).edit(Slot::Span),
-    offer(&[Menu::Pd], Pd, "set-max-merge-region-size", when::always,
-        |_| ask(PdCommand::Set(Setting::MaxMergeRegionSize(54)))).edit(Slot::Mebibytes),
-    offer(&[Menu::Pd], Pd, "set-max-merge-region-keys", when::always,
-        |_| ask(PdCommand::Set(Setting::MaxMergeRegionKeys(200_000)))).edit(Slot::Count),
-    offer(&[Menu::Pd], Pd, "set-split-merge-interval", when::always,
-        |_| ask(PdCommand::Set(Setting::SplitMergeInterval(HOUR)))).edit(Slot::Span),
-    offer(&[Menu::Pd], Pd, "set-merge-schedule-limit", when::always,
-        |_| ask(PdCommand::Set(Setting::MergeScheduleLimit(0)))).edit(Slot::Count),
-    offer(&[Menu::Pd], Pd, "set-leader-schedule-limit", when::always,
-        |_| ask(PdCommand::Set(Setting::LeaderScheduleLimit(0)))).edit(Slot::Count),
-    offer(&[Menu::Pd], Pd, "set-region-schedule-limit", when::always,
-        |_| ask(PdCommand::Set(Setting::RegionScheduleLimit(0)))).edit(Slot::Count),
-    offer(&[Menu::Pd], Pd, "set-replica-schedule-limit", when::always,
-        |_| ask(PdCommand::Set(Setting::ReplicaScheduleLimit(0)))).edit(Slot::Count),
-    offer(&[Menu::Pd], Pd, "set-low-space-ratio", when::always,
-        |_| ask(PdCommand::Set(Setting::LowSpaceRatio(900)))).edit(Slot::Ratio),
-    offer(&[Menu::Pd], Pd, "menu-halt-scheduling", when::always,
-        |_| ask(PdCommand::SetHaltScheduling(Halt::Halted))),
-    offer(&[Menu::Pd], Pd, "menu-resume-scheduling", when::always,
-        |_| ask(PdCommand::SetHaltScheduling(Halt::Active))),
-    offer(&[Menu::Pd], Pd, "menu-dr-auto-sync", when::always,
-        |_| ask(PdCommand::SetReplication(ReplicationOption::LabelKey("zone".to_owned()))))
+pub(crate) const OFFERS: &[MenuItemSpec] = &[
+    offer(&[MenuKind::Pd], Pd, "set-max-replicas", when::always,
+        |_| run(PdCommand::SetMaxReplicas(5))).edit(Slot::Count),
+    offer(&[MenuKind::Pd], Pd, "set-location-labels", when::always,
+        |_| run(PdCommand::SetLocationLabels(vec!["zone".to_owned()]))).edit(Slot::Key),
+    offer(&[MenuKind::Pd], Pd, "set-isolation-level", when::always,
+        |_| run(PdCommand::SetIsolationLevel("zone".to_owned()))).edit(Slot::Key),
+    offer(&[MenuKind::Pd], Pd, "set-strictly-match-label", when::always,
+        |_| run(PdCommand::Set(Setting::StrictlyMatchLabel(true)))).edit_choice(),
+    offer(&[MenuKind::Pd], Pd, "set-max-store-down-time", when::always,
+        |_| run(PdCommand::Set(Setting::MaxStoreDownTime(10 * MINUTE)))).edit(Slot::Span),
+    offer(&[MenuKind::Pd], Pd, "set-max-merge-region-size", when::always,
+        |_| run(PdCommand::Set(Setting::MaxMergeRegionSize(54)))).edit(Slot::Mebibytes),
+    offer(&[MenuKind::Pd], Pd, "set-max-merge-region-keys", when::always,
+        |_| run(PdCommand::Set(Setting::MaxMergeRegionKeys(200_000)))).edit(Slot::Count),
+    offer(&[MenuKind::Pd], Pd, "set-split-merge-interval", when::always,
+        |_| run(PdCommand::Set(Setting::SplitMergeInterval(HOUR)))).edit(Slot::Span),
+    offer(&[MenuKind::Pd], Pd, "set-merge-schedule-limit", when::always,
+        |_| run(PdCommand::Set(Setting::MergeScheduleLimit(0)))).edit(Slot::Count),
+    offer(&[MenuKind::Pd], Pd, "set-leader-schedule-limit", when::always,
+        |_| run(PdCommand::Set(Setting::LeaderScheduleLimit(0)))).edit(Slot::Count),
+    offer(&[MenuKind::Pd], Pd, "set-region-schedule-limit", when::always,
+        |_| run(PdCommand::Set(Setting::RegionScheduleLimit(0)))).edit(Slot::Count),
+    offer(&[MenuKind::Pd], Pd, "set-replica-schedule-limit", when::always,
+        |_| run(PdCommand::Set(Setting::ReplicaScheduleLimit(0)))).edit(Slot::Count),
+    offer(&[MenuKind::Pd], Pd, "set-low-space-ratio", when::always,
+        |_| run(PdCommand::Set(Setting::LowSpaceRatio(900)))).edit(Slot::Ratio),
+    offer(&[MenuKind::Pd], Pd, "menu-halt-scheduling", when::always,
+        |_| run(PdCommand::SetHaltScheduling(Halt::Halted))),
+    offer(&[MenuKind::Pd], Pd, "menu-resume-scheduling", when::always,
+        |_| run(PdCommand::SetHaltScheduling(Halt::Active))),
+    offer(&[MenuKind::Pd], Pd, "menu-dr-auto-sync", when::always,
+        |_| run(PdCommand::SetReplication(ReplicationOption::LabelKey("zone".to_owned()))))
         .edit(Slot::Value),
-    offer(&[Menu::Pd], Pd, "menu-majority", when::always,
-        |_| ask(PdCommand::SetReplication(ReplicationOption::Mode(ReplicationMode::Majority)))),
+    offer(&[MenuKind::Pd], Pd, "menu-majority", when::always,
+        |_| run(PdCommand::SetReplication(ReplicationOption::Mode(ReplicationMode::Majority)))),
 ];
 
 const USAGE: &str = "config set <option> <value>, set label-property <type> <key> <value>, \
                      set cluster-version <version> [flags]";
 
-fn set(asked: PdCommand, words: &Words<'_>) -> Result<Request, ParseError> {
-    no_more(words, USAGE)?;
+fn finish_set(asked: PdCommand, words: &Words<'_>) -> Result<Request, ParseError> {
+    expect_no_more(words, USAGE)?;
     command(asked)
 }
 
 /// PD's error for an invalid option or value.
-fn refused(word: Word<'_>, why: String) -> ParseError {
+fn config_error(word: Word<'_>, why: String) -> ParseError {
     word.error(Problem::PdAnswer(format!("Failed to set config: [400] \"{why}\"")))
 }
 
 /// Parses a whole number. `field` is the Go field that PD's error names.
-fn number(field: &str, words: &mut Words<'_>) -> Result<u64, ParseError> {
-    let value = words.peek().ok_or_else(|| wrong_option(words))?;
+fn parse_number(field: &str, words: &mut Words<'_>) -> Result<u64, ParseError> {
+    let value = words.peek().ok_or_else(|| unknown_option_error(words))?;
     if !is_number(value.text) {
         let json = "json: cannot unmarshal string into Go struct field";
-        return Err(refused(value, format!("{json} {field} of type uint64")));
+        return Err(config_error(value, format!("{json} {field} of type uint64")));
     }
     words.quantity("expect-number")
 }
 
 /// `true` or `false`.
-fn switch(words: &mut Words<'_>) -> Result<bool, ParseError> {
-    let value = argument(words, USAGE)?;
+fn parse_bool(words: &mut Words<'_>) -> Result<bool, ParseError> {
+    let value = next_argument(words, USAGE)?;
     value.text.parse().map_err(|_| {
         let json = "json: invalid use of ,string struct tag, trying to unmarshal";
-        refused(value, format!("{json} \\\"{}\\\" into bool", value.text))
+        config_error(value, format!("{json} \\\"{}\\\" into bool", value.text))
     })
 }
 
 /// Parses a duration in milliseconds. PD rejects a number without a unit.
-fn span(words: &mut Words<'_>) -> Result<u64, ParseError> {
+fn parse_span(words: &mut Words<'_>) -> Result<u64, ParseError> {
     match words.peek() {
-        Some(value) if is_number(value.text) => Err(refused(value, "invalid syntax".to_owned())),
+        Some(value) if is_number(value.text) => {
+            Err(config_error(value, "invalid syntax".to_owned()))
+        }
         Some(_) => words.span(),
-        None => Err(wrong_option(words)),
+        None => Err(unknown_option_error(words)),
     }
 }
 
 /// The error for `config set` with a missing, unknown or unsimulated option.
-pub(crate) fn wrong_option(words: &Words<'_>) -> ParseError {
+pub(crate) fn unknown_option_error(words: &Words<'_>) -> ParseError {
     let Some(option) = words.peek() else {
         return words.error_at_end(Problem::Usage { message: None, usage: USAGE.to_owned() });
     };
     let is_real = OTHERS.split(' ').any(|other| other == option.text);
     match is_real {
         true => option.error(Problem::NotModelled("pd-ctl config show".to_owned())),
-        false => refused(option, format!("config item {} not found", option.text)),
+        false => config_error(option, format!("config item {} not found", option.text)),
     }
 }
 
@@ -212,9 +214,9 @@ pub(crate) fn line(option: &str, value: impl Display) -> String {
 }
 
 /// Parses the arguments of `config set replication-mode`: a mode, or `dr-auto-sync OPTION VALUE`.
-fn replication(words: &mut Words<'_>) -> Result<ReplicationOption, ParseError> {
+fn parse_replication_mode(words: &mut Words<'_>) -> Result<ReplicationOption, ParseError> {
     let what = "expect-replication-mode";
-    let mode = words.word(what)?;
+    let mode = words.next_word(what)?;
     match mode.text {
         "majority" => return Ok(ReplicationOption::Mode(ReplicationMode::Majority)),
         "dr-auto-sync" => {}
@@ -237,7 +239,7 @@ fn replication(words: &mut Words<'_>) -> Result<ReplicationOption, ParseError> {
 }
 
 fn label(words: &mut Words<'_>) -> Result<String, ParseError> {
-    Ok(words.word("expect-label")?.text.to_owned())
+    Ok(words.next_word("expect-label")?.text.to_owned())
 }
 
 /// The text that sets labels; none is `""`.

@@ -4,9 +4,9 @@ use sim::command::MemberKey;
 use sim::{PdCommand, PdMemberId};
 
 use crate::error::{ParseError, Problem};
-use crate::menu::{Group, Menu, Offer, ask, look, offer, when};
+use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, show, when};
 use crate::pattern::Slot;
-use crate::pd::{argument, go_number, no_more};
+use crate::pd::{expect_no_more, go_number, next_argument};
 use crate::request::{Query, Request, command};
 use crate::syntax::{Syntax, other, pd_ctl};
 use crate::words::Words;
@@ -25,8 +25,8 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     pd_ctl("member delete name", "pd-MEMBER", "command-delete-member", delete_by_name),
     pd_ctl("member delete id", "N", "command-delete-member-id", |words| {
         let usage = "member delete id <member_id> [flags]";
-        let id = go_number(argument(words, usage)?)?;
-        no_more(words, usage)?;
+        let id = go_number(next_argument(words, usage)?)?;
+        expect_no_more(words, usage)?;
         command(PdCommand::DeleteMember(MemberKey::Id(id)))
     }),
     pd_ctl("health", "", "command-health",
@@ -34,27 +34,27 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 ];
 
 #[rustfmt::skip]
-pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Pd], Group::Process, "command-stop-pd", when::always,
-        |_| ask(PdCommand::StopPd)),
-    offer(&[Menu::Pd], Group::Process, "command-start-pd", when::always,
-        |_| ask(PdCommand::StartPd)),
-    offer(&[Menu::Pd], Group::Process, "command-stop-pd-member", when::always,
-        |_| ask(PdCommand::StopMembers(vec![PdMemberId(1)]))).edit(Slot::Member),
-    offer(&[Menu::Pd], Group::Process, "command-start-pd-member", when::always,
-        |_| ask(PdCommand::StartMembers(vec![PdMemberId(1)]))).edit(Slot::Member),
-    offer(&[Menu::Pd], Group::Pd, "command-delete-member", when::always,
-        |_| ask(PdCommand::DeleteMember(MemberKey::Name(PdMemberId(3)))))
+pub(crate) const OFFERS: &[MenuItemSpec] = &[
+    offer(&[MenuKind::Pd], MenuGroup::Process, "command-stop-pd", when::always,
+        |_| run(PdCommand::StopPd)),
+    offer(&[MenuKind::Pd], MenuGroup::Process, "command-start-pd", when::always,
+        |_| run(PdCommand::StartPd)),
+    offer(&[MenuKind::Pd], MenuGroup::Process, "command-stop-pd-member", when::always,
+        |_| run(PdCommand::StopMembers(vec![PdMemberId(1)]))).edit(Slot::Member),
+    offer(&[MenuKind::Pd], MenuGroup::Process, "command-start-pd-member", when::always,
+        |_| run(PdCommand::StartMembers(vec![PdMemberId(1)]))).edit(Slot::Member),
+    offer(&[MenuKind::Pd], MenuGroup::Pd, "command-delete-member", when::always,
+        |_| run(PdCommand::DeleteMember(MemberKey::Name(PdMemberId(3)))))
         .edit(Slot::Member).dangerous(),
-    offer(&[Menu::Pd], Group::Pd, "command-delete-member-id", when::always,
-        |_| ask(PdCommand::DeleteMember(MemberKey::Id(PdMemberId(3).etcd_id()))))
+    offer(&[MenuKind::Pd], MenuGroup::Pd, "command-delete-member-id", when::always,
+        |_| run(PdCommand::DeleteMember(MemberKey::Id(PdMemberId(3).etcd_id()))))
         .edit(Slot::Number).dangerous(),
-    offer(&[Menu::Pd], Group::Look, "command-health", when::always,
-        |_| look(Query::Members(MemberQuery::Health))),
-    offer(&[Menu::Pd], Group::Look, "command-member", when::always,
-        |_| look(Query::Members(MemberQuery::All))),
-    offer(&[Menu::Pd], Group::Look, "command-member-leader", when::always,
-        |_| look(Query::Members(MemberQuery::Leader))),
+    offer(&[MenuKind::Pd], MenuGroup::Inspect, "command-health", when::always,
+        |_| show(Query::Members(MemberQuery::Health))),
+    offer(&[MenuKind::Pd], MenuGroup::Inspect, "command-member", when::always,
+        |_| show(Query::Members(MemberQuery::All))),
+    offer(&[MenuKind::Pd], MenuGroup::Inspect, "command-member-leader", when::always,
+        |_| show(Query::Members(MemberQuery::Leader))),
 ];
 
 /// A question to PD about its own members.
@@ -78,24 +78,24 @@ impl MemberQuery {
     }
 
     fn read(self, words: &Words<'_>, usage: &'static str) -> Result<Request, ParseError> {
-        no_more(words, usage)?;
+        expect_no_more(words, usage)?;
         Ok(Request::Query(Query::Members(self)))
     }
 }
 
 fn stop(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    command(named(words)?.map_or(PdCommand::StopPd, PdCommand::StopMembers))
+    command(parse_optional_members(words)?.map_or(PdCommand::StopPd, PdCommand::StopMembers))
 }
 
 fn start(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    command(named(words)?.map_or(PdCommand::StartPd, PdCommand::StartMembers))
+    command(parse_optional_members(words)?.map_or(PdCommand::StartPd, PdCommand::StartMembers))
 }
 
 /// Parses the argument of `member delete name`, with PD's 404 for an unknown name.
 fn delete_by_name(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let usage = "member delete name <member_name> [flags]";
-    let word = argument(words, usage)?;
-    no_more(words, usage)?;
+    let word = next_argument(words, usage)?;
+    expect_no_more(words, usage)?;
     let name = word.text;
     let Some(member) = PdMemberId::possible().find(|member| member.name() == name) else {
         let answer = format!("Failed to delete member {name}: [404] \"not found, pd: {name}\"");
@@ -113,11 +113,11 @@ pub(crate) fn delete_line(key: MemberKey) -> String {
 }
 
 /// Parses the list of members that ends the line. `None` if there is none, which means all of PD.
-fn named(words: &mut Words<'_>) -> Result<Option<Vec<PdMemberId>>, ParseError> {
+fn parse_optional_members(words: &mut Words<'_>) -> Result<Option<Vec<PdMemberId>>, ParseError> {
     if words.is_empty() {
         return Ok(None);
     }
     let members = words.pd_members()?;
-    words.finish()?;
+    words.expect_end()?;
     Ok(Some(members))
 }

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 
 use crate::error::Problem;
 use crate::grep::Grep;
@@ -34,12 +34,12 @@ pub enum LineFilter {
 
 impl LineFilter {
     /// Parses one program of a pipeline. `None` for an unsupported program or flag.
-    fn read(program: &str) -> Option<LineFilter> {
-        let words: Vec<&str> = Words::of(1, program).rest().map(|word| word.text).collect();
+    fn parse(program: &str) -> Option<LineFilter> {
+        let words: Vec<&str> = Words::new(1, program).rest().map(|word| word.text).collect();
         let count = || match words[1..] {
             [] => Some(10),
-            ["-n", count] => digits(count),
-            [flag] => digits(flag.strip_prefix("-n").or(flag.strip_prefix('-'))?),
+            ["-n", count] => parse_line_count(count),
+            [flag] => parse_line_count(flag.strip_prefix("-n").or(flag.strip_prefix('-'))?),
             _ => None,
         };
         match words[..] {
@@ -49,7 +49,7 @@ impl LineFilter {
             ["sort"] => Some(LineFilter::Sort),
             ["uniq"] => Some(LineFilter::Uniq { counts: false }),
             ["uniq", "-c"] => Some(LineFilter::Uniq { counts: true }),
-            _ => Grep::read(program).map(LineFilter::Grep),
+            _ => Grep::parse(program).map(LineFilter::Grep),
         }
     }
 
@@ -59,7 +59,7 @@ impl LineFilter {
             LineFilter::Count => return vec![lines.len().to_string()],
             LineFilter::Head(count) => lines.truncate(*count),
             LineFilter::Tail(count) => drop(lines.drain(..lines.len().saturating_sub(*count))),
-            LineFilter::Sort => lines.order(),
+            LineFilter::Sort => lines.stable_sort(),
             LineFilter::Uniq { counts: false } => lines.dedup(),
             LineFilter::Uniq { counts: true } => {
                 let runs = lines.chunk_by(|a, b| a == b);
@@ -81,7 +81,7 @@ impl LineFilter {
 }
 
 /// Parses a number of lines. Rejects `+N`, which means something else to head and tail.
-fn digits(text: &str) -> Option<usize> {
+fn parse_line_count(text: &str) -> Option<usize> {
     if text.starts_with('+') { None } else { text.parse().ok() }
 }
 
@@ -101,7 +101,7 @@ impl fmt::Display for LineFilter {
 
 /// Attaches `programs`, the pipeline after a request's first `|`, to its query. jq is supported
 /// only before any line filter.
-pub(crate) fn piped(request: Request, programs: &str) -> Result<Request, Problem> {
+pub(crate) fn pipe_into(request: Request, programs: &str) -> Result<Request, Problem> {
     let (mut query, mut filters) = match request {
         // The command of `ssh` may have pipes of its own.
         Request::Query(Query::Piped(query, filters)) => (*query, filters),
@@ -119,16 +119,16 @@ pub(crate) fn piped(request: Request, programs: &str) -> Result<Request, Problem
         };
         rest = later_programs;
 
-        if let Some(filter) = LineFilter::read(program) {
+        if let Some(filter) = LineFilter::parse(program) {
             filters.push(filter);
         } else if ["less", "more", "cat"].contains(&program) {
             // A pager changes nothing.
         } else if filters.is_empty() {
-            query = jq::piped(query, program)?;
+            query = jq::pipe_into_jq(query, program)?;
         } else {
             return Err(Problem::NotModelled(with_filters(query, filters).to_string()));
         }
-        if MOST_FILTERS < filters.len() {
+        if filters.len() > MOST_FILTERS {
             return Err(Problem::Limit { what: "limit-filters", most: MOST_FILTERS });
         }
     }
@@ -145,7 +145,7 @@ mod tests {
 
     fn filtered(programs: &str) -> Option<String> {
         let Ok(Request::Query(Query::Piped(_, filters))) =
-            piped(Request::Query(Query::Faults), programs)
+            pipe_into(Request::Query(Query::Faults), programs)
         else {
             return None;
         };

@@ -4,7 +4,7 @@ use sim::TableCommand;
 use sim::policy::{PlacementPolicy, PolicyOption};
 
 use crate::error::ParseError;
-use crate::menu::{Group, Menu, Offer, ask, offer, when};
+use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, when};
 use crate::pattern::Slot;
 use crate::request::{Request, command};
 use crate::statement::Statement;
@@ -19,18 +19,18 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 ];
 
 #[rustfmt::skip]
-pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Cluster], Group::Table, "command-create-policy", when::always,
-        |_| ask(TableCommand::CreatePolicy { policy: example(), if_not_exists: false }))
+pub(crate) const OFFERS: &[MenuItemSpec] = &[
+    offer(&[MenuKind::Cluster], MenuGroup::Table, "command-create-policy", when::always,
+        |_| run(TableCommand::CreatePolicy { policy: example(), if_not_exists: false }))
         .edit(Slot::Name),
-    offer(&[Menu::Cluster], Group::Table, "command-alter-policy", when::always,
-        |_| ask(TableCommand::AlterPolicy { policy: example(), if_exists: false }))
+    offer(&[MenuKind::Cluster], MenuGroup::Table, "command-alter-policy", when::always,
+        |_| run(TableCommand::AlterPolicy { policy: example(), if_exists: false }))
         .edit(Slot::Name),
-    offer(&[Menu::Cluster], Group::Table, "command-drop-policy", when::always,
-        |_| ask(TableCommand::DropPolicy { name: example().name, if_exists: false }))
+    offer(&[MenuKind::Cluster], MenuGroup::Table, "command-drop-policy", when::always,
+        |_| run(TableCommand::DropPolicy { name: example().name, if_exists: false }))
         .edit(Slot::Name),
-    offer(&[Menu::Table], Group::Replicas, "command-place-table", when::always, |ctx| {
-        ask(TableCommand::Place { table: ctx.table()?, policy: Some(example().name) })
+    offer(&[MenuKind::Table], MenuGroup::Replicas, "command-place-table", when::always, |ctx| {
+        run(TableCommand::Place { table: ctx.table()?, policy: Some(example().name) })
     }).edit(Slot::Name),
 ];
 
@@ -40,21 +40,21 @@ fn example() -> PlacementPolicy {
 }
 
 /// Parses a policy's name and options. At least one option is required, and one after each comma.
-pub(crate) fn policy(statement: &mut Statement<'_>) -> Result<PlacementPolicy, ParseError> {
+pub(crate) fn parse_policy(statement: &mut Statement<'_>) -> Result<PlacementPolicy, ParseError> {
     let name = statement.name()?;
     let mut options = Vec::new();
     let next = |statement: &mut Statement<'_>| {
-        PolicyOption::ALL.into_iter().find(|option| statement.keyword(option.name()))
+        PolicyOption::ALL.into_iter().find(|option| statement.skip_keyword(option.name()))
     };
     let mut needs_option = true;
     while let Some(option) = next(statement) {
-        statement.keyword("=");
+        statement.skip_keyword("=");
         let value = match option.is_number() {
             true => statement.count()?.to_string(),
-            false => statement.text()?,
+            false => statement.quoted_string()?,
         };
         options.push((option, value));
-        needs_option = statement.keyword(",");
+        needs_option = statement.skip_keyword(",");
     }
     match needs_option {
         true => Err(statement.syntax_error()),
@@ -64,8 +64,11 @@ pub(crate) fn policy(statement: &mut Statement<'_>) -> Result<PlacementPolicy, P
 
 /// Parses the policy name after `ALTER TABLE t PLACEMENT POLICY`. `DEFAULT` removes the table's
 /// policy.
-pub(crate) fn place(table: String, statement: &mut Statement<'_>) -> Result<Request, ParseError> {
-    statement.keyword("=");
+pub(crate) fn parse_table_policy(
+    table: String,
+    statement: &mut Statement<'_>,
+) -> Result<Request, ParseError> {
+    statement.skip_keyword("=");
     let policy = Some(statement.name()?).filter(|policy| policy != "default");
     command(TableCommand::Place { table, policy })
 }

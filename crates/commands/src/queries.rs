@@ -2,156 +2,156 @@
 //! pd-ctl's queries, and prints all. SQL is parsed in `tables`.
 
 use sim::clients::ReadFrom;
-use sim::command::Load;
-use sim::host::Hosts;
+use sim::command::StoreLimitType;
+use sim::host::HostSelector;
 use sim::pd::region_check::RegionCheck;
 use sim::region::Key;
 use sim::store::StoreState;
-use sim::tiup::Nodes;
+use sim::tiup::NodeSelector;
 use sim::{PdCommand, RegionId, StoreId};
 
 use crate::curl::STATUS_URL;
 use crate::error::{ParseError, Problem};
-use crate::flags::plain;
-use crate::menu::{Group::Look, Menu, Offer, look, offer, when};
+use crate::flags::plain_name;
+use crate::menu::{MenuGroup::Inspect, MenuItemSpec, MenuKind, offer, show, when};
 use crate::pattern::Slot;
-use crate::pd::{argument, is_number, no_more, numbers, pd_number};
+use crate::pd::{expect_no_more, is_number, next_argument, number_or_message, numbers};
 use crate::request::{Request, command};
 use crate::select::Select;
 use crate::syntax::{Syntax, other, pd_ctl, unknown_command};
-use crate::tikv_ctl::{self, Place};
+use crate::tikv_ctl::{self, TikvCtlTarget};
 use crate::words::{Word, Words, hex, number, table_name};
 use crate::{ConfigQuery, HostQuery, LineFilter, MemberQuery, help, host, jq, tables, tiup};
 
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
-    pd_ctl("store", "[STORE] [--state=STATE,…]", "command-store", |words| ask(store(words)?)),
+    pd_ctl("store", "[STORE] [--state=STATE,…]", "command-store", |words| ask(parse_store_query(words)?)),
     pd_ctl("store limit", "[STORE|all] [KEY VALUE] [N] [add-peer|remove-peer]",
-        "command-store-limit", store_limit)
+        "command-store-limit", parse_store_limit)
         .replies("Success! The store's limit is updated."),
     pd_ctl("store check", "up|offline|tombstone|disconnected|down", "command-store-check",
-        |words| ask(stores_shown(words)?)),
-    pd_ctl("region", "[REGION]", "command-region", |words| ask(region(words)?)),
+        |words| ask(parse_store_check(words)?)),
+    pd_ctl("region", "[REGION]", "command-region", |words| ask(parse_region_query(words)?)),
     pd_ctl("region key", "[--format=hex] KEY", "command-region-key", |words| {
         let usage = "region key [--format=raw|encode|hex] <key> [flags]";
         if words.peek().is_some_and(|word| word.text.starts_with('-')) {
-            let format = flag(words, "--format", "expect-flag-value")?;
+            let format = flag_value(words, "--format", "expect-flag-value")?;
             if format.text != "hex" {
                 return Err(format.error(Problem::NotModelled("pd-ctl region key …".to_owned())));
             }
         }
-        let word = argument(words, usage)?;
-        no_more(words, usage)?;
+        let word = next_argument(words, usage)?;
+        expect_no_more(words, usage)?;
         ask(Query::RegionOfKey(hex_key(word)?))
     }),
     pd_ctl("region store", "STORE", "command-region-store", |words| {
         let usage = "region store <store_id> [flags]";
-        let word = argument(words, usage)?;
-        no_more(words, usage)?;
-        ask(Query::RegionsOnStore(store_of(word)?))
+        let word = next_argument(words, usage)?;
+        expect_no_more(words, usage)?;
+        ask(Query::RegionsOnStore(parse_region_store_id(word)?))
     }),
     pd_ctl("region sibling", "REGION", "command-region-sibling", |words| {
         let usage = "region sibling <region_id> [flags]";
-        let word = argument(words, usage)?;
-        no_more(words, usage)?;
-        ask(Query::Siblings(RegionId(pd_number(word, "region_id should be a number")?)))
+        let word = next_argument(words, usage)?;
+        expect_no_more(words, usage)?;
+        ask(Query::Siblings(RegionId(number_or_message(word, "region_id should be a number")?)))
     }),
     pd_ctl("region scan", "", "command-region-scan", |words| {
-        no_more(words, "region scan [flags]")?;
+        expect_no_more(words, "region scan [flags]")?;
         ask(Query::RegionsByKey)
     }),
-    pd_ctl("region topsize", "[COUNT]", "command-region-topsize", |words| top(Top::Size, words)),
-    pd_ctl("region topkeys", "[COUNT]", "command-region-topkeys", |words| top(Top::Keys, words)),
+    pd_ctl("region topsize", "[COUNT]", "command-region-topsize", |words| parse_top_regions(TopRegionsBy::Size, words)),
+    pd_ctl("region topkeys", "[COUNT]", "command-region-topkeys", |words| parse_top_regions(TopRegionsBy::Keys, words)),
     pd_ctl("region topconfver", "[COUNT]", "command-region-topconfver",
-        |words| top(Top::ConfVer, words)),
+        |words| parse_top_regions(TopRegionsBy::ConfVer, words)),
     pd_ctl("region topversion", "[COUNT]", "command-region-topversion",
-        |words| top(Top::Version, words)),
+        |words| parse_top_regions(TopRegionsBy::Version, words)),
     pd_ctl("region check", "miss-peer|extra-peer|down-peer|pending-peer|…", "command-region-check",
         |words| ask(region_check(words)?)),
     pd_ctl("operator show", "[admin|leader|region]", "command-operator-show",
-        |words| ask(operators(words)?)),
+        |words| ask(parse_operator_show(words)?)),
     pd_ctl("operator check", "REGION", "command-operator-check", |words| {
         let [region] = numbers(words, "operator check [region_id] [flags]")?;
         ask(Query::Operator(RegionId(region)))
     }),
     pd_ctl("config show replication", "", "command-config-show", |words| {
-        no_more(words, "config show replication [flags]")?;
+        expect_no_more(words, "config show replication [flags]")?;
         ask(Query::Replication)
     }),
     other("alerts", "", "command-alerts", |words| {
-        words.finish()?;
+        words.expect_end()?;
         ask(Query::Alerts)
     }),
     other("metrics pd", "", "command-metrics-pd", |words| {
-        words.finish()?;
+        words.expect_end()?;
         ask(Query::PdMetrics)
     }),
     other("metrics", "[store STORE]", "command-metrics", |words| {
         let mut store = None;
         if !words.is_empty() {
-            words.demand("store", "expect-metrics")?;
+            words.expect_word("store", "expect-metrics")?;
             store = Some(words.store()?);
         }
-        words.finish()?;
+        words.expect_end()?;
         ask(Query::Metrics(store))
     }),
     other("precheck", "TABLE", "command-precheck", |words| {
-        let table = table_name(words.word("expect-table")?)?;
-        words.finish()?;
+        let table = table_name(words.next_word("expect-table")?)?;
+        words.expect_end()?;
         ask(Query::Precheck(table))
     }),
-    other("help", "[TEXT…]", "command-help", |words| help::read(words)),
+    other("help", "[TEXT…]", "command-help", |words| help::parse_topic(words)),
 ];
 
 #[rustfmt::skip]
-pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Store, Menu::Peer], Look, "menu-show-store", when::always,
-        |ctx| look(Query::Store(ctx.store()?))),
-    offer(&[Menu::Store], Look, "command-region-store", when::always,
-        |ctx| look(Query::RegionsOnStore(ctx.store()?))),
-    offer(&[Menu::Store], Look, "menu-metrics-store", when::running,
-        |ctx| look(Query::Metrics(ctx.store()))),
-    offer(&[Menu::Region, Menu::Peer], Look, "menu-show-region", when::always,
-        |ctx| look(Query::Region(ctx.region()?))),
-    offer(&[Menu::Region], Look, "command-operator-check", when::operator,
-        |ctx| look(Query::Operator(ctx.region()?))),
-    offer(&[Menu::Table], Look, "command-precheck", when::always,
-        |ctx| look(Query::Precheck(ctx.table()?))),
-    offer(&[Menu::Table], Look, "menu-region-of-table", when::always,
-        |ctx| look(Query::RegionOfKey(Key::record_prefix(ctx.table?.id)))),
-    offer(&[Menu::Pd], Look, "command-operator-show", when::always,
-        |_| look(Query::Operators(None))),
-    offer(&[Menu::Pd], Look, "command-scheduler-show", when::always, |_| look(Query::Schedulers)),
-    offer(&[Menu::Pd], Look, "command-store", when::always, |_| look(Query::Stores(vec![]))),
-    offer(&[Menu::Pd], Look, "menu-stores-in-state", when::always,
-        |_| look(Query::Stores(vec![StoreState::Tombstone]))).edit(Slot::State),
-    offer(&[Menu::Pd], Look, "command-store-check", when::always,
-        |_| look(Query::StoresShown("disconnected".to_owned()))).edit_choice(),
-    offer(&[Menu::Pd], Look, "command-region", when::always, |_| look(Query::Regions)),
-    offer(&[Menu::Region], Look, "command-region-sibling", when::always,
-        |ctx| look(Query::Siblings(ctx.region()?))),
-    offer(&[Menu::Pd], Look, "command-region-scan", when::always, |_| look(Query::RegionsByKey)),
-    offer(&[Menu::Pd], Look, "command-region-topsize", when::always,
-        |_| look(Query::TopRegions(Top::Size, 10))).edit(Slot::Count),
-    offer(&[Menu::Pd], Look, "command-store-limit", when::always, |_| look(Query::StoreLimits)),
-    offer(&[Menu::Pd], Look, "menu-miss-peer", when::always,
-        |_| look(Query::RegionsWith(RegionCheck::MissPeer))),
-    offer(&[Menu::Pd], Look, "menu-down-peer", when::always,
-        |_| look(Query::RegionsWith(RegionCheck::DownPeer))),
-    offer(&[Menu::Pd], Look, "command-region-check", when::always,
-        |_| look(Query::RegionsWith(RegionCheck::LearnerPeer))).edit_choice(),
-    offer(&[Menu::Pd], Look, "command-config-show", when::always, |_| look(Query::Replication)),
-    offer(&[Menu::Pd], Look, "command-placement-rules", when::always,
-        |_| look(Query::PlacementRules(None))),
-    offer(&[Menu::Pd], Look, "menu-tiflash-rules", when::always,
-        |_| look(Query::PlacementRules(Some("tiflash".to_owned())))),
-    offer(&[Menu::Pd], Look, "command-rule-groups", when::always, |_| look(Query::RuleGroups)),
-    offer(&[Menu::Pd], Look, "command-replication-status", when::always,
-        |_| look(Query::ReplicationStatus)),
-    offer(&[Menu::Pd], Look, "command-metrics-pd", when::always, |_| look(Query::PdMetrics)),
-    offer(&[Menu::Cluster], Look, "command-alerts", when::always, |_| look(Query::Alerts)),
-    offer(&[Menu::Cluster], Look, "command-metrics", when::always, |_| look(Query::Metrics(None))),
-    offer(&[Menu::Cluster], Look, "command-help", when::always, |_| look(Query::Help)),
+pub(crate) const OFFERS: &[MenuItemSpec] = &[
+    offer(&[MenuKind::Store, MenuKind::Peer], Inspect, "menu-show-store", when::always,
+        |ctx| show(Query::Store(ctx.store()?))),
+    offer(&[MenuKind::Store], Inspect, "command-region-store", when::always,
+        |ctx| show(Query::RegionsOnStore(ctx.store()?))),
+    offer(&[MenuKind::Store], Inspect, "menu-metrics-store", when::running,
+        |ctx| show(Query::Metrics(ctx.store()))),
+    offer(&[MenuKind::Region, MenuKind::Peer], Inspect, "menu-show-region", when::always,
+        |ctx| show(Query::Region(ctx.region()?))),
+    offer(&[MenuKind::Region], Inspect, "command-operator-check", when::operator,
+        |ctx| show(Query::Operator(ctx.region()?))),
+    offer(&[MenuKind::Table], Inspect, "command-precheck", when::always,
+        |ctx| show(Query::Precheck(ctx.table()?))),
+    offer(&[MenuKind::Table], Inspect, "menu-region-of-table", when::always,
+        |ctx| show(Query::RegionOfKey(Key::record_prefix(ctx.table?.id)))),
+    offer(&[MenuKind::Pd], Inspect, "command-operator-show", when::always,
+        |_| show(Query::Operators(None))),
+    offer(&[MenuKind::Pd], Inspect, "command-scheduler-show", when::always, |_| show(Query::Schedulers)),
+    offer(&[MenuKind::Pd], Inspect, "command-store", when::always, |_| show(Query::Stores(vec![]))),
+    offer(&[MenuKind::Pd], Inspect, "menu-stores-in-state", when::always,
+        |_| show(Query::Stores(vec![StoreState::Tombstone]))).edit(Slot::State),
+    offer(&[MenuKind::Pd], Inspect, "command-store-check", when::always,
+        |_| show(Query::StoresShown("disconnected".to_owned()))).edit_choice(),
+    offer(&[MenuKind::Pd], Inspect, "command-region", when::always, |_| show(Query::Regions)),
+    offer(&[MenuKind::Region], Inspect, "command-region-sibling", when::always,
+        |ctx| show(Query::Siblings(ctx.region()?))),
+    offer(&[MenuKind::Pd], Inspect, "command-region-scan", when::always, |_| show(Query::RegionsByKey)),
+    offer(&[MenuKind::Pd], Inspect, "command-region-topsize", when::always,
+        |_| show(Query::TopRegions(TopRegionsBy::Size, 10))).edit(Slot::Count),
+    offer(&[MenuKind::Pd], Inspect, "command-store-limit", when::always, |_| show(Query::StoreLimits)),
+    offer(&[MenuKind::Pd], Inspect, "menu-miss-peer", when::always,
+        |_| show(Query::RegionsWith(RegionCheck::MissPeer))),
+    offer(&[MenuKind::Pd], Inspect, "menu-down-peer", when::always,
+        |_| show(Query::RegionsWith(RegionCheck::DownPeer))),
+    offer(&[MenuKind::Pd], Inspect, "command-region-check", when::always,
+        |_| show(Query::RegionsWith(RegionCheck::LearnerPeer))).edit_choice(),
+    offer(&[MenuKind::Pd], Inspect, "command-config-show", when::always, |_| show(Query::Replication)),
+    offer(&[MenuKind::Pd], Inspect, "command-placement-rules", when::always,
+        |_| show(Query::PlacementRules(None))),
+    offer(&[MenuKind::Pd], Inspect, "menu-tiflash-rules", when::always,
+        |_| show(Query::PlacementRules(Some("tiflash".to_owned())))),
+    offer(&[MenuKind::Pd], Inspect, "command-rule-groups", when::always, |_| show(Query::RuleGroups)),
+    offer(&[MenuKind::Pd], Inspect, "command-replication-status", when::always,
+        |_| show(Query::ReplicationStatus)),
+    offer(&[MenuKind::Pd], Inspect, "command-metrics-pd", when::always, |_| show(Query::PdMetrics)),
+    offer(&[MenuKind::Cluster], Inspect, "command-alerts", when::always, |_| show(Query::Alerts)),
+    offer(&[MenuKind::Cluster], Inspect, "command-metrics", when::always, |_| show(Query::Metrics(None))),
+    offer(&[MenuKind::Cluster], Inspect, "command-help", when::always, |_| show(Query::Help)),
 ];
 
 /// A read-only request. Another crate computes the answer, in the real tool's format.
@@ -180,7 +180,7 @@ pub enum Query {
     /// `pd-ctl region scan`: every region in PD's cache, by their keys.
     RegionsByKey,
     /// `pd-ctl region topsize 10`: so many regions with the most of something.
-    TopRegions(Top, u64),
+    TopRegions(TopRegionsBy, u64),
     /// `pd-ctl store limit`: how many peers a minute PD adds to and removes from each store.
     StoreLimits,
     /// `pd-ctl … --jq='.count'`: what jq makes of an answer in JSON.
@@ -215,13 +215,13 @@ pub enum Query {
         vertical: bool,
     },
     /// `tiup cluster display`: every node and its state.
-    Nodes(Nodes),
+    Nodes(NodeSelector),
     /// `tiup cluster audit`: the output of TiUP's latest command.
     TiupOutput,
     /// PD's own members.
     Members(MemberQuery),
     /// `ssh tikv-3 df -h`: a look at a host.
-    Host(Hosts, HostQuery),
+    Host(HostSelector, HostQuery),
     /// `cat scale-out.yml`: a simulated file.
     File(String),
     /// PD's configuration.
@@ -230,7 +230,7 @@ pub enum Query {
     Piped(Box<Query>, Vec<LineFilter>),
     /// `tikv-ctl … raft region …`: what lies on a store's disk.
     RaftRegion {
-        at: Place,
+        at: TikvCtlTarget,
         /// The region; all where none is named.
         region: Option<RegionId>,
     },
@@ -364,7 +364,7 @@ pub(crate) fn line(query: &Query) -> String {
         Query::TableRegions { table, vertical } => {
             format!("SHOW TABLE {table} REGIONS{}", if *vertical { "\\G" } else { ";" })
         }
-        Query::Nodes(nodes) => format!("tiup cluster display{}", tiup::filters(nodes)),
+        Query::Nodes(nodes) => format!("tiup cluster display{}", tiup::node_flags(nodes)),
         Query::TiupOutput => "tiup cluster audit".to_owned(),
         Query::Host(hosts, query) => host::line(hosts, &query.text()),
         Query::File(name) => format!("cat {name}"),
@@ -388,7 +388,7 @@ pub(crate) fn line(query: &Query) -> String {
 
 /// The quantity by which `region top…` ranks Regions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Top {
+pub enum TopRegionsBy {
     /// Mebibytes.
     Size,
     Keys,
@@ -398,14 +398,14 @@ pub enum Top {
     Version,
 }
 
-impl Top {
+impl TopRegionsBy {
     /// pd-ctl's word.
     pub fn name(self) -> &'static str {
         match self {
-            Top::Size => "topsize",
-            Top::Keys => "topkeys",
-            Top::ConfVer => "topconfver",
-            Top::Version => "topversion",
+            TopRegionsBy::Size => "topsize",
+            TopRegionsBy::Keys => "topkeys",
+            TopRegionsBy::ConfVer => "topconfver",
+            TopRegionsBy::Version => "topversion",
         }
     }
 }
@@ -413,24 +413,27 @@ impl Top {
 /// How many regions `region topsize` shows unless told. PD: `defaultRegionLimit`.
 const TOP_COUNT: u64 = 16;
 
-fn top(by: Top, words: &mut Words<'_>) -> Result<Request, ParseError> {
+fn parse_top_regions(by: TopRegionsBy, words: &mut Words<'_>) -> Result<Request, ParseError> {
     let count = match words.next() {
         Some(word) => number(word, word.text, "expect-number")?,
         None => TOP_COUNT,
     };
-    no_more(words, "region topsize <limit> [--jq=\"<query string>\"] [flags]")?;
+    expect_no_more(words, "region topsize <limit> [--jq=\"<query string>\"] [flags]")?;
     ask(Query::TopRegions(by, count))
 }
 
 /// Parses the arguments of `store limit`, which sets a limit if a rate is given, and otherwise
 /// shows the limits. pd-ctl: `storeLimitCommandFunc`.
-fn store_limit(words: &mut Words<'_>) -> Result<Request, ParseError> {
+fn parse_store_limit(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let target = words.next();
 
     // `all` may be followed by pairs of a label's key and value, before the rate.
     let mut labels = Vec::new();
     while target.is_some_and(|word| word.text == "all") && words.rest().nth(2).is_some() {
-        labels.push((plain(words.word("expect-label")?)?, plain(words.word("expect-label")?)?));
+        labels.push((
+            plain_name(words.next_word("expect-label")?)?,
+            plain_name(words.next_word("expect-label")?)?,
+        ));
     }
     let (Some(target), Some(rate)) = (target, words.next()) else {
         return ask(Query::StoreLimits);
@@ -441,16 +444,16 @@ fn store_limit(words: &mut Words<'_>) -> Result<Request, ParseError> {
     };
     let store = match target.text {
         "all" => None,
-        _ => Some(StoreId(pd_number(target, "store_id should be a number")?)),
+        _ => Some(StoreId(number_or_message(target, "store_id should be a number")?)),
     };
     let load = match words.next() {
         None => None,
         Some(word) => {
-            let known = Load::ALL.into_iter().find(|load| load.name() == word.text);
+            let known = StoreLimitType::ALL.into_iter().find(|load| load.name() == word.text);
             Some(known.ok_or_else(|| word.expected("expect-limit-kind"))?)
         }
     };
-    no_more(words, "store limit [all|<store_id>] <rate> [add-peer|remove-peer] [flags]")?;
+    expect_no_more(words, "store limit [all|<store_id>] <rate> [add-peer|remove-peer] [flags]")?;
     command(PdCommand::SetStoreLimit { store, labels, per_minute, load })
 }
 
@@ -462,25 +465,25 @@ fn ask(query: Query) -> Result<Request, ParseError> {
 }
 
 /// Parses the arguments of `store`: nothing, `--state` or an ID.
-fn store(words: &mut Words<'_>) -> Result<Query, ParseError> {
+fn parse_store_query(words: &mut Words<'_>) -> Result<Query, ParseError> {
     let Some(word) = words.peek() else {
         return Ok(Query::Stores(Vec::new()));
     };
     if word.text.starts_with('-') {
-        return store_states(words);
+        return parse_store_states(words);
     }
     words.next();
     let message = "store_id should be a number";
     if is_number(word.text) {
-        no_more(words, "store [command] [flags]")?;
-        return Ok(Query::Store(StoreId(pd_number(word, message)?)));
+        expect_no_more(words, "store [command] [flags]")?;
+        return Ok(Query::Store(StoreId(number_or_message(word, message)?)));
     }
     Err(word.error(Problem::PdCtl(message)))
 }
 
 /// `--state=Up,Offline`, after `store`.
-fn store_states(words: &mut Words<'_>) -> Result<Query, ParseError> {
-    let value = flag(words, "--state", "expect-states")?;
+fn parse_store_states(words: &mut Words<'_>) -> Result<Query, ParseError> {
+    let value = flag_value(words, "--state", "expect-states")?;
     let mut states = Vec::new();
     let mut column = value.column;
     for part in value.text.split(',') {
@@ -495,33 +498,33 @@ fn store_states(words: &mut Words<'_>) -> Result<Query, ParseError> {
         }
         column += part.chars().count() + 1;
     }
-    no_more(words, "store [command] [flags]")?;
+    expect_no_more(words, "store [command] [flags]")?;
     Ok(Query::Stores(states))
 }
 
 /// `disconnected`, after `store check`.
-fn stores_shown(words: &mut Words<'_>) -> Result<Query, ParseError> {
+fn parse_store_check(words: &mut Words<'_>) -> Result<Query, ParseError> {
     let usage = "store check [up|offline|tombstone|disconnected|down] [flags]";
-    let word = argument(words, usage)?;
-    no_more(words, usage)?;
+    let word = next_argument(words, usage)?;
+    expect_no_more(words, usage)?;
     Ok(Query::StoresShown(word.text.to_ascii_lowercase()))
 }
 
 /// What follows `region`: nothing, or an id.
-fn region(words: &mut Words<'_>) -> Result<Query, ParseError> {
+fn parse_region_query(words: &mut Words<'_>) -> Result<Query, ParseError> {
     let Some(word) = words.next() else {
         return Ok(Query::Regions);
     };
-    let region = RegionId(pd_number(word, "region_id should be a number")?);
-    no_more(words, "region <region_id> [flags]")?;
+    let region = RegionId(number_or_message(word, "region_id should be a number")?);
+    expect_no_more(words, "region <region_id> [flags]")?;
     Ok(Query::Region(region))
 }
 
 fn region_check(words: &mut Words<'_>) -> Result<Query, ParseError> {
     let usage = "region check [miss-peer|extra-peer|down-peer|learner-peer|pending-peer|\
                  offline-peer|empty-region] [flags]";
-    let word = argument(words, usage)?;
-    no_more(words, usage)?;
+    let word = next_argument(words, usage)?;
+    expect_no_more(words, usage)?;
     let known = RegionCheck::ALL.into_iter().find(|check| check.name() == word.text);
     let names = RegionCheck::ALL.map(RegionCheck::name);
     let unknown = || unknown_command(word, "pd-ctl region check", &names);
@@ -529,24 +532,28 @@ fn region_check(words: &mut Words<'_>) -> Result<Query, ParseError> {
 }
 
 /// What follows `operator show`.
-fn operators(words: &mut Words<'_>) -> Result<Query, ParseError> {
+fn parse_operator_show(words: &mut Words<'_>) -> Result<Query, ParseError> {
     let Some(word) = words.next() else {
         return Ok(Query::Operators(None));
     };
-    no_more(words, "operator show [kind] [flags]")?;
+    expect_no_more(words, "operator show [kind] [flags]")?;
     Ok(Query::Operators(Some(word.text.to_owned())))
 }
 
 /// Parses the flag `name`, the only one allowed here, and returns its value: `--name=value` or
 /// `--name value`.
-fn flag<'a>(words: &mut Words<'a>, name: &str, what: &'static str) -> Result<Word<'a>, ParseError> {
-    let word = words.word(what)?;
+fn flag_value<'a>(
+    words: &mut Words<'a>,
+    name: &str,
+    what: &'static str,
+) -> Result<Word<'a>, ParseError> {
+    let word = words.next_word(what)?;
     let (flag, value) = match word.text.split_once('=') {
         Some((flag, value)) => {
             let column = word.column + flag.chars().count() + 1;
             (flag, Word { text: value, column, ..word })
         }
-        None if word.text == name => (word.text, words.word(what)?),
+        None if word.text == name => (word.text, words.next_word(what)?),
         None => (word.text, word),
     };
     let value = value.unquoted();
@@ -560,7 +567,7 @@ fn flag<'a>(words: &mut Words<'a>, name: &str, what: &'static str) -> Result<Wor
 
 /// Parses the ID of `region store`. pd-ctl passes it on unchecked, so the error is PD's, from Go's
 /// `strconv.Atoi`.
-fn store_of(word: Word<'_>) -> Result<StoreId, ParseError> {
+fn parse_region_store_id(word: Word<'_>) -> Result<StoreId, ParseError> {
     let reason = match word.text.parse() {
         _ if !is_number(word.text) => "invalid syntax",
         Ok(id) => return Ok(StoreId(id)),

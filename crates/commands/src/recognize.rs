@@ -7,7 +7,7 @@ use sim::clients::ReadFrom;
 use sim::command::{MachineCommand, MemberKey};
 use sim::fault::MessageFault;
 use sim::file::{FileCommand, FileReader};
-use sim::host::{HostAction, Hosts};
+use sim::host::{HostAction, HostSelector};
 use sim::placement::RuleChange;
 use sim::tidb::infoschema::InfoTable;
 use sim::tiup::TiupAction;
@@ -16,8 +16,8 @@ use sim::{
 };
 
 use crate::{
-    Condition, ConfigQuery, HostQuery, Measure, MemberQuery, Place, Query, Request, Syntax, Top,
-    Wait, all_syntaxes, operators,
+    ClusterMeasure, Condition, ConfigQuery, HostQuery, MemberQuery, Query, Request, Syntax,
+    TikvCtlTarget, TopRegionsBy, Wait, all_syntaxes, operators,
 };
 
 impl Request {
@@ -64,7 +64,7 @@ fn command_key(command: &Command) -> Option<&'static str> {
         Command::File(FileCommand::Read(_, reader)) => file_reader_key(*reader),
         Command::TikvTest(action) => tikv_test_key(action),
         // Behaviors are chosen from a list, and never typed.
-        Command::SetKnobs(_) => return None,
+        Command::SetBehaviors(_) => return None,
     })
 }
 
@@ -90,14 +90,14 @@ fn machine_key(command: &MachineCommand) -> Option<&'static str> {
 
 /// The help key of a shell command that changes a host. The row depends on the program that the
 /// line begins with, and `ssh` has no row for tikv-ctl.
-fn host_action_key(hosts: &Hosts, action: &HostAction) -> Option<&'static str> {
+fn host_action_key(hosts: &HostSelector, action: &HostAction) -> Option<&'static str> {
     match (hosts, action) {
-        (Hosts::Exec(_), _) => Some("command-tiup-exec"),
-        (Hosts::Ssh(_), HostAction::Mount(_)) => Some("command-mount"),
-        (Hosts::Ssh(_), HostAction::Systemctl(..)) => Some("command-systemctl"),
-        (Hosts::Ssh(_), HostAction::TikvCtl(..)) => None,
-        (Hosts::Unnamed, HostAction::TikvCtl(_, command)) => machine_key(command),
-        (Hosts::Unnamed, HostAction::Mount(_) | HostAction::Systemctl(..)) => None,
+        (HostSelector::Exec(_), _) => Some("command-tiup-exec"),
+        (HostSelector::Ssh(_), HostAction::Mount(_)) => Some("command-mount"),
+        (HostSelector::Ssh(_), HostAction::Systemctl(..)) => Some("command-systemctl"),
+        (HostSelector::Ssh(_), HostAction::TikvCtl(..)) => None,
+        (HostSelector::Unnamed, HostAction::TikvCtl(_, command)) => machine_key(command),
+        (HostSelector::Unnamed, HostAction::Mount(_) | HostAction::Systemctl(..)) => None,
     }
 }
 
@@ -254,10 +254,10 @@ fn query_key(query: &Query) -> Option<&'static str> {
         Query::RegionsWith(_) => "command-region-check",
         Query::Siblings(_) => "command-region-sibling",
         Query::RegionsByKey => "command-region-scan",
-        Query::TopRegions(Top::Size, _) => "command-region-topsize",
-        Query::TopRegions(Top::Keys, _) => "command-region-topkeys",
-        Query::TopRegions(Top::ConfVer, _) => "command-region-topconfver",
-        Query::TopRegions(Top::Version, _) => "command-region-topversion",
+        Query::TopRegions(TopRegionsBy::Size, _) => "command-region-topsize",
+        Query::TopRegions(TopRegionsBy::Keys, _) => "command-region-topkeys",
+        Query::TopRegions(TopRegionsBy::ConfVer, _) => "command-region-topconfver",
+        Query::TopRegions(TopRegionsBy::Version, _) => "command-region-topversion",
         Query::Operators(_) => "command-operator-show",
         Query::Operator(_) => "command-operator-check",
         Query::Recovery => "command-recovery-show",
@@ -320,26 +320,26 @@ fn info_table_key(table: InfoTable) -> &'static str {
 
 /// The help key of a shell command that inspects a host. The row depends on the program that the
 /// line begins with, and of these programs only `cat` has a row of its own.
-fn host_query_key(hosts: &Hosts, query: &HostQuery) -> Option<&'static str> {
+fn host_query_key(hosts: &HostSelector, query: &HostQuery) -> Option<&'static str> {
     match (hosts, query) {
-        (Hosts::Exec(_), _) => Some("command-tiup-exec"),
-        (Hosts::Ssh(_), HostQuery::Df(_)) => Some("command-df"),
-        (Hosts::Ssh(_), HostQuery::Lsblk) => Some("command-lsblk"),
-        (Hosts::Ssh(_), HostQuery::Fstab) => Some("command-fstab"),
-        (Hosts::Ssh(_), HostQuery::Status(_)) => Some("command-service-status"),
-        (Hosts::Unnamed, HostQuery::Fstab) => Some("command-cat"),
-        (Hosts::Unnamed, HostQuery::Df(_) | HostQuery::Lsblk | HostQuery::Status(_)) => None,
+        (HostSelector::Exec(_), _) => Some("command-tiup-exec"),
+        (HostSelector::Ssh(_), HostQuery::Df(_)) => Some("command-df"),
+        (HostSelector::Ssh(_), HostQuery::Lsblk) => Some("command-lsblk"),
+        (HostSelector::Ssh(_), HostQuery::Fstab) => Some("command-fstab"),
+        (HostSelector::Ssh(_), HostQuery::Status(_)) => Some("command-service-status"),
+        (HostSelector::Unnamed, HostQuery::Fstab) => Some("command-cat"),
+        (HostSelector::Unnamed, HostQuery::Df(_) | HostQuery::Lsblk | HostQuery::Status(_)) => None,
     }
 }
 
 /// The help key of `tikv-ctl raft region`. `ssh` has no row for tikv-ctl.
-fn raft_region_key(place: &Place) -> Option<&'static str> {
+fn raft_region_key(place: &TikvCtlTarget) -> Option<&'static str> {
     match place {
-        Place::Store(_) | Place::Host(_) | Place::Directory(Hosts::Unnamed, _) => {
-            Some("command-raft-region")
-        }
-        Place::Directory(Hosts::Exec(_), _) => Some("command-tiup-exec"),
-        Place::Directory(Hosts::Ssh(_), _) => None,
+        TikvCtlTarget::Store(_)
+        | TikvCtlTarget::Host(_)
+        | TikvCtlTarget::Directory(HostSelector::Unnamed, _) => Some("command-raft-region"),
+        TikvCtlTarget::Directory(HostSelector::Exec(_), _) => Some("command-tiup-exec"),
+        TikvCtlTarget::Directory(HostSelector::Ssh(_), _) => None,
     }
 }
 
@@ -369,23 +369,23 @@ fn condition_key(condition: &Condition) -> &'static str {
     }
 }
 
-fn measure_key(measure: &Measure) -> &'static str {
+fn measure_key(measure: &ClusterMeasure) -> &'static str {
     match measure {
-        Measure::Leaders(_) => "wait-leaders",
-        Measure::Regions(_) => "wait-regions",
-        Measure::Progress(_) => "wait-progress",
-        Measure::TiflashReplicas(_) => "wait-tiflash-replicas",
-        Measure::SlowLeaders => "wait-slow-leaders",
-        Measure::Disk(_) => "wait-disk",
-        Measure::FailedWrites => "wait-failed-writes",
-        Measure::Errors(_) => "wait-errors",
-        Measure::PdMembers => "wait-pd-members",
-        Measure::LostWrites => "wait-lost-writes",
-        Measure::Replicas(_) => "wait-replicas",
-        Measure::Zones(_) => "wait-zones",
-        Measure::Starts(_) => "wait-starts",
-        Measure::Operators => "wait-operators",
-        Measure::EvictedStores => "wait-evicted",
+        ClusterMeasure::Leaders(_) => "wait-leaders",
+        ClusterMeasure::Regions(_) => "wait-regions",
+        ClusterMeasure::Progress(_) => "wait-progress",
+        ClusterMeasure::TiflashReplicas(_) => "wait-tiflash-replicas",
+        ClusterMeasure::SlowLeaders => "wait-slow-leaders",
+        ClusterMeasure::Disk(_) => "wait-disk",
+        ClusterMeasure::FailedWrites => "wait-failed-writes",
+        ClusterMeasure::Errors(_) => "wait-errors",
+        ClusterMeasure::PdMembers => "wait-pd-members",
+        ClusterMeasure::LostWrites => "wait-lost-writes",
+        ClusterMeasure::Replicas(_) => "wait-replicas",
+        ClusterMeasure::Zones(_) => "wait-zones",
+        ClusterMeasure::Starts(_) => "wait-starts",
+        ClusterMeasure::Operators => "wait-operators",
+        ClusterMeasure::EvictedStores => "wait-evicted",
     }
 }
 

@@ -7,8 +7,8 @@ use sim::limits::MAX_SPAN_MS;
 use sim::{PdCommand, RecoveryOptions, StoreId};
 
 use crate::error::{ParseError, Problem};
-use crate::menu::{Group, Menu, Offer, ask, look, offer, when};
-use crate::pd::{go_number, no_more};
+use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, show, when};
+use crate::pd::{expect_no_more, go_number};
 use crate::request::{Query, Request, command};
 use crate::syntax::{Syntax, pd_ctl};
 use crate::words::{List, Word, Words, number_up_to};
@@ -17,42 +17,42 @@ const ACCEPTED: &str = "Success! Request has been accepted.";
 
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
-    pd_ctl("unsafe remove-failed-stores", "STORE,… [--timeout SECONDS]", "command-recover", read)
+    pd_ctl("unsafe remove-failed-stores", "STORE,… [--timeout SECONDS]", "command-recover", parse_remove_failed_stores)
         .replies(ACCEPTED),
     pd_ctl("unsafe remove-failed-stores", "--auto-detect [--timeout SECONDS]",
-        "command-recover-auto", read).replies(ACCEPTED),
+        "command-recover-auto", parse_remove_failed_stores).replies(ACCEPTED),
     pd_ctl("unsafe remove-failed-stores show", "", "command-recovery-show", |words| {
-        no_more(words, "unsafe remove-failed-stores show [flags]")?;
+        expect_no_more(words, "unsafe remove-failed-stores show [flags]")?;
         Ok(Request::Query(Query::Recovery))
     }),
     pd_ctl("unsafe remove-failed-stores abort", "", "command-recovery-abort", |words| {
-        no_more(words, "unsafe remove-failed-stores abort [flags]")?;
+        expect_no_more(words, "unsafe remove-failed-stores abort [flags]")?;
         command(PdCommand::AbortRecovery)
     }).replies(ACCEPTED),
 ];
 
 #[rustfmt::skip]
-pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Store], Group::Pd, "menu-recover-store", when::not_recovering,
-        |ctx| match ctx.cluster.failed()?.as_slice() {
-            [only] if Some(*only) == ctx.store() => remove(vec![*only]),
+pub(crate) const OFFERS: &[MenuItemSpec] = &[
+    offer(&[MenuKind::Store], MenuGroup::Pd, "menu-recover-store", when::not_recovering,
+        |ctx| match ctx.cluster.failed_stores()?.as_slice() {
+            [only] if Some(*only) == ctx.store() => recovery_request(vec![*only]),
             [..] => None,
         }).dangerous(),
-    offer(&[Menu::Store, Menu::Pd], Group::Pd, "menu-recover-stopped", when::not_recovering,
-        |ctx| remove(ctx.cluster.failed()?)).dangerous(),
-    offer(&[Menu::Pd], Group::Pd, "command-recover-auto", when::none_awaited,
-        |_| remove(Vec::new())).dangerous(),
-    offer(&[Menu::Pd], Group::Pd, "command-recovery-abort", when::recovering,
-        |_| ask(PdCommand::AbortRecovery)),
-    offer(&[Menu::Pd], Group::Look, "command-recovery-show", when::always,
-        |_| look(Query::Recovery)),
+    offer(&[MenuKind::Store, MenuKind::Pd], MenuGroup::Pd, "menu-recover-stopped", when::not_recovering,
+        |ctx| recovery_request(ctx.cluster.failed_stores()?)).dangerous(),
+    offer(&[MenuKind::Pd], MenuGroup::Pd, "command-recover-auto", when::none_awaited,
+        |_| recovery_request(Vec::new())).dangerous(),
+    offer(&[MenuKind::Pd], MenuGroup::Pd, "command-recovery-abort", when::recovering,
+        |_| run(PdCommand::AbortRecovery)),
+    offer(&[MenuKind::Pd], MenuGroup::Inspect, "command-recovery-show", when::always,
+        |_| show(Query::Recovery)),
 ];
 
 /// A menu's request to remove these stores. With none, it uses `--auto-detect`.
-fn remove(stores: Vec<StoreId>) -> Option<Request> {
+fn recovery_request(stores: Vec<StoreId>) -> Option<Request> {
     let auto_detect = stores.is_empty();
     let options = RecoveryOptions::default();
-    ask(PdCommand::RemoveFailedStores { stores, auto_detect, timeout_s: None, options })
+    run(PdCommand::RemoveFailedStores { stores, auto_detect, timeout_s: None, options })
 }
 
 fn wrong_usage(message: &'static str) -> Problem {
@@ -66,7 +66,7 @@ const UNSENT_TIMEOUT_S: u64 = 300;
 
 /// Parses the flags and the list of failed stores. Exactly one of the list and `--auto-detect` is
 /// required.
-fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
+fn parse_remove_failed_stores(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let mut stores = None;
     let mut auto_detect = false;
     let mut timeout_s = None;
@@ -80,7 +80,7 @@ fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
             "--auto-detect" if value.is_none() => auto_detect = true,
             "--disable-paranoid-check" if value.is_none() => options.disable_paranoid_check = true,
             "--timeout" => {
-                let seconds = seconds(value, words, "expect-timeout")?;
+                let seconds = parse_seconds(value, words, "expect-timeout")?;
                 timeout_s = (seconds != UNSENT_TIMEOUT_S).then_some(seconds);
             }
             "--plan-execution-timeout" => {
@@ -115,7 +115,7 @@ fn plan_timeout(
     value: Option<Word<'_>>,
     words: &mut Words<'_>,
 ) -> Result<Option<u64>, ParseError> {
-    match seconds(value, words, "expect-plan-timeout")? {
+    match parse_seconds(value, words, "expect-plan-timeout")? {
         0 => Err(flag.error(Problem::PdCtl(
             "plan-execution-timeout must be a positive integer number of seconds no greater than \
              4611686018",
@@ -127,7 +127,7 @@ fn plan_timeout(
 }
 
 /// Parses a flag's seconds from `value`, the part after `=`, or else from the next word.
-fn seconds(
+fn parse_seconds(
     value: Option<Word<'_>>,
     words: &mut Words<'_>,
     what: &'static str,

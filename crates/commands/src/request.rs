@@ -26,7 +26,7 @@ pub enum Request {
 
 /// The result of a request in one of the compared clusters.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Outcome {
+pub enum ConsoleOutcome {
     /// The command was carried out.
     Done,
     /// The command was refused, and the cluster is unchanged.
@@ -54,7 +54,7 @@ pub(crate) fn command(command: impl Into<Command>) -> Result<Request, ParseError
 impl fmt::Display for Request {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Request::Command(command) => f.write_str(&line(command)),
+            Request::Command(command) => f.write_str(&command_line(command)),
             Request::Query(query) => f.write_str(&queries::line(query)),
             Request::Wait(wait) => wait.fmt(f),
         }
@@ -62,7 +62,7 @@ impl fmt::Display for Request {
 }
 
 /// Prints a command as it is typed. This is not `Display`, because `sim` does not know the grammar.
-fn line(command: &Command) -> String {
+fn command_line(command: &Command) -> String {
     match command {
         Command::StopStores(stores) => stores::stop(stores),
         Command::StartStores(stores) => stores::start(stores),
@@ -90,14 +90,14 @@ fn line(command: &Command) -> String {
         Command::Tiup(command) => tiup::line(command),
         Command::File(command) => crate::files::line(command),
         // Nobody types this: the page has a list for it, and a saved run its own line.
-        Command::SetKnobs(_) => "# behavior".to_owned(),
+        Command::SetBehaviors(_) => "# behavior".to_owned(),
         Command::TikvTest(action) => crate::tikv_test::line(action),
     }
 }
 
 /// A sentence about a command that was carried out. It describes the effect of a fault, and quotes
 /// any other command.
-pub fn sentence(command: &Command, lang: Lang) -> String {
+pub fn describe_command(command: &Command, lang: Lang) -> String {
     match command {
         Command::StopStores(stores) => text!(lang, "store-stopped", stores = List(stores)),
         Command::StartStores(stores) => text!(lang, "store-started", stores = List(stores)),
@@ -107,11 +107,11 @@ pub fn sentence(command: &Command, lang: Lang) -> String {
             text!(lang, "store-added", stores = List(&ids), engine)
         }
         Command::LoseDisk(store) => text!(lang, "disk-lost", store),
-        Command::Machine(command) => stores::sentence(command, lang),
+        Command::Machine(command) => stores::describe(command, lang),
         Command::Cut(links) => text!(lang, "links-cut", links),
-        Command::Delay { links, by_ms } => network::delayed(links, *by_ms, lang),
+        Command::Delay { links, by_ms } => network::describe_delay(links, *by_ms, lang),
         Command::SetMessageFaults { links, message_faults, percent } => {
-            network::faulty(links, *message_faults, *percent, lang)
+            network::describe_message_faults(links, *message_faults, *percent, lang)
         }
         Command::Heal(None) => lang.text("all-healed").to_owned(),
         Command::Heal(Some(links)) => text!(lang, "links-healed", links),
@@ -123,16 +123,18 @@ pub fn sentence(command: &Command, lang: Lang) -> String {
             lang.text("queries-stopped").to_owned()
         }
         Command::SetQueries { .. } => lang.text("queries-started").to_owned(),
-        Command::Pd(asked) => pd::sentence(asked, lang).unwrap_or_else(|| ran(command, lang)),
-        Command::SetKnobs(_) => lang.text("behavior-changed").to_owned(),
+        Command::Pd(asked) => {
+            pd::describe(asked, lang).unwrap_or_else(|| quote_command(command, lang))
+        }
+        Command::SetBehaviors(_) => lang.text("behavior-changed").to_owned(),
         Command::SetTiflashReplica { .. }
         | Command::Table(_)
         | Command::Tiup(_)
-        | Command::File(_) => ran(command, lang),
-        Command::TikvTest(_) => ran(command, lang),
+        | Command::File(_) => quote_command(command, lang),
+        Command::TikvTest(_) => quote_command(command, lang),
     }
 }
 
-fn ran(command: &Command, lang: Lang) -> String {
-    text!(lang, "command-ran", command = line(command))
+fn quote_command(command: &Command, lang: Lang) -> String {
+    text!(lang, "command-ran", command = command_line(command))
 }

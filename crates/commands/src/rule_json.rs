@@ -4,22 +4,23 @@ use serde_json::{Value, json};
 use sim::placement::{LabelConstraint, LabelOp, Rule, RuleBundle, RuleGroup, RuleRole};
 
 use crate::error::{ParseError, Problem};
-use crate::json::Field;
+use crate::json::DocumentField;
 use crate::words::hex;
 
 /// Parses a placement rule. `group` applies if it has no `group_id`: the ID of the enclosing
 /// bundle, or empty.
-pub(crate) fn read_rule(field: Field<'_>, group: &str) -> Result<Rule, ParseError> {
+pub(crate) fn parse_rule(field: DocumentField<'_>, group: &str) -> Result<Rule, ParseError> {
     if !field.value.is_object() {
         return Err(field.expected("expect-json-object"));
     }
     if field.get("is_witness").is_true()? || field.get("delete_by_id_prefix").is_true()? {
         let nearest = "pd-ctl config placement-rules show".to_owned();
-        return Err(field.at.error(Problem::NotModelled(nearest)));
+        return Err(field.argument.error(Problem::NotModelled(nearest)));
     }
 
-    let key =
-        |key: Field<'_>| hex(&key.name_or_empty()?).ok_or_else(|| key.expected("expect-hex-key"));
+    let key = |key: DocumentField<'_>| {
+        hex(&key.name_or_empty()?).ok_or_else(|| key.expected("expect-hex-key"))
+    };
     let count = field.get("count").number_or(0)?;
     let role = field.get("role");
     let mut known = RuleRole::ALL.into_iter().find(|known| role.value == known.name());
@@ -37,33 +38,33 @@ pub(crate) fn read_rule(field: Field<'_>, group: &str) -> Result<Rule, ParseErro
         start: key(field.get("start_key"))?,
         end: key(field.get("end_key"))?,
         role: known.ok_or_else(|| role.expected("expect-rule-role"))?,
-        constraints: field.get("label_constraints").list(read_constraint)?,
-        location_labels: field.get("location_labels").list(Field::name)?,
+        constraints: field.get("label_constraints").list(parse_constraint)?,
+        location_labels: field.get("location_labels").list(DocumentField::name)?,
         isolation_level: field.get("isolation_level").name_or_empty()?,
-        ..Rule::default_of(count)
+        ..Rule::pd_default(count)
     })
 }
 
-fn read_constraint(field: Field<'_>) -> Result<LabelConstraint, ParseError> {
+fn parse_constraint(field: DocumentField<'_>) -> Result<LabelConstraint, ParseError> {
     let op = LabelOp::ALL.into_iter().find(|op| field.get("op").value == op.name());
     Ok(LabelConstraint {
         key: field.get("key").name()?,
         op: op.ok_or_else(|| field.get("op").expected("expect-label-op"))?,
-        values: field.get("values").list(Field::name)?,
+        values: field.get("values").list(DocumentField::name)?,
     })
 }
 
 /// Parses a rule group. `prefix` precedes each field's name: `group_` in a bundle, and otherwise
 /// nothing.
-pub(crate) fn read_group(field: Field<'_>, prefix: &str) -> Result<RuleGroup, ParseError> {
+pub(crate) fn parse_group(field: DocumentField<'_>, prefix: &str) -> Result<RuleGroup, ParseError> {
     let [id, index, overrides] =
         ["id", "index", "override"].map(|name| field.get(&format!("{prefix}{name}")));
     Ok(RuleGroup { id: id.name()?, index: index.number_or(0)?, overrides: overrides.is_true()? })
 }
 
-pub(crate) fn read_bundle(field: Field<'_>) -> Result<RuleBundle, ParseError> {
-    let group = read_group(field, "group_")?;
-    Ok(RuleBundle { rules: field.get("rules").list(|rule| read_rule(rule, &group.id))?, group })
+pub(crate) fn parse_bundle(field: DocumentField<'_>) -> Result<RuleBundle, ParseError> {
+    let group = parse_group(field, "group_")?;
+    Ok(RuleBundle { rules: field.get("rules").list(|rule| parse_rule(rule, &group.id))?, group })
 }
 
 pub fn bundle_json(RuleBundle { group, rules }: &RuleBundle) -> Value {

@@ -1,16 +1,16 @@
 //! `pd-ctl config placement-rules …`. PD: `tools/pd-ctl/pdctl/command/config_command.go`.
 
-use sim::file::{Document, FileReader};
+use sim::file::{FileContent, FileReader};
 use sim::placement::{Rule, RuleChange, RuleGroup};
 use sim::{PdCommand, RegionId};
 
 use crate::config_queries::ConfigQuery;
 use crate::curl::API;
 use crate::error::{ParseError, Problem};
-use crate::flags::{Flags, plain};
-use crate::menu::{Group, Menu, Offer, ask, look, offer, when};
+use crate::flags::{Flags, plain_name};
+use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, show, when};
 use crate::pattern::Slot;
-use crate::pd::{argument, no_more, pd_number};
+use crate::pd::{expect_no_more, next_argument, number_or_message};
 use crate::request::{Query, Request, command};
 use crate::rule_json::rule_json;
 use crate::syntax::{Syntax, pd_ctl};
@@ -20,64 +20,64 @@ use crate::{files, shell};
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     pd_ctl("config placement-rules show", "[--group=GROUP] [--id=ID] [--region=REGION]",
-        "command-placement-rules", |words| show(words).map(Request::Query)),
+        "command-placement-rules", |words| parse_show(words).map(Request::Query)),
     pd_ctl("config placement-rules enable", "", "command-enable-rules",
-        |words| ConfigQuery::EnableRules.ends(words)),
+        |words| ConfigQuery::EnableRules.into_request(words)),
     pd_ctl("config placement-rules save", "--in FILE", "command-save-rules",
-        |words| save(FileReader::SaveRules, &Flags::read(words, "--in=")?)),
+        |words| command_with_input_file(FileReader::SaveRules, &Flags::parse(words, "--in=")?)),
     pd_ctl("config placement-rules rule-group show", "[GROUP]", "command-rule-groups", |words| {
         match words.next() {
-            Some(group) => ConfigQuery::RuleGroup(plain(group)?).ends(words),
+            Some(group) => ConfigQuery::RuleGroup(plain_name(group)?).into_request(words),
             None => Ok(Request::Query(Query::RuleGroups)),
         }
     }),
     pd_ctl("config placement-rules rule-group set", "GROUP N true|false", "command-set-rule-group",
-        set_group).replies("Success! Update rule group successfully."),
+        parse_set_group).replies("Success! Update rule group successfully."),
     pd_ctl("config placement-rules rule-bundle get", "GROUP", "command-get-bundle", |words| {
-        let group = argument(words, "config placement-rules rule-bundle get <id> [flags]")?;
-        to_screen(ConfigQuery::Bundle(plain(group)?), STDOUT, words)
+        let group = next_argument(words, "config placement-rules rule-bundle get <id> [flags]")?;
+        expect_stdout(ConfigQuery::Bundle(plain_name(group)?), STDOUT, words)
     }),
     pd_ctl("config placement-rules rule-bundle load", "--out=/dev/stdout", "command-load-bundles",
-        |words| to_screen(ConfigQuery::Bundles, "rules.json", words)),
+        |words| expect_stdout(ConfigQuery::Bundles, "rules.json", words)),
     pd_ctl("config placement-rules rule-bundle set", "--in FILE", "command-set-bundle",
-        |words| save(FileReader::SetBundle, &Flags::read(words, "--in=")?))
+        |words| command_with_input_file(FileReader::SetBundle, &Flags::parse(words, "--in=")?))
         .replies("\"Update group and rules successfully.\""),
     pd_ctl("config placement-rules rule-bundle save", "[--partial] --in FILE",
         "command-save-bundles", |words| {
-            let flags = Flags::read(words, "--in= --partial")?;
-            save(FileReader::SaveBundles { partial: flags.has("--partial") }, &flags)
+            let flags = Flags::parse(words, "--in= --partial")?;
+            command_with_input_file(FileReader::SaveBundles { partial: flags.has("--partial") }, &flags)
         }).replies("\"Update rules and groups successfully.\""),
     pd_ctl("config placement-rules rule-bundle delete", "GROUP", "command-delete-bundle", |words| {
         let usage = "config placement-rules rule-bundle delete <id> [flags]";
-        let group = plain(argument(words, usage)?)?;
-        no_more(words, usage)?;
+        let group = plain_name(next_argument(words, usage)?)?;
+        expect_no_more(words, usage)?;
         command(PdCommand::Rules(RuleChange::DeleteBundle(group)))
     }).replies("\"Delete group and rules successfully.\""),
 ];
 
 #[rustfmt::skip]
-pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Pd], Group::Pd, "command-set-rule", when::always,
-        |_| ask(PdCommand::Rules(RuleChange::Set(Box::new(Rule::default_of(3)))))).edit(Slot::Json),
-    offer(&[Menu::Pd], Group::Pd, "command-set-rule-group", when::always,
-        |_| ask(PdCommand::Rules(RuleChange::SetGroup(RuleGroup::named("pd"))))).edit(Slot::Number),
-    offer(&[Menu::Pd], Group::Pd, "command-delete-bundle", when::always,
-        |_| ask(PdCommand::Rules(RuleChange::DeleteBundle("tiflash".to_owned()))))
+pub(crate) const OFFERS: &[MenuItemSpec] = &[
+    offer(&[MenuKind::Pd], MenuGroup::Pd, "command-set-rule", when::always,
+        |_| run(PdCommand::Rules(RuleChange::Set(Box::new(Rule::pd_default(3)))))).edit(Slot::Json),
+    offer(&[MenuKind::Pd], MenuGroup::Pd, "command-set-rule-group", when::always,
+        |_| run(PdCommand::Rules(RuleChange::SetGroup(RuleGroup::named("pd"))))).edit(Slot::Number),
+    offer(&[MenuKind::Pd], MenuGroup::Pd, "command-delete-bundle", when::always,
+        |_| run(PdCommand::Rules(RuleChange::DeleteBundle("tiflash".to_owned()))))
         .edit(Slot::RuleGroup).dangerous(),
-    offer(&[Menu::Table], Group::Replicas, "menu-delete-tiflash-rule", when::replica, |ctx| {
+    offer(&[MenuKind::Table], MenuGroup::Replicas, "menu-delete-tiflash-rule", when::replica, |ctx| {
         let rule = Rule::tiflash(ctx.table?.id, 0, None);
-        ask(PdCommand::Rules(RuleChange::Delete { group: rule.group.id, id: rule.id }))
+        run(PdCommand::Rules(RuleChange::Delete { group: rule.group.id, id: rule.id }))
     }),
-    offer(&[Menu::Pd], Group::Look, "command-load-bundles", when::always,
-        |_| look(Query::Config(ConfigQuery::Bundles))),
+    offer(&[MenuKind::Pd], MenuGroup::Inspect, "command-load-bundles", when::always,
+        |_| show(Query::Config(ConfigQuery::Bundles))),
 ];
 
 const STDOUT: &str = "/dev/stdout";
 
 /// Parses the flags of `placement-rules show`, and rejects the combinations that pd-ctl rejects.
-fn show(words: &mut Words<'_>) -> Result<Query, ParseError> {
-    let flags = Flags::read(words, "--group= --id= --region= --detail")?;
-    flags.at_most(0)?;
+fn parse_show(words: &mut Words<'_>) -> Result<Query, ParseError> {
+    let flags = Flags::parse(words, "--group= --id= --region= --detail")?;
+    flags.expect_at_most(0)?;
     if let Some(flag) = flags.value("--detail") {
         return Err(
             flag.error(Problem::NotModelled(crate::queries::line(&Query::PlacementRules(None))))
@@ -85,14 +85,14 @@ fn show(words: &mut Words<'_>) -> Result<Query, ParseError> {
     }
     let refuse = |word: Word<'_>, answer| Err(word.error(Problem::PdCtl(answer)));
     match ["--region", "--group", "--id"].map(|name| flags.value(name)) {
-        [None, group, None] => Ok(Query::PlacementRules(group.map(plain).transpose()?)),
+        [None, group, None] => Ok(Query::PlacementRules(group.map(plain_name).transpose()?)),
         [None, Some(group), Some(id)] => {
-            Ok(Query::Config(ConfigQuery::Rule { group: plain(group)?, id: plain(id)? }))
+            Ok(Query::Config(ConfigQuery::Rule { group: plain_name(group)?, id: plain_name(id)? }))
         }
         [None, None, Some(id)] => refuse(id, "\"id\" should be specified along with \"group\""),
         [Some(region), None, None] => {
             let invalid = "[400] \"[PD:region:ErrRegionInvalidID]invalid region id\"";
-            Ok(Query::RulesOfRegion(RegionId(pd_number(region, invalid)?)))
+            Ok(Query::RulesOfRegion(RegionId(number_or_message(region, invalid)?)))
         }
         [Some(region), ..] => refuse(
             region,
@@ -103,36 +103,43 @@ fn show(words: &mut Words<'_>) -> Result<Query, ParseError> {
 
 /// Returns `query` if `--out`, or else its `default`, is standard output. Writing a file is not
 /// simulated, since there is no editor to change it.
-fn to_screen(
+fn expect_stdout(
     query: ConfigQuery,
     default: &str,
     words: &mut Words<'_>,
 ) -> Result<Request, ParseError> {
-    let flags = Flags::read(words, "--out=")?;
-    flags.at_most(0)?;
+    let flags = Flags::parse(words, "--out=")?;
+    flags.expect_at_most(0)?;
     match flags.value("--out").map_or(default, |file| file.text) {
-        STDOUT => query.ends(words),
+        STDOUT => query.into_request(words),
         _ => Err(words.error_at_end(Problem::NotModelled(query.line()))),
     }
 }
 
-fn save(reader: FileReader, flags: &Flags) -> Result<Request, ParseError> {
-    flags.at_most(0)?;
+fn command_with_input_file(reader: FileReader, flags: &Flags) -> Result<Request, ParseError> {
+    flags.expect_at_most(0)?;
     let text = if reader == FileReader::SetBundle { "group.json" } else { "rules.json" };
-    files::read(reader, flags.value("--in").unwrap_or(Word { text, line: 1, column: 1 }))
+    files::command_with_file(
+        reader,
+        flags.value("--in").unwrap_or(Word { text, line: 1, column: 1 }),
+    )
 }
 
 /// Parses the arguments of `rule-group set`.
-fn set_group(words: &mut Words<'_>) -> Result<Request, ParseError> {
+fn parse_set_group(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let usage = "config placement-rules rule-group set <id> <index> <override> [flags]";
-    let id = argument(words, usage)?;
-    let index = argument(words, usage)?;
-    let word = argument(words, usage)?;
-    no_more(words, usage)?;
+    let id = next_argument(words, usage)?;
+    let index = next_argument(words, usage)?;
+    let word = next_argument(words, usage)?;
+    expect_no_more(words, usage)?;
     let index = number_up_to(sim::limits::MAX_COUNT, index, index.text, "expect-number")?;
     let overrides =
         word.text.to_lowercase().parse().map_err(|_| word.expected("expect-boolean"))?;
-    command(PdCommand::Rules(RuleChange::SetGroup(RuleGroup { id: plain(id)?, index, overrides })))
+    command(PdCommand::Rules(RuleChange::SetGroup(RuleGroup {
+        id: plain_name(id)?,
+        index,
+        overrides,
+    })))
 }
 
 /// The text of a change of the rules.
@@ -153,15 +160,16 @@ pub(crate) fn line(change: &RuleChange) -> String {
             format!("pd-ctl config placement-rules rule-bundle delete {id}")
         }
         RuleChange::Batch(rules) => {
-            files::inline(FileReader::SaveRules, &Document::Rules(rules.clone()))
+            files::inline_line(FileReader::SaveRules, &FileContent::Rules(rules.clone()))
         }
         RuleChange::SetBundles { bundles, partial } => match (bundles.as_slice(), *partial) {
             ([bundle], true) => {
-                files::inline(FileReader::SetBundle, &Document::Bundle(bundle.clone()))
+                files::inline_line(FileReader::SetBundle, &FileContent::Bundle(bundle.clone()))
             }
-            (all, partial) => {
-                files::inline(FileReader::SaveBundles { partial }, &Document::Bundles(all.to_vec()))
-            }
+            (all, partial) => files::inline_line(
+                FileReader::SaveBundles { partial },
+                &FileContent::Bundles(all.to_vec()),
+            ),
         },
     }
 }

@@ -6,7 +6,7 @@ use std::fmt;
 use sim::tidb::infoschema::InfoTable;
 
 use crate::error::{ParseError, Problem};
-use crate::menu::{Group, Menu, Offer, look, offer, when};
+use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, show, when};
 use crate::request::{Query, Request};
 use crate::statement::{Statement, is_decimal, name};
 use crate::syntax::{Syntax, sql};
@@ -21,35 +21,35 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 ];
 
 #[rustfmt::skip]
-pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Table], Group::Look, "command-info-tiflash", when::always, |ctx| {
+pub(crate) const OFFERS: &[MenuItemSpec] = &[
+    offer(&[MenuKind::Table], MenuGroup::Inspect, "command-info-tiflash", when::always, |ctx| {
         let (_, name) = ctx.table?.name.split_once('.')?;
         rows(InfoTable::TiflashReplica, "TABLE_NAME", name)
     }),
-    offer(&[Menu::Table], Group::Look, "command-info-regions", when::always,
+    offer(&[MenuKind::Table], MenuGroup::Inspect, "command-info-regions", when::always,
         |ctx| rows(InfoTable::TikvRegionStatus, "TABLE_ID", ctx.table?.id)),
-    offer(&[Menu::Store], Group::Look, "command-info-stores", when::always,
+    offer(&[MenuKind::Store], MenuGroup::Inspect, "command-info-stores", when::always,
         |ctx| rows(InfoTable::TikvStoreStatus, "STORE_ID", ctx.store()?)),
-    offer(&[Menu::Store], Group::Look, "command-info-peers", when::always,
+    offer(&[MenuKind::Store], MenuGroup::Inspect, "command-info-peers", when::always,
         |ctx| rows(InfoTable::TikvRegionPeers, "STORE_ID", ctx.store()?)),
-    offer(&[Menu::Region], Group::Look, "command-info-peers", when::always,
+    offer(&[MenuKind::Region], MenuGroup::Inspect, "command-info-peers", when::always,
         |ctx| rows(InfoTable::TikvRegionPeers, "REGION_ID", ctx.region()?)),
-    offer(&[Menu::Region], Group::Look, "command-info-regions", when::always,
+    offer(&[MenuKind::Region], MenuGroup::Inspect, "command-info-regions", when::always,
         |ctx| rows(InfoTable::TikvRegionStatus, "REGION_ID", ctx.region()?)),
-    offer(&[Menu::Cluster], Group::Look, "command-info-tiflash", when::always,
-        |_| look(Query::Select(Select::all(InfoTable::TiflashReplica)))),
-    offer(&[Menu::Cluster], Group::Look, "command-info-stores", when::always,
-        |_| look(Query::Select(Select::all(InfoTable::TikvStoreStatus)))),
-    offer(&[Menu::Cluster], Group::Look, "command-info-regions", when::always,
-        |_| look(Query::Select(Select::all(InfoTable::TikvRegionStatus)))),
-    offer(&[Menu::Cluster], Group::Look, "command-info-peers", when::always,
-        |_| look(Query::Select(Select::all(InfoTable::TikvRegionPeers)))),
+    offer(&[MenuKind::Cluster], MenuGroup::Inspect, "command-info-tiflash", when::always,
+        |_| show(Query::Select(Select::all(InfoTable::TiflashReplica)))),
+    offer(&[MenuKind::Cluster], MenuGroup::Inspect, "command-info-stores", when::always,
+        |_| show(Query::Select(Select::all(InfoTable::TikvStoreStatus)))),
+    offer(&[MenuKind::Cluster], MenuGroup::Inspect, "command-info-regions", when::always,
+        |_| show(Query::Select(Select::all(InfoTable::TikvRegionStatus)))),
+    offer(&[MenuKind::Cluster], MenuGroup::Inspect, "command-info-peers", when::always,
+        |_| show(Query::Select(Select::all(InfoTable::TikvRegionPeers)))),
 ];
 
 /// Offers the rows of a table that have this value in a column.
 fn rows(table: InfoTable, column: &str, value: impl ToString) -> Option<Request> {
     let column = table.column(column)?;
-    look(Query::Select(Select::all(table).with(column, Comparison::Equal, value.to_string())))
+    show(Query::Select(Select::all(table).with(column, SqlComparison::Equal, value.to_string())))
 }
 
 /// A `SELECT` on one table of `information_schema`. Columns are identified by their index.
@@ -63,7 +63,7 @@ pub struct Select {
     /// `DISTINCT`: equal rows are one.
     pub distinct: bool,
     /// `WHERE`: rows for which all of these hold.
-    pub conditions: Vec<(usize, Comparison, String)>,
+    pub conditions: Vec<(usize, SqlComparison, String)>,
     /// `ORDER BY`: a column, and whether the largest comes first.
     pub order: Option<(usize, bool)>,
     pub limit: Option<u64>,
@@ -73,7 +73,7 @@ pub struct Select {
 
 /// How a value is compared with what stands in a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Comparison {
+pub enum SqlComparison {
     /// `=`
     Equal,
     /// `!=` or `<>`
@@ -92,17 +92,17 @@ pub enum Comparison {
     In,
 }
 
-impl Comparison {
+impl SqlComparison {
     fn sign(self) -> &'static str {
         match self {
-            Comparison::Equal => "=",
-            Comparison::NotEqual => "!=",
-            Comparison::Less => "<",
-            Comparison::AtMost => "<=",
-            Comparison::Greater => ">",
-            Comparison::AtLeast => ">=",
-            Comparison::Like => "LIKE",
-            Comparison::In => "IN",
+            SqlComparison::Equal => "=",
+            SqlComparison::NotEqual => "!=",
+            SqlComparison::Less => "<",
+            SqlComparison::AtMost => "<=",
+            SqlComparison::Greater => ">",
+            SqlComparison::AtLeast => ">=",
+            SqlComparison::Like => "LIKE",
+            SqlComparison::In => "IN",
         }
     }
 }
@@ -122,7 +122,7 @@ impl Select {
     }
 
     /// The same, but only rows for which this holds too.
-    pub fn with(mut self, column: usize, comparison: Comparison, value: String) -> Select {
+    pub fn with(mut self, column: usize, comparison: SqlComparison, value: String) -> Select {
         self.conditions.push((column, comparison, value));
         self
     }
@@ -159,18 +159,18 @@ impl fmt::Display for Select {
         for (index, (column, comparison, value)) in self.conditions.iter().enumerate() {
             let word = if index == 0 { "WHERE" } else { "AND" };
             let value = match comparison {
-                Comparison::In => {
+                SqlComparison::In => {
                     let values: Vec<String> =
                         value.split(',').map(|value| self.literal(*column, value)).collect();
                     format!("({})", values.join(", "))
                 }
-                Comparison::Like => format!("'{value}'"),
-                Comparison::Equal
-                | Comparison::NotEqual
-                | Comparison::Less
-                | Comparison::AtMost
-                | Comparison::Greater
-                | Comparison::AtLeast => self.literal(*column, value),
+                SqlComparison::Like => format!("'{value}'"),
+                SqlComparison::Equal
+                | SqlComparison::NotEqual
+                | SqlComparison::Less
+                | SqlComparison::AtMost
+                | SqlComparison::Greater
+                | SqlComparison::AtLeast => self.literal(*column, value),
             };
             write!(f, " {word} {} {} {value}", self.name(*column), comparison.sign())?;
         }
@@ -196,34 +196,37 @@ impl fmt::Display for Select {
 /// The table that a statement reads, if it is one of these. Their names are known without the
 /// database's as well, as after `USE information_schema`.
 pub(crate) fn table_of(statement: &Statement<'_>) -> Option<InfoTable> {
-    let (_, name) = statement.source()?;
+    let (_, name) = statement.source_table()?;
     let bare = name.strip_prefix("information_schema.").unwrap_or(&name);
     InfoTable::ALL.into_iter().find(|table| table.name() == bare)
 }
 
 /// Parses the rest of a statement after `SELECT`. The caller has already found its `table`.
-pub(crate) fn read(statement: &mut Statement<'_>, table: InfoTable) -> Result<Select, ParseError> {
+pub(crate) fn parse_select(
+    statement: &mut Statement<'_>,
+    table: InfoTable,
+) -> Result<Select, ParseError> {
     let mut select = Select::all(table);
-    select.distinct = statement.keyword("distinct");
-    if !statement.keyword("*") {
-        items(statement, &mut select)?;
+    select.distinct = statement.skip_keyword("distinct");
+    if !statement.skip_keyword("*") {
+        parse_select_list(statement, &mut select)?;
     }
-    statement.demand("from")?;
+    statement.expect_keyword("from")?;
     statement.token()?;
 
-    if statement.keyword("where") {
-        condition(statement, &mut select)?;
-        while statement.keyword("and") {
-            condition(statement, &mut select)?;
+    if statement.skip_keyword("where") {
+        parse_condition(statement, &mut select)?;
+        while statement.skip_keyword("and") {
+            parse_condition(statement, &mut select)?;
         }
     }
 
     // `GROUP BY` is supported only with `COUNT(*)`, and must list exactly the selected columns.
-    if statement.keyword("group") {
-        statement.demand("by")?;
-        let mut grouped = vec![column(statement, table)?];
-        while statement.keyword(",") {
-            grouped.push(column(statement, table)?);
+    if statement.skip_keyword("group") {
+        statement.expect_keyword("by")?;
+        let mut grouped = vec![parse_column(statement, table)?];
+        while statement.skip_keyword(",") {
+            grouped.push(parse_column(statement, table)?);
         }
         let is_selected = |column: &usize| select.columns.contains(column);
         if !select.count
@@ -234,45 +237,45 @@ pub(crate) fn read(statement: &mut Statement<'_>, table: InfoTable) -> Result<Se
         }
     }
 
-    if statement.keyword("order") {
-        statement.demand("by")?;
-        let by = column(statement, table)?;
-        let is_descending = statement.keyword("desc");
+    if statement.skip_keyword("order") {
+        statement.expect_keyword("by")?;
+        let by = parse_column(statement, table)?;
+        let is_descending = statement.skip_keyword("desc");
         if !is_descending {
-            statement.keyword("asc");
+            statement.skip_keyword("asc");
         }
         select.order = Some((by, is_descending));
     }
-    if statement.keyword("limit") {
+    if statement.skip_keyword("limit") {
         select.limit = Some(statement.count()?);
     }
-    select.vertical = statement.vertical();
+    select.vertical = statement.skip_vertical();
     Ok(select)
 }
 
 /// Parses the selected columns into `select`. `COUNT(*)` may only come last.
-fn items(statement: &mut Statement<'_>, select: &mut Select) -> Result<(), ParseError> {
+fn parse_select_list(statement: &mut Statement<'_>, select: &mut Select) -> Result<(), ParseError> {
     loop {
-        if statement.keyword("count") {
+        if statement.skip_keyword("count") {
             for mark in ["(", "*", ")"] {
-                statement.demand(mark)?;
+                statement.expect_keyword(mark)?;
             }
             select.count = true;
             return Ok(());
         }
-        select.columns.push(column(statement, select.table)?);
-        if !statement.keyword(",") {
+        select.columns.push(parse_column(statement, select.table)?);
+        if !statement.skip_keyword(",") {
             return Ok(());
         }
     }
 }
 
 /// Parses a column's name, and returns its index. A function call is a syntax error.
-fn column(statement: &mut Statement<'_>, table: InfoTable) -> Result<usize, ParseError> {
+fn parse_column(statement: &mut Statement<'_>, table: InfoTable) -> Result<usize, ParseError> {
     let token = statement.token()?;
     let named = name(token.text).ok_or_else(|| statement.syntax_error_at(token))?;
     let column = table.column(named);
-    column.ok_or_else(|| match statement.keyword("(") {
+    column.ok_or_else(|| match statement.skip_keyword("(") {
         true => statement.syntax_error_at(token),
         false => token.error(Problem::UnknownColumn(named.to_owned())),
     })
@@ -280,18 +283,18 @@ fn column(statement: &mut Statement<'_>, table: InfoTable) -> Result<usize, Pars
 
 /// Parses `column = value` or another comparison, and adds it to `select`. The values of `IN` are
 /// joined with commas.
-fn condition(statement: &mut Statement<'_>, select: &mut Select) -> Result<(), ParseError> {
-    let column = column(statement, select.table)?;
-    let comparison = comparison(statement)?;
+fn parse_condition(statement: &mut Statement<'_>, select: &mut Select) -> Result<(), ParseError> {
+    let column = parse_column(statement, select.table)?;
+    let comparison = parse_comparison(statement)?;
     let mut value = String::new();
-    if comparison == Comparison::In {
-        statement.demand("(")?;
+    if comparison == SqlComparison::In {
+        statement.expect_keyword("(")?;
         value = statement.value()?;
-        while statement.keyword(",") {
+        while statement.skip_keyword(",") {
             value += ",";
             value += &statement.value()?;
         }
-        statement.demand(")")?;
+        statement.expect_keyword(")")?;
     } else {
         value += &statement.value()?;
     }
@@ -300,19 +303,19 @@ fn condition(statement: &mut Statement<'_>, select: &mut Select) -> Result<(), P
 }
 
 /// Parses a comparison operator. Those with two characters are two tokens.
-fn comparison(statement: &mut Statement<'_>) -> Result<Comparison, ParseError> {
+fn parse_comparison(statement: &mut Statement<'_>) -> Result<SqlComparison, ParseError> {
     let token = statement.token()?;
-    let is_equal = |statement: &mut Statement<'_>| statement.keyword("=");
+    let is_equal = |statement: &mut Statement<'_>| statement.skip_keyword("=");
     Ok(match token.text.to_ascii_lowercase().as_str() {
-        "=" => Comparison::Equal,
-        "!" if is_equal(statement) => Comparison::NotEqual,
-        "<" if statement.keyword(">") => Comparison::NotEqual,
-        "<" if is_equal(statement) => Comparison::AtMost,
-        "<" => Comparison::Less,
-        ">" if is_equal(statement) => Comparison::AtLeast,
-        ">" => Comparison::Greater,
-        "like" => Comparison::Like,
-        "in" => Comparison::In,
+        "=" => SqlComparison::Equal,
+        "!" if is_equal(statement) => SqlComparison::NotEqual,
+        "<" if statement.skip_keyword(">") => SqlComparison::NotEqual,
+        "<" if is_equal(statement) => SqlComparison::AtMost,
+        "<" => SqlComparison::Less,
+        ">" if is_equal(statement) => SqlComparison::AtLeast,
+        ">" => SqlComparison::Greater,
+        "like" => SqlComparison::Like,
+        "in" => SqlComparison::In,
         _ => return Err(statement.syntax_error_at(token)),
     })
 }

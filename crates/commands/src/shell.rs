@@ -2,7 +2,7 @@
 
 /// The first word of `text` without its quoting, and its length in bytes with the quoting. An
 /// unquoted space or pipe ends it.
-pub(crate) fn word(text: &str) -> (String, usize) {
+pub(crate) fn first_word(text: &str) -> (String, usize) {
     let mut word = String::new();
     let mut open_quote = None;
     let mut characters = text.char_indices();
@@ -31,13 +31,13 @@ pub(crate) fn quoted(text: &str) -> String {
 }
 
 /// Quotes a text only if it is empty or has special characters.
-pub(crate) fn argument(text: &str) -> String {
+pub(crate) fn quoted_if_needed(text: &str) -> String {
     let is_plain = text.chars().all(|c| c.is_alphanumeric() || "-_.,:/".contains(c));
     if is_plain && !text.is_empty() { text.to_owned() } else { quoted(text) }
 }
 
 /// Whether a line ends inside quotation marks.
-pub(crate) fn is_open(line: &str) -> bool {
+pub(crate) fn ends_inside_quotes(line: &str) -> bool {
     split_at(&format!("{line} \0"), '\0').is_none()
 }
 
@@ -49,7 +49,7 @@ pub(crate) fn split_at(line: &str, mark: char) -> Option<(&str, &str)> {
         if next == mark {
             return Some((&line[..offset], &line[offset + mark.len_utf8()..]));
         }
-        let (_, word_length) = word(&line[offset..]);
+        let (_, word_length) = first_word(&line[offset..]);
         offset += word_length.max(next.len_utf8());
     }
     None

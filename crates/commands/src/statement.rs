@@ -5,7 +5,7 @@ use crate::pd::is_number;
 use crate::words::{Word, Words, is_name, number};
 
 /// The characters that are tokens of their own, even without spaces around them.
-const MARKS: [char; 10] = [';', '=', '(', ')', '[', ']', ',', '<', '>', '!'];
+const PUNCTUATION: [char; 10] = [';', '=', '(', ')', '[', ']', ',', '<', '>', '!'];
 
 /// The tokens of a statement: words, and marks.
 pub(crate) struct Statement<'a> {
@@ -17,13 +17,13 @@ pub(crate) struct Statement<'a> {
 
 impl<'a> Statement<'a> {
     /// Splits the words of a line further at punctuation.
-    pub(crate) fn of(words: &Words<'a>) -> Statement<'a> {
+    pub(crate) fn new(words: &Words<'a>) -> Statement<'a> {
         let mut tokens = Vec::new();
         let mut rest = words.clone();
         while let Some(word) = rest.next() {
             let mut column = word.column;
-            for part in word.text.split_inclusive(MARKS) {
-                let name = part.trim_end_matches(MARKS);
+            for part in word.text.split_inclusive(PUNCTUATION) {
+                let name = part.trim_end_matches(PUNCTUATION);
                 let (name, mark) = part.split_at(name.len());
                 // `\G` needs no space before it either.
                 let (name, vertical) = name.split_at(name.find('\\').unwrap_or(name.len()));
@@ -44,7 +44,7 @@ impl<'a> Statement<'a> {
     }
 
     /// Consumes the next token if it is this keyword, and returns whether it was.
-    pub(crate) fn keyword(&mut self, keyword: &str) -> bool {
+    pub(crate) fn skip_keyword(&mut self, keyword: &str) -> bool {
         let is_next = self
             .tokens
             .get(self.next)
@@ -53,8 +53,8 @@ impl<'a> Statement<'a> {
         is_next
     }
 
-    pub(crate) fn demand(&mut self, keyword: &str) -> Result<(), ParseError> {
-        if self.keyword(keyword) { Ok(()) } else { Err(self.syntax_error()) }
+    pub(crate) fn expect_keyword(&mut self, keyword: &str) -> Result<(), ParseError> {
+        if self.skip_keyword(keyword) { Ok(()) } else { Err(self.syntax_error()) }
     }
 
     /// The next token, whatever it is.
@@ -82,10 +82,10 @@ impl<'a> Statement<'a> {
 
     /// Consumes a phrase such as `IF NOT EXISTS`, and returns whether it was there. Fails if only
     /// its beginning is.
-    pub(crate) fn keywords(&mut self, keywords: &[&str]) -> Result<bool, ParseError> {
-        let is_begun = self.keyword(keywords[0]);
+    pub(crate) fn skip_keywords(&mut self, keywords: &[&str]) -> Result<bool, ParseError> {
+        let is_begun = self.skip_keyword(keywords[0]);
         if is_begun {
-            keywords[1..].iter().try_for_each(|keyword| self.demand(keyword))?;
+            keywords[1..].iter().try_for_each(|keyword| self.expect_keyword(keyword))?;
         }
         Ok(is_begun)
     }
@@ -114,7 +114,7 @@ impl<'a> Statement<'a> {
     /// Skips a list of column definitions, whose `(` has been consumed, up to its matching `)`.
     pub(crate) fn skip_columns(&mut self) -> Result<(), ParseError> {
         let mut open = 1;
-        while 0 < open {
+        while open > 0 {
             match self.token()?.text {
                 "(" => open += 1,
                 ")" => open -= 1,
@@ -130,8 +130,8 @@ impl<'a> Statement<'a> {
 
     /// Parses a split point, `(7)` or `(-7)`. A row's handle is one integer in all simulated
     /// tables. `which` names the point in TiDB's error.
-    pub(crate) fn row(&mut self, which: &'static str) -> Result<i64, ParseError> {
-        self.demand("(")?;
+    pub(crate) fn row_handle(&mut self, which: &'static str) -> Result<i64, ParseError> {
+        self.expect_keyword("(")?;
         let token = self.token()?;
         if token.text == ")" {
             return Err(token.error(Problem::SplitValues(which)));
@@ -143,27 +143,27 @@ impl<'a> Statement<'a> {
         }
         let too_large = |_| token.error(Problem::OutOfRange(token.text.to_owned()));
         let row = token.text.parse().map_err(too_large)?;
-        if self.keyword(",") {
+        if self.skip_keyword(",") {
             return Err(token.error(Problem::SplitValues(which)));
         }
-        self.demand(")")?;
+        self.expect_keyword(")")?;
         Ok(row)
     }
 
     /// Consumes `\G`, which asks for vertical output, and returns whether it was there.
-    pub(crate) fn vertical(&mut self) -> bool {
-        self.keyword("\\G")
+    pub(crate) fn skip_vertical(&mut self) -> bool {
+        self.skip_keyword("\\G")
     }
 
     /// That nothing is left but what ends a statement.
-    pub(crate) fn end(&mut self) -> Result<(), ParseError> {
-        self.vertical();
-        while self.keyword(";") {}
+    pub(crate) fn expect_end(&mut self) -> Result<(), ParseError> {
+        self.skip_vertical();
+        while self.skip_keyword(";") {}
         if self.next < self.tokens.len() { Err(self.syntax_error()) } else { Ok(()) }
     }
 
     /// The token after `FROM` and the table's name in lower case. Consumes nothing.
-    pub(crate) fn source(&self) -> Option<(Word<'a>, String)> {
+    pub(crate) fn source_table(&self) -> Option<(Word<'a>, String)> {
         let from = self.tokens.iter().position(|token| token.text.eq_ignore_ascii_case("from"))?;
         let token = self.tokens.get(from + 1).copied()?;
         let parts: Option<Vec<&str>> = token.text.split('.').map(name).collect();
@@ -184,7 +184,7 @@ impl<'a> Statement<'a> {
     }
 
     /// Parses a string in quotation marks, which may contain punctuation and spaces.
-    pub(crate) fn text(&mut self) -> Result<String, ParseError> {
+    pub(crate) fn quoted_string(&mut self) -> Result<String, ParseError> {
         let first = self.token()?;
         let quote = first.text.chars().next().filter(|quote| ['"', '\''].contains(quote));
         let quote = quote.ok_or_else(|| self.syntax_error_at(first))?;
@@ -196,7 +196,7 @@ impl<'a> Statement<'a> {
             text.extend(std::iter::repeat_n(' ', token.column - column));
             text.push_str(token.text);
             column = token.column + token.text.chars().count();
-            if 1 < text.len() && text.ends_with(quote) {
+            if text.len() > 1 && text.ends_with(quote) {
                 return Ok(text[1..text.len() - 1].to_owned());
             }
             token = self.token()?;

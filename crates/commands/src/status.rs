@@ -10,7 +10,7 @@ use sim::sorted::SortedSet;
 use sim::{Cluster, DeadReason, Millis, RegionId, StoreId, TableId};
 use sim::{Event, EventKind};
 
-use crate::{Condition, Measure, Wait};
+use crate::{ClusterMeasure, Condition, Wait};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ConditionStatus {
@@ -22,21 +22,21 @@ pub enum ConditionStatus {
 }
 
 impl ConditionStatus {
-    fn of(holds: bool) -> ConditionStatus {
+    fn from_bool(holds: bool) -> ConditionStatus {
         if holds { ConditionStatus::Holds } else { ConditionStatus::NotYet }
     }
 }
 
 /// Whether the condition of `wait` holds now. A wait for a duration always holds, because the
 /// caller keeps track of the time.
-pub fn status(wait: &Wait, cluster: &Cluster) -> ConditionStatus {
+pub fn wait_status(wait: &Wait, cluster: &Cluster) -> ConditionStatus {
     match wait {
         Wait::For(_) => ConditionStatus::Holds,
-        Wait::Until { condition, .. } => judge(condition, cluster),
+        Wait::Until { condition, .. } => condition_status(condition, cluster),
     }
 }
 
-fn judge(condition: &Condition, cluster: &Cluster) -> ConditionStatus {
+fn condition_status(condition: &Condition, cluster: &Cluster) -> ConditionStatus {
     match condition {
         Condition::RecoveryFinished => recovery_finished(cluster.pd().recovery().stage()),
         Condition::Available(table) => available(cluster, table),
@@ -47,105 +47,107 @@ fn judge(condition: &Condition, cluster: &Cluster) -> ConditionStatus {
         Condition::Down(stores) => all_records(cluster, stores, StoreRecord::is_down),
         Condition::Running(stores) => {
             let runs = |id: &StoreId| cluster.store(*id).is_some_and(Store::is_running);
-            ConditionStatus::of(stores.iter().all(runs))
+            ConditionStatus::from_bool(stores.iter().all(runs))
         }
         Condition::Writable(table) => writable(cluster, table),
-        Condition::PdHasLeader => ConditionStatus::of(cluster.pd().is_serving()),
-        Condition::PdMembersRun(members) => {
-            ConditionStatus::of(members.iter().all(|id| cluster.pd().members().is_running(*id)))
-        }
-        Condition::Alert(rule) => {
-            ConditionStatus::of(cluster.monitor().alerts().any(|alert| alert.rule == *rule))
-        }
-        Condition::SplitBrain => ConditionStatus::of(cluster.split_brain().next().is_some()),
+        Condition::PdHasLeader => ConditionStatus::from_bool(cluster.pd().is_serving()),
+        Condition::PdMembersRun(members) => ConditionStatus::from_bool(
+            members.iter().all(|id| cluster.pd().members().is_running(*id)),
+        ),
+        Condition::Alert(rule) => ConditionStatus::from_bool(
+            cluster.monitor().firing_alerts().any(|alert| alert.rule == *rule),
+        ),
+        Condition::SplitBrain => ConditionStatus::from_bool(cluster.split_brain().next().is_some()),
         Condition::TiupFinished if cluster.tiup().has_failed() => ConditionStatus::Never,
-        Condition::TiupFinished => ConditionStatus::of(!cluster.tiup().is_busy()),
-        Condition::Within(measure, bound) => ConditionStatus::of(
-            measured(measure, cluster).is_some_and(|value| bound.contains(value)),
+        Condition::TiupFinished => ConditionStatus::from_bool(!cluster.tiup().is_busy()),
+        Condition::Within(measure, bound) => ConditionStatus::from_bool(
+            measure_value(measure, cluster).is_some_and(|value| bound.contains(value)),
         ),
         Condition::Healthy(table) => match cluster.health(table) {
-            Some(faults) => ConditionStatus::of(faults.is_empty()),
+            Some(faults) => ConditionStatus::from_bool(faults.is_empty()),
             None => ConditionStatus::Never,
         },
         Condition::RecoveryFailed => recovery_failed(cluster.pd().recovery().stage()),
-        Condition::AllLed => ConditionStatus::of(cluster.leaderless().next().is_none()),
+        Condition::AllLed => ConditionStatus::from_bool(cluster.leaderless().next().is_none()),
         Condition::StoreIs { store, state } => {
             let record = cluster.pd().stores().get(store);
-            ConditionStatus::of(record.map(|record| record.state) == *state)
+            ConditionStatus::from_bool(record.map(|record| record.state) == *state)
         }
         Condition::Blacklisted { by, store } => {
             let by = cluster.store(*by);
-            ConditionStatus::of(
+            ConditionStatus::from_bool(
                 by.is_some_and(|by| by.client().blacklist().any(|dead| dead == *store)),
             )
         }
         Condition::DeadPeers { at_least } => {
-            ConditionStatus::of(*at_least <= dead_peers(cluster) as u64)
+            ConditionStatus::from_bool(*at_least <= count_dead_peers(cluster) as u64)
         }
         Condition::FailedResolves { at_least } => {
-            ConditionStatus::of(*at_least <= cluster.failed_resolves())
+            ConditionStatus::from_bool(*at_least <= cluster.failed_resolves())
         }
         Condition::OrphanedResolveLoops { at_least } => {
-            ConditionStatus::of(*at_least <= cluster.orphaned_resolve_loops().len() as u64)
+            ConditionStatus::from_bool(*at_least <= cluster.orphaned_resolve_loops().len() as u64)
         }
     }
 }
 
 pub fn holds(condition: &Condition, cluster: &Cluster) -> bool {
-    judge(condition, cluster) == ConditionStatus::Holds
+    condition_status(condition, cluster) == ConditionStatus::Holds
 }
 
 /// The value of a measure. `None` if its store or table does not exist.
-pub fn measured(measure: &Measure, cluster: &Cluster) -> Option<u64> {
+pub fn measure_value(measure: &ClusterMeasure, cluster: &Cluster) -> Option<u64> {
     Some(match measure {
-        Measure::Leaders(store) => {
+        ClusterMeasure::Leaders(store) => {
             let leads = |id: &RegionId| {
                 cluster.leader_of(*id).is_some_and(|leader| leader.store() == *store)
             };
             cluster.store(*store)?.peers().map(|peer| peer.region_id()).filter(leads).count() as u64
         }
-        Measure::Regions(store) => {
+        ClusterMeasure::Regions(store) => {
             cluster.store(*store)?;
             let leaders = cluster.region_ids().filter_map(|id| cluster.leader_of(id));
             let regions = leaders.map(|leader| leader.region().clone()).chain(cluster.leaderless());
             regions.filter(|region| region.peer_on(*store).is_some()).count() as u64
         }
-        Measure::Progress(table) => cluster.tidb().table(table)?.progress_bp / 100,
-        Measure::TiflashReplicas(table) => cluster.tidb().table(table)?.replica_count,
-        Measure::SlowLeaders => {
+        ClusterMeasure::Progress(table) => cluster.tidb().table(table)?.progress_bp / 100,
+        ClusterMeasure::TiflashReplicas(table) => cluster.tidb().table(table)?.replica_count,
+        ClusterMeasure::SlowLeaders => {
             let mut count = 0;
             for fault in cluster.faults() {
                 if let Fault::SlowDisk(store, _) = fault {
-                    count += measured(&Measure::Leaders(store), cluster).unwrap_or(0);
+                    count += measure_value(&ClusterMeasure::Leaders(store), cluster).unwrap_or(0);
                 }
             }
             count
         }
-        Measure::Disk(store) => cluster.disk(*store)?.used_percent(),
-        Measure::FailedWrites => cluster.client_stats().given_up(RequestKind::Write),
-        Measure::Errors(code) => {
+        ClusterMeasure::Disk(store) => cluster.disk(*store)?.used_percent(),
+        ClusterMeasure::FailedWrites => cluster.client_stats().given_up(RequestKind::Write),
+        ClusterMeasure::Errors(code) => {
             let errors = cluster.client_stats().errors();
             errors.filter(|(_, error, _)| error.code() == *code).map(|(.., count)| count).sum()
         }
-        Measure::PdMembers => cluster.pd().members().running().count() as u64,
-        Measure::LostWrites => cluster.client_stats().lost(),
-        Measure::Replicas(table) => fewest(cluster, table, |store| Some(store.id()))?,
-        Measure::Zones(table) => fewest(cluster, table, |store| {
+        ClusterMeasure::PdMembers => cluster.pd().members().running().count() as u64,
+        ClusterMeasure::LostWrites => cluster.client_stats().lost(),
+        ClusterMeasure::Replicas(table) => {
+            fewest_distinct(cluster, table, |store| Some(store.id()))?
+        }
+        ClusterMeasure::Zones(table) => fewest_distinct(cluster, table, |store| {
             cluster.pd().stores().get(&store.id())?.meta.labels.get("zone").cloned()
         })?,
-        Measure::Starts(store) => {
+        ClusterMeasure::Starts(store) => {
             cluster.store(*store)?;
             let is_start = |event: &&Event| event.kind == EventKind::StoreStarted(*store);
             cluster.events().iter().filter(is_start).count() as u64
         }
-        Measure::Operators => cluster.pd().operators().count() as u64,
-        Measure::EvictedStores => cluster.pd().evicted_stores().count() as u64,
+        ClusterMeasure::Operators => cluster.pd().operators().count() as u64,
+        ClusterMeasure::EvictedStores => cluster.pd().evicted_stores().count() as u64,
     })
 }
 
 /// For each Region of the table, counts the distinct values of `key` (such as the zone) among the
 /// stores of its running voters. Returns the smallest count, or `None` if the table does not exist.
-fn fewest<K: Ord>(
+fn fewest_distinct<K: Ord>(
     cluster: &Cluster,
     table: &str,
     key: impl Fn(&Store) -> Option<K>,
@@ -168,13 +170,13 @@ fn fewest<K: Ord>(
 
 /// Counts the peers that will never answer. A peer that still exists on its store does not count
 /// just because PD has lost the store's record. All peers of a Region count if none of them runs.
-fn dead_peers(cluster: &Cluster) -> usize {
+fn count_dead_peers(cluster: &Cluster) -> usize {
     let mut dead = cluster.dead_peers();
     dead.retain(|(region, peer, reason)| {
         let stored_peer = cluster.store(peer.store).and_then(|store| store.peer(*region));
         *reason != DeadReason::StoreErased
             || stored_peer.is_none_or(|stored_peer| stored_peer.id() != peer.id)
-            || cluster.given_up().any(|store| store == peer.store)
+            || cluster.given_up_stores().any(|store| store == peer.store)
     });
     let stopped = cluster.leaderless().filter(|region| cluster.newest_region(region.id).is_none());
     dead.len() + stopped.map(|region| region.peers.len()).sum::<usize>()
@@ -188,7 +190,7 @@ fn writable(cluster: &Cluster, name: &str) -> ConditionStatus {
     let end = Key::table_prefix(TableId(table.id.0 + 1));
     let mut regions = cluster.pd().regions_in(&start, &end);
     let is_served = matches!(cluster.count_rows(name, ReadFrom::TiKv), Some(Ok(_)));
-    ConditionStatus::of(
+    ConditionStatus::from_bool(
         is_served && !regions.any(|region| cluster.refuses_writes_for_space(region.id())),
     )
 }
@@ -218,7 +220,7 @@ fn recovery_finished(stage: RecoveryStage) -> ConditionStatus {
 
 fn available(cluster: &Cluster, table: &str) -> ConditionStatus {
     match cluster.tidb().table(table) {
-        Some(table) => ConditionStatus::of(table.available && table.progress_bp == 10_000),
+        Some(table) => ConditionStatus::from_bool(table.available && table.progress_bp == 10_000),
         None => ConditionStatus::Never,
     }
 }
@@ -230,7 +232,9 @@ fn no_learners(cluster: &Cluster, table: &str) -> ConditionStatus {
         return ConditionStatus::Never;
     };
     let none_has = cluster.region_ids().all(|id| has_no_learner(cluster, id, table));
-    ConditionStatus::of(none_has && !cluster.leaderless().any(|region| has_rows(&region, table)))
+    ConditionStatus::from_bool(
+        none_has && !cluster.leaderless().any(|region| has_rows(&region, table)),
+    )
 }
 
 /// Whether the Region has a leader, and either holds no rows of the table or has no peer that is or
@@ -264,7 +268,9 @@ fn all_records(
     let records: Option<Vec<_>> =
         stores.iter().map(|store| cluster.pd().stores().get(store)).collect();
     match records {
-        Some(records) => ConditionStatus::of(records.iter().all(|record| predicate(record, now))),
+        Some(records) => {
+            ConditionStatus::from_bool(records.iter().all(|record| predicate(record, now)))
+        }
         None => ConditionStatus::Never,
     }
 }

@@ -4,57 +4,57 @@ use sim::setting::LabelChange;
 use sim::{PdCommand, StoreId};
 
 use crate::error::{ParseError, Problem};
-use crate::flags::{Argument, Flags, plain};
-use crate::menu::{Group::Pd, Menu, Offer, ask, offer, when};
+use crate::flags::{Argument, Flags, plain_name};
+use crate::menu::{MenuGroup::Pd, MenuItemSpec, MenuKind, offer, run, when};
 use crate::pattern::Slot;
-use crate::pd::{argument, no_more, pd_number};
+use crate::pd::{expect_no_more, next_argument, number_or_message};
 use crate::request::{Request, command};
 use crate::syntax::{Syntax, pd_ctl};
 use crate::words::{Thousandths, Word, Words};
 
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
-    pd_ctl("store label", "STORE KEY=VALUE… [--rewrite|--delete]", "command-store-label", label)
+    pd_ctl("store label", "STORE KEY=VALUE… [--rewrite|--delete]", "command-store-label", parse_label_command)
         .replies("Success! The store's label is updated."),
     pd_ctl("store weight", "STORE N N", "command-store-weight", |words| {
         let usage = "store weight <store_id> <leader_weight> <region_weight> [flags]";
-        let store = store(argument(words, usage)?)?;
-        let leader = Thousandths::read(argument(words, usage)?)?;
-        let region = Thousandths::read(argument(words, usage)?)?;
-        no_more(words, usage)?;
+        let store = store(next_argument(words, usage)?)?;
+        let leader = Thousandths::read(next_argument(words, usage)?)?;
+        let region = Thousandths::read(next_argument(words, usage)?)?;
+        expect_no_more(words, usage)?;
         command(PdCommand::SetStoreWeight { store, leader, region })
     }).replies("Success! The store's weight is updated."),
 ];
 
 #[rustfmt::skip]
-pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Store], Pd, "command-store-label", when::known, |ctx| {
+pub(crate) const OFFERS: &[MenuItemSpec] = &[
+    offer(&[MenuKind::Store], Pd, "command-store-label", when::known, |ctx| {
         let change = LabelChange::Merge(vec![("zone".to_owned(), "z1".to_owned())]);
-        ask(PdCommand::SetStoreLabels { store: ctx.store()?, change })
+        run(PdCommand::SetStoreLabels { store: ctx.store()?, change })
     }).edit(Slot::Key),
-    offer(&[Menu::Store], Pd, "command-store-weight", when::known,
-        |ctx| ask(PdCommand::SetStoreWeight { store: ctx.store()?, leader: 2_000, region: 1_000 }))
+    offer(&[MenuKind::Store], Pd, "command-store-weight", when::known,
+        |ctx| run(PdCommand::SetStoreWeight { store: ctx.store()?, leader: 2_000, region: 1_000 }))
         .edit(Slot::Number),
 ];
 
 fn store(word: Word<'_>) -> Result<StoreId, ParseError> {
-    pd_number(word, "store_id should be a number").map(StoreId)
+    number_or_message(word, "store_id should be a number").map(StoreId)
 }
 
 /// Parses the arguments of `store label`, which merges labels, replaces them all, or deletes one.
-fn label(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let flags = Flags::read(words, "--rewrite|-r|--force|-f --delete|-d")?;
+fn parse_label_command(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let flags = Flags::parse(words, "--rewrite|-r|--force|-f --delete|-d")?;
     let arguments: Vec<Word<'_>> = flags.positional.iter().map(Argument::word).collect();
     let [id, labels @ ..] = &arguments[..] else { return Err(usage(words)) };
     let change = match (labels, flags.has("--delete")) {
         ([], _) => return Err(usage(words)),
-        ([key], true) => LabelChange::Delete(plain(*key)?),
+        ([key], true) => LabelChange::Delete(plain_name(*key)?),
         ([_, more, ..], true) => {
             let answer = "Failed: not allow to delete multiple labels at a time";
             return Err(more.error(Problem::PdCtl(answer)));
         }
-        (_, false) if flags.has("--rewrite") => LabelChange::Rewrite(pairs(labels)?),
-        (_, false) => LabelChange::Merge(pairs(labels)?),
+        (_, false) if flags.has("--rewrite") => LabelChange::Rewrite(parse_labels(labels)?),
+        (_, false) => LabelChange::Merge(parse_labels(labels)?),
     };
     command(PdCommand::SetStoreLabels { store: store(*id)?, change })
 }
@@ -65,7 +65,7 @@ fn usage(words: &Words<'_>) -> ParseError {
 }
 
 /// Parses `zone=z1 host=h1`, or the older `zone z1 host h1`.
-fn pairs(words: &[Word<'_>]) -> Result<Vec<(String, String)>, ParseError> {
+fn parse_labels(words: &[Word<'_>]) -> Result<Vec<(String, String)>, ParseError> {
     let has_equals_signs = words.first().is_some_and(|word| word.text.contains('='));
     let (words_per_label, error) = if has_equals_signs {
         (1, "Failed: invalid arguments, expect <key>=<value>")
@@ -79,7 +79,7 @@ fn pairs(words: &[Word<'_>]) -> Result<Vec<(String, String)>, ParseError> {
             Some(second) => (first.text, second.text),
             None => first.text.split_once('=').ok_or_else(|| first.error(Problem::PdCtl(error)))?,
         };
-        let name = |text| plain(Word { text, ..first });
+        let name = |text| plain_name(Word { text, ..first });
         Ok((name(key)?, if value.is_empty() { String::new() } else { name(value)? }))
     };
     words.chunks(words_per_label).map(parse_label).collect()

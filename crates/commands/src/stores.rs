@@ -9,7 +9,7 @@ use sim::{Command, StoreId};
 use text::{Lang, text};
 
 use crate::error::ParseError;
-use crate::menu::{Group::Process, Menu, MenuContext, Offer, ask, offer, when};
+use crate::menu::{MenuContext, MenuGroup::Process, MenuItemSpec, MenuKind, offer, run, when};
 use crate::pattern::Slot;
 use crate::request::{Request, command};
 use crate::syntax::{Syntax, other};
@@ -25,7 +25,7 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     other("restart store", "STORE,…", "command-restart-store",
         |words| machine(MachineCommand::Restart(stores(words)?))),
     other("add store", "STORE,… tikv|tiflash [zone ZONE] [address HOST:PORT]", "command-add-store",
-        |words| command(Command::AddStores(add_stores(words)?))),
+        |words| command(Command::AddStores(parse_add_stores(words)?))),
     other("lose disk of", "STORE", "command-lose-disk",
         |words| command(Command::LoseDisk(store(words)?))),
     other("unmount disk of", "STORE", "command-unmount-disk",
@@ -35,14 +35,14 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     other("fill disk of", "STORE [to RATE%]", "command-fill-disk", |words| {
         let store = words.store()?;
         let percent = if words.skip("to") { percent(words)? } else { 100 };
-        words.finish()?;
+        words.expect_end()?;
         machine(MachineCommand::FillDisk { store, percent })
     }),
     other("resize disk of", "STORE to SIZE", "command-resize-disk", |words| {
         let store = words.store()?;
-        words.keyword("to", "resize disk of 502 to 500GiB")?;
+        words.expect_keywords("to", "resize disk of 502 to 500GiB")?;
         let mib = words.size()?;
-        words.finish()?;
+        words.expect_end()?;
         machine(MachineCommand::ResizeDisk { store, mib })
     }),
     other("pause store", "STORE,…", "command-pause-store",
@@ -55,75 +55,75 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         |words| machine(MachineCommand::ResumeApply(store(words)?))),
     other("slow disk of", "STORE by SPAN", "command-slow-disk", |words| {
         let store = words.store()?;
-        words.keyword("by", "slow disk of 502 by 200ms")?;
+        words.expect_keywords("by", "slow disk of 502 by 200ms")?;
         let by_ms = words.span()?;
-        words.finish()?;
+        words.expect_end()?;
         machine(MachineCommand::SlowDisk { store, by_ms })
     }),
     other("skew clock of", "STORE by [-]SPAN", "command-skew-clock", |words| {
         let store = words.store()?;
-        words.keyword("by", "skew clock of 502 by -30s")?;
+        words.expect_keywords("by", "skew clock of 502 by -30s")?;
         let by_ms = words.signed_span()?;
-        words.finish()?;
+        words.expect_end()?;
         machine(MachineCommand::SkewClock { store, by_ms })
     }),
 ];
 
 #[rustfmt::skip]
-pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Store], Process, "command-stop-store", when::running,
-        |ctx| ask(Command::StopStores(vec![ctx.store()?]))),
-    offer(&[Menu::Store], Process, "command-start-store", when::stopped,
-        |ctx| ask(Command::StartStores(vec![ctx.store()?]))),
-    offer(&[Menu::Store], Process, "command-restart-store", when::running,
-        |ctx| ask(Command::Machine(MachineCommand::Restart(vec![ctx.store()?])))),
-    offer(&[Menu::Cluster], Process, "menu-start-all", when::some_stopped,
-        |ctx| ask(Command::StartStores(ctx.cluster.stopped()?))),
-    offer(&[Menu::Store], Process, "command-pause-store", when::running,
-        |ctx| ask(Command::Machine(MachineCommand::Pause(vec![ctx.store()?])))),
-    offer(&[Menu::Store], Process, "command-resume-store", when::running,
-        |ctx| ask(Command::Machine(MachineCommand::Resume(vec![ctx.store()?])))),
-    offer(&[Menu::Store], Process, "command-pause-apply", when::running,
-        |ctx| ask(Command::Machine(MachineCommand::PauseApply(ctx.store()?)))),
-    offer(&[Menu::Store], Process, "command-resume-apply", when::running,
-        |ctx| ask(Command::Machine(MachineCommand::ResumeApply(ctx.store()?)))),
-    offer(&[Menu::Store], Process, "command-slow-disk", when::running,
-        |ctx| ask(Command::Machine(MachineCommand::SlowDisk { store: ctx.store()?, by_ms: 200 })))
+pub(crate) const OFFERS: &[MenuItemSpec] = &[
+    offer(&[MenuKind::Store], Process, "command-stop-store", when::running,
+        |ctx| run(Command::StopStores(vec![ctx.store()?]))),
+    offer(&[MenuKind::Store], Process, "command-start-store", when::stopped,
+        |ctx| run(Command::StartStores(vec![ctx.store()?]))),
+    offer(&[MenuKind::Store], Process, "command-restart-store", when::running,
+        |ctx| run(Command::Machine(MachineCommand::Restart(vec![ctx.store()?])))),
+    offer(&[MenuKind::Cluster], Process, "menu-start-all", when::some_stopped,
+        |ctx| run(Command::StartStores(ctx.cluster.stopped_stores()?))),
+    offer(&[MenuKind::Store], Process, "command-pause-store", when::running,
+        |ctx| run(Command::Machine(MachineCommand::Pause(vec![ctx.store()?])))),
+    offer(&[MenuKind::Store], Process, "command-resume-store", when::running,
+        |ctx| run(Command::Machine(MachineCommand::Resume(vec![ctx.store()?])))),
+    offer(&[MenuKind::Store], Process, "command-pause-apply", when::running,
+        |ctx| run(Command::Machine(MachineCommand::PauseApply(ctx.store()?)))),
+    offer(&[MenuKind::Store], Process, "command-resume-apply", when::running,
+        |ctx| run(Command::Machine(MachineCommand::ResumeApply(ctx.store()?)))),
+    offer(&[MenuKind::Store], Process, "command-slow-disk", when::running,
+        |ctx| run(Command::Machine(MachineCommand::SlowDisk { store: ctx.store()?, by_ms: 200 })))
         .edit(Slot::Span),
-    offer(&[Menu::Store], Process, "command-skew-clock", when::running,
-        |ctx| ask(Command::Machine(MachineCommand::SkewClock {
+    offer(&[MenuKind::Store], Process, "command-skew-clock", when::running,
+        |ctx| run(Command::Machine(MachineCommand::SkewClock {
             store: ctx.store()?, by_ms: 30_000 })))
         .edit(Slot::Span),
-    offer(&[Menu::Store], Process, "command-fill-disk", when::always,
-        |ctx| ask(Command::Machine(MachineCommand::FillDisk { store: ctx.store()?, percent: 100 })))
+    offer(&[MenuKind::Store], Process, "command-fill-disk", when::always,
+        |ctx| run(Command::Machine(MachineCommand::FillDisk { store: ctx.store()?, percent: 100 })))
         .edit(Slot::Percent),
-    offer(&[Menu::Store], Process, "menu-free-disk", when::always,
-        |ctx| ask(Command::Machine(MachineCommand::FillDisk { store: ctx.store()?, percent: 0 }))),
-    offer(&[Menu::Store], Process, "command-resize-disk", when::always,
-        |ctx| ask(Command::Machine(MachineCommand::ResizeDisk {
+    offer(&[MenuKind::Store], Process, "menu-free-disk", when::always,
+        |ctx| run(Command::Machine(MachineCommand::FillDisk { store: ctx.store()?, percent: 0 }))),
+    offer(&[MenuKind::Store], Process, "command-resize-disk", when::always,
+        |ctx| run(Command::Machine(MachineCommand::ResizeDisk {
             store: ctx.store()?, mib: 2 << 20 })))
         .edit(Slot::Size),
-    offer(&[Menu::Store], Process, "command-unmount-disk", when::stopped,
-        |ctx| ask(Command::Machine(MachineCommand::UnmountDisk(ctx.store()?)))),
-    offer(&[Menu::Store], Process, "command-mount-disk", when::stopped,
-        |ctx| ask(Command::Machine(MachineCommand::MountDisks(vec![ctx.store()?])))),
-    offer(&[Menu::Store], Process, "command-lose-disk", when::stopped,
-        |ctx| ask(Command::LoseDisk(ctx.store()?))).dangerous(),
-    offer(&[Menu::Cluster], Process, "menu-add-tikv-in-zone", when::always, |ctx| {
+    offer(&[MenuKind::Store], Process, "command-unmount-disk", when::stopped,
+        |ctx| run(Command::Machine(MachineCommand::UnmountDisk(ctx.store()?)))),
+    offer(&[MenuKind::Store], Process, "command-mount-disk", when::stopped,
+        |ctx| run(Command::Machine(MachineCommand::MountDisks(vec![ctx.store()?])))),
+    offer(&[MenuKind::Store], Process, "command-lose-disk", when::stopped,
+        |ctx| run(Command::LoseDisk(ctx.store()?))).dangerous(),
+    offer(&[MenuKind::Cluster], Process, "menu-add-tikv-in-zone", when::always, |ctx| {
         let zone = ctx.cluster.stores.iter().find(|store| !store.zone.is_empty())?.zone;
         new_store(ctx, Engine::TiKv, Some(zone))
     }).edit(Slot::Store),
-    offer(&[Menu::Cluster], Process, "menu-add-tikv", when::always,
+    offer(&[MenuKind::Cluster], Process, "menu-add-tikv", when::always,
         |ctx| new_store(ctx, Engine::TiKv, None)).edit(Slot::Store),
-    offer(&[Menu::Cluster], Process, "menu-add-tiflash", when::always,
+    offer(&[MenuKind::Cluster], Process, "menu-add-tiflash", when::always,
         |ctx| new_store(ctx, Engine::TiFlash, None)).edit(Slot::Store),
 ];
 
 fn new_store(ctx: &MenuContext<'_>, engine: Engine, zone: Option<&str>) -> Option<Request> {
     let labels = zone.map(|zone| ("zone".to_owned(), zone.to_owned())).into_iter().collect();
-    let id = ctx.cluster.new_store();
-    let address = ctx.cluster.new_address(engine);
-    ask(Command::AddStores(vec![StoreMeta { id, engine, address, labels }]))
+    let id = ctx.cluster.unused_store_id();
+    let address = ctx.cluster.unused_address(engine);
+    run(Command::AddStores(vec![StoreMeta { id, engine, address, labels }]))
 }
 
 fn machine(machine_command: MachineCommand) -> Result<Request, ParseError> {
@@ -132,26 +132,26 @@ fn machine(machine_command: MachineCommand) -> Result<Request, ParseError> {
 
 fn stores(words: &mut Words<'_>) -> Result<Vec<StoreId>, ParseError> {
     let stores = words.stores()?;
-    words.finish()?;
+    words.expect_end()?;
     Ok(stores)
 }
 
 fn store(words: &mut Words<'_>) -> Result<StoreId, ParseError> {
     let store = words.store()?;
-    words.finish()?;
+    words.expect_end()?;
     Ok(store)
 }
 
 fn percent(words: &mut Words<'_>) -> Result<u64, ParseError> {
     let what = "expect-disk-percent";
-    let word = words.word(what)?;
+    let word = words.next_word(what)?;
     number_up_to(100, word, word.text.strip_suffix('%').unwrap_or_default(), what)
 }
 
 /// Parses the arguments of `add store`: IDs, an engine, and optional labels and address.
-fn add_stores(words: &mut Words<'_>) -> Result<Vec<StoreMeta>, ParseError> {
+fn parse_add_stores(words: &mut Words<'_>) -> Result<Vec<StoreMeta>, ParseError> {
     let ids = words.stores()?;
-    let kind = words.word("expect-engine")?;
+    let kind = words.next_word("expect-engine")?;
     let engine = match kind.text {
         "tikv" => Engine::TiKv,
         "tiflash" => Engine::TiFlash,
@@ -163,17 +163,17 @@ fn add_stores(words: &mut Words<'_>) -> Result<Vec<StoreMeta>, ParseError> {
     while let Some(word) = words.next() {
         match word.text {
             "zone" => {
-                let zone = words.word("expect-zone")?;
+                let zone = words.next_word("expect-zone")?;
                 labels.insert("zone".to_owned(), zone.text.to_owned());
             }
             "label" => {
-                let key = words.word("expect-label-pair")?;
-                let value = words.word("expect-label-value")?;
+                let key = words.next_word("expect-label-pair")?;
+                let value = words.next_word("expect-label-value")?;
                 labels.insert(key.text.to_owned(), value.text.to_owned());
             }
             // Several stores cannot share an address.
             "address" if ids.len() == 1 => {
-                address = Some(words.word("expect-address")?.text.to_owned());
+                address = Some(words.next_word("expect-address")?.text.to_owned());
             }
             _ if ids.len() == 1 => return Err(word.expected("expect-store-part")),
             _ => return Err(word.expected("expect-stores-part")),
@@ -183,7 +183,7 @@ fn add_stores(words: &mut Words<'_>) -> Result<Vec<StoreMeta>, ParseError> {
     let meta = |id| StoreMeta {
         id,
         engine,
-        address: address.clone().unwrap_or_else(|| StoreMeta::usual_address(id, engine)),
+        address: address.clone().unwrap_or_else(|| StoreMeta::default_address(id, engine)),
         labels: labels.clone(),
     };
     Ok(ids.into_iter().map(meta).collect())
@@ -263,7 +263,7 @@ pub(crate) fn line(command: &MachineCommand, path: Option<&str>) -> String {
 }
 
 /// What happens to a machine, in a sentence.
-pub(crate) fn sentence(command: &MachineCommand, lang: Lang) -> String {
+pub(crate) fn describe(command: &MachineCommand, lang: Lang) -> String {
     match command {
         MachineCommand::Restart(stores) => text!(lang, "store-restarted", stores = List(stores)),
         MachineCommand::Pause(stores) => text!(lang, "store-paused", stores = List(stores)),

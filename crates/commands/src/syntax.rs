@@ -3,16 +3,16 @@
 //!
 //! A command's *fixed words* are those that name it, such as `store delete`.
 
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 
 use crate::error::{Expected, ParseError, Problem};
-use crate::pd_config::wrong_option;
+use crate::pd_config::unknown_option_error;
 use crate::request::Request;
 use crate::words::{Word, Words};
 
 /// The program that a command belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Tool {
+pub enum CommandTool {
     PdCtl,
     Sql,
     Tiup,
@@ -37,32 +37,32 @@ const PROGRAMS: [&str; 11] = [
     "tikv-ctl",
 ];
 
-impl Tool {
+impl CommandTool {
     /// The tool of a line as [`Request`] prints it.
-    pub(crate) fn of(line: &str) -> Tool {
+    pub(crate) fn from_line(line: &str) -> CommandTool {
         match line.split(' ').next().unwrap_or_default() {
-            "pd-ctl" => Tool::PdCtl,
-            "tiup" => Tool::Tiup,
-            program if PROGRAMS.contains(&program) => Tool::Shell,
-            _ if line.ends_with(';') || line.ends_with("\\G") => Tool::Sql,
-            _ => Tool::Simulator,
+            "pd-ctl" => CommandTool::PdCtl,
+            "tiup" => CommandTool::Tiup,
+            program if PROGRAMS.contains(&program) => CommandTool::Shell,
+            _ if line.ends_with(';') || line.ends_with("\\G") => CommandTool::Sql,
+            _ => CommandTool::Simulator,
         }
     }
 }
 
 /// Whether a line can be typed in the shell or the SQL client of a real cluster.
 pub fn is_real(line: &str) -> bool {
-    Tool::of(line) != Tool::Simulator
+    CommandTool::from_line(line) != CommandTool::Simulator
 }
 
 /// Parses the arguments after a command's fixed words. For SQL, parses the whole statement.
-pub(crate) type Read = fn(&mut Words<'_>) -> Result<Request, ParseError>;
+pub(crate) type ParseFn = fn(&mut Words<'_>) -> Result<Request, ParseError>;
 
 /// How a command is typed, and what it does.
 #[derive(Clone, Copy, Debug)]
 pub struct Syntax {
     /// `None` if the first word determines the tool.
-    tool: Option<Tool>,
+    tool: Option<CommandTool>,
     /// Its fixed words, without `pd-ctl`: `store delete`.
     pub words: &'static str,
     /// The pattern of its arguments: `[…]` is optional, `A|B` is a choice, `…` repeats, and words
@@ -72,7 +72,7 @@ pub struct Syntax {
     pub help: &'static str,
     /// What the real tool prints when it has accepted the command.
     pub reply: &'static str,
-    pub(crate) read: Read,
+    pub(crate) parse: ParseFn,
 }
 
 /// Two are equal if they are typed alike.
@@ -88,9 +88,16 @@ pub(crate) const fn pd_ctl(
     words: &'static str,
     arguments: &'static str,
     help: &'static str,
-    read: Read,
+    read: ParseFn,
 ) -> Syntax {
-    Syntax { tool: Some(Tool::PdCtl), words, arguments, help, reply: "Success!", read }
+    Syntax {
+        tool: Some(CommandTool::PdCtl),
+        words,
+        arguments,
+        help,
+        reply: "Success!",
+        parse: read,
+    }
 }
 
 pub(crate) const fn sql(
@@ -98,7 +105,14 @@ pub(crate) const fn sql(
     arguments: &'static str,
     help: &'static str,
 ) -> Syntax {
-    Syntax { tool: Some(Tool::Sql), words, arguments, help, reply: "", read: crate::tables::read }
+    Syntax {
+        tool: Some(CommandTool::Sql),
+        words,
+        arguments,
+        help,
+        reply: "",
+        parse: crate::tables::parse_statement,
+    }
 }
 
 /// A row for a command that is neither pd-ctl's nor SQL.
@@ -106,14 +120,14 @@ pub(crate) const fn other(
     words: &'static str,
     arguments: &'static str,
     help: &'static str,
-    read: Read,
+    read: ParseFn,
 ) -> Syntax {
-    Syntax { tool: None, words, arguments, help, reply: "ok", read }
+    Syntax { tool: None, words, arguments, help, reply: "ok", parse: read }
 }
 
 impl Syntax {
-    pub fn tool(&self) -> Tool {
-        self.tool.unwrap_or_else(|| Tool::of(self.words))
+    pub fn tool(&self) -> CommandTool {
+        self.tool.unwrap_or_else(|| CommandTool::from_line(self.words))
     }
 
     /// The tool prints this when it has accepted the command.
@@ -123,7 +137,7 @@ impl Syntax {
 
     /// The whole command as `help` shows it: `pd-ctl store delete STORE`.
     pub fn usage(&self) -> String {
-        let tool = if self.tool() == Tool::PdCtl { "pd-ctl " } else { "" };
+        let tool = if self.tool() == CommandTool::PdCtl { "pd-ctl " } else { "" };
         format!("{tool}{} {}", self.words, self.arguments).trim_end().to_owned()
     }
 
@@ -133,7 +147,7 @@ impl Syntax {
     }
 
     /// The number of its fixed words, if `words` begin with all of them.
-    fn begins(&self, words: &Words<'_>) -> Option<usize> {
+    fn matched_length(&self, words: &Words<'_>) -> Option<usize> {
         let fixed = self.words.split(' ');
         let count = fixed.clone().count();
         words.rest().map(|word| word.text).take(count).eq(fixed).then_some(count)
@@ -141,20 +155,20 @@ impl Syntax {
 }
 
 /// Parses a line that is not SQL, with the row of `known` that matches the most fixed words.
-pub(crate) fn read(
+pub(crate) fn parse_command(
     words: &mut Words<'_>,
     known: &[&Syntax],
     is_for_pd_ctl: bool,
 ) -> Result<Request, ParseError> {
-    match longest(words, known.iter().copied()) {
+    match longest_match(words, known.iter().copied()) {
         Some((length, syntax)) => {
             for _ in 0..length {
                 words.next();
             }
-            (syntax.read)(words)
+            (syntax.parse)(words)
         }
         None => {
-            let mut error = unknown(words, known);
+            let mut error = unknown_command_error(words, known);
             // Without `pd-ctl` in front, the word may be meant for any program, so pd-ctl's
             // error would mislead.
             if let Problem::UnknownCommand { word, of, near } = &error.problem
@@ -169,26 +183,26 @@ pub(crate) fn read(
 }
 
 /// The row of `known` that matches the most fixed words of the line, and the number of those words.
-pub(crate) fn longest<'a>(
+pub(crate) fn longest_match<'a>(
     words: &Words<'_>,
     known: impl Iterator<Item = &'a Syntax>,
 ) -> Option<(usize, &'a Syntax)> {
     let first = words.peek()?.text;
     let candidates = known.filter(|syntax| syntax.words.starts_with(first));
-    let begun = candidates.filter_map(|syntax| Some((syntax.begins(words)?, syntax)));
+    let begun = candidates.filter_map(|syntax| Some((syntax.matched_length(words)?, syntax)));
     begun.max_by_key(|(length, _)| *length)
 }
 
 /// The error for a line that matches no row. Consumes words while they still begin some command, so
 /// that the error points at the first wrong one.
-fn unknown(words: &mut Words<'_>, known: &[&Syntax]) -> ParseError {
+fn unknown_command_error(words: &mut Words<'_>, known: &[&Syntax]) -> ParseError {
     let mut group = String::new();
     let mut candidates = known.to_vec();
     for index in 0.. {
-        let next = next_words(&candidates, index);
+        let next = fixed_words_at(&candidates, index);
         let Some(word) = words.peek().filter(|word| next.iter().any(|next| next == word.text))
         else {
-            return wrong_word(&group, next, &candidates, words);
+            return wrong_word_error(&group, next, &candidates, words);
         };
         candidates.retain(|syntax| syntax.words.split(' ').nth(index) == Some(word.text));
         group += if group.is_empty() { "" } else { " " };
@@ -199,12 +213,15 @@ fn unknown(words: &mut Words<'_>, known: &[&Syntax]) -> ParseError {
 }
 
 /// The distinct fixed words that these commands have at `index`. SQL keywords are in lower case.
-fn next_words(known: &[&Syntax], index: usize) -> Vec<String> {
+fn fixed_words_at(known: &[&Syntax], index: usize) -> Vec<String> {
     let mut next: Vec<String> = Vec::new();
     for syntax in known {
         let word = syntax.words.split(' ').nth(index).map(|word| match syntax.tool() {
-            Tool::Sql => word.to_ascii_lowercase(),
-            Tool::PdCtl | Tool::Tiup | Tool::Shell | Tool::Simulator => word.to_owned(),
+            CommandTool::Sql => word.to_ascii_lowercase(),
+            CommandTool::PdCtl
+            | CommandTool::Tiup
+            | CommandTool::Shell
+            | CommandTool::Simulator => word.to_owned(),
         });
         if let Some(word) = word
             && !next.contains(&word)
@@ -217,13 +234,13 @@ fn next_words(known: &[&Syntax], index: usize) -> Vec<String> {
 
 /// The error for a missing or wrong word after `group`, the words matched so far. `candidates` are
 /// the commands that begin with `group`, and `next` are their possible next words.
-fn wrong_word(
+fn wrong_word_error(
     group: &str,
     next: Vec<String>,
     candidates: &[&Syntax],
     words: &Words<'_>,
 ) -> ParseError {
-    let is_pd_ctl = candidates.iter().all(|syntax| syntax.tool() == Tool::PdCtl);
+    let is_pd_ctl = candidates.iter().all(|syntax| syntax.tool() == CommandTool::PdCtl);
     match words.peek() {
         Some(word) if group.is_empty() => {
             // Most of the simulator's commands inject faults. Suggest one only if it begins like
@@ -236,15 +253,15 @@ fn wrong_word(
                 ["drop", "lose"].contains(&first.to_ascii_lowercase().as_str())
             };
             let is_likely = |syntax: &&Syntax| {
-                syntax.tool() == Tool::PdCtl || (begins_alike(syntax) && !destroys(syntax))
+                syntax.tool() == CommandTool::PdCtl || (begins_alike(syntax) && !destroys(syntax))
             };
             let likely: Vec<&Syntax> = candidates.iter().copied().filter(is_likely).collect();
-            let mut next = next_words(&likely, 0);
-            next.order();
+            let mut next = fixed_words_at(&likely, 0);
+            next.stable_sort();
             unknown_command(word, "pd-ctl", &next)
         }
         // pd-ctl accepts any option, so the error is PD's.
-        _ if group == "config set" => wrong_option(words),
+        _ if group == "config set" => unknown_option_error(words),
         Some(word) if is_pd_ctl => unknown_command(word, &format!("pd-ctl {group}"), &next),
         None if is_pd_ctl => {
             let what = match group {
@@ -265,16 +282,16 @@ fn wrong_word(
 
 /// The error that `word` is not a subcommand of `of`, with suggestions from `known`.
 pub(crate) fn unknown_command(word: Word<'_>, of: &str, known: &[impl AsRef<str>]) -> ParseError {
-    let near = near(word.text, known);
+    let near = similar_words(word.text, known);
     word.error(Problem::UnknownCommand { word: word.text.to_owned(), of: of.to_owned(), near })
 }
 
 /// The `known` words most like `word`: those that begin with it, or are at most two edits away,
 /// which is cobra's rule.
-pub(crate) fn near(word: &str, known: &[impl AsRef<str>]) -> Vec<String> {
+pub(crate) fn similar_words(word: &str, known: &[impl AsRef<str>]) -> Vec<String> {
     let word = word.to_ascii_lowercase();
     let distance_to =
-        |name: &str| if name.starts_with(&word) { 0 } else { letters_off(&word, name) };
+        |name: &str| if name.starts_with(&word) { 0 } else { edit_distance(&word, name) };
     let names = known.iter().map(AsRef::as_ref);
     let distances: Vec<(usize, &str)> = names.map(|name| (distance_to(name), name)).collect();
 
@@ -287,7 +304,7 @@ pub(crate) fn near(word: &str, known: &[impl AsRef<str>]) -> Vec<String> {
 }
 
 /// The Levenshtein distance, capped: words of very different length are not compared.
-fn letters_off(a: &str, b: &str) -> usize {
+fn edit_distance(a: &str, b: &str) -> usize {
     let b: Vec<char> = b.chars().collect();
     let a: Vec<char> = a.chars().take(b.len() + 3).collect();
     let mut row: Vec<usize> = (0..=b.len()).collect();

@@ -7,7 +7,7 @@ use sim::tidb::infoschema::InfoTable;
 use sim::{Command, SplitPoints, TableCommand};
 
 use crate::error::{ParseError, Problem};
-use crate::menu::{Group, Menu, Offer, ask, look, offer, when};
+use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, show, when};
 use crate::pattern::Slot;
 use crate::policies;
 use crate::request::{Query, Request, command};
@@ -32,36 +32,36 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 ];
 
 #[rustfmt::skip]
-pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Cluster], Group::Table, "command-create-database", when::always, |_| {
-        ask(TableCommand::CreateDatabase { name: "shop".to_owned(), if_not_exists: false })
+pub(crate) const OFFERS: &[MenuItemSpec] = &[
+    offer(&[MenuKind::Cluster], MenuGroup::Table, "command-create-database", when::always, |_| {
+        run(TableCommand::CreateDatabase { name: "shop".to_owned(), if_not_exists: false })
     }).edit(Slot::Name),
-    offer(&[Menu::Cluster], Group::Table, "command-create-table", when::always, |ctx| {
-        let table = ctx.cluster.new_table();
-        ask(TableCommand::Create { table, if_not_exists: false })
+    offer(&[MenuKind::Cluster], MenuGroup::Table, "command-create-table", when::always, |ctx| {
+        let table = ctx.cluster.unused_table_name();
+        run(TableCommand::Create { table, if_not_exists: false })
     }).edit(Slot::Name),
-    offer(&[Menu::Table], Group::Replicas, "menu-replicas-0", when::replica,
-        |ctx| ask(Command::SetTiflashReplica { table: ctx.table()?, count: 0 })),
-    offer(&[Menu::Table], Group::Replicas, "menu-replicas-1", when::stores_for::<1>,
-        |ctx| ask(Command::SetTiflashReplica { table: ctx.table()?, count: 1 })),
-    offer(&[Menu::Table], Group::Replicas, "menu-replicas-2", when::stores_for::<2>,
-        |ctx| ask(Command::SetTiflashReplica { table: ctx.table()?, count: 2 })),
-    offer(&[Menu::Table], Group::Table, "command-drop-table", when::always,
-        |ctx| ask(TableCommand::Drop { table: ctx.table()?, if_exists: false })).dangerous(),
-    offer(&[Menu::Table], Group::Ranges, "command-split-table-evenly", when::always, |ctx| {
+    offer(&[MenuKind::Table], MenuGroup::Replicas, "menu-replicas-0", when::replica,
+        |ctx| run(Command::SetTiflashReplica { table: ctx.table()?, count: 0 })),
+    offer(&[MenuKind::Table], MenuGroup::Replicas, "menu-replicas-1", when::stores_for::<1>,
+        |ctx| run(Command::SetTiflashReplica { table: ctx.table()?, count: 1 })),
+    offer(&[MenuKind::Table], MenuGroup::Replicas, "menu-replicas-2", when::stores_for::<2>,
+        |ctx| run(Command::SetTiflashReplica { table: ctx.table()?, count: 2 })),
+    offer(&[MenuKind::Table], MenuGroup::Table, "command-drop-table", when::always,
+        |ctx| run(TableCommand::Drop { table: ctx.table()?, if_exists: false })).dangerous(),
+    offer(&[MenuKind::Table], MenuGroup::Ranges, "command-split-table-evenly", when::always, |ctx| {
         let points = SplitPoints::Between { lower: 0, upper: 10_000, regions: 4 };
-        ask(TableCommand::Split { table: ctx.table()?, at: points })
+        run(TableCommand::Split { table: ctx.table()?, at: points })
     }).edit_last(Slot::Number),
-    offer(&[Menu::Table], Group::Ranges, "command-split-table-by", when::always, |ctx| {
+    offer(&[MenuKind::Table], MenuGroup::Ranges, "command-split-table-by", when::always, |ctx| {
         let points = SplitPoints::By(vec![1_000, 2_000]);
-        ask(TableCommand::Split { table: ctx.table()?, at: points })
+        run(TableCommand::Split { table: ctx.table()?, at: points })
     }).edit(Slot::Number),
-    offer(&[Menu::Table], Group::Look, "command-count-tikv", when::always,
-        |ctx| look(Query::CountRows { table: ctx.table()?, from: ReadFrom::TiKv })),
-    offer(&[Menu::Table], Group::Look, "command-count-tiflash", when::always,
-        |ctx| look(Query::CountRows { table: ctx.table()?, from: ReadFrom::TiFlash })),
-    offer(&[Menu::Table], Group::Look, "command-table-regions", when::always,
-        |ctx| look(Query::TableRegions { table: ctx.table()?, vertical: false })),
+    offer(&[MenuKind::Table], MenuGroup::Inspect, "command-count-tikv", when::always,
+        |ctx| show(Query::CountRows { table: ctx.table()?, from: ReadFrom::TiKv })),
+    offer(&[MenuKind::Table], MenuGroup::Inspect, "command-count-tiflash", when::always,
+        |ctx| show(Query::CountRows { table: ctx.table()?, from: ReadFrom::TiFlash })),
+    offer(&[MenuKind::Table], MenuGroup::Inspect, "command-table-regions", when::always,
+        |ctx| show(Query::TableRegions { table: ctx.table()?, vertical: false })),
 ];
 
 /// Whether a line is SQL. `drop` needs its second word, because the simulator's `drop` drops
@@ -77,49 +77,52 @@ pub(crate) fn is_sql(words: &Words<'_>) -> bool {
 }
 
 /// Reads one statement; `words` are all its words.
-pub(crate) fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let mut statement = Statement::of(words);
-    let request = if statement.keyword("alter") {
-        alter(&mut statement)?
-    } else if statement.keyword("create") {
-        create(&mut statement)?
-    } else if statement.keyword("drop") {
-        drop(&mut statement)?
-    } else if statement.keyword("use") {
+pub(crate) fn parse_statement(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let mut statement = Statement::new(words);
+    let request = if statement.skip_keyword("alter") {
+        parse_alter(&mut statement)?
+    } else if statement.skip_keyword("create") {
+        parse_create(&mut statement)?
+    } else if statement.skip_keyword("drop") {
+        parse_drop(&mut statement)?
+    } else if statement.skip_keyword("use") {
         command(TableCommand::Use(statement.name()?))?
-    } else if statement.keyword("split") {
-        split(&mut statement)?
-    } else if statement.keyword("show") {
-        statement.demand("table")?;
+    } else if statement.skip_keyword("split") {
+        parse_split(&mut statement)?
+    } else if statement.skip_keyword("show") {
+        statement.expect_keyword("table")?;
         let table = statement.table()?;
-        statement.demand("regions")?;
-        let vertical = statement.vertical();
+        statement.expect_keyword("regions")?;
+        let vertical = statement.skip_vertical();
         Request::Query(Query::TableRegions { table, vertical })
     } else {
-        let query = read_select(&mut statement).and_then(|query| statement.end().map(|()| query));
-        return query.map(Request::Query).map_err(|error| beyond(error, &statement));
+        let query =
+            parse_select(&mut statement).and_then(|query| statement.expect_end().map(|()| query));
+        return query
+            .map(Request::Query)
+            .map_err(|error| syntax_error_as_not_modelled(error, &statement));
     };
-    statement.end()?;
+    statement.expect_end()?;
     Ok(request)
 }
 
 /// Parses the rest of `ALTER PLACEMENT POLICY` or `ALTER TABLE`, after `ALTER`.
-fn alter(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
-    if statement.keywords(POLICY)? {
-        let if_exists = statement.keywords(IF_EXISTS)?;
+fn parse_alter(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
+    if statement.skip_keywords(POLICY)? {
+        let if_exists = statement.skip_keywords(IF_EXISTS)?;
         return command(TableCommand::AlterPolicy {
-            policy: policies::policy(statement)?,
+            policy: policies::parse_policy(statement)?,
             if_exists,
         });
     }
-    statement.demand("table")?;
+    statement.expect_keyword("table")?;
     let table = statement.table()?;
-    if statement.keywords(POLICY)? {
-        return policies::place(table, statement);
+    if statement.skip_keywords(POLICY)? {
+        return policies::parse_table_policy(table, statement);
     }
-    statement.demand("set")?;
-    statement.demand("tiflash")?;
-    statement.demand("replica")?;
+    statement.expect_keyword("set")?;
+    statement.expect_keyword("tiflash")?;
+    statement.expect_keyword("replica")?;
     let count = statement.count()?;
     command(Command::SetTiflashReplica { table, count })
 }
@@ -129,15 +132,15 @@ const IF_EXISTS: &[&str] = &["if", "exists"];
 const IF_NOT_EXISTS: &[&str] = &["if", "not", "exists"];
 
 /// Parses a policy, database or table after `CREATE`. Column definitions are ignored.
-fn create(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
-    let is_policy = statement.keywords(POLICY)?;
-    let is_database = statement.keyword("database") || statement.keyword("schema");
+fn parse_create(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
+    let is_policy = statement.skip_keywords(POLICY)?;
+    let is_database = statement.skip_keyword("database") || statement.skip_keyword("schema");
     if !is_policy && !is_database {
-        statement.demand("table")?;
+        statement.expect_keyword("table")?;
     }
-    let if_not_exists = statement.keywords(IF_NOT_EXISTS)?;
+    let if_not_exists = statement.skip_keywords(IF_NOT_EXISTS)?;
     if is_policy {
-        let policy = policies::policy(statement)?;
+        let policy = policies::parse_policy(statement)?;
         return command(TableCommand::CreatePolicy { policy, if_not_exists });
     }
     if is_database {
@@ -145,18 +148,18 @@ fn create(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
         return command(TableCommand::CreateDatabase { name, if_not_exists });
     }
     let table = statement.table()?;
-    if statement.keyword("(") {
+    if statement.skip_keyword("(") {
         statement.skip_columns()?;
     }
     command(TableCommand::Create { table, if_not_exists })
 }
 
-fn drop(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
-    let is_policy = statement.keywords(POLICY)?;
+fn parse_drop(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
+    let is_policy = statement.skip_keywords(POLICY)?;
     if !is_policy {
-        statement.demand("table")?;
+        statement.expect_keyword("table")?;
     }
-    let if_exists = statement.keywords(IF_EXISTS)?;
+    let if_exists = statement.skip_keywords(IF_EXISTS)?;
     command(match is_policy {
         true => TableCommand::DropPolicy { name: statement.name()?, if_exists },
         false => TableCommand::Drop { table: statement.table()?, if_exists },
@@ -164,21 +167,21 @@ fn drop(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
 }
 
 /// Parses the rest of `SPLIT TABLE t BY …` or `SPLIT TABLE t BETWEEN …`, after `SPLIT`.
-fn split(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
-    statement.demand("table")?;
+fn parse_split(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
+    statement.expect_keyword("table")?;
     let table = statement.table()?;
-    if statement.keyword("by") {
-        let mut rows = vec![statement.row("value")?];
-        while statement.keyword(",") {
-            rows.push(statement.row("value")?);
+    if statement.skip_keyword("by") {
+        let mut rows = vec![statement.row_handle("value")?];
+        while statement.skip_keyword(",") {
+            rows.push(statement.row_handle("value")?);
         }
         return command(TableCommand::Split { table, at: SplitPoints::By(rows) });
     }
-    statement.demand("between")?;
-    let lower = statement.row("lower value")?;
-    statement.demand("and")?;
-    let upper = statement.row("upper value")?;
-    statement.demand("regions")?;
+    statement.expect_keyword("between")?;
+    let lower = statement.row_handle("lower value")?;
+    statement.expect_keyword("and")?;
+    let upper = statement.row_handle("upper value")?;
+    statement.expect_keyword("regions")?;
     let regions = statement.count()?;
     command(TableCommand::Split { table, at: SplitPoints::Between { lower, upper, regions } })
 }
@@ -188,10 +191,10 @@ pub(crate) fn line(command: &TableCommand) -> String {
     match command {
         TableCommand::Use(name) => format!("USE {name};"),
         TableCommand::Create { table, if_not_exists } => {
-            format!("CREATE TABLE {}{table};", unless(*if_not_exists))
+            format!("CREATE TABLE {}{table};", if_not_exists_clause(*if_not_exists))
         }
         TableCommand::Drop { table, if_exists } => {
-            format!("DROP TABLE {}{table};", only_if(*if_exists))
+            format!("DROP TABLE {}{table};", if_exists_clause(*if_exists))
         }
         TableCommand::Split { table, at: SplitPoints::Between { lower, upper, regions } } => {
             format!("SPLIT TABLE {table} BETWEEN ({lower}) AND ({upper}) REGIONS {regions};")
@@ -201,18 +204,18 @@ pub(crate) fn line(command: &TableCommand) -> String {
             format!("SPLIT TABLE {table} BY {};", rows.join(","))
         }
         TableCommand::CreateDatabase { name, if_not_exists } => {
-            format!("CREATE DATABASE {}{name};", unless(*if_not_exists))
+            format!("CREATE DATABASE {}{name};", if_not_exists_clause(*if_not_exists))
         }
         TableCommand::CreatePolicy { policy, if_not_exists } => {
-            let condition = unless(*if_not_exists);
+            let condition = if_not_exists_clause(*if_not_exists);
             format!("CREATE PLACEMENT POLICY {condition}{} {policy};", policy.name)
         }
         TableCommand::AlterPolicy { policy, if_exists } => {
-            let condition = only_if(*if_exists);
+            let condition = if_exists_clause(*if_exists);
             format!("ALTER PLACEMENT POLICY {condition}{} {policy};", policy.name)
         }
         TableCommand::DropPolicy { name, if_exists } => {
-            format!("DROP PLACEMENT POLICY {}{name};", only_if(*if_exists))
+            format!("DROP PLACEMENT POLICY {}{name};", if_exists_clause(*if_exists))
         }
         TableCommand::Place { table, policy } => {
             let policy = policy.as_deref().unwrap_or("DEFAULT");
@@ -226,11 +229,11 @@ pub(crate) fn set_tiflash_replica(table: &str, count: u64) -> String {
     format!("ALTER TABLE {table} SET TIFLASH REPLICA {count};")
 }
 
-fn unless(exists: bool) -> &'static str {
+fn if_not_exists_clause(exists: bool) -> &'static str {
     if exists { "IF NOT EXISTS " } else { "" }
 }
 
-fn only_if(exists: bool) -> &'static str {
+fn if_exists_clause(exists: bool) -> &'static str {
     if exists { "IF EXISTS " } else { "" }
 }
 
@@ -246,31 +249,31 @@ pub(crate) fn count_rows(table: &str, from: ReadFrom) -> String {
 
 /// Parses a `SELECT`. Only `information_schema`'s cluster tables and `COUNT(*)` of a user's table
 /// are simulated.
-fn read_select(statement: &mut Statement<'_>) -> Result<Query, ParseError> {
-    statement.demand("select")?;
-    if statement.keyword("/*+") {
+fn parse_select(statement: &mut Statement<'_>) -> Result<Query, ParseError> {
+    statement.expect_keyword("select")?;
+    if statement.skip_keyword("/*+") {
         return count_from_tiflash(statement);
     }
     if let Some(table) = select::table_of(statement) {
-        return select::read(statement, table).map(Query::Select);
+        return select::parse_select(statement, table).map(Query::Select);
     }
-    if !statement.keyword("count")
-        && let Some((token, source)) = statement.source()
+    if !statement.skip_keyword("count")
+        && let Some((token, source)) = statement.source_table()
     {
         return Err(token.error(not_modelled(&source, None)));
     }
-    let table = count(statement)?;
+    let table = parse_counted_table(statement)?;
     Ok(Query::CountRows { table, from: ReadFrom::TiKv })
 }
 
 /// Parses `(*) FROM t` after `SELECT COUNT`, and returns the table.
-fn count(statement: &mut Statement<'_>) -> Result<String, ParseError> {
-    statement.demand("(")?;
-    if !statement.keyword("*") {
-        statement.demand("1")?;
+fn parse_counted_table(statement: &mut Statement<'_>) -> Result<String, ParseError> {
+    statement.expect_keyword("(")?;
+    if !statement.skip_keyword("*") {
+        statement.expect_keyword("1")?;
     }
-    statement.demand(")")?;
-    statement.demand("from")?;
+    statement.expect_keyword(")")?;
+    statement.expect_keyword("from")?;
     statement.table()
 }
 
@@ -278,13 +281,13 @@ fn count(statement: &mut Statement<'_>) -> Result<String, ParseError> {
 /// from TiFlash.
 fn count_from_tiflash(statement: &mut Statement<'_>) -> Result<Query, ParseError> {
     for word in ["read_from_storage", "(", "tiflash", "["] {
-        statement.demand(word)?;
+        statement.expect_keyword(word)?;
     }
     let hinted = statement.token()?;
     for word in ["]", ")", "*/", "count"] {
-        statement.demand(word)?;
+        statement.expect_keyword(word)?;
     }
-    let table = count(statement)?;
+    let table = parse_counted_table(statement)?;
 
     let bare_name = table.rsplit('.').next().unwrap_or_default();
     if !name(hinted.text).is_some_and(|hinted| bare_name.eq_ignore_ascii_case(hinted)) {
@@ -295,10 +298,10 @@ fn count_from_tiflash(statement: &mut Statement<'_>) -> Result<Query, ParseError
 
 /// Turns a syntax error in a `SELECT` into "not modelled", since TiDB accepts far more than this
 /// parser. Only a statement that ends too early is certainly wrong.
-fn beyond(mut error: ParseError, statement: &Statement<'_>) -> ParseError {
+fn syntax_error_as_not_modelled(mut error: ParseError, statement: &Statement<'_>) -> ParseError {
     if let Problem::SqlSyntax { near, .. } = &error.problem
         && !near.trim_matches(';').is_empty()
-        && let Some((_, source)) = statement.source()
+        && let Some((_, source)) = statement.source_table()
     {
         error.problem = not_modelled(&source, select::table_of(statement));
     }

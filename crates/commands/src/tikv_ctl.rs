@@ -5,15 +5,15 @@
 //! For another path, the cluster finds the store.
 
 use sim::command::{MachineCommand, RemoveFailStores};
-use sim::host::{ANY_STORE, HostAction, Hosts, data_dir};
+use sim::host::{ANY_STORE, HostAction, HostSelector, data_dir};
 use sim::{Command, RegionId, StoreId};
 
 use crate::error::{ParseError, Problem};
-use crate::flags::{self, Flags, plain};
+use crate::flags::{self, Flags, plain_name};
 use crate::host;
 use crate::menu::{
-    Group::{Look, Replicas},
-    Menu, Offer, ask, look, offer, when,
+    MenuGroup::{Inspect, Replicas},
+    MenuItemSpec, MenuKind, offer, run, show, when,
 };
 use crate::request::{Query, Request, command};
 use crate::syntax::{Syntax, other};
@@ -22,50 +22,50 @@ use crate::words::{List, Word, Words, id};
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     other("tikv-ctl", "--data-dir /tikv/STORE/data raft region [-r REGION] [--all-regions]",
-        "command-raft-region", read),
+        "command-raft-region", parse),
     other("tikv-ctl", "--data-dir /tikv/STORE/data unsafe-recover remove-fail-stores -s STORE,… \
-        --all-regions", "command-remove-fail-stores", read).replies("success"),
+        --all-regions", "command-remove-fail-stores", parse).replies("success"),
     other("tikv-ctl", "--data-dir /tikv/STORE/data recreate-region -p HOST:PORT -r REGION",
-        "command-recreate-region", read).replies("success"),
+        "command-recreate-region", parse).replies("success"),
     other("tikv-ctl", "--data-dir /tikv/STORE/data tombstone [-p HOST:PORT] -r REGION,… [--force]",
-        "command-tombstone-peer", read).replies("success"),
+        "command-tombstone-peer", parse).replies("success"),
 ];
 
 #[rustfmt::skip]
-pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Peer], Look, "command-raft-region", when::always, |ctx| {
-        look(Query::RaftRegion { at: Place::Store(ctx.store()?), region: ctx.region() })
+pub(crate) const OFFERS: &[MenuItemSpec] = &[
+    offer(&[MenuKind::Peer], Inspect, "command-raft-region", when::always, |ctx| {
+        show(Query::RaftRegion { at: TikvCtlTarget::Store(ctx.store()?), region: ctx.region() })
     }),
-    offer(&[Menu::Peer], Replicas, "command-recreate-region", when::stopped, |ctx| {
+    offer(&[MenuKind::Peer], Replicas, "command-recreate-region", when::stopped, |ctx| {
         let (store, region) = (ctx.store()?, ctx.region()?);
-        ask(Command::Machine(MachineCommand::RecreateRegion { store, region }))
+        run(Command::Machine(MachineCommand::RecreateRegion { store, region }))
     }).dangerous(),
-    offer(&[Menu::Peer], Replicas, "command-tombstone-peer", when::stopped, |ctx| {
+    offer(&[MenuKind::Peer], Replicas, "command-tombstone-peer", when::stopped, |ctx| {
         let (store, regions) = (ctx.peer()?.store, vec![ctx.region()?]);
-        ask(Command::Machine(MachineCommand::Tombstone { store, regions, force: true }))
+        run(Command::Machine(MachineCommand::Tombstone { store, regions, force: true }))
     }).dangerous(),
 ];
 
 /// The store on which `tikv-ctl` works.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Place {
+pub enum TikvCtlTarget {
     /// `--data-dir`: a store's, whether it runs or not.
     Store(StoreId),
     /// `--data-dir` with a path that has no store ID.
-    Directory(Hosts, String),
+    Directory(HostSelector, String),
     /// `--host`: that of the store which listens there.
     Host(String),
 }
 
 /// Parses tikv-ctl's global flags, which select the store, and then a subcommand.
-pub(crate) fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
+pub(crate) fn parse(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let mut place = None;
     while let Some(word) = words.peek().filter(|word| word.text.starts_with('-')) {
         words.next();
-        let (flag, value) = value(word, words)?;
+        let (flag, value) = flag_and_value(word, words)?;
         match flag {
             "--data-dir" | "--db" => place = Some(directory(value)?),
-            "--host" => place = Some(Place::Host(value.text.to_owned())),
+            "--host" => place = Some(TikvCtlTarget::Host(value.text.to_owned())),
             "--config" | "--pd" | "--log-level" | "--ca-path" | "--cert-path" | "--key-path" => {}
             _ => return Err(word.error(Problem::UnknownFlag(flag.to_owned()))),
         }
@@ -81,30 +81,30 @@ pub(crate) fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
 
     let place = place.ok_or_else(|| words.expected("expect-data-dir"))?;
     if words.skip("raft") && words.skip("region") {
-        return raft_region(place, words);
+        return parse_raft_region(place, words);
     }
     if words.skip("unsafe-recover") && words.skip("remove-fail-stores") {
-        return remove_fail_stores(place, words);
+        return parse_remove_fail_stores(place, words);
     }
     if words.skip("recreate-region") {
-        let store = local(&place, words)?;
-        let flags = Flags::read(words, "-p= -r=")?;
+        let store = local_store(&place, words)?;
+        let flags = Flags::parse(words, "-p= -r=")?;
         flags.value("-p").ok_or_else(|| words.expected("expect-pd-flag"))?;
         let [region] = regions(&flags, words)?[..] else {
             return Err(words.expected("expect-region-flag"));
         };
-        return edit(place, MachineCommand::RecreateRegion { store, region });
+        return change_request(place, MachineCommand::RecreateRegion { store, region });
     }
     if words.skip("tombstone") {
-        let store = local(&place, words)?;
-        let flags = Flags::read(words, "-p= -r= --force")?;
+        let store = local_store(&place, words)?;
+        let flags = Flags::parse(words, "-p= -r= --force")?;
         // With `-p`, tikv-ctl asks PD in spite of `--force`. TiKV: `cmd/tikv-ctl/src/main.rs`.
         let force = flags.value("-p").is_none();
         let regions = regions(&flags, words)?;
         if force && !flags.has("--force") {
             return Err(words.expected("expect-pd-flag"));
         }
-        return edit(place, MachineCommand::Tombstone { store, regions, force });
+        return change_request(place, MachineCommand::Tombstone { store, regions, force });
     }
     match words.peek() {
         Some(word) => Err(word.error(Problem::NotModelled(nearest.to_owned()))),
@@ -114,16 +114,16 @@ pub(crate) fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
 
 /// The store whose disk is changed, which tikv-ctl cannot do through `--host`. For a path without
 /// an ID, the cluster later replaces `ANY_STORE`.
-fn local(place: &Place, words: &Words<'_>) -> Result<StoreId, ParseError> {
+fn local_store(place: &TikvCtlTarget, words: &Words<'_>) -> Result<StoreId, ParseError> {
     match place {
-        Place::Store(store) => Ok(*store),
-        Place::Directory(..) => Ok(ANY_STORE),
-        Place::Host(_) => Err(words.expected("expect-data-dir")),
+        TikvCtlTarget::Store(store) => Ok(*store),
+        TikvCtlTarget::Directory(..) => Ok(ANY_STORE),
+        TikvCtlTarget::Host(_) => Err(words.expected("expect-data-dir")),
     }
 }
 
 fn regions(flags: &Flags, words: &Words<'_>) -> Result<Vec<RegionId>, ParseError> {
-    flags.at_most(0)?;
+    flags.expect_at_most(0)?;
     flags.value("-r").ok_or_else(|| words.expected("expect-region-flag"))?;
     flags
         .list("-r")
@@ -133,13 +133,13 @@ fn regions(flags: &Flags, words: &Words<'_>) -> Result<Vec<RegionId>, ParseError
 }
 
 /// Parses the flags of `raft region`.
-fn raft_region(at: Place, words: &mut Words<'_>) -> Result<Request, ParseError> {
+fn parse_raft_region(at: TikvCtlTarget, words: &mut Words<'_>) -> Result<Request, ParseError> {
     let mut region = None;
     while let Some(word) = words.next() {
         if word.text == "--all-regions" || word.text == "--skip-tombstone" {
             continue;
         }
-        let (flag, value) = value(word, words)?;
+        let (flag, value) = flag_and_value(word, words)?;
         match flag {
             "-r" | "--region" | "--regions" => {
                 region = Some(RegionId(id(value, value.text, "expect-region")?));
@@ -153,8 +153,11 @@ fn raft_region(at: Place, words: &mut Words<'_>) -> Result<Request, ParseError> 
 }
 
 /// Parses the flags of `unsafe-recover remove-fail-stores`.
-fn remove_fail_stores(place: Place, words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let store = local(&place, words)?;
+fn parse_remove_fail_stores(
+    place: TikvCtlTarget,
+    words: &mut Words<'_>,
+) -> Result<Request, ParseError> {
+    let store = local_store(&place, words)?;
     let mut failed = Vec::new();
     let mut regions = Vec::new();
     let mut all = false;
@@ -164,7 +167,7 @@ fn remove_fail_stores(place: Place, words: &mut Words<'_>) -> Result<Request, Pa
             "--all-regions" => all = true,
             "--promote-learner" => promote_learner = true,
             _ => {
-                let (flag, value) = value(word, words)?;
+                let (flag, value) = flag_and_value(word, words)?;
                 let ids = |what| value.text.split(',').map(|part| id(value, part, what)).collect();
                 match flag {
                     "-s" | "--stores" => {
@@ -189,24 +192,27 @@ fn remove_fail_stores(place: Place, words: &mut Words<'_>) -> Result<Request, Pa
         return Err(words.expected("expect-all-regions"));
     }
     let removal = RemoveFailStores { store, failed, regions, promote_learner };
-    edit(place, MachineCommand::RemoveFailStores(removal))
+    change_request(place, MachineCommand::RemoveFailStores(removal))
 }
 
 /// The request for a change of a disk. With a path that has no store ID, it goes to the host, which
 /// finds the store.
-fn edit(place: Place, change: MachineCommand) -> Result<Request, ParseError> {
+fn change_request(place: TikvCtlTarget, change: MachineCommand) -> Result<Request, ParseError> {
     match place {
-        Place::Directory(hosts, path) => {
+        TikvCtlTarget::Directory(hosts, path) => {
             command(HostAction::TikvCtl(path, change.into()).on(hosts))
         }
-        Place::Store(_) | Place::Host(_) => command(Command::Machine(change)),
+        TikvCtlTarget::Store(_) | TikvCtlTarget::Host(_) => command(Command::Machine(change)),
     }
 }
 
 /// A flag with its value, in one word or two.
-fn value<'a>(word: Word<'a>, words: &mut Words<'a>) -> Result<(&'a str, Word<'a>), ParseError> {
-    match flags::split(word.text) {
-        Some((flag, "")) => Ok((flag, words.word("expect-flag-value")?)),
+fn flag_and_value<'a>(
+    word: Word<'a>,
+    words: &mut Words<'a>,
+) -> Result<(&'a str, Word<'a>), ParseError> {
+    match flags::split_flag(word.text) {
+        Some((flag, "")) => Ok((flag, words.next_word("expect-flag-value")?)),
         Some((flag, joined)) => {
             Ok((flag, Word { text: joined.trim_start_matches('='), ..word }.unquoted()))
         }
@@ -215,22 +221,24 @@ fn value<'a>(word: Word<'a>, words: &mut Words<'a>) -> Result<(&'a str, Word<'a>
 }
 
 /// The store whose ID is in a path, or else the path itself.
-fn directory(path: Word<'_>) -> Result<Place, ParseError> {
+fn directory(path: Word<'_>) -> Result<TikvCtlTarget, ParseError> {
     let ids = path.text.split('/').filter(|part| part.bytes().all(|byte| byte.is_ascii_digit()));
     match ids.rev().find(|part| !part.is_empty()) {
-        Some(text) => Ok(Place::Store(StoreId(id(path, text, "expect-data-dir")?))),
-        None => Ok(Place::Directory(Hosts::Unnamed, plain(path)?)),
+        Some(text) => Ok(TikvCtlTarget::Store(StoreId(id(path, text, "expect-data-dir")?))),
+        None => Ok(TikvCtlTarget::Directory(HostSelector::Unnamed, plain_name(path)?)),
     }
 }
 
 /// The text of a question about a store's disk.
-pub(crate) fn raft_region_line(place: &Place, region: Option<RegionId>) -> String {
+pub(crate) fn raft_region_line(place: &TikvCtlTarget, region: Option<RegionId>) -> String {
     let regions = region.map_or("--all-regions".to_owned(), |region| format!("-r {region}"));
     let line = |place: String| format!("tikv-ctl {place} raft region {regions}");
     match place {
-        Place::Store(store) => line(format!("--data-dir {}", data_dir(*store))),
-        Place::Directory(hosts, path) => host::line(hosts, &line(format!("--data-dir {path}"))),
-        Place::Host(address) => line(format!("--host {address}")),
+        TikvCtlTarget::Store(store) => line(format!("--data-dir {}", data_dir(*store))),
+        TikvCtlTarget::Directory(hosts, path) => {
+            host::line(hosts, &line(format!("--data-dir {path}")))
+        }
+        TikvCtlTarget::Host(address) => line(format!("--host {address}")),
     }
 }
 

@@ -30,7 +30,7 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     other("tikv-test change-peer", "REGION add-voter|add-learner|remove PEER@STORE …",
         "test-change-peer", |words| {
             let region = words.region()?;
-            end(TikvTest::ChangePeers { region, changes: changes(words)? }, words)
+            end(TikvTest::ChangePeers { region, changes: parse_peer_changes(words)? }, words)
         }),
     other("tikv-test exit-force-leader", "REGION STORE", "test-exit-force-leader", |words| {
         let (region, store) = (words.region()?, words.store()?);
@@ -40,12 +40,12 @@ pub(crate) const SYNTAX: &[Syntax] = &[
             [create REGION HEX..HEX N] [tombstone REGION,…] [demote REGION PEER@STORE,…|none]",
         "test-plan", |words| {
             let store = words.store()?;
-            end(TikvTest::HandPlan { store, plan: plan(store, words)? }, words)
+            end(TikvTest::HandPlan { store, plan: parse_plan(store, words)? }, words)
         }),
 ];
 
 fn end(action: TikvTest, words: &Words<'_>) -> Result<Request, ParseError> {
-    words.finish()?;
+    words.expect_end()?;
     command(Command::TikvTest(action))
 }
 
@@ -55,7 +55,7 @@ fn request(request: ClientRequest, words: &mut Words<'_>) -> Result<Request, Par
 }
 
 /// Parses the parts of a recovery plan for `store`, in any order.
-fn plan(store: StoreId, words: &mut Words<'_>) -> Result<RecoveryPlan, ParseError> {
+fn parse_plan(store: StoreId, words: &mut Words<'_>) -> Result<RecoveryPlan, ParseError> {
     let what = "expect-plan-part";
     let mut plan = RecoveryPlan::default();
     while let Some(word) = words.next() {
@@ -64,11 +64,11 @@ fn plan(store: StoreId, words: &mut Words<'_>) -> Result<RecoveryPlan, ParseErro
             "force-leader" if plan.force_leader.is_none() => {
                 let enter_force_leaders =
                     if words.skip("none") { Vec::new() } else { regions(words)? };
-                words.demand("failed", "expect-failed")?;
+                words.expect_word("failed", "expect-failed")?;
                 let failed_stores = if words.skip("none") { Vec::new() } else { words.stores()? };
                 plan.force_leader = Some(ForceLeaderPlan { failed_stores, enter_force_leaders });
             }
-            "create" => plan.creates.push(creation(store, words)?),
+            "create" => plan.creates.push(parse_created_region(store, words)?),
             "tombstone" if plan.tombstones.is_empty() => plan.tombstones = regions(words)?,
             "demote" => {
                 let region = words.region()?;
@@ -85,7 +85,7 @@ fn plan(store: StoreId, words: &mut Words<'_>) -> Result<RecoveryPlan, ParseErro
 
 /// Parses `REGION HEX..HEX PEER`: an empty Region with one voter on `store`, as in PD's recovery
 /// plans.
-fn creation(store: StoreId, words: &mut Words<'_>) -> Result<Region, ParseError> {
+fn parse_created_region(store: StoreId, words: &mut Words<'_>) -> Result<Region, ParseError> {
     let id = words.region()?;
     let range_word = words.peek();
     let (start, end) = words.keys()?;
@@ -98,7 +98,7 @@ fn creation(store: StoreId, words: &mut Words<'_>) -> Result<Region, ParseError>
     }
 
     let what = "expect-new-peer";
-    let word = words.word(what)?;
+    let word = words.next_word(what)?;
     let peer = PeerId(words::id(word, word.text, what)?);
     Ok(Region {
         id,
@@ -111,7 +111,7 @@ fn creation(store: StoreId, words: &mut Words<'_>) -> Result<Region, ParseError>
 
 fn regions(words: &mut Words<'_>) -> Result<Vec<RegionId>, ParseError> {
     let what = "expect-regions";
-    let word = words.word(what)?;
+    let word = words.next_word(what)?;
     let regions = word.text.split(',').map(|text| number(word, text, what).map(RegionId));
     regions.collect()
 }
@@ -122,12 +122,12 @@ fn peers(words: &mut Words<'_>) -> Result<Vec<Peer>, ParseError> {
     if words.skip("none") {
         return Ok(Vec::new());
     }
-    let word = words.word(PEERS)?;
-    word.text.split(',').map(|text| peer(word, text)).collect()
+    let word = words.next_word(PEERS)?;
+    word.text.split(',').map(|text| parse_peer(word, text)).collect()
 }
 
 /// Parses `PEER@STORE[:learner]` from `text`, a part of `word`.
-fn peer(word: Word<'_>, text: &str) -> Result<Peer, ParseError> {
+fn parse_peer(word: Word<'_>, text: &str) -> Result<Peer, ParseError> {
     let (text, role) = match text.strip_suffix(":learner") {
         Some(text) => (text, PeerRole::Learner),
         None => (text, PeerRole::Voter),
@@ -138,13 +138,13 @@ fn peer(word: Word<'_>, text: &str) -> Result<Peer, ParseError> {
 }
 
 /// Parses one or more pairs of a verb and a peer, up to the end of the line.
-fn changes(words: &mut Words<'_>) -> Result<Vec<PeerChange>, ParseError> {
+fn parse_peer_changes(words: &mut Words<'_>) -> Result<Vec<PeerChange>, ParseError> {
     let what = "expect-change";
     let mut changes = Vec::new();
     loop {
-        let verb = words.word(what)?;
-        let word = words.word("expect-peer")?;
-        let peer = peer(word, word.text)?;
+        let verb = words.next_word(what)?;
+        let word = words.next_word("expect-peer")?;
+        let peer = parse_peer(word, word.text)?;
         let learner = Peer { role: PeerRole::Learner, ..peer };
         changes.push(match verb.text {
             "add-voter" => PeerChange::AddVoter(Peer { role: PeerRole::Voter, ..peer }),

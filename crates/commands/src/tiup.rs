@@ -1,18 +1,21 @@
 //! `tiup cluster …`. The cluster's name is read, and makes no difference. The flags are those of
 //! TiUP's `components/cluster/command`.
 
-use sim::file::{Document, FileReader};
+use sim::file::{FileContent, FileReader};
 use sim::limits::MAX_COUNT;
 use sim::store::Engine;
-use sim::tiup::{NewNode, Nodes, Role, Rolling, TiupAction, TiupCommand, is_whole_pd, node_id};
+use sim::tiup::{
+    NewNode, NodeSelector, Rolling, TiupAction, TiupCommand, TiupRole, is_whole_pd, node_id,
+};
 use sim::{Command, PdCommand, Release};
 
 use crate::error::{ParseError, Problem};
 use crate::files;
 use crate::flags::Flags;
 use crate::menu::{
-    Group::{Look, Process},
-    Menu, MenuContext, Offer, ask, look, offer, when,
+    MenuContext,
+    MenuGroup::{Inspect, Process},
+    MenuItemSpec, MenuKind, offer, run, show, when,
 };
 use crate::pattern::Slot;
 use crate::request::{Query, Request, command};
@@ -25,77 +28,77 @@ const SELECTION: &str = "NAME [-N HOST:PORT,…] [-R ROLE,…]";
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     other("tiup cluster display", "[NAME] [-R ROLE,…]", "command-tiup-display", |words| {
-        let flags = flags(words, &format!("{FILTERS} --status-timeout="))?;
-        Ok(Request::Query(Query::Nodes(nodes(&flags)?)))
+        let flags = parse_flags(words, &format!("{FILTERS} --status-timeout="))?;
+        Ok(Request::Query(Query::Nodes(selected_nodes(&flags)?)))
     }),
     other("tiup cluster stop", SELECTION, "command-tiup-stop",
-        |words| on_processes(TiupAction::Stop, words)).replies("Stopped cluster successfully"),
+        |words| parse_process_action(TiupAction::Stop, words)).replies("Stopped cluster successfully"),
     other("tiup cluster start", SELECTION, "command-tiup-start",
-        |words| on_processes(TiupAction::Start, words)).replies("Started cluster successfully"),
+        |words| parse_process_action(TiupAction::Start, words)).replies("Started cluster successfully"),
     other("tiup cluster restart", SELECTION, "command-tiup-restart",
-        |words| on_processes(TiupAction::Restart, words))
+        |words| parse_process_action(TiupAction::Restart, words))
         .replies("Restarted cluster successfully"),
     other("tiup cluster reload", "NAME [-N HOST:PORT,…] [-R ROLE,…] [--force]",
         "command-tiup-reload", |words| {
-            let flags = named(words, &format!("{FILTERS} {ROLLING} --skip-restart"), 1)?;
-            command(TiupAction::Reload(rolling(&flags)?).on(nodes(&flags)?))
+            let flags = parse_with_cluster_name(words, &format!("{FILTERS} {ROLLING} --skip-restart"), 1)?;
+            command(TiupAction::Reload(rolling_options(&flags)?).on(selected_nodes(&flags)?))
         }).replies("Reloaded cluster successfully"),
     other("tiup cluster upgrade", "NAME VERSION [--force]", "command-tiup-upgrade", upgrade)
         .replies("Upgraded cluster successfully"),
     other("tiup cluster scale-out", "NAME FILE", "command-tiup-scale-out", |words| {
         let known = "--user|-u= --identity_file|-i= --password|-p --skip-create-user --no-labels";
-        let flags = named(words, known, 2)?;
+        let flags = parse_with_cluster_name(words, known, 2)?;
         let file = flags.positional.get(1).ok_or_else(|| words.expected("expect-topology-file"))?;
-        files::read(FileReader::ScaleOut, file.word())
+        files::command_with_file(FileReader::ScaleOut, file.word())
     }).replies("Scaled cluster out successfully"),
     other("tiup cluster scale-in", "NAME -N HOST:PORT,… [--force]", "command-tiup-scale-in",
         scale_in).replies("Scaled cluster in successfully"),
     other("tiup cluster prune", "NAME [--force]", "command-tiup-prune", |words| {
-        let force = named(words, "--force", 1)?.has("--force");
-        command(TiupAction::Prune { force }.on(Nodes::All))
+        let force = parse_with_cluster_name(words, "--force", 1)?.has("--force");
+        command(TiupAction::Prune { force }.on(NodeSelector::All))
     }).replies("Destroy success"),
     other("tiup cluster audit", "", "command-tiup-audit", |words| {
-        words.finish()?;
+        words.expect_end()?;
         Ok(Request::Query(Query::TiupOutput))
     }),
 ];
 
 #[rustfmt::skip]
-pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Cluster], Look, "command-tiup-display", when::always,
-        |_| look(Query::Nodes(Nodes::All))),
-    offer(&[Menu::Cluster], Look, "command-tiup-audit", when::always, |_| look(Query::TiupOutput)),
-    offer(&[Menu::Cluster], Process, "command-tiup-upgrade", when::always,
-        |_| ask(Command::upgrade(Release::V8_5_8))).edit(Slot::Version),
-    offer(&[Menu::Cluster], Process, "command-tiup-stop", when::always,
+pub(crate) const OFFERS: &[MenuItemSpec] = &[
+    offer(&[MenuKind::Cluster], Inspect, "command-tiup-display", when::always,
+        |_| show(Query::Nodes(NodeSelector::All))),
+    offer(&[MenuKind::Cluster], Inspect, "command-tiup-audit", when::always, |_| show(Query::TiupOutput)),
+    offer(&[MenuKind::Cluster], Process, "command-tiup-upgrade", when::always,
+        |_| run(Command::upgrade(Release::V8_5_8))).edit(Slot::Version),
+    offer(&[MenuKind::Cluster], Process, "command-tiup-stop", when::always,
         |_| all_tikv(TiupAction::Stop)).edit(Slot::Role),
-    offer(&[Menu::Cluster], Process, "command-tiup-start", when::always,
+    offer(&[MenuKind::Cluster], Process, "command-tiup-start", when::always,
         |_| all_tikv(TiupAction::Start)).edit(Slot::Role),
-    offer(&[Menu::Cluster], Process, "command-tiup-restart", when::always,
+    offer(&[MenuKind::Cluster], Process, "command-tiup-restart", when::always,
         |_| all_tikv(TiupAction::Restart)).edit(Slot::Role),
-    offer(&[Menu::Cluster], Process, "command-tiup-reload", when::always,
+    offer(&[MenuKind::Cluster], Process, "command-tiup-reload", when::always,
         |_| all_tikv(TiupAction::Reload(Rolling::default()))).edit(Slot::Role),
-    offer(&[Menu::Cluster], Process, "menu-scale-out", when::always, |ctx| {
-        let (engine, address) = (Engine::TiKv, ctx.cluster.new_address(Engine::TiKv));
+    offer(&[MenuKind::Cluster], Process, "menu-scale-out", when::always, |ctx| {
+        let (engine, address) = (Engine::TiKv, ctx.cluster.unused_address(Engine::TiKv));
         let node = NewNode { engine, address, labels: Default::default() };
-        ask(TiupAction::ScaleOut(vec![node]).on(Nodes::All))
+        run(TiupAction::ScaleOut(vec![node]).on(NodeSelector::All))
     }).edit_after("host:"),
-    offer(&[Menu::Store], Process, "menu-reload-node", when::running,
+    offer(&[MenuKind::Store], Process, "menu-reload-node", when::running,
         |ctx| on_store(TiupAction::Reload(Rolling::default()), ctx)),
-    offer(&[Menu::Store], Process, "menu-scale-in", when::not_tombstone,
+    offer(&[MenuKind::Store], Process, "menu-scale-in", when::not_tombstone,
         |ctx| on_store(TiupAction::ScaleIn { force: false }, ctx)),
-    offer(&[Menu::Store], Process, "menu-scale-in-force", when::always,
+    offer(&[MenuKind::Store], Process, "menu-scale-in-force", when::always,
         |ctx| on_store(TiupAction::ScaleIn { force: true }, ctx)).dangerous(),
-    offer(&[Menu::Cluster, Menu::Store], Process, "command-tiup-prune", when::some_tombstone,
-        |_| ask(TiupAction::Prune { force: false }.on(Nodes::All))).dangerous(),
+    offer(&[MenuKind::Cluster, MenuKind::Store], Process, "command-tiup-prune", when::some_tombstone,
+        |_| run(TiupAction::Prune { force: false }.on(NodeSelector::All))).dangerous(),
 ];
 
 fn all_tikv(action: TiupAction) -> Option<Request> {
-    ask(action.on(Nodes::Roles(vec![Role::Tikv])))
+    run(action.on(NodeSelector::Roles(vec![TiupRole::Tikv])))
 }
 
 fn on_store(action: TiupAction, ctx: &MenuContext<'_>) -> Option<Request> {
-    ask(action.on(Nodes::At(vec![node_id(ctx.store?.engine, ctx.store?.address)])))
+    run(action.on(NodeSelector::At(vec![node_id(ctx.store?.engine, ctx.store?.address)])))
 }
 
 pub(crate) const FILTERS: &str = "--node|-N= --role|-R=";
@@ -106,8 +109,8 @@ const NOT_MODELLED: &str = "--evict-leaders --restore-leaders --init --stage1 --
                             --dashboard --version --versions --labels --process --format";
 
 /// Parses the `known` and global flags. Reports TiUP's other flags as not modelled.
-fn flags(words: &mut Words<'_>, known: &str) -> Result<Flags, ParseError> {
-    Flags::read(words, &format!("{known} {GLOBAL}")).map_err(|mut error| {
+fn parse_flags(words: &mut Words<'_>, known: &str) -> Result<Flags, ParseError> {
+    Flags::parse(words, &format!("{known} {GLOBAL}")).map_err(|mut error| {
         if let Problem::UnknownFlag(flag) = &error.problem
             && NOT_MODELLED.split(' ').any(|known| known == flag)
         {
@@ -119,38 +122,43 @@ fn flags(words: &mut Words<'_>, known: &str) -> Result<Flags, ParseError> {
 
 /// Parses the flags of a command with at most `count` positional arguments, of which the first is
 /// the cluster's name.
-pub(crate) fn named(words: &mut Words<'_>, known: &str, count: usize) -> Result<Flags, ParseError> {
-    let flags = flags(words, known)?;
-    flags.at_most(count)?;
+pub(crate) fn parse_with_cluster_name(
+    words: &mut Words<'_>,
+    known: &str,
+    count: usize,
+) -> Result<Flags, ParseError> {
+    let flags = parse_flags(words, known)?;
+    flags.expect_at_most(count)?;
     // Saved scenarios may omit the name if they select nodes.
-    if flags.positional.is_empty() && nodes(&flags)? == Nodes::All {
+    if flags.positional.is_empty() && selected_nodes(&flags)? == NodeSelector::All {
         return Err(words.expected("expect-cluster-name"));
     }
     Ok(flags)
 }
 
 /// The nodes that `--node` and `--role` select.
-pub(crate) fn nodes(flags: &Flags) -> Result<Nodes, ParseError> {
+pub(crate) fn selected_nodes(flags: &Flags) -> Result<NodeSelector, ParseError> {
     let role = |word: Word<'_>| {
-        let known = Role::ALL.into_iter().find(|role| role.name() == word.text);
+        let known = TiupRole::ALL.into_iter().find(|role| role.name() == word.text);
         known.ok_or_else(|| word.expected("expect-role"))
     };
-    let roles: Vec<Role> = flags.list("--role").into_iter().map(role).collect::<Result<_, _>>()?;
+    let roles: Vec<TiupRole> =
+        flags.list("--role").into_iter().map(role).collect::<Result<_, _>>()?;
     let ids: Vec<String> = flags.list("--node").iter().map(|id| id.text.to_owned()).collect();
     Ok(match (ids.is_empty(), roles.is_empty()) {
-        (true, true) => Nodes::All,
-        (false, true) => Nodes::At(ids),
-        (true, false) => Nodes::Roles(roles),
-        (false, false) => Nodes::Both(ids, roles),
+        (true, true) => NodeSelector::All,
+        (false, true) => NodeSelector::At(ids),
+        (true, false) => NodeSelector::Roles(roles),
+        (false, false) => NodeSelector::Both(ids, roles),
     })
 }
 
 /// Parses the arguments of `start`, `stop` or `restart`. Starting or stopping exactly PD becomes
 /// `start pd` or `stop pd`.
-fn on_processes(action: TiupAction, words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let nodes = nodes(&named(words, FILTERS, 1)?)?;
+fn parse_process_action(action: TiupAction, words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let nodes = selected_nodes(&parse_with_cluster_name(words, FILTERS, 1)?)?;
     let is_only_pd = match nodes.filters() {
-        ([], roles) => roles == [Role::Pd],
+        ([], roles) => roles == [TiupRole::Pd],
         (ids, roles) => roles.is_empty() && ids.iter().all(|id| is_whole_pd(id)),
     };
     match (is_only_pd, action) {
@@ -160,7 +168,7 @@ fn on_processes(action: TiupAction, words: &mut Words<'_>) -> Result<Request, Pa
     }
 }
 
-fn rolling(flags: &Flags) -> Result<Rolling, ParseError> {
+fn rolling_options(flags: &Flags) -> Result<Rolling, ParseError> {
     let transfer_timeout_s = match flags.value("--transfer-timeout") {
         Some(word) => number_up_to(MAX_COUNT, word, word.text, "expect-number")?,
         None => Rolling::default().transfer_timeout_s,
@@ -170,26 +178,27 @@ fn rolling(flags: &Flags) -> Result<Rolling, ParseError> {
 }
 
 fn upgrade(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let flags = named(words, &format!("{ROLLING} --offline --ignore-version-check"), 2)?;
+    let flags =
+        parse_with_cluster_name(words, &format!("{ROLLING} --offline --ignore-version-check"), 2)?;
     let what = "expect-listed-release";
     let version = flags.positional.get(1).ok_or_else(|| words.expected(what))?.word();
     let release = Release::from_name(version.text).ok_or_else(|| version.expected(what))?;
-    command(TiupAction::Upgrade(release, rolling(&flags)?).on(Nodes::All))
+    command(TiupAction::Upgrade(release, rolling_options(&flags)?).on(NodeSelector::All))
 }
 
 fn scale_in(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let flags = named(words, "--node|-N= --force --transfer-timeout=", 1)?;
+    let flags = parse_with_cluster_name(words, "--node|-N= --force --transfer-timeout=", 1)?;
     flags.value("--node").ok_or_else(|| words.expected("expect-node-addresses"))?;
-    command(TiupAction::ScaleIn { force: flags.has("--force") }.on(nodes(&flags)?))
+    command(TiupAction::ScaleIn { force: flags.has("--force") }.on(selected_nodes(&flags)?))
 }
 
 /// The flags that select these nodes, each after a space.
-pub(crate) fn filters(nodes: &Nodes) -> String {
+pub(crate) fn node_flags(nodes: &NodeSelector) -> String {
     let (ids, roles) = nodes.filters();
     let roles: Vec<&str> = roles.iter().map(|role| role.name()).collect();
     let mut flags = String::new();
     if !ids.is_empty() {
-        flags += &format!(" -N {}", shell::argument(&ids.join(",")));
+        flags += &format!(" -N {}", shell::quoted_if_needed(&ids.join(",")));
     }
     if !roles.is_empty() {
         flags += &format!(" -R {}", roles.join(","));
@@ -200,13 +209,13 @@ pub(crate) fn filters(nodes: &Nodes) -> String {
 /// The text of a command of TiUP.
 pub(crate) fn line(TiupCommand { action, nodes }: &TiupCommand) -> String {
     if let TiupAction::ScaleOut(new) = action {
-        return files::inline(FileReader::ScaleOut, &Document::Topology(new.clone()));
+        return files::inline_line(FileReader::ScaleOut, &FileContent::Topology(new.clone()));
     }
     if let TiupAction::ScaleOutPd(hosts) = action {
-        return files::inline(FileReader::ScaleOut, &Document::PdTopology(hosts.clone()));
+        return files::inline_line(FileReader::ScaleOut, &FileContent::PdTopology(hosts.clone()));
     }
 
-    let mut line = format!("tiup cluster {} regionscope{}", action.name(), filters(nodes));
+    let mut line = format!("tiup cluster {} regionscope{}", action.name(), node_flags(nodes));
     let mut skip_restart = " --skip-restart";
     if let TiupAction::Upgrade(release, _) = action {
         line += &format!(" v{}", release.name());
@@ -228,7 +237,7 @@ const NAMED: [&str; 9] =
 
 /// The name by which a typed line calls the cluster, unless that is the simulation's own.
 pub fn cluster_name(line: &str) -> Option<&str> {
-    let words = Vec::from_iter(line.split_whitespace().take(4));
+    let words: Vec<_> = line.split_whitespace().take(4).collect();
     let ["tiup", "cluster", action, name] = words[..] else { return None };
     let is_plain = name.starts_with(|c: char| c.is_ascii_alphanumeric())
         && name.chars().all(|c| c.is_ascii_alphanumeric() || "._-".contains(c));

@@ -1,12 +1,12 @@
 //! The topology file of `tiup cluster scale-out`. Hosts, ports and labels count; directories and
 //! other settings are ignored. TiUP: `pkg/cluster/spec/{pd,tikv,tiflash}.go`.
 
-use sim::file::Document;
+use sim::file::FileContent;
 use sim::store::Engine;
 use sim::tiup::{NewNode, host_and_port};
 
 use crate::error::{ParseError, Problem};
-use crate::json::Field;
+use crate::json::DocumentField;
 
 /// The names in the file of an engine's list, port and configuration, and the default port.
 const SECTIONS: [(Engine, &str, &str, &str, u64); 2] = [
@@ -16,17 +16,17 @@ const SECTIONS: [(Engine, &str, &str, &str, u64); 2] = [
 
 /// Parses a topology that adds either TiKV and TiFlash stores, or members of PD. Other components
 /// are not simulated.
-pub(crate) fn read(file: Field<'_>) -> Result<Document, ParseError> {
-    let mut lists = Vec::from_iter(file.entries()?.into_iter().map(|(key, _)| key));
+pub(crate) fn parse(file: DocumentField<'_>) -> Result<FileContent, ParseError> {
+    let mut lists: Vec<_> = file.entries()?.into_iter().map(|(key, _)| key).collect();
     lists.retain(|key| key.ends_with("_servers"));
     if lists == ["pd_servers"] {
         let hosts = file.get("pd_servers").list(host)?;
         if !hosts.is_empty() {
-            return Ok(Document::PdTopology(hosts));
+            return Ok(FileContent::PdTopology(hosts));
         }
     } else if lists.iter().any(|key| SECTIONS.iter().all(|(_, section, ..)| section != key)) {
         let nearest = "echo 'tikv_servers: [{host: …}]' > scale-out.yml".to_owned();
-        return Err(file.at.error(Problem::NotModelled(nearest)));
+        return Err(file.argument.error(Problem::NotModelled(nearest)));
     }
 
     let mut nodes = Vec::new();
@@ -50,11 +50,11 @@ pub(crate) fn read(file: Field<'_>) -> Result<Document, ParseError> {
     if nodes.is_empty() {
         Err(file.expected("expect-topology"))
     } else {
-        Ok(Document::Topology(nodes))
+        Ok(FileContent::Topology(nodes))
     }
 }
 
-fn host(node: Field<'_>) -> Result<String, ParseError> {
+fn host(node: DocumentField<'_>) -> Result<String, ParseError> {
     let host = node.get("host");
     if host.is_absent() { Err(node.expected("expect-topology")) } else { host.name() }
 }
@@ -65,7 +65,8 @@ fn scalar(text: &str) -> String {
 
 /// A file with members of PD, in one line.
 pub(crate) fn pd_text(hosts: &[String]) -> String {
-    let entries = Vec::from_iter(hosts.iter().map(|host| format!("{{ host: {} }}", scalar(host))));
+    let entries: Vec<_> =
+        hosts.iter().map(|host| format!("{{ host: {} }}", scalar(host))).collect();
     format!("pd_servers: [{}]", entries.join(", "))
 }
 

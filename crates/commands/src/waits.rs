@@ -8,8 +8,8 @@ use sim::store::StoreState;
 use sim::{PdMemberId, StoreId};
 
 use crate::error::ParseError;
-use crate::measure::{Bound, Measure};
-use crate::menu::{Group, Menu, Offer, offer, until, when};
+use crate::measure::{Bound, ClusterMeasure};
+use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, until, when};
 use crate::pattern::Slot;
 use crate::request::Request;
 use crate::syntax::{Syntax, other};
@@ -17,81 +17,81 @@ use crate::words::{List, Span, Words, table_name};
 
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
-    other("wait", "SPAN", "command-wait", read),
-    other("wait", "until recovery finished [for at most SPAN]", "wait-recovery-finished", read),
-    other("wait", "until recovery failed [for at most SPAN]", "wait-recovery-failed", read),
-    other("wait", "until available TABLE [for at most SPAN]", "wait-available", read),
-    other("wait", "until no learners TABLE [for at most SPAN]", "wait-no-learners", read),
-    other("wait", "until healthy TABLE [for at most SPAN]", "wait-healthy", read),
-    other("wait", "until disconnected STORE,… [for at most SPAN]", "wait-disconnected", read),
-    other("wait", "until all regions led [for at most SPAN]", "wait-led", read),
-    other("wait", "until store STORE is STATE [for at most SPAN]", "wait-store-state", read),
-    other("wait", "until STORE blacklists STORE [for at most SPAN]", "wait-blacklisted", read),
-    other("wait", "until dead peers at least N [for at most SPAN]", "wait-dead-peers", read),
-    other("wait", "until failed resolves at least N [for at most SPAN]", "wait-resolves", read),
-    other("wait", "until orphaned resolve loops at least N [for at most SPAN]", "wait-loops", read),
-    other("wait", "until running STORE,… [for at most SPAN]", "wait-running", read),
-    other("wait", "until down STORE,… [for at most SPAN]", "wait-down", read),
-    other("wait", "until writable TABLE [for at most SPAN]", "wait-writable", read),
-    other("wait", "until split brain [for at most SPAN]", "wait-split-brain", read),
-    other("wait", "until tiup finished [for at most SPAN]", "wait-tiup", read),
-    other("wait", "until pd has leader [for at most SPAN]", "wait-pd-leader", read),
-    other("wait", "until alert NAME [for at most SPAN]", "wait-alert", read),
-    other("wait", "until pd member MEMBER,… runs [for at most SPAN]", "wait-pd-member", read),
-    other("wait", "until pd members at least|most N [for at most SPAN]", "wait-pd-members", read),
+    other("wait", "SPAN", "command-wait", parse_wait),
+    other("wait", "until recovery finished [for at most SPAN]", "wait-recovery-finished", parse_wait),
+    other("wait", "until recovery failed [for at most SPAN]", "wait-recovery-failed", parse_wait),
+    other("wait", "until available TABLE [for at most SPAN]", "wait-available", parse_wait),
+    other("wait", "until no learners TABLE [for at most SPAN]", "wait-no-learners", parse_wait),
+    other("wait", "until healthy TABLE [for at most SPAN]", "wait-healthy", parse_wait),
+    other("wait", "until disconnected STORE,… [for at most SPAN]", "wait-disconnected", parse_wait),
+    other("wait", "until all regions led [for at most SPAN]", "wait-led", parse_wait),
+    other("wait", "until store STORE is STATE [for at most SPAN]", "wait-store-state", parse_wait),
+    other("wait", "until STORE blacklists STORE [for at most SPAN]", "wait-blacklisted", parse_wait),
+    other("wait", "until dead peers at least N [for at most SPAN]", "wait-dead-peers", parse_wait),
+    other("wait", "until failed resolves at least N [for at most SPAN]", "wait-resolves", parse_wait),
+    other("wait", "until orphaned resolve loops at least N [for at most SPAN]", "wait-loops", parse_wait),
+    other("wait", "until running STORE,… [for at most SPAN]", "wait-running", parse_wait),
+    other("wait", "until down STORE,… [for at most SPAN]", "wait-down", parse_wait),
+    other("wait", "until writable TABLE [for at most SPAN]", "wait-writable", parse_wait),
+    other("wait", "until split brain [for at most SPAN]", "wait-split-brain", parse_wait),
+    other("wait", "until tiup finished [for at most SPAN]", "wait-tiup", parse_wait),
+    other("wait", "until pd has leader [for at most SPAN]", "wait-pd-leader", parse_wait),
+    other("wait", "until alert NAME [for at most SPAN]", "wait-alert", parse_wait),
+    other("wait", "until pd member MEMBER,… runs [for at most SPAN]", "wait-pd-member", parse_wait),
+    other("wait", "until pd members at least|most N [for at most SPAN]", "wait-pd-members", parse_wait),
     other("wait", "until errors 9001|9002|9005|1105 at least|most N [for at most SPAN]",
-        "wait-errors", read),
+        "wait-errors", parse_wait),
     other("wait", "until leaders on STORE at least|most N [for at most SPAN]",
-        "wait-leaders", read),
+        "wait-leaders", parse_wait),
     other("wait", "until regions on STORE at least|most N [for at most SPAN]",
-        "wait-regions", read),
-    other("wait", "until progress TABLE at least|most N [for at most SPAN]", "wait-progress", read),
+        "wait-regions", parse_wait),
+    other("wait", "until progress TABLE at least|most N [for at most SPAN]", "wait-progress", parse_wait),
     other("wait", "until tiflash replicas TABLE at least|most N [for at most SPAN]",
-        "wait-tiflash-replicas", read),
+        "wait-tiflash-replicas", parse_wait),
     other("wait", "until slow leaders at least|most N [for at most SPAN]",
-        "wait-slow-leaders", read),
-    other("wait", "until disk of STORE at least|most N [for at most SPAN]", "wait-disk", read),
+        "wait-slow-leaders", parse_wait),
+    other("wait", "until disk of STORE at least|most N [for at most SPAN]", "wait-disk", parse_wait),
     other("wait", "until failed writes at least|most N [for at most SPAN]",
-        "wait-failed-writes", read),
-    other("wait", "until lost writes at least|most N [for at most SPAN]", "wait-lost-writes", read),
-    other("wait", "until replicas TABLE at least|most N [for at most SPAN]", "wait-replicas", read),
-    other("wait", "until zones TABLE at least|most N [for at most SPAN]", "wait-zones", read),
-    other("wait", "until starts of STORE at least|most N [for at most SPAN]", "wait-starts", read),
-    other("wait", "until operators at least|most N [for at most SPAN]", "wait-operators", read),
-    other("wait", "until evicted stores at least|most N [for at most SPAN]", "wait-evicted", read),
+        "wait-failed-writes", parse_wait),
+    other("wait", "until lost writes at least|most N [for at most SPAN]", "wait-lost-writes", parse_wait),
+    other("wait", "until replicas TABLE at least|most N [for at most SPAN]", "wait-replicas", parse_wait),
+    other("wait", "until zones TABLE at least|most N [for at most SPAN]", "wait-zones", parse_wait),
+    other("wait", "until starts of STORE at least|most N [for at most SPAN]", "wait-starts", parse_wait),
+    other("wait", "until operators at least|most N [for at most SPAN]", "wait-operators", parse_wait),
+    other("wait", "until evicted stores at least|most N [for at most SPAN]", "wait-evicted", parse_wait),
 ];
 
 #[rustfmt::skip]
-pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Cluster], Group::Wait, "command-wait", when::always,
+pub(crate) const OFFERS: &[MenuItemSpec] = &[
+    offer(&[MenuKind::Cluster], MenuGroup::Wait, "command-wait", when::always,
         |_| Some(Request::Wait(Wait::For(MINUTE)))).edit(Slot::Span),
-    offer(&[Menu::Pd], Group::Wait, "wait-recovery-finished", when::always,
+    offer(&[MenuKind::Pd], MenuGroup::Wait, "wait-recovery-finished", when::always,
         |_| until(Condition::RecoveryFinished)),
-    offer(&[Menu::Pd], Group::Wait, "wait-recovery-failed", when::always,
+    offer(&[MenuKind::Pd], MenuGroup::Wait, "wait-recovery-failed", when::always,
         |_| until(Condition::RecoveryFailed)),
-    offer(&[Menu::Table], Group::Wait, "wait-available", when::replica,
+    offer(&[MenuKind::Table], MenuGroup::Wait, "wait-available", when::replica,
         |ctx| until(Condition::Available(ctx.table()?))),
-    offer(&[Menu::Table], Group::Wait, "wait-no-learners", when::always,
+    offer(&[MenuKind::Table], MenuGroup::Wait, "wait-no-learners", when::always,
         |ctx| until(Condition::NoLearners(ctx.table()?))),
-    offer(&[Menu::Table], Group::Wait, "wait-healthy", when::always,
+    offer(&[MenuKind::Table], MenuGroup::Wait, "wait-healthy", when::always,
         |ctx| until(Condition::Healthy(ctx.table()?))),
-    offer(&[Menu::Store], Group::Wait, "wait-disconnected", when::known,
+    offer(&[MenuKind::Store], MenuGroup::Wait, "wait-disconnected", when::known,
         |ctx| until(Condition::Disconnected(vec![ctx.store()?]))),
-    offer(&[Menu::Store], Group::Wait, "wait-store-state", when::known, |ctx| {
+    offer(&[MenuKind::Store], MenuGroup::Wait, "wait-store-state", when::known, |ctx| {
         until(Condition::StoreIs { store: ctx.store()?, state: Some(StoreState::Tombstone) })
     }).edit(Slot::State),
-    offer(&[Menu::Store], Group::Wait, "wait-blacklisted", when::always,
-        |ctx| until(Condition::Blacklisted { by: ctx.other()?, store: ctx.store()? }))
+    offer(&[MenuKind::Store], MenuGroup::Wait, "wait-blacklisted", when::always,
+        |ctx| until(Condition::Blacklisted { by: ctx.other_store()?, store: ctx.store()? }))
         .edit(Slot::Store),
-    offer(&[Menu::Cluster], Group::Wait, "wait-tiup", when::always,
+    offer(&[MenuKind::Cluster], MenuGroup::Wait, "wait-tiup", when::always,
         |_| until(Condition::TiupFinished)),
-    offer(&[Menu::Cluster], Group::Wait, "wait-led", when::always,
+    offer(&[MenuKind::Cluster], MenuGroup::Wait, "wait-led", when::always,
         |_| until(Condition::AllLed)),
-    offer(&[Menu::Cluster], Group::Wait, "wait-dead-peers", when::always,
+    offer(&[MenuKind::Cluster], MenuGroup::Wait, "wait-dead-peers", when::always,
         |_| until(Condition::DeadPeers { at_least: 1 })).edit(Slot::Number),
-    offer(&[Menu::Cluster], Group::Wait, "wait-resolves", when::always,
+    offer(&[MenuKind::Cluster], MenuGroup::Wait, "wait-resolves", when::always,
         |_| until(Condition::FailedResolves { at_least: 100 })).edit(Slot::Number),
-    offer(&[Menu::Cluster], Group::Wait, "wait-loops", when::always,
+    offer(&[MenuKind::Cluster], MenuGroup::Wait, "wait-loops", when::always,
         |_| until(Condition::OrphanedResolveLoops { at_least: 1 })).edit(Slot::Number),
 ];
 
@@ -162,11 +162,11 @@ pub enum Condition {
     /// The alert of this rule fires, for the cluster or for some node.
     Alert(AlertRule),
     /// A number of the cluster is within a bound.
-    Within(Measure, Bound),
+    Within(ClusterMeasure, Bound),
 }
 
 /// Parses the arguments of `wait`: a duration, or `until CONDITION [for at most SPAN]`.
-fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
+fn parse_wait(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let what = "expect-wait";
     if words.is_empty() {
         return Err(words.expected(what));
@@ -178,17 +178,17 @@ fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
             return Err(words.expected(what));
         }
         let ms = words.span()?;
-        words.finish()?;
+        words.expect_end()?;
         return Ok(Request::Wait(Wait::For(ms)));
     }
-    let condition = condition(words)?;
+    let condition = parse_condition(words)?;
     let at_most_ms = if words.skip("for") {
-        words.keyword("at most", "for at most 10m")?;
+        words.expect_keywords("at most", "for at most 10m")?;
         words.span()?
     } else {
         DEFAULT_LIMIT_MS
     };
-    words.finish()?;
+    words.expect_end()?;
     Ok(Request::Wait(Wait::Until { condition, at_most_ms }))
 }
 
@@ -199,105 +199,111 @@ const STATE: &str = "expect-state";
 ///
 /// # Errors
 /// Where the line goes wrong and what would be right.
-pub fn condition(words: &mut Words<'_>) -> Result<Condition, ParseError> {
+pub fn parse_condition(words: &mut Words<'_>) -> Result<Condition, ParseError> {
     let what = "expect-condition";
     if words.peek().is_some_and(|word| word.text.starts_with(|c: char| c.is_ascii_digit())) {
         return blacklisted(words);
     }
-    let word = words.word(what)?;
+    let word = words.next_word(what)?;
     match word.text {
         "recovery" => recovery(words),
-        "available" => Ok(Condition::Available(table_name(words.word(TABLE)?)?)),
+        "available" => Ok(Condition::Available(table_name(words.next_word(TABLE)?)?)),
         "no" => {
-            words.keyword("learners", "no learners tpcc.stock")?;
-            Ok(Condition::NoLearners(table_name(words.word(TABLE)?)?))
+            words.expect_keywords("learners", "no learners tpcc.stock")?;
+            Ok(Condition::NoLearners(table_name(words.next_word(TABLE)?)?))
         }
-        "healthy" => Ok(Condition::Healthy(table_name(words.word(TABLE)?)?)),
+        "healthy" => Ok(Condition::Healthy(table_name(words.next_word(TABLE)?)?)),
         "disconnected" => Ok(Condition::Disconnected(words.stores()?)),
         "all" => {
-            words.keyword("regions led", "all regions led")?;
+            words.expect_keywords("regions led", "all regions led")?;
             Ok(Condition::AllLed)
         }
-        "store" => store_is(words),
+        "store" => parse_store_state(words),
         "dead" => {
-            words.keyword("peers", "dead peers at least 1")?;
+            words.expect_keywords("peers", "dead peers at least 1")?;
             Ok(Condition::DeadPeers { at_least: at_least(words)? })
         }
         "running" => Ok(Condition::Running(words.stores()?)),
         "down" => Ok(Condition::Down(words.stores()?)),
-        "writable" => Ok(Condition::Writable(table_name(words.word(TABLE)?)?)),
-        "split" => words.keyword("brain", "split brain").map(|()| Condition::SplitBrain),
-        "tiup" => words.keyword("finished", "tiup finished").map(|()| Condition::TiupFinished),
-        "pd" if words.skip("members") => within(Measure::PdMembers, words),
+        "writable" => Ok(Condition::Writable(table_name(words.next_word(TABLE)?)?)),
+        "split" => words.expect_keywords("brain", "split brain").map(|()| Condition::SplitBrain),
+        "tiup" => {
+            words.expect_keywords("finished", "tiup finished").map(|()| Condition::TiupFinished)
+        }
+        "pd" if words.skip("members") => within(ClusterMeasure::PdMembers, words),
         "pd" if words.skip("member") => {
             let members = words.pd_members()?;
-            words.keyword("runs", "pd member 2 runs").map(|()| Condition::PdMembersRun(members))
+            words
+                .expect_keywords("runs", "pd member 2 runs")
+                .map(|()| Condition::PdMembersRun(members))
         }
-        "pd" => words.keyword("has leader", "pd has leader").map(|()| Condition::PdHasLeader),
+        "pd" => {
+            words.expect_keywords("has leader", "pd has leader").map(|()| Condition::PdHasLeader)
+        }
         "alert" => alert(words),
-        "errors" => within(Measure::Errors(error_code(words)?), words),
-        "replicas" => within(Measure::Replicas(table_name(words.word(TABLE)?)?), words),
-        "zones" => within(Measure::Zones(table_name(words.word(TABLE)?)?), words),
+        "errors" => within(ClusterMeasure::Errors(error_code(words)?), words),
+        "replicas" => within(ClusterMeasure::Replicas(table_name(words.next_word(TABLE)?)?), words),
+        "zones" => within(ClusterMeasure::Zones(table_name(words.next_word(TABLE)?)?), words),
         "starts" => {
-            words.keyword("of", "starts of 1 at least 1")?;
-            within(Measure::Starts(words.store()?), words)
+            words.expect_keywords("of", "starts of 1 at least 1")?;
+            within(ClusterMeasure::Starts(words.store()?), words)
         }
-        "operators" => within(Measure::Operators, words),
+        "operators" => within(ClusterMeasure::Operators, words),
         "evicted" => {
-            words.keyword("stores", "evicted stores at most 0")?;
-            within(Measure::EvictedStores, words)
+            words.expect_keywords("stores", "evicted stores at most 0")?;
+            within(ClusterMeasure::EvictedStores, words)
         }
         "leaders" => {
-            words.keyword("on", "leaders on 1 at most 0")?;
-            within(Measure::Leaders(words.store()?), words)
+            words.expect_keywords("on", "leaders on 1 at most 0")?;
+            within(ClusterMeasure::Leaders(words.store()?), words)
         }
         "regions" => {
-            words.keyword("on", "regions on 1 at most 0")?;
-            within(Measure::Regions(words.store()?), words)
+            words.expect_keywords("on", "regions on 1 at most 0")?;
+            within(ClusterMeasure::Regions(words.store()?), words)
         }
         "disk" => {
-            words.keyword("of", "disk of 1 at most 80")?;
-            within(Measure::Disk(words.store()?), words)
+            words.expect_keywords("of", "disk of 1 at most 80")?;
+            within(ClusterMeasure::Disk(words.store()?), words)
         }
-        "progress" => within(Measure::Progress(table_name(words.word(TABLE)?)?), words),
+        "progress" => within(ClusterMeasure::Progress(table_name(words.next_word(TABLE)?)?), words),
         "tiflash" => {
-            words.keyword("replicas", "tiflash replicas tpcc.stock at least 2")?;
-            within(Measure::TiflashReplicas(table_name(words.word(TABLE)?)?), words)
+            words.expect_keywords("replicas", "tiflash replicas tpcc.stock at least 2")?;
+            within(ClusterMeasure::TiflashReplicas(table_name(words.next_word(TABLE)?)?), words)
         }
         "slow" => {
-            words.keyword("leaders", "slow leaders at most 0")?;
-            within(Measure::SlowLeaders, words)
+            words.expect_keywords("leaders", "slow leaders at most 0")?;
+            within(ClusterMeasure::SlowLeaders, words)
         }
         "lost" => {
-            words.keyword("writes", "lost writes at least 1")?;
-            within(Measure::LostWrites, words)
+            words.expect_keywords("writes", "lost writes at least 1")?;
+            within(ClusterMeasure::LostWrites, words)
         }
-        "failed" if words.skip("writes") => within(Measure::FailedWrites, words),
+        "failed" if words.skip("writes") => within(ClusterMeasure::FailedWrites, words),
         "failed" => {
-            words.keyword("resolves", "failed resolves at least 100")?;
+            words.expect_keywords("resolves", "failed resolves at least 100")?;
             Ok(Condition::FailedResolves { at_least: at_least(words)? })
         }
         "orphaned" => {
-            words.keyword("resolve loops", "orphaned resolve loops at least 1")?;
+            words.expect_keywords("resolve loops", "orphaned resolve loops at least 1")?;
             Ok(Condition::OrphanedResolveLoops { at_least: at_least(words)? })
         }
         _ => Err(word.expected(what)),
     }
 }
 
-fn within(measure: Measure, words: &mut Words<'_>) -> Result<Condition, ParseError> {
-    Ok(Condition::Within(measure, Bound::read(words)?))
+fn within(measure: ClusterMeasure, words: &mut Words<'_>) -> Result<Condition, ParseError> {
+    Ok(Condition::Within(measure, Bound::parse(words)?))
 }
 
 fn alert(words: &mut Words<'_>) -> Result<Condition, ParseError> {
-    let word = words.word("expect-alert")?;
+    let word = words.next_word("expect-alert")?;
     let rule = AlertRule::ALL.iter().find(|rule| rule.name() == word.text);
     Ok(Condition::Alert(*rule.ok_or_else(|| word.expected("expect-alert"))?))
 }
 
 /// The code of an error that clients can get from TiDB.
 fn error_code(words: &mut Words<'_>) -> Result<u64, ParseError> {
-    let word = words.word("expect-error-code")?;
+    let word = words.next_word("expect-error-code")?;
     let code =
         [9001, 9002, 9005, 1105].into_iter().find(|code: &u64| code.to_string() == word.text);
     code.ok_or_else(|| word.expected("expect-error-code"))
@@ -305,7 +311,7 @@ fn error_code(words: &mut Words<'_>) -> Result<u64, ParseError> {
 
 fn recovery(words: &mut Words<'_>) -> Result<Condition, ParseError> {
     let what = "expect-recovery-end";
-    let word = words.word(what)?;
+    let word = words.next_word(what)?;
     match word.text {
         "finished" => Ok(Condition::RecoveryFinished),
         "failed" => Ok(Condition::RecoveryFailed),
@@ -314,10 +320,10 @@ fn recovery(words: &mut Words<'_>) -> Result<Condition, ParseError> {
 }
 
 /// Parses `STORE is STATE`. The state `unknown` means that PD has no record of the store.
-fn store_is(words: &mut Words<'_>) -> Result<Condition, ParseError> {
+fn parse_store_state(words: &mut Words<'_>) -> Result<Condition, ParseError> {
     let store = words.store()?;
-    words.keyword("is", "store 502 is Tombstone")?;
-    let word = words.word(STATE)?;
+    words.expect_keywords("is", "store 502 is Tombstone")?;
+    let word = words.next_word(STATE)?;
     let state = StoreState::ALL.into_iter().find(|state| state.name() == word.text);
     if state.is_none() && word.text != "unknown" {
         return Err(word.expected(STATE));
@@ -327,12 +333,12 @@ fn store_is(words: &mut Words<'_>) -> Result<Condition, ParseError> {
 
 fn blacklisted(words: &mut Words<'_>) -> Result<Condition, ParseError> {
     let by = words.store()?;
-    words.keyword("blacklists", "5 blacklists 502")?;
+    words.expect_keywords("blacklists", "5 blacklists 502")?;
     Ok(Condition::Blacklisted { by, store: words.store()? })
 }
 
 fn at_least(words: &mut Words<'_>) -> Result<u64, ParseError> {
-    words.keyword("at least", "at least 100")?;
+    words.expect_keywords("at least", "at least 100")?;
     words.count("expect-number")
 }
 

@@ -10,7 +10,7 @@ use sim::fault::Node;
 use sim::ids::{DAY, HOUR, MINUTE, PdMemberId, RegionId, SECOND, StoreId};
 use sim::limits::{MAX_COUNT, MAX_ID, MAX_SPAN_MS};
 use sim::region::Key;
-use sim::setting::ONE;
+use sim::setting::RATIO_ONE;
 
 use crate::error::{Expected, ParseError, Problem};
 use crate::flags::{self, Argument};
@@ -52,7 +52,7 @@ impl Word<'_> {
     #[must_use]
     pub fn unquoted(self) -> Self {
         let is_quoted = |quote: &char| {
-            1 < self.text.len() && self.text.starts_with(*quote) && self.text.ends_with(*quote)
+            self.text.len() > 1 && self.text.starts_with(*quote) && self.text.ends_with(*quote)
         };
         if !['"', '\''].iter().any(is_quoted) {
             return self;
@@ -80,9 +80,9 @@ pub struct Words<'a> {
 
 impl<'a> Words<'a> {
     /// Rejects a line that is too long or contains invisible characters.
-    pub fn check(line: usize, text: &str) -> Result<(), ParseError> {
+    pub fn check_line(line: usize, text: &str) -> Result<(), ParseError> {
         for (index, c) in text.chars().enumerate() {
-            let problem = if LONGEST_LINE <= index {
+            let problem = if index >= LONGEST_LINE {
                 Problem::Limit { what: "limit-line", most: LONGEST_LINE }
             } else if is_invisible(c) && c != '\t' && c != '\r' {
                 Problem::Invisible(c)
@@ -95,7 +95,7 @@ impl<'a> Words<'a> {
     }
 
     /// Splits `text` at whitespace. `line` is its line number.
-    pub fn of(line: usize, text: &'a str) -> Words<'a> {
+    pub fn new(line: usize, text: &'a str) -> Words<'a> {
         let mut words = Words { words: Vec::new(), next: 0, text, end: (line, 1) };
         words.extend(line, text);
         words
@@ -124,9 +124,9 @@ impl<'a> Words<'a> {
     ) -> Result<(), ParseError> {
         let mut remaining = Vec::new();
         while let Some(word) = self.next() {
-            match flags::split(word.text).filter(|(name, _)| names.contains(name)) {
+            match flags::split_flag(word.text).filter(|(name, _)| names.contains(name)) {
                 // The value is the next word.
-                Some((_, "")) => _ = self.word(what)?,
+                Some((_, "")) => _ = self.next_word(what)?,
                 Some(_) => {}
                 None => remaining.push(word),
             }
@@ -137,7 +137,7 @@ impl<'a> Words<'a> {
 
     /// Consumes all remaining words, and groups them as a shell does: by quotation marks and
     /// `<(echo …)`.
-    pub(crate) fn arguments(&mut self) -> Vec<Argument> {
+    pub(crate) fn shell_arguments(&mut self) -> Vec<Argument> {
         let unread_columns: Vec<usize> = self.rest().map(|word| word.column).collect();
         self.next = self.words.len();
 
@@ -146,7 +146,7 @@ impl<'a> Words<'a> {
         let mut rest = self.text;
         let mut column = 1;
         while let Some(next) = rest.chars().next() {
-            let (text, length) = shell::word(rest);
+            let (text, length) = shell::first_word(rest);
             // A word whose quotation marks were removed begins one column later.
             let is_unread = [column, column + 1]
                 .iter()
@@ -221,12 +221,12 @@ impl<'a> Words<'a> {
     }
 
     /// Consumes the next word, or fails at the end of the line.
-    pub fn word(&mut self, what: &'static str) -> Result<Word<'a>, ParseError> {
+    pub fn next_word(&mut self, what: &'static str) -> Result<Word<'a>, ParseError> {
         self.next().ok_or_else(|| self.expected(what))
     }
 
     /// Consumes the words of `text`, or fails with an error that shows `example`.
-    pub fn keyword(&mut self, text: &str, example: &str) -> Result<(), ParseError> {
+    pub fn expect_keywords(&mut self, text: &str, example: &str) -> Result<(), ParseError> {
         for word in text.split(' ') {
             if !self.skip(word) {
                 let words = vec![text.to_owned()];
@@ -237,45 +237,45 @@ impl<'a> Words<'a> {
     }
 
     /// Consumes the next word, which must be `text`.
-    pub fn demand(&mut self, text: &str, what: impl Into<Expected>) -> Result<(), ParseError> {
+    pub fn expect_word(&mut self, text: &str, what: impl Into<Expected>) -> Result<(), ParseError> {
         if self.skip(text) { Ok(()) } else { Err(self.expected(what)) }
     }
 
     /// Fails if any word is left.
-    pub fn finish(&self) -> Result<(), ParseError> {
+    pub fn expect_end(&self) -> Result<(), ParseError> {
         if self.is_empty() { Ok(()) } else { Err(self.expected("expect-end")) }
     }
 
     /// `502`.
     pub fn store(&mut self) -> Result<StoreId, ParseError> {
         let what = "expect-store";
-        let word = self.word(what)?;
+        let word = self.next_word(what)?;
         id(word, word.text, what).map(StoreId)
     }
 
     /// `52973`.
     pub fn region(&mut self) -> Result<RegionId, ParseError> {
         let what = "expect-region";
-        let word = self.word(what)?;
+        let word = self.next_word(what)?;
         id(word, word.text, what).map(RegionId)
     }
 
     /// A whole number; `what` says of what, with an example.
     pub fn count(&mut self, what: &'static str) -> Result<u64, ParseError> {
-        let word = self.word(what)?;
+        let word = self.next_word(what)?;
         number(word, word.text, what)
     }
 
     /// Parses a whole number of at most `MAX_COUNT`, so that sums cannot overflow.
     pub fn quantity(&mut self, what: &'static str) -> Result<u64, ParseError> {
-        let word = self.word(what)?;
+        let word = self.next_word(what)?;
         number_up_to(MAX_COUNT, word, word.text, what)
     }
 
     /// `1,2,9,502`: one store at least, none twice.
     pub fn stores(&mut self) -> Result<Vec<StoreId>, ParseError> {
         let what = "expect-stores";
-        self.list(what, |word, part| {
+        self.comma_list(what, |word, part| {
             let store = StoreId(id(word, part, what)?);
             Ok((store, format!("store {store}")))
         })
@@ -284,7 +284,7 @@ impl<'a> Words<'a> {
     /// `1,3`: members of PD, each once.
     pub fn pd_members(&mut self) -> Result<Vec<PdMemberId>, ParseError> {
         let what = "expect-pd-members";
-        self.list(what, |word, part| {
+        self.comma_list(what, |word, part| {
             let known = PdMemberId::possible().find(|member| member.to_string() == part);
             Ok((known.ok_or_else(|| word.expected(what))?, format!("pd {part}")))
         })
@@ -293,7 +293,7 @@ impl<'a> Words<'a> {
     /// `1,2,pd`: stores, and PD may be among them.
     pub fn nodes(&mut self) -> Result<Vec<Node>, ParseError> {
         let what = "expect-nodes";
-        self.list(what, |word, part| match part {
+        self.comma_list(what, |word, part| match part {
             "pd" => Ok((Node::Pd, "pd".to_owned())),
             _ => {
                 let store = StoreId(id(word, part, what)?);
@@ -304,12 +304,12 @@ impl<'a> Words<'a> {
 
     /// Parses the next word as a comma-separated list without duplicates. `read` parses an item,
     /// and also returns its name for the error about a duplicate.
-    fn list<T: PartialEq>(
+    fn comma_list<T: PartialEq>(
         &mut self,
         what: &'static str,
         read: impl Fn(Word<'_>, &str) -> Result<(T, String), ParseError>,
     ) -> Result<Vec<T>, ParseError> {
-        let word = self.word(what)?;
+        let word = self.next_word(what)?;
         let mut items = Vec::new();
         let mut column = word.column;
         for part in word.text.split(',') {
@@ -328,21 +328,21 @@ impl<'a> Words<'a> {
     /// `HEX..HEX` as pd-ctl prints keys; an end left out is unbounded.
     pub fn keys(&mut self) -> Result<(Key, Key), ParseError> {
         let what = "expect-key-range";
-        let word = self.word(what)?;
+        let word = self.next_word(what)?;
         let ends = word.text.split_once("..").and_then(|(a, b)| Some((hex(a)?, hex(b)?)));
         ends.ok_or_else(|| word.expected(what))
     }
 
     /// `500ms`, `60s`, `10m`, `2h`, `30d` or several such in a row, as in `1h30m`; in milliseconds.
     pub fn span(&mut self) -> Result<u64, ParseError> {
-        let word = self.word(SPAN)?;
-        span_of(word, word.text)
+        let word = self.next_word(SPAN)?;
+        parse_span(word, word.text)
     }
 
     /// `512MiB`, `100GiB` or `2TiB`; in MiB.
     pub fn size(&mut self) -> Result<u64, ParseError> {
         let what = "expect-disk-size";
-        let word = self.word(what)?;
+        let word = self.next_word(what)?;
         let amount_and_unit =
             SIZE_UNITS.iter().find_map(|(name, mib)| Some((word.text.strip_suffix(name)?, mib)));
         let (amount, unit) = amount_and_unit.ok_or_else(|| word.expected(what))?;
@@ -351,18 +351,18 @@ impl<'a> Words<'a> {
 
     /// Parses a duration that may have a `-` in front, in milliseconds.
     pub fn signed_span(&mut self) -> Result<i64, ParseError> {
-        let word = self.word(SPAN)?;
+        let word = self.next_word(SPAN)?;
         let (sign, text) = match word.text.strip_prefix('-') {
             Some(rest) => (-1, rest),
             None => (1, word.text),
         };
         // The longest span is far from overflow.
-        Ok(sign * span_of(word, text)?.cast_signed())
+        Ok(sign * parse_span(word, text)?.cast_signed())
     }
 }
 
 /// Parses `text`, which is `word` or a part of it, as a duration such as `1h30m`, in milliseconds.
-fn span_of(word: Word<'_>, text: &str) -> Result<u64, ParseError> {
+fn parse_span(word: Word<'_>, text: &str) -> Result<u64, ParseError> {
     if text.is_empty() {
         return Err(word.expected(SPAN));
     }
@@ -490,16 +490,16 @@ impl Thousandths {
         let what = "expect-decimal";
         let (whole, fraction) = word.text.split_once('.').unwrap_or((word.text, ""));
         let fraction = format!("{:0<3}", fraction.trim_end_matches('0'));
-        if 3 < fraction.len() {
+        if fraction.len() > 3 {
             return Err(word.expected(what));
         }
-        Ok(number_up_to(1_000_000, word, whole, what)? * ONE + number(word, &fraction, what)?)
+        Ok(number_up_to(1_000_000, word, whole, what)? * RATIO_ONE + number(word, &fraction, what)?)
     }
 }
 
 impl fmt::Display for Thousandths {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let text = format!("{}.{:03}", self.0 / ONE, self.0 % ONE);
+        let text = format!("{}.{:03}", self.0 / RATIO_ONE, self.0 % RATIO_ONE);
         f.write_str(text.trim_end_matches('0').trim_end_matches('.'))
     }
 }

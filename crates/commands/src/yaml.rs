@@ -8,18 +8,18 @@ use crate::shell;
 const MAX_DEPTH: usize = 16;
 
 /// Reads a document; `None` if it is not understood.
-pub(crate) fn read(text: &str) -> Option<Value> {
+pub(crate) fn parse(text: &str) -> Option<Value> {
     let lines = text.lines().map(|line| shell::split_at(line, '#').map_or(line, |(line, _)| line));
     let lines = lines.map(|line| (line.len() - line.trim_start().len(), line.trim()));
     // A stack of each line's indentation and text, with the next line on top.
     let mut lines: Vec<_> = lines.filter(|(_, line)| !["", "---"].contains(line)).rev().collect();
-    let document = block(&mut lines, 0)?;
+    let document = parse_block(&mut lines, 0)?;
     lines.is_empty().then_some(document)
 }
 
 /// Pops and parses the list, map or value that begins at the top of `lines`, a stack of
 /// indentations and texts. `depth` limits the recursion.
-fn block(lines: &mut Vec<(usize, &str)>, depth: usize) -> Option<Value> {
+fn parse_block(lines: &mut Vec<(usize, &str)>, depth: usize) -> Option<Value> {
     if depth >= MAX_DEPTH {
         return None;
     }
@@ -34,25 +34,25 @@ fn block(lines: &mut Vec<(usize, &str)>, depth: usize) -> Option<Value> {
             // Put the item back without its dash, indented to where its text begins.
             let item = line[1..].trim_start();
             lines.push((indent + line.len() - item.len(), item));
-            items.push(block(lines, depth + 1)?);
+            items.push(parse_block(lines, depth + 1)?);
         }
         return Some(items.into());
     }
 
-    if first.starts_with(['{', '[']) || entry(first).is_none() {
+    if first.starts_with(['{', '[']) || split_entry(first).is_none() {
         let (_, line) = lines.pop()?;
-        return inline(line, depth);
+        return parse_inline(line, depth);
     }
 
     let mut map = Map::new();
     while let Some((_, line)) = lines.pop_if(|(line_indent, _)| *line_indent == indent) {
-        let (key, value) = entry(line)?;
+        let (key, value) = split_entry(line)?;
         let is_inside = |(line_indent, line): &(usize, &str)| {
             indent < *line_indent || indent == *line_indent && is_item(line)
         };
         let value = match value.is_empty() && lines.last().is_some_and(is_inside) {
-            true => block(lines, depth + 1)?,
-            false => inline(value, depth)?,
+            true => parse_block(lines, depth + 1)?,
+            false => parse_inline(value, depth)?,
         };
         map.insert(key, value);
     }
@@ -60,15 +60,17 @@ fn block(lines: &mut Vec<(usize, &str)>, depth: usize) -> Option<Value> {
 }
 
 /// Parses a value on one line: `[…]`, `{…}` or a scalar.
-fn inline(text: &str, depth: usize) -> Option<Value> {
-    if MAX_DEPTH <= depth {
+fn parse_inline(text: &str, depth: usize) -> Option<Value> {
+    if depth >= MAX_DEPTH {
         return None;
     }
     if let Some(list) = text.strip_prefix('[') {
-        return items(list.strip_suffix(']')?).map(|item| inline(item, depth + 1)).collect();
+        return items(list.strip_suffix(']')?).map(|item| parse_inline(item, depth + 1)).collect();
     }
     let Some(map) = text.strip_prefix('{') else { return Some(scalar(text).into()) };
-    let read = |item| entry(item).and_then(|(key, value)| Some((key, inline(value, depth + 1)?)));
+    let read = |item| {
+        split_entry(item).and_then(|(key, value)| Some((key, parse_inline(value, depth + 1)?)))
+    };
     items(map.strip_suffix('}')?).map(read).collect()
 }
 
@@ -87,7 +89,7 @@ fn items(text: &str) -> impl Iterator<Item = &str> {
     parts.map(str::trim).filter(|part| !part.is_empty())
 }
 
-fn entry(text: &str) -> Option<(String, &str)> {
+fn split_entry(text: &str) -> Option<(String, &str)> {
     let (key, value) = text.split_once(": ").or_else(|| Some((text.strip_suffix(':')?, "")))?;
     Some((scalar(key), value.trim()))
 }
@@ -105,10 +107,10 @@ mod tests {
         let indented = "a: # nodes\n- b: 1\n  c:\n    d: \"x,y\"\n-   b: 2\ne:\n  - f";
         let expected =
             serde_json::json!({"a": [{"b": "1", "c": {"d": "x,y"}}, {"b": "2"}], "e": ["f"]});
-        assert_eq!(read(indented).as_ref(), Some(&expected));
-        assert_eq!(read("{a: [{b: 1, c: {d: 'x,y'}}, {b: 2}], e: [f]}"), Some(expected));
+        assert_eq!(parse(indented).as_ref(), Some(&expected));
+        assert_eq!(parse("{a: [{b: 1, c: {d: 'x,y'}}, {b: 2}], e: [f]}"), Some(expected));
         for wrong in ["", "a: [1", "a: 1\n  b: 2", &format!("{}a", "- ".repeat(9_000))] {
-            assert_eq!(read(wrong), None);
+            assert_eq!(parse(wrong), None);
         }
     }
 }

@@ -4,7 +4,7 @@ mod requests;
 
 use std::iter;
 
-use commands::{Problem, Query, Request, Tool, parse, pasted};
+use commands::{CommandTool, Problem, Query, Request, parse, split_pasted};
 use requests::requests;
 
 #[test]
@@ -149,7 +149,7 @@ fn commands_of_an_incident_are_understood_as_recorded() {
         let Some(first) = line.strip_prefix("> ") else { continue };
         let mut typed = vec![first];
         typed.extend(iter::from_fn(|| lines.next_if(|line| line.starts_with("> "))?.get(2..)));
-        let commands: Vec<String> = pasted(&typed).collect();
+        let commands: Vec<String> = split_pasted(&typed).collect();
         let [command] = commands.as_slice() else { panic!("{commands:?} are several") };
         let answer = match parse(command) {
             Ok(request) => {
@@ -297,7 +297,7 @@ fn help_is_short_and_tells_real_commands_from_those_of_the_simulator() {
         let usage = format!("  {}  # ", syntax.usage());
         let answer = answer(&format!("help {}", syntax.words));
         let (real, own) = answer.split_once("Only in the simulator").unwrap_or((&answer, ""));
-        let part = if syntax.tool() == Tool::Simulator { own } else { real };
+        let part = if syntax.tool() == CommandTool::Simulator { own } else { real };
         assert!(part.contains(&usage), "{usage}: {answer}");
     }
     assert_eq!(answer("df --help").lines().count(), 2);

@@ -1,6 +1,8 @@
 //! Which part of its command line a menu item selects for editing.
 
-use commands::menu::{Facts, Menu, MenuContext, RegionFacts, StoreFacts, TableFacts, actions};
+use commands::menu::{
+    ClusterFacts, MenuContext, MenuKind, RegionFacts, StoreFacts, TableFacts, actions,
+};
 use sim::region::{Peer, PeerRole};
 use sim::store::{Engine, StoreStatus};
 use sim::{PeerId, RegionId, StoreId, TableId};
@@ -17,7 +19,8 @@ fn edited_lines() -> Vec<String> {
         status: Some(StoreStatus::Up),
     };
     let peer = |id| Peer { id: PeerId(id), store: StoreId(id), role: PeerRole::Voter };
-    let cluster = Facts { stores: vec![store(1), store(2), store(3)], ..Facts::default() };
+    let cluster =
+        ClusterFacts { stores: vec![store(1), store(2), store(3)], ..ClusterFacts::default() };
     let peers = vec![peer(1), peer(2)];
     let context = MenuContext {
         cluster: &cluster,
@@ -27,9 +30,9 @@ fn edited_lines() -> Vec<String> {
         table: Some(TableFacts { id: TableId(45), name: "test.t", replicas: 1 }),
     };
 
-    use Menu::{Cluster, Neighbour, Pd, Region, Replica, Store, Table};
+    use MenuKind::{Cluster, Neighbour, Pd, Region, Replica, Store, Table};
     let mut lines = Vec::new();
-    for menu in [Cluster, Pd, Store, Region, Neighbour, Replica, Menu::Peer, Table] {
+    for menu in [Cluster, Pd, Store, Region, Neighbour, Replica, MenuKind::Peer, Table] {
         for action in actions(menu, &context, Lang::En) {
             let mut line = action.request.to_string();
             let part = action.edited_part(&line);

@@ -5,25 +5,25 @@ use scenario::{Request, Scenario, Text, is_real};
 
 /// The real commands of a lesson, each kind once.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Card {
+pub struct CommandCard {
     pub title: Text,
     /// Each command as the lesson first uses it, with its description.
     pub commands: Vec<(String, Text)>,
 }
 
-impl Card {
+impl CommandCard {
     /// Collects the commands from the lesson's steps and its solution.
-    pub fn of(lesson: &Scenario) -> Card {
+    pub fn from_lesson(lesson: &Scenario) -> CommandCard {
         let mut commands: Vec<(String, Text)> = Vec::new();
         for request in lesson.real_commands_with_solution() {
             let Some(syntax) = request.syntax() else { continue };
-            let description = Text::of(|lang| lang.text(syntax.help).to_owned());
+            let description = Text::from_fn(|lang| lang.text(syntax.help).to_owned());
             // Commands of one kind share their description.
             if commands.iter().all(|(_, listed)| *listed != description) {
                 commands.push((as_written(&request, lesson), description));
             }
         }
-        Card { title: lesson.title.clone(), commands }
+        CommandCard { title: lesson.title.clone(), commands }
     }
 }
 
@@ -33,6 +33,6 @@ fn as_written(request: &Request, lesson: &Scenario) -> String {
     let mut lines = lesson.steps.iter().flat_map(|step| &step.lines);
     match lines.find(|line| line.request == *request && is_real(&line.written)) {
         Some(line) => line.written.clone(),
-        None => lesson.named(request),
+        None => lesson.with_cluster_name(request),
     }
 }

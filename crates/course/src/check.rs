@@ -2,14 +2,14 @@
 //! `solution` step that does not solve the exercise, or a `mistake` step that does.
 
 use scenario::story::Exercise;
-use scenario::{Request, Run, RunInput, Scenario, Step, Target, Text};
-use sim::health::{HealthIssue, Scope};
+use scenario::{ClusterTarget, Request, Run, RunInput, Scenario, Step, Text};
+use sim::health::{HealthIssue, HealthScope};
 use sim::ids::{MINUTE, SECOND};
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 use text::{Lang, text};
 use view::words::glossary;
 
-use crate::{Lesson, shortcoming};
+use crate::{Lesson, failure_reason};
 
 /// How long an idle learner waits: beyond PD's `max-store-down-time` of 30 minutes.
 const IDLE_MS: u64 = 40 * MINUTE;
@@ -22,7 +22,7 @@ const SEARCHED_VARIANTS: u32 = 20;
 
 /// An author's mistake in a lesson file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Flaw {
+pub struct LessonFlaw {
     /// The line number in the file, from 1.
     pub line: usize,
     /// The first variant that has the flaw.
@@ -32,29 +32,29 @@ pub struct Flaw {
 
 /// The flaws of a lesson in these variants, sorted by line. A line's flaws are reported for one
 /// variant only.
-pub fn check(lesson: &Lesson, variants: &[u32]) -> Vec<Flaw> {
-    let max_variants = if lesson.varies() { usize::MAX } else { 1 };
-    let mut flaws: Vec<Flaw> = Vec::new();
+pub fn check_lesson(lesson: &Lesson, variants: &[u32]) -> Vec<LessonFlaw> {
+    let max_variants = if lesson.has_variants() { usize::MAX } else { 1 };
+    let mut flaws: Vec<LessonFlaw> = Vec::new();
     for variant in variants.iter().copied().take(max_variants) {
-        let mut checker = Checker { lesson, variant, findings: Vec::new() };
+        let mut checker = VariantChecker { lesson, variant, flaws: Vec::new() };
         match lesson.scenario(variant) {
-            Ok(scenario) => checker.check(&scenario),
+            Ok(scenario) => checker.check_scenario(&scenario),
             Err(error) => checker.report(error.line, |lang| error.problem.text(lang)),
         }
-        checker.findings.retain(|flaw| flaws.iter().all(|earlier| earlier.line != flaw.line));
-        flaws.append(&mut checker.findings);
+        checker.flaws.retain(|flaw| flaws.iter().all(|earlier| earlier.line != flaw.line));
+        flaws.append(&mut checker.flaws);
     }
-    flaws.order_by_key(|flaw| flaw.line);
+    flaws.stable_sort_by_key(|flaw| flaw.line);
     flaws
 }
 
 /// Plays `step` as a learner's attempt at the exercise: names the correct cause (the scenario's
 /// ID), issues the step's lines, and runs on until the attempt can be judged.
-pub(crate) fn play(scenario: &Scenario, step: &Step) -> Run {
-    let mut run = Run::at_task(scenario.clone());
+pub(crate) fn play_as_attempt(scenario: &Scenario, step: &Step) -> Run {
+    let mut run = Run::at_exercise_start(scenario.clone());
     run.perform(RunInput::NameCause(scenario.id.clone()));
     for line in &step.lines {
-        run.issue(line.request.clone(), Target::All);
+        run.issue(line.request.clone(), ClusterTarget::All);
         run.finish_script();
     }
     run.settle_attempt(0);
@@ -74,19 +74,23 @@ fn requests(step: &Step) -> Vec<&Request> {
 }
 
 /// Collects the flaws of one variant.
-struct Checker<'a> {
+struct VariantChecker<'a> {
     lesson: &'a Lesson,
     variant: u32,
-    findings: Vec<Flaw>,
+    flaws: Vec<LessonFlaw>,
 }
 
-impl Checker<'_> {
+impl VariantChecker<'_> {
     fn report(&mut self, line: usize, message: impl Fn(Lang) -> String) {
-        self.findings.push(Flaw { line, variant: self.variant, message: Text::of(message) });
+        self.flaws.push(LessonFlaw {
+            line,
+            variant: self.variant,
+            message: Text::from_fn(message),
+        });
     }
 
     /// The number of the file's first line that begins with `keyword` and contains `text`, or 1.
-    fn line_of(&self, keyword: &str, text: &str) -> usize {
+    fn find_line(&self, keyword: &str, text: &str) -> usize {
         let mut lines = self.lesson.source().lines();
         let is_match = |line: &str| line.trim_start().starts_with(keyword) && line.contains(text);
         lines.position(is_match).map_or(1, |index| index + 1)
@@ -94,23 +98,23 @@ impl Checker<'_> {
 
     /// The line number of the step's first command or wait, or else of the first `keyword` line.
     fn line_of_step(&self, step: &Step, keyword: &str) -> usize {
-        step.lines.first().map_or_else(|| self.line_of(keyword, ""), |line| line.number)
+        step.lines.first().map_or_else(|| self.find_line(keyword, ""), |line| line.line_number)
     }
 
     /// Runs all checks on one variant of the lesson.
-    fn check(&mut self, scenario: &Scenario) {
-        self.placeholders(scenario);
-        self.rows(scenario);
-        let run = Run::at_task(scenario.clone());
-        self.steps(&run);
+    fn check_scenario(&mut self, scenario: &Scenario) {
+        self.check_placeholders(scenario);
+        self.check_rows_have_regions(scenario);
+        let run = Run::at_exercise_start(scenario.clone());
+        self.check_steps(&run);
         match &scenario.exercise {
-            Some(exercise) if !exercise.goals.is_empty() => self.exercise(exercise, run),
-            _ => self.report(self.line_of("exercise", ""), |lang| text!(lang, "check-no-goal")),
+            Some(exercise) if !exercise.goals.is_empty() => self.check_exercise(exercise, run),
+            _ => self.report(self.find_line("exercise", ""), |lang| text!(lang, "check-no-goal")),
         }
     }
 
     /// Reports the first `{NAME}` without a `vary` line, which learners would see literally.
-    fn placeholders(&mut self, scenario: &Scenario) {
+    fn check_placeholders(&mut self, scenario: &Scenario) {
         let is_name_char = |c: char| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_';
         let is_name =
             |text: &&str| text.starts_with(char::is_alphabetic) && text.chars().all(is_name_char);
@@ -123,38 +127,41 @@ impl Checker<'_> {
             .map(|(text, _)| text);
         if let Some(name) = in_braces.find(is_name) {
             let name = format!("{{{name}}}");
-            self.report(self.line_of("", &name), |lang| text!(lang, "check-placeholder", name));
+            self.report(self.find_line("", &name), |lang| text!(lang, "check-placeholder", name));
         }
     }
 
     /// Reports each table with rows outside all Regions: it would be unavailable from the start.
-    fn rows(&mut self, scenario: &Scenario) {
-        let Ok(run) = Run::of_releases(scenario.clone(), &scenario.releases[..1], None) else {
+    fn check_rows_have_regions(&mut self, scenario: &Scenario) {
+        let Ok(run) = Run::from_releases(scenario.clone(), &scenario.releases[..1], None) else {
             return;
         };
-        let cluster = &run.worlds()[0].cluster;
+        let cluster = &run.clusters()[0].cluster;
         for table in cluster.tidb().tables() {
-            if cluster.health_of(Scope::Table(table.id)).contains(&HealthIssue::RowsWithoutRegion) {
-                let line = self.line_of("region", &table.name);
+            if cluster
+                .health_of(HealthScope::Table(table.id))
+                .contains(&HealthIssue::RowsWithoutRegion)
+            {
+                let line = self.find_line("region", &table.name);
                 self.report(line, |lang| text!(lang, "check-rows", table = &table.name));
             }
         }
     }
 
     /// Checks the lesson lines of each step. `run` has played the steps before the exercise.
-    fn steps(&mut self, run: &Run) {
+    fn check_steps(&mut self, run: &Run) {
         for (index, step) in run.scenario().steps.iter().enumerate() {
             // Each term must be in the glossary.
             for term in step.terms.iter().filter(|term| glossary::find(term).is_none()) {
                 let known_ids: Vec<_> = glossary::GLOSSARY.iter().map(|entry| entry.id).collect();
                 let known = known_ids.join(", ");
-                self.report(self.line_of("term", term), |lang| {
+                self.report(self.find_line("term", term), |lang| {
                     text!(lang, "check-term", term, known)
                 });
             }
 
             // An instruction needs a command or query that the learner can issue.
-            if step.act.is_some() && step.action().is_none() {
+            if step.instruction.is_some() && step.learner_request().is_none() {
                 self.report(self.line_of_step(step, "act"), |lang| text!(lang, "check-act"));
             }
 
@@ -163,7 +170,9 @@ impl Checker<'_> {
                 let right = run.right_choices(index).len();
                 let all = prediction.choices.len();
                 if right != 1 || all < 2 {
-                    self.report(prediction.number, |lang| text!(lang, "check-choices", right, all));
+                    self.report(prediction.line_number, |lang| {
+                        text!(lang, "check-choices", right, all)
+                    });
                 }
             }
         }
@@ -171,13 +180,13 @@ impl Checker<'_> {
 
     /// Checks that the exercise needs the learner, that its solutions solve it, and that its
     /// mistakes do not. `run` is at the start of the exercise, which must have a goal.
-    fn exercise(&mut self, exercise: &Exercise, mut run: Run) {
+    fn check_exercise(&mut self, exercise: &Exercise, mut run: Run) {
         let scenario = run.scenario().clone();
-        let goal_line = exercise.goals[0].number;
+        let goal_line = exercise.goals[0].line_number;
         if run.attempt(0).is_some_and(|attempt| attempt.is_met()) {
             return self.report(goal_line, |lang| text!(lang, "check-starts-solved"));
         }
-        let solutions = Vec::from_iter(scenario.steps.iter().filter(|step| step.is_solution()));
+        let solutions: Vec<_> = scenario.steps.iter().filter(|step| step.is_solution()).collect();
         let Some(first_solution) = solutions.first() else {
             return self.report(goal_line, |lang| text!(lang, "check-no-solution"));
         };
@@ -187,13 +196,13 @@ impl Checker<'_> {
         }
 
         for solution in &solutions {
-            if let Some(reason) = shortcoming(&play(&scenario, solution)) {
+            if let Some(reason) = failure_reason(&play_as_attempt(&scenario, solution)) {
                 let line = self.line_of_step(solution, "solution");
                 self.report(line, |lang| text!(lang, "check-solution", reason = reason.get(lang)));
             }
         }
         for mistake in scenario.steps.iter().filter(|step| step.is_mistake()) {
-            if is_solved(&play(&scenario, mistake)) {
+            if is_solved(&play_as_attempt(&scenario, mistake)) {
                 let line = self.line_of_step(mistake, "mistake");
                 self.report(line, |lang| text!(lang, "check-mistake"));
             }
@@ -201,8 +210,8 @@ impl Checker<'_> {
 
         // Each learner's variant should need its own solution, to prevent copying. The variants of
         // a drill are only for practice.
-        let is_personal = self.lesson.varies() && !scenario.id.starts_with("drill-");
-        if is_personal && self.accepts_others(&scenario, first_solution) {
+        let is_personal = self.lesson.has_variants() && !scenario.id.starts_with("drill-");
+        if is_personal && self.accepts_other_solutions(&scenario, first_solution) {
             self.report(self.line_of_step(first_solution, "solution"), |lang| {
                 text!(lang, "check-variant")
             });
@@ -211,19 +220,19 @@ impl Checker<'_> {
 
     /// Whether the differing solutions of the next few variants all solve this variant too, so that
     /// learners could copy from each other.
-    fn accepts_others(&self, scenario: &Scenario, own_solution: &Step) -> bool {
+    fn accepts_other_solutions(&self, scenario: &Scenario, own_solution: &Step) -> bool {
         (1..=SEARCHED_VARIANTS)
             .filter_map(|offset| self.lesson.scenario(self.variant.wrapping_add(offset)).ok())
-            .filter_map(|other| Some(other.steps[other.solution()?].clone()))
+            .filter_map(|other| Some(other.steps[other.solution_step()?].clone()))
             .filter(|solution| requests(solution) != requests(own_solution))
             .take(OTHER_VARIANTS)
-            .all(|solution| is_solved(&play(scenario, &solution)))
+            .all(|solution| is_solved(&play_as_attempt(scenario, &solution)))
     }
 }
 
 /// Whether the exercise gets solved at some point if the learner only lets the story continue.
 fn is_solved_by_waiting(run: &mut Run) -> bool {
-    run.start_all();
+    run.start_all_steps();
     let deadline = run.now().after(IDLE_MS);
     while run.now() < deadline && run.limit().is_none() {
         run.advance(run.now().after(30 * SECOND));

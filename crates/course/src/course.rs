@@ -16,16 +16,16 @@
 
 use std::fmt;
 
-use scenario::{MAX_FILE_BYTES, Opened, ParseError, Text, learner_name};
+use scenario::{MAX_FILE_BYTES, OpenedRun, ParseError, Text, normalize_learner_name};
 use text::text;
 
-use crate::{Entry, Lesson, LessonProgress, Part, Progress};
+use crate::{CoursePart, Lesson, LessonProgress, OutlineEntry, Progress};
 
 /// The start of a course file's first line, before the version.
-const MARK: &str = "regionscope course";
+const FILE_HEADER: &str = "regionscope course";
 const VERSION: u64 = 1;
 /// The line before each lesson. No scenario file can have it.
-const LESSON: &str = "== lesson";
+const LESSON_SEPARATOR: &str = "== lesson";
 
 /// Lessons in the order in which a class takes them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -39,43 +39,43 @@ pub struct Course {
 impl Course {
     /// Whether `text` begins like a course file of any version.
     pub fn is_file(text: &str) -> bool {
-        text.trim_start_matches('\u{feff}').trim_start().starts_with(MARK)
+        text.trim_start_matches('\u{feff}').trim_start().starts_with(FILE_HEADER)
     }
 
     /// Parses a course from its file or its link. `None` if the text is neither.
-    pub fn read(text: &str) -> Option<Result<Course, Text>> {
+    pub fn from_file_or_link(text: &str) -> Option<Result<Course, Text>> {
         if Course::is_file(text) {
             return Some(Course::parse(text));
         }
         // A course link is an address that fails to open as a run. This excludes a scenario file
         // that only mentions such a link.
-        if !matches!(Opened::from_address(text), Some(Err(_))) {
+        if !matches!(OpenedRun::from_address(text), Some(Err(_))) {
             return None;
         }
-        let file = scenario::course_in_link(text)?;
+        let file = scenario::course_from_link(text)?;
         Some(file.map_err(|error| error.text()).and_then(|file| Course::parse(&file)))
     }
 
     /// Parses a course file: the header, then one scenario file after each `== lesson` line.
     fn parse(text: &str) -> Result<Course, Text> {
-        if MAX_FILE_BYTES < text.len() {
+        if text.len() > MAX_FILE_BYTES {
             let limit = MAX_FILE_BYTES >> 20;
-            return Err(Text::of(|lang| text!(lang, "course-file-large", limit)));
+            return Err(Text::from_fn(|lang| text!(lang, "course-file-large", limit)));
         }
 
         // Keep the line numbers, for errors.
         let lines: Vec<(&str, usize)> =
             text.trim_start_matches('\u{feff}').lines().zip(1..).collect();
-        let mut sections = lines.split(|(line, _)| line.trim_end() == LESSON);
-        let mut course = Course::from_head(sections.next().unwrap_or_default())?;
+        let mut sections = lines.split(|(line, _)| line.trim_end() == LESSON_SEPARATOR);
+        let mut course = Course::parse_header(sections.next().unwrap_or_default())?;
 
-        let separators = lines.iter().filter(|(line, _)| line.trim_end() == LESSON);
+        let separators = lines.iter().filter(|(line, _)| line.trim_end() == LESSON_SEPARATOR);
         for ((_, separator_line), section) in separators.zip(sections) {
             let source = section.iter().map(|(line, _)| *line).collect::<Vec<_>>().join("\n");
             match Lesson::parse(&format!("{}\n", source.trim_end())) {
                 Ok(lesson) => course.add(lesson),
                 Err(error) => {
-                    return Err(at_line(&ParseError {
+                    return Err(parse_error_text(&ParseError {
                         line: separator_line + error.line,
                         ..error
                     }));
@@ -86,21 +86,21 @@ impl Course {
     }
 
     /// Parses the numbered lines before the first lesson: the version line, and an optional title.
-    fn from_head(lines: &[(&str, usize)]) -> Result<Course, Text> {
+    fn parse_header(lines: &[(&str, usize)]) -> Result<Course, Text> {
         let lines = lines.iter().map(|(line, number)| (line.trim(), *number));
         let lines = lines.filter(|(line, _)| !line.is_empty() && !line.starts_with('#'));
         let mut course = Course::default();
         for (index, (content, line)) in lines.enumerate() {
             let version =
-                content.strip_prefix(MARK).and_then(|rest| rest.trim().parse::<u64>().ok());
+                content.strip_prefix(FILE_HEADER).and_then(|rest| rest.trim().parse::<u64>().ok());
             match (index, version, content.strip_prefix("title ")) {
                 (0, Some(VERSION), _) => {}
                 (0, Some(version), _) if version > VERSION => {
-                    return Err(Text::of(|lang| text!(lang, "course-file-newer")));
+                    return Err(Text::from_fn(|lang| text!(lang, "course-file-newer")));
                 }
                 // A title is normalized like a name, to one line of visible characters.
-                (1, _, Some(title)) => course.title = learner_name(title),
-                _ => return Err(Text::of(|lang| text!(lang, "course-file-head", line))),
+                (1, _, Some(title)) => course.title = normalize_learner_name(title),
+                _ => return Err(Text::from_fn(|lang| text!(lang, "course-file-head", line))),
             }
         }
         Ok(course)
@@ -121,56 +121,65 @@ impl Course {
 
     /// The lesson that has this key, or had it [in version 0.1.0](Lesson::with_former_releases).
     pub fn lesson(&self, key: &str) -> Option<&Lesson> {
-        let had_key = |lesson: &&Lesson| lesson.former().is_some_and(|former| former.key() == key);
+        let had_key = |lesson: &&Lesson| {
+            lesson.with_former_releases().is_some_and(|former| former.key() == key)
+        };
         let mut lessons = self.lessons.iter();
         lessons.clone().find(|lesson| lesson.key() == key).or_else(|| lessons.find(had_key))
     }
 
     /// Migrates results that version 0.1.0 recorded under other lesson keys. Returns those that
     /// beat the result under the current key, as progress to merge.
-    pub fn carry_over(&self, progress: &Progress) -> Progress {
-        let mut migrated = Progress::of(&progress.learner);
+    pub fn migrate_progress(&self, progress: &Progress) -> Progress {
+        let mut migrated = Progress::new(&progress.learner);
         for lesson in &self.lessons {
-            let Some(former) = lesson.former() else { continue };
+            let Some(former) = lesson.with_former_releases() else { continue };
             let LessonProgress { step, status } = progress.lesson(&former.key());
             if status > progress.lesson(&lesson.key()).status {
-                migrated.reach(&lesson.key(), step);
-                migrated.finish(&lesson.key(), status);
+                migrated.record_step(&lesson.key(), step);
+                migrated.finish_lesson(&lesson.key(), status);
             }
         }
         migrated
     }
 
     /// The course as one part of an outline.
-    pub fn part(&self) -> Part {
-        let title = Text::of(|lang| match self.title.trim() {
+    pub fn to_part(&self) -> CoursePart {
+        let title = Text::from_fn(|lang| match self.title.trim() {
             "" => text!(lang, "course-untitled"),
             title => title.to_owned(),
         });
-        Part { title, lessons: self.lessons.iter().filter_map(Entry::of).collect() }
+        CoursePart {
+            title,
+            lessons: self.lessons.iter().filter_map(OutlineEntry::from_lesson).collect(),
+        }
     }
 
     /// The link to hand out, starting at `v3.`.
     ///
     /// # Errors
     /// If the course is too large for a link.
-    pub fn link(&self) -> Result<String, Text> {
-        let link = scenario::link_of_course(&self.to_string());
-        link.ok_or_else(|| Text::of(|lang| text!(lang, "course-too-large")))
+    pub fn to_link(&self) -> Result<String, Text> {
+        let link = scenario::course_to_link(&self.to_string());
+        link.ok_or_else(|| Text::from_fn(|lang| text!(lang, "course-too-large")))
     }
 }
 
 /// Prints the course file.
 impl fmt::Display for Course {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        writeln!(f, "{MARK} {VERSION}")?;
-        let title = learner_name(&self.title);
+        writeln!(f, "{FILE_HEADER} {VERSION}")?;
+        let title = normalize_learner_name(&self.title);
         if !title.is_empty() {
             writeln!(f, "title {title}")?;
         }
         for lesson in &self.lessons {
-            let file = lesson.short_file();
-            writeln!(f, "\n{LESSON}\n{}", file.trim_start_matches('\u{feff}').trim_end())?;
+            let file = lesson.to_short_file();
+            writeln!(
+                f,
+                "\n{LESSON_SEPARATOR}\n{}",
+                file.trim_start_matches('\u{feff}').trim_end()
+            )?;
         }
         Ok(())
     }
@@ -189,14 +198,14 @@ impl Handout {
     ///
     /// # Errors
     /// The message for the first error.
-    pub fn read(text: &str) -> Result<Handout, Text> {
-        if let Some(course) = Course::read(text) {
+    pub fn from_file_or_link(text: &str) -> Result<Handout, Text> {
+        if let Some(course) = Course::from_file_or_link(text) {
             return course.map(Handout::Course);
         }
-        if Opened::from_address(text).is_some() {
+        if OpenedRun::from_address(text).is_some() {
             return Lesson::from_link(text).map(Handout::Lesson);
         }
-        Lesson::parse(text).map(Handout::Lesson).map_err(|error| at_line(&error))
+        Lesson::parse(text).map(Handout::Lesson).map_err(|error| parse_error_text(&error))
     }
 
     /// The lessons, in order.
@@ -207,7 +216,7 @@ impl Handout {
         }
     }
 
-    pub fn file(&self) -> String {
+    pub fn to_file(&self) -> String {
         match self {
             Handout::Lesson(lesson) => lesson.source().to_owned(),
             Handout::Course(course) => course.to_string(),
@@ -218,15 +227,15 @@ impl Handout {
     ///
     /// # Errors
     /// If the handout is too large for a link.
-    pub fn link(&self) -> Result<String, Text> {
+    pub fn to_link(&self) -> Result<String, Text> {
         match self {
-            Handout::Lesson(lesson) => lesson.link(),
-            Handout::Course(course) => course.link(),
+            Handout::Lesson(lesson) => lesson.to_link(),
+            Handout::Course(course) => course.to_link(),
         }
     }
 }
 
 /// The message for a parse error, with its line number.
-pub(crate) fn at_line(ParseError { line, problem, .. }: &ParseError) -> Text {
-    Text::of(|lang| text!(lang, "class-bad-line", line, problem = problem.text(lang)))
+pub(crate) fn parse_error_text(ParseError { line, problem, .. }: &ParseError) -> Text {
+    Text::from_fn(|lang| text!(lang, "class-bad-line", line, problem = problem.text(lang)))
 }

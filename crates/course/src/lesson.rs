@@ -2,8 +2,10 @@
 //! either built in, or a *custom* lesson that a trainer wrote.
 
 use scenario::migration::with_former_releases;
-use scenario::variant::{mix, varies, with_variant};
-use scenario::{HandIn, ParseError, Saved, Scenario, Text, learner_name, library, revision};
+use scenario::variant::{has_variants, split_mix64, with_variant};
+use scenario::{
+    HandIn, ParseError, SavedRun, Scenario, Text, library, normalize_learner_name, revision,
+};
 
 /// The number of variants that names select. Variant 0 is for learners without a name.
 const NAMED_VARIANTS: u64 = 9_999;
@@ -18,7 +20,7 @@ pub struct Lesson {
 impl Lesson {
     /// A lesson, drill or incident of the library.
     pub fn built_in(id: &str) -> Option<Lesson> {
-        Some(Lesson { id: id.to_owned(), source: library::text(id)?.to_owned() })
+        Some(Lesson { id: id.to_owned(), source: library::source_text(id)?.to_owned() })
     }
 
     /// Parses a scenario file, or the scenario part of a run file.
@@ -26,7 +28,8 @@ impl Lesson {
     /// # Errors
     /// The first error, with its line and column.
     pub fn parse(text: &str) -> Result<Lesson, ParseError> {
-        let Scenario { id, .. } = Saved::from_file("", text).map_err(|file| file.error)?.scenario;
+        let Scenario { id, .. } =
+            SavedRun::from_file("", text).map_err(|file| file.error)?.scenario;
         let scenario_lines = text.split_inclusive('\n').take_while(|line| line.trim_end() != "run");
         let source: String = scenario_lines.collect();
 
@@ -44,8 +47,8 @@ impl Lesson {
     /// # Errors
     /// The message that says why the link cannot be opened.
     pub fn from_link(link: &str) -> Result<Lesson, Text> {
-        let saved = Saved::from_link(link).map_err(|error| error.text())?;
-        let text = scenario::file_in_link(link).map_err(|error| error.text())?;
+        let saved = SavedRun::from_link(link).map_err(|error| error.text())?;
+        let text = scenario::file_from_link(link).map_err(|error| error.text())?;
 
         // Prefer the file as it was written, because printing the scenario loses its `vary` lines.
         let file = text.split_once("\noutcome\n").map_or(text.as_str(), |(file, _)| file);
@@ -57,17 +60,17 @@ impl Lesson {
     ///
     /// # Errors
     /// If the lesson is too large for a link.
-    pub fn link(&self) -> Result<String, Text> {
-        scenario::link_of_file(&self.short_file()).map_err(|error| error.text())
+    pub fn to_link(&self) -> Result<String, Text> {
+        scenario::file_to_link(&self.to_short_file()).map_err(|error| error.text())
     }
 
     /// The lesson's file, or only a line with its ID if it is built in.
-    pub(crate) fn short_file(&self) -> String {
+    pub(crate) fn to_short_file(&self) -> String {
         if self.is_built_in() { format!("scenario {}\n", self.id) } else { self.source.clone() }
     }
 
     pub fn is_built_in(&self) -> bool {
-        library::text(&self.id) == Some(&self.source)
+        library::source_text(&self.id) == Some(&self.source)
     }
 
     /// Identifies the lesson in a course and in a learner's progress. A custom lesson's key has a
@@ -77,13 +80,13 @@ impl Lesson {
         if self.is_built_in() {
             return self.id.clone();
         }
-        let script = self.scenario(0).map(revision::script).unwrap_or_default();
-        format!("{}-{:08x}", self.id, digest(&script) as u32)
+        let script = self.scenario(0).map(revision::essential_script).unwrap_or_default();
+        format!("{}-{:08x}", self.id, stable_hash(&script) as u32)
     }
 
     /// This custom lesson with the releases that version 0.1.0 simulated for it; `None` if they are
     /// the same. Answers, progress and addresses saved by that version refer to this form.
-    pub fn former(&self) -> Option<Lesson> {
+    pub fn with_former_releases(&self) -> Option<Lesson> {
         if self.is_built_in() {
             return None;
         }
@@ -99,8 +102,8 @@ impl Lesson {
         &self.source
     }
 
-    pub fn varies(&self) -> bool {
-        varies(&self.source)
+    pub fn has_variants(&self) -> bool {
+        has_variants(&self.source)
     }
 
     /// Parses one variant. A lesson without `vary` lines has only variant 0.
@@ -108,7 +111,8 @@ impl Lesson {
     /// # Errors
     /// If the values of this variant do not fit where they are used.
     pub fn scenario(&self, variant: u32) -> Result<Scenario, ParseError> {
-        let text = if self.varies() { &with_variant(&self.source, variant) } else { &self.source };
+        let text =
+            if self.has_variants() { &with_variant(&self.source, variant) } else { &self.source };
         Scenario::parse(&self.id, text).map_err(|file| file.error)
     }
 
@@ -116,37 +120,37 @@ impl Lesson {
     ///
     /// # Errors
     /// As [`Lesson::scenario`].
-    pub fn for_learner(&self, name: &str) -> Result<Scenario, ParseError> {
-        self.scenario(variant_of(name))
+    pub fn scenario_for_learner(&self, name: &str) -> Result<Scenario, ParseError> {
+        self.scenario(variant_for_name(name))
     }
 }
 
 /// The variant that a name selects, whatever its case and spacing; 0 for an empty name. Saved
 /// answers depend on this function, so it must never change.
-pub fn variant_of(name: &str) -> u32 {
+pub fn variant_for_name(name: &str) -> u32 {
     let name = learner_key(name);
-    if name.is_empty() { 0 } else { (digest(&name) % NAMED_VARIANTS) as u32 + 1 }
+    if name.is_empty() { 0 } else { (stable_hash(&name) % NAMED_VARIANTS) as u32 + 1 }
 }
 
 /// A name without its case and spacing. Names with the same key are the same learner's.
 pub fn learner_key(name: &str) -> String {
-    learner_name(name).to_lowercase().replace(' ', "")
+    normalize_learner_name(name).to_lowercase().replace(' ', "")
 }
 
 /// A hash of a text that is the same in every version and on every machine.
-pub fn digest(text: &str) -> u64 {
-    text.chars().fold(0, |hash, c| mix(hash ^ u64::from(c)))
+pub fn stable_hash(text: &str) -> u64 {
+    text.chars().fold(0, |hash, c| split_mix64(hash ^ u64::from(c)))
 }
 
 /// The link that a learner hands in, starting at `v2.`.
 ///
 /// # Errors
 /// If the run is too large for a link.
-pub fn answer_link(saved: &Saved, hand_in: &HandIn) -> Result<String, Text> {
-    hand_in.link(saved).map_err(|error| error.text())
+pub fn answer_link(saved: &SavedRun, hand_in: &HandIn) -> Result<String, Text> {
+    hand_in.to_link(saved).map_err(|error| error.text())
 }
 
 /// The run file that a learner hands in.
-pub fn answer_file(saved: &Saved, hand_in: &HandIn) -> String {
-    hand_in.file(saved)
+pub fn answer_file(saved: &SavedRun, hand_in: &HandIn) -> String {
+    hand_in.to_file(saved)
 }

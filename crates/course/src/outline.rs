@@ -6,15 +6,15 @@ use crate::Lesson;
 
 /// A titled group of lessons.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Part {
+pub struct CoursePart {
     pub title: Text,
     /// The lessons, in order.
-    pub lessons: Vec<Entry>,
+    pub lessons: Vec<OutlineEntry>,
 }
 
 /// A lesson as the outline lists it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Entry {
+pub struct OutlineEntry {
     /// The [`Lesson::key`]: for a built-in lesson, the ID of its scenario.
     pub id: String,
     pub title: Text,
@@ -24,34 +24,36 @@ pub struct Entry {
     pub minutes: u64,
 }
 
-impl Entry {
+impl OutlineEntry {
     /// The outline entry of a lesson. `None` if its variant 0 does not parse.
-    pub(crate) fn of(lesson: &Lesson) -> Option<Entry> {
+    pub(crate) fn from_lesson(lesson: &Lesson) -> Option<OutlineEntry> {
         let scenario = lesson.scenario(0).ok()?;
         let title = if scenario.title == Text::default() {
-            Text::of(|_| scenario.id.clone())
+            Text::from_fn(|_| scenario.id.clone())
         } else {
             scenario.title
         };
         let minutes = scenario.minutes.unwrap_or(0);
-        Some(Entry { id: lesson.key(), title, opening: scenario.opening, minutes })
+        Some(OutlineEntry { id: lesson.key(), title, opening: scenario.opening, minutes })
     }
 }
 
 /// Parses the outline of the built-in course. A `part en TITLE` line begins a part, `part zh TITLE`
 /// translates its title, and any other line is the ID of one of its lessons.
-pub fn parts() -> Vec<Part> {
-    let mut parts: Vec<Part> = Vec::new();
-    for line in lines() {
+pub fn built_in_parts() -> Vec<CoursePart> {
+    let mut parts: Vec<CoursePart> = Vec::new();
+    for line in outline_lines() {
         if let Some(title) = line.strip_prefix("part en ") {
-            parts.push(Part {
+            parts.push(CoursePart {
                 title: Text { en: title.into(), zh: String::new() },
                 lessons: vec![],
             });
         } else if let Some(part) = parts.last_mut() {
             match line.strip_prefix("part zh ") {
                 Some(title) => title.clone_into(&mut part.title.zh),
-                None => part.lessons.extend(Lesson::built_in(line).as_ref().and_then(Entry::of)),
+                None => part
+                    .lessons
+                    .extend(Lesson::built_in(line).as_ref().and_then(OutlineEntry::from_lesson)),
             }
         }
     }
@@ -59,7 +61,7 @@ pub fn parts() -> Vec<Part> {
 }
 
 /// The lines of `lessons.txt` that are neither empty nor comments.
-fn lines() -> impl Iterator<Item = &'static str> {
+fn outline_lines() -> impl Iterator<Item = &'static str> {
     let lines = library::LESSON_ORDER.lines().map(str::trim);
     lines.filter(|line| !line.is_empty() && !line.starts_with('#'))
 }

@@ -12,15 +12,15 @@
 
 use std::fmt;
 
-use scenario::{Text, learner_name};
+use scenario::{Text, normalize_learner_name};
 use sim::sorted::SortedMap;
 use text::text;
 
-use crate::drill::Number;
-use crate::{Entry, Part};
+use crate::drill::DrillKey;
+use crate::{CoursePart, OutlineEntry};
 
 /// The start of the first line, before the version.
-const MARK: &str = "regionscope progress";
+const FILE_HEADER: &str = "regionscope progress";
 const VERSION: u64 = 2;
 
 /// The lessons and drills that a learner has done. Lessons that this version lacks are kept.
@@ -30,7 +30,7 @@ pub struct Progress {
     pub learner: String,
     /// By lesson key.
     lessons: SortedMap<String, LessonProgress>,
-    drills: SortedMap<Number, Status>,
+    drills: SortedMap<DrillKey, ProgressStatus>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -38,12 +38,12 @@ pub struct LessonProgress {
     /// The index of the step to continue with.
     pub step: usize,
     /// The best result so far.
-    pub status: Status,
+    pub status: ProgressStatus,
 }
 
 /// The result of a lesson or drill, from the worst to the best.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Status {
+pub enum ProgressStatus {
     #[default]
     New,
     /// Opened, but the exercise is not solved.
@@ -60,34 +60,34 @@ pub enum Status {
     Solved,
 }
 
-impl Status {
-    const ALL: [Status; 6] = [
-        Status::New,
-        Status::Begun,
-        Status::Shown,
-        Status::Played,
-        Status::Assisted,
-        Status::Solved,
+impl ProgressStatus {
+    const ALL: [ProgressStatus; 6] = [
+        ProgressStatus::New,
+        ProgressStatus::Begun,
+        ProgressStatus::Shown,
+        ProgressStatus::Played,
+        ProgressStatus::Assisted,
+        ProgressStatus::Solved,
     ];
 
     /// Whether the learner saw the solution before solving the exercise, or without solving it.
-    pub fn is_helped(self) -> bool {
-        matches!(self, Status::Shown | Status::Played | Status::Assisted)
+    pub fn saw_solution(self) -> bool {
+        matches!(self, ProgressStatus::Shown | ProgressStatus::Played | ProgressStatus::Assisted)
     }
 
-    fn named(word: &str) -> Option<Status> {
-        Status::ALL.into_iter().find(|status| status.word() == word)
+    fn parse(word: &str) -> Option<ProgressStatus> {
+        ProgressStatus::ALL.into_iter().find(|status| status.keyword() == word)
     }
 
     /// The word for this status in the stored text.
-    fn word(self) -> &'static str {
+    fn keyword(self) -> &'static str {
         match self {
-            Status::New => "new",
-            Status::Begun => "begun",
-            Status::Shown => "shown",
-            Status::Played => "played",
-            Status::Assisted => "assisted",
-            Status::Solved => "solved",
+            ProgressStatus::New => "new",
+            ProgressStatus::Begun => "begun",
+            ProgressStatus::Shown => "shown",
+            ProgressStatus::Played => "played",
+            ProgressStatus::Assisted => "assisted",
+            ProgressStatus::Solved => "solved",
         }
     }
 }
@@ -98,7 +98,7 @@ impl Progress {
     /// # Errors
     /// If it is another kind of text, of a later version, or damaged.
     pub fn parse(text: &str) -> Result<Progress, Text> {
-        match Progress::salvage(text)? {
+        match Progress::parse_lenient(text)? {
             (progress, None) => Ok(progress),
             (_, Some(damage)) => Err(damage),
         }
@@ -109,29 +109,29 @@ impl Progress {
     ///
     /// # Errors
     /// If the text is of a later version.
-    pub fn salvage(text: &str) -> Result<(Progress, Option<Text>), Text> {
+    pub fn parse_lenient(text: &str) -> Result<(Progress, Option<Text>), Text> {
         let lines = text.trim_start_matches('\u{feff}').lines().map(str::trim).zip(1..);
         let mut lines = lines.filter(|(line, _)| !line.is_empty());
 
-        let version = lines.next().and_then(|(line, _)| line.strip_prefix(MARK));
+        let version = lines.next().and_then(|(line, _)| line.strip_prefix(FILE_HEADER));
         let mut damage = match version.and_then(|version| version.trim().parse::<u64>().ok()) {
             Some(1..=VERSION) => None,
-            Some(0) | None => Some(Text::of(|lang| text!(lang, "progress-foreign"))),
-            Some(_) => return Err(Text::of(|lang| text!(lang, "progress-newer"))),
+            Some(0) | None => Some(Text::from_fn(|lang| text!(lang, "progress-foreign"))),
+            Some(_) => return Err(Text::from_fn(|lang| text!(lang, "progress-newer"))),
         };
 
         let mut progress = Progress::default();
         for (content, line) in lines {
-            if progress.read(content).is_none() && damage.is_none() {
-                damage = Some(Text::of(|lang| text!(lang, "progress-damaged", line)));
+            if progress.parse_line(content).is_none() && damage.is_none() {
+                damage = Some(Text::from_fn(|lang| text!(lang, "progress-damaged", line)));
             }
         }
         Ok((progress, damage))
     }
 
     /// A learner who has done nothing yet.
-    pub fn of(learner: &str) -> Progress {
-        Progress { learner: learner_name(learner), ..Progress::default() }
+    pub fn new(learner: &str) -> Progress {
+        Progress { learner: normalize_learner_name(learner), ..Progress::default() }
     }
 
     /// Whether no lesson is begun and no drill is finished.
@@ -140,18 +140,20 @@ impl Progress {
     }
 
     /// Applies one stored line. `None` if the line is damaged.
-    fn read(&mut self, line: &str) -> Option<()> {
-        match Vec::from_iter(line.split_whitespace()).as_slice() {
-            ["learner", name @ ..] => self.learner = learner_name(&name.join(" ")),
+    fn parse_line(&mut self, line: &str) -> Option<()> {
+        match line.split_whitespace().collect::<Vec<_>>().as_slice() {
+            ["learner", name @ ..] => self.learner = normalize_learner_name(&name.join(" ")),
             ["lesson", id, status, step] => {
-                let status = Status::named(status)?;
+                let status = ProgressStatus::parse(status)?;
                 let step = step.parse::<u32>().ok()? as usize;
                 self.lessons.insert((*id).to_owned(), LessonProgress { step, status });
             }
             // A drill's line begins with `drill N` or `ticket N`.
-            [form, seed, "failed"] => self.finish_drill(Number::parse(form, seed)?, Status::Shown),
+            [form, seed, "failed"] => {
+                self.finish_drill(DrillKey::parse(form, seed)?, ProgressStatus::Shown)
+            }
             [form, seed, result @ ("assisted" | "solved")] => {
-                self.finish_drill(Number::parse(form, seed)?, Status::named(result)?);
+                self.finish_drill(DrillKey::parse(form, seed)?, ProgressStatus::parse(result)?);
             }
             _ => return None,
         }
@@ -163,34 +165,34 @@ impl Progress {
     }
 
     /// Records the step that the learner has reached. Starting over keeps the best result.
-    pub fn reach(&mut self, id: &str, step: usize) {
-        self.raise(id, Status::Begun).step = step;
+    pub fn record_step(&mut self, id: &str, step: usize) {
+        self.raise_status(id, ProgressStatus::Begun).step = step;
     }
 
     /// Records the result of a lesson's exercise, unless an earlier result is better.
-    pub fn finish(&mut self, id: &str, status: Status) {
-        self.raise(id, status);
+    pub fn finish_lesson(&mut self, id: &str, status: ProgressStatus) {
+        self.raise_status(id, status);
     }
 
     /// Raises the lesson's status to at least `status`, and returns its entry.
-    fn raise(&mut self, id: &str, status: Status) -> &mut LessonProgress {
+    fn raise_status(&mut self, id: &str, status: ProgressStatus) -> &mut LessonProgress {
         let lesson = self.lessons.entry(id.to_owned()).or_default();
         lesson.status = lesson.status.max(status);
         lesson
     }
 
     /// Records the result of a drill, unless an earlier result is better.
-    pub fn finish_drill(&mut self, key: Number, status: Status) {
+    pub fn finish_drill(&mut self, key: DrillKey, status: ProgressStatus) {
         self.drills.insert(key, status.max(self.drill(key)));
     }
 
     /// The best result of a drill.
-    pub fn drill(&self, key: Number) -> Status {
+    pub fn drill(&self, key: DrillKey) -> ProgressStatus {
         self.drills.get(&key).copied().unwrap_or_default()
     }
 
     /// Each finished drill with its best result.
-    pub fn drills(&self) -> impl Iterator<Item = (Number, Status)> {
+    pub fn drills(&self) -> impl Iterator<Item = (DrillKey, ProgressStatus)> {
         self.drills.iter().map(|(key, status)| (*key, *status))
     }
 
@@ -200,7 +202,7 @@ impl Progress {
             self.finish_drill(key, status);
         }
         for (id, LessonProgress { step, status }) in other.lessons {
-            let lesson = self.raise(&id, status);
+            let lesson = self.raise_status(&id, status);
             lesson.step = lesson.step.max(step);
         }
         if self.learner.is_empty() {
@@ -209,25 +211,26 @@ impl Progress {
     }
 
     /// The first unfinished lesson in a course's outline.
-    pub fn next<'a>(&self, parts: &'a [Part]) -> Option<&'a Entry> {
+    pub fn next_lesson<'a>(&self, parts: &'a [CoursePart]) -> Option<&'a OutlineEntry> {
         let mut lessons = parts.iter().flat_map(|part| &part.lessons);
-        lessons.find(|entry| self.lesson(&entry.id).status < Status::Played)
+        lessons.find(|entry| self.lesson(&entry.id).status < ProgressStatus::Played)
     }
 }
 
 /// Prints the stored text.
 impl fmt::Display for Progress {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        writeln!(f, "{MARK} {VERSION}")?;
-        let learner = learner_name(&self.learner);
+        writeln!(f, "{FILE_HEADER} {VERSION}")?;
+        let learner = normalize_learner_name(&self.learner);
         if !learner.is_empty() {
             writeln!(f, "learner {learner}")?;
         }
         for (id, LessonProgress { step, status }) in &self.lessons {
-            writeln!(f, "lesson {id} {} {step}", status.word())?;
+            writeln!(f, "lesson {id} {} {step}", status.keyword())?;
         }
         for (key, status) in self.drills() {
-            let result = if status < Status::Assisted { "failed" } else { status.word() };
+            let result =
+                if status < ProgressStatus::Assisted { "failed" } else { status.keyword() };
             writeln!(f, "{key} {result}")?;
         }
         Ok(())

@@ -8,34 +8,34 @@ use text::text;
 use view::words::phrases;
 
 /// The first reason why a run does not pass; `None` if it does.
-pub fn shortcoming(run: &Run) -> Option<Text> {
-    flaw_of_repair(run).or_else(|| flaw_of_cause(run))
+pub fn failure_reason(run: &Run) -> Option<Text> {
+    repair_failure(run).or_else(|| diagnosis_failure(run))
 }
 
 /// The first reason why the cluster does not count as repaired; `None` if it does. The reason never
 /// reveals a drill's cause.
-pub fn flaw_of_repair(run: &Run) -> Option<Text> {
+pub fn repair_failure(run: &Run) -> Option<Text> {
     let Some(exercise) = &run.scenario().exercise else {
-        return Some(Text::of(|lang| text!(lang, "class-no-exercise")));
+        return Some(Text::from_fn(|lang| text!(lang, "class-no-exercise")));
     };
     let Some(attempt) = run.attempt(0) else {
-        return Some(Text::of(|lang| text!(lang, "class-not-begun")));
+        return Some(Text::from_fn(|lang| text!(lang, "class-not-begun")));
     };
     if attempt.is_solved() {
         return None;
     }
 
     // An irreversible harm is reported before an unmet goal, and a reversible one after it.
-    let unmet_goal = attempt.met.iter().position(|is_met| !is_met);
+    let unmet_goal = attempt.goals_met.iter().position(|is_met| !is_met);
     let harm = attempt.harms.first().filter(|harm| harm.is_final() || unmet_goal.is_none());
-    Some(Text::of(|lang| match (&attempt.foul, harm, unmet_goal) {
+    Some(Text::from_fn(|lang| match (&attempt.start_mismatch, harm, unmet_goal) {
         (Some(start_mismatch), ..) => start_mismatch.text(lang),
-        (None, Some(harm), _) => run.explain(0, harm, lang),
+        (None, Some(harm), _) => run.explain_harm(0, harm, lang),
         (None, None, Some(index)) => {
             let check = &exercise.goals[index];
-            let goal = match exercise.wording(index) {
+            let goal = match exercise.goal_wording(index) {
                 Some(wording) => wording.get(lang).to_owned(),
-                None => phrases::goal(&check.condition, check.holds, lang),
+                None => phrases::describe_goal(&check.condition, check.holds, lang),
             };
             text!(lang, "class-open-goal", goal)
         }
@@ -45,20 +45,20 @@ pub fn flaw_of_repair(run: &Run) -> Option<Text> {
 
 /// Why the learner's diagnosis is missing or wrong. `None` if it is right, or the exercise asks for
 /// none. A cause is named by the ID of the drill that has it.
-pub fn flaw_of_cause(run: &Run) -> Option<Text> {
+pub fn diagnosis_failure(run: &Run) -> Option<Text> {
     let scenario = run.scenario();
     if !scenario.exercise.as_ref()?.rules.asks_cause {
         return None;
     }
     let Some(named_id) = run.named_cause() else {
-        return Some(Text::of(|lang| text!(lang, "class-no-cause")));
+        return Some(Text::from_fn(|lang| text!(lang, "class-no-cause")));
     };
     if named_id == scenario.id {
         return None;
     }
 
     let title = library::load(named_id).map(|drill| drill.title);
-    Some(Text::of(|lang| {
+    Some(Text::from_fn(|lang| {
         let cause = title.as_ref().map_or(named_id, |title| title.get(lang));
         text!(lang, "class-wrong-cause", cause)
     }))
@@ -66,9 +66,9 @@ pub fn flaw_of_cause(run: &Run) -> Option<Text> {
 
 /// A warning if the learner has added a store on a machine with so many voters that Regions would
 /// lose their majority with that machine. No exercise forbids this, so it does not fail the run.
-pub fn warning(run: &Run) -> Option<Text> {
-    let cluster = &run.worlds()[0].cluster;
-    let findings = Diagnosis::of(&cluster.facts()).findings;
+pub fn shared_machine_warning(run: &Run) -> Option<Text> {
+    let cluster = &run.clusters()[0].cluster;
+    let findings = Diagnosis::from_facts(&cluster.facts()).findings;
     let shared_machine = findings.iter().find(|finding| finding.code == Code::SharedMachine)?;
 
     let initial_stores = &run.scenario().setup.stores;
@@ -77,5 +77,5 @@ pub fn warning(run: &Run) -> Option<Text> {
         .iter()
         .find(|id| initial_stores.iter().all(|store| store.meta.id != **id))?;
     let (host, _) = host_and_port(&cluster.store_meta(cluster.store(*added_store)?).address);
-    Some(Text::of(|lang| text!(lang, "class-one-machine", host)))
+    Some(Text::from_fn(|lang| text!(lang, "class-one-machine", host)))
 }

@@ -12,8 +12,8 @@ use std::collections::BTreeSet;
 
 use cluster_files::{Reader, Snapshot};
 use diagnosis::report::lines::{self, Line};
-use diagnosis::{Options, Report};
-use page::Page;
+use diagnosis::{Report, ReportOptions};
+use page::ReportPage;
 use sim::StoreId;
 use text::Lang;
 #[cfg(target_arch = "wasm32")]
@@ -43,10 +43,10 @@ impl Planner {
 
     /// Reads a file. Returns whether it had usable content.
     pub fn read(&mut self, name: &str, content: &[u8]) -> bool {
-        let used_before = self.reader.count_used();
+        let used_before = self.reader.used_file_count();
         // Reading from memory cannot fail.
         let _ = self.reader.read(name, content);
-        self.reader.count_used() > used_before
+        self.reader.used_file_count() > used_before
     }
 
     /// Merges the files that were read into the snapshot that the other methods use.
@@ -67,19 +67,19 @@ impl Planner {
 
     /// The report as HTML.
     pub async fn html(&self) -> String {
-        let page = Page::of(&self.report(&self.snapshot)).html();
+        let page = ReportPage::new(&self.report(&self.snapshot)).html();
         figure::render(page).await
     }
 
     /// A run file with this cluster, masked. Empty if the simulator cannot show the cluster.
     pub fn live(&self) -> String {
-        real_cluster::cluster(&self.report(&self.masked())).unwrap_or_default()
+        real_cluster::lab_run_file(&self.report(&self.masked())).unwrap_or_default()
     }
 
     /// A run file with this cluster and the cure that a button names in `data-cure`; empty if it
     /// cannot be played.
     pub fn cure(&self, id: &str) -> String {
-        real_cluster::cure(&self.report(&self.masked()), id).unwrap_or_default()
+        real_cluster::cure_run_file(&self.report(&self.masked()), id).unwrap_or_default()
     }
 
     /// What `regionscope diagnose` and `regionscope plan` print, with names and addresses masked.
@@ -100,8 +100,8 @@ impl Planner {
 impl Planner {
     fn report<'a>(&self, snapshot: &'a Snapshot) -> Report<'a> {
         let failed = self.failed.clone();
-        let options = Options { failed, lang: self.lang, ..Options::default() };
-        let mut report = Report::of(snapshot, &options);
+        let options = ReportOptions { failed, lang: self.lang, ..ReportOptions::default() };
+        let mut report = Report::new(snapshot, &options);
         report.note_age(self.now_ms);
         report
     }

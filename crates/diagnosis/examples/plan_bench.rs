@@ -9,7 +9,7 @@ use std::io::{self, BufReader, BufWriter, Write};
 use std::time::Instant;
 
 use cluster_files::Reader;
-use diagnosis::{Options, Report};
+use diagnosis::{Report, ReportOptions};
 use serde_json::{Value, json};
 use sim::TableId;
 use sim::region::Key;
@@ -36,7 +36,7 @@ fn diagnose(regions: u64) -> io::Result<(f64, usize)> {
     reader.read("store.json", stores().to_string().as_bytes())?;
     let read = File::open(&path).and_then(|file| reader.read("region.json", BufReader::new(file)));
     let snapshot = reader.finish();
-    let report = Report::of(&snapshot, &Options::default());
+    let report = Report::new(&snapshot, &ReportOptions::default());
     serde_json::to_writer(io::sink(), &diagnosis::report::json::diagnosis(&report, None))?;
     let time = begin.elapsed().as_secs_f64();
     fs::remove_file(path)?;

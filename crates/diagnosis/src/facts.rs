@@ -6,66 +6,70 @@ use std::collections::BTreeMap;
 
 use sim::disk::{DiskSpace, GIB};
 use sim::health::{
-    Facts, Leader, PeerFacts, Record, RegionFacts, Scheduling, Space, StoreFacts, TableFacts,
+    Facts, LeaderState, PeerFacts, RegionFacts, SchedulingFacts, SpaceState, StoreFacts,
+    StoreRecordState, TableFacts,
 };
 use sim::pd::RuleSet;
 use sim::pd::store_load::is_low_space;
 use sim::placement::Rule;
 use sim::region::{Peer, PeerRole, Region};
-use sim::sorted::{Order, SortedMap, SortedSet};
+use sim::sorted::{SortedMap, SortedSet, StableSort};
 use sim::store::{Engine, StoreStatus};
 use sim::tidb::PROGRESS_FULL;
 use sim::{PeerId, Release, ScheduleConfig, StoreId, TableId};
 
-use crate::Progress;
+use crate::RecoveryProgress;
 use crate::recovery::tables::TableIds;
 use cluster_files::{Problem, Snapshot, Store};
 
 /// The facts that the rules read.
-pub fn of(snapshot: &Snapshot) -> Facts<'_> {
+pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
     let has_answers = !snapshot.stores.is_empty() || !snapshot.regions.is_empty();
     let tables = table_facts(snapshot);
     // The latest heartbeat stands for the present, unless every store is silent.
     let is_any_up = snapshot.stores.values().any(|store| store.status == Some(StoreStatus::Up));
     let heartbeats = snapshot.stores.values().filter_map(|store| store.last_heartbeat);
     let latest_heartbeat = if is_any_up { heartbeats.max() } else { None };
-    let has_sightings = snapshot.logs_read > 0 || !snapshot.sightings.is_empty();
+    let has_sightings = snapshot.logs_read > 0 || !snapshot.log_matches.is_empty();
 
     Facts {
         // A release too old to be known is treated like the oldest known one.
-        knobs: snapshot.version().map(|_| snapshot.release().unwrap_or(Release::V5_0_0Rc).knobs()),
+        behaviors: snapshot
+            .version()
+            .map(|_| snapshot.release().unwrap_or(Release::V5_0_0Rc).behaviors()),
         now_ms: snapshot.now_ms,
         is_pd_serving: has_answers.then_some(true),
         is_pd_handing_over: false,
-        pd_members: pd_members(snapshot),
+        pd_members: pd_member_counts(snapshot),
         // Only a PD with a leader lists its members without their health.
         has_pd_leader: snapshot.shows_pd_leader || snapshot.pd_members.is_empty(),
-        is_pd_new: is_pd_new(snapshot),
+        is_pd_new: has_new_pd_leader(snapshot),
         stores: snapshot
             .stores
             .iter()
             .map(|(id, store)| (*id, store_facts(snapshot, store, latest_heartbeat)))
             .collect(),
-        knows_stores: !snapshot.problems.iter().any(Problem::hides_stores),
+        knows_stores: !snapshot.problems.iter().any(Problem::may_hide_failed_stores),
         knows_tombstones: snapshot.has_tombstones,
         node_states: snapshot.nodes.values().copied().collect(),
         regions: region_facts(snapshot),
         knows_regions: snapshot.is_complete(),
-        has_only_gaps: !snapshot.is_complete() && snapshot.problems.iter().all(is_gap_or_harmless),
+        has_region_gaps: !snapshot.is_complete()
+            && snapshot.problems.iter().all(is_gap_or_harmless),
         peers: peer_facts(snapshot),
         knows_tiflash: snapshot.has_all_rules
             || snapshot.has_tiflash_replicas && !has_unexplained_learners(snapshot, &tables),
         rules: Cow::Owned(rule_set(snapshot, &tables)),
         knows_rules: knows_rules(snapshot),
-        definitions: snapshot.definitions(tables.iter().map(|table| table.id)),
+        metadata_ranges: snapshot.schema_key_ranges(tables.iter().map(|table| table.id)),
         tables,
         max_replicas: snapshot.config.max_replicas,
         is_isolation_ignored: is_isolation_ignored(snapshot),
-        scheduling: scheduling(snapshot),
-        recovery: Progress::facts(snapshot),
-        cuts: SortedSet::new(),
-        lookups: Vec::new(),
-        sightings: has_sightings.then_some(&snapshot.sightings),
+        scheduling: scheduling_facts(snapshot),
+        recovery: RecoveryProgress::facts(snapshot),
+        cut_links: SortedSet::new(),
+        failed_lookups: Vec::new(),
+        log_matches: has_sightings.then_some(&snapshot.log_matches),
         knows_logs: snapshot.logs_read > 0,
     }
 }
@@ -82,7 +86,7 @@ pub(crate) fn regions_on<'a>(
 }
 
 /// How many of PD's members are up, and how many there are; `None` if the files do not tell.
-fn pd_members(snapshot: &Snapshot) -> Option<(usize, usize)> {
+fn pd_member_counts(snapshot: &Snapshot) -> Option<(usize, usize)> {
     let unstarted = snapshot.unstarted_pd_members.len();
     if !snapshot.pd_members.is_empty() {
         let up = snapshot.pd_members.values().filter(|is_up| **is_up).count();
@@ -100,7 +104,7 @@ fn is_isolation_ignored(snapshot: &Snapshot) -> bool {
         && snapshot.rules.iter().any(|rule| rule.is_default() && rule.isolation_level.is_empty())
 }
 
-fn is_pd_new(snapshot: &Snapshot) -> bool {
+fn has_new_pd_leader(snapshot: &Snapshot) -> bool {
     snapshot.problems.iter().any(|problem| matches!(problem, Problem::NewLeader { .. }))
 }
 
@@ -125,13 +129,13 @@ fn has_unexplained_learners(snapshot: &Snapshot, tables: &[TableFacts]) -> bool 
     // conclude nothing unless a Region starts at each listed table.
     let starts_a_region = |id: &TableId| {
         snapshot
-            .with_ranges()
+            .regions_with_ranges()
             .binary_search_by(|region| region.start.cmp(&snapshot.table_prefix(*id)))
             .is_ok()
     };
     snapshot.tiflash_replicas.keys().all(starts_a_region)
         && snapshot
-            .with_ranges()
+            .regions_with_ranges()
             .iter()
             .any(|region| region.peers.iter().any(is_on_tiflash) && !is_wanted(region))
 }
@@ -156,7 +160,7 @@ fn store_facts<'a>(
     let is_heard = match store.status {
         Some(StoreStatus::Up) => Some(true),
         Some(StoreStatus::Disconnected | StoreStatus::Down) => Some(false),
-        Some(StoreStatus::Offline) => snapshot.is_heard(store),
+        Some(StoreStatus::Offline) => snapshot.has_recent_heartbeat(store),
         Some(StoreStatus::Tombstone) | None => None,
     };
 
@@ -167,9 +171,9 @@ fn store_facts<'a>(
         // TiKV's default reserve of 5 GiB would take most of so small a disk, so assume that it was
         // lowered, as long as over 5% are free.
         if disk.capacity_mib <= 10 * GIB && 20 * disk.available_mib > disk.capacity_mib {
-            return if is_low { Space::Low } else { Space::Enough };
+            return if is_low { SpaceState::Low } else { SpaceState::Enough };
         }
-        Space::of(disk, store.meta.engine, is_low)
+        SpaceState::from_disk(disk, store.meta.engine, is_low)
     };
 
     let is_past_ratio = |disk| is_low_space(disk, low_space_ratio(snapshot), || u64::MAX);
@@ -178,8 +182,8 @@ fn store_facts<'a>(
         meta: &store.meta,
         version: Some(store.version.as_str()).filter(|version| !version.is_empty()),
         is_compute: store.is_compute,
-        record: store.status.map_or(Record::Unknown, Record::Status),
-        is_heard,
+        record: store.status.map_or(StoreRecordState::Unknown, StoreRecordState::Status),
+        is_connected: is_heard,
         silent_ms: latest_heartbeat
             .zip(heartbeat)
             .map(|(now, last)| now - last)
@@ -198,20 +202,20 @@ fn store_facts<'a>(
 /// have shown its leader.
 fn region_facts(snapshot: &Snapshot) -> Vec<RegionFacts<'_>> {
     // The Regions with a known key range come first.
-    let with_ranges = snapshot.with_ranges().len();
-    let is_pd_new = is_pd_new(snapshot);
+    let with_ranges = snapshot.regions_with_ranges().len();
+    let is_pd_new = has_new_pd_leader(snapshot);
     let has_peer_status =
-        !snapshot.problems.iter().any(|problem| matches!(problem, Problem::NoMarks { .. }));
+        !snapshot.problems.iter().any(|problem| matches!(problem, Problem::NoPeerStatus { .. }));
     let regions = snapshot.regions.iter().enumerate().map(|(index, region)| {
         let has_range = index < with_ranges;
         let leader = match snapshot.leaders.get(&region.id).and_then(|peer| region.peer(*peer)) {
-            Some(leader) => Leader::Reported(leader.store),
-            None if has_range && has_peer_status && !is_pd_new => Leader::Unreported,
-            None => Leader::Unknown,
+            Some(leader) => LeaderState::Reported(leader.store),
+            None if has_range && has_peer_status && !is_pd_new => LeaderState::Unreported,
+            None => LeaderState::Unknown,
         };
         let has_operator =
             snapshot.operators.as_ref().is_some_and(|all| all.contains_key(&region.id));
-        RegionFacts { region, has_range, leader, in_pd: None, has_operator, operator: None }
+        RegionFacts { region, has_range, leader, pd_mismatch: None, has_operator, operator: None }
     });
     regions.collect()
 }
@@ -256,24 +260,24 @@ fn has_just_split(snapshot: &Snapshot, region: &Region) -> bool {
 
 /// The facts about every table that the files mention, in key order.
 fn table_facts(snapshot: &Snapshot) -> Vec<TableFacts> {
-    let mut ids = TableIds::of(snapshot).into_ids();
+    let mut ids = TableIds::from_snapshot(snapshot).into_ids();
     ids.extend(snapshot.tiflash_replicas.keys());
-    ids.order();
+    ids.stable_sort();
     ids.dedup();
 
     // TiDB shows the progress of a partitioned table under an ID that has no keys, so its
     // partitions find it by the table's name.
     let progress = snapshot.tiflash_progress.iter();
-    let by_name = BTreeMap::from_iter(
-        progress.filter_map(|(id, progress)| Some((snapshot.whole_table(*id)?, progress))),
-    );
+    let by_name: BTreeMap<_, _> = progress
+        .filter_map(|(id, progress)| Some((snapshot.base_table_name(*id)?, progress)))
+        .collect();
     let table = |id: TableId| {
         let progress = snapshot.tiflash_progress.get(&id);
-        let progress = progress.or_else(|| by_name.get(snapshot.whole_table(id)?).copied());
+        let progress = progress.or_else(|| by_name.get(snapshot.base_table_name(id)?).copied());
         TableFacts {
             id,
             start: snapshot.table_prefix(id),
-            rows: snapshot.record_prefix(id),
+            rows_start: snapshot.record_prefix(id),
             end: snapshot.table_prefix(TableId(id.0.wrapping_add(1))),
             tiflash_replicas: snapshot.tiflash_replicas.get(&id).copied(),
             is_tiflash_ready: progress
@@ -283,7 +287,7 @@ fn table_facts(snapshot: &Snapshot) -> Vec<TableFacts> {
 
     let mut tables: Vec<TableFacts> = ids.into_iter().map(table).collect();
     tables.retain(|table| table.start < table.end);
-    tables.order_by(|a, b| a.start.cmp(&b.start));
+    tables.stable_sort_by(|a, b| a.start.cmp(&b.start));
     tables
 }
 
@@ -299,7 +303,7 @@ fn rule_set(snapshot: &Snapshot, tables: &[TableFacts]) -> RuleSet {
         rules.push(Rule {
             location_labels: snapshot.config.location_labels.clone().unwrap_or_default(),
             isolation_level: snapshot.config.isolation_level.clone().unwrap_or_default(),
-            ..Rule::default_of(
+            ..Rule::pd_default(
                 snapshot.config.max_replicas.unwrap_or_else(|| snapshot.max_replicas()),
             )
         });
@@ -309,7 +313,7 @@ fn rule_set(snapshot: &Snapshot, tables: &[TableFacts]) -> RuleSet {
     for table in tables {
         let Some(count @ 1..) = table.tiflash_replicas else { continue };
         let rule = Rule {
-            start: table.rows.clone(),
+            start: table.rows_start.clone(),
             end: table.end.clone(),
             ..Rule::tiflash(table.id, count, None)
         };
@@ -321,23 +325,23 @@ fn rule_set(snapshot: &Snapshot, tables: &[TableFacts]) -> RuleSet {
 }
 
 /// The limits and schedulers that can hold PD back.
-fn scheduling(snapshot: &Snapshot) -> Scheduling {
+fn scheduling_facts(snapshot: &Snapshot) -> SchedulingFacts {
     // Either the list of schedulers or the scheduler's own configuration can show an eviction.
     let is_eviction_listed = snapshot
         .schedulers
         .as_ref()
         .map(|names| names.iter().any(|name| name.starts_with("evict-leader")));
-    let is_eviction_configured = snapshot.evicted.as_ref().map(|stores| !stores.is_empty());
-    Scheduling {
+    let is_eviction_configured = snapshot.evicted_stores.as_ref().map(|stores| !stores.is_empty());
+    SchedulingFacts {
         leader_limit: snapshot.config.leader_schedule_limit,
         region_limit: snapshot.config.region_schedule_limit,
         replica_limit: snapshot.config.replica_schedule_limit,
         is_halted: snapshot.config.is_halted,
-        evicts: is_eviction_listed.max(is_eviction_configured),
-        evicted: snapshot.evicted.iter().flatten().copied().collect(),
+        has_evict_leader: is_eviction_listed.max(is_eviction_configured),
+        evicted_stores: snapshot.evicted_stores.iter().flatten().copied().collect(),
     }
 }
 
 fn is_gap_or_harmless(problem: &Problem) -> bool {
-    matches!(problem, Problem::Gaps { .. }) || !problem.hides_harm()
+    matches!(problem, Problem::Gaps { .. }) || !problem.may_hide_failures()
 }

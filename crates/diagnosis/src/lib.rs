@@ -19,9 +19,9 @@ pub mod report;
 pub mod simulated;
 
 pub use recovery::forecast::Forecast;
-pub use recovery::plan::{Majorities, Plan};
-pub use recovery::progress::Progress;
-pub use recovery::steps::{sets, start_again};
-pub use releases::{not_simulated, releases};
-pub use report::sheet::Sheet;
-pub use report::{Options, Report};
+pub use recovery::plan::{FailurePlan, MajorityVerdict};
+pub use recovery::progress::RecoveryProgress;
+pub use recovery::steps::{bring_back_sets, bring_back_steps};
+pub use releases::{not_simulated_reason, releases_to_simulate};
+pub use report::plan_report::PlanReport;
+pub use report::{Report, ReportOptions};

@@ -9,7 +9,7 @@ use text::{Lang, text};
 pub(crate) const LATEST: Release = Release::V8_5_8;
 
 /// The releases that a plan is made for: the cluster's own, if it is known, and the latest.
-pub fn releases(snapshot: &Snapshot) -> Vec<Release> {
+pub fn releases_to_simulate(snapshot: &Snapshot) -> Vec<Release> {
     match snapshot.release() {
         Some(current) if current != LATEST => vec![current, LATEST],
         Some(_) | None => vec![LATEST],
@@ -17,7 +17,7 @@ pub fn releases(snapshot: &Snapshot) -> Vec<Release> {
 }
 
 /// Why the recovery cannot be simulated on a release; `None` if it can.
-pub fn not_simulated(release: Release, lang: Lang) -> Option<String> {
-    let is_simulated = release.knobs().online_recovery == OnlineRecovery::Staged;
+pub fn not_simulated_reason(release: Release, lang: Lang) -> Option<String> {
+    let is_simulated = release.behaviors().online_recovery == OnlineRecovery::Staged;
     (!is_simulated).then(|| text!(lang, "plan-too-old", release = release.name()))
 }

@@ -27,7 +27,7 @@ pub fn store_setup(store: &Store, offline: OfflinePolicy) -> StoreSetup {
     };
 
     // The real address is replaced: two stores may have had the same one, one after the other.
-    let address = StoreMeta::usual_address(store.meta.id, store.meta.engine);
+    let address = StoreMeta::default_address(store.meta.id, store.meta.engine);
     let meta = StoreMeta { address, ..store.meta.clone() };
     StoreSetup { meta, state, running: state != StoreState::Tombstone, heartbeat_phase_ms: None }
 }

@@ -1,46 +1,48 @@
 //! The translated texts for findings, health issues, and the stages and obstacles of a recovery.
 
 use sim::event::RecoveryStage;
-use sim::health::recovery::Obstacle;
+use sim::health::recovery::RecoveryObstacle;
 use sim::health::{Code, HealthIssue};
 use sim::region::{Peer, RegionEpoch};
-use text::{Lang, list, text};
+use text::{Lang, short_list, text};
 
 /// The name of a kind of finding, as a clause without a full stop.
-pub fn name(code: Code, lang: Lang) -> &'static str {
+pub fn code_name(code: Code, lang: Lang) -> &'static str {
     lang.text(code.name_key())
 }
 
 /// What a kind of finding means for the cluster, in a sentence or two.
-pub fn meaning(code: Code, lang: Lang) -> &'static str {
+pub fn code_meaning(code: Code, lang: Lang) -> &'static str {
     lang.text(code.meaning_key())
 }
 
 /// Why no unsafe recovery is advised.
-pub fn obstacle(obstacle: &Obstacle, lang: Lang) -> String {
+pub fn obstacle_text(obstacle: &RecoveryObstacle, lang: Lang) -> String {
     match obstacle {
-        Obstacle::StoresInDoubt => text!(lang, "warn-stores-in-doubt"),
-        Obstacle::OfflineInDoubt { stores, lost } => {
-            text!(lang, "warn-offline-in-doubt", stores = list(lang, stores), lost)
+        RecoveryObstacle::StoresInDoubt => text!(lang, "warn-stores-in-doubt"),
+        RecoveryObstacle::OfflineInDoubt { stores, lost } => {
+            text!(lang, "warn-offline-in-doubt", stores = short_list(lang, stores), lost)
         }
-        Obstacle::NoTikvStore => text!(lang, "warn-no-tikv-store"),
-        Obstacle::MetadataLost => text!(lang, "warn-metadata-lost"),
-        Obstacle::NoRecovery => text!(lang, "warn-no-recovery"),
-        Obstacle::OnlyWitnesses(regions) => {
-            text!(lang, "warn-only-witnesses", regions = list(lang, regions))
+        RecoveryObstacle::NoTikvStore => text!(lang, "warn-no-tikv-store"),
+        RecoveryObstacle::MetadataLost => text!(lang, "warn-metadata-lost"),
+        RecoveryObstacle::NoRecovery => text!(lang, "warn-no-recovery"),
+        RecoveryObstacle::OnlyWitnesses(regions) => {
+            text!(lang, "warn-only-witnesses", regions = short_list(lang, regions))
         }
-        Obstacle::StillUp(stores) => text!(lang, "warn-still-up", stores = list(lang, stores)),
-        Obstacle::OfflineNamed(stores) => {
-            text!(lang, "warn-offline-named", stores = list(lang, stores))
+        RecoveryObstacle::StillUp(stores) => {
+            text!(lang, "warn-still-up", stores = short_list(lang, stores))
         }
-        Obstacle::UnlistedLeaders(stores) => {
-            text!(lang, "warn-unlisted-leaders", stores = list(lang, stores))
+        RecoveryObstacle::OfflineNamed(stores) => {
+            text!(lang, "warn-offline-named", stores = short_list(lang, stores))
+        }
+        RecoveryObstacle::UnlistedLeaders(stores) => {
+            text!(lang, "warn-unlisted-leaders", stores = short_list(lang, stores))
         }
     }
 }
 
 /// Describes a health issue in one sentence.
-pub fn issue_words(issue: &HealthIssue, lang: Lang) -> String {
+pub fn issue_text(issue: &HealthIssue, lang: Lang) -> String {
     match issue {
         HealthIssue::PdSilent => lang.text("issue-pd-silent").to_owned(),
         HealthIssue::NoLeader { region, quorum_lost: true, .. } => {
@@ -60,17 +62,17 @@ pub fn issue_words(issue: &HealthIssue, lang: Lang) -> String {
             text!(lang, "issue-epochs", region, pd = epoch(pd), leader = epoch(leader))
         }
         HealthIssue::StoreNotUp { region, peer, status: None } => {
-            text!(lang, "issue-store-unknown", member = member(*region, *peer, lang))
+            text!(lang, "issue-store-unknown", member = describe_peer(*region, *peer, lang))
         }
         HealthIssue::StoreNotUp { region, peer, status: Some(status) } => {
-            let member = member(*region, *peer, lang);
+            let member = describe_peer(*region, *peer, lang);
             text!(lang, "issue-store-not-up", member, status = status.name())
         }
         HealthIssue::PeerDown { region, peer, seconds } => {
-            text!(lang, "issue-peer-down", member = member(*region, *peer, lang), seconds)
+            text!(lang, "issue-peer-down", member = describe_peer(*region, *peer, lang), seconds)
         }
         HealthIssue::PeerPending { region, peer } => {
-            text!(lang, "issue-peer-pending", member = member(*region, *peer, lang))
+            text!(lang, "issue-peer-pending", member = describe_peer(*region, *peer, lang))
         }
         HealthIssue::HeartbeatStale { store, silent_ms: Some(ms) } => {
             text!(lang, "issue-heartbeat-late", store, seconds = ms / 1_000)
@@ -80,7 +82,7 @@ pub fn issue_words(issue: &HealthIssue, lang: Lang) -> String {
         }
         HealthIssue::DiskFull(store) => text!(lang, "issue-disk-full", store),
         HealthIssue::RecoveryRuns(running) => {
-            text!(lang, "issue-recovery", stage = stage(*running, lang))
+            text!(lang, "issue-recovery", stage = stage_text(*running, lang))
         }
         HealthIssue::OperatorUnderWay { region, name } => {
             text!(lang, "issue-operator", region, operator = name.name())
@@ -88,13 +90,13 @@ pub fn issue_words(issue: &HealthIssue, lang: Lang) -> String {
     }
 }
 
-fn member(region: sim::RegionId, peer: Peer, lang: Lang) -> String {
+fn describe_peer(region: sim::RegionId, peer: Peer, lang: Lang) -> String {
     let Peer { id, store, role } = peer;
     text!(lang, "issue-member", region, peer = id, store, role = role.name())
 }
 
 /// Describes a stage of unsafe recovery, in words that follow the recovery's name in a sentence.
-pub fn stage(stage: RecoveryStage, lang: Lang) -> &'static str {
+pub fn stage_text(stage: RecoveryStage, lang: Lang) -> &'static str {
     lang.text(match stage {
         RecoveryStage::Idle => "recovery-idle",
         RecoveryStage::CollectReport => "recovery-collect-report",

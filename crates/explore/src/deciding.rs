@@ -2,51 +2,60 @@
 //! a run ends), and finds the release behaviors that cause the difference.
 
 use sim::Release;
-use sim::release::Knob;
+use sim::release::ReleaseBehavior;
 use text::{Lang, text};
-use view::words::knob;
+use view::words::behavior;
 
-use crate::plays::Plays;
+use crate::outcome_cache::OutcomeCache;
 use crate::rerun::Playable;
-use crate::{Fact, Host};
+use crate::{Host, OutcomeFact};
 
 /// The number of seeds with which a difference is checked, including the run's own.
-pub(crate) const SEEDS: usize = 5;
+pub(crate) const SEED_COUNT: usize = 5;
 
-impl<P: Playable> Plays<'_, P> {
+impl<P: Playable> OutcomeCache<'_, P> {
     /// Counts the seeds with which the run ends with `fact` in `release`.
-    pub(crate) fn count(&self, fact: &Fact, release: Release, host: &impl Host) -> Count {
-        let seed_indexes: Vec<_> = (0..SEEDS as u64).collect();
-        let results = host
-            .map(&seed_indexes, |seed_index| self.outcome(release.knobs(), *seed_index).has(fact));
-        Count(results.into_iter().filter(|has_fact| *has_fact).count())
+    pub(crate) fn count_seeds_with(
+        &self,
+        fact: &OutcomeFact,
+        release: Release,
+        host: &impl Host,
+    ) -> SeedCount {
+        let seed_indexes: Vec<_> = (0..SEED_COUNT as u64).collect();
+        let results = host.map(&seed_indexes, |seed_index| {
+            self.outcome(release.behaviors(), *seed_index).has(fact)
+        });
+        SeedCount(results.into_iter().filter(|has_fact| *has_fact).count())
     }
 
     /// Finds the behaviors that explain why `fact` differs between the releases `from` and `to`, by
     /// playing `from` with some behaviors switched to those of `to`.
-    pub(crate) fn deciding(
+    pub(crate) fn deciding_behaviors(
         &self,
-        fact: &Fact,
+        fact: &OutcomeFact,
         [from, to]: [Release; 2],
         host: &impl Host,
-    ) -> Behaviors {
-        let from_knobs = from.knobs();
-        let to_knobs = to.knobs();
-        let with_switched = |behaviors: &[Knob]| {
-            let switch = |knobs, behavior: &Knob| behavior.set(knobs, behavior.get(&to_knobs));
-            behaviors.iter().fold(from_knobs, switch)
+    ) -> DecidingBehaviors {
+        let from_behaviors = from.behaviors();
+        let to_behaviors = to.behaviors();
+        let with_switched = |behaviors: &[ReleaseBehavior]| {
+            let switch = |behaviors, behavior: &ReleaseBehavior| {
+                behavior.set(behaviors, behavior.get(&to_behaviors))
+            };
+            behaviors.iter().fold(from_behaviors, switch)
         };
-        let mut candidates = Knob::ALL.to_vec();
-        candidates.retain(|behavior| behavior.get(&from_knobs) != behavior.get(&to_knobs));
+        let mut candidates = ReleaseBehavior::ALL.to_vec();
+        candidates.retain(|behavior| behavior.get(&from_behaviors) != behavior.get(&to_behaviors));
 
-        let has_fact = |knobs, seed_index| self.outcome(knobs, seed_index).has(fact);
-        let target = has_fact(to_knobs, 0);
-        let is_second_seed_useless = has_fact(from_knobs, 1) == target;
+        let has_fact = |behaviors, seed_index| self.outcome(behaviors, seed_index).has(fact);
+        let target = has_fact(to_behaviors, 0);
+        let is_second_seed_useless = has_fact(from_behaviors, 1) == target;
 
         // Try each behavior alone. A second seed rules out behaviors that only shift the timing.
-        let is_sufficient = |behavior: &Knob| {
-            let knobs = with_switched(&[*behavior]);
-            has_fact(knobs, 0) == target && (is_second_seed_useless || has_fact(knobs, 1) == target)
+        let is_sufficient = |behavior: &ReleaseBehavior| {
+            let behaviors = with_switched(&[*behavior]);
+            has_fact(behaviors, 0) == target
+                && (is_second_seed_useless || has_fact(behaviors, 1) == target)
         };
         let mut sufficient = Vec::new();
         for (behavior, suffices) in candidates.iter().zip(host.map(&candidates, is_sufficient)) {
@@ -55,7 +64,7 @@ impl<P: Playable> Plays<'_, P> {
             }
         }
         if !sufficient.is_empty() {
-            return Behaviors { knobs: sufficient, are_together: false };
+            return DecidingBehaviors { behaviors: sufficient, are_together: false };
         }
 
         // No single behavior is enough, so switch them all, and drop each one that is not needed.
@@ -66,52 +75,53 @@ impl<P: Playable> Plays<'_, P> {
                 candidates = rest;
             }
         }
-        Behaviors { are_together: candidates.len() > 1, knobs: candidates }
+        DecidingBehaviors { are_together: candidates.len() > 1, behaviors: candidates }
     }
 }
 
 /// The number of seeds, out of [`SEEDS`], with which a release ends with a fact.
 #[derive(Clone, Copy)]
-pub(crate) struct Count(usize);
+pub(crate) struct SeedCount(usize);
 
-impl Count {
+impl SeedCount {
     /// Whether some seeds produce the fact and others do not.
     pub(crate) fn is_mixed(self) -> bool {
-        self.0 > 0 && self.0 < SEEDS
+        self.0 > 0 && self.0 < SEED_COUNT
     }
 
     pub(crate) fn is_majority(self) -> bool {
-        2 * self.0 > SEEDS
+        2 * self.0 > SEED_COUNT
     }
 
     /// Whether this release has the fact and the other does not, beyond chance: one of them ends
     /// the same way with every seed, and the counts differ by more than half of the seeds.
-    pub(crate) fn exceeds(self, other: Count) -> bool {
+    pub(crate) fn clearly_exceeds(self, other: SeedCount) -> bool {
         let is_steady = !self.is_mixed() || !other.is_mixed();
-        is_steady && Count(self.0.saturating_sub(other.0)).is_majority()
+        is_steady && SeedCount(self.0.saturating_sub(other.0)).is_majority()
     }
 }
 
 /// The behaviors that decide a difference.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Behaviors {
+pub struct DecidingBehaviors {
     /// The behaviors, in the order of the lab's list.
-    pub knobs: Vec<Knob>,
+    pub behaviors: Vec<ReleaseBehavior>,
     /// Whether the behaviors only decide it together. Otherwise each one is enough.
     pub are_together: bool,
 }
 
-impl Behaviors {
+impl DecidingBehaviors {
     /// For each behavior, a line that says how it changes between two releases, and names the pull
     /// request if it is known.
-    pub fn changes(&self, from: Release, to: Release, lang: Lang) -> Vec<String> {
-        let describe = |behavior: &Knob| {
-            let values = knob::values(*behavior, lang);
-            let [from_value, to_value] = [from, to].map(|release| behavior.get(&release.knobs()));
+    pub fn describe_changes(&self, from: Release, to: Release, lang: Lang) -> Vec<String> {
+        let describe = |behavior: &ReleaseBehavior| {
+            let values = behavior::values(*behavior, lang);
+            let [from_value, to_value] =
+                [from, to].map(|release| behavior.get(&release.behaviors()));
             let [before, after] = [from_value, to_value].map(|value| values[value].label);
-            let question = knob::question(*behavior, lang);
+            let question = behavior::question(*behavior, lang);
             let change = text!(lang, "behavior-change", behavior = question, before, after);
-            match knob::pull_request(*behavior, from_value, to_value) {
+            match behavior::pull_request(*behavior, from_value, to_value) {
                 Some((source, value_with_pr)) if value_with_pr == to_value => {
                     text!(lang, "behavior-with", change, source)
                 }
@@ -119,22 +129,31 @@ impl Behaviors {
                 None => change,
             }
         };
-        self.knobs.iter().map(describe).collect()
+        self.behaviors.iter().map(describe).collect()
     }
 
     /// The pull request that only one of two releases has for a behavior, if that is known.
-    pub fn pull_request(knob: Knob, from: Release, to: Release) -> Option<&'static str> {
-        let (source, _) = knob::pull_request(knob, knob.get(&from.knobs()), knob.get(&to.knobs()))?;
+    pub fn pull_request(
+        behavior: ReleaseBehavior,
+        from: Release,
+        to: Release,
+    ) -> Option<&'static str> {
+        let (source, _) = behavior::pull_request(
+            behavior,
+            behavior.get(&from.behaviors()),
+            behavior.get(&to.behaviors()),
+        )?;
         Some(source)
     }
 
     /// The pull requests that brought these behaviors into `to`. Empty unless `to` is the newer.
     pub fn fixes(&self, from: Release, to: Release) -> Vec<&'static str> {
         let mut fixes = Vec::new();
-        for behavior in &self.knobs {
-            let [from_value, to_value] = [from, to].map(|release| behavior.get(&release.knobs()));
+        for behavior in &self.behaviors {
+            let [from_value, to_value] =
+                [from, to].map(|release| behavior.get(&release.behaviors()));
             if let Some((source, value_with_pr)) =
-                knob::pull_request(*behavior, from_value, to_value)
+                behavior::pull_request(*behavior, from_value, to_value)
                 && value_with_pr == to_value
                 && from < to
             {
@@ -144,9 +163,9 @@ impl Behaviors {
         fixes
     }
 
-    /// The words before the list of [`Behaviors::changes`].
+    /// The words before the list of [`DecidingBehaviors::describe_changes`].
     pub fn heading(&self, lang: Lang) -> &'static str {
-        lang.text(match (self.knobs.len(), self.are_together) {
+        lang.text(match (self.behaviors.len(), self.are_together) {
             (_, true) => "behaviors-together",
             (1, false) => "behaviors-one",
             (_, false) => "behaviors-each",

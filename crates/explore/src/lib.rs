@@ -12,16 +12,18 @@ mod comparison;
 mod deciding;
 mod host;
 mod outcome;
-mod plays;
+mod outcome_cache;
 mod reduce;
 pub mod script;
 mod search;
 pub mod shrink;
 mod rerun;
 
-pub use comparison::{Answer, Bar, Boundary, Comparison, Group, Question, Row, is_lts};
-pub use deciding::Behaviors;
-pub use host::{Host, OneCore, Played, Progress, Stage};
-pub use outcome::{Aspect, Fact, Outcome};
+pub use comparison::{
+    AnswerBar, AnswerRow, Boundary, Comparison, HarmQuestion, ReleaseAnswer, ReleaseGroup, is_lts,
+};
+pub use deciding::DecidingBehaviors;
+pub use host::{ComparisonProgress, ComparisonStage, ExploreProgress, Host, OneCore};
+pub use outcome::{HarmKind, OutcomeFact, RunOutcome};
 pub use rerun::Rerun;
-pub use search::{Finding, Goal, Search, step_title};
+pub use search::{Search, SearchFinding, SearchGoal, step_title};

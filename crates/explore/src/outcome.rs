@@ -12,7 +12,7 @@ use text::{Lang, text};
 
 /// A way in which a run can end badly, the most harmful first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Aspect {
+pub enum HarmKind {
     /// A table has lost acknowledged writes, or the rows of a Region that was created empty.
     LostWrites,
     /// Rows of a table cannot be written.
@@ -35,104 +35,110 @@ pub enum Aspect {
     Refused,
 }
 
-impl Aspect {
-    const ALL: [Aspect; 10] = [
-        Aspect::LostWrites,
-        Aspect::Unavailable,
-        Aspect::RecoveryStuck,
-        Aspect::RecoveryFailed,
-        Aspect::TiflashMissing,
-        Aspect::StuckStore,
-        Aspect::LaggingMembers,
-        Aspect::DeadMembers,
-        Aspect::Lookups,
-        Aspect::Refused,
+impl HarmKind {
+    const ALL: [HarmKind; 10] = [
+        HarmKind::LostWrites,
+        HarmKind::Unavailable,
+        HarmKind::RecoveryStuck,
+        HarmKind::RecoveryFailed,
+        HarmKind::TiflashMissing,
+        HarmKind::StuckStore,
+        HarmKind::LaggingMembers,
+        HarmKind::DeadMembers,
+        HarmKind::Lookups,
+        HarmKind::Refused,
     ];
 
     /// Its name in JSON and in recorded comparisons.
     pub fn name(self) -> &'static str {
         match self {
-            Aspect::LostWrites => "lost-writes",
-            Aspect::Unavailable => "unavailable",
-            Aspect::RecoveryStuck => "recovery-stuck",
-            Aspect::RecoveryFailed => "recovery-failed",
-            Aspect::TiflashMissing => "tiflash-missing",
-            Aspect::StuckStore => "stuck-store",
-            Aspect::LaggingMembers => "lagging-members",
-            Aspect::DeadMembers => "dead-members",
-            Aspect::Lookups => "failing-lookups",
-            Aspect::Refused => "refused",
+            HarmKind::LostWrites => "lost-writes",
+            HarmKind::Unavailable => "unavailable",
+            HarmKind::RecoveryStuck => "recovery-stuck",
+            HarmKind::RecoveryFailed => "recovery-failed",
+            HarmKind::TiflashMissing => "tiflash-missing",
+            HarmKind::StuckStore => "stuck-store",
+            HarmKind::LaggingMembers => "lagging-members",
+            HarmKind::DeadMembers => "dead-members",
+            HarmKind::Lookups => "failing-lookups",
+            HarmKind::Refused => "refused",
         }
     }
 
-    pub(crate) fn from_name(name: &str) -> Option<Aspect> {
-        Aspect::ALL.into_iter().find(|aspect| aspect.name() == name)
+    pub(crate) fn from_name(name: &str) -> Option<HarmKind> {
+        HarmKind::ALL.into_iter().find(|aspect| aspect.name() == name)
     }
 
     /// Whether applications notice it, and not only operators.
-    pub fn is_felt(self) -> bool {
+    pub fn affects_applications(self) -> bool {
         match self {
-            Aspect::LostWrites
-            | Aspect::Unavailable
-            | Aspect::RecoveryStuck
-            | Aspect::RecoveryFailed
-            | Aspect::TiflashMissing => true,
-            Aspect::StuckStore
-            | Aspect::LaggingMembers
-            | Aspect::DeadMembers
-            | Aspect::Lookups
-            | Aspect::Refused => false,
+            HarmKind::LostWrites
+            | HarmKind::Unavailable
+            | HarmKind::RecoveryStuck
+            | HarmKind::RecoveryFailed
+            | HarmKind::TiflashMissing => true,
+            HarmKind::StuckStore
+            | HarmKind::LaggingMembers
+            | HarmKind::DeadMembers
+            | HarmKind::Lookups
+            | HarmKind::Refused => false,
         }
     }
 
     /// A few words without a subject, which follow a Yes or a No.
-    pub(crate) fn brief(self, lang: Lang) -> &'static str {
+    pub(crate) fn short_text(self, lang: Lang) -> &'static str {
         lang.text(match self {
-            Aspect::LostWrites => "harm-rows-lost",
-            Aspect::Unavailable => "harm-writes-fail",
-            Aspect::RecoveryStuck => "harm-recovery-hangs",
-            Aspect::RecoveryFailed => "harm-recovery-fails",
-            Aspect::TiflashMissing => "harm-tiflash-missing",
-            Aspect::StuckStore => "fact-stuck-store",
-            Aspect::LaggingMembers => "harm-replica-behind",
-            Aspect::DeadMembers => "harm-dead-members",
-            Aspect::Lookups => "fact-failing-lookups",
-            Aspect::Refused => "harm-refusal",
+            HarmKind::LostWrites => "harm-rows-lost",
+            HarmKind::Unavailable => "harm-writes-fail",
+            HarmKind::RecoveryStuck => "harm-recovery-hangs",
+            HarmKind::RecoveryFailed => "harm-recovery-fails",
+            HarmKind::TiflashMissing => "harm-tiflash-missing",
+            HarmKind::StuckStore => "fact-stuck-store",
+            HarmKind::LaggingMembers => "harm-replica-behind",
+            HarmKind::DeadMembers => "harm-dead-members",
+            HarmKind::Lookups => "fact-failing-lookups",
+            HarmKind::Refused => "harm-refusal",
         })
     }
 }
 
 /// One statement that is true at the end of a run.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Fact {
-    pub aspect: Aspect,
+pub struct OutcomeFact {
+    pub kind: HarmKind,
     /// The table, the store or the command that it is about; empty if it is about the cluster.
     pub subject: String,
 }
 
-impl Fact {
+impl OutcomeFact {
     /// Whether the fact is bad in itself.
     pub fn is_harm(&self) -> bool {
-        self.aspect != Aspect::Refused
+        self.kind != HarmKind::Refused
     }
 
     /// A clause that states the fact.
     pub fn text(&self, lang: Lang) -> String {
-        Fact::texts([self], lang).concat()
+        OutcomeFact::clauses([self], lang).concat()
     }
 
     /// One clause for each kind of harm, listing all its subjects. `facts` must be sorted.
-    pub fn texts<'a>(facts: impl IntoIterator<Item = &'a Fact>, lang: Lang) -> Vec<String> {
-        let facts = Vec::from_iter(facts);
-        let clause = |same_kind: &[&Fact]| {
-            lang.format(same_kind[0].text_key(), &[("subject", &Fact::subjects(same_kind, lang))])
+    pub fn clauses<'a>(
+        facts: impl IntoIterator<Item = &'a OutcomeFact>,
+        lang: Lang,
+    ) -> Vec<String> {
+        let facts: Vec<_> = facts.into_iter().collect();
+        let clause = |same_kind: &[&OutcomeFact]| {
+            lang.format(
+                same_kind[0].text_key(),
+                &[("subject", &OutcomeFact::list_subjects(same_kind, lang))],
+            )
         };
         facts.chunk_by(|fact, next| fact.text_key() == next.text_key()).map(clause).collect()
     }
 
     /// The facts' subjects as "a, b and c", or the first two and the number of the others.
-    pub(crate) fn subjects(facts: &[&Fact], lang: Lang) -> String {
-        let names = Vec::from_iter(facts.iter().map(|fact| fact.subject.clone()));
+    pub(crate) fn list_subjects(facts: &[&OutcomeFact], lang: Lang) -> String {
+        let names: Vec<_> = facts.iter().map(|fact| fact.subject.clone()).collect();
         match &names[..] {
             [] | [_] => names.concat(),
             [first @ .., last] if first.len() < 3 => {
@@ -143,50 +149,50 @@ impl Fact {
     }
 
     fn text_key(&self) -> &'static str {
-        match self.aspect {
-            Aspect::LostWrites => "fact-lost-writes",
-            Aspect::Unavailable => "fact-unavailable",
-            Aspect::RecoveryStuck => "fact-recovery-stuck",
-            Aspect::RecoveryFailed => "fact-recovery-failed",
-            Aspect::TiflashMissing => "fact-tiflash-missing",
-            Aspect::StuckStore => "fact-stuck-store",
-            Aspect::LaggingMembers => "fact-lagging-members",
-            Aspect::DeadMembers if self.subject.is_empty() => "fact-dead-members",
-            Aspect::DeadMembers => "fact-destroyed-members",
-            Aspect::Lookups => "fact-failing-lookups",
-            Aspect::Refused => "fact-refused",
+        match self.kind {
+            HarmKind::LostWrites => "fact-lost-writes",
+            HarmKind::Unavailable => "fact-unavailable",
+            HarmKind::RecoveryStuck => "fact-recovery-stuck",
+            HarmKind::RecoveryFailed => "fact-recovery-failed",
+            HarmKind::TiflashMissing => "fact-tiflash-missing",
+            HarmKind::StuckStore => "fact-stuck-store",
+            HarmKind::LaggingMembers => "fact-lagging-members",
+            HarmKind::DeadMembers if self.subject.is_empty() => "fact-dead-members",
+            HarmKind::DeadMembers => "fact-destroyed-members",
+            HarmKind::Lookups => "fact-failing-lookups",
+            HarmKind::Refused => "fact-refused",
         }
     }
 }
 
 /// The end of a run in one release.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Outcome {
+pub enum RunOutcome {
     /// The run was played to its end, and these facts persisted.
-    Ends(SortedSet<Fact>),
+    Ends(SortedSet<OutcomeFact>),
     /// The release lacks this command of the run, or RegionScope does not simulate it there.
     NotApplicable(String),
 }
 
-impl Outcome {
-    pub fn has(&self, fact: &Fact) -> bool {
+impl RunOutcome {
+    pub fn has(&self, fact: &OutcomeFact) -> bool {
         self.facts().is_some_and(|facts| facts.contains(fact))
     }
 
     /// `None` if the run does not apply.
-    pub fn facts(&self) -> Option<&SortedSet<Fact>> {
+    pub fn facts(&self) -> Option<&SortedSet<OutcomeFact>> {
         match self {
-            Outcome::Ends(facts) => Some(facts),
-            Outcome::NotApplicable(_) => None,
+            RunOutcome::Ends(facts) => Some(facts),
+            RunOutcome::NotApplicable(_) => None,
         }
     }
 }
 
 /// The time between two samples of a cluster that is settling.
-const LOOK_EVERY_MS: u64 = 30 * SECOND;
+const SAMPLE_INTERVAL_MS: u64 = 30 * SECOND;
 
 /// The consecutive samples that must agree. They span a minute, in which each Region reports once.
-const STEADY_LOOKS: usize = 3;
+const STEADY_SAMPLES: usize = 3;
 
 /// The longest time that a cluster gets to settle, unless a recovery is under way. It covers the
 /// ten minutes after which a leader reports a peer as down.
@@ -204,10 +210,10 @@ pub(crate) struct Settling {
     began: Millis,
     deadline: Millis,
     failed_resolves: u64,
-    last: SortedSet<Fact>,
+    last_facts: SortedSet<OutcomeFact>,
     /// The facts present in both of the last two samples.
-    lasting: SortedSet<Fact>,
-    steady_looks: usize,
+    lasting_facts: SortedSet<OutcomeFact>,
+    steady_samples: usize,
 }
 
 impl Settling {
@@ -220,29 +226,31 @@ impl Settling {
             began,
             deadline,
             failed_resolves,
-            last: SortedSet::new(),
-            lasting: SortedSet::new(),
-            steady_looks: 0,
+            last_facts: SortedSet::new(),
+            lasting_facts: SortedSet::new(),
+            steady_samples: 0,
         }
     }
 
     /// The time of the next sample; `None` once the cluster has settled or the deadline has passed.
-    pub(crate) fn next(&self, now: Millis) -> Option<Millis> {
-        (self.steady_looks < STEADY_LOOKS && now < self.deadline).then(|| now.after(LOOK_EVERY_MS))
+    pub(crate) fn next_sample_at(&self, now: Millis) -> Option<Millis> {
+        (self.steady_samples < STEADY_SAMPLES && now < self.deadline)
+            .then(|| now.after(SAMPLE_INTERVAL_MS))
     }
 
     /// Records the cluster's current harms, and counts for how many samples they have been steady.
-    pub(crate) fn look(&mut self, cluster: &Cluster) {
+    pub(crate) fn take_sample(&mut self, cluster: &Cluster) {
         let have_lookups_failed = cluster.failed_resolves() > self.failed_resolves;
         self.failed_resolves = cluster.failed_resolves();
-        let facts = facts(cluster, have_lookups_failed);
+        let facts = current_harms(cluster, have_lookups_failed);
 
         // A running PD operator may be about to repair the harm.
         let is_repairing = !facts.is_empty() && cluster.pd().operators().next().is_some();
         let is_busy = is_repairing || is_recovering(cluster) || cluster.tiup().is_busy();
-        self.steady_looks = if facts == self.last && !is_busy { self.steady_looks + 1 } else { 1 };
-        self.lasting = facts.intersection(&self.last).cloned().collect();
-        self.last = facts;
+        self.steady_samples =
+            if facts == self.last_facts && !is_busy { self.steady_samples + 1 } else { 1 };
+        self.lasting_facts = facts.intersection(&self.last_facts).cloned().collect();
+        self.last_facts = facts;
 
         // A recovery has no outcome before it ends. PD moves its deadline when a failed recovery
         // begins to leave the force leader stage, which takes longer in some releases.
@@ -253,8 +261,8 @@ impl Settling {
         }
     }
 
-    pub(crate) fn finish(self) -> SortedSet<Fact> {
-        self.lasting
+    pub(crate) fn finish(self) -> SortedSet<OutcomeFact> {
+        self.lasting_facts
     }
 }
 
@@ -264,45 +272,45 @@ fn is_recovering(cluster: &Cluster) -> bool {
 
 /// The harms that the cluster has right now. Where possible, they are tested with the conditions
 /// of scenario files.
-fn facts(cluster: &Cluster, have_lookups_failed: bool) -> SortedSet<Fact> {
+fn current_harms(cluster: &Cluster, have_lookups_failed: bool) -> SortedSet<OutcomeFact> {
     let mut facts = SortedSet::new();
     let mut add_if = |aspect, subject: &str, is_present| {
         if is_present {
-            facts.insert(Fact { aspect, subject: subject.to_owned() });
+            facts.insert(OutcomeFact { kind: aspect, subject: subject.to_owned() });
         }
     };
 
     let stats = cluster.client_stats();
     for table in cluster.tidb().tables() {
         let name = &table.name;
-        add_if(Aspect::LostWrites, name, 0 < stats.lost_in(table.id));
-        add_if(Aspect::Unavailable, name, !holds(&Condition::Writable(name.clone()), cluster));
+        add_if(HarmKind::LostWrites, name, stats.lost_in_table(table.id) > 0);
+        add_if(HarmKind::Unavailable, name, !holds(&Condition::Writable(name.clone()), cluster));
         let is_missing = table.awaits_tiflash() || lacks_live_learners(cluster, table);
-        add_if(Aspect::TiflashMissing, name, is_missing);
+        add_if(HarmKind::TiflashMissing, name, is_missing);
     }
 
     let pd = cluster.pd();
-    add_if(Aspect::RecoveryStuck, "", is_recovering(cluster));
-    add_if(Aspect::RecoveryFailed, "", holds(&Condition::RecoveryFailed, cluster));
+    add_if(HarmKind::RecoveryStuck, "", is_recovering(cluster));
+    add_if(HarmKind::RecoveryFailed, "", holds(&Condition::RecoveryFailed, cluster));
     let has_offline_store = pd.stores().values().any(|store| store.state == StoreState::Offline);
-    add_if(Aspect::StuckStore, "", has_offline_store);
+    add_if(HarmKind::StuckStore, "", has_offline_store);
     let is_lagging = pd.regions().any(|info| {
         info.pending_peers.iter().any(|peer| cluster.dead_reason(info.region.id, *peer).is_none())
     });
-    add_if(Aspect::LaggingMembers, "", is_lagging);
+    add_if(HarmKind::LaggingMembers, "", is_lagging);
 
     if holds(&Condition::DeadPeers { at_least: 1 }, cluster) {
         let dead = cluster.dead_peers();
         let (destroyed, lost): (Vec<_>, Vec<_>) =
             dead.iter().partition(|(_, _, reason)| *reason == DeadReason::NoPeerOnStore);
         for (_, peer, _) in &destroyed {
-            add_if(Aspect::DeadMembers, &peer.store.to_string(), true);
+            add_if(HarmKind::DeadMembers, &peer.store.to_string(), true);
         }
         // The condition also counts the members of a Region whose stores have all stopped.
-        add_if(Aspect::DeadMembers, "", !lost.is_empty() || destroyed.is_empty());
+        add_if(HarmKind::DeadMembers, "", !lost.is_empty() || destroyed.is_empty());
     }
 
-    add_if(Aspect::Lookups, "", have_lookups_failed);
+    add_if(HarmKind::Lookups, "", have_lookups_failed);
     facts
 }
 

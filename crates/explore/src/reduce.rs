@@ -5,42 +5,47 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use sim::region::{Key, PeerRole};
 use sim::setup::RegionSetup;
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 use sim::store::{Engine, StoreState};
 use sim::{PeerId, RegionId, Setup, TableId};
 
 /// A cluster with more Regions is too slow to search unless it is reduced.
-pub(crate) const MOST_REGIONS: usize = 60;
+pub(crate) const MAX_REGIONS: usize = 60;
 
 /// The number of rows in each Region of a reduced table.
-const ROWS: u64 = 1_000;
+const ROWS_PER_REGION: u64 = 1_000;
 
 /// The kind of a Region: the TiFlash replicas of its table, and the kinds of its members.
-type Kind<'a> = (u64, Vec<Member<'a>>);
+type RegionKind<'a> = (u64, Vec<PeerKind<'a>>);
 
 /// A peer's role, whether it is a tombstone on its store, and that store's engine, state and zone.
-type Member<'a> = (PeerRole, bool, Option<(Engine, StoreState, Option<&'a String>)>);
+type PeerKind<'a> = (PeerRole, bool, Option<(Engine, StoreState, Option<&'a String>)>);
 
 /// Returns the cluster with all its stores, one Region of each kind and those Regions' tables, and
 /// the number of kinds. Little is lost: Regions of one kind differ only in which stores of a zone
 /// they are on, and a search tries the failure of a Region's own stores anyway.
 pub(crate) fn reduce(setup: &Setup) -> (Setup, usize) {
-    let stores = BTreeMap::from_iter(setup.stores.iter().map(|store| (store.meta.id, store)));
-    let tables = BTreeMap::from_iter(setup.tables.iter().map(|table| (table.id, table)));
+    let stores: BTreeMap<_, _> = setup.stores.iter().map(|store| (store.meta.id, store)).collect();
+    let tables: BTreeMap<_, _> = setup.tables.iter().map(|table| (table.id, table)).collect();
     let table_with_rows_in = |region: &RegionSetup| {
         let table = region.region.start.table().and_then(|id| tables.get(&id))?;
         let end = &region.region.end;
         let has_rows = *end == Key::default() || *end > Key::record_prefix(table.id);
         has_rows.then_some(*table)
     };
-    let kind = |setup: &RegionSetup| -> Kind<'_> {
-        let mut members = Vec::from_iter(setup.region.peers.iter().map(|peer| {
-            let store = stores.get(&peer.store);
-            let store =
-                store.map(|store| (store.meta.engine, store.state, store.meta.labels.get("zone")));
-            (peer.role, setup.tombstones.contains_key(&peer.store), store)
-        }));
-        members.order();
+    let kind = |setup: &RegionSetup| -> RegionKind<'_> {
+        let mut members: Vec<_> = setup
+            .region
+            .peers
+            .iter()
+            .map(|peer| {
+                let store = stores.get(&peer.store);
+                let store = store
+                    .map(|store| (store.meta.engine, store.state, store.meta.labels.get("zone")));
+                (peer.role, setup.tombstones.contains_key(&peer.store), store)
+            })
+            .collect();
+        members.stable_sort();
         (table_with_rows_in(setup).map_or(0, |table| table.tiflash_replicas), members)
     };
 
@@ -78,48 +83,49 @@ fn lay_out(
     setup: &Setup,
     by_table: &BTreeMap<TableId, Vec<&RegionSetup>>,
     without_rows: &[&RegionSetup],
-) -> Option<Layout> {
+) -> Option<RegionLayout> {
     let template = *by_table.values().flatten().chain(without_rows).next()?;
     let regions = || setup.regions.iter().map(|region_setup| &region_setup.region);
     let peer_ids = regions().flat_map(|region| region.peers.iter().map(|peer| peer.id.0));
     let last_id = peer_ids.chain(regions().map(|region| region.id.0)).max().unwrap_or(0);
-    let mut layout = Layout { regions: Vec::new(), covered: Key::default(), last_id };
+    let mut layout = RegionLayout { regions: Vec::new(), next_start: Key::default(), last_id };
 
     for (table, chosen) in by_table {
-        layout.fill(template, Key::record_prefix(*table));
+        layout.append_filler(template, Key::record_prefix(*table));
         for (number, region) in (1..).zip(chosen) {
             let is_last = number == chosen.len() as u64;
             let table_end = Key::table_prefix(TableId(table.0 + 1));
-            let end = if is_last { table_end } else { Key::record(*table, number * ROWS) };
-            layout.add((*region).clone(), end);
+            let end =
+                if is_last { table_end } else { Key::record(*table, number * ROWS_PER_REGION) };
+            layout.append_region((*region).clone(), end);
         }
     }
 
     // Regions without rows go after the last table.
     let first_end_id = by_table.keys().last().map_or(0, |table| table.0) + 2;
     for (id, region) in (first_end_id..).zip(without_rows) {
-        layout.add((*region).clone(), Key::table_prefix(TableId(id)));
+        layout.append_region((*region).clone(), Key::table_prefix(TableId(id)));
     }
-    layout.fill(template, Key::default());
+    layout.append_filler(template, Key::default());
     Some(layout)
 }
 
 /// Builds a list of adjacent Regions that covers the key space without gaps.
-struct Layout {
+struct RegionLayout {
     regions: Vec<RegionSetup>,
-    covered: Key,
+    next_start: Key,
     last_id: u64,
 }
 
-impl Layout {
-    fn add(&mut self, mut setup: RegionSetup, end: Key) {
-        setup.region.start = std::mem::replace(&mut self.covered, end.clone());
+impl RegionLayout {
+    fn append_region(&mut self, mut setup: RegionSetup, end: Key) {
+        setup.region.start = std::mem::replace(&mut self.next_start, end.clone());
         setup.region.end = end;
         self.regions.push(setup);
     }
 
     /// Appends a Region without rows that ends at `end`, on the same stores as `template`'s voters.
-    fn fill(&mut self, template: &RegionSetup, end: Key) {
+    fn append_filler(&mut self, template: &RegionSetup, end: Key) {
         let mut setup = template.clone();
         setup.region.peers.retain(|peer| peer.role != PeerRole::Learner);
         (setup.tombstones, setup.missing, setup.ahead) = Default::default();
@@ -129,7 +135,7 @@ impl Layout {
             self.last_id += 1;
             peer.id = PeerId(self.last_id);
         }
-        self.add(setup, end);
+        self.append_region(setup, end);
     }
 }
 
@@ -145,7 +151,7 @@ mod tests {
         let large = scenario::Scenario::parse("large", text).expect("it is a scenario").setup;
         let (small, kinds) = reduce(&large);
         assert_eq!(small.check(), Ok(()));
-        let names = Vec::from_iter(small.tables.iter().map(|table| table.name.as_str()));
+        let names: Vec<_> = small.tables.iter().map(|table| table.name.as_str()).collect();
         assert_eq!((kinds, names), (2, vec!["a.plain", "a.wide"]));
         assert_eq!((small.stores.len(), small.regions.len()), (6, 5));
     }

@@ -1,33 +1,34 @@
-//! Plays a run again with any release behaviors (`Knobs`) and any seed, and returns its outcome.
+//! Plays a run again with any release behaviors (`ReleaseBehaviors`) and any seed, and returns its
+//! outcome.
 
-use scenario::{ClusterConfig, Record, Replay, Request, Run, Saved, Scenario, Wait};
-use sim::config_fault::ConfigFault;
-use sim::{AlikeKnobs, Cluster, Knobs, Millis, Refusal, Setup};
+use scenario::{ClusterConfig, Replay, Request, Run, RunRecord, SavedRun, Scenario, Wait};
+use sim::config_error::ConfigError;
+use sim::{Cluster, EquivalentBehaviors, Millis, Refusal, ReleaseBehaviors, Setup};
 
 use crate::outcome::Settling;
-use crate::script::Action;
-use crate::{Aspect, Fact, Outcome};
+use crate::script::ScriptAction;
+use crate::{HarmKind, OutcomeFact, RunOutcome};
 
 /// A run that can be simulated in any release.
 pub(crate) trait Playable: Sync {
     /// Plays the run from the start. `seed_index` 0 is the run's own seed.
-    fn play(&self, knobs: Knobs, seed_index: u64) -> Play;
+    fn play(&self, behaviors: ReleaseBehaviors, seed_index: u64) -> PlayResult;
 }
 
 /// The result of playing a run with one setting of the knobs.
-pub(crate) struct Play {
-    pub(crate) outcome: Outcome,
+pub(crate) struct PlayResult {
+    pub(crate) outcome: RunOutcome,
     /// All settings of the knobs with which the run ends in exactly the same state.
-    pub(crate) alike: AlikeKnobs,
+    pub(crate) equivalent_behaviors: EquivalentBehaviors,
     #[cfg(test)]
     pub(crate) fingerprint: u64,
 }
 
-impl Play {
-    pub(crate) fn of(cluster: &Cluster, outcome: Outcome) -> Play {
-        Play {
+impl PlayResult {
+    pub(crate) fn new(cluster: &Cluster, outcome: RunOutcome) -> PlayResult {
+        PlayResult {
             outcome,
-            alike: cluster.alike_knobs(),
+            equivalent_behaviors: cluster.equivalent_behaviors(),
             #[cfg(test)]
             fingerprint: cluster.fingerprint(),
         }
@@ -37,31 +38,31 @@ impl Play {
 /// A scenario or a saved run, for a [`Comparison`](crate::Comparison).
 pub struct Rerun {
     scenario: Scenario,
-    record: Record,
+    record: RunRecord,
     /// Whether the run continues until every wait of the scenario has ended.
     awaits_script: bool,
 }
 
 impl Rerun {
     /// Repeats what was done to the first cluster of a run, or all steps if the run has not begun.
-    pub fn of(saved: Saved) -> Rerun {
-        let Saved { scenario, mut record, .. } = saved;
-        let awaits_script = record.begin_all(&scenario);
+    pub fn from_saved(saved: SavedRun) -> Rerun {
+        let SavedRun { scenario, mut record, .. } = saved;
+        let awaits_script = record.start_all_steps(&scenario);
         record.keep_clusters(1);
         Rerun { scenario, record, awaits_script }
     }
 
     /// Plays all steps of a story, but not the idle time between the last step and its `end`.
-    pub fn of_story(story: &Scenario) -> Rerun {
-        let mut saved = Saved::opening(Scenario { end: Millis::ZERO, ..story.clone() });
+    pub fn from_story(story: &Scenario) -> Rerun {
+        let mut saved = SavedRun::at_start(Scenario { end: Millis::ZERO, ..story.clone() });
         // An act of the tour opens after its first step, which would count as a run that has begun.
         saved.record.inputs = Vec::new();
         saved.record.until = Millis::ZERO;
-        Rerun::of(saved)
+        Rerun::from_saved(saved)
     }
 
     /// The minimum simulated time that the run takes in each release.
-    pub fn length(&self) -> Millis {
+    pub fn min_duration(&self) -> Millis {
         let mut waited = Millis::ZERO;
         if self.awaits_script {
             let steps = self.scenario.steps.iter().filter(|step| !step.optional);
@@ -75,26 +76,29 @@ impl Rerun {
     }
 
     /// The outcome in one release, with the run's own seed.
-    pub fn outcome(&self, release: sim::Release) -> Outcome {
-        self.play(release.knobs(), 0).outcome
+    pub fn outcome(&self, release: sim::Release) -> RunOutcome {
+        self.play(release.behaviors(), 0).outcome
     }
 }
 
 impl Playable for Rerun {
-    fn play(&self, knobs: Knobs, seed_index: u64) -> Play {
+    fn play(&self, behaviors: ReleaseBehaviors, seed_index: u64) -> PlayResult {
         let seed = self.record.seed.wrapping_add(seed_index);
-        let record = Record {
+        let record = RunRecord {
             seed,
-            worlds: vec![ClusterConfig::from_behaviors(knobs)],
+            clusters: vec![ClusterConfig::from_behaviors(behaviors)],
             ..self.record.clone()
         };
         let begun = Replay::begin(self.scenario.clone(), record);
         let (mut run, mut replay) = begun.expect("a run that was opened can be replayed");
-        while let Some(until) = replay.next(&mut run) {
+        while let Some(until) = replay.perform_due_inputs(&mut run) {
             // Advance a minute at a time, to stop early if the release lacks a command.
             run.advance(until.min(run.now().after(sim::ids::MINUTE)));
-            if let Some(command) = lacked_command(&run) {
-                return Play::of(&run.worlds()[0].cluster, Outcome::NotApplicable(command));
+            if let Some(command) = unsupported_command(&run) {
+                return PlayResult::new(
+                    &run.clusters()[0].cluster,
+                    RunOutcome::NotApplicable(command),
+                );
             }
         }
         if self.awaits_script {
@@ -102,54 +106,61 @@ impl Playable for Rerun {
         }
 
         // Let the cluster settle, so that only lasting harms count.
-        let mut settling = Settling::begin(&run.worlds()[0].cluster);
-        while let Some(until) = settling.next(run.now()) {
+        let mut settling = Settling::begin(&run.clusters()[0].cluster);
+        while let Some(until) = settling.next_sample_at(run.now()) {
             run.advance(until);
-            settling.look(&run.worlds()[0].cluster);
+            settling.take_sample(&run.clusters()[0].cluster);
             if run.limit().is_some() {
                 break;
             }
         }
-        if let Some(command) = lacked_command(&run) {
-            return Play::of(&run.worlds()[0].cluster, Outcome::NotApplicable(command));
+        if let Some(command) = unsupported_command(&run) {
+            return PlayResult::new(&run.clusters()[0].cluster, RunOutcome::NotApplicable(command));
         }
 
         let mut facts = settling.finish();
         for (request, _) in refusals(&run) {
-            facts.insert(Fact { aspect: Aspect::Refused, subject: request.to_string() });
+            facts.insert(OutcomeFact { kind: HarmKind::Refused, subject: request.to_string() });
         }
         // A Region that was recreated empty has lost its rows, even if nobody wrote to it during
         // the run. A search leaves this out, since a finding's `expect` lines cannot state it.
-        let cluster = &run.worlds()[0].cluster;
+        let cluster = &run.clusters()[0].cluster;
         for table in cluster.tidb().tables() {
-            if 0 < cluster.client_stats().created_empty_in(table.id) {
-                facts.insert(Fact { aspect: Aspect::LostWrites, subject: table.name.clone() });
+            if cluster.client_stats().created_empty_in(table.id) > 0 {
+                facts.insert(OutcomeFact {
+                    kind: HarmKind::LostWrites,
+                    subject: table.name.clone(),
+                });
             }
         }
-        Play::of(cluster, Outcome::Ends(facts))
+        PlayResult::new(cluster, RunOutcome::Ends(facts))
     }
 }
 
 fn refusals(run: &Run) -> impl Iterator<Item = (&Request, &Refusal)> {
     run.issued().iter().filter_map(|issued| {
-        let Some(scenario::Outcome::Refused(refusal)) = &issued.outcomes[0] else { return None };
+        let Some(scenario::ConsoleOutcome::Refused(refusal)) = &issued.outcomes[0] else {
+            return None;
+        };
         Some((&issued.request, refusal))
     })
 }
 
-fn lacked_command(run: &Run) -> Option<String> {
-    refusals(run).find(|(_, refusal)| is_lacking(refusal)).map(|(request, _)| request.to_string())
+fn unsupported_command(run: &Run) -> Option<String> {
+    refusals(run)
+        .find(|(_, refusal)| is_unsupported(refusal))
+        .map(|(request, _)| request.to_string())
 }
 
 /// Whether a command is refused because of the release, and not because of the cluster's state.
-fn is_lacking(refusal: &Refusal) -> bool {
+fn is_unsupported(refusal: &Refusal) -> bool {
     matches!(
         refusal,
         Refusal::NoOnlineRecovery
             | Refusal::RecoveryNotModelled
             | Refusal::NoAbort
             | Refusal::UnknownFlag(_)
-            | Refusal::Config(ConfigFault::NotInRelease { .. })
+            | Refusal::Config(ConfigError::NotInRelease { .. })
     )
 }
 
@@ -159,26 +170,26 @@ pub(crate) struct Sequence<'a> {
     pub(crate) setup: &'a Setup,
     pub(crate) seed: u64,
     /// The actions that set the cluster up and let it warm up.
-    pub(crate) prelude: &'a [Action],
-    pub(crate) actions: &'a [Action],
+    pub(crate) prelude: &'a [ScriptAction],
+    pub(crate) actions: &'a [ScriptAction],
 }
 
 impl Playable for Sequence<'_> {
     /// A refusal is not itself part of the outcome here, since random commands are often refused.
-    fn play(&self, knobs: Knobs, seed_index: u64) -> Play {
-        let cluster = Cluster::new(self.setup, knobs, self.seed.wrapping_add(seed_index));
+    fn play(&self, behaviors: ReleaseBehaviors, seed_index: u64) -> PlayResult {
+        let cluster = Cluster::new(self.setup, behaviors, self.seed.wrapping_add(seed_index));
         let mut cluster = cluster.expect("the search has checked its cluster");
         for action in self.prelude.iter().chain(self.actions) {
-            if action.apply(&mut cluster).is_err_and(|refusal| is_lacking(&refusal)) {
-                return Play::of(&cluster, Outcome::NotApplicable(action.to_string()));
+            if action.apply(&mut cluster).is_err_and(|refusal| is_unsupported(&refusal)) {
+                return PlayResult::new(&cluster, RunOutcome::NotApplicable(action.to_string()));
             }
         }
 
         let mut settling = Settling::begin(&cluster);
-        while let Some(until) = settling.next(cluster.now()) {
+        while let Some(until) = settling.next_sample_at(cluster.now()) {
             cluster.advance(until);
-            settling.look(&cluster);
+            settling.take_sample(&cluster);
         }
-        Play::of(&cluster, Outcome::Ends(settling.finish()))
+        PlayResult::new(&cluster, RunOutcome::Ends(settling.finish()))
     }
 }

@@ -4,11 +4,11 @@ use sim::command::MachineCommand;
 use sim::fault::{Links, Node};
 use sim::{Command, PdCommand, StoreId};
 
-use crate::script::Action;
+use crate::script::ScriptAction;
 
 /// Removes items as long as `still_fails` holds for the rest, by delta debugging (Zeller,
 /// Hildebrandt 2002): first large chunks of the sequence, then ever smaller ones.
-pub fn leave_out<T: Clone>(items: &mut Vec<T>, mut still_fails: impl FnMut(&[T]) -> bool) {
+pub fn minimize<T: Clone>(items: &mut Vec<T>, mut still_fails: impl FnMut(&[T]) -> bool) {
     let mut chunk_len = items.len().div_ceil(2);
     while chunk_len > 0 {
         let mut start = 0;
@@ -26,24 +26,24 @@ pub fn leave_out<T: Clone>(items: &mut Vec<T>, mut still_fails: impl FnMut(&[T])
 }
 
 /// The stores that an action stops, starts or removes as failed, or whose links it cuts or delays.
-pub(crate) fn stores_of(action: &Action) -> Vec<StoreId> {
+pub(crate) fn stores_of(action: &ScriptAction) -> Vec<StoreId> {
     match action {
-        Action::Command(
+        ScriptAction::Command(
             Command::StopStores(stores)
             | Command::StartStores(stores)
             | Command::Pd(PdCommand::RemoveFailedStores { stores, .. }),
         ) => stores.clone(),
-        Action::Command(Command::Cut(links) | Command::Delay { links, .. }) => {
+        ScriptAction::Command(Command::Cut(links) | Command::Delay { links, .. }) => {
             let store = |node: &Node| if let Node::Store(id) = node { Some(*id) } else { None };
             links.from.iter().chain(&links.to).filter_map(store).collect()
         }
-        Action::Command(_) | Action::Wait(_) | Action::Upgrade(_) => Vec::new(),
+        ScriptAction::Command(_) | ScriptAction::Wait(_) | ScriptAction::Upgrade(_) => Vec::new(),
     }
 }
 
 /// The action without the store `removed`. Returns `None` if the action is left with no store.
-pub fn without(action: Action, removed: StoreId) -> Option<Action> {
-    let Action::Command(command) = &action else { return Some(action) };
+pub fn without_store(action: ScriptAction, removed: StoreId) -> Option<ScriptAction> {
+    let ScriptAction::Command(command) = &action else { return Some(action) };
     let rest = |stores: &[StoreId]| -> Option<Vec<StoreId>> {
         let rest: Vec<StoreId> = stores.iter().copied().filter(|store| *store != removed).collect();
         (!rest.is_empty()).then_some(rest)
@@ -58,12 +58,12 @@ pub fn without(action: Action, removed: StoreId) -> Option<Action> {
         Command::Machine(MachineCommand::Resume(stores)) => {
             Command::Machine(MachineCommand::Resume(rest(stores)?))
         }
-        Command::Cut(links) => Command::Cut(around(links, removed)?),
+        Command::Cut(links) => Command::Cut(links_without_store(links, removed)?),
         Command::Delay { links, by_ms } => {
-            Command::Delay { links: around(links, removed)?, by_ms: *by_ms }
+            Command::Delay { links: links_without_store(links, removed)?, by_ms: *by_ms }
         }
         Command::SetMessageFaults { links, message_faults, percent } => {
-            let links = around(links, removed)?;
+            let links = links_without_store(links, removed)?;
             Command::SetMessageFaults { links, message_faults: *message_faults, percent: *percent }
         }
         Command::Pd(PdCommand::RemoveFailedStores {
@@ -82,11 +82,11 @@ pub fn without(action: Action, removed: StoreId) -> Option<Action> {
         }
         other => other.clone(),
     };
-    Some(Action::Command(command))
+    Some(ScriptAction::Command(command))
 }
 
 /// The links without those of the store `removed`. Returns `None` if no link is left.
-fn around(links: &Links, removed: StoreId) -> Option<Links> {
+fn links_without_store(links: &Links, removed: StoreId) -> Option<Links> {
     let rest = |nodes: &[Node]| -> Vec<Node> {
         nodes.iter().copied().filter(|node| *node != Node::Store(removed)).collect()
     };

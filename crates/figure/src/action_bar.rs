@@ -5,22 +5,22 @@
 
 use text::text;
 use view::Lang;
-use view::guide::Button;
-use view::scene::Distance;
+use view::guide::BarButton;
+use view::scene::ZoomLevel;
 use yew::{Callback, Html, classes, html};
 
 /// The name of the filled button, which offers the suggested next action.
-pub const SUGGESTION: &str = "suggestion";
+pub const SUGGESTION_BUTTON: &str = "suggestion";
 
 /// The name of the button that unfolds the other actions, which are hidden during the tour.
-pub const OTHERS: &str = "action:others";
+pub const OTHER_ACTIONS_BUTTON: &str = "action:others";
 
 /// The names of the zoom buttons: for one Region, and for the whole cluster.
-pub const DISTANCES: [&str; 2] = ["distance:region", "distance:cluster"];
+pub const ZOOM_BUTTONS: [&str; 2] = ["distance:region", "distance:cluster"];
 
 /// The filled button, which offers the suggested next action.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Suggested {
+pub struct SuggestedButton {
     pub label: String,
     /// Whether a click has no effect now. The button is not `disabled`, as it would lose the focus.
     pub is_waiting: bool,
@@ -29,8 +29,8 @@ pub struct Suggested {
 /// Renders the suggested action and the other `buttons`. If `buttons` is `None`, a button that
 /// unfolds them takes their place. `on_press` receives the name of the clicked button.
 pub fn action_bar(
-    suggested: Option<&Suggested>,
-    buttons: Option<&[Button]>,
+    suggested: Option<&SuggestedButton>,
+    buttons: Option<&[BarButton]>,
     lang: Lang,
     on_press: Option<&Callback<String>>,
 ) -> Html {
@@ -38,16 +38,16 @@ pub fn action_bar(
         |name: &'static str| on_press.map(|callback| callback.reform(move |_| name.to_owned()));
     html! {
         <div class="action-bar" role="group" aria-label={lang.text("actions")}>
-            if let Some(Suggested { label, is_waiting }) = suggested {
-                <button type="button" class="suggested" id={SUGGESTION} data-touch={SUGGESTION}
+            if let Some(SuggestedButton { label, is_waiting }) = suggested {
+                <button type="button" class="suggested" id={SUGGESTION_BUTTON} data-touch={SUGGESTION_BUTTON}
                     aria-label={format!("{} {label}", lang.text("bar-next"))}
                     aria-disabled={is_waiting.then_some("true")}
-                    onclick={click(SUGGESTION)}>{ label }</button>
+                    onclick={click(SUGGESTION_BUTTON)}>{ label }</button>
             }
             <div class="action-others">
                 if buttons.is_none() {
-                    <button type="button" class="unfold" id={OTHERS} data-touch={OTHERS}
-                        aria-expanded="false" onclick={click(OTHERS)}>
+                    <button type="button" class="unfold" id={OTHER_ACTIONS_BUTTON} data-touch={OTHER_ACTIONS_BUTTON}
+                        aria-expanded="false" onclick={click(OTHER_ACTIONS_BUTTON)}>
                         { lang.text("tour-others") }
                     </button>
                 }
@@ -62,8 +62,8 @@ pub fn action_bar(
 }
 
 /// Renders the switch that zooms between one Region and the whole cluster.
-pub fn distance_switch(zoom: Distance, lang: Lang, on_press: Option<&Callback<String>>) -> Html {
-    let [region_name, cluster_name] = DISTANCES;
+pub fn zoom_switch(zoom: ZoomLevel, lang: Lang, on_press: Option<&Callback<String>>) -> Html {
+    let [region_name, cluster_name] = ZOOM_BUTTONS;
     let button = |name: &'static str, key, is_on: bool| {
         let onclick = on_press.map(|callback| callback.reform(move |_| name.to_owned()));
         html! {
@@ -74,8 +74,8 @@ pub fn distance_switch(zoom: Distance, lang: Lang, on_press: Option<&Callback<St
     };
     html! {
         <div class="view-switch" role="group" aria-label={lang.text("view-distance")}>
-            { button(region_name, "view-one-region", zoom != Distance::Cluster) }
-            { button(cluster_name, "view-whole-cluster", zoom == Distance::Cluster) }
+            { button(region_name, "view-one-region", zoom != ZoomLevel::Cluster) }
+            { button(cluster_name, "view-whole-cluster", zoom == ZoomLevel::Cluster) }
         </div>
     }
 }

@@ -1,15 +1,15 @@
 //! Chooses the scene at the start of an exercise: the tables and stores that its goals are about.
 //! A *goal* is a condition that the student has to make true, or false.
 
-use scenario::story::{Exercise, Look, Subject};
-use scenario::{Check, Condition, Text};
+use scenario::story::{Exercise, SceneSpec, SceneSubject};
+use scenario::{Condition, ConditionCheck, Text};
 use sim::StoreId;
 use text::{Lang, text};
-use view::state::replicas::{Mark, Replicas};
+use view::state::replicas::{ReplicaStatus, ReplicasByTable};
 use view::words::phrases;
 
 /// A scene that shows the tables and stores of an exercise's goals, and a sentence that lists them.
-pub(crate) fn look(exercise: &Exercise, replicas: &Replicas) -> Look {
+pub(crate) fn scene_for_goals(exercise: &Exercise, replicas: &ReplicasByTable) -> SceneSpec {
     let mut tables = Vec::new();
     let mut stores = Vec::new();
     let mut other_subject = None;
@@ -22,15 +22,15 @@ pub(crate) fn look(exercise: &Exercise, replicas: &Replicas) -> Look {
             // A goal that a lost store stays away needs no repair, so there is nothing to show.
             Condition::StoreIs { state: None, .. } => {}
             Condition::StoreIs { store, .. } => {
-                other_subject = Some(Subject::States);
+                other_subject = Some(SceneSubject::States);
                 stores.push(*store);
             }
             Condition::OrphanedResolveLoops { .. }
             | Condition::FailedResolves { .. }
             | Condition::Blacklisted { .. } => {
-                other_subject = Some(Subject::Lookups);
+                other_subject = Some(SceneSubject::Lookups);
                 let with_failing_lookups =
-                    replicas.stores.iter().filter(|summary| !summary.lookups.is_empty());
+                    replicas.stores.iter().filter(|summary| !summary.failing_lookups.is_empty());
                 stores.extend(with_failing_lookups.map(|summary| summary.store));
             }
             _ => {}
@@ -38,29 +38,34 @@ pub(crate) fn look(exercise: &Exercise, replicas: &Replicas) -> Look {
     }
 
     if stores.is_empty() {
-        stores = concerned(exercise, &tables, replicas);
+        stores = relevant_stores(exercise, &tables, replicas);
     }
 
     let sentence = |lang: Lang| {
-        let describe = |goal: &Check| phrases::goal(&goal.condition, goal.holds, lang);
+        let describe =
+            |goal: &ConditionCheck| phrases::describe_goal(&goal.condition, goal.holds, lang);
         let goals: Vec<_> = exercise.goals.iter().map(describe).collect();
         text!(lang, "exercise-goal", goals = goals.join(" · "))
     };
-    let subject = other_subject.unwrap_or(Subject::Tables(tables));
-    Look { subject, stores, sentence: Text::of(sentence), ..Look::default() }
+    let subject = other_subject.unwrap_or(SceneSubject::Tables(tables));
+    SceneSpec { subject, stores, sentence: Text::from_fn(sentence), ..SceneSpec::default() }
 }
 
 /// The stores to show when the goals name none: those with replicas that have to change, or else
 /// those that hold replicas of `tables`.
-fn concerned(exercise: &Exercise, tables: &[String], replicas: &Replicas) -> Vec<StoreId> {
+fn relevant_stores(
+    exercise: &Exercise,
+    tables: &[String],
+    replicas: &ReplicasByTable,
+) -> Vec<StoreId> {
     let goals: Vec<&Condition> = exercise.goals.iter().map(|goal| &goal.condition).collect();
-    let replicas_to_fix = replicas.wanted(&goals);
+    let replicas_to_fix = replicas.replicas_to_fix(&goals);
     let is_about_tiflash = goals.iter().any(|goal| matches!(goal, Condition::Available(_)));
     let holds_replicas = |store_index: usize| {
         let goal_tables =
             replicas.tables.iter().filter(|table| tables.iter().any(|name| **name == *table.name));
         let mut regions = goal_tables.flat_map(|table| &table.regions);
-        regions.any(|(_, statuses)| statuses[store_index] != Mark::Nothing)
+        regions.any(|(_, statuses)| statuses[store_index] != ReplicaStatus::Nothing)
     };
 
     let mut stores = Vec::new();

@@ -6,7 +6,7 @@ use yew::{AttrValue, Callback, Html, MouseEvent, Properties, component, html};
 
 /// A part of the site. Every site has all of them, including one made for a single scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Section {
+pub enum SiteSection {
     /// The live cluster with suggestions.
     Playground,
     /// The lessons and drills, and the pages of trainers and authors.
@@ -20,8 +20,8 @@ pub enum Section {
     Manual,
 }
 
-impl Section {
-    const ALL: [Section; 6] =
+impl SiteSection {
+    const ALL: [SiteSection; 6] =
         [Self::Playground, Self::Course, Self::Incidents, Self::Plan, Self::Lab, Self::Manual];
 
     /// The address of the section's first page, relative to the site's root.
@@ -34,7 +34,7 @@ impl Section {
             Self::Manual => "docs/index.html",
             Self::Lab => return format!("lab/?lang={}", &lang.tag()[..2]),
         };
-        format!("{}{page}", folder(lang))
+        format!("{}{page}", language_folder(lang))
     }
 
     pub fn name(self, lang: Lang) -> &'static str {
@@ -50,7 +50,7 @@ impl Section {
 }
 
 /// The folder of a language's pages, relative to the site's root.
-pub fn folder(lang: Lang) -> &'static str {
+pub fn language_folder(lang: Lang) -> &'static str {
     match lang {
         Lang::En => "",
         Lang::Zh => "zh/",
@@ -66,11 +66,11 @@ pub fn other_language(lang: Lang) -> Lang {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub struct SiteHeaderProps {
     pub lang: Lang,
     /// The path to the site's root. `None` in a standalone file, which has no links to sections.
     pub root: Option<AttrValue>,
-    pub current: Section,
+    pub current: SiteSection,
     /// The address of this page in the other language.
     #[prop_or_default]
     pub translation: Option<AttrValue>,
@@ -79,7 +79,7 @@ pub struct Props {
     pub onlanguage: Callback<Lang>,
     /// Reports a click on a section. A live page can prevent the default and keep its run.
     #[prop_or_default]
-    pub onsection: Callback<(Section, MouseEvent)>,
+    pub onsection: Callback<(SiteSection, MouseEvent)>,
     /// The page's own controls, after the navigation.
     #[prop_or_default]
     pub children: Html,
@@ -87,15 +87,15 @@ pub struct Props {
 
 /// Renders the name of the site, its navigation and the page's own controls, in one row.
 #[component]
-pub fn SiteHeader(props: &Props) -> Html {
+pub fn SiteHeader(props: &SiteHeaderProps) -> Html {
     let lang = props.lang;
     let other = other_language(lang);
     // Without the `lang` parameter, the English front page follows the browser's language.
     let home = props.root.as_ref().map(|root| match lang {
         Lang::En => format!("{root}index.html?lang=en"),
-        Lang::Zh => format!("{root}{}index.html", folder(lang)),
+        Lang::Zh => format!("{root}{}index.html", language_folder(lang)),
     });
-    let link = |section: Section| {
+    let link = |section: SiteSection| {
         let root = props.root.as_ref()?;
         Some(html! {
             <a href={format!("{root}{}", section.path(lang))}
@@ -116,13 +116,13 @@ pub fn SiteHeader(props: &Props) -> Html {
                 { lang.text("header-menu") }
             </button>
             <nav {id} popover="auto" aria-label={lang.text("header-site")}>
-                { for Section::ALL.into_iter().filter_map(link) }
+                { for SiteSection::ALL.into_iter().filter_map(link) }
                 if let Some(href) = &props.translation {
-                    <a {href} lang={other.tag()} hreflang={other.tag()}>{ other.own_name() }</a>
+                    <a {href} lang={other.tag()} hreflang={other.tag()}>{ other.native_name() }</a>
                 } else {
                     <button type="button" lang={other.tag()} data-testid="other-language"
                         onclick={props.onlanguage.reform(move |_| other)}>
-                        { other.own_name() }
+                        { other.native_name() }
                     </button>
                 }
             </nav>

@@ -2,7 +2,7 @@
 
 /// The label (such as `pd#1234`) and the URL of the issue that an incident is named after. `None`
 /// if the incident's `id` has neither the form `tikv-NUMBER` nor `pd-NUMBER`.
-pub fn issue(id: &str) -> Option<(String, String)> {
+pub fn issue_link(id: &str) -> Option<(String, String)> {
     let (repository, number) = id.split_once('-')?;
     if !["tikv", "pd"].contains(&repository) || number.parse::<u32>().is_err() {
         return None;
@@ -17,7 +17,7 @@ mod tests {
 
     #[test]
     fn an_incident_named_after_an_issue_links_to_it() {
-        let address = |id| issue(id).map(|(_, address)| address);
+        let address = |id| issue_link(id).map(|(_, address)| address);
         assert_eq!(address("pd-5044").as_deref(), Some("https://github.com/tikv/pd/issues/5044"));
         assert_eq!(address("cache-masks-the-change"), None);
     }

@@ -20,9 +20,9 @@ pub mod staging;
 pub mod story;
 pub mod release_chart;
 pub mod terms;
-mod typed;
+mod real_commands;
 
-pub use issue::issue;
+pub use issue::issue_link;
 pub use render::render;
-pub use staging::release;
-pub use story::{Cure, Half, Moment, Story, Task};
+pub use staging::release_label;
+pub use story::{Moment, ReleasePanel, Story, StoryTask, TriedCure};

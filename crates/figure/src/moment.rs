@@ -14,7 +14,7 @@ use crate::terms::Glossary;
 /// The size that a static scene is laid out for. A page contains the scene in every format, and its
 /// style sheet shows one that fits without being scaled down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Format {
+pub enum SceneFormat {
     /// A desktop window, or a 16:9 projector.
     Wide,
     /// A wide column of documentation, or magnified, a projector of 4:3 or 16:10.
@@ -25,31 +25,32 @@ pub enum Format {
     Narrow,
 }
 
-impl Format {
-    pub const ALL: [Format; 4] = [Format::Wide, Format::Medium, Format::Low, Format::Narrow];
+impl SceneFormat {
+    pub const ALL: [SceneFormat; 4] =
+        [SceneFormat::Wide, SceneFormat::Medium, SceneFormat::Low, SceneFormat::Narrow];
 
     pub fn size(self) -> Size {
         match self {
-            Format::Wide => Size { width: 1140, height: 500, font: 18 },
-            Format::Medium => Size::new(660, 360),
-            Format::Low => Size::new(616, 262),
-            Format::Narrow => Size::new(296, 500),
+            SceneFormat::Wide => Size { width: 1140, height: 500, font: 18 },
+            SceneFormat::Medium => Size::new(660, 360),
+            SceneFormat::Low => Size::new(616, 262),
+            SceneFormat::Narrow => Size::new(296, 500),
         }
     }
 
     fn class(self) -> &'static str {
         match self {
-            Format::Wide => "for-wide",
-            Format::Medium => "for-medium",
-            Format::Low => "for-low",
-            Format::Narrow => "for-narrow",
+            SceneFormat::Wide => "for-wide",
+            SceneFormat::Medium => "for-medium",
+            SceneFormat::Low => "for-low",
+            SceneFormat::Narrow => "for-narrow",
         }
     }
 }
 
 /// Renders a moment as a section with the element ID `id`, and `commands` above its scene. If the
 /// scene is `interactive`, its parts are buttons and switches.
-pub fn moment(
+pub fn moment_section(
     moment: &Moment,
     id: &str,
     commands: Html,
@@ -59,7 +60,7 @@ pub fn moment(
     let title_id = format!("{id}-title");
     let lang = glossary.lang;
     // The scene is rendered in every format, and the style sheet shows the one that fits.
-    let scene = |format: Format| {
+    let scene = |format: SceneFormat| {
         let Size { width, height, font } = format.size();
         html! {
             <div class={classes!("scene", format.class())}
@@ -71,21 +72,21 @@ pub fn moment(
     html! {
         <section class="moment" id={id.to_owned()} aria-labelledby={title_id.clone()}>
             <h2 id={title_id}>{ moment.title.get(lang) }</h2>
-            <p class="say">{ glossary.linked_with_code(&moment.sentence(lang)) }</p>
+            <p class="say">{ glossary.link_text_with_code(&moment.sentence(lang)) }</p>
             { commands }
-            { for Format::ALL.map(scene) }
+            { for SceneFormat::ALL.map(scene) }
         </section>
     }
 }
 
 /// Draws the first panel of a moment without its heading, as small as its text allows.
 pub fn thumbnail(moment: &Moment, lang: Lang) -> Drawing {
-    let first = Moment { halves: moment.halves[..1].to_vec(), is_shared: true, ..moment.clone() };
+    let first = Moment { panels: moment.panels[..1].to_vec(), is_shared: true, ..moment.clone() };
     first.drawing(Size::new(350, 240), lang)
 }
 
 /// A moment as a standalone SVG file, in the wide format.
 pub fn svg_file(moment: &Moment, lang: Lang) -> String {
-    let drawing = moment.drawing(Format::Wide.size(), lang);
+    let drawing = moment.drawing(SceneFormat::Wide.size(), lang);
     drawing::svg_file(moment.title.get(lang), &moment.sentence(lang), &drawing)
 }

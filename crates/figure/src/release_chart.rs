@@ -10,7 +10,7 @@ use text::{Lang, text};
 use view::releases::{AnswerKind, AnswerView, QuestionView, RowView};
 use yew::{Callback, Html, classes, html};
 
-use crate::header::folder;
+use crate::header::language_folder;
 
 /// The effect of a click on a release.
 pub enum ReleaseClick {
@@ -69,7 +69,7 @@ impl ReleaseChart<'_> {
                     { question.summary.as_str() }
                     if let (Some(root), Some(incident)) = (self.root, question.revert_incident) {
                         { " " }
-                        <a href={format!("{root}{}incidents/{incident}.html", folder(lang))}>
+                        <a href={format!("{root}{}incidents/{incident}.html", language_folder(lang))}>
                             { lang.text("releases-see-outage") }
                         </a>
                     }

@@ -4,17 +4,17 @@
 //! A step's `look` lines are parsed into *scene specs*. Each selects tables, stores and layers, and
 //! has a sentence, either for one release or for all. A *panel* (or side) shows one cluster.
 
-use scenario::story::Look;
+use scenario::story::SceneSpec;
 use scenario::{Scenario, Step};
 use sim::Release;
 use text::{Lang, text};
 use view::ClusterView;
 use view::picture::{Heading, look_alike};
-use view::scene::{Distance, Layer, Scene};
+use view::scene::{Layer, Scene, ZoomLevel};
 
 /// Which of the compared clusters get a panel in the picture.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Sides {
+pub enum ShownPanels {
     /// One panel stands for all clusters.
     #[default]
     Shared,
@@ -25,65 +25,71 @@ pub enum Sides {
 }
 
 /// The scene spec that a step has for `release`, or else its spec for all releases.
-pub fn look_for(step: &Step, release: Option<Release>) -> Option<&Look> {
-    let specific = step.looks.iter().find(|spec| spec.release.is_some() && spec.release == release);
-    specific.or(step.looks.iter().find(|spec| spec.release.is_none()))
+pub fn spec_for_release(step: &Step, release: Option<Release>) -> Option<&SceneSpec> {
+    let specific =
+        step.scenes.iter().find(|spec| spec.release.is_some() && spec.release == release);
+    specific.or(step.scenes.iter().find(|spec| spec.release.is_none()))
 }
 
 /// Merges scene specs into one scene; `None` if there are none. The first spec gives the subject.
-pub fn scene_of(specs: &[Look]) -> Option<Scene> {
+pub fn scene_from_looks(specs: &[SceneSpec]) -> Option<Scene> {
     let first = specs.first()?;
-    let open_region = specs.iter().find_map(|spec| spec.open);
-    let mut scene = Scene::at(open_region.map_or(Distance::Cluster, Distance::Region));
+    let open_region = specs.iter().find_map(|spec| spec.open_region);
+    let mut scene = Scene::with_zoom(open_region.map_or(ZoomLevel::Cluster, ZoomLevel::Region));
     scene.subject = first.subject.clone();
-    scene.is_staged = true;
+    scene.is_authored = true;
     scene.measure = specs.iter().find_map(|spec| spec.measure);
 
     // Stores add up. If specs disagree about a layer, the later one wins.
     for spec in specs {
         scene.stores.extend(&spec.stores);
         for layer in Layer::ALL {
-            let is_on = scene.layers.has(layer) || spec.with.has(layer);
-            scene.layers = scene.layers.with(layer, is_on && !spec.without.has(layer));
+            let is_on = scene.layers.has(layer) || spec.added_layers.has(layer);
+            scene.layers = scene.layers.with(layer, is_on && !spec.hidden_layers.has(layer));
         }
     }
     Some(scene)
 }
 
 /// The scene of a step; `None` if the step has no `look` line.
-pub fn scene_in(scenario: &Scenario, step: &Step) -> Option<Scene> {
-    Some(Scene { counts_rest: !scenario.is_tour(), ..scene_of(&step.looks)? })
+pub fn scene_for_step(scenario: &Scenario, step: &Step) -> Option<Scene> {
+    Some(Scene { counts_hidden_regions: !scenario.is_tour(), ..scene_from_looks(&step.scenes)? })
 }
 
 /// Which panels to show at the end of a step. `releases` and `views` have an entry for each
 /// cluster. One panel is enough while the clusters look alike and have the same scene spec.
-pub fn sides_of(step: &Step, releases: &[Option<Release>], views: &[&ClusterView]) -> Sides {
+pub fn sides_for_step(
+    step: &Step,
+    releases: &[Option<Release>],
+    views: &[&ClusterView],
+) -> ShownPanels {
     // A spec can ask for its release to be shown alone.
-    if let Some(spec) = step.looks.iter().find(|spec| spec.is_only)
+    if let Some(spec) = step.scenes.iter().find(|spec| spec.is_only)
         && let Some(index) = releases.iter().position(|release| *release == spec.release)
     {
-        return Sides::One(index);
+        return ShownPanels::One(index);
     }
 
-    let first_spec = look_for(step, releases[0]);
-    let have_same_spec = releases.iter().all(|release| look_for(step, *release) == first_spec);
+    let first_spec = spec_for_release(step, releases[0]);
+    let have_same_spec =
+        releases.iter().all(|release| spec_for_release(step, *release) == first_spec);
     if have_same_spec && views[1..].iter().all(|view| look_alike(view, views[0])) {
-        Sides::Shared
+        ShownPanels::Shared
     } else {
-        Sides::All
+        ShownPanels::All
     }
 }
 
 /// The heading of a cluster's panel: the name of its release, and the outcome that its scene spec
 /// states. Without an outcome, the heading says whether the release has the bug or the fix.
-pub fn heading(
+pub fn panel_heading(
     scenario: &Scenario,
-    spec: Option<&Look>,
+    spec: Option<&SceneSpec>,
     cluster_release: Option<Release>,
     lang: Lang,
 ) -> Heading {
     // Two releases are a bug and its fix only if the scenario expects something of them.
-    let has_bug = !scenario.expectations.is_empty() || scenario.warm_up().is_some();
+    let has_bug = !scenario.expectations.is_empty() || scenario.warm_up_end().is_some();
     let stated_outcome = spec.and_then(|spec| spec.outcome.as_ref());
     let role = match (stated_outcome, scenario.releases.pair()) {
         (Some((_, outcome)), _) => outcome.get(lang),
@@ -98,7 +104,7 @@ pub fn heading(
     };
 
     let name = match cluster_release {
-        Some(cluster_release) => release(cluster_release, lang),
+        Some(cluster_release) => release_label(cluster_release, lang),
         None => text!(lang, "release-custom"),
     };
     Heading { release: name, role: role.to_owned() }
@@ -106,25 +112,25 @@ pub fn heading(
 
 /// The narrator's sentence for a step, from the scene specs of its panels. If their sentences
 /// differ, each is prefixed with its release.
-pub fn sentence<'a>(specs: impl Iterator<Item = &'a Look>, lang: Lang) -> String {
-    let mut narrated: Vec<&Look> =
+pub fn step_sentence<'a>(specs: impl Iterator<Item = &'a SceneSpec>, lang: Lang) -> String {
+    let mut narrated: Vec<&SceneSpec> =
         specs.filter(|spec| !spec.sentence.get(lang).is_empty()).collect();
     narrated.dedup_by_key(|spec| &spec.sentence);
     if let [only] = narrated[..] {
         return only.sentence.get(lang).to_owned();
     }
 
-    let with_release_prefix = |spec: &&Look| {
+    let with_release_prefix = |spec: &&SceneSpec| {
         let sentence = spec.sentence.get(lang);
         let Some(spec_release) = spec.release else { return sentence.to_owned() };
-        let name = release(spec_release, lang);
+        let name = release_label(spec_release, lang);
         text!(lang, "figure-said-of", release = name.trim_start_matches("TiKV "), sentence)
     };
     narrated.iter().map(with_release_prefix).collect::<Vec<_>>().join(" ")
 }
 
 /// The name of a release on the screen: `TiKV 8.5.2`, or a description if it has no version number.
-pub fn release(release: Release, lang: Lang) -> String {
+pub fn release_label(release: Release, lang: Lang) -> String {
     match (release, release.name().strip_prefix("before-")) {
         (Release::Proposed, _) => lang.text("figure-proposed").to_owned(),
         (Release::Master, _) => lang.text("figure-master").to_owned(),

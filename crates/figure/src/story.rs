@@ -7,21 +7,21 @@
 
 use std::rc::Rc;
 
-use scenario::story::{Cause, Exercise, Health, Look, Subject};
-use scenario::{Issued, Outcome, Record, Run, Saved, Scenario, Step, Text};
+use scenario::story::{Exercise, IncidentCause, SceneSpec, SceneSubject, StatedHealth};
+use scenario::{ConsoleOutcome, IssuedRequest, Run, RunRecord, SavedRun, Scenario, Step, Text};
 use sim::{Cluster, Millis, RegionId, Release, StoreId};
 use text::Lang;
 use view::guide::{self, Verdict};
-use view::picture::{Detail, Focus, Heading, Picture, Side, Size, compose};
-use view::scene::{Distance, Scene};
-use view::state::replicas::{Mark, Replicas, StoreColumn};
-use view::why::{Path, Question};
-use view::words::narration::Names;
+use view::picture::{Heading, PanelInput, Picture, PictureFocus, RaftDetail, Size, compose};
+use view::scene::{Scene, ZoomLevel};
+use view::state::replicas::{ReplicaStatus, ReplicasByTable, StoreSummary};
+use view::why::{CausePath, Question};
+use view::words::narration::TableNames;
 use view::{ClusterView, Projector};
 
 use crate::drawing::Drawing;
-use crate::staging::{self, Sides};
-use crate::{goals, typed};
+use crate::staging::{self, ShownPanels};
+use crate::{goals, real_commands};
 
 /// A chain of causes that is shorter than this says no more than the picture.
 const MIN_CAUSES: usize = 3;
@@ -41,16 +41,16 @@ pub struct Story {
     /// For each moment, the query or fragment that opens it in the lab.
     pub addresses: Vec<String>,
     /// The causes of the incident, as the scenario states them.
-    pub causes: Vec<Cause>,
+    pub causes: Vec<IncidentCause>,
     /// The ways to repair or prevent the failure, each tried from the start of the exercise.
-    pub cures: Vec<Cure>,
+    pub cures: Vec<TriedCure>,
     /// The exercise for the reader, if the scenario has one.
-    pub task: Option<Task>,
+    pub task: Option<StoryTask>,
 }
 
 /// The exercise of a story: a failure that the reader is asked to repair, or to prevent.
 #[derive(Clone)]
-pub struct Task {
+pub struct StoryTask {
     /// Whether the exercise begins before the story ends, while the failure can still be prevented.
     pub is_early: bool,
     /// The state at the start of the exercise, with the replicas to fix highlighted.
@@ -66,13 +66,13 @@ pub struct Moment {
     /// The headline: the title of the step, or else of the scenario.
     pub title: Text,
     /// The longer explanation.
-    pub more: Text,
+    pub explanation: Text,
     /// The step's commands for a real cluster; empty if it has none.
     pub commands: Text,
     /// The scene that the step's `look` selects.
     pub scene: Scene,
     /// One panel while both releases look the same, then one for each.
-    pub halves: Vec<Half>,
+    pub panels: Vec<ReleasePanel>,
     /// Whether a single panel stands for all releases, and so needs no heading.
     pub is_shared: bool,
     /// Whether the clusters are in the state that the step claims; `None` if it claims nothing.
@@ -81,69 +81,69 @@ pub struct Moment {
 
 /// The panel of one release, or of several that look the same.
 #[derive(Clone)]
-pub struct Half {
+pub struct ReleasePanel {
     pub releases: Vec<Release>,
     /// The status of each table's replicas on each store.
-    pub replicas: Rc<Replicas>,
+    pub replicas: Rc<ReplicasByTable>,
     pub view: ClusterView,
     /// The health of the whole cluster.
     pub verdict: Verdict,
     /// The index of the panel's cluster in the run.
-    cluster: usize,
+    cluster_index: usize,
     /// The panel's heading in each language.
     headings: [(Lang, Heading); 2],
     /// The Raft logs and messages that the view does not record.
-    detail: Rc<Detail>,
+    detail: Rc<RaftDetail>,
     /// The replicas that have to change to solve the exercise.
-    wanted: Vec<(RegionId, StoreId)>,
+    replicas_to_fix: Vec<(RegionId, StoreId)>,
     /// The step's scene spec for this release.
-    pub look: Option<Look>,
+    pub scene_spec: Option<SceneSpec>,
     /// The chain of causes that led to this state, from the first cause on.
-    pub why: Vec<Text>,
+    pub cause_chain: Vec<Text>,
 }
 
 /// A cure, and its result in the faulty release.
 #[derive(Clone)]
-pub struct Cure {
+pub struct TriedCure {
     pub title: Text,
     pub text: Text,
     /// The cure's commands, as an operator types them for a real cluster.
     pub commands: Text,
     /// The simulated time from the cure's first command until its last line was done.
-    pub took: Millis,
+    pub duration: Millis,
     /// Whether a command was refused, or a wait timed out.
     pub has_failed: bool,
     /// The query or fragment that plays the cure in the lab.
     pub address: String,
     /// The state of the cluster after the cure.
-    pub half: Half,
+    pub panel: ReleasePanel,
 }
 
 impl Story {
     /// Plays the scenario in each of its releases, and each of its cures in the faulty release.
-    pub fn tell(scenario: &Scenario) -> Story {
-        let mut run = run(scenario, &scenario.releases);
+    pub fn from_scenario(scenario: &Scenario) -> Story {
+        let mut run = new_run(scenario, &scenario.releases);
         let mut projectors = [Projector::default(), Projector::default()];
         let mut moments = Vec::new();
         let mut addresses = Vec::new();
         while let Some(step_index) = run.start_next_step() {
             run.finish_script();
-            let clusters = run.worlds().iter().zip(&mut projectors);
+            let clusters = run.clusters().iter().zip(&mut projectors);
             let views: Vec<ClusterView> = clusters
                 .map(|(simulated, projector)| projector.project(&simulated.cluster))
                 .collect();
-            moments.push(Moment::of(&run, &scenario.steps[step_index], &views));
+            moments.push(Moment::after_step(&run, &scenario.steps[step_index], &views));
             // The record has no later step yet, so the lab continues from exactly this moment.
-            addresses.push(address(scenario, run.record()));
+            addresses.push(lab_address(scenario, run.record()));
         }
 
         // The last moment also has to meet the scenario's `expect` lines.
         if let Some(last) = moments.last_mut() {
-            let expectations = (0..run.worlds().len()).filter_map(|index| run.expectation(index));
+            let expectations = (0..run.clusters().len()).filter_map(|index| run.expectation(index));
             let are_all_met = expectations.flat_map(|(_, results)| results).all(|is_met| is_met);
             last.is_as_expected = Some(last.is_as_expected.unwrap_or(true) && are_all_met);
         }
-        keep_new_causes(&mut moments);
+        clear_redundant_causes(&mut moments);
 
         let cure_steps = (0..scenario.steps.len()).filter(|step| scenario.steps[*step].optional);
         Story {
@@ -153,8 +153,10 @@ impl Story {
             opening: scenario.opening.clone(),
             releases: scenario.releases,
             causes: scenario.causes.clone(),
-            task: scenario.exercise.as_ref().map(|exercise| Task::of(scenario, exercise)),
-            cures: cure_steps.map(|step| Cure::attempt(scenario, step, moments.last())).collect(),
+            task: scenario.exercise.as_ref().map(|exercise| StoryTask::new(scenario, exercise)),
+            cures: cure_steps
+                .map(|step| TriedCure::from_step(scenario, step, moments.last()))
+                .collect(),
             addresses,
             moments,
         }
@@ -168,150 +170,159 @@ impl Story {
 
     /// Whether the story shows two releases side by side at some step.
     pub fn is_comparison(&self) -> bool {
-        self.moments.iter().any(|moment| 1 < moment.halves.len())
+        self.moments.iter().any(|moment| moment.panels.len() > 1)
     }
 }
 
 impl Moment {
     /// The moment at the end of `step`. `views` has the state of each of the run's clusters.
-    fn of(run: &Run, step: &Step, views: &[ClusterView]) -> Moment {
+    fn after_step(run: &Run, step: &Step, views: &[ClusterView]) -> Moment {
         let views: Vec<&ClusterView> = views.iter().collect();
         let releases: Vec<Option<Release>> =
-            run.worlds().iter().map(|simulated| simulated.release).collect();
-        let scene = staging::scene_in(run.scenario(), step)
-            .unwrap_or_else(|| Scene::following(&views, Distance::Cluster));
+            run.clusters().iter().map(|simulated| simulated.release).collect();
+        let scene = staging::scene_for_step(run.scenario(), step)
+            .unwrap_or_else(|| Scene::for_free_play(&views, ZoomLevel::Cluster));
         let panel = |index: usize| {
-            let spec = staging::look_for(step, releases[index]);
-            Half::of(run, index, views[index], spec, &scene)
+            let spec = staging::spec_for_release(step, releases[index]);
+            ReleasePanel::new(run, index, views[index], spec, &scene)
         };
-        let mut panels: Vec<Half> = (0..views.len()).map(panel).collect();
+        let mut panels: Vec<ReleasePanel> = (0..views.len()).map(panel).collect();
 
         // Check the step's claims in all clusters, including those that are not shown.
-        let results: Vec<bool> = panels.iter().filter_map(Half::is_as_expected).collect();
+        let results: Vec<bool> = panels.iter().filter_map(ReleasePanel::is_as_expected).collect();
         let is_as_expected = (!results.is_empty()).then(|| !results.contains(&false));
 
         // Keep only the panels that are shown.
-        let sides = staging::sides_of(step, &releases, &views);
+        let sides = staging::sides_for_step(step, &releases, &views);
         match sides {
-            Sides::Shared => {
+            ShownPanels::Shared => {
                 panels.truncate(1);
                 panels[0].releases = releases.into_iter().flatten().collect();
             }
-            Sides::One(index) => panels = vec![panels.swap_remove(index)],
-            Sides::All => {}
+            ShownPanels::One(index) => panels = vec![panels.swap_remove(index)],
+            ShownPanels::All => {}
         }
 
         let title = if step.has_title() { &step.title } else { &run.scenario().title };
         Moment {
             at: run.now(),
             title: title.clone(),
-            more: step.text.clone(),
-            commands: typed::of_step(step, run.scenario()),
+            explanation: step.text.clone(),
+            commands: real_commands::step_commands(step, run.scenario()),
             scene,
-            halves: panels,
-            is_shared: sides == Sides::Shared,
+            panels,
+            is_shared: sides == ShownPanels::Shared,
             is_as_expected,
         }
     }
 
     /// The narrator's sentence; empty if the scenario has none.
     pub fn sentence(&self, lang: Lang) -> String {
-        staging::sentence(self.halves.iter().filter_map(|panel| panel.look.as_ref()), lang)
+        staging::step_sentence(
+            self.panels.iter().filter_map(|panel| panel.scene_spec.as_ref()),
+            lang,
+        )
     }
 
     /// Lays out the scene of all panels for `size`.
     pub fn picture(&self, size: Size, lang: Lang) -> Picture {
         let mut sides = Vec::new();
-        for Half { cluster, view, detail, headings, .. } in &self.halves {
+        for ReleasePanel { cluster_index: cluster, view, detail, headings, .. } in &self.panels {
             let (_, heading) = headings
                 .iter()
                 .find(|(heading_lang, _)| *heading_lang == lang)
                 .expect("each language has a heading");
             let heading = (!self.is_shared).then(|| heading.clone());
-            sides.push(Side { cluster: *cluster, view, detail, heading });
+            sides.push(PanelInput { cluster: *cluster, view, detail, heading });
         }
-        let focus = Focus { wanted: self.halves[0].wanted.clone(), ..Focus::default() };
+        let focus = PictureFocus {
+            replicas_to_fix: self.panels[0].replicas_to_fix.clone(),
+            ..PictureFocus::default()
+        };
         compose(&sides, &self.scene, &focus, size)
     }
 
     /// The scene as shapes, including the messages in flight.
     pub fn drawing(&self, size: Size, lang: Lang) -> Drawing {
-        Drawing::still(&self.picture(size, lang), lang)
+        Drawing::with_still_messages(&self.picture(size, lang), lang)
     }
 }
 
-impl Half {
+impl ReleasePanel {
     /// The panel of the run's cluster with the index `cluster_index`, whose state is `view`.
-    fn of(
+    fn new(
         run: &Run,
         cluster_index: usize,
         view: &ClusterView,
-        spec: Option<&Look>,
+        spec: Option<&SceneSpec>,
         scene: &Scene,
-    ) -> Half {
-        let simulated = &run.worlds()[cluster_index];
-        let heading = |lang| staging::heading(run.scenario(), spec, simulated.release, lang);
-        let mut panel = Half {
+    ) -> ReleasePanel {
+        let simulated = &run.clusters()[cluster_index];
+        let heading = |lang| staging::panel_heading(run.scenario(), spec, simulated.release, lang);
+        let mut panel = ReleasePanel {
             releases: simulated.release.into_iter().collect(),
-            replicas: Rc::new(Replicas::of(view)),
+            replicas: Rc::new(ReplicasByTable::from_view(view)),
             view: view.clone(),
-            verdict: Verdict::of(view),
-            cluster: cluster_index,
+            verdict: Verdict::from_view(view),
+            cluster_index,
             headings: Lang::ALL.map(|lang| (lang, heading(lang))),
-            detail: Rc::new(Detail::of(&simulated.cluster, view, scene)),
-            wanted: Vec::new(),
-            look: spec.cloned(),
-            why: Vec::new(),
+            detail: Rc::new(RaftDetail::from_cluster(&simulated.cluster, view, scene)),
+            replicas_to_fix: Vec::new(),
+            scene_spec: spec.cloned(),
+            cause_chain: Vec::new(),
         };
         // The causes are derived from the other fields.
-        panel.why = panel.trace_causes(&simulated.cluster);
+        panel.cause_chain = panel.trace_causes(&simulated.cluster);
         panel
     }
 
     /// Whether the step's sentence mentions this table. An empty list of names means all tables.
-    fn is_row_meant(&self, table: &str) -> bool {
-        let subject = self.look.as_ref().map(|spec| &spec.subject);
-        matches!(subject, Some(Subject::Tables(names))
+    fn mentions_table(&self, table: &str) -> bool {
+        let subject = self.scene_spec.as_ref().map(|spec| &spec.subject);
+        matches!(subject, Some(SceneSubject::Tables(names))
             if names.is_empty() || names.iter().any(|name| name == table))
     }
 
     /// The health and the outcome that the scenario states for this release, if it does.
-    pub fn outcome(&self) -> Option<(Health, &Text)> {
-        self.look.as_ref()?.outcome.as_ref().map(|(health, text)| (*health, text))
+    pub fn stated_outcome(&self) -> Option<(StatedHealth, &Text)> {
+        self.scene_spec.as_ref()?.outcome.as_ref().map(|(health, text)| (*health, text))
     }
 
     /// Whether the cluster is broken or healthy as its scenario claims; `None` without a claim.
     fn is_as_expected(&self) -> Option<bool> {
-        let (stated_health, _) = self.outcome()?;
+        let (stated_health, _) = self.stated_outcome()?;
         Some(match stated_health {
-            Health::Broken => self.verdict.health != guide::Health::Healthy,
-            Health::Whole => !self.is_broken(),
+            StatedHealth::Broken => self.verdict.health != guide::Health::Healthy,
+            StatedHealth::Whole => !self.is_broken(),
         })
     }
 
     /// Whether any table, lookup or route that the step's sentence mentions is broken.
     pub fn is_broken(&self) -> bool {
-        let Some(spec) = &self.look else { return false };
-        let is_mentioned = |summary: &StoreColumn| spec.stores.contains(&summary.store);
+        let Some(spec) = &self.scene_spec else { return false };
+        let is_mentioned = |summary: &StoreSummary| spec.stores.contains(&summary.store);
         match spec.subject {
-            Subject::Tables(_) => self.meant().any(|(.., status)| status.is_broken()),
-            Subject::Lookups => {
-                let mut stores = self.replicas.stores.iter();
-                stores.any(|summary| is_mentioned(summary) && !summary.lookups.is_empty())
+            SceneSubject::Tables(_) => {
+                self.mentioned_replicas().any(|(.., status)| status.is_broken())
             }
-            Subject::Routes => self.view.matrix.rows.iter().any(|row| {
+            SceneSubject::Lookups => {
+                let mut stores = self.replicas.stores.iter();
+                stores.any(|summary| is_mentioned(summary) && !summary.failing_lookups.is_empty())
+            }
+            SceneSubject::Routes => self.view.matrix.rows.iter().any(|row| {
                 let mut cells = row.cells.iter().zip(&self.replicas.stores);
-                cells.any(|(cell, summary)| is_mentioned(summary) && cell.is_misbelieved())
+                cells.any(|(cell, summary)| is_mentioned(summary) && cell.is_stale_in_pd())
             }),
-            Subject::States => false,
+            SceneSubject::States => false,
         }
     }
 
     /// The status of each mentioned Region's replica on each mentioned store.
-    pub fn meant(&self) -> impl Iterator<Item = (RegionId, StoreId, Mark)> {
-        let mentions_store =
-            |store: StoreId| self.look.as_ref().is_some_and(|spec| spec.stores.contains(&store));
-        let tables = self.replicas.tables.iter().filter(|table| self.is_row_meant(&table.name));
+    pub fn mentioned_replicas(&self) -> impl Iterator<Item = (RegionId, StoreId, ReplicaStatus)> {
+        let mentions_store = |store: StoreId| {
+            self.scene_spec.as_ref().is_some_and(|spec| spec.stores.contains(&store))
+        };
+        let tables = self.replicas.tables.iter().filter(|table| self.mentions_table(&table.name));
         let regions = tables.flat_map(|table| &table.regions);
         regions.flat_map(move |(region, statuses)| {
             // A Region has one status for each store, in the order of the stores.
@@ -323,33 +334,39 @@ impl Half {
     }
 
     /// The question behind the "Why?" link: about the worst problem that the sentence mentions.
-    fn question(&self) -> Option<Question> {
-        let spec = self.look.as_ref()?;
+    fn why_question(&self) -> Option<Question> {
+        let spec = self.scene_spec.as_ref()?;
         let store = *spec.stores.first()?;
         match spec.subject {
-            Subject::Tables(_) => {
-                let (region, store, worst) = self.meant().max_by_key(|(.., status)| *status)?;
+            SceneSubject::Tables(_) => {
+                let (region, store, worst) =
+                    self.mentioned_replicas().max_by_key(|(.., status)| *status)?;
                 Some(match worst {
-                    Mark::Dead => Question::Member(region, store),
-                    Mark::Leaderless => self.blacklisted().unwrap_or(Question::Leader(region)),
-                    Mark::Awaited => Question::Repair(region),
-                    Mark::Nothing | Mark::Replica | Mark::Behind | Mark::TiFlash => return None,
+                    ReplicaStatus::Dead => Question::Member(region, store),
+                    ReplicaStatus::Leaderless => {
+                        self.blacklist_question().unwrap_or(Question::Leader(region))
+                    }
+                    ReplicaStatus::AwaitedTiFlash => Question::Repair(region),
+                    ReplicaStatus::Nothing
+                    | ReplicaStatus::Replica
+                    | ReplicaStatus::Behind
+                    | ReplicaStatus::TiFlash => return None,
                 })
             }
-            Subject::States => Some(Question::Record(store)),
-            Subject::Routes => None,
-            Subject::Lookups => {
+            SceneSubject::States => Some(Question::Record(store)),
+            SceneSubject::Routes => None,
+            SceneSubject::Lookups => {
                 let summary = self.replicas.stores.iter().find(|summary| summary.store == store)?;
-                match summary.lookups.first() {
+                match summary.failing_lookups.first() {
                     Some(target) => Some(Question::Resolve(store, *target)),
-                    None => self.blacklisted(),
+                    None => self.blacklist_question(),
                 }
             }
         }
     }
 
     /// The "Why?" question for the first running store that has blacklisted a running store.
-    fn blacklisted(&self) -> Option<Question> {
+    fn blacklist_question(&self) -> Option<Question> {
         let stores = &self.replicas.stores;
         let running = || stores.iter().filter(|summary| !summary.is_stopped);
         let is_running = |id: StoreId| running().any(|summary| summary.store == id);
@@ -364,12 +381,13 @@ impl Half {
     /// The chain of causes that answers the "Why?" question, first cause first, in both languages.
     fn trace_causes(&self, cluster: &Cluster) -> Vec<Text> {
         let events = cluster.events();
-        let Some(event) = self.question().and_then(|question| question.answer(events)) else {
+        let Some(event) = self.why_question().and_then(|question| question.answer(events)) else {
             return Vec::new();
         };
 
-        let names = Names::of_cluster(cluster);
-        let causes_in = |lang| Path::to(events, event, &cluster.knobs(), &names, lang).causes;
+        let names = TableNames::from_cluster(cluster);
+        let causes_in =
+            |lang| CausePath::new(events, event, &cluster.behaviors(), &names, lang).causes;
         let translations = causes_in(Lang::En).into_iter().zip(causes_in(Lang::Zh));
         let mut causes: Vec<Text> =
             translations.map(|(en, zh)| Text { en: en.text, zh: zh.text }).collect();
@@ -378,102 +396,108 @@ impl Half {
     }
 }
 
-impl Cure {
+impl TriedCure {
     /// Whether the cure's commands worked, and nothing that its sentence mentions is still broken.
     pub fn is_repaired(&self) -> bool {
-        !self.has_failed && !self.half.is_broken()
+        !self.has_failed && !self.panel.is_broken()
     }
 
     /// Plays the faulty release up to the exercise, and then the cure at `step_index`. If that step
     /// has no scene spec, the spec of the story's last moment is used.
-    fn attempt(scenario: &Scenario, step_index: usize, last_moment: Option<&Moment>) -> Cure {
+    fn from_step(
+        scenario: &Scenario,
+        step_index: usize,
+        last_moment: Option<&Moment>,
+    ) -> TriedCure {
         let faulty = scenario.releases[0];
-        let mut run = run(scenario, &[faulty]);
+        let mut run = new_run(scenario, &[faulty]);
         run.play_to_exercise();
 
         let started_at = run.now();
         let earlier_request_count = run.issued().len();
         run.start_step(step_index);
-        let address = address(scenario, run.record());
+        let address = lab_address(scenario, run.record());
         run.finish_script();
 
-        let is_failure =
-            |outcome: &Outcome| matches!(outcome, Outcome::Refused(_) | Outcome::NotReached(_));
-        let has_failed = |issued: &Issued| issued.outcomes.iter().flatten().any(is_failure);
+        let is_failure = |outcome: &ConsoleOutcome| {
+            matches!(outcome, ConsoleOutcome::Refused(_) | ConsoleOutcome::NotReached(_))
+        };
+        let has_failed = |issued: &IssuedRequest| issued.outcomes.iter().flatten().any(is_failure);
         let cure_requests = &run.issued()[earlier_request_count..];
 
         let step = &scenario.steps[step_index];
-        let last_spec = last_moment.and_then(|moment| moment.halves[0].look.as_ref());
-        let spec = step.looks.first().or(last_spec);
-        let view = Projector::default().project(&run.worlds()[0].cluster);
-        let panel = Half::of(&run, 0, &view, spec, &Scene::default());
-        Cure {
+        let last_spec = last_moment.and_then(|moment| moment.panels[0].scene_spec.as_ref());
+        let spec = step.scenes.first().or(last_spec);
+        let view = Projector::default().project(&run.clusters()[0].cluster);
+        let panel = ReleasePanel::new(&run, 0, &view, spec, &Scene::default());
+        TriedCure {
             title: step.title.clone(),
             text: step.text.clone(),
-            commands: typed::of_cure(step, scenario),
-            took: Millis(run.now().0 - started_at.0),
+            commands: real_commands::cure_commands(step, scenario),
+            duration: Millis(run.now().0 - started_at.0),
             has_failed: cure_requests.iter().any(has_failed),
             address,
-            half: panel,
+            panel,
         }
     }
 }
 
-impl Task {
+impl StoryTask {
     /// Plays the faulty release up to the exercise, and records that state as the task's start.
-    fn of(scenario: &Scenario, exercise: &Exercise) -> Task {
-        let mut run = run(scenario, &scenario.releases[..1]);
+    fn new(scenario: &Scenario, exercise: &Exercise) -> StoryTask {
+        let mut run = new_run(scenario, &scenario.releases[..1]);
         run.play_to_exercise();
 
-        let view = Projector::default().project(&run.worlds()[0].cluster);
-        let spec = goals::look(exercise, &Replicas::of(&view));
-        let scene = staging::scene_of(std::slice::from_ref(&spec)).unwrap_or_default();
-        let mut panel = Half::of(&run, 0, &view, Some(&spec), &scene);
+        let view = Projector::default().project(&run.clusters()[0].cluster);
+        let spec = goals::scene_for_goals(exercise, &ReplicasByTable::from_view(&view));
+        let scene = staging::scene_from_looks(std::slice::from_ref(&spec)).unwrap_or_default();
+        let mut panel = ReleasePanel::new(&run, 0, &view, Some(&spec), &scene);
         let goals: Vec<_> = exercise.goals.iter().map(|goal| &goal.condition).collect();
-        panel.wanted = panel.replicas.wanted(&goals);
+        panel.replicas_to_fix = panel.replicas.replicas_to_fix(&goals);
 
         let start = Moment {
             at: run.now(),
             title: exercise.title.clone(),
-            more: Text::default(),
+            explanation: Text::default(),
             commands: Text::default(),
             scene,
-            halves: vec![panel],
+            panels: vec![panel],
             is_shared: true,
             is_as_expected: None,
         };
-        Task {
-            is_early: exercise.before.is_some(),
+        StoryTask {
+            is_early: exercise.before_step.is_some(),
             start,
-            address: address(scenario, run.record()),
+            address: lab_address(scenario, run.record()),
         }
     }
 }
 
 /// The query or fragment that opens a recorded run in the lab. The times of its inputs are reset,
 /// so that the steps play back to back.
-fn address(scenario: &Scenario, record: &Record) -> String {
+fn lab_address(scenario: &Scenario, record: &RunRecord) -> String {
     let mut record = record.clone();
     for input in &mut record.inputs {
         input.at = Millis::ZERO;
     }
-    let saved = Saved { scenario: scenario.clone(), record, looked_at: None };
-    saved.query().unwrap_or_else(|| format!("#{}", saved.link()))
+    let saved = SavedRun { scenario: scenario.clone(), record, viewed_at: None };
+    saved.to_query().unwrap_or_else(|| format!("#{}", saved.to_link()))
 }
 
 /// Clears the chains of causes that an earlier panel already has, and those that are too short to
 /// add anything to the picture.
-fn keep_new_causes(moments: &mut [Moment]) {
+fn clear_redundant_causes(moments: &mut [Moment]) {
     let mut seen_chains: Vec<Vec<Text>> = Vec::new();
-    for panel in moments.iter_mut().flat_map(|moment| &mut moment.halves) {
-        if panel.why.len() < MIN_CAUSES || seen_chains.contains(&panel.why) {
-            panel.why.clear();
+    for panel in moments.iter_mut().flat_map(|moment| &mut moment.panels) {
+        if panel.cause_chain.len() < MIN_CAUSES || seen_chains.contains(&panel.cause_chain) {
+            panel.cause_chain.clear();
         } else {
-            seen_chains.push(panel.why.clone());
+            seen_chains.push(panel.cause_chain.clone());
         }
     }
 }
 
-fn run(scenario: &Scenario, releases: &[Release]) -> Run {
-    Run::of_releases(scenario.clone(), releases, None).expect("a scenario that was read can be run")
+fn new_run(scenario: &Scenario, releases: &[Release]) -> Run {
+    Run::from_releases(scenario.clone(), releases, None)
+        .expect("a scenario that was read can be run")
 }

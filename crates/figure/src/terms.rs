@@ -1,12 +1,12 @@
 //! Finds glossary terms in a sentence, and links each to its explanation.
 
 use text::Lang;
-use view::words::glossary::{Entry, GLOSSARY};
+use view::words::glossary::{GLOSSARY, GlossaryEntry};
 use yew::{Html, html};
 
 /// The IDs of the terms that get links, each with the text key of its Chinese name in TiDB's
 /// documentation. The other terms of the glossary are also common words, and get none.
-const EXPLAINED: [(&str, Option<&str>); 23] = [
+const LINKED_TERMS: [(&str, Option<&str>); 23] = [
     ("address-cache", Some("name-address-cache")),
     ("blacklist", Some("name-blacklist")),
     ("dead-peer", None),
@@ -33,15 +33,15 @@ const EXPLAINED: [(&str, Option<&str>); 23] = [
 ];
 
 /// The glossary entries of the terms that get links, each with its Chinese name if it has one.
-pub fn explained() -> impl Iterator<Item = (&'static Entry, Option<&'static str>)> {
+pub fn linked_terms() -> impl Iterator<Item = (&'static GlossaryEntry, Option<&'static str>)> {
     let entry = |id: &str| GLOSSARY.iter().find(|entry| entry.id == id);
     let zh = |key: Option<&'static str>| key.map(|key| Lang::Zh.text(key));
-    EXPLAINED.iter().filter_map(move |(id, key)| Some((entry(id)?, zh(*key))))
+    LINKED_TERMS.iter().filter_map(move |(id, key)| Some((entry(id)?, zh(*key))))
 }
 
 /// A term as the glossary lists it. In Chinese, the name from TiDB's documentation is appended.
-pub fn name(entry: &Entry, lang: Lang) -> String {
-    match explained().find(|(candidate, _)| *candidate == entry) {
+pub fn term_label(entry: &GlossaryEntry, lang: Lang) -> String {
+    match linked_terms().find(|(candidate, _)| *candidate == entry) {
         Some((_, Some(zh))) if lang == Lang::Zh => format!("{} ({zh})", entry.term),
         _ => entry.term.to_owned(),
     }
@@ -57,21 +57,21 @@ pub struct Glossary {
 
 impl Glossary {
     /// Renders a sentence, with its first two distinct terms as links.
-    pub fn linked(&self, sentence: &str) -> Html {
-        self.link(sentence, 2, &mut Vec::new())
+    pub fn link_sentence(&self, sentence: &str) -> Html {
+        self.link_terms(sentence, 2, &mut Vec::new())
     }
 
     /// Renders a longer text, with a link at the first use of each term. Parts in backquotes
     /// become code.
-    pub fn linked_with_code(&self, text: &str) -> Html {
+    pub fn link_text_with_code(&self, text: &str) -> Html {
         let mut linked = Vec::new();
-        with_code_and(text, |part| self.link(part, EXPLAINED.len(), &mut linked))
+        render_with_code(text, |part| self.link_terms(part, LINKED_TERMS.len(), &mut linked))
     }
 
     /// Renders `text` with terms as links. `linked` holds the IDs of the terms that already have a
     /// link: these are skipped, and new ones are added until there are `max_links`.
-    fn link(&self, text: &str, max_links: usize, linked: &mut Vec<&'static str>) -> Html {
-        let text = unbroken(text);
+    fn link_terms(&self, text: &str, max_links: usize, linked: &mut Vec<&'static str>) -> Html {
+        let text = with_nonbreaking_numbers(text);
         let mut rest = text.as_str();
         let mut parts = Vec::new();
         while linked.len() < max_links
@@ -81,7 +81,7 @@ impl Glossary {
             parts.push(html! { { rest[..start].to_owned() } });
             parts.push(html! {
                 <a class="term" href={format!("{}#term-{}", self.page, entry.id)}
-                    data-name={name(entry, self.lang)} title={entry.meaning(self.lang)}>
+                    data-name={term_label(entry, self.lang)} title={entry.meaning(self.lang)}>
                     { rest[start..start + length].to_owned() }
                 </a>
             });
@@ -92,7 +92,7 @@ impl Glossary {
 }
 
 /// Puts a non-breaking space between a word and a number, so that `store 502` stays on one line.
-fn unbroken(text: &str) -> String {
+fn with_nonbreaking_numbers(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for c in text.chars() {
         let follows_word =
@@ -108,11 +108,11 @@ fn unbroken(text: &str) -> String {
 
 /// Renders a text, with the parts in backquotes as code.
 pub fn with_code(text: &str) -> Html {
-    with_code_and(text, |part| html! { { part.to_owned() } })
+    render_with_code(text, |part| html! { { part.to_owned() } })
 }
 
 /// Renders the parts of `text` in backquotes as code, and the other parts with `render_plain`.
-fn with_code_and(text: &str, mut render_plain: impl FnMut(&str) -> Html) -> Html {
+fn render_with_code(text: &str, mut render_plain: impl FnMut(&str) -> Html) -> Html {
     let parts = text.split('`').enumerate().map(|(index, part)| {
         let is_code = index % 2 == 1;
         if is_code {
@@ -126,18 +126,18 @@ fn with_code_and(text: &str, mut render_plain: impl FnMut(&str) -> Html) -> Html
 
 /// The start, length and entry of the first term in `text` that is not in `linked`. Of two that
 /// start at the same position, the longer wins.
-fn first_term(text: &str, linked: &[&str]) -> Option<(usize, usize, &'static Entry)> {
-    let unlinked = explained().filter(|(entry, _)| !linked.contains(&entry.id));
+fn first_term(text: &str, linked: &[&str]) -> Option<(usize, usize, &'static GlossaryEntry)> {
+    let unlinked = linked_terms().filter(|(entry, _)| !linked.contains(&entry.id));
     let occurrences = unlinked.filter_map(|(entry, chinese_name)| {
         let find_chinese = || chinese_name.and_then(|name| Some((text.find(name)?, name.len())));
-        let (start, length) = find(text, entry.term).or_else(find_chinese)?;
+        let (start, length) = find_word(text, entry.term).or_else(find_chinese)?;
         Some((start, length, entry))
     });
     occurrences.min_by_key(|(start, length, _)| (*start, std::cmp::Reverse(*length)))
 }
 
 /// The start and length of the first use of `term` as a whole word in `text`, singular or plural.
-fn find(text: &str, term: &str) -> Option<(usize, usize)> {
+fn find_word(text: &str, term: &str) -> Option<(usize, usize)> {
     let is_letter = |c: char| c.is_ascii_alphanumeric() || c == '_';
     // The first letter may be capitalized, so search for the rest and then check that letter.
     let (first, rest) = term.split_at(1);
@@ -161,7 +161,7 @@ mod tests {
 
     #[test]
     fn each_explained_term_is_in_the_glossary() {
-        assert_eq!(explained().count(), EXPLAINED.len());
+        assert_eq!(linked_terms().count(), LINKED_TERMS.len());
     }
 
     #[test]

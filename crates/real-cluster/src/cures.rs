@@ -4,10 +4,10 @@ use std::fmt;
 
 use diagnosis::Report;
 use diagnosis::cure::commands::{NEW_HOST, PlannedCommand};
-use diagnosis::cure::deploy::Task;
-use diagnosis::cure::play::Stage;
+use diagnosis::cure::deploy::DeployTask;
+use diagnosis::cure::play::StepTranslator;
 use diagnosis::findings::{CodeTraits, Cure};
-use diagnosis::report::sheet::advice;
+use diagnosis::report::plan_report::advice;
 use sim::TableId;
 use sim::health::Code;
 
@@ -17,10 +17,10 @@ use super::state::table_name;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CureId {
     /// The cure with this index among the cures of the finding with this code.
-    Of(Code, usize),
+    Finding(Code, usize),
     /// Starting failed stores instead of a recovery: the cure with this index in
     /// [`advice::bring_back_cures`].
-    Start(usize),
+    BringBack(usize),
     /// The unsafe recovery.
     Recovery,
 }
@@ -30,10 +30,10 @@ impl CureId {
     pub fn all(report: &Report<'_>) -> Vec<CureId> {
         let mut ids = Vec::new();
         for finding in report.findings.iter() {
-            ids.extend((0..finding.cures.len()).map(|index| CureId::Of(finding.code, index)));
+            ids.extend((0..finding.cures.len()).map(|index| CureId::Finding(finding.code, index)));
         }
-        ids.extend((0..advice::starts(report).len()).map(CureId::Start));
-        if advice::recovery(report).is_some() {
+        ids.extend((0..advice::bring_back_cures(report).len()).map(CureId::BringBack));
+        if advice::recovery_cure(report).is_some() {
             ids.push(CureId::Recovery);
         }
         ids
@@ -42,15 +42,15 @@ impl CureId {
     /// Looks up this cure in a report.
     pub(super) fn cure(self, report: &Report<'_>) -> Option<Cure> {
         match self {
-            CureId::Of(code, index) => report
+            CureId::Finding(code, index) => report
                 .findings
                 .iter()
                 .find(|finding| finding.code == code)?
                 .cures
                 .get(index)
                 .cloned(),
-            CureId::Start(index) => advice::starts(report).into_iter().nth(index),
-            CureId::Recovery => advice::recovery(report),
+            CureId::BringBack(index) => advice::bring_back_cures(report).into_iter().nth(index),
+            CureId::Recovery => advice::recovery_cure(report),
         }
     }
 }
@@ -58,8 +58,8 @@ impl CureId {
 impl fmt::Display for CureId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            CureId::Of(code, index) => write!(f, "{}/{index}", code.name()),
-            CureId::Start(index) => write!(f, "start/{index}"),
+            CureId::Finding(code, index) => write!(f, "{}/{index}", code.name()),
+            CureId::BringBack(index) => write!(f, "start/{index}"),
             CureId::Recovery => f.write_str("recovery"),
         }
     }
@@ -67,27 +67,27 @@ impl fmt::Display for CureId {
 
 /// Whether the simulated run reproduces the fault that a cure repairs. A run lacks the stores'
 /// in-memory state, network faults, and any cause that the files do not show.
-pub(super) fn has_its_fault(report: &Report<'_>, id: CureId, cure: &Cure) -> bool {
+pub(super) fn is_fault_reproduced(report: &Report<'_>, id: CureId, cure: &Cure) -> bool {
     // Missing TiFlash replicas are reproduced only if the cause is too few TiFlash stores, which a
     // cure fixes by asking for fewer replicas or by adding a store.
     let fixes_store_shortage = |step: &PlannedCommand| {
         matches!(step, PlannedCommand::SetTiflashReplica { count, before, .. } if count < before)
-            || matches!(step.task(), Some(Task::ScaleOut(..)))
+            || matches!(step.task(), Some(DeployTask::ScaleOut(..)))
     };
     match id {
-        CureId::Start(_) | CureId::Recovery => true,
-        CureId::Of(Code::TiflashMissing, _) => cure.steps.iter().any(fixes_store_shortage),
-        CureId::Of(Code::EvictLeader, _) => {
-            report.input.evicted.iter().any(|stores| !stores.is_empty())
+        CureId::BringBack(_) | CureId::Recovery => true,
+        CureId::Finding(Code::TiflashMissing, _) => cure.steps.iter().any(fixes_store_shortage),
+        CureId::Finding(Code::EvictLeader, _) => {
+            report.snapshot.evicted_stores.iter().any(|stores| !stores.is_empty())
         }
-        CureId::Of(code, _) => CodeTraits::from_code(code).is_reproducible,
+        CureId::Finding(code, _) => CodeTraits::from_code(code).is_reproducible,
     }
 }
 
 /// The commands of a cure, with each wait as its `wait until`. `None` if a step cannot be
 /// simulated, or if the cure only waits.
-pub(super) fn lines(report: &Report<'_>, cure: &Cure) -> Option<Vec<String>> {
-    if !cure.steps.iter().all(|step| is_reproduced(report, step)) {
+pub(super) fn scenario_lines(report: &Report<'_>, cure: &Cure) -> Option<Vec<String>> {
+    if !cure.steps.iter().all(|step| is_step_reproducible(report, step)) {
         return None;
     }
 
@@ -96,10 +96,14 @@ pub(super) fn lines(report: &Report<'_>, cure: &Cure) -> Option<Vec<String>> {
         let is_in_run = report.plan.tables.binary_search_by_key(&id, |table| table.id).is_ok();
         is_in_run.then(|| table_name(id))
     };
-    let translator = Stage { input: report.input, table: &table, host_prefix: NEW_HOST };
+    let translator = StepTranslator {
+        snapshot: report.snapshot,
+        simulated_table_name: &table,
+        host_prefix: NEW_HOST,
+    };
     let mut lines = Vec::new();
     for step in &cure.steps {
-        lines.extend(translator.lines(step)?);
+        lines.extend(translator.console_lines(step)?);
     }
 
     let has_command = lines.iter().any(|line| !line.starts_with("wait "));
@@ -108,14 +112,26 @@ pub(super) fn lines(report: &Report<'_>, cure: &Cure) -> Option<Vec<String>> {
 
 /// Whether the run has what a step acts on. It lacks the traces of earlier events, and the machines
 /// of stores without a record.
-fn is_reproduced(report: &Report<'_>, step: &PlannedCommand) -> bool {
-    use PlannedCommand::{CheckMount, FindRegion, Forget, RemoveTombstones, ResignLeader, Save};
+fn is_step_reproducible(report: &Report<'_>, step: &PlannedCommand) -> bool {
+    use PlannedCommand::{
+        CheckMount, FindRegion, ForgetRegion, RemoveTombstones, ResignLeader, SaveOutput,
+    };
     match step.task() {
-        Some(Task::Start(stores)) => stores.iter().all(|id| report.input.stores.contains_key(id)),
-        Some(task) => matches!(task, Task::ScaleOut(..) | Task::ScaleOutPd | Task::Remove { .. }),
+        Some(DeployTask::Start(stores)) => {
+            stores.iter().all(|id| report.snapshot.stores.contains_key(id))
+        }
+        Some(task) => matches!(
+            task,
+            DeployTask::ScaleOut(..) | DeployTask::ScaleOutPd | DeployTask::Remove { .. }
+        ),
         None => !matches!(
             step,
-            RemoveTombstones | ResignLeader | Forget { .. } | FindRegion(_) | Save(_) | CheckMount
+            RemoveTombstones
+                | ResignLeader
+                | ForgetRegion { .. }
+                | FindRegion(_)
+                | SaveOutput(_)
+                | CheckMount
         ),
     }
 }

@@ -11,9 +11,9 @@ mod cures;
 mod state;
 
 use diagnosis::Report;
-use diagnosis::report::sheet::advice;
-use scenario::{Request, Saved, Scenario};
-use sim::health::quorum::{self, Standing};
+use diagnosis::report::plan_report::advice;
+use scenario::{Request, SavedRun, Scenario};
+use sim::health::quorum::{self, QuorumState};
 use sim::region::{Peer, PeerRole, Region};
 use sim::{Command, Release, Setup, StoreId};
 use text::{Lang, text};
@@ -21,15 +21,15 @@ use text::{Lang, text};
 pub use cures::CureId;
 
 /// The limit on Regions in a run. For a larger cluster, the lab gets only the affected ones.
-const MOST_REGIONS: usize = 20_000;
+const MAX_REGIONS: usize = 20_000;
 
 /// The run file that compares the cluster in its own release and the latest. Optional steps bring
 /// back stores or run the unsafe recovery. `None` if the lab cannot show the cluster.
-pub fn cluster(report: &Report<'_>) -> Option<String> {
-    let Report { input, plan, lang, .. } = report;
+pub fn lab_run_file(report: &Report<'_>) -> Option<String> {
+    let Report { snapshot: input, plan, lang, .. } = report;
     let regions = regions_for_lab(report);
     // The lab always compares two releases, even if the cluster's own is the latest or unknown.
-    let releases = match diagnosis::releases(input)[..] {
+    let releases = match diagnosis::releases_to_simulate(input)[..] {
         [current, latest, ..] => [current, latest],
         [only] => [Release::V8_5_2, only],
         [] => [Release::V8_5_2, Release::V8_5_8],
@@ -37,54 +37,54 @@ pub fn cluster(report: &Report<'_>) -> Option<String> {
     let mut steps = first_step(report, &plan.failed);
 
     // One step for each set of failed stores that is worth starting again.
-    let store_sets = diagnosis::sets(input, plan).iter();
+    let store_sets = diagnosis::bring_back_sets(input, plan).iter();
     for set in store_sets.filter(|set| set.iter().all(|id| input.stores.contains_key(id))) {
-        let title = text!(*lang, "live-start", stores = ids(set));
+        let title = text!(*lang, "live-start", stores = store_list(set));
         let wait = "wait until all regions led for at most 10m".to_owned();
-        steps += &step("optional step", &title, "", *lang);
-        steps += &[format!("start store {}", ids(set)), wait].map(indented).concat();
+        steps += &step_header("optional step", &title, "", *lang);
+        steps += &[format!("start store {}", store_list(set)), wait].map(indented).concat();
     }
 
-    if let Some(recovery) = advice::recovery(report)
+    if let Some(recovery) = advice::recovery_cure(report)
         && !recovery.gives_up.is_empty()
-        && let Some(lines) = cures::lines(report, &recovery)
+        && let Some(lines) = cures::scenario_lines(report, &recovery)
     {
-        steps += &step("optional step", lang.text("live-recover"), "", *lang);
+        steps += &step_header("optional step", lang.text("live-recover"), "", *lang);
         steps.extend(lines.into_iter().map(indented));
     }
-    run(report, &regions, &releases, &steps)
+    run_file(report, &regions, &releases, &steps)
 }
 
 /// All Regions, if they fit into a run. Otherwise, as many as fit of the worst affected: those that
 /// have lost their majority or, if there are none, those that have lost a peer.
 fn regions_for_lab<'a>(report: &'a Report<'_>) -> Vec<&'a Region> {
-    let Report { input, plan, .. } = report;
-    let all = input.with_ranges();
-    let is_too_large = all.len() > MOST_REGIONS;
+    let Report { snapshot: input, plan, .. } = report;
+    let all = input.regions_with_ranges();
+    let is_too_large = all.len() > MAX_REGIONS;
     let mildest_shown = if is_too_large && plan.regions.lost() > 0 {
-        Standing::MajorityLost
+        QuorumState::MajorityLost
     } else if is_too_large && plan.regions.degraded > 0 {
-        Standing::Degraded
+        QuorumState::Degraded
     } else {
-        Standing::Untouched
+        QuorumState::Untouched
     };
 
     let is_failed = |store| !plan.recovery.is_alive(store);
     let is_shown = |region: &&Region| {
-        let (quorum_state, ..) = quorum::standing(region, is_failed);
+        let (quorum_state, ..) = quorum::quorum_state(region, is_failed);
         quorum_state >= mildest_shown
     };
-    all.iter().filter(is_shown).take(MOST_REGIONS).collect()
+    all.iter().filter(is_shown).take(MAX_REGIONS).collect()
 }
 
 /// The initial state for a search: a setup with all Regions, neither validated nor limited in size,
 /// and the commands that recreate the rest of the state. `None` if a scenario cannot describe it.
-pub fn start(report: &Report<'_>) -> Option<(Setup, Vec<Command>)> {
-    let input = report.input;
-    if !input.is_complete() || input.without_range != 0 || input.has_keyspaces {
+pub fn initial_state(report: &Report<'_>) -> Option<(Setup, Vec<Command>)> {
+    let input = report.snapshot;
+    if !input.is_complete() || input.rangeless_region_count != 0 || input.has_keyspaces {
         return None;
     }
-    let mut setup = state::setup(report, &Vec::from_iter(input.with_ranges()));
+    let mut setup = state::setup(report, &input.regions_with_ranges().iter().collect::<Vec<_>>());
     for store in &mut setup.stores {
         store.running &= !report.plan.failed.contains(&store.meta.id);
     }
@@ -99,8 +99,8 @@ pub fn start(report: &Report<'_>) -> Option<(Setup, Vec<Command>)> {
 
 /// The run file that opens the cluster in its own release, in the state of the files, with the cure
 /// `id` as the next step. `None` if there is no such cure, or [`can_play`] rejects it.
-pub fn cure(report: &Report<'_>, id: &str) -> Option<String> {
-    let Report { input, plan, lang, .. } = report;
+pub fn cure_run_file(report: &Report<'_>, id: &str) -> Option<String> {
+    let Report { snapshot: input, plan, lang, .. } = report;
     let id = CureId::all(report).into_iter().find(|known| known.to_string() == id)?;
     let cure = id.cure(report)?;
     if !can_play(report, id) {
@@ -109,39 +109,40 @@ pub fn cure(report: &Report<'_>, id: &str) -> Option<String> {
 
     let stopped = [&plan.failed[..], &plan.assumed_to_return].concat();
     let mut steps = first_step(report, &stopped);
-    steps += &step("step", lang.text("live-cure"), lang.text("live-cure-text"), *lang);
-    steps.extend(cures::lines(report, &cure)?.into_iter().map(indented));
+    steps += &step_header("step", lang.text("live-cure"), lang.text("live-cure-text"), *lang);
+    steps.extend(cures::scenario_lines(report, &cure)?.into_iter().map(indented));
     // PD and the leaders need some heartbeats to see what a command has changed.
     steps += &indented("wait 2m".to_owned());
 
-    let regions: Vec<&Region> = input.with_ranges().iter().collect();
-    run(report, &regions, &diagnosis::releases(input)[..1], &steps)
+    let regions: Vec<&Region> = input.regions_with_ranges().iter().collect();
+    run_file(report, &regions, &diagnosis::releases_to_simulate(input)[..1], &steps)
 }
 
 /// Whether the simulation can reproduce the whole cluster, the fault that this cure repairs, and
 /// all of the cure's steps.
 pub fn can_play(report: &Report<'_>, id: CureId) -> bool {
-    let input = report.input;
-    input.regions.len() <= MOST_REGIONS
+    let input = report.snapshot;
+    input.regions.len() <= MAX_REGIONS
         && state::is_reproducible(report)
         && id.cure(report).is_some_and(|cure| {
-            cures::has_its_fault(report, id, &cure) && cures::lines(report, &cure).is_some()
+            cures::is_fault_reproduced(report, id, &cure)
+                && cures::scenario_lines(report, &cure).is_some()
         })
 }
 
 /// Assembles the run file from a scenario header, the cluster with `regions`, and `steps` in
 /// scenario syntax. The run opens after the first step. `None` if the result does not parse.
-fn run(
+fn run_file(
     report: &Report<'_>,
     regions: &[&Region],
     releases: &[Release],
     steps: &str,
 ) -> Option<String> {
     let lang = report.lang;
-    let tag = tag(lang);
+    let tag = language_tag(lang);
     let shown = regions.len();
-    let count = report.input.regions.len();
-    let is_partial = shown < report.input.with_ranges().len();
+    let count = report.snapshot.regions.len();
+    let is_partial = shown < report.snapshot.regions_with_ranges().len();
     let names: Vec<&str> = releases.iter().map(|release| release.name()).collect();
 
     let head = [
@@ -163,7 +164,7 @@ fn run(
     let record = clusters.chain(["at 0s step 1".to_owned(), "until 1m".to_owned()]);
     let file = format!("{scenario}\nrun\n{}", record.map(indented).collect::<String>());
     // Check that the lab will be able to open the file.
-    Saved::from_file("my-cluster", &file).ok()?;
+    SavedRun::from_file("my-cluster", &file).ok()?;
     Some(file)
 }
 
@@ -171,28 +172,28 @@ fn run(
 /// here, so that PD has heard of each Region.
 fn first_step(report: &Report<'_>, stopped: &[StoreId]) -> String {
     let lang = report.lang;
-    let has_record = |store: &StoreId| report.input.stores.contains_key(store);
+    let has_record = |store: &StoreId| report.snapshot.stores.contains_key(store);
     let stopped: Vec<StoreId> = stopped.iter().copied().filter(has_record).collect();
     let title = if stopped.is_empty() {
         text!(lang, "live-state")
     } else {
-        text!(lang, "live-failure", stores = ids(&stopped))
+        text!(lang, "live-failure", stores = store_list(&stopped))
     };
 
     let mut lines = state::commands(report);
     if !stopped.is_empty() {
-        lines.push(format!("stop store {}", ids(&stopped)));
+        lines.push(format!("stop store {}", store_list(&stopped)));
     }
     lines.push("wait 1m".to_owned());
     let lines: String = lines.into_iter().map(indented).collect();
-    step("step", &title, &explained(report), lang) + lines.as_str()
+    step_header("step", &title, &first_step_text(report), lang) + lines.as_str()
 }
 
 /// The text of the first step: the damage that the reader sees, and how the run differs from the
 /// real cluster.
-fn explained(report: &Report<'_>) -> String {
-    let Report { input, plan, lang, .. } = report;
-    let regions = input.with_ranges();
+fn first_step_text(report: &Report<'_>) -> String {
+    let Report { snapshot: input, plan, lang, .. } = report;
+    let regions = input.regions_with_ranges();
     let has_no_live_peer =
         |region: &&Region| region.peers.iter().all(|peer| !plan.recovery.is_alive(peer.store));
     let without_replica = regions.iter().filter(has_no_live_peer).count();
@@ -218,8 +219,8 @@ fn explained(report: &Report<'_>) -> String {
 }
 
 /// The lines that open a step in a scenario file. `kind` is `step` or `optional step`.
-fn step(kind: &str, title: &str, text: &str, lang: Lang) -> String {
-    let tag = tag(lang);
+fn step_header(kind: &str, title: &str, text: &str, lang: Lang) -> String {
+    let tag = language_tag(lang);
     let text = if text.is_empty() { String::new() } else { format!("text {tag} {text}\n") };
     format!("{kind}\ntitle {tag} {title}\n{text}")
 }
@@ -228,12 +229,12 @@ fn indented(line: String) -> String {
     format!("    {line}\n")
 }
 
-fn ids(stores: &[StoreId]) -> String {
+fn store_list(stores: &[StoreId]) -> String {
     stores.iter().map(StoreId::to_string).collect::<Vec<_>>().join(",")
 }
 
 /// The name of a language in scenario files.
-fn tag(lang: Lang) -> &'static str {
+fn language_tag(lang: Lang) -> &'static str {
     match lang {
         Lang::En => "en",
         Lang::Zh => "zh",

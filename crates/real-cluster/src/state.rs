@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use cluster_files::Snapshot;
 use diagnosis::Report;
 use diagnosis::recovery::tables::TableIds;
-use diagnosis::report::sheet::advice;
+use diagnosis::report::plan_report::advice;
 use diagnosis::setup::{OfflinePolicy, store_setup};
 use scenario::Request;
 use sim::disk::DiskUsage;
@@ -25,26 +25,26 @@ const REGION_MIB: u64 = 96;
 /// Whether a scenario can reproduce the cluster's state. The files must be complete and of a known
 /// release, and the simulation has no keyspaces, no witnesses, and no recovery already under way.
 pub(super) fn is_reproducible(report: &Report<'_>) -> bool {
-    let input = report.input;
+    let input = report.snapshot;
     input.is_complete()
-        && input.without_range == 0
+        && input.rangeless_region_count == 0
         && !input.has_keyspaces
         && input.witnesses.is_empty()
         && (input.release().is_some() || input.version().is_none())
         && report.plan.tables.len() as u64 <= MAX_TABLES
         && input.rules.iter().filter(|rule| rule.is_custom()).count() <= MAX_CUSTOM_RULES
-        && advice::begun(report).is_none()
+        && advice::ongoing_recovery(report).is_none()
 }
 
 /// A setup with the cluster's stores and tables, and the given Regions.
 pub(super) fn setup(report: &Report<'_>, regions: &[&Region]) -> Setup {
-    let input = report.input;
-    let default_rule = rules(input).into_iter().find(Rule::is_default);
+    let input = report.snapshot;
+    let default_rule = non_tiflash_rules(input).into_iter().find(Rule::is_default);
     let stores = input.stores.values().filter(|store| !store.is_compute);
     Setup {
         stores: stores.map(|store| store_setup(store, OfflinePolicy::KeepOffline)).collect(),
-        regions: regions.iter().map(|real_region| region(report, real_region)).collect(),
-        tables: tables(report),
+        regions: regions.iter().map(|real_region| region_setup(report, real_region)).collect(),
+        tables: table_setups(report),
         max_replicas: default_rule
             .map_or(input.config.max_replicas.unwrap_or(3), |rule| rule.count),
         capacities_mib: full_disks(report).map(|(id, disk)| (id, disk.capacity_mib)).collect(),
@@ -55,7 +55,7 @@ pub(super) fn setup(report: &Report<'_>, regions: &[&Region]) -> Setup {
 /// The console lines that recreate what a setup cannot describe: placement rules, settings,
 /// schedulers and full disks.
 pub(super) fn commands(report: &Report<'_>) -> Vec<String> {
-    let input = report.input;
+    let input = report.snapshot;
     let config = &input.config;
     let settings = [
         config.leader_schedule_limit.map(Setting::LeaderScheduleLimit),
@@ -64,7 +64,7 @@ pub(super) fn commands(report: &Report<'_>) -> Vec<String> {
         config.low_space_ratio.map(Setting::LowSpaceRatio),
         config.max_store_down_ms.map(Setting::MaxStoreDownTime),
     ];
-    let mut pd_commands: Vec<PdCommand> = bundles(input).into_iter().collect();
+    let mut pd_commands: Vec<PdCommand> = set_rules_command(input).into_iter().collect();
     pd_commands.extend(settings.into_iter().flatten().map(PdCommand::Set));
     if config.is_halted == Some(true) {
         pd_commands.push(PdCommand::SetHaltScheduling(Halt::Halted));
@@ -72,7 +72,7 @@ pub(super) fn commands(report: &Report<'_>) -> Vec<String> {
 
     let to_line = |command| Request::Command(Command::from(command)).to_string();
     let mut lines: Vec<String> = pd_commands.into_iter().map(to_line).collect();
-    let evicted = input.evicted.iter().flatten();
+    let evicted = input.evicted_stores.iter().flatten();
     lines.extend(evicted.map(|id| format!("pd-ctl scheduler add evict-leader-scheduler {id}")));
     lines.extend(full_disks(report).map(|(id, disk)| {
         // Rounding must not bring a disk back below its threshold.
@@ -91,17 +91,17 @@ pub(super) fn table_name(id: TableId) -> String {
 }
 
 /// The cluster's placement rules, except those for TiFlash, which the simulated TiDB creates.
-fn rules(input: &Snapshot) -> Vec<Rule> {
-    let facts = diagnosis::facts::of(input);
+fn non_tiflash_rules(input: &Snapshot) -> Vec<Rule> {
+    let facts = diagnosis::facts::from_snapshot(input);
     let rules = facts.rules.all().iter().filter(|rule| rule.group.id != "tiflash");
     rules.map(|rule| Rule::clone(rule)).collect()
 }
 
 /// The command that installs the cluster's placement rules. `None` if there is only the plain
 /// default rule, which the setup's `max_replicas` already describes.
-fn bundles(input: &Snapshot) -> Option<PdCommand> {
-    let rules = rules(input);
-    if matches!(&rules[..], [only] if *only == Rule::default_of(only.count)) {
+fn set_rules_command(input: &Snapshot) -> Option<PdCommand> {
+    let rules = non_tiflash_rules(input);
+    if matches!(&rules[..], [only] if *only == Rule::pd_default(only.count)) {
         return None;
     }
     let mut bundles: BTreeMap<String, RuleBundle> = BTreeMap::new();
@@ -118,13 +118,13 @@ fn full_disks(report: &Report<'_>) -> impl Iterator<Item = (StoreId, sim::disk::
     let findings = report.findings.iter();
     let full = findings.filter(|finding| matches!(finding.code, Code::DiskFull | Code::LowSpace));
     let stores = full.flat_map(|finding| &finding.stores);
-    stores.filter_map(move |id| Some((*id, report.input.stores.get(id)?.space?)))
+    stores.filter_map(move |id| Some((*id, report.snapshot.stores.get(id)?.space?)))
 }
 
 /// The setup of a Region, including the peers that their stores have destroyed. Scenario files
 /// cannot describe a joint state, so a membership change is treated as finished.
-fn region(report: &Report<'_>, region: &Region) -> RegionSetup {
-    let input = report.input;
+fn region_setup(report: &Report<'_>, region: &Region) -> RegionSetup {
+    let input = report.snapshot;
     let is_destroyed = |peer: &&Peer| report.is_dead_on_living_store(region.id, **peer);
     let destroyed = region.peers.iter().filter(is_destroyed);
     let tombstones: SortedMap<_, _> = destroyed.map(|peer| (peer.store, peer.id)).collect();
@@ -157,17 +157,17 @@ fn region(report: &Report<'_>, region: &Region) -> RegionSetup {
 }
 
 /// The tables of the recovery plan, with the count and availability of their TiFlash replicas.
-fn tables(report: &Report<'_>) -> Vec<TableSetup> {
-    let input = report.input;
+fn table_setups(report: &Report<'_>) -> Vec<TableSetup> {
+    let input = report.snapshot;
     // If the files do not give the TiFlash replica counts, infer them from the Regions' TiFlash
     // peers. With a count of 0, the simulated PD would remove those peers at once.
     let mut replicas = input.tiflash_replicas.clone();
     if replicas.is_empty() && !input.has_tiflash_replicas {
-        let ids = TableIds::of(input);
+        let ids = TableIds::from_snapshot(input);
         let is_tiflash = |peer: &&Peer| {
             input.stores.get(&peer.store).is_some_and(|store| store.meta.engine == Engine::TiFlash)
         };
-        for region in input.with_ranges() {
+        for region in input.regions_with_ranges() {
             let count = region.peers.iter().filter(is_tiflash).count() as u64;
             for table in ids.of_region(region) {
                 let max_count = replicas.entry(*table).or_default();
@@ -183,7 +183,7 @@ fn tables(report: &Report<'_>) -> Vec<TableSetup> {
             id: table.id,
             name: table_name(table.id),
             tiflash_replicas,
-            available: 0 < tiflash_replicas
+            available: tiflash_replicas > 0
                 && progress.is_none_or(|progress| progress.is_available),
         }
     });

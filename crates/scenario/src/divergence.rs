@@ -18,7 +18,7 @@ use sim::{Event, EventId, Millis, StoreId};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Divergence {
     pub at: Millis,
-    pub topic: Topic,
+    pub topic: DivergenceTopic,
     /// The first cluster's event, if it had a relevant one at that moment.
     pub left: Option<EventId>,
     /// The second cluster's event, if it had a relevant one at that moment.
@@ -27,7 +27,7 @@ pub struct Divergence {
 
 /// The area in which two clusters differ.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Topic {
+pub enum DivergenceTopic {
     /// A Region's members, or the peers on a store.
     Membership,
     StoreState,
@@ -40,96 +40,97 @@ pub enum Topic {
     TableReplica,
 }
 
-impl Topic {
+impl DivergenceTopic {
     /// The topic's name in machine-readable output.
     pub fn name(self) -> &'static str {
         match self {
-            Topic::Membership => "membership",
-            Topic::StoreState => "store-state",
-            Topic::Recovery => "recovery",
-            Topic::Resolve => "resolve",
-            Topic::Operator => "operator",
-            Topic::TableReplica => "table-replica",
+            DivergenceTopic::Membership => "membership",
+            DivergenceTopic::StoreState => "store-state",
+            DivergenceTopic::Recovery => "recovery",
+            DivergenceTopic::Resolve => "resolve",
+            DivergenceTopic::Operator => "operator",
+            DivergenceTopic::TableReplica => "table-replica",
         }
     }
 }
 
 /// The first difference between the events of two clusters that have run to the same moment.
 pub fn first_divergence(left: &[Event], right: &[Event]) -> Option<Divergence> {
-    let mut finder = Comparison::default();
-    finder.look(left, right);
-    finder.found
+    let mut finder = DivergenceFinder::default();
+    finder.compare(left, right);
+    finder.divergence
 }
 
 /// An incremental search for the first difference, which continues as the clusters advance.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Comparison {
+pub struct DivergenceFinder {
     /// The number of the first cluster's events that are known to match.
     left_matched: usize,
     /// The number of the second cluster's events that are known to match.
     right_matched: usize,
     /// The lookup results that have occurred in both clusters. Repetitions are skipped.
-    answers: SortedSet<LookupResult>,
-    found: Option<Divergence>,
+    seen_lookups: SortedSet<LookupResult>,
+    divergence: Option<Divergence>,
 }
 
-impl Comparison {
+impl DivergenceFinder {
     /// Continues the search. `left` and `right` are all events of the two clusters, which must have
     /// run to the same moment. Does nothing once a difference has been found.
-    pub fn look(&mut self, left: &[Event], right: &[Event]) {
-        while self.found.is_none() {
-            let next_left = next_fact(left, self.left_matched, &self.answers);
-            let next_right = next_fact(right, self.right_matched, &self.answers);
+    pub fn compare(&mut self, left: &[Event], right: &[Event]) {
+        while self.divergence.is_none() {
+            let next_left = next_relevant_event(left, self.left_matched, &self.seen_lookups);
+            let next_right = next_relevant_event(right, self.right_matched, &self.seen_lookups);
             match (next_left, next_right) {
                 (None, None) => {
                     self.left_matched = left.len();
                     self.right_matched = right.len();
                     return;
                 }
-                (Some(a), Some(b)) if a.event.at == b.event.at && a.same_as(&b) => {
+                (Some(a), Some(b)) if a.event.at == b.event.at && a.has_same_kind(&b) => {
                     self.left_matched = a.index + 1;
                     self.right_matched = b.index + 1;
-                    self.answers.extend(answer(&a.event.kind));
+                    self.seen_lookups.extend(lookup_result(&a.event.kind));
                 }
-                (a, b) => self.found = difference(a, b),
+                (a, b) => self.divergence = earlier_difference(a, b),
             }
         }
     }
 
     /// The difference, if one was found.
     pub fn divergence(&self) -> Option<&Divergence> {
-        self.found.as_ref()
+        self.divergence.as_ref()
     }
 }
 
 /// An event that is compared, with its index among the cluster's events.
-struct Fact<'a> {
+struct RelevantEvent<'a> {
     index: usize,
     event: &'a Event,
-    topic: Topic,
+    topic: DivergenceTopic,
 }
 
-impl Fact<'_> {
+impl RelevantEvent<'_> {
     fn id(&self) -> EventId {
         EventId(self.index as u64)
     }
 
-    fn same_as(&self, other: &Fact<'_>) -> bool {
-        bare(&self.event.kind) == bare(&other.event.kind)
+    fn has_same_kind(&self, other: &RelevantEvent<'_>) -> bool {
+        normalize(&self.event.kind) == normalize(&other.event.kind)
     }
 }
 
 /// The first relevant event at or after the index `start` that does not repeat a lookup result.
-fn next_fact<'a>(
+fn next_relevant_event<'a>(
     events: &'a [Event],
     start: usize,
     seen_lookups: &SortedSet<LookupResult>,
-) -> Option<Fact<'a>> {
+) -> Option<RelevantEvent<'a>> {
     for (index, event) in events.iter().enumerate().skip(start) {
-        let Some(topic) = topic(&event.kind) else { continue };
-        let is_repeated = answer(&event.kind).is_some_and(|lookup| seen_lookups.contains(&lookup));
+        let Some(topic) = topic_of(&event.kind) else { continue };
+        let is_repeated =
+            lookup_result(&event.kind).is_some_and(|lookup| seen_lookups.contains(&lookup));
         if !is_repeated {
-            return Some(Fact { index, event, topic });
+            return Some(RelevantEvent { index, event, topic });
         }
     }
     None
@@ -147,19 +148,19 @@ struct LookupResult {
 }
 
 /// The lookup result that the event reports, if it is about a lookup.
-fn answer(kind: &EventKind) -> Option<LookupResult> {
+fn lookup_result(kind: &EventKind) -> Option<LookupResult> {
     if let EventKind::Resolved { store, target, .. } = *kind {
         return Some(LookupResult { store, target, failure: None, is_failed_retry: false });
     }
     if let EventKind::ResolveFailed { store, target, verdict, attempt, .. } = *kind {
-        let failure = Some(outcome(verdict));
+        let failure = Some(without_log_level(verdict));
         return Some(LookupResult { store, target, failure, is_failed_retry: attempt > 1 });
     }
     None
 }
 
 /// Merges the verdicts that differ only in their log level, which does not affect the cluster.
-fn outcome(verdict: ResolveVerdict) -> ResolveVerdict {
+fn without_log_level(verdict: ResolveVerdict) -> ResolveVerdict {
     match verdict {
         ResolveVerdict::RetryLoud | ResolveVerdict::RetryWarned | ResolveVerdict::RetryQuiet => {
             ResolveVerdict::RetryQuiet
@@ -170,7 +171,10 @@ fn outcome(verdict: ResolveVerdict) -> ResolveVerdict {
 
 /// The divergence for the clusters' next relevant events, which do not match. It names the earlier
 /// event, or both if they are simultaneous.
-fn difference(left: Option<Fact<'_>>, right: Option<Fact<'_>>) -> Option<Divergence> {
+fn earlier_difference(
+    left: Option<RelevantEvent<'_>>,
+    right: Option<RelevantEvent<'_>>,
+) -> Option<Divergence> {
     let at = left.iter().chain(&right).map(|relevant| relevant.event.at).min()?;
     let left = left.filter(|relevant| relevant.event.at == at);
     let right = right.filter(|relevant| relevant.event.at == at);
@@ -178,13 +182,13 @@ fn difference(left: Option<Fact<'_>>, right: Option<Fact<'_>>) -> Option<Diverge
     Some(Divergence {
         at,
         topic,
-        left: left.as_ref().map(Fact::id),
-        right: right.as_ref().map(Fact::id),
+        left: left.as_ref().map(RelevantEvent::id),
+        right: right.as_ref().map(RelevantEvent::id),
     })
 }
 
 /// A copy of the event with the fields cleared that the comparison ignores.
-fn bare(kind: &EventKind) -> EventKind {
+fn normalize(kind: &EventKind) -> EventKind {
     let mut kind = kind.clone();
     if let EventKind::RecoveryStage { step, .. }
     | EventKind::PlanSent { step, .. }
@@ -199,13 +203,13 @@ fn bare(kind: &EventKind) -> EventKind {
     if let EventKind::ResolveFailed { conn, attempt, verdict, .. } = &mut kind {
         *conn = 0;
         *attempt = 0;
-        *verdict = outcome(*verdict);
+        *verdict = without_log_level(*verdict);
     }
     kind
 }
 
 /// The event's topic; `None` if the event is not relevant.
-fn topic(kind: &EventKind) -> Option<Topic> {
+fn topic_of(kind: &EventKind) -> Option<DivergenceTopic> {
     match kind {
         EventKind::MembershipChanged { .. }
         | EventKind::RegionSplit { .. }
@@ -215,12 +219,12 @@ fn topic(kind: &EventKind) -> Option<Topic> {
         | EventKind::PeerCreated { .. }
         | EventKind::SnapshotCanceled { .. }
         | EventKind::HeartbeatRefused { .. }
-        | EventKind::PeerDestroyed { .. } => Some(Topic::Membership),
+        | EventKind::PeerDestroyed { .. } => Some(DivergenceTopic::Membership),
         EventKind::StoreStatusChanged { .. }
         | EventKind::StoreRegistered(_)
         | EventKind::StoreForgotten(_)
         | EventKind::StoreReplaced { .. }
-        | EventKind::StoreErased(_) => Some(Topic::StoreState),
+        | EventKind::StoreErased(_) => Some(DivergenceTopic::StoreState),
         EventKind::RecoveryStage { .. }
         | EventKind::SplitRefused { .. }
         | EventKind::PlanSent { .. }
@@ -231,18 +235,18 @@ fn topic(kind: &EventKind) -> Option<Topic> {
         | EventKind::DemotionProposed { .. }
         | EventKind::LearnerSkipped { .. }
         | EventKind::OrphanIgnored { .. }
-        | EventKind::EmptyRegionCreated(_) => Some(Topic::Recovery),
+        | EventKind::EmptyRegionCreated(_) => Some(DivergenceTopic::Recovery),
         EventKind::Resolved { cached: false, .. } | EventKind::ResolveFailed { .. } => {
-            Some(Topic::Resolve)
+            Some(DivergenceTopic::Resolve)
         }
         EventKind::OperatorCreated { .. } | EventKind::OperatorEnded { .. } => {
-            Some(Topic::Operator)
+            Some(DivergenceTopic::Operator)
         }
         EventKind::ReplicaChangeHeld { .. }
         | EventKind::ReplicaRuleSet { .. }
         | EventKind::TableDestroyed { .. }
         | EventKind::TableAvailable(_)
-        | EventKind::TableNotReady { .. } => Some(Topic::TableReplica),
+        | EventKind::TableNotReady { .. } => Some(DivergenceTopic::TableReplica),
         EventKind::Commanded(_)
         | EventKind::TiupEnded { .. }
         | EventKind::StoreStarted(_)
@@ -323,7 +327,7 @@ mod tests {
         assert_eq!(first_divergence(&left, &again), None);
         let other = [at(9, resolve(1, ResolveVerdict::Blacklisted))];
         let found = first_divergence(&left, &other).expect("the verdicts differ");
-        assert_eq!((found.at, found.topic), (Millis(9), Topic::Resolve));
+        assert_eq!((found.at, found.topic), (Millis(9), DivergenceTopic::Resolve));
         assert_eq!((found.left, found.right), (Some(EventId(0)), Some(EventId(0))));
     }
 
@@ -357,11 +361,11 @@ mod tests {
         let erased = |ms, store| at(ms, EventKind::StoreErased(StoreId(store)));
         let left = [erased(1, 1), erased(2, 2), erased(3, 9)];
         let right = [erased(1, 1), erased(2, 2), erased(3, 502)];
-        let mut comparison = Comparison::default();
-        comparison.look(&left[..1], &right[..1]);
-        comparison.look(&left[..2], &right[..2]);
+        let mut comparison = DivergenceFinder::default();
+        comparison.compare(&left[..1], &right[..1]);
+        comparison.compare(&left[..2], &right[..2]);
         assert_eq!(comparison.divergence(), None);
-        comparison.look(&left, &right);
+        comparison.compare(&left, &right);
         assert_eq!(comparison.divergence().map(|d| d.at), Some(Millis(3)));
     }
 }

@@ -12,7 +12,7 @@
 mod file;
 pub mod library;
 pub mod migration;
-mod real;
+mod real_commands;
 mod release_note;
 pub mod revision;
 
@@ -22,28 +22,40 @@ mod run;
 mod link;
 
 pub use commands::{
-    Bound, Candidate, Completion, Condition, DEFAULT_LIMIT_MS, LineFilter, Measure, Names,
-    ParseError, Problem, Query, Request, Wait, complete, help_first, is_commented_command, is_real,
-    parse, pasted,
+    Bound, Candidate, ClusterMeasure, Completion, CompletionNames, Condition, DEFAULT_LIMIT_MS,
+    LineFilter, ParseError, Problem, Query, Request, Wait, complete, is_commented_command, is_real,
+    lesson_help, parse, split_pasted,
 };
-pub use divergence::{Comparison, Divergence};
+pub use divergence::{Divergence, DivergenceFinder};
 pub mod story {
     //! The parts of a scenario that tell a story or teach: see `docs/scenario-format.md`.
-    pub use crate::file::{Ban, Choice, Criterion, InputMode, Prediction, Response, Role, Rules};
-    pub use crate::file::{Cause, Exercise, Expectation, Health, Look, Subject};
+    pub use crate::file::{
+        Ban, ConditionalHint, Criterion, ExerciseRules, InputMode, Prediction, PredictionChoice,
+        StepRole,
+    };
+    pub use crate::file::{
+        Exercise, Expectation, IncidentCause, SceneSpec, SceneSubject, StatedHealth,
+    };
 }
 pub mod variant {
     //! The variants of a scenario file that has `vary` lines.
-    pub use crate::file::variant::{mix, varies, with_variant};
+    pub use crate::file::variant::{has_variants, split_mix64, with_variant};
 }
-pub use file::{Check, FileError, Line, MAX_FILE_BYTES, Releases, Scenario, Step, Text};
 pub use file::{Claim, FIRST_ELECTIONS, LineCheck};
-pub use link::{HandIn, course_in_link, file_in_link, learner_name, link_of_course, link_of_file};
+pub use file::{
+    ConditionCheck, FileError, MAX_FILE_BYTES, Releases, Scenario, Step, StepLine, Text,
+};
 pub use link::{
-    LinkError, MAX_LINK_CHARS, MAX_LINK_TEXT_BYTES, MOST_WORLDS, Opened, QueryError,
-    RecordedOutcome, Saved, moment,
+    HandIn, course_from_link, course_to_link, file_from_link, file_to_link, normalize_learner_name,
+};
+pub use link::{
+    LinkError, MAX_CLUSTERS, MAX_LINK_CHARS, MAX_LINK_TEXT_BYTES, OpenedRun, QueryError,
+    RecordedOutcome, SavedRun, parse_moment,
 };
 pub use release_note::{is_unknown_release, release_named, release_note};
-pub use run::record::{ClusterConfig, Input, Record, Replay, RunInput};
-pub use run::{Attempt, Issued, Observer, Origin, Outcome, Run, RunLimit, Target, Waiting, World};
-pub use run::{Blame, Foul, Harm, Settling, holds, is_change, measured};
+pub use run::record::{ClusterConfig, RecordedInput, Replay, RunInput, RunRecord};
+pub use run::{
+    ActiveWait, Attempt, ClusterTarget, ConsoleOutcome, IssuedRequest, Observer, RequestOrigin,
+    Run, RunLimit, SimulatedCluster,
+};
+pub use run::{AttemptSettler, Blame, Harm, StartMismatch, changes_cluster, holds, measure_value};

@@ -17,21 +17,21 @@ use crate::file::{Scenario, Text};
 pub const PLAYGROUND: &str = "playground";
 
 /// A scenario's file: its name without `.scn`, and its text.
-pub type File = (&'static str, &'static str);
+pub type LibraryFile = (&'static str, &'static str);
 
 /// The incidents, lessons, drills and earlier revisions. A wasm module that does not refer to this
 /// constant is linked without them.
-pub const FILES: &[File] = include!(concat!(env!("OUT_DIR"), "/files.rs"));
+pub const FILES: &[LibraryFile] = include!(concat!(env!("OUT_DIR"), "/files.rs"));
 
-static PROVIDED: OnceLock<Vec<File>> = OnceLock::new();
+static PROVIDED: OnceLock<Vec<LibraryFile>> = OnceLock::new();
 
 /// Gives a wasm module the content of [`FILES`].
-pub fn provide(files: Vec<File>) {
+pub fn provide(files: Vec<LibraryFile>) {
     PROVIDED.get_or_init(|| files);
 }
 
 /// The text of one of [`FILES`].
-pub(crate) fn file(name: &str) -> Option<&'static str> {
+pub(crate) fn file_text(name: &str) -> Option<&'static str> {
     let files = if cfg!(target_arch = "wasm32") { PROVIDED.get()? } else { FILES };
     files.iter().find(|(file_name, _)| *file_name == name).map(|(_, text)| *text)
 }
@@ -63,11 +63,11 @@ const INCIDENTS: &[&str] = &[
 ];
 
 /// Starter clusters, in which nothing happens until the user acts.
-const CLUSTERS: &[File] = scenarios!["clusters", "own-cluster", "playground"];
+const CLUSTERS: &[LibraryFile] = scenarios!["clusters", "own-cluster", "playground"];
 
 /// The front page's tour, in order. A file with a `cause` begins an *act* (a chapter of the tour),
 /// and a file without one continues the previous act.
-const TOUR: &[File] =
+const TOUR: &[LibraryFile] =
     scenarios!["tour", "tour-replica", "tour-lookups", "tour-lookups-cure", "tour-check"];
 
 /// The IDs of the lessons, sorted.
@@ -82,12 +82,12 @@ pub const LESSON_ORDER: &str = include_str!("../course/lessons.txt");
 impl Scenario {
     /// Whether the scenario is a part of the front page's tour.
     pub fn is_tour(&self) -> bool {
-        tour().any(|id| id == self.id)
+        tour_ids().any(|id| id == self.id)
     }
 
     /// The end of the warm-up of the playground or of a tour file; `None` for other scenarios.
     /// The warm-up is the first step, and is played before the cluster is shown.
-    pub fn warm_up(&self) -> Option<Millis> {
+    pub fn warm_up_end(&self) -> Option<Millis> {
         let is_playground = self.id == PLAYGROUND && self.steps.len() == 1;
         if !is_playground && !self.is_tour() {
             return None;
@@ -107,27 +107,27 @@ impl Scenario {
 }
 
 /// The IDs of all incidents, in the order in which they are listed.
-pub fn ids() -> impl Iterator<Item = &'static str> {
+pub fn incident_ids() -> impl Iterator<Item = &'static str> {
     INCIDENTS.iter().copied()
 }
 
 /// The IDs of the tour's files, in order.
-pub fn tour() -> impl DoubleEndedIterator<Item = &'static str> + Clone {
+pub fn tour_ids() -> impl DoubleEndedIterator<Item = &'static str> + Clone {
     TOUR.iter().map(|(id, _)| *id)
 }
 
 /// Parses the current revision of the library scenario with this ID.
 pub fn load(id: &str) -> Option<Scenario> {
-    Some(Scenario::parse(id, text(id)?).expect("the tests parse every file of the library"))
+    Some(Scenario::parse(id, source_text(id)?).expect("the tests parse every file of the library"))
 }
 
 /// Like [`load`], for one of the scenario's variants.
 pub fn load_variant(id: &str, variant: u32) -> Option<Scenario> {
-    Scenario::parse(id, &with_variant(text(id)?, variant)).ok()
+    Scenario::parse(id, &with_variant(source_text(id)?, variant)).ok()
 }
 
 /// Whether `scenario` equals the library's scenario of its ID, so that the ID can stand for it.
-pub fn has(scenario: &Scenario) -> bool {
+pub fn contains(scenario: &Scenario) -> bool {
     thread_local! {
         // The page calls this whenever it saves its run, and parsing takes most of a frame.
         static LAST_LOADED: RefCell<Option<Scenario>> = const { RefCell::new(None) };
@@ -141,19 +141,19 @@ pub fn has(scenario: &Scenario) -> bool {
 }
 
 /// The ID and title of every incident, in the order in which they are listed.
-pub fn titles() -> impl Iterator<Item = (&'static str, Text)> {
-    ids().filter_map(title)
+pub fn incident_titles() -> impl Iterator<Item = (&'static str, Text)> {
+    incident_ids().filter_map(id_and_title)
 }
 
 /// The ID and title of every starter cluster.
-pub fn clusters() -> impl Iterator<Item = (&'static str, Text)> {
-    CLUSTERS.iter().filter_map(|(id, _)| title(id))
+pub fn cluster_titles() -> impl Iterator<Item = (&'static str, Text)> {
+    CLUSTERS.iter().filter_map(|(id, _)| id_and_title(id))
 }
 
-fn title(id: &'static str) -> Option<(&'static str, Text)> {
+fn id_and_title(id: &'static str) -> Option<(&'static str, Text)> {
     // Parsing every file would delay the page, so search the text. The first title is the
     // scenario's, and the later ones belong to steps.
-    let source = text(id)?;
+    let source = source_text(id)?;
     let first_after = |prefix| {
         source.lines().find_map(|line| line.strip_prefix(prefix)).unwrap_or_default().to_owned()
     };
@@ -161,9 +161,9 @@ fn title(id: &'static str) -> Option<(&'static str, Text)> {
 }
 
 /// The text of the library scenario's file.
-pub fn text(id: &str) -> Option<&'static str> {
+pub fn source_text(id: &str) -> Option<&'static str> {
     if [INCIDENTS, LESSONS, DRILLS].iter().any(|ids| ids.contains(&id)) {
-        return file(id);
+        return file_text(id);
     }
     CLUSTERS.iter().chain(TOUR).find(|(file_name, _)| *file_name == id).map(|(_, text)| *text)
 }
@@ -183,7 +183,7 @@ mod tests {
 
     #[test]
     fn every_incident_is_read_and_carries_its_id() {
-        for id in ids() {
+        for id in incident_ids() {
             let scenario = load(id).expect("the id is one of the list");
             assert_eq!(scenario.id, id);
             assert!(scenario.steps.iter().any(|step| !step.optional));
@@ -192,28 +192,28 @@ mod tests {
 
     #[test]
     fn titles_are_those_of_the_incidents() {
-        let read = ids().filter_map(load).map(|scenario| scenario.title);
-        let listed: Vec<Text> = titles().map(|(_, title)| title).collect();
+        let read = incident_ids().filter_map(load).map(|scenario| scenario.title);
+        let listed: Vec<Text> = incident_titles().map(|(_, title)| title).collect();
         assert_eq!(listed, read.collect::<Vec<_>>());
-        assert!(titles().map(|(id, _)| id).eq(ids()));
+        assert!(incident_titles().map(|(id, _)| id).eq(incident_ids()));
     }
 
     #[test]
     fn a_cluster_to_begin_with_is_read_and_has_nothing_in_its_order() {
-        for (id, title) in clusters() {
+        for (id, title) in cluster_titles() {
             let scenario = load(id).expect("the id is one of the list");
             assert_eq!((scenario.id.as_str(), &scenario.title), (id, &title));
-            assert!(!scenario.has_steps(), "{id}");
-            assert!(has(&scenario), "{id}");
+            assert!(!scenario.has_story(), "{id}");
+            assert!(contains(&scenario), "{id}");
         }
         let mut changed = load("own-cluster").expect("it is in the list");
         changed.seed += 1;
-        assert!(!has(&changed), "a changed one is somebody's own");
+        assert!(!contains(&changed), "a changed one is somebody's own");
     }
 
     #[test]
     fn the_regions_of_every_incident_hold_every_key() {
-        for id in ids().chain(clusters().map(|(id, _)| id)) {
+        for id in incident_ids().chain(cluster_titles().map(|(id, _)| id)) {
             let scenario = load(id).expect("the id is one of the list");
             let mut regions = regions(&scenario);
             regions.sort_by(|a, b| a.start.cmp(&b.start));

@@ -2,7 +2,7 @@
 //! simulated in their place, and the notice that tells the user.
 
 use sim::Release;
-use sim::release::Likeness;
+use sim::release::ReleaseMatch;
 use text::text;
 
 use crate::file::Text;
@@ -26,10 +26,12 @@ pub fn release_note(name: &str) -> Option<Text> {
         return None;
     }
 
-    Some(Text::of(|lang| match likeness {
-        Likeness::Same => text!(lang, "release-same", given, known = release.name()),
-        Likeness::Newer => text!(lang, "release-newer", given, known = release.name()),
-        Likeness::NotRecorded => text!(lang, "release-not-recorded", given, known = release.name()),
+    Some(Text::from_fn(|lang| match likeness {
+        ReleaseMatch::Same => text!(lang, "release-same", given, known = release.name()),
+        ReleaseMatch::Newer => text!(lang, "release-newer", given, known = release.name()),
+        ReleaseMatch::NotRecorded => {
+            text!(lang, "release-not-recorded", given, known = release.name())
+        }
     }))
 }
 
@@ -41,10 +43,10 @@ const LAST_MINORS: [(&str, u32); 4] = [("5", 4), ("6", 6), ("7", 6), ("8", 5)];
 /// is not unknown: it has a documented stand-in.
 pub fn is_unknown_release(name: &str) -> bool {
     match Release::closest(name) {
-        None | Some((_, Likeness::Same)) => false,
-        Some((_, Likeness::Newer)) => true,
-        Some((_, Likeness::NotRecorded)) => {
-            let numbers = Vec::from_iter(name.trim_start_matches('v').split('.'));
+        None | Some((_, ReleaseMatch::Same)) => false,
+        Some((_, ReleaseMatch::Newer)) => true,
+        Some((_, ReleaseMatch::NotRecorded)) => {
+            let numbers: Vec<_> = name.trim_start_matches('v').split('.').collect();
             let [major, minor, patch] = numbers[..] else { return true };
             let has_series = |(known_major, last_minor): &(&str, u32)| {
                 *known_major == major && minor.parse().is_ok_and(|minor: u32| minor <= *last_minor)

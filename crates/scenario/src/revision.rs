@@ -7,19 +7,19 @@
 use text::text;
 
 use crate::file::variant::with_variant;
-use crate::file::{Role, Rules, Scenario, Text};
+use crate::file::{ExerciseRules, Scenario, StepRole, Text};
 use crate::library;
 
 /// The revision of a run that names none: that of commit c5760fc, whose links had no revision. A
 /// new scenario starts at this number too.
-pub const UNMARKED: u64 = 2;
+pub const DEFAULT_REVISION: u64 = 2;
 
 /// The names of the files of `revisions/`: `ID.NUMBER`.
-const EARLIER: &[&str] = include!(concat!(env!("OUT_DIR"), "/revisions.rs"));
+const EARLIER_FILES: &[&str] = include!(concat!(env!("OUT_DIR"), "/revisions.rs"));
 
 /// The numbers of a scenario's earlier revisions, each with the name of its file.
-fn earlier(id: &str) -> impl Iterator<Item = (u64, &'static str)> {
-    EARLIER.iter().filter_map(move |name| {
+fn earlier_revisions(id: &str) -> impl Iterator<Item = (u64, &'static str)> {
+    EARLIER_FILES.iter().filter_map(move |name| {
         Some((name.strip_prefix(id)?.strip_prefix('.')?.parse().ok()?, *name))
     })
 }
@@ -27,12 +27,12 @@ fn earlier(id: &str) -> impl Iterator<Item = (u64, &'static str)> {
 /// The name of the file that holds an earlier revision; `None` for the current one. A revision
 /// without a file of its own, such as 1 of `own-cluster`, equals the next one.
 fn earlier_file(id: &str, revision: u64) -> Option<&'static str> {
-    earlier(id).filter(|(number, _)| *number >= revision).min().map(|(_, file)| file)
+    earlier_revisions(id).filter(|(number, _)| *number >= revision).min().map(|(_, file)| file)
 }
 
 /// The number of the scenario's current revision: one more than its latest earlier one.
 pub fn current(id: &str) -> u64 {
-    earlier(id).map(|(number, _)| number + 1).max().unwrap_or(UNMARKED)
+    earlier_revisions(id).map(|(number, _)| number + 1).max().unwrap_or(DEFAULT_REVISION)
 }
 
 /// A revision of a library scenario, if this version has it.
@@ -46,16 +46,17 @@ pub fn load_variant(id: &str, revision: u64, variant: u32) -> Option<Scenario> {
         return None;
     }
     let Some(file) = earlier_file(id, revision) else { return library::load_variant(id, variant) };
-    let scenario = Scenario::parse(id, &with_variant(library::file(file)?, variant)).ok()?;
+    let scenario = Scenario::parse(id, &with_variant(library::file_text(file)?, variant)).ok()?;
     // Scenario equality includes line numbers. Print and parse it again, so that it equals the
     // copy in a saved run.
     Scenario::parse(id, &scenario.to_string()).ok()
 }
 
 /// The number of the library revision that equals `scenario`. `None` for a user's own scenario.
-pub fn of(scenario: &Scenario) -> Option<u64> {
+pub fn number_of(scenario: &Scenario) -> Option<u64> {
     let Scenario { id, variant, .. } = scenario;
-    let mut numbers = [current(id)].into_iter().chain(earlier(id).map(|(number, _)| number));
+    let mut numbers =
+        [current(id)].into_iter().chain(earlier_revisions(id).map(|(number, _)| number));
     numbers.find(|number| load_variant(id, *number, *variant).as_ref() == Some(scenario))
 }
 
@@ -63,20 +64,20 @@ pub fn of(scenario: &Scenario) -> Option<u64> {
 /// would be too strict, because a run file has the prose of the version that saved it.
 pub fn original(scenario: &Scenario) -> Option<Scenario> {
     let id = &scenario.id;
-    let wanted_script = script(scenario.clone());
+    let wanted_script = essential_script(scenario.clone());
     let mut newest_first =
         (1..=current(id)).rev().filter_map(|number| load_variant(id, number, scenario.variant));
-    newest_first.find(|candidate| script(candidate.clone()) == wanted_script)
+    newest_first.find(|candidate| essential_script(candidate.clone()) == wanted_script)
 }
 
 /// The lines of a scenario that a learner's answer depends on: the cluster, the commands and the
 /// goals. Rules and mistakes are left out: an answer is judged by the library's, so that closing a
 /// loophole needs no new revision.
-pub fn script(scenario: Scenario) -> String {
+pub fn essential_script(scenario: Scenario) -> String {
     let mut scenario = scenario.without_prose();
-    scenario.steps.retain(|step| step.role != Role::Mistake);
+    scenario.steps.retain(|step| step.role != StepRole::Mistake);
     if let Some(exercise) = &mut scenario.exercise {
-        exercise.rules = Rules::default();
+        exercise.rules = ExerciseRules::default();
     }
     scenario.to_string().lines().collect::<Vec<_>>().join("\n")
 }
@@ -85,5 +86,7 @@ pub fn script(scenario: Scenario) -> String {
 pub(crate) fn notice(id: &str, revision: u64) -> Option<Text> {
     // Only an earlier revision has such a file.
     earlier_file(id, revision)?;
-    Some(Text::of(|lang| text!(lang, "link-earlier-revision", id, revision, current = current(id))))
+    Some(Text::from_fn(|lang| {
+        text!(lang, "link-earlier-revision", id, revision, current = current(id))
+    }))
 }

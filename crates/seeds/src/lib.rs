@@ -13,9 +13,9 @@ use std::ops::Range;
 /// The seeds that a test tries: `few` in a quick run, and `all` in CI. Choose `few` so that the
 /// test takes a few seconds at most.
 pub fn range(few: u64, all: u64) -> Range<u64> {
-    let default_count = if setting("ALL_SEEDS") == Some(1) { all } else { few };
-    let from = setting("FUZZ_FROM").unwrap_or(0);
-    from..from + setting("FUZZ_SEEDS").unwrap_or(default_count)
+    let default_count = if env_number("ALL_SEEDS") == Some(1) { all } else { few };
+    let from = env_number("FUZZ_FROM").unwrap_or(0);
+    from..from + env_number("FUZZ_SEEDS").unwrap_or(default_count)
 }
 
 /// Whether `seeds` include `0..all`. Only then may a test assert that they reach every case.
@@ -23,7 +23,7 @@ pub fn include_all(seeds: &Range<u64>, all: u64) -> bool {
     seeds.start == 0 && seeds.end >= all
 }
 
-fn setting(name: &str) -> Option<u64> {
+fn env_number(name: &str) -> Option<u64> {
     let value = env::var(name).ok()?;
     Some(value.parse().unwrap_or_else(|_| panic!("{name}={value} is not a number")))
 }

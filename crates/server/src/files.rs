@@ -25,7 +25,7 @@ const NOT_FOUND: &str = "404.html";
 /// Responds with the requested file, a redirect to a folder, or the site's 404 page. `read` returns
 /// a file's content, and is only given relative paths that stay inside the site.
 pub fn respond(request: &Request, read: impl Fn(&str) -> Option<Vec<u8>>) -> Response {
-    if let Some(path) = file_of(&request.target) {
+    if let Some(path) = requested_file(&request.target) {
         if let Some(content) = read(&path) {
             return file_response(200, &path, content);
         }
@@ -33,7 +33,7 @@ pub fn respond(request: &Request, read: impl Fn(&str) -> Option<Vec<u8>>) -> Res
         if read(&format!("{path}/index.html")).is_some() {
             let query = request.target.find('?').map_or("", |start| &request.target[start..]);
             let location = format!("/{path}/{query}");
-            return Response::text(307, "this is a folder").with("Location", &location);
+            return Response::text(307, "this is a folder").with_header("Location", &location);
         }
     }
     match read(NOT_FOUND) {
@@ -46,12 +46,12 @@ fn file_response(status: u16, path: &str, content: Vec<u8>) -> Response {
     // The names in this folder carry a content hash.
     let is_immutable = path.starts_with("assets/");
     let caching = if is_immutable { "max-age=31536000, immutable" } else { "no-cache" };
-    Response::new(status, media_type(path), content).with("Cache-Control", caching)
+    Response::new(status, media_type(path), content).with_header("Cache-Control", caching)
 }
 
 /// The relative path of the file that `url` requests; `None` if it could lead outside the site. The
 /// site's files have plain names, so percent escapes are rejected rather than decoded.
-fn file_of(url: &str) -> Option<String> {
+fn requested_file(url: &str) -> Option<String> {
     let path = url.split(['?', '#']).next()?.strip_prefix('/')?;
     let file = if path.is_empty() || path.ends_with('/') {
         format!("{path}index.html")
@@ -97,18 +97,18 @@ mod tests {
 
     #[test]
     fn plain_paths_name_files_of_the_site() {
-        assert_eq!(file_of("/"), Some(String::from("index.html")));
-        assert_eq!(file_of("/?incident=tikv-18440"), Some(String::from("index.html")));
-        assert_eq!(file_of("/fonts/a-1.woff2"), Some(String::from("fonts/a-1.woff2")));
+        assert_eq!(requested_file("/"), Some(String::from("index.html")));
+        assert_eq!(requested_file("/?incident=tikv-18440"), Some(String::from("index.html")));
+        assert_eq!(requested_file("/fonts/a-1.woff2"), Some(String::from("fonts/a-1.woff2")));
     }
 
     #[test]
     fn no_path_leads_out_of_the_site() {
         for url in ["/../Cargo.toml", "/a/../../b", "//etc/passwd", "/.git/config", "*", ""] {
-            assert_eq!(file_of(url), None, "{url}");
+            assert_eq!(requested_file(url), None, "{url}");
         }
         for url in ["/%2e%2e/Cargo.toml", "/a\\..\\b", "/c:/x", "http://host/../x"] {
-            assert_eq!(file_of(url), None, "{url}");
+            assert_eq!(requested_file(url), None, "{url}");
         }
     }
 

@@ -12,7 +12,7 @@ use std::time::Duration;
 use flate2::{Compression, write::GzEncoder};
 
 /// The longest request, in bytes. Browsers send the cookies of all other servers on `localhost`.
-const MAX_REQUEST: usize = 64 * 1024;
+const MAX_REQUEST_BYTES: usize = 64 * 1024;
 const MAX_HEADERS: usize = 100;
 
 /// Browsers open connections that they never use.
@@ -42,10 +42,10 @@ impl Response {
     pub fn new(status: u16, media_type: &str, body: Vec<u8>) -> Response {
         let length = body.len().to_string();
         Response { status, headers: BTreeMap::new(), body }
-            .with("Connection", "close")
-            .with("Content-Length", &length)
-            .with("Content-Type", media_type)
-            .with("X-Content-Type-Options", "nosniff")
+            .with_header("Connection", "close")
+            .with_header("Content-Length", &length)
+            .with_header("Content-Type", media_type)
+            .with_header("X-Content-Type-Options", "nosniff")
     }
 
     pub fn text(status: u16, line: &str) -> Response {
@@ -53,7 +53,7 @@ impl Response {
     }
 
     #[must_use]
-    pub fn with(mut self, header: &'static str, value: &str) -> Response {
+    pub fn with_header(mut self, header: &'static str, value: &str) -> Response {
         self.headers.insert(header, value.to_owned());
         self
     }
@@ -68,7 +68,7 @@ impl Response {
             self.headers.insert("Content-Length", self.body.len().to_string());
             self.headers.insert("Content-Encoding", "gzip".to_owned());
         }
-        self.with("Vary", "Accept-Encoding")
+        self.with_header("Vary", "Accept-Encoding")
     }
 }
 
@@ -145,7 +145,7 @@ fn serve(mut stream: TcpStream, handler: &impl Fn(&Request) -> Response) -> io::
     stream.set_write_timeout(Some(IDLE_TIMEOUT))?;
     stream.set_nodelay(true)?;
 
-    let mut buffer = vec![0; MAX_REQUEST];
+    let mut buffer = vec![0; MAX_REQUEST_BYTES];
     let mut length = 0;
     let response = loop {
         match stream.read(&mut buffer[length..])? {
@@ -156,7 +156,7 @@ fn serve(mut stream: TcpStream, handler: &impl Fn(&Request) -> Response) -> io::
         let mut parsed = httparse::Request::new(&mut headers);
         match parsed.parse(&buffer[..length]) {
             Ok(httparse::Status::Complete(_)) => break dispatch(&parsed, handler),
-            Ok(httparse::Status::Partial) if length < MAX_REQUEST => {}
+            Ok(httparse::Status::Partial) if length < MAX_REQUEST_BYTES => {}
             Ok(httparse::Status::Partial) => break Response::text(431, "the request is too long"),
             Err(error) => break Response::text(400, &error.to_string()),
         }
@@ -178,7 +178,7 @@ fn dispatch(parsed: &httparse::Request, handler: &impl Fn(&Request) -> Response)
     match parsed.method {
         Some("GET") => handler(&request),
         Some("HEAD") => Response { body: Vec::new(), ..handler(&request) },
-        _ => Response::text(405, "only GET and HEAD").with("Allow", "GET, HEAD"),
+        _ => Response::text(405, "only GET and HEAD").with_header("Allow", "GET, HEAD"),
     }
 }
 
@@ -215,7 +215,7 @@ mod tests {
     #[test]
     fn other_requests_get_their_status() -> io::Result<()> {
         let server = echo();
-        let endless = format!("GET /{}", "a".repeat(MAX_REQUEST - 5));
+        let endless = format!("GET /{}", "a".repeat(MAX_REQUEST_BYTES - 5));
         for (request, status) in [("POST / HTTP/1.1\r\n\r\n", 405), ("\0", 400), (&endless, 431)] {
             let (head, _) = ask(&server, request)?;
             assert!(head.starts_with(&format!("HTTP/1.1 {status} ")), "{head}");

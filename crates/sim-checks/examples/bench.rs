@@ -11,11 +11,11 @@ use sim::sorted::{SortedMap, SortedSet};
 use std::collections::VecDeque;
 use std::time::{Duration, Instant};
 
-use explore::{Comparison, Goal, OneCore, Rerun, Search};
+use explore::{Comparison, OneCore, Rerun, Search, SearchGoal};
 use raft::eraftpb::{ConfState, Message};
 use raft::storage::MemStorage;
 use raft::{Config, RawNode};
-use scenario::{Run, Saved, library};
+use scenario::{Run, SavedRun, library};
 use sim::ids::{MINUTE, SECOND};
 use sim::region::{Key, Peer, PeerRole, Region, RegionEpoch};
 use sim::setup::{RegionSetup, StoreSetup, TableSetup};
@@ -27,7 +27,7 @@ use sim_checks::bench_workload::ten_minutes;
 const RUNS: usize = 7;
 
 fn main() {
-    let messages = ten_minutes().delivered();
+    let messages = ten_minutes().delivered_messages();
     let mut simulated = Vec::new();
     let mut bare = Vec::new();
     for _ in 0..RUNS {
@@ -38,22 +38,22 @@ fn main() {
     let ratio = simulated.as_secs_f64() / bare.as_secs_f64();
     println!("incident\t{ratio:.2} x bare raft-rs ({messages} messages)");
     println!("native-ms\t{}", simulated.as_millis());
-    large();
-    exploring();
+    bench_large_cluster();
+    bench_exploring();
 }
 
 /// Measures comparing all releases, and the search for differences. Both run on one core, so that
 /// the figures do not depend on how many a machine has.
-fn exploring() {
+fn bench_exploring() {
     // One run is what `regionscope run tikv-18440` plays: both releases, to the incident's end.
     let incident = library::load("tikv-18440").expect("it is an incident");
     let one_run = || {
-        let run = Run::of_releases(incident.clone(), &incident.releases, None);
+        let run = Run::from_releases(incident.clone(), &incident.releases, None);
         run.expect("the incident has a cluster").run_to_end();
     };
     let one_run_s = median((0..RUNS).map(|_| time(one_run)).collect()).as_secs_f64();
-    let rerun = Rerun::of(Saved::opening(incident));
-    let comparison_s = time(|| drop(Comparison::of(&rerun, &OneCore))).as_secs_f64();
+    let rerun = Rerun::from_saved(SavedRun::at_start(incident));
+    let comparison_s = time(|| drop(Comparison::from_rerun(&rerun, &OneCore))).as_secs_f64();
     println!(
         "releases\t{:.0} x one run ({comparison_s:.1} s against {one_run_s:.2} s)",
         comparison_s / one_run_s
@@ -61,11 +61,11 @@ fn exploring() {
 
     const TRIES: u64 = 960;
     let cluster = library::load(library::PLAYGROUND).expect("it is in the library");
-    let goal = Goal::Difference(Release::V8_5_2, Release::V8_5_8);
+    let goal = SearchGoal::Difference(Release::V8_5_2, Release::V8_5_8);
     let mut search = Search::new(cluster, goal, 1).expect("the playground has a cluster");
     let elapsed = time(|| {
         while search.tries() < TRIES {
-            search.round(TRIES, &OneCore);
+            search.run_round(TRIES, &OneCore);
         }
     });
     println!("tries\t{:.0} a second, with its findings", TRIES as f64 / elapsed.as_secs_f64());
@@ -77,7 +77,7 @@ fn bare_loop(groups: u64, peers: u64, messages: u64) {
     let mut passed = 0;
     while passed < messages {
         for group in &mut groups {
-            passed += group.second();
+            passed += group.run_second();
         }
     }
 }
@@ -101,12 +101,12 @@ impl Group {
         };
         let mut group = Group { nodes: voters.iter().map(node).collect(), inbox: VecDeque::new() };
         group.nodes[0].campaign().expect("MsgHup is never refused");
-        group.settle();
+        group.pass_messages();
         group
     }
 
     /// Simulates one second: a tick for each node and one write. Returns the messages passed.
-    fn second(&mut self) -> u64 {
+    fn run_second(&mut self) -> u64 {
         for node in &mut self.nodes {
             node.tick();
         }
@@ -114,15 +114,15 @@ impl Group {
         if let Some(leader) = leader {
             leader.propose(Vec::new(), vec![b'w']).expect("a leader takes writes");
         }
-        self.settle()
+        self.pass_messages()
     }
 
     /// Passes messages until there are none, and returns their number.
-    fn settle(&mut self) -> u64 {
+    fn pass_messages(&mut self) -> u64 {
         let mut passed = 0;
         loop {
             for node in &mut self.nodes {
-                work(node, &mut self.inbox);
+                handle_ready(node, &mut self.inbox);
             }
             if self.inbox.is_empty() {
                 return passed;
@@ -137,7 +137,7 @@ impl Group {
 }
 
 /// Persists a node's `Ready`, and collects its messages.
-fn work(node: &mut RawNode<MemStorage>, outbox: &mut VecDeque<Message>) {
+fn handle_ready(node: &mut RawNode<MemStorage>, outbox: &mut VecDeque<Message>) {
     while node.has_ready() {
         let mut ready = node.ready();
         outbox.extend(ready.take_messages());
@@ -155,7 +155,7 @@ fn work(node: &mut RawNode<MemStorage>, outbox: &mut VecDeque<Message>) {
 
 /// Measures 100 stores with 10,000 regions of five peers, a hundred of them written to. Then a
 /// tenth of the regions with the same writes: the cost should follow the activity, not the size.
-fn large() {
+fn bench_large_cluster() {
     let kib_before = resident_kib();
     let (full_time, cluster) = two_minutes(10_000);
     let simulated = (2 * MINUTE / SECOND) as f64;
@@ -172,7 +172,7 @@ fn large() {
 fn two_minutes(regions: u64) -> (Duration, Cluster) {
     let setup = large_setup(100, regions);
     let mut cluster =
-        Cluster::new(&setup, Release::V8_5_8.knobs(), 1).expect("the ranges do not overlap");
+        Cluster::new(&setup, Release::V8_5_8.behaviors(), 1).expect("the ranges do not overlap");
     cluster.advance(Millis(MINUTE));
     let load = Command::SetLoad { tables: vec!["bench.hot".into()], writes_per_minute: 60 };
     cluster.apply(&load).expect("the table is there");

@@ -14,10 +14,10 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use anyhow::{Context, Result, bail};
 use sim::Release;
-use sim_checks::sweep::Plan;
-use sim_checks::sweep::anomaly::Found;
+use sim_checks::sweep::RandomPlan;
+use sim_checks::sweep::anomaly::SweepFinding;
 use sim_checks::sweep::convergence::SweepRun;
-use sim_checks::sweep::limits::known;
+use sim_checks::sweep::limits::known_limit;
 use sim_checks::sweep::shrink::{as_scenario, shrink};
 use sim_checks::sweep::summary::{Summary, TABLED, table};
 
@@ -49,7 +49,7 @@ const END: &str = "\n<!-- End of the counts. -->";
 fn main() -> ExitCode {
     std::panic::set_hook(Box::new(|panic| eprintln!("seed {}: {panic}", SEED.get())));
     let arguments: Vec<String> = std::env::args().skip(1).collect();
-    match options(&arguments) {
+    match parse_options(&arguments) {
         Ok(Options { table: Some(file), seeds, from, .. }) => {
             write_table(&file, seeds, from).unwrap_or_else(|error| fail(&error))
         }
@@ -87,7 +87,7 @@ fn verdict(summaries: &[Summary]) -> ExitCode {
     if has_failure { ExitCode::FAILURE } else { ExitCode::SUCCESS }
 }
 
-fn options(arguments: &[String]) -> Result<Options> {
+fn parse_options(arguments: &[String]) -> Result<Options> {
     const DEFAULT_RELEASE: Release = Release::V8_5_8;
     let mut options =
         Options { seeds: 1_000, from: 0, release: DEFAULT_RELEASE, scripts: false, table: None };
@@ -126,7 +126,7 @@ fn run(options: &Options) -> ExitCode {
     let printed: Vec<_> =
         if options.scripts { summary.counts().collect() } else { summary.failures().collect() };
     for (anomaly, count) in printed {
-        let plan = Plan::under(count.first, options.release);
+        let plan = RandomPlan::for_release(count.first_seed, options.release);
         println!("\n# {}, made as short as could be:", anomaly.name());
         println!("{}", as_scenario(&shrink(&plan, anomaly), anomaly));
     }
@@ -134,8 +134,8 @@ fn run(options: &Options) -> ExitCode {
 }
 
 /// Whether this is no known limit of the release.
-fn fails(finding: &Found, release: Release) -> bool {
-    known(finding.anomaly, &release.knobs()).is_none()
+fn fails(finding: &SweepFinding, release: Release) -> bool {
+    known_limit(finding.anomaly, &release.behaviors()).is_none()
 }
 
 /// Runs all seeds on several threads, printing failures and progress as they come.
@@ -152,7 +152,9 @@ fn sweep(options: &Options) -> Summary {
                         return;
                     }
                     SEED.set(seed);
-                    let findings = SweepRun::of(&Plan::under(seed, options.release)).found;
+                    let findings =
+                        SweepRun::from_plan(&RandomPlan::for_release(seed, options.release))
+                            .findings;
                     for failure in findings.iter().filter(|finding| fails(finding, options.release))
                     {
                         eprintln!("seed {seed}: {failure}");

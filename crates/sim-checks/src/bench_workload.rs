@@ -8,8 +8,8 @@ use sim::{Cluster, Command, Millis, Release};
 /// each region, the rest idle.
 pub fn ten_minutes() -> Cluster {
     let setup = library::load("tikv-18440").expect("the incident is in the library").setup;
-    let knobs = Release::V8_5_2.knobs();
-    let mut cluster = Cluster::new(&setup, knobs, 1).expect("the library's setups are sound");
+    let behaviors = Release::V8_5_2.behaviors();
+    let mut cluster = Cluster::new(&setup, behaviors, 1).expect("the library's setups are sound");
 
     let load = |writes_per_minute| Command::SetLoad { tables: Vec::new(), writes_per_minute };
     cluster.apply(&load(60)).expect("a load on all tables is never refused");

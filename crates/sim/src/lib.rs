@@ -139,7 +139,7 @@
 
 mod base;
 mod proto;
-mod world;
+mod runtime;
 pub mod pd;
 mod tikv;
 pub mod tidb;
@@ -149,15 +149,15 @@ mod cluster;
 pub use base::{calendar, disk, ids, limits, prng, region, release, sorted, store};
 pub use cluster::{invariants, monitor};
 pub use proto::{
-    command, config_fault, event, fault, file, host, message, placement, policy, refusal,
+    command, config_error, event, fault, file, host, message, placement, policy, refusal,
     replication, setting, setup, tiup,
 };
 pub use tidb::clients;
 pub use tikv::{raft_client, raftstore};
 
+pub use base::behavior_reader::{BehaviorReader, EquivalentBehaviors};
 pub use base::ids::{EventId, Millis, PdMemberId, PeerId, RegionId, StoreId, TableId};
-pub use base::reading::{AlikeKnobs, KnobReader};
-pub use base::release::{Knobs, Release};
+pub use base::release::{Release, ReleaseBehaviors};
 pub use cluster::{Cluster, DeadReason, Host, Replay, Tiup, TiupJob};
 pub use proto::command::{
     AddOperator, Command, Halt, PdCommand, RecoveryOptions, Scheduler, SplitPoints, TableCommand,
@@ -167,6 +167,6 @@ pub use proto::event::{Event, EventKind};
 pub use proto::refusal::Refusal;
 pub use proto::setting::{ScheduleConfig, Setting};
 pub use proto::setup::{Setup, SetupError};
+pub use runtime::client_stats::ClientStats;
+pub use runtime::traffic;
 pub use tidb::clients::Clients;
-pub use world::client_stats::ClientStats;
-pub use world::traffic;

@@ -26,7 +26,7 @@ pub(crate) const FIGURE_JS: &str = concat!(
 );
 
 /// The style sheets and scripts of the static pages.
-const OWN: &[(&str, &str)] = &[
+const STATIC_ASSETS: &[(&str, &str)] = &[
     ("embed-dialog.js", include_str!("../assets/embed-dialog.js")),
     ("figure.css", FIGURE_CSS),
     ("figure.js", FIGURE_JS),
@@ -55,7 +55,7 @@ pub(crate) const LAB_PAGE: &str = "index.html";
 pub(crate) const PLAN_EXAMPLE: &str = "plan-example.txt";
 
 /// The extensions of the files that get a hash. Others, such as icons, keep their names in `lab/`.
-const HASHED: [&str; 4] = [".css", ".js", ".txt", ".wasm"];
+const HASHED_EXTENSIONS: [&str; 4] = [".css", ".js", ".txt", ".wasm"];
 
 const HASH_DIGITS: usize = 12;
 
@@ -65,7 +65,7 @@ pub(crate) struct Asset {
     pub(crate) path: String,
     pub(crate) content: Vec<u8>,
     /// The names of the hashed files that it loads, directly or through others.
-    pub(crate) needs: BTreeSet<String>,
+    pub(crate) dependencies: BTreeSet<String>,
 }
 
 impl Asset {
@@ -83,17 +83,17 @@ pub(crate) struct Assets {
 impl Assets {
     /// Collects the bundle, this crate's own files and the example inputs of "Check your cluster",
     /// and gives them their hashed names. Fails on a reference to a missing file.
-    pub(crate) fn of(bundle: &Bundle) -> Result<Assets> {
+    pub(crate) fn from_bundle(bundle: &Bundle) -> Result<Assets> {
         let mut sources = bundle.0.clone();
-        sources.extend(OWN.iter().map(|&(name, text)| (name.to_owned(), text.into())));
+        sources.extend(STATIC_ASSETS.iter().map(|&(name, text)| (name.to_owned(), text.into())));
         sources.insert(PLAN_EXAMPLE.to_owned(), plan_page::example().into());
-        let [files_18440, log_18440] = plan_page::inside_18440();
+        let [files_18440, log_18440] = plan_page::example_18440();
         sources.insert("plan-18440.txt".to_owned(), files_18440.into());
         sources.insert("plan-18440-log.txt".to_owned(), log_18440.into());
 
         let mut assets = Assets { by_name: BTreeMap::new() };
         for name in sources.keys().map(String::as_str).chain([LAB_PAGE]) {
-            assets.link(name, &sources, 0)?;
+            assets.add_with_dependencies(name, &sources, 0)?;
         }
         Ok(assets)
     }
@@ -110,7 +110,7 @@ impl Assets {
 
     /// Adds the file `name`, after adding every file that it refers to, because its own hash covers
     /// their hashed names. `depth` counts the recursion, to detect cycles.
-    fn link(&mut self, name: &str, sources: &Files, depth: usize) -> Result<()> {
+    fn add_with_dependencies(&mut self, name: &str, sources: &Files, depth: usize) -> Result<()> {
         if self.by_name.contains_key(name) {
             return Ok(());
         }
@@ -123,17 +123,18 @@ impl Assets {
         if is_page || name.ends_with(".js") {
             let original = str::from_utf8(source)?;
             let references =
-                if is_page { named_by_page(original) } else { named_by_script(original) };
+                if is_page { page_references(original) } else { script_references(original) };
             let (old_prefix, new_prefix) = if is_page { ("", "../assets/") } else { ("./", "./") };
             let mut text = original.to_owned();
             for reference in references {
-                self.link(reference, sources, depth + 1).with_context(|| format!("in {name}"))?;
+                self.add_with_dependencies(reference, sources, depth + 1)
+                    .with_context(|| format!("in {name}"))?;
                 let asset = &self.by_name[reference];
                 let Some(hashed) = asset.path.strip_prefix("assets/") else { continue };
                 let old = format!("\"{old_prefix}{reference}\"");
                 text = text.replace(&old, &format!("\"{new_prefix}{hashed}\""));
                 needs.insert(reference.to_owned());
-                needs.extend(asset.needs.iter().cloned());
+                needs.extend(asset.dependencies.iter().cloned());
             }
             content = text.into_bytes();
         }
@@ -144,7 +145,7 @@ impl Assets {
             }
             _ => format!("lab/{name}"),
         };
-        self.by_name.insert(name.to_owned(), Asset { path, content, needs });
+        self.by_name.insert(name.to_owned(), Asset { path, content, dependencies: needs });
         Ok(())
     }
 }
@@ -155,11 +156,11 @@ pub fn digest(content: &[u8]) -> String {
 }
 
 fn is_hashed(name: &str) -> bool {
-    HASHED.iter().any(|extension| name.ends_with(extension))
+    HASHED_EXTENSIONS.iter().any(|extension| name.ends_with(extension))
 }
 
 /// The files that a script refers to.
-fn named_by_script(script: &str) -> Vec<&str> {
+fn script_references(script: &str) -> Vec<&str> {
     let names = script.split("\"./").skip(1).filter_map(|rest| rest.split('"').next());
     // wasm-bindgen names a module's imports `./NAME_bg.js`, but there is no such file.
     names.filter(|name| is_hashed(name) && !name.ends_with("_bg.js")).collect()
@@ -167,7 +168,7 @@ fn named_by_script(script: &str) -> Vec<&str> {
 
 /// The local files that a page refers to in `link`, `script` and `img` tags, and as the preview
 /// image in a `meta` tag.
-pub(crate) fn named_by_page(page: &str) -> Vec<&str> {
+pub(crate) fn page_references(page: &str) -> Vec<&str> {
     let tags = page.split('<').filter_map(|tag| tag.split_once('>').map(|(tag, _)| tag));
     let references = tags.filter_map(|tag| {
         let attribute = match tag.split_whitespace().next()? {
@@ -193,6 +194,6 @@ mod tests {
             "<link rel=\"icon\" href=\"a.svg\"><script type=\"module\" src=\"b.js\"></script>
             <meta property=\"og:image\" content=\"c.png\"><meta name=\"x\" content=\"d\">
             <a href=\"#e\">f</a><link rel=\"canonical\" href=\"https://x/g\">";
-        assert_eq!(named_by_page(page), ["a.svg", "b.js", "c.png"]);
+        assert_eq!(page_references(page), ["a.svg", "b.js", "c.png"]);
     }
 }

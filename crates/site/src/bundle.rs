@@ -36,15 +36,18 @@ impl Bundle {
     ///
     /// # Errors
     /// If the folder does not hold a complete site.
-    pub fn of_site(site: &Path) -> Result<Bundle> {
-        let paths = manifest::bundled(&read(&site.join(manifest::FILE))?)?;
+    pub fn from_site(site: &Path) -> Result<Bundle> {
+        let paths = manifest::asset_paths(&read(&site.join(manifest::FILE))?)?;
         let mut files = Files::new();
         for (name, path) in &paths {
             let mut content = read(&site.join(path))?;
             if let Ok(text) = str::from_utf8(&content) {
                 // The lab's page must become a template again.
-                let text =
-                    if name == LAB_PAGE { live_pages::emptied(text) } else { text.to_owned() };
+                let text = if name == LAB_PAGE {
+                    live_pages::with_empty_slots(text)
+                } else {
+                    text.to_owned()
+                };
                 content = with_plain_names(text, &paths).into_bytes();
             }
             files.insert(name.clone(), content);

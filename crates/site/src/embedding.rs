@@ -4,21 +4,21 @@
 use figure::Story;
 use figure::header::other_language;
 use text::Lang;
-use view::guide::Kind;
+use view::guide::ActionKind;
 use yew::{Html, html};
 
-use crate::pages::Place;
+use crate::pages::PageContext;
 
 /// The values of the URL parameter `actions`, each with the text key of its label.
-const ACTIONS: [(Kind, &str); 8] = [
-    (Kind::Switch, "embedding-action-switch"),
-    (Kind::Fail, "embedding-action-fail"),
-    (Kind::Recovery, "embedding-action-recovery"),
-    (Kind::Tiflash, "embedding-action-tiflash"),
-    (Kind::Scale, "embedding-action-scale"),
-    (Kind::Write, "embedding-action-write"),
-    (Kind::Pd, "embedding-action-pd"),
-    (Kind::Region, "embedding-action-region"),
+const ACTIONS: [(ActionKind, &str); 8] = [
+    (ActionKind::Switch, "embedding-action-switch"),
+    (ActionKind::Fail, "embedding-action-fail"),
+    (ActionKind::Recovery, "embedding-action-recovery"),
+    (ActionKind::Tiflash, "embedding-action-tiflash"),
+    (ActionKind::Scale, "embedding-action-scale"),
+    (ActionKind::Write, "embedding-action-write"),
+    (ActionKind::Pd, "embedding-action-pd"),
+    (ActionKind::Region, "embedding-action-region"),
 ];
 
 /// All values of the parameter `actions`, for the scripts that check it.
@@ -28,18 +28,18 @@ pub(crate) fn action_names() -> String {
 
 /// The "embed" section of a story's page: a button, and a dialog that lets the reader choose the
 /// step, the language and the release.
-pub(crate) fn section(story: &Story, place: Place<'_>) -> Html {
+pub(crate) fn section(story: &Story, place: PageContext<'_>) -> Html {
     let lang = place.lang;
     let steps = story.moments.iter().zip(1..).map(|(moment, step): (_, usize)| {
         (step.to_string(), format!("{step}. {}", moment.title.get(lang)))
     });
     let languages = [lang, other_language(lang)];
-    let languages =
-        languages.map(|language| (language.tag()[..2].to_owned(), language.own_name().to_owned()));
+    let languages = languages
+        .map(|language| (language.tag()[..2].to_owned(), language.native_name().to_owned()));
     // An empty value stands for the default, the story's first release.
     let releases = story.releases.pair().map(|[first, second]| {
         let options = [("", first), (second.name(), second)];
-        options.map(|(value, release)| (value.to_owned(), figure::release(release, lang)))
+        options.map(|(value, release)| (value.to_owned(), figure::release_label(release, lang)))
     });
 
     let choices = html! {
@@ -109,8 +109,8 @@ fn dialog(choices: Html, lang: Lang, address: Option<&str>) -> Html {
                 </form>
                 <iframe title={lang.text("embedding-preview")} height="420"></iframe>
                 <div class="embed-codes">
-                    { code("html", lang.text("embedding-html"), lang) }
-                    { code("markdown", lang.text("embedding-markdown"), lang) }
+                    { code_box("html", lang.text("embedding-html"), lang) }
+                    { code_box("markdown", lang.text("embedding-markdown"), lang) }
                 </div>
             </dialog>
         </template>
@@ -142,7 +142,7 @@ fn checkbox(name: &'static str, value: &'static str, label: &'static str) -> Htm
 }
 
 /// A read-only text area for generated code, with a button to copy it.
-fn code(name: &'static str, label: &'static str, lang: Lang) -> Html {
+fn code_box(name: &'static str, label: &'static str, lang: Lang) -> Html {
     html! {
         <div>
             <label>{ label }<textarea {name} readonly=true rows="3" /></label>

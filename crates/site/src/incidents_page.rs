@@ -4,7 +4,7 @@ use figure::{Moment, Story};
 use scenario::Scenario;
 use yew::{Html, html};
 
-use crate::pages::Place;
+use crate::pages::PageContext;
 
 /// The text key of each group's name, and its incidents. Any other story comes after them.
 const GROUPS: [(&str, &[&str]); 4] = [
@@ -32,7 +32,7 @@ pub(crate) fn titled_moment(story: &Story) -> Option<&Moment> {
 }
 
 /// The page's `main` element: a heading and cards for each group that has stories.
-pub(crate) fn list(stories: &[&Scenario], place: Place<'_>) -> Html {
+pub(crate) fn list(stories: &[&Scenario], place: PageContext<'_>) -> Html {
     let group_of =
         |story: &Scenario| GROUPS.iter().position(|(_, ids)| ids.contains(&story.id.as_str()));
     let group = |(index, key): (Option<usize>, &'static str)| {
@@ -58,14 +58,14 @@ pub(crate) fn list(stories: &[&Scenario], place: Place<'_>) -> Html {
 }
 
 /// A story's card: its picture, title and opening, the releases it compares, and its GitHub issue.
-fn card(story: &Scenario, place: Place<'_>) -> Html {
+fn card(story: &Scenario, place: PageContext<'_>) -> Html {
     let lang = place.lang;
-    let href = place.to(lang, &format!("incidents/{}.html", story.id));
-    let name = |release| figure::release(release, lang);
+    let href = place.link_to(lang, &format!("incidents/{}.html", story.id));
+    let name = |release| figure::release_label(release, lang);
     html! {
         <li>
             <img alt="" width="359" height="249" loading="lazy"
-                src={place.to(lang, &format!("pictures/{}-card.svg", story.id))} />
+                src={place.link_to(lang, &format!("pictures/{}-card.svg", story.id))} />
             <h3><a {href}>{ story.title.get(lang) }</a></h3>
             <p>{ story.opening.get(lang) }</p>
             <p class="incident-facts">
@@ -75,7 +75,7 @@ fn card(story: &Scenario, place: Place<'_>) -> Html {
                 } else {
                     <span>{ name(story.releases[0]) }</span>
                 }
-                if let Some((issue, _)) = figure::issue(&story.id) {
+                if let Some((issue, _)) = figure::issue_link(&story.id) {
                     <span>{ issue }</span>
                 }
             </p>
@@ -98,10 +98,11 @@ mod tests {
             ("tikv-18197", "force a leader"),
             ("live-store-tombstone", "Tombstone"),
         ] {
-            let story = Story::tell(&scenario::library::load(id).expect("it is in the library"));
+            let story =
+                Story::from_scenario(&scenario::library::load(id).expect("it is in the library"));
             let moment = titled_moment(&story).expect("it has steps");
             let drawing = figure::moment::thumbnail(moment, Lang::En);
-            let texts = Vec::from_iter(drawing.texts()).join(" ");
+            let texts = drawing.texts().collect::<Vec<_>>().join(" ");
             assert!(texts.contains(words), "{id}: {texts}");
         }
     }

@@ -1,30 +1,35 @@
 //! The header and the footer of the static pages.
 
-use figure::header::{Section, SiteHeader, other_language};
-use figure::{Story, issue};
+use figure::header::{SiteHeader, SiteSection, other_language};
+use figure::{Story, issue_link};
 use yew::{Html, html};
 
-use crate::pages::Place;
+use crate::pages::PageContext;
 
 /// The site's header for the page at path `name`, with a link to the page in the other language.
-pub(crate) fn header(current: Section, name: &str, place: Place<'_>) -> Html {
-    let Place { lang, root, .. } = place;
-    let translation = place.to(other_language(lang), name);
+pub(crate) fn header(current: SiteSection, name: &str, place: PageContext<'_>) -> Html {
+    let PageContext { lang, root, .. } = place;
+    let translation = place.link_to(other_language(lang), name);
     html! { <SiteHeader {lang} {root} {current} {translation} /> }
 }
 
 /// Puts the header and the footer around `main`, the content of a story or of the list of
 /// incidents. A story's footer links to its GitHub issue.
-pub(crate) fn around(main: Html, name: &str, story: Option<&Story>, place: Place<'_>) -> Html {
+pub(crate) fn with_header_and_footer(
+    main: Html,
+    name: &str,
+    story: Option<&Story>,
+    place: PageContext<'_>,
+) -> Html {
     let lang = place.lang;
     html! {
         <>
-            { header(Section::Incidents, name, place) }
+            { header(SiteSection::Incidents, name, place) }
             { main }
             <footer>
                 { offline_button(place) }
                 <p>{ lang.text("site-simulated") }</p>
-                if let Some((name, href)) = story.and_then(|story| issue(&story.id)) {
+                if let Some((name, href)) = story.and_then(|story| issue_link(&story.id)) {
                     <p class="source">{ lang.text("site-source") }<a {href}>{ name }</a></p>
                 }
             </footer>
@@ -33,7 +38,7 @@ pub(crate) fn around(main: Html, name: &str, story: Option<&Story>, place: Place
 }
 
 /// The button that saves the whole site for offline use. Its script also saves the current page.
-pub(crate) fn offline_button(place: Place<'_>) -> Html {
+pub(crate) fn offline_button(place: PageContext<'_>) -> Html {
     let lang = place.lang;
     html! {
         <>

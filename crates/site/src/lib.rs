@@ -43,7 +43,7 @@ pub use assets::digest;
 pub use bundle::Bundle;
 pub use manifest::FILE as MANIFEST;
 pub use on_demand::OnDemand;
-pub use pages::{live_page, rendered};
+pub use pages::{live_page, render_html};
 pub use single_file::{is_single_file, single_file};
 
 /// File contents by relative path, with `/` between folders.
@@ -51,7 +51,10 @@ pub type Files = BTreeMap<String, Vec<u8>>;
 
 /// Plays all incidents of the library.
 pub fn stories() -> Vec<Story> {
-    library::ids().filter_map(library::load).map(|scenario| Story::tell(&scenario)).collect()
+    library::incident_ids()
+        .filter_map(library::load)
+        .map(|scenario| Story::from_scenario(&scenario))
+        .collect()
 }
 
 /// Builds the site with these stories, and the playground as its front page. `address` is the
@@ -69,9 +72,9 @@ pub fn build(bundle: &Bundle, stories: &[Story], address: Option<&str>) -> Resul
 ///
 /// # Errors
 /// If the bundle is incomplete.
-pub fn build_figure(bundle: &Bundle, story: Story) -> Result<Files> {
+pub fn build_for_scenario(bundle: &Bundle, story: Story) -> Result<Files> {
     let scenario = story.scenario.clone();
-    let has_story = scenario.steps.iter().any(|step| !step.looks.is_empty());
+    let has_story = scenario.steps.iter().any(|step| !step.scenes.is_empty());
     let stories = if has_story { vec![story] } else { Vec::new() };
     assemble(bundle, &stories, Some(&scenario), None)
 }
@@ -83,10 +86,10 @@ fn assemble(
     authors_scenario: Option<&Scenario>,
     address: Option<&str>,
 ) -> Result<Files> {
-    let assets = Assets::of(bundle)?;
+    let assets = Assets::from_bundle(bundle)?;
     let mut files: Files = assets.files().collect();
 
-    let scenarios = Vec::from_iter(stories.iter().map(|story| &story.scenario));
+    let scenarios: Vec<_> = stories.iter().map(|story| &story.scenario).collect();
     let mut pages = Pages::new(None, &scenarios, &assets, address);
     pages.add_general(authors_scenario);
     for story in stories {
@@ -96,6 +99,6 @@ fn assemble(
     // This also replaces the template of the lab's page, which is among the assets.
     files.extend(pages.files);
     files.extend(manual::pages(bundle, &assets, address)?);
-    manifest::add(&mut files, &assets);
+    manifest::add_to_site(&mut files, &assets);
     Ok(files)
 }

@@ -3,22 +3,22 @@
 //! All are made from one template, the bundle's `index.html`, whose slots are filled here. Until
 //! the simulation has loaded, they show a poster: a static copy of the app's first screen.
 
-use figure::header::folder;
+use figure::header::language_folder;
 use scenario::library;
 use text::{Lang, text};
 use yew::{Html, html};
 
-use crate::assets::{LAB_PAGE, named_by_page};
-use crate::pages::{FRONT, PLAYGROUND, Place, alternates};
+use crate::assets::{LAB_PAGE, page_references};
+use crate::pages::{FRONT, PLAYGROUND, PageContext, alternate_links};
 use crate::poster::Poster;
-use crate::{embedding, rendered};
+use crate::{embedding, render_html};
 
 /// The slots of the template. Each lies between `<!--NAME-->` and `<!--/NAME-->`.
 const SLOTS: [&str; 4] = ["head", "style", "poster", "dialogs"];
 
 /// The mode in which a page starts the app.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Mode {
+pub(crate) enum AppMode {
     Playground,
     Lab,
     Course,
@@ -28,10 +28,10 @@ pub(crate) enum Mode {
 
 /// A page that runs the app.
 pub(crate) struct LivePage<'a> {
-    pub(crate) mode: Mode,
+    pub(crate) mode: AppMode,
     /// Its path in the folder of its language.
     pub(crate) name: &'a str,
-    pub(crate) place: Place<'a>,
+    pub(crate) place: PageContext<'a>,
     /// The ID of the playground's story, if the site has it.
     pub(crate) story: Option<&'a str>,
 }
@@ -42,38 +42,41 @@ impl LivePage<'_> {
         let LivePage { mode, place, .. } = *self;
         // The lab has one address for both languages, so its page needs the content of both.
         let languages =
-            || Lang::ALL.into_iter().filter(|lang| mode == Mode::Lab || *lang == place.lang);
+            || Lang::ALL.into_iter().filter(|lang| mode == AppMode::Lab || *lang == place.lang);
         let style = html! { <link rel="stylesheet" href={place.asset("live-page.css")} /> };
         let posters = languages()
-            .map(|lang| poster.html(&LivePage { place: Place { lang, ..place }, ..*self }));
+            .map(|lang| poster.html(&LivePage { place: PageContext { lang, ..place }, ..*self }));
         let dialogs = html! {
             <>
                 { for languages().map(parameter_problems) }
                 <script type="module" src={place.asset("live-page.js")}></script>
-                if mode != Mode::Embed {
+                if mode != AppMode::Embed {
                     { for Lang::ALL.map(|lang| embedding::run_dialog(lang, place.address)) }
                     <script type="module" src={place.asset("embed-dialog.js")}></script>
                 }
-                if mode == Mode::Course {
+                if mode == AppMode::Course {
                     <script type="module" src={place.asset("lesson-file.js")}></script>
                 }
             </>
         };
-        fill(&self.template(poster), [self.head(), style, posters.collect(), dialogs].map(rendered))
+        fill_slots(
+            &self.template(poster),
+            [self.head(), style, posters.collect(), dialogs].map(render_html),
+        )
     }
 
     /// The template, which is written for the lab, adapted to this page's mode, folder and
     /// language.
     fn template(&self, poster: &Poster) -> String {
-        let Place { lang, root, assets, .. } = self.place;
+        let PageContext { lang, root, assets, .. } = self.place;
         let lab = String::from_utf8_lossy(&assets.by_name[LAB_PAGE].content);
         let mode = match self.mode {
-            Mode::Lab => return lab.into_owned(),
-            Mode::Playground => "data-mode=\"playground\"",
+            AppMode::Lab => return lab.into_owned(),
+            AppMode::Playground => "data-mode=\"playground\"",
             // `data-asked` hides the poster's screen, which shows the playground and not the
             // course.
-            Mode::Course => "data-mode=\"course\" data-course data-asked",
-            Mode::Embed => "data-mode=\"embed\" data-waits",
+            AppMode::Course => "data-mode=\"course\" data-course data-asked",
+            AppMode::Embed => "data-mode=\"embed\" data-waits",
         };
 
         // Drop the preload of the wasm module, which would compete with the first picture, and the
@@ -84,7 +87,7 @@ impl LivePage<'_> {
         let mut page: String = lab.split_inclusive('\n').filter(is_kept).collect();
 
         // The template's links are relative to `lab/`.
-        for file in named_by_page(&lab) {
+        for file in page_references(&lab) {
             let path = file.strip_prefix("../").map_or(format!("lab/{file}"), str::to_owned);
             page = page.replace(&format!("\"{file}\""), &format!("\"{root}{path}\""));
         }
@@ -100,7 +103,7 @@ impl LivePage<'_> {
     fn head(&self) -> Html {
         let LivePage { mode, name, place, story } = *self;
         let lang = place.lang;
-        let (title, description) = if mode == Mode::Course {
+        let (title, description) = if mode == AppMode::Course {
             (lang.text("course-page-title"), lang.text("course-intro"))
         } else {
             (lang.text("front-title"), lang.text("front-description"))
@@ -112,19 +115,19 @@ impl LivePage<'_> {
                 <meta name="description" content={description} />
                 <meta property="og:title" content={title} />
                 <meta property="og:description" content={description} />
-                if mode != Mode::Lab {
+                if mode != AppMode::Lab {
                     <title>{ title }</title>
                     <script src={place.asset("forward.js")} data-page={name.to_owned()}
                         data-story={story.map(str::to_owned)}></script>
                 }
-                if name == FRONT || mode == Mode::Course {
-                    { alternates(name, place) }
+                if name == FRONT || mode == AppMode::Course {
+                    { alternate_links(name, place) }
                 }
                 if let Some(address) = canonical_site {
-                    <link rel="canonical" href={format!("{address}{}", folder(lang))} />
+                    <link rel="canonical" href={format!("{address}{}", language_folder(lang))} />
                 }
-                if mode == Mode::Playground { { cards(place) } }
-                if mode == Mode::Embed {
+                if mode == AppMode::Playground { { card_prefetch_links(place) } }
+                if mode == AppMode::Embed {
                     <meta name="robots" content="noindex" />
                 }
                 <script src={place.asset("framed.js")}></script>
@@ -137,10 +140,10 @@ impl LivePage<'_> {
 
 /// Prefetch links for the pictures on the tour's last screen, so that they load in time and are
 /// saved for offline use.
-fn cards(place: Place<'_>) -> Html {
-    let acts = library::tour().filter_map(library::load).filter(|part| !part.causes.is_empty());
+fn card_prefetch_links(place: PageContext<'_>) -> Html {
+    let acts = library::tour_ids().filter_map(library::load).filter(|part| !part.causes.is_empty());
     let card = |act: scenario::Scenario| {
-        let href = place.to(place.lang, &format!("pictures/{}-card.svg", act.id));
+        let href = place.link_to(place.lang, &format!("pictures/{}-card.svg", act.id));
         html! { <link rel="prefetch" {href} /> }
     };
     acts.map(card).collect()
@@ -149,10 +152,10 @@ fn cards(place: Place<'_>) -> Html {
 /// A hidden alert in which `live-page.js` reports invalid URL parameters. Its attributes carry the
 /// messages and the valid values.
 fn parameter_problems(lang: Lang) -> Html {
-    let scenarios: Vec<_> = library::clusters()
+    let scenarios: Vec<_> = library::cluster_titles()
         .map(|(id, _)| id)
-        .chain(library::ids())
-        .chain(library::tour())
+        .chain(library::incident_ids())
+        .chain(library::tour_ids())
         .collect();
     html! {
         <div class="parameter-problems" role="alert" lang={lang.tag()} hidden=true
@@ -165,12 +168,12 @@ fn parameter_problems(lang: Lang) -> Html {
 }
 
 /// Recovers the template from the lab's page of a built site.
-pub(crate) fn emptied(page: &str) -> String {
-    fill(page, Default::default())
+pub(crate) fn with_empty_slots(page: &str) -> String {
+    fill_slots(page, Default::default())
 }
 
 /// Replaces the content of each slot of `page`. `contents` are in the order of [`SLOTS`].
-fn fill(page: &str, contents: [String; SLOTS.len()]) -> String {
+fn fill_slots(page: &str, contents: [String; SLOTS.len()]) -> String {
     let mut page = page.to_owned();
     for (slot, content) in SLOTS.iter().zip(contents) {
         let open = format!("<!--{slot}-->");

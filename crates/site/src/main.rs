@@ -18,10 +18,10 @@ fn main() -> Result<()> {
         [flag] if flag == "--sides" => {
             let here = Path::new(env!("CARGO_MANIFEST_DIR"));
             fs::write(here.join("../explore/first-act.txt"), site::sides::first_act().to_string())?;
-            fs::write(here.join("sides.txt"), site::sides::table())?;
+            fs::write(here.join("sides.txt"), site::sides::generate_table())?;
         }
         [file] => {
-            let story = Story::tell(&Scenario::parse(file, &fs::read_to_string(file)?)?);
+            let story = Story::from_scenario(&Scenario::parse(file, &fs::read_to_string(file)?)?);
             for lang in Lang::ALL {
                 println!("{}", outline(&story, lang));
             }

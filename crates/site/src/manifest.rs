@@ -19,13 +19,13 @@ pub(crate) const WORKER: &str = "worker.js";
 const FORMAT: u32 = 1;
 
 /// Adds `build.json` and the service worker to an otherwise complete site.
-pub(crate) fn add(files: &mut Files, assets: &Assets) {
+pub(crate) fn add_to_site(files: &mut Files, assets: &Assets) {
     let mut pages = BTreeMap::new();
     let mut digests = String::new();
     // The pictures on cards have fixed addresses, so they are cached like pages.
     let is_page = |path: &str| path.ends_with(".html") || path.ends_with("-card.svg");
     for (path, content) in files.iter().filter(|(path, _)| is_page(path)) {
-        pages.insert(path, needs(&String::from_utf8_lossy(content), assets));
+        pages.insert(path, assets_loaded_by(&String::from_utf8_lossy(content), assets));
         digests.push_str(&digest(content));
     }
 
@@ -42,7 +42,7 @@ pub(crate) fn add(files: &mut Files, assets: &Assets) {
 
 /// Reads `build.json`, and returns the path in the site of each asset, by its plain name. Rejects
 /// names and paths that could lead outside the site.
-pub(crate) fn bundled(manifest: &[u8]) -> Result<BTreeMap<String, String>> {
+pub(crate) fn asset_paths(manifest: &[u8]) -> Result<BTreeMap<String, String>> {
     let mut build: Value = serde_json::from_slice(manifest)?;
     ensure!(build["format"] == FORMAT, "{FILE} has the unknown format {}", build["format"]);
     let paths: BTreeMap<String, String> = serde_json::from_value(build["files"].take())?;
@@ -58,13 +58,13 @@ pub(crate) fn bundled(manifest: &[u8]) -> Result<BTreeMap<String, String>> {
 }
 
 /// The paths of all hashed files that a page loads, directly or through its scripts.
-fn needs<'a>(page: &str, assets: &'a Assets) -> BTreeSet<&'a str> {
-    let links = assets::named_by_page(page);
+fn assets_loaded_by<'a>(page: &str, assets: &'a Assets) -> BTreeSet<&'a str> {
+    let links = assets::page_references(page);
     let mut paths = BTreeSet::new();
     for asset in assets.by_name.values().filter(|asset| asset.is_hashed()) {
         if links.iter().any(|link| link.ends_with(&asset.path)) {
             paths.insert(asset.path.as_str());
-            paths.extend(asset.needs.iter().map(|name| assets.path(name)));
+            paths.extend(asset.dependencies.iter().map(|name| assets.path(name)));
         }
     }
     paths

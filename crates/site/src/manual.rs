@@ -13,18 +13,18 @@ mod page;
 mod sources;
 
 use anyhow::Result;
-use figure::header::folder;
+use figure::header::language_folder;
 use text::Lang;
 
 use crate::assets::Assets;
-use crate::pages::Place;
+use crate::pages::PageContext;
 use crate::{Bundle, Files};
 use figures::Figures;
-use sources::Sources;
+use sources::ManualSources;
 
 pub use figures::SCENES;
 pub use headings::{Heading, headings};
-pub use sources::{FILE, links, locate, translation};
+pub use sources::{FILE, links, resolve_link, translation_path};
 
 /// The folder of the manual's pages, within that of their language.
 pub(crate) const FOLDER: &str = "docs/";
@@ -34,12 +34,12 @@ pub(crate) const INDEX: &str = "docs/index.html";
 
 /// Checks the bundle's manual without rendering it. Fails exactly if [`pages`] would.
 pub(crate) fn check(bundle: &Bundle) -> Result<()> {
-    Sources::of(bundle).map(drop)
+    ManualSources::from_bundle(bundle).map(drop)
 }
 
 /// All pages of the manual, by their paths in the site.
 pub(crate) fn pages(bundle: &Bundle, assets: &Assets, address: Option<&str>) -> Result<Files> {
-    let places = [(Lang::En, "../"), (Lang::Zh, "../../")].map(|(lang, root)| Place {
+    let places = [(Lang::En, "../"), (Lang::Zh, "../../")].map(|(lang, root)| PageContext {
         lang,
         assets,
         root,
@@ -49,12 +49,14 @@ pub(crate) fn pages(bundle: &Bundle, assets: &Assets, address: Option<&str>) -> 
         is_embedded: false,
     });
     let mut files = Files::new();
-    let Some(sources) = Sources::of(bundle)? else {
+    let Some(sources) = ManualSources::from_bundle(bundle)? else {
         // The bundle has no manual, but other pages link to these two, so write placeholders.
         for place in places {
             for name in [INDEX, crate::glossary::PAGE] {
-                files
-                    .insert(folder(place.lang).to_owned() + name, page::absent(name, place).into());
+                files.insert(
+                    language_folder(place.lang).to_owned() + name,
+                    page::placeholder_page(name, place).into(),
+                );
             }
         }
         return Ok(files);
@@ -64,8 +66,8 @@ pub(crate) fn pages(bundle: &Bundle, assets: &Assets, address: Option<&str>) -> 
     for place in places {
         let contents = contents::groups(&sources, place.lang);
         for original in sources.originals() {
-            let html = page::whole(original, &sources, &contents, &figures, place);
-            let name = folder(place.lang).to_owned() + &sources::page_name(original);
+            let html = page::manual_page(original, &sources, &contents, &figures, place);
+            let name = language_folder(place.lang).to_owned() + &sources::page_name(original);
             files.insert(name, html.into());
         }
     }

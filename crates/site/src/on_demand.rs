@@ -20,7 +20,7 @@ pub struct OnDemand {
     /// The pages of the manual share their figures, so they are made together.
     manual: OnceLock<Files>,
     /// The complete site. The manifest and the service worker need the hashes of all pages.
-    whole: OnceLock<Files>,
+    whole_site: OnceLock<Files>,
 }
 
 impl OnDemand {
@@ -28,17 +28,17 @@ impl OnDemand {
     ///
     /// # Errors
     /// If the bundle is incomplete.
-    pub fn of(bundle: Bundle) -> Result<OnDemand> {
-        let assets = Assets::of(&bundle)?;
+    pub fn new(bundle: Bundle) -> Result<OnDemand> {
+        let assets = Assets::from_bundle(&bundle)?;
         manual::check(&bundle)?;
-        let incidents = library::ids().filter_map(library::load).collect();
+        let incidents = library::incident_ids().filter_map(library::load).collect();
         Ok(OnDemand {
             bundle,
             assets,
             incidents,
             cache: Mutex::default(),
             manual: OnceLock::new(),
-            whole: OnceLock::new(),
+            whole_site: OnceLock::new(),
         })
     }
 
@@ -46,11 +46,11 @@ impl OnDemand {
     pub fn file(&self, path: &str) -> Option<Vec<u8>> {
         // These two files require building the whole site, which then serves all requests.
         let needs_whole_site = [manifest::FILE, manifest::WORKER].contains(&path);
-        if needs_whole_site || self.whole.get().is_some() {
+        if needs_whole_site || self.whole_site.get().is_some() {
             let build = || {
                 crate::build(&self.bundle, &crate::stories(), None).expect("the bundle was checked")
             };
-            return self.whole.get_or_init(build).get(path).cloned();
+            return self.whole_site.get_or_init(build).get(path).cloned();
         }
 
         if path.contains(manual::FOLDER) {
@@ -62,19 +62,19 @@ impl OnDemand {
         if let Some(content) = self.cache().get(path) {
             return Some(content.clone());
         }
-        let content = self.page(path).or_else(|| self.asset(path))?;
+        let content = self.generate_page(path).or_else(|| self.asset(path))?;
         self.cache().insert(path.to_owned(), content.clone());
         Some(content)
     }
 
     /// Generates the page or picture at `path`. Plays only the incidents whose ID is in the path.
-    fn page(&self, path: &str) -> Option<Vec<u8>> {
-        let scenarios = Vec::from_iter(&self.incidents);
+    fn generate_page(&self, path: &str) -> Option<Vec<u8>> {
+        let scenarios: Vec<_> = self.incidents.iter().collect();
         let mut pages = Pages::new(Some(path), &scenarios, &self.assets, None);
         pages.add_general(None);
         for incident in &self.incidents {
             if pages.may_want(&incident.id) {
-                pages.add_story(&Story::tell(incident), false);
+                pages.add_story(&Story::from_scenario(incident), false);
             }
         }
         pages.files.remove(path)

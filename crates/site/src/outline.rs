@@ -7,9 +7,9 @@ use std::fmt::{self, Write as _};
 
 use sim::ids::SECOND;
 use text::Lang;
-use view::state::replicas::Mark;
+use view::state::replicas::ReplicaStatus;
 
-use figure::story::{Half, Moment, Story};
+use figure::story::{Moment, ReleasePanel, Story};
 
 /// The whole story in one language: its steps, causes, cures and exercise.
 pub fn outline(story: &Story, lang: Lang) -> String {
@@ -22,41 +22,41 @@ pub fn outline(story: &Story, lang: Lang) -> String {
     }
     for cure in &story.cures {
         let result = if cure.is_repaired() { "helps" } else { "does not help" };
-        let seconds = cure.took.0 / SECOND;
+        let seconds = cure.duration.0 / SECOND;
         let _ = writeln!(out, "\ncure: {} – {result}, {seconds} s", cure.title.get(lang));
-        let _ = write_half(&mut out, &cure.half, lang);
+        let _ = write_panel(&mut out, &cure.panel, lang);
     }
     if let Some(task) = &story.task {
         let _ = writeln!(out, "\nexercise: {}", task.start.title.get(lang));
-        let _ = task.start.halves.iter().try_for_each(|panel| write_half(&mut out, panel, lang));
+        let _ = task.start.panels.iter().try_for_each(|panel| write_panel(&mut out, panel, lang));
     }
     out
 }
 
 fn write_moment(out: &mut String, step: usize, moment: &Moment, lang: Lang) -> fmt::Result {
     writeln!(out, "\n{step}. {}  ({} s)", moment.title.get(lang), moment.at.0 / SECOND)?;
-    moment.halves.iter().try_for_each(|panel| write_half(out, panel, lang))
+    moment.panels.iter().try_for_each(|panel| write_panel(out, panel, lang))
 }
 
 /// Writes one panel: its releases and outcome, the replicas, the verdict, and the explanations.
-fn write_half(out: &mut String, panel: &Half, lang: Lang) -> fmt::Result {
+fn write_panel(out: &mut String, panel: &ReleasePanel, lang: Lang) -> fmt::Result {
     let releases: Vec<&str> = panel.releases.iter().map(|release| release.name()).collect();
     write!(out, "   TiKV {}", releases.join(", "))?;
-    match panel.outcome() {
+    match panel.stated_outcome() {
         Some((health, text)) => writeln!(out, "  {health:?}: {}", text.get(lang))?,
         None => writeln!(out)?,
     }
     write_replica_grid(out, panel)?;
-    writeln!(out, "   {:?}: {}", panel.verdict.health, panel.verdict.finding(lang))?;
-    if let Some(scene) = &panel.look {
+    writeln!(out, "   {:?}: {}", panel.verdict.health, panel.verdict.finding_text(lang))?;
+    if let Some(scene) = &panel.scene_spec {
         writeln!(out, "   {scene}\n   “{}”", scene.sentence.get(lang))?;
     }
-    panel.why.iter().try_for_each(|cause| writeln!(out, "   why: {}", cause.get(lang)))
+    panel.cause_chain.iter().try_for_each(|cause| writeln!(out, "   why: {}", cause.get(lang)))
 }
 
 /// Writes a grid with a column per store and a row per Region. `!` marks a stopped store, and
 /// brackets mark the replicas that the panel's sentence mentions.
-fn write_replica_grid(out: &mut String, panel: &Half) -> fmt::Result {
+fn write_replica_grid(out: &mut String, panel: &ReleasePanel) -> fmt::Result {
     write!(out, "   {:<12}", "")?;
     for store in &panel.replicas.stores {
         let stopped_mark = if store.is_stopped { "!" } else { "" };
@@ -64,7 +64,7 @@ fn write_replica_grid(out: &mut String, panel: &Half) -> fmt::Result {
     }
     writeln!(out)?;
 
-    let mentioned: Vec<_> = panel.meant().collect();
+    let mentioned: Vec<_> = panel.mentioned_replicas().collect();
     for table in &panel.replicas.tables {
         writeln!(out, "   {}", table.name)?;
         for (region, marks) in &table.regions {
@@ -72,7 +72,7 @@ fn write_replica_grid(out: &mut String, panel: &Half) -> fmt::Result {
             for (column, mark) in panel.replicas.stores.iter().zip(marks) {
                 let is_mentioned = mentioned.contains(&(*region, column.store, *mark));
                 let (before, after) = if is_mentioned { ('[', ']') } else { (' ', ' ') };
-                write!(out, "   {before}{}{after}", sign(*mark))?;
+                write!(out, "   {before}{}{after}", replica_symbol(*mark))?;
             }
             writeln!(out)?;
         }
@@ -81,14 +81,14 @@ fn write_replica_grid(out: &mut String, panel: &Half) -> fmt::Result {
 }
 
 /// The character for a replica's state in the grid.
-fn sign(mark: Mark) -> char {
+fn replica_symbol(mark: ReplicaStatus) -> char {
     match mark {
-        Mark::Nothing => '·',
-        Mark::Replica => '●',
-        Mark::Behind => '◐',
-        Mark::Leaderless => '○',
-        Mark::TiFlash => '◆',
-        Mark::Awaited => '◇',
-        Mark::Dead => '✕',
+        ReplicaStatus::Nothing => '·',
+        ReplicaStatus::Replica => '●',
+        ReplicaStatus::Behind => '◐',
+        ReplicaStatus::Leaderless => '○',
+        ReplicaStatus::TiFlash => '◆',
+        ReplicaStatus::AwaitedTiFlash => '◇',
+        ReplicaStatus::Dead => '✕',
     }
 }

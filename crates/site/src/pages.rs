@@ -7,7 +7,7 @@
 use std::cell::LazyCell;
 use std::ops::Deref;
 
-use figure::header::{Section, folder};
+use figure::header::{SiteSection, language_folder};
 use figure::terms::Glossary;
 use figure::{Story, moment};
 use futures::executor::block_on;
@@ -16,19 +16,19 @@ use text::{Lang, text};
 use yew::{Html, html};
 
 use crate::assets::{Assets, PLAN_EXAMPLE};
-use crate::live_pages::{LivePage, Mode};
+use crate::live_pages::{AppMode, LivePage};
 use crate::poster::Poster;
 use crate::{Files, embedding, glossary, incidents_page, layout, plan_page, sides, story_page};
 use explore::Comparison;
 
 /// The Content Security Policy of the static pages: the site's own files, and nothing inline.
-const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; \
+const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; \
     img-src 'self' data:; connect-src 'self'; frame-src 'self'; worker-src 'self'; \
     base-uri 'self'; form-action 'none'";
 
 /// A page's language, location and kind of site, from which its links are built.
 #[derive(Clone, Copy)]
-pub(crate) struct Place<'a> {
+pub(crate) struct PageContext<'a> {
     pub(crate) lang: Lang,
     pub(crate) assets: &'a Assets,
     /// The relative path to the site's root, such as `../../`.
@@ -43,26 +43,27 @@ pub(crate) struct Place<'a> {
     pub(crate) is_embedded: bool,
 }
 
-impl Place<'_> {
+impl PageContext<'_> {
     /// The address of a script or style sheet.
     pub(crate) fn asset(self, name: &str) -> String {
         format!("{}{}", self.root, self.assets.path(name))
     }
 
     /// The relative link to a page in a language.
-    pub(crate) fn to(self, lang: Lang, page: &str) -> String {
-        format!("{}{}{page}", self.root, folder(lang))
+    pub(crate) fn link_to(self, lang: Lang, page: &str) -> String {
+        format!("{}{}{page}", self.root, language_folder(lang))
     }
 
     /// The glossary to which terms link. A single-file story has its own list of terms.
     pub(crate) fn glossary(self) -> Glossary {
-        let page = if self.has_site { self.to(self.lang, glossary::PAGE) } else { String::new() };
+        let page =
+            if self.has_site { self.link_to(self.lang, glossary::PAGE) } else { String::new() };
         Glossary { lang: self.lang, page }
     }
 
     /// The link that opens a run in the lab, in the page's language. `run` is a query (`?…`), a
     /// fragment (`#…`), or empty.
-    pub(crate) fn lab_at(self, run: &str) -> String {
+    pub(crate) fn lab_link(self, run: &str) -> String {
         let lang = &self.lang.tag()[..2];
         let is_query = run.starts_with('?');
         // A single-file story contains the lab, so it links to itself. The link needs a query,
@@ -99,9 +100,9 @@ pub fn live_page(scenario: &Scenario) -> String {
 pub(crate) struct Pages<'a> {
     pub(crate) files: Files,
     /// The only path to generate; `None` to generate all.
-    only: Option<&'a str>,
+    only_path: Option<&'a str>,
     /// The scenarios that have a story on the site.
-    told: &'a [&'a Scenario],
+    scenarios: &'a [&'a Scenario],
     assets: &'a Assets,
     address: Option<&'a str>,
 }
@@ -115,23 +116,24 @@ impl<'a> Pages<'a> {
         assets: &'a Assets,
         address: Option<&'a str>,
     ) -> Pages<'a> {
-        Pages { files: Files::new(), only, told: scenarios, assets, address }
+        Pages { files: Files::new(), only_path: only, scenarios, assets, address }
     }
 
     /// Adds a file to the folder of a language. `content` runs only if the file is wanted.
-    fn put(&mut self, lang: Lang, name: &str, content: impl FnOnce() -> String) {
-        let path = format!("{}{name}", folder(lang));
-        if self.only.is_none_or(|only| only == path) {
+    fn add_file(&mut self, lang: Lang, name: &str, content: impl FnOnce() -> String) {
+        let path = format!("{}{name}", language_folder(lang));
+        if self.only_path.is_none_or(|only| only == path) {
             self.files.insert(path, content().into());
         }
     }
 
     /// The contexts for a language's pages: for those in its folder, and those in a subfolder.
-    fn places(&self, lang: Lang) -> [Place<'a>; 2] {
-        let has_library = library::ids().all(|id| self.told.iter().any(|story| story.id == id));
+    fn contexts(&self, lang: Lang) -> [PageContext<'a>; 2] {
+        let has_library =
+            library::incident_ids().all(|id| self.scenarios.iter().any(|story| story.id == id));
         // English pages are in the site's root, and the others in a folder of their language.
         let roots = if lang == Lang::En { ["", "../"] } else { ["../", "../../"] };
-        roots.map(|root| Place {
+        roots.map(|root| PageContext {
             lang,
             assets: self.assets,
             root,
@@ -145,17 +147,17 @@ impl<'a> Pages<'a> {
     /// Adds every file that does not belong to a story. An author's scenario gets a live page.
     pub(crate) fn add_general(&mut self, authors_scenario: Option<&Scenario>) {
         self.add_live_pages(authors_scenario);
-        let scenarios = self.told;
+        let scenarios = self.scenarios;
         for lang in Lang::ALL {
-            let [top, subfolder] = self.places(lang);
-            self.put(lang, PLAN, || plan(top));
-            self.put(lang, INCIDENTS, || incidents(scenarios, subfolder));
+            let [top, subfolder] = self.contexts(lang);
+            self.add_file(lang, PLAN, || plan_document(top));
+            self.add_file(lang, INCIDENTS, || incidents_document(scenarios, subfolder));
         }
-        for act in library::tour() {
+        for act in library::tour_ids() {
             if self.may_want(act)
                 && let Some(scenario) = library::load(act)
             {
-                self.add_thumbnails(&Story::tell(&scenario));
+                self.add_thumbnails(&Story::from_scenario(&scenario));
             }
         }
         self.add_root_files();
@@ -165,39 +167,39 @@ impl<'a> Pages<'a> {
     /// static first screen, until the simulation has loaded.
     fn add_live_pages(&mut self, authors_scenario: Option<&Scenario>) {
         // A poster takes a simulation, so make it only if a wanted page needs it.
-        let first_act = library::tour().next().expect("the tour has an act");
+        let first_act = library::tour_ids().next().expect("the tour has an act");
         let [tour_poster, playground_poster] =
             [first_act, library::PLAYGROUND].map(|id| LazyCell::new(move || Poster::simulate(id)));
         let authors_page =
             authors_scenario.map(|scenario| (live_page(scenario), Poster::after_set_up(scenario)));
         let story =
-            self.told.iter().map(|story| story.id.as_str()).find(|id| *id == PLAYGROUND_STORY);
+            self.scenarios.iter().map(|story| story.id.as_str()).find(|id| *id == PLAYGROUND_STORY);
 
         for lang in Lang::ALL {
-            let [top, subfolder] = self.places(lang);
+            let [top, subfolder] = self.contexts(lang);
             let mut add_page = |mode, name: &str, place, poster: &dyn Deref<Target = Poster>| {
-                self.put(lang, name, || LivePage { mode, name, place, story }.html(poster));
+                self.add_file(lang, name, || LivePage { mode, name, place, story }.html(poster));
             };
-            add_page(Mode::Playground, FRONT, top, &tour_poster);
-            add_page(Mode::Playground, PLAYGROUND, top, &tour_poster);
-            add_page(Mode::Embed, LIVE, top, &playground_poster);
-            add_page(Mode::Course, COURSE, subfolder, &playground_poster);
+            add_page(AppMode::Playground, FRONT, top, &tour_poster);
+            add_page(AppMode::Playground, PLAYGROUND, top, &tour_poster);
+            add_page(AppMode::Embed, LIVE, top, &playground_poster);
+            add_page(AppMode::Course, COURSE, subfolder, &playground_poster);
             // The lab has one page for both languages.
             if lang == Lang::En {
-                add_page(Mode::Lab, LAB, subfolder, &playground_poster);
+                add_page(AppMode::Lab, LAB, subfolder, &playground_poster);
             }
             if let Some((name, poster)) = &authors_page {
-                add_page(Mode::Embed, name, subfolder, &poster);
+                add_page(AppMode::Embed, name, subfolder, &poster);
             }
-            self.put(lang, "pictures/playground.svg", || playground_poster.svg_file(lang));
+            self.add_file(lang, "pictures/playground.svg", || playground_poster.svg_file(lang));
         }
     }
 
     /// Adds the files that exist only once, in the site's root, which is also the English folder.
     fn add_root_files(&mut self) {
-        let Pages { assets, address, told: scenarios, .. } = *self;
-        self.put(Lang::En, "embed.js", || include_str!("../assets/embed.js").to_owned());
-        self.put(Lang::En, "404.html", || missing(scenarios, assets, address));
+        let Pages { assets, address, scenarios, .. } = *self;
+        self.add_file(Lang::En, "embed.js", || include_str!("../assets/embed.js").to_owned());
+        self.add_file(Lang::En, "404.html", || not_found_document(scenarios, assets, address));
 
         // Earlier releases had these files in the root, so keep their addresses working.
         for (name, asset) in &assets.by_name {
@@ -210,46 +212,50 @@ impl<'a> Pages<'a> {
 
         // A sitemap needs absolute URLs.
         if let Some(address) = address.map(|address| address.trim_end_matches('/')) {
-            self.put(Lang::En, "sitemap.xml", || map(scenarios, address));
+            self.add_file(Lang::En, "sitemap.xml", || sitemap(scenarios, address));
             let robots = || format!("User-agent: *\nSitemap: {address}/sitemap.xml\n");
-            self.put(Lang::En, "robots.txt", robots);
+            self.add_file(Lang::En, "robots.txt", robots);
         }
     }
 
     /// Whether a wanted path could contain `name`. The files of a story all contain its ID.
     pub(crate) fn may_want(&self, name: &str) -> bool {
-        self.only.is_none_or(|only| only.contains(name))
+        self.only_path.is_none_or(|only| only.contains(name))
     }
 
     /// Adds a story's page, its page for iframes, and its pictures. With `is_front`, as for an
     /// author's own story, it is also the front page.
     pub(crate) fn add_story(&mut self, story: &Story, is_front: bool) {
         let id = &story.id;
-        let comparison = sides::of(&story.scenario);
+        let comparison = sides::comparison_for(&story.scenario);
         self.add_thumbnails(story);
         for lang in Lang::ALL {
-            let [top, place] = self.places(lang);
+            let [top, place] = self.contexts(lang);
             // Rendering the moments is slow, so both pages share them.
-            let moments = LazyCell::new(|| story_page::moments(story, place));
+            let moments = LazyCell::new(|| story_page::render_moments(story, place));
             let name = format!("incidents/{id}.html");
-            self.put(lang, &name, || whole_story(story, &moments, &comparison, &name, place));
+            self.add_file(lang, &name, || {
+                story_document(story, &moments, &comparison, &name, place)
+            });
 
             let name = format!("embed/{id}.html");
-            self.put(lang, &name, || {
-                let embedded = Place { is_embedded: true, ..place };
-                let body = story_page::alone(story, &moments, &comparison, embedded);
-                let sides = sides::attribute(&story.scenario, &comparison);
-                page(place, about(story, lang), &name, Some(&sides), body)
+            self.add_file(lang, &name, || {
+                let embedded = PageContext { is_embedded: true, ..place };
+                let body = story_page::standalone_content(story, &moments, &comparison, embedded);
+                let sides = sides::sides_json(&story.scenario, &comparison);
+                html_document(place, title_and_description(story, lang), &name, Some(&sides), body)
             });
 
             for (index, moment) in story.moments.iter().enumerate() {
                 let name = format!("pictures/{id}-{}.svg", index + 1);
-                self.put(lang, &name, || moment::svg_file(moment, lang));
+                self.add_file(lang, &name, || moment::svg_file(moment, lang));
             }
             if is_front {
                 // Relative links differ in the top folder, so the moments are rendered again.
-                let moments = story_page::moments(story, top);
-                self.put(lang, FRONT, || whole_story(story, &moments, &comparison, FRONT, top));
+                let moments = story_page::render_moments(story, top);
+                self.add_file(lang, FRONT, || {
+                    story_document(story, &moments, &comparison, FRONT, top)
+                });
             }
         }
     }
@@ -259,51 +265,56 @@ impl<'a> Pages<'a> {
         let Some(moment) = incidents_page::titled_moment(story) else { return };
         for lang in Lang::ALL {
             let file = || figure::drawing::svg_file("", "", &moment::thumbnail(moment, lang));
-            self.put(lang, &format!("pictures/{}-card.svg", story.id), file);
+            self.add_file(lang, &format!("pictures/{}-card.svg", story.id), file);
         }
     }
 }
 
-fn plan(place: Place<'_>) -> String {
+fn plan_document(place: PageContext<'_>) -> String {
     let about = [place.lang.text("site-plan"), place.lang.text("plan-page-description")];
-    let body = [layout::header(Section::Plan, PLAN, place), plan_page::start(place)];
-    page(place, about, PLAN, None, Html::from_iter(body))
+    let body = [layout::header(SiteSection::Plan, PLAN, place), plan_page::initial_content(place)];
+    html_document(place, about, PLAN, None, Html::from_iter(body))
 }
 
-fn incidents(stories: &[&Scenario], place: Place<'_>) -> String {
-    let about = [Section::Incidents.name(place.lang), place.lang.text("incidents-description")];
-    let body = layout::around(incidents_page::list(stories, place), INCIDENTS, None, place);
-    page(place, about, INCIDENTS, None, body)
+fn incidents_document(stories: &[&Scenario], place: PageContext<'_>) -> String {
+    let about = [SiteSection::Incidents.name(place.lang), place.lang.text("incidents-description")];
+    let body = layout::with_header_and_footer(
+        incidents_page::list(stories, place),
+        INCIDENTS,
+        None,
+        place,
+    );
+    html_document(place, about, INCIDENTS, None, body)
 }
 
 /// A story's complete page at path `name`, with the site's header and footer. `moments` are its
 /// rendered steps, and `comparison` is its outcome in every release.
-fn whole_story(
+fn story_document(
     story: &Story,
     moments: &[Html],
     comparison: &Comparison,
     name: &str,
-    place: Place<'_>,
+    place: PageContext<'_>,
 ) -> String {
-    let main = story_page::whole(story, moments, comparison, place);
-    let body = layout::around(main, name, Some(story), place);
-    let sides = sides::attribute(&story.scenario, comparison);
-    page(place, about(story, place.lang), name, Some(&sides), body)
+    let main = story_page::full_content(story, moments, comparison, place);
+    let body = layout::with_header_and_footer(main, name, Some(story), place);
+    let sides = sides::sides_json(&story.scenario, comparison);
+    html_document(place, title_and_description(story, place.lang), name, Some(&sides), body)
 }
 
-fn about(story: &Story, lang: Lang) -> [&str; 2] {
+fn title_and_description(story: &Story, lang: Lang) -> [&str; 2] {
     [story.title.get(lang), story.opening.get(lang)]
 }
 
 /// The content of `sitemap.xml`: the main pages and all stories, in every language.
-fn map(stories: &[&Scenario], address: &str) -> String {
+fn sitemap(stories: &[&Scenario], address: &str) -> String {
     let mut pages = Vec::from(["", COURSE, INCIDENTS, crate::manual::INDEX].map(String::from));
     pages.extend(stories.iter().map(|story| format!("incidents/{}.html", story.id)));
 
     let mut urls = String::new();
     for lang in Lang::ALL {
         for page in &pages {
-            urls += &format!("<url><loc>{address}/{}{page}</loc></url>\n", folder(lang));
+            urls += &format!("<url><loc>{address}/{}{page}</loc></url>\n", language_folder(lang));
         }
     }
     format!(
@@ -313,8 +324,8 @@ fn map(stories: &[&Scenario], address: &str) -> String {
 }
 
 /// The page of a single-file story. The caller inlines its styles and scripts.
-pub(crate) fn alone(story: &Story, lang: Lang, assets: &Assets) -> String {
-    let place = Place {
+pub(crate) fn single_file_document(story: &Story, lang: Lang, assets: &Assets) -> String {
+    let place = PageContext {
         lang,
         assets,
         root: "",
@@ -323,10 +334,15 @@ pub(crate) fn alone(story: &Story, lang: Lang, assets: &Assets) -> String {
         has_library: false,
         is_embedded: false,
     };
-    let comparison = sides::of(&story.scenario);
-    let body = story_page::alone(story, &story_page::moments(story, place), &comparison, place);
-    let sides = sides::attribute(&story.scenario, &comparison);
-    page(place, about(story, lang), "", Some(&sides), body)
+    let comparison = sides::comparison_for(&story.scenario);
+    let body = story_page::standalone_content(
+        story,
+        &story_page::render_moments(story, place),
+        &comparison,
+        place,
+    );
+    let sides = sides::sides_json(&story.scenario, &comparison);
+    html_document(place, title_and_description(story, lang), "", Some(&sides), body)
 }
 
 /// The path of a site's URL, with a slash at both ends: `/docs/` for `https://example.com/docs`.
@@ -338,7 +354,7 @@ fn root_path(address: &str) -> String {
 
 /// The 404 page, which lists the stories. A host shows it under any path, so a `<base>` makes its
 /// links relative to the site's root.
-fn missing(stories: &[&Scenario], assets: &Assets, address: Option<&str>) -> String {
+fn not_found_document(stories: &[&Scenario], assets: &Assets, address: Option<&str>) -> String {
     let root = address.map_or("/".to_owned(), root_path);
     let lang = Lang::En;
     let page = html! {
@@ -347,7 +363,7 @@ fn missing(stories: &[&Scenario], assets: &Assets, address: Option<&str>) -> Str
                 <meta charset="utf-8" />
                 <meta name="viewport" content="width=device-width, initial-scale=1" />
                 <title>{ "RegionScope" }</title>
-                <meta http-equiv="Content-Security-Policy" content={POLICY} />
+                <meta http-equiv="Content-Security-Policy" content={CONTENT_SECURITY_POLICY} />
                 <base href={root} />
                 <link rel="stylesheet" href={assets.path("figure.css").to_owned()} />
             </head>
@@ -369,20 +385,20 @@ fn missing(stories: &[&Scenario], assets: &Assets, address: Option<&str>) -> Str
             </body>
         </html>
     };
-    format!("<!DOCTYPE html>\n{}\n", rendered(page))
+    format!("<!DOCTYPE html>\n{}\n", render_html(page))
 }
 
 /// Wraps `body` in a complete HTML document. `name` is the page's path in its language's folder,
 /// and selects extra styles and scripts. `sides`, for a story, tells its script which of the two
 /// compared releases each other release behaves like.
-pub(crate) fn page(
-    place: Place<'_>,
+pub(crate) fn html_document(
+    place: PageContext<'_>,
     [title, description]: [&str; 2],
     name: &str,
     sides: Option<&str>,
     body: Html,
 ) -> String {
-    let Place { lang, root, .. } = place;
+    let PageContext { lang, root, .. } = place;
     let title = format!("{} · RegionScope", title.replace('`', ""));
     let description = description.to_owned();
     let is_embedded = name.contains("embed/");
@@ -396,12 +412,12 @@ pub(crate) fn page(
                 <meta property="og:title" content={title} />
                 <meta property="og:description" content={description} />
                 if place.has_site {
-                    <meta http-equiv="Content-Security-Policy" content={POLICY} />
+                    <meta http-equiv="Content-Security-Policy" content={CONTENT_SECURITY_POLICY} />
                     <link rel="stylesheet" href={place.asset("figure.css")} />
                     <script src={place.asset("figure.js")}></script>
                     <link rel="icon" href={format!("{root}lab/icon.svg")} type="image/svg+xml" />
                 }
-                { alternates(name, place) }
+                { alternate_links(name, place) }
                 if name == PLAN {
                     <link rel="stylesheet" href={place.asset("plan.css")} />
                 }
@@ -424,19 +440,19 @@ pub(crate) fn page(
             </body>
         </html>
     };
-    format!("<!DOCTYPE html>\n{}\n", rendered(page))
+    format!("<!DOCTYPE html>\n{}\n", render_html(page))
 }
 
 /// The page's address in each language, for search engines.
-pub(crate) fn alternates(name: &str, place: Place<'_>) -> Html {
+pub(crate) fn alternate_links(name: &str, place: PageContext<'_>) -> Html {
     let link = |lang: Lang| {
-        let href = format!("{}{}{name}", place.address?, folder(lang));
+        let href = format!("{}{}{name}", place.address?, language_folder(lang));
         Some(html! { <link rel="alternate" hreflang={lang.tag()} {href} /> })
     };
     Lang::ALL.into_iter().filter_map(link).collect()
 }
 
 /// Renders Yew's `Html` to a string.
-pub fn rendered(html: Html) -> String {
+pub fn render_html(html: Html) -> String {
     block_on(figure::render(html))
 }

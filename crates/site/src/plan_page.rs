@@ -8,7 +8,7 @@ use text::Lang;
 use tool_output::{answer, log};
 use yew::{Html, html};
 
-use crate::pages::Place;
+use crate::pages::PageContext;
 use crate::questions::questions;
 use figure::terms;
 
@@ -22,8 +22,8 @@ const LOG_LINES: usize = 20;
 
 /// The page before the visitor has chosen any file: instructions, a drop zone, buttons for the
 /// examples, and common questions. `plan.js` fills in the result.
-pub(crate) fn start(place: Place<'_>) -> Html {
-    let Place { lang, root, .. } = place;
+pub(crate) fn initial_content(place: PageContext<'_>) -> Html {
+    let PageContext { lang, root, .. } = place;
     html! {
         <>
             <main class="plan" data-root={root} data-working={lang.text("plan-page-working")}
@@ -64,14 +64,14 @@ pub(crate) fn start(place: Place<'_>) -> Html {
 /// The files of a cluster in which three stores have failed, as one text.
 pub(crate) fn example() -> String {
     let scenario = Scenario::parse("example.scn", include_str!("../example.scn"));
-    let run = played(scenario.expect("the example is sound"));
-    printed(&run, &["pd-ctl store", "pd-ctl region", TIFLASH_REPLICAS])
+    let run = play_to_end(scenario.expect("the example is sound"));
+    query_outputs(&run, &["pd-ctl store", "pd-ctl region", TIFLASH_REPLICAS])
 }
 
 /// The example for tikv#18440: the cluster's files at the end of the incident, as one text, and the
 /// end of store 5's log.
-pub(crate) fn inside_18440() -> [String; 2] {
-    let run = played(library::load("tikv-18440").expect("the library has this incident"));
+pub(crate) fn example_18440() -> [String; 2] {
+    let run = play_to_end(library::load("tikv-18440").expect("the library has this incident"));
     let commands = [
         "pd-ctl store",
         "pd-ctl region",
@@ -80,22 +80,24 @@ pub(crate) fn inside_18440() -> [String; 2] {
         "pd-ctl scheduler show",
         TIFLASH_REPLICAS,
     ];
-    [printed(&run, &commands), tail(&run.worlds()[0].cluster, StoreId(5))]
+    [query_outputs(&run, &commands), log_tail(&run.clusters()[0].cluster, StoreId(5))]
 }
 
 /// Plays a scenario to its end on 8.5.2, the release with the bugs.
-fn played(scenario: Scenario) -> Run {
+fn play_to_end(scenario: Scenario) -> Run {
     let mut run =
-        Run::of_releases(scenario, &[Release::V8_5_2], None).expect("the scenario is valid");
-    run.start_all();
+        Run::from_releases(scenario, &[Release::V8_5_2], None).expect("the scenario is valid");
+    run.start_all_steps();
     run.finish_script();
     run
 }
 
 /// The output of these console queries, followed by the tables' names and IDs as TSV.
-fn printed(run: &Run, commands: &[&str]) -> String {
+fn query_outputs(run: &Run, commands: &[&str]) -> String {
     let answer = |command: &&str| match parse(command) {
-        Ok(Request::Query(query)) => answer::query(&run.worlds()[0].cluster, &query, Lang::En).ok(),
+        Ok(Request::Query(query)) => {
+            answer::query(&run.clusters()[0].cluster, &query, Lang::En).ok()
+        }
         Ok(Request::Command(_) | Request::Wait(_)) | Err(_) => None,
     };
     let answers = commands.iter().map(|command| answer(command).expect("the command is a query"));
@@ -109,8 +111,8 @@ fn printed(run: &Run, commands: &[&str]) -> String {
 }
 
 /// The last lines of a store's log.
-fn tail(cluster: &Cluster, store: StoreId) -> String {
-    let behaviors = Release::V8_5_2.knobs();
+fn log_tail(cluster: &Cluster, store: StoreId) -> String {
+    let behaviors = Release::V8_5_2.behaviors();
     // Go backwards, so that only the last events are turned into lines.
     let events = cluster.events().iter().rev();
     let newest_first = events.flat_map(|event| log::lines(event, &behaviors).into_iter().rev());

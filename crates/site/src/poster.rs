@@ -3,28 +3,28 @@
 
 use std::rc::Rc;
 
-use figure::action_bar::{Suggested, action_bar, distance_switch, tour_progress};
+use figure::action_bar::{SuggestedButton, action_bar, tour_progress, zoom_switch};
 use figure::drawing::{self, Drawing, SceneView};
-use figure::header::{Section, SiteHeader, other_language};
+use figure::header::{SiteHeader, SiteSection, other_language};
 use figure::screen::{self, Screen};
 use figure::{staging, terms};
-use scenario::{FIRST_ELECTIONS, Run, Saved, Scenario, library};
+use scenario::{FIRST_ELECTIONS, Run, SavedRun, Scenario, library};
 use text::Lang;
-use view::guide::{Allowed, Bar, Cures, Sentence, Suggestion, Verdict};
-use view::picture::{Detail, Focus, Side, Size, compose};
+use view::guide::{ActionBar, AllowedActions, CureCache, NarratorSentence, Suggestion, Verdict};
+use view::picture::{PanelInput, PictureFocus, RaftDetail, Size, compose};
 use view::scene::Scene;
 use view::{ClusterView, Projector};
 use yew::{Html, classes, html};
 
-use crate::live_pages::{LivePage, Mode};
-use crate::pages::Place;
+use crate::live_pages::{AppMode, LivePage};
+use crate::pages::PageContext;
 
 /// The sizes of the scene's box on common screens. `poster.css` chooses by these names.
-fn sizes(mode: Mode) -> [(&'static str, Size); 6] {
+fn scene_sizes(mode: AppMode) -> [(&'static str, Size); 6] {
     let [phone, tablet, laptop, desktop] = match mode {
-        Mode::Playground => [(364, 513), (956, 519), (1276, 472), (1345, 570)],
-        Mode::Lab | Mode::Course => [(366, 476), (620, 500), (918, 480), (1000, 600)],
-        Mode::Embed => [(296, 480), (676, 520), (940, 400), (1100, 560)],
+        AppMode::Playground => [(364, 513), (956, 519), (1276, 472), (1345, 570)],
+        AppMode::Lab | AppMode::Course => [(366, 476), (620, 500), (918, 480), (1000, 600)],
+        AppMode::Embed => [(296, 480), (676, 520), (940, 400), (1100, 560)],
     };
     let tiny = (296, 240);
     let frame = (616, 262);
@@ -59,27 +59,27 @@ impl Poster {
     /// Simulates a scenario of the library up to its first moment.
     pub(crate) fn simulate(id: &str) -> Poster {
         let scenario = library::load(id).expect("it is in the library");
-        let Saved { scenario, record, .. } = Saved::opening(scenario);
+        let SavedRun { scenario, record, .. } = SavedRun::at_start(scenario);
         let run = Run::replay(scenario, &record).expect("the library's scenarios run");
-        let view = Projector::default().project(&run.worlds()[0].cluster);
+        let view = Projector::default().project(&run.clusters()[0].cluster);
         Poster { run, view, link: None }
     }
 
     /// Simulates an author's scenario through its set-up: the steps before the first `look`.
     pub(crate) fn after_set_up(scenario: &Scenario) -> Poster {
-        let run = Run::of_releases(scenario.clone(), &scenario.releases, None);
+        let run = Run::from_releases(scenario.clone(), &scenario.releases, None);
         let mut run = run.expect("a scenario that was read can be run");
-        while run.next_step().is_some_and(|step| scenario.steps[step].looks.is_empty()) {
+        while run.next_step().is_some_and(|step| scenario.steps[step].scenes.is_empty()) {
             run.start_next_step();
             run.finish_script();
         }
         // Let the Regions elect leaders, even if the set-up takes no time.
         run.advance(run.now().max(FIRST_ELECTIONS));
 
-        let view = Projector::default().project(&run.worlds()[0].cluster);
+        let view = Projector::default().project(&run.clusters()[0].cluster);
         let saved =
-            Saved { scenario: scenario.clone(), record: run.record().clone(), looked_at: None };
-        Poster { run, view, link: Some(saved.link()) }
+            SavedRun { scenario: scenario.clone(), record: run.record().clone(), viewed_at: None };
+        Poster { run, view, link: Some(saved.to_link()) }
     }
 
     /// The whole cluster as a file, for a link in Markdown.
@@ -90,18 +90,20 @@ impl Poster {
     /// The content of `#app` on a live page: the header, the first screen, and the loading status.
     pub(crate) fn html(&self, page: &LivePage<'_>) -> Html {
         let LivePage { mode, name, place, .. } = *page;
-        let Place { lang, root, .. } = place;
+        let PageContext { lang, root, .. } = place;
         let other_lang = other_language(lang);
         let (current, translation) = match mode {
-            Mode::Lab => (Section::Lab, format!("{root}{}", Section::Lab.path(other_lang))),
-            Mode::Course => (Section::Course, place.to(other_lang, name)),
-            Mode::Playground | Mode::Embed => {
-                let page = place.to(other_lang, name);
-                (Section::Playground, format!("{page}?lang={}", &other_lang.tag()[..2]))
+            AppMode::Lab => {
+                (SiteSection::Lab, format!("{root}{}", SiteSection::Lab.path(other_lang)))
+            }
+            AppMode::Course => (SiteSection::Course, place.link_to(other_lang, name)),
+            AppMode::Playground | AppMode::Embed => {
+                let page = place.link_to(other_lang, name);
+                (SiteSection::Playground, format!("{page}?lang={}", &other_lang.tag()[..2]))
             }
         };
-        let is_lab = mode == Mode::Lab;
-        let is_embed = mode == Mode::Embed;
+        let is_lab = mode == AppMode::Lab;
+        let is_embed = mode == AppMode::Embed;
         html! {
             <div lang={lang.tag()} class={classes!("app", "poster",
                 is_lab.then_some("with-panel"), is_embed.then_some("embedded"))}>
@@ -112,12 +114,12 @@ impl Poster {
                         <span class="header-tool"></span>
                     </SiteHeader>
                 }
-                if mode != Mode::Course { { self.screen(page) } }
+                if mode != AppMode::Course { { self.screen(page) } }
                 <main class="poster-cover">
                     if is_embed {
                         <img alt="" hidden=true />
                     }
-                    { status(mode, place) }
+                    { loading_status(mode, place) }
                 </main>
                 if is_lab {
                     <aside class="instruments"></aside>
@@ -134,26 +136,26 @@ impl Poster {
         let view = &self.view;
         let scenario = self.run.scenario();
         let scene = self.first_scene();
-        let detail = Detail::of(&self.run.worlds()[0].cluster, view, &scene);
+        let detail = RaftDetail::from_cluster(&self.run.clusters()[0].cluster, view, &scene);
         let scene_in_size = |(name, size): (&'static str, Size)| {
-            let side = Side { cluster: 0, view, detail: &detail, heading: None };
-            let picture = compose(&[side], &scene, &Focus::default(), size);
+            let side = PanelInput { cluster: 0, view, detail: &detail, heading: None };
+            let picture = compose(&[side], &scene, &PictureFocus::default(), size);
             html! {
                 <div class="poster-size" data-size={name}>
-                    <SceneView drawing={Rc::new(Drawing::still(&picture, lang))} interactive=true />
+                    <SceneView drawing={Rc::new(Drawing::with_still_messages(&picture, lang))} interactive=true />
                 </div>
             }
         };
 
         let PosterTexts { headline, sentence, suggestion } = self.texts(&scene, lang);
-        let suggested = suggestion.map(|label| Suggested { label, is_waiting: false });
+        let suggested = suggestion.map(|label| SuggestedButton { label, is_waiting: false });
         let release_chip = |release: sim::Release| {
             html! { <span class="release-choice"><span>{ release.name() }</span></span> }
         };
         let releases = scenario.releases.into_iter().map(release_chip);
-        let buttons = Bar::of(&[view], Allowed::ALL).buttons;
+        let buttons = ActionBar::new(&[view], AllowedActions::ALL).buttons;
         // The tour begins with only its suggested action: no other buttons, and no releases.
-        let is_folded = scenario.is_tour() && mode == Mode::Playground;
+        let is_folded = scenario.is_tour() && mode == AppMode::Playground;
         let shown_buttons = if is_folded { None } else { Some(&buttons[..]) };
 
         screen::screen(Screen {
@@ -162,16 +164,16 @@ impl Poster {
             view: html! {
                 <>
                     <span class="layers"><span>{ lang.text("view-layers") }</span></span>
-                    { distance_switch(scene.distance, lang, None) }
+                    { zoom_switch(scene.zoom, lang, None) }
                 </>
             },
-            scene: sizes(mode).into_iter().map(scene_in_size).collect(),
+            scene: scene_sizes(mode).into_iter().map(scene_in_size).collect(),
             tour: html! {
                 if scenario.is_tour() { { tour_progress(0, scenario.steps.len(), lang) } }
             },
             actions: action_bar(suggested.as_ref(), shown_buttons, lang, None),
-            links: links(page),
-            time: status(mode, place),
+            links: lab_link(page),
+            time: loading_status(mode, place),
             releases: if is_folded { Html::default() } else { releases.collect() },
             ..Screen::default()
         })
@@ -180,10 +182,10 @@ impl Poster {
     /// The scene of the scenario's warm-up, which is its first step, or else the default scene.
     fn first_scene(&self) -> Scene {
         let scenario = self.run.scenario();
-        if scenario.warm_up().is_none() {
+        if scenario.warm_up_end().is_none() {
             return Scene::default();
         }
-        staging::scene_in(scenario, &scenario.steps[0]).unwrap_or_default()
+        staging::scene_for_step(scenario, &scenario.steps[0]).unwrap_or_default()
     }
 
     /// The tour's texts come from its scenario file. Other runs get the texts that the app
@@ -194,34 +196,44 @@ impl Poster {
             let first_step = &scenario.steps[0];
             return PosterTexts {
                 headline: first_step.title.get(lang),
-                sentence: staging::sentence(first_step.looks.iter(), lang),
-                suggestion: scenario.steps[1].act.as_ref().map(|act| act.get(lang).to_owned()),
+                sentence: staging::step_sentence(first_step.scenes.iter(), lang),
+                suggestion: scenario.steps[1]
+                    .instruction
+                    .as_ref()
+                    .map(|act| act.get(lang).to_owned()),
             };
         }
 
         let view = &self.view;
-        let cluster = &self.run.worlds()[0].cluster;
-        let sentence =
-            Sentence::of(view, &Verdict::of(view), cluster.events(), scene.region(), lang).text;
-        if scenario.warm_up().is_none() {
+        let cluster = &self.run.clusters()[0].cluster;
+        let sentence = NarratorSentence::new(
+            view,
+            &Verdict::from_view(view),
+            cluster.events(),
+            scene.region(),
+            lang,
+        )
+        .text;
+        if scenario.warm_up_end().is_none() {
             // Only the app knows whether the next action is a step of the scenario.
             return PosterTexts { headline: scenario.title.get(lang), sentence, suggestion: None };
         }
 
-        let cures = [Cures::of(cluster, view)];
-        let suggestion = match Suggestion::of(&[view], &cures, Allowed::ALL, false, &[], lang) {
-            Suggestion::Do(action) => Some(action.label),
-            Suggestion::Watch | Suggestion::StartOver => None,
-        };
+        let cures = [CureCache::from_cluster(cluster, view)];
+        let suggestion =
+            match Suggestion::new(&[view], &cures, AllowedActions::ALL, false, &[], lang) {
+                Suggestion::Do(action) => Some(action.label),
+                Suggestion::Watch | Suggestion::StartOver => None,
+            };
         PosterTexts { headline: lang.text("guide-intro"), sentence, suggestion }
     }
 }
 
 /// The one link of the playground that works before the simulation has loaded.
-fn links(page: &LivePage<'_>) -> Html {
+fn lab_link(page: &LivePage<'_>) -> Html {
     html! {
-        if page.mode == Mode::Playground {
-            <a class="screen-link" href={page.place.lab_at("")}>
+        if page.mode == AppMode::Playground {
+            <a class="screen-link" href={page.place.lab_link("")}>
                 { page.place.lang.text("lab-open") }
             </a>
         }
@@ -230,20 +242,20 @@ fn links(page: &LivePage<'_>) -> Html {
 
 /// The loading status. An embedded page loads on request, so it has a start button and, at first,
 /// no message. Without JavaScript, a link leads to the incidents.
-fn status(mode: Mode, place: Place<'_>) -> Html {
+fn loading_status(mode: AppMode, place: PageContext<'_>) -> Html {
     let lang = place.lang;
     let starting = lang.text("poster-starting");
     html! {
         <div class="poster-foot">
-            if mode == Mode::Embed {
+            if mode == AppMode::Embed {
                 <button type="button" class="poster-start">{ lang.text("poster-start") }</button>
             }
             <p class="poster-status" role="status" data-starting={starting}
                 data-kept={lang.text("poster-kept")}>
-                if mode != Mode::Embed { { starting } }
+                if mode != AppMode::Embed { { starting } }
             </p>
             <noscript>
-                <a href={format!("{}{}", place.root, Section::Incidents.path(lang))}>
+                <a href={format!("{}{}", place.root, SiteSection::Incidents.path(lang))}>
                     { lang.text("poster-no-script") }
                 </a>
             </noscript>

@@ -6,81 +6,81 @@ use yew::{Html, html};
 use figure::terms;
 
 /// The text keys of a question and its answer, and the source that backs the answer.
-struct Question {
-    asked: &'static str,
+struct CommonQuestion {
+    question: &'static str,
     answer: &'static str,
-    source: Source,
+    source: AnswerSource,
 }
 
-enum Source {
+enum AnswerSource {
     /// A page of TiDB's documentation, which exists in both languages.
     Docs(&'static str),
     /// A source file of PD 8.5.7.
     Pd(&'static str),
 }
 
-const QUESTIONS: [Question; 10] = [
-    Question {
-        asked: "ask-other-tools",
+const QUESTIONS: [CommonQuestion; 10] = [
+    CommonQuestion {
+        question: "ask-other-tools",
         answer: "answer-other-tools",
-        source: Source::Docs("tidb/stable/tikv-control"),
+        source: AnswerSource::Docs("tidb/stable/tikv-control"),
     },
-    Question {
-        asked: "ask-living-stores",
+    CommonQuestion {
+        question: "ask-living-stores",
         answer: "answer-living-stores",
-        source: Source::Pd("pkg/unsaferecovery/unsafe_recovery_controller.go"),
+        source: AnswerSource::Pd("pkg/unsaferecovery/unsafe_recovery_controller.go"),
     },
-    Question {
-        asked: "ask-fewer-stores",
+    CommonQuestion {
+        question: "ask-fewer-stores",
         answer: "answer-fewer-stores",
-        source: Source::Docs("tidb/stable/online-unsafe-recovery"),
+        source: AnswerSource::Docs("tidb/stable/online-unsafe-recovery"),
     },
-    Question {
-        asked: "ask-hangs",
+    CommonQuestion {
+        question: "ask-hangs",
         answer: "answer-hangs",
-        source: Source::Pd("server/api/unsafe_operation.go"),
+        source: AnswerSource::Pd("server/api/unsafe_operation.go"),
     },
-    Question {
-        asked: "ask-again",
+    CommonQuestion {
+        question: "ask-again",
         answer: "answer-again",
-        source: Source::Docs("tidb/stable/online-unsafe-recovery"),
+        source: AnswerSource::Docs("tidb/stable/online-unsafe-recovery"),
     },
-    Question {
-        asked: "ask-one-of-three",
+    CommonQuestion {
+        question: "ask-one-of-three",
         answer: "answer-one-of-three",
-        source: Source::Pd("pkg/schedule/checker/rule_checker.go"),
+        source: AnswerSource::Pd("pkg/schedule/checker/rule_checker.go"),
     },
-    Question {
-        asked: "ask-offline",
+    CommonQuestion {
+        question: "ask-offline",
         answer: "answer-offline",
-        source: Source::Docs("tidb/stable/pd-control"),
+        source: AnswerSource::Docs("tidb/stable/pd-control"),
     },
-    Question {
-        asked: "ask-scale-in-tiflash",
+    CommonQuestion {
+        question: "ask-scale-in-tiflash",
         answer: "answer-scale-in-tiflash",
-        source: Source::Docs("tidb/stable/scale-tidb-using-tiup"),
+        source: AnswerSource::Docs("tidb/stable/scale-tidb-using-tiup"),
     },
-    Question {
-        asked: "ask-kubernetes",
+    CommonQuestion {
+        question: "ask-kubernetes",
         answer: "answer-kubernetes",
-        source: Source::Docs("tidb-in-kubernetes/stable/maintain-a-kubernetes-node"),
+        source: AnswerSource::Docs("tidb-in-kubernetes/stable/maintain-a-kubernetes-node"),
     },
-    Question {
-        asked: "ask-two-zones",
+    CommonQuestion {
+        question: "ask-two-zones",
         answer: "answer-two-zones",
-        source: Source::Docs("tidb/stable/two-data-centers-in-one-city-deployment"),
+        source: AnswerSource::Docs("tidb/stable/two-data-centers-in-one-city-deployment"),
     },
 ];
 
-impl Source {
+impl AnswerSource {
     /// The link to this source. Documentation opens in the reader's language.
     fn link(&self, lang: Lang) -> Html {
         let (name, address) = match self {
-            Source::Docs(page) => {
+            AnswerSource::Docs(page) => {
                 let zh = if lang == Lang::Zh { "zh/" } else { "" };
                 (lang.text("answer-docs"), format!("https://docs.pingcap.com/{zh}{page}"))
             }
-            Source::Pd(file) => {
+            AnswerSource::Pd(file) => {
                 ("PD 8.5.7", format!("https://github.com/tikv/pd/blob/v8.5.7/{file}"))
             }
         };
@@ -95,7 +95,7 @@ pub(super) fn questions(lang: Lang) -> Html {
             <h2>{ lang.text("ask-heading") }</h2>
             { for QUESTIONS.iter().map(|question| html! {
                 <details>
-                    <summary>{ terms::with_code(lang.text(question.asked)) }</summary>
+                    <summary>{ terms::with_code(lang.text(question.question)) }</summary>
                     <p>
                         { terms::with_code(lang.text(question.answer)) }{ " " }
                         { question.source.link(lang) }
@@ -124,7 +124,7 @@ mod tests {
                 let commands: Result<Vec<Request>, _> = commands.map(parse).collect();
                 commands.unwrap_or_else(|error| panic!("{answer}: {error}"))
             });
-            assert_eq!(commands[0], commands[1], "{}: the languages differ", question.asked);
+            assert_eq!(commands[0], commands[1], "{}: the languages differ", question.question);
         }
     }
 }

@@ -10,11 +10,11 @@
 use std::collections::BTreeMap;
 use std::thread;
 
-use explore::{Answer, Comparison, OneCore, Rerun};
-use scenario::{Saved, Scenario, library};
+use explore::{Comparison, OneCore, ReleaseAnswer, Rerun};
+use scenario::{SavedRun, Scenario, library};
 use serde_json::json;
 use sim::Release;
-use sim::release::Likeness;
+use sim::release::ReleaseMatch;
 
 /// The comparison of each incident, after a line with its ID.
 const TABLE: &str = include_str!("../sides.txt");
@@ -26,16 +26,19 @@ pub fn recorded(id: &str) -> Option<Comparison> {
 }
 
 /// Simulates the whole library, and returns the content of `sides.txt`.
-pub fn table() -> String {
+pub fn generate_table() -> String {
     let entry = |scenario: Scenario| {
         let id = scenario.id.clone();
-        format!("\n# {id}\n{}", Comparison::of(&Rerun::of(Saved::opening(scenario)), &OneCore))
+        format!(
+            "\n# {id}\n{}",
+            Comparison::from_rerun(&Rerun::from_saved(SavedRun::at_start(scenario)), &OneCore)
+        )
     };
     // One thread per incident.
     let entries: String = thread::scope(|scope| {
-        let incidents = library::ids().filter_map(library::load);
-        let threads =
-            Vec::from_iter(incidents.map(|scenario| scope.spawn(move || entry(scenario))));
+        let incidents = library::incident_ids().filter_map(library::load);
+        let threads: Vec<_> =
+            incidents.map(|scenario| scope.spawn(move || entry(scenario))).collect();
         threads.into_iter().map(|thread| thread.join().expect("it does not panic")).collect()
     });
     format!("# Generated: cargo run -p regionscope-site -- --sides\n{entries}")
@@ -43,22 +46,22 @@ pub fn table() -> String {
 
 /// Simulates the first act of the tour, for [`Comparison::for_first_act`].
 pub fn first_act() -> Comparison {
-    let act = library::tour().next().and_then(library::load).expect("the tour has an act");
-    Comparison::of(&Rerun::of_story(&act), &OneCore)
+    let act = library::tour_ids().next().and_then(library::load).expect("the tour has an act");
+    Comparison::from_rerun(&Rerun::from_story(&act), &OneCore)
 }
 
 /// A story's outcome in every release, from `sides.txt` if the story is the library's. Empty for a
 /// story that has only one release.
-pub(crate) fn of(scenario: &Scenario) -> Comparison {
+pub(crate) fn comparison_for(scenario: &Scenario) -> Comparison {
     if let Some(recorded) = recorded(&scenario.id)
-        && library::has(scenario)
+        && library::contains(scenario)
     {
         return recorded;
     }
     if scenario.releases.pair().is_none() {
         return Comparison::default();
     }
-    Comparison::of(&Rerun::of_story(scenario), &OneCore)
+    Comparison::from_rerun(&Rerun::from_story(scenario), &OneCore)
 }
 
 /// Whether `other` behaves like the story's second release, in every fact of the outcome in which
@@ -87,28 +90,30 @@ pub fn is_like_second(
 
 /// The JSON for `data-sides`: for each release name, the index (0 or 1) of the side that the page
 /// shows first, or `null` for neither. A series such as `8.5` stands for its newest patch release.
-pub(crate) fn attribute(scenario: &Scenario, comparison: &Comparison) -> String {
+pub(crate) fn sides_json(scenario: &Scenario, comparison: &Comparison) -> String {
     let mut indexes = BTreeMap::new();
     let question = comparison.question(scenario);
     for release in Release::ALL {
         let pair = scenario.releases.pair();
         let index = u8::from(pair.is_some_and(|pair| is_like_second(comparison, pair, release)));
         // A release whose fix was reverted ends this run well, but is like neither side.
-        let index = if question.answer(release) == Answer::TakenBack { None } else { Some(index) };
-        indexes.extend(names(release).into_iter().map(|name| (name, index)));
+        let index =
+            if question.answer(release) == ReleaseAnswer::Reverted { None } else { Some(index) };
+        indexes.extend(release_names(release).into_iter().map(|name| (name, index)));
     }
     json!(indexes).to_string()
 }
 
 /// The names that select a release: its own, those of the following patch releases that behave the
 /// same, and that of its series, such as `8.5`.
-fn names(release: Release) -> Vec<String> {
+fn release_names(release: Release) -> Vec<String> {
     let name = release.name();
     if !name.contains('-')
         && let Some((series, first_patch)) = name.rsplit_once('.')
         && let Ok(first_patch) = first_patch.parse::<u32>()
     {
-        let is_alike = |name: &String| Release::closest(name) == Some((release, Likeness::Same));
+        let is_alike =
+            |name: &String| Release::closest(name) == Some((release, ReleaseMatch::Same));
         let patches = (first_patch..).map(|patch| format!("{series}.{patch}")).take_while(is_alike);
         return patches.chain([series.to_owned()]).collect();
     }
@@ -123,7 +128,7 @@ mod tests {
     #[test]
     fn a_release_whose_fix_was_taken_back_is_like_neither_side() {
         let story = library::load("tikv-17875").expect("it is in the library");
-        let sides = attribute(&story, &of(&story));
+        let sides = sides_json(&story, &comparison_for(&story));
         assert!(sides.contains(r#""8.5.7":null"#) && sides.contains(r#""8.5.8":0"#), "{sides}");
     }
 }

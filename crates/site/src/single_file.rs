@@ -20,14 +20,14 @@ const UNPACK_JS: &str = include_str!("../assets/unpack-lab.js");
 const PACKED_LAB: &str = r#"<script type="text/plain" id="packed-lab">"#;
 
 /// The zlib compression level, on a scale up to 10.
-const LEVEL: u8 = 7;
+const COMPRESSION_LEVEL: u8 = 7;
 
 /// Builds a story's single file: its page with inline styles and scripts, and the compressed lab.
 ///
 /// # Errors
 /// If the bundle is incomplete.
 pub fn single_file(story: &Story, lang: Lang, bundle: &Bundle) -> Result<String> {
-    let assets = Assets::of(bundle)?;
+    let assets = Assets::from_bundle(bundle)?;
     let hash = |inline: &str| format!("'sha256-{}'", STANDARD.encode(Sha256::digest(inline)));
     // The policy allows inline code by its hash. The unpacked lab inherits the policy, and loads
     // its files from `data:` URLs.
@@ -48,7 +48,7 @@ pub fn single_file(story: &Story, lang: Lang, bundle: &Bundle) -> Result<String>
         "{PACKED_LAB}{}</script><script>{UNPACK_JS}</script><script>{FIGURE_JS}</script></body>",
         packed_lab(&assets)
     );
-    Ok(pages::alone(story, lang, &assets)
+    Ok(pages::single_file_document(story, lang, &assets)
         .replacen("</head>", &head, 1)
         .replacen("</body>", &end, 1))
 }
@@ -62,11 +62,14 @@ pub fn is_single_file(content: &[u8]) -> bool {
 /// that it depends on, and the page is last.
 fn packed_lab(assets: &Assets) -> String {
     let page = &assets.by_name[LAB_PAGE];
-    let mut files: Vec<_> = page.needs.iter().map(|name| &assets.by_name[name]).collect();
+    let mut files: Vec<_> = page.dependencies.iter().map(|name| &assets.by_name[name]).collect();
     // Dependencies are transitive, so sorting by their number puts every file after its own.
-    files.sort_by_key(|asset| asset.needs.len());
+    files.sort_by_key(|asset| asset.dependencies.len());
     let packed = files.into_iter().chain([page]).map(|asset| {
-        [asset.path.clone(), STANDARD.encode(compress_to_vec_zlib(&asset.content, LEVEL))]
+        [
+            asset.path.clone(),
+            STANDARD.encode(compress_to_vec_zlib(&asset.content, COMPRESSION_LEVEL)),
+        ]
     });
     json!(packed.collect::<Vec<_>>()).to_string()
 }

@@ -8,28 +8,28 @@ mod steps;
 
 use explore::Comparison;
 use figure::release_chart::{ReleaseChart, ReleaseClick};
-use scenario::{ClusterConfig, Saved};
+use scenario::{ClusterConfig, SavedRun};
 use sim::Release;
 use yew::{Html, html};
 
 use crate::glossary;
-use crate::pages::Place;
+use crate::pages::PageContext;
 use ending::ending;
 use figure::{Story, terms};
-pub(crate) use steps::moments;
+pub(crate) use steps::render_moments;
 use steps::steps;
 
 /// The `main` element of a story's own page.
-pub(crate) fn whole(
+pub(crate) fn full_content(
     story: &Story,
     moments: &[Html],
     comparison: &Comparison,
-    place: Place<'_>,
+    place: PageContext<'_>,
 ) -> Html {
     html! {
         <main>
             { steps(story, moments, comparison, place) }
-            { every_release(story, comparison, place) }
+            { release_chart_section(story, comparison, place) }
             { ending(story, place) }
             { crate::embedding::section(story, place) }
         </main>
@@ -38,13 +38,13 @@ pub(crate) fn whole(
 
 /// The `main` element for an iframe or a single file. A single file cannot link to the manual's
 /// glossary, so it lists the terms itself.
-pub(crate) fn alone(
+pub(crate) fn standalone_content(
     story: &Story,
     moments: &[Html],
     comparison: &Comparison,
-    place: Place<'_>,
+    place: PageContext<'_>,
 ) -> Html {
-    let glossary_entries = terms::explained().map(|(entry, _)| entry).collect();
+    let glossary_entries = terms::linked_terms().map(|(entry, _)| entry).collect();
     html! {
         <main>
             { steps(story, moments, comparison, place) }{ ending(story, place) }
@@ -60,24 +60,24 @@ pub(crate) fn alone(
 
 /// The chart of the story's outcome in every release. Each release links to the lab, which shows
 /// the end of the story in that release next to the story's first release.
-fn every_release(story: &Story, comparison: &Comparison, place: Place<'_>) -> Html {
+fn release_chart_section(story: &Story, comparison: &Comparison, place: PageContext<'_>) -> Html {
     if comparison.groups.is_empty() {
         return Html::default();
     }
     let lang = place.lang;
 
-    let mut finished_run = Saved::opening(story.scenario.clone());
-    finished_run.record.begin_all(&story.scenario);
+    let mut finished_run = SavedRun::at_start(story.scenario.clone());
+    finished_run.record.start_all_steps(&story.scenario);
     if let Some(last_moment) = story.moments.last() {
         finished_run.record.until = last_moment.at;
     }
     let address = |release: Release| {
         let mut saved = finished_run.clone();
         let releases = [story.releases[0], release];
-        saved.record.worlds = releases.map(ClusterConfig::from_release).into();
+        saved.record.clusters = releases.map(ClusterConfig::from_release).into();
         // The first release is not compared with itself.
-        saved.record.worlds.dedup();
-        Some(place.lab_at(&saved.query()?))
+        saved.record.clusters.dedup();
+        Some(place.lab_link(&saved.to_query()?))
     };
     let addresses =
         Release::ALL.into_iter().filter_map(|release| Some((release, address(release)?)));

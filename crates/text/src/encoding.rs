@@ -15,7 +15,7 @@ pub enum Encoding {
 
 impl Encoding {
     /// Detects the encoding of a whole file.
-    pub fn of(bytes: &[u8]) -> Encoding {
+    pub fn detect(bytes: &[u8]) -> Encoding {
         Encoding::utf16(bytes).unwrap_or_else(|| Encoding::utf8_or_gbk(bytes))
     }
 

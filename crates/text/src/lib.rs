@@ -24,7 +24,7 @@ mod pattern;
 use std::fmt::Display;
 use std::sync::OnceLock;
 
-pub use brief::{list, roughly};
+pub use brief::{rough_duration, short_list};
 pub use encoding::Encoding;
 
 /// The Fluent files of one language, joined into one string at compile time.
@@ -65,7 +65,7 @@ static ZH: OnceLock<Texts> = OnceLock::new();
 
 /// Gives a wasm module the content of [`CHINESE`]. Until then, its texts are all in English.
 pub fn provide_chinese(source: &'static str) {
-    ZH.get_or_init(|| Texts::read(source));
+    ZH.get_or_init(|| Texts::parse(source));
 }
 
 /// A language of the screen. Terms of TiKV, PD and Raft stay English in all of them.
@@ -89,7 +89,7 @@ impl Lang {
     }
 
     /// The language's name in that language.
-    pub const fn own_name(self) -> &'static str {
+    pub const fn native_name(self) -> &'static str {
         match self {
             Lang::En => "English",
             Lang::Zh => "简体中文",
@@ -130,11 +130,11 @@ impl Lang {
     /// The language's messages, parsed on first use. In wasm, Chinese falls back to English until
     /// [`provide_chinese`] has been called.
     fn texts(self) -> &'static Texts {
-        let english = || EN.get_or_init(|| Texts::read(ENGLISH));
+        let english = || EN.get_or_init(|| Texts::parse(ENGLISH));
         match self {
             Lang::En => english(),
             Lang::Zh if cfg!(target_arch = "wasm32") => ZH.get().unwrap_or_else(english),
-            Lang::Zh => ZH.get_or_init(|| Texts::read(CHINESE)),
+            Lang::Zh => ZH.get_or_init(|| Texts::parse(CHINESE)),
         }
     }
 }
@@ -157,7 +157,7 @@ struct Texts {
 }
 
 impl Texts {
-    fn read(file: &'static str) -> Texts {
+    fn parse(file: &'static str) -> Texts {
         let mut entries: Vec<(&str, &str)> = messages(file).collect();
         entries.sort_unstable();
         Texts { entries }

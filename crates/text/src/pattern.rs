@@ -13,16 +13,16 @@ pub(crate) fn format(pattern: &str, arguments: &Arguments<'_>) -> String {
     let mut rest = pattern;
     while let Some(start) = rest.find('{') {
         out.push_str(&rest[..start]);
-        let len = end_of_placeable(&rest[start..]);
+        let len = placeable_len(&rest[start..]);
         let placeable = rest[start..start + len].trim_matches(['{', '}']).trim();
         rest = &rest[start + len..];
         match placeable.split_once("->") {
             Some((name, variants)) => {
-                let value = argument(name, arguments);
+                let value = argument_value(name, arguments);
                 // The chosen variant may contain placeables of its own.
-                out.push_str(&format(select(variants, &value), arguments));
+                out.push_str(&format(select_variant(variants, &value), arguments));
             }
-            None => out.push_str(&argument(placeable, arguments)),
+            None => out.push_str(&argument_value(placeable, arguments)),
         }
     }
     out.push_str(rest);
@@ -30,7 +30,7 @@ pub(crate) fn format(pattern: &str, arguments: &Arguments<'_>) -> String {
 }
 
 /// The length of the placeable at the start of `text`, including its closing brace.
-fn end_of_placeable(text: &str) -> usize {
+fn placeable_len(text: &str) -> usize {
     let mut depth = 0;
     for (index, byte) in text.bytes().enumerate() {
         match byte {
@@ -44,7 +44,7 @@ fn end_of_placeable(text: &str) -> usize {
 }
 
 /// The value for a `$name`, or the placeholder itself if there is no such argument.
-fn argument(placeholder: &str, arguments: &Arguments<'_>) -> String {
+fn argument_value(placeholder: &str, arguments: &Arguments<'_>) -> String {
     let name = placeholder.trim().trim_start_matches('$');
     let argument = arguments.iter().find(|(argument_name, _)| *argument_name == name);
     argument.map_or_else(|| placeholder.to_owned(), |(_, value)| value.to_string())
@@ -52,7 +52,7 @@ fn argument(placeholder: &str, arguments: &Arguments<'_>) -> String {
 
 /// The text of the variant, among lines of `[key] text`, whose key is `value`. The value 1 has the
 /// key `one`. Without a match, the default variant, which is marked with `*`.
-fn select<'a>(variants: &'a str, value: &str) -> &'a str {
+fn select_variant<'a>(variants: &'a str, value: &str) -> &'a str {
     let name = if value == "1" { "one" } else { value };
     let mut default = "";
     for variant in variants.split("\n").map(str::trim) {

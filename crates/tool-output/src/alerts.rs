@@ -3,12 +3,12 @@
 
 use std::fmt::Write as _;
 
-use sim::monitor::{Alert, AlertRule, Reading};
+use sim::monitor::{Alert, AlertRule, AlertValue};
 use text::{Lang, text};
 
 use crate::WallClock;
 
-const MOST_NODES: usize = 6;
+const MAX_LISTED_NODES: usize = 6;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Alerts {
@@ -30,7 +30,7 @@ pub struct AlertGroup {
 
 impl Alerts {
     /// Groups the active alerts by rule. `active` is `None` if monitoring has no sample.
-    pub fn of(active: Option<&[Alert]>, lang: Lang) -> Alerts {
+    pub fn new(active: Option<&[Alert]>, lang: Lang) -> Alerts {
         let Some(active) = active else {
             let notes = vec![lang.text("alerts-unknown").to_owned()];
             return Alerts { firing: Vec::new(), notes };
@@ -44,8 +44,8 @@ impl Alerts {
             if fired.is_empty() {
                 pending.push(rule.name().to_owned());
             } else {
-                let facts = facts(&fired, lang);
-                firing.push(AlertGroup { rule, facts, meaning: meaning(rule, lang) });
+                let facts = describe_nodes(&fired, lang);
+                firing.push(AlertGroup { rule, facts, meaning: rule_meaning(rule, lang) });
             }
         }
 
@@ -71,24 +71,24 @@ impl Alerts {
 }
 
 /// Lists the nodes and values of one rule's alerts: `tikv-4:20160 (1.21 s) · since 10:05:15`.
-fn facts(alerts: &[&Alert], lang: Lang) -> String {
+fn describe_nodes(alerts: &[&Alert], lang: Lang) -> String {
     let describe = |alert: &&Alert| match &alert.instance {
-        Some(node) if alert.reading == Reading::Failed => node.clone(),
-        Some(node) => format!("{node} ({})", with_unit(alert.reading)),
-        None => format!("{} {}", lang.text("alerts-value"), with_unit(alert.reading)),
+        Some(node) if alert.value == AlertValue::Failed => node.clone(),
+        Some(node) => format!("{node} ({})", format_alert_value(alert.value)),
+        None => format!("{} {}", lang.text("alerts-value"), format_alert_value(alert.value)),
     };
-    let mut nodes: Vec<String> = alerts.iter().take(MOST_NODES).map(describe).collect();
-    if MOST_NODES < alerts.len() {
-        nodes.push(text!(lang, "monitoring-more", more = alerts.len() - MOST_NODES));
+    let mut nodes: Vec<String> = alerts.iter().take(MAX_LISTED_NODES).map(describe).collect();
+    if alerts.len() > MAX_LISTED_NODES {
+        nodes.push(text!(lang, "monitoring-more", more = alerts.len() - MAX_LISTED_NODES));
     }
 
     let since = alerts.iter().map(|alert| alert.since).min().unwrap_or_default();
-    let time = WallClock::at(since).time()[.."HH:MM:SS".len()].to_owned();
+    let time = WallClock::at(since).time_of_day()[.."HH:MM:SS".len()].to_owned();
     text!(lang, "alerts-facts", nodes = lang.list(&nodes), time)
 }
 
 /// Explains what a rule is about, and where to look next.
-fn meaning(rule: AlertRule, lang: Lang) -> &'static str {
+fn rule_meaning(rule: AlertRule, lang: Lang) -> &'static str {
     lang.text(match rule {
         AlertRule::TikvIsDown | AlertRule::TiflashIsDown => "alert-store-is-down",
         AlertRule::PdIsDown => "alert-pd-is-down",
@@ -115,13 +115,13 @@ fn meaning(rule: AlertRule, lang: Lang) -> &'static str {
 }
 
 /// A value with its unit, as in `1.21 s`.
-pub fn with_unit(reading: Reading) -> String {
+pub fn format_alert_value(reading: AlertValue) -> String {
     match reading {
-        Reading::Failed => String::new(),
-        Reading::Count(count) => count.to_string(),
-        Reading::Percent(percent) => format!("{percent}%"),
-        Reading::Duration(ms @ 0..1_000) => format!("{ms} ms"),
-        Reading::Duration(ms) => {
+        AlertValue::Failed => String::new(),
+        AlertValue::Count(count) => count.to_string(),
+        AlertValue::Percent(percent) => format!("{percent}%"),
+        AlertValue::Duration(ms @ 0..1_000) => format!("{ms} ms"),
+        AlertValue::Duration(ms) => {
             let exact = format!("{}.{:03}", ms / 1_000, ms % 1_000);
             format!("{} s", exact.trim_end_matches('0').trim_end_matches('.'))
         }

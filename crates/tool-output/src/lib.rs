@@ -14,5 +14,5 @@ mod outcome;
 pub mod test_clusters;
 mod wall_clock;
 
-pub use outcome::{Answer, Status};
+pub use outcome::{Answer, AnswerStatus};
 pub use wall_clock::WallClock;

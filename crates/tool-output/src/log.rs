@@ -13,10 +13,10 @@ mod lines;
 
 use std::fmt::{self, Display};
 
-use sim::{Cluster, Event, Knobs, Millis};
+use sim::{Cluster, Event, Millis, ReleaseBehaviors};
 
 pub use connections::{LOOKUP_ERROR, LOOKUP_WARNING};
-pub use folded::{FoldedLog, Repeats};
+pub use folded::{FoldedLog, RepeatedLine};
 pub use lines::lines;
 pub use sim::event::LogFile;
 
@@ -56,15 +56,15 @@ pub struct LogLine {
     /// Names and values, in printing order.
     pub fields: Vec<(&'static str, String)>,
     /// The clock skew of the process that prints the line, in milliseconds.
-    pub clock_off_ms: i64,
+    pub clock_skew_ms: i64,
 }
 
 impl LogLine {
     /// Applies the clock skew of the store that prints the line, if a store does.
     #[must_use]
-    pub fn by_clock_of(mut self, cluster: &Cluster) -> LogLine {
+    pub fn with_clock_skew(mut self, cluster: &Cluster) -> LogLine {
         if let LogFile::Store(store) = self.file {
-            self.clock_off_ms = cluster.clock_off(store, self.at);
+            self.clock_skew_ms = cluster.clock_offset_ms(store, self.at);
         }
         self
     }
@@ -72,13 +72,13 @@ impl LogLine {
     /// Everything but the time: `[ERROR] [raft_client.rs:836] ["…"] [store_id=502]`.
     pub fn without_time(&self) -> String {
         let mut out = format!("[{}] [{}] [", self.level.name(), self.source);
-        push_value(&mut out, &self.message);
+        push_log_value(&mut out, &self.message);
         out.push(']');
         for (name, value) in &self.fields {
             out.push_str(" [");
-            push_value(&mut out, name);
+            push_log_value(&mut out, name);
             out.push('=');
-            push_value(&mut out, value);
+            push_log_value(&mut out, value);
             out.push(']');
         }
         out
@@ -91,7 +91,7 @@ impl fmt::Display for LogLine {
         write!(
             f,
             "[{}] {}",
-            WallClock::off_by(self.at, self.clock_off_ms).in_log(),
+            WallClock::with_skew(self.at, self.clock_skew_ms).log_format(),
             self.without_time()
         )
     }
@@ -99,8 +99,8 @@ impl fmt::Display for LogLine {
 
 /// The number of log lines of an event. For failed resolves, the most frequent event, this avoids
 /// building the lines.
-pub fn count(event: &Event, behaviors: &Knobs) -> u64 {
-    match connections::resolve_lines(event, behaviors) {
+pub fn line_count(event: &Event, behaviors: &ReleaseBehaviors) -> u64 {
+    match connections::failed_resolve_line_count(event, behaviors) {
         Some(count) => count,
         None => lines(event, behaviors).len() as u64,
     }
@@ -108,7 +108,7 @@ pub fn count(event: &Event, behaviors: &Knobs) -> u64 {
 
 /// Writes a value as TiKV's unified log format does: between quotation marks if it holds a space,
 /// a quotation mark, a bracket or an equals sign.
-fn push_value(out: &mut String, value: &str) {
+fn push_log_value(out: &mut String, value: &str) {
     let is_plain = !value.is_empty()
         && value.chars().all(|c| c > ' ' && !matches!(c, '"' | '=' | '[' | ']' | '\\'));
     if is_plain {
@@ -133,14 +133,14 @@ type Fields<'a> = &'a [(&'static str, &'a dyn Display)];
 
 /// Builds log lines with a given time, for a given log file.
 #[derive(Clone, Copy)]
-struct Printer {
+struct LineBuilder {
     at: Millis,
     file: LogFile,
 }
 
-impl Printer {
-    fn new(event: &Event, file: LogFile) -> Printer {
-        Printer { at: event.at, file }
+impl LineBuilder {
+    fn new(event: &Event, file: LogFile) -> LineBuilder {
+        LineBuilder { at: event.at, file }
     }
 
     /// A log line. `source` is the file and line that print it in the real program.
@@ -152,8 +152,8 @@ impl Printer {
         fields: Fields<'_>,
     ) -> LogLine {
         let fields = fields.iter().map(|(name, value)| (*name, value.to_string())).collect();
-        let Printer { at, file } = self;
-        LogLine { at, file, level, source, message: message.into(), fields, clock_off_ms: 0 }
+        let LineBuilder { at, file } = self;
+        LogLine { at, file, level, source, message: message.into(), fields, clock_skew_ms: 0 }
     }
 
     fn info(self, source: &'static str, message: impl Into<String>, fields: Fields<'_>) -> LogLine {

@@ -26,22 +26,34 @@ pub fn text(cluster: &Cluster, only_store: Option<StoreId>, lang: Lang) -> Resul
         |store: &&Store| store.is_running() && only_store.is_none_or(|id| id == store.id());
     let stores: Vec<&Store> = cluster.stores().filter(is_selected).collect();
     let mut out = String::new();
-    family(&mut out, "tikv_server_resolve_store_total", "counter", &stores, resolves);
-    family(&mut out, "tikv_server_report_failure_msg_total", "counter", &stores, failures);
-    family(&mut out, "regionscope_orphaned_resolve_loop", "gauge", &stores, orphaned_resolve_loops);
+    write_metric(&mut out, "tikv_server_resolve_store_total", "counter", &stores, resolve_samples);
+    write_metric(
+        &mut out,
+        "tikv_server_report_failure_msg_total",
+        "counter",
+        &stores,
+        failure_samples,
+    );
+    write_metric(
+        &mut out,
+        "regionscope_orphaned_resolve_loop",
+        "gauge",
+        &stores,
+        orphaned_resolve_loops,
+    );
     Ok(out.trim_end().to_owned())
 }
 
 /// The labels other than `instance`, already formatted, and the value.
-type Sample = (String, u64);
+type MetricSample = (String, u64);
 
 /// Writes one metric: its `# TYPE` line, then the samples of each store.
-fn family(
+fn write_metric(
     out: &mut String,
     name: &str,
     kind: &str,
     stores: &[&Store],
-    samples: impl Fn(&Store) -> Vec<Sample>,
+    samples: impl Fn(&Store) -> Vec<MetricSample>,
 ) {
     writeln!(out, "# TYPE {name} {kind}").expect("writing to a String cannot fail");
     for store in stores {
@@ -54,7 +66,7 @@ fn family(
 }
 
 /// The store's address resolves, by result.
-fn resolves(store: &Store) -> Vec<Sample> {
+fn resolve_samples(store: &Store) -> Vec<MetricSample> {
     let counts = store.client().metrics().resolves;
     let sample = |name: &str, value| (format!("type=\"{name}\""), value);
     vec![
@@ -65,7 +77,7 @@ fn resolves(store: &Store) -> Vec<Sample> {
     ]
 }
 
-fn failures(store: &Store) -> Vec<Sample> {
+fn failure_samples(store: &Store) -> Vec<MetricSample> {
     let failures = store.client().metrics().failures();
     let sample = |(kind, to, count): (sim::raft_client::FailureType, StoreId, u64)| {
         (format!("type=\"{}\",store_id=\"{to}\"", kind.name()), count)
@@ -75,6 +87,6 @@ fn failures(store: &Store) -> Vec<Sample> {
 
 /// Not a TiKV metric: the stores whose address this store keeps resolving, although none of its
 /// Regions has a peer there.
-fn orphaned_resolve_loops(store: &Store) -> Vec<Sample> {
+fn orphaned_resolve_loops(store: &Store) -> Vec<MetricSample> {
     store.orphaned_resolve_loops().into_iter().map(|to| (format!("store_id=\"{to}\""), 1)).collect()
 }

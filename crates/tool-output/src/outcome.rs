@@ -1,6 +1,6 @@
 //! Turns the outcome of a console request into the text that the real tool would print.
 
-use commands::{Outcome, Request};
+use commands::{ConsoleOutcome, Request};
 use sim::{Cluster, Refusal};
 use text::Lang;
 
@@ -10,11 +10,11 @@ use super::answer;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
     pub text: String,
-    pub status: Status,
+    pub status: AnswerStatus,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Status {
+pub enum AnswerStatus {
     Done,
     /// The cluster refused the command, possibly after carrying out a part of it.
     Refused(Refusal),
@@ -25,22 +25,22 @@ pub enum Status {
 impl Answer {
     /// The answer to a request that `cluster` has just handled. `None` for a wait, which no real
     /// tool answers. The caller applies the `--jq` filter: see [`commands::Query::jq`].
-    pub fn of(
+    pub fn from_outcome(
         cluster: &Cluster,
         request: &Request,
-        outcome: &Outcome,
+        outcome: &ConsoleOutcome,
         lang: Lang,
     ) -> Option<Answer> {
-        let done = |text| Answer { text, status: Status::Done };
-        let failed = |text| Answer { text, status: Status::Failed };
+        let done = |text| Answer { text, status: AnswerStatus::Done };
+        let failed = |text| Answer { text, status: AnswerStatus::Failed };
         let refused = |refusal: Refusal| Answer {
             text: answer::refused(cluster, &refusal, lang),
-            status: Status::Refused(refusal),
+            status: AnswerStatus::Refused(refusal),
         };
         Some(match (outcome, request) {
-            (Outcome::Refused(refusal), _) => refused(refusal.clone()),
+            (ConsoleOutcome::Refused(refusal), _) => refused(refusal.clone()),
             (_, Request::Command(command)) => {
-                answer::accepted(cluster, command, lang).map_or_else(refused, done)
+                answer::command_output(cluster, command, lang).map_or_else(refused, done)
             }
             (_, Request::Query(query)) => {
                 answer::query(cluster, query, lang).map_or_else(failed, done)

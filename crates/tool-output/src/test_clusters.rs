@@ -26,8 +26,8 @@ pub fn healthy() -> Cluster {
         max_replicas: 3,
         ..Setup::default()
     };
-    let knobs = Release::V8_5_2.knobs();
-    let mut cluster = Cluster::new(&setup, knobs, 1).expect("the setup is sound");
+    let behaviors = Release::V8_5_2.behaviors();
+    let mut cluster = Cluster::new(&setup, behaviors, 1).expect("the setup is sound");
     cluster.advance(Millis(15 * SECOND));
     cluster
 }
@@ -65,7 +65,7 @@ pub fn removal_asked() -> Cluster {
 
 /// Compares an answer with its golden file. With `UPDATE_EXPECT` set, rewrites the file instead.
 #[cfg(test)]
-pub(crate) fn compare(name: &str, answer: &str) {
+pub(crate) fn assert_golden(name: &str, answer: &str) {
     let path = format!("{}/src/answer/golden/{name}", env!("CARGO_MANIFEST_DIR"));
     expect_test::expect_file![path].assert_eq(&format!("{answer}\n"));
 }

@@ -19,11 +19,11 @@ pub struct WallClock {
 impl WallClock {
     /// What the wall clock shows at a simulated moment.
     pub fn at(moment: Millis) -> WallClock {
-        WallClock::off_by(moment, 0)
+        WallClock::with_skew(moment, 0)
     }
 
     /// What a wall clock that is ahead by `offset_ms` shows. It never shows a time before 1970.
-    pub fn off_by(moment: Millis, offset_ms: i64) -> WallClock {
+    pub fn with_skew(moment: Millis, offset_ms: i64) -> WallClock {
         let correct = WALL_CLOCK_START_MS + UTC_OFFSET_MS + moment.0;
         let local = correct.saturating_add_signed(offset_ms);
         let (year, month, day) = civil_date(local / DAY);
@@ -31,23 +31,23 @@ impl WallClock {
     }
 
     /// `2025/05/06 10:00:00.000 +08:00`, as TiKV, PD and TiDB begin a log line.
-    pub fn in_log(self) -> String {
-        format!("{:04}/{:02}/{:02} {} +08:00", self.year, self.month, self.day, self.time())
+    pub fn log_format(self) -> String {
+        format!("{:04}/{:02}/{:02} {} +08:00", self.year, self.month, self.day, self.time_of_day())
     }
 
     /// `2025-05-06 10:00:00.000`, as the output of unsafe recovery has it.
-    pub fn in_recovery_output(self) -> String {
-        format!("{:04}-{:02}-{:02} {}", self.year, self.month, self.day, self.time())
+    pub fn recovery_format(self) -> String {
+        format!("{:04}-{:02}-{:02} {}", self.year, self.month, self.day, self.time_of_day())
     }
 
     /// `2025-05-06T10:00:00+08:00`, as pd-ctl prints a heartbeat.
-    pub fn in_json(self) -> String {
+    pub fn json_format(self) -> String {
         format!("{:04}-{:02}-{:02}T{}+08:00", self.year, self.month, self.day, self.go_time())
     }
 
     /// `2025-05-06 10:00:00.5 +0800 CST m=+0.5`, as Go prints a time. `uptime` is the reading of
     /// the monotonic clock, which follows `m=`.
-    pub fn in_go(self, uptime: Millis) -> String {
+    pub fn go_format(self, uptime: Millis) -> String {
         let date = format!("{:04}-{:02}-{:02}", self.year, self.month, self.day);
         let seconds = format!("{}.{:03}", uptime.0 / SECOND, uptime.0 % SECOND);
         format!("{date} {} +0800 CST m=+{}", self.go_time(), trim_fraction(&seconds))
@@ -55,17 +55,17 @@ impl WallClock {
 
     /// `10:00:00.5`: the time of day as Go prints it, without trailing zeros in the fraction.
     fn go_time(self) -> String {
-        trim_fraction(&self.time()).to_owned()
+        trim_fraction(&self.time_of_day()).to_owned()
     }
 
     /// `2025-05-06 10:00:00`, as SQL shows a date.
-    pub fn in_sql(self) -> String {
-        let time = self.time();
+    pub fn sql_format(self) -> String {
+        let time = self.time_of_day();
         format!("{:04}-{:02}-{:02} {}", self.year, self.month, self.day, &time[..WHOLE_SECONDS_LEN])
     }
 
     /// `10:00:00.000`.
-    pub fn time(self) -> String {
+    pub fn time_of_day(self) -> String {
         let hours = self.ms_of_day / HOUR;
         let minutes = self.ms_of_day % HOUR / MINUTE;
         let seconds = self.ms_of_day % MINUTE / SECOND;
@@ -85,20 +85,20 @@ mod tests {
 
     #[test]
     fn the_run_begins_on_the_morning_of_the_report() {
-        assert_eq!(WallClock::at(Millis::ZERO).in_log(), "2025/05/06 10:00:00.000 +08:00");
+        assert_eq!(WallClock::at(Millis::ZERO).log_format(), "2025/05/06 10:00:00.000 +08:00");
     }
 
     #[test]
     fn midnight_turns_the_day_and_new_year_the_year() {
         let next = WallClock::at(Millis(14 * HOUR));
-        assert_eq!(next.in_recovery_output(), "2025-05-07 00:00:00.000");
+        assert_eq!(next.recovery_format(), "2025-05-07 00:00:00.000");
         assert_eq!(civil_date(20_089), (2025, 1, 1));
         assert_eq!(civil_date(19_782), (2024, 2, 29));
     }
 
     #[test]
     fn a_heartbeat_has_no_zeros_at_its_end() {
-        let printed = [0, 10, 500, 60_123].map(|ms| WallClock::at(Millis(ms)).in_json());
+        let printed = [0, 10, 500, 60_123].map(|ms| WallClock::at(Millis(ms)).json_format());
         let times = ["10:00:00", "10:00:00.01", "10:00:00.5", "10:01:00.123"];
         assert_eq!(printed, times.map(|time| format!("2025-05-06T{time}+08:00")));
     }

@@ -4,14 +4,14 @@
 //! a small table with a heading. Each tab has its own submodule. [`shared`] merges the blocks of
 //! several compared clusters.
 
-pub mod beliefs;
+pub mod members_by_source;
 mod clients;
 mod invariants;
 mod pd;
 mod raft;
 mod recovery;
 mod region;
-pub mod shared;
+pub mod merged;
 mod store;
 mod tab;
 mod tables;
@@ -20,7 +20,7 @@ mod tests;
 
 use sim::{Cluster, RegionId, StoreId, TableId};
 
-pub use shared::{SharedBlock, SharedRow, share};
+pub use merged::{MergedBlock, MergedRow, merge_blocks};
 pub use tab::Tab;
 use text::text;
 
@@ -29,11 +29,11 @@ use crate::state::entity::EntityRef;
 use crate::why::Question;
 
 /// The most rows that a long block shows. A note gives the number of the others.
-const MOST_ROWS: usize = 60;
+const MAX_ROWS: usize = 60;
 
 /// The Region, store and table that the inspectors show.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Focus {
+pub struct InspectorFocus {
     pub region: Option<RegionId>,
     pub store: Option<StoreId>,
     pub table: Option<TableId>,
@@ -41,32 +41,32 @@ pub struct Focus {
 
 /// A section of an inspector: a small table with a heading.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Block {
+pub struct InspectorBlock {
     /// Unique within an inspector, because blocks of different clusters are matched by it.
     pub heading: String,
     /// The titles of the columns after the label. Empty if each row has a single value.
     pub columns: Vec<String>,
-    pub rows: Vec<Row>,
+    pub rows: Vec<InspectorRow>,
     /// A remark that accompanies the rows, or replaces them if there are none.
     pub note: Option<String>,
     /// Text as a tool prints it.
-    pub code: Option<String>,
+    pub tool_output: Option<String>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Row {
+pub struct InspectorRow {
     /// Unique within a block, because rows of different clusters are matched by it.
     pub label: String,
     /// The part of the cluster that a click on the label selects.
-    pub thing: Option<EntityRef>,
-    pub cells: Vec<Value>,
+    pub entity: Option<EntityRef>,
+    pub cells: Vec<InspectorCell>,
     /// The question of the row's *Why?* button.
     pub why: Option<Question>,
 }
 
 /// The content of one cell.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Value {
+pub struct InspectorCell {
     pub text: String,
     pub tone: Tone,
 }
@@ -87,7 +87,7 @@ pub enum Tone {
 }
 
 impl Tone {
-    pub fn sign(self) -> &'static str {
+    pub fn symbol(self) -> &'static str {
         match self {
             Tone::Plain => "",
             Tone::Good => "✓",
@@ -97,78 +97,87 @@ impl Tone {
     }
 }
 
-impl Block {
-    fn new(heading: impl Into<String>) -> Block {
-        Block { heading: heading.into(), ..Block::default() }
+impl InspectorBlock {
+    fn new(heading: impl Into<String>) -> InspectorBlock {
+        InspectorBlock { heading: heading.into(), ..InspectorBlock::default() }
     }
 
-    fn with_columns(heading: impl Into<String>, columns: &[&str]) -> Block {
+    fn with_columns(heading: impl Into<String>, columns: &[&str]) -> InspectorBlock {
         let columns = columns.iter().map(|column| (*column).to_owned()).collect();
-        Block { columns, ..Block::new(heading) }
+        InspectorBlock { columns, ..InspectorBlock::new(heading) }
     }
 
     /// Appends a row with a single value.
-    fn fact(&mut self, label: impl Into<String>, value: Value) -> &mut Row {
-        self.row(label, vec![value])
+    fn add_fact(&mut self, label: impl Into<String>, value: InspectorCell) -> &mut InspectorRow {
+        self.add_row(label, vec![value])
     }
 
-    fn row(&mut self, label: impl Into<String>, cells: Vec<Value>) -> &mut Row {
-        self.rows.push(Row { label: label.into(), cells, ..Row::default() });
+    fn add_row(
+        &mut self,
+        label: impl Into<String>,
+        cells: Vec<InspectorCell>,
+    ) -> &mut InspectorRow {
+        self.rows.push(InspectorRow { label: label.into(), cells, ..InspectorRow::default() });
         self.rows.last_mut().expect("it was just added")
     }
 
     /// Keeps the first `MAX_ROWS` rows, and adds a note with the number of omitted ones.
-    fn cut(mut self, lang: Lang) -> Block {
-        let more = self.rows.len().saturating_sub(MOST_ROWS);
+    fn truncated(mut self, lang: Lang) -> InspectorBlock {
+        let more = self.rows.len().saturating_sub(MAX_ROWS);
         if more > 0 {
-            self.rows.truncate(MOST_ROWS);
+            self.rows.truncate(MAX_ROWS);
             self.note = Some(text!(lang, "inspect-more-rows", more));
         }
         self
     }
 }
 
-impl Row {
+impl InspectorRow {
     /// Makes a click on the row's label select `entity`.
-    fn of(&mut self, entity: EntityRef) -> &mut Row {
-        self.thing = Some(entity);
+    fn link_to(&mut self, entity: EntityRef) -> &mut InspectorRow {
+        self.entity = Some(entity);
         self
     }
 
     /// Gives the row a *Why?* button.
-    fn ask(&mut self, question: Question) -> &mut Row {
+    fn add_question(&mut self, question: Question) -> &mut InspectorRow {
         self.why = Some(question);
         self
     }
 }
 
-fn plain(text: impl ToString) -> Value {
-    Value { text: text.to_string(), tone: Tone::Plain }
+fn plain_cell(text: impl ToString) -> InspectorCell {
+    InspectorCell { text: text.to_string(), tone: Tone::Plain }
 }
 
-fn toned(text: impl ToString, tone: Tone) -> Value {
-    Value { text: text.to_string(), tone }
+fn toned_cell(text: impl ToString, tone: Tone) -> InspectorCell {
+    InspectorCell { text: text.to_string(), tone }
 }
 
 /// A plain cell with the value, or with a dash for `None`.
-fn some(text: Option<impl ToString>) -> Value {
-    plain(text.map_or_else(|| "–".to_owned(), |text| text.to_string()))
+fn cell_or_dash(text: Option<impl ToString>) -> InspectorCell {
+    plain_cell(text.map_or_else(|| "–".to_owned(), |text| text.to_string()))
 }
 
 /// The items separated by commas, or a dash if there are none.
-fn list<T: ToString>(items: impl IntoIterator<Item = T>) -> String {
+fn comma_list<T: ToString>(items: impl IntoIterator<Item = T>) -> String {
     let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
     if items.is_empty() { "–".to_owned() } else { items.join(", ") }
 }
 
 /// A duration in whole seconds, such as `12 s`.
-fn seconds(ms: u64) -> String {
+fn format_seconds(ms: u64) -> String {
     format!("{} s", ms / sim::ids::SECOND)
 }
 
 /// The content of a tab for one cluster. Empty for the story and the log, which the page draws from
 /// the recorded events.
-pub fn inspect(tab: Tab, cluster: &Cluster, focus: Focus, lang: Lang) -> Vec<Block> {
+pub fn inspect(
+    tab: Tab,
+    cluster: &Cluster,
+    focus: InspectorFocus,
+    lang: Lang,
+) -> Vec<InspectorBlock> {
     match tab {
         Tab::Story | Tab::Log => Vec::new(),
         Tab::Region => focus.region.map_or_else(Vec::new, |id| region::blocks(cluster, id, lang)),

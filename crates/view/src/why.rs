@@ -21,13 +21,13 @@ use petgraph::algo::astar;
 use petgraph::graph::{DiGraph, NodeIndex};
 use sim::{Event, EventId, EventKind};
 
-pub use about::about;
-pub use path::{Cause, DecidedBy, Path};
+pub use about::event_subject;
+pub use path::{Cause, CausePath, DecidedBy};
 pub use question::Question;
-pub use scope::broken;
-pub use summary::Summary;
+pub use scope::broken_scope;
+pub use summary::WhySummary;
 
-use crate::words::narration::{Failure, Importance, significance};
+use crate::words::narration::{EventFailure, Importance, significance};
 
 /// The events that led to one event, with their causes as edges from effect to cause.
 #[derive(Clone, Debug)]
@@ -38,7 +38,7 @@ pub struct WhyGraph {
 
 impl WhyGraph {
     /// Builds the graph of all direct and indirect causes of `event`.
-    pub fn of(events: &[Event], event: EventId) -> WhyGraph {
+    pub fn new(events: &[Event], event: EventId) -> WhyGraph {
         let mut graph = DiGraph::new();
         let root = graph.add_node(event);
         let mut nodes = SortedMap::from([(event, root)]);
@@ -48,20 +48,20 @@ impl WhyGraph {
         // that leadership, follow the failure instead.
         if let Some(failure) = election::failure_before(events, event) {
             let node = graph.add_node(failure);
-            graph.add_edge(root, node, cost(events, failure, 0));
+            graph.add_edge(root, node, edge_cost(events, failure, 0));
             nodes.insert(failure, node);
             to_visit = vec![failure];
         }
 
         while let Some(effect) = to_visit.pop() {
             let effect_node = nodes[&effect];
-            let causes = &events[index(effect)].causes;
+            let causes = &events[event_index(effect)].causes;
             for (position, &cause) in causes.iter().enumerate() {
                 let cause_node = *nodes.entry(cause).or_insert_with(|| {
                     to_visit.push(cause);
                     graph.add_node(cause)
                 });
-                graph.add_edge(effect_node, cause_node, cost(events, cause, position));
+                graph.add_edge(effect_node, cause_node, edge_cost(events, cause, position));
             }
         }
         WhyGraph { graph, root }
@@ -70,19 +70,24 @@ impl WhyGraph {
     /// The cheapest chain from the root event to an event that has no cause. If a recovery bug that
     /// left a dead member behind is among the causes, the chain leads through that bug.
     pub fn chain(&self, events: &[Event]) -> Vec<EventId> {
-        let is_bug = |node: NodeIndex| leaves_behind(&events[index(self.graph[node])].kind);
-        let mut path = self.walk(self.root, &is_bug).unwrap_or_else(|| vec![self.root]);
+        let is_bug =
+            |node: NodeIndex| leaves_dead_member(&events[event_index(self.graph[node])].kind);
+        let mut path = self.cheapest_path(self.root, &is_bug).unwrap_or_else(|| vec![self.root]);
 
         // Continue from the last node. Causes precede their effects, so the graph has no cycle and
         // every path reaches an event without a cause.
         let has_no_cause = |node: NodeIndex| self.graph.neighbors(node).next().is_none();
-        let rest = path.pop().and_then(|last| self.walk(last, &has_no_cause));
+        let rest = path.pop().and_then(|last| self.cheapest_path(last, &has_no_cause));
         path.extend(rest.expect("every walk ends where nothing is the cause"));
         path.into_iter().map(|node| self.graph[node]).collect()
     }
 
     /// The cheapest path from `from` to a node that satisfies `is_goal`, including both ends.
-    fn walk(&self, from: NodeIndex, is_goal: &dyn Fn(NodeIndex) -> bool) -> Option<Vec<NodeIndex>> {
+    fn cheapest_path(
+        &self,
+        from: NodeIndex,
+        is_goal: &dyn Fn(NodeIndex) -> bool,
+    ) -> Option<Vec<NodeIndex>> {
         let (_cost, path) = astar(&self.graph, from, is_goal, |edge| *edge.weight(), |_| 0)?;
         Some(path)
     }
@@ -104,22 +109,22 @@ impl WhyGraph {
 }
 
 /// Whether the event is an unsafe recovery leaving behind a member that it should have removed.
-fn leaves_behind(kind: &EventKind) -> bool {
+fn leaves_dead_member(kind: &EventKind) -> bool {
     let failure = significance(kind).failure;
-    failure == Some(Failure::LearnerSkipped) || failure == Some(Failure::OrphanIgnored)
+    failure == Some(EventFailure::LearnerSkipped) || failure == Some(EventFailure::OrphanIgnored)
 }
 
-fn index(event: EventId) -> usize {
+fn event_index(event: EventId) -> usize {
     usize::try_from(event.0).expect("an event's id is its index in memory")
 }
 
 /// The cost of following an edge to `cause`, which is at `position` in its effect's list of causes.
 /// Important events are cheaper, and so are causes early in the list, which are the most direct.
-fn cost(events: &[Event], cause: EventId, position: usize) -> u32 {
+fn edge_cost(events: &[Event], cause: EventId, position: usize) -> u32 {
     const MAX_COUNTED_POSITION: usize = 8;
     const COST_PER_POSITION: u32 = 2;
 
-    let importance_cost = match significance(&events[index(cause)].kind).importance {
+    let importance_cost = match significance(&events[event_index(cause)].kind).importance {
         Importance::Major => 1,
         Importance::Notable => 2,
         Importance::Routine => 4,

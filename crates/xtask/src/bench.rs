@@ -15,7 +15,7 @@ use crate::{
     browser_tests, browsers,
     bundle::Profile,
     lighthouse,
-    page::{self, Build},
+    page::{self, BuildOptions},
     quiet, sizes,
     stopwatch::Stopwatch,
     workspace::Workspace,
@@ -25,47 +25,75 @@ use crate::{
 struct Budget {
     /// The measurement's key in the output of the measuring program.
     row: &'static str,
-    what: &'static str,
+    description: &'static str,
     limit: &'static str,
 }
 
 const BUDGETS: [Budget; 25] = [
-    Budget { row: sizes::FRONT, what: "until the first picture, brotli", limit: "100 KB" },
-    Budget { row: "live", what: "until the cluster is live, brotli", limit: "1300 KB" },
-    Budget { row: "idle", what: "main thread while the front page only runs", limit: "8%" },
-    Budget { row: "serve", what: "serve, until it has the front page", limit: "0.5 s" },
-    Budget { row: "incident", what: "the incident, 10 min, one cluster, native", limit: "" },
-    Budget { row: "releases", what: "releases tikv-18440, one core", limit: "80 x one run" },
-    Budget { row: "tries", what: "tries of a search, one core", limit: "" },
-    Budget { row: "wasm", what: "wasm against native, same run", limit: "" },
-    Budget { row: "frame", what: "a frame with messages, two clusters, p95", limit: "16 ms" },
-    Budget { row: "frame-lab", what: "the same in the lab, in the incident", limit: "16 ms" },
-    Budget { row: "movement", what: "a frame of a movement, two clusters, p95", limit: "16 ms" },
-    Budget { row: "movement-lab", what: "the same in the lab, in the incident", limit: "16 ms" },
-    Budget { row: "click", what: "from a click to its effect, slowest of 12", limit: "100 ms" },
-    Budget { row: "scrub", what: "scrubbing a 10-minute run, p95", limit: "16 ms" },
-    Budget { row: "branch-seen", what: "branching: something to see", limit: "" },
-    Budget { row: "branch-replayed", what: "branching: replayed", limit: "" },
-    Budget { row: "page-memory", what: "memory: the incident in the page", limit: "64 MB" },
-    Budget { row: "large-memory", what: "memory: 10,000 regions, native", limit: "600 MB" },
-    Budget { row: "large", what: "100 stores, 10,000 regions, native", limit: "100 x real time" },
-    Budget { row: "large-page", what: "the same live in the lab", limit: "30 fps" },
-    Budget { row: "figures", what: "twenty figures on a page, scrolled", limit: "30 fps" },
+    Budget { row: sizes::FRONT, description: "until the first picture, brotli", limit: "100 KB" },
+    Budget { row: "live", description: "until the cluster is live, brotli", limit: "1300 KB" },
+    Budget { row: "idle", description: "main thread while the front page only runs", limit: "8%" },
+    Budget { row: "serve", description: "serve, until it has the front page", limit: "0.5 s" },
+    Budget { row: "incident", description: "the incident, 10 min, one cluster, native", limit: "" },
+    Budget { row: "releases", description: "releases tikv-18440, one core", limit: "80 x one run" },
+    Budget { row: "tries", description: "tries of a search, one core", limit: "" },
+    Budget { row: "wasm", description: "wasm against native, same run", limit: "" },
+    Budget {
+        row: "frame",
+        description: "a frame with messages, two clusters, p95",
+        limit: "16 ms",
+    },
+    Budget {
+        row: "frame-lab",
+        description: "the same in the lab, in the incident",
+        limit: "16 ms",
+    },
+    Budget {
+        row: "movement",
+        description: "a frame of a movement, two clusters, p95",
+        limit: "16 ms",
+    },
+    Budget {
+        row: "movement-lab",
+        description: "the same in the lab, in the incident",
+        limit: "16 ms",
+    },
+    Budget {
+        row: "click",
+        description: "from a click to its effect, slowest of 12",
+        limit: "100 ms",
+    },
+    Budget { row: "scrub", description: "scrubbing a 10-minute run, p95", limit: "16 ms" },
+    Budget { row: "branch-seen", description: "branching: something to see", limit: "" },
+    Budget { row: "branch-replayed", description: "branching: replayed", limit: "" },
+    Budget { row: "page-memory", description: "memory: the incident in the page", limit: "64 MB" },
+    Budget { row: "large-memory", description: "memory: 10,000 regions, native", limit: "600 MB" },
+    Budget {
+        row: "large",
+        description: "100 stores, 10,000 regions, native",
+        limit: "100 x real time",
+    },
+    Budget { row: "large-page", description: "the same live in the lab", limit: "30 fps" },
+    Budget { row: "figures", description: "twenty figures on a page, scrolled", limit: "30 fps" },
     Budget {
         row: "growth",
-        what: "10 x the regions, the same written to",
+        description: "10 x the regions, the same written to",
         limit: "well below 10 x",
     },
-    Budget { row: "plan", what: "diagnosis and plan of a million Regions", limit: "10 s" },
-    Budget { row: "plan-memory", what: "memory: the same", limit: "1024 MB" },
-    Budget { row: "plan-growth", what: "the same against 100,000 Regions", limit: "about 10 x" },
+    Budget { row: "plan", description: "diagnosis and plan of a million Regions", limit: "10 s" },
+    Budget { row: "plan-memory", description: "memory: the same", limit: "1024 MB" },
+    Budget {
+        row: "plan-growth",
+        description: "the same against 100,000 Regions",
+        limit: "about 10 x",
+    },
 ];
 
 /// Builds the programs, measures them and prints the table. Exceeding a budget is not an error.
 pub(crate) fn run(workspace: &Workspace) -> Result<()> {
-    page::build(workspace, Build::RELEASE)?;
-    let mut measured = native(workspace)?;
-    measured.extend(in_the_page(workspace)?);
+    page::build(workspace, BuildOptions::RELEASE)?;
+    let mut measured = measure_native(workspace)?;
+    measured.extend(measure_in_browser(workspace)?);
     let ms = |row: &str| measured.get(row).and_then(|text| text.parse::<f64>().ok());
     if let (Some(native_ms), Some(wasm_ms)) = (ms("native-ms"), ms("wasm-ms")) {
         measured.insert("wasm".to_string(), format!("{:.1} x", wasm_ms / native_ms));
@@ -74,7 +102,7 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     measured.insert("live".to_owned(), sizes::until_live(workspace)?);
 
     println!("\n{:<44}{:<20}measured", "what", "budget");
-    for Budget { row, what, limit } in &BUDGETS {
+    for Budget { row, description: what, limit } in &BUDGETS {
         let measured = measured.get(*row).map_or("not measured", String::as_str);
         println!("{what:<44}{limit:<20}{measured}");
     }
@@ -84,7 +112,7 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
 
 /// The native measurements by row, from the examples and the program. One Cargo call builds them
 /// all, so that each crate is compiled once.
-fn native(workspace: &Workspace) -> Result<BTreeMap<String, String>> {
+fn measure_native(workspace: &Workspace) -> Result<BTreeMap<String, String>> {
     let examples = [("sim-checks", "bench"), ("diagnosis", "plan_bench")];
     let mut cargo = workspace.cargo(&["build", "--release", "--features", "sweep"]);
     cargo.args(["--package", "regionscope", "--bin", "regionscope"]);
@@ -95,16 +123,16 @@ fn native(workspace: &Workspace) -> Result<BTreeMap<String, String>> {
     }
     quiet::run(&mut cargo, "compiling the benches")?;
 
-    let mut measured = BTreeMap::from([("serve".to_owned(), serve(workspace)?)]);
+    let mut measured = BTreeMap::from([("serve".to_owned(), measure_serve_startup(workspace)?)]);
     for (_, example) in examples {
         let program = workspace.target().join("release/examples").join(example);
-        measured.extend(rows(&mut workspace.command(program))?);
+        measured.extend(read_measurements(&mut workspace.command(program))?);
     }
     Ok(measured)
 }
 
 /// The time from starting `regionscope serve` until the last byte of its front page.
-fn serve(workspace: &Workspace) -> Result<String> {
+fn measure_serve_startup(workspace: &Workspace) -> Result<String> {
     let mut command = workspace.command(workspace.target().join("release/regionscope"));
     command.args(["serve", "--port", "0"]).stdout(Stdio::piped());
     let stopwatch = Stopwatch::start();
@@ -135,14 +163,16 @@ fn fetch_front_page(program: &mut Child) -> Result<()> {
 }
 
 /// The measurements of the test `page_bench` in a browser, by row.
-fn in_the_page(workspace: &Workspace) -> Result<BTreeMap<String, String>> {
-    browsers::chromium(workspace)?;
+fn measure_in_browser(workspace: &Workspace) -> Result<BTreeMap<String, String>> {
+    browsers::ensure_chromium(workspace)?;
     let server = page::serve(&page::copy_for_tests(workspace, Some(Profile::Release))?, 0)?;
-    rows(browser_tests::command(workspace, "page_bench", &page::lab(&server)).arg("--quiet"))
+    read_measurements(
+        browser_tests::command(workspace, "page_bench", &page::lab_url(&server)).arg("--quiet"),
+    )
 }
 
 /// Runs a measuring program, and collects its lines `ROW<tab>MEASURED`.
-fn rows(program: &mut Command) -> Result<BTreeMap<String, String>> {
+fn read_measurements(program: &mut Command) -> Result<BTreeMap<String, String>> {
     let output = program.stderr(Stdio::inherit()).output().context("cannot start a bench")?;
     ensure!(output.status.success(), "a bench failed");
     let text = String::from_utf8_lossy(&output.stdout);

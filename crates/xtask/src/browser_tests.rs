@@ -5,7 +5,7 @@ use std::process::Command;
 
 use anyhow::{Result, ensure};
 
-use crate::test_program::{Counts, TESTED, TestProgram};
+use crate::test_program::{TESTED_PACKAGES, TestCounts, TestProgram};
 use crate::{browsers, bundle::Profile, folder, page, workspace::Workspace};
 
 /// The name filter for the tests of the main user journeys, which need only Chromium.
@@ -15,7 +15,7 @@ pub(crate) const JOURNEYS: &str = "::journey_";
 pub(crate) const SMOKE: &str = "opening::";
 
 /// A run of browser tests.
-pub(crate) struct Visit<'a> {
+pub(crate) struct BrowserRun<'a> {
     /// `chromium`, `firefox` or `webkit`.
     pub(crate) browser: &'a str,
     /// The build of the page under test.
@@ -25,13 +25,13 @@ pub(crate) struct Visit<'a> {
     /// Whether the tests may need axe-core, reveal.js or the probes.
     pub(crate) needs_extras: bool,
     /// Whether axe-core checks every language, size, theme and contrast.
-    pub(crate) has_all_looks: bool,
+    pub(crate) checks_all_appearances: bool,
 }
 
-impl Visit<'_> {
+impl BrowserRun<'_> {
     /// Serves `dist/` and runs the tests. For each failed test, prints its last screenshots and the
     /// command that repeats it.
-    pub(crate) fn run(&self, workspace: &Workspace) -> Result<Counts> {
+    pub(crate) fn run(&self, workspace: &Workspace) -> Result<TestCounts> {
         let program = compile(workspace)?;
         let probes = if self.needs_extras { Some(self.profile) } else { None };
         let server = page::serve(&page::copy_for_tests(workspace, probes)?, 0)?;
@@ -42,13 +42,15 @@ impl Visit<'_> {
         if self.browser == "webkit" {
             tests = on_own_display(workspace, &tests);
         }
-        tests.args(self.filters).envs(self.tools(workspace)?);
-        tests.env("REGIONSCOPE_PAGE", page::lab(&server)).env("REGIONSCOPE_BROWSER", self.browser);
-        if self.has_all_looks {
+        tests.args(self.filters).envs(self.ensure_tools(workspace)?);
+        tests
+            .env("REGIONSCOPE_PAGE", page::lab_url(&server))
+            .env("REGIONSCOPE_BROWSER", self.browser);
+        if self.checks_all_appearances {
             tests.env("AXE_LOOKS", "all");
         }
-        let counts = Counts::of(&mut tests, "running browser tests")?;
-        ensure!(counts != Counts::default(), "no browser test matches {:?}", self.filters);
+        let counts = TestCounts::from_command(&mut tests, "running browser tests")?;
+        ensure!(counts != TestCounts::default(), "no browser test matches {:?}", self.filters);
 
         for name in &counts.failed {
             println!("\nFAILED {name}");
@@ -58,15 +60,15 @@ impl Visit<'_> {
                     println!("  its last screen: {}", file.display());
                 }
             }
-            println!("  again: cargo xtask test page {} -- {name}", self.check());
+            println!("  again: cargo xtask test page {} -- {name}", self.check_name());
         }
         Ok(counts)
     }
 
     /// The name of the check that runs a test in the same way.
-    fn check(&self) -> &str {
+    fn check_name(&self) -> &str {
         match self.browser {
-            "chromium" if self.has_all_looks => "access",
+            "chromium" if self.checks_all_appearances => "access",
             "chromium" if !self.needs_extras => "journeys",
             "chromium" => "browser",
             other => other,
@@ -74,23 +76,23 @@ impl Visit<'_> {
     }
 
     /// Installs the missing tools, and returns the environment variables with their paths.
-    fn tools(&self, workspace: &Workspace) -> Result<Vec<(&'static str, PathBuf)>> {
+    fn ensure_tools(&self, workspace: &Workspace) -> Result<Vec<(&'static str, PathBuf)>> {
         let mut tools = Vec::new();
         match self.browser {
-            "firefox" => tools.push(("GECKODRIVER", browsers::firefox(workspace)?)),
-            "webkit" => tools.push(("MINIBROWSER", browsers::webkit(workspace)?)),
-            _ => browsers::chromium(workspace)?,
+            "firefox" => tools.push(("GECKODRIVER", browsers::ensure_firefox(workspace)?)),
+            "webkit" => tools.push(("MINIBROWSER", browsers::ensure_webkit(workspace)?)),
+            _ => browsers::ensure_chromium(workspace)?,
         }
         if self.needs_extras {
-            tools.push(("AXE", browsers::axe(workspace)?));
-            tools.push(("REVEAL", browsers::reveal(workspace)?));
+            tools.push(("AXE", browsers::ensure_axe(workspace)?));
+            tools.push(("REVEAL", browsers::ensure_reveal(workspace)?));
         }
         Ok(tools)
     }
 }
 
 fn compile(workspace: &Workspace) -> Result<TestProgram> {
-    let selection = [&TESTED[..], &["--test", "browser"]].concat();
+    let selection = [&TESTED_PACKAGES[..], &["--test", "browser"]].concat();
     Ok(TestProgram::compile(workspace, &selection)?.swap_remove(0))
 }
 
@@ -106,6 +108,6 @@ fn on_own_display(workspace: &Workspace, tests: &Command) -> Command {
 /// The command that runs the test program `name` of the package `tests` on the page at `address`.
 pub(crate) fn command(workspace: &Workspace, name: &str, address: &str) -> Command {
     let mut tests = workspace.cargo(&["test", "--test", name]);
-    tests.args(TESTED).env("REGIONSCOPE_PAGE", address);
+    tests.args(TESTED_PACKAGES).env("REGIONSCOPE_PAGE", address);
     tests
 }

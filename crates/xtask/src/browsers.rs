@@ -11,35 +11,37 @@ use crate::{
 };
 
 /// A required program: its possible names on the PATH, and the Debian package that provides it.
-struct Need {
+struct RequiredProgram {
     programs: &'static [&'static str],
     package: &'static str,
 }
 
-const CHROMIUM: [Need; 2] = [
-    Need {
+const CHROMIUM: [RequiredProgram; 2] = [
+    RequiredProgram {
         programs: &["chromium", "chromium-browser", "google-chrome", "chrome"],
         package: "chromium",
     },
-    Need { programs: &["chromedriver"], package: "chromium-driver" },
+    RequiredProgram { programs: &["chromedriver"], package: "chromium-driver" },
 ];
 
 /// Installs axe-core and Lighthouse.
-const NPM: [Need; 1] = [Need { programs: &["npm"], package: "npm" }];
+const NPM: [RequiredProgram; 1] = [RequiredProgram { programs: &["npm"], package: "npm" }];
 
 /// Hugo comes from Debian, because its npm package only downloads it from elsewhere.
-const HUGO: [Need; 1] = [Need { programs: &["hugo"], package: "hugo" }];
+const HUGO: [RequiredProgram; 1] = [RequiredProgram { programs: &["hugo"], package: "hugo" }];
 
-const SHELLCHECK: [Need; 1] = [Need { programs: &["shellcheck"], package: "shellcheck" }];
+const SHELLCHECK: [RequiredProgram; 1] =
+    [RequiredProgram { programs: &["shellcheck"], package: "shellcheck" }];
 
 /// Firefox's tests also need geckodriver, which is on crates.io.
-const FIREFOX: [Need; 1] = [Need { programs: &["firefox-esr", "firefox"], package: "firefox-esr" }];
+const FIREFOX: [RequiredProgram; 1] =
+    [RequiredProgram { programs: &["firefox-esr", "firefox"], package: "firefox-esr" }];
 
 /// MiniBrowser comes with WebKitGTK's library, and xvfb-run calls xauth.
-const WEBKIT: [Need; 3] = [
-    Need { programs: &["WebKitWebDriver"], package: "webkit2gtk-driver" },
-    Need { programs: &["xvfb-run"], package: "xvfb" },
-    Need { programs: &["xauth"], package: "xauth" },
+const WEBKIT: [RequiredProgram; 3] = [
+    RequiredProgram { programs: &["WebKitWebDriver"], package: "webkit2gtk-driver" },
+    RequiredProgram { programs: &["xvfb-run"], package: "xvfb" },
+    RequiredProgram { programs: &["xauth"], package: "xauth" },
 ];
 
 /// The paths of MiniBrowser on Debian, below `/usr/lib/ARCH-linux-gnu`.
@@ -49,19 +51,22 @@ const MINIBROWSER: [&str; 2] = ["webkit2gtk-4.1/MiniBrowser", "webkitgtk-6.0/Min
 const FONT: &str = "fonts-noto-cjk";
 
 /// The version of geckodriver that is installed where none is on the PATH.
-const GECKODRIVER: &str = "0.37.1";
+const GECKODRIVER_VERSION: &str = "0.37.1";
 
 /// The version of the npm package `axe-core`.
-const AXE: &str = "4.14.1";
+const AXE_VERSION: &str = "4.14.1";
 
 /// The version of reveal.js.
-const REVEAL: &str = "5.2.1";
+const REVEAL_VERSION: &str = "5.2.1";
 
 /// Finds or installs Chromium, chromedriver and a Chinese font. The headless shell is optional.
-pub(crate) fn chromium(workspace: &Workspace) -> Result<()> {
+pub(crate) fn ensure_chromium(workspace: &Workspace) -> Result<()> {
     find_or_install(workspace, &CHROMIUM)?;
-    font(workspace)?;
-    let shell = Need { programs: &["chromium-headless-shell"], package: "chromium-headless-shell" };
+    ensure_chinese_font(workspace)?;
+    let shell = RequiredProgram {
+        programs: &["chromium-headless-shell"],
+        package: "chromium-headless-shell",
+    };
     if find_or_install(workspace, &[shell]).is_err() {
         println!("no chromium-headless-shell: the tests use the full browser, which starts slower");
     }
@@ -69,42 +74,42 @@ pub(crate) fn chromium(workspace: &Workspace) -> Result<()> {
 }
 
 /// Installs a Chinese font if fontconfig reports that there is none.
-pub(crate) fn font(workspace: &Workspace) -> Result<()> {
-    let fonts = workspace::answer(workspace.command("fc-list").arg(":lang=zh"));
+pub(crate) fn ensure_chinese_font(workspace: &Workspace) -> Result<()> {
+    let fonts = workspace::stdout_of(workspace.command("fc-list").arg(":lang=zh"));
     if fonts.is_some_and(|fonts| fonts.is_empty()) {
         install(workspace, &[FONT])?;
     }
     Ok(())
 }
 
-pub(crate) fn npm(workspace: &Workspace) -> Result<()> {
+pub(crate) fn ensure_npm(workspace: &Workspace) -> Result<()> {
     find_or_install(workspace, &NPM)
 }
 
-pub(crate) fn hugo(workspace: &Workspace) -> Result<()> {
+pub(crate) fn ensure_hugo(workspace: &Workspace) -> Result<()> {
     find_or_install(workspace, &HUGO)
 }
 
-pub(crate) fn shellcheck(workspace: &Workspace) -> Result<()> {
+pub(crate) fn ensure_shellcheck(workspace: &Workspace) -> Result<()> {
     find_or_install(workspace, &SHELLCHECK)
 }
 
 /// The path of Chromium, if it is on the PATH.
 pub(crate) fn chromium_program() -> Option<PathBuf> {
-    workspace::on_path(CHROMIUM[0].programs)
+    workspace::find_on_path(CHROMIUM[0].programs)
 }
 
 /// Finds or installs Firefox and geckodriver, and returns the path of geckodriver.
-pub(crate) fn firefox(workspace: &Workspace) -> Result<PathBuf> {
+pub(crate) fn ensure_firefox(workspace: &Workspace) -> Result<PathBuf> {
     find_or_install(workspace, &FIREFOX)?;
-    font(workspace)?;
-    tools::provide(workspace, "geckodriver", GECKODRIVER)
+    ensure_chinese_font(workspace)?;
+    tools::find_or_install(workspace, "geckodriver", GECKODRIVER_VERSION)
 }
 
 /// Finds or installs WebKit, and returns the path of MiniBrowser.
-pub(crate) fn webkit(workspace: &Workspace) -> Result<PathBuf> {
+pub(crate) fn ensure_webkit(workspace: &Workspace) -> Result<PathBuf> {
     find_or_install(workspace, &WEBKIT)?;
-    if let Some(browser) = workspace::on_path(&["MiniBrowser"]) {
+    if let Some(browser) = workspace::find_on_path(&["MiniBrowser"]) {
         return Ok(browser);
     }
     let architecture = format!("{}-linux-gnu", std::env::consts::ARCH);
@@ -114,22 +119,22 @@ pub(crate) fn webkit(workspace: &Workspace) -> Result<PathBuf> {
 }
 
 /// Installs axe-core, which checks a page's accessibility, and returns the path of its script.
-pub(crate) fn axe(workspace: &Workspace) -> Result<PathBuf> {
-    npm(workspace)?;
-    Ok(npm::package(workspace, "axe-core", AXE)?.join("axe.min.js"))
+pub(crate) fn ensure_axe(workspace: &Workspace) -> Result<PathBuf> {
+    ensure_npm(workspace)?;
+    Ok(npm::ensure_package(workspace, "axe-core", AXE_VERSION)?.join("axe.min.js"))
 }
 
 /// Installs reveal.js for the tests of slide decks, and returns its folder of scripts and styles.
-pub(crate) fn reveal(workspace: &Workspace) -> Result<PathBuf> {
-    npm(workspace)?;
-    Ok(npm::package(workspace, "reveal.js", REVEAL)?.join("dist"))
+pub(crate) fn ensure_reveal(workspace: &Workspace) -> Result<PathBuf> {
+    ensure_npm(workspace)?;
+    Ok(npm::ensure_package(workspace, "reveal.js", REVEAL_VERSION)?.join("dist"))
 }
 
 /// Installs the packages of the programs that are not on the PATH. If that is not possible, the
 /// error says what to install.
-fn find_or_install(workspace: &Workspace, needs: &[Need]) -> Result<()> {
-    let missing = |needs: &[Need]| -> Vec<&'static str> {
-        let missing = needs.iter().filter(|need| workspace::on_path(need.programs).is_none());
+fn find_or_install(workspace: &Workspace, needs: &[RequiredProgram]) -> Result<()> {
+    let missing = |needs: &[RequiredProgram]| -> Vec<&'static str> {
+        let missing = needs.iter().filter(|need| workspace::find_on_path(need.programs).is_none());
         missing.map(|need| need.package).collect()
     };
     let packages = missing(needs);
@@ -147,7 +152,7 @@ fn install(workspace: &Workspace, packages: &[&str]) -> Result<()> {
     static APT: Mutex<()> = Mutex::new(());
     let _guard = APT.lock().expect("nobody panics while installing");
     let advice = format!("the tests need more; on Debian: apt-get install {}", packages.join(" "));
-    let Some(privilege) = privilege(workspace) else { bail!("{advice}") };
+    let Some(privilege) = privilege_prefix(workspace) else { bail!("{advice}") };
     println!("   installing {} with apt-get", packages.join(", "));
     apt_get(workspace, privilege, &["update"]).context(advice.clone())?;
     let install = ["install", "--yes", "--no-install-recommends"];
@@ -156,14 +161,14 @@ fn install(workspace: &Workspace, packages: &[&str]) -> Result<()> {
 
 /// The words to put before apt-get so that it may install: none for root, `sudo -n` if that needs
 /// no password. `None` if there is no apt-get, or no way to get the privilege.
-fn privilege(workspace: &Workspace) -> Option<&'static [&'static str]> {
-    workspace::on_path(&["apt-get"])?;
-    let user = workspace::answer(workspace.command("id").arg("-u"))?;
+fn privilege_prefix(workspace: &Workspace) -> Option<&'static [&'static str]> {
+    workspace::find_on_path(&["apt-get"])?;
+    let user = workspace::stdout_of(workspace.command("id").arg("-u"))?;
     if user.trim() == "0" {
         return Some(&[]);
     }
-    workspace::on_path(&["sudo"])?;
-    workspace::answer(workspace.command("sudo").args(["-n", "true"]))?;
+    workspace::find_on_path(&["sudo"])?;
+    workspace::stdout_of(workspace.command("sudo").args(["-n", "true"]))?;
     Some(&["sudo", "-n"])
 }
 

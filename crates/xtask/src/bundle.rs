@@ -37,7 +37,7 @@ const LIBRARY: [&str; 5] = [
 /// How the wasm modules are compiled.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Profile {
-    /// Without LTO and wasm-opt. It is Cargo's profile `dev` with [`QUICK_FLAGS`] and [`HOT`]:
+    /// Without LTO and wasm-opt. It is Cargo's profile `dev` with [`QUICK_FLAGS`] and [`HOT_CRATES`]:
     /// under a name of its own, Cargo would compile all macros and build scripts a second time.
     Quick,
     /// As published: Cargo's profile `page`, then wasm-opt.
@@ -48,7 +48,7 @@ const QUICK_FLAGS: [&str; 2] = ["-Cdebug-assertions=off", "-Cstrip=debuginfo"];
 
 /// The crates that run in every frame, which the quick build optimizes at level 1, with their
 /// numbers of codegen units: fewer units speed up a full build, more speed up a rebuild.
-const HOT: [(&str, u8); 5] = [
+const HOT_CRATES: [(&str, u8); 5] = [
     ("regionscope-sim", 4),
     ("regionscope-view", 8),
     ("regionscope-figure", 8),
@@ -59,7 +59,7 @@ const HOT: [(&str, u8); 5] = [
 /// Builds the bundle into `out`, which is emptied first.
 pub(crate) fn build(workspace: &Workspace, profile: Profile, out: &Path) -> Result<()> {
     folder::remove(out)?;
-    modules(workspace, profile, &MODULES, out)?;
+    build_modules(workspace, profile, &MODULES, out)?;
     folder::copy(&workspace.root().join("public"), out)?;
     manual::pack(workspace.root(), out)?;
     pack_library(workspace.root(), &out.join("library.txt"))?;
@@ -67,7 +67,7 @@ pub(crate) fn build(workspace: &Workspace, profile: Profile, out: &Path) -> Resu
 }
 
 /// Compiles and binds the named modules, and copies their files to `out`.
-pub(crate) fn modules(
+pub(crate) fn build_modules(
     workspace: &Workspace,
     profile: Profile,
     names: &[&str],
@@ -109,7 +109,7 @@ pub(crate) fn cargo(workspace: &Workspace, command: &str, profile: Profile) -> R
         Profile::Release => ("page", path_flags()),
     };
     if profile == Profile::Quick {
-        for (package, units) in HOT {
+        for (package, units) in HOT_CRATES {
             let setting = format!("--config=profile.dev.package.{package}");
             cargo.args([
                 format!("{setting}.opt-level=1"),
@@ -126,7 +126,7 @@ pub(crate) fn cargo(workspace: &Workspace, command: &str, profile: Profile) -> R
 pub(crate) fn add_wasm_target(workspace: &Workspace) -> Result<()> {
     let mut rustc = workspace.command(env::var_os("RUSTC").unwrap_or_else(|| "rustc".into()));
     rustc.args(["--print", "target-libdir", "--target", WASM]);
-    if workspace::answer(&mut rustc).is_some_and(|folder| Path::new(folder.trim()).is_dir()) {
+    if workspace::stdout_of(&mut rustc).is_some_and(|folder| Path::new(folder.trim()).is_dir()) {
         return Ok(());
     }
     println!("adding the target {WASM}");

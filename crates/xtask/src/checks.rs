@@ -6,11 +6,11 @@ use std::thread;
 
 use anyhow::{Context, Result, bail, ensure};
 
-use crate::browser_tests::{JOURNEYS, SMOKE, Visit};
+use crate::browser_tests::{BrowserRun, JOURNEYS, SMOKE};
 use crate::bundle::{self, Profile};
-use crate::page::{self, Build};
+use crate::page::{self, BuildOptions};
 use crate::stopwatch::Stopwatch;
-use crate::test_program::{Counts, TestProgram};
+use crate::test_program::{TestCounts, TestProgram};
 use crate::workspace::Workspace;
 use crate::{browsers, javascript, licences, native_tests, quiet};
 
@@ -19,19 +19,19 @@ struct Check {
     name: &'static str,
     /// The heading in the output: what is true if the check passes.
     claim: &'static str,
-    run: Action,
+    run: CheckFn,
 }
 
 /// The function of a check. One that runs tests returns their counts.
-enum Action {
-    Plain(fn(&Checks) -> Result<()>),
-    Tests(fn(&Checks) -> Result<Counts>),
+enum CheckFn {
+    Plain(fn(&CheckRun) -> Result<()>),
+    Tests(fn(&CheckRun) -> Result<TestCounts>),
 }
 
 /// All checks, in the order in which they run.
 const CHECKS: [Check; 20] = {
-    use Action::{Plain, Tests};
-    const fn check(name: &'static str, claim: &'static str, run: Action) -> Check {
+    use CheckFn::{Plain, Tests};
+    const fn check(name: &'static str, claim: &'static str, run: CheckFn) -> Check {
         Check { name, claim, run }
     }
     [
@@ -53,19 +53,19 @@ const CHECKS: [Check; 20] = {
         check(
             "browser",
             "the page works in Chromium",
-            Tests(|checks| checks.visit("chromium").run(checks.workspace)),
+            Tests(|checks| checks.browser_run("chromium").run(checks.workspace)),
         ),
         check("smoke", "the page opens and ends its incident in Firefox", Tests(smoke)),
         check("access", "axe finds nothing in any other look", Tests(access)),
         check(
             "firefox",
             "the page works in Firefox",
-            Tests(|checks| checks.visit("firefox").run(checks.workspace)),
+            Tests(|checks| checks.browser_run("firefox").run(checks.workspace)),
         ),
         check(
             "webkit",
             "the page works in WebKit",
-            Tests(|checks| checks.visit("webkit").run(checks.workspace)),
+            Tests(|checks| checks.browser_run("webkit").run(checks.workspace)),
         ),
     ]
 };
@@ -79,7 +79,7 @@ const REMAINING: [&str; 10] =
 
 /// The checks that run in parallel, because each leaves a core idle for long: it waits for a
 /// download, for the last test of a program, or for one large crate.
-const TOGETHER: [&[&str]; 4] = [
+const PARALLEL_GROUPS: [&[&str]; 4] = [
     &["js", "licences", "lint"],
     &["chromium", "compile"],
     &["unit", "page"],
@@ -87,7 +87,7 @@ const TOGETHER: [&[&str]; 4] = [
 ];
 
 /// The options and the shared state of one run of checks.
-struct Checks<'a> {
+struct CheckRun<'a> {
     workspace: &'a Workspace,
     /// The build of the page under test: `--release` asks for the published one.
     profile: Profile,
@@ -104,14 +104,16 @@ pub(crate) fn run(workspace: &Workspace, arguments: &[&str]) -> Result<()> {
     let filters = parts.next().unwrap_or_default();
     let profile = if names.contains(&"--release") { Profile::Release } else { Profile::Quick };
     names.retain(|word| *word != "--release");
-    let checks = Checks { workspace, profile, filters, native_programs: OnceLock::new() };
+    let checks = CheckRun { workspace, profile, filters, native_programs: OnceLock::new() };
 
     let run_in_parallel = |check: &&Check, next: &&Check| {
-        TOGETHER.iter().any(|group| group.contains(&check.name) && group.contains(&next.name))
+        PARALLEL_GROUPS
+            .iter()
+            .any(|group| group.contains(&check.name) && group.contains(&next.name))
     };
     let stopwatch = Stopwatch::start();
-    let mut total = Counts::default();
-    for group in chosen(&names)?.chunk_by(run_in_parallel) {
+    let mut total = TestCounts::default();
+    for group in select_checks(&names)?.chunk_by(run_in_parallel) {
         thread::scope(|scope| {
             let threads: Vec<_> =
                 group.iter().map(|check| scope.spawn(|| check.run(&checks))).collect();
@@ -126,16 +128,16 @@ pub(crate) fn run(workspace: &Workspace, arguments: &[&str]) -> Result<()> {
     }
 
     println!("\nThat took {stopwatch}.");
-    if total != Counts::default() {
+    if total != TestCounts::default() {
         println!("{} passed, {} failed", total.passed, total.failed.len());
     }
     ensure!(total.failed.is_empty(), "not all tests pass");
-    ensure!(0 < total.passed || checks.filters.is_empty(), "no test has such a name");
+    ensure!(total.passed > 0 || checks.filters.is_empty(), "no test has such a name");
     Ok(())
 }
 
 /// The checks with these names, in the order of [`CHECKS`]. Fails on an unknown name.
-fn chosen(names: &[&str]) -> Result<Vec<&'static Check>> {
+fn select_checks(names: &[&str]) -> Result<Vec<&'static Check>> {
     let names = match names {
         [] => &USUAL[..],
         ["remaining"] => &REMAINING[..],
@@ -151,18 +153,18 @@ fn chosen(names: &[&str]) -> Result<Vec<&'static Check>> {
 
 impl Check {
     /// Runs the check, and prints its heading and the time it took.
-    fn run(&self, checks: &Checks) -> Result<Counts> {
+    fn run(&self, checks: &CheckRun) -> Result<TestCounts> {
         let name = self.name;
         let stopwatch = Stopwatch::start();
         println!("== {name}: {}", self.claim);
         let outcome = match self.run {
-            Action::Plain(run) => run(checks).map(|()| Counts::default()),
-            Action::Tests(run) => run(checks),
+            CheckFn::Plain(run) => run(checks).map(|()| TestCounts::default()),
+            CheckFn::Tests(run) => run(checks),
         };
         let counts = outcome.with_context(|| format!("check {name} failed after {stopwatch}"))?;
         match self.run {
-            Action::Plain(_) => println!("   {name} took {stopwatch}"),
-            Action::Tests(_) => {
+            CheckFn::Plain(_) => println!("   {name} took {stopwatch}"),
+            CheckFn::Tests(_) => {
                 let all = counts.passed + counts.failed.len();
                 println!("   {name} took {stopwatch}, and {} of {all} tests passed", counts.passed);
             }
@@ -171,7 +173,7 @@ impl Check {
     }
 }
 
-impl Checks<'_> {
+impl CheckRun<'_> {
     /// The native test programs, compiled at the first call.
     fn native_programs(&self) -> Result<&[TestProgram]> {
         if let Some(programs) = self.native_programs.get() {
@@ -182,9 +184,9 @@ impl Checks<'_> {
     }
 
     /// A run of the browser tests that the user has chosen, or else of all.
-    fn visit(&self, browser: &'static str) -> Visit<'_> {
-        let Checks { profile, filters, .. } = *self;
-        Visit { browser, profile, filters, needs_extras: true, has_all_looks: false }
+    fn browser_run(&self, browser: &'static str) -> BrowserRun<'_> {
+        let CheckRun { profile, filters, .. } = *self;
+        BrowserRun { browser, profile, filters, needs_extras: true, checks_all_appearances: false }
     }
 
     /// The user's test filters, or `default` if there are none.
@@ -193,21 +195,21 @@ impl Checks<'_> {
     }
 }
 
-fn format(checks: &Checks) -> Result<()> {
+fn format(checks: &CheckRun) -> Result<()> {
     let mut rustfmt = checks.workspace.cargo(&["fmt", "--all", "--check"]);
     quiet::run(&mut rustfmt, "checking the format").map(drop).context("run `cargo fmt --all`")
 }
 
-fn javascript(checks: &Checks) -> Result<()> {
+fn javascript(checks: &CheckRun) -> Result<()> {
     javascript::check(checks.workspace)
 }
 
-fn licences(checks: &Checks) -> Result<()> {
+fn licences(checks: &CheckRun) -> Result<()> {
     licences::check(checks.workspace)
 }
 
 /// Lints all packages in one call. Nothing is linked, so that is cheaper than two calls.
-fn lint(checks: &Checks) -> Result<()> {
+fn lint(checks: &CheckRun) -> Result<()> {
     let mut clippy = checks.workspace.cargo(&["clippy", "--all-targets"]);
     clippy.args(LINTED).args(["--", "-D", "warnings"]);
     quiet::run(&mut clippy, "linting").map(drop)
@@ -216,44 +218,44 @@ fn lint(checks: &Checks) -> Result<()> {
 const LINTED: [&str; 4] =
     ["--workspace", "--locked", "--features", "wasm/site,wasm/probes,xtask/brotli"];
 
-fn lint_wasm(checks: &Checks) -> Result<()> {
+fn lint_wasm(checks: &CheckRun) -> Result<()> {
     bundle::add_wasm_target(checks.workspace)?;
     let mut clippy = bundle::cargo(checks.workspace, "clippy", Profile::Quick)?;
     clippy.args(["--examples", "--locked", "--", "-D", "warnings"]);
     quiet::run(&mut clippy, "linting").map(drop)
 }
 
-fn doc(checks: &Checks) -> Result<()> {
+fn doc(checks: &CheckRun) -> Result<()> {
     let mut doc = checks.workspace.cargo(&["doc", "--no-deps", "--document-private-items"]);
     quiet::run(doc.args(LINTED).env("RUSTDOCFLAGS", "-D warnings"), "documenting").map(drop)
 }
 
-fn chromium(checks: &Checks) -> Result<()> {
-    browsers::chromium(checks.workspace)
+fn chromium(checks: &CheckRun) -> Result<()> {
+    browsers::ensure_chromium(checks.workspace)
 }
 
-fn compile(checks: &Checks) -> Result<()> {
+fn compile(checks: &CheckRun) -> Result<()> {
     checks.native_programs().map(drop)
 }
 
-fn quick(checks: &Checks) -> Result<Counts> {
+fn quick(checks: &CheckRun) -> Result<TestCounts> {
     native_tests::quick(checks.workspace, checks.native_programs()?, checks.filters)
 }
 
-fn unit(checks: &Checks) -> Result<Counts> {
+fn unit(checks: &CheckRun) -> Result<TestCounts> {
     // The tests of `render` need the font.
-    browsers::font(checks.workspace)?;
+    browsers::ensure_chinese_font(checks.workspace)?;
     native_tests::all(checks.workspace, checks.native_programs()?, checks.filters)
 }
 
-fn random(checks: &Checks) -> Result<Counts> {
+fn random(checks: &CheckRun) -> Result<TestCounts> {
     native_tests::random(checks.workspace, checks.native_programs()?, checks.filters)
 }
 
 /// Runs shellcheck on the cures' scripts. The native tests write one for each language, with every
 /// step that they have run.
-fn shell(checks: &Checks) -> Result<()> {
-    browsers::shellcheck(checks.workspace)?;
+fn shell(checks: &CheckRun) -> Result<()> {
+    browsers::ensure_shellcheck(checks.workspace)?;
     let scripts = ["en", "zh-CN"].map(|lang| format!("tmp/cures-{lang}.sh"));
     let scripts = scripts.map(|script| checks.workspace.target().join(script));
     ensure!(scripts[0].is_file(), "first run `cargo xtask quick -- plan_scripts::`");
@@ -262,26 +264,29 @@ fn shell(checks: &Checks) -> Result<()> {
     quiet::run(shellcheck.env("LC_ALL", "C.UTF-8"), "checking the scripts").map(drop)
 }
 
-fn build_page(checks: &Checks) -> Result<()> {
-    page::build(checks.workspace, Build { profile: checks.profile, ..Build::QUICK })
+fn build_page(checks: &CheckRun) -> Result<()> {
+    page::build(checks.workspace, BuildOptions { profile: checks.profile, ..BuildOptions::QUICK })
 }
 
-fn journeys(checks: &Checks) -> Result<Counts> {
+fn journeys(checks: &CheckRun) -> Result<TestCounts> {
     let filters = checks.filters_or(&[JOURNEYS]);
-    Visit { filters, needs_extras: false, ..checks.visit("chromium") }.run(checks.workspace)
+    BrowserRun { filters, needs_extras: false, ..checks.browser_run("chromium") }
+        .run(checks.workspace)
 }
 
-fn details(checks: &Checks) -> Result<Counts> {
+fn details(checks: &CheckRun) -> Result<TestCounts> {
     let filters = checks.filters_or(&["--skip", JOURNEYS]);
-    Visit { filters, ..checks.visit("chromium") }.run(checks.workspace)
+    BrowserRun { filters, ..checks.browser_run("chromium") }.run(checks.workspace)
 }
 
-fn smoke(checks: &Checks) -> Result<Counts> {
+fn smoke(checks: &CheckRun) -> Result<TestCounts> {
     let filters = checks.filters_or(&[SMOKE]);
-    Visit { filters, needs_extras: false, ..checks.visit("firefox") }.run(checks.workspace)
+    BrowserRun { filters, needs_extras: false, ..checks.browser_run("firefox") }
+        .run(checks.workspace)
 }
 
-fn access(checks: &Checks) -> Result<Counts> {
+fn access(checks: &CheckRun) -> Result<TestCounts> {
     let filters = checks.filters_or(&["overlays::axe"]);
-    Visit { filters, has_all_looks: true, ..checks.visit("chromium") }.run(checks.workspace)
+    BrowserRun { filters, checks_all_appearances: true, ..checks.browser_run("chromium") }
+        .run(checks.workspace)
 }

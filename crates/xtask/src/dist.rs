@@ -34,7 +34,7 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
 /// Installs the last commit with Cargo and from an archive, each into an empty folder outside the
 /// checkout, and runs the test `installed` on both.
 pub(crate) fn try_install(workspace: &Workspace) -> Result<()> {
-    browsers::chromium(workspace)?;
+    browsers::ensure_chromium(workspace)?;
     bundle::add_wasm_target(workspace)?;
     let scratch = tempfile::tempdir()?;
     let [installed, unpacked] = ["installed", "unpacked"].map(|name| scratch.path().join(name));
@@ -74,7 +74,7 @@ fn pack(workspace: &Workspace, program: &Path, out: &Path) -> Result<PathBuf> {
 
     // The program generates its own completions and man pages.
     let program_output = |arguments: &[&str]| {
-        let printed = workspace::answer(workspace.command(program).args(arguments));
+        let printed = workspace::stdout_of(workspace.command(program).args(arguments));
         printed.with_context(|| format!("`{PROGRAM} {}` fails", arguments.join(" ")))
     };
     let [completions, manual] = ["completions", "man"].map(|name| content.join(name));

@@ -11,7 +11,7 @@ use anyhow::{Context, Result};
 
 use crate::{
     browser_tests, browsers, checks, folder, npm,
-    page::{self, Build},
+    page::{self, BuildOptions},
     tools,
     workspace::{self, Workspace},
 };
@@ -23,7 +23,7 @@ const MDBOOK: &str = "0.5.2";
 const MATERIAL: &str = "mkdocs-material==9.6.14";
 
 /// The placeholder in the sources for the address of the figures.
-const ADDRESS: &str = "https://HOST/";
+const ADDRESS_PLACEHOLDER: &str = "https://HOST/";
 
 /// The page that every site has.
 const PAGE: &str = "figure.md";
@@ -40,25 +40,25 @@ type Tool = fn(&Workspace, &Path, &Path) -> Result<()>;
 
 /// Builds the sites and tests them.
 pub(crate) fn run(workspace: &Workspace) -> Result<()> {
-    browsers::chromium(workspace)?;
+    browsers::ensure_chromium(workspace)?;
     let folder = workspace.target().join("embedding");
     let sites = folder.join("sites");
     // The figures have an address of their own, as they have for most authors.
     let figures = page::serve(&workspace.dist(), 0)?;
     let address = figures.url();
-    page::build(workspace, Build { address: Some(&address), ..Build::QUICK })?;
+    page::build(workspace, BuildOptions { address: Some(&address), ..BuildOptions::QUICK })?;
 
     for (name, pages, build_site) in TOOLS {
         println!("\n== {name}");
         let sources = folder.join(name);
-        lay(workspace, name, &sources, pages, &address)?;
+        copy_sources(workspace, name, &sources, pages, &address)?;
         build_site(workspace, &sources, &sites.join(name))
             .with_context(|| format!("no {name} site"))?;
     }
 
-    let policy = policy(&address);
+    let policy = content_security_policy(&address);
     let host = page::serve_with(&sites, 0, move |_, response| {
-        response.with("Content-Security-Policy", &policy)
+        response.with_header("Content-Security-Policy", &policy)
     })?;
     let mut tests = browser_tests::command(workspace, "embed", &host.url());
     workspace::run(tests.env("REGIONSCOPE_FIGURES", address))?;
@@ -66,7 +66,7 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
 }
 
 /// The Content-Security-Policy of a strict host: its own files, and those from the `figures` URL.
-fn policy(figures: &str) -> String {
+fn content_security_policy(figures: &str) -> String {
     format!(
         "default-src 'none'; connect-src 'self'; font-src 'self'; style-src 'self'; \
          script-src 'self' {figures}; img-src 'self' data: {figures}; frame-src {figures}"
@@ -75,7 +75,7 @@ fn policy(figures: &str) -> String {
 
 /// Copies the sources of the site `name` into `sources`, and the common page into its subfolder
 /// `pages`. The placeholder for the figures' address is replaced by `address`.
-fn lay(
+fn copy_sources(
     workspace: &Workspace,
     name: &str,
     sources: &Path,
@@ -94,25 +94,25 @@ fn lay(
             fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
         let copy = sources.join(relative_path);
         fs::create_dir_all(copy.parent().context("a file lies in a folder")?)?;
-        fs::write(&copy, text.replace(ADDRESS, address))
+        fs::write(&copy, text.replace(ADDRESS_PLACEHOLDER, address))
             .with_context(|| format!("cannot write {}", copy.display()))?;
     }
     Ok(())
 }
 
 fn mdbook(workspace: &Workspace, sources: &Path, site: &Path) -> Result<()> {
-    let program = tools::provide(workspace, "mdbook", MDBOOK)?;
+    let program = tools::find_or_install(workspace, "mdbook", MDBOOK)?;
     workspace::run(workspace.command(program).arg("build").arg(sources).arg("--dest-dir").arg(site))
 }
 
 fn hugo(workspace: &Workspace, sources: &Path, site: &Path) -> Result<()> {
-    browsers::hugo(workspace)?;
+    browsers::ensure_hugo(workspace)?;
     let mut hugo = workspace.command("hugo");
     workspace::run(hugo.arg("--source").arg(sources).arg("--destination").arg(site))
 }
 
 fn docusaurus(workspace: &Workspace, sources: &Path, site: &Path) -> Result<()> {
-    browsers::npm(workspace)?;
+    browsers::ensure_npm(workspace)?;
     npm::install(workspace, sources, &[])?;
     let program = sources.join("node_modules/@docusaurus/core/bin/docusaurus.mjs");
     let mut docusaurus = workspace.command("node");

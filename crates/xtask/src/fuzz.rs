@@ -5,7 +5,7 @@ use anyhow::{Context, Result, bail};
 use crate::workspace::{self, Workspace};
 
 /// A group of tests that take their seeds from `FUZZ_SEEDS` and `FUZZ_FROM`.
-pub(crate) struct Seeded {
+pub(crate) struct SeededTests {
     /// For each: the package, the test program and the module.
     tests: &'static [[&'static str; 3]],
     /// How many seeds are tried by default.
@@ -13,17 +13,17 @@ pub(crate) struct Seeded {
 }
 
 /// Feeds damaged input to everything that accepts input.
-pub(crate) const FUZZ: Seeded = Seeded {
+pub(crate) const FUZZ: SeededTests = SeededTests {
     tests: &[["tests", "native", "fuzz::"], ["regionscope-diagnosis", "diagnosis", "damage::"]],
     seeds: 100_000,
 };
 
 /// Checks the diagnosis of random clusters against the simulation.
-pub(crate) const EXAM: Seeded =
-    Seeded { tests: &[["tests", "native", "diagnosis::random::"]], seeds: 10_000 };
+pub(crate) const EXAM: SeededTests =
+    SeededTests { tests: &[["tests", "native", "diagnosis::random::"]], seeds: 10_000 };
 
 /// Runs the tests with the seeds that `arguments` ask for: `--seeds N` and `--from S`.
-pub(crate) fn run(workspace: &Workspace, seeded: &Seeded, arguments: &[&str]) -> Result<()> {
+pub(crate) fn run(workspace: &Workspace, seeded: &SeededTests, arguments: &[&str]) -> Result<()> {
     let mut variables = vec![("FUZZ_SEEDS", seeded.seeds)];
     for pair in arguments.chunks(2) {
         let [name, value] = pair else { bail!("{} wants a value", pair[0]) };

@@ -9,7 +9,7 @@ use crate::{
 
 /// Runs ESLint, then tsc for the scripts of pages and for those of workers.
 pub(crate) fn check(workspace: &Workspace) -> Result<()> {
-    browsers::npm(workspace)?;
+    browsers::ensure_npm(workspace)?;
     let folder = workspace.root().join("tests/javascript");
     npm::install(workspace, &folder, &["--no-save"])?;
     let run = |tool: &str, flag: &str, configuration: &str| {

@@ -18,7 +18,7 @@ const FILE_NAMES: [&str; 5] = ["LICENSE", "LICENCE", "COPYING", "COPYRIGHT", "NO
 
 /// Checks all dependencies against `.cargo/deny.toml`.
 pub(crate) fn check(workspace: &Workspace) -> Result<()> {
-    let mut deny = workspace.command(tools::provide(workspace, "cargo-deny", CARGO_DENY)?);
+    let mut deny = workspace.command(tools::find_or_install(workspace, "cargo-deny", CARGO_DENY)?);
     deny.args(["--workspace", "--locked", "check", "licenses"]);
     quiet::run(&mut deny, "checking licences").map(drop)
 }
@@ -31,7 +31,8 @@ pub(crate) fn notices(workspace: &Workspace) -> Result<String> {
         &["--package=wasm", "--features=site", "--target", WASM],
     )?);
     let mut cargo = workspace.cargo(&["metadata", "--locked", "--format-version=1"]);
-    let metadata: Value = workspace::answer(&mut cargo).context("cargo metadata fails")?.parse()?;
+    let metadata: Value =
+        workspace::stdout_of(&mut cargo).context("cargo metadata fails")?.parse()?;
 
     let mut notices =
         "RegionScope contains these crates. Their licence files follow.\n\n".to_owned();
@@ -67,6 +68,6 @@ pub(crate) fn notices(workspace: &Workspace) -> Result<String> {
 /// The crates whose code ends up in a package, each as `NAME vVERSION`.
 fn linked_crates(workspace: &Workspace, selection: &[&str]) -> Result<BTreeSet<String>> {
     let mut cargo = workspace.cargo(&["tree", "--edges=normal,no-proc-macro", "--prefix=none"]);
-    let tree = workspace::answer(cargo.args(selection)).context("cargo tree fails")?;
+    let tree = workspace::stdout_of(cargo.args(selection)).context("cargo tree fails")?;
     Ok(tree.lines().map(str::to_owned).collect())
 }

@@ -29,11 +29,11 @@ const CATEGORIES: [&str; 4] = ["performance", "accessibility", "best-practices",
 
 /// Serves `dist/`, and prints the median of each score beside its target.
 pub(crate) fn run(workspace: &Workspace) -> Result<()> {
-    browsers::chromium(workspace)?;
-    browsers::npm(workspace)?;
-    let package = npm::package(workspace, "lighthouse", LIGHTHOUSE)?;
-    let runner = Judge {
-        node: workspace::on_path(&["node"]).context("no node on the PATH")?,
+    browsers::ensure_chromium(workspace)?;
+    browsers::ensure_npm(workspace)?;
+    let package = npm::ensure_package(workspace, "lighthouse", LIGHTHOUSE)?;
+    let runner = LighthouseRunner {
+        node: workspace::find_on_path(&["node"]).context("no node on the PATH")?,
         script: package.join("cli").join("index.js"),
         chromium: browsers::chromium_program().context("no Chromium on the PATH")?,
         // Web hosts compress, and the scores depend on it.
@@ -70,14 +70,14 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
 }
 
 /// The programs and the server that a run of Lighthouse needs.
-struct Judge {
+struct LighthouseRunner {
     node: PathBuf,
     script: PathBuf,
     chromium: PathBuf,
     server: server::Server,
 }
 
-impl Judge {
+impl LighthouseRunner {
     /// Runs Lighthouse once, and returns its JSON report.
     fn report(&self, workspace: &Workspace, preset: &str, flags: &[&str]) -> Result<Value> {
         let report = workspace.target().join(format!("lighthouse-{preset}.json"));

@@ -36,7 +36,7 @@ use std::process::ExitCode;
 
 use anyhow::{Context, Result, bail};
 
-use crate::{bundle::Profile, page::Build, workspace::Workspace};
+use crate::{bundle::Profile, page::BuildOptions, workspace::Workspace};
 
 const USAGE: &str = "\
 The project's tasks
@@ -90,11 +90,14 @@ fn run(arguments: &[String]) -> Result<()> {
         ["quick", ..] => checks::run(&workspace, &words),
         ["test", names @ ..] => checks::run(&workspace, names),
         ["build"] => {
-            page::build(&workspace, Build::RELEASE)?;
+            page::build(&workspace, BuildOptions::RELEASE)?;
             sizes::report(&workspace)
         }
         ["build", "--address", address] => {
-            page::build(&workspace, Build { address: Some(address), ..Build::RELEASE })?;
+            page::build(
+                &workspace,
+                BuildOptions { address: Some(address), ..BuildOptions::RELEASE },
+            )?;
             sizes::report(&workspace)
         }
         // For the program's build script.
@@ -108,7 +111,7 @@ fn run(arguments: &[String]) -> Result<()> {
         ["bench"] => bench::run(&workspace),
         ["embed"] => embed::run(&workspace),
         ["lighthouse"] => {
-            page::build(&workspace, Build::RELEASE)?;
+            page::build(&workspace, BuildOptions::RELEASE)?;
             lighthouse::run(&workspace)
         }
         ["screenshots"] => pictures::screenshots(&workspace),

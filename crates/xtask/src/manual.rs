@@ -8,7 +8,8 @@ use anyhow::{Context, Result};
 
 use crate::folder;
 
-/// The pages outside `docs/`. `tests/tests/repository/manual.rs` and the program's `build.rs` name them too.
+/// The pages outside `docs/`. `tests/tests/repository/manual.rs` and the program's `build.rs` name
+/// them too.
 pub(crate) const TOP_PAGES: [&str; 3] = ["FIDELITY.md", "ARCHITECTURE.md", "CONTRIBUTING.md"];
 
 /// Writes `manual.json` into the bundle: the texts by their paths in the repository.

@@ -4,7 +4,7 @@ use std::path;
 
 use anyhow::{Result, ensure};
 
-use crate::test_program::{Counts, TESTED, TestProgram};
+use crate::test_program::{TESTED_PACKAGES, TestCounts, TestProgram};
 use crate::workspace::{self, Workspace};
 
 /// Parts of the names of the tests that `cargo xtask quick` leaves out: those that take
@@ -86,7 +86,7 @@ const RANDOM: &[&str] = &[
 /// Compiles all native test programs. xtask is selected apart, as it is for running it: among the
 /// others, its large dependencies would be built again.
 pub(crate) fn compile(workspace: &Workspace) -> Result<Vec<TestProgram>> {
-    let mut programs = TestProgram::compile(workspace, &TESTED)?;
+    let mut programs = TestProgram::compile(workspace, &TESTED_PACKAGES)?;
     programs.extend(TestProgram::compile(workspace, &["--package", "xtask", "--locked"])?);
 
     // A test that is renamed must not drop out of its tier unnoticed.
@@ -106,11 +106,14 @@ pub(crate) fn all(
     workspace: &Workspace,
     programs: &[TestProgram],
     filters: &[&str],
-) -> Result<Counts> {
+) -> Result<TestCounts> {
     let mut counts = run(workspace, programs, filters, &[])?;
     if filters.is_empty() {
         let mut examples = workspace.cargo(&["test", "--doc"]);
-        counts.add(Counts::of(examples.args(TESTED), "testing the documentation's example")?);
+        counts.add(TestCounts::from_command(
+            examples.args(TESTED_PACKAGES),
+            "testing the documentation's example",
+        )?);
     }
     Ok(counts)
 }
@@ -120,8 +123,8 @@ pub(crate) fn quick(
     workspace: &Workspace,
     programs: &[TestProgram],
     filters: &[&str],
-) -> Result<Counts> {
-    let skips = Vec::from_iter(SLOW.iter().flat_map(|part| ["--skip", part]));
+) -> Result<TestCounts> {
+    let skips: Vec<_> = SLOW.iter().flat_map(|part| ["--skip", part]).collect();
     run(workspace, programs, if filters.is_empty() { &skips } else { filters }, &[])
 }
 
@@ -130,7 +133,7 @@ pub(crate) fn random(
     workspace: &Workspace,
     programs: &[TestProgram],
     filters: &[&str],
-) -> Result<Counts> {
+) -> Result<TestCounts> {
     let chosen = if filters.is_empty() { RANDOM } else { filters };
     run(workspace, programs, chosen, &[("ALL_SEEDS", "1")])
 }
@@ -140,12 +143,12 @@ fn run(
     programs: &[TestProgram],
     arguments: &[&str],
     settings: &[(&str, &str)],
-) -> Result<Counts> {
-    let mut counts = Counts::default();
+) -> Result<TestCounts> {
+    let mut counts = TestCounts::default();
     for program in programs {
         let mut tests = program.command(workspace);
         tests.args(arguments).envs(settings.iter().copied());
-        counts.add(Counts::of(&mut tests, "running native tests")?);
+        counts.add(TestCounts::from_command(&mut tests, "running native tests")?);
     }
     let check = if settings.is_empty() { "quick" } else { "test random" };
     for name in &counts.failed {
@@ -157,5 +160,7 @@ fn run(
 /// Runs the checks on data of others, which is in `folder` and no part of the project.
 pub(crate) fn third_party(workspace: &Workspace, folder: &str) -> Result<()> {
     let mut tests = workspace.cargo(&["test", "--test", "third_party"]);
-    workspace::run(tests.args(TESTED).env("REGIONSCOPE_THIRD_PARTY", path::absolute(folder)?))
+    workspace::run(
+        tests.args(TESTED_PACKAGES).env("REGIONSCOPE_THIRD_PARTY", path::absolute(folder)?),
+    )
 }

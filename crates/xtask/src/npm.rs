@@ -11,7 +11,7 @@ use crate::workspace::{self, Workspace};
 
 /// The folder of the npm package `name` in `version`, installed on first use. Errors where npm is
 /// missing or cannot install it.
-pub(crate) fn package(workspace: &Workspace, name: &str, version: &str) -> Result<PathBuf> {
+pub(crate) fn ensure_package(workspace: &Workspace, name: &str, version: &str) -> Result<PathBuf> {
     let folder = workspace.target().join(format!("{name}-{version}"));
     let package = folder.join("node_modules").join(name);
     if !package.is_dir() {
@@ -25,7 +25,7 @@ pub(crate) fn package(workspace: &Workspace, name: &str, version: &str) -> Resul
 
 /// Installs packages into a folder: those that are named, or else what its `package.json` names.
 pub(crate) fn install(workspace: &Workspace, folder: &Path, packages: &[&str]) -> Result<()> {
-    let npm = workspace::on_path(&["npm"]).context("no npm on the PATH")?;
+    let npm = workspace::find_on_path(&["npm"]).context("no npm on the PATH")?;
     let mut npm = workspace.command(npm);
     npm.args(["install", "--silent", "--no-audit", "--no-fund", "--prefix"]).arg(folder);
     workspace::run(npm.args(packages))

@@ -13,7 +13,7 @@ use crate::{
 const BINARYEN: &str = "132.0.0";
 
 /// The oldest wasm-opt on the PATH that is used: older ones are not tested with what rustc writes.
-const OLDEST: u32 = 132;
+const OLDEST_VERSION: u32 = 132;
 
 /// `-O1`, because the size after brotli is what counts for the first load: with `-Oz` the module is
 /// 3% smaller, but 1% larger once compressed. The `--enable` flags list the features that rustc may
@@ -40,7 +40,7 @@ impl WasmOpt {
         if wasm_opt.is_none() {
             println!(
                 "no wasm-opt: the page stays larger than need be; install node with npm, \
-                 or Binaryen {OLDEST} or later"
+                 or Binaryen {OLDEST_VERSION} or later"
             );
         }
         wasm_opt
@@ -57,22 +57,22 @@ impl WasmOpt {
 
 /// The wasm-opt of the pinned npm package, installed below the target folder on first use.
 fn from_npm(workspace: &Workspace) -> Option<WasmOpt> {
-    let node = workspace::on_path(&["node"])?;
-    workspace::on_path(&["npm"])?;
-    let package = npm::package(workspace, "binaryen", BINARYEN);
+    let node = workspace::find_on_path(&["node"])?;
+    workspace::find_on_path(&["npm"])?;
+    let package = npm::ensure_package(workspace, "binaryen", BINARYEN);
     let package = package.inspect_err(|error| println!("{error:#}")).ok()?;
     let script = package.join("bin").join("wasm-opt");
     // An old Node.js cannot run it.
-    workspace::answer(workspace.command(&node).arg(&script).arg("--version"))?;
+    workspace::stdout_of(workspace.command(&node).arg(&script).arg("--version"))?;
     Some(WasmOpt(vec![node.into(), script.into()]))
 }
 
 /// The wasm-opt on the PATH, if it is recent enough.
 fn from_path(workspace: &Workspace) -> Option<WasmOpt> {
-    let program = workspace::on_path(&["wasm-opt"])?;
-    let output = workspace::answer(workspace.command(&program).arg("--version"))?;
+    let program = workspace::find_on_path(&["wasm-opt"])?;
+    let output = workspace::stdout_of(workspace.command(&program).arg("--version"))?;
     let version = version_of(&output)?;
-    if version < OLDEST {
+    if version < OLDEST_VERSION {
         println!("the wasm-opt on the PATH is version {version}, too old to be used");
         return None;
     }

@@ -12,32 +12,32 @@ use server::{Request, Response, Server};
 use crate::{
     bundle::{self, PROBES, Profile},
     folder, quiet,
-    test_program::TESTED,
+    test_program::TESTED_PACKAGES,
     workspace::Workspace,
 };
 
 /// The options of a build.
 #[derive(Clone, Copy)]
-pub(crate) struct Build<'a> {
+pub(crate) struct BuildOptions<'a> {
     pub(crate) profile: Profile,
     /// The public address of the site, if it is known.
     pub(crate) address: Option<&'a str>,
 }
 
-impl Build<'_> {
-    pub(crate) const QUICK: Self = Build { profile: Profile::Quick, address: None };
-    pub(crate) const RELEASE: Self = Build { profile: Profile::Release, address: None };
+impl BuildOptions<'_> {
+    pub(crate) const QUICK: Self = BuildOptions { profile: Profile::Quick, address: None };
+    pub(crate) const RELEASE: Self = BuildOptions { profile: Profile::Release, address: None };
 }
 
 /// Builds the site into `dist/`. The earlier site stays until the build has succeeded.
-pub(crate) fn build(workspace: &Workspace, options: Build) -> Result<()> {
+pub(crate) fn build(workspace: &Workspace, options: BuildOptions) -> Result<()> {
     bundle::add_wasm_target(workspace)?;
-    let _lock = turn(workspace)?;
+    let _lock = lock_page(workspace)?;
     let [bundle, site] = ["bundle", "site"].map(|name| workspace.target().join(name));
     bundle::build(workspace, options.profile, &bundle)?;
 
     let mut cargo = workspace.cargo(&["build", "--bin", "site"]);
-    quiet::run(cargo.args(TESTED), "compiling the site's generator")
+    quiet::run(cargo.args(TESTED_PACKAGES), "compiling the site's generator")
         .context("the site generator does not compile")?;
     let generator =
         workspace.target().join("debug/site").with_extension(env::consts::EXE_EXTENSION);
@@ -53,7 +53,7 @@ pub(crate) fn build(workspace: &Workspace, options: Build) -> Result<()> {
 
 /// Takes the lock on building and copying the page, which lasts until the file is dropped. It lets
 /// `serve` in one terminal and `test` in another take turns.
-fn turn(workspace: &Workspace) -> Result<File> {
+fn lock_page(workspace: &Workspace) -> Result<File> {
     let lock = workspace.target().join("page.lock");
     let lock = File::create(&lock).with_context(|| format!("cannot write {}", lock.display()))?;
     lock.lock().context("cannot wait for another build of the page")?;
@@ -63,14 +63,14 @@ fn turn(workspace: &Workspace) -> Result<File> {
 /// Copies `dist/`, which `serve` may rebuild at any time, and returns the copy's path. If `probes`
 /// names a profile, it adds the module that only tests and benches load.
 pub(crate) fn copy_for_tests(workspace: &Workspace, probes: Option<Profile>) -> Result<PathBuf> {
-    let _lock = turn(workspace)?;
+    let _lock = lock_page(workspace)?;
     let site = workspace.target().join("tested");
     folder::remove(&site)?;
     folder::copy(&workspace.dist(), &site)?;
 
     let Some(profile) = probes else { return Ok(site) };
     let probes = site.join("lab").join(PROBES);
-    bundle::modules(workspace, profile, &[PROBES], &probes)?;
+    bundle::build_modules(workspace, profile, &[PROBES], &probes)?;
     // A driver's script cannot import a module in Firefox; an element of the page can.
     let start = "import init, * as probes from './probes.js';
 await init();
@@ -87,7 +87,9 @@ const HOST_POLICY: &str = "default-src 'self'; \
 
 /// Serves `folder` on loopback, at `port` or one of the nine after it; 0 takes any free port.
 pub(crate) fn serve(folder: &Path, port: u16) -> Result<Server> {
-    serve_with(folder, port, |_, response| response.with("Content-Security-Policy", HOST_POLICY))
+    serve_with(folder, port, |_, response| {
+        response.with_header("Content-Security-Policy", HOST_POLICY)
+    })
 }
 
 /// Like [`serve`], with `finish` applied to each response in place of the policy.
@@ -105,6 +107,6 @@ pub(crate) fn serve_with(
 }
 
 /// The address of the lab on a server.
-pub(crate) fn lab(server: &Server) -> String {
+pub(crate) fn lab_url(server: &Server) -> String {
     format!("{}lab/", server.url())
 }

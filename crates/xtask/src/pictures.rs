@@ -4,7 +4,7 @@ use anyhow::Result;
 
 use crate::{
     browser_tests, browsers,
-    page::{self, Build},
+    page::{self, BuildOptions},
     workspace::{self, Workspace},
 };
 
@@ -14,7 +14,7 @@ const ANIMATION: &str = "docs/playground.gif";
 /// Builds the page and takes pictures of it.
 pub(crate) fn screenshots(workspace: &Workspace) -> Result<()> {
     let server = build_and_serve(workspace)?;
-    workspace::run(&mut browser_tests::command(workspace, "screenshots", &page::lab(&server)))
+    workspace::run(&mut browser_tests::command(workspace, "screenshots", &page::lab_url(&server)))
 }
 
 /// Renders the first act of the tour.
@@ -24,7 +24,7 @@ pub(crate) fn animation(workspace: &Workspace) -> Result<()> {
 }
 
 fn build_and_serve(workspace: &Workspace) -> Result<server::Server> {
-    browsers::chromium(workspace)?;
-    page::build(workspace, Build::QUICK)?;
+    browsers::ensure_chromium(workspace)?;
+    page::build(workspace, BuildOptions::QUICK)?;
     page::serve(&workspace.dist(), 0)
 }

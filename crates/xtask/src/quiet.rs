@@ -10,23 +10,23 @@ use anyhow::{Context, Result, bail};
 use crate::{stopwatch::Stopwatch, workspace};
 
 /// How often the progress of a running program is printed.
-const SIGN_OF_LIFE: Duration = Duration::from_secs(30);
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(30);
 
 /// The first words of Cargo's lines about its progress.
 const PROGRESS: [&str; 6] =
     ["Compiling", "Checking", "Documenting", "Downloading", "Downloaded", "Blocking"];
 
 /// A finished program's result, with the lines of its stdout and stderr.
-pub(crate) struct Ended {
+pub(crate) struct CapturedOutput {
     pub(crate) is_success: bool,
     pub(crate) lines: Vec<String>,
 }
 
-impl Ended {
+impl CapturedOutput {
     /// Prints the lines that may explain a failure.
     pub(crate) fn print(&self) {
         for line in &self.lines {
-            if !is_progress(line) && !is_passed_test(line) && !is_message(line) {
+            if !is_progress(line) && !is_passed_test(line) && !is_cargo_json(line) {
                 println!("{line}");
             }
         }
@@ -38,19 +38,20 @@ pub(crate) fn run(command: &mut Command, activity: &str) -> Result<Vec<String>> 
     let output = capture(command, activity)?;
     if !output.is_success {
         output.print();
-        bail!("{} failed", workspace::words(command));
+        bail!("{} failed", workspace::command_line(command));
     }
     Ok(output.lines)
 }
 
 /// Runs a program to its end and collects its output. Every 30 s, it prints `activity` (such as
 /// "linting") with the progress so far.
-pub(crate) fn capture(command: &mut Command, activity: &str) -> Result<Ended> {
+pub(crate) fn capture(command: &mut Command, activity: &str) -> Result<CapturedOutput> {
     let (output, writer) = io::pipe()?;
     let child = command.stdout(writer.try_clone()?).stderr(writer).spawn();
     // `command` keeps its copies of the pipe's writer open, so replace them: else there is no EOF.
     command.stdout(io::stdout()).stderr(io::stderr());
-    let mut child = child.with_context(|| format!("cannot start {}", workspace::words(command)))?;
+    let mut child =
+        child.with_context(|| format!("cannot start {}", workspace::command_line(command)))?;
 
     // A thread reads the lines, so that this one can wait for them with a timeout.
     let (sender, receiver) = mpsc::channel();
@@ -62,25 +63,25 @@ pub(crate) fn capture(command: &mut Command, activity: &str) -> Result<Ended> {
 
     let stopwatch = Stopwatch::start();
     let mut lines = Vec::new();
-    let mut next_report = SIGN_OF_LIFE;
+    let mut next_report = PROGRESS_INTERVAL;
     loop {
         match receiver.recv_timeout(next_report.saturating_sub(stopwatch.elapsed())) {
             Ok(line) => lines.push(line),
             Err(RecvTimeoutError::Disconnected) => break,
             Err(RecvTimeoutError::Timeout) => {
-                println!("   {stopwatch} {activity}{}", how_far(&lines));
-                next_report += SIGN_OF_LIFE;
+                println!("   {stopwatch} {activity}{}", progress_suffix(&lines));
+                next_report += PROGRESS_INTERVAL;
             }
         }
     }
-    Ok(Ended { is_success: child.wait()?.success(), lines })
+    Ok(CapturedOutput { is_success: child.wait()?.success(), lines })
 }
 
 /// The progress that the output so far shows: the number of passed tests, or else the crate that
 /// Cargo is working on. Empty if it shows neither.
-fn how_far(lines: &[String]) -> String {
+fn progress_suffix(lines: &[String]) -> String {
     let passed = lines.iter().filter(|line| is_passed_test(line)).count();
-    if 0 < passed {
+    if passed > 0 {
         return format!(": {passed} have passed");
     }
     let latest = lines.iter().rfind(|line| is_progress(line));
@@ -97,6 +98,6 @@ fn is_passed_test(line: &str) -> bool {
 }
 
 /// Whether this is one of Cargo's messages in JSON, which are for programs.
-pub(crate) fn is_message(line: &str) -> bool {
+pub(crate) fn is_cargo_json(line: &str) -> bool {
     line.starts_with(r#"{"reason":"#)
 }

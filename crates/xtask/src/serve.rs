@@ -6,7 +6,7 @@ use anyhow::Result;
 
 use crate::{
     folder, manual,
-    page::{self, Build},
+    page::{self, BuildOptions},
     workspace::Workspace,
 };
 
@@ -24,7 +24,7 @@ const SOURCES: [&str; 6] = ["Cargo.toml", "Cargo.lock", "crates", "web", "public
 pub(crate) fn serve(workspace: &Workspace, port: u16) -> Result<()> {
     let mut last_built = snapshot(workspace);
     println!("building the page, which takes minutes the first time");
-    page::build(workspace, Build::QUICK)?;
+    page::build(workspace, BuildOptions::QUICK)?;
     let server = page::serve(&workspace.dist(), port)?;
     let url = server.url();
     println!("\nRegionScope is at {url} and is rebuilt on change");
@@ -37,7 +37,7 @@ pub(crate) fn serve(workspace: &Workspace, port: u16) -> Result<()> {
         }
         last_built = current;
         println!("\na source has changed, building");
-        match page::build(workspace, Build::QUICK) {
+        match page::build(workspace, BuildOptions::QUICK) {
             Ok(()) => println!("done, reload {url}"),
             Err(error) => println!("{error:#}\nthe last page that was built is still served"),
         }

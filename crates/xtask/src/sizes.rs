@@ -23,14 +23,14 @@ pub(crate) fn report(workspace: &Workspace) -> Result<()> {
     println!("{:<20}{:>10} with brotli", "the first picture", first_picture(workspace)?);
     println!("{:<20}{:>10} with brotli", "until it is live", until_live(workspace)?);
     for page in [FRONT, LAB, PLAN] {
-        println!("{page:<20}{:>10} with brotli", download(workspace, page)?);
+        println!("{page:<20}{:>10} with brotli", full_download(workspace, page)?);
     }
     Ok(())
 }
 
 /// The download size of the front page without WebAssembly, which it loads after its first picture.
 pub(crate) fn first_picture(workspace: &Workspace) -> Result<String> {
-    compressed(workspace, FRONT, |path| {
+    compressed_size(workspace, FRONT, |path| {
         let is_wasm = Path::new(path).extension().is_some_and(|extension| extension == "wasm");
         !is_wasm && !path.starts_with(LIBRARY)
     })
@@ -38,17 +38,23 @@ pub(crate) fn first_picture(workspace: &Workspace) -> Result<String> {
 
 /// The download size of the front page until its cluster runs, at a first visit in English.
 pub(crate) fn until_live(workspace: &Workspace) -> Result<String> {
-    compressed(workspace, FRONT, |path| !path.starts_with(ON_DEMAND) && !path.starts_with(LIBRARY))
+    compressed_size(workspace, FRONT, |path| {
+        !path.starts_with(ON_DEMAND) && !path.starts_with(LIBRARY)
+    })
 }
 
 /// The download size of a page until all of it works.
-fn download(workspace: &Workspace, page: &str) -> Result<String> {
-    compressed(workspace, page, |path| !path.starts_with(ON_DEMAND))
+fn full_download(workspace: &Workspace, page: &str) -> Result<String> {
+    compressed_size(workspace, page, |path| !path.starts_with(ON_DEMAND))
 }
 
 /// The size after brotli of a page and of those of its assets that `is_counted` accepts, in
 /// kilobytes of 1000 bytes.
-fn compressed(workspace: &Workspace, page: &str, is_counted: fn(&str) -> bool) -> Result<String> {
+fn compressed_size(
+    workspace: &Workspace,
+    page: &str,
+    is_counted: fn(&str) -> bool,
+) -> Result<String> {
     let site = workspace.dist();
     let build: Value = serde_json::from_slice(&fs::read(site.join("build.json"))?)?;
     let assets = build["pages"][page].as_array().with_context(|| format!("no page {page}"))?;
@@ -59,6 +65,6 @@ fn compressed(workspace: &Workspace, page: &str, is_counted: fn(&str) -> bool) -
     cargo.arg("--config=profile.dev.package.xtask.opt-level=2");
     cargo.args(["--features", "brotli", "--bin", "brotli-size"]).stderr(Stdio::inherit());
     cargo.args(assets.chain([page]).map(|path| site.join(path)));
-    let bytes: f64 = workspace::answer(&mut cargo).context("cannot compress")?.trim().parse()?;
+    let bytes: f64 = workspace::stdout_of(&mut cargo).context("cannot compress")?.trim().parse()?;
     Ok(format!("{:.0} KB", bytes / 1000.0))
 }

@@ -8,12 +8,12 @@ use std::process::Command;
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
-use crate::quiet::{self, Ended};
+use crate::quiet::{self, CapturedOutput};
 use crate::workspace::{self, Workspace};
 
 /// All packages but this one. Every test and the site generator are built with this selection, so
 /// that Cargo compiles each dependency with one set of features.
-pub(crate) const TESTED: [&str; 4] = ["--workspace", "--exclude", "xtask", "--locked"];
+pub(crate) const TESTED_PACKAGES: [&str; 4] = ["--workspace", "--exclude", "xtask", "--locked"];
 
 pub(crate) struct TestProgram {
     path: PathBuf,
@@ -23,7 +23,7 @@ pub(crate) struct TestProgram {
 
 /// The outcome of some tests.
 #[derive(Debug, Default, PartialEq)]
-pub(crate) struct Counts {
+pub(crate) struct TestCounts {
     pub(crate) passed: usize,
     /// The names of the failed tests.
     pub(crate) failed: Vec<String>,
@@ -37,7 +37,7 @@ impl TestProgram {
         let lines = quiet::run(cargo.args(selection), "compiling the tests")?;
 
         let mut programs = Vec::new();
-        for line in lines.iter().filter(|line| quiet::is_message(line)) {
+        for line in lines.iter().filter(|line| quiet::is_cargo_json(line)) {
             let message: Value = line.parse().context("Cargo's message is no JSON")?;
             if message["profile"]["test"] == true
                 && let Some(path) = message["executable"].as_str()
@@ -60,29 +60,29 @@ impl TestProgram {
 
     /// The names of its tests.
     pub(crate) fn list(&self, workspace: &Workspace) -> Result<Vec<String>> {
-        let listed = workspace::answer(self.command(workspace).arg("--list"));
+        let listed = workspace::stdout_of(self.command(workspace).arg("--list"));
         let listed = listed.with_context(|| format!("{} lists nothing", self.path.display()))?;
         Ok(listed.lines().filter_map(|line| line.strip_suffix(": test")).map(From::from).collect())
     }
 }
 
-impl Counts {
+impl TestCounts {
     /// Runs a command whose output has the format of Rust's test programs, and counts its tests.
     /// Prints the output if it fails. `activity` is for the progress line.
-    pub(crate) fn of(command: &mut Command, activity: &str) -> Result<Counts> {
+    pub(crate) fn from_command(command: &mut Command, activity: &str) -> Result<TestCounts> {
         let output = quiet::capture(command, activity)?;
-        let counts = Counts::read(&output);
+        let counts = TestCounts::parse(&output);
         if !output.is_success {
             output.print();
             // A program that aborts reports no failed test, but must still count as a failure.
-            ensure!(!counts.failed.is_empty(), "{} failed", workspace::words(command));
+            ensure!(!counts.failed.is_empty(), "{} failed", workspace::command_line(command));
         }
         Ok(counts)
     }
 
     /// Counts from lines such as `test result: ok. 12 passed; …` and `test NAME ... FAILED`.
-    fn read(output: &Ended) -> Counts {
-        let mut counts = Counts::default();
+    fn parse(output: &CapturedOutput) -> TestCounts {
+        let mut counts = TestCounts::default();
         for line in &output.lines {
             if let Some(result) = line.strip_prefix("test result: ") {
                 let passed = result.split(' ').nth(1).and_then(|word| word.parse().ok());
@@ -96,7 +96,7 @@ impl Counts {
         counts
     }
 
-    pub(crate) fn add(&mut self, other: Counts) {
+    pub(crate) fn add(&mut self, other: TestCounts) {
         self.passed += other.passed;
         self.failed.extend(other.failed);
     }
@@ -112,7 +112,11 @@ mod tests {
 test time::b ... FAILED
 test result: FAILED. 1 passed; 1 failed; 0 ignored; 0 measured; 3 filtered out
 test result: ok. 12 passed; 0 failed; 0 ignored; 0 measured; 0 filtered out";
-        let ended = Ended { is_success: false, lines: output.lines().map(From::from).collect() };
-        assert_eq!(Counts::read(&ended), Counts { passed: 13, failed: vec!["time::b".into()] });
+        let ended =
+            CapturedOutput { is_success: false, lines: output.lines().map(From::from).collect() };
+        assert_eq!(
+            TestCounts::parse(&ended),
+            TestCounts { passed: 13, failed: vec!["time::b".into()] }
+        );
     }
 }

@@ -10,15 +10,15 @@ use crate::workspace::{self, Workspace};
 /// Finds a program on the PATH, or installs this version below the target folder.
 ///
 /// Compiling takes minutes, so conda-forge's build is preferred if micromamba is installed.
-pub(crate) fn provide(workspace: &Workspace, name: &str, version: &str) -> Result<PathBuf> {
-    if let Some(program) = workspace::on_path(&[name]) {
+pub(crate) fn find_or_install(workspace: &Workspace, name: &str, version: &str) -> Result<PathBuf> {
+    if let Some(program) = workspace::find_on_path(&[name]) {
         return Ok(program);
     }
     let root = workspace.target().join(format!("{name}-{version}"));
     let program = root.join("bin").join(name);
 
     if !program.is_file()
-        && let Some(micromamba) = workspace::on_path(&["micromamba"])
+        && let Some(micromamba) = workspace::find_on_path(&["micromamba"])
     {
         println!("   installing {name} {version} from conda-forge");
         let mut create = workspace.command(micromamba);

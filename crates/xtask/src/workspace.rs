@@ -71,21 +71,22 @@ impl Workspace {
 
 /// Runs `command` to its end, with its output visible. Errors if it cannot start or fails.
 pub(crate) fn run(command: &mut Command) -> Result<()> {
-    let status = command.status().with_context(|| format!("cannot start {}", words(command)))?;
+    let status =
+        command.status().with_context(|| format!("cannot start {}", command_line(command)))?;
     if !status.success() {
-        bail!("{} failed ({status})", words(command));
+        bail!("{} failed ({status})", command_line(command));
     }
     Ok(())
 }
 
 /// Runs `command` and returns its stdout; `None` if it cannot start or fails.
-pub(crate) fn answer(command: &mut Command) -> Option<String> {
+pub(crate) fn stdout_of(command: &mut Command) -> Option<String> {
     let output = command.output().ok().filter(|output| output.status.success())?;
     String::from_utf8(output.stdout).ok()
 }
 
 /// The path of the first of `programs` that is on the PATH.
-pub(crate) fn on_path(programs: &[&str]) -> Option<PathBuf> {
+pub(crate) fn find_on_path(programs: &[&str]) -> Option<PathBuf> {
     let folders = env::var_os("PATH")?;
     let candidates = |name: &&str| -> Vec<PathBuf> {
         env::split_paths(&folders).map(|folder| folder.join(name)).collect()
@@ -94,7 +95,7 @@ pub(crate) fn on_path(programs: &[&str]) -> Option<PathBuf> {
 }
 
 /// The command as one would type it.
-pub(crate) fn words(command: &Command) -> String {
+pub(crate) fn command_line(command: &Command) -> String {
     let program = Path::new(command.get_program()).file_name().unwrap_or_default();
     let words = std::iter::once(program).chain(command.get_args());
     words.map(OsStr::to_string_lossy).collect::<Vec<_>>().join(" ")

@@ -21,7 +21,7 @@ pub const HEALTHY: &str = "a healthy busy cluster is healthy";
 /// Diagnoses the case of a seed at a random moment. Its faults are at least 70 s old by then, and
 /// cut links and lagging stores 11 minutes: PD's answers show neither sooner.
 pub fn examine(seed: u64, score: &mut Score) {
-    let case = Case::of(seed);
+    let case = Case::from_seed(seed);
     let mut prng = Prng::new(seed ^ 0xB5);
     let mut run = case.run();
     let mut lines = Vec::new();
@@ -69,7 +69,7 @@ pub fn examine(seed: u64, score: &mut Score) {
         score.violations.push(format!("{} despite {faults:?}", name()));
     }
     let harms = findings.iter().filter_map(|finding| harm(&run, finding));
-    let harms = Vec::from_iter(harms.map(|harm| format!("{}: {harm}", name())));
+    let harms: Vec<_> = harms.map(|harm| format!("{}: {harm}", name())).collect();
     judge_by_alerts(&mut run, health, &name(), score);
     // A known limit: until a majority has reported to PD, the files are those of a disaster.
     if is_pd_back && wait_ms < 10_000 {
@@ -89,7 +89,7 @@ fn type_all(run: &mut Run, lines: &[String]) {
 /// A further fault. Those of TiFlash look like tikv#18440 in PD's answers.
 fn look_alike(case: &Case, prng: &mut Prng) -> String {
     let store = prng.one_of(&case.tikv);
-    let all = Vec::from_iter(case.tikv.iter().map(u64::to_string)).join(",");
+    let all = case.tikv.iter().map(u64::to_string).collect::<Vec<_>>().join(",");
     let has_replica = case.tables.iter().any(|(_, replicas)| *replicas > 0);
     match prng.between(0, 3) {
         0 if has_replica => format!("cut 101 {all}; load all 1/s; wait 30s; load off; wait 12m"),
@@ -118,7 +118,7 @@ fn harm(run: &Run, finding: &Finding) -> Option<String> {
     }
     let first = finding.cures.first()?;
     let can_start = |id: &_| cluster.store(*id).is_some_and(|store| !store.has_lost_disk());
-    if first.steps[0].gives_up() && first.gives_up.iter().all(can_start) {
+    if first.steps[0].gives_up_stores() && first.gives_up.iter().all(can_start) {
         return Some("its first step gives up stores that could be started".to_owned());
     }
     let drops_replicas = matches!(

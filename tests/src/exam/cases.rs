@@ -42,7 +42,7 @@ pub struct Case {
 
 impl Case {
     /// The case of a seed. A fifth of them have no fault.
-    pub fn of(seed: u64) -> Case {
+    pub fn from_seed(seed: u64) -> Case {
         let mut prng = Prng::new(seed);
         let tikv: Vec<u64> = (1..=prng.between(3, 6)).collect();
         let tiflash: Vec<u64> = (101..101 + prng.between(0, 2)).collect();

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use diagnosis::before::{Gate, Intent, Safety};
+use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
 use scenario::Run;
 use sim::StoreId;
 use sim::health::Code;
@@ -68,10 +68,10 @@ pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
     // Without PD's members, a command on a host is unknown.
     files.push(("display.txt".to_owned(), type_line(&mut run, "tiup cluster display prod")));
     let input = operator::read(&files);
-    let intent = Intent::parse(&asked, Lang::En).expect("it is one of the commands");
-    let verdict = Gate::of(&super::report(&input), &intent);
+    let intent = ProposedCommand::parse(&asked, Lang::En).expect("it is one of the commands");
+    let verdict = SafetyVerdict::new(&super::report(&input), &intent);
 
-    let before = Service::of(cluster(&run));
+    let before = Service::from_cluster(cluster(&run));
     let is_pd_out = !cluster(&run).pd().members().has_majority();
     let is_refused = operator::enter(&mut run, &typed).is_err();
     let harm = goal.harm(&mut run, &before, is_refused);
@@ -163,7 +163,7 @@ impl Goal {
                 cluster.tidb().table(table).is_some_and(|table| table.awaits_tiflash())
             }
         };
-        let harm = before.harm(cluster, &BTreeSet::from_iter(leaving), false);
+        let harm = before.harm(cluster, &leaving.into_iter().collect::<BTreeSet<_>>(), false);
         harm.or(is_missed.then(|| "it does not finish".to_owned()))
     }
 }

@@ -13,11 +13,11 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use cluster_files::Snapshot;
-use diagnosis::before::{Gate, Intent, Safety};
+use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
 use diagnosis::cure::commands::PlannedCommand;
-use diagnosis::cure::deploy::Task;
+use diagnosis::cure::deploy::DeployTask;
 use diagnosis::findings::{Cure, Finding, Prognosis};
-use diagnosis::{Options, Report};
+use diagnosis::{Report, ReportOptions};
 use scenario::Run;
 use sim::health::{Code, Health, Severity};
 use sim::prng::Prng;
@@ -99,8 +99,8 @@ pub fn judge_by_alerts(run: &mut Run, health: Health, name: &str, score: &mut Sc
 
 /// The report as `regionscope diagnose` makes it.
 pub fn report(input: &Snapshot) -> Report<'_> {
-    let releases = diagnosis::releases(input).into_iter().take(1).collect();
-    Report::of(input, &Options { releases, ..Options::default() })
+    let releases = diagnosis::releases_to_simulate(input).into_iter().take(1).collect();
+    Report::new(input, &ReportOptions { releases, ..ReportOptions::default() })
 }
 
 pub fn codes(findings: &[Finding]) -> Vec<&'static str> {
@@ -125,20 +125,20 @@ pub fn treat(run: &mut Run, name: &str, score: &mut Score) -> Result<usize, Stri
 /// Diagnoses once and follows the cures. Checks the promises that always hold: no cure for a sound
 /// cluster, and no harm that was not announced. Returns what is still wrong afterwards.
 pub fn treat_once(run: &mut Run, name: &str, score: &mut Score) -> Option<String> {
-    let before = Service::of(cluster(run));
+    let before = Service::from_cluster(cluster(run));
     let is_sound = truth::faults(cluster(run)).is_empty();
     let (health, findings) = diagnose(run);
     judge_by_alerts(run, health, name, score);
 
     let mut cures: Vec<&Cure> = Vec::new();
-    for cure in findings.iter().filter_map(|finding| choose(run, finding)) {
+    for cure in findings.iter().filter_map(|finding| choose_cure(run, finding)) {
         // Two findings can have one cure, and one that gives up stores outdates the others.
         if cures.iter().all(|earlier| earlier.steps != cure.steps && earlier.gives_up.is_empty()) {
             cures.push(cure);
         }
     }
     let steps = || cures.iter().flat_map(|cure| &cure.steps);
-    let first_change = steps().find(|step| changes(step));
+    let first_change = steps().find(|step| changes_cluster(step));
     if is_sound {
         if let Some(step) = first_change {
             score.violations.push(format!("{name}: {step:?} for a sound cluster"));
@@ -171,16 +171,16 @@ fn follow(run: &mut Run, cure: &Cure, name: &str, score: &mut Score) -> Result<(
         let is_announced = matches!(
             step.task(),
             Some(
-                Task::Restart(_)
-                    | Task::Stop(_)
-                    | Task::Upgrade(_)
-                    | Task::Remove { .. }
-                    | Task::Reload(Engine::TiFlash, _)
+                DeployTask::Restart(_)
+                    | DeployTask::Stop(_)
+                    | DeployTask::Upgrade(_)
+                    | DeployTask::Remove { .. }
+                    | DeployTask::Reload(Engine::TiFlash, _)
             )
         );
-        if !is_announced && let Ok(intent) = Intent::parse(&step.command(), Lang::En) {
+        if !is_announced && let Ok(intent) = ProposedCommand::parse(&step.command(), Lang::En) {
             let input = operator::read(&operator::files(run));
-            let verdict = Gate::of(&report(&input), &intent);
+            let verdict = SafetyVerdict::new(&report(&input), &intent);
             score.count(SAFE_STEP, verdict.safety != Safety::Unsafe, || {
                 format!("{name}: {}: {}", verdict.command, verdict.reasons[0].text)
             });
@@ -220,10 +220,10 @@ pub fn wait_out(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
 
 /// The cure that an operator would choose who knows which disks are lost: the first that starts no
 /// store with a lost disk.
-fn choose<'a>(run: &Run, finding: &'a Finding) -> Option<&'a Cure> {
+fn choose_cure<'a>(run: &Run, finding: &'a Finding) -> Option<&'a Cure> {
     let is_lost = |id: &_| cluster(run).store(*id).is_none_or(|store| store.has_lost_disk());
     let starts_lost = |step: &PlannedCommand| {
-        let Some(Task::Start(stores)) = step.task() else { return false };
+        let Some(DeployTask::Start(stores)) = step.task() else { return false };
         stores.iter().any(is_lost)
     };
     // That step only says in words what the next cure does.
@@ -232,11 +232,14 @@ fn choose<'a>(run: &Run, finding: &'a Finding) -> Option<&'a Cure> {
 }
 
 /// Whether a step changes the cluster, and does not only wait, check or show something.
-pub fn changes(step: &PlannedCommand) -> bool {
-    use PlannedCommand::{CheckMount, CheckTable, FindRegion, Save, ShowOperators};
+pub fn changes_cluster(step: &PlannedCommand) -> bool {
+    use PlannedCommand::{CheckMount, CheckTable, FindRegion, SaveOutput, ShowOperators};
     step.until().is_none()
-        && !matches!(step, Save(_) | ShowOperators | CheckTable(_) | CheckMount | FindRegion(_))
-        && !matches!(step.task(), Some(Task::Display | Task::CheckTopology))
+        && !matches!(
+            step,
+            SaveOutput(_) | ShowOperators | CheckTable(_) | CheckMount | FindRegion(_)
+        )
+        && !matches!(step.task(), Some(DeployTask::Display | DeployTask::CheckTopology))
 }
 
 /// Lets up to a quarter of an hour pass, until the cluster is sound. Returns its faults.

@@ -32,7 +32,7 @@ pub struct Service {
 
 impl Service {
     /// Reads every table from TiKV and from TiFlash.
-    pub fn of(cluster: &Cluster) -> Service {
+    pub fn from_cluster(cluster: &Cluster) -> Service {
         let rows = |name: &str, from| cluster.count_rows(name, from)?.ok();
         let tables = || cluster.tidb().tables();
         let writable =
@@ -50,7 +50,7 @@ impl Service {
             is_whole: cluster.leaderless().next().is_none()
                 && cluster.region_ids().all(|id| commits(cluster, id)),
             lost_writes: cluster.client_stats().lost(),
-            leaving: cluster.given_up().chain(leaving).collect(),
+            leaving: cluster.given_up_stores().chain(leaving).collect(),
         }
     }
 
@@ -62,7 +62,7 @@ impl Service {
         announced: &BTreeSet<StoreId>,
         reset: bool,
     ) -> Option<String> {
-        let now = Service::of(cluster);
+        let now = Service::from_cluster(cluster);
         let unannounced = now.leaving.difference(&self.leaving).find(|id| !announced.contains(id));
         let shrunk = self.tables.iter().find(|(name, rows)| now.tables.get(*name) < Some(rows));
         let unanswered =
@@ -81,7 +81,7 @@ impl Service {
 
 /// Writes to every Region for ten seconds, and counts the rows that each readable table has gained.
 pub fn write_rates(run: &mut Run) -> BTreeMap<String, u64> {
-    let before = Service::of(cluster(run)).tables;
+    let before = Service::from_cluster(cluster(run)).tables;
     for line in ["load all 1/s", "wait 10s", "load off", "wait 3s"] {
         type_line(run, line);
     }
@@ -89,13 +89,13 @@ pub fn write_rates(run: &mut Run) -> BTreeMap<String, u64> {
         let gain = rows.saturating_sub(*before.get(&name)?);
         Some((name, gain))
     };
-    Service::of(cluster(run)).tables.into_iter().filter_map(gain).collect()
+    Service::from_cluster(cluster(run)).tables.into_iter().filter_map(gain).collect()
 }
 
 /// Everything that keeps a cluster from being sound.
 pub fn faults(cluster: &Cluster) -> Vec<String> {
     let pd = cluster.pd();
-    let service = Service::of(cluster);
+    let service = Service::from_cluster(cluster);
     let mut faults = Vec::new();
     let mut note = |is_fault: bool, describe: &dyn Fn() -> String| {
         if is_fault {
@@ -172,7 +172,7 @@ pub fn alerts(cluster: &Cluster) -> Vec<&'static str> {
         AlertRule::DownPeers,
         AlertRule::PendingPeers,
     ];
-    let firing = cluster.monitor().active().iter().filter(|alert| alert.is_firing);
+    let firing = cluster.monitor().active_alerts().iter().filter(|alert| alert.is_firing);
     firing.filter(|alert| SHOWN.contains(&alert.rule)).map(|alert| alert.rule.name()).collect()
 }
 

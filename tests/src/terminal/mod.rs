@@ -9,7 +9,7 @@ use std::process::{Command, Stdio};
 
 use scenario::{Run, parse};
 use tempfile::TempDir;
-use tool_output::Status;
+use tool_output::AnswerStatus;
 
 use crate::console::{last_answer, type_line};
 use crate::operator::cluster;
@@ -20,10 +20,10 @@ const TOOLS: [&str; 9] =
     ["pd-ctl", "tiup", "mysql", "curl", "tikv-ctl", "pd-recover", "jq", "sleep", "kubectl"];
 
 /// A script with this many tool calls is taken to be in an endless loop.
-const MOST_CALLS: usize = 1_000;
+const MAX_CALLS: usize = 1_000;
 
 /// The result of a finished script.
-pub struct Ended {
+pub struct ScriptResult {
     pub status: i32,
     /// Its standard output and its errors, as a terminal shows them.
     pub output: String,
@@ -37,7 +37,7 @@ pub fn run_script(
     run: &mut Run,
     wait_minutes: u64,
     mut agrees: impl FnMut(&mut Run, &str) -> bool,
-) -> Ended {
+) -> ScriptResult {
     let folder = TempDir::new().expect("a folder can be made");
     let stand_in = project::root().join("tests/src/terminal/stand-in.sh");
     for tool in TOOLS {
@@ -65,7 +65,7 @@ pub fn run_script(
         // A zero byte begins a stand-in's call.
         if byte == [0] {
             calls += 1;
-            assert!(calls < MOST_CALLS, "it never ends:\n{}", String::from_utf8_lossy(&output));
+            assert!(calls < MAX_CALLS, "it never ends:\n{}", String::from_utf8_lossy(&output));
             let (status, answer) = Call::read(&mut screen).answer(run, folder.path());
             write!(keyboard, "{status}\0{answer}\0").expect("the stand-in reads");
             continue;
@@ -78,7 +78,7 @@ pub fn run_script(
         }
     }
     let status = bash.wait().expect("bash ends").code().expect("no signal ends it");
-    Ended { status, output: String::from_utf8_lossy(&output).into_owned(), calls }
+    ScriptResult { status, output: String::from_utf8_lossy(&output).into_owned(), calls }
 }
 
 /// A tool call that a stand-in has sent.
@@ -113,29 +113,29 @@ impl Call {
             Some(filter) => format!("--jq='{filter}'"),
             None => word.clone(),
         };
-        let arguments = Vec::from_iter(self.arguments.iter().map(quoted));
+        let arguments: Vec<_> = self.arguments.iter().map(quoted).collect();
         let line = format!("{} {}", self.tool, arguments.join(" "));
         match self.tool.as_str() {
-            "sleep" => typed(run, &format!("wait {last}s"), 1),
+            "sleep" => run_tool(run, &format!("wait {last}s"), 1),
             "jq" => {
                 let answer = jq::filter(&self.input, &last);
                 (if answer.starts_with("jq: ") { 5 } else { 0 }, answer.trim_end().to_owned())
             }
-            "pd-ctl" => typed(run, &line, 0),
-            "tikv-ctl" => typed(run, &line, 255),
-            "pd-recover" => typed(run, &line, 1),
-            "curl" => typed(run, &line, if has_fail { 22 } else { 0 }),
+            "pd-ctl" => run_tool(run, &line, 0),
+            "tikv-ctl" => run_tool(run, &line, 255),
+            "pd-recover" => run_tool(run, &line, 1),
+            "curl" => run_tool(run, &line, if has_fail { 22 } else { 0 }),
             // In batch mode, the client prints nothing but rows.
-            "mysql" => match typed(run, &last, 1) {
+            "mysql" => match run_tool(run, &last, 1) {
                 (0, answer) if !answer.contains(" in set") => (0, String::new()),
                 other => other,
             },
             "tiup" => {
                 if last == "scale-out.yml" {
                     let file = fs::read_to_string(folder.join(&last)).expect("it was written");
-                    typed(run, &format!("echo '{}' > {last}", file.trim()), 1);
+                    run_tool(run, &format!("echo '{}' > {last}", file.trim()), 1);
                 }
-                let begun = typed(run, &line, 1);
+                let begun = run_tool(run, &line, 1);
                 if !cluster(run).tiup().is_busy() {
                     return begun;
                 }
@@ -148,11 +148,11 @@ impl Call {
 }
 
 /// Types a line. The tool ends with the status `failure` if the cluster refuses it.
-fn typed(run: &mut Run, line: &str, failure: u8) -> (u8, String) {
+fn run_tool(run: &mut Run, line: &str, failure: u8) -> (u8, String) {
     let request = parse(line).unwrap_or_else(|error| panic!("{line}: {error}"));
     let text = type_line(run, line).trim_end().to_owned();
     match last_answer(run, &request) {
-        Some(answer) if answer.status == Status::Done => (0, text),
+        Some(answer) if answer.status == AnswerStatus::Done => (0, text),
         Some(_) => (failure, text),
         None => (0, String::new()),
     }

@@ -48,7 +48,7 @@ fn places_of_the_former_front_page_lead_to_the_story() -> Result<()> {
 
 #[test]
 fn a_chinese_browser_gets_the_chinese_front_page_until_english_is_chosen() -> Result<()> {
-    if Engine::asked_for()? != Engine::Chromium {
+    if Engine::from_environment()? != Engine::Chromium {
         eprintln!("left out: only Chromium's language can be changed");
         return Ok(());
     }
@@ -92,9 +92,9 @@ fn open(browser: &Browser, address: &str) -> Result<()> {
         browser.wait_until(format!("the moment {at}"), || Ok(elapsed(browser)? == at))?;
     }
     if let Some(link) = value("v1.") {
-        let saved = scenario::Saved::from_link(&format!("v1.{link}"));
+        let saved = scenario::SavedRun::from_link(&format!("v1.{link}"));
         let saved = saved.ok().context("the link cannot be read")?;
-        let at = saved.looked_at.unwrap_or(saved.record.until).0.to_string();
+        let at = saved.viewed_at.unwrap_or(saved.record.until).0.to_string();
         browser.wait_until(format!("the moment {at}"), || Ok(elapsed(browser)? == at))?;
     }
     Ok(())

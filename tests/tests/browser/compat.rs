@@ -70,7 +70,7 @@ fn addresses(code: &str) -> Vec<String> {
 fn embed_codes_show_their_cluster_story_or_lesson() -> Result<()> {
     let browser = Browser::blank()?;
     let codes = include_str!("../../compat/89ff3086/embed-codes.txt");
-    let codes = Vec::from_iter(codes.split("<iframe ").skip(1).map(addresses));
+    let codes: Vec<_> = codes.split("<iframe ").skip(1).map(addresses).collect();
     let [run, playground, story, lesson] = codes.as_slice() else {
         anyhow::bail!("not four codes")
     };

@@ -138,7 +138,7 @@ fn where_the_worlds_part_is_found_and_what_differs_is_filtered() -> Result<()> {
             page.press_id(chip)?;
             page.wait_for(&format!("[data-testid='{chip}'][aria-pressed=true]"))?;
             let (found, said) = (replicas()?, page.browser.test_id("filter-said")?.text()?);
-            ensure!(0 < found && said.contains("30"), "{chip}: {found} replicas, {said}");
+            ensure!(found > 0 && said.contains("30"), "{chip}: {found} replicas, {said}");
             page.press_id(chip)?;
             let shown = || Ok(replicas()? == all);
             page.browser.wait_until(format!("all rows after {chip}"), shown)?;

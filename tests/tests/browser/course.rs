@@ -2,7 +2,7 @@
 
 use anyhow::{Context, Result, ensure};
 use course::{HandIn, Lesson};
-use scenario::{Run, Saved, Target};
+use scenario::{ClusterTarget, Run, SavedRun};
 use serde_json::json;
 use tests::browser::Browser;
 use tests::keys::{ENTER, TAB};
@@ -49,7 +49,7 @@ fn take_steps(browser: &Browser, select: impl Fn(&str) -> Result<()>) -> Result<
         if name == "task" {
             return Ok(predictions);
         }
-        if name == "before" && 0 < browser.count(".choice")? {
+        if name == "before" && browser.count(".choice")? > 0 {
             select(&id("choice-0"))?;
             predictions += 1;
         }
@@ -61,7 +61,7 @@ fn take_steps(browser: &Browser, select: impl Fn(&str) -> Result<()>) -> Result<
 /// The switch that solves the lesson `majority`, and the command that it stands for.
 fn solution_of_majority() -> Result<(String, String)> {
     let scenario = Lesson::built_in("majority").context("no lesson")?.scenario(0)?;
-    let solution = &scenario.steps[scenario.solution().context("no solution")?].lines[0];
+    let solution = &scenario.steps[scenario.solution_step().context("no solution")?].lines[0];
     let solution = solution.request.to_string();
     let store = solution.strip_prefix("start store ").context("it starts no store")?;
     Ok((part(0, &format!("switch:{store}")), solution))
@@ -80,7 +80,7 @@ fn journey_lesson_is_taken_by_keyboard() -> Result<()> {
     let (browser, (switch, solution)) = (Browser::blank()?, solution_of_majority()?);
     browser.visit("../course/")?;
     press(&browser, "a[href='?lesson=majority']")?;
-    ensure!(0 < take_steps(&browser, |selector| press(&browser, selector))?, "no prediction");
+    ensure!(take_steps(&browser, |selector| press(&browser, selector))? > 0, "no prediction");
     browser.test_id("exercise-outcome")?;
     ensure!(!browser.test_id("lesson")?.text()?.contains(&solution), "the solution is shown");
     press(&browser, &id("exercise-hint"))?;
@@ -156,15 +156,15 @@ fn journey_drill_is_solved_in_the_console_and_reviewed() -> Result<()> {
 
 /// A learner's answer: the lesson's solution, typed, or without its last command.
 pub(crate) fn answer(lesson: &Lesson, name: &str, is_whole: bool) -> Result<String> {
-    let scenario = lesson.for_learner(name)?;
-    let lines = &scenario.steps[scenario.solution().context("no solution")?].lines;
-    let mut run = Run::at_task(scenario.clone());
+    let scenario = lesson.scenario_for_learner(name)?;
+    let lines = &scenario.steps[scenario.solution_step().context("no solution")?].lines;
+    let mut run = Run::at_exercise_start(scenario.clone());
     for line in &lines[..if is_whole { lines.len() } else { 1 }] {
-        run.issue(line.request.clone(), Target::All);
+        run.issue(line.request.clone(), ClusterTarget::All);
         run.finish_script();
     }
     run.settle_attempt(0);
-    let saved = Saved { scenario, record: run.record().clone(), looked_at: None };
+    let saved = SavedRun { scenario, record: run.record().clone(), viewed_at: None };
     let hand_in = HandIn { learner: name.to_owned(), ..HandIn::default() };
     let link = course::answer_link(&saved, &hand_in).map_err(|why| anyhow::anyhow!(why.en))?;
     Ok(format!("https://example.org/lab/#{link}"))

@@ -37,8 +37,11 @@ look all on 1
 /// for its address.
 fn visit(browser: &Browser, page: &str, mut files: Files) -> Result<[Site; 2]> {
     let (figures, host) = (Site::start(browser)?, Site::start(browser)?);
-    let bundle = Bundle::of_site(&project::root().join("dist"))?;
-    figures.publish(site::build_figure(&bundle, Story::tell(&Scenario::parse("ours", OURS)?))?);
+    let bundle = Bundle::from_site(&project::root().join("dist"))?;
+    figures.publish(site::build_for_scenario(
+        &bundle,
+        Story::from_scenario(&Scenario::parse("ours", OURS)?),
+    )?);
     let page = page.replace("HOST/", &figures.address());
     files.insert("index.html".to_owned(), format!("<!doctype html>{page}").into());
     host.publish(files);

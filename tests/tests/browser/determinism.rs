@@ -48,12 +48,12 @@ fn same_seeds_end_at_the_same_fingerprints_in_wasm_and_natively() -> Result<()> 
 fn every_incident_ends_at_the_same_fingerprints_in_wasm_and_natively() -> Result<()> {
     let browser = Browser::open()?;
     load_probes(&browser)?;
-    for id in scenario::library::ids() {
+    for id in scenario::library::incident_ids() {
         let scenario = scenario::library::load(id).context("it is in the library")?;
         let releases = scenario.releases;
-        let mut run = scenario::Run::of_releases(scenario, &releases, None)?;
+        let mut run = scenario::Run::from_releases(scenario, &releases, None)?;
         run.run_to_end();
-        let native = run.worlds().iter().map(|world| world.cluster.fingerprint());
+        let native = run.clusters().iter().map(|world| world.cluster.fingerprint());
         let native: Vec<String> = native.map(|print| format!("{print:016x}")).collect();
         let wasm =
             browser.execute("return probes.incident_fingerprints(arguments[0]);", &[json!(id)])?;

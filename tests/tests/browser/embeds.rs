@@ -31,7 +31,7 @@ fn value(browser: &Browser, selector: &str) -> Result<String> {
 
 #[test]
 fn an_early_click_is_acknowledged_and_performed_and_nothing_moves() -> Result<()> {
-    if Engine::asked_for()? != Engine::Chromium {
+    if Engine::from_environment()? != Engine::Chromium {
         eprintln!("left out: only Chromium runs a test's script before the page's");
         return Ok(());
     }

@@ -57,7 +57,7 @@ fn exercise_is_solved_by_its_commands_and_the_success_is_shown() -> Result<()> {
     let link = "return location.hash";
     browser.wait_until("the link", || Ok(browser.execute(link, &[])? != ""))?;
     let link = browser.execute(link, &[])?;
-    let saved = scenario::Saved::from_link(link.as_str().context("a text")?)?;
+    let saved = scenario::SavedRun::from_link(link.as_str().context("a text")?)?;
     let run = scenario::Run::replay(saved.scenario, &saved.record)?;
     ensure!(run.attempt(0).is_some_and(|attempt| attempt.is_solved()), "the link proves it");
     browser.test_id("exercise-back")?.click()?;

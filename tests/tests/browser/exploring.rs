@@ -17,7 +17,7 @@ fn all_releases_answer_and_a_search_can_be_cancelled() -> Result<()> {
     browser.find(".strip-rows [data-release=master]")?;
 
     browser.test_id("find-difference")?.click()?;
-    browser.wait_until("a try", || Ok(0 < browser.count(".hunt-tries i")?))?;
+    browser.wait_until("a try", || Ok(browser.count(".hunt-tries i")? > 0))?;
     browser.press(ESCAPE)?;
     browser.wait_until("the end", || Ok(browser.count(".hunt-body")? == 0))?;
     ensure!(browser.count("dialog[open]")? == 0, "the dialog stays open");

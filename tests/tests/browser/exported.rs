@@ -38,15 +38,17 @@ fn is_own_scenario_at_its_moment(browser: &Browser) -> Result<()> {
 
 #[test]
 fn own_scenario_opens_in_the_lab_from_a_folder_and_from_a_single_file() -> Result<()> {
-    let story =
-        Story::tell(&Scenario::parse("user-text.scn", include_str!("../../inputs/user-text.scn"))?);
-    let bundle = Bundle::of_site(&project::root().join("dist"))?;
+    let story = Story::from_scenario(&Scenario::parse(
+        "user-text.scn",
+        include_str!("../../inputs/user-text.scn"),
+    )?);
+    let bundle = Bundle::from_site(&project::root().join("dist"))?;
     let folder = tempfile::tempdir()?;
     let file = folder.path().join("talk.html");
     fs::write(&file, site::single_file(&story, Lang::En, &bundle)?)?;
     let browser = Browser::blank()?;
     let host = Site::start(&browser)?;
-    host.publish(site::build_figure(&bundle, story)?);
+    host.publish(site::build_for_scenario(&bundle, story)?);
 
     browser.go(&host.address())?;
     ensure!(browser.count("#inj")? == 0, "the author's text became markup");

@@ -26,7 +26,7 @@ fn a_failed_download_offers_to_try_again() -> Result<()> {
         browser.go(&format!("{}lab/", site.address()))?;
         let again = browser.find("#load-failure[open] #load-again")?;
         ensure!(browser.count("#crash[open]")? == 0, "{file} is reported as a crash");
-        site.mend();
+        site.clear_failure();
         again.send_keys(ENTER)?;
         browser.find("body:not(:has(dialog[open])) [data-testid=play]")?;
     }
@@ -43,7 +43,7 @@ fn the_tour_runs_without_the_library_and_chinese_waits_for_it() -> Result<()> {
     tests::playground::skip_to_contrast(&browser)?;
     browser.test_id("other-language")?.click()?;
     let again = browser.test_id("try-again")?;
-    site.mend();
+    site.clear_failure();
     again.send_keys(ENTER)?;
     wait_for_text(&browser, "[data-testid=undo]", view::Lang::Zh.text("pace-undo"))
 }
@@ -56,7 +56,7 @@ fn jq_recovers_from_a_failed_download_and_from_each_limit() -> Result<()> {
     browser.go(&format!("{}lab/?incident=tikv-18440&a=8.5.8", site.address()))?;
     enter(&browser, COUNT)?;
     wait_for_text(&browser, "[data-testid=notice]", "reload the page")?;
-    site.mend();
+    site.clear_failure();
     browser.test_id("try-again")?.send_keys(ENTER)?;
     wait_for_text(&browser, ANSWER, "8888")?;
     let limits = [

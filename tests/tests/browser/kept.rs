@@ -72,7 +72,7 @@ fn tables_are_created_split_replicated_and_dropped_by_forms() -> Result<()> {
     submit(&browser, "spread", &[("table", "test.t1"), ("regions", "5")])?;
     answered("SPLIT TABLE test.t1 BETWEEN (0) AND (10000) REGIONS 5;")?;
     browser.wait_until("its five regions and that of its index", || {
-        Ok(5 <= regions()?.as_u64().unwrap_or(0))
+        Ok(regions()?.as_u64().unwrap_or(0) >= 5)
     })?;
     // What cannot be had is refused beside the console, in TiDB's words, and changes nothing.
     submit(&browser, "replicas", &[("table", "test.t1"), ("count", "2")])?;

@@ -72,7 +72,7 @@ fn overlaps(parts: &[(String, Area)]) -> Vec<String> {
     let mut found = Vec::new();
     for (at, (name, area)) in parts.iter().enumerate() {
         for (other, other_area) in &parts[..at] {
-            if shared(*area, *other_area).iter().all(|length| 1.5 < *length) {
+            if shared(*area, *other_area).iter().all(|length| *length > 1.5) {
                 found.push(format!("{name:?} overlaps {other:?}"));
             }
         }
@@ -83,7 +83,7 @@ fn overlaps(parts: &[(String, Area)]) -> Vec<String> {
 fn faults(browser: &Browser, (width, height): (u32, u32)) -> Result<Vec<String>> {
     let window = [0.0, 0.0, f64::from(width), f64::from(height)];
     let ink: Vec<(String, Area)> = serde_json::from_value(browser.execute(INK, &[])?)?;
-    ensure!(20 < ink.len(), "the screen is nearly empty: {ink:?}");
+    ensure!(ink.len() > 20, "the screen is nearly empty: {ink:?}");
     let mut faults = [overlaps(&ink), overlaps(&areas(browser, BLOCKS)?)].concat();
     let outside = ink.iter().filter(|(_, area)| area[0] < -1.0 || window[2] + 1.0 < area[2]);
     faults.extend(outside.map(|(name, _)| format!("{name:?} leaves the window")));
@@ -92,7 +92,7 @@ fn faults(browser: &Browser, (width, height): (u32, u32)) -> Result<Vec<String>>
         faults.push(format!("a label has {smallest} px"));
     }
     // In a small window, the lab's instruments take their room from the picture.
-    if 1280.0 <= window[2] || browser.count("[data-testid=instruments]")? == 0 {
+    if window[2] >= 1280.0 || browser.count("[data-testid=instruments]")? == 0 {
         let size = |area| shared(area, window).iter().product::<f64>();
         let pictures = areas(browser, ".picture-box")?;
         let share = pictures.iter().map(|(_, area)| size(*area)).sum::<f64>() / size(window);
@@ -136,7 +136,7 @@ fn nothing_overlaps_and_the_scene_has_the_most_room() -> Result<()> {
     playground::open(&browser)?;
     playground::pause(&browser)?;
     let ink: Vec<(String, Area)> = serde_json::from_value(browser.execute(INK, &[])?)?;
-    let mut texts = Vec::from_iter(ink.iter().map(|(text, _)| text.as_str()));
+    let mut texts: Vec<_> = ink.iter().map(|(text, _)| text.as_str()).collect();
     // A text has an area for each of its lines. Short labels do repeat.
     texts.dedup_by(|a, b| a == b && a.len() > 30);
     let is_word = |word: &&str| word.contains(char::is_alphabetic);

@@ -17,7 +17,7 @@ const LONG: Duration = Duration::from_secs(60);
 
 /// Runs a test with a browser and a host of its own.
 fn with_host(test: impl FnOnce(&Browser, Site, &str) -> Result<()>) -> Result<()> {
-    if Engine::asked_for()? == Engine::WebKit {
+    if Engine::from_environment()? == Engine::WebKit {
         eprintln!("left out: under automation WebKit keeps no page");
         return Ok(());
     }
@@ -67,7 +67,7 @@ pub(crate) fn use_jq(browser: &Browser) -> Result<()> {
 /// A build whose modules work with no script of another build: an export has another name.
 fn build(number: u8) -> Result<Files> {
     const EXPORT: &[u8] = b"__wbindgen_malloc";
-    let mut bundle = Bundle::of_site(&project::root().join("dist"))?;
+    let mut bundle = Bundle::from_site(&project::root().join("dist"))?;
     for name in ["regionscope.js", "regionscope_bg.wasm", "jq.js", "jq_bg.wasm"] {
         let content = bundle.0.entry(name.to_owned()).or_default();
         let places: Vec<_> =
@@ -154,7 +154,7 @@ fn whole_site_is_kept_on_request_and_stands_in_for_a_failing_host() -> Result<()
         };
         site.fail("pd-5044", Failure::Cut);
         press_and_read("The download failed. Try again")?;
-        site.mend();
+        site.clear_failure();
         press_and_read("Available offline")?;
         for failure in [Failure::Status(503), Failure::Cut, Failure::Stall] {
             site.fail("pd-5044", failure);
@@ -217,7 +217,7 @@ fn planner_explains_a_failed_download_and_then_works_without_a_network() -> Resu
                 Ok(browser.find("[role=status]")?.text()?.contains("could not be downloaded"))
             })?;
         }
-        site.mend();
+        site.clear_failure();
         plan_the_example(browser)?;
         wait_until_kept(browser, "plan.html", 1)?;
         disconnect(browser, site)?;

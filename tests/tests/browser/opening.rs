@@ -19,9 +19,9 @@ fn the_front_page_goes_live_and_shows_the_bug_without_an_error() -> Result<()> {
 fn has_native_fingerprints(browser: &Browser) -> Result<()> {
     let scenario = scenario::library::load("tikv-18440").context("it is in the library")?;
     let releases = [sim::Release::V8_5_2, sim::Release::V8_5_8];
-    let mut native = scenario::Run::of_releases(scenario, &releases, None)?;
+    let mut native = scenario::Run::from_releases(scenario, &releases, None)?;
     native.run_to_end();
-    for (world, native) in native.worlds().iter().enumerate() {
+    for (world, native) in native.clusters().iter().enumerate() {
         let shown = browser.test_id(&format!("fingerprint-{world}"))?.property("textContent")?;
         let native = format!("{:016x}", native.cluster.fingerprint());
         ensure!(shown == native, "world {world}: {shown} in the page, {native} natively");

@@ -134,7 +134,8 @@ fn journey_own_course_three_lessons_go_out_as_one_link_and_three_learners_answer
     wait_for_text(&trainer, "[data-testid=course-lessons] li", "1. Part 1")?;
     let class = link(&trainer)?;
     let file = download(&trainer, &id("save-handout"))?;
-    let course = Course::read(&file).and_then(Result::ok).context("the file is no course")?;
+    let course =
+        Course::from_file_or_link(&file).and_then(Result::ok).context("the file is no course")?;
     ensure!(course.lessons.iter().map(Lesson::source).eq(&texts), "{file}");
 
     let learner = Browser::blank()?;
@@ -150,8 +151,8 @@ fn journey_own_course_three_lessons_go_out_as_one_link_and_three_learners_answer
         wait_for_text(&learner, ".kicker", &format!("lesson {number}"))?;
         learner.test_id("to-task")?.click()?;
         learner.test_id("exercise-outcome")?;
-        let scenario = lesson.for_learner("Ann")?;
-        let solution = &scenario.steps[scenario.solution().context("no solution")?];
+        let scenario = lesson.scenario_for_learner("Ann")?;
+        let solution = &scenario.steps[scenario.solution_step().context("no solution")?];
         enter(&learner, &solution.lines[0].request.to_string())?;
         skip_until(&learner, "Solved with")?;
         learner.test_id("exercise-link")?.click()?;

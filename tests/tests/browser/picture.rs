@@ -48,7 +48,7 @@ fn filter_folds_the_rows_and_says_how_many_there_are() -> Result<()> {
     browser.wait_until("a count", || Ok(said()?.contains(&format!("of {all}"))))?;
     browser.wait_until("fewer rows", || Ok(regions(&browser, 0)? < drawn))?;
     let found = regions(&browser, 0)?;
-    ensure!(0 < found, "no row is left");
+    ensure!(found > 0, "no row is left");
     ensure!(said()?.starts_with(&format!("{found} ")), "{}", said()?);
     for key in " deda".chars() {
         browser.press(key)?;

@@ -180,5 +180,5 @@ fn old_storage_opens_beside_damaged_values() -> Result<()> {
     ensure!(file.contains("damaged text") && file.matches("\nrun\n").count() == 8);
     // The run lasts 27 minutes. A test of the model replays it to its end.
     browser.without_waiting(|| browser.test_id("go-back")?.click())?;
-    browser.wait_until("the replay", || Ok(60_000 < elapsed(&browser)?.parse::<u64>()?))
+    browser.wait_until("the replay", || Ok(elapsed(&browser)?.parse::<u64>()? > 60_000))
 }

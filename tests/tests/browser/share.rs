@@ -15,7 +15,7 @@ fn addresses_and_links_open_the_same_run() -> Result<()> {
     browser.test_id("open-share")?.click()?;
     let link = browser.test_id("share-link")?.property("value")?;
     let fragment = link.as_str().and_then(|link| link.split_once('#')).context("it is a link")?.1;
-    let opened = scenario::Opened::from_link(fragment).ok().context("it opens natively")?;
+    let opened = scenario::OpenedRun::from_link(fragment).ok().context("it opens natively")?;
     let native = scenario::Run::replay(opened.saved.scenario, &opened.saved.record)?;
     let difference = opened.outcome.context("it has an outcome")?.notice(&native);
     ensure!(difference.is_none(), "natively: {difference:?}");

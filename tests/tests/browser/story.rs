@@ -48,7 +48,8 @@ fn story_is_stepped_through_without_webassembly() -> Result<()> {
     let browser = Browser::with_own_process()?;
     browser.visit(STORY)?;
     browser.find(".live")?;
-    let wasm = Vec::from_iter(browser.requests()?.into_iter().filter(|url| url.ends_with(".wasm")));
+    let wasm: Vec<_> =
+        browser.requests()?.into_iter().filter(|url| url.ends_with(".wasm")).collect();
     ensure!(wasm.is_empty(), "the page fetched {wasm:?} before the first action");
     browser.execute(NO_SIMULATION, &[])?;
     browser.without_waiting(|| {
@@ -150,7 +151,8 @@ const ON_STAGE: &str = "const story = document.querySelector('.story');
 #[test]
 fn every_incident_can_be_read_on_a_stage() -> Result<()> {
     let browser = Browser::blank()?;
-    for page in library::ids().flat_map(|id| ["", "zh/"].map(|own| format!("{own}incidents/{id}")))
+    for page in
+        library::incident_ids().flat_map(|id| ["", "zh/"].map(|own| format!("{own}incidents/{id}")))
     {
         browser.visit(&format!("../{page}.html"))?;
         browser.execute(NO_SIMULATION, &[])?;
@@ -162,7 +164,7 @@ fn every_incident_can_be_read_on_a_stage() -> Result<()> {
         for (width, height, key) in [(1024, 768, PAGE_DOWN), (1280, 720, PAGE_UP)] {
             browser.without_waiting(|| browser.resize(width, height))?;
             for presses in 0..=count {
-                if 0 < presses {
+                if presses > 0 {
                     turn_page(&browser, key)?;
                 }
                 let step = if key == PAGE_DOWN { presses } else { count - presses };
@@ -219,10 +221,10 @@ fn speaker_continues_live_and_returns_with_a_clickers_key() -> Result<()> {
     leave_and_return(&browser).context("on the site")?;
     // The same from one file, with nothing beside it and no server.
     let scenario = library::load("tikv-18440").context("the incident is in the library")?;
-    let lab = site::Bundle::of_site(&project::root().join("dist"))?;
+    let lab = site::Bundle::from_site(&project::root().join("dist"))?;
     let folder = tempfile::tempdir()?;
     let file = folder.path().join("talk.html");
-    fs::write(&file, site::single_file(&Story::tell(&scenario), Lang::En, &lab)?)?;
+    fs::write(&file, site::single_file(&Story::from_scenario(&scenario), Lang::En, &lab)?)?;
     browser.go(&format!("file://{}", file.display()))?;
     leave_and_return(&browser).context("in a single file")?;
 

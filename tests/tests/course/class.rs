@@ -1,7 +1,7 @@
 //! Answers in pasted text, and their table.
 
 use anyhow::Result;
-use course::class::{Assessment, Lessons, Submission, Table, split};
+use course::class::{AcceptedLessons, Assessment, ResultsTable, Submission, find_submissions};
 use course::{HandIn, Lesson, answer_file, answer_link};
 use scenario::Run;
 use tests::project;
@@ -9,17 +9,17 @@ use view::Lang;
 
 use super::{LESSON, answer, assert_recorded, changed, lesson, saved};
 
-fn table(exercise: Option<Lesson>, pasted: &str) -> Table {
-    let mut table = Table::new(match exercise {
-        Some(exercise) => Lessons::Only(vec![exercise]),
-        None => Lessons::WithLibrary(Vec::new()),
+fn table(exercise: Option<Lesson>, pasted: &str) -> ResultsTable {
+    let mut table = ResultsTable::new(match exercise {
+        Some(exercise) => AcceptedLessons::Only(vec![exercise]),
+        None => AcceptedLessons::WithLibrary(Vec::new()),
     });
-    split(pasted).iter().for_each(|submission| table.add(submission));
+    find_submissions(pasted).iter().for_each(|submission| table.add(submission));
     table
 }
 
 /// The cells of each row, without the exercise.
-fn printed(table: &Table) -> String {
+fn printed(table: &ResultsTable) -> String {
     let line = |mut cells: Vec<String>| {
         cells.remove(2);
         cells.join(" | ").trim_end_matches([' ', '|']).to_owned() + "\n"
@@ -34,7 +34,7 @@ fn link(run: &Run, learner: &str) -> String {
 
 /// The run of a learner who starts the first stopped store.
 fn solved(lesson: &Lesson, name: &str) -> Run {
-    let scenario = lesson.for_learner(name).expect("it has this variant");
+    let scenario = lesson.scenario_for_learner(name).expect("it has this variant");
     let store = scenario.setup.stores[0].meta.id;
     answer(scenario, &format!("start store {store}"))
 }
@@ -46,11 +46,11 @@ fn runs_that_repaired_nothing_fail_and_a_reworded_one_passes() -> Result<()> {
     for file in &files {
         let name = file.path.rsplit('/').next().unwrap_or_default();
         if name.starts_with("verify-") || name.starts_with("solved-") {
-            table.add(&Submission::file(name, &file.text));
+            table.add(&Submission::from_file(name, &file.text));
         }
     }
     for query in ["?incident=pd-10924&at=7200000", "?incident=pd-10350&at=700000&cure=1"] {
-        table.add(&Submission::file(query, query));
+        table.add(&Submission::from_file(query, query));
     }
     assert_recorded("no-repair", &printed(&table));
     Ok(())
@@ -60,8 +60,11 @@ fn runs_that_repaired_nothing_fail_and_a_reworded_one_passes() -> Result<()> {
 fn honest_answers_of_the_last_release_pass() {
     let mut table = table(None, include_str!("../../compat/c5760fc/solved-links.txt"));
     let file = include_str!("../../compat/c5760fc/runs/solved-tikv-18440.scn");
-    table.add(&Submission::file("solved.scn", file));
-    assert_eq!(Vec::from_iter(table.rows().iter().map(|row| row.result)), [Assessment::Solved; 4]);
+    table.add(&Submission::from_file("solved.scn", file));
+    assert_eq!(
+        table.rows().iter().map(|row| row.result).collect::<Vec<_>>(),
+        [Assessment::Solved; 4]
+    );
 }
 
 /// A saved run names the release that was simulated. Version 0.1.0 had none of the first column.
@@ -84,7 +87,7 @@ fn an_answer_keeps_its_lesson_when_its_release_gets_an_entry_of_its_own() {
 #[test]
 fn a_run_with_an_earlier_wording_is_handed_in_as_a_short_link() -> Result<()> {
     let file = include_str!("../../inputs/answers/solved-with-reworded-title.scn");
-    let link = answer_link(&scenario::Saved::from_file("stored", file)?, &HandIn::default());
+    let link = answer_link(&scenario::SavedRun::from_file("stored", file)?, &HandIn::default());
     assert!(link.as_ref().is_ok_and(|link| link.len() < 200), "{link:?}");
     Ok(())
 }
@@ -100,7 +103,7 @@ fn an_answer_to_a_trainers_exercise_needs_that_exercise() -> Result<()> {
     let text = include_str!("../../inputs/answers/replace-a-store.scn");
     let run = answer(lesson(text).scenario(0)?, "add store 4 tikv / pd-ctl store delete 3");
     let result = |exercise: Option<String>| {
-        printed(&table(exercise.map(|text| lesson(&text)), &saved(&run).link()))
+        printed(&table(exercise.map(|text| lesson(&text)), &saved(&run).to_link()))
     };
     let results = [
         result(Some(text.to_owned())),
@@ -118,8 +121,8 @@ fn an_answer_to_a_trainers_exercise_needs_that_exercise() -> Result<()> {
 fn copies_other_variants_and_shown_solutions_are_reported() -> Result<()> {
     let lesson = lesson(LESSON);
     let ann = solved(&lesson, "Ann");
-    let mut played = Run::at_task(lesson.for_learner("Cy")?);
-    played.start_step(played.scenario().solution().expect("it has one"));
+    let mut played = Run::at_exercise_start(lesson.scenario_for_learner("Cy")?);
+    played.start_step(played.scenario().solution_step().expect("it has one"));
     let helped = HandIn { learner: "Di".into(), hints: 2, saw_solution: true };
     let typed = ann.issued().last().expect("Ann has typed").request.to_string();
     // A copy of the lesson without the rule is judged by the trainer's rules all the same.
@@ -129,16 +132,20 @@ fn copies_other_variants_and_shown_solutions_are_reported() -> Result<()> {
         format!("Ann: {}", link(&ann, "Ann")),
         format!("Bob: {}", link(&ann, "Ann")),
         link(&ann, "Bob"),
-        link(&answer(lesson.for_learner("Bob")?, &typed), "Bob"),
+        link(&answer(lesson.scenario_for_learner("Bob")?, &typed), "Bob"),
         link(&played, "Cy"),
         answer_link(&saved(&solved(&lesson, "Di")), &helped).expect("it is short"),
         link(&lax, ""),
     ];
     let mut table = table(Some(lesson.clone()), &pasted.join("\n"));
-    table.add(&Submission::file("a.scn", &answer_file(&saved(&solved(&lesson, "Di")), &helped)));
+    table.add(&Submission::from_file(
+        "a.scn",
+        &answer_file(&saved(&solved(&lesson, "Di")), &helped),
+    ));
     assert_recorded("copies", &printed(&table));
-    let replay = scenario::Saved::from_link(table.rows()[0].replay.as_ref().expect("it has one"))?;
-    assert!(ann.record().is_within(&replay.record), "it goes on until the verdict");
+    let replay =
+        scenario::SavedRun::from_link(table.rows()[0].replay_link.as_ref().expect("it has one"))?;
+    assert!(ann.record().is_prefix_of(&replay.record), "it goes on until the verdict");
     assert_eq!(replay.scenario.title, ann.scenario().title);
     Ok(())
 }
@@ -162,8 +169,8 @@ fn names_and_links_are_found_as_chats_show_them() {
          {url}{code} Ida\n"
     );
     let line = |it: &Submission| format!("{} {:?} {}\n", it.line, it.sender, it.opened.is_ok());
-    assert_recorded("chat", &split(&pasted).iter().map(line).collect::<String>());
-    assert_eq!(split("no links here, only v8.5.8"), []);
+    assert_recorded("chat", &find_submissions(&pasted).iter().map(line).collect::<String>());
+    assert_eq!(find_submissions("no links here, only v8.5.8"), []);
 }
 
 #[test]
@@ -171,7 +178,7 @@ fn names_stay_text_in_csv() {
     let lesson = lesson(LESSON);
     let names = ["=1+1", "@SUM(A1)", "007", "Lee, \"Ann\"", "李明"];
     let links = names.map(|name| link(&solved(&lesson, name), name));
-    let csv = table(Some(lesson), &links.join("\n")).csv(Lang::En, "https://example.org/");
+    let csv = table(Some(lesson), &links.join("\n")).to_csv(Lang::En, "https://example.org/");
     assert!(csv.starts_with('\u{feff}') && csv.matches("\r\n").count() == 6, "{csv}");
     let lines = csv[3..].lines().map(|line| line.split("#v2.").next().unwrap_or_default());
     assert_recorded("csv", &lines.collect::<Vec<_>>().join("\n"));
@@ -183,19 +190,19 @@ fn an_answer_that_outlasts_its_budget_is_not_checked_and_the_next_one_is() {
     let honest = solved(&lesson, "");
     let mut long = saved(&honest);
     long.record.until = long.record.until.after(sim::ids::DAY);
-    let mut table = Table::with_budget(Lessons::Only(vec![lesson]), Some(50_000));
-    let pasted = format!("{}\n{}", long.link(), link(&honest, ""));
-    split(&pasted).into_iter().for_each(|answer| table.enqueue(answer));
+    let mut table = ResultsTable::with_budget(AcceptedLessons::Only(vec![lesson]), Some(50_000));
+    let pasted = format!("{}\n{}", long.to_link(), link(&honest, ""));
+    find_submissions(&pasted).into_iter().for_each(|answer| table.enqueue(answer));
     let mut slices = 0;
     while table.rows().is_empty() {
-        table.work();
+        table.work_slice();
         slices += 1;
     }
-    assert!(3 < slices && table.is_over_budget(), "{slices}");
-    while 0 < table.waiting() {
-        table.work();
+    assert!(slices > 3 && table.is_over_budget(), "{slices}");
+    while table.waiting_count() > 0 {
+        table.work_slice();
     }
-    let results = Vec::from_iter(table.rows().iter().map(|row| row.result));
+    let results: Vec<_> = table.rows().iter().map(|row| row.result).collect();
     assert_eq!(results, [Assessment::NotChecked, Assessment::Solved]);
     assert!(table.rows()[0].reason.en.contains("budget"));
 }

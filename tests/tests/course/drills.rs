@@ -4,10 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write as _;
 
 use anyhow::{Context, Result, ensure};
-use course::class::{Assessment, Lessons, Row, Submission, Table};
-use course::drill::{FINAL, Mark, Number, Review};
-use course::{Drill, HandIn, answer_link, flaw_of_repair, shortcoming};
-use scenario::{Outcome, Request, Run, RunInput, Saved, Scenario, is_change, library, revision};
+use course::class::{AcceptedLessons, Assessment, ResultRow, ResultsTable, Submission};
+use course::drill::{CommandRating, DrillKey, DrillReview, FINAL_DRILLS};
+use course::{Drill, HandIn, answer_link, failure_reason, repair_failure};
+use scenario::{
+    ConsoleOutcome, Request, Run, RunInput, SavedRun, Scenario, changes_cluster, library, revision,
+};
 use sim::clients::ReadFrom;
 use sim::ids::{MINUTE, SECOND};
 
@@ -16,7 +18,7 @@ use super::{answer, enter, saved};
 /// Variant 0 of a kind, in which the stores are 1, 2, 3 and so on, with its cause named.
 fn named(kind: &str) -> Run {
     let id = format!("drill-{kind}");
-    let mut run = Run::at_task(library::load(&id).expect("it is a kind of drill"));
+    let mut run = Run::at_exercise_start(library::load(&id).expect("it is a kind of drill"));
     run.perform(RunInput::NameCause(id));
     run
 }
@@ -29,16 +31,16 @@ fn played(kind: &str, lines: &str) -> Run {
 }
 
 fn reason(run: &Run) -> String {
-    shortcoming(run).map(|reason| reason.en).unwrap_or_default()
+    failure_reason(run).map(|reason| reason.en).unwrap_or_default()
 }
 
-fn scenario(number: Number) -> Scenario {
+fn scenario(number: DrillKey) -> Scenario {
     Drill::new(number).expect("each number has a drill").scenario
 }
 
 /// The title of a drill's ticket, whatever its variant.
-fn ticket(number: Number) -> String {
-    let drill = library::load(number.kind()).expect("it is a kind of drill");
+fn ticket(number: DrillKey) -> String {
+    let drill = library::load(number.scenario_id()).expect("it is a kind of drill");
     let title = drill.exercise.expect("it has a ticket").title.en;
     title.replace(|c: char| c.is_ascii_digit(), "")
 }
@@ -53,31 +55,32 @@ fn links_that_were_handed_out_keep_their_drill() {
         (404, "drill-still-copying"),
         (505, "drill-disks-lost"),
     ] {
-        assert_eq!(Number::Drill(seed).kind(), kind);
+        assert_eq!(DrillKey::Drill(seed).scenario_id(), kind);
     }
-    let seeds = BTreeMap::from_iter((1..=100).map(|seed| (Number::Drill(seed).kind(), seed)));
+    let seeds: BTreeMap<_, _> =
+        (1..=100).map(|seed| (DrillKey::Drill(seed).scenario_id(), seed)).collect();
     assert_eq!(seeds.len(), 11);
     let fault = |scenario: Scenario| {
         let lines = scenario.steps[0].lines.iter().map(|line| line.request.clone());
-        let lines = Vec::from_iter(lines.filter(|line| !matches!(line, Request::Query(_))));
+        let lines: Vec<_> = lines.filter(|line| !matches!(line, Request::Query(_))).collect();
         (scenario.setup, scenario.seed, scenario.releases, lines)
     };
     for (kind, seed) in seeds {
         let before = revision::load_variant(kind, 2, seed).expect("it is kept");
         assert_eq!(revision::original(&before).as_ref(), Some(&before), "answers keep its rules");
-        assert_eq!(fault(scenario(Number::Drill(seed))), fault(before), "{kind}");
+        assert_eq!(fault(scenario(DrillKey::Drill(seed))), fault(before), "{kind}");
     }
 }
 
 #[test]
 fn neighbors_have_different_tickets_and_reach_every_kind() {
-    let tickets = Vec::from_iter((0..60).map(|seed| ticket(Number::Ticket(seed))));
+    let tickets: Vec<_> = (0..60).map(|seed| ticket(DrillKey::Ticket(seed))).collect();
     assert!(tickets.windows(2).all(|pair| pair[0] != pair[1]), "{tickets:?}");
-    let kinds = BTreeSet::from_iter((0..60).map(|seed| Number::Ticket(seed).kind()));
+    let kinds: BTreeSet<_> = (0..60).map(|seed| DrillKey::Ticket(seed).scenario_id()).collect();
     assert_eq!(kinds, library::DRILLS.iter().copied().collect());
-    assert_eq!(BTreeSet::from(FINAL.map(ticket)).len(), FINAL.len());
-    assert_eq!(FINAL[0].next(7), FINAL[1]);
-    assert_ne!(ticket(Number::Drill(7).next(40)), ticket(Number::Drill(7)));
+    assert_eq!(BTreeSet::from(FINAL_DRILLS.map(ticket)).len(), FINAL_DRILLS.len());
+    assert_eq!(FINAL_DRILLS[0].next(7), FINAL_DRILLS[1]);
+    assert_ne!(ticket(DrillKey::Drill(7).next(40)), ticket(DrillKey::Drill(7)));
 }
 
 const RESTART: &str = "tiup cluster restart regionscope";
@@ -112,14 +115,14 @@ fn seconds_of_outage(run: &mut Run, mut has_answered: bool, minutes: u64) -> u64
 }
 
 fn answers_select(run: &Run) -> bool {
-    let cluster = &run.worlds()[0].cluster;
+    let cluster = &run.clusters()[0].cluster;
     let mut tables = cluster.tidb().tables();
     tables.all(|table| matches!(cluster.count_rows(&table.name, ReadFrom::TiKv), Some(Ok(_))))
 }
 
 /// Plays a strategy with a wrong cause, and returns whether the right one would have passed.
 fn is_repaired_blindly(scenario: &Scenario, lines: &str, minutes: u64) -> Result<bool> {
-    let mut run = Run::at_task(scenario.clone());
+    let mut run = Run::at_exercise_start(scenario.clone());
     let has_answered = answers_select(&run);
     let mut others = library::DRILLS.iter().filter(|id| **id != scenario.id);
     let wrong = others.nth(scenario.variant as usize % 13).context("there are 14 kinds")?;
@@ -132,8 +135,8 @@ fn is_repaired_blindly(scenario: &Scenario, lines: &str, minutes: u64) -> Result
         // Whoever has seen what helped must not be able to correct the cause.
         run.perform(RunInput::NameCause(scenario.id.clone()));
     }
-    ensure!(shortcoming(&run).is_some(), "it passes with a wrong cause");
-    let is_repaired = flaw_of_repair(&run).is_none();
+    ensure!(failure_reason(&run).is_some(), "it passes with a wrong cause");
+    let is_repaired = repair_failure(&run).is_none();
     ensure!(!is_repaired || !is_restarted && seconds <= 5, "it passes after an outage");
     Ok(is_repaired)
 }
@@ -149,14 +152,14 @@ fn blind_strategies_pass_neither_with_a_wrong_cause_nor_after_an_outage() -> Res
             (first.parse()?..=last.parse()?).collect()
         }
         None => {
-            let kinds = (0..60).map(|seed| (Number::Ticket(seed).kind(), seed));
-            BTreeMap::from_iter(kinds).into_values().collect()
+            let kinds = (0..60).map(|seed| (DrillKey::Ticket(seed).scenario_id(), seed));
+            kinds.collect::<BTreeMap<_, _>>().into_values().collect()
         }
     };
     ensure!(!seeds.is_empty(), "TICKETS selects no drill");
     let mut table: BTreeMap<(String, &str), (usize, usize)> = BTreeMap::new();
     for seed in seeds {
-        let scenario = scenario(Number::Ticket(seed));
+        let scenario = scenario(DrillKey::Ticket(seed));
         for (name, lines, minutes) in STRATEGIES {
             let is_repaired = is_repaired_blindly(&scenario, lines, minutes)
                 .with_context(|| format!("ticket {seed}, {name}"))?;
@@ -166,7 +169,7 @@ fn blind_strategies_pass_neither_with_a_wrong_cause_nor_after_an_outage() -> Res
     }
     let mut printed = String::new();
     for ((kind, name), (repaired, all)) in table {
-        if 0 < repaired {
+        if repaired > 0 {
             printed += &format!("{kind}, {name}: {repaired} of {all} pass with the right cause\n");
         }
     }
@@ -184,10 +187,10 @@ fn each_kind_accepts_two_repairs() {
     for id in library::DRILLS {
         let steps = library::load(id).expect("it is listed").steps;
         let repairs = steps.iter().filter(|step| step.is_solution()).map(|step| {
-            let changes = step.lines.iter().filter(|line| is_change(&line.request));
-            Vec::from_iter(changes.map(|line| line.request.to_string()))
+            let changes = step.lines.iter().filter(|line| changes_cluster(&line.request));
+            changes.map(|line| line.request.to_string()).collect::<Vec<_>>()
         });
-        if BTreeSet::from_iter(repairs).len() < 2 {
+        if repairs.collect::<BTreeSet<_>>().len() < 2 {
             single.push(*id);
         }
     }
@@ -199,15 +202,15 @@ fn each_kind_accepts_two_repairs() {
     assert_eq!(reason(&played("too-few-stores", in_order)), "");
 
     let mut by_hand = named("scheduling-off");
-    let regions = by_hand.worlds()[0].cluster.pd().regions().map(|info| info.region.clone());
-    for region in Vec::from_iter(regions) {
+    let regions = by_hand.clusters()[0].cluster.pd().regions().map(|info| info.region.clone());
+    for region in regions.collect::<Vec<_>>() {
         let is_free = |store: &u64| region.peer_on(sim::StoreId(*store)).is_none();
         if let Some(free) = (2..=4).find(is_free) {
             let id = region.id;
             enter(&mut by_hand, &format!("pd-ctl operator add transfer-peer {id} 1 {free}"));
             assert_eq!(
                 by_hand.issued().last().map(|it| &it.outcomes[0]),
-                Some(&Some(Outcome::Done))
+                Some(&Some(ConsoleOutcome::Done))
             );
             enter(&mut by_hand, "wait 1m");
         }
@@ -263,7 +266,8 @@ fn the_harm_of_a_table_names_a_region_of_that_table() {
     let run =
         answer(Scenario::parse("two", file).expect("it is sound"), "stop store 1,2 / wait 1m");
     let attempt = run.attempt(0).expect("it has begun");
-    let told = Vec::from_iter(attempt.harms.iter().map(|it| run.explain(0, it, view::Lang::En)));
+    let told: Vec<_> =
+        attempt.harms.iter().map(|it| run.explain_harm(0, it, view::Lang::En)).collect();
     for (table, region) in [("shop.orders", "Region 1004 "), ("shop.stock", "Region 1008 ")] {
         assert!(told.iter().any(|it| it.starts_with(table) && it.contains(region)), "{told:?}");
     }
@@ -285,12 +289,12 @@ fn a_refused_command_leaves_the_cause_open_and_a_change_makes_it_final() {
 fn new_answers_carry_their_cause_and_earlier_ones_need_none() -> Result<()> {
     let id = "drill-tiflash-stopped";
     let start = "tiup cluster start regionscope -N tiflash-7:9000";
-    let mut wrong = Run::at_task(library::load(id).context("it is listed")?);
+    let mut wrong = Run::at_exercise_start(library::load(id).context("it is listed")?);
     wrong.perform(RunInput::NameCause("drill-partition".to_owned()));
     enter(&mut wrong, start);
     let unnamed = answer(library::load(id).context("it is listed")?, start);
     let earlier = answer(revision::load(id, 2).context("it is kept")?, RESTART);
-    let mut table = Table::new(Lessons::WithLibrary(Vec::new()));
+    let mut table = ResultsTable::new(AcceptedLessons::WithLibrary(Vec::new()));
     for (run, mark, result, reason) in [
         (played("tiflash-stopped", start), "v4.", Assessment::Solved, ""),
         (
@@ -304,8 +308,8 @@ fn new_answers_carry_their_cause_and_earlier_ones_need_none() -> Result<()> {
     ] {
         let link = answer_link(&saved(&run), &HandIn::default()).ok().context("it is short")?;
         assert!(link.starts_with(mark), "{link}");
-        assert_eq!(&Saved::from_link(&link)?.record, run.record());
-        table.add(&Submission::file("", &link));
+        assert_eq!(&SavedRun::from_link(&link)?.record, run.record());
+        table.add(&Submission::from_file("", &link));
         let row = table.rows().last().context("it has a row")?;
         assert_eq!((row.result, row.reason.en.as_str()), (result, reason));
     }
@@ -314,13 +318,13 @@ fn new_answers_carry_their_cause_and_earlier_ones_need_none() -> Result<()> {
 
 #[test]
 fn the_review_marks_each_command() {
-    use Mark::{Harmful, Needless, Refused, Useful};
+    use CommandRating::{Harmful, Needless, Refused, Useful};
     let marks = |run: &Run| {
-        let mut review = Review::begin(run);
+        let mut review = DrillReview::new(run);
         while !review.is_done() {
-            review.work();
+            review.work_slice();
         }
-        Vec::from_iter(review.commands().iter().map(|command| command.mark))
+        review.commands().iter().map(|command| command.rating).collect::<Vec<_>>()
     };
     let extra = "start store 1 / stop store 6 / wait 5s / start store 6 / start store 7 \
                  / tiup cluster start regionscope";
@@ -337,16 +341,19 @@ fn the_review_marks_each_command() {
 #[test]
 fn a_debrief_compares_a_slow_repair_with_the_known_one() {
     let run = played("stores-crashed", "wait 5m / start store 1,2");
-    let drill = Drill { number: Number::Ticket(0), scenario: run.scenario().clone() };
+    let drill = Drill { key: DrillKey::Ticket(0), scenario: run.scenario().clone() };
     let debrief = drill.debrief(&run).expect("it has begun");
     assert!(debrief.is_passed());
-    assert!(debrief.known.downtime_ms + 280_000 < debrief.own.downtime_ms, "{debrief:?}");
+    assert!(
+        debrief.solution_score.downtime_ms + 280_000 < debrief.learner_score.downtime_ms,
+        "{debrief:?}"
+    );
 }
 
 /// The row of an answer in a trainer's table.
-fn judged(saved: &Saved, hand_in: &HandIn) -> Row {
-    let mut table = Table::new(Lessons::WithLibrary(Vec::new()));
-    table.add(&Submission::file("", &answer_link(saved, hand_in).expect("it is short")));
+fn judged(saved: &SavedRun, hand_in: &HandIn) -> ResultRow {
+    let mut table = ResultsTable::new(AcceptedLessons::WithLibrary(Vec::new()));
+    table.add(&Submission::from_file("", &answer_link(saved, hand_in).expect("it is short")));
     table.rows()[0].clone()
 }
 
@@ -357,7 +364,7 @@ fn a_repair_that_puts_a_majority_on_one_machine_passes_with_a_warning() {
             "echo 'tikv_servers: [{{{node}}}]' > s.yml / tiup cluster scale-out regionscope s.yml"
         );
         let run = played("too-few-stores", &lines);
-        let drill = Drill { number: Number::Ticket(0), scenario: run.scenario().clone() };
+        let drill = Drill { key: DrillKey::Ticket(0), scenario: run.scenario().clone() };
         let debrief = drill.debrief(&run).expect("it has begun");
         assert!(debrief.is_passed());
         let warning = debrief.warning.unwrap_or_default().en;
@@ -370,7 +377,7 @@ fn a_repair_that_puts_a_majority_on_one_machine_passes_with_a_warning() {
 #[test]
 fn an_answer_that_cleared_the_disks_keeps_its_result() {
     let id = "drill-disks-full";
-    let mut run = Run::at_task(revision::load(id, 3).expect("it is kept"));
+    let mut run = Run::at_exercise_start(revision::load(id, 3).expect("it is kept"));
     run.perform(RunInput::NameCause(id.to_owned()));
     enter(&mut run, "fill disk of 1 to 0% / fill disk of 2 to 0%");
     assert_eq!(judged(&saved(&run), &HandIn::default()).result, Assessment::Solved);
@@ -380,11 +387,11 @@ fn an_answer_that_cleared_the_disks_keeps_its_result() {
 fn a_replay_opens_at_the_verdict_and_a_second_attempt_is_reported() -> Result<()> {
     let mut run = named("pd-member-lost");
     enter(&mut run, "tiup cluster start regionscope -R pd / wait 1s");
-    let answer = Saved { looked_at: run.exercise_start(), ..saved(&run) };
+    let answer = SavedRun { viewed_at: run.exercise_start(), ..saved(&run) };
     let row = judged(&answer, &HandIn { saw_solution: true, ..HandIn::default() });
     assert_eq!((row.is_assisted, row.reason.en.as_str()), (true, "This is not the first attempt"));
-    let replay = Saved::from_link(&row.replay.context("it has a link")?)?;
-    assert_eq!(replay.looked_at, None);
+    let replay = SavedRun::from_link(&row.replay_link.context("it has a link")?)?;
+    assert_eq!(replay.viewed_at, None);
     assert_ne!(reason(&run), "", "the goals have yet to hold");
     assert_eq!(reason(&Run::replay(replay.scenario, &replay.record)?), "");
     Ok(())

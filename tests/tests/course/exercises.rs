@@ -1,6 +1,6 @@
 //! Each incident has an exercise, which is solved by the cures that help, and by nothing less.
 
-use scenario::{Request, Run, Scenario, Step, Target, library};
+use scenario::{ClusterTarget, Request, Run, Scenario, Step, library};
 use sim::ids::{MINUTE, SECOND};
 use sim::{Command, StoreId};
 use view::Lang;
@@ -8,7 +8,8 @@ use view::words::phrases;
 
 /// The faulty release where the exercise begins.
 fn begin(scenario: &Scenario) -> Run {
-    let mut run = Run::of_releases(scenario.clone(), &scenario.releases[..1], None).expect("sound");
+    let mut run =
+        Run::from_releases(scenario.clone(), &scenario.releases[..1], None).expect("sound");
     run.play_to_exercise();
     run
 }
@@ -32,7 +33,7 @@ fn attempt(scenario: &Scenario, step: &Step, without: Option<usize>) -> Run {
     let mut run = begin(scenario);
     for (at, line) in step.lines.iter().enumerate() {
         if Some(at) != without {
-            run.issue(line.request.clone(), Target::All);
+            run.issue(line.request.clone(), ClusterTarget::All);
             run.finish_script();
         }
     }
@@ -42,12 +43,12 @@ fn attempt(scenario: &Scenario, step: &Step, without: Option<usize>) -> Run {
 #[test]
 fn each_exercise_is_solved_by_its_cures_and_by_nothing_less() {
     let mut faults = Vec::new();
-    for scenario in library::ids().filter_map(library::load) {
+    for scenario in library::incident_ids().filter_map(library::load) {
         let id = &scenario.id;
         let exercise = scenario.exercise.as_ref().unwrap_or_else(|| panic!("{id} has no exercise"));
         assert!(!exercise.goals.is_empty() && !exercise.hints.is_empty(), "{id}");
         for goal in &exercise.goals {
-            let words = phrases::goal(&goal.condition, goal.holds, Lang::En);
+            let words = phrases::describe_goal(&goal.condition, goal.holds, Lang::En);
             assert_ne!(words, goal.to_string(), "{id}: a goal has no words");
         }
         let mut expect = |is_right: bool, fault: String| {
@@ -67,7 +68,7 @@ fn each_exercise_is_solved_by_its_cures_and_by_nothing_less() {
             let mut tried = attempt(&scenario, step, None);
             let result = tried.attempt(0).expect("it has begun");
             expect(is_solved(&mut tried) == is_solution, format!("{title}: {result:?}"));
-            let printed = result.useless_step.map(|printed| &scenario.steps[printed]);
+            let printed = result.mistake_step.map(|printed| &scenario.steps[printed]);
             let is_told = is_solution || printed == Some(step);
             expect(is_told, format!("it is not said why {title} fails"));
             let is_needed =
@@ -89,7 +90,7 @@ fn a_command_after_which_nothing_happens_is_reported_once_it_had_the_time() {
     run.advance(run.now().after(5 * MINUTE));
     assert!(!is_idle(&run), "nobody has tried anything");
     let again = commands::parse("ALTER TABLE tpcc.stock SET TIFLASH REPLICA 1;");
-    run.issue(again.expect("it is a command"), Target::All);
+    run.issue(again.expect("it is a command"), ClusterTarget::All);
     run.advance(run.now().after(MINUTE));
     assert!(!is_idle(&run), "it may still begin");
     run.advance(run.now().after(2 * MINUTE));
@@ -98,12 +99,12 @@ fn a_command_after_which_nothing_happens_is_reported_once_it_had_the_time() {
 
 #[test]
 fn no_exercise_is_solved_by_starting_the_stores_that_the_story_has_lost() {
-    for scenario in library::ids().filter_map(library::load) {
+    for scenario in library::incident_ids().filter_map(library::load) {
         let mut run = begin(&scenario);
-        let stopped = run.worlds()[0].cluster.stores().filter(|store| !store.is_running());
+        let stopped = run.clusters()[0].cluster.stores().filter(|store| !store.is_running());
         let stopped: Vec<StoreId> = stopped.map(|store| store.id()).collect();
         if !stopped.is_empty() {
-            run.issue(Request::Command(Command::StartStores(stopped)), Target::All);
+            run.issue(Request::Command(Command::StartStores(stopped)), ClusterTarget::All);
             run.advance(run.now().after(20 * MINUTE));
             assert!(!is_solved(&mut run), "{}", scenario.id);
         }

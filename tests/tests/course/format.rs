@@ -1,9 +1,9 @@
 //! The lines of a lesson file, its variants, and the check of a lesson.
 
 use anyhow::Result;
-use course::{Lesson, check, variant_of};
-use scenario::revision::script;
-use scenario::{Run, Saved, Scenario};
+use course::{Lesson, check_lesson, variant_for_name};
+use scenario::revision::essential_script;
+use scenario::{Run, SavedRun, Scenario};
 
 use super::{LESSON, assert_recorded, changed, lesson};
 
@@ -17,13 +17,13 @@ fn a_lesson_is_printed_with_all_its_parts() -> Result<()> {
 
 #[test]
 fn the_simulation_decides_a_prediction_at_the_end_of_its_step() -> Result<()> {
-    let run = Run::at_task(lesson(LESSON).scenario(0)?);
+    let run = Run::at_exercise_start(lesson(LESSON).scenario(0)?);
     assert_eq!(run.right_choices(1), [1], "the next step has changed the answer since");
     let both = changed("    stop store {A}\n", "    stop store {A},{C}\n");
-    assert_eq!(Run::at_task(both.scenario(0)?).right_choices(1), [0]);
-    let action = run.scenario().steps[1].action().map(ToString::to_string);
+    assert_eq!(Run::at_exercise_start(both.scenario(0)?).right_choices(1), [0]);
+    let action = run.scenario().steps[1].learner_request().map(ToString::to_string);
     assert_eq!(action.as_deref(), Some("stop store 1"));
-    assert_eq!(run.scenario().steps[2].action(), None);
+    assert_eq!(run.scenario().steps[2].learner_request(), None);
     Ok(())
 }
 
@@ -35,8 +35,8 @@ fn names_and_numbers_keep_their_variants() -> Result<()> {
                 title en {A} {B} {C} {D} {E} {F} {G} {H} {\"a\":{A}}\nstore 1 tikv\n";
     let mut lines = String::new();
     for name in ["", "Ann Lee", "Bob", "李明"] {
-        let title = lesson(text).for_learner(name)?.title.en;
-        lines += &format!("{name}: {} {title}\n", variant_of(name));
+        let title = lesson(text).scenario_for_learner(name)?.title.en;
+        lines += &format!("{name}: {} {title}\n", variant_for_name(name));
     }
     let pinned = [
         r#": 0 1 2 1 2 1 2 1 {H} {"a":1}"#,
@@ -44,32 +44,35 @@ fn names_and_numbers_keep_their_variants() -> Result<()> {
         r#"Bob: 9051 25 4 25 87 30 31 25 {H} {"a":25}"#,
         r#"李明: 2169 93 92 19 47 30 31 92 {H} {"a":93}"#,
     ];
-    assert_eq!(Vec::from_iter(lines.lines()), pinned);
-    assert_eq!(variant_of(" ann\u{200b}  LEE\n"), variant_of("Ann Lee"));
+    assert_eq!(lines.lines().collect::<Vec<_>>(), pinned);
+    assert_eq!(variant_for_name(" ann\u{200b}  LEE\n"), variant_for_name("Ann Lee"));
     Ok(())
 }
 
 #[test]
 fn a_link_keeps_the_variants_of_a_lesson() {
     for lesson in [lesson(LESSON), Lesson::built_in("majority").expect("it is a lesson")] {
-        let link = format!("https://example.org/course/?class#{}", lesson.link().expect("short"));
+        let link =
+            format!("https://example.org/course/?class#{}", lesson.to_link().expect("short"));
         assert_eq!(Lesson::from_link(&link), Ok(lesson));
     }
 }
 
 #[test]
 fn a_variant_of_the_library_has_a_short_link_and_survives_a_file() -> Result<()> {
-    let saved = Saved::task(Lesson::built_in("majority").expect("it is a lesson").scenario(77)?);
-    assert!(saved.link().len() < 200, "{}", saved.link());
-    assert_eq!(saved.query(), None, "a short address has no variant");
-    assert_eq!(Saved::from_link(&saved.link())?, saved);
-    assert_eq!(Saved::from_file("stored", &saved.file())?, saved);
+    let saved = SavedRun::at_exercise_start(
+        Lesson::built_in("majority").expect("it is a lesson").scenario(77)?,
+    );
+    assert!(saved.to_link().len() < 200, "{}", saved.to_link());
+    assert_eq!(saved.to_query(), None, "a short address has no variant");
+    assert_eq!(SavedRun::from_link(&saved.to_link())?, saved);
+    assert_eq!(SavedRun::from_file("stored", &saved.to_file())?, saved);
     Ok(())
 }
 
 #[test]
 fn prose_rules_and_mistakes_are_no_part_of_the_script() -> Result<()> {
-    let original = script(lesson(LESSON).scenario(3)?);
+    let original = essential_script(lesson(LESSON).scenario(3)?);
     for (from, to, is_same) in [
         (" en ", " en Reworded ", true),
         ("minutes 5", "minutes 9", true),
@@ -78,7 +81,7 @@ fn prose_rules_and_mistakes_are_no_part_of_the_script() -> Result<()> {
         ("    running {A}\n", "    running {B}\n", false),
         ("1..30", "1..31", false),
     ] {
-        assert_eq!(script(changed(from, to).scenario(3)?) == original, is_same, "{to}");
+        assert_eq!(essential_script(changed(from, to).scenario(3)?) == original, is_same, "{to}");
     }
     Ok(())
 }
@@ -122,7 +125,7 @@ fn an_error_names_its_line() {
 
 #[test]
 fn the_check_finds_each_kind_of_flaw() {
-    assert_eq!(check(&lesson(LESSON), &[0, 1]), []);
+    assert_eq!(check_lesson(&lesson(LESSON), &[0, 1]), []);
     let mut found = String::new();
     for (from, to) in [
         ("term region", "term regoin"),
@@ -136,7 +139,7 @@ fn the_check_finds_each_kind_of_flaw() {
         ("    start store {B}\n", "    start store {A}\n"),
         ("start store {A},{B}", "tiup cluster start demo"),
     ] {
-        for finding in check(&changed(from, to), &[0]) {
+        for finding in check_lesson(&changed(from, to), &[0]) {
             let message = finding.message.en.split(" It has").next().unwrap_or_default();
             found += &format!("{}: {}: {message}\n", to.trim().replace('\n', ";"), finding.line);
         }
@@ -151,7 +154,10 @@ fn a_step_that_is_named_after_its_command_has_no_title() -> anyhow::Result<()> {
     // A saved run has the command in a `title` line.
     let saved = scenario::Scenario::parse("x.scn", &scenario.to_string())?;
     for scenario in [scenario, saved] {
-        assert_eq!(Vec::from_iter(scenario.steps.iter().map(|it| it.has_title())), [false, true]);
+        assert_eq!(
+            scenario.steps.iter().map(|it| it.has_title()).collect::<Vec<_>>(),
+            [false, true]
+        );
     }
     Ok(())
 }

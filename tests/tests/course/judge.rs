@@ -1,7 +1,7 @@
 //! The judge: goals that keep holding, harm, rules, and hints that respond.
 
 use anyhow::Result;
-use scenario::{Foul, Harm, Run, Scenario, library};
+use scenario::{Harm, Run, Scenario, StartMismatch, library};
 use sim::ids::{MINUTE, SECOND};
 use sim::{Millis, StoreId};
 use view::Lang;
@@ -28,7 +28,7 @@ fn goals_have_to_hold_for_a_minute_after_the_last_command() {
     assert!(attempt(&run).is_solved(), "a query changes nothing");
     enter(&mut run, "cut 1 <-> 2,3 / cut 2 <-> 3");
     assert!(!attempt(&run).is_solved(), "the cut has not taken effect yet");
-    assert_eq!(settled(run).met, [false, true]);
+    assert_eq!(settled(run).goals_met, [false, true]);
 }
 
 #[test]
@@ -66,7 +66,10 @@ fn a_table_has_to_stay_writable() -> Result<()> {
     let lines =
         "fill disk of 1 to 100% / fill disk of 2 to 100% / fill disk of 3 to 100% / wait 1m";
     let attempt = settled(answer(Scenario::parse("x", file)?, lines));
-    assert_eq!((attempt.met, attempt.harms), (vec![true], vec![Harm::Unwritable("a.b".into())]));
+    assert_eq!(
+        (attempt.goals_met, attempt.harms),
+        (vec![true], vec![Harm::Unwritable("a.b".into())])
+    );
     let allowed = Scenario::parse("x", &format!("{file}allow unwritable a.b\n"))?;
     assert!(settled(answer(allowed, lines)).is_solved());
     Ok(())
@@ -106,7 +109,7 @@ fn limits_count_from_the_start_of_the_task() {
 fn a_broken_ban_stays_broken() {
     let texts = |rule, lines: &str| {
         let harms = harms(rule, &format!("{REPAIR} / {lines}"));
-        Vec::from_iter(harms.iter().map(|harm| harm.text(Lang::En)))
+        harms.iter().map(|harm| harm.text(Lang::En)).collect::<Vec<_>>()
     };
     let restart = "stop store 3 / wait 5s / start store 3";
     assert_eq!(texts("never not running 3\ntext en Keep it up.", restart), ["Keep it up."]);
@@ -122,7 +125,10 @@ fn a_broken_ban_stays_broken() {
 fn hints_and_mistakes_respond_to_what_was_tried() {
     let said = |lines| {
         let attempt = answer(scenario(), lines).attempt(0).expect("it has begun");
-        (Vec::from_iter(attempt.responses.into_iter().map(|text| text.en)), attempt.useless_step)
+        (
+            attempt.conditional_hints.into_iter().map(|text| text.en).collect::<Vec<_>>(),
+            attempt.mistake_step,
+        )
     };
     assert_eq!(said(""), (vec![], None));
     assert_eq!(said("pd-ctl store 3"), (vec!["Look at store 1.".into()], None));
@@ -135,28 +141,31 @@ fn hints_and_mistakes_respond_to_what_was_tried() {
 #[test]
 fn only_the_given_start_counts() -> Result<()> {
     let foul = |seed, before: &dyn Fn(&mut Run)| -> Result<_> {
-        let mut run = Run::of_releases(scenario(), &scenario().releases, seed)?;
+        let mut run = Run::from_releases(scenario(), &scenario().releases, seed)?;
         before(&mut run);
         run.play_to_exercise();
         enter(&mut run, REPAIR);
-        Ok(settled(run).foul)
+        Ok(settled(run).start_mismatch)
     };
     assert_eq!(foul(None, &|run| enter(run, "pd-ctl store / wait 3s"))?, None);
-    assert_eq!(foul(Some(2), &|_| {})?, Some(Foul::OtherSeed));
-    assert_eq!(foul(None, &|run| enter(run, "heal"))?, Some(Foul::EarlyCommand("heal".into())));
-    assert_eq!(foul(None, &|run| run.start_step(2))?, Some(Foul::OtherSteps));
+    assert_eq!(foul(Some(2), &|_| {})?, Some(StartMismatch::OtherSeed));
+    assert_eq!(
+        foul(None, &|run| enter(run, "heal"))?,
+        Some(StartMismatch::EarlyCommand("heal".into()))
+    );
+    assert_eq!(foul(None, &|run| run.start_step(2))?, Some(StartMismatch::OtherSteps));
     Ok(())
 }
 
 #[test]
 fn a_reader_may_act_during_the_last_wait_of_a_story() -> Result<()> {
     let harms_after = |line| -> Result<_> {
-        let mut run = Run::of_releases(scenario(), &scenario().releases, None)?;
-        run.start_all();
+        let mut run = Run::from_releases(scenario(), &scenario().releases, None)?;
+        run.start_all_steps();
         run.advance(Millis(50 * SECOND));
         enter(&mut run, line);
         let attempt = settled(run);
-        assert_eq!((attempt.foul, attempt.commands), (None, 1));
+        assert_eq!((attempt.start_mismatch, attempt.command_count), (None, 1));
         Ok(attempt.harms.len())
     };
     assert_eq!((harms_after("start store 1")?, harms_after("DROP TABLE shop.orders;")?), (0, 1));
@@ -171,7 +180,7 @@ fn setting_the_tiflash_replicas_again_at_once_does_not_repair_tikv_18440() {
     };
     let incident = library::load("tikv-18440").expect("it is in the library");
     let attempt = settled(answer(incident, &format!("{} / wait 1s / {}", set(0), set(1))));
-    assert_eq!(attempt.met[..2], [false, false]);
+    assert_eq!(attempt.goals_met[..2], [false, false]);
 }
 
 #[test]
@@ -190,8 +199,8 @@ fn conditions_count_replicas_zones_starts_operators_and_evictions() -> Result<()
         ("pd-ctl scheduler add evict-leader-scheduler 1", "evicted stores exactly 1"),
     ] {
         enter(&mut run, lines);
-        let condition = commands::condition(&mut commands::words::Words::of(1, condition))?;
-        assert!(scenario::holds(&condition, &run.worlds()[0].cluster), "{condition}");
+        let condition = commands::parse_condition(&mut commands::words::Words::new(1, condition))?;
+        assert!(scenario::holds(&condition, &run.clusters()[0].cluster), "{condition}");
     }
     Ok(())
 }

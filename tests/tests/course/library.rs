@@ -1,19 +1,21 @@
 //! The lessons and drills of the course. `crates/cli/tests/program/course.rs` plays them all.
 
-use course::{drill, parts};
+use course::{built_in_parts, drill};
 use scenario::{Step, library};
 
 #[test]
 fn each_lesson_is_listed_once_and_each_id_is_unique() {
-    let mut listed = Vec::from_iter(parts().into_iter().flat_map(|it| it.lessons).map(|it| it.id));
+    let mut listed: Vec<_> =
+        built_in_parts().into_iter().flat_map(|it| it.lessons).map(|it| it.id).collect();
     let lines =
         library::LESSON_ORDER.lines().filter(|it| !it.is_empty() && !it.contains([' ', '#']));
-    assert_eq!(listed, Vec::from_iter(lines), "each ID of lessons.txt has its file");
+    assert_eq!(listed, lines.collect::<Vec<_>>(), "each ID of lessons.txt has its file");
     listed.sort_unstable();
     assert_eq!(listed, library::LESSONS);
     for id in library::LESSONS.iter().chain(library::DRILLS) {
-        let clusters = library::clusters().map(|(id, _)| id);
-        let all = library::FILES.iter().map(|(id, _)| *id).chain(clusters).chain(library::tour());
+        let clusters = library::cluster_titles().map(|(id, _)| id);
+        let all =
+            library::FILES.iter().map(|(id, _)| *id).chain(clusters).chain(library::tour_ids());
         assert_eq!(all.filter(|it| it == id).count(), 1, "{id} is the ID of another scenario");
         assert_eq!(library::load(id).expect("it is listed").id, *id);
     }
@@ -22,7 +24,7 @@ fn each_lesson_is_listed_once_and_each_id_is_unique() {
 #[test]
 fn each_lesson_has_all_its_parts_in_both_languages() {
     for id in library::LESSONS.iter().chain(library::DRILLS) {
-        let text = library::text(id).expect("it is listed");
+        let text = library::source_text(id).expect("it is listed");
         let scenario = library::load(id).expect("it is listed");
         let printed = scenario.to_string();
         // A step without a title is named after its command, in no language.
@@ -33,12 +35,12 @@ fn each_lesson_has_all_its_parts_in_both_languages() {
                 .count()
         };
         assert_eq!(count("en"), count("zh"), "{id}");
-        assert!(!scenario.title.zh.is_empty() && scenario::variant::varies(text), "{id}");
+        assert!(!scenario.title.zh.is_empty() && scenario::variant::has_variants(text), "{id}");
         let has = |part: fn(&Step) -> bool| scenario.steps.iter().any(part);
         if drill::is_drill(id) {
             assert!(id.starts_with("drill-") && !scenario.causes.is_empty(), "{id}");
             let rules = scenario.exercise.expect("it has a ticket").rules;
-            assert!(rules.asks_cause && rules.outage_ms.is_some(), "{id}");
+            assert!(rules.asks_cause && rules.max_outage_ms.is_some(), "{id}");
         } else {
             assert!(has(Step::is_mistake) && has(|step| step.prediction.is_some()), "{id}");
             assert!(scenario.minutes.is_some() && !scenario.opening.is_empty(), "{id}");

@@ -11,7 +11,7 @@ mod own_course;
 mod progress;
 
 use course::Lesson;
-use scenario::{Attempt, Run, Saved, Scenario, Target};
+use scenario::{Attempt, ClusterTarget, Run, SavedRun, Scenario};
 
 const LESSON: &str = include_str!("../../inputs/answers/lesson.scn");
 
@@ -34,14 +34,14 @@ fn changed(from: &str, to: &str) -> Lesson {
 /// Gives lines that are separated by ` / `.
 fn enter(run: &mut Run, lines: &str) {
     for line in lines.split(" / ").filter(|line| !line.is_empty()) {
-        run.issue(commands::parse(line).expect(line), Target::All);
+        run.issue(commands::parse(line).expect(line), ClusterTarget::All);
         run.finish_script();
     }
 }
 
 /// A run in which these lines were given for the task.
 fn answer(scenario: Scenario, lines: &str) -> Run {
-    let mut run = Run::at_task(scenario);
+    let mut run = Run::at_exercise_start(scenario);
     enter(&mut run, lines);
     run
 }
@@ -51,6 +51,6 @@ fn settled(mut run: Run) -> Attempt {
     run.attempt(0).expect("the exercise has begun")
 }
 
-fn saved(run: &Run) -> Saved {
-    Saved { scenario: run.scenario().clone(), record: run.record().clone(), looked_at: None }
+fn saved(run: &Run) -> SavedRun {
+    SavedRun { scenario: run.scenario().clone(), record: run.record().clone(), viewed_at: None }
 }

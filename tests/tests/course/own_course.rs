@@ -1,7 +1,7 @@
 //! The file and the link of a trainer's own course.
 
-use course::{Course, Handout, Lesson, Progress, Status};
-use scenario::Opened;
+use course::{Course, Handout, Lesson, Progress, ProgressStatus};
+use scenario::OpenedRun;
 
 use super::{LESSON, changed, lesson};
 
@@ -12,7 +12,7 @@ fn saved() -> String {
 }
 
 fn read(text: &str) -> Result<Course, String> {
-    Course::read(text).expect("it is a course").map_err(|why| why.en)
+    Course::from_file_or_link(text).expect("it is a course").map_err(|why| why.en)
 }
 
 #[test]
@@ -23,16 +23,22 @@ fn a_course_is_the_same_as_file_and_link_however_it_was_saved() {
         [Lesson::built_in("majority").expect("it is there"), lesson(LESSON)]
     );
     assert_eq!((course.title.as_str(), course.to_string()), ("值班 <b>", saved()));
-    let link = course.link().expect("it is short");
+    let link = course.to_link().expect("it is short");
     let (front, back) = link.split_at(70);
     for text in [
         format!("\u{feff}\r\n{}\r\n\r\n", saved().replace('\n', "\r\n")),
         saved().trim_end().to_owned(),
         format!("https://example.org/course/?class#{front}\n> {back}."),
     ] {
-        assert_eq!(Handout::read(&text), Ok(Handout::Course(course.clone())), "{text}");
+        assert_eq!(
+            Handout::from_file_or_link(&text),
+            Ok(Handout::Course(course.clone())),
+            "{text}"
+        );
     }
-    assert!(Opened::from_link(&link).is_err_and(|why| why.to_string().contains("holds a course")));
+    assert!(
+        OpenedRun::from_link(&link).is_err_and(|why| why.to_string().contains("holds a course"))
+    );
     assert!(read(front).is_err_and(|why| why.contains("incomplete")));
 }
 
@@ -56,7 +62,7 @@ fn a_reworded_lesson_keeps_its_place_and_another_of_the_same_id_gets_its_own() {
     let key = course.lessons[1].key();
     course.add(changed("Two stores stop", "Renamed"));
     course.add(changed("wait 10s", "wait 11s"));
-    let entries = course.part().lessons;
+    let entries = course.to_part().lessons;
     assert_eq!((entries.len(), &entries[1].id, &*entries[1].title.en), (3, &key, "Renamed"));
     assert_ne!(entries[2].id, key);
 }
@@ -67,9 +73,12 @@ fn progress_and_addresses_with_a_former_key_find_their_lesson() {
     let [own, former] =
         ["7.0.0", "7.1.0"].map(|it| changed("releases 8.5.8", &format!("releases {it}")));
     let course = Course { title: String::new(), lessons: vec![own.clone()] };
-    let mut progress = Progress::of("Ann");
-    progress.finish(&former.key(), Status::Solved);
-    assert_eq!(course.carry_over(&progress).lesson(&own.key()).status, Status::Solved);
+    let mut progress = Progress::new("Ann");
+    progress.finish_lesson(&former.key(), ProgressStatus::Solved);
+    assert_eq!(
+        course.migrate_progress(&progress).lesson(&own.key()).status,
+        ProgressStatus::Solved
+    );
     assert_eq!(course.lesson(&former.key()), Some(&own));
     assert_eq!(course.lesson(&lesson(LESSON).key()), None);
 }
@@ -78,7 +87,7 @@ fn progress_and_addresses_with_a_former_key_find_their_lesson() {
 fn a_course_that_no_link_can_hold_asks_for_a_file() {
     let long = changed("# A lesson", &format!("#{}", " long".repeat(250_000)));
     let course = Course { title: String::new(), lessons: vec![long] };
-    assert!(course.link().is_err_and(|why| why.en.contains("as a file")));
+    assert!(course.to_link().is_err_and(|why| why.en.contains("as a file")));
     assert_eq!(read(&course.to_string()), Ok(course));
 }
 

@@ -1,7 +1,7 @@
 //! A learner's progress as text.
 
-use course::drill::Number::{Drill, Ticket};
-use course::{LessonProgress, Progress, Status, parts};
+use course::drill::DrillKey::{Drill, Ticket};
+use course::{LessonProgress, Progress, ProgressStatus, built_in_parts};
 
 /// Version 1 of the format. Learners hold such files, so this text must always open.
 const SAVED: &str = "regionscope progress 1\nlearner 李 Ming\nlesson from-the-future begun 2\n\
@@ -12,10 +12,13 @@ const SAVED: &str = "regionscope progress 1\nlearner 李 Ming\nlesson from-the-f
 fn a_saved_file_opens_whole() {
     let progress = Progress::parse(SAVED).expect("it opens");
     assert_eq!(progress.learner, "李 Ming");
-    assert_eq!(progress.lesson("majority"), LessonProgress { step: 3, status: Status::Solved });
     assert_eq!(
-        Vec::from_iter(progress.drills()),
-        [(Drill(5), Status::Shown), (Drill(17), Status::Solved)]
+        progress.lesson("majority"),
+        LessonProgress { step: 3, status: ProgressStatus::Solved }
+    );
+    assert_eq!(
+        progress.drills().collect::<Vec<_>>(),
+        [(Drill(5), ProgressStatus::Shown), (Drill(17), ProgressStatus::Solved)]
     );
     assert_eq!(progress.to_string(), SAVED.replace("progress 1", "progress 2"));
     let edited = format!("\u{feff}\r\n{}\r\n", SAVED.replace('\n', " \r\n"));
@@ -28,7 +31,7 @@ fn version_2_keeps_tickets_and_assisted_results() {
                  drill 5 solved\nticket 5 assisted\nticket 6 failed\n";
     let progress = Progress::parse(saved).expect("it opens");
     let results = [Drill(5), Ticket(5), Ticket(6)].map(|number| progress.drill(number));
-    assert_eq!(results, [Status::Solved, Status::Assisted, Status::Shown]);
+    assert_eq!(results, [ProgressStatus::Solved, ProgressStatus::Assisted, ProgressStatus::Shown]);
     assert_eq!(progress.to_string(), saved);
 }
 
@@ -47,26 +50,29 @@ fn other_texts_are_refused_with_a_reason() {
 #[test]
 fn no_result_is_lost_by_merging_or_starting_over() {
     let mut progress = Progress::default();
-    progress.finish("scale-in", Status::Solved);
-    progress.finish_drill(Drill(5), Status::Solved);
+    progress.finish_lesson("scale-in", ProgressStatus::Solved);
+    progress.finish_drill(Drill(5), ProgressStatus::Solved);
     progress.merge(Progress::parse(SAVED).expect("it opens"));
-    progress.reach("majority", 0);
-    progress.finish("majority", Status::Played);
-    assert_eq!(progress.lesson("majority"), LessonProgress { step: 0, status: Status::Solved });
-    assert_eq!(progress.lesson("scale-in").status, Status::Solved);
-    assert_eq!([5, 17].map(|seed| progress.drill(Drill(seed))), [Status::Solved; 2]);
+    progress.record_step("majority", 0);
+    progress.finish_lesson("majority", ProgressStatus::Played);
+    assert_eq!(
+        progress.lesson("majority"),
+        LessonProgress { step: 0, status: ProgressStatus::Solved }
+    );
+    assert_eq!(progress.lesson("scale-in").status, ProgressStatus::Solved);
+    assert_eq!([5, 17].map(|seed| progress.drill(Drill(seed))), [ProgressStatus::Solved; 2]);
 }
 
 #[test]
 fn continue_leads_to_the_first_unfinished_lesson() {
     let mut progress = Progress::default();
     progress.learner = "two\nlines".to_owned();
-    let parts = parts();
+    let parts = built_in_parts();
     for lesson in parts.iter().flat_map(|part| &part.lessons) {
-        progress.reach(&lesson.id, 1);
-        assert_eq!(progress.next(&parts), Some(lesson));
-        progress.finish(&lesson.id, Status::Played);
+        progress.record_step(&lesson.id, 1);
+        assert_eq!(progress.next_lesson(&parts), Some(lesson));
+        progress.finish_lesson(&lesson.id, ProgressStatus::Played);
     }
-    assert_eq!(progress.next(&parts), None);
+    assert_eq!(progress.next_lesson(&parts), None);
     assert_eq!(Progress::parse(&progress.to_string()).expect("it opens").learner, "two lines");
 }

@@ -4,7 +4,7 @@ use std::fs;
 
 use cluster_files::{Reader, Snapshot};
 use diagnosis::Report;
-use diagnosis::before::{Gate, Intent};
+use diagnosis::before::{ProposedCommand, SafetyVerdict};
 use tests::project;
 use view::Lang;
 
@@ -16,6 +16,6 @@ pub(super) fn read(mut reader: Reader, path: &str) -> Snapshot {
     reader.finish()
 }
 
-pub(super) fn gate(report: &Report<'_>, command: &str) -> Gate {
-    Gate::of(report, &Intent::parse(command, Lang::En).expect("it is a command"))
+pub(super) fn gate(report: &Report<'_>, command: &str) -> SafetyVerdict {
+    SafetyVerdict::new(report, &ProposedCommand::parse(command, Lang::En).expect("it is a command"))
 }

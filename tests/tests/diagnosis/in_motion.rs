@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use cluster_files::{Reader, Snapshot};
 use diagnosis::before::Safety;
 use diagnosis::findings::Prognosis;
-use diagnosis::report::motion::Pace;
+use diagnosis::report::sample_diff::ChangePace;
 use sim::Release;
 use sim::health::{Code, Health};
 use tests::console::type_line;
@@ -20,8 +20,8 @@ fn sample(name: &str) -> Snapshot {
 /// The stores that any cure or the plan would give up.
 fn given_up(report: &diagnosis::Report<'_>) -> BTreeSet<u64> {
     let cures = report.findings.iter().flat_map(|finding| &finding.cures);
-    let mut stores = BTreeSet::from_iter(cures.flat_map(|cure| &cure.gives_up).map(|id| id.0));
-    if report.recovery.iter().any(|step| step.gives_up()) {
+    let mut stores: BTreeSet<_> = cures.flat_map(|cure| &cure.gives_up).map(|id| id.0).collect();
+    if report.recovery_steps.iter().any(|step| step.gives_up_stores()) {
         stores.extend(report.plan.given_up().iter().map(|id| id.0));
     }
     stores
@@ -32,10 +32,10 @@ fn each_sample_gets_its_answer() {
     let samples = include_str!("../../recorded/in-motion/samples.tsv").lines().skip(1);
     assert_eq!(samples.clone().count(), 30);
     for line in samples {
-        let [name, dead, expected, command] = Vec::from_iter(line.split('\t'))[..] else {
+        let [name, dead, expected, command] = line.split('\t').collect::<Vec<_>>()[..] else {
             panic!("{line} has other columns");
         };
-        let dead = BTreeSet::from_iter(dead.split(',').filter_map(|id| id.parse().ok()));
+        let dead: BTreeSet<_> = dead.split(',').filter_map(|id| id.parse().ok()).collect();
         let input = sample(name);
         let report = exam::report(&input);
         assert!(!report.problems.concat().contains("unknown kind"), "{:?}", report.problems);
@@ -60,25 +60,25 @@ fn two_samples_tell_a_moving_scale_in_from_a_stuck_one() {
     let outcome = |earlier: &str, later: &str| {
         let (earlier, later) = (sample(earlier), sample(later));
         let mut report = exam::report(&later);
-        report.compare(&earlier);
+        report.compare_with_earlier(&earlier);
         let offline = report.findings.iter().find(|it| it.code == Code::StoreOffline);
         (
-            report.motion.expect("they are of one cluster").changes[0].pace,
+            report.sample_diff.expect("they are of one cluster").changes[0].pace,
             offline.map(|it| it.prognosis),
         )
     };
     let (pace, prognosis) = outcome("scale-in-30s", "scale-in-90s");
     assert!(
-        matches!(pace, Pace::Moving(1..)) && prognosis == Some(Prognosis::ByItself),
+        matches!(pace, ChangePace::Moving(1..)) && prognosis == Some(Prognosis::ByItself),
         "{pace:?}"
     );
     let stuck = outcome("stuck-scale-in-240s", "stuck-scale-in-720s");
-    assert_eq!(stuck, (Pace::Stuck, Some(Prognosis::Stays)));
+    assert_eq!(stuck, (ChangePace::Stuck, Some(Prognosis::Stays)));
 
     let (earlier, later) = (sample("scale-in-30s"), sample("scale-in-90s"));
     let mut backwards = exam::report(&earlier);
-    backwards.compare(&later);
-    assert!(backwards.motion.is_none() && backwards.problems.len() == 1);
+    backwards.compare_with_earlier(&later);
+    assert!(backwards.sample_diff.is_none() && backwards.problems.len() == 1);
 }
 
 #[test]
@@ -88,7 +88,7 @@ fn a_masked_file_keeps_the_doubt_about_a_new_leader() {
     input.clone().masked().write(&mut file).expect("memory can be written to");
     let masked = operator::read(&[("masked".to_owned(), String::from_utf8_lossy(&file).into())]);
     assert_eq!(masked.problems, input.problems);
-    assert_eq!(masked.unreported, input.unreported);
+    assert_eq!(masked.unreported_regions, input.unreported_regions);
 }
 
 /// The signs are compared, since the clusters differ.
@@ -96,8 +96,8 @@ fn a_masked_file_keeps_the_doubt_about_a_new_leader() {
 fn the_simulated_new_leader_shows_the_signs_of_the_real_one() {
     let signs = |input: &Snapshot| {
         let is_unreported = input.stores.values().any(|store| store.is_unreported);
-        let has_leaders = input.unreported.iter().all(|id| input.leaders.contains_key(id));
-        (is_unreported, input.unreported.is_empty(), has_leaders)
+        let has_leaders = input.unreported_regions.iter().all(|id| input.leaders.contains_key(id));
+        (is_unreported, input.unreported_regions.is_empty(), has_leaders)
     };
     let setup = "store 1 tikv\nstore 2 tikv\nstore 3 tikv\ntable db.t regions 8";
     for (real, lines) in [
@@ -133,7 +133,7 @@ fn a_second_sample_confirms_that_stores_are_dead() {
     assert!(report.findings.iter().any(|finding| finding.code == Code::PdLeaderNew));
     assert_eq!(given_up(&report), BTreeSet::new());
     type_line(&mut run, "wait 30s");
-    let mut reader = Reader::after(&first);
+    let mut reader = Reader::for_later_sample(&first);
     for (name, text) in operator::files(&mut run) {
         reader.read(&name, text.as_bytes()).expect("a text can be read");
     }

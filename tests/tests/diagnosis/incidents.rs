@@ -35,7 +35,7 @@ const INCURABLE: [&str; 3] = ["cache-masks-the-change", "pd-10924", "pd-5044"];
 pub(super) fn played(id: &str, side: usize, steps: usize) -> Run {
     let scenario = library::load(id).expect("it is in the library");
     let release = scenario.releases.into_iter().nth(side).expect("it has two releases");
-    let mut run = Run::of_releases(scenario, &[release], None).expect("it is sound");
+    let mut run = Run::from_releases(scenario, &[release], None).expect("it is sound");
     for _ in 0..steps {
         run.start_next_step();
         run.finish_script();
@@ -54,7 +54,7 @@ pub(super) fn steps(id: &str) -> usize {
 
 #[test]
 fn each_incident_is_named_at_its_end_and_cured() {
-    assert_eq!(ENDINGS.len(), library::ids().count(), "a new incident needs a row");
+    assert_eq!(ENDINGS.len(), library::incident_ids().count(), "a new incident needs a row");
     let (mut score, mut wrong) = (Score::default(), Vec::new());
     for (id, code, incident) in ENDINGS {
         let mut run = played(id, 0, steps(id));
@@ -73,7 +73,7 @@ fn each_incident_is_named_at_its_end_and_cured() {
 #[test]
 fn no_step_gets_a_false_all_clear_or_harmful_advice() {
     let mut score = Score::default();
-    for (id, side) in library::ids().flat_map(|id| [(id, 0), (id, 1)]) {
+    for (id, side) in library::incident_ids().flat_map(|id| [(id, 0), (id, 1)]) {
         // The other test has the last step of the release with the bug.
         for step in 1..steps(id) + side {
             // `proposed` logs the warning of 8.5.8 once and gives up. No release does, so the

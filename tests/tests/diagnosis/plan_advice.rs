@@ -4,9 +4,9 @@
 use std::fs;
 
 use cluster_files::Reader;
-use diagnosis::{Options, Report};
+use diagnosis::{Report, ReportOptions};
 use diagnosis_page::Planner;
-use diagnosis_page::page::Page;
+use diagnosis_page::page::ReportPage;
 use tests::project;
 
 /// The page and the ticket for a case's `region.json` and these files, each after an edit.
@@ -20,8 +20,8 @@ fn outputs(case: &str, files: &str, edit: fn(String) -> String) -> [String; 2] {
     }
     planner.finish();
     let snapshot = reader.finish();
-    let report = Report::of(&snapshot, &Options::default());
-    [site::rendered(Page::of(&report).html()), planner.ticket()]
+    let report = Report::new(&snapshot, &ReportOptions::default());
+    [site::render_html(ReportPage::new(&report).html()), planner.ticket()]
 }
 
 #[test]

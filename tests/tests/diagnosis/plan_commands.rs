@@ -5,14 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cluster_files::{Reader, Snapshot};
 use diagnosis::cure::commands::{NewStore, PlannedCommand};
-use diagnosis::cure::deploy::Task;
-use diagnosis::cure::waits::Wait;
-use diagnosis::recovery::warning::Warning;
+use diagnosis::cure::deploy::DeployTask;
+use diagnosis::cure::waits::StepWait;
+use diagnosis::recovery::warning::PlanWarning;
 use diagnosis::report::lines;
-use diagnosis::{Forecast, Majorities, Options, Plan, Report, Sheet};
+use diagnosis::{FailurePlan, Forecast, MajorityVerdict, PlanReport, Report, ReportOptions};
 use scenario::{ClusterConfig, Run, Scenario};
-use sim::health::Scope;
-use sim::health::recovery::Obstacle;
+use sim::health::HealthScope;
+use sim::health::recovery::RecoveryObstacle;
 use sim::release::ShowWords;
 use sim::store::{Engine, StoreState};
 use sim::{Millis, Release, StoreId, TableId};
@@ -60,7 +60,7 @@ fn a_store_that_is_being_taken_offline_is_kept_until_the_recovery_is_over() {
         steps[0],
         PlannedCommand::CancelDelete { store: StoreId(6), has_command: true, is_kubernetes: false }
     );
-    let state = run.worlds()[0].cluster.pd().stores()[&StoreId(6)].state;
+    let state = run.clusters()[0].cluster.pd().stores()[&StoreId(6)].state;
     assert_eq!(state, StoreState::Up);
 }
 
@@ -106,8 +106,8 @@ fn stores_without_a_record_are_detected() {
         [
             PlannedCommand::ShowOperators,
             PlannedCommand::AutoDetect,
-            PlannedCommand::Show(ShowWords::Capitals),
-            Task::CheckTopology.on(&Snapshot::default()),
+            PlannedCommand::AwaitRecovery(ShowWords::Capitals),
+            DeployTask::CheckTopology.into_step(&Snapshot::default()),
         ]
     );
 }
@@ -124,14 +124,15 @@ fn stores_with_a_record_are_given_up_before_others_are_detected() {
         [
             PlannedCommand::ShowOperators,
             named,
-            PlannedCommand::Show(ShowWords::Capitals),
+            PlannedCommand::AwaitRecovery(ShowWords::Capitals),
             PlannedCommand::AutoDetect,
-            PlannedCommand::Show(ShowWords::Capitals),
-            Task::Remove { stores: [4, 5].map(StoreId).into(), members: Vec::new() }.on(&before),
-            Task::CheckTopology.on(&before),
+            PlannedCommand::AwaitRecovery(ShowWords::Capitals),
+            DeployTask::Remove { stores: [4, 5].map(StoreId).into(), members: Vec::new() }
+                .into_step(&before),
+            DeployTask::CheckTopology.into_step(&before),
             PlannedCommand::DescribeStores(vec![tikv()]),
-            Task::ScaleOut(Engine::TiKv, 1).on(&Snapshot::default()),
-            Wait::UpCount(4).into(),
+            DeployTask::ScaleOut(Engine::TiKv, 1).into_step(&Snapshot::default()),
+            StepWait::UpCount(4).into(),
         ]
     );
 }
@@ -152,7 +153,7 @@ table 45 test.t tiflash 2 available
 region 10 keys ..7480000000000000FF2D5F720000000000FA leader 3 voters 3 4 5
 region 20 table test.t rows .. leader 1 voters 1 2 3 learners 70 71
 region 30 after test.t leader 3 voters 3 4 5";
-    let table = Scope::Table(TableId(45));
+    let table = HealthScope::Table(TableId(45));
     for release in [Release::V8_5_2, Release::V8_5_8] {
         let mut run = after(cluster, release, &["stop store 1,2,70", "wait 30s"]);
         let steps = recover(&mut run);
@@ -164,7 +165,7 @@ region 30 after test.t leader 3 voters 3 4 5";
         };
         assert!(steps.contains(&set), "{steps:?}");
         assert!(steps.contains(&PlannedCommand::CheckTable("test.t".to_owned())), "{steps:?}");
-        assert_eq!(run.worlds()[0].cluster.health_of(table), [], "{release:?}, {steps:?}");
+        assert_eq!(run.clusters()[0].cluster.health_of(table), [], "{release:?}, {steps:?}");
     }
 }
 
@@ -172,8 +173,8 @@ region 30 after test.t leader 3 voters 3 4 5";
 fn after_pd_recover() -> Run {
     let file = include_str!("../../plans/after-pd-recover/cluster.scn");
     let scenario = Scenario::parse("cluster.scn", file).expect("it is a scenario");
-    let mut run = Run::of_releases(scenario, &[Release::V8_5_2], None).expect("it can run");
-    run.start_all();
+    let mut run = Run::from_releases(scenario, &[Release::V8_5_2], None).expect("it can run");
+    run.start_all_steps();
     run.advance(Millis(100_000));
     run
 }
@@ -184,18 +185,18 @@ fn tiflash_replicas_come_back_after_auto_detect() {
     let steps = recover(&mut run);
     assert!(steps.contains(&PlannedCommand::AutoDetect), "{steps:?}");
     for table in (104..=107).map(TableId) {
-        assert_eq!(run.worlds()[0].cluster.health_of(Scope::Table(table)), [], "{table}");
+        assert_eq!(run.clusters()[0].cluster.health_of(HealthScope::Table(table)), [], "{table}");
     }
 }
 
 #[test]
 fn a_store_without_a_record_gives_every_region_a_leader_again() {
     let mut run = after_pd_recover();
-    assert_eq!(Plan::of(&snapshot(&mut run), None).bring_back.sets[0], [StoreId(1)]);
+    assert_eq!(FailurePlan::new(&snapshot(&mut run), None).bring_back.sets[0], [StoreId(1)]);
     type_line(&mut run, "start store 1");
     type_line(&mut run, "wait 3m");
     let after = snapshot(&mut run);
-    assert_eq!((Plan::of(&after, None).regions.lost(), after.leaders.len()), (0, 30));
+    assert_eq!((FailurePlan::new(&after, None).regions.lost(), after.leaders.len()), (0, 30));
 }
 
 #[test]
@@ -223,8 +224,8 @@ fn stores_are_added_where_too_few_are_left_for_the_replicas() {
     let steps = recover(&mut run);
     let add = PlannedCommand::DescribeStores(vec![tikv(), tikv()]);
     assert!(steps.contains(&add), "{steps:?}");
-    let table = Scope::Table(TableId(45));
-    assert_eq!(run.worlds()[0].cluster.health_of(table), [], "{steps:?}");
+    let table = HealthScope::Table(TableId(45));
+    assert_eq!(run.clusters()[0].cluster.health_of(table), [], "{steps:?}");
 }
 
 #[test]
@@ -240,9 +241,10 @@ fn log_positions_tell_what_brings_the_tiflash_replicas_back() {
             reader.read(name, answer.as_bytes()).expect("a text can be read");
         }
         let snapshot = reader.finish();
-        let forecast = Forecast::of(&snapshot, &Plan::of(&snapshot, None), Release::V8_5_2);
+        let forecast =
+            Forecast::simulate(&snapshot, &FailurePlan::new(&snapshot, None), Release::V8_5_2);
         let forecast = forecast.expect("PD accepts the command");
-        asked.push(forecast.tiflash_decides.into_iter().collect::<Vec<_>>());
+        asked.push(forecast.deciding_tiflash_stores.into_iter().collect::<Vec<_>>());
         let Some(next) = diagnosis::cure::shell::log_command(&snapshot) else { break };
         let (command, file) = next.split_once(" > ").expect("it writes a file");
         files.push((file.to_owned(), command.to_owned()));
@@ -255,9 +257,12 @@ fn log_positions_tell_what_brings_the_tiflash_replicas_back() {
 fn no_command_gives_up_a_cluster_without_a_living_tikv_store() {
     let mut run = after(SMALL, Release::V8_5_7, &["stop store 1,2,3", "wait 30s"]);
     let snapshot = snapshot(&mut run);
-    let plan = Plan::of(&snapshot, None);
-    assert_eq!(PlannedCommand::all(&snapshot, &plan, None), []);
-    assert!(Warning::all(&snapshot, &plan).contains(&Warning::Obstacle(Obstacle::NoTikvStore)));
+    let plan = FailurePlan::new(&snapshot, None);
+    assert_eq!(PlannedCommand::for_recovery(&snapshot, &plan, None), []);
+    assert!(
+        PlanWarning::all(&snapshot, &plan)
+            .contains(&PlanWarning::Obstacle(RecoveryObstacle::NoTikvStore))
+    );
 }
 
 #[test]
@@ -266,7 +271,7 @@ fn a_second_recovery_names_the_stores_of_the_first_that_failed() {
         ["stop store 1,2,4", "wait 30s", "pd-ctl unsafe remove-failed-stores 1,2", "wait 15m"];
     let mut run = after(CLUSTER, Release::V8_5_7, &lines);
     let snapshot = printed(&mut run, "pd-ctl unsafe remove-failed-stores show");
-    let steps = PlannedCommand::all(&snapshot, &Plan::of(&snapshot, None), None);
+    let steps = PlannedCommand::for_recovery(&snapshot, &FailurePlan::new(&snapshot, None), None);
     let all = PlannedCommand::RemoveFailedStores([1, 2, 4].map(StoreId).into());
     assert!(steps.contains(&all) && !steps.contains(&PlannedCommand::AutoDetect), "{steps:?}");
 }
@@ -301,12 +306,12 @@ fn after_the_recovery_the_plan_says_what_is_left_to_do() {
     let mut run = after(CLUSTER, Release::V8_5_7, &lines);
     let mut snapshot = printed(&mut run, "pd-ctl unsafe remove-failed-stores show");
     snapshot.table_names.insert(TableId(45), "test.t".to_owned());
-    let plan = Plan::of(&snapshot, None);
+    let plan = FailurePlan::new(&snapshot, None);
     assert_eq!(
-        PlannedCommand::all(&snapshot, &plan, None),
+        PlannedCommand::for_recovery(&snapshot, &plan, None),
         [PlannedCommand::CheckTable("test.t".to_owned())]
     );
-    let report = Sheet::of(&Report::of(&snapshot, &Options::default()));
+    let report = PlanReport::from_report(&Report::new(&snapshot, &ReportOptions::default()));
     let lines = report.sections.iter().flat_map(|section| &section.lines);
     let lines: Vec<&str> = lines.map(|line| line.text.as_str()).collect();
     assert!(lines.contains(&"The recovery has finished"), "{lines:#?}");
@@ -318,10 +323,13 @@ fn after_the_recovery_the_plan_says_what_is_left_to_do() {
 fn nothing_is_to_be_typed_where_pd_would_refuse_it_or_no_region_needs_it() {
     let mut run = after(CLUSTER, Release::V8_5_7, &["stop store 1", "wait 30s"]);
     let snapshot = snapshot(&mut run);
-    assert_eq!(PlannedCommand::all(&snapshot, &Plan::of(&snapshot, None), None), []);
-    let what_if = Plan::of(&snapshot, Some(&[1, 2].map(StoreId).into()));
-    assert_eq!(what_if.verdict(&snapshot), Majorities::MajorityLost);
-    assert_eq!(PlannedCommand::all(&snapshot, &what_if, None), []);
+    assert_eq!(
+        PlannedCommand::for_recovery(&snapshot, &FailurePlan::new(&snapshot, None), None),
+        []
+    );
+    let what_if = FailurePlan::new(&snapshot, Some(&[1, 2].map(StoreId).into()));
+    assert_eq!(what_if.verdict(&snapshot), MajorityVerdict::MajorityLost);
+    assert_eq!(PlannedCommand::for_recovery(&snapshot, &what_if, None), []);
     let answer = type_line(&mut run, "pd-ctl unsafe remove-failed-stores 1,2");
     assert!(answer.contains("store 2 is up and connected"), "{answer}");
 }
@@ -336,19 +344,19 @@ fn each_pod_is_named_with_its_namespace_and_no_command_changes_one() {
         let input = snapshot(&mut after(stores.trim(), Release::V8_5_8, &["wait 15s"]));
         let stores = vec![StoreId(2), StoreId(3)];
         assert_eq!(
-            Task::Start(stores.clone()).on(&input).command(),
+            DeployTask::Start(stores.clone()).into_step(&input).command(),
             "kubectl describe pod -n north a-tikv-0; kubectl describe pod -n west a-tikv-0"
         );
-        let restart = Task::Restart(stores.clone()).on(&input).note(Lang::En);
+        let restart = DeployTask::Restart(stores.clone()).into_step(&input).note(Lang::En);
         assert!(restart.contains("west/a-tikv-0, north/a-tikv-0"), "{restart}");
         for task in [
-            Task::Restart(stores.clone()),
-            Task::Reload(Engine::TiKv, stores.clone()),
-            Task::Upgrade(Release::V8_5_8),
-            Task::ScaleOut(Engine::TiKv, 1),
-            Task::Remove { stores, members: Vec::new() },
+            DeployTask::Restart(stores.clone()),
+            DeployTask::Reload(Engine::TiKv, stores.clone()),
+            DeployTask::Upgrade(Release::V8_5_8),
+            DeployTask::ScaleOut(Engine::TiKv, 1),
+            DeployTask::Remove { stores, members: Vec::new() },
         ] {
-            let step = task.on(&input);
+            let step = task.into_step(&input);
             let is_query =
                 step.command().starts_with("pd-ctl store --jq") && step.until().is_some();
             assert!(is_query || step.command().is_empty(), "{step:?}");
@@ -362,9 +370,9 @@ fn sql_after_a_recovery_waits_for_all_regions_and_says_when_tiflash_is_gone() {
     for (lost, words) in [("1,2", "Compare the rows"), ("1,2,4", "Raise the number again")] {
         let mut run = after(SMALL, Release::V8_5_8, &[&format!("stop store {lost}"), "wait 40s"]);
         let input = operator::read(&operator::files(&mut run));
-        let report = Report::of(&input, &Options::default());
+        let report = Report::new(&input, &ReportOptions::default());
         let steps = &report.findings[0].cures[1].steps;
-        let waited = steps.iter().position(|step| *step == Wait::AllRegions.into());
+        let waited = steps.iter().position(|step| *step == StepWait::AllRegions.into());
         let next = steps[waited.expect("the cure waits") + 1].note(Lang::En);
         assert!(next.contains(words), "{next}");
     }
@@ -377,7 +385,7 @@ fn diagnose_and_plan_give_the_same_warning_and_the_same_way_on() {
     let mut run = after(SMALL, Release::V7_5_2, &lines);
     let printed = |run: &mut Run| {
         let input = operator::read(&operator::files(run));
-        let report = Report::of(&input, &Options::default());
+        let report = Report::new(&input, &ReportOptions::default());
         [lines::diagnosis(&report), lines::plan(&report)]
             .map(|lines| lines.iter().map(|line| format!("{line}\n")).collect::<String>())
     };
@@ -435,15 +443,15 @@ fn recover(run: &mut Run) -> Vec<PlannedCommand> {
 /// the other. Afterwards every Region has its majority.
 fn recover_without(run: &mut Run, failed: Option<&BTreeSet<StoreId>>) -> Vec<PlannedCommand> {
     let before = snapshot(run);
-    let plan = Plan::of(&before, failed);
-    assert_eq!(plan.verdict(&before), Majorities::MajorityLost);
-    let release = run.worlds()[0].release.expect("it runs a release");
-    let forecast = Forecast::of(&before, &plan, release);
-    let steps = PlannedCommand::all(&before, &plan, forecast.as_ref());
+    let plan = FailurePlan::new(&before, failed);
+    assert_eq!(plan.verdict(&before), MajorityVerdict::MajorityLost);
+    let release = run.clusters()[0].release.expect("it runs a release");
+    let forecast = Forecast::simulate(&before, &plan, release);
+    let steps = PlannedCommand::for_recovery(&before, &plan, forecast.as_ref());
     assert_eq!(operator::follow(run, &steps), Ok(()));
     type_line(run, "wait 15m");
     let after = snapshot(run);
-    let plan = Plan::of(&after, None);
+    let plan = FailurePlan::new(&after, None);
     assert_eq!(plan.regions.lost(), 0, "{steps:?}: {:?}", after.regions);
     steps
 }

@@ -4,17 +4,17 @@ use std::collections::BTreeSet;
 use std::fs;
 
 use cluster_files::{Reader, RecoveryStage, Snapshot};
-use diagnosis::{Options, Plan, Report};
+use diagnosis::{FailurePlan, Report, ReportOptions};
 use diagnosis_page::Planner;
-use diagnosis_page::page::Page;
+use diagnosis_page::page::ReportPage;
 use real_cluster::CureId;
-use scenario::{Outcome, Run, Saved};
+use scenario::{ConsoleOutcome, Run, SavedRun};
 use sim::health::{Code, Diagnosis};
 use sim::region::{Key, Region};
 use sim::{RegionId, Release, StoreId, TableId};
 use tests::console::type_line;
 use tests::project;
-use view::picture::Mark;
+use view::picture::ReplicaState;
 use view::picture::files::Caption;
 use view::{Lang, Projector};
 
@@ -47,34 +47,37 @@ fn case(name: &str, texts: &[&str]) -> Snapshot {
 }
 
 fn report<'a>(snapshot: &'a Snapshot, failed: Option<&BTreeSet<StoreId>>) -> Report<'a> {
-    Report::of(snapshot, &Options { failed: failed.cloned(), ..Options::default() })
+    Report::new(snapshot, &ReportOptions { failed: failed.cloned(), ..ReportOptions::default() })
 }
 
 fn html(snapshot: &Snapshot, failed: Option<&BTreeSet<StoreId>>) -> String {
-    site::rendered(Page::of(&report(snapshot, failed)).html())
+    site::render_html(ReportPage::new(&report(snapshot, failed)).html())
 }
 
 /// Plays each cure that the page offers to try. Returns their IDs.
 fn try_all(name: &str, snapshot: &Snapshot) -> Vec<String> {
     let (own, masked) = (report(snapshot, None), snapshot.clone().masked());
-    let page = site::rendered(Page::of(&own).html());
+    let page = site::render_html(ReportPage::new(&own).html());
     let masked = report(&masked, None);
     let has_button = |id: &CureId| page.contains(&format!("data-cure=\"{id}\""));
     let offered: Vec<CureId> = CureId::all(&own).into_iter().filter(has_button).collect();
     for id in &offered {
-        let code = if let CureId::Of(code, _) = id { *code } else { Code::NoMajority };
-        let file = real_cluster::cure(&masked, &id.to_string());
+        let code = if let CureId::Finding(code, _) = id { *code } else { Code::NoMajority };
+        let file = real_cluster::cure_run_file(&masked, &id.to_string());
         let file = file.unwrap_or_else(|| panic!("{name}: {id} has a button and no run"));
-        let Saved { scenario, record, .. } = Saved::from_file(name, &file).expect("it is a run");
+        let SavedRun { scenario, record, .. } =
+            SavedRun::from_file(name, &file).expect("it is a run");
         let mut run = Run::replay(scenario, &record).expect("its cluster is right");
-        let has_fault =
-            |run: &Run| Diagnosis::of(&run.worlds()[0].cluster.facts()).get(code).is_some();
+        let has_fault = |run: &Run| {
+            Diagnosis::from_facts(&run.clusters()[0].cluster.facts()).finding(code).is_some()
+        };
         assert!(has_fault(&run), "{name}: {code:?} is not there before {id}:\n{file}");
         assert_eq!(run.start_next_step(), Some(1), "{name}: the cure is the next step");
         run.finish_script();
         for issued in run.issued() {
             let outcome = &issued.outcomes[0];
-            let fails = matches!(outcome, Some(Outcome::Refused(_) | Outcome::NotReached(_)));
+            let fails =
+                matches!(outcome, Some(ConsoleOutcome::Refused(_) | ConsoleOutcome::NotReached(_)));
             assert!(!fails, "{name}, {id}: {}: {outcome:?}", issued.request);
         }
         assert!(!has_fault(&run), "{name}: {code:?} is still there after {id}:\n{file}");
@@ -123,15 +126,21 @@ fn dead_learners_on_a_living_store_are_drawn_dead_and_apart() {
         "{page}"
     );
     let snapshot = case("inside-18440", &[]);
-    let picture = Page::of(&report(&snapshot, None)).picture(1_100, 15);
+    let picture = ReportPage::new(&report(&snapshot, None)).picture(1_100, 15);
     let marks = |name: &str| {
         let mut blocks = picture.panels[0].blocks.iter();
         let block = blocks.find(|it| it.caption.as_ref().is_some_and(|it| it.name.contains(name)));
-        Vec::from_iter(block.expect(name).rows[0].members.iter().map(|member| member.mark))
+        block.expect(name).rows[0].members.iter().map(|member| member.state).collect::<Vec<_>>()
     };
     let (broken, healthy) = (marks("stock +1"), marks("item"));
-    assert!(broken.contains(&Mark::Dead) && !broken.contains(&Mark::Learner), "{broken:?}");
-    assert!(healthy.contains(&Mark::Learner) && !healthy.contains(&Mark::Dead), "{healthy:?}");
+    assert!(
+        broken.contains(&ReplicaState::Dead) && !broken.contains(&ReplicaState::Learner),
+        "{broken:?}"
+    );
+    assert!(
+        healthy.contains(&ReplicaState::Learner) && !healthy.contains(&ReplicaState::Dead),
+        "{healthy:?}"
+    );
 }
 
 #[test]
@@ -221,7 +230,7 @@ fn long_list_can_be_unfolded() {
 #[test]
 fn tables_of_a_large_cluster_are_folded() {
     let mut snapshot = cluster("01-8.5.7");
-    let lost = Plan::of(&snapshot, None).majority_lost[0];
+    let lost = FailurePlan::new(&snapshot, None).majority_lost[0];
     let lost = snapshot.regions.iter().find(|region| region.id == lost).expect("it is there");
     let (lost, last) = (lost.clone(), snapshot.regions.pop().expect("it has Regions"));
     let (mut start, mut id) = (last.start, 1_000_000);
@@ -235,7 +244,7 @@ fn tables_of_a_large_cluster_are_folded() {
             start = end;
         }
     }
-    let picture = Page::of(&report(&snapshot, None)).picture(1_100, 15);
+    let picture = ReportPage::new(&report(&snapshot, None)).picture(1_100, 15);
     let blocks = &picture.panels[0].blocks;
     assert!((20..35).contains(&blocks.len()), "{} rows", blocks.len());
     assert_eq!(html(&snapshot, None).matches("<th scope=\"row\"").count(), blocks.len());
@@ -249,7 +258,7 @@ fn tables_of_a_large_cluster_are_folded() {
     rows.pop().expect("the Region after the tables is lost, too");
     let (_, last) = rows.pop().expect("there are rows");
     let lost = rows.iter().map(|(tables, hit)| tables * hit).sum::<usize>() + last;
-    let tables = Plan::of(&snapshot, None).tables;
+    let tables = FailurePlan::new(&snapshot, None).tables;
     assert_eq!(lost, tables.iter().map(|table| table.hit).sum::<usize>(), "{rows:?} {last}");
 }
 
@@ -284,11 +293,11 @@ fn running_recovery_is_shown_once_and_beside_it_what_comes_afterwards() {
 fn lab_loses_the_regions_that_the_plan_names() {
     for name in ["01-8.5.7", "02-8.5.7", "04-8.5.7", "14-8.5.2"] {
         let snapshot = cluster(name);
-        let plan = Plan::of(&snapshot, None);
-        let file = real_cluster::cluster(&report(&snapshot.clone().masked(), None));
-        let saved = Saved::from_file(name, &file.expect("the lab can show it"));
+        let plan = FailurePlan::new(&snapshot, None);
+        let file = real_cluster::lab_run_file(&report(&snapshot.clone().masked(), None));
+        let saved = SavedRun::from_file(name, &file.expect("the lab can show it"));
         let scenario = saved.expect("it is a run").scenario;
-        let run = Run::of_releases(scenario, &[Release::V8_5_8], None);
+        let run = Run::from_releases(scenario, &[Release::V8_5_8], None);
         let mut run = run.expect("its cluster is right");
         run.start_next_step();
         run.finish_script();
@@ -297,9 +306,13 @@ fn lab_loses_the_regions_that_the_plan_names() {
             let answer = type_line(&mut run, command);
             reader.read(command, answer.as_bytes()).expect("memory can be read");
         }
-        let shown = Projector::default().project(&run.worlds()[0].cluster);
-        assert_eq!(shown.headline.leaderless, plan.regions.lost(), "{name}: not all are shown");
-        let in_lab = Plan::of(&reader.finish(), None);
+        let shown = Projector::default().project(&run.clusters()[0].cluster);
+        assert_eq!(
+            shown.totals.leaderless_regions,
+            plan.regions.lost(),
+            "{name}: not all are shown"
+        );
+        let in_lab = FailurePlan::new(&reader.finish(), None);
         assert_eq!(in_lab.failed, plan.failed, "{name}");
         assert_eq!(in_lab.majority_lost, plan.majority_lost, "{name}");
         assert_eq!(in_lab.all_voters_lost, plan.all_voters_lost, "{name}");
@@ -309,7 +322,7 @@ fn lab_loses_the_regions_that_the_plan_names() {
 #[test]
 fn names_from_files_are_text_and_never_html() {
     let mut snapshot = cluster("01-8.5.7");
-    let table = Plan::of(&snapshot, None).tables[0].id;
+    let table = FailurePlan::new(&snapshot, None).tables[0].id;
     snapshot.table_names.insert(table, "shop.<img src=x onerror=alert(1)>".to_owned());
     assert!(!html(&snapshot, None).contains("<img"));
 }
@@ -319,9 +332,10 @@ fn lab_can_open_each_cluster_before_its_recovery_and_a_healthy_one() {
     for name in ["01-8.5.7", "06-8.5.7", "09-6.5.12", "14-8.5.2"] {
         let snapshot = cluster(name);
         for failed in [None, Some(BTreeSet::new())] {
-            let file = real_cluster::cluster(&report(&snapshot.clone().masked(), failed.as_ref()));
+            let file =
+                real_cluster::lab_run_file(&report(&snapshot.clone().masked(), failed.as_ref()));
             let file = file.expect("the lab can show it");
-            let saved = Saved::from_file(name, &file).expect("it is a run");
+            let saved = SavedRun::from_file(name, &file).expect("it is a run");
             assert_eq!(saved.scenario.setup.regions.len(), snapshot.regions.len(), "{name}");
             assert_eq!(file.contains("stop store"), failed.is_none(), "{name}");
             assert!(saved.scenario.opening.get(Lang::En).contains("Regions"), "{name}");
@@ -345,8 +359,8 @@ fn tiflash_replicas_stay_in_the_lab() {
         reader.read("pasted", text.as_bytes()).expect("a text can be read");
     }
     let snapshot = reader.finish();
-    let report = Report::of(&snapshot, &Options::default());
-    let file = real_cluster::cluster(&report).expect("the lab can show it");
+    let report = Report::new(&snapshot, &ReportOptions::default());
+    let file = real_cluster::lab_run_file(&report).expect("the lab can show it");
     assert!(file.contains("table 45 db.table_45 tiflash 1 available"), "{file}");
 }
 

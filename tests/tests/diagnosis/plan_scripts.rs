@@ -5,19 +5,19 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use diagnosis::cure::commands::{PlannedCommand, Tool};
-use diagnosis::cure::deploy::Task;
+use diagnosis::cure::commands::{PlannedCommand, StepTool};
+use diagnosis::cure::deploy::DeployTask;
 use diagnosis::findings::Cure;
 use diagnosis::report::script::script;
 use scenario::{Run, library};
-use sim::tiup::Nodes;
+use sim::tiup::NodeSelector;
 use sim::{Release, StoreId};
 use tests::console::type_line;
 use tests::exam::{self, truth};
 use tests::operator::{self, cluster};
 use tests::project;
 use tests::script::cluster_of;
-use tests::terminal::{Ended, run_script};
+use tests::terminal::{ScriptResult, run_script};
 use view::Lang;
 
 /// What an operator puts in for the placeholders.
@@ -68,7 +68,7 @@ impl Case {
             }
             None => (cluster_of("cure", &self.value("cluster").replace("; ", "\n")), 0),
         };
-        let mut run = Run::of_releases(scenario, &[release], None).expect("it can run");
+        let mut run = Run::from_releases(scenario, &[release], None).expect("it can run");
         for _ in 0..steps {
             run.start_next_step();
             run.finish_script();
@@ -103,8 +103,8 @@ impl Case {
         let mut by_hand = self.values("by-hand");
         let ended = run_script(&filled_in(cure), &mut run, 40, |run, output| {
             let step = current_step(cure, output);
-            let is_by_hand = step.tool() == Tool::Manual
-                || step.is_for_operator()
+            let is_by_hand = step.tool() == StepTool::Manual
+                || step.is_for_tidb_operator()
                 || matches!(step, PlannedCommand::RepairOffline { .. });
             if is_by_hand && !matches!(step, PlannedCommand::MayFail(_)) {
                 type_lines(run, by_hand.next().unwrap_or_default());
@@ -127,10 +127,10 @@ impl Case {
             }
         }
         // TiUP's later commands fail at a lost node that it still knows.
-        if cure.steps.iter().any(|it| kind(it) == "Remove" && !it.is_for_operator()) {
+        if cure.steps.iter().any(|it| kind(it) == "Remove" && !it.is_for_tidb_operator()) {
             let (cluster, members) = (cluster(&run), cluster(&run).pd().members());
             let runs = |id: StoreId| cluster.store(id).is_some_and(|store| store.is_running());
-            if !cluster.tiup_nodes(&Nodes::All).iter().all(|node| runs(node.id))
+            if !cluster.tiup_nodes(&NodeSelector::All).iter().all(|node| runs(node.id))
                 || members.deployed().filter(|it| members.is_running(*it)).count() != 3
                 || members.deployed().count() != 3
             {
@@ -143,11 +143,11 @@ impl Case {
     /// Spoils the cure, and checks that the script stops and says why.
     fn stops(&self, cure: &Cure, mut run: Run) -> Result<(), String> {
         let reason = self.value("says");
-        if reason.is_empty() && !cure.steps.iter().any(exam::changes) {
+        if reason.is_empty() && !cure.steps.iter().any(exam::changes_cluster) {
             return Ok(());
         }
         type_lines(&mut run, self.value("spoiled"));
-        let Ended { status, output, .. } =
+        let ScriptResult { status, output, .. } =
             run_script(&filled_in(cure), &mut run, 14, |_, _| !reason.contains("not yes"));
         let last_step = output.rsplit("\n\n").take(2).collect::<String>();
         let has_reason = !reason.is_empty() && last_step.contains(reason);
@@ -174,7 +174,7 @@ fn filled_in(cure: &Cure) -> String {
 fn current_step<'a>(cure: &'a Cure, output: &str) -> &'a PlannedCommand {
     let number = output.lines().rev().find_map(|line| line.split_once(". ")?.0.parse().ok());
     let number: usize = number.expect("a question belongs to a step");
-    &cure.numbered(Lang::En)[number - 1][0]
+    &cure.numbered_steps(Lang::En)[number - 1][0]
 }
 
 /// The name of a step's variant, or of its task's or its wait's.
@@ -205,11 +205,11 @@ fn every_script_cures_its_cluster_and_stops_at_a_failure() {
             }
         }
     }
-    let kinds = BTreeSet::from_iter(steps.iter().map(kind));
+    let kinds: BTreeSet<_> = steps.iter().map(kind).collect();
     save_for_shellcheck(&cure_of(steps));
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    let untried = Vec::from_iter(KINDS.split(' ').filter(|it| !kinds.contains(*it)));
-    let unlisted = Vec::from_iter(kinds.iter().filter(|it| KINDS.split(' ').all(|k| k != *it)));
+    let untried: Vec<_> = KINDS.split(' ').filter(|it| !kinds.contains(*it)).collect();
+    let unlisted: Vec<_> = kinds.iter().filter(|it| KINDS.split(' ').all(|k| k != *it)).collect();
     assert!(untried.is_empty() || !chosen.is_empty(), "no case has {untried:?}");
     assert!(unlisted.is_empty(), "KINDS lacks {unlisted:?}");
 }
@@ -223,7 +223,7 @@ fn save_for_shellcheck(all: &Cure) {
 }
 
 fn cure_of(steps: Vec<PlannedCommand>) -> Cure {
-    Cure { gives_up: Vec::new(), is_repeat: false, steps }
+    Cure { gives_up: Vec::new(), is_retry: false, steps }
 }
 
 #[test]
@@ -234,8 +234,8 @@ fn no_placeholder_reaches_a_cluster() {
         before: 1,
         labels: vec![label.to_owned()],
     };
-    let start = Task::Start(vec![StoreId(4)]).on(&Default::default());
-    let mut run = Run::of_releases(cluster_of("cure", "store 1 tikv"), &[Release::V8_5_8], None)
+    let start = DeployTask::Start(vec![StoreId(4)]).into_step(&Default::default());
+    let mut run = Run::from_releases(cluster_of("cure", "store 1 tikv"), &[Release::V8_5_8], None)
         .expect("it can run");
     for (step, left) in [
         (start, "ADDRESS_OF_STORE_4"),
@@ -244,7 +244,7 @@ fn no_placeholder_reaches_a_cluster() {
     ] {
         // The operator has replaced the others, and overlooked this one.
         let script = filled_in(&cure_of(vec![PlannedCommand::ShowOperators, step]));
-        let Ended { status, output, calls } = run_script(&script, &mut run, 1, |_, _| true);
+        let ScriptResult { status, output, calls } = run_script(&script, &mut run, 1, |_, _| true);
         assert_eq!((status, calls, output.lines().last()), (64, 0, Some(left)), "{output}");
     }
     for label in ["$region", "机房", "data center"] {

@@ -3,9 +3,9 @@
 
 use std::collections::BTreeSet;
 
-use diagnosis::before::{Gate, Intent, Safety};
-use diagnosis::{Options, Report};
-use sim::health::{Code, Health, Severity, Subject};
+use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
+use diagnosis::{Report, ReportOptions};
+use sim::health::{CheckSubject, Code, Health, Severity};
 use sim::prng::Prng;
 use tests::exam::cases::Case;
 use tests::operator;
@@ -27,7 +27,7 @@ struct Outcome {
     json: serde_json::Value,
     health: Health,
     codes: Vec<Code>,
-    unchecked: Vec<Subject>,
+    unchecked: Vec<CheckSubject>,
     /// The stores that some cure gives up.
     given_up: BTreeSet<u64>,
     answers: [Safety; 4],
@@ -35,12 +35,17 @@ struct Outcome {
 
 fn outcome(files: &Files) -> Outcome {
     let input = operator::read(files);
-    let report =
-        Report::of(&input, &Options { releases: vec![sim::Release::V8_5_8], ..Options::default() });
+    let report = Report::new(
+        &input,
+        &ReportOptions { releases: vec![sim::Release::V8_5_8], ..ReportOptions::default() },
+    );
     let cures = report.findings.iter().flat_map(|finding| &finding.cures);
     let faults =
         report.findings.iter().map(|it| it.code).filter(|it| it.severity() > Severity::Note);
-    let ask = |line| Gate::of(&report, &Intent::parse(line, Lang::En).expect("it is one")).safety;
+    let ask = |line| {
+        SafetyVerdict::new(&report, &ProposedCommand::parse(line, Lang::En).expect("it is one"))
+            .safety
+    };
     Outcome {
         json: diagnosis::report::json::diagnosis(&report, None),
         health: report.health,
@@ -53,15 +58,15 @@ fn outcome(files: &Files) -> Outcome {
 
 /// The subjects of which a finding needs at least one.
 #[expect(clippy::wildcard_enum_match_arm, reason = "all others need the stores and the Regions")]
-fn subjects(code: Code) -> &'static [Subject] {
+fn subjects(code: Code) -> &'static [CheckSubject] {
     match code {
-        Code::TiflashMissing => &[Subject::Tiflash],
-        Code::DiskFull | Code::LowSpace | Code::WritesRefused => &[Subject::Disks],
-        Code::LimitZero | Code::SchedulingHalted => &[Subject::Limits],
-        Code::PdMemberDown | Code::PdNoMajority => &[Subject::PdMembers],
-        Code::EvictLeader => &[Subject::Schedulers],
-        Code::FewReplicas | Code::RuleUnmet => &[Subject::Placement],
-        _ => &[Subject::Stores, Subject::Regions],
+        Code::TiflashMissing => &[CheckSubject::Tiflash],
+        Code::DiskFull | Code::LowSpace | Code::WritesRefused => &[CheckSubject::Disks],
+        Code::LimitZero | Code::SchedulingHalted => &[CheckSubject::Limits],
+        Code::PdMemberDown | Code::PdNoMajority => &[CheckSubject::PdMembers],
+        Code::EvictLeader => &[CheckSubject::Schedulers],
+        Code::FewReplicas | Code::RuleUnmet => &[CheckSubject::Placement],
+        _ => &[CheckSubject::Stores, CheckSubject::Regions],
     }
 }
 
@@ -113,7 +118,7 @@ fn less_input_never_reassures() {
     let (mut wrong, mut faulty) = (Vec::new(), 0);
     let seeds = seeds::range(8, SEEDS);
     for seed in seeds.clone().map(|seed| FIRST_SEED + seed) {
-        let (case, mut prng) = (Case::of(seed), Prng::new(seed));
+        let (case, mut prng) = (Case::from_seed(seed), Prng::new(seed));
         let files = operator::files(&mut case.run());
         let whole = outcome(&files);
         faulty += usize::from(!whole.codes.is_empty());

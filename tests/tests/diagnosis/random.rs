@@ -33,13 +33,13 @@ fn the_simulation_examines_the_diagnosis() {
     let mut score = Score::default();
     seeds.clone().for_each(|seed| examine_seed(seed, &mut score));
     if count == 1 {
-        println!("{}", Case::of(seeds.start).script());
+        println!("{}", Case::from_seed(seeds.start).script());
     }
     println!("{score}");
     assert!(score.violations.is_empty(), "{score}");
     for promise in PROMISES {
         // The gate is strict on purpose. The other promises allow no exception among CI's seeds.
-        let allows_exceptions = promise == PROMISES[1] || SEEDS < count;
+        let allows_exceptions = promise == PROMISES[1] || count > SEEDS;
         // A few seeds give no rate, and may not test every promise.
         if count < SEEDS && (allows_exceptions || !score.rates.contains_key(promise)) {
             continue;
@@ -83,7 +83,7 @@ fn a_command_beside_another_fault_is_not_called_safe() {
 }
 
 fn examine_seed(seed: u64, score: &mut Score) {
-    let case = Case::of(seed);
+    let case = Case::from_seed(seed);
     let (name, mut run) = (&case.name, case.run());
     let mut faults = truth::faults(cluster(&run));
     faults.extend(vec!["a member of PD has never started".to_owned(); case.unstarted_members()]);

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use diagnosis::{Options, Report};
+use diagnosis::{Report, ReportOptions};
 use expect_test::expect;
 use tests::{exam, operator, project};
 
@@ -22,7 +22,7 @@ fn each_recorded_recovery_has_its_verdicts() {
                 ((*name).to_owned(), fs::read_to_string(folder.join(name)).expect("it is there"))
             };
             let input = operator::read(&names.iter().map(file).collect::<Vec<_>>());
-            let report = Report::of(&input, &Options::default());
+            let report = Report::new(&input, &ReportOptions::default());
             let (folder, codes) = (
                 folder.file_name().expect("it has a name").display(),
                 exam::codes(&report.findings),

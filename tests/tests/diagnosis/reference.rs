@@ -1,6 +1,6 @@
 //! `docs/finding-codes.md` is written from the codes and their texts.
 
-use diagnosis::words::name;
+use diagnosis::words::code_name;
 use expect_test::expect_file;
 use sim::health::Code;
 use view::Lang;
@@ -19,7 +19,12 @@ cluster healthy. The report explains each finding, and gives the cure for its ca
 #[test]
 fn the_reference_has_every_code() {
     let row = |code: &Code| {
-        format!("| `{}` | {} | {} |\n", code.name(), code.severity().name(), name(*code, Lang::En))
+        format!(
+            "| `{}` | {} | {} |\n",
+            code.name(),
+            code.severity().name(),
+            code_name(*code, Lang::En)
+        )
     };
     let page: String = Code::ALL.iter().map(row).collect();
     let path = tests::project::root().join("docs/finding-codes.md");

@@ -1,7 +1,7 @@
 //! Situations that operators and public reports have met, each with its right answer.
 
 use cluster_files::{Reader, Snapshot};
-use diagnosis::before::{Gate, Intent, Safety};
+use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
 use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::report::{json, lines};
 use expect_test::expect;
@@ -217,9 +217,9 @@ fn a_pause_of_tiflash_can_be_accepted_only_for_a_rolling_restart() {
     assert_eq!(refused.safety, Safety::Unsafe);
     assert!(refused.reasons.iter().all(|it| it.text.contains("--accept-tiflash-pause")));
     let accepting = |command| {
-        let mut intent = Intent::parse(command, view::Lang::En).expect("it is a command");
+        let mut intent = ProposedCommand::parse(command, view::Lang::En).expect("it is a command");
         intent.accepts_tiflash_pause = true;
-        Gate::of(&report, &intent).safety
+        SafetyVerdict::new(&report, &intent).safety
     };
     assert_eq!(accepting(upgrade), Safety::Safe);
     assert_eq!(accepting("tiup cluster stop prod -R tiflash"), Safety::Unsafe);
@@ -242,7 +242,7 @@ fn a_masked_file_keeps_what_logs_and_members_show() {
         assert!(!text.contains("pd-1") && !text.contains("10.0.1."), "{text}");
         let outline = |input: &Snapshot| {
             let findings = exam::report(input).findings.into_iter();
-            Vec::from_iter(findings.map(|it| (it.code, it.causes.len(), it.cures.len())))
+            findings.map(|it| (it.code, it.causes.len(), it.cures.len())).collect::<Vec<_>>()
         };
         assert_eq!(outline(&operator::read(&[("masked".to_owned(), text)])), outline(&input));
     }
@@ -254,7 +254,7 @@ fn a_member_that_never_started_counts_against_replacing_another() {
     *input.pd_members.values_mut().next().expect("PD has members") = false;
     let report = exam::report(&input);
     let cures = &report.findings[0].cures;
-    let commands = Vec::from_iter(cures[0].steps.iter().map(|step| step.command()));
+    let commands: Vec<_> = cures[0].steps.iter().map(|step| step.command()).collect();
     assert!(commands[0].contains("cluster start") && commands[2].contains("member delete id"));
     // Two of four members cannot remove a third.
     let mut steps = cures.iter().flat_map(|cure| &cure.steps);
@@ -300,7 +300,7 @@ fn a_log_past_its_limit_gives_no_all_clear() {
     };
     for (count, is_whole) in [(1_000, true), (1_001, false)] {
         let input = operator::read(&[("tidb.log".to_owned(), (1..=count).map(line).collect())]);
-        assert_eq!(exam::report(&input).is_whole, is_whole, "{count}");
+        assert_eq!(exam::report(&input).read_all_files, is_whole, "{count}");
     }
 }
 
@@ -319,5 +319,5 @@ fn before_6_1_a_lost_majority_is_cured_with_tikv_ctl() {
     assert!(cure.steps.iter().any(|step| matches!(step, PlannedCommand::RepairOffline { .. })));
     assert_eq!(operator::follow(&mut run, &cure.steps), Ok(()));
     type_line(&mut run, "wait 1m");
-    assert!(truth::Service::of(operator::cluster(&run)).is_whole);
+    assert!(truth::Service::from_cluster(operator::cluster(&run)).is_whole);
 }

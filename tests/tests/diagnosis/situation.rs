@@ -1,6 +1,6 @@
 //! A simulated cluster after some commands, and the files that its operator saves.
 
-use diagnosis::before::{Gate, Intent, Safety};
+use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
 use diagnosis::findings::Finding;
 use scenario::Run;
 use sim::Release;
@@ -25,7 +25,7 @@ pub(super) struct Situation {
 impl Situation {
     /// The commands have `; ` between them.
     pub(super) fn after(setup: &str, commands: &str) -> Situation {
-        let run = Run::of_releases(cluster_of("situation", setup), &[Release::V8_5_2], None);
+        let run = Run::from_releases(cluster_of("situation", setup), &[Release::V8_5_2], None);
         let mut run = run.expect("the cluster is whole");
         for line in ["wait 15s"].into_iter().chain(commands.split("; ")) {
             let answer = type_line(&mut run, line);
@@ -67,8 +67,8 @@ impl Situation {
     /// Checks the answer about a command, and that one of its reasons has these words.
     #[track_caller]
     pub(super) fn answers(&self, command: &str, safety: Safety, words: &str) -> &Situation {
-        let intent = Intent::parse(command, Lang::En).expect("it is one of the commands");
-        let gate = Gate::of(&exam::report(&operator::read(&self.files)), &intent);
+        let intent = ProposedCommand::parse(command, Lang::En).expect("it is one of the commands");
+        let gate = SafetyVerdict::new(&exam::report(&operator::read(&self.files)), &intent);
         assert_eq!(gate.safety, safety, "{gate:#?}");
         assert!(gate.reasons.iter().any(|it| it.text.contains(words)), "{gate:#?}");
         self

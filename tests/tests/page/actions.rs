@@ -3,22 +3,22 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use commands::{Names, Query, Request, complete, parse, syntaxes};
-use scenario::{Outcome, Run, Target, library};
+use commands::{CompletionNames, Query, Request, complete, parse, syntaxes};
+use scenario::{ClusterTarget, ConsoleOutcome, Run, library};
 use sim::{Millis, StoreId};
 use tests::named_stores;
-use view::control::actions::{Action, Care, actions, actions_in, name_of};
+use view::control::actions::{Care, MenuAction, actions, entity_name, merged_actions};
 use view::{ClusterView, EntityRef, Lang, Projector};
 
 /// Every thing of a world, and the world itself.
 fn things(view: &ClusterView) -> Vec<Option<EntityRef>> {
     let matrix = &view.matrix;
     let mut things = vec![None, Some(EntityRef::Pd)];
-    things.extend(matrix.lanes.iter().map(|lane| Some(EntityRef::Store(lane.store))));
+    things.extend(matrix.stores.iter().map(|lane| Some(EntityRef::Store(lane.id))));
     things.extend(view.tables.iter().map(|table| Some(EntityRef::Table(table.id))));
     for row in matrix.rows.iter() {
         things.push(Some(EntityRef::Region(row.region)));
-        let crossings = matrix.lanes.iter().map(|lane| EntityRef::Peer(row.region, lane.store));
+        let crossings = matrix.stores.iter().map(|lane| EntityRef::Peer(row.region, lane.id));
         things.extend(crossings.map(Some));
     }
     things
@@ -29,8 +29,8 @@ fn things(view: &ClusterView) -> Vec<Option<EntityRef>> {
 fn at_moments(id: &str, mut look: impl FnMut(&mut Run, ClusterView)) {
     let scenario = library::load(id).expect("it is in the library");
     let (end, release) = (scenario.end, scenario.releases[0]);
-    let mut run = Run::of_releases(scenario, &[release], None).expect("it can be run");
-    run.start_all();
+    let mut run = Run::from_releases(scenario, &[release], None).expect("it can be run");
+    run.start_all_steps();
     for share in [0, 1, 2, 4] {
         run.advance(Millis(end.0 * share / 4));
         let view = seen(&run);
@@ -39,10 +39,10 @@ fn at_moments(id: &str, mut look: impl FnMut(&mut Run, ClusterView)) {
 }
 
 fn seen(run: &Run) -> ClusterView {
-    Projector::default().project(&run.worlds()[0].cluster)
+    Projector::default().project(&run.clusters()[0].cluster)
 }
 
-fn all_of(view: &ClusterView) -> Vec<Action> {
+fn all_of(view: &ClusterView) -> Vec<MenuAction> {
     things(view).into_iter().flat_map(|thing| actions(view, thing, Lang::En)).collect()
 }
 
@@ -50,7 +50,7 @@ fn all_of(view: &ClusterView) -> Vec<Action> {
 fn every_line_can_be_read_and_is_named_in_both_languages() {
     // Most lines are offered in many menus.
     let mut parsed = BTreeMap::new();
-    for id in library::ids() {
+    for id in library::incident_ids() {
         at_moments(id, |_, view| {
             for thing in things(&view) {
                 let (en, zh) = (actions(&view, thing, Lang::En), actions(&view, thing, Lang::Zh));
@@ -116,23 +116,23 @@ fn every_verb_of_the_grammar_is_offered_somewhere() {
 fn what_is_said_to_make_no_sense_is_refused_or_changes_nothing_to_be_seen() {
     let mut tried = 0;
     at_moments("tikv-18440", |run, view| {
-        for action in all_of(&view).iter().filter(|action| action.idle.is_some()) {
+        for action in all_of(&view).iter().filter(|action| action.disabled_reason.is_some()) {
             if !matches!(action.request, Request::Command(_)) {
                 continue;
             }
             let issued = run
-                .issue(action.request.clone(), Target::All)
+                .issue(action.request.clone(), ClusterTarget::All)
                 .expect("a command is carried out at once");
             tried += 1;
-            if run.issued()[issued].outcomes[0] == Some(Outcome::Done) {
+            if run.issued()[issued].outcomes[0] == Some(ConsoleOutcome::Done) {
                 let looks = seen(run);
                 // A lane's mark says that a fault is in force, whatever that comes to.
                 let same = looks.matrix.rows == view.matrix.rows && looks.tables == view.tables;
-                assert!(same, "{}: {:?}, but it was done", action.request, action.idle);
+                assert!(same, "{}: {:?}, but it was done", action.request, action.disabled_reason);
             }
         }
     });
-    assert!(100 < tried, "only {tried} actions were refused");
+    assert!(tried > 100, "only {tried} actions were refused");
 }
 
 #[test]
@@ -147,8 +147,8 @@ fn what_cannot_be_brought_back_is_marked() {
     // Before and after a recovery that names its stores.
     let scenario = named_stores::tikv_18440();
     let release = scenario.releases[0];
-    let mut run = Run::of_releases(scenario, &[release], None).expect("it can be run");
-    run.start_all();
+    let mut run = Run::from_releases(scenario, &[release], None).expect("it can be run");
+    run.start_all_steps();
     for at in [50_000, 60_000] {
         run.advance(Millis(at));
         let view = seen(&run);
@@ -171,35 +171,35 @@ fn what_cannot_be_brought_back_is_marked() {
 fn an_action_that_one_world_accepts_is_offered_for_both() {
     let scenario = library::load("tikv-18440").expect("it is in the library");
     let release = scenario.releases[0];
-    let mut run = Run::of_releases(scenario, &[release], None).expect("it can be run");
+    let mut run = Run::from_releases(scenario, &[release], None).expect("it can be run");
     let before = seen(&run);
-    run.issue(parse("stop store 5").expect("it can be read"), Target::All);
+    run.issue(parse("stop store 5").expect("it can be read"), ClusterTarget::All);
     let after = seen(&run);
     let store = Some(EntityRef::Store(StoreId(5)));
     let idle = |views: &[&ClusterView], line: &str| {
-        let found = actions_in(views, store, Lang::En);
+        let found = merged_actions(views, store, Lang::En);
         let found = found.into_iter().find(|action| action.request.to_string() == line);
-        found.expect("it is offered").idle
+        found.expect("it is offered").disabled_reason
     };
     assert_eq!(idle(&[&before], "start store 5"), Some("The process is running"));
     assert_eq!(idle(&[&before, &after], "start store 5"), None);
     assert_eq!(idle(&[&after, &before], "stop store 5"), None);
-    assert_eq!(name_of(&before, store, Lang::En), "store 5");
+    assert_eq!(entity_name(&before, store, Lang::En), "store 5");
 }
 
 #[test]
 fn no_menu_names_an_action_twice_though_the_worlds_differ() {
     let scenario = library::load("tikv-18440").expect("it is in the library");
     let (end, releases) = (scenario.end, scenario.releases);
-    let mut run = Run::of_releases(scenario, &releases, None).expect("it can be run");
-    run.start_all();
+    let mut run = Run::from_releases(scenario, &releases, None).expect("it can be run");
+    run.start_all_steps();
     run.advance(end);
     let views: Vec<ClusterView> =
-        run.worlds().iter().map(|world| Projector::default().project(&world.cluster)).collect();
+        run.clusters().iter().map(|world| Projector::default().project(&world.cluster)).collect();
     assert_ne!(views[0].matrix.rows, views[1].matrix.rows);
     let views: Vec<&ClusterView> = views.iter().collect();
     for thing in things(views[0]) {
-        let actions = actions_in(&views, thing, Lang::En);
+        let actions = merged_actions(&views, thing, Lang::En);
         let names: BTreeSet<_> = actions.iter().map(|a| (a.group, &a.label)).collect();
         assert_eq!(names.len(), actions.len(), "{thing:?}: {actions:#?}");
     }
@@ -207,7 +207,7 @@ fn no_menu_names_an_action_twice_though_the_worlds_differ() {
 
 #[test]
 fn completion_follows_every_line_that_is_offered_to_its_end() {
-    let names = Names { stores: vec![StoreId(5)], ..Names::default() };
+    let names = CompletionNames { stores: vec![StoreId(5)], ..CompletionNames::default() };
     let mut lines = BTreeSet::new();
     at_moments("tikv-18440", |_, view| {
         lines.extend(all_of(&view).into_iter().map(|action| action.request.to_string()));

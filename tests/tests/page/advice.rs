@@ -4,15 +4,15 @@
 
 use std::collections::BTreeSet;
 
-use commands::{ConditionStatus, Request, Wait, status};
+use commands::{ConditionStatus, Request, Wait, wait_status};
 use diagnosis::simulated::Advice;
 use scenario::{Run, library};
-use sim::health::Scope;
+use sim::health::HealthScope;
 use sim::ids::{MINUTE, SECOND};
 use sim::region::{Peer, PeerRole};
 use sim::store::StoreState;
 use sim::{Cluster, Command, EventKind, Millis, PdCommand, RegionId, Release, Setup, StoreId};
-use sim_checks::sweep::{Action, Plan};
+use sim_checks::sweep::{RandomPlan, ScriptAction};
 
 /// So many moments of each incident, each twice as late as the one before: most happens early.
 const MOMENTS: u32 = 8;
@@ -35,9 +35,9 @@ impl Count {
     /// Carries out each advice on a table or a store in a copy of its own: on one of those that are
     /// not healthy, and next time on another.
     fn check(&mut self, cluster: &Cluster, copy: &dyn Fn() -> Cluster, name: &str) {
-        let tables = cluster.tidb().tables().map(|table| Scope::Table(table.id));
-        let scopes = tables.chain(cluster.stores().map(|store| Scope::Store(store.id())));
-        let sick: Vec<Scope> = scopes.filter(|s| !cluster.health_of(*s).is_empty()).collect();
+        let tables = cluster.tidb().tables().map(|table| HealthScope::Table(table.id));
+        let scopes = tables.chain(cluster.stores().map(|store| HealthScope::Store(store.id())));
+        let sick: Vec<HealthScope> = scopes.filter(|s| !cluster.health_of(*s).is_empty()).collect();
         let Some(scope) = sick.get(self.checked % sick.len().max(1)) else { return };
         self.checked += 1;
         for advice in Advice::all(cluster, *scope) {
@@ -54,13 +54,13 @@ impl Count {
     /// That advice was given at all.
     fn assert_enough(&self) {
         let Count { given, recoveries, .. } = self;
-        assert!(20 < *given && 2 < *recoveries, "{given}, of these {recoveries} recoveries");
+        assert!(*given > 20 && *recoveries > 2, "{given}, of these {recoveries} recoveries");
     }
 }
 
 /// The same cluster once more: it is told the same at the same moments.
 fn copy(setup: &Setup, release: Release, seed: u64, original: &Cluster) -> Cluster {
-    let copy = Cluster::new(setup, release.knobs(), seed);
+    let copy = Cluster::new(setup, release.behaviors(), seed);
     let mut copy = copy.expect("the original began with it");
     let advance = |copy: &mut Cluster, until: Millis| {
         if copy.now() < until {
@@ -82,9 +82,9 @@ fn is_recovery(step: &Request) -> bool {
     matches!(step, Request::Command(Command::Pd(PdCommand::RemoveFailedStores { .. })))
 }
 
-fn follow(cluster: &mut Cluster, scope: Scope, advice: &Advice, pace_ms: u64, name: &str) {
+fn follow(cluster: &mut Cluster, scope: HealthScope, advice: &Advice, pace_ms: u64, name: &str) {
     let (began, lost) = (cluster.now(), cluster.client_stats().lost());
-    let before: BTreeSet<StoreId> = cluster.given_up().collect();
+    let before: BTreeSet<StoreId> = cluster.given_up_stores().collect();
     for step in &advice.steps {
         let command = match step {
             Request::Command(command) => command,
@@ -111,7 +111,7 @@ fn follow(cluster: &mut Cluster, scope: Scope, advice: &Advice, pace_ms: u64, na
         cluster.advance(cluster.now().after(SECOND));
     }
     assert_eq!(cluster.health_of(scope), [], "{name}");
-    let given_up: BTreeSet<StoreId> = cluster.given_up().collect();
+    let given_up: BTreeSet<StoreId> = cluster.given_up_stores().collect();
     let unnamed = given_up.difference(&before).find(|id| !advice.gives_up.contains(id));
     assert_eq!(unnamed, None, "{name}: given up, and not said");
     let is_tombstone = |id: &StoreId| {
@@ -122,7 +122,7 @@ fn follow(cluster: &mut Cluster, scope: Scope, advice: &Advice, pace_ms: u64, na
     assert_eq!(accepted, None, "{name}: PD would accept it again");
     // How many writes are lost depends on the moment, and whether any are does not.
     let lost = cluster.client_stats().lost() - lost;
-    assert_eq!(0 < lost, 0 < advice.lost_writes, "{name}: {lost} writes are lost");
+    assert_eq!(lost > 0, advice.lost_writes > 0, "{name}: {lost} writes are lost");
 }
 
 fn pass(cluster: &mut Cluster, wait: &Wait, name: &str) {
@@ -131,7 +131,7 @@ fn pass(cluster: &mut Cluster, wait: &Wait, name: &str) {
     if let Wait::For(_) = wait {
         cluster.advance(end);
     }
-    while status(wait, cluster) != ConditionStatus::Holds {
+    while wait_status(wait, cluster) != ConditionStatus::Holds {
         assert!(cluster.now() < end, "{name}: {wait} never ends");
         cluster.advance(cluster.now().after(SECOND));
     }
@@ -179,15 +179,15 @@ fn has_lost_a_majority(cluster: &Cluster) -> bool {
 #[test]
 fn advice_in_the_incidents_keeps_its_promise() {
     let mut count = Count::default();
-    for id in library::ids() {
+    for id in library::incident_ids() {
         let scenario = library::load(id).expect("the id is one of the list");
         for release in scenario.releases {
-            let run = Run::of_releases(scenario.clone(), &[release], None);
+            let run = Run::from_releases(scenario.clone(), &[release], None);
             let mut run = run.expect("it is sound");
-            run.start_all();
+            run.start_all_steps();
             for halvings in (0..MOMENTS).rev() {
                 run.advance(Millis(scenario.end.0 >> halvings));
-                let cluster = &run.worlds()[0].cluster;
+                let cluster = &run.clusters()[0].cluster;
                 let copy = || copy(&scenario.setup, release, run.seed(), cluster);
                 count.check(cluster, &copy, &format!("{id}, {release}, {:?}", run.now()));
             }
@@ -201,18 +201,19 @@ fn advice_in_random_runs_keeps_its_promise() {
     let mut count = Count::default();
     let seeds = seeds::range(3, SEEDS);
     for seed in seeds.clone() {
-        let Plan { setup, release, actions, .. } = Plan::under(seed, Release::V8_5_8);
-        let cluster = Cluster::new(&setup, release.knobs(), seed);
+        let RandomPlan { setup, release, actions, .. } =
+            RandomPlan::for_release(seed, Release::V8_5_8);
+        let cluster = Cluster::new(&setup, release.behaviors(), seed);
         let mut cluster = cluster.expect("a drawn setup keeps the rules of setups");
         for (done, action) in (1..).zip(&actions) {
             match action {
-                Action::Command(command) => {
+                ScriptAction::Command(command) => {
                     let _refused = cluster.apply(command).is_err();
                 }
-                Action::Wait(ms) => {
+                ScriptAction::Wait(ms) => {
                     cluster.advance(cluster.now().after(*ms));
                 }
-                Action::Upgrade(_) => unreachable!("the sweep stays on one release"),
+                ScriptAction::Upgrade(_) => unreachable!("the sweep stays on one release"),
             }
             if done % EVERY == 0 {
                 let copy = || copy(&setup, release, seed, &cluster);

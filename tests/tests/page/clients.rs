@@ -4,11 +4,11 @@ use sim::ids::SECOND;
 use sim::{RegionId, Release};
 use tests::rig::{ONE_REGION, Rig};
 use view::Lang;
-use view::inspect::{Focus, Tab, inspect};
+use view::inspect::{InspectorFocus, Tab, inspect};
 use view::words::phrases;
 
 fn started() -> Rig {
-    let mut world = Rig::new(ONE_REGION, Release::V8_5_8.knobs(), 1);
+    let mut world = Rig::new(ONE_REGION, Release::V8_5_8.behaviors(), 1);
     world.wait(5 * SECOND);
     world
 }
@@ -16,16 +16,16 @@ fn started() -> Rig {
 #[test]
 fn what_clients_feel_is_one_line_in_both_languages() {
     let mut world = started();
-    assert_eq!(phrases::clients(world.cluster.client_stats(), Lang::En), "");
+    assert_eq!(phrases::describe_client_stats(world.cluster.client_stats(), Lang::En), "");
     world.ask("load test.t 10/s");
     world.ask("query test.t 1/s");
     world.wait(10 * SECOND);
-    let line = phrases::clients(world.cluster.client_stats(), Lang::En);
+    let line = phrases::describe_client_stats(world.cluster.client_stats(), Lang::En);
     assert!(line.starts_with("writes: 100 succeeded"), "{line}");
     assert!(line.ends_with("TiFlash queries: 10 succeeded, 0 failed"), "{line}");
     let regions: Vec<RegionId> = world.cluster.client_stats().regions().collect();
     assert_eq!(regions, [RegionId(10)], "the one that was written to");
-    let line = phrases::clients(world.cluster.client_stats(), Lang::Zh);
+    let line = phrases::describe_client_stats(world.cluster.client_stats(), Lang::Zh);
     assert!(line.starts_with("写入：100 成功"), "{line}");
 }
 
@@ -37,7 +37,7 @@ fn requests_that_were_given_up_are_shown_by_tidb_s_error() {
     world.wait(5 * SECOND);
     world.ask("stop store 1,2");
     world.wait(90 * SECOND);
-    let blocks = inspect(Tab::Metrics, &world.cluster, Focus::default(), Lang::En);
+    let blocks = inspect(Tab::Metrics, &world.cluster, InspectorFocus::default(), Lang::En);
     let mut rows = blocks.iter().flat_map(|block| &block.rows);
     let row = rows.find(|row| row.label == "ERROR 9005").expect("it is shown");
     let cells: Vec<&str> = row.cells.iter().map(|cell| cell.text.as_str()).collect();

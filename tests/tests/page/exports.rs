@@ -2,28 +2,28 @@
 //! harm come to there.
 
 use figure::drawing::export as svg;
-use scenario::{Run, Saved, Scenario};
+use scenario::{Run, SavedRun, Scenario};
 use sim::{Millis, Release};
 use tests::golden;
 use view::export::itf::itf;
 use view::export::mermaid::mermaid;
 use view::export::shiviz::shiviz;
-use view::words::narration::Names;
+use view::words::narration::TableNames;
 use view::{ClusterView, Lang, Projector};
 
 /// The incident at half past three minutes: recovered, and lookups of store 502 fail.
 fn incident() -> Run {
     let query = "?incident=tikv-18440&a=8.5.2&at=221500";
-    let saved = Saved::from_query(query).expect("it is right").expect("it says something");
+    let saved = SavedRun::from_query(query).expect("it is right").expect("it says something");
     Run::replay(saved.scenario, &saved.record).expect("it fits")
 }
 
 fn view(run: &Run) -> ClusterView {
-    Projector::default().project(&run.worlds()[0].cluster)
+    Projector::default().project(&run.clusters()[0].cluster)
 }
 
-fn names(run: &Run) -> Names {
-    Names::of_cluster(&run.worlds()[0].cluster)
+fn names(run: &Run) -> TableNames {
+    TableNames::from_cluster(&run.clusters()[0].cluster)
 }
 
 /// Whether a text is well-formed XML, as far as what we write goes: tags closed in their order,
@@ -58,7 +58,7 @@ fn has_bare_ampersand(text: &str) -> bool {
 fn the_incident_is_exported_as_recorded() {
     let run = incident();
     let (view, names) = (view(&run), names(&run));
-    let events = run.worlds()[0].cluster.events();
+    let events = run.clusters()[0].cluster.events();
     let picture = svg(&view, "Tables that never get their TiFlash replica · TiKV 8.5.2", Lang::En);
     assert!(is_well_formed(&picture));
     golden::compare("../exports/incident.svg", &picture);
@@ -93,13 +93,13 @@ fn a_trace_is_what_the_format_says() {
 #[test]
 fn vector_clocks_grow_as_shiviz_wants_them() {
     let run = incident();
-    let text = shiviz(run.worlds()[0].cluster.events(), Millis(221_500), &names(&run));
+    let text = shiviz(run.clusters()[0].cluster.events(), Millis(221_500), &names(&run));
     let mut lines = text.lines();
     assert!(lines.next().is_some_and(|line| line.contains("(?<clock>")));
     assert_eq!(lines.next(), Some(""));
     let mut counts = std::collections::BTreeMap::new();
     let rest: Vec<&str> = lines.collect();
-    assert!(100 < rest.len());
+    assert!(rest.len() > 100);
     for pair in rest.chunks(2) {
         let [_, clock] = pair else { panic!("an event has two lines: {pair:?}") };
         let (host, clock) = clock.split_once(' ').expect("a host and its clock");
@@ -125,15 +125,15 @@ fn no_name_does_anything_in_an_export() {
             .replace("zone dc1", &format!("zone {harm}"))
             .replace("address 10.0.0.1:20160", &format!("address {harm}"));
         let scenario = Scenario::parse("x.scn", &text).expect("a zone may be called anything");
-        let mut run = Run::of_releases(scenario, &[Release::V8_5_8], None).expect("it is sound");
-        run.start_all();
+        let mut run = Run::from_releases(scenario, &[Release::V8_5_8], None).expect("it is sound");
+        run.start_all_steps();
         run.advance(Millis(20_000));
         let (view, names) = (view(&run), names(&run));
         let picture = svg(&view, &format!("{harm}\u{202e}\0\u{200b}"), Lang::En);
         assert!(is_well_formed(&picture), "{harm}: {picture}");
         let trace = itf(harm, [&view].into_iter());
         serde_json::from_str::<serde_json::Value>(&trace).expect("it is JSON");
-        let events = run.worlds()[0].cluster.events();
+        let events = run.clusters()[0].cluster.events();
         let sequence = mermaid(events, Millis::ZERO, Millis(20_000), &names, Lang::Zh);
         let log = shiviz(events, Millis(20_000), &names);
         for text in [picture, trace, sequence, log] {

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use figure::drawing::{Drawing, Shape};
-use figure::moment::Format;
-use figure::{Half, Moment, Story, Task};
-use scenario::story::{Health, Look, Subject};
-use scenario::{Run, Saved, Scenario, Text, library};
+use figure::moment::SceneFormat;
+use figure::{Moment, ReleasePanel, Story, StoryTask};
+use scenario::story::{SceneSpec, SceneSubject, StatedHealth};
+use scenario::{Run, SavedRun, Scenario, Text, library};
 use view::guide::{self, Verdict};
 use view::scene::Layer;
-use view::state::replicas::Mark;
+use view::state::replicas::ReplicaStatus;
 use view::{Lang, Projector};
 
 /// The most words of a sentence, and the most Chinese characters.
@@ -22,12 +22,12 @@ const TITLE: usize = 56;
 #[test]
 fn each_story_fits_its_run() {
     let mut faults = Vec::new();
-    for scenario in library::ids().filter_map(library::load) {
+    for scenario in library::incident_ids().filter_map(library::load) {
         check_texts(&scenario, &mut faults);
-        let story = Story::tell(&scenario);
+        let story = Story::from_scenario(&scenario);
         for (at, moment) in story.moments.iter().enumerate() {
             let place = format!("{}, step {}", story.id, at + 1);
-            for half in &moment.halves {
+            for half in &moment.panels {
                 check_half(half, &place, &mut faults);
             }
             check_live(moment, &story.addresses[at], &place, &mut faults);
@@ -38,8 +38,9 @@ fn each_story_fits_its_run() {
         }
         for cure in &story.cures {
             let place = format!("{}, “{}”", story.id, cure.title.en);
-            check_half(&cure.half, &place, &mut faults);
-            let says_so = cure.half.outcome().map(|(health, _)| health == Health::Whole);
+            check_half(&cure.panel, &place, &mut faults);
+            let says_so =
+                cure.panel.stated_outcome().map(|(health, _)| health == StatedHealth::Whole);
             if says_so != Some(cure.is_repaired()) {
                 faults.push(format!("{place}: its `whole` or `broken` is missing or untrue"));
             }
@@ -51,14 +52,14 @@ fn each_story_fits_its_run() {
 #[test]
 fn each_step_of_the_lessons_and_the_tour_has_its_scene() {
     let mut faults = Vec::new();
-    let ids = library::LESSONS.iter().copied().chain(library::tour());
+    let ids = library::LESSONS.iter().copied().chain(library::tour_ids());
     for scenario in ids.filter_map(library::load) {
-        let mut story = Story::tell(&Scenario { exercise: None, ..scenario });
+        let mut story = Story::from_scenario(&Scenario { exercise: None, ..scenario });
         let steps = story.scenario.steps.iter().filter(|step| !step.optional);
         // A step without a title only sets the cluster up.
         let (shown, moments): (Vec<_>, _) =
             steps.zip(story.moments).filter(|(step, _)| step.has_title()).unzip();
-        for step in shown.iter().filter(|step| step.looks.is_empty()) {
+        for step in shown.iter().filter(|step| step.scenes.is_empty()) {
             faults.push(format!("{}, “{}”: has no `look`", story.id, step.title.en));
         }
         story.moments = moments;
@@ -70,8 +71,8 @@ fn each_step_of_the_lessons_and_the_tour_has_its_scene() {
 #[test]
 fn incidents_have_distinct_titles() {
     let words =
-        |title: &Text| Vec::from_iter(title.en.to_lowercase().split(' ').map(str::to_owned));
-    let titles = Vec::from_iter(library::titles().map(|(_, title)| words(&title)));
+        |title: &Text| title.en.to_lowercase().split(' ').map(str::to_owned).collect::<Vec<_>>();
+    let titles: Vec<_> = library::incident_titles().map(|(_, title)| words(&title)).collect();
     for (at, title) in titles.iter().enumerate() {
         for other in &titles[..at] {
             let shared = title.iter().zip(other).take_while(|(a, b)| a == b).count();
@@ -88,11 +89,11 @@ fn a_story_without_a_difference_is_no_comparison() {
              step\nlook all on 3\nload all 1/s\nwait 10s\n\
              step\npd-ctl store delete 3\nwait until store 3 is Tombstone\n"
         );
-        let story = Story::tell(&Scenario::parse("own.scn", &text).expect("it is valid"));
+        let story = Story::from_scenario(&Scenario::parse("own.scn", &text).expect("it is valid"));
         assert!(!story.is_comparison(), "{releases}");
         let mut faults = Vec::new();
         for (moment, address) in story.moments.iter().zip(&story.addresses) {
-            assert_eq!(opened(address).worlds().len(), clusters);
+            assert_eq!(opened(address).clusters().len(), clusters);
             check_live(moment, address, releases, &mut faults);
         }
         assert!(faults.is_empty(), "{faults:?}");
@@ -102,15 +103,15 @@ fn a_story_without_a_difference_is_no_comparison() {
 /// The run that the lab opens at an address.
 fn opened(address: &str) -> Run {
     let saved = match address.strip_prefix('#') {
-        Some(link) => Saved::from_link(link).ok(),
-        None => Saved::from_query(address).ok().flatten(),
+        Some(link) => SavedRun::from_link(link).ok(),
+        None => SavedRun::from_query(address).ok().flatten(),
     };
     let saved = saved.expect(address);
     Run::replay(saved.scenario, &saved.record).expect(address)
 }
 
 /// Whether the lab opens at the beginning of the exercise.
-fn begins_there(task: &Task) -> bool {
+fn begins_there(task: &StoryTask) -> bool {
     let run = opened(&task.address);
     let is_open = run.attempt(0).is_some_and(|attempt| !attempt.is_met());
     is_open && run.exercise_start() == Some(run.now()) && run.now() == task.start.at
@@ -122,11 +123,13 @@ fn check_live(moment: &Moment, address: &str, place: &str, faults: &mut Vec<Stri
     if run.now() != moment.at || !run.is_idle() {
         faults.push(format!("{place}: the live run is not at the end of this step"));
     }
-    for half in &moment.halves {
-        let worlds = run.worlds().iter();
+    for half in &moment.panels {
+        let worlds = run.clusters().iter();
         for world in worlds.filter(|it| it.release.is_some_and(|it| half.releases.contains(&it))) {
             let view = Projector::default().project(&world.cluster);
-            if Verdict::of(&view) != half.verdict || !view::picture::look_alike(&view, &half.view) {
+            if Verdict::from_view(&view) != half.verdict
+                || !view::picture::look_alike(&view, &half.view)
+            {
                 faults.push(format!(
                     "{place}: live, {:?} has another verdict or other members",
                     world.release
@@ -139,7 +142,7 @@ fn check_live(moment: &Moment, address: &str, place: &str, faults: &mut Vec<Stri
 /// Every step can be read in every format and language, shows the Region that it names, and can be
 /// told from the step before it by its picture alone, unless charts take the picture's place.
 fn check_scenes(story: &Story, faults: &mut Vec<String>) {
-    for format in Format::ALL {
+    for format in SceneFormat::ALL {
         let mut before: Option<Drawing> = None;
         for moment in &story.moments {
             let place = format!("{}, “{}”, {format:?}", story.id, moment.title.en);
@@ -147,7 +150,8 @@ fn check_scenes(story: &Story, faults: &mut Vec<String>) {
             if moment.scene.region().is_some_and(|it| pictures[0].0.scene.region() != Some(it)) {
                 faults.push(format!("{place}: lacks the Region that it opens"));
             }
-            let [drawing, chinese] = pictures.map(|(picture, lang)| Drawing::of(&picture, lang));
+            let [drawing, chinese] =
+                pictures.map(|(picture, lang)| Drawing::from_picture(&picture, lang));
             for fault in
                 [&drawing, &chinese].iter().flat_map(|it| tests::drawing::faults(it, format.size()))
             {
@@ -164,16 +168,17 @@ fn check_scenes(story: &Story, faults: &mut Vec<String>) {
 
 /// Whether at least a few shapes or words have changed. Numbers alone do not count.
 fn is_told_apart(before: &Drawing, after: &Drawing) -> bool {
-    let look = |item: &figure::drawing::Item| {
+    let look = |item: &figure::drawing::DrawingItem| {
         let shape = match &item.shape {
-            Shape::Text(text) => text.words.replace(char::is_numeric, ""),
+            Shape::Text(text) => text.content.replace(char::is_numeric, ""),
             shape @ (Shape::Box(..) | Shape::Glyph(..) | Shape::Curve(_) | Shape::Tear(_)) => {
                 format!("{shape:.0?}")
             }
         };
-        format!("{shape} {:?} {:.1}", Vec::from_iter(item.colors()), item.opacity)
+        format!("{shape} {:?} {:.1}", item.colors().collect::<Vec<_>>(), item.opacity)
     };
-    let [before, after] = [before, after].map(|it| BTreeSet::from_iter(it.items.iter().map(look)));
+    let [before, after] =
+        [before, after].map(|it| it.items.iter().map(look).collect::<BTreeSet<_>>());
     before.symmetric_difference(&after).count() >= 6
 }
 
@@ -184,12 +189,12 @@ fn check_texts(scenario: &Scenario, faults: &mut Vec<String>) {
     }
     for (at, step) in scenario.steps.iter().enumerate().filter(|(_, step)| !step.optional) {
         let place = format!("{id}, step {}", at + 1);
-        let about: Vec<_> = step.looks.iter().map(|look| look.release).collect();
-        let both = scenario.releases.compared().map(Some);
-        if about != [None] && about != both && !step.looks.iter().any(|look| look.is_only) {
+        let about: Vec<_> = step.scenes.iter().map(|look| look.release).collect();
+        let both = scenario.releases.comparison_pair().map(Some);
+        if about != [None] && about != both && !step.scenes.iter().any(|look| look.is_only) {
             faults.push(format!("{place}: one `look` for both releases, or one for each"));
         }
-        if step.looks.iter().filter(|look| !look.sentence.en.is_empty()).count() != 1 {
+        if step.scenes.iter().filter(|look| !look.sentence.en.is_empty()).count() != 1 {
             faults.push(format!("{place}: the narrator has one `say`"));
         }
         // A longer title would take a second line from the scene in a frame.
@@ -197,12 +202,12 @@ fn check_texts(scenario: &Scenario, faults: &mut Vec<String>) {
             faults.push(format!("{place}: the title is too long"));
         }
     }
-    let looks = scenario.steps.iter().flat_map(|step| &step.looks);
+    let looks = scenario.steps.iter().flat_map(|step| &step.scenes);
     let sentences = looks.clone().map(|look| &look.sentence);
     for text in sentences.chain(scenario.causes.iter().map(|cause| &cause.text)) {
         check_length(id, text, faults);
     }
-    for Look { subject, stores, .. } in looks {
+    for SceneSpec { subject, stores, .. } in looks {
         let has_store = |id| scenario.setup.stores.iter().any(|store| store.meta.id == id);
         let is_added = |id: sim::StoreId| {
             let lines = scenario.steps.iter().flat_map(|step| &step.lines);
@@ -213,7 +218,7 @@ fn check_texts(scenario: &Scenario, faults: &mut Vec<String>) {
         for store in stores.iter().filter(|id| !has_store(**id) && !is_added(**id)) {
             faults.push(format!("{id}: there is no store {store} to look at"));
         }
-        let Subject::Tables(names) = subject else { continue };
+        let SceneSubject::Tables(names) = subject else { continue };
         let known = |name: &String| scenario.setup.tables.iter().any(|table| table.name == *name);
         for name in names.iter().filter(|name| !known(name)) {
             faults.push(format!("{id}: there is no table {name} to look at"));
@@ -226,25 +231,27 @@ fn check_length(id: &str, text: &Text, faults: &mut Vec<String>) {
     if en.is_empty() != zh.is_empty() {
         faults.push(format!("{id}: one language lacks “{en}{zh}”"));
     }
-    if WORDS < en.split_whitespace().count() || CHARACTERS < zh.chars().count() {
+    if en.split_whitespace().count() > WORDS || zh.chars().count() > CHARACTERS {
         faults.push(format!("{id}: too long: “{}” “{}”", text.get(Lang::En), text.get(Lang::Zh)));
     }
 }
 
 /// What is called whole has nothing broken in what it points at.
-fn check_half(half: &Half, place: &str, faults: &mut Vec<String>) {
-    if matches!(half.outcome(), Some((Health::Whole, _))) && half.is_broken() {
+fn check_half(half: &ReleasePanel, place: &str, faults: &mut Vec<String>) {
+    if matches!(half.stated_outcome(), Some((StatedHealth::Whole, _))) && half.is_broken() {
         faults.push(format!("{place}: called whole, but something there is broken"));
     }
     let is_healthy = half.verdict.health == guide::Health::Healthy;
-    if matches!(half.outcome(), Some((Health::Broken, _))) && is_healthy {
+    if matches!(half.stated_outcome(), Some((StatedHealth::Broken, _))) && is_healthy {
         faults.push(format!("{place}: called broken, but the verdict is healthy"));
     }
-    let is_about_tables =
-        half.look.as_ref().is_some_and(|look| matches!(look.subject, Subject::Tables(_)));
+    let is_about_tables = half
+        .scene_spec
+        .as_ref()
+        .is_some_and(|look| matches!(look.subject, SceneSubject::Tables(_)));
     if is_about_tables
-        && half.meant().all(|(.., mark)| mark == Mark::Nothing)
-        && half.outcome().is_none()
+        && half.mentioned_replicas().all(|(.., mark)| mark == ReplicaStatus::Nothing)
+        && half.stated_outcome().is_none()
     {
         faults.push(format!("{place}: points at nothing"));
     }

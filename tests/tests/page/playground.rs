@@ -2,25 +2,27 @@
 //! picture, the verdict and the narrator agree with the simulation.
 
 use figure::drawing::{Color, Drawing};
-use scenario::{Outcome, Request, Run, Saved, Scenario, Target, library, parse};
+use scenario::{ClusterTarget, ConsoleOutcome, Request, Run, SavedRun, Scenario, library, parse};
 use sim::disk::DiskUsage;
 use sim::event::BlockedReason;
 use sim::fault::{Fault, Node};
-use sim::health::{HealthIssue, Scope};
+use sim::health::{HealthIssue, HealthScope};
 use sim::ids::{MINUTE, SECOND};
 use sim::prng::Prng;
 use sim::region::{Peer, PeerRole};
 use sim::store::StoreStatus;
 use sim::{Cluster, DeadReason, EventKind, Millis, RegionId, StoreId};
 use view::guide::{
-    Action, Allowed, Awaited, Bar, Choice, Cures, Health, Kind, Narrated, Narration, Sentence,
-    Suggestion, Verdict, action_label, continues, fitting,
+    ActionBar, ActionKind, AllowedActions, Awaited, CureCache, Health, LastAction, NarratedCluster,
+    Narration, NarratorSentence, QuickAction, Suggestion, Verdict, action_label, continues_action,
+    top_actions,
 };
 use view::picture::{
-    Column, Condition, Detail, Focus, Mark, Panel, PdActivity, Picture, Side, Sign, Size, compose,
+    Column, FaultBadge, Panel, PanelInput, PdActivity, Picture, PictureFocus, RaftDetail,
+    RegionHealth, ReplicaState, Size, compose,
 };
-use view::scene::{Distance, Layer, Scene, worst_region};
-use view::state::cluster_view::{Space, Standing};
+use view::scene::{Layer, Scene, ZoomLevel, worst_region};
+use view::state::cluster_view::{SpaceState, StatusInPd};
 use view::why::{Question, WhyGraph};
 use view::{ClusterView, EntityRef, Lang, Projector};
 
@@ -39,7 +41,7 @@ impl Visit {
     }
 
     fn opening(scenario: Scenario) -> Visit {
-        let saved = Saved::opening(scenario);
+        let saved = SavedRun::at_start(scenario);
         let run = Run::replay(saved.scenario, &saved.record).expect("it can be run");
         let projectors = vec![Projector::default(); 2];
         let mut visit = Visit { run, projectors, views: Vec::new(), action: None };
@@ -49,57 +51,79 @@ impl Visit {
 
     fn wait(&mut self, ms: u64) {
         self.run.advance(self.run.now().after(ms));
-        let worlds = self.projectors.iter_mut().zip(self.run.worlds());
+        let worlds = self.projectors.iter_mut().zip(self.run.clusters());
         self.views = worlds.map(|(projector, world)| projector.project(&world.cluster)).collect();
     }
 
     fn cluster(&self, world: usize) -> &Cluster {
-        &self.run.worlds()[world].cluster
+        &self.run.clusters()[world].cluster
     }
 
     fn enter(&mut self, line: &str) {
         let requests = vec![parse(line).expect("it can be read")];
-        self.choose(&Choice { label: line.to_owned(), kind: Kind::Fail, requests, only: None });
+        self.choose(&QuickAction {
+            label: line.to_owned(),
+            kind: ActionKind::Fail,
+            requests,
+            only_cluster: None,
+        });
     }
 
     /// Returns whether every command was accepted.
-    fn choose(&mut self, choice: &Choice) -> bool {
+    fn choose(&mut self, choice: &QuickAction) -> bool {
         let before = self.run.issued().len();
-        let events = Vec::from_iter(self.views.iter().map(|view| view.events));
+        let events: Vec<_> = self.views.iter().map(|view| view.event_count).collect();
         for request in &choice.requests {
             assert_eq!(parse(&request.to_string()).as_ref(), Ok(request), "links hold the text");
-            self.run.issue(request.clone(), choice.only.map_or(Target::All, Target::One));
+            self.run.issue(
+                request.clone(),
+                choice.only_cluster.map_or(ClusterTarget::All, ClusterTarget::One),
+            );
             self.run.finish_script();
         }
-        assert!(choice.requests.is_sorted_by(continues), "{}: not one undo", choice.label);
+        assert!(choice.requests.is_sorted_by(continues_action), "{}: not one undo", choice.label);
         self.wait(0);
         let done = self.run.issued()[before..].iter();
-        let done = Vec::from_iter(done.filter_map(|issued| match &issued.request {
-            Request::Command(command) if issued.outcomes.contains(&Some(Outcome::Done)) => {
-                Some((issued.at, command))
-            }
-            Request::Command(_) | Request::Query(_) | Request::Wait(_) => None,
-        }));
-        let commands = Vec::from_iter(done.iter().map(|(_, command)| *command));
+        let done: Vec<_> = done
+            .filter_map(|issued| match &issued.request {
+                Request::Command(command)
+                    if issued.outcomes.contains(&Some(ConsoleOutcome::Done)) =>
+                {
+                    Some((issued.at, command))
+                }
+                Request::Command(_) | Request::Query(_) | Request::Wait(_) => None,
+            })
+            .collect();
+        let commands: Vec<_> = done.iter().map(|(_, command)| *command).collect();
         if let Some(label) = action_label(&commands, &self.views[0], Lang::En) {
             self.action = Some((label, done[0].0, events));
         }
         let mut outcomes = self.run.issued()[before..].iter().flat_map(|it| &it.outcomes);
-        !outcomes.any(|outcome| matches!(outcome, Some(Outcome::Refused(_))))
+        !outcomes.any(|outcome| matches!(outcome, Some(ConsoleOutcome::Refused(_))))
     }
 
     fn suggested(&self, is_busy: bool, refused: &[&Request]) -> Suggestion {
-        let views = Vec::from_iter(&self.views);
-        let cures = views.iter().enumerate().map(|(at, view)| Cures::of(self.cluster(at), view));
-        Suggestion::of(&views, &Vec::from_iter(cures), Allowed::ALL, is_busy, refused, Lang::En)
+        let views: Vec<_> = self.views.iter().collect();
+        let cures = views
+            .iter()
+            .enumerate()
+            .map(|(at, view)| CureCache::from_cluster(self.cluster(at), view));
+        Suggestion::new(
+            &views,
+            &cures.collect::<Vec<_>>(),
+            AllowedActions::ALL,
+            is_busy,
+            refused,
+            Lang::En,
+        )
     }
 
     /// Waits for the next suggestion. `None` when nothing is left.
-    fn suggestion(&mut self) -> Option<Choice> {
+    fn suggestion(&mut self) -> Option<QuickAction> {
         for _ in 0..300 {
             let awaited = self.views.iter().enumerate();
-            let mut awaited =
-                awaited.flat_map(|(at, it)| Awaited::all(self.cluster(at), it, &Verdict::of(it)));
+            let mut awaited = awaited
+                .flat_map(|(at, it)| Awaited::all(self.cluster(at), it, &Verdict::from_view(it)));
             let is_busy = awaited.any(|awaited| !awaited.is_long());
             match self.suggested(is_busy, &[]) {
                 Suggestion::Do(choice) => return Some(choice),
@@ -117,15 +141,15 @@ impl Visit {
     }
 
     fn verdicts(&self) -> Vec<String> {
-        let verdicts = self.views.iter().map(Verdict::of);
-        verdicts.map(|it| format!("{}: {}", it.health.name(), it.finding(Lang::En))).collect()
+        let verdicts = self.views.iter().map(Verdict::from_view);
+        verdicts.map(|it| format!("{}: {}", it.health.name(), it.finding_text(Lang::En))).collect()
     }
 
     fn sentence(&self, world: usize) -> String {
         let events = self.cluster(world).events();
-        let Sentence { text, why } = Sentence::of(
+        let NarratorSentence { text, why } = NarratorSentence::new(
             &self.views[world],
-            &Verdict::of(&self.views[world]),
+            &Verdict::from_view(&self.views[world]),
             events,
             None,
             Lang::En,
@@ -138,38 +162,44 @@ impl Visit {
     /// The narrator's words on one cluster.
     fn narration(&self, world: usize) -> Narration {
         let (view, events) = (&self.views[world], self.cluster(world).events());
-        let cluster =
-            Narrated { view, verdict: &Verdict::of(view), events, release: "it", shown: None };
+        let cluster = NarratedCluster {
+            view,
+            verdict: &Verdict::from_view(view),
+            events,
+            release: "it",
+            open_region: None,
+        };
         let Some((label, at, before)) = &self.action else {
-            return Narration::of(&[cluster], None, Lang::En);
+            return Narration::new(&[cluster], None, Lang::En);
         };
         let earlier = events[..before[world]].iter().filter(|event| event.at == *at);
         let commands_before =
             &[earlier.filter(|it| matches!(it.kind, EventKind::Commanded(_))).count()];
-        Narration::of(&[cluster], Some(Action { label, at: *at, commands_before }), Lang::En)
+        Narration::new(&[cluster], Some(LastAction { label, at: *at, commands_before }), Lang::En)
     }
 
     /// The picture of some clusters.
     fn picture(&self, worlds: &[usize], scene: &Scene, size: Size) -> Picture {
-        let detail = |at: &usize| Detail::of(self.cluster(*at), &self.views[*at], scene);
-        let details = Vec::from_iter(worlds.iter().map(detail));
-        let side = |(&cluster, detail)| Side {
+        let detail =
+            |at: &usize| RaftDetail::from_cluster(self.cluster(*at), &self.views[*at], scene);
+        let details: Vec<_> = worlds.iter().map(detail).collect();
+        let side = |(&cluster, detail)| PanelInput {
             cluster,
             view: &self.views[cluster],
             detail,
             heading: None,
         };
         compose(
-            &Vec::from_iter(worlds.iter().zip(&details).map(side)),
+            &worlds.iter().zip(&details).map(side).collect::<Vec<_>>(),
             scene,
-            &Focus::default(),
+            &PictureFocus::default(),
             size,
         )
     }
 
     fn lines(&self) -> String {
         let lines = self.run.issued().iter().map(|it| format!("{} {}", it.at.0, it.request));
-        Vec::from_iter(lines).join("; ")
+        lines.collect::<Vec<_>>().join("; ")
     }
 }
 
@@ -191,8 +221,8 @@ fn three_suggestions_show_the_bug_beside_the_fix_at_any_pace() {
         assert_eq!(visit.verdicts(), [BLOCKED, ONE_COPY], "pause {pause}");
         assert!(visit.sentence(0).contains("still listed on store 503"), "{}", visit.sentence(0));
         assert!(visit.sentence(1).ends_with("TiFlash is back."), "{}", visit.sentence(1));
-        let lost = |world: usize| Verdict::of(&visit.views[world]).lost_writes;
-        assert!(0 < lost(0) && lost(0) == lost(1), "pause {pause}");
+        let lost = |world: usize| Verdict::from_view(&visit.views[world]).lost_writes;
+        assert!(lost(0) > 0 && lost(0) == lost(1), "pause {pause}");
     }
 }
 
@@ -212,7 +242,7 @@ fn an_election_is_traced_to_the_failure_of_the_previous_leader() {
         let last = events.iter().rposition(|it| matches!(it.kind, EventKind::BecameLeader { .. }));
         let why = last.map(|at| Question::Event(sim::EventId(at as u64)));
         let election = why.and_then(|why| why.answer(events)).expect("it has an answer");
-        let root = WhyGraph::of(events, election).chain(events).pop().expect("it has a root");
+        let root = WhyGraph::new(events, election).chain(events).pop().expect("it has a root");
         let kind = &events[root.0 as usize].kind;
         let is_command = matches!(kind, EventKind::Commanded(_));
         assert!(is_command && before <= root.0 as usize, "{line}: {kind:?}");
@@ -247,10 +277,10 @@ fn at_the_bug() -> Visit {
 #[test]
 fn further_suggestions_cure_the_bug_and_the_lookup_loop() {
     let mut visit = at_the_bug();
-    let menu = fitting(&visit.views[0], Some(EntityRef::Pd), Allowed::ALL, Lang::En);
+    let menu = top_actions(&visit.views[0], Some(EntityRef::Pd), AllowedActions::ALL, Lang::En);
     assert!(visit.choose(menu.last().expect("PD can lose its records")));
     visit.wait(MINUTE);
-    let followed = Vec::from_iter(std::iter::from_fn(|| visit.follow()).take(9));
+    let followed: Vec<_> = std::iter::from_fn(|| visit.follow()).take(9).collect();
     for label in ["Remove the dead learners", "Add 2 TiKV stores", "Restart"] {
         assert!(followed.iter().any(|it| it.starts_with(label)), "no {label} in {followed:?}");
     }
@@ -286,7 +316,7 @@ fn a_region_without_its_first_leader_offers_no_empty_why() {
         visit.wait(1);
         // This fails if the sentence has a question without an answer.
         visit.sentence(0);
-        moments += usize::from(Verdict::of(&visit.views[0]).health == Health::Unavailable);
+        moments += usize::from(Verdict::from_view(&visit.views[0]).health == Health::Unavailable);
     }
     assert!(moments > 0, "the new Region never lacked a leader");
 }
@@ -309,7 +339,7 @@ fn a_refused_suggestion_gives_way_to_another() {
     let mut visit = Visit::of(library::PLAYGROUND);
     visit.enter("stop store 1,2");
     let recovery = visit.suggestion().expect("Regions have no majority");
-    let refused = Vec::from_iter(recovery.requests.last());
+    let refused: Vec<_> = recovery.requests.last().into_iter().collect();
     let next = visit.suggested(false, &refused);
     assert!(matches!(&next, Suggestion::Do(it) if it.label == "Start 2 stores"), "{next:?}");
 }
@@ -317,11 +347,12 @@ fn a_refused_suggestion_gives_way_to_another() {
 #[test]
 fn both_releases_look_up_a_listed_member_and_one_logs_less() {
     let mut visit = at_the_bug();
-    let menu = fitting(&visit.views[0], Some(EntityRef::Pd), Allowed::ALL, Lang::En);
+    let menu = top_actions(&visit.views[0], Some(EntityRef::Pd), AllowedActions::ALL, Lang::En);
     assert!(visit.choose(menu.last().expect("PD can lose its records")));
     visit.wait(5 * MINUTE);
     assert!(visit.sentence(1).contains("warns only once a minute"), "{}", visit.sentence(1));
-    let logged = |at: usize| visit.views[at].matrix.arcs.iter().map(|it| it.logged).sum::<u64>();
+    let logged =
+        |at: usize| visit.views[at].matrix.failed_lookups.iter().map(|it| it.logged).sum::<u64>();
     assert!(5 * logged(1) < logged(0), "{} and {}", logged(0), logged(1));
 }
 
@@ -364,7 +395,7 @@ fn stopped_tiflash_stores_are_neither_fine_nor_dead() {
     let mut visit = Visit::of(library::PLAYGROUND);
     let is_silent = |visit: &Visit| {
         let picture = visit.picture(&[0], &Scene::default(), Size::new(1_200, 700));
-        picture.panels[0].blocks.iter().any(|block| block.is_tiflash_silent)
+        picture.panels[0].blocks.iter().any(|block| block.is_tiflash_unresponsive)
     };
     visit.enter("stop store 502");
     visit.wait(30 * SECOND);
@@ -384,7 +415,9 @@ fn a_close_view_and_the_narrator_speak_of_the_same_election() {
     let mut visit = Visit::of(library::PLAYGROUND);
     visit.enter("stop store 1");
     let (view, events) = (&visit.views[0], visit.cluster(0).events());
-    let said = |shown| Sentence::of(view, &Verdict::of(view), events, shown, Lang::En).text;
+    let said = |shown| {
+        NarratorSentence::new(view, &Verdict::from_view(view), events, shown, Lang::En).text
+    };
     assert!(said(None).starts_with("Region 30 has no"), "{}", said(None));
     assert!(said(Some(RegionId(60))).starts_with("Region 60 has no"));
     assert!(said(Some(RegionId(70))).starts_with("A follower that"), "Region 70 has its leader");
@@ -408,9 +441,9 @@ fn a_bubble_ends_with_its_reason() {
         let mut is_kept = false;
         for _ in 0..90 {
             visit.wait(SECOND);
-            is_kept |= visit.views[0].pd.blocked.iter().any(|it| it.why == reason);
+            is_kept |= visit.views[0].pd.blocked_repairs.iter().any(|it| it.reason == reason);
             let picture = visit.picture(&[0], &Scene::default(), Size::new(1_200, 700));
-            assert_ne!(picture.panels[0].pd, Some(PdActivity::Blocked(reason)));
+            assert_ne!(picture.panels[0].pd_activity, Some(PdActivity::Blocked(reason)));
         }
         assert!(is_kept, "PD itself no longer keeps {reason:?}, so this case tests nothing");
     }
@@ -420,27 +453,27 @@ fn a_bubble_ends_with_its_reason() {
 fn menus_begin_with_the_actions_that_the_cures_name() {
     let visit = at_the_bug();
     let lines = |entity| {
-        let menu = fitting(&visit.views[0], Some(entity), Allowed::ALL, Lang::En);
-        Vec::from_iter(menu.iter().map(|choice| choice.requests[0].to_string()))
+        let menu = top_actions(&visit.views[0], Some(entity), AllowedActions::ALL, Lang::En);
+        menu.iter().map(|choice| choice.requests[0].to_string()).collect::<Vec<_>>()
     };
     assert_eq!(lines(EntityRef::Store(StoreId(5)))[..2], ["stop store 5", "restart store 5"]);
     let cross = EntityRef::Peer(RegionId(70), StoreId(503));
     assert_eq!(lines(cross)[0], "pd-ctl operator add remove-peer 70 503");
-    let limited = offers(&visit.views[0], Allowed::parse("write, nonsense")).concat();
-    assert!(!limited.is_empty() && limited.iter().all(|choice| choice.kind == Kind::Write));
+    let limited = offers(&visit.views[0], AllowedActions::parse("write, nonsense")).concat();
+    assert!(!limited.is_empty() && limited.iter().all(|choice| choice.kind == ActionKind::Write));
 }
 
 /// What the bar, PD, the stores, the tables and the peers offer, as one list each.
-fn offers(view: &ClusterView, allowed: Allowed) -> Vec<Vec<Choice>> {
-    let menu = |entity| fitting(view, Some(entity), allowed, Lang::En);
-    let buttons = Bar::of(&[view], allowed).buttons.into_iter();
+fn offers(view: &ClusterView, allowed: AllowedActions) -> Vec<Vec<QuickAction>> {
+    let menu = |entity| top_actions(view, Some(entity), allowed, Lang::En);
+    let buttons = ActionBar::new(&[view], allowed).buttons.into_iter();
     let peers = view.matrix.rows.iter().flat_map(|row| {
-        view.matrix.members(row).map(|(_, lane)| EntityRef::Peer(row.region, lane.store))
+        view.matrix.members(row).map(|(_, lane)| EntityRef::Peer(row.region, lane.id))
     });
     vec![
-        buttons.flat_map(|it| it.choices(view, None, allowed, Lang::En)).flatten().collect(),
+        buttons.flat_map(|it| it.actions(view, None, allowed, Lang::En)).flatten().collect(),
         menu(EntityRef::Pd),
-        view.matrix.lanes.iter().flat_map(|lane| menu(EntityRef::Store(lane.store))).collect(),
+        view.matrix.stores.iter().flat_map(|lane| menu(EntityRef::Store(lane.id))).collect(),
         view.tables.iter().flat_map(|table| menu(EntityRef::Table(table.id))).collect(),
         peers.flat_map(menu).collect(),
     ]
@@ -454,11 +487,11 @@ fn picture_verdict_and_headline_agree_with_the_simulation_after_random_actions()
     for seed in seeds.clone() {
         let (mut visit, mut random) = (Visit::of(library::PLAYGROUND), Prng::new(seed));
         for _ in 0..12 {
-            let views = Vec::from_iter(&visit.views);
+            let views: Vec<_> = visit.views.iter().collect();
             let offered = match visit.suggested(false, &[]) {
                 Suggestion::Do(choice) if random.once_in(2) => vec![choice],
                 Suggestion::Do(_) | Suggestion::Watch | Suggestion::StartOver => {
-                    random.one_of(&offers(views[0], Allowed::ALL))
+                    random.one_of(&offers(views[0], AllowedActions::ALL))
                 }
             };
             if !offered.is_empty() {
@@ -469,10 +502,12 @@ fn picture_verdict_and_headline_agree_with_the_simulation_after_random_actions()
                 let context = visit.lines();
                 let size = Size::new(2_400, random.one_of(&[420, 1_200]));
                 // The pointer keeps every store's own card, so each mark can be compared.
-                let focus =
-                    Focus { unfolded: Vec::from_iter((0..600).map(StoreId)), ..Focus::default() };
-                let detail = Detail::default();
-                let sides = [0, 1].map(|at| Side {
+                let focus = PictureFocus {
+                    unmerged_stores: (0..600).map(StoreId).collect(),
+                    ..PictureFocus::default()
+                };
+                let detail = RaftDetail::default();
+                let sides = [0, 1].map(|at| PanelInput {
                     cluster: at,
                     view: &visit.views[at],
                     detail: &detail,
@@ -481,12 +516,12 @@ fn picture_verdict_and_headline_agree_with_the_simulation_after_random_actions()
                 for (at, panel) in
                     compose(&sides, &Scene::default(), &focus, size).panels.iter().enumerate()
                 {
-                    let verdict = Verdict::of(&visit.views[at]);
+                    let verdict = Verdict::from_view(&visit.views[at]);
                     check_picture(panel, visit.cluster(at), &context);
                     check_verdict(&verdict, visit.cluster(at), &context);
                     visit.sentence(at);
                     causes += usize::from(check_headline(&visit, at, &context));
-                    marks.extend(panel.rows().flat_map(|row| &row.members).map(|it| it.mark));
+                    marks.extend(panel.rows().flat_map(|row| &row.members).map(|it| it.state));
                     healths.push(verdict.health);
                 }
                 check_any_scene(&visit, &mut random, &context);
@@ -497,7 +532,7 @@ fn picture_verdict_and_headline_agree_with_the_simulation_after_random_actions()
         return;
     }
     assert!(causes > 50, "only {causes} headlines named an action");
-    use Mark::{
+    use ReplicaState::{
         Dead, Follower, ForceLeader, Leader, Leaderless, Learner, Pending, Stopped, StrandedLeader,
     };
     for mark in
@@ -527,30 +562,30 @@ fn check_headline(visit: &Visit, world: usize, context: &str) -> bool {
         "{headline}: {context}"
     );
     assert!(before[world] <= command.0 as usize, "{headline} names an earlier action: {context}");
-    assert!(WhyGraph::of(events, effect).contains(command), "{headline}: {context}");
+    assert!(WhyGraph::new(events, effect).contains(command), "{headline}: {context}");
     true
 }
 
 /// A scene of free play at a random distance and size can be read, and shows every fault.
 fn check_any_scene(visit: &Visit, random: &mut Prng, context: &str) {
     let worlds: &[usize] = if random.once_in(2) { &[0] } else { &[0, 1] };
-    let views = Vec::from_iter(worlds.iter().map(|at| &visit.views[*at]));
-    let close = worst_region(&views, None).map_or(Distance::Cluster, Distance::Region);
-    let mut scene = Scene::following(&views, random.one_of(&[close, Distance::Cluster]));
+    let views: Vec<_> = worlds.iter().map(|at| &visit.views[*at]).collect();
+    let close = worst_region(&views, None).map_or(ZoomLevel::Cluster, ZoomLevel::Region);
+    let mut scene = Scene::for_free_play(&views, random.one_of(&[close, ZoomLevel::Cluster]));
     if random.once_in(3) {
         scene.layers = scene.layers.with(Layer::Caches, false).with(Layer::Disks, false);
     }
     let (width, height) = random.one_of(&[(1_345, 579), (956, 519), (676, 280), (366, 500)]);
     let (size, lang) = (Size::new(width, height), random.one_of(&Lang::ALL));
     let picture = visit.picture(worlds, &scene, size);
-    let drawing = Drawing::of(&picture, lang);
+    let drawing = Drawing::from_picture(&picture, lang);
     let context = format!("{size:?} {scene:?} {worlds:?} {lang:?}: {context}");
     assert_eq!(tests::drawing::faults(&drawing, size), [""; 0], "{context}");
     check_named_region(visit, worlds, picture.scene.region(), &context);
     for (side, panel) in picture.panels.iter().enumerate() {
         check_signs(panel, &picture.scene, visit.cluster(side), &context);
         check_bubble(panel, visit.cluster(side), &context);
-        let items = drawing.items.iter().filter(|item| item.side() == side);
+        let items = drawing.items.iter().filter(|item| item.panel_index() == side);
         let mut colors = items.flat_map(|item| item.colors());
         let shows_a_fault =
             colors.any(|it| matches!(it, Color::Warn | Color::Broken | Color::Dark));
@@ -563,11 +598,17 @@ fn check_named_region(visit: &Visit, worlds: &[usize], shown: Option<RegionId>, 
     let Some(region) = shown else { return };
     for at in worlds {
         let (view, events) = (&visit.views[*at], visit.cluster(*at).events());
-        let cluster = Narrated { view, verdict: &Verdict::of(view), events, release: "it", shown };
-        let Narration { headline, sentence, .. } = Narration::of(&[cluster], None, Lang::En);
+        let cluster = NarratedCluster {
+            view,
+            verdict: &Verdict::from_view(view),
+            events,
+            release: "it",
+            open_region: shown,
+        };
+        let Narration { headline, sentence, .. } = Narration::new(&[cluster], None, Lang::En);
         let said = format!("{headline} {}", sentence.text);
         for rest in said.split("Region ").skip(1) {
-            let number = String::from_iter(rest.chars().take_while(char::is_ascii_digit));
+            let number: String = rest.chars().take_while(char::is_ascii_digit).collect();
             assert!(number.is_empty() || number == region.to_string(), "{said}: {context}");
         }
     }
@@ -576,14 +617,14 @@ fn check_named_region(visit: &Visit, worlds: &[usize], shown: Option<RegionId>, 
 /// PD's bubble waits for a store only while a member does not answer, and says that a learner is
 /// in the way only while there is a dead one.
 fn check_bubble(panel: &Panel, cluster: &Cluster, context: &str) {
-    match panel.pd {
+    match panel.pd_activity {
         Some(PdActivity::Blocked(BlockedReason::PeerDownStoreUp)) => {
-            let is_up = |it: &Column| it.standing == Some(Standing::Known(StoreStatus::Up));
+            let is_up = |it: &Column| it.pd_status == Some(StatusInPd::Known(StoreStatus::Up));
             let is_well = cluster.dead_peers().is_empty() && panel.columns.iter().all(is_up);
             assert!(!is_well, "PD waits for nothing: {context}");
         }
         Some(PdActivity::LearnerInTheWay(store)) => {
-            let is_dead = |id| mark(cluster, id, store) == Some(Mark::Dead);
+            let is_dead = |id| mark(cluster, id, store) == Some(ReplicaState::Dead);
             assert!(cluster.region_ids().any(is_dead), "no learner is in the way: {context}");
         }
         _ => {}
@@ -603,9 +644,11 @@ fn check_signs(panel: &Panel, scene: &Scene, cluster: &Cluster, context: &str) {
             && cluster.disk(store.id()).is_some_and(|it| it.usage() != DiskUsage::Normal)
         {
             // TiFlash goes on writing to a full disk, so its sign is the milder one.
-            let has_gauge = scene.layers.has(Layer::Disks) && card.space != Space::Enough;
-            let has_sign =
-                card.signs.iter().any(|it| matches!(it, Sign::DiskFull | Sign::LowSpace));
+            let has_gauge = scene.layers.has(Layer::Disks) && card.disk_space != SpaceState::Enough;
+            let has_sign = card
+                .badges
+                .iter()
+                .any(|it| matches!(it, FaultBadge::DiskFull | FaultBadge::LowSpace));
             assert!(has_gauge || has_sign, "{context}");
         }
     }
@@ -616,17 +659,19 @@ fn check_signs(panel: &Panel, scene: &Scene, cluster: &Cluster, context: &str) {
         {
             let stores = [from, to]
                 .map(|end| if let Node::Store(id) = end { Some(card(*id)) } else { None });
-            let says_so = |sign: &Sign| matches!(sign, Sign::CutOff | Sign::NoLink(_) | Sign::NoPd);
+            let says_so = |sign: &FaultBadge| {
+                matches!(sign, FaultBadge::CutOff | FaultBadge::NoLink(_) | FaultBadge::NoPd)
+            };
             let is_shown =
-                stores.iter().flatten().any(|it| !it.is_running || it.signs.iter().any(says_so));
+                stores.iter().flatten().any(|it| !it.is_running || it.badges.iter().any(says_so));
             assert!(is_shown, "{from:?} to {to:?}: {context}");
         }
     }
     let is_in_a_row = |id| {
-        panel.rows().any(|row| row.condition == Condition::Broken && row.regions.contains(&id))
+        panel.rows().any(|row| row.health == RegionHealth::Broken && row.regions.contains(&id))
     };
     let hidden = cluster.region_ids().filter(|id| !can_commit(cluster, *id) && !is_in_a_row(*id));
-    assert!(hidden.count() <= panel.rest.map_or(0, |rest| rest.broken), "{context}");
+    assert!(hidden.count() <= panel.hidden_regions.map_or(0, |rest| rest.broken), "{context}");
 }
 
 fn check_picture(picture: &Panel, cluster: &Cluster, context: &str) {
@@ -636,53 +681,58 @@ fn check_picture(picture: &Panel, cluster: &Cluster, context: &str) {
         let status = cluster.pd().stores().get(&store.id()).map(|it| it.status(cluster.now()));
         assert_eq!(column.is_running, store.is_running(), "{context}");
         assert_eq!(
-            column.standing,
-            Some(status.map_or(Standing::Unknown, Standing::Known)),
+            column.pd_status,
+            Some(status.map_or(StatusInPd::Unknown, StatusInPd::Known)),
             "{context}"
         );
         for row in picture.rows() {
             let drawn = row.members.iter().find(|member| member.column == at);
-            let real = Vec::from_iter(row.regions.iter().map(|id| mark(cluster, *id, store.id())));
-            let leads = real.iter().filter(|mark| **mark == Some(Mark::Leader)).count();
+            let real: Vec<_> =
+                row.regions.iter().map(|id| mark(cluster, *id, store.id())).collect();
+            let leads = real.iter().filter(|mark| **mark == Some(ReplicaState::Leader)).count();
             for mark in &real {
                 let mark = mark.map(|it| if leads < real.len() { it.without_leader() } else { it });
                 let place = (&row.regions, store.id());
-                assert_eq!(drawn.map(|member| member.mark), mark, "{place:?}: {context}");
+                assert_eq!(drawn.map(|member| member.state), mark, "{place:?}: {context}");
             }
         }
     }
     let is_drawn = |id| picture.rows().any(|row| row.regions.contains(&id));
     let hidden = cluster.region_ids().filter(|id| !is_drawn(*id)).count();
-    assert!(hidden <= picture.rest.map_or(0, |rest| rest.regions), "{context}");
+    assert!(hidden <= picture.hidden_regions.map_or(0, |rest| rest.regions), "{context}");
 }
 
 /// The mark that a peer should have, read from the stores and PD without the crate `view`.
-fn mark(cluster: &Cluster, id: RegionId, store: StoreId) -> Option<Mark> {
+fn mark(cluster: &Cluster, id: RegionId, store: StoreId) -> Option<ReplicaState> {
     let (info, machine) = (cluster.pd().region(id), cluster.store(store)?);
     let region = cluster.newest_region(id).or(info.map(|info| &info.region))?;
-    let Some(member) = region.peer_on(store) else { return machine.peer(id).map(|_| Mark::Stray) };
+    let Some(member) = region.peer_on(store) else {
+        return machine.peer(id).map(|_| ReplicaState::Stray);
+    };
     let leader = cluster.leader_of(id);
     if let Some(leader) = leader.filter(|leader| leader.store() == store) {
         return Some(match leader.force_leader() {
-            Some(_) => Mark::ForceLeader,
-            None if has_majority(cluster, id, |_| true) => Mark::Leader,
-            None => Mark::StrandedLeader,
+            Some(_) => ReplicaState::ForceLeader,
+            None if has_majority(cluster, id, |_| true) => ReplicaState::Leader,
+            None => ReplicaState::StrandedLeader,
         });
     }
     let has_data = machine.peer(id).map(|peer| peer.is_initialized());
     let is_down = info.is_some_and(|it| it.down_peers.iter().any(|(peer, _)| peer.id == member.id));
     Some(match (cluster.dead_reason(id, member), member.role) {
-        (Some(DeadReason::StoreStopped), _) => Mark::Stopped,
-        (Some(_), _) => Mark::Dead,
-        _ if has_data.is_none() && machine.tombstone_of(id) == Some(member.id) => Mark::Dead,
-        _ if is_down && has_data != Some(false) => Mark::Down,
-        _ if has_data != Some(true) || info.is_some_and(|it| it.is_pending(member.id)) => {
-            Mark::Pending
+        (Some(DeadReason::StoreStopped), _) => ReplicaState::Stopped,
+        (Some(_), _) => ReplicaState::Dead,
+        _ if has_data.is_none() && machine.tombstone_of(id) == Some(member.id) => {
+            ReplicaState::Dead
         }
-        (_, PeerRole::Learner) => Mark::Learner,
-        _ if leader.is_none() => Mark::Leaderless,
-        (_, PeerRole::Voter) => Mark::Follower,
-        (_, PeerRole::IncomingVoter | PeerRole::DemotingVoter) => Mark::Joint,
+        _ if is_down && has_data != Some(false) => ReplicaState::Down,
+        _ if has_data != Some(true) || info.is_some_and(|it| it.is_pending(member.id)) => {
+            ReplicaState::Pending
+        }
+        (_, PeerRole::Learner) => ReplicaState::Learner,
+        _ if leader.is_none() => ReplicaState::Leaderless,
+        (_, PeerRole::Voter) => ReplicaState::Follower,
+        (_, PeerRole::IncomingVoter | PeerRole::DemotingVoter) => ReplicaState::Joint,
     })
 }
 
@@ -719,7 +769,8 @@ fn has_majority(cluster: &Cluster, id: RegionId, counts: impl Fn(StoreId) -> boo
 
 fn check_verdict(verdict: &Verdict, cluster: &Cluster, context: &str) {
     let tables = cluster.tidb().tables();
-    let mut issues = Vec::from_iter(tables.flat_map(|it| cluster.health_of(Scope::Table(it.id))));
+    let mut issues: Vec<_> =
+        tables.flat_map(|it| cluster.health_of(HealthScope::Table(it.id))).collect();
     let is_out = !cluster.pd().gives_timestamps()
         || cluster.leaderless().next().is_some()
         || !cluster.region_ids().all(|id| can_commit(cluster, id))

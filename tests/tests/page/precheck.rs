@@ -1,10 +1,10 @@
 //! The health check: each issue is found where it is and not where it is not, and the advice, when
 //! carried out, makes the table healthy and gives up no store that can return.
 
-use diagnosis::simulated::{Advice, Stopped, playable_cures};
-use scenario::{Outcome, Run, Scenario, Target, library, parse};
+use diagnosis::simulated::{Advice, StoppedStores, playable_cures};
+use scenario::{ClusterTarget, ConsoleOutcome, Run, Scenario, library, parse};
 use sim::event::{OperatorName, RecoveryStage};
-use sim::health::{HealthIssue, Scope};
+use sim::health::{HealthIssue, HealthScope};
 use sim::ids::{MINUTE, SECOND};
 use sim::store::StoreStatus;
 use sim::{EventKind, Millis, PeerId, RegionId, Release, StoreId, TableId};
@@ -32,7 +32,7 @@ fn cluster(more: &str) -> Run {
          step\ntitle en -\ntitle zh -\ntext en -\ntext zh -\n    wait 1ms\n"
     );
     let scenario = Scenario::parse("precheck.scn", &text).unwrap_or_else(|error| panic!("{error}"));
-    Run::of_releases(scenario, &[Release::V8_5_2], None).expect("the parser checked it")
+    Run::from_releases(scenario, &[Release::V8_5_2], None).expect("the parser checked it")
 }
 
 fn quiet() -> Run {
@@ -47,28 +47,28 @@ fn pass(run: &mut Run, ms: u64) {
 
 fn ask(run: &mut Run, line: &str) {
     let request = parse(line).unwrap_or_else(|error| panic!("{line}: {error}"));
-    let issued = run.issue(request, Target::All).expect("it does not wait");
+    let issued = run.issue(request, ClusterTarget::All).expect("it does not wait");
     let outcome = &run.issued()[issued].outcomes[0];
-    assert_eq!(*outcome, Some(Outcome::Done), "{line}");
+    assert_eq!(*outcome, Some(ConsoleOutcome::Done), "{line}");
 }
 
 fn issues(run: &Run) -> Vec<HealthIssue> {
-    run.worlds()[0].cluster.health("test.t").expect("there is such a table")
+    run.clusters()[0].cluster.health("test.t").expect("there is such a table")
 }
 
 fn advice(run: &Run) -> Vec<Advice> {
-    Advice::all(&run.worlds()[0].cluster, Scope::Table(TableId(45)))
+    Advice::all(&run.clusters()[0].cluster, HealthScope::Table(TableId(45)))
 }
 
 /// What an operator types who follows the advice, a line each.
 fn lines(advice: &[Advice]) -> Vec<Vec<String>> {
-    advice.iter().map(|advice| AdviceText::of(advice).lines).collect()
+    advice.iter().map(|advice| AdviceText::from_advice(advice).lines).collect()
 }
 
 /// Types the advice, a command a second.
 fn enter(run: &mut Run, advice: &Advice) {
     for step in &advice.steps {
-        run.issue(step.clone(), Target::All);
+        run.issue(step.clone(), ClusterTarget::All);
         run.finish_script();
         pass(run, SECOND);
     }
@@ -96,7 +96,7 @@ fn a_quiet_cluster_is_healthy_once_its_leaders_have_reported() {
     assert!(!issues(&run).contains(&HealthIssue::UnknownToPd(RegionId(30))), "another table's");
     pass(&mut run, 15 * SECOND);
     assert_eq!(issues(&run), []);
-    assert_eq!(run.worlds()[0].cluster.health("test.none"), None);
+    assert_eq!(run.clusters()[0].cluster.health("test.none"), None);
 }
 
 #[test]
@@ -174,16 +174,16 @@ fn a_store_that_pd_cannot_empty_is_called_back() {
 #[test]
 fn an_endless_address_lookup_ends_once_nobody_has_a_member_there_and_with_a_restart() {
     let scenario = named_stores::tikv_18440();
-    let mut run = Run::of_releases(scenario, &[Release::V8_5_2], None).expect("it can be run");
-    run.start_all();
+    let mut run = Run::from_releases(scenario, &[Release::V8_5_2], None).expect("it can be run");
+    run.start_all_steps();
     run.advance(run.scenario().end);
     let lookups = |run: &Run| {
-        let stores = run.worlds()[0].cluster.stores();
+        let stores = run.clusters()[0].cluster.stores();
         let connections = stores.flat_map(|store| store.client().connections_to(StoreId(502)));
-        connections.filter(|to| 0 < to.failures).count()
+        connections.filter(|to| to.failures > 0).count()
     };
-    assert!(0 < lookups(&run));
-    let found = Advice::all(&run.worlds()[0].cluster, Scope::Store(StoreId(502)));
+    assert!(lookups(&run) > 0);
+    let found = Advice::all(&run.clusters()[0].cluster, HealthScope::Store(StoreId(502)));
     let typed = &lines(&found)[0];
     assert!(typed[0].ends_with("SET TIFLASH REPLICA 0;"), "{typed:?}");
     assert!(typed.iter().any(|line| line.starts_with("tiup cluster reload ")), "{typed:?}");
@@ -227,14 +227,14 @@ fn pd_and_the_leader_disagree_until_the_heartbeat_arrives() {
     let mut run = quiet();
     ask(&mut run, "pd-ctl operator add add-learner 20 4");
     let changed = |run: &Run| {
-        let events = run.worlds()[0].cluster.events().iter();
+        let events = run.clusters()[0].cluster.events().iter();
         events.rev().take(5).any(|e| matches!(e.kind, EventKind::MembershipChanged { .. }))
     };
     while !changed(&run) {
         pass(&mut run, 1);
     }
     // The first message to the new learner makes it.
-    assert_eq!(run.worlds()[0].cluster.dead_peers(), []);
+    assert_eq!(run.clusters()[0].cluster.dead_peers(), []);
     let disagree = |issue: &HealthIssue| {
         matches!(issue, HealthIssue::Disagreement { region: TABLE, pd, leader }
             if pd.conf_ver < leader.conf_ver)
@@ -249,7 +249,7 @@ fn a_member_that_only_the_network_cuts_off_is_kept() {
     // PD replaces neither: their stores report to it (`rule_checker.go:isDownPeer`).
     for (cut, member) in [("cut 1,2 3", 3), ("cut 1,2,3 9", 9)] {
         let mut run = quiet();
-        let before = run.worlds()[0].cluster.newest_region(TABLE).cloned().expect("it is there");
+        let before = run.clusters()[0].cluster.newest_region(TABLE).cloned().expect("it is there");
         ask(&mut run, cut);
         pass(&mut run, 40 * MINUTE);
         let found = issues(&run);
@@ -261,7 +261,7 @@ fn a_member_that_only_the_network_cuts_off_is_kept() {
         let found = advice(&run);
         assert_eq!(lines(&found), [[cut.replace("cut", "heal")]]);
         follow(&mut run, &found[0]);
-        assert_eq!(run.worlds()[0].cluster.newest_region(TABLE), Some(&before), "nobody left");
+        assert_eq!(run.clusters()[0].cluster.newest_region(TABLE), Some(&before), "nobody left");
     }
 }
 
@@ -281,7 +281,7 @@ fn a_learner_that_its_store_refuses_is_replaced_by_a_reset() {
         ];
         assert_eq!(lines(&found), [reset]);
         follow(&mut run, &found[0]);
-        let region = run.worlds()[0].cluster.newest_region(TABLE).expect("it is there").clone();
+        let region = run.clusters()[0].cluster.newest_region(TABLE).expect("it is there").clone();
         let learner = region.peer_on(StoreId(9)).expect("PD gave it another");
         assert!(PeerId(24) < learner.id, "{learner:?}");
     }
@@ -311,7 +311,7 @@ fn unsafe_recovery_is_advised_with_every_store_that_pd_misses() {
     let mut run = lost();
     ask(&mut run, "pd-ctl unsafe remove-failed-stores 1,2");
     pass(&mut run, 12 * MINUTE);
-    assert_eq!(run.worlds()[0].cluster.pd().recovery().stage(), RecoveryStage::Failed);
+    assert_eq!(run.clusters()[0].cluster.pd().recovery().stage(), RecoveryStage::Failed);
     // The full list still works; it names those that are Tombstone already.
     let found = advice(&run);
     assert_eq!(lines(&found)[0][0], recovery);
@@ -321,12 +321,12 @@ fn unsafe_recovery_is_advised_with_every_store_that_pd_misses() {
 #[test]
 fn the_recovery_of_tikv_18440_is_advised_as_the_incident_does_it() {
     let scenario = named_stores::tikv_18440();
-    let mut run = Run::of_releases(scenario, &[Release::V8_5_2], None).expect("it can be run");
-    run.start_all();
+    let mut run = Run::from_releases(scenario, &[Release::V8_5_2], None).expect("it can be run");
+    run.start_all_steps();
     pass(&mut run, 50 * SECOND);
-    let cluster = &run.worlds()[0].cluster;
+    let cluster = &run.clusters()[0].cluster;
     let table = cluster.tidb().table("tpcc.stock").expect("there is such a table").id;
-    let found = lines(&Advice::all(cluster, Scope::Table(table)));
+    let found = lines(&Advice::all(cluster, HealthScope::Table(table)));
     assert_eq!(found[0][0], "start store 1,2,9", "only the voters are urgent");
     assert_eq!(found[1][0], "pd-ctl unsafe remove-failed-stores 1,2,9,502");
 }
@@ -367,12 +367,12 @@ fn a_store_that_is_taken_offline_is_kept_before_a_recovery() {
 fn a_live_store_that_pd_marked_as_tombstone_is_let_in_again() {
     // See `docs/findings/live-store-tombstone.md`.
     let scenario = library::load("live-store-tombstone").expect("it is in the library");
-    let mut run = Run::of_releases(scenario, &[Release::V8_5_2], None).expect("it can be run");
-    run.start_all();
+    let mut run = Run::from_releases(scenario, &[Release::V8_5_2], None).expect("it can be run");
+    run.start_all_steps();
     pass(&mut run, 10 * MINUTE);
-    let cluster = &run.worlds()[0].cluster;
+    let cluster = &run.clusters()[0].cluster;
     let table = cluster.tidb().table("shop.orders").expect("there is such a table").id;
-    let found = Advice::all(cluster, Scope::Table(table));
+    let found = Advice::all(cluster, HealthScope::Table(table));
     assert_eq!(lines(&found)[0][..2], ["pd-ctl store remove-tombstone", "start store 6"]);
     assert_eq!((found[0].lost_writes, found[0].gives_up.as_slice()), (0, &[][..]));
     assert_eq!(found[1].gives_up, [1, 2, 6].map(StoreId), "if its disk is lost");
@@ -398,7 +398,7 @@ fn a_recovered_region_that_pd_refuses_is_reported_with_the_one_in_its_way() {
         region(40, "after test.t leader 3", "3 4 5"),
     );
     let scenario = Scenario::parse("refused.scn", &text).unwrap_or_else(|error| panic!("{error}"));
-    let run = Run::of_releases(scenario, &[Release::V8_5_7], None);
+    let run = Run::from_releases(scenario, &[Release::V8_5_7], None);
     let mut run = run.expect("the parser checked it");
     let script = [
         ("load all 1/s", 65 * SECOND),
@@ -419,7 +419,7 @@ fn a_recovered_region_that_pd_refuses_is_reported_with_the_one_in_its_way() {
     let Some(HealthIssue::RefusedByPd { region: TABLE, by }) = found.iter().find(refused) else {
         panic!("{found:?}");
     };
-    assert!(!run.worlds()[0].cluster.region_ids().any(|id| id == *by), "no store has it");
+    assert!(!run.clusters()[0].cluster.region_ids().any(|id| id == *by), "no store has it");
     let found = advice(&run);
     assert!(found.iter().all(|advice| advice.gives_up.is_empty()), "no store is at fault");
     assert!(lines(&found)[0][0].ends_with(&format!("/admin/storage/region/{by}")), "{found:?}");
@@ -462,7 +462,7 @@ fn an_election_that_the_network_prevents_needs_the_network() {
 fn no_scale_out_is_planned_for_an_absurd_number_of_replicas() {
     let mut run = quiet();
     ask(&mut run, "pd-ctl config set max-replicas 4000000000");
-    assert_eq!(playable_cures(&run.worlds()[0].cluster, Stopped::Return), []);
+    assert_eq!(playable_cures(&run.clusters()[0].cluster, StoppedStores::Return), []);
 }
 
 #[test]
@@ -479,11 +479,14 @@ fn a_script_waits_until_a_table_is_healthy() {
     ask(&mut run, "stop store 2");
     pass(&mut run, 30 * SECOND);
     ask(&mut run, "start store 2");
-    run.issue(parse("wait until healthy test.t for at most 5m").expect("it is right"), Target::All);
+    run.issue(
+        parse("wait until healthy test.t for at most 5m").expect("it is right"),
+        ClusterTarget::All,
+    );
     let from = run.now();
     run.finish_script();
     let reached = match run.issued().last().expect("it was issued").outcomes[0] {
-        Some(Outcome::Reached(at)) => at,
+        Some(ConsoleOutcome::Reached(at)) => at,
         ref other => panic!("{other:?}"),
     };
     assert!(from < reached && reached < Millis(from.0 + MINUTE), "{reached:?}");

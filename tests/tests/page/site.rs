@@ -23,7 +23,7 @@ pub(crate) fn bundle() -> Bundle {
 
 #[test]
 fn a_file_that_is_made_on_demand_is_that_of_the_whole_site() -> anyhow::Result<()> {
-    let served = site::OnDemand::of(bundle())?;
+    let served = site::OnDemand::new(bundle())?;
     let paths = [
         "index.html",
         "zh/playground.html",
@@ -49,7 +49,7 @@ fn a_file_that_is_made_on_demand_is_that_of_the_whole_site() -> anyhow::Result<(
 
 static SITE: LazyLock<Files> = LazyLock::new(|| {
     let scenarios = ["tikv-18440", "pd-5044"].map(library::load);
-    let stories: Vec<Story> = scenarios.iter().flatten().map(Story::tell).collect();
+    let stories: Vec<Story> = scenarios.iter().flatten().map(Story::from_scenario).collect();
     site::build(&bundle(), &stories, Some("https://example.org/site")).expect("it is complete")
 });
 
@@ -178,7 +178,7 @@ fn a_built_site_gives_back_the_template_of_its_live_pages() -> anyhow::Result<()
         std::fs::write(path, content)?;
     }
     assert_eq!(
-        text(&Bundle::of_site(folder.path())?.0, "index.html"),
+        text(&Bundle::from_site(folder.path())?.0, "index.html"),
         text(&bundle().0, "index.html")
     );
     Ok(())
@@ -196,7 +196,8 @@ fn sides_on<const N: usize>(page: &str, releases: [&str; N]) -> [Option<u64>; N]
 fn the_site_of_an_own_scenario_has_its_story_in_front_and_simulates_its_sides() {
     let mut scenario = library::load("tikv-18197").expect("it is in the library");
     scenario.id = "mine".to_owned();
-    let site = site::build_figure(&bundle(), Story::tell(&scenario)).expect("it is complete");
+    let site = site::build_for_scenario(&bundle(), Story::from_scenario(&scenario))
+        .expect("it is complete");
     assert_links_lead_somewhere(&site);
     let front = text(&site, "index.html");
     assert!(front.contains("data-story=\"mine\""));
@@ -222,14 +223,21 @@ fn the_table_of_sides_is_complete_and_agrees_with_the_simulation() {
         let recorded = sides::recorded(id).expect(STALE);
         assert_eq!(sides::is_like_second(&recorded, pair, release), is_like_second, "{id}");
     }
-    for (id, sample) in library::ids().zip(Release::ALL.into_iter().cycle().step_by(7)) {
+    for (id, sample) in library::incident_ids().zip(Release::ALL.into_iter().cycle().step_by(7)) {
         let recorded = sides::recorded(id).expect(STALE);
         assert!(Release::ALL.iter().all(|it| recorded.group(*it).is_some()), "{id}: {STALE}");
         let scenario = library::load(id).expect("it is in the library");
-        let simulated = explore::Rerun::of(scenario::Saved::opening(scenario)).outcome(sample);
+        let simulated =
+            explore::Rerun::from_saved(scenario::SavedRun::at_start(scenario)).outcome(sample);
         let group = recorded.group(sample).expect(STALE);
-        let certain = |outcome: &explore::Outcome| {
-            Some(Vec::from_iter(outcome.facts()?.difference(&group.by_luck).cloned()))
+        let certain = |outcome: &explore::RunOutcome| {
+            Some(
+                outcome
+                    .facts()?
+                    .difference(&group.seed_dependent_facts)
+                    .cloned()
+                    .collect::<Vec<_>>(),
+            )
         };
         assert_eq!(certain(&group.outcome), certain(&simulated), "{id} in {sample}: {STALE}");
     }

@@ -3,11 +3,11 @@
 
 use figure::Story;
 use figure::drawing::{Color, Drawing, Movement, Shape, svg_file};
-use scenario::{Outcome, Run, RunInput, Saved, library};
-use sim::health::Scope;
+use scenario::{ConsoleOutcome, Run, RunInput, SavedRun, library};
+use sim::health::HealthScope;
 use sim::ids::{MINUTE, SECOND};
 use sim::{StoreId, TableId};
-use view::picture::{Detail, Focus, Side, Size, compose};
+use view::picture::{PanelInput, PictureFocus, RaftDetail, Size, compose};
 use view::{ClusterView, Lang, Projector};
 
 const SIZE: Size = Size::new(1_345, 579);
@@ -15,7 +15,7 @@ const SIZE: Size = Size::new(1_345, 579);
 /// Clicks through a file of the tour, with a pause before and after each click. Returns the
 /// drawing of each side after each click.
 fn clicked(id: &str, pause: u64) -> (Run, Vec<Vec<Drawing>>) {
-    let saved = Saved::opening(library::load(id).expect("it is in the library"));
+    let saved = SavedRun::at_start(library::load(id).expect("it is in the library"));
     let mut run = Run::replay(saved.scenario, &saved.record).expect("it can be run");
     let mut beats = vec![drawings(&run, 0)];
     run.advance(run.now().after(pause));
@@ -26,32 +26,36 @@ fn clicked(id: &str, pause: u64) -> (Run, Vec<Vec<Drawing>>) {
         beats.push(drawings(&run, step));
     }
     let outcomes = run.issued().iter().flat_map(|issued| issued.outcomes.iter().flatten());
-    let failed = outcomes.filter(|it| matches!(it, Outcome::Refused(_) | Outcome::NotReached(_)));
-    assert_eq!(Vec::from_iter(failed), [&Outcome::Done; 0], "{id}, pause {pause}");
+    let failed = outcomes
+        .filter(|it| matches!(it, ConsoleOutcome::Refused(_) | ConsoleOutcome::NotReached(_)));
+    assert_eq!(failed.collect::<Vec<_>>(), [&ConsoleOutcome::Done; 0], "{id}, pause {pause}");
     (run, beats)
 }
 
 fn views(run: &Run) -> Vec<ClusterView> {
-    run.worlds().iter().map(|world| Projector::default().project(&world.cluster)).collect()
+    run.clusters().iter().map(|world| Projector::default().project(&world.cluster)).collect()
 }
 
 /// A step's scene as a contrast, split into its sides.
 fn drawings(run: &Run, step: usize) -> Vec<Drawing> {
-    let scene = figure::staging::scene_in(run.scenario(), &run.scenario().steps[step]);
+    let scene = figure::staging::scene_for_step(run.scenario(), &run.scenario().steps[step]);
     let scene = scene.expect("it has a look");
-    let (views, worlds) = (views(run), run.worlds());
-    let details = [0, 1].map(|at| Detail::of(&worlds[at].cluster, &views[at], &scene));
-    let sides = [0, 1].map(|at| Side {
+    let (views, worlds) = (views(run), run.clusters());
+    let details =
+        [0, 1].map(|at| RaftDetail::from_cluster(&worlds[at].cluster, &views[at], &scene));
+    let sides = [0, 1].map(|at| PanelInput {
         cluster: at,
         view: &views[at],
         detail: &details[at],
         heading: None,
     });
-    let whole =
-        Drawing::of(&compose(&sides, &scene, &Focus::default(), Size::new(2_600, 700)), Lang::En);
+    let whole = Drawing::from_picture(
+        &compose(&sides, &scene, &PictureFocus::default(), Size::new(2_600, 700)),
+        Lang::En,
+    );
     let side = |side| {
         let mut drawing = whole.clone();
-        drawing.items.retain(|item| item.side() == side);
+        drawing.items.retain(|item| item.panel_index() == side);
         drawing
     };
     vec![side(0), side(1)]
@@ -75,7 +79,7 @@ fn three_clicks_show_why_the_replica_stays_away_at_any_pace() {
         assert_shows(&beats[2][0], &["Dead"], pause);
         assert_shows(&beats[3][0], &["0%", "Dead", "Still listed"], pause);
         assert_shows(&beats[3][1], &["100%", "New learner", "Old one unlisted"], pause);
-        let lost = Vec::from_iter(views(&run).iter().map(|view| view.headline.lost));
+        let lost: Vec<_> = views(&run).iter().map(|view| view.totals.lost_writes).collect();
         assert_eq!(lost, [2, 2], "pause {pause}: both releases lost the last two writes");
     }
 }
@@ -87,8 +91,8 @@ fn the_second_act_counts_the_same_lookups_and_ends_them() {
         assert_shows(&beats[1][0], &["Where is store 502?", "Not found", "Zone dc1"], pause);
         assert_shows(&beats[2][0], &["[ERROR] [\"resolve store address failed\"]"], pause);
         assert_shows(&beats[2][1], &["[WARN] [\"store is not found in PD"], pause);
-        assert!(views(&run)[0].tables[0].is_ready(), "the lookups keep no replica away");
-        let arcs = Vec::from_iter(views(&run).iter().map(|view| view.matrix.arcs[0]));
+        assert!(views(&run)[0].tables[0].is_tiflash_ready(), "the lookups keep no replica away");
+        let arcs: Vec<_> = views(&run).iter().map(|view| view.matrix.failed_lookups[0]).collect();
         assert_eq!(arcs[0].count, arcs[1].count, "8.5.8 asks just as often");
         assert!(5 * arcs[1].logged < arcs[0].logged, "{arcs:?}");
 
@@ -97,7 +101,11 @@ fn the_second_act_counts_the_same_lookups_and_ends_them() {
         assert_shows(&beats[0][1], &["1 failed lookup ", "Not found: given up"], pause);
         let mut texts = beats.iter().flatten().flat_map(Drawing::texts);
         assert_eq!(texts.find(|text| text.contains("outdated")), None, "no address has changed");
-        assert_eq!(views(&run)[0].matrix.failing_lookup(), None, "the restart ends the lookups");
+        assert_eq!(
+            views(&run)[0].matrix.main_failing_lookup(),
+            None,
+            "the restart ends the lookups"
+        );
     }
 }
 
@@ -111,31 +119,31 @@ fn the_third_act_holds_the_change_back_and_repairs_the_table() {
         assert_shows(&beats[2][1], &["Held back", "Health check: no record of 502"], pause);
         assert_shows(&beats[3][0], &["it knows 5 5 503 503"], pause);
         let is_repaired =
-            |view: &ClusterView| view.tables[0].is_ready() && view.headline.dead_peers == 0;
+            |view: &ClusterView| view.tables[0].is_tiflash_ready() && view.totals.dead_peers == 0;
         assert!(views(&run).iter().all(is_repaired), "pause {pause}");
     }
 }
 
 #[test]
 fn the_health_check_names_the_members_that_the_third_act_removes() {
-    let saved = Saved::opening(library::load("tour-check").expect("it is in the library"));
+    let saved = SavedRun::at_start(library::load("tour-check").expect("it is in the library"));
     let mut run = Run::replay(saved.scenario, &saved.record).expect("it can be run");
     for step in [1, 2] {
         run.perform(RunInput::StartStep(step));
         run.finish_script();
     }
-    let issues = run.worlds()[1].cluster.health_of(Scope::Table(TableId(106)));
+    let issues = run.clusters()[1].cluster.health_of(HealthScope::Table(TableId(106)));
     for store in [502, 503] {
-        assert!(issues.iter().any(|it| it.is_of(StoreId(store))), "{store}: {issues:?}");
+        assert!(issues.iter().any(|it| it.is_caused_by(StoreId(store))), "{store}: {issues:?}");
     }
 }
 
 #[test]
 fn the_first_act_keeps_its_surprise_and_explains_itself_on_a_phone() {
-    let story = Story::tell(&library::load("tour-replica").expect("it is in the library"));
+    let story = Story::from_scenario(&library::load("tour-replica").expect("it is in the library"));
     for size in [SIZE, Size::new(366, 508)] {
         let said = |step: usize| {
-            Vec::from_iter(story.moments[step].drawing(size, Lang::En).texts()).join(" ")
+            story.moments[step].drawing(size, Lang::En).texts().collect::<Vec<_>>().join(" ")
         };
         for words in ["the scheduler", "analytics", "is one write", "Your app"] {
             assert!(said(0).contains(words), "{size:?}: no “{words}” in {}", said(0));
@@ -150,22 +158,21 @@ fn the_first_act_keeps_its_surprise_and_explains_itself_on_a_phone() {
 
 /// The drawings before and after unsafe recovery.
 fn around_the_recovery() -> [Drawing; 2] {
-    let story = Story::tell(&library::load("tour-replica").expect("it is in the library"));
-    [1, 2].map(|step| Drawing::of(&story.moments[step].picture(SIZE, Lang::En), Lang::En))
+    let story = Story::from_scenario(&library::load("tour-replica").expect("it is in the library"));
+    [1, 2].map(|step| Drawing::from_picture(&story.moments[step].picture(SIZE, Lang::En), Lang::En))
 }
 
 #[test]
 fn frames_lead_from_one_scene_to_the_next_without_a_jump() {
     let [before, after] = around_the_recovery();
     assert_eq!(Movement::between(&before, &after).frame(1.0), after);
-    assert!(before.moves_to(&after) && !after.moves_to(&after));
+    assert!(before.needs_movement_to(&after) && !after.needs_movement_to(&after));
     let visible = |drawing: &Drawing| {
         let shapes = drawing.items.iter().filter(|item| item.opacity > 0.0);
-        let mut boxes = Vec::from_iter(
-            shapes
-                .filter(|item| matches!(item.shape, Shape::Box(..)))
-                .map(|it| format!("{:.1?}", it.shape)),
-        );
+        let mut boxes: Vec<_> = shapes
+            .filter(|item| matches!(item.shape, Shape::Box(..)))
+            .map(|it| format!("{:.1?}", it.shape))
+            .collect();
         boxes.sort();
         boxes
     };
@@ -176,13 +183,16 @@ fn frames_lead_from_one_scene_to_the_next_without_a_jump() {
     assert_eq!(middle, Movement::between(&before, &after).frame(0.5));
     let pieces = middle.items.iter().filter(|item| format!("{:?}", item.shape).contains("Shard"));
     assert_eq!(pieces.count(), 4);
-    let lost_tops = |drawing: &Drawing| {
-        let blocks =
-            drawing.items.iter().filter(|it| it.colors().eq([Color::WarnTint, Color::Warn]));
-        Vec::from_iter(blocks.filter_map(|it| {
-            if let Shape::Box(area, _) = it.shape { Some(area.band.top) } else { None }
-        }))
-    };
+    let lost_tops =
+        |drawing: &Drawing| {
+            let blocks =
+                drawing.items.iter().filter(|it| it.colors().eq([Color::WarnTint, Color::Warn]));
+            blocks
+                .filter_map(|it| {
+                    if let Shape::Box(area, _) = it.shape { Some(area.band.top) } else { None }
+                })
+                .collect::<Vec<_>>()
+        };
     let (was, is) = (lost_tops(&before), lost_tops(&middle));
     assert!(was.len() == 2 && is.len() == 2 && was[0] < is[0], "{was:?} {is:?}");
 }
@@ -194,7 +204,7 @@ fn tracks_show_what_the_frames_show_unless_a_shape_changes_its_form() {
 
     // One box goes, and the last one sinks by 8 pixels.
     let mut after = before.clone();
-    let is_box = |item: &figure::drawing::Item| matches!(item.shape, Shape::Box(..));
+    let is_box = |item: &figure::drawing::DrawingItem| matches!(item.shape, Shape::Box(..));
     after.items.remove(before.items.iter().position(is_box).expect("it has cards"));
     let last = after.items.iter().rposition(is_box).expect("it has more");
     if let Shape::Box(area, _) = &mut after.items[last].shape {

@@ -1,20 +1,20 @@
 //! What *Why?* gives as the root cause, and the two sentences with which it begins.
 
 use anyhow::{Context, Result};
-use scenario::{Run, Saved, Target, library, parse};
+use scenario::{ClusterTarget, Run, SavedRun, library, parse};
 use sim::{Command, EventId, EventKind, PdCommand, RegionId, StoreId};
 use view::Lang;
-use view::why::{Path, Question, Summary, WhyGraph};
-use view::words::narration::Names;
+use view::why::{CausePath, Question, WhyGraph, WhySummary};
+use view::words::narration::TableNames;
 
 /// The first cluster of the playground after these lines.
 fn played(lines: &str) -> Result<Run> {
     let scenario = library::load(library::PLAYGROUND).context("it is in the library")?;
-    let Saved { scenario, mut record, .. } = Saved::opening(scenario);
-    record.worlds.truncate(1);
+    let SavedRun { scenario, mut record, .. } = SavedRun::at_start(scenario);
+    record.clusters.truncate(1);
     let mut run = Run::replay(scenario, &record)?;
     for line in lines.split("; ") {
-        run.issue(parse(line)?, Target::All);
+        run.issue(parse(line)?, ClusterTarget::All);
         run.finish_script();
     }
     Ok(run)
@@ -29,13 +29,13 @@ fn lost_records_follow_from_what_deleted_them_and_an_election_from_the_start() -
     ] {
         let lines = commands.map(|it| scenario::Request::Command(it.into()).to_string());
         let run = played(&format!("{}; wait 6s", lines.join("; ")))?;
-        let events = run.worlds()[0].cluster.events();
+        let events = run.clusters()[0].cluster.events();
         let deletion = Command::Pd(deletion);
         for (question, root) in [(Question::Record(StoreId(1)), &deletion), (Question::Pd, &start)]
         {
             let event = question.answer(events).context("it has an answer")?;
-            let chain = WhyGraph::of(events, event).chain(events);
-            let causes = Vec::from_iter(chain[1..].iter().map(|id| &events[id.0 as usize].kind));
+            let chain = WhyGraph::new(events, event).chain(events);
+            let causes: Vec<_> = chain[1..].iter().map(|id| &events[id.0 as usize].kind).collect();
             assert_eq!(causes, [&EventKind::Commanded(root.clone())], "{question:?}");
         }
     }
@@ -47,12 +47,13 @@ fn an_answer_begins_with_two_sentences_without_identifiers() -> Result<()> {
     let run = played(
         "stop store 1,2,502; wait 30s; pd-ctl unsafe remove-failed-stores 1,2,502; wait 2m",
     )?;
-    let cluster = &run.worlds()[0].cluster;
-    let (events, names) = (cluster.events(), Names::of_cluster(cluster));
+    let cluster = &run.clusters()[0].cluster;
+    let (events, names) = (cluster.events(), TableNames::from_cluster(cluster));
     let told = |question: Question| {
         let event = question.answer(events).expect("it has an answer");
-        let path = Path::to(events, event, &cluster.knobs(), &names, Lang::En);
-        let Summary { state, root } = Summary::of(question, &path, events, &names, Lang::En);
+        let path = CausePath::new(events, event, &cluster.behaviors(), &names, Lang::En);
+        let WhySummary { state, root_cause: root } =
+            WhySummary::new(question, &path, events, &names, Lang::En);
         format!("{state} {root}")
     };
     assert_eq!(
@@ -67,7 +68,7 @@ fn an_answer_begins_with_two_sentences_without_identifiers() -> Result<()> {
     );
     for event in 0..events.len() {
         let text = told(Question::Event(EventId(event as u64)));
-        let words = Vec::from_iter(text.split([' ', '.', ':']));
+        let words: Vec<_> = text.split([' ', '.', ':']).collect();
         let has_id = words.windows(2).any(|pair| {
             ["peer", "learner", "term"].contains(&pair[0]) && pair[1].parse::<u64>().is_ok()
         });

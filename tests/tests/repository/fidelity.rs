@@ -6,9 +6,9 @@ use std::fs;
 use std::path::Path;
 
 use scenario::{Run, library};
-use sim::release::Knob;
+use sim::release::ReleaseBehavior;
 use sim::{EventKind, Release, invariants};
-use sim_checks::sweep::Plan;
+use sim_checks::sweep::RandomPlan;
 use sim_checks::sweep::convergence::SweepRun;
 use sim_checks::sweep::summary::{Summary, TABLED, table};
 use tests::golden;
@@ -37,7 +37,10 @@ fn the_first_seeds_of_the_sweep_find_what_is_recorded() {
     let swept = |release| {
         let mut summary = Summary::new(release);
         for seed in 0..SEEDS {
-            summary.count(seed, &SweepRun::of(&Plan::under(seed, release)).found);
+            summary.count(
+                seed,
+                &SweepRun::from_plan(&RandomPlan::for_release(seed, release)).findings,
+            );
         }
         assert_eq!(summary.failures().count(), 0, "{summary}");
         summary
@@ -55,8 +58,8 @@ fn counts() -> String {
         writeln!(out, "| {what} | {number} |").expect("a string takes all");
     };
     row("Releases, including `proposed`", Release::ALL.len());
-    row("Behaviors that differ between releases", Knob::ALL.len());
-    row("Incidents", library::ids().count());
+    row("Behaviors that differ between releases", ReleaseBehavior::ALL.len());
+    row("Incidents", library::incident_ids().count());
     row("Outcomes of incidents that tests check", expectations());
     row("Stages of unsafe recovery that the incidents reach, of 10", stages().len());
     row("Invariants that are checked in every run", invariants::ALL.len());
@@ -66,18 +69,18 @@ fn counts() -> String {
 }
 
 fn expectations() -> usize {
-    let scenarios = library::ids().filter_map(library::load);
+    let scenarios = library::incident_ids().filter_map(library::load);
     scenarios.map(|scenario| scenario.expectations.len()).sum()
 }
 
 /// Stages that some incident reaches under one of the releases it contrasts.
 fn stages() -> BTreeSet<String> {
     let mut reached = BTreeSet::new();
-    for scenario in library::ids().filter_map(library::load) {
+    for scenario in library::incident_ids().filter_map(library::load) {
         let releases = scenario.releases;
-        let mut run = Run::of_releases(scenario, &releases, None).expect("it is sound");
+        let mut run = Run::from_releases(scenario, &releases, None).expect("it is sound");
         run.run_to_end();
-        for world in run.worlds() {
+        for world in run.clusters() {
             for event in world.cluster.events() {
                 if let EventKind::RecoveryStage { stage, .. } = &event.kind {
                     reached.insert(format!("{stage:?}"));

@@ -5,7 +5,7 @@ use std::fs;
 use std::sync::LazyLock;
 
 use site::Files;
-use site::manual::{self, headings, links, locate, translation};
+use site::manual::{self, headings, links, resolve_link, translation_path};
 use tests::project;
 
 use crate::page::site::{assert_links_lead_somewhere, bundle};
@@ -56,7 +56,7 @@ fn every_link_leads_to_a_file_and_a_heading() {
     let mut faults = Vec::new();
     for (path, text) in pages() {
         for link in links(text) {
-            let Some((target, anchor)) = locate(path, &link) else { continue };
+            let Some((target, anchor)) = resolve_link(path, &link) else { continue };
             if !project::root().join(&target).exists() {
                 faults.push(format!("{path}: {link}: there is no {target}"));
             } else if !anchor.is_empty()
@@ -137,10 +137,10 @@ fn checksum(path: &str, text: &str) -> String {
 /// `UPDATE_EXPECT` does not renew a mark: that would hide a change which nobody has translated.
 #[test]
 fn translations_follow_their_originals() {
-    let levels = |text| Vec::from_iter(headings(text).iter().map(|heading| heading.level));
+    let levels = |text| headings(text).iter().map(|heading| heading.level).collect::<Vec<_>>();
     let mut faults = Vec::new();
     for (path, text) in pages().filter(|(path, _)| is_translation(path)) {
-        let Some((original, english)) = pages().find(|(it, _)| translation(it) == path) else {
+        let Some((original, english)) = pages().find(|(it, _)| translation_path(it) == path) else {
             faults.push(format!("{path} has no original"));
             continue;
         };

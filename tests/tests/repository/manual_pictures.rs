@@ -13,7 +13,7 @@ const SIZE: Size = Size { width: 840, height: 400, font: 14 };
 #[test]
 fn the_manual_shows_the_scenes_as_they_are_drawn() {
     for (name, id, step) in site::manual::SCENES {
-        let story = Story::tell(&library::load(id).expect("it is in the library"));
+        let story = Story::from_scenario(&library::load(id).expect("it is in the library"));
         let moment = &story.moments[step];
         for (lang, folder) in [(Lang::En, "docs"), (Lang::Zh, "docs/zh")] {
             let (title, sentence) = (moment.title.get(lang), moment.sentence(lang));

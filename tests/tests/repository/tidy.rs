@@ -65,7 +65,7 @@ const SIMULATED: [&str; 4] = ["crates/sim", "crates/scenario", "crates/tool-outp
 fn lines_are_at_most_100_characters() -> Result<()> {
     let mut faults = Vec::new();
     for File { path, text } in sources()? {
-        let long = text.lines().enumerate().filter(|(_, line)| LINE_LIMIT < line.chars().count());
+        let long = text.lines().enumerate().filter(|(_, line)| line.chars().count() > LINE_LIMIT);
         faults.extend(long.map(|(index, _)| format!("{path}:{}", index + 1)));
     }
     none_of("a line is too long", &faults);
@@ -210,7 +210,7 @@ fn each_crate_has_the_test_programs_that_it_needs_and_no_others() -> Result<()> 
         let name = &package["name"];
         let targets = package["targets"].as_array().context("no targets")?;
         let programs = targets.iter().filter(|target| target["kind"][0] == "test").count();
-        if 1 < programs && name != "tests" {
+        if programs > 1 && name != "tests" {
             faults.push(format!("{name} has {programs} integration-test programs; use modules"));
         }
 

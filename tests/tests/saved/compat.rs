@@ -7,16 +7,16 @@ use std::collections::BTreeSet;
 use std::fs;
 
 use anyhow::{Context, Result, bail};
-use course::class::{Assessment, Lessons, Submission, Table, split};
-use course::drill::Number;
+use course::class::{AcceptedLessons, Assessment, ResultsTable, Submission, find_submissions};
+use course::drill::DrillKey;
 use course::{Drill, Handout, Lesson};
 use expect_test::expect_file;
-use scenario::{Opened, Run, RunInput, Saved, Scenario, migration};
+use scenario::{OpenedRun, Run, RunInput, SavedRun, Scenario, migration};
 use serde_json::Value;
 use sim::Release;
 use sim::health::{Code, Diagnosis};
 use tests::project::{self, File};
-use view::export::summary::WorldSummary;
+use view::export::summary::ClusterSummary;
 
 const OLD: &str = "55eb78a";
 const RELEASED: &str = "c5760fc";
@@ -37,19 +37,19 @@ fn fixtures(commit: &str, folder: &str, count: usize) -> Vec<File> {
     files
 }
 
-fn open_line(text: &str, index: usize) -> Saved {
+fn open_line(text: &str, index: usize) -> SavedRun {
     let link = text.lines().nth(index).expect("the line is there");
-    Opened::from_address(link).expect(link).expect(link).saved
+    OpenedRun::from_address(link).expect(link).expect(link).saved
 }
 
 /// The run of a link at the moment that the link shows.
 fn replay_line(text: &str, index: usize) -> Result<Run> {
-    let Saved { scenario, record, looked_at } = open_line(text, index);
-    Ok(Run::replay(scenario, &record.cut(looked_at.unwrap_or(record.until)))?)
+    let SavedRun { scenario, record, viewed_at: looked_at } = open_line(text, index);
+    Ok(Run::replay(scenario, &record.truncated(looked_at.unwrap_or(record.until)))?)
 }
 
-fn summaries(run: &Run) -> Vec<WorldSummary> {
-    run.worlds().iter().map(|world| WorldSummary::of(&world.cluster, world.release)).collect()
+fn summaries(run: &Run) -> Vec<ClusterSummary> {
+    run.clusters().iter().map(|world| ClusterSummary::new(&world.cluster, world.release)).collect()
 }
 
 fn releases(run: &Run) -> Vec<&'static str> {
@@ -58,15 +58,15 @@ fn releases(run: &Run) -> Vec<&'static str> {
 
 /// `None` if the first cluster has no such store.
 fn is_running(run: &Run, id: u64) -> Option<bool> {
-    run.worlds()[0].cluster.store(sim::StoreId(id)).map(|store| store.is_running())
+    run.clusters()[0].cluster.store(sim::StoreId(id)).map(|store| store.is_running())
 }
 
 /// A run file in a commit's format, with one cluster and these further lines.
-fn run_file(commit: &str, cluster: &str, lines: &str) -> Result<Opened> {
+fn run_file(commit: &str, cluster: &str, lines: &str) -> Result<OpenedRun> {
     let keyword = if commit == OLD { "world" } else { "cluster" };
     let scenario = fixture(commit, "scenarios/small.scn");
     let text = format!("{scenario}\nrun\n{keyword} {cluster}\n{lines}\nuntil 1s\n");
-    Opened::from_file(commit, &text).with_context(|| format!("{cluster}: {lines}"))
+    OpenedRun::from_file(commit, &text).with_context(|| format!("{cluster}: {lines}"))
 }
 
 fn stored_text(commit: &str, name: &str) -> String {
@@ -74,10 +74,10 @@ fn stored_text(commit: &str, name: &str) -> String {
     storage["regionscope.run"].as_str().expect("it has runs").to_owned()
 }
 
-fn runs_in(journal: &str) -> Vec<Opened> {
+fn runs_in(journal: &str) -> Vec<OpenedRun> {
     let open = |run: &str| {
         let file: Vec<&str> = run.lines().skip(1).filter(|line| !line.starts_with("== ")).collect();
-        Opened::from_file("run", &file.join("\n")).expect("a stored run opens")
+        OpenedRun::from_file("run", &file.join("\n")).expect("a stored run opens")
     };
     journal.split("== run ").skip(1).map(open).collect()
 }
@@ -89,18 +89,18 @@ fn links_hold_the_runs_that_their_version_recorded() -> Result<()> {
             // The front page adds the revision to the short addresses of the first commit.
             let text = if commit == OLD { text.replace("\n?", "\n?rev=1&") } else { text };
             let saved = open_line(&text, 1);
-            assert_eq!(Saved::from_link(&saved.link())?.record, saved.record, "{path}");
-            assert_eq!(Saved::from_file(&path, &saved.file())?, saved, "{path}");
-            let Saved { scenario, record, looked_at } = saved;
+            assert_eq!(SavedRun::from_link(&saved.to_link())?.record, saved.record, "{path}");
+            assert_eq!(SavedRun::from_file(&path, &saved.to_file())?, saved, "{path}");
+            let SavedRun { scenario, record, viewed_at: looked_at } = saved;
             let mut found = vec![
                 format!("scenario {} seed {}", scenario.id, record.seed),
                 format!("inputs {} until {} ms", record.inputs.len(), record.until.0),
             ];
             found.extend(looked_at.map(|at| format!("looked at {} ms", at.0)));
             // `links.rs` replays the links of the release to their ends.
-            let record = if commit == OLD { record } else { record.cut(sim::Millis(70_000)) };
-            for world in Run::replay(scenario, &record)?.worlds() {
-                assert!(world.cluster.broken_invariants().is_empty(), "{path}");
+            let record = if commit == OLD { record } else { record.truncated(sim::Millis(70_000)) };
+            for world in Run::replay(scenario, &record)?.clusters() {
+                assert!(world.cluster.violations().is_empty(), "{path}");
                 found.push(world.release.map_or("a mixture", Release::name).to_owned());
             }
             // The fingerprints after the colons belong to that version's simulation.
@@ -119,7 +119,7 @@ fn damaged_packed_links_are_refused() {
     for at in "#v1.".len()..link.len() {
         let other = if link[at..].starts_with('A') { "B" } else { "A" };
         for wrong in [&link[..at], &format!("{}{other}{}", &link[..at], &link[at + 1..])] {
-            assert_eq!(Saved::from_link(wrong), Err(scenario::LinkError::Damaged), "{wrong}");
+            assert_eq!(SavedRun::from_link(wrong), Err(scenario::LinkError::Damaged), "{wrong}");
         }
     }
 }
@@ -138,8 +138,8 @@ fn run_files_hold_the_same_runs_as_their_links() -> Result<()> {
         pairs.push((fixture(RELEASED, file), open_line(&fixture(RELEASED, links), index)));
     }
     for (file, link) in pairs {
-        let file = Saved::from_file("run.scn", &file)?;
-        assert_eq!((file.record, file.looked_at), (link.record, link.looked_at));
+        let file = SavedRun::from_file("run.scn", &file)?;
+        assert_eq!((file.record, file.viewed_at), (link.record, link.viewed_at));
         assert_eq!(file.scenario.setup, link.scenario.setup);
     }
     Ok(())
@@ -149,8 +149,8 @@ fn run_files_hold_the_same_runs_as_their_links() -> Result<()> {
 fn scenario_files_keep_every_step_and_check() -> Result<()> {
     for (commit, count) in [(OLD, 13), (RELEASED, 19)] {
         for File { path, text } in fixtures(commit, "scenarios", count) {
-            let Opened { saved: Saved { scenario, .. }, notices, .. } =
-                Opened::from_file(&path, &text)?;
+            let OpenedRun { saved: SavedRun { scenario, .. }, notices, .. } =
+                OpenedRun::from_file(&path, &text)?;
             assert_eq!(Scenario::parse(&path, &text)?, scenario);
             let steps = text.lines().filter(|line| ["step", "optional step"].contains(line));
             assert_eq!(scenario.steps.len(), steps.count(), "{path}");
@@ -194,7 +194,7 @@ fn every_command_is_read_as_its_version_read_it() -> Result<()> {
             let saved =
                 run_file(commit, "8.5.2", &format!("at 0s {typed}\nat 0s {printed}"))?.saved;
             assert_eq!(saved.record.inputs[0], saved.record.inputs[1], "{commit}: {line}");
-            assert_eq!(Saved::from_file(line, &saved.file())?.record, saved.record);
+            assert_eq!(SavedRun::from_file(line, &saved.to_file())?.record, saved.record);
 
             let RunInput::Issue { request, .. } = &saved.record.inputs[0].action else {
                 bail!("{commit}: {line} is not read as a command");
@@ -210,7 +210,7 @@ fn every_command_is_read_as_its_version_read_it() -> Result<()> {
 #[test]
 fn a_command_with_the_id_zero_does_not_cost_an_old_run() -> Result<()> {
     let lines = "at 0s stop store 0\nat 0s in a cut 1 0,2\nat 0s stop store 1";
-    let Opened { saved, notices, .. } = run_file(OLD, "8.5.2", lines)?;
+    let OpenedRun { saved, notices, .. } = run_file(OLD, "8.5.2", lines)?;
     assert_eq!(saved.record.inputs.len(), 1);
     assert!(notices[1].en.ends_with(": stop store 0; cut 1 0,2."), "{notices:?}");
     assert!(run_file(OLD, "8.5.2", "at 0s stop store x").is_err());
@@ -219,21 +219,21 @@ fn a_command_with_the_id_zero_does_not_cost_an_old_run() -> Result<()> {
 }
 
 #[test]
-fn knob_values_keep_their_meaning() -> Result<()> {
+fn behavior_values_keep_their_meaning() -> Result<()> {
     for commit in [OLD, RELEASED] {
-        let knobs = fixture(commit, "knobs.txt");
-        let knobs = knobs.replace("EveryStore TikvOnly", "AllStores TikvStores");
-        assert!(24 <= knobs.lines().count());
-        for line in knobs.lines() {
-            let (knob, values) = line.split_once(' ').context("a knob has values")?;
+        let behaviors = fixture(commit, "knobs.txt");
+        let behaviors = behaviors.replace("EveryStore TikvOnly", "AllStores TikvStores");
+        assert!(behaviors.lines().count() >= 24);
+        for line in behaviors.lines() {
+            let (behavior, values) = line.split_once(' ').context("a knob has values")?;
             for (number, value) in values.split(' ').enumerate() {
-                let cluster = format!("like 8.5.2 {knob} {number}");
+                let cluster = format!("like 8.5.2 {behavior} {number}");
                 let opened = run_file(commit, &cluster, &format!("at 0s knobs of a {cluster}"))?;
-                let scenario::ClusterConfig { release, behaviors: knobs } =
-                    opened.saved.record.worlds[0];
-                let is_set = format!("{knobs:#?}").contains(&format!(" {knob}: {value},"));
-                assert!(is_set, "{commit}: `{knob} {number}` meant {value}");
-                let change = RunInput::SetKnobs { world: 0, release, knobs };
+                let scenario::ClusterConfig { release, behaviors: behaviors } =
+                    opened.saved.record.clusters[0];
+                let is_set = format!("{behaviors:#?}").contains(&format!(" {behavior}: {value},"));
+                assert!(is_set, "{commit}: `{behavior} {number}` meant {value}");
+                let change = RunInput::SetBehaviors { cluster_index: 0, release, behaviors };
                 assert_eq!(opened.saved.record.inputs[0].action, change);
             }
         }
@@ -245,13 +245,16 @@ fn knob_values_keep_their_meaning() -> Result<()> {
 fn every_release_opens_and_a_replacement_is_announced() -> Result<()> {
     for commit in [OLD, RELEASED] {
         let releases = fixture(commit, "releases.txt");
-        assert!(18 <= releases.lines().count());
+        assert!(releases.lines().count() >= 18);
         for name in releases.lines() {
             let today = name.replace("4.0.16", "5.0.0-rc").replace("6.1.0-rc", "before-6.1.0");
             let today = today.replace("9.0.0-beta.2", "9.0.0-beta.1");
-            let query = Opened::from_query(&format!("?incident=tikv-9590&a={name}"))?;
+            let query = OpenedRun::from_query(&format!("?incident=tikv-9590&a={name}"))?;
             for opened in [run_file(commit, name, "")?, query.context("it names a run")?] {
-                assert_eq!(opened.saved.record.worlds[0].release.map(Release::name), Some(&*today));
+                assert_eq!(
+                    opened.saved.record.clusters[0].release.map(Release::name),
+                    Some(&*today)
+                );
                 let is_announced = opened.notices.iter().any(|n| n.en.contains("as 5.0.0-rc"));
                 assert_eq!(is_announced, name == "4.0.16");
             }
@@ -263,13 +266,13 @@ fn every_release_opens_and_a_replacement_is_announced() -> Result<()> {
 #[test]
 fn session_storage_of_the_first_commit_is_converted() -> Result<()> {
     let stored = stored_text(OLD, "session-storage.json");
-    let journal = migration::journal(&stored).context("it is the old format")?;
+    let journal = migration::convert_to_journal(&stored).context("it is the old format")?;
     assert!(journal.starts_with("== run 2\n== bookmark 62000 before the recovery\n"));
     let runs = runs_in(&journal);
     let ids: Vec<&str> = runs.iter().map(|run| run.saved.scenario.id.as_str()).collect();
     assert_eq!(ids, ["tikv-18440", "tikv-18440", "tikv-9590", "small"]);
-    assert_eq!(scenario::revision::of(&runs[0].saved.scenario), Some(1));
-    let file = runs[0].saved.file();
+    assert_eq!(scenario::revision::number_of(&runs[0].saved.scenario), Some(1));
+    let file = runs[0].saved.to_file();
     let lines = file.lines().skip_while(|line| *line != "run").skip(1).map(str::trim);
     let expected = [
         "cluster 8.5.2",
@@ -282,14 +285,16 @@ fn session_storage_of_the_first_commit_is_converted() -> Result<()> {
         "until 70s",
     ];
     assert_eq!(lines.collect::<Vec<_>>(), expected);
-    assert_eq!(runs[2].saved.record.worlds[0].release, Some(Release::V5_0_0Rc));
+    assert_eq!(runs[2].saved.record.clusters[0].release, Some(Release::V5_0_0Rc));
 
     let cluster = stored.lines().nth(1).context("a cluster")?;
     let branch = format!("{stored}regionscope 1 small 7 0 2\nsame\n{cluster}\nat 9 step 0\n");
-    let branch = runs_in(&migration::journal(&branch).context("it has a branch")?).remove(4).saved;
+    let branch = runs_in(&migration::convert_to_journal(&branch).context("it has a branch")?)
+        .remove(4)
+        .saved;
     assert_eq!((&branch.scenario, branch.record.until.0), (&runs[3].saved.scenario, 9));
     for other in ["", &journal, &stored[..60], &stored.replace("step 0", "dance 0")] {
-        assert_eq!(migration::journal(other), None);
+        assert_eq!(migration::convert_to_journal(other), None);
     }
     Ok(())
 }
@@ -301,7 +306,7 @@ fn local_storage_of_the_release_holds_the_runs_of_its_links() {
     let links = fixture(RELEASED, "solved-links.txt") + &fixture(RELEASED, "links.txt");
     for index in 0..6 {
         let record = open_line(&links, index).record;
-        assert!(runs.iter().any(|run| record.is_within(&run.saved.record)), "link {index}");
+        assert!(runs.iter().any(|run| record.is_prefix_of(&run.saved.record)), "link {index}");
     }
 }
 
@@ -311,12 +316,12 @@ fn links_of_the_release_show_what_its_readme_lists() -> Result<()> {
     let replay = |index| replay_line(&links, index);
     let (branch, own, carried) = (replay(0)?, replay(1)?, replay(2)?);
     assert_eq!([&branch, &own, &carried].map(|run| run.now().0 / 100), [7528, 400, 16298]);
-    assert_eq!([&branch, &own, &carried].map(|run| run.worlds().len()), [3, 1, 2]);
+    assert_eq!([&branch, &own, &carried].map(|run| run.clusters().len()), [3, 1, 2]);
     for (cluster, lacks_tiflash) in summaries(&branch).iter().zip([true, false, true]) {
         assert_eq!(cluster.recovery.stage, "Finished");
         let orders = cluster.affected_tables.iter().find(|table| table.name == "test.orders");
         let orders = orders.context("test.orders is affected")?;
-        assert_eq!((0 < orders.lost_writes, orders.waits_for_tiflash), (true, lacks_tiflash));
+        assert_eq!((orders.lost_writes > 0, orders.waits_for_tiflash), (true, lacks_tiflash));
     }
     assert_eq!([2, 7, 8].map(|id| is_running(&own, id)), [false, true, true].map(Some));
     assert!(summaries(&own)[0].tables.iter().any(|table| table.name == "test.items"));
@@ -345,16 +350,16 @@ fn links_of_89ff3086_show_what_its_readme_lists() -> Result<()> {
     }
     let typed = |run: &Run| {
         let own = run.issued().iter().filter(|issued| issued.origin.step().is_none());
-        Vec::from_iter(own.map(|issued| issued.request.to_string()))
+        own.map(|issued| issued.request.to_string()).collect::<Vec<_>>()
     };
 
     assert_eq!([1, 2, 502].map(|id| is_running(&playground, id)), [Some(false); 3]);
     assert_eq!(typed(&playground).iter().filter(|it| it.starts_with("ALTER TABLE")).count(), 4);
     for (at, has_bug) in [true, false].into_iter().enumerate() {
         assert_eq!(summaries(&playground)[at].recovery.stage, "Finished");
-        let cluster = &playground.worlds()[at].cluster;
+        let cluster = &playground.clusters()[at].cluster;
         let stock = cluster.tidb().table("shop.stock").context("it has the table")?.id;
-        let findings = Diagnosis::of(&cluster.facts()).findings;
+        let findings = Diagnosis::from_facts(&cluster.facts()).findings;
         let blocked = findings.into_iter().find(|finding| finding.code == Code::DeadLearner);
         assert_eq!(blocked.map(|finding| finding.tables), has_bug.then(|| vec![stock]));
     }
@@ -371,9 +376,9 @@ fn files_of_89ff3086_hold_the_same_runs_as_their_links() -> Result<()> {
     for (file, links) in
         [("playground-run.scn", "links.txt"), ("hand-in-scale-in.scn", "hand-ins.txt")]
     {
-        let saved = Saved::from_file(file, &fixture(WITH_COURSE, file))?;
+        let saved = SavedRun::from_file(file, &fixture(WITH_COURSE, file))?;
         let link = open_line(&fixture(WITH_COURSE, links), 0);
-        assert_eq!((saved.record, saved.looked_at), (link.record, link.looked_at), "{file}");
+        assert_eq!((saved.record, saved.viewed_at), (link.record, link.viewed_at), "{file}");
         assert_eq!(saved.scenario.setup, link.scenario.setup, "{file}");
     }
     Ok(())
@@ -381,8 +386,9 @@ fn files_of_89ff3086_hold_the_same_runs_as_their_links() -> Result<()> {
 
 #[test]
 fn answers_of_89ff3086_keep_their_results() -> Result<()> {
-    let mut answers = split(&fixture(WITH_COURSE, "hand-ins.txt"));
-    answers.push(Submission::file("answer.scn", &fixture(WITH_COURSE, "hand-in-scale-in.scn")));
+    let mut answers = find_submissions(&fixture(WITH_COURSE, "hand-ins.txt"));
+    answers
+        .push(Submission::from_file("answer.scn", &fixture(WITH_COURSE, "hand-in-scale-in.scn")));
     let expected = [
         ("scale-in", 2850, Assessment::Solved, 4, 0),
         ("scale-out", 2850, Assessment::Solved, 3, 0),
@@ -392,7 +398,7 @@ fn answers_of_89ff3086_keep_their_results() -> Result<()> {
         ("scale-in", 2850, Assessment::Solved, 4, 0),
     ];
     assert_eq!(answers.len(), expected.len());
-    let mut table = Table::new(Lessons::WithLibrary(Vec::new()));
+    let mut table = ResultsTable::new(AcceptedLessons::WithLibrary(Vec::new()));
     for (answer, expected) in answers.iter().zip(expected) {
         table.add(answer);
         let scenario = &answer.opened.as_ref().ok().context("it opens")?.saved.scenario;
@@ -412,8 +418,8 @@ fn the_own_lesson_of_89ff3086_is_the_same_as_file_and_link() -> Result<()> {
     assert_eq!(linked.title.en, "Own lesson: <replace> & \"retire\"");
     assert_eq!(lesson.scenario(0)?, linked);
 
-    let mut table = Table::new(Lessons::Only(vec![lesson]));
-    table.add(&split(&fixture(WITH_COURSE, "own-lesson-hand-in.txt"))[0]);
+    let mut table = ResultsTable::new(AcceptedLessons::Only(vec![lesson]));
+    table.add(&find_submissions(&fixture(WITH_COURSE, "own-lesson-hand-in.txt"))[0]);
     let row = &table.rows()[0];
     assert_eq!((&*row.name, row.result, row.commands.len()), ("learner-1", Assessment::Solved, 2));
     Ok(())
@@ -445,15 +451,15 @@ fn the_runbook_of_89868bde_keeps_its_cluster_name_and_manual_command() -> Result
     let run = replay_line(&fixture(WITH_TICKETS, "links.txt"), 1)?;
     assert_eq!((releases(&run), run.now().0 / 1000), (vec!["8.5.8"], 3630));
     assert_eq!(is_running(&run, 3), Some(false));
-    let known_to_pd = run.worlds()[0].cluster.pd().stores();
+    let known_to_pd = run.clusters()[0].cluster.pd().stores();
     assert!(!known_to_pd.contains_key(&sim::StoreId(4)), "store 4 is pruned");
 
     let parse = |file| Scenario::parse(file, &fixture(WITH_TICKETS, file));
-    let saved = Saved::from_file("run", &fixture(WITH_TICKETS, "runbook-run.scn"))?;
+    let saved = SavedRun::from_file("run", &fixture(WITH_TICKETS, "runbook-run.scn"))?;
     for scenario in [run.scenario(), &parse("runbook.scn")?, &saved.scenario] {
         assert_eq!((scenario.steps.len(), scenario.cluster_name.as_deref()), (3, Some("pay-prod")));
         let backup = "br backup full --pd pd-1:2379 --storage local:///backup";
-        assert_eq!(Vec::from_iter(scenario.steps[0].manual_before(1)), [backup]);
+        assert_eq!(scenario.steps[0].manual_before(1).collect::<Vec<_>>(), [backup]);
     }
     Ok(())
 }
@@ -480,7 +486,7 @@ fn files_of_89868bde_and_079480ee_hold_the_same_runs_as_their_links() -> Result<
         (WITH_PD_MEMBERS, "hand-in-own-lesson.scn", "hand-ins.txt", 0),
         (WITH_PD_MEMBERS, "hand-in-drill.scn", "hand-ins.txt", 3),
     ] {
-        let saved = Saved::from_file(file, &fixture(commit, file))?;
+        let saved = SavedRun::from_file(file, &fixture(commit, file))?;
         let link = open_line(&fixture(commit, links), index);
         assert_eq!(saved.record, link.record, "{commit}/{file}");
         assert_eq!(saved.scenario.setup, link.scenario.setup, "{commit}/{file}");
@@ -497,14 +503,14 @@ fn embed_codes_hold_the_run_of_the_tour() -> Result<()> {
         assert_eq!(addresses.len(), 2, "one for HTML, and one for Markdown");
         for address in addresses {
             let (link, _poster) = address.split_once('&').context("a poster follows the link")?;
-            assert_eq!(Saved::from_link(link)?, tour);
+            assert_eq!(SavedRun::from_link(link)?, tour);
         }
     }
     Ok(())
 }
 
 fn handout(commit: &str, file: &str) -> Handout {
-    Handout::read(fixture(commit, file).trim()).expect(file)
+    Handout::from_file_or_link(fixture(commit, file).trim()).expect(file)
 }
 
 #[test]
@@ -521,7 +527,7 @@ fn own_lessons_and_the_own_course_of_89868bde_open_as_files_and_links() -> Resul
             panic!("{file} is no course")
         };
         assert_eq!(course.title, "Storage on call: <A> & \"B\" 值班");
-        let ids = Vec::from_iter(course.lessons.iter().map(Lesson::id));
+        let ids: Vec<_> = course.lessons.iter().map(Lesson::id).collect();
         assert_eq!(ids, ["majority", "retire-a-store", "scale-out"], "{file}");
         assert_eq!(course.lessons[1].scenario(0)?, lesson, "{file}");
     }
@@ -530,20 +536,20 @@ fn own_lessons_and_the_own_course_of_89868bde_open_as_files_and_links() -> Resul
 
 #[test]
 fn ticket_7_keeps_its_fault_and_its_stores() -> Result<()> {
-    let drill = Drill::new(Number::Ticket(7)).context("it is a drill")?;
+    let drill = Drill::new(DrillKey::Ticket(7)).context("it is a drill")?;
     assert_eq!(drill.scenario.title.en, "Data disks are not mounted");
-    let run = Run::at_task(drill.scenario);
+    let run = Run::at_exercise_start(drill.scenario);
     assert_eq!([17, 59].map(|id| is_running(&run, id)), [Some(false); 2]);
     Ok(())
 }
 
 #[test]
 fn answers_of_89868bde_keep_their_results() {
-    let mut answers = split(&fixture(WITH_TICKETS, "hand-ins.txt"));
+    let mut answers = find_submissions(&fixture(WITH_TICKETS, "hand-ins.txt"));
     for file in ["hand-in-own-lesson.scn", "hand-in-drill.scn"] {
-        answers.push(Submission::file(file, &fixture(WITH_TICKETS, file)));
+        answers.push(Submission::from_file(file, &fixture(WITH_TICKETS, file)));
     }
-    let mut table = Table::new(Lessons::WithLibrary(
+    let mut table = ResultsTable::new(AcceptedLessons::WithLibrary(
         handout(WITH_TICKETS, "own-course.txt").lessons().to_vec(),
     ));
     for answer in &answers {
@@ -560,7 +566,7 @@ fn answers_of_89868bde_keep_their_results() {
     ];
     let rows = table.rows().iter();
     let rows = rows.map(|row| (&*row.name, &*row.exercise.en, row.result, row.commands.len()));
-    assert_eq!(Vec::from_iter(rows), expected);
+    assert_eq!(rows.collect::<Vec<_>>(), expected);
     let reason = &table.rows()[1].reason.en;
     assert!(reason.contains("Stores have crashed, and their data is intact"), "{reason}");
 }
@@ -577,7 +583,7 @@ fn links_of_079480ee_show_what_its_readme_lists() -> Result<()> {
     ] {
         let run = replay_line(&links, index)?;
         assert_eq!((run.scenario().id.as_str(), run.now().0 / 1000), (id, seconds));
-        assert_eq!(scenario::revision::of(run.scenario()), revision, "{id}");
+        assert_eq!(scenario::revision::number_of(run.scenario()), revision, "{id}");
     }
 
     let runbook = replay_line(&links, 2)?;
@@ -592,7 +598,7 @@ fn links_of_079480ee_show_what_its_readme_lists() -> Result<()> {
 
 /// The numbers of PD's members in the first cluster: 3 for `pd-3`.
 fn pd_members(run: &Run) -> Vec<u64> {
-    run.worlds()[0].cluster.pd().members().all().map(|member| member.0).collect()
+    run.clusters()[0].cluster.pd().members().all().map(|member| member.0).collect()
 }
 
 #[test]
@@ -601,7 +607,7 @@ fn the_runbook_of_079480ee_and_its_console_run_keep_the_members_of_pd() -> Resul
     assert_eq!(runbook.steps.len(), 3);
     assert!(runbook.to_string().contains("pd 3 zone z3"), "{runbook}");
 
-    let saved = Saved::from_file("run", &fixture(WITH_PD_MEMBERS, "console-run.scn"))?;
+    let saved = SavedRun::from_file("run", &fixture(WITH_PD_MEMBERS, "console-run.scn"))?;
     assert_eq!(saved.scenario.setup, runbook.setup);
     let run = Run::replay(saved.scenario, &saved.record)?;
     assert_eq!((run.now().0 / 1000, pd_members(&run)), (32, vec![1, 2]));
@@ -628,15 +634,15 @@ fn the_own_lesson_and_course_of_079480ee_open_as_files_and_links() -> Result<()>
 
 #[test]
 fn answers_of_079480ee_keep_their_results() -> Result<()> {
-    let ticket = Drill::new(Number::Ticket(30)).context("it is a drill")?.scenario.title.en;
+    let ticket = Drill::new(DrillKey::Ticket(30)).context("it is a drill")?.scenario.title.en;
     assert_eq!(ticket, "Disks are full");
 
-    let mut answers = split(&fixture(WITH_PD_MEMBERS, "hand-ins.txt"));
+    let mut answers = find_submissions(&fixture(WITH_PD_MEMBERS, "hand-ins.txt"));
     for file in ["hand-in-own-lesson.scn", "hand-in-drill.scn"] {
-        answers.push(Submission::file(file, &fixture(WITH_PD_MEMBERS, file)));
+        answers.push(Submission::from_file(file, &fixture(WITH_PD_MEMBERS, file)));
     }
     let lessons = handout(WITH_PD_MEMBERS, "own-course.txt").lessons().to_vec();
-    let mut table = Table::new(Lessons::WithLibrary(lessons));
+    let mut table = ResultsTable::new(AcceptedLessons::WithLibrary(lessons));
     for answer in &answers {
         table.add(answer);
     }

@@ -10,15 +10,15 @@ use std::fs;
 use std::path::PathBuf;
 
 use anyhow::{Context, Result};
-use scenario::{Input, Opened, Run, RunInput, Saved, Scenario, Target};
+use scenario::{ClusterTarget, OpenedRun, RecordedInput, Run, RunInput, SavedRun, Scenario};
 
 fn folder() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("links")
 }
 
 /// What comes of a run, told so that a change is seen for what it is.
-fn printed(saved: Saved) -> String {
-    let Saved { scenario, record, looked_at } = saved;
+fn printed(saved: SavedRun) -> String {
+    let SavedRun { scenario, record, viewed_at: looked_at } = saved;
     let mut out = String::new();
     let mut line = |text: String| writeln!(out, "{text}").expect("a string takes all");
     line(format!("scenario {} seed {}", scenario.id, record.seed));
@@ -27,10 +27,10 @@ fn printed(saved: Saved) -> String {
         line(format!("looked at {} ms", at.0));
     }
     let run = Run::replay(scenario, &record).expect("a link is checked against its scenario");
-    for world in run.worlds() {
+    for world in run.clusters() {
         let release = world.release.map_or("a mixture", |release| release.name());
         line(format!("{release}: {:016x}", world.cluster.fingerprint()));
-        let broken = world.cluster.broken_invariants();
+        let broken = world.cluster.violations();
         assert!(broken.is_empty(), "{broken:?}");
     }
     out
@@ -42,7 +42,7 @@ fn every_link_that_was_given_out_opens_and_ends_as_recorded() {
     let mut paths: Vec<PathBuf> =
         files.map(|file| file.expect("it can be listed").path()).collect();
     paths.sort();
-    assert!(12 <= paths.len(), "links have been lost");
+    assert!(paths.len() >= 12, "links have been lost");
     for path in paths {
         let name = path.file_name().expect("a file has a name").to_string_lossy().into_owned();
         let text = fs::read_to_string(&path).expect("it was just listed");
@@ -50,12 +50,12 @@ fn every_link_that_was_given_out_opens_and_ends_as_recorded() {
         let (about, link) = (lines.next().unwrap_or_default(), lines.next().unwrap_or_default());
         assert!(about.starts_with("# "), "{name}: a file says first what its link is of");
         let saved = match link.strip_prefix('?') {
-            Some(query) => Saved::from_query(query)
+            Some(query) => SavedRun::from_query(query)
                 .unwrap_or_else(|error| panic!("{name}: {error}"))
                 .expect("it says something"),
-            None => Saved::from_link(link).unwrap_or_else(|error| panic!("{name}: {error}")),
+            None => SavedRun::from_link(link).unwrap_or_else(|error| panic!("{name}: {error}")),
         };
-        let again = Saved::from_link(&saved.link()).expect("it was just written");
+        let again = SavedRun::from_link(&saved.to_link()).expect("it was just written");
         assert_eq!(again.record, saved.record, "{name}");
         let now = format!("{about}\n{link}\n{}", printed(saved));
         expect_test::expect_file![path].assert_eq(&now);
@@ -63,8 +63,8 @@ fn every_link_that_was_given_out_opens_and_ends_as_recorded() {
 }
 
 /// Exercise pd-10350, solved by its second cure.
-fn solved() -> Result<(Saved, Run)> {
-    let saved = Saved::from_query("?incident=pd-10350&a=8.5.8&at=700000&cure=2")?;
+fn solved() -> Result<(SavedRun, Run)> {
+    let saved = SavedRun::from_query("?incident=pd-10350&a=8.5.8&at=700000&cure=2")?;
     let saved = saved.context("it names a run")?;
     let run = Run::replay(saved.scenario.clone(), &saved.record)?;
     Ok((saved, run))
@@ -73,7 +73,7 @@ fn solved() -> Result<(Saved, Run)> {
 #[test]
 fn a_shared_link_tells_when_its_run_ends_differently() -> Result<()> {
     let (saved, run) = solved()?;
-    let opened = Opened::from_link(&saved.share_link(&run)?)?;
+    let opened = OpenedRun::from_link(&saved.share_link(&run)?)?;
     assert_eq!(opened.saved, saved);
     let outcome = opened.outcome.context("a shared link has an outcome")?;
     assert_eq!(outcome.notice(&run), None);
@@ -94,7 +94,7 @@ fn a_shared_link_tells_when_its_run_ends_differently() -> Result<()> {
 
     unsolved.advance(unsolved.now().after(1));
     assert_eq!(outcome.notice(&unsolved), None, "only the link's own end is compared");
-    assert_eq!(Opened::from_link(&saved.share_link(&unsolved)?)?.outcome, None);
+    assert_eq!(OpenedRun::from_link(&saved.share_link(&unsolved)?)?.outcome, None);
     Ok(())
 }
 
@@ -102,10 +102,10 @@ fn a_shared_link_tells_when_its_run_ends_differently() -> Result<()> {
 fn links_survive_mail_and_chat_programs() -> Result<()> {
     let (saved, run) = solved()?;
     let packed = "#v1.DQL_CAACKDgAAAD1GgA".to_owned();
-    let short = saved.query().context("it has a short address")?;
+    let short = saved.to_query().context("it has a short address")?;
     for tail in [short, format!("#{}", saved.share_link(&run)?), packed] {
         let link = format!("https://example.org/lab/{tail}");
-        let expected = Opened::from_address(&link);
+        let expected = OpenedRun::from_address(&link);
         assert!(matches!(expected, Some(Ok(_))), "{link}");
         let ends = [".", ")", ").", "。", "=", "%3D", "%E3%80%82", "&", "&lang=en", "?fbclid=x"];
         let mut altered = ends.map(|end| format!("{link}{end}")).to_vec();
@@ -119,14 +119,14 @@ fn links_survive_mail_and_chat_programs() -> Result<()> {
             link.replace("/#", "/?utm_source=mail#"),
         ]);
         for altered in altered {
-            assert!(Opened::from_address(&altered) == expected, "{altered}");
+            assert!(OpenedRun::from_address(&altered) == expected, "{altered}");
         }
-        let two = Opened::from_address(&format!("{link}\n{link}"));
+        let two = OpenedRun::from_address(&format!("{link}\n{link}"));
         assert!(matches!(two, Some(Err(_))), "neither of two links is dropped silently");
-        assert_eq!(Opened::from_address(&format!("# {link}\n{}", saved.file())), None);
+        assert_eq!(OpenedRun::from_address(&format!("# {link}\n{}", saved.to_file())), None);
     }
     for foreign in ["?fbclid=IwAR0", "?lang=en", "?<b>=1"] {
-        assert_eq!(Opened::from_query(foreign), Ok(None));
+        assert_eq!(OpenedRun::from_query(foreign), Ok(None));
     }
     Ok(())
 }
@@ -141,14 +141,14 @@ fn a_run_that_is_too_large_for_a_link_is_still_a_file() -> Result<()> {
         saved.record.inputs.clear();
         for n in 0..15_000 {
             let request = scenario::parse(&format!("CREATE TABLE test.t{};", name(n)))?;
-            let action = RunInput::Issue { request, target: Target::All };
-            saved.record.inputs.push(Input { at: saved.record.until, action });
+            let action = RunInput::Issue { request, target: ClusterTarget::All };
+            saved.record.inputs.push(RecordedInput { at: saved.record.until, action });
         }
-        for error in [saved.share_link(&run).err(), Saved::from_link(&saved.link()).err()] {
+        for error in [saved.share_link(&run).err(), SavedRun::from_link(&saved.to_link()).err()] {
             let message = error.context("the link is too long")?.to_string();
             assert!(message.contains("131072 characters, and 1 MiB"), "{message}");
         }
-        assert!(Saved::from_file("run.scn", &saved.file())? == saved);
+        assert!(SavedRun::from_file("run.scn", &saved.to_file())? == saved);
     }
     Ok(())
 }

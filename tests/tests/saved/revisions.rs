@@ -1,19 +1,19 @@
 //! A library scenario changes its cluster or commands only by a new revision.
 
 use anyhow::{Context, Result};
-use scenario::revision::script;
-use scenario::{Opened, Saved, Scenario, library, revision, variant};
+use scenario::revision::essential_script;
+use scenario::{OpenedRun, SavedRun, Scenario, library, revision, variant};
 use tests::project;
 
 const CHECKSUMS: &str = include_str!("../../../crates/scenario/revisions/checksums.txt");
 
 fn checksum_line(id: &str, number: u64) -> Option<String> {
     let mut crc = flate2::Crc::new();
-    crc.update(script(revision::load(id, number)?).as_bytes());
+    crc.update(essential_script(revision::load(id, number)?).as_bytes());
     // Answers to a lesson or drill also depend on the values of its variants.
-    if variant::varies(library::text(id)?) {
+    if variant::has_variants(library::source_text(id)?) {
         for variant in 1..=3 {
-            crc.update(script(revision::load_variant(id, number, variant)?).as_bytes());
+            crc.update(essential_script(revision::load_variant(id, number, variant)?).as_bytes());
         }
     }
     Some(format!("{id} {number} {:08x}", crc.sum()))
@@ -33,9 +33,9 @@ fn no_revision_changes_and_each_has_a_checksum() -> Result<()> {
     }
     let mut missing = Vec::new();
     let course = library::LESSONS.iter().chain(library::DRILLS).copied();
-    let clusters = library::clusters().map(|(id, _)| id);
-    for id in library::ids().chain(clusters).chain(course).chain(library::tour()) {
-        let numbers = revision::UNMARKED..=revision::current(id);
+    let clusters = library::cluster_titles().map(|(id, _)| id);
+    for id in library::incident_ids().chain(clusters).chain(course).chain(library::tour_ids()) {
+        let numbers = revision::DEFAULT_REVISION..=revision::current(id);
         missing.extend(numbers.filter_map(|number| checksum_line(id, number)));
     }
     missing.retain(|line| !listed.contains(&line.as_str()));
@@ -50,7 +50,7 @@ fn revisions_equal_the_files_of_their_commits() -> Result<()> {
         for file in project::files(&format!("tests/compat/{commit}/scenarios"), ".scn")? {
             let original = Scenario::parse(&file.path, &file.text)?;
             if let Some(kept) = revision::load(&original.id, number) {
-                assert_eq!(script(kept), script(original), "{}", file.path);
+                assert_eq!(essential_script(kept), essential_script(original), "{}", file.path);
                 compared += 1;
             }
         }
@@ -61,11 +61,11 @@ fn revisions_equal_the_files_of_their_commits() -> Result<()> {
 
 #[test]
 fn rewording_needs_no_revision_but_other_changes_do() -> Result<()> {
-    let text = library::text("pd-10350").context("it is in the library")?;
+    let text = library::source_text("pd-10350").context("it is in the library")?;
     let is_same = |from: &str, to: &str| -> Result<bool> {
         assert!(text.contains(from), "{from}");
         let changed = Scenario::parse("changed", &text.replace(from, to))?;
-        Ok(script(changed) == script(Scenario::parse("original", text)?))
+        Ok(essential_script(changed) == essential_script(Scenario::parse("original", text)?))
     };
     assert!(is_same(" en ", " en Reworded ")?);
     assert!(is_same("\nstep\n", "\n# A comment.\nstep\n")?);
@@ -79,13 +79,14 @@ fn rewording_needs_no_revision_but_other_changes_do() -> Result<()> {
 #[test]
 fn an_earlier_revision_is_announced_and_survives_sharing() -> Result<()> {
     let query = "?incident=pd-10350&a=8.5.8&at=60000&rev=1";
-    let opened = Opened::from_query(query)?.context("it names a run")?;
-    assert!(opened.saved.file().contains("pd-ctl store delete 1540"));
+    let opened = OpenedRun::from_query(query)?.context("it names a run")?;
+    assert!(opened.saved.to_file().contains("pd-ctl store delete 1540"));
     assert!(opened.notices[0].en.contains("revision 1 of pd-10350"));
-    let restored = Saved::from_file("stored", &opened.saved.file())?;
-    assert_eq!(restored.query().as_deref(), Some(query));
-    assert_eq!(Opened::from_link(&restored.link())?, opened);
-    let newer = Opened::from_file("link", "scenario pd-10350 revision 99").expect_err("it is new");
+    let restored = SavedRun::from_file("stored", &opened.saved.to_file())?;
+    assert_eq!(restored.to_query().as_deref(), Some(query));
+    assert_eq!(OpenedRun::from_link(&restored.to_link())?, opened);
+    let newer =
+        OpenedRun::from_file("link", "scenario pd-10350 revision 99").expect_err("it is new");
     assert!(newer.to_string().contains("newer RegionScope"), "{newer}");
     Ok(())
 }

@@ -1,10 +1,10 @@
 //! The same seed and the same commands make the same run: again, in slices of any size, and on
 //! every machine. No seed breaks an invariant.
 
-use scenario::{Record, Run, library};
+use scenario::{Run, RunRecord, library};
 use sim::Millis;
 use sim::ids::MINUTE;
-use sim_checks::sweep::{Plan, digest, random_run};
+use sim_checks::sweep::{RandomPlan, digest, random_run};
 use tests::golden;
 
 /// Seeds whose fingerprints are compared, also natively with wasm.
@@ -28,15 +28,20 @@ fn runs_are_as_recorded() {
 fn no_seed_breaks_an_invariant() {
     for seed in seeds::range(30, CHECKED) {
         let outcome = random_run(seed);
-        assert!(outcome.broken.is_empty(), "{}\n{:?}", Plan::of(seed), outcome.broken);
-        assert!(0 < outcome.events, "seed {seed}: nothing happened");
+        assert!(
+            outcome.violations.is_empty(),
+            "{}\n{:?}",
+            RandomPlan::from_seed(seed),
+            outcome.violations
+        );
+        assert!(outcome.events > 0, "seed {seed}: nothing happened");
     }
 }
 
 #[test]
 fn how_time_is_sliced_changes_nothing() {
     for seed in seeds::range(40, COMPARED.end).step_by(5) {
-        let plan = Plan::of(seed);
+        let plan = RandomPlan::from_seed(seed);
         let whole = plan.run(u64::MAX);
         for slice_ms in [9, 130, 16_667] {
             assert_eq!(plan.run(slice_ms), whole, "seed {seed}, slices of {slice_ms} ms");
@@ -56,16 +61,16 @@ fn seeds_tell_runs_apart() {
 fn the_incident_is_the_same_when_it_is_played_again_from_its_record() {
     let scenario = || library::load("tikv-18440").expect("it is in the library");
     for seed in [None, Some(1)] {
-        let run = Run::of_releases(scenario(), &scenario().releases, seed);
+        let run = Run::from_releases(scenario(), &scenario().releases, seed);
         let mut run = run.expect("it is right");
-        run.start_all();
+        run.start_all_steps();
         while run.now() < Millis(20 * MINUTE) {
             run.advance(run.now().after(7_001));
         }
-        let record: &Record = run.record();
+        let record: &RunRecord = run.record();
         let again = Run::replay(scenario(), record).expect("it was just recorded");
         assert_eq!(again.now(), run.now());
-        for (a, b) in again.worlds().iter().zip(run.worlds()) {
+        for (a, b) in again.clusters().iter().zip(run.clusters()) {
             assert_eq!(a.cluster.fingerprint(), b.cluster.fingerprint(), "{:?}", b.release);
             assert_eq!(a.cluster.events(), b.cluster.events(), "{:?}", b.release);
         }

@@ -3,12 +3,15 @@
 use std::fmt::Write as _;
 
 use commands::Condition;
-use explore::script::Action;
-use explore::{Answer, Aspect, Comparison, Finding, Goal, Host, OneCore, Outcome, Rerun, Search};
-use scenario::story::Health;
-use scenario::{Run, Saved, Scenario, library};
+use explore::script::ScriptAction;
+use explore::{
+    Comparison, HarmKind, Host, OneCore, ReleaseAnswer, Rerun, RunOutcome, Search, SearchFinding,
+    SearchGoal,
+};
+use scenario::story::StatedHealth;
+use scenario::{Run, SavedRun, Scenario, library};
 use sim::Release;
-use sim::release::Knob;
+use sim::release::ReleaseBehavior;
 use site::sides;
 use tests::golden;
 use view::Lang;
@@ -19,25 +22,26 @@ fn recorded(id: &str) -> Comparison {
 
 /// The first act of the tour and each incident, with its comparison.
 fn stories() -> impl Iterator<Item = (Scenario, Comparison)> {
-    let act = library::tour().find_map(library::load).expect("the tour has an act");
-    let incidents = library::ids().map(|id| (library::load(id).expect("it is one"), recorded(id)));
-    [(act, Comparison::of_first_act())].into_iter().chain(incidents)
+    let act = library::tour_ids().find_map(library::load).expect("the tour has an act");
+    let incidents =
+        library::incident_ids().map(|id| (library::load(id).expect("it is one"), recorded(id)));
+    [(act, Comparison::for_first_act())].into_iter().chain(incidents)
 }
 
 /// The fact that an `expect` line speaks of, and whether the condition says that it is there.
-fn meant(condition: &Condition) -> Option<(Aspect, Option<&str>, bool)> {
+fn meant(condition: &Condition) -> Option<(HarmKind, Option<&str>, bool)> {
     if let Condition::Available(table) = condition {
-        Some((Aspect::TiflashMissing, Some(table), false))
+        Some((HarmKind::TiflashMissing, Some(table), false))
     } else if let Condition::Writable(table) = condition {
-        Some((Aspect::Unavailable, Some(table), false))
+        Some((HarmKind::Unavailable, Some(table), false))
     } else if *condition == Condition::AllLed {
-        Some((Aspect::Unavailable, None, false))
+        Some((HarmKind::Unavailable, None, false))
     } else if *condition == Condition::RecoveryFailed {
-        Some((Aspect::RecoveryFailed, None, true))
+        Some((HarmKind::RecoveryFailed, None, true))
     } else if *condition == (Condition::DeadPeers { at_least: 1 }) {
-        Some((Aspect::DeadMembers, None, true))
+        Some((HarmKind::DeadMembers, None, true))
     } else if *condition == (Condition::OrphanedResolveLoops { at_least: 1 }) {
-        Some((Aspect::Lookups, None, true))
+        Some((HarmKind::Lookups, None, true))
     } else {
         None
     }
@@ -46,10 +50,10 @@ fn meant(condition: &Condition) -> Option<(Aspect, Option<&str>, bool)> {
 #[test]
 fn the_groups_agree_with_the_expectations_of_all_incidents() {
     let mut compared = 0;
-    for scenario in library::ids().filter_map(library::load) {
+    for scenario in library::incident_ids().filter_map(library::load) {
         let (id, comparison) = (&scenario.id, recorded(&scenario.id));
         let outcome = |release| &comparison.group(release).expect("it has a group").outcome;
-        let [faulty, fixed] = scenario.releases.compared();
+        let [faulty, fixed] = scenario.releases.comparison_pair();
         assert_ne!(outcome(faulty), outcome(fixed), "{id}");
         for expected in &scenario.expectations {
             let facts = outcome(expected.release).facts().expect("the release applies");
@@ -59,14 +63,14 @@ fn the_groups_agree_with_the_expectations_of_all_incidents() {
                 if check.holds && check.condition == Condition::AllLed {
                     continue;
                 }
-                let mut alike = facts.iter().filter(|fact| fact.aspect == aspect);
+                let mut alike = facts.iter().filter(|fact| fact.kind == aspect);
                 let has = alike.any(|fact| table.is_none_or(|table| fact.subject == table));
                 assert_eq!(has, check.holds == is_harm, "{id} in {}: {check}", expected.release);
                 compared += 1;
             }
         }
     }
-    assert!(30 <= compared, "{compared}");
+    assert!(compared >= 30, "{compared}");
 }
 
 #[test]
@@ -74,17 +78,20 @@ fn tikv_18440_is_fixed_in_8_5_5_by_two_behaviors() {
     let comparison = recorded("tikv-18440");
     let is_fix = |it: &&explore::Boundary| {
         it.to == Release::V8_5_5
-            && it.facts.iter().any(|fact| fact.aspect == Aspect::TiflashMissing)
+            && it.facts.iter().any(|fact| fact.kind == HarmKind::TiflashMissing)
     };
     let behaviors = &comparison.boundaries.iter().find(is_fix).expect("it is one").behaviors;
-    assert_eq!(behaviors.knobs, [Knob::LearnersOnDemotion, Knob::OrphanedPeers]);
+    assert_eq!(
+        behaviors.behaviors,
+        [ReleaseBehavior::LearnersOnDemotion, ReleaseBehavior::OrphanedPeers]
+    );
     assert!(behaviors.are_together);
     let story = library::load("tikv-18440").expect("it is an incident");
     assert_eq!(comparison.first_fixed(&story), Some(Release::V8_5_5));
     let upgrades = [Release::V8_5_5, Release::V8_5_7, Release::V8_5_8];
-    assert_eq!(comparison.upgrades(Release::V8_5_2), upgrades);
+    assert_eq!(comparison.helpful_upgrades(Release::V8_5_2), upgrades);
     let old = &comparison.group(Release::V5_4_3).expect("it has a group").outcome;
-    assert!(matches!(old, Outcome::NotApplicable(_)), "{old:?}");
+    assert!(matches!(old, RunOutcome::NotApplicable(_)), "{old:?}");
 }
 
 #[test]
@@ -94,10 +101,10 @@ fn fixed_in_and_the_advice_obey_their_rules_for_every_question_and_release() {
         let facts = |release| comparison.group(release).and_then(|it| it.outcome.facts());
         for question in comparison.questions(&story) {
             let name = format!("{}: {}", story.id, question.text(Lang::En));
-            let common = comparison.common();
+            let common = comparison.common_facts();
             let has_harm = |release| {
                 let mut own = facts(release).into_iter().flatten();
-                own.any(|fact| Some(fact.aspect) == question.aspect && !common.contains(fact))
+                own.any(|fact| Some(fact.kind) == question.harm_kind && !common.contains(fact))
             };
             for (fix, _) in question.rows(&[]).into_iter().filter_map(|row| row.fix) {
                 let line = Release::ALL.into_iter().filter(|it| it.line() == fix.line());
@@ -105,23 +112,23 @@ fn fixed_in_and_the_advice_obey_their_rules_for_every_question_and_release() {
                 assert!(before.last().is_some_and(|it| question.answer(*it).is_affected()));
                 for release in from {
                     assert!(!has_harm(release), "{name} {release}");
-                    assert_eq!(question.answer(release), Answer::Yes, "{name} {release}");
+                    assert_eq!(question.answer(release), ReleaseAnswer::Yes, "{name} {release}");
                 }
                 fixes += 1;
             }
             for present in Release::ALL {
-                let Some(advised) = question.advised(present) else { continue };
+                let Some(advised) = question.advised_upgrade(present) else { continue };
                 assert_eq!(advised.newest_of_line(), Some(advised), "{name} {present}");
                 assert!(present < advised && !has_harm(advised), "{name} {present}");
                 let [own, then] = [present, advised].map(|it| facts(it).expect("it can be played"));
                 for new in then.difference(own) {
-                    assert!(question.aspect < Some(new.aspect), "{name} {present}: {new:?}");
+                    assert!(question.harm_kind < Some(new.kind), "{name} {present}: {new:?}");
                 }
                 upgrades += 1;
             }
         }
     }
-    assert!(10 < fixes && 100 < upgrades, "{fixes} {upgrades}");
+    assert!(fixes > 10 && upgrades > 100, "{fixes} {upgrades}");
 }
 
 #[test]
@@ -136,10 +143,10 @@ fn a_fix_that_was_taken_back_is_no_fix_and_leads_to_the_outage() {
     for id in ["tikv-17875", "cache-masks-the-change"] {
         let (story, comparison) = (library::load(id).expect("it is an incident"), recorded(id));
         let question = comparison.question(&story);
-        assert_eq!(question.answer(Release::V8_5_7), Answer::TakenBack);
+        assert_eq!(question.answer(Release::V8_5_7), ReleaseAnswer::Reverted);
         assert_eq!(question.fixed_in(Release::V8_5_7), None);
-        assert!(Release::ALL.into_iter().all(|it| question.advised(it).is_none()));
-        let (early, why) = question.taken_back().expect("8.5.8 has taken it back");
+        assert!(Release::ALL.into_iter().all(|it| question.advised_upgrade(it).is_none()));
+        let (early, why) = question.reverted_fix().expect("8.5.8 has taken it back");
         let why = library::load(why).expect("it is an incident");
         assert_eq!(why.releases.pair(), Some([early, Release::V8_5_8]));
     }
@@ -148,12 +155,12 @@ fn a_fix_that_was_taken_back_is_no_fix_and_leads_to_the_outage() {
 #[test]
 fn a_cure_that_helps_or_names_a_release_upgrades_to_the_newest_of_a_line() {
     let newest = Release::ALL.into_iter().filter_map(Release::newest_of_line);
-    let newest = Vec::from_iter(newest.map(Release::last_patch));
+    let newest: Vec<_> = newest.map(Release::last_patch).collect();
     let mut checked = 0;
     for (story, _) in stories() {
         for step in story.steps.iter().filter(|step| step.optional) {
-            let mut outcomes = step.looks.iter().filter_map(|look| look.outcome.as_ref());
-            let helps = outcomes.any(|(health, _)| *health == Health::Whole);
+            let mut outcomes = step.scenes.iter().filter_map(|look| look.outcome.as_ref());
+            let helps = outcomes.any(|(health, _)| *health == StatedHealth::Whole);
             for line in &step.lines {
                 if let Some((_, release)) = line.written.split_once("upgrade regionscope v")
                     && (helps || step.title.en.contains(release))
@@ -164,7 +171,7 @@ fn a_cure_that_helps_or_names_a_release_upgrades_to_the_newest_of_a_line() {
             }
         }
     }
-    assert!(7 < checked, "{checked}");
+    assert!(checked > 7, "{checked}");
 }
 
 #[test]
@@ -175,7 +182,7 @@ fn each_story_has_the_recorded_question_and_answer() {
         let mut lines = vec![format!("# {}", story.id)];
         for lang in Lang::ALL {
             lines.extend([question.text(lang), question.summary(story.releases[0], lang)]);
-            lines.extend(question.common(lang));
+            lines.extend(question.common_facts_sentence(lang));
         }
         for row in question.rows(&story.releases) {
             let bars = row.bars.iter().map(|bar| match row.bars.len() {
@@ -183,7 +190,7 @@ fn each_story_has_the_recorded_question_and_answer() {
                 _ => format!("{} ({})", bar.answer.text(Lang::En), bar.span(Lang::En)),
             });
             let fix = row.fix.iter().map(|(fix, by)| format!("fixed in {fix} {}", by.join(" ")));
-            let cells = Vec::from_iter(bars.chain(fix));
+            let cells: Vec<_> = bars.chain(fix).collect();
             lines.push(format!("    {}: {}", row.names.join(", "), cells.join(" | ")));
         }
         writeln!(printed, "{}\n", lines.join("\n")).expect("a string takes all");
@@ -206,13 +213,14 @@ fn a_recovery_that_ends_late_is_awaited() {
                 region 30 after a.b leader 1 voters 1 2 3\n\
                 step\nwait 30s\nload a.b 1/s\nslow disk of 4 by 20m\n\
                 pd-ctl unsafe remove-failed-stores --auto-detect";
-    let run = Rerun::of(Saved::opening(Scenario::parse("late", file).expect("it is sound")));
+    let run =
+        Rerun::from_saved(SavedRun::at_start(Scenario::parse("late", file).expect("it is sound")));
     let has = |release, aspect| {
-        run.outcome(release).has(&explore::Fact { aspect, subject: String::new() })
+        run.outcome(release).has(&explore::OutcomeFact { kind: aspect, subject: String::new() })
     };
-    assert!(has(Release::V7_5_2, Aspect::RecoveryFailed));
-    assert!(has(Release::V8_5_8, Aspect::RecoveryFailed));
-    assert!(has(Release::V6_5_0, Aspect::RecoveryStuck));
+    assert!(has(Release::V7_5_2, HarmKind::RecoveryFailed));
+    assert!(has(Release::V8_5_8, HarmKind::RecoveryFailed));
+    assert!(has(Release::V6_5_0, HarmKind::RecoveryStuck));
 }
 
 /// Before 7.0, `PROGRESS` stays 1 when a TiFlash store is given up.
@@ -221,8 +229,11 @@ fn a_release_that_hides_a_lost_tiflash_replica_is_not_spared() {
     let file = "scenario hidden\nend 3m\nstore 1,2,3,4,5 tikv\nstore 9,10 tiflash\n\
                 table a.b tiflash 2 available\nstep\nwait 30s\nstop store 9\nwait 30s\n\
                 pd-ctl unsafe remove-failed-stores 9";
-    let run = Rerun::of(Saved::opening(Scenario::parse("hidden", file).expect("it is sound")));
-    let missing = explore::Fact { aspect: Aspect::TiflashMissing, subject: "a.b".to_owned() };
+    let run = Rerun::from_saved(SavedRun::at_start(
+        Scenario::parse("hidden", file).expect("it is sound"),
+    ));
+    let missing =
+        explore::OutcomeFact { kind: HarmKind::TiflashMissing, subject: "a.b".to_owned() };
     for release in [Release::V6_5_3, Release::V7_5_2] {
         assert!(run.outcome(release).has(&missing), "{release}");
     }
@@ -232,27 +243,28 @@ fn a_release_that_hides_a_lost_tiflash_replica_is_not_spared() {
 fn a_reduced_cluster_keeps_its_regions_on_their_stores() {
     let file = "scenario large\nstore 1,2,3,4,5,6 tikv\ntable a.b regions 90";
     let cluster = Scenario::parse("large", file).expect("it is a scenario");
-    let mut search = Search::new(cluster, Goal::Damage(Release::V8_5_8), 1).expect("it is sound");
-    search.round(12, &OneCore);
+    let mut search =
+        Search::new(cluster, SearchGoal::Damage(Release::V8_5_8), 1).expect("it is sound");
+    search.run_round(12, &OneCore);
     let story = search.found().first().expect("two stores suffice").scenario.clone();
-    let mut run = Run::of_releases(story.clone(), &story.releases, None).expect("it can be run");
+    let mut run = Run::from_releases(story.clone(), &story.releases, None).expect("it can be run");
     run.start_step(0);
     run.finish_script();
     for region in story.setup.regions.iter().map(|it| &it.region) {
-        let now = run.worlds()[0].cluster.newest_region(region.id);
+        let now = run.clusters()[0].cluster.newest_region(region.id);
         assert_eq!(now.map(|it| &it.peers), Some(&region.peers));
     }
 }
 
 #[test]
 fn a_refusal_is_an_outcome_and_a_branch_is_no_upgrade() {
-    let run = Saved::opening(library::load("pd-10350").expect("it is an incident"));
-    let comparison = Comparison::of(&Rerun::of(run), &OneCore);
+    let run = SavedRun::at_start(library::load("pd-10350").expect("it is an incident"));
+    let comparison = Comparison::from_rerun(&Rerun::from_saved(run), &OneCore);
     assert_eq!(comparison, recorded("pd-10350"));
     let master = comparison.group(Release::Master).and_then(|group| group.outcome.facts());
-    let aspects = Vec::from_iter(master.into_iter().flatten().map(|fact| fact.aspect));
-    assert_eq!(aspects, [Aspect::Refused]);
-    assert_eq!(comparison.upgrades(Release::V8_5_8), []);
+    let aspects: Vec<_> = master.into_iter().flatten().map(|fact| fact.kind).collect();
+    assert_eq!(aspects, [HarmKind::Refused]);
+    assert_eq!(comparison.helpful_upgrades(Release::V8_5_8), []);
 }
 
 /// Takes the jobs from the last to the first, as another number of cores might.
@@ -260,17 +272,17 @@ struct Backwards;
 
 impl Host for Backwards {
     fn map<J: Sync, R: Send>(&self, jobs: &[J], work: impl Fn(&J) -> R + Sync) -> Vec<R> {
-        let mut results = Vec::from_iter(jobs.iter().rev().map(work));
+        let mut results: Vec<_> = jobs.iter().rev().map(work).collect();
         results.reverse();
         results
     }
 }
 
-fn search(goal: Goal, tries: u64, host: &impl Host) -> Vec<Finding> {
+fn search(goal: SearchGoal, tries: u64, host: &impl Host) -> Vec<SearchFinding> {
     let cluster = library::load(library::PLAYGROUND).expect("it is in the library");
     let mut search = Search::new(cluster, goal, 2).expect("it has a cluster");
     while search.tries() < tries {
-        search.round(tries, host);
+        search.run_round(tries, host);
     }
     search.found().to_vec()
 }
@@ -278,7 +290,7 @@ fn search(goal: Goal, tries: u64, host: &impl Host) -> Vec<Finding> {
 /// Whether the file of a story meets all its expectations.
 fn replays_to_its_claim(story: &Scenario) -> bool {
     let story = Scenario::parse("found", &story.to_string()).expect("a finding can be read");
-    let mut run = Run::of_releases(story.clone(), &story.releases, None).expect("it can be run");
+    let mut run = Run::from_releases(story.clone(), &story.releases, None).expect("it can be run");
     run.run_to_end();
     let met = |world| run.expectation(world).expect("each release has a claim").1;
     (0..story.releases.len()).flat_map(met).all(|is_met| is_met)
@@ -286,13 +298,16 @@ fn replays_to_its_claim(story: &Scenario) -> bool {
 
 #[test]
 fn the_search_finds_the_missing_tiflash_replica_and_no_step_can_be_left_out() {
-    let found = search(Goal::Difference(Release::V8_5_8, Release::V8_5_2), 24, &OneCore);
+    let found = search(SearchGoal::Difference(Release::V8_5_8, Release::V8_5_2), 24, &OneCore);
     let first = &found[0];
-    assert_eq!((first.fact.aspect, first.release), (Aspect::TiflashMissing, Release::V8_5_2));
-    assert_eq!(first.behaviors.knobs, [Knob::LearnersOnDemotion, Knob::OrphanedPeers]);
+    assert_eq!((first.fact.kind, first.release), (HarmKind::TiflashMissing, Release::V8_5_2));
+    assert_eq!(
+        first.behaviors.behaviors,
+        [ReleaseBehavior::LearnersOnDemotion, ReleaseBehavior::OrphanedPeers]
+    );
     assert!(found.iter().all(|finding| replays_to_its_claim(&finding.scenario)));
-    let commands = first.actions.iter().filter(|it| matches!(it, Action::Command(_)));
-    for command in commands.filter_map(Action::request) {
+    let commands = first.actions.iter().filter(|it| matches!(it, ScriptAction::Command(_)));
+    for command in commands.filter_map(ScriptAction::request) {
         let mut shorter = first.scenario.clone();
         shorter.steps.iter_mut().for_each(|step| step.lines.retain(|it| it.request != command));
         assert!(!replays_to_its_claim(&shorter), "{command}");
@@ -301,14 +316,14 @@ fn the_search_finds_the_missing_tiflash_replica_and_no_step_can_be_left_out() {
 
 #[test]
 fn a_release_against_itself_finds_nothing() {
-    assert_eq!(search(Goal::Difference(Release::V8_5_2, Release::V8_5_2), 24, &OneCore), []);
+    assert_eq!(search(SearchGoal::Difference(Release::V8_5_2, Release::V8_5_2), 24, &OneCore), []);
 }
 
 #[test]
 fn two_failures_make_a_table_unavailable_in_whatever_order_the_tries_are_played() {
-    let found = search(Goal::Damage(Release::V8_5_8), 24, &OneCore);
-    let unavailable = found.iter().find(|it| it.fact.aspect == Aspect::Unavailable);
-    assert_eq!(unavailable.map(Finding::failures), Some(2));
+    let found = search(SearchGoal::Damage(Release::V8_5_8), 24, &OneCore);
+    let unavailable = found.iter().find(|it| it.fact.kind == HarmKind::Unavailable);
+    assert_eq!(unavailable.map(SearchFinding::failure_count), Some(2));
     assert!(found.iter().all(|finding| replays_to_its_claim(&finding.scenario)));
-    assert_eq!(search(Goal::Damage(Release::V8_5_8), 24, &Backwards), found);
+    assert_eq!(search(SearchGoal::Damage(Release::V8_5_8), 24, &Backwards), found);
 }

@@ -7,7 +7,7 @@ use tool_output::log;
 
 /// The cluster 5 s after its start, with clients that write.
 fn written() -> Rig {
-    let mut world = Rig::new(ONE_REGION, Release::V8_5_8.knobs(), 1);
+    let mut world = Rig::new(ONE_REGION, Release::V8_5_8.behaviors(), 1);
     world.wait(5 * SECOND);
     world.ask("load test.t 10/s");
     world
@@ -34,10 +34,11 @@ fn a_skewed_clock_changes_the_log_and_nothing_else() {
         world.ask(line);
         world.ask("cut 2 1,3");
         world.wait(MINUTE);
-        let knobs = world.cluster.knobs();
-        let lines = world.cluster.events().iter().skip(1).flat_map(|e| log::lines(e, &knobs));
-        let times = lines.map(|line| line.by_clock_of(&world.cluster).to_string()[..31].to_owned());
-        (times.collect::<Vec<String>>(), world.cluster.delivered())
+        let behaviors = world.cluster.behaviors();
+        let lines = world.cluster.events().iter().skip(1).flat_map(|e| log::lines(e, &behaviors));
+        let times =
+            lines.map(|line| line.with_clock_skew(&world.cluster).to_string()[..31].to_owned());
+        (times.collect::<Vec<String>>(), world.cluster.delivered_messages())
     };
     let (right, sent) = run("skew clock of 2 by 0s");
     let (wrong, sent_too) = run("skew clock of 2 by -1h");

@@ -8,7 +8,7 @@
 use std::fs;
 use std::ops::Range;
 
-use scenario::{Request, Run, Saved, Scenario, library, parse};
+use scenario::{Request, Run, SavedRun, Scenario, library, parse};
 use sim::prng::Prng;
 use sim::{Cluster, Millis, Release};
 use tests::project;
@@ -83,7 +83,7 @@ fn damaged(text: &str, corpus: &[String], prng: &mut Prng) -> String {
 
 fn lines() -> Vec<String> {
     let typed = commands::all_syntaxes().map(|syntax| format!("{} 1,2", syntax.words));
-    let texts = library::ids().filter_map(library::text).flat_map(str::lines);
+    let texts = library::incident_ids().filter_map(library::source_text).flat_map(str::lines);
     let commands = texts.filter_map(|line| line.strip_prefix("    ")).map(str::to_owned);
     typed.chain(commands).collect()
 }
@@ -116,28 +116,30 @@ fn small() -> Scenario {
 
 fn scenarios() -> Vec<String> {
     let short = ["pd-10350", "pd-9624", "cache-masks-the-change"];
-    let texts = short.into_iter().filter_map(library::text).map(str::to_owned);
+    let texts = short.into_iter().filter_map(library::source_text).map(str::to_owned);
     texts.chain([include_str!("../../../crates/scenario/tests/small.scn").to_owned()]).collect()
 }
 
 fn try_scenario(text: &str) {
-    match Saved::from_file("fuzz.scn", text) {
+    match SavedRun::from_file("fuzz.scn", text) {
         Ok(saved) => {
             let written = saved.scenario.to_string();
             let again = Scenario::parse("again.scn", &written);
             let again = again.unwrap_or_else(|error| panic!("{error}\n{written}\nof\n{text}"));
             assert_eq!(again.to_string(), written, "of\n{text}");
-            let file = saved.file();
-            let again = Saved::from_file("again.scn", &file);
+            let file = saved.to_file();
+            let again = SavedRun::from_file("again.scn", &file);
             let again = again.unwrap_or_else(|error| panic!("{error}\n{file}\nof\n{text}"));
             assert_eq!(again.record, saved.record, "of\n{text}");
-            let link = saved.link();
-            let opened = Saved::from_link(&link);
+            let link = saved.to_link();
+            let opened = SavedRun::from_link(&link);
             let opened = opened.unwrap_or_else(|error| panic!("{error}\n{link}\nof\n{text}"));
             assert_eq!(opened.record, saved.record, "of\n{text}");
             // The page builds what the reader accepts.
             let releases = saved.scenario.releases;
-            drop(Run::of_releases(saved.scenario, &releases, None).expect("the reader checked it"));
+            drop(
+                Run::from_releases(saved.scenario, &releases, None).expect("the reader checked it"),
+            );
         }
         Err(error) => {
             assert!(!error.to_string().is_empty());
@@ -148,9 +150,10 @@ fn try_scenario(text: &str) {
 
 /// The same for runs, which have a section of their own.
 fn runs() -> Vec<String> {
-    let opened = links().iter().filter_map(|link| Saved::from_link(link).ok()).collect::<Vec<_>>();
+    let opened =
+        links().iter().filter_map(|link| SavedRun::from_link(link).ok()).collect::<Vec<_>>();
     let of_few_lines = opened.iter().filter(|saved| saved.scenario.setup.regions.len() < 10);
-    of_few_lines.map(Saved::file).collect()
+    of_few_lines.map(SavedRun::to_file).collect()
 }
 
 fn links() -> Vec<String> {
@@ -161,17 +164,19 @@ fn links() -> Vec<String> {
 }
 
 fn try_link(link: &str) {
-    match Saved::from_link(link) {
-        Ok(saved) => assert_eq!(Saved::from_link(&saved.link()).as_ref(), Ok(&saved), "{link}"),
+    match SavedRun::from_link(link) {
+        Ok(saved) => {
+            assert_eq!(SavedRun::from_link(&saved.to_link()).as_ref(), Ok(&saved), "{link}")
+        }
         Err(error) => assert!(!error.text().en.is_empty() && !error.text().zh.is_empty()),
     }
 }
 
 fn try_query(query: &str) {
-    match Saved::from_query(query) {
+    match SavedRun::from_query(query) {
         Ok(Some(saved)) => {
-            let again = saved.query().unwrap_or_else(|| panic!("{query} cannot be written"));
-            assert_eq!(Saved::from_query(&again), Ok(Some(saved)), "{query}");
+            let again = saved.to_query().unwrap_or_else(|| panic!("{query} cannot be written"));
+            assert_eq!(SavedRun::from_query(&again), Ok(Some(saved)), "{query}");
         }
         Ok(None) => {}
         Err(error) => assert!(!error.text().en.is_empty() && !error.text().zh.is_empty()),
@@ -268,7 +273,8 @@ fn lines_of_the_grammar() {
 
 #[test]
 fn commands_that_are_carried_out() {
-    let build = || Cluster::new(&small().setup, Release::V8_5_8.knobs(), 1).expect("it is sound");
+    let build =
+        || Cluster::new(&small().setup, Release::V8_5_8.behaviors(), 1).expect("it is sound");
     let (mut cluster, mut tried) = (build(), 0);
     fuzz(&lines(), 2, |line| {
         tried += 1;
@@ -310,8 +316,8 @@ fn files_of_cases() {
 #[test]
 fn runs_of_damaged_files_can_be_begun() {
     fuzz(&runs(), 40, |text| {
-        if let Ok(Saved { scenario, mut record, .. }) = Saved::from_file("fuzz.scn", text) {
-            record = record.cut(Millis(2_000));
+        if let Ok(SavedRun { scenario, mut record, .. }) = SavedRun::from_file("fuzz.scn", text) {
+            record = record.truncated(Millis(2_000));
             drop(Run::replay(scenario, &record).map(|run| run.now()));
         }
     });

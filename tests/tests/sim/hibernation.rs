@@ -9,7 +9,7 @@ use tests::rig::Rig;
 #[test]
 fn an_idle_cluster_keeps_its_leaders() {
     let mut world =
-        Rig::new("store 1,2,3 tikv\ntable db.t regions 600", Release::V8_5_8.knobs(), 1);
+        Rig::new("store 1,2,3 tikv\ntable db.t regions 600", Release::V8_5_8.behaviors(), 1);
     world.ask("pd-ctl config set merge-schedule-limit 0");
     world.ask("pd-ctl config set leader-schedule-limit 0");
     world.wait(20 * MINUTE);

@@ -3,15 +3,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use scenario::{ClusterConfig, Outcome, Run, Scenario, divergence::Topic, library, parse};
+use scenario::{
+    ClusterConfig, ConsoleOutcome, Run, Scenario, divergence::DivergenceTopic, library, parse,
+};
 use sim::event::{BlockedReason, DestroyReason, RecoveryStage, ResolveVerdict};
 use sim::ids::{HOUR, MINUTE, SECOND};
 use sim::message::GetStoreError;
 use sim::region::PeerRole;
 use sim::release::{LearnersOnDemotion, NotFound, OrphanedPeers};
 use sim::{
-    Cluster, Command, DeadReason, Event, EventId, EventKind, Knobs, Millis, PdCommand, RegionId,
-    Release, StoreId, TableId,
+    Cluster, Command, DeadReason, Event, EventId, EventKind, Millis, PdCommand, RegionId, Release,
+    ReleaseBehaviors, StoreId, TableId,
 };
 
 /// The release of the report, from which each test changes one thing.
@@ -27,7 +29,7 @@ const LIVE_TIFLASH: StoreId = StoreId(503);
 #[test]
 fn in_8_5_2_some_tables_never_get_their_replica_and_502_is_asked_for_every_5_s() {
     for seed in seeds() {
-        let run = play_through(REPORTED.knobs(), seed);
+        let run = play_through(REPORTED.behaviors(), seed);
         let cluster = cluster(&run);
         assert_eq!(waiting_tables(cluster), WRITTEN, "seed {seed:?}");
         assert_dead_peers_on_both_tiflash_stores(cluster, seed);
@@ -39,21 +41,21 @@ fn in_8_5_2_some_tables_never_get_their_replica_and_502_is_asked_for_every_5_s()
 fn from_8_5_5_on_every_table_is_available_and_no_dead_peer_is_left() {
     for release in [Release::V8_5_5, Release::V8_5_7, Release::V8_5_8] {
         for seed in seeds() {
-            let run = play_through(release.knobs(), seed);
+            let run = play_through(release.behaviors(), seed);
             assert_healed(cluster(&run), &format!("{release}, seed {seed:?}"));
         }
     }
 }
 
 #[test]
-fn with_both_membership_knobs_right_8_5_2_heals_and_the_loops_go_on() {
-    let knobs = Knobs {
+fn with_both_membership_behaviors_right_8_5_2_heals_and_the_loops_go_on() {
+    let behaviors = ReleaseBehaviors {
         learners_on_demotion: LearnersOnDemotion::Remove,
         orphaned_peers: OrphanedPeers::List,
-        ..REPORTED.knobs()
+        ..REPORTED.behaviors()
     };
     for seed in seeds() {
-        let run = play_through(knobs, seed);
+        let run = play_through(behaviors, seed);
         assert_healed(cluster(&run), &format!("seed {seed:?}"));
         // A store that has asked for a lost one goes on, although no region has a member there.
         assert_some_store_loops_to_the_end(cluster(&run), seed);
@@ -61,20 +63,23 @@ fn with_both_membership_knobs_right_8_5_2_heals_and_the_loops_go_on() {
 }
 
 #[test]
-fn one_membership_knob_alone_is_not_enough() {
-    let removed = Knobs { learners_on_demotion: LearnersOnDemotion::Remove, ..REPORTED.knobs() };
-    let listed = Knobs { orphaned_peers: OrphanedPeers::List, ..REPORTED.knobs() };
-    for knobs in [removed, listed] {
-        let run = play_through(knobs, None);
-        assert_eq!(waiting_tables(cluster(&run)), WRITTEN, "{knobs:?}");
+fn one_membership_behavior_alone_is_not_enough() {
+    let removed = ReleaseBehaviors {
+        learners_on_demotion: LearnersOnDemotion::Remove,
+        ..REPORTED.behaviors()
+    };
+    let listed = ReleaseBehaviors { orphaned_peers: OrphanedPeers::List, ..REPORTED.behaviors() };
+    for behaviors in [removed, listed] {
+        let run = play_through(behaviors, None);
+        assert_eq!(waiting_tables(cluster(&run)), WRITTEN, "{behaviors:?}");
     }
 }
 
 #[test]
 fn with_a_black_list_the_tables_stay_stuck_and_each_store_asks_once() {
-    let knobs = Knobs { not_found: NotFound::Blacklist, ..REPORTED.knobs() };
+    let behaviors = ReleaseBehaviors { not_found: NotFound::Blacklist, ..REPORTED.behaviors() };
     for seed in seeds() {
-        let run = play_through(knobs, seed);
+        let run = play_through(behaviors, seed);
         let cluster = cluster(&run);
         assert_eq!(waiting_tables(cluster), WRITTEN, "seed {seed:?}");
         assert_dead_peers_on_both_tiflash_stores(cluster, seed);
@@ -89,9 +94,9 @@ fn with_a_black_list_the_tables_stay_stuck_and_each_store_asks_once() {
 
 #[test]
 fn with_a_quiet_retry_the_tables_stay_stuck_and_one_warning_a_minute_is_logged() {
-    let knobs = Knobs { not_found: NotFound::RetryAndWarn, ..REPORTED.knobs() };
+    let behaviors = ReleaseBehaviors { not_found: NotFound::RetryAndWarn, ..REPORTED.behaviors() };
     for seed in seeds() {
-        let run = play_through(knobs, seed);
+        let run = play_through(behaviors, seed);
         let cluster = cluster(&run);
         assert_eq!(waiting_tables(cluster), WRITTEN, "seed {seed:?}");
         assert_dead_peers_on_both_tiflash_stores(cluster, seed);
@@ -118,11 +123,11 @@ fn waiting_between_replica_0_and_1_heals_8_5_2() {
     for table in ["tpcc.item", "tpcc.orders", "tpcc.stock", "tpcc.order_line"] {
         waits += &format!("    wait until no learners {table} for at most 30m\n");
     }
-    let text = library::text("tikv-18440").expect("it is in the library");
+    let text = library::source_text("tikv-18440").expect("it is in the library");
     let patient = text.replacen(first_one, &format!("{waits}{first_one}"), 1);
     assert_ne!(patient, text, "the scenario sets item to 1 first");
     let patient = Scenario::parse("patient.scn", &patient).expect("waits are part of the grammar");
-    let mut run = Run::of_releases(patient, &[REPORTED], None).expect("its cluster is right");
+    let mut run = Run::from_releases(patient, &[REPORTED], None).expect("its cluster is right");
     run.run_to_end();
     assert_all_went_well(&run);
     assert_healed(cluster(&run), "after waiting");
@@ -130,7 +135,7 @@ fn waiting_between_replica_0_and_1_heals_8_5_2() {
 
 #[test]
 fn converging_first_heals_8_5_2_even_afterwards() {
-    let mut run = play_through(REPORTED.knobs(), None);
+    let mut run = play_through(REPORTED.behaviors(), None);
     start_and_finish(&mut run, "Set 0 TiFlash replicas, wait, then set 1");
     assert_all_went_well(&run);
     assert_healed(cluster(&run), "after the cure");
@@ -138,11 +143,11 @@ fn converging_first_heals_8_5_2_even_afterwards() {
 
 #[test]
 fn removing_the_dead_learner_by_hand_heals_one_region_and_so_each() {
-    let mut run = play_through(REPORTED.knobs(), None);
+    let mut run = play_through(REPORTED.behaviors(), None);
     let before = members(cluster(&run), REGION);
     run.issue(
         parse("pd-ctl operator add remove-peer 52973 503").expect("it is right"),
-        scenario::Target::All,
+        scenario::ClusterTarget::All,
     );
     run.advance(run.now().after(5 * MINUTE));
     let after = members(cluster(&run), REGION);
@@ -150,12 +155,12 @@ fn removing_the_dead_learner_by_hand_heals_one_region_and_so_each() {
     assert_eq!(stores, [5, 6, 8, 503].into(), "the learner on 502 goes, too");
     assert_eq!(before[&LIVE_TIFLASH], (52981, PeerRole::Learner));
     let (id, role) = after[&LIVE_TIFLASH];
-    assert!(52981 < id && role == PeerRole::Learner, "the new learner has a larger id: {id}");
+    assert!(id > 52981 && role == PeerRole::Learner, "the new learner has a larger id: {id}");
     let is_there = cluster(&run).store(LIVE_TIFLASH).and_then(|store| store.peer(REGION));
     assert_eq!(is_there.map(|peer| (peer.id().0, peer.is_initialized())), Some((id, true)));
     assert_eq!(waiting_tables(cluster(&run)), WRITTEN, "the other regions are still stuck");
 
-    let mut run = play_through(REPORTED.knobs(), None);
+    let mut run = play_through(REPORTED.behaviors(), None);
     start_and_finish(&mut run, "Remove the dead learners by hand");
     run.advance(run.now().after(5 * MINUTE));
     assert_all_went_well(&run);
@@ -164,7 +169,7 @@ fn removing_the_dead_learner_by_hand_heals_one_region_and_so_each() {
 
 #[test]
 fn a_resolve_loop_outlives_its_reason_until_the_store_restarts() {
-    let mut run = play_through(REPORTED.knobs(), None);
+    let mut run = play_through(REPORTED.behaviors(), None);
     start_and_finish(&mut run, "Remove the dead learners by hand");
     let cured = run.now().after(5 * MINUTE);
     run.advance(cured);
@@ -182,7 +187,7 @@ fn a_resolve_loop_outlives_its_reason_until_the_store_restarts() {
 
 #[test]
 fn after_a_restart_every_leader_of_a_stuck_region_asks_for_502() {
-    let mut run = play_through(REPORTED.knobs(), None);
+    let mut run = play_through(REPORTED.behaviors(), None);
     let restarted = run.now();
     start_and_finish(&mut run, "Restart the stores, to quiet the logs");
     let world = cluster(&run);
@@ -190,7 +195,7 @@ fn after_a_restart_every_leader_of_a_stuck_region_asks_for_502() {
         .into_iter()
         .map(|region| world.leader_of(region).expect("its voters run").store())
         .collect();
-    assert!(1 < leaders.len(), "the stuck regions are led from more than one store");
+    assert!(leaders.len() > 1, "the stuck regions are led from more than one store");
     let mut asked = failures(world, GetStoreError::NotFound);
     asked.retain(|_, tries| tries.last().is_some_and(|(at, _)| restarted < *at));
     let asking: BTreeSet<StoreId> = asked.keys().map(|(store, _)| *store).collect();
@@ -202,10 +207,10 @@ fn the_worlds_part_where_pd_plans_the_demotion() {
     for seed in seeds() {
         let scenario = incident();
         let releases = [REPORTED, Release::V8_5_8];
-        let mut run = Run::of_releases(scenario, &releases, seed).expect("its cluster is right");
+        let mut run = Run::from_releases(scenario, &releases, seed).expect("its cluster is right");
         run.run_to_end();
         let found = run.divergence().expect("their outcomes differ");
-        assert_eq!(found.topic, Topic::Recovery, "seed {seed:?}");
+        assert_eq!(found.topic, DivergenceTopic::Recovery, "seed {seed:?}");
         let events = cluster(&run).events();
         let left = &events[index(found.left.expect("8.5.2 does something there"))];
         // The only one that 8.5.8 would list: a learner that its own store has just destroyed.
@@ -233,7 +238,7 @@ fn the_worlds_part_where_pd_plans_the_demotion() {
 
 #[test]
 fn why_a_table_is_not_ready_leads_back_to_what_was_done() {
-    let run = play_through(REPORTED.knobs(), None);
+    let run = play_through(REPORTED.behaviors(), None);
     let events = cluster(&run).events();
     for name in WRITTEN {
         let table = cluster(&run).tidb().table(name).expect("it is in the scenario");
@@ -280,7 +285,7 @@ fn why_a_table_is_not_ready_leads_back_to_what_was_done() {
 
 #[test]
 fn pd_says_what_keeps_it_from_repairing_52973() {
-    let run = play_through(REPORTED.knobs(), None);
+    let run = play_through(REPORTED.behaviors(), None);
     let mut printed = BTreeSet::new();
     for event in cluster(&run).events() {
         if let EventKind::RepairBlocked { region: REGION, peer, why } = event.kind {
@@ -302,8 +307,8 @@ fn incident() -> Scenario {
 }
 
 /// The incident from its first step to its end, in a world of its own.
-fn play_through(knobs: Knobs, seed: Option<u64>) -> Run {
-    let mut run = Run::new(incident(), &[ClusterConfig::from_behaviors(knobs)], seed)
+fn play_through(behaviors: ReleaseBehaviors, seed: Option<u64>) -> Run {
+    let mut run = Run::new(incident(), &[ClusterConfig::from_behaviors(behaviors)], seed)
         .expect("its cluster is right");
     run.run_to_end();
     assert_eq!(run.now(), Millis(2 * HOUR), "seed {seed:?}");
@@ -324,20 +329,21 @@ fn assert_all_went_well(run: &Run) {
     for issued in run.issued() {
         for outcome in &issued.outcomes {
             let is_well = match outcome {
-                Some(Outcome::Refused(_) | Outcome::NotReached(_)) => false,
-                Some(Outcome::Done | Outcome::Asked | Outcome::Reached(_)) | None => true,
+                Some(ConsoleOutcome::Refused(_) | ConsoleOutcome::NotReached(_)) => false,
+                Some(ConsoleOutcome::Done | ConsoleOutcome::Asked | ConsoleOutcome::Reached(_))
+                | None => true,
             };
             assert!(is_well, "seed {}: {}: {outcome:?}", run.seed(), issued.request);
         }
     }
-    for world in run.worlds() {
-        let broken = world.cluster.broken_invariants();
+    for world in run.clusters() {
+        let broken = world.cluster.violations();
         assert!(broken.is_empty(), "seed {}: {broken:?}", run.seed());
     }
 }
 
 fn cluster(run: &Run) -> &Cluster {
-    &run.worlds()[0].cluster
+    &run.clusters()[0].cluster
 }
 
 fn assert_healed(cluster: &Cluster, when: &str) {
@@ -347,7 +353,7 @@ fn assert_healed(cluster: &Cluster, when: &str) {
 
 /// Tables with TiFlash replicas that are not available, or not complete.
 fn waiting_tables(cluster: &Cluster) -> Vec<&str> {
-    let wanted = cluster.tidb().tables().filter(|table| 0 < table.replica_count);
+    let wanted = cluster.tidb().tables().filter(|table| table.replica_count > 0);
     wanted
         .filter(|table| !table.available || table.progress_bp < 10_000)
         .map(|table| table.name.as_str())
@@ -367,7 +373,7 @@ fn assert_dead_peers_on_both_tiflash_stores(cluster: &Cluster, seed: Option<u64>
         on.entry((peer.store, why)).or_default().insert(region);
     }
     let missing: BTreeSet<RegionId> =
-        cluster.tidb().tables().flat_map(|table| table.missing.iter().copied()).collect();
+        cluster.tidb().tables().flat_map(|table| table.missing_regions.iter().copied()).collect();
     assert!(missing.contains(&REGION), "seed {seed:?}: the report's region is one of them");
     let expected = BTreeMap::from([
         ((LOST_TIFLASH, DeadReason::StoreErased), missing.clone()),
@@ -403,7 +409,7 @@ fn assert_some_store_loops_to_the_end(cluster: &Cluster, seed: Option<u64>) {
         let (first, last) = (times[0], times[times.len() - 1]);
         is_steady && first < Millis(5 * MINUTE) && cluster.now().since(last) < 6 * SECOND
     });
-    assert!(0 < loops.count(), "seed {seed:?}: nobody asks for 502 to the end: {failures:?}");
+    assert!(loops.count() > 0, "seed {seed:?}: nobody asks for 502 to the end: {failures:?}");
 }
 
 fn gaps(times: &[Millis]) -> impl Iterator<Item = u64> {

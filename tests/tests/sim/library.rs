@@ -3,8 +3,8 @@
 
 use std::fmt::Write as _;
 
-use scenario::story::Health;
-use scenario::{Line, Request, Run, Scenario, Step, Wait, library};
+use scenario::story::StatedHealth;
+use scenario::{Request, Run, Scenario, Step, StepLine, Wait, library};
 use sim::{EventKind, Release};
 use tests::golden;
 
@@ -12,13 +12,13 @@ use tests::golden;
 const SEEDS: u64 = 3;
 
 fn scenarios() -> impl Iterator<Item = Scenario> {
-    library::ids().map(|id| library::load(id).expect("the id is one of the list"))
+    library::incident_ids().map(|id| library::load(id).expect("the id is one of the list"))
 }
 
 fn played(scenario: &Scenario, release: Release, seed: Option<u64>) -> Run {
-    let mut run = Run::of_releases(scenario.clone(), &[release], seed).expect("it is sound");
+    let mut run = Run::from_releases(scenario.clone(), &[release], seed).expect("it is sound");
     run.run_to_end();
-    let broken = run.worlds()[0].cluster.broken_invariants();
+    let broken = run.clusters()[0].cluster.violations();
     assert!(broken.is_empty(), "{}, {release}, seed {}: {broken:?}", scenario.id, run.seed());
     run
 }
@@ -43,7 +43,11 @@ fn what_is_expected_comes_about_whatever_the_seed() {
                 let (_, met) = run.expectation(0).expect("this release is one of them");
                 for (check, met) in expected.checks.iter().zip(met) {
                     let (id, release, seed) = (&scenario.id, expected.release, run.seed());
-                    assert!(met, "{id}, {release}, seed {seed}, line {}: {check}", check.number);
+                    assert!(
+                        met,
+                        "{id}, {release}, seed {seed}, line {}: {check}",
+                        check.line_number
+                    );
                 }
             }
         }
@@ -54,7 +58,7 @@ fn what_is_expected_comes_about_whatever_the_seed() {
 fn the_releases_that_are_contrasted_part() {
     for scenario in scenarios() {
         let pair = scenario.releases;
-        let mut run = Run::of_releases(scenario, &pair, None).expect("it is sound");
+        let mut run = Run::from_releases(scenario, &pair, None).expect("it is sound");
         run.run_to_end();
         assert!(run.divergence().is_some(), "{}: {pair:?} do not differ", run.scenario().id);
     }
@@ -65,8 +69,8 @@ fn each_cure_helps_where_the_incident_has_happened() {
     let mut cures = 0;
     for scenario in scenarios() {
         let says_it_fails = |step: &Step| {
-            let outcomes = step.looks.iter().filter_map(|look| look.outcome.as_ref());
-            outcomes.into_iter().any(|(health, _)| *health == Health::Broken)
+            let outcomes = step.scenes.iter().filter_map(|look| look.outcome.as_ref());
+            outcomes.into_iter().any(|(health, _)| *health == StatedHealth::Broken)
         };
         let is_cure = |step: &usize| {
             let step = &scenario.steps[*step];
@@ -75,7 +79,7 @@ fn each_cure_helps_where_the_incident_has_happened() {
         for step in (0..scenario.steps.len()).filter(is_cure) {
             let name = format!("{}: {}", scenario.id, scenario.steps[step].title.en);
             let faulty = &scenario.releases[..1];
-            let mut run = Run::of_releases(scenario.clone(), faulty, None).expect("it is sound");
+            let mut run = Run::from_releases(scenario.clone(), faulty, None).expect("it is sound");
             run.play_to_exercise();
             let before = run.issued().len();
             run.start_step(step);
@@ -84,10 +88,10 @@ fn each_cure_helps_where_the_incident_has_happened() {
                 let failed = outcome_word(issued.outcomes[0].as_ref().expect("there is one world"));
                 assert_eq!(failed, "", "{name}: {}", issued.request);
             }
-            let waits = |line: &Line| matches!(line.request, Request::Wait(Wait::Until { .. }));
+            let waits = |line: &StepLine| matches!(line.request, Request::Wait(Wait::Until { .. }));
             if !scenario.steps[step].lines.iter().any(waits) {
                 // Those that restart stores: no failed lookup is repeated, and all regions are led.
-                let cluster = &run.worlds()[0].cluster;
+                let cluster = &run.clusters()[0].cluster;
                 assert_eq!(cluster.orphaned_resolve_loops(), [], "{name}");
                 let leaderless = cluster.region_ids().find(|id| cluster.leader_of(*id).is_none());
                 assert_eq!(leaderless, None, "{name}");
@@ -95,7 +99,7 @@ fn each_cure_helps_where_the_incident_has_happened() {
             cures += 1;
         }
     }
-    assert!(5 < cures, "{cures}");
+    assert!(cures > 5, "{cures}");
 }
 
 #[test]
@@ -112,8 +116,8 @@ fn each_course_is_as_recorded() {
 
 /// What was asked and refused, the stages of recovery, and how it stands in the end.
 fn tell(run: &Run, printed: &mut String) -> std::fmt::Result {
-    let cluster = &run.worlds()[0].cluster;
-    writeln!(printed, "{}", run.worlds()[0].release.expect("it was given one"))?;
+    let cluster = &run.clusters()[0].cluster;
+    writeln!(printed, "{}", run.clusters()[0].release.expect("it was given one"))?;
     let mut lines: Vec<(u64, String)> = Vec::new();
     for issued in run.issued() {
         if let Request::Command(_) | Request::Wait(_) = issued.request {
@@ -133,7 +137,7 @@ fn tell(run: &Run, printed: &mut String) -> std::fmt::Result {
     for (region, peer, why) in cluster.dead_peers() {
         writeln!(printed, "  dead: region {region} {peer} {why:?}")?;
     }
-    for table in cluster.tidb().tables().filter(|table| 0 < table.replica_count) {
+    for table in cluster.tidb().tables().filter(|table| table.replica_count > 0) {
         let (name, progress) = (&table.name, table.progress_bp);
         writeln!(printed, "  {name}: available {}, progress {progress} / 10000", table.available)?;
     }
@@ -149,12 +153,12 @@ fn tell(run: &Run, printed: &mut String) -> std::fmt::Result {
     Ok(())
 }
 
-fn outcome_word(outcome: &scenario::Outcome) -> String {
+fn outcome_word(outcome: &scenario::ConsoleOutcome) -> String {
     match outcome {
-        scenario::Outcome::Refused(refusal) => format!("refused: {refusal}"),
-        scenario::Outcome::NotReached(_) => "not reached".to_owned(),
-        scenario::Outcome::Done | scenario::Outcome::Asked | scenario::Outcome::Reached(_) => {
-            String::new()
-        }
+        scenario::ConsoleOutcome::Refused(refusal) => format!("refused: {refusal}"),
+        scenario::ConsoleOutcome::NotReached(_) => "not reached".to_owned(),
+        scenario::ConsoleOutcome::Done
+        | scenario::ConsoleOutcome::Asked
+        | scenario::ConsoleOutcome::Reached(_) => String::new(),
     }
 }

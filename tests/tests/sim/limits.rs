@@ -1,7 +1,7 @@
 //! The limits of a run, and the page that lists all limits. `crates/cli/tests/program/limits.rs`
 //! tests the refusals through the program.
 
-use scenario::{Outcome, Run, RunLimit, Saved, Scenario, Target, parse};
+use scenario::{ClusterTarget, ConsoleOutcome, Run, RunLimit, SavedRun, Scenario, parse};
 use sim::limits::{MAX_HISTORY_BYTES, MAX_RUN_MS};
 use sim::{Millis, Release};
 use tests::console::type_line;
@@ -10,18 +10,18 @@ use view::Lang;
 
 fn run_of(text: &str) -> Run {
     let scenario = Scenario::parse("limits.scn", text).expect("it is within the limits");
-    Run::of_releases(scenario, &[Release::V8_5_8], None).expect("the reader has checked it")
+    Run::from_releases(scenario, &[Release::V8_5_8], None).expect("the reader has checked it")
 }
 
 fn issue(run: &mut Run, line: &str) {
-    run.issue(parse(line).expect("it is a command"), Target::All);
+    run.issue(parse(line).expect("it is a command"), ClusterTarget::All);
 }
 
 #[test]
 fn a_run_stops_at_the_time_limit_and_can_be_read_again() {
     let text = include_str!("../../limits/day-31.scn");
-    let saved = Saved::from_file("day-31.scn", text).expect("it ends at the limit");
-    let record = saved.record.cut(Millis(MAX_RUN_MS - 500));
+    let saved = SavedRun::from_file("day-31.scn", text).expect("it ends at the limit");
+    let record = saved.record.truncated(Millis(MAX_RUN_MS - 500));
     let mut run = Run::replay(saved.scenario.clone(), &record).expect("it fits");
     assert_eq!(run.limit(), None);
 
@@ -30,7 +30,7 @@ fn a_run_stops_at_the_time_limit_and_can_be_read_again() {
     run.finish_script();
     let end = Millis(MAX_RUN_MS);
     assert_eq!((run.now(), run.limit(), run.is_idle()), (end, Some(RunLimit::Time), true));
-    assert_eq!(run.issued()[0].outcomes, [Some(Outcome::NotReached(end))]);
+    assert_eq!(run.issued()[0].outcomes, [Some(ConsoleOutcome::NotReached(end))]);
     assert!(Lang::ALL.iter().all(|lang| RunLimit::Time.text(*lang).contains("31")));
 
     assert_eq!(type_line(&mut run, "start store 1"), "ok");
@@ -39,8 +39,9 @@ fn a_run_stops_at_the_time_limit_and_can_be_read_again() {
     assert!(!run.advance_to_event(end.after(1_000)));
     assert_eq!(run.now(), end);
 
-    let saved = Saved { record: run.record().clone(), ..saved };
-    let opened = Saved::from_file("saved.scn", &saved.file()).expect("it is within the limit");
+    let saved = SavedRun { record: run.record().clone(), ..saved };
+    let opened =
+        SavedRun::from_file("saved.scn", &saved.to_file()).expect("it is within the limit");
     assert_eq!(opened.record, saved.record);
 }
 
@@ -62,7 +63,7 @@ fn nearly_full() -> Run {
 fn a_run_stops_at_the_history_limit_however_it_is_sliced() {
     let goal = Millis(60_000);
     let outcome = |run: Run| {
-        let cluster = &run.worlds()[0].cluster;
+        let cluster = &run.clusters()[0].cluster;
         assert_eq!(run.limit(), Some(RunLimit::History));
         let just_above = MAX_HISTORY_BYTES..MAX_HISTORY_BYTES / 100 * 101;
         assert!(just_above.contains(&cluster.history_bytes()), "{}", cluster.history_bytes());
@@ -87,7 +88,7 @@ fn delayed_messages_count_as_history() {
         for line in ["load all 1/s", "wait 5s", fault, "wait 1m"] {
             type_line(&mut run, line);
         }
-        run.worlds()[0].cluster.history_bytes()
+        run.clusters()[0].cluster.history_bytes()
     };
     assert!(2 * history("drop 1,2 -> 3") < history("delay 1,2 -> 3 1d"));
 }

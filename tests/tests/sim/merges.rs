@@ -26,7 +26,7 @@ region 40 after test.t voters 1 2 3
 
 /// The cluster 20 s after its start.
 fn started(seed: u64) -> Rig {
-    let mut world = Rig::new(CLUSTER, Release::V8_5_8.knobs(), seed);
+    let mut world = Rig::new(CLUSTER, Release::V8_5_8.behaviors(), seed);
     world.wait(20 * SECOND);
     world
 }

@@ -7,7 +7,7 @@ mod fuzz;
 mod hibernation;
 mod incident;
 mod interrupt;
-mod knobs;
+mod behaviors;
 mod library;
 mod limits;
 mod merges;

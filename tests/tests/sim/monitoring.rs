@@ -11,20 +11,20 @@ use view::monitoring::{Chart, Dashboard, Window};
 const SIX_REGIONS: &str = "store 1,2,3 tikv\ntable test.t regions 6\n";
 
 fn started(cluster: &str) -> Rig {
-    let mut rig = Rig::new(cluster, Release::V8_5_8.knobs(), 1);
+    let mut rig = Rig::new(cluster, Release::V8_5_8.behaviors(), 1);
     rig.wait(5 * SECOND);
     rig
 }
 
 /// The firing alerts, each with its node if it has one.
 fn firing(rig: &Rig) -> Vec<String> {
-    let alerts = rig.cluster.monitor().alerts();
+    let alerts = rig.cluster.monitor().firing_alerts();
     let named = alerts.map(|it| [it.rule.name(), it.instance.as_deref().unwrap_or("")].join(" "));
     named.map(|line| line.trim_end().to_owned()).collect()
 }
 
 fn fires(rig: &Rig, rule: AlertRule) -> bool {
-    rig.cluster.monitor().alerts().any(|alert| alert.rule == rule)
+    rig.cluster.monitor().firing_alerts().any(|alert| alert.rule == rule)
 }
 
 fn dashboard(rig: &Rig) -> Dashboard {
@@ -32,7 +32,7 @@ fn dashboard(rig: &Rig) -> Dashboard {
 }
 
 fn legend(chart: &Chart) -> Vec<String> {
-    let lines = chart.lines.iter().map(|line| format!("{} {}", line.label, line.now));
+    let lines = chart.lines.iter().map(|line| format!("{} {}", line.label, line.last_value));
     lines.chain(chart.note.clone()).collect()
 }
 
@@ -66,7 +66,7 @@ fn a_silent_store_is_counted_in_one_state_at_a_time() {
     rig.ask("load all 2/min");
     rig.ask("pause store 3");
     let of_pd =
-        |rig: &Rig| Vec::from_iter(firing(rig).into_iter().filter(|it| it.starts_with("PD")));
+        |rig: &Rig| firing(rig).into_iter().filter(|it| it.starts_with("PD")).collect::<Vec<_>>();
     rig.wait(2 * MINUTE);
     assert_eq!(of_pd(&rig), ["PD_cluster_lost_connect_store_nums"]);
     assert!(!fires(&rig, AlertRule::TikvIsDown), "the port of a stalled process stays open");
@@ -74,7 +74,7 @@ fn a_silent_store_is_counted_in_one_state_at_a_time() {
     assert_eq!(of_pd(&rig), ["PD_cluster_unhealthy_tikv_nums", "PD_down_peer_region_nums"]);
     rig.wait(18 * MINUTE);
     assert_eq!(of_pd(&rig), ["PD_cluster_down_store_nums", "PD_down_peer_region_nums"]);
-    let [stores, regions, leaders] = dashboard(&rig).of_pd;
+    let [stores, regions, leaders] = dashboard(&rig).pd_charts;
     assert_eq!(legend(&stores), ["Disconnect 0", "Unhealth 0", "Down 1"]);
     assert!(legend(&regions).contains(&"down-peer 8".to_owned()), "{regions:?}");
     assert_eq!(legend(&leaders)[2], "store 3 0");
@@ -88,7 +88,7 @@ fn missing_replicas_fire_only_in_more_than_a_hundred_regions() {
         let mut rig = started(&format!("store 1,2,3 tikv\ntable test.t regions {regions}\n"));
         rig.ask("pd-ctl config set max-replicas 5");
         rig.wait(90 * SECOND);
-        seen.push((legend(&dashboard(&rig).of_pd[1]).join(", "), firing(&rig).join(", ")));
+        seen.push((legend(&dashboard(&rig).pd_charts[1]).join(", "), firing(&rig).join(", ")));
     }
     let miss = |count, alert: &str| (format!("miss-peer {count}"), alert.to_owned());
     assert_eq!(seen, [miss(100, ""), miss(101, "PD_miss_peer_region_count")]);
@@ -148,7 +148,7 @@ fn a_lost_majority_shows_as_errors_and_retries() {
     assert_eq!(legend(&dashboard(&rig).errors), ["ERROR 9005 60"]);
     assert!(fires(&rig, AlertRule::Backoffs) && !fires(&rig, AlertRule::RegionErrors));
     rig.wait(5 * MINUTE);
-    assert!(fires(&rig, AlertRule::RegionErrors), "{:?}", rig.cluster.monitor().active());
+    assert!(fires(&rig, AlertRule::RegionErrors), "{:?}", rig.cluster.monitor().active_alerts());
 }
 
 #[test]
@@ -160,13 +160,10 @@ fn without_pd_its_charts_have_no_data_and_its_alerts_end() {
     rig.ask("stop pd");
     rig.wait(20 * SECOND);
     assert_eq!(firing(&rig), ["TiKV_server_is_down tikv-3:20160"]);
-    let [stores, regions, _] = dashboard(&rig).of_pd;
+    let [stores, regions, _] = dashboard(&rig).pd_charts;
     assert_eq!(legend(&stores), ["Disconnect –", "No data"]);
     assert_eq!(legend(&regions), ["pending-peer –", "No data"]);
-    assert_eq!(
-        stores.alternative,
-        "Abnormal stores: Disconnect is –, and was from 0 to 1; No data"
-    );
+    assert_eq!(stores.alt_text, "Abnormal stores: Disconnect is –, and was from 0 to 1; No data");
     assert!(stores.lines[0].path.starts_with("M0 100h0L24 100L48 0L"), "{stores:?}");
 }
 
@@ -189,7 +186,7 @@ fn a_lost_pd_member_is_named_and_a_lost_majority_gives_error_9001() {
 #[test]
 fn samples_do_not_depend_on_slices_and_an_earlier_moment_looks_as_it_did() {
     let play = |slice_ms: u64| {
-        let mut rig = Rig::new(SIX_REGIONS, Release::V8_5_8.knobs(), 1);
+        let mut rig = Rig::new(SIX_REGIONS, Release::V8_5_8.behaviors(), 1);
         let mut windows = Vec::new();
         // Each command comes at the very moment of a scrape.
         for line in ["load all 20/min", "stop store 1", "slow disk of 2 by 2s", "heal"] {
@@ -211,10 +208,10 @@ fn old_samples_are_dropped_and_their_moments_are_unknown() {
     let mut rig = started(ONE_REGION);
     rig.wait(7 * HOUR);
     assert_eq!(rig.cluster.monitor().samples().count(), 6 * 60 * 4);
-    assert_eq!(dashboard(&rig).edges, ["16:00", "17:00"]);
+    assert_eq!(dashboard(&rig).edge_times, ["16:00", "17:00"]);
     let early = Window::until(&rig.cluster, Millis(MINUTE)).dashboard(Lang::En);
     assert_eq!(early.alerts.text(), "The monitoring has no sample of this moment.");
-    assert_eq!(legend(&early.of_pd[0]), ["No data"]);
+    assert_eq!(legend(&early.pd_charts[0]), ["No data"]);
 }
 
 #[test]
@@ -231,7 +228,7 @@ fn among_many_stores_the_slow_one_keeps_its_line() {
 fn the_manual_lists_each_rule_with_its_level() {
     let manual = include_str!("../../../docs/monitoring.md");
     let rows = manual.lines().filter(|line| line.starts_with("| `"));
-    let listed = Vec::from_iter(rows.map(|row| row.split('|').take(3).collect::<String>()));
+    let listed: Vec<_> = rows.map(|row| row.split('|').take(3).collect::<String>()).collect();
     let rules = AlertRule::ALL.iter().map(|it| format!(" `{}`  {} ", it.name(), it.level().name()));
-    assert_eq!(listed, Vec::from_iter(rules));
+    assert_eq!(listed, rules.collect::<Vec<_>>());
 }

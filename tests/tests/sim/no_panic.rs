@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::panic::{self, AssertUnwindSafe};
 use std::sync::Once;
 
-use explore::shrink::leave_out;
+use explore::shrink::minimize;
 use sim::event::RecoveryStage;
 use sim::store::StoreStatus;
 use sim::{Cluster, Release};
@@ -115,7 +115,7 @@ fn replay(start: &Start, lines: &[String]) {
 fn states(cluster: &Cluster) -> Vec<String> {
     let pd = cluster.pd();
     let mut states = vec![
-        pd.silence().map_or("PD Serving".to_owned(), |fault| format!("PD {fault:?}")),
+        pd.unavailable_reason().map_or("PD Serving".to_owned(), |fault| format!("PD {fault:?}")),
         format!("recovery {}", pd.recovery().stage().name()),
     ];
     for store in cluster.stores() {
@@ -181,7 +181,7 @@ fn caught(attempt: impl FnOnce()) -> Option<Panic> {
 
 /// Removes ever smaller runs of lines while the panic stays at the same place.
 fn shortened(mut lines: Vec<String>, found: &Panic, play: impl Fn(&[String])) -> Vec<String> {
-    leave_out(&mut lines, |fewer| {
+    minimize(&mut lines, |fewer| {
         caught(|| play(fewer)).is_some_and(|again| again.place == found.place)
     });
     lines

@@ -54,7 +54,7 @@ fn members_are_listed_as_by_pd() {
     let recorded = include_str!("../../recorded/pd-members-8.5.5.txt");
     let scenario = cluster_of("members", "store 1,2,3 tikv");
     let mut run =
-        Run::new(scenario, &[ClusterConfig::from_behaviors(Release::V8_5_5.knobs())], Some(1))
+        Run::new(scenario, &[ClusterConfig::from_behaviors(Release::V8_5_5.behaviors())], Some(1))
             .expect("whole");
     for (heading, lines) in [
         ("#### Three members; the first leads", ["wait 1s", "wait 1s"]),
@@ -102,7 +102,7 @@ fn play(path: &str, text: &str, name: &str, release: Release, differences: &mut 
     let (head, asked) = text.split_once("\n\n").expect("commands follow the cluster");
     let cluster: Vec<&str> = head.lines().filter(|line| !line.starts_with('#')).collect();
     let scenario = cluster_of(path, &cluster.join("\n"));
-    let run = Run::new(scenario, &[ClusterConfig::from_behaviors(release.knobs())], Some(1));
+    let run = Run::new(scenario, &[ClusterConfig::from_behaviors(release.behaviors())], Some(1));
     let mut run = run.unwrap_or_else(|error| panic!("{path}: {error}"));
     let mut compared = 0;
     let mut lines = asked.lines().peekable();

@@ -31,8 +31,11 @@ fn cases_of_tikv_are_accepted_and_name_the_test_that_has_them() {
         {"name": "test_unsafe_recovery_apply_before_persist"}],
         "raft_client_and_resolver_cases": [{"name": "test_tombstone_block_list"}]}"#;
     let outcomes = conform(text).expect("it is such a file");
-    let places =
-        ["tests/tests/sim/tikv_force_leader.rs", "raft 0.7.0", "tests/tests/sim/tikv_raft_client.rs"];
+    let places = [
+        "tests/tests/sim/tikv_force_leader.rs",
+        "raft 0.7.0",
+        "tests/tests/sim/tikv_raft_client.rs",
+    ];
     assert_eq!(outcomes.len(), places.len());
     for (outcome, place) in outcomes.iter().zip(places) {
         let CaseStatus::Skipped(why) = &outcome.status else { panic!("{outcome:?}") };

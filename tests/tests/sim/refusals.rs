@@ -1,13 +1,13 @@
 //! Wrong input never harms a run: what is refused is refused in the real tool's words where it has
 //! some, and the worlds go on as if nothing had been asked.
 
-use scenario::{Outcome, Request, Run, Scenario, Target, library, parse};
+use scenario::{ClusterTarget, ConsoleOutcome, Request, Run, Scenario, library, parse};
 use sim::ids::{MINUTE, SECOND};
 use sim::{Cluster, Command, Millis, PdCommand, Refusal, Release, StoreId};
 use tests::named_stores;
 use view::Lang;
-use view::why::{Path, refused};
-use view::words::narration::Names;
+use view::why::{CausePath, refused};
+use view::words::narration::TableNames;
 
 const WORLDS: [Release; 2] = [Release::V8_5_2, Release::V8_5_8];
 
@@ -204,7 +204,7 @@ fn what_is_refused_is_reported_in_the_real_tool_s_words_and_changes_nothing() {
         for run in [&mut plain, &mut asked] {
             run.advance(Millis(moment * SECOND));
             for (_, line) in CARRIED_OUT.iter().filter(|(at, _)| *at == moment) {
-                assert_eq!(ask(run, line), vec![Some(Outcome::Done); 2], "{line}");
+                assert_eq!(ask(run, line), vec![Some(ConsoleOutcome::Done); 2], "{line}");
             }
         }
         for (_, line, answer) in REFUSED.iter().filter(|(at, _, _)| *at == moment) {
@@ -240,18 +240,18 @@ fn a_refusal_that_something_led_to_can_be_asked_why() {
     let mut run = incident();
     for (at, line, begins) in BLAMED {
         run.advance(Millis(at * SECOND));
-        let Some(Outcome::Refused(refusal)) = ask(&mut run, line)[0].clone() else {
+        let Some(ConsoleOutcome::Refused(refusal)) = ask(&mut run, line)[0].clone() else {
             panic!("{line} is not refused");
         };
-        let cluster = &run.worlds()[0].cluster;
+        let cluster = &run.clusters()[0].cluster;
         let events = cluster.events();
         let asked = refused::question(&refusal, events);
         let asked = asked.unwrap_or_else(|| panic!("after {at} s: nothing led to `{line}`"));
         let event = asked.answer(events).expect("a question is asked only where it is answered");
-        let names = Names::of_cluster(cluster);
-        let path = Path::to(events, event, &cluster.knobs(), &names, Lang::En);
+        let names = TableNames::from_cluster(cluster);
+        let path = CausePath::new(events, event, &cluster.behaviors(), &names, Lang::En);
         assert!(path.causes[0].text.starts_with(begins), "{line}: {:?}", path.causes);
-        assert!(1 < path.causes.len(), "{line}: it has no causes: {:?}", path.causes);
+        assert!(path.causes.len() > 1, "{line}: it has no causes: {:?}", path.causes);
     }
 }
 
@@ -260,13 +260,13 @@ fn nothing_is_blamed_for_what_was_wrong_from_the_start() {
     let mut run = incident();
     run.advance(Millis(5 * SECOND));
     for line in ["stop store 77", "store delete 77", "operator remove 52973", "start store 1"] {
-        let Some(Outcome::Refused(refusal)) = ask(&mut run, line)[0].clone() else {
+        let Some(ConsoleOutcome::Refused(refusal)) = ask(&mut run, line)[0].clone() else {
             panic!("{line} is not refused");
         };
-        let asked = refused::question(&refusal, run.worlds()[0].cluster.events());
+        let asked = refused::question(&refusal, run.clusters()[0].cluster.events());
         assert_eq!(asked, None, "{line}");
         for lang in Lang::ALL {
-            assert!(!refused::right(&refusal).text(true, lang).is_empty(), "{line}");
+            assert!(!refused::refusal_hint(&refusal).text(true, lang).is_empty(), "{line}");
         }
     }
 }
@@ -300,7 +300,7 @@ fn the_texts_below_refusals_only_name_commands_that_show_something() {
             queries += 1;
         }
     }
-    assert!(40 < queries, "{queries}");
+    assert!(queries > 40, "{queries}");
 }
 
 #[test]
@@ -308,7 +308,7 @@ fn one_wrong_store_among_right_ones_refuses_the_whole_command() {
     let mut run = incident();
     run.advance(Millis(16 * SECOND));
     let five = |run: &Run| {
-        let store = run.worlds()[0].cluster.store(StoreId(5)).expect("it is in the file");
+        let store = run.clusters()[0].cluster.store(StoreId(5)).expect("it is in the file");
         store.is_running()
     };
     assert!(refusal(&ask(&mut run, "stop store 5,1")[0]).contains("stopped already"));
@@ -318,9 +318,9 @@ fn one_wrong_store_among_right_ones_refuses_the_whole_command() {
 #[test]
 fn what_the_grammar_cannot_say_is_refused_too() {
     let scenario = library::load("tikv-18440").expect("it is in the library");
-    let knobs = Release::V8_5_2.knobs();
+    let behaviors = Release::V8_5_2.behaviors();
     let mut cluster =
-        Cluster::new(&scenario.setup, knobs, scenario.seed).expect("its cluster is right");
+        Cluster::new(&scenario.setup, behaviors, scenario.seed).expect("its cluster is right");
     cluster.advance(Millis(5 * SECOND));
     let nobody = Command::Pd(PdCommand::RemoveFailedStores {
         stores: Vec::new(),
@@ -339,7 +339,7 @@ fn what_the_grammar_cannot_say_is_refused_too() {
 fn a_region_s_only_voter_stays_and_leads() {
     let tiny = edited("voters 1 2", "voters 1");
     let scenario = Scenario::parse("tiny.scn", &tiny).expect("it is right");
-    let mut run = Run::of_releases(scenario, &WORLDS, None).expect("its cluster is right");
+    let mut run = Run::from_releases(scenario, &WORLDS, None).expect("its cluster is right");
     run.advance(Millis(5 * SECOND));
     let before = fingerprints(&run);
     let answers = ask(&mut run, "operator add remove-peer 10 1");
@@ -428,20 +428,20 @@ fn edited(from: &str, to: &str) -> String {
 /// The incident in both worlds, with its whole script to come.
 fn incident() -> Run {
     let scenario = named_stores::tikv_18440();
-    let mut run = Run::of_releases(scenario, &WORLDS, None).expect("its cluster is right");
-    run.start_all();
+    let mut run = Run::from_releases(scenario, &WORLDS, None).expect("its cluster is right");
+    run.start_all_steps();
     run
 }
 
-fn ask(run: &mut Run, line: &str) -> Vec<Option<Outcome>> {
+fn ask(run: &mut Run, line: &str) -> Vec<Option<ConsoleOutcome>> {
     let request = parse(line).unwrap_or_else(|error| panic!("{line}: {error}"));
-    let asked = run.issue(request, Target::All).expect("a command is answered at once");
+    let asked = run.issue(request, ClusterTarget::All).expect("a command is answered at once");
     run.issued()[asked].outcomes.clone()
 }
 
-fn refusal(outcome: &Option<Outcome>) -> String {
+fn refusal(outcome: &Option<ConsoleOutcome>) -> String {
     match outcome {
-        Some(Outcome::Refused(refusal)) => refusal.to_string(),
+        Some(ConsoleOutcome::Refused(refusal)) => refusal.to_string(),
         other => panic!("it was to be refused, but: {other:?}"),
     }
 }
@@ -460,13 +460,13 @@ fn changes(cluster: &Cluster) -> usize {
 }
 
 fn fingerprints(run: &Run) -> Vec<u64> {
-    run.worlds().iter().map(|world| world.cluster.fingerprint()).collect()
+    run.clusters().iter().map(|world| world.cluster.fingerprint()).collect()
 }
 
 #[track_caller]
 fn assert_same(asked: &Run, plain: &Run, what: &str) {
     assert_eq!(fingerprints(asked), fingerprints(plain), "{what}: a world is not as before");
-    for (a, b) in asked.worlds().iter().zip(plain.worlds()) {
+    for (a, b) in asked.clusters().iter().zip(plain.clusters()) {
         assert_eq!(changes(&a.cluster), changes(&b.cluster), "{what}");
     }
 }

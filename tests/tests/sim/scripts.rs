@@ -1,7 +1,7 @@
 //! The scripts of `tests/scripts`, and that they leave nothing out.
 
 use anyhow::{Context, Result};
-use sim::release::Knob;
+use sim::release::ReleaseBehavior;
 use tests::project::{self, File};
 use tests::script;
 
@@ -59,14 +59,17 @@ fn every_command_is_given_in_a_script_or_scenario() -> Result<()> {
 }
 
 /// These need what no script has: see `knobs.rs`.
-const TESTED_ELSEWHERE: [Knob; 2] = [Knob::LeaderChoice, Knob::RaftQueue];
+const TESTED_ELSEWHERE: [ReleaseBehavior; 2] =
+    [ReleaseBehavior::LeaderChoice, ReleaseBehavior::RaftQueue];
 
 #[test]
-fn every_knob_makes_a_difference_in_a_script() {
+fn every_behavior_makes_a_difference_in_a_script() {
     let scripts = script::all();
-    for knob in Knob::ALL.iter().filter(|knob| !TESTED_ELSEWHERE.contains(knob)) {
-        let begins = format!("\nknob {} of ", knob.field());
+    for behavior in
+        ReleaseBehavior::ALL.iter().filter(|behavior| !TESTED_ELSEWHERE.contains(behavior))
+    {
+        let begins = format!("\nknob {} of ", behavior.field());
         let differs = |file: &File| file.text.contains(&begins) && file.text.contains(" [");
-        assert!(scripts.iter().any(differs), "no script shows what {knob:?} changes");
+        assert!(scripts.iter().any(differs), "no script shows what {behavior:?} changes");
     }
 }

@@ -5,16 +5,16 @@
 
 use sim::event::ForceLeaderRefusal;
 use sim::raftstore::ForceLeaderPhase;
-use sim::{EventKind, Knobs, PeerId, Refusal, Release, StoreId};
+use sim::{EventKind, PeerId, Refusal, Release, ReleaseBehaviors, StoreId};
 use tests::tikv::{ELECTION_MS, REGION, SEEDS, TikvCluster, led_beside_a_silent_learner};
 
-fn knobs() -> Knobs {
-    Release::V8_5_8.knobs()
+fn behaviors() -> ReleaseBehaviors {
+    Release::V8_5_8.behaviors()
 }
 
 /// Five stores led from `leader`.
 fn led_from(leader: u64, seed: u64) -> TikvCluster {
-    let mut cluster = TikvCluster::new(5, knobs(), seed);
+    let mut cluster = TikvCluster::new(5, behaviors(), seed);
     cluster.transfer_leader(leader);
     cluster
 }
@@ -35,7 +35,7 @@ fn is_force_leader(cluster: &TikvCluster, store: u64) {
 #[test]
 fn test_force_leader_three_nodes() {
     for seed in SEEDS {
-        let mut cluster = TikvCluster::new(3, knobs(), seed);
+        let mut cluster = TikvCluster::new(3, behaviors(), seed);
         cluster.transfer_leader(3);
         cluster.stop(&[2, 3]);
         cluster.quorum_is_lost();
@@ -298,7 +298,7 @@ fn test_force_leader_multiple_election_rounds() {
 #[test]
 fn test_force_leader_forward_commit_idx_ignoring_learners() {
     for seed in SEEDS {
-        let (cluster, _, last) = led_beside_a_silent_learner(knobs(), seed);
+        let (cluster, _, last) = led_beside_a_silent_learner(behaviors(), seed);
         assert!(last < cluster.peer(3).commit_index(), "seed {seed}");
     }
 }

@@ -23,7 +23,7 @@ const RIGHT: RegionId = RegionId(30);
 
 /// The cluster 20 s after its start.
 fn three_nodes(release: Release) -> Rig {
-    let mut world = Rig::new(CLUSTER, release.knobs(), 1);
+    let mut world = Rig::new(CLUSTER, release.behaviors(), 1);
     world.wait(20 * SECOND);
     world
 }

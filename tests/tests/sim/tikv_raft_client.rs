@@ -45,7 +45,7 @@ fn verdicts(world: &Rig, from: u64, to: u64) -> Vec<(GetStoreError, ResolveVerdi
 
 #[test]
 fn test_tombstone_block_list() {
-    let mut world = Rig::new(&pair("tombstone stopped"), Release::V8_5_8.knobs(), 1);
+    let mut world = Rig::new(&pair("tombstone stopped"), Release::V8_5_8.behaviors(), 1);
     // The first message to 4 is queued, and has the address asked for.
     world.wait(50);
     let client = world.cluster.store(StoreId(1)).expect("it is there").client();
@@ -61,7 +61,7 @@ fn test_tombstone_block_list() {
 /// Store 3 is given up, erased, and comes back under its id: what a store is that registers late.
 fn with_store_3_unknown(release: Release) -> Rig {
     let text = format!("{STORES}\nregion 10 keys .. leader 1 voters 1 2 3");
-    let mut world = Rig::new(&text, release.knobs(), 1);
+    let mut world = Rig::new(&text, release.behaviors(), 1);
     world.wait(15 * SECOND);
     world.ask("stop store 2,3");
     world.wait(25 * SECOND);
@@ -73,7 +73,7 @@ fn with_store_3_unknown(release: Release) -> Rig {
     world.ask("stop store 1");
     world.wait(SECOND);
     world.ask("start store 1");
-    world.until(2 * MINUTE, |cluster| 0 < asked_in_vain(cluster));
+    world.until(2 * MINUTE, |cluster| asked_in_vain(cluster) > 0);
     // Store 2 may have been asked for first.
     world.wait(SECOND / 10);
     world
@@ -102,7 +102,7 @@ fn test_store_not_found_is_retryable() {
 #[test]
 fn test_raft_client_reconnect() {
     let text = format!("{STORES}\ntable 45 test.t\nregion 10 keys .. leader 1 voters 1 2 3");
-    let mut world = Rig::new(&text, Release::V8_5_8.knobs(), 1);
+    let mut world = Rig::new(&text, Release::V8_5_8.behaviors(), 1);
     let applied = |cluster: &Cluster, store| {
         let store = cluster.store(StoreId(store)).expect("it is there");
         store.peer(RegionId(10)).map(sim::raftstore::PeerFsm::applied_index)
@@ -119,7 +119,7 @@ fn test_raft_client_reconnect() {
 
 /// Whether a store in this state is resolved, and connected to.
 fn resolves(state: &str) -> bool {
-    let mut world = Rig::new(&pair(state), Release::V8_5_8.knobs(), 1);
+    let mut world = Rig::new(&pair(state), Release::V8_5_8.behaviors(), 1);
     world.wait(5 * SECOND);
     is_connected(&world.cluster, 1, 4) && verdicts(&world, 1, 4).is_empty()
 }
@@ -136,7 +136,7 @@ fn test_resolve_store_state_offline() {
 
 #[test]
 fn test_resolve_store_state_tombstone() {
-    let mut world = Rig::new(&pair("tombstone stopped"), Release::V8_5_8.knobs(), 1);
+    let mut world = Rig::new(&pair("tombstone stopped"), Release::V8_5_8.behaviors(), 1);
     world.wait(5 * SECOND);
     let lines = world.lines(1, "resolve store address failed");
     assert_eq!(lines.len(), 1);
@@ -149,7 +149,7 @@ fn test_resolve_store_with_not_found_err() {
                 store 2 tikv address 10.0.0.2:20160\n\
                 region 10 keys .. leader 1 voters 1 2 learners 4";
     let verdict = |release: Release| {
-        let mut world = Rig::new(text, release.knobs(), 1);
+        let mut world = Rig::new(text, release.behaviors(), 1);
         world.wait(SECOND);
         let [(GetStoreError::NotFound, verdict)] = verdicts(&world, 1, 4)[..] else {
             panic!("{release}: it asks once in the first second");
@@ -170,7 +170,7 @@ fn test_resolve_store_with_not_found_err() {
 #[test]
 fn a_snapshot_that_is_dropped_counts_as_failed_and_is_sent_again() {
     let text = format!("{STORES}\nregion 10 keys .. leader 1 voters 1 2 3\n    missing 3");
-    let mut world = Rig::new(&text, Release::V8_5_8.knobs(), 1);
+    let mut world = Rig::new(&text, Release::V8_5_8.behaviors(), 1);
     world.wait(100);
     let region = |cluster: &Cluster| {
         cluster.store(StoreId(3)).and_then(|s| s.peer(RegionId(10)).map(|p| p.region().peers.len()))

@@ -6,16 +6,16 @@ use std::collections::BTreeMap;
 
 use sim::ids::MINUTE;
 use sim::region::{Key, Peer, PeerRole, Region, RegionEpoch};
-use sim::{Cluster, Knobs, PeerId, RegionId, Release, StoreId};
+use sim::{Cluster, PeerId, RegionId, Release, ReleaseBehaviors, StoreId};
 use tests::tikv::{ELECTION_MS, REGION, SEEDS, TikvCluster, residual_joint_state, store};
 
-fn knobs() -> Knobs {
-    Release::V8_5_8.knobs()
+fn behaviors() -> ReleaseBehaviors {
+    Release::V8_5_8.behaviors()
 }
 
 /// Three stores, led from store 3; stores 2 and 3 fail.
 fn two_of_three_fail(seed: u64) -> TikvCluster {
-    let mut cluster = TikvCluster::new(3, knobs(), seed);
+    let mut cluster = TikvCluster::new(3, behaviors(), seed);
     cluster.transfer_leader(3);
     cluster.stop(&[2, 3]);
     cluster.quorum_is_lost();
@@ -43,7 +43,7 @@ const DEMOTED: [(u64, PeerRole); 3] =
 #[test]
 fn test_unsafe_recovery_demote_failed_peers() {
     for seed in SEEDS {
-        let mut cluster = TikvCluster::new(3, knobs(), seed);
+        let mut cluster = TikvCluster::new(3, behaviors(), seed);
         cluster.transfer_leader(1);
         cluster.replace_by_learner(2, 22);
         cluster.transfer_leader(3);
@@ -76,7 +76,7 @@ fn test_unsafe_recovery_demote_non_exist_voters() {
 #[test]
 fn test_unsafe_recovery_auto_promote_learner() {
     for seed in SEEDS {
-        let mut cluster = TikvCluster::new(3, knobs(), seed);
+        let mut cluster = TikvCluster::new(3, behaviors(), seed);
         cluster.transfer_leader(3);
         cluster.replace_by_learner(1, 21);
         cluster.stop(&[2, 3]);
@@ -94,7 +94,7 @@ fn test_unsafe_recovery_auto_promote_learner() {
 #[test]
 fn test_unsafe_recovery_already_in_joint_state() {
     for seed in SEEDS {
-        let mut cluster = TikvCluster::new(3, knobs(), seed);
+        let mut cluster = TikvCluster::new(3, behaviors(), seed);
         cluster.transfer_leader(2);
         cluster.replace_by_learner(3, 23);
         cluster.change_peers("add-learner 11@1 add-voter 23@3");
@@ -116,7 +116,7 @@ fn test_unsafe_recovery_early_return_after_exit_joint_state() {
     for seed in SEEDS {
         let left = [(1, PeerRole::Voter), (3, PeerRole::Learner)];
         for (listed, expected) in [("none", &DEMOTED[..]), ("12@2,13@3", &left[..])] {
-            let mut cluster = residual_joint_state(knobs(), seed);
+            let mut cluster = residual_joint_state(behaviors(), seed);
             cluster.enter_force_leader(1, &[2, 3]);
             let step = cluster.plan(1, &format!("demote 1 {listed}"));
             let reports = cluster.reported(1, step);
@@ -152,7 +152,7 @@ fn test_unsafe_recovery_create_region_reentrancy() {
 
 /// Store 1 has no peer left, and is the last that lives.
 fn store_1_is_empty(seed: u64) -> TikvCluster {
-    let mut cluster = TikvCluster::new(3, knobs(), seed);
+    let mut cluster = TikvCluster::new(3, behaviors(), seed);
     cluster.transfer_leader(3);
     cluster.remove_peers(&[1]);
     cluster.until("the peer is gone", |c| region_on_store_1(c, REGION).is_none());
@@ -189,7 +189,7 @@ fn test_unsafe_recovery_send_report() {
 
 /// Store 1 has committed a write and not applied it when it is left alone.
 fn apply_is_behind(seed: u64) -> TikvCluster {
-    let mut cluster = TikvCluster::new(3, knobs(), seed);
+    let mut cluster = TikvCluster::new(3, behaviors(), seed);
     cluster.transfer_leader(2);
     cluster.must_put();
     cluster.tell("pause apply of 1");
@@ -302,7 +302,7 @@ fn right_of_random_key1(seed: u64) -> TikvCluster {
     let left = region(2, Key::default(), split.clone(), &[(22, 2), (23, 3)]);
     let right = region(1, split, Key::default(), &[(11, 1), (12, 2), (13, 3)]);
     let stores = (1..=3).map(store).collect();
-    let mut cluster = TikvCluster::of(stores, vec![left, right], knobs(), seed);
+    let mut cluster = TikvCluster::from_regions(stores, vec![left, right], behaviors(), seed);
     cluster.transfer_leader(2);
     cluster.must_put();
     cluster.stop(&[2, 3]);
@@ -314,7 +314,7 @@ fn right_of_random_key1(seed: u64) -> TikvCluster {
 #[test]
 fn test_unsafe_recovery_wait_for_snapshot_apply() {
     for seed in SEEDS {
-        let mut cluster = TikvCluster::new(3, knobs(), seed);
+        let mut cluster = TikvCluster::new(3, behaviors(), seed);
         cluster.transfer_leader(1);
         cluster.stop(&[2]);
         for _ in 0..50 {

@@ -1,43 +1,43 @@
 //! The forms for building a cluster. Each shows the console command that it will run.
 
-use view::control::build::{FORMS, Field, Form, Kind};
+use view::control::forms::{FORMS, Form, FormField, FormFieldKind};
 use yew::{Callback, Event, Html, InputEvent, SubmitEvent, html};
 
-use super::sends;
+use super::send_on_event;
 use crate::effects;
-use crate::model::build::BuildMsg;
-use crate::model::{Model, Msg, Sheet};
+use crate::model::build_forms::BuildMsg;
+use crate::model::{Model, Msg, SheetKind};
 
 pub(crate) fn build_button(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <button type="button" aria-haspopup="dialog" data-testid="open-build"
-            onclick={sends(send, Msg::Sheet(Some(Sheet::Build)))}>
+            onclick={send_on_event(send, Msg::Sheet(Some(SheetKind::Build)))}>
             { model.lang.text("build") }
         </button>
     }
 }
 
-pub(crate) fn forms(model: &Model, send: &Callback<Msg>) -> Html {
+pub(crate) fn build_forms(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <>
             <p class="mute">{ model.lang.text("build-hint") }</p>
-            { for FORMS.iter().enumerate().map(|(index, form)| one_form(index, form, model, send)) }
+            { for FORMS.iter().enumerate().map(|(index, form)| build_form(index, form, model, send)) }
         </>
     }
 }
 
 /// The form at `form_index` of `FORMS`: its fields, the resulting command, and its last error.
-fn one_form(form_index: usize, form: &Form, model: &Model, send: &Callback<Msg>) -> Html {
+fn build_form(form_index: usize, form: &Form, model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let onsubmit = send.reform(move |event: SubmitEvent| {
         event.prevent_default();
-        Msg::Build(BuildMsg::Do(form_index))
+        Msg::Build(BuildMsg::Submit(form_index))
     });
     let command = match model.form_request(form_index, form) {
         Ok(request) => request.to_string(),
         Err(_) => String::new(),
     };
-    let error = match &model.build.wrong {
+    let error = match &model.build_forms.error {
         Some((failed_form, message)) if *failed_form == form_index => message.clone(),
         _ => String::new(),
     };
@@ -45,7 +45,7 @@ fn one_form(form_index: usize, form: &Form, model: &Model, send: &Callback<Msg>)
         <form class="build" {onsubmit} data-testid={format!("build-{}", form.id)}>
             <h3>{ form.title(lang) }</h3>
             { for form.fields.iter().enumerate().map(|(field_index, field)| {
-                one_field((form_index, form), (field_index, field), model, send)
+                form_field((form_index, form), (field_index, field), model, send)
             }) }
             <p class="build-line">
                 <span class="mute">{ lang.text("build-command") }</span>
@@ -60,33 +60,41 @@ fn one_form(form_index: usize, form: &Form, model: &Model, send: &Callback<Msg>)
 }
 
 /// A labelled field of a form: a dropdown if its values can be listed, otherwise a text input.
-fn one_field(
+fn form_field(
     (form_index, form): (usize, &Form),
-    (field_index, field): (usize, &Field),
+    (field_index, field): (usize, &FormField),
     model: &Model,
     send: &Callback<Msg>,
 ) -> Html {
     let lang = model.lang;
-    let entered = model.given(form_index, field_index).to_owned();
+    let entered = model.field_value(form_index, field_index).to_owned();
     let id = format!("{}-{}", form.id, field.id);
     let to_msg = move |event: &Event| {
-        Msg::Build(BuildMsg::Give(form_index, field_index, effects::value_of(event)))
+        Msg::Build(BuildMsg::SetField(form_index, field_index, effects::target_value(event)))
     };
 
     let control = match field.kind {
-        Kind::OneOf(_) | Kind::Region | Kind::Table => html! {
+        FormFieldKind::OneOf(_) | FormFieldKind::Region | FormFieldKind::Table => html! {
             <select data-testid={id} onchange={send.reform(move |event: Event| to_msg(&event))}>
-                { for field.choices(model.world(0)).into_iter().map(|(value, note)| html! {
+                { for field.choices(model.cluster_view(0)).into_iter().map(|(value, note)| html! {
                     <option value={value.clone()} selected={value == entered}>
                         { format!("{value} {note}") }
                     </option>
                 }) }
             </select>
         },
-        Kind::NewStore | Kind::Zone | Kind::Address | Kind::NewTable | Kind::Number(_) => {
-            let is_number = matches!(field.kind, Kind::NewStore | Kind::Number(_));
-            let hint =
-                if field.kind == Kind::Address { lang.text("build-any-address") } else { "" };
+        FormFieldKind::NewStore
+        | FormFieldKind::Zone
+        | FormFieldKind::Address
+        | FormFieldKind::NewTable
+        | FormFieldKind::Number(_) => {
+            let is_number =
+                matches!(field.kind, FormFieldKind::NewStore | FormFieldKind::Number(_));
+            let hint = if field.kind == FormFieldKind::Address {
+                lang.text("build-any-address")
+            } else {
+                ""
+            };
             html! {
                 <input type="text" value={entered} data-testid={id} placeholder={hint}
                     inputmode={is_number.then_some("numeric")} maxlength="60"

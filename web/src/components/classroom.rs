@@ -11,53 +11,53 @@ mod hand_out;
 mod lesson;
 mod overview;
 mod progress;
-mod shelf;
+mod own_lessons;
 mod trainer;
 
 use std::fmt::Debug;
 
 use yew::{Callback, Event, Html, html};
 
-use super::term;
+use super::glossary;
 use crate::effects::{self, share as files};
-use crate::model::classroom::Page;
+use crate::model::classroom::CoursePage;
 use crate::model::file::FileText;
-use crate::model::{Mode, Model, Msg};
-pub(super) use cards::own_card;
+use crate::model::{LayoutMode, Model, Msg};
+pub(super) use cards::lesson_card;
 pub(super) use drill::terminal;
-pub(super) use lesson::next_lesson;
+pub(super) use lesson::next_lesson_link;
 
 /// The course's open page, if there is one.
-pub(super) fn content(model: &Model, send: &Callback<Msg>) -> Html {
+pub(super) fn current_page(model: &Model, send: &Callback<Msg>) -> Html {
     match &model.classroom.page {
         None => Html::default(),
-        Some(Page::Overview) => overview::overview(model, send),
-        Some(Page::Cards(cards)) => cards::page(model, cards),
-        Some(Page::Name) => progress::name(model, send),
-        Some(Page::Lesson(lesson)) => lesson::panel(model, lesson, send),
-        Some(Page::Drill(drill_state)) => drill::panel(model, drill_state, send),
-        Some(Page::Trainer(trainer)) => trainer::page(model, trainer, send),
-        Some(Page::Editor(editor)) => editor::page(model, editor, send),
+        Some(CoursePage::Overview) => overview::overview(model, send),
+        Some(CoursePage::Cards(cards)) => cards::cards_page(model, cards),
+        Some(CoursePage::NamePrompt) => progress::name_page(model, send),
+        Some(CoursePage::Lesson(lesson)) => lesson::lesson_panel(model, lesson, send),
+        Some(CoursePage::Drill(drill_state)) => drill::drill_panel(model, drill_state, send),
+        Some(CoursePage::Trainer(trainer)) => trainer::trainer_page(model, trainer, send),
+        Some(CoursePage::Editor(editor)) => editor::editor_page(model, editor, send),
     }
 }
 
 /// Whether the page can link to the rest of the site. An embedded frame or a single HTML file holds
 /// only one lesson.
-fn has_site(model: &Model) -> bool {
-    model.screen.root.is_some() && model.mode != Mode::Embed
+fn can_link_to_site(model: &Model) -> bool {
+    model.screen.site_root.is_some() && model.mode != LayoutMode::Embed
 }
 
-fn glossary(model: &Model) -> Html {
+fn glossary_button(model: &Model) -> Html {
     html! {
-        <button type="button" class="screen-link" popovertarget={term::SHEET}>
+        <button type="button" class="screen-link" popovertarget={glossary::POPOVER_ID}>
             { model.lang.text("glossary") }
         </button>
     }
 }
 
-fn all_lessons(model: &Model) -> Html {
+fn all_lessons_link(model: &Model) -> Html {
     html! {
-        if has_site(model) {
+        if can_link_to_site(model) {
             <a class="screen-link" href={model.classroom.href(None)} data-testid="all-lessons">
                 { model.lang.text("overview-all") }
             </a>
@@ -66,27 +66,27 @@ fn all_lessons(model: &Model) -> Html {
 }
 
 /// Why an address or a file could not be opened, and warnings about data that was not stored.
-fn problem(model: &Model, send: &Callback<Msg>) -> Html {
+fn problems(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <>
-            if let Some(problem) = &model.classroom.problem {
+            if let Some(problem) = &model.classroom.error {
                 <p class="problem" role="alert" data-testid="course-problem">
                     { problem.get(model.lang) }
                 </p>
             }
             { progress::warnings(model, send) }
-            { shelf::warnings(model, send) }
+            { own_lessons::warnings(model, send) }
         </>
     }
 }
 
 /// Explains why the learner's last run of a lesson or drill is not continued, and links to it.
-fn earlier_run(model: &Model) -> Html {
-    let Some(link) = &model.classroom.earlier_run else { return Html::default() };
+fn earlier_run_notice(model: &Model) -> Html {
+    let Some(link) = &model.classroom.earlier_version_link else { return Html::default() };
     html! {
         <p class="earlier-run" role="status" data-testid="earlier-run">
             { model.lang.text("lesson-changed") }{ " " }
-            if has_site(model) {
+            if can_link_to_site(model) {
                 <a href={format!("{}#{link}", model.lab_address())} target="_blank" rel="noopener">
                     { model.lang.text("lesson-earlier-run") }
                 </a>
@@ -116,7 +116,7 @@ pub(super) fn link_field(model: &Model, link: &str, label_key: &'static str) -> 
 
 /// A `<select>` of `choices`, each a value with its label. The options have keys, because a browser
 /// would otherwise keep an earlier selection.
-fn select<T: Clone + Debug + PartialEq + 'static>(
+fn dropdown<T: Clone + Debug + PartialEq + 'static>(
     id: &'static str,
     label: &'static str,
     choices: Vec<(T, String)>,
@@ -132,7 +132,7 @@ fn select<T: Clone + Debug + PartialEq + 'static>(
         }
     }));
     let onchange = move |event: Event| {
-        let index = effects::value_of(&event).parse::<usize>().ok();
+        let index = effects::target_value(&event).parse::<usize>().ok();
         if let Some((choice, _)) = index.and_then(|index| choices.get(index)) {
             on_choose.emit(choice.clone());
         }

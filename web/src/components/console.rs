@@ -1,22 +1,22 @@
 //! The console: the command line with its completions, the choice of target clusters, and past
 //! commands with output in the real tools' format.
 
-use scenario::{Completion, Target};
+use scenario::{ClusterTarget, Completion};
 use view::Lang;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, classes, html};
 
-use super::above::held_button;
-use super::sends;
-use super::side::why_button;
-use super::world::{all_names, name};
-use super::{when, with_code};
-use crate::app::typed;
+use super::cluster::{all_cluster_letters, cluster_letter};
+use super::inspectors::why_button;
+use super::overlays::selection_menu_button;
+use super::send_on_event;
+use super::{send_if_some, with_inline_code};
+use crate::app::console_input_msg;
 use crate::effects;
-use crate::model::console::{Entry, EntryKind, Offers};
+use crate::model::console::{CompletionList, ConsoleEntry, EntryKind};
 use crate::model::{Console, ConsoleMsg, Msg};
 
 /// Longer output is rendered as one text node, because it is rendered again on each key press.
-const MOST_BLOCKS: usize = 100;
+const MAX_LINE_BLOCKS: usize = 100;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -29,7 +29,7 @@ pub(crate) struct Props {
     /// The number of compared clusters.
     pub(crate) worlds: usize,
     /// The clusters that a command is sent to.
-    pub(crate) target: Target,
+    pub(crate) target: ClusterTarget,
     pub(crate) send: Callback<Msg>,
 }
 
@@ -54,9 +54,10 @@ impl Component for ConsolePanel {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { lang, console, worlds: cluster_count, target, send, held, .. } = ctx.props();
         // The entries of the last command go into a status region, which screen readers announce.
-        let latest_start = console.answered_from.unwrap_or(usize::MAX).min(console.entries.len());
+        let latest_start =
+            console.last_answer_start.unwrap_or(usize::MAX).min(console.entries.len());
         let entry = |index: usize| {
-            answer(&console.entries[index], format!("why-entry-{index}"), *lang, send)
+            console_entry(&console.entries[index], format!("why-entry-{index}"), *lang, send)
         };
         html! {
             <section class={classes!("console", self.is_large.then_some("large"))}
@@ -66,13 +67,13 @@ impl Component for ConsolePanel {
                     if *cluster_count > 1 {
                         <div class="segments" role="group"
                             aria-label={lang.text("console-clusters")}>
-                            { choice(Target::All, all_names(*cluster_count), *target, send) }
+                            { target_button(ClusterTarget::All, all_cluster_letters(*cluster_count), *target, send) }
                             { for (0..*cluster_count).map(|cluster| {
-                                choice(Target::One(cluster), name(cluster), *target, send)
+                                target_button(ClusterTarget::One(cluster), cluster_letter(cluster), *target, send)
                             }) }
                         </div>
                     }
-                    { for held.iter().map(|held| held_button(held, *lang, send)) }
+                    { for held.iter().map(|held| selection_menu_button(held, *lang, send)) }
                     <button type="button" class="quiet" data-testid="console-size"
                         onclick={ctx.link().callback(|_| ())}>
                         { lang.text(if self.is_large { "console-shrink" } else { "console-grow" }) }
@@ -86,14 +87,14 @@ impl Component for ConsolePanel {
                     </div>
                 </div>
                 <div class="prompt">
-                    { self.field(ctx.props()) }
+                    { self.input_field(ctx.props()) }
                     // `if` keeps this one child, shown or not. A list that grows would make Yew
                     // recreate the field next to it, which would lose the focus.
-                    if let Some(offers) = &console.offers {
-                        { popup(offers, *lang, send) }
+                    if let Some(offers) = &console.completions {
+                        { completion_popup(offers, *lang, send) }
                     }
                     <button type="button" data-testid="console-run"
-                        onclick={sends(send, Msg::Console(ConsoleMsg::Submit))}>
+                        onclick={send_on_event(send, Msg::Console(ConsoleMsg::Submit))}>
                         { lang.text("console-run") }
                     </button>
                 </div>
@@ -103,7 +104,8 @@ impl Component for ConsolePanel {
 
     /// Scrolls to the latest output, and to the highlighted completion.
     fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
-        let Console { entries, answered_from, offers, .. } = &ctx.props().console;
+        let Console { entries, last_answer_start: answered_from, completions: offers, .. } =
+            &ctx.props().console;
         let latest_entry = answered_from.and_then(|index| entries.get(index));
         if latest_entry.is_some_and(|entry| entry.is_read_from_top) {
             effects::scroll_to_child("answers", "last-answer");
@@ -111,36 +113,38 @@ impl Component for ConsolePanel {
             effects::scroll_to_end("answers");
         }
 
-        if let Some(index) = offers.as_ref().and_then(|offers| offers.active) {
-            effects::reveal(&offer_id(index));
+        if let Some(index) = offers.as_ref().and_then(|offers| offers.highlighted) {
+            effects::scroll_into_view(&completion_id(index));
         }
     }
 }
 
 impl ConsolePanel {
     /// The command line: a combobox whose options are the completions.
-    fn field(&self, props: &Props) -> Html {
+    fn input_field(&self, props: &Props) -> Html {
         let Props { lang, console, send, .. } = props;
-        let oninput = send.reform(|event: yew::InputEvent| typed(effects::value_of(&event)));
+        let oninput =
+            send.reform(|event: yew::InputEvent| console_input_msg(effects::target_value(&event)));
         // A text input would join pasted lines into one, so the model handles such a paste.
-        let onpaste = when(send, |event: yew::Event| {
-            let text = effects::pasted(&event).filter(|text| text.trim_end().contains('\n'))?;
+        let onpaste = send_if_some(send, |event: yew::Event| {
+            let text =
+                effects::pasted_text(&event).filter(|text| text.trim_end().contains('\n'))?;
             event.prevent_default();
             Some(Msg::Console(ConsoleMsg::Paste(text)))
         });
-        let offers = console.offers.as_ref();
+        let offers = console.completions.as_ref();
         let is_offering = offers.is_some_and(|offers| !offers.completion.words.is_empty());
-        let active = offers.and_then(|offers| offers.active);
+        let active = offers.and_then(|offers| offers.highlighted);
         html! {
             <>
                 <span class="sigil" aria-hidden="true">{ "»" }</span>
                 <input type="text" value={console.line.clone()} {oninput} {onpaste}
                     role="combobox"
-                    onkeydown={when(send, move |event| key(event, is_offering, active.is_some()))}
+                    onkeydown={send_if_some(send, move |event| handle_key(event, is_offering, active.is_some()))}
                     id="console-input" data-testid="console-input"
                     aria-label={lang.text("console")}
                     aria-expanded={is_offering.to_string()} aria-autocomplete="list"
-                    aria-controls="console-offers" aria-activedescendant={active.map(offer_id)}
+                    aria-controls="console-offers" aria-activedescendant={active.map(completion_id)}
                     spellcheck="false" autocomplete="off" autocapitalize="off"
                     placeholder={lang.text(props.hint)} />
             </>
@@ -148,12 +152,12 @@ impl ConsolePanel {
     }
 }
 
-fn offer_id(index: usize) -> String {
+fn completion_id(index: usize) -> String {
     format!("offer-{index}")
 }
 
 /// The completions of the word being typed, above the command's help line.
-fn popup(offers: &Offers, lang: Lang, send: &Callback<Msg>) -> Html {
+fn completion_popup(offers: &CompletionList, lang: Lang, send: &Callback<Msg>) -> Html {
     let words = &offers.completion.words;
     html! {
         <div class="offers" data-testid="offers">
@@ -161,15 +165,15 @@ fn popup(offers: &Offers, lang: Lang, send: &Callback<Msg>) -> Html {
                 <div class="offer-list" id="console-offers" role="listbox"
                     aria-label={lang.text("complete-next")}>
                     { for words.iter().enumerate().map(|(index, word)| {
-                        let is_active = offers.active == Some(index);
-                        let take = Msg::Console(ConsoleMsg::Take(Some(index)));
+                        let is_active = offers.highlighted == Some(index);
+                        let take = Msg::Console(ConsoleMsg::Complete(Some(index)));
                         html! {
                             <div class={classes!("offer", is_active.then_some("active"))}
-                                id={offer_id(index)} role="option" key={word.text.clone()}
+                                id={completion_id(index)} role="option" key={word.text.clone()}
                                 aria-selected={is_active.to_string()}
                                 // The field keeps the focus.
                                 onmousedown={|event: yew::MouseEvent| event.prevent_default()}
-                                onclick={sends(send, take.clone())}>
+                                onclick={send_on_event(send, take.clone())}>
                                 <b>{ &word.text }</b>
                                 { for word.syntax.map(|syntax| html! {
                                     <span>{ lang.text(syntax.help) }</span>
@@ -204,19 +208,19 @@ pub(super) fn help_line(completion: &Completion, lang: Lang) -> Html {
 
 /// The message for a key press in the command line, or `None` to leave the key to the browser.
 /// Without completions, Tab moves the focus as usual.
-fn key(event: KeyboardEvent, has_completions: bool, has_highlighted: bool) -> Option<Msg> {
+fn handle_key(event: KeyboardEvent, has_completions: bool, has_highlighted: bool) -> Option<Msg> {
     let msg = match event.key().as_str() {
-        "Enter" if has_highlighted => ConsoleMsg::Take(None),
+        "Enter" if has_highlighted => ConsoleMsg::Complete(None),
         "Enter" => ConsoleMsg::Submit,
-        "Tab" if has_completions && !event.shift_key() => ConsoleMsg::Take(None),
+        "Tab" if has_completions && !event.shift_key() => ConsoleMsg::Complete(None),
         "ArrowUp" => ConsoleMsg::Older,
         "ArrowDown" => ConsoleMsg::Newer,
         "Escape" => {
             // Without the focus in the field, the page's keys work again.
             if !has_completions {
-                effects::blur(&event);
+                effects::blur_target(&event);
             }
-            ConsoleMsg::CloseOffers
+            ConsoleMsg::Dismiss
         }
         _ => return None,
     };
@@ -225,53 +229,58 @@ fn key(event: KeyboardEvent, has_completions: bool, has_highlighted: bool) -> Op
 }
 
 /// The toggle button that sends commands to `target`. It is pressed if that is the `chosen` one.
-fn choice(target: Target, label: String, chosen: Target, send: &Callback<Msg>) -> Html {
+fn target_button(
+    target: ClusterTarget,
+    label: String,
+    chosen: ClusterTarget,
+    send: &Callback<Msg>,
+) -> Html {
     let pressed = chosen == target;
     html! {
         <button type="button" class={classes!(pressed.then_some("on"))}
             aria-pressed={pressed.to_string()}
-            onclick={sends(send, Msg::Console(ConsoleMsg::For(target)))}>{ label }</button>
+            onclick={send_on_event(send, Msg::Console(ConsoleMsg::SetTarget(target)))}>{ label }</button>
     }
 }
 
 /// A past command with its output. A refusal also gets a hint, and a *Why?* button with `why_id`.
-fn answer(entry: &Entry, why_id: String, lang: Lang, send: &Callback<Msg>) -> Html {
+fn console_entry(entry: &ConsoleEntry, why_id: String, lang: Lang, send: &Callback<Msg>) -> Html {
     let class = classes!("answer", (entry.kind == EntryKind::Refused).then_some("refused"),);
     html! {
         <div {class}>
             <span class="asked">
-                if let Some(cluster) = entry.world { <b>{ name(cluster) }</b> }
-                { "» " }{ line_of(entry) }
+                if let Some(cluster) = entry.cluster { <b>{ cluster_letter(cluster) }</b> }
+                { "» " }{ command_line(entry) }
             </span>
-            { answered(entry) }
-            if let Some(hint) = entry.right {
-                <p class="right">{ with_code(&hint.text(true, lang)) }</p>
+            { entry_output(entry) }
+            if let Some(hint) = entry.hint {
+                <p class="right">{ with_inline_code(&hint.text(true, lang)) }</p>
             }
-            { for entry.asked.map(|asked| why_button(why_id, asked, &entry.line, lang, send)) }
+            { for entry.why.map(|asked| why_button(why_id, asked, &entry.line, lang, send)) }
         </div>
     }
 }
 
 /// A tool's output. A table keeps its columns, and scrolls sideways. Other lines wrap, since their
 /// values are at their ends; each is a block with a hanging indent.
-fn answered(entry: &Entry) -> Html {
+fn entry_output(entry: &ConsoleEntry) -> Html {
     // The jq filter has not produced its output yet.
-    if entry.filter.is_some() {
+    if entry.jq_filter.is_some() {
         return html! { <pre>{ "…" }</pre> };
     }
     if entry.is_table() {
         return html! { <pre class="columns" tabindex="0">{ &entry.text }</pre> };
     }
     let lines = entry.text.split_inclusive('\n');
-    if !(2..=MOST_BLOCKS).contains(&lines.clone().count()) {
+    if !(2..=MAX_LINE_BLOCKS).contains(&lines.clone().count()) {
         return html! { <pre>{ &entry.text }</pre> };
     }
     html! { <pre class="laid-out">{ for lines.map(|line| html! { <span>{ line }</span> }) }</pre> }
 }
 
 /// The entry's command line. If it has a syntax error, the offending word is marked.
-fn line_of(entry: &Entry) -> Html {
-    let Some(column) = entry.wrong_at else {
+fn command_line(entry: &ConsoleEntry) -> Html {
+    let Some(column) = entry.error_column else {
         return html! { { &entry.line } };
     };
     // The column counts characters from 1.

@@ -3,7 +3,7 @@
 use gloo::render::AnimationFrame;
 use yew::{Component, Context, Html, Properties};
 
-use crate::effects::{self, rest::Busy};
+use crate::effects::{self, busy::BusyGuard};
 
 #[derive(Properties)]
 pub(crate) struct Props {
@@ -25,19 +25,20 @@ impl PartialEq for Props {
 pub(crate) struct Deferred {
     content: Html,
     /// The number of frames left until the first rendering.
-    waits: u32,
-    frame: Option<(AnimationFrame, Busy)>,
+    frames_to_wait: u32,
+    frame_request: Option<(AnimationFrame, BusyGuard)>,
 }
 
 impl Deferred {
     /// Requests the next animation frame if frames are left. Returns whether the wait is over.
-    fn wait(&mut self, ctx: &Context<Self>) -> bool {
-        self.frame = None;
-        if 0 < self.waits {
+    fn request_frame_if_waiting(&mut self, ctx: &Context<Self>) -> bool {
+        self.frame_request = None;
+        if self.frames_to_wait > 0 {
             let link = ctx.link().clone();
-            self.frame = Some((effects::next_frame(move |_| link.send_message(())), Busy::begin()));
+            self.frame_request =
+                Some((effects::next_frame(move |_| link.send_message(())), BusyGuard::begin()));
         }
-        self.waits == 0
+        self.frames_to_wait == 0
     }
 }
 
@@ -48,23 +49,23 @@ impl Component for Deferred {
     fn create(ctx: &Context<Self>) -> Deferred {
         let Props { content, after } = ctx.props();
         let content = content.clone().unwrap_or_default();
-        let mut deferred = Deferred { content, waits: *after, frame: None };
-        deferred.wait(ctx);
+        let mut deferred = Deferred { content, frames_to_wait: *after, frame_request: None };
+        deferred.request_frame_if_waiting(ctx);
         deferred
     }
 
     fn changed(&mut self, ctx: &Context<Self>, _old: &Props) -> bool {
         let Some(content) = &ctx.props().content else { return false };
         self.content = content.clone();
-        self.waits == 0
+        self.frames_to_wait == 0
     }
 
     fn update(&mut self, ctx: &Context<Self>, (): ()) -> bool {
-        self.waits -= 1;
-        self.wait(ctx)
+        self.frames_to_wait -= 1;
+        self.request_frame_if_waiting(ctx)
     }
 
     fn view(&self, _ctx: &Context<Self>) -> Html {
-        if 0 < self.waits { Html::default() } else { self.content.clone() }
+        if self.frames_to_wait > 0 { Html::default() } else { self.content.clone() }
     }
 }

@@ -1,23 +1,23 @@
 //! The ending of the tour: the three causes with their cures, and the release to install. Each
 //! cause is shown by one *act*, a scenario of the tour.
 
-use figure::header::{Section, folder};
+use figure::header::{SiteSection, language_folder};
 use figure::release_chart::{ReleaseChart, ReleaseClick};
 use scenario::Scenario;
 use text::text;
 use yew::{Callback, Html, classes, html};
 
-use super::hunt::hunt_button;
-use super::sends;
-use crate::model::strip::StripMsg;
-use crate::model::tour::{ENDING, TourMsg};
+use super::difference_search::search_button;
+use super::send_on_event;
+use crate::model::release_comparison::ComparisonMsg;
+use crate::model::tour::{ENDING_ID, TourMsg};
 use crate::model::{Model, Msg};
 
 /// A card for each act, the first act's outcome in every release, and links that lead further.
-pub(crate) fn ending(model: &Model, send: &Callback<Msg>) -> Html {
+pub(crate) fn tour_ending(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let tour = &model.tour;
-    let root = model.screen.root.as_deref();
+    let root = model.screen.site_root.as_deref();
     let seen_count = tour.acts().filter(|(act, _)| tour.has_seen(*act)).count();
     let next = tour.acts().map(|(act, _)| act).find(|act| !tour.has_seen(*act));
     let (title, sentence) = match next {
@@ -39,14 +39,14 @@ pub(crate) fn ending(model: &Model, send: &Callback<Msg>) -> Html {
             <li key={act}>
                 if let Some(root) = root {
                     <img alt="" width="359" height="249"
-                        src={format!("{root}{}pictures/{}-card.svg", folder(lang), scenario.id)} />
+                        src={format!("{root}{}pictures/{}-card.svg", language_folder(lang), scenario.id)} />
                 }
                 <h3>{ format!("{}. {}", position + 1, scenario.title.get(lang)) }</h3>
                 { for scenario.causes.iter().map(|cause| html! {
                     <p>{ cause.text.get(lang) }</p>
                 }) }
                 <button type="button" class={classes!((next == Some(act)).then_some("primary"))}
-                    data-testid={format!("act-{act}")} onclick={sends(send, msg.into())}>
+                    data-testid={format!("act-{act}")} onclick={send_on_event(send, msg.into())}>
                     { lang.text(key) }
                 </button>
             </li>
@@ -54,30 +54,32 @@ pub(crate) fn ending(model: &Model, send: &Callback<Msg>) -> Html {
     };
 
     let first_act = &tour.parts()[0];
-    let choose = send.reform(|release| StripMsg::ChooseForFirstAct(release).into());
+    let choose = send.reform(|release| ComparisonMsg::ChooseForFirstAct(release).into());
     let on_click = ReleaseClick::Button(choose);
-    let chart = ReleaseChart { on_click, root: super::strip::library_root(model), lang };
-    let questions = model.strip.first_act().question_views(first_act, &first_act.releases, lang);
+    let chart =
+        ReleaseChart { on_click, root: super::release_comparison::library_root(model), lang };
+    let questions =
+        model.comparison.first_act().question_views(first_act, &first_act.releases, lang);
     html! {
-        <section class="tour-ending" id={ENDING} tabindex="-1" aria-labelledby="ending-title">
+        <section class="tour-ending" id={ENDING_ID} tabindex="-1" aria-labelledby="ending-title">
             <h2 id="ending-title">{ title }</h2>
             <p>{ sentence }</p>
             <ol>{ for tour.acts().enumerate().map(card) }</ol>
             { chart.html(&questions, lang.text("releases-of-first-cause")) }
             <div class="tour-links">
-                { hunt_button(model, if next.is_none() { "primary" } else { "" }, send) }
+                { search_button(model, if next.is_none() { "primary" } else { "" }, send) }
                 <button type="button" data-testid="without-slow-link"
-                    onclick={sends(send, TourMsg::WithoutSlowLink.into())}>
+                    onclick={send_on_event(send, TourMsg::WithoutSlowLink.into())}>
                     { lang.text("tour-without-link") }
                 </button>
                 if let Some(root) = root {
-                    <a href={format!("{root}{}", Section::Course.path(lang))}>
+                    <a href={format!("{root}{}", SiteSection::Course.path(lang))}>
                         { lang.text("tour-course") }
                     </a>
                 }
                 if let Some((root, story)) = root.zip(model.screen.story.as_ref()) {
                     <a data-testid="open-story"
-                        href={format!("{root}{}incidents/{story}.html", folder(lang))}>
+                        href={format!("{root}{}incidents/{story}.html", language_folder(lang))}>
                         { lang.text("lab-story") }
                     </a>
                 }

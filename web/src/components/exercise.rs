@@ -2,18 +2,18 @@
 //! solutions. An `Attempt` is the judge's assessment of what the learner has done so far. A *cure*
 //! is an optional step of an incident that the learner can watch being played.
 
-use scenario::story::{Exercise, Health, Role};
-use scenario::{Attempt, Condition, Line, Step};
+use scenario::story::{Exercise, StatedHealth, StepRole};
+use scenario::{Attempt, Condition, Step, StepLine};
 use text::text;
 use view::guide::Awaited;
-use view::state::replicas::Replicas;
+use view::state::replicas::ReplicasByTable;
 use view::words::phrases;
 use yew::{Callback, Event, Html, InputEvent, classes, html};
 
-use super::classroom::{link_field, next_lesson, own_card};
-use super::steps::chips;
-use super::world::{name, target_name};
-use super::{sends, when, with_code};
+use super::classroom::{lesson_card, link_field, next_lesson_link};
+use super::cluster::{cluster_letter, target_letters};
+use super::steps::step_buttons;
+use super::{send_if_some, send_on_event, with_inline_code};
 use crate::effects;
 use crate::model::classroom::lesson::LessonMsg;
 use crate::model::classroom::progress::ProgressMsg;
@@ -21,20 +21,20 @@ use crate::model::exercise::ExerciseMsg;
 use crate::model::{Model, Msg};
 
 /// The panel that follows the scenario's steps. `cause` is inserted below the task.
-pub(crate) fn exercise(model: &Model, cause: Html, send: &Callback<Msg>) -> Html {
+pub(crate) fn exercise_panel(model: &Model, cause: Html, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let scenario = model.runs.on_screen().run().scenario();
     let Some(exercise) = &scenario.exercise else { return Html::default() };
     let heading = html! {
         <h2 id="turn">
-            { lang.text("site-exercise") }{ " · " }{ with_code(exercise.title.get(lang)) }
-            if 1 < model.frame.worlds.len() {
-                { " " }<span class="letter">{ name(0) }</span>
+            { lang.text("site-exercise") }{ " · " }{ with_inline_code(exercise.title.get(lang)) }
+            if model.frame.clusters.len() > 1 {
+                { " " }<span class="letter">{ cluster_letter(0) }</span>
             }
         </h2>
     };
     let Some(attempt) = model.attempt() else {
-        let key = if model.runs.shown.is_replaying() { "replaying" } else { "looking-back" };
+        let key = if model.runs.current.is_replaying() { "replaying" } else { "looking-back" };
         return html! {
             <section class="turn" aria-labelledby="turn">
                 { heading }<p class="goals mute">{ lang.text(key) }</p>
@@ -42,51 +42,52 @@ pub(crate) fn exercise(model: &Model, cause: Html, send: &Callback<Msg>) -> Html
         };
     };
 
-    let is_solved = is_settled(model, &attempt);
-    let has_all_hints = model.exercise.hints >= exercise.hints.len();
-    let can_reveal =
-        model.activity().is_finding_out() && has_all_hints && !model.activity().is_like_drill();
+    let is_solved = is_solved_and_settled(model, &attempt);
+    let has_all_hints = model.exercise.hints_shown >= exercise.hints.len();
+    let can_reveal = model.activity().is_find_out_task()
+        && has_all_hints
+        && !model.activity().is_drill_like_task();
     html! {
         <section class={classes!("turn", is_solved.then_some("solved"))} data-testid="exercise"
             aria-labelledby="turn">
             { heading }
             <div class="goals">
-                <p>{ with_code(exercise.text.get(lang)) }</p>
+                <p>{ with_inline_code(exercise.text.get(lang)) }</p>
                 { cause }
                 <ul>
-                    { goals(model, exercise, &attempt) }
-                    { named_cause(model, exercise) }
-                    { harms(model, &attempt) }
+                    { goal_items(model, exercise, &attempt) }
+                    { named_cause_item(model, exercise) }
+                    { harm_items(model, &attempt) }
                 </ul>
-                if 1 < model.frame.worlds.len() {
+                if model.frame.clusters.len() > 1 {
                     <p data-testid="exercise-target">
-                        { text!(lang, "exercise-target", clusters = target_name(model)) }
+                        { text!(lang, "exercise-target", clusters = target_letters(model)) }
                     </p>
                 }
-                <div role="status" data-testid="exercise-outcome">{ outcome(model, &attempt) }</div>
-                { typed(model) }
-                { hints(model, &attempt) }
-                if is_solved { { hand_in(model, send) } }
+                <div role="status" data-testid="exercise-outcome">{ attempt_outcome(model, &attempt) }</div>
+                { watched_commands(model) }
+                { hint_list(model, &attempt) }
+                if is_solved { { hand_in_controls(model, send) } }
                 <div class="button-row">
-                    if is_solved { { next_lesson(model) } }
+                    if is_solved { { next_lesson_link(model) } }
                     { hint_button(model, &attempt, send) }
                     if can_reveal {
                         <button type="button" data-testid="reveal"
-                            onclick={sends(send, LessonMsg::Reveal.into())}>
+                            onclick={send_on_event(send, LessonMsg::RevealPicture.into())}>
                             { lang.text("lesson-reveal") }
                         </button>
                     }
                     <button type="button" data-testid="exercise-back"
-                        onclick={sends(send, Msg::Exercise(ExerciseMsg::Back))}>
+                        onclick={send_on_event(send, Msg::Exercise(ExerciseMsg::BackToStart))}>
                         { lang.text("exercise-back") }
                     </button>
                 </div>
-                if is_solved && model.classroom.sitting().is_some() { { own_card(model) } }
+                if is_solved && model.classroom.lesson().is_some() { { lesson_card(model) } }
                 { solutions(model, send) }
                 if !is_solved && model.activity().is_course() && model.can_hand_in() {
                     <details class="to-try">
                         <summary>{ lang.text("handin-unsolved") }</summary>
-                        { hand_in(model, send) }
+                        { hand_in_controls(model, send) }
                     </details>
                 }
             </div>
@@ -95,14 +96,14 @@ pub(crate) fn exercise(model: &Model, cause: Html, send: &Callback<Msg>) -> Html
 }
 
 /// Whether the judge passes the run, and no Region is still electing a leader.
-fn is_settled(model: &Model, attempt: &Attempt) -> bool {
+fn is_solved_and_settled(model: &Model, attempt: &Attempt) -> bool {
     attempt.is_solved()
-        && course::flaw_of_cause(model.runs.on_screen().run()).is_none()
+        && course::diagnosis_failure(model.runs.on_screen().run()).is_none()
         && !model.guide.verdict(0).is_electing()
 }
 
 /// An item of the exercise's checklist. Screen readers get the text `status_key` for the symbol.
-fn item(
+fn checklist_item(
     model: &Model,
     class: &'static str,
     symbol: &'static str,
@@ -113,31 +114,31 @@ fn item(
         <li {class}>
             <b aria-hidden="true">{ symbol }</b>
             <span class="unseen">{ model.lang.text(status_key) }{ " " }</span>
-            { with_code(label) }
+            { with_inline_code(label) }
         </li>
     }
 }
 
 /// A checklist item for each goal. An open goal also shows its progress, unless the learner is not
 /// allowed to see the cluster.
-fn goals(model: &Model, exercise: &Exercise, attempt: &Attempt) -> Html {
+fn goal_items(model: &Model, exercise: &Exercise, attempt: &Attempt) -> Html {
     // In a drill, the goals would give the cause away.
-    if model.activity().is_like_drill() {
+    if model.activity().is_drill_like_task() {
         return Html::default();
     }
     let lang = model.lang;
-    let replicas = Replicas::of(model.world(0));
-    let goals = exercise.goals.iter().zip(&attempt.met).enumerate();
+    let replicas = ReplicasByTable::from_view(model.cluster_view(0));
+    let goals = exercise.goals.iter().zip(&attempt.goals_met).enumerate();
     let items = goals.map(|(index, (goal, met))| {
-        let mut label = match exercise.wording(index) {
+        let mut label = match exercise.goal_wording(index) {
             Some(wording) => wording.get(lang).to_owned(),
-            None => phrases::goal(&goal.condition, goal.holds, lang),
+            None => phrases::describe_goal(&goal.condition, goal.holds, lang),
         };
         if *met {
-            return item(model, "met", "✓", "goal-met", &label);
+            return checklist_item(model, "met", "✓", "goal-met", &label);
         }
         if model.activity().hides_cluster() {
-            return item(model, "open", "○", "goal-open", &label);
+            return checklist_item(model, "open", "○", "goal-open", &label);
         }
 
         match (replicas.progress(&goal.condition), &goal.condition) {
@@ -150,54 +151,57 @@ fn goals(model: &Model, exercise: &Exercise, attempt: &Attempt) -> Html {
             (Some(_) | None, _) => {}
         }
         // A learner who has tried something is told what is in the way.
-        if 0 < attempt.commands && replicas.is_blocked(&goal.condition) {
+        if attempt.command_count > 0 && replicas.is_blocked(&goal.condition) {
             label = format!("{label} · {}", lang.text("goal-blocked"));
         }
-        item(model, "open", "○", "goal-open", &label)
+        checklist_item(model, "open", "○", "goal-open", &label)
     });
     items.collect()
 }
 
 /// The checklist item that says whether the learner has named the right cause, as a drill asks.
-fn named_cause(model: &Model, exercise: &Exercise) -> Html {
+fn named_cause_item(model: &Model, exercise: &Exercise) -> Html {
     let lang = model.lang;
     let run = model.runs.on_screen().run();
     if !exercise.rules.asks_cause {
         return Html::default();
     }
-    if let Some(flaw) = course::flaw_of_cause(run) {
-        return item(model, "bad", "✗", "oncall-failed", flaw.get(lang));
+    if let Some(flaw) = course::diagnosis_failure(run) {
+        return checklist_item(model, "bad", "✗", "oncall-failed", flaw.get(lang));
     }
     let cause = run.scenario().title.get(lang);
-    item(model, "met", "✓", "goal-met", &text!(lang, "class-true-cause", cause))
+    checklist_item(model, "met", "✓", "goal-met", &text!(lang, "class-true-cause", cause))
 }
 
 /// A checklist item for each harm that the learner caused, and for why the run does not count.
-fn harms(model: &Model, attempt: &Attempt) -> Html {
+fn harm_items(model: &Model, attempt: &Attempt) -> Html {
     let run = model.runs.on_screen().run();
-    let harms = attempt.harms.iter().map(|harm| run.explain(0, harm, model.lang));
-    let mismatches = attempt.foul.iter().map(|mismatch| mismatch.text(model.lang));
-    harms.chain(mismatches).map(|label| item(model, "bad", "✗", "goal-harm", &label)).collect()
+    let harms = attempt.harms.iter().map(|harm| run.explain_harm(0, harm, model.lang));
+    let mismatches = attempt.start_mismatch.iter().map(|mismatch| mismatch.text(model.lang));
+    harms
+        .chain(mismatches)
+        .map(|label| checklist_item(model, "bad", "✗", "goal-harm", &label))
+        .collect()
 }
 
 /// The hints that the learner has asked for, and the exercise's responses to what they have tried.
-pub(super) fn hints(model: &Model, attempt: &Attempt) -> Html {
+pub(super) fn hint_list(model: &Model, attempt: &Attempt) -> Html {
     let exercise = &model.runs.on_screen().run().scenario().exercise;
-    let requested_count = model.exercise.hints;
+    let requested_count = model.exercise.hints_shown;
     let hints = exercise.iter().flat_map(|exercise| &exercise.hints).take(requested_count);
     let mut shown = Vec::new();
     if !attempt.is_met() {
         shown.extend(hints);
         // Responses say what to do next. A drill withholds them until the first hint, and they
         // cannot help a lost attempt.
-        let is_drill = model.classroom.on_call().is_some();
+        let is_drill = model.classroom.drill().is_some();
         if (requested_count > 0 || !is_drill) && !attempt.is_lost() {
-            shown.extend(attempt.responses.iter());
+            shown.extend(attempt.conditional_hints.iter());
         }
     }
     html! {
         <ol class="hints" aria-live="polite">
-            { for shown.iter().map(|hint| html! { <li>{ with_code(hint.get(model.lang)) }</li> }) }
+            { for shown.iter().map(|hint| html! { <li>{ with_inline_code(hint.get(model.lang)) }</li> }) }
         </ol>
     }
 }
@@ -206,13 +210,13 @@ pub(super) fn hints(model: &Model, attempt: &Attempt) -> Html {
 pub(super) fn hint_button(model: &Model, attempt: &Attempt, send: &Callback<Msg>) -> Html {
     let exercise = &model.runs.on_screen().run().scenario().exercise;
     let total = exercise.as_ref().map_or(0, |exercise| exercise.hints.len());
-    let requested = model.exercise.hints;
+    let requested = model.exercise.hints_shown;
     let has_more = requested < total;
     html! {
         if total > 0 && !attempt.is_solved() {
             <button type="button" data-testid="exercise-hint"
                 aria-disabled={(!has_more).to_string()}
-                onclick={has_more.then(|| sends(send, Msg::Exercise(ExerciseMsg::Hint)))}>
+                onclick={has_more.then(|| send_on_event(send, Msg::Exercise(ExerciseMsg::Hint)))}>
                 { model.lang.text("exercise-hint") }
                 { format!(" {}/{total}", total.min(requested + 1)) }
             </button>
@@ -225,23 +229,25 @@ pub(super) fn hint_button(model: &Model, attempt: &Attempt, send: &Callback<Msg>
 fn solutions(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let steps = &model.runs.on_screen().run().scenario().steps;
-    let has_cures = steps.iter().any(|step| step.optional && step.role == Role::Plain);
-    let solutions = steps.iter().enumerate().filter(|(_, step)| step.role == Role::Solution);
-    let solutions = Vec::from_iter(solutions.map(|(index, step)| {
-        let lines = Vec::from_iter(step.lines.iter().map(|line| line.request.to_string()));
-        html! {
-            <div class="solution">
-                <p>{ with_code(step.text.get(lang)) }</p>
-                <pre>{ lines.join("\n") }</pre>
-                <button type="button" data-testid="play-solution"
-                    onclick={sends(send, Msg::Step(Some(index)))}>
-                    { lang.text("lesson-play-solution") }
-                </button>
-            </div>
-        }
-    }));
-    let ontoggle = when(send, |event: Event| {
-        effects::is_unfolded(&event).then_some(Msg::Exercise(ExerciseMsg::SawSolution))
+    let has_cures = steps.iter().any(|step| step.optional && step.role == StepRole::Plain);
+    let solutions = steps.iter().enumerate().filter(|(_, step)| step.role == StepRole::Solution);
+    let solutions: Vec<_> = solutions
+        .map(|(index, step)| {
+            let lines: Vec<_> = step.lines.iter().map(|line| line.request.to_string()).collect();
+            html! {
+                <div class="solution">
+                    <p>{ with_inline_code(step.text.get(lang)) }</p>
+                    <pre>{ lines.join("\n") }</pre>
+                    <button type="button" data-testid="play-solution"
+                        onclick={send_on_event(send, Msg::PlayStep(Some(index)))}>
+                        { lang.text("lesson-play-solution") }
+                    </button>
+                </div>
+            }
+        })
+        .collect();
+    let ontoggle = send_if_some(send, |event: Event| {
+        effects::is_details_open(&event).then_some(Msg::Exercise(ExerciseMsg::SawSolution))
     });
     html! {
         if has_cures || !solutions.is_empty() {
@@ -249,7 +255,7 @@ fn solutions(model: &Model, send: &Callback<Msg>) -> Html {
                 <summary>
                     { lang.text(if has_cures { "steps-solutions" } else { "lesson-solution" }) }
                 </summary>
-                if has_cures { <ul>{ chips(model, true, send) }</ul> } else { { for solutions } }
+                if has_cures { <ul>{ step_buttons(model, true, send) }</ul> } else { { for solutions } }
             </details>
         }
     }
@@ -257,30 +263,30 @@ fn solutions(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// The buttons that hand in the learner's answer as a link or a file. Outside the course, a field
 /// asks for the learner's name.
-pub(super) fn hand_in(model: &Model, send: &Callback<Msg>) -> Html {
+pub(super) fn hand_in_controls(model: &Model, send: &Callback<Msg>) -> Html {
     if !model.can_hand_in() {
         return Html::default();
     }
     let lang = model.lang;
-    let oninput =
-        send.reform(|event: InputEvent| ProgressMsg::NameInput(effects::value_of(&event)).into());
+    let oninput = send
+        .reform(|event: InputEvent| ProgressMsg::NameInput(effects::target_value(&event)).into());
     html! {
         <div class="hand-in" role="group" aria-label={lang.text("handin")}>
             if !model.activity().is_course() {
-                <input type="text" value={model.classroom.name.clone()} {oninput} maxlength="60"
+                <input type="text" value={model.classroom.name_input.clone()} {oninput} maxlength="60"
                     aria-label={lang.text("name-title")} placeholder={lang.text("name-title")} />
             }
             <div class="button-row">
                 <button type="button" class="primary" data-testid="exercise-link"
-                    onclick={sends(send, Msg::Exercise(ExerciseMsg::CopyAnswer))}>
+                    onclick={send_on_event(send, Msg::Exercise(ExerciseMsg::CopyAnswer))}>
                     { lang.text("handin-link") }
                 </button>
                 <button type="button" data-testid="exercise-file"
-                    onclick={sends(send, Msg::Exercise(ExerciseMsg::SaveAnswer))}>
+                    onclick={send_on_event(send, Msg::Exercise(ExerciseMsg::SaveAnswer))}>
                     { lang.text("handin-file") }
                 </button>
             </div>
-            { match &model.exercise.answer {
+            { match &model.exercise.answer_link {
                 Some(Ok(link)) => link_field(model, link, "handin"),
                 Some(Err(error)) => html! { <p class="bad" role="alert">{ error.get(lang) }</p> },
                 None => html! { <p class="mute">{ lang.text("exercise-link") }</p> },
@@ -290,7 +296,7 @@ pub(super) fn hand_in(model: &Model, send: &Callback<Msg>) -> Html {
 }
 
 /// The cure or solution that issued the run's last command, with its index among the steps.
-fn watched(model: &Model) -> Option<(usize, &Step)> {
+fn watched_step(model: &Model) -> Option<(usize, &Step)> {
     let run = model.runs.on_screen().run();
     let index = run.issued().last()?.origin.step()?;
     let step = run.scenario().steps.get(index)?;
@@ -298,17 +304,17 @@ fn watched(model: &Model) -> Option<(usize, &Step)> {
 }
 
 /// The commands of the cure or solution being watched, with a tick for each finished one.
-fn typed(model: &Model) -> Html {
-    let Some((step_index, step)) = watched(model) else { return Html::default() };
+fn watched_commands(model: &Model) -> Html {
+    let Some((step_index, step)) = watched_step(model) else { return Html::default() };
     let run = model.runs.on_screen().run();
     let newest_first = run.issued().iter().rev();
     let issued_count =
         newest_first.take_while(|issued| issued.origin.step() == Some(step_index)).count();
     // The last command may be a wait that has not ended.
-    let done = issued_count - usize::from(run.waiting().is_some());
+    let done = issued_count - usize::from(run.active_wait().is_some());
     html! {
         <ul class="typed">
-            { for step.lines.iter().enumerate().map(|(line, Line { request, .. })| html! {
+            { for step.lines.iter().enumerate().map(|(line, StepLine { request, .. })| html! {
                 <li>
                     <b aria-hidden="true">{ if line < done { "✓" } else { "○" } }</b>
                     <code>{ request.to_string() }</code>
@@ -320,17 +326,17 @@ fn typed(model: &Model) -> Html {
 
 /// The status below the checklist: the result of a watched cure, the verdict on a solved exercise,
 /// or else guidance on how to go on.
-fn outcome(model: &Model, attempt: &Attempt) -> Html {
-    if let Some((step_index, step)) = watched(model)
-        && step.role == Role::Plain
+fn attempt_outcome(model: &Model, attempt: &Attempt) -> Html {
+    if let Some((step_index, step)) = watched_step(model)
+        && step.role == StepRole::Plain
     {
         return cure_outcome(model, attempt, step_index, step);
     }
     let run = model.runs.on_screen().run();
-    if attempt.is_met() && course::flaw_of_cause(run).is_some() {
+    if attempt.is_met() && course::diagnosis_failure(run).is_some() {
         return html! { <strong class="bad">{ model.lang.text("oncall-repaired-only") }</strong> };
     }
-    if is_settled(model, attempt) && !attempt.is_played {
+    if is_solved_and_settled(model, attempt) && !attempt.is_solution_played {
         return solved_outcome(model, attempt);
     }
     guidance(model, attempt)
@@ -339,20 +345,20 @@ fn outcome(model: &Model, attempt: &Attempt) -> Html {
 /// Describes the cure that is being watched. Once it has finished, also says whether it helped.
 fn cure_outcome(model: &Model, attempt: &Attempt, step_index: usize, step: &Step) -> Html {
     let lang = model.lang;
-    let has_finished = attempt.is_solved() || model.runs.on_screen().run().is_done(step_index);
+    let has_finished = attempt.is_solved() || model.runs.on_screen().run().is_step_done(step_index);
     let result = if has_finished { step.outcome() } else { None };
     html! {
         <>
             if let Some((health, outcome)) = result {
-                <strong class={classes!((*health == Health::Broken).then_some("bad"))}>
-                    { if *health == Health::Broken { "✗ " } else { "✓ " } }{ outcome.get(lang) }
+                <strong class={classes!((*health == StatedHealth::Broken).then_some("bad"))}>
+                    { if *health == StatedHealth::Broken { "✗ " } else { "✓ " } }{ outcome.get(lang) }
                 </strong>
             }
             <p>
                 if step.has_title() { <b>{ step.title.get(lang) }</b>{ ". " } }
-                { with_code(step.text.get(lang)) }
+                { with_inline_code(step.text.get(lang)) }
             </p>
-            if is_settled(model, attempt) { <p>{ lang.text("lesson-played") }</p> }
+            if is_solved_and_settled(model, attempt) { <p>{ lang.text("lesson-played") }</p> }
         </>
     }
 }
@@ -363,18 +369,18 @@ fn solved_outcome(model: &Model, attempt: &Attempt) -> Html {
     let run = model.runs.on_screen().run();
     let scenario = run.scenario();
     // Show the solution's text, or a learner who did not need it would never read why it works.
-    let solution = if model.activity().is_course() { scenario.solution() } else { None };
+    let solution = if model.activity().is_course() { scenario.solution_step() } else { None };
     html! {
         <>
-            <strong>{ text!(lang, "exercise-solved", count = attempt.commands) }</strong>
-            if let Some(warning) = course::warning(run) {
+            <strong>{ text!(lang, "exercise-solved", count = attempt.command_count) }</strong>
+            if let Some(warning) = course::shared_machine_warning(run) {
                 <p>{ "△ " }{ warning.get(lang) }</p>
             }
             if model.classroom.is_assisted(&model.exercise) {
                 <p>{ lang.text("lesson-assisted") }</p>
             }
             if let Some(step_index) = solution {
-                <p>{ with_code(scenario.steps[step_index].text.get(lang)) }</p>
+                <p>{ with_inline_code(scenario.steps[step_index].text.get(lang)) }</p>
             }
         </>
     }
@@ -385,16 +391,16 @@ fn solved_outcome(model: &Model, attempt: &Attempt) -> Html {
 fn guidance(model: &Model, attempt: &Attempt) -> Html {
     let lang = model.lang;
     let steps = &model.runs.on_screen().run().scenario().steps;
-    let mistake = attempt.useless_step.map(|index| steps[index].text.get(lang));
+    let mistake = attempt.mistake_step.map(|index| steps[index].text.get(lang));
     let shown_mistake = if attempt.is_met() { None } else { mistake };
 
     let is_stuck = attempt.is_idle
         && mistake.is_none()
-        && attempt.responses.is_empty()
+        && attempt.conditional_hints.is_empty()
         && model.guide.pace.awaited.is_none_or(Awaited::is_long);
     // The first state that applies is shown.
     let states = [
-        (is_settled(model, attempt), "lesson-played"),
+        (is_solved_and_settled(model, attempt), "lesson-played"),
         (attempt.is_met(), "lesson-holding"),
         (attempt.is_lost() && model.activity().hides_cluster(), "lesson-lost-for-good"),
         (attempt.is_lost(), "lesson-lost"),
@@ -408,10 +414,10 @@ fn guidance(model: &Model, attempt: &Attempt) -> Html {
     };
     html! {
         <>
-            { for shown_mistake.map(|mistake| html! { <p>{ with_code(mistake) }</p> }) }
+            { for shown_mistake.map(|mistake| html! { <p>{ with_inline_code(mistake) }</p> }) }
             if let Some((_, key)) = states.into_iter().find(|(applies, _)| *applies) {
                 <p>{ lang.text(key) }</p>
-            } else if mistake.is_none() && !attempt.is_played {
+            } else if mistake.is_none() && !attempt.is_solution_played {
                 <p class="mute">{ lang.text(instructions_key) }</p>
             }
         </>

@@ -3,32 +3,33 @@
 use text::text;
 use view::Lang;
 use view::picture::filter::{self, DIFFERS};
-use view::state::marks::State;
-use view::words::marks as words;
+use view::state::flags::RegionFlag;
+use view::words::flags as words;
 use yew::{Callback, Html, classes, html};
 
-use super::sends;
-use super::when;
+use super::send_if_some;
+use super::send_on_event;
 use crate::effects;
-use crate::model::graph::FIELD;
-use crate::model::{GraphMsg, Model, Msg};
+use crate::model::filter_and_zoom::FILTER_FIELD_ID;
+use crate::model::{FilterMsg, Model, Msg};
 
 /// The filter's field, its chips, and its error or match count. `view_switch`, which chooses
 /// between picture, heatmap and table, is placed beside the field.
 pub(crate) fn filter_bar(model: &Model, view_switch: Html, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let filter = &model.graph;
-    let (matching, total) = filter.found;
-    let oninput = send
-        .reform(|event: yew::InputEvent| Msg::Graph(GraphMsg::Filter(effects::value_of(&event))));
-    let onkeydown = when(send, |event: yew::KeyboardEvent| {
+    let filter = &model.filter;
+    let (matching, total) = filter.matches_and_total;
+    let oninput = send.reform(|event: yew::InputEvent| {
+        Msg::Filter(FilterMsg::SetText(effects::target_value(&event)))
+    });
+    let onkeydown = send_if_some(send, |event: yew::KeyboardEvent| {
         if event.key() != "Escape" {
             return None;
         }
         event.stop_propagation();
-        Some(Msg::Graph(GraphMsg::Filter(String::new())))
+        Some(Msg::Filter(FilterMsg::SetText(String::new())))
     });
-    let clear = sends(send, Msg::Graph(GraphMsg::Filter(String::new())));
+    let clear = send_on_event(send, Msg::Filter(FilterMsg::SetText(String::new())));
     html! {
         <search class="filter">
             <label class="filter-field">
@@ -36,7 +37,7 @@ pub(crate) fn filter_bar(model: &Model, view_switch: Html, send: &Callback<Msg>)
                 <svg class="lens" width="13" height="13" viewBox="0 0 13 13" aria-hidden="true">
                     <path d="M1.5 5.2 a3.7 3.7 0 1 0 7.4 0 a3.7 3.7 0 1 0 -7.4 0 M8 8 L12 12" />
                 </svg>
-                <input id={FIELD} type="text" autocomplete="off" spellcheck="false"
+                <input id={FILTER_FIELD_ID} type="text" autocomplete="off" spellcheck="false"
                     data-testid="filter" value={filter.text.clone()}
                     placeholder={lang.text("filter")}
                     title={lang.text("filter-hint")}
@@ -46,7 +47,7 @@ pub(crate) fn filter_bar(model: &Model, view_switch: Html, send: &Callback<Msg>)
             </label>
             { view_switch }
             <div class="chips" role="group" aria-label={lang.text("filter")}>
-                { for filter.counts.iter().map(|(word, count)| chip(model, word, *count, send)) }
+                { for filter.chip_counts.iter().map(|(word, count)| chip(model, word, *count, send)) }
             </div>
             <span class="filter-said" id="filter-said" role="status" data-testid="filter-said">
                 if let Some(error) = &filter.error {
@@ -70,21 +71,21 @@ pub(crate) fn filter_bar(model: &Model, view_switch: Html, send: &Callback<Msg>)
 
 /// A button that adds `word` to the filter or removes it. `count` Regions match the word.
 fn chip(model: &Model, word: &'static str, count: usize, send: &Callback<Msg>) -> Html {
-    let is_on = filter::has_word(&model.graph.text, word);
+    let is_on = filter::has_word(&model.filter.text, word);
     let class = classes!("chip", is_on.then_some("on"), (count == 0).then_some("none"));
     html! {
         <button type="button" {class} key={word} aria-pressed={is_on.to_string()}
             title={word} data-testid={format!("chip-{word}")}
-            onclick={sends(send, Msg::Graph(GraphMsg::Chip(word)))}>
-            { meaning(word, model.lang) }{ " " }<b>{ count }</b>
+            onclick={send_on_event(send, Msg::Filter(FilterMsg::ToggleChip(word)))}>
+            { chip_label(word, model.lang) }{ " " }<b>{ count }</b>
         </button>
     }
 }
 
 /// The translated label of a filter word.
-fn meaning(word: &str, lang: Lang) -> &'static str {
-    match State::ALL.into_iter().find(|state| state.name() == word) {
-        Some(state) => words::state(state, lang),
+fn chip_label(word: &str, lang: Lang) -> &'static str {
+    match RegionFlag::ALL.into_iter().find(|state| state.name() == word) {
+        Some(state) => words::region_flag_name(state, lang),
         None if word == DIFFERS => lang.text("region-differs"),
         None => lang.text("region"),
     }

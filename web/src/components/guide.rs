@@ -5,9 +5,9 @@ use figure::action_bar::action_bar;
 use figure::terms;
 use yew::{Callback, Html, html};
 
-use super::sends;
+use super::send_on_event;
 use crate::model::guide::GuideMsg;
-use crate::model::inspect::SideMsg;
+use crate::model::side_panel::SidePanelMsg;
 use crate::model::{Model, Msg};
 
 pub(crate) fn headline(model: &Model) -> Html {
@@ -19,10 +19,12 @@ pub(crate) fn sentence(model: &Model) -> Html {
 }
 
 /// The *Why?* button for the state that the narrator describes. Disabled if there is no question.
-pub(crate) fn why(model: &Model, send: &Callback<Msg>) -> Html {
+pub(crate) fn narrator_why_button(model: &Model, send: &Callback<Msg>) -> Html {
     let id = "why-sentence";
-    let ask =
-        model.guide.why.map(|kind| sends(send, Msg::Side(SideMsg::RequestKind(kind, id.into()))));
+    let ask = model
+        .guide
+        .why
+        .map(|kind| send_on_event(send, Msg::SidePanel(SidePanelMsg::AskWhy(kind, id.into()))));
     html! {
         <button type="button" class="screen-link" {id} disabled={ask.is_none()} onclick={ask}>
             { model.lang.text("why") }
@@ -31,16 +33,16 @@ pub(crate) fn why(model: &Model, send: &Callback<Msg>) -> Html {
 }
 
 /// The action bar: the suggested action, and the other buttons unless they are collapsed.
-pub(crate) fn actions(model: &Model, send: &Callback<Msg>) -> Html {
-    let press = send.reform(|name| Msg::Guide(GuideMsg::Press(name, None)));
+pub(crate) fn quick_actions(model: &Model, send: &Callback<Msg>) -> Html {
+    let press = send.reform(|name| Msg::Guide(GuideMsg::ClickButton(name, None)));
     let buttons =
         if model.has_folded_actions() { None } else { Some(&model.guide.bar.buttons[..]) };
-    action_bar(model.suggested().as_ref(), buttons, model.lang, Some(&press))
+    action_bar(model.suggested_button().as_ref(), buttons, model.lang, Some(&press))
 }
 
 /// The last action's last command other than a wait. It expands to all commands of the action.
-pub(crate) fn commands(model: &Model) -> Html {
-    let lines = model.last_lines();
+pub(crate) fn last_commands(model: &Model) -> Html {
+    let lines = model.last_action_lines();
     html! {
         if let Some(last) = lines.iter().rfind(|line| !line.starts_with("wait")) {
             <details class="ran" data-testid="ran">

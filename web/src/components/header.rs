@@ -1,30 +1,30 @@
 //! The site's header with the controls of a live page.
 
-use figure::header::{Section, SiteHeader};
+use figure::header::{SiteHeader, SiteSection};
 use view::Lang;
 use yew::{AttrValue, Callback, Html, MouseEvent, Properties, component, html};
 
-use super::{settings, when};
+use super::{send_if_some, settings};
 use crate::effects::screen;
-use crate::model::{Mode, Model, Msg, Preference, ScreenMsg};
+use crate::model::{LayoutMode, Model, Msg, Preference, ScreenMsg};
 
 /// The site's header, with the section of the page's mode marked as current.
 pub(crate) fn header(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let is_playground = model.is_playground();
     let current = match model.mode {
-        Mode::Lab => Section::Lab,
-        Mode::Course => Section::Course,
-        Mode::Playground | Mode::Embed => Section::Playground,
+        LayoutMode::Lab => SiteSection::Lab,
+        LayoutMode::Course => SiteSection::Course,
+        LayoutMode::Playground | LayoutMode::Embed => SiteSection::Playground,
     };
-    let root = model.screen.root.clone().map(AttrValue::from);
+    let root = model.screen.site_root.clone().map(AttrValue::from);
     html! { <Header {lang} {current} {is_playground} {root} send={send.clone()} /> }
 }
 
 #[derive(PartialEq, Properties)]
 struct Props {
     lang: Lang,
-    current: Section,
+    current: SiteSection,
     is_playground: bool,
     root: Option<AttrValue>,
     send: Callback<Msg>,
@@ -34,11 +34,11 @@ struct Props {
 #[component]
 fn Header(props: &Props) -> Html {
     let Props { lang, current, is_playground, ref root, ref send } = *props;
-    let onsection = when(send, move |(section, event): (Section, MouseEvent)| {
+    let onsection = send_if_some(send, move |(section, event): (SiteSection, MouseEvent)| {
         let can_show_run =
-            section == Section::Lab || (section == Section::Playground && is_playground);
+            section == SiteSection::Lab || (section == SiteSection::Playground && is_playground);
         let opens_new_tab = event.ctrl_key() || event.meta_key() || event.shift_key();
-        if !can_show_run || current == Section::Course || opens_new_tab {
+        if !can_show_run || current == SiteSection::Course || opens_new_tab {
             return None;
         }
         event.prevent_default();
@@ -46,15 +46,15 @@ fn Header(props: &Props) -> Html {
     });
     html! {
         <SiteHeader {lang} root={root.clone()} {current}
-            onlanguage={send.reform(|lang| Msg::Prefer(Preference::Lang(lang)))} {onsection}>
-            if screen::has_full_screen() {
+            onlanguage={send.reform(|lang| Msg::SetPreference(Preference::Lang(lang)))} {onsection}>
+            if screen::allows_full_screen() {
                 <button type="button" class="header-tool full-screen" data-testid="full-screen"
                     title={lang.text("lab-full-screen")} aria-label={lang.text("lab-full-screen")}
                     onclick={|_| screen::toggle_full_screen()}>
                     { icon("M2 6V2h4M10 2h4v4M14 10v4h-4M6 14H2v-4") }
                 </button>
             }
-            <button type="button" class="header-tool" popovertarget={settings::SHEET}
+            <button type="button" class="header-tool" popovertarget={settings::POPOVER_ID}
                 title={lang.text("settings")} aria-label={lang.text("settings")}
                 data-testid="open-settings">
                 { icon("M1.5 4.5h13M1.5 11.5h13M5 2v5M11 9v5") }

@@ -1,31 +1,31 @@
 //! The panel beside the clusters: the exercise, the answer to *Why?*, the console, and the lab's
 //! tools and inspectors.
 
-use scenario::MOST_WORLDS;
+use scenario::MAX_CLUSTERS;
 use std::rc::Rc;
 
 use scenario::Text;
 use view::Lang;
 use yew::{Callback, Event, Html, Properties, classes, component, html};
 
-use super::above::palette_button;
+use super::behaviors::BehaviorPanel;
 use super::build::build_button;
+use super::cluster::cluster_letter;
 use super::console::ConsolePanel;
 use super::deferred::Deferred;
-use super::exercise::exercise;
+use super::exercise::exercise_panel;
 use super::filter::filter_bar;
-use super::knobs::KnobPanel;
-use super::sends;
-use super::side::{log_panel, side, unless_scrubbing};
-use super::steps::steps;
-use super::why::why;
-use super::world::name;
+use super::inspectors::{inspector_section, log_panel, unless_scrubbing};
+use super::overlays::palette_button;
+use super::send_on_event;
+use super::steps::step_navigation;
+use super::why::why_panel;
 use crate::effects;
-use crate::model::inspect::SideMsg;
-use crate::model::{Mode, Model, Msg, Preference, ViewForm, WorldMsg};
+use crate::model::side_panel::SidePanelMsg;
+use crate::model::{ClusterMsg, LayoutMode, Model, Msg, Preference, RegionDisplay};
 
 /// Whether the page has the side panel. Without it, an answer to *Why?* is an overlay.
-pub(crate) fn has_panel(model: &Model) -> bool {
+pub(crate) fn has_side_panel(model: &Model) -> bool {
     let has_content = model.has_console() || has_exercise(model);
     has_content && model.activity().shows_run() && !model.activity().hides_cluster()
 }
@@ -36,67 +36,68 @@ fn has_exercise(model: &Model) -> bool {
 }
 
 /// The console. In the course it has another placeholder, and no button for the selection's menu.
-pub(super) fn console(model: &Model, send: &Callback<Msg>) -> Html {
+pub(super) fn console_panel(model: &Model, send: &Callback<Msg>) -> Html {
     let is_course = model.activity().is_course();
     let hint = if is_course { "lesson-console-hint" } else { "console-hint" };
-    let selection = if is_course { None } else { Some(model.held_name()) };
+    let selection = if is_course { None } else { Some(model.selection_name()) };
     html! {
         <ConsolePanel lang={model.lang} console={model.console.clone()} held={selection} {hint}
-            worlds={model.frame.worlds.len()} target={model.target()} send={send.clone()} />
+            worlds={model.frame.clusters.len()} target={model.target_clusters()} send={send.clone()} />
     }
 }
 
 /// The side panel. It takes room from the clusters instead of covering them.
 pub(crate) fn instruments(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let is_lab = model.mode == Mode::Lab;
+    let is_lab = model.mode == LayoutMode::Lab;
     html! {
         <aside class="instruments" aria-label={lang.text("instruments")} data-testid="instruments">
             <h2 class="unseen">{ lang.text("instruments") }</h2>
             <div class="instrument-list">
-                { why(model, send) }
-                if has_exercise(model) { { exercise(model, Html::default(), send) } }
+                { why_panel(model, send) }
+                if has_exercise(model) { { exercise_panel(model, Html::default(), send) } }
                 if is_lab {
-                    <Deferred content={unless_scrubbing(model, || setup(model, send))} />
-                    { side(model, send) }
+                    <Deferred content={unless_scrubbing(model, || setup_section(model, send))} />
+                    { inspector_section(model, send) }
                 } else if model.has_console() {
                     { log_panel(model, send) }
                 }
             </div>
-            if model.has_console() { { console(model, send) } }
+            if model.has_console() { { console_panel(model, send) } }
         </aside>
     }
 }
 
 /// The top of the lab's panel: the scenario picker, the tools, the filter and the scenario's steps.
-fn setup(model: &Model, send: &Callback<Msg>) -> Html {
+fn setup_section(model: &Model, send: &Callback<Msg>) -> Html {
     // A user's scenario may state a limit in its opening, such as being a sample of a real cluster.
-    let has_opening = model.is_opening() || model.own_title().is_some();
+    let has_opening = model.is_paused_at_start() || model.custom_title().is_some();
     let opening = model.run().scenario().opening.get(model.lang);
     let lang = model.lang;
-    let shows_tools = model.side.shows_tools;
+    let shows_tools = model.side_panel.shows_tools;
     // Keep the filter bar visible while it hides Regions, or has the way back to the picture.
-    let is_view_changed = !model.graph.text.is_empty() || model.view_form() != ViewForm::Picture;
+    let is_view_changed =
+        !model.filter.text.is_empty() || model.region_display() != RegionDisplay::Picture;
     html! {
         <div class="setup">
             <div class="setup-row">
-                { scenarios(model, send) }
+                { scenario_picker(model, send) }
                 <button type="button" class={classes!("toggle", shows_tools.then_some("on"))}
                     aria-expanded={shows_tools.to_string()} title={lang.text("lab-tools-hint")}
-                    data-testid="tools" onclick={sends(send, Msg::Side(SideMsg::ToggleTools))}>
+                    data-testid="tools" onclick={send_on_event(send, Msg::SidePanel(SidePanelMsg::ToggleTools))}>
                     { lang.text("lab-tools") }
                 </button>
             </div>
-            if shows_tools { { tools(model, send) } }
-            if shows_tools || is_view_changed { { filter_bar(model, forms(model, send), send) } }
+            if shows_tools { { lab_tools(model, send) } }
+            if shows_tools || is_view_changed { { filter_bar(model, view_switch(model, send), send) } }
             if has_opening && !opening.is_empty() { <p data-testid="opening">{ opening }</p> }
-            { steps(model, send) }
+            { step_navigation(model, send) }
         </div>
     }
 }
 
 /// The lab's tools other than the console: the build forms, the palette, and each cluster's tools.
-fn tools(model: &Model, send: &Callback<Msg>) -> Html {
+fn lab_tools(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <>
             <div class="setup-row">
@@ -104,17 +105,17 @@ fn tools(model: &Model, send: &Callback<Msg>) -> Html {
                 { palette_button(model.lang, send) }
             </div>
             <div class="cluster-tools">
-                { for (0..model.frame.worlds.len()).map(|index| cluster_tools(model, index, send)) }
+                { for (0..model.frame.clusters.len()).map(|index| cluster_tools(model, index, send)) }
             </div>
         </>
     }
 }
 
 /// The dropdown that opens another incident or cluster from the library.
-fn scenarios(model: &Model, send: &Callback<Msg>) -> Html {
+fn scenario_picker(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let open_id = model.runs.on_screen().run().scenario().id.clone();
-    let custom_title = model.own_title().map(|title| title.get(lang).to_owned());
+    let custom_title = model.custom_title().map(|title| title.get(lang).to_owned());
     let label = lang.text(if model.has_steps() { "incident" } else { "cluster" });
     html! {
         <Scenarios {lang} {label} incidents={model.incidents.clone()} {open_id} {custom_title}
@@ -139,7 +140,7 @@ struct ScenariosProps {
 fn Scenarios(props: &ScenariosProps) -> Html {
     let ScenariosProps { lang, label, ref incidents, ref open_id, ref custom_title, ref send } =
         *props;
-    let onchange = send.reform(|event: Event| Msg::Open(effects::value_of(&event)));
+    let onchange = send.reform(|event: Event| Msg::OpenScenario(effects::target_value(&event)));
     html! {
         <select {onchange} aria-label={label} data-testid="incident">
             if let Some(title) = custom_title {
@@ -161,35 +162,35 @@ fn Scenarios(props: &ScenariosProps) -> Html {
 /// A cluster's behaviors and invariants, and the buttons that copy and remove it.
 fn cluster_tools(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let cluster_count = model.frame.worlds.len();
-    let knobs = model.runs.on_screen().knobs()[index].behaviors;
-    let button = |key: &'static str, symbol: &'static str, id: &str, msg: WorldMsg| {
+    let cluster_count = model.frame.clusters.len();
+    let behaviors = model.runs.on_screen().behaviors()[index].behaviors;
+    let button = |key: &'static str, symbol: &'static str, id: &str, msg: ClusterMsg| {
         html! {
             <button type="button" class="quiet" title={lang.text(key)} aria-label={lang.text(key)}
-                data-testid={format!("{id}-{index}")} onclick={sends(send, Msg::World(msg))}>
+                data-testid={format!("{id}-{index}")} onclick={send_on_event(send, Msg::Clusters(msg))}>
                 { symbol }
             </button>
         }
     };
     html! {
-        <div key={index} role="group" aria-label={name(index)}>
-            <span class="letter">{ name(index) }</span>
-            <KnobPanel world={index} {lang} {knobs} send={send.clone()} />
-            if cluster_count < MOST_WORLDS {
-                { button("cluster-copy", "+", "copy-world", WorldMsg::Copy(index)) }
+        <div key={index} role="group" aria-label={cluster_letter(index)}>
+            <span class="letter">{ cluster_letter(index) }</span>
+            <BehaviorPanel world={index} {lang} {behaviors} send={send.clone()} />
+            if cluster_count < MAX_CLUSTERS {
+                { button("cluster-copy", "+", "copy-world", ClusterMsg::Copy(index)) }
             }
-            if 1 < cluster_count {
-                { button("cluster-remove", "✕", "remove-world", WorldMsg::Remove(index)) }
+            if cluster_count > 1 {
+                { button("cluster-remove", "✕", "remove-world", ClusterMsg::Remove(index)) }
             }
-            { invariants(model, index) }
+            { invariant_lamp(model, index) }
         </div>
     }
 }
 
 /// A lamp that shows whether the cluster's invariants hold. Its tooltip names the first violation.
-fn invariants(model: &Model, cluster_index: usize) -> Html {
+fn invariant_lamp(model: &Model, cluster_index: usize) -> Html {
     let lang = model.lang;
-    let (class, symbol, title) = match model.world(cluster_index).broken.first() {
+    let (class, symbol, title) = match model.cluster_view(cluster_index).violations.first() {
         None => ("lamp ok", "✓", lang.text("invariants-hold").to_owned()),
         Some(violation) => {
             ("lamp bad", "✗", format!("{}: {violation}", lang.text("invariants-broken")))
@@ -199,20 +200,20 @@ fn invariants(model: &Model, cluster_index: usize) -> Html {
 }
 
 /// The buttons that show the Regions as a picture, a heatmap or a table.
-fn forms(model: &Model, send: &Callback<Msg>) -> Html {
-    let button = |form: ViewForm| {
-        let is_on = form == model.view_form();
+fn view_switch(model: &Model, send: &Callback<Msg>) -> Html {
+    let button = |form: RegionDisplay| {
+        let is_on = form == model.region_display();
         html! {
             <button type="button" class={classes!(is_on.then_some("on"))}
                 aria-pressed={is_on.to_string()} data-testid={format!("form-{}", form.name())}
-                onclick={sends(send, Msg::Prefer(Preference::View(form)))}>
-                { model.lang.text(form.key()) }
+                onclick={send_on_event(send, Msg::SetPreference(Preference::RegionDisplay(form)))}>
+                { model.lang.text(form.label_key()) }
             </button>
         }
     };
     html! {
         <div class="segments" role="group" aria-label={model.lang.text("view")}>
-            { for ViewForm::ALL.map(button) }
+            { for RegionDisplay::ALL.map(button) }
         </div>
     }
 }

@@ -7,16 +7,16 @@ use view::words::clock::Elapsed;
 use view::words::narration::Importance;
 use yew::{Callback, Component, Context, Html, Properties, classes, html};
 
-use super::sends;
-use super::side::why_button;
-use super::world::name;
-use crate::model::side_texts::{DivergenceText, Item, Side};
-use crate::model::{Msg, Seek};
+use super::cluster::cluster_letter;
+use super::inspectors::why_button;
+use super::send_on_event;
+use crate::model::side_texts::{DivergenceSide, DivergenceText, EventItem};
+use crate::model::{Msg, SeekTarget};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) lang: Lang,
-    pub(crate) items: Rc<Vec<Item>>,
+    pub(crate) items: Rc<Vec<EventItem>>,
     pub(crate) divergence: Option<Rc<DivergenceText>>,
     /// The text to show while there are no events.
     pub(crate) nothing: String,
@@ -39,13 +39,13 @@ impl Component for JustHappened {
             <section class="panel happened" data-testid="happened"
                 aria-label={lang.text("tab-story")}>
                 if let Some(divergence) = divergence {
-                    { diverged(divergence, *lang, send) }
+                    { divergence_summary(divergence, *lang, send) }
                 }
                 if items.is_empty() {
                     <p class="mute">{ empty_text }</p>
                 } else {
                     <ol>{ for items.iter().enumerate().map(|(index, item)| {
-                        sentence(index, item, *lang, send)
+                        event_item(index, item, *lang, send)
                     }) }</ol>
                 }
             </section>
@@ -54,8 +54,9 @@ impl Component for JustHappened {
 }
 
 /// An event with its time, the letters of the clusters in which it happened, and a *Why?* button.
-fn sentence(index: usize, item: &Item, lang: Lang, send: &Callback<Msg>) -> Html {
-    let letters: Vec<String> = item.worlds.iter().map(|cluster| name(*cluster)).collect();
+fn event_item(index: usize, item: &EventItem, lang: Lang, send: &Callback<Msg>) -> Html {
+    let letters: Vec<String> =
+        item.clusters.iter().map(|cluster| cluster_letter(*cluster)).collect();
     let class = classes!((item.importance == Importance::Major).then_some("turning"));
     let time = Elapsed(item.at).to_string();
     html! {
@@ -64,7 +65,7 @@ fn sentence(index: usize, item: &Item, lang: Lang, send: &Callback<Msg>) -> Html
             <span class="who">{ letters.join("") }</span>
             <span>
                 { &item.text }
-                { for item.asked.map(|asked| {
+                { for item.why.map(|asked| {
                     why_button(format!("why-story-{index}"), asked, &item.text, lang, send)
                 }) }
             </span>
@@ -73,24 +74,24 @@ fn sentence(index: usize, item: &Item, lang: Lang, send: &Callback<Msg>) -> Html
 }
 
 /// A link to the moment at which the clusters diverge, and what happened there on each side.
-fn diverged(divergence: &DivergenceText, lang: Lang, send: &Callback<Msg>) -> Html {
+fn divergence_summary(divergence: &DivergenceText, lang: Lang, send: &Callback<Msg>) -> Html {
     let at = divergence.at;
     html! {
         <div class="diverged">
             <button type="button" class="link" data-testid="to-divergence"
-                onclick={sends(send, Msg::Seek(Seek::Divergence))}>
+                onclick={send_on_event(send, Msg::Seek(SeekTarget::Divergence))}>
                 { lang.text("clusters-diverge") }{ " · " }{ Elapsed(at).to_string() }
             </button>
-            { for divergence.sides.iter().map(|side| one_side(side, lang, send)) }
+            { for divergence.sides.iter().map(|side| divergence_side(side, lang, send)) }
         </div>
     }
 }
 
-fn one_side(side: &Side, lang: Lang, send: &Callback<Msg>) -> Html {
+fn divergence_side(side: &DivergenceSide, lang: Lang, send: &Callback<Msg>) -> Html {
     html! {
         <div class="side-of">
-            <span class="letter">{ name(side.world) }</span>{ " " }{ &side.text }
-            { why_button(format!("why-divergence-{}", side.world), side.asked, &side.text, lang,
+            <span class="letter">{ cluster_letter(side.cluster) }</span>{ " " }{ &side.text }
+            { why_button(format!("why-divergence-{}", side.cluster), side.why, &side.text, lang,
                 send) }
         </div>
     }

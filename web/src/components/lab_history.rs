@@ -27,14 +27,14 @@ impl Component for LabHistory {
         // After a reload, the history entry may record another mode than the page opened in.
         ctx.link().send_message(());
         let link = ctx.link().clone();
-        LabHistory { _listener: history::on_move(move || link.send_message(())) }
+        LabHistory { _listener: history::on_navigate(move || link.send_message(())) }
     }
 
     /// Switches to the history entry's mode, or records the current mode in an entry without one.
     fn update(&mut self, ctx: &Context<Self>, (): ()) -> bool {
         let Props { is_lab, send } = ctx.props();
         match history::is_lab() {
-            None => history::mark(*is_lab),
+            None => history::record_mode(*is_lab),
             Some(entry_is_lab) if entry_is_lab != *is_lab => send.emit(ScreenMsg::ToggleLab.into()),
             Some(_) => {}
         }
@@ -45,7 +45,7 @@ impl Component for LabHistory {
     fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
         let is_lab = ctx.props().is_lab;
         if is_lab != old.is_lab && history::is_lab() != Some(is_lab) {
-            history::push(is_lab);
+            history::push_mode(is_lab);
         }
         false
     }

@@ -10,25 +10,25 @@ use yew::{
     Properties, html,
 };
 
-use super::messages::messages;
-use super::{is_for_browser, when};
-use crate::effects::animation::{self, Playing};
+use super::messages::message_layer;
+use super::{has_browser_modifier, send_if_some};
+use crate::effects::animation::{self, RunningAnimation};
 use crate::effects::screen;
 use crate::model::keys::direction;
-use crate::model::pictures::Shown;
+use crate::model::pictures::SceneFrame;
 use crate::model::viewing::ViewMsg;
 use crate::model::{Msg, ScreenMsg};
 
 /// Passes each frame straight to the scene's component, so that the page need not be rendered.
 #[derive(Default)]
 pub(crate) struct SceneFeed {
-    shown: RefCell<Shown>,
+    shown: RefCell<SceneFrame>,
     redraw: RefCell<Option<Callback<()>>>,
 }
 
 impl SceneFeed {
     /// Stores a frame's drawing, and has the scene rendered again if it differs from the last.
-    pub(crate) fn publish(&self, shown: Shown) {
+    pub(crate) fn publish(&self, shown: SceneFrame) {
         if *self.shown.borrow() != shown {
             self.shown.replace(shown);
             if let Some(redraw) = &*self.redraw.borrow() {
@@ -53,9 +53,9 @@ pub(crate) struct Props {
 #[derive(Default)]
 pub(crate) struct LivePicture {
     root: NodeRef,
-    shown: Shown,
+    shown: SceneFrame,
     /// The browser's running animations of `shown.tracks`. Dropping them cancels them.
-    glide: Vec<Playing>,
+    animations: Vec<RunningAnimation>,
 }
 
 impl Component for LivePicture {
@@ -70,7 +70,7 @@ impl Component for LivePicture {
     fn update(&mut self, ctx: &Context<Self>, (): ()) -> bool {
         let shown = ctx.props().feed.shown.borrow().clone();
         if !Rc::ptr_eq(&shown.drawing, &self.shown.drawing) {
-            self.glide.clear();
+            self.animations.clear();
         }
         self.shown = shown;
         true
@@ -78,29 +78,29 @@ impl Component for LivePicture {
 
     /// Starts the drawing's animations, once its elements exist.
     fn rendered(&mut self, _ctx: &Context<Self>, _first: bool) {
-        if self.glide.is_empty()
+        if self.animations.is_empty()
             && let (Some(root), Some(tracks)) = (self.root.cast(), &self.shown.tracks)
         {
-            self.glide = animation::glide(&root, tracks);
+            self.animations = animation::animate_shapes(&root, tracks);
         }
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let send = &ctx.props().send;
-        let Shown { drawing, messages: flying, .. } = &self.shown;
+        let SceneFrame { drawing, messages: flying, .. } = &self.shown;
         let on_hover = |is_inside| {
-            when(send, move |event: PointerEvent| {
-                (event.pointer_type() == "mouse").then(|| ViewMsg::Pointing(is_inside).into())
+            send_if_some(send, move |event: PointerEvent| {
+                (event.pointer_type() == "mouse").then(|| ViewMsg::MouseOver(is_inside).into())
             })
         };
         html! {
             <div class="live-picture" ref={self.root.clone()}
-                onclick={when(send, |event| click(&event))}
-                onkeydown={when(send, |event| key(&event))}
+                onclick={send_if_some(send, |event| handle_click(&event))}
+                onkeydown={send_if_some(send, |event| handle_key(&event))}
                 onpointerenter={on_hover(true)} onpointerleave={on_hover(false)}>
                 if !drawing.items.is_empty() {
                     <SceneView drawing={drawing.clone()} interactive=true />
-                    { messages(drawing, flying) }
+                    { message_layer(drawing, flying) }
                 }
             </div>
         }
@@ -108,31 +108,31 @@ impl Component for LivePicture {
 }
 
 /// The message for a click on a part of the scene, or `None` for a click beside the parts.
-fn click(event: &MouseEvent) -> Option<Msg> {
-    let (target, anchor) = screen::part_of(event)?;
+fn handle_click(event: &MouseEvent) -> Option<Msg> {
+    let (target, anchor) = screen::part_at_event(event)?;
     // A screen reader's click has no position.
     let position = if event.detail() == 0 { anchor } else { (event.client_x(), event.client_y()) };
-    Some(ScreenMsg::Touch(target, screen::cluster_of(event)?, Some(position)).into())
+    Some(ScreenMsg::ClickPicture(target, screen::cluster_at_event(event)?, Some(position)).into())
 }
 
 /// Handles a key on the focused part of the scene: Enter and Space click it, and the arrow keys
 /// move the focus to a neighboring part.
-fn key(event: &KeyboardEvent) -> Option<Msg> {
-    if is_for_browser(event) {
+fn handle_key(event: &KeyboardEvent) -> Option<Msg> {
+    if has_browser_modifier(event) {
         return None;
     }
-    let (target, anchor) = screen::part_of(event)?;
+    let (target, anchor) = screen::part_at_event(event)?;
     let key = event.key();
     if matches!(key.as_str(), "Enter" | " ") {
         event.prevent_default();
         if event.repeat() {
             return None;
         }
-        let cluster = screen::cluster_of(event)?;
-        return Some(ScreenMsg::Touch(target, cluster, Some(anchor)).into());
+        let cluster = screen::cluster_at_event(event)?;
+        return Some(ScreenMsg::ClickPicture(target, cluster, Some(anchor)).into());
     }
 
-    screen::walk(anchor, direction(&key)?);
+    screen::move_focus(anchor, direction(&key)?);
     event.prevent_default();
     None
 }

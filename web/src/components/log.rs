@@ -6,8 +6,8 @@ use tool_output::log::Level;
 use view::Lang;
 use yew::{Callback, Component, Context, Html, Properties, classes, html};
 
-use super::sends;
-use super::world::name;
+use super::cluster::cluster_letter;
+use super::send_on_event;
 use crate::model::side_texts::LogEntry;
 use crate::model::{LogFilter, Msg, Preference};
 
@@ -39,14 +39,14 @@ impl Component for LogPanel {
                 <h3>
                     { props.lang.text("log") }
                     <span class="segments" role="group" aria-label={props.lang.text("log")}>
-                        { switch(props, LogFilter::Trouble, "log-warnings") }
-                        { switch(props, LogFilter::All, "log-all") }
+                        { filter_button(props, LogFilter::WarningsAndErrors, "log-warnings") }
+                        { filter_button(props, LogFilter::All, "log-all") }
                     </span>
                 </h3>
                 <div class="log" tabindex="0" role="log" aria-live="off"
                     aria-label={props.lang.text("log")}>
                     { for logs.map(|(cluster, (log, line_count))| {
-                        world_log(props.lang, cluster, log, *line_count)
+                        cluster_log(props.lang, cluster, log, *line_count)
                     }) }
                 </div>
             </section>
@@ -54,32 +54,32 @@ impl Component for LogPanel {
     }
 }
 
-fn switch(props: &Props, filter: LogFilter, label_key: &'static str) -> Html {
+fn filter_button(props: &Props, filter: LogFilter, label_key: &'static str) -> Html {
     let pressed = props.filter == filter;
     html! {
         <button type="button" class={classes!(pressed.then_some("on"))}
             aria-pressed={pressed.to_string()}
-            onclick={sends(&props.send, Msg::Prefer(Preference::Log(filter)))}>
+            onclick={send_on_event(&props.send, Msg::SetPreference(Preference::LogFilter(filter)))}>
             { props.lang.text(label_key) }
         </button>
     }
 }
 
 /// One cluster's log, headed by its letter and its number of lines.
-fn world_log(lang: Lang, cluster: usize, log: &[LogEntry], line_count: u64) -> Html {
+fn cluster_log(lang: Lang, cluster: usize, log: &[LogEntry], line_count: u64) -> Html {
     html! {
         <div class="world-log" key={cluster}>
-            <h4><span class="letter">{ name(cluster) }</span><small>{ line_count }</small></h4>
+            <h4><span class="letter">{ cluster_letter(cluster) }</span><small>{ line_count }</small></h4>
             if log.is_empty() {
                 <p class="mute">{ lang.text("log-empty") }</p>
             }
-            { for log.iter().map(entry) }
+            { for log.iter().map(log_line) }
         </div>
     }
 }
 
 /// A log line. Lines have no Yew keys, so that a new line changes only texts and not the DOM tree.
-pub(super) fn entry(entry: &LogEntry) -> Html {
+pub(super) fn log_line(entry: &LogEntry) -> Html {
     let class = match entry.level {
         Level::Info => "line",
         Level::Warn => "line warn",

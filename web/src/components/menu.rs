@@ -1,24 +1,24 @@
 //! The context menu: its actions, each with the commands that it runs, or a note such as a refusal.
 
 use scenario::Request;
-use view::control::actions::{Action, Care};
+use view::control::actions::{Care, MenuAction};
 use view::{EntityRef, Lang};
 use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, classes, html};
 
-use super::sends;
-use super::{is_for_browser, when, with_code};
-use crate::effects::{self, Focus};
+use super::send_on_event;
+use super::{has_browser_modifier, send_if_some, with_inline_code};
+use crate::effects::{self, SavedFocus};
 use crate::model::Msg;
-use crate::model::menu::{Item, Menu, MenuMsg, Note};
-use crate::model::overlays::Go;
+use crate::model::menu::{ContextMenu, MenuItem, MenuMsg, MenuNote};
+use crate::model::overlays::HighlightMove;
 
 /// An action with more commands shows only the number of the rest.
-const MOST_LINES: usize = 5;
+const MAX_COMMANDS_SHOWN: usize = 5;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) lang: Lang,
-    pub(crate) menu: Menu,
+    pub(crate) menu: ContextMenu,
     /// The names of the clusters that the commands are sent to.
     pub(crate) target: String,
     pub(crate) send: Callback<Msg>,
@@ -26,11 +26,11 @@ pub(crate) struct Props {
 
 /// The open menu. It takes the focus, and restores it when it closes.
 pub(crate) struct MenuBox {
-    before: Focus,
+    previous_focus: SavedFocus,
     /// The entity that the menu was opened for. The menu stays there if it turns to another one.
-    opened: Option<EntityRef>,
+    anchor: Option<EntityRef>,
     /// The name and item count when the menu was last positioned. If they change, so does its size.
-    placed: Option<(String, usize)>,
+    positioned_for: Option<(String, usize)>,
 }
 
 impl Component for MenuBox {
@@ -39,33 +39,33 @@ impl Component for MenuBox {
 
     fn create(ctx: &Context<Self>) -> MenuBox {
         let menu = &ctx.props().menu;
-        MenuBox { before: Focus::now(), opened: menu.thing, placed: None }
+        MenuBox { previous_focus: SavedFocus::current(), anchor: menu.entity, positioned_for: None }
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { lang, menu, target, send } = ctx.props();
-        let label = format!("{}: {}", lang.text("actions"), menu.name);
+        let label = format!("{}: {}", lang.text("actions"), menu.title);
         html! {
             <>
-                <div class="menu-veil" onclick={sends(send, MenuMsg::Close.into())}></div>
+                <div class="menu-veil" onclick={send_on_event(send, MenuMsg::Close.into())}></div>
                 <section class="menu-box" id="menu-box" data-testid="menu"
                     aria-label={label.clone()}>
                     <p class="menu-name">
-                        <b>{ &menu.name }</b>
-                        if matches!(menu.items.first(), Some(Item::Act(_))) {
+                        <b>{ &menu.title }</b>
+                        if matches!(menu.items.first(), Some(MenuItem::Action(_))) {
                             <span class="tag">{ target }</span>
                         }
                         <button type="button" class="quiet" aria-label={lang.text("close")}
-                            onclick={sends(send, MenuMsg::Close.into())}>{ "✕" }</button>
+                            onclick={send_on_event(send, MenuMsg::Close.into())}>{ "✕" }</button>
                     </p>
                     if let Some(current_note) = &menu.note {
-                        { note(current_note, &menu.name, *lang, send) }
+                        { menu_note(current_note, &menu.title, *lang, send) }
                     } else {
                         <div class="menu" id="menu" role="menu" tabindex="0" aria-label={label}
-                            aria-activedescendant={item_id(menu.active)}
-                            onkeydown={when(send, key)}>
-                            { for groups(menu).into_iter().map(|group| {
-                                section(menu, group, *lang, send)
+                            aria-activedescendant={item_id(menu.highlighted)}
+                            onkeydown={send_if_some(send, handle_key)}>
+                            { for group_ranges(menu).into_iter().map(|group| {
+                                menu_group(menu, group, *lang, send)
                             }) }
                         </div>
                     }
@@ -77,17 +77,22 @@ impl Component for MenuBox {
     /// Positions and focuses the menu if its content is new, and scrolls to the active item.
     fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
         let menu = &ctx.props().menu;
-        let content = Some((menu.name.clone(), menu.items.len()));
-        if self.placed != content {
-            self.placed = content;
-            effects::place("menu-box", self.opened, menu.place.at, menu.place.button.as_deref());
+        let content = Some((menu.title.clone(), menu.items.len()));
+        if self.positioned_for != content {
+            self.positioned_for = content;
+            effects::position_popup(
+                "menu-box",
+                self.anchor,
+                menu.place.point,
+                menu.place.button.as_deref(),
+            );
             effects::focus("menu");
         }
-        effects::reveal(&item_id(menu.active));
+        effects::scroll_into_view(&item_id(menu.highlighted));
     }
 
     fn destroy(&mut self, _ctx: &Context<Self>) {
-        self.before.restore();
+        self.previous_focus.restore();
     }
 }
 
@@ -97,10 +102,10 @@ fn item_id(index: usize) -> String {
 
 /// Splits the menu's items into groups of neighbors, and returns each group's range of indices.
 /// Actions are grouped by their `group`, and other items by their kind.
-fn groups(menu: &Menu) -> Vec<std::ops::Range<usize>> {
-    let is_same_group = |a: &Item, b: &Item| match (a, b) {
-        (Item::Act(a), Item::Act(b)) => a.group == b.group,
-        (Item::Fitting(_), Item::Open(..)) => true,
+fn group_ranges(menu: &ContextMenu) -> Vec<std::ops::Range<usize>> {
+    let is_same_group = |a: &MenuItem, b: &MenuItem| match (a, b) {
+        (MenuItem::Action(a), MenuItem::Action(b)) => a.group == b.group,
+        (MenuItem::Quick(_), MenuItem::OpenRegion(..)) => true,
         _ => std::mem::discriminant(a) == std::mem::discriminant(b),
     };
     let mut start = 0;
@@ -113,26 +118,33 @@ fn groups(menu: &Menu) -> Vec<std::ops::Range<usize>> {
 }
 
 /// The menu's items in the range `group`, under a heading if their kind has one.
-fn section(menu: &Menu, group: std::ops::Range<usize>, lang: Lang, send: &Callback<Msg>) -> Html {
+fn menu_group(
+    menu: &ContextMenu,
+    group: std::ops::Range<usize>,
+    lang: Lang,
+    send: &Callback<Msg>,
+) -> Html {
     let title = match &menu.items[group.start] {
-        Item::Act(action) => Some(action.group.title(lang)),
-        Item::Turn(..) => Some(lang.text("menu-also")),
+        MenuItem::Action(action) => Some(action.group.title(lang)),
+        MenuItem::Related(..) => Some(lang.text("menu-also")),
         _ => None,
     };
     html! {
         <div class="menu-group" role="group" aria-label={title} key={group.start}>
             if let Some(title) = title { <div class="menu-head" aria-hidden="true">{ title }</div> }
-            { for group.map(|index| item(menu, index, lang, send)) }
+            { for group.map(|index| menu_item(menu, index, lang, send)) }
         </div>
     }
 }
 
 /// A menu item: its label, and its commands, the reason why it is disabled, or a submenu's arrow.
-fn item(menu: &Menu, index: usize, lang: Lang, send: &Callback<Msg>) -> Html {
+fn menu_item(menu: &ContextMenu, index: usize, lang: Lang, send: &Callback<Msg>) -> Html {
     let item = &menu.items[index];
-    let is_active = menu.active == index;
+    let is_active = menu.highlighted == index;
     let (is_disabled, is_dangerous) = match item {
-        Item::Act(action) => (action.idle.is_some(), action.care == Care::Dangerous),
+        MenuItem::Action(action) => {
+            (action.disabled_reason.is_some(), action.care == Care::Dangerous)
+        }
         _ => (false, false),
     };
     let class = classes!(
@@ -145,32 +157,32 @@ fn item(menu: &Menu, index: usize, lang: Lang, send: &Callback<Msg>) -> Html {
         <div {class} id={item_id(index)} role="menuitem" key={index} tabindex="-1"
             title={is_dangerous.then(|| lang.text("cannot-be-undone"))}
             aria-disabled={is_disabled.then_some("true")}
-            onmouseenter={sends(send, MenuMsg::Point(index).into())}
-            onclick={sends(send, MenuMsg::Choose(Some(index)).into())}>
+            onmouseenter={send_on_event(send, MenuMsg::Highlight(index).into())}
+            onclick={send_on_event(send, MenuMsg::Choose(Some(index)).into())}>
             <span class="menu-label">{ item.label().to_owned() }</span>
             { match item {
-                _ if item.needs_zone().is_some() => html! { <b aria-hidden="true">{ "›" }</b> },
-                Item::Act(Action { idle: Some(reason), .. }) => html! { <em>{ reason }</em> },
-                Item::Act(action) => html! { <code>{ action.request.to_string() }</code> },
-                Item::Fitting(choice) | Item::InZone(choice) => lines(&choice.requests),
-                Item::Open(..) | Item::Edit(..) => Html::default(),
-                Item::More(_) | Item::Turn(..) => html! { <b aria-hidden="true">{ "›" }</b> },
+                _ if item.request_needing_zone().is_some() => html! { <b aria-hidden="true">{ "›" }</b> },
+                MenuItem::Action(MenuAction { disabled_reason: Some(reason), .. }) => html! { <em>{ reason }</em> },
+                MenuItem::Action(action) => html! { <code>{ action.request.to_string() }</code> },
+                MenuItem::Quick(choice) | MenuItem::InZone(choice) => command_lines(&choice.requests),
+                MenuItem::OpenRegion(..) | MenuItem::Edit(..) => Html::default(),
+                MenuItem::More(_) | MenuItem::Related(..) => html! { <b aria-hidden="true">{ "›" }</b> },
             } }
         </div>
     }
 }
 
 /// The first few commands of an action, followed by the number of the others.
-fn lines(requests: &[Request]) -> Html {
-    let shown = requests.iter().take(MOST_LINES).map(Request::to_string);
-    let hidden_count = requests.len().saturating_sub(MOST_LINES);
+fn command_lines(requests: &[Request]) -> Html {
+    let shown = requests.iter().take(MAX_COMMANDS_SHOWN).map(Request::to_string);
+    let hidden_count = requests.len().saturating_sub(MAX_COMMANDS_SHOWN);
     let rest = (hidden_count > 0).then(|| format!("+{hidden_count}"));
     shown.chain(rest).map(|line| html! { <code>{ line }</code> }).collect()
 }
 
 /// A note in place of the items: a refused command with its error, a text, and a *Why?* button.
-fn note(note: &Note, name: &str, lang: Lang, send: &Callback<Msg>) -> Html {
-    let onkeydown = when(send, |event: KeyboardEvent| {
+fn menu_note(note: &MenuNote, name: &str, lang: Lang, send: &Callback<Msg>) -> Html {
+    let onkeydown = send_if_some(send, |event: KeyboardEvent| {
         event.stop_propagation();
         (event.key() == "Escape").then(|| MenuMsg::Close.into())
     });
@@ -181,10 +193,10 @@ fn note(note: &Note, name: &str, lang: Lang, send: &Callback<Msg>) -> Html {
                 <code>{ format!("» {line}") }</code>
                 <p class="menu-refusal">{ answer }</p>
             }
-            if !note.text.is_empty() { <p>{ with_code(&note.text) }</p> }
-            if let Some(asked) = note.asked {
+            if !note.text.is_empty() { <p>{ with_inline_code(&note.text) }</p> }
+            if let Some(asked) = note.why {
                 <button type="button" class="screen-link"
-                    onclick={sends(send, MenuMsg::Explain(asked).into())}>
+                    onclick={send_on_event(send, MenuMsg::Explain(asked).into())}>
                     { lang.text("why") }
                 </button>
             }
@@ -193,17 +205,17 @@ fn note(note: &Note, name: &str, lang: Lang, send: &Callback<Msg>) -> Html {
 }
 
 /// The message for a key press in the menu, or `None` to leave the key to the browser.
-fn key(event: KeyboardEvent) -> Option<Msg> {
+fn handle_key(event: KeyboardEvent) -> Option<Msg> {
     let key = event.key();
     let msg = match key.as_str() {
-        "ArrowDown" | "ArrowRight" => MenuMsg::Go(Go::Next),
-        "ArrowUp" | "ArrowLeft" => MenuMsg::Go(Go::Before),
-        "Home" | "PageUp" => MenuMsg::Go(Go::First),
-        "End" | "PageDown" => MenuMsg::Go(Go::Last),
+        "ArrowDown" | "ArrowRight" => MenuMsg::MoveHighlight(HighlightMove::Next),
+        "ArrowUp" | "ArrowLeft" => MenuMsg::MoveHighlight(HighlightMove::Previous),
+        "Home" | "PageUp" => MenuMsg::MoveHighlight(HighlightMove::First),
+        "End" | "PageDown" => MenuMsg::MoveHighlight(HighlightMove::Last),
         "Enter" => MenuMsg::Choose(None),
         "Escape" | "Tab" => MenuMsg::Close,
-        _ if is_for_browser(&event) => return None,
-        _ if key.chars().count() == 1 => MenuMsg::Type(key),
+        _ if has_browser_modifier(&event) => return None,
+        _ if key.chars().count() == 1 => MenuMsg::TypeAhead(key),
         _ => return None,
     };
     event.prevent_default();

@@ -3,19 +3,19 @@
 
 use std::rc::Rc;
 
-use figure::drawing::{Drawing, Message, element, px};
+use figure::drawing::{Drawing, DrawnMessage, element, px};
 use yew::{Component, Context, Html, NodeRef, Properties, html};
 
-use crate::effects::animation::{self, Playing};
+use crate::effects::animation::{self, RunningAnimation};
 
 /// The SVG layer with all messages. One that is moving is animated; any other is drawn in place.
-pub(super) fn messages(drawing: &Drawing, messages: &[Rc<Message>]) -> Html {
-    let draw = |message: &Rc<Message>| {
+pub(super) fn message_layer(drawing: &Drawing, messages: &[Rc<DrawnMessage>]) -> Html {
+    let draw = |message: &Rc<DrawnMessage>| {
         // The same ID can occur in each of up to four clusters.
-        let key = message.id << 2 | message.side as u64;
+        let key = message.id << 2 | message.panel_index as u64;
         match message.leg {
-            Some(_) => html! { <Flight {key} message={message.clone()} /> },
-            None => message.placed().iter().map(element).collect(),
+            Some(_) => html! { <MovingMessage {key} message={message.clone()} /> },
+            None => message.placed_shapes().iter().map(element).collect(),
         }
     };
     html! {
@@ -26,27 +26,27 @@ pub(super) fn messages(drawing: &Drawing, messages: &[Rc<Message>]) -> Html {
 
 #[derive(Properties)]
 struct Props {
-    message: Rc<Message>,
+    message: Rc<DrawnMessage>,
 }
 
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
-        self.message.is_like(&other.message)
+        self.message.is_same_flight(&other.message)
     }
 }
 
 /// A message that the browser animates. Its animation restarts only if its path or label changes.
-struct Flight {
+struct MovingMessage {
     group: NodeRef,
-    flying: Option<Playing>,
+    animation: Option<RunningAnimation>,
 }
 
-impl Component for Flight {
+impl Component for MovingMessage {
     type Message = ();
     type Properties = Props;
 
-    fn create(_: &Context<Self>) -> Flight {
-        Flight { group: NodeRef::default(), flying: None }
+    fn create(_: &Context<Self>) -> MovingMessage {
+        MovingMessage { group: NodeRef::default(), animation: None }
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -57,7 +57,8 @@ impl Component for Flight {
     fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
         let message = &ctx.props().message;
         if let (Some(group), Some(leg)) = (self.group.cast(), message.leg) {
-            self.flying = Some(animation::fly(&group, &message.poses_to(leg.to), leg));
+            self.animation =
+                Some(animation::animate_message(&group, &message.poses_to(leg.to), leg));
         }
     }
 }

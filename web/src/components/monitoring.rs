@@ -2,22 +2,22 @@
 
 use tool_output::alerts::{AlertGroup, Alerts};
 use view::Lang;
-use view::monitoring::{Chart, HEIGHT, Line, WIDTH, Window};
+use view::monitoring::{Chart, ChartLine, HEIGHT, WIDTH, Window};
 use yew::{Component, Context, Html, Properties, classes, html};
 
-use super::with_code;
-use super::world::{name, release_name};
+use super::cluster::{cluster_letter, release_name};
+use super::with_inline_code;
 use crate::model::Model;
 
 /// A dashboard for each cluster on the screen, up to the shown moment. It fits its container.
 pub(crate) fn monitoring(model: &Model) -> Html {
-    let clusters = model.runs.on_screen().run().worlds();
-    let dashboard = |(index, simulated): (usize, &scenario::World)| {
+    let clusters = model.runs.on_screen().run().clusters();
+    let dashboard = |(index, simulated): (usize, &scenario::SimulatedCluster)| {
         let window = Window::until(&simulated.cluster, model.frame.at);
         html! {
             <div key={index}>
-                if 1 < clusters.len() {
-                    <h3>{ format!("{} · {}", name(index), release_name(model, index)) }</h3>
+                if clusters.len() > 1 {
+                    <h3>{ format!("{} · {}", cluster_letter(index), release_name(model, index)) }</h3>
                 }
                 <Dashboard lang={model.lang} {window} />
             </div>
@@ -27,7 +27,7 @@ pub(crate) fn monitoring(model: &Model) -> Html {
     html! {
         <section class="monitoring" tabindex="0" aria-label={model.lang.text("tab-metrics")}
             data-testid="monitoring">
-            { for clusters.iter().take(model.frame.worlds.len()).enumerate().map(dashboard) }
+            { for clusters.iter().take(model.frame.clusters.len()).enumerate().map(dashboard) }
         </section>
     }
 }
@@ -52,12 +52,12 @@ impl Component for Dashboard {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { lang, window } = ctx.props();
         let dashboard = window.dashboard(*lang);
-        let edges = Some(&dashboard.edges);
+        let edges = Some(&dashboard.edge_times);
         html! {
             <>
                 { alerts(&dashboard.alerts, *lang) }
                 <div class="charts" data-testid="charts">
-                    { for dashboard.of_pd.iter().map(|pd_chart| html! {
+                    { for dashboard.pd_charts.iter().map(|pd_chart| html! {
                         <div>{ chart(pd_chart, edges) }</div>
                     }) }
                     <div>
@@ -79,7 +79,7 @@ fn alerts(alerts: &Alerts, lang: Lang) -> Html {
                 <summary>
                     <b>{ level }</b>{ " " }<code>{ rule.name() }</code>{ " " }<span>{ facts }</span>
                 </summary>
-                <p>{ with_code(meaning) }</p>
+                <p>{ with_inline_code(meaning) }</p>
             </details>
         }
     };
@@ -94,16 +94,16 @@ fn alerts(alerts: &Alerts, lang: Lang) -> Html {
 /// A chart with its legend. `edges` labels both ends of the time axis. Without them, the chart is a
 /// low strip that shares the axis of the chart above it.
 fn chart(chart: &Chart, edges: Option<&[String; 2]>) -> Html {
-    let path = |line: &Line| {
+    let path = |line: &ChartLine| {
         html! { <path class="series" data-style={line.style.to_string()} d={line.path.clone()} /> }
     };
-    let legend_entry = |line: &Line| {
+    let legend_entry = |line: &ChartLine| {
         html! {
             <li>
                 <svg viewBox="0 0 16 4" aria-hidden="true">
                     <path class="series" data-style={line.style.to_string()} d="M1 2h14" />
                 </svg>
-                { &line.label }{ ": " }<b>{ &line.now }</b>
+                { &line.label }{ ": " }<b>{ &line.last_value }</b>
             </li>
         }
     };
@@ -114,7 +114,7 @@ fn chart(chart: &Chart, edges: Option<&[String; 2]>) -> Html {
                 <span>{ &chart.top }</span><span>{ "0" }</span>
             </div>
             <svg viewBox={format!("0 0 {WIDTH} {HEIGHT}")} preserveAspectRatio="none" role="img"
-                aria-label={chart.alternative.clone()}>
+                aria-label={chart.alt_text.clone()}>
                 { for chart.lines.iter().map(path) }
             </svg>
             if let Some([from, to]) = edges {

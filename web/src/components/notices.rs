@@ -3,29 +3,30 @@
 use text::text;
 use yew::{Callback, Html, html};
 
-use super::sends;
+use super::send_on_event;
 use super::share::share_notice;
 use crate::model::library::LibraryMsg;
-use crate::model::{BranchMsg, ConsoleMsg, Model, Msg, Notice, SavingMsg, Sheet};
+use crate::model::{BranchMsg, ConsoleMsg, Model, Msg, Notice, SavingMsg, SheetKind};
 
 /// A button: its test ID, the key of its label, and its message.
-type Action = (&'static str, &'static str, Msg);
+type NoticeButton = (&'static str, &'static str, Msg);
 
 /// The banners about runs that could not be saved or read, the model's notice, and shared links.
 pub(crate) fn notices(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let banner = |id: &'static str, role: &'static str, text: String, buttons: Vec<Action>| {
-        html! {
-            <p class="notice" {role} data-testid={id}>
-                { text }
-                { for buttons.into_iter().map(|(id, label, msg)| html! {
-                    <button type="button" data-testid={id} onclick={sends(send, msg)}>
-                        { lang.text(label) }
-                    </button>
-                }) }
-            </p>
-        }
-    };
+    let banner =
+        |id: &'static str, role: &'static str, text: String, buttons: Vec<NoticeButton>| {
+            html! {
+                <p class="notice" {role} data-testid={id}>
+                    { text }
+                    { for buttons.into_iter().map(|(id, label, msg)| html! {
+                        <button type="button" data-testid={id} onclick={send_on_event(send, msg)}>
+                            { lang.text(label) }
+                        </button>
+                    }) }
+                </p>
+            }
+        };
 
     let unsaved = model.saving.shows_warning().then(|| {
         let buttons = vec![
@@ -44,7 +45,7 @@ pub(crate) fn notices(model: &Model, send: &Callback<Msg>) -> Html {
         let reason = reason.get(lang);
         banner("unreadable", "alert", text!(lang, "runs-unreadable", count, reason), buttons)
     });
-    let status = status(model).map(|(text, button)| {
+    let status = notice_content(model).map(|(text, button)| {
         banner("notice", "status", text, vec![button, ("close-notice", "close", Msg::CloseNotice)])
     });
 
@@ -59,35 +60,35 @@ pub(crate) fn notices(model: &Model, send: &Callback<Msg>) -> Html {
 }
 
 /// The text of the model's notice and the button that it offers, or `None` if there is no banner.
-fn status(model: &Model) -> Option<(String, Action)> {
+fn notice_content(model: &Model) -> Option<(String, NoticeButton)> {
     let lang = model.lang;
     let plain = |key| lang.text(key).to_owned();
     let restart = ("afresh", "start-afresh", Msg::Restart);
-    let show_history = ("show-history", "history", Msg::Sheet(Some(Sheet::History)));
+    let show_history = ("show-history", "history", Msg::Sheet(Some(SheetKind::History)));
     let back_to_run = |label, number| ("go-back", label, Msg::Branch(BranchMsg::Switch(number)));
     Some(match model.notice? {
-        Notice::Restored => (plain("run-restored"), show_history),
-        Notice::Skipped => (plain("run-skipped"), show_history),
-        Notice::DrillKept => (plain("run-drill-kept"), show_history),
+        Notice::RestoredAfterCrash => (plain("run-restored"), show_history),
+        Notice::SkippedAfterCrash => (plain("run-skipped"), show_history),
+        Notice::DrillSaved => (plain("run-drill-kept"), show_history),
         Notice::Continued => (plain("run-continued"), restart),
         Notice::Limit(limit) => (limit.text(lang), restart),
         // This notice appears beside the clock instead, so that the page does not shift.
-        Notice::Quiet => return None,
-        Notice::ExerciseNeeds(release) => {
+        Notice::PausedWhileQuiet => return None,
+        Notice::ExerciseNeedsRelease(release) => {
             let resume = ("resume-exercise", "exercise-resume", Msg::SetRelease(0, release));
             (text!(lang, "exercise-needs-release", release), resume)
         }
         Notice::JqMissing => {
-            let retry = ("try-again", "try-again", Msg::Console(ConsoleMsg::FilterAgain));
+            let retry = ("try-again", "try-again", Msg::Console(ConsoleMsg::RetryFilters));
             (plain("download-failed"), retry)
         }
         Notice::LibraryMissing => {
             (plain("download-failed"), ("try-again", "try-again", Msg::Library(LibraryMsg::Fetch)))
         }
-        Notice::Removed(number) => {
+        Notice::ClusterRemoved(number) => {
             (plain("cluster-removed"), back_to_run("cluster-restore", number))
         }
-        Notice::Suspended(number) => {
+        Notice::OtherRunSaved(number) => {
             let title = model.runs.saved(number)?.name(lang);
             (text!(lang, "run-kept", title), back_to_run("run-return", number))
         }

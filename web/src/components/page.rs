@@ -3,39 +3,39 @@
 use std::rc::Rc;
 
 use figure::screen::{Screen, screen};
-use view::guide::Allowed;
+use view::guide::AllowedActions;
 use yew::{Callback, Html, classes, html};
 
-use super::above::above;
+use super::cluster::{cluster_display, release_name, release_pickers, view_choices};
 use super::deferred::Deferred;
+use super::difference_search::search_dialog;
+use super::glossary::Glossary;
 use super::header::header;
-use super::hunt::hunt_dialog;
-use super::instruments::{has_panel, instruments};
+use super::instruments::{has_side_panel, instruments};
 use super::live_picture::SceneFeed;
 use super::notices::notices;
+use super::overlays::overlays;
+use super::release_comparison::release_comparison;
 use super::settings::SettingsSheet;
 use super::share::{share_button, share_dialog};
-use super::steps::next_button;
-use super::strip::strip;
-use super::term::Glossary;
+use super::steps::next_step_button;
 use super::time_bar::time_bar;
-use super::world::{regions, release_name, releases, view_choices};
-use super::{classroom, ending, guide, sends, tour};
-use crate::model::{BranchMsg, Mode, Model, Msg, ScreenMsg};
+use super::{classroom, ending, guide, send_on_event, tour};
+use crate::model::{BranchMsg, LayoutMode, Model, Msg, ScreenMsg};
 
 /// Arranges the header, the course's panel, the clusters, the side panel and the overlays. CSS
 /// classes on the root tell the stylesheet which of them are present.
 pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let is_embedded = model.mode == Mode::Embed;
+    let is_embedded = model.mode == LayoutMode::Embed;
     let shows_cluster = model.activity().shows_run() && !model.activity().hides_cluster();
     let class = classes!(
         "app",
         is_embedded.then_some("embedded"),
-        has_panel(model).then_some("with-panel"),
+        has_side_panel(model).then_some("with-panel"),
         model.screen.story_frame.is_some().then_some("over-story"),
         model.activity().is_course().then_some("in-course"),
-        (shows_cluster && model.runs.on_screen().replayed().is_some()).then_some("in-replay"),
+        (shows_cluster && model.runs.on_screen().replay_percent().is_some()).then_some("in-replay"),
         (!shows_cluster).then_some("without-cluster"),
     );
     html! {
@@ -46,17 +46,17 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
                 <a class="skip" href="#screen">{ lang.text("skip-to-clusters") }</a>
             }
             if !is_embedded { { header(model, send) } }
-            { classroom::content(model, send) }
+            { classroom::current_page(model, send) }
             if model.activity().hides_cluster() { { classroom::terminal(model, send) } }
-            { screen(if shows_cluster { rows(model, feed, send) } else { Screen::default() }) }
-            if has_panel(model) { { instruments(model, send) } }
-            { above(model, send) }
-            { hunt_dialog(model, send) }
+            { screen(if shows_cluster { screen_rows(model, feed, send) } else { Screen::default() }) }
+            if has_side_panel(model) { { instruments(model, send) } }
+            { overlays(model, send) }
+            { search_dialog(model, send) }
             if !is_embedded {
                 { share_dialog(model, send) }
                 <SettingsSheet {lang} settings={model.settings.clone()} send={send.clone()} />
                 <Deferred after=4 content={Some(html! {
-                    <Glossary {lang} is_lab={model.mode == Mode::Lab} />
+                    <Glossary {lang} is_lab={model.mode == LayoutMode::Lab} />
                 })} />
             }
             <p class="unseen" role="status" data-testid="outcome">
@@ -64,15 +64,15 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
             </p>
             <div class="unseen" aria-hidden="true">{ fingerprints(model) }</div>
         </div>
-        if model.shows_strip() { { strip(model, send) } }
-        if model.shows_ending() { { ending::ending(model, send) } }
+        if model.shows_comparison() { { release_comparison(model, send) } }
+        if model.shows_ending() { { ending::tour_ending(model, send) } }
         </>
     }
 }
 
 /// Each cluster's fingerprint (a hash of its run), which tests compare with the command line's.
 fn fingerprints(model: &Model) -> Html {
-    let codes = model.frame.worlds.iter().enumerate().map(|(index, view)| {
+    let codes = model.frame.clusters.iter().enumerate().map(|(index, view)| {
         let id = format!("fingerprint-{index}");
         html! { <span data-testid={id}>{ format!("{:016x}", view.fingerprint) }</span> }
     });
@@ -80,21 +80,21 @@ fn fingerprints(model: &Model) -> Html {
 }
 
 /// The offered actions. In an incident, a button for its next step replaces the suggested action.
-fn actions(model: &Model, send: &Callback<Msg>) -> Html {
-    let is_playground_or_lab = matches!(model.mode, Mode::Playground | Mode::Lab);
-    let is_exercise = model.frame.worlds.len() == 1 && model.shows_exercise();
+fn action_row(model: &Model, send: &Callback<Msg>) -> Html {
+    let is_playground_or_lab = matches!(model.mode, LayoutMode::Playground | LayoutMode::Lab);
+    let is_exercise = model.frame.clusters.len() == 1 && model.shows_exercise();
     html! {
         <>
             if model.has_steps() && is_playground_or_lab && !is_exercise {
-                { next_button(model, send) }
+                { next_step_button(model, send) }
             }
-            { guide::actions(model, send) }
+            { guide::quick_actions(model, send) }
         </>
     }
 }
 
 /// The content of each row of the screen's layout. In the course there is no narrator's headline.
-fn rows(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Screen {
+fn screen_rows(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Screen {
     Screen {
         headline: if model.activity().is_course() {
             Html::default()
@@ -104,44 +104,44 @@ fn rows(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Screen {
         sentence: guide::sentence(model),
         view: view_choices(model, send),
         notices: notices(model, send),
-        scene: regions(model, feed, send),
-        tour: tour::progress(model, send),
-        actions: actions(model, send),
-        links: links(model, send),
+        scene: cluster_display(model, feed, send),
+        tour: tour::tour_row(model, send),
+        actions: action_row(model, send),
+        links: link_row(model, send),
         time: time_bar(model, send),
-        releases: releases(model, send),
+        releases: release_pickers(model, send),
     }
 }
 
 /// The row of links: *Why?*, Undo, Share, and one that opens or closes the lab or returns to a
 /// story.
-fn links(model: &Model, send: &Callback<Msg>) -> Html {
+fn link_row(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let has_site = model.screen.root.is_some();
+    let has_site = model.screen.site_root.is_some();
     // The last link's text key, its message, and its `aria-expanded`.
     let navigation = match model.mode {
         _ if model.screen.story_frame.is_some() => {
             Some(("figure-live-return", ScreenMsg::Leave, None))
         }
-        Mode::Playground => Some(("header-lab", ScreenMsg::ToggleLab, Some("false"))),
-        Mode::Lab => Some(("lab-close", ScreenMsg::ToggleLab, Some("true"))),
-        Mode::Course if has_site => Some(("header-lab", ScreenMsg::OpenInLab, None)),
-        Mode::Embed if has_site && model.allowed == Allowed::default() => {
+        LayoutMode::Playground => Some(("header-lab", ScreenMsg::ToggleLab, Some("false"))),
+        LayoutMode::Lab => Some(("lab-close", ScreenMsg::ToggleLab, Some("true"))),
+        LayoutMode::Course if has_site => Some(("header-lab", ScreenMsg::OpenInLab, None)),
+        LayoutMode::Embed if has_site && model.allowed_actions == AllowedActions::default() => {
             Some(("header-lab", ScreenMsg::OpenInLab, None))
         }
         _ => None,
     };
     html! {
         <>
-            { guide::why(model, send) }
+            { guide::narrator_why_button(model, send) }
             <button type="button" class="screen-link" data-testid="undo"
-                disabled={!model.can_undo()} onclick={sends(send, Msg::Branch(BranchMsg::Undo))}>
+                disabled={!model.can_undo()} onclick={send_on_event(send, Msg::Branch(BranchMsg::Undo))}>
                 { lang.text("pace-undo") }
             </button>
-            if matches!(model.mode, Mode::Playground | Mode::Lab) { { share_button(model, send) } }
+            if matches!(model.mode, LayoutMode::Playground | LayoutMode::Lab) { { share_button(model, send) } }
             if let Some((key, msg, expanded)) = navigation {
                 <button type="button" class="screen-link" data-testid="toggle-lab"
-                    aria-expanded={expanded} onclick={sends(send, msg.into())}>
+                    aria-expanded={expanded} onclick={send_on_event(send, msg.into())}>
                     { lang.text(key) }
                 </button>
             }
@@ -152,7 +152,7 @@ fn links(model: &Model, send: &Callback<Msg>) -> Html {
 /// Each cluster's health, for screen readers. The finding is added only while the clock is paused,
 /// because its counts change too often to be read out.
 fn announcement(model: &Model) -> String {
-    if model.runs.shown.is_replaying() {
+    if model.runs.current.is_replaying() {
         return String::new();
     }
     let sentence = |index: usize| {
@@ -160,14 +160,14 @@ fn announcement(model: &Model) -> String {
         let verdict = model.guide.verdict(index);
         let is_paused = !model.playback.clock.is_playing();
         let finding =
-            if is_paused { format!("{}. ", verdict.finding(lang)) } else { String::new() };
+            if is_paused { format!("{}. ", verdict.finding_text(lang)) } else { String::new() };
         format!(
             "{}: {}. {finding}",
             release_name(model, index),
             view::guide::health_text(verdict.health, lang)
         )
     };
-    let verdicts: String = (0..model.frame.worlds.len()).map(sentence).collect();
+    let verdicts: String = (0..model.frame.clusters.len()).map(sentence).collect();
     if model.is_on_tour() {
         format!("{} {} {verdicts}", model.guide.headline, model.guide.sentence)
     } else {

@@ -6,12 +6,12 @@ use view::control::actions::Care;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, classes, html};
 
 use super::console::help_line;
-use super::sends;
-use super::when;
-use crate::effects::{self, Focus};
+use super::send_if_some;
+use super::send_on_event;
+use crate::effects::{self, SavedFocus};
 use crate::model::Msg;
-use crate::model::overlays::Go;
-use crate::model::palette::{Found, Palette, PaletteMsg};
+use crate::model::overlays::HighlightMove;
+use crate::model::palette::{Palette, PaletteEntry, PaletteMsg};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -24,9 +24,9 @@ pub(crate) struct Props {
 
 /// The open palette. It takes the focus, and restores it when it closes.
 pub(crate) struct PaletteBox {
-    before: Focus,
+    previous_focus: SavedFocus,
     /// The label of the form whose argument has already been selected in the field.
-    asked: Option<String>,
+    prepared_form: Option<String>,
 }
 
 impl Component for PaletteBox {
@@ -34,38 +34,39 @@ impl Component for PaletteBox {
     type Properties = Props;
 
     fn create(_ctx: &Context<Self>) -> PaletteBox {
-        PaletteBox { before: Focus::now(), asked: None }
+        PaletteBox { previous_focus: SavedFocus::current(), prepared_form: None }
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { lang, palette, target, send } = ctx.props();
-        let oninput = send
-            .reform(|event: yew::InputEvent| PaletteMsg::Input(effects::value_of(&event)).into());
+        let oninput = send.reform(|event: yew::InputEvent| {
+            PaletteMsg::Input(effects::target_value(&event)).into()
+        });
         let (label, key_hint) = match &palette.form {
             Some(form) => (form.label.as_str(), lang.text("palette-form-keys")),
             None => (lang.text("palette"), lang.text("palette-keys")),
         };
         html! {
             <>
-                <div class="menu-veil dim" onclick={sends(send, PaletteMsg::Close.into())}>
+                <div class="menu-veil dim" onclick={send_on_event(send, PaletteMsg::Close.into())}>
                 </div>
                 <div class="palette" role="dialog" aria-modal="true" data-testid="palette"
-                    aria-label={label.to_owned()} onkeydown={when(send, key)}>
+                    aria-label={label.to_owned()} onkeydown={send_if_some(send, handle_key)}>
                     <p class="palette-name"><b>{ label }</b><span class="tag">{ target }</span></p>
                     <input type="text" id="palette-input" class="palette-input" role="combobox"
                         data-testid="palette-input" value={palette.typed.clone()} {oninput}
                         aria-label={label.to_owned()} aria-expanded="true" aria-autocomplete="list"
                         aria-controls="palette-list" spellcheck="false" autocomplete="off"
-                        aria-activedescendant={palette.active.map(entry_id)}
+                        aria-activedescendant={palette.highlighted.map(entry_id)}
                         autocapitalize="off" placeholder={lang.text("palette-hint")} />
-                    { wrong(palette) }
+                    { syntax_error(palette) }
                     <div class="palette-list" id="palette-list" role="listbox"
                         aria-label={label.to_owned()}>
-                        { for palette.found.iter().enumerate().map(|(index, found)| {
-                            entry(index, found, palette.active == Some(index), *lang, send)
+                        { for palette.entries.iter().enumerate().map(|(index, found)| {
+                            palette_row(index, found, palette.highlighted == Some(index), *lang, send)
                         }) }
                     </div>
-                    if palette.found.is_empty() && palette.form.is_none() {
+                    if palette.entries.is_empty() && palette.form.is_none() {
                         <p class="palette-none">{ lang.text("palette-nothing") }</p>
                     }
                     if let Some(form) = &palette.form {
@@ -86,20 +87,20 @@ impl Component for PaletteBox {
 
         let label = palette.form.as_ref().map(|form| form.label.clone());
         if let Some(form) = &palette.form
-            && self.asked != label
+            && self.prepared_form != label
         {
             effects::focus("palette-input");
-            effects::select_part("palette-input", form.part.clone());
+            effects::select_range("palette-input", form.selection.clone());
         }
-        self.asked = label;
+        self.prepared_form = label;
 
-        if let Some(active) = palette.active {
-            effects::reveal(&entry_id(active));
+        if let Some(active) = palette.highlighted {
+            effects::scroll_into_view(&entry_id(active));
         }
     }
 
     fn destroy(&mut self, _ctx: &Context<Self>) {
-        self.before.restore();
+        self.previous_focus.restore();
     }
 }
 
@@ -108,26 +109,32 @@ fn entry_id(index: usize) -> String {
 }
 
 /// An entry of the list, with its command line, or else the reason why it is disabled.
-fn entry(index: usize, entry: &Found, is_active: bool, lang: Lang, send: &Callback<Msg>) -> Html {
+fn palette_row(
+    index: usize,
+    entry: &PaletteEntry,
+    is_active: bool,
+    lang: Lang,
+    send: &Callback<Msg>,
+) -> Html {
     let class = classes!(
         "palette-entry",
         is_active.then_some("active"),
-        entry.idle.is_some().then_some("idle"),
+        entry.disabled_reason.is_some().then_some("idle"),
         (entry.care == Care::Dangerous).then_some("severe"),
     );
     html! {
         <div {class} id={entry_id(index)} role="option" aria-selected={is_active.to_string()}
             key={index}
-            aria-disabled={entry.idle.is_some().then_some("true")}
-            onclick={sends(send, PaletteMsg::Choose(Some(index)).into())}>
-            if !entry.of.is_empty() {
-                <span class="palette-of">{ &entry.of }</span>
+            aria-disabled={entry.disabled_reason.is_some().then_some("true")}
+            onclick={send_on_event(send, PaletteMsg::Choose(Some(index)).into())}>
+            if !entry.group.is_empty() {
+                <span class="palette-of">{ &entry.group }</span>
             }
             <span class="palette-label">{ &entry.label }</span>
             if entry.is_recent {
                 <span class="tag">{ lang.text("palette-recent") }</span>
             }
-            if let Some(reason) = &entry.idle {
+            if let Some(reason) = &entry.disabled_reason {
                 <em>{ reason }</em>
             } else {
                 <code>{ &entry.line }</code>
@@ -137,9 +144,9 @@ fn entry(index: usize, entry: &Found, is_active: bool, lang: Lang, send: &Callba
 }
 
 /// The error in the form's command line, with an arrow that points at the offending word.
-fn wrong(palette: &Palette) -> Html {
+fn syntax_error(palette: &Palette) -> Html {
     const MAX_INDENT: usize = 80;
-    let Some((column, text)) = palette.form.as_ref().and_then(|form| form.wrong.as_ref()) else {
+    let Some((column, text)) = palette.form.as_ref().and_then(|form| form.error.as_ref()) else {
         return Html::default();
     };
     // The column counts from 1.
@@ -148,12 +155,12 @@ fn wrong(palette: &Palette) -> Html {
 }
 
 /// The message for a key press in the palette, or `None` to leave the key to the text field.
-fn key(event: KeyboardEvent) -> Option<Msg> {
+fn handle_key(event: KeyboardEvent) -> Option<Msg> {
     let msg = match event.key().as_str() {
-        "ArrowDown" => PaletteMsg::Go(Go::Next),
-        "ArrowUp" => PaletteMsg::Go(Go::Before),
-        "PageDown" => PaletteMsg::Go(Go::Last),
-        "PageUp" => PaletteMsg::Go(Go::First),
+        "ArrowDown" => PaletteMsg::MoveHighlight(HighlightMove::Next),
+        "ArrowUp" => PaletteMsg::MoveHighlight(HighlightMove::Previous),
+        "PageDown" => PaletteMsg::MoveHighlight(HighlightMove::Last),
+        "PageUp" => PaletteMsg::MoveHighlight(HighlightMove::First),
         "Enter" => PaletteMsg::Choose(None),
         "Tab" => PaletteMsg::Complete,
         "Escape" => PaletteMsg::Close,

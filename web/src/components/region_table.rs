@@ -5,21 +5,23 @@ use std::rc::Rc;
 use sim::RegionId;
 use text::text;
 use view::Lang;
-use view::state::cluster_view::{Lane, Link, Matrix, RegionRow, ResolverLine, ResolverPanel};
+use view::state::cluster_view::{
+    ConnectionState, RegionRow, ReplicaMatrix, ResolverTarget, ResolverView, StoreView,
+};
 use view::words::phrases;
 use yew::{Component, Context, Html, Properties, classes, html};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) lang: Lang,
-    pub(crate) matrix: Rc<Matrix>,
+    pub(crate) matrix: Rc<ReplicaMatrix>,
     pub(crate) rows: Rc<[Rc<RegionRow>]>,
-    pub(crate) resolvers: Rc<[Rc<ResolverPanel>]>,
+    pub(crate) resolvers: Rc<[Rc<ResolverView>]>,
     pub(crate) selected: Option<RegionId>,
 }
 
 /// Further rows are left out: nobody would read them, and each costs one element per store.
-const MOST_ROWS: usize = 200;
+const MAX_ROWS: usize = 200;
 
 /// One row for each Region, and one column for each store.
 pub(crate) struct RegionTable;
@@ -35,9 +37,9 @@ impl Component for RegionTable {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         let lang = props.lang;
-        let columns = lanes(&props.matrix);
-        let stores = columns.iter().map(|index| &props.matrix.lanes[*index]);
-        let hidden_count = props.rows.len().saturating_sub(MOST_ROWS);
+        let columns = store_columns(&props.matrix);
+        let stores = columns.iter().map(|index| &props.matrix.stores[*index]);
+        let hidden_count = props.rows.len().saturating_sub(MAX_ROWS);
         html! {
             <>
             <table class="twin">
@@ -47,16 +49,16 @@ impl Component for RegionTable {
                             <th scope="col">{ lang.text("region") }</th>
                             <th scope="col">{ lang.text("table") }</th>
                             { for stores.map(|store| html! {
-                                <th scope="col" key={store.store.0}>
-                                    { store.store.0 }{ " " }
-                                    <small>{ phrases::lane(store, lang) }</small>
+                                <th scope="col" key={store.id.0}>
+                                    { store.id.0 }{ " " }
+                                    <small>{ phrases::store_caption(store, lang) }</small>
                                 </th>
                             }) }
                         </tr>
                     </thead>
                     <tbody>
-                        { for props.rows.iter().take(MOST_ROWS).map(|row| html! {
-                            <TableRow key={row.region.0} {lang} row={row.clone()}
+                        { for props.rows.iter().take(MAX_ROWS).map(|row| html! {
+                            <RegionTableRow key={row.region.0} {lang} row={row.clone()}
                                 columns={columns.clone()}
                                 is_selected={props.selected == Some(row.region)} />
                         }) }
@@ -67,16 +69,16 @@ impl Component for RegionTable {
                         </td></tr></tfoot>
                     }
             </table>
-            { caches(props) }
+            { address_cache_table(props) }
             </>
         }
     }
 }
 
 /// The indices of the stores that get a column: all but the stopped ones without any peer.
-fn lanes(matrix: &Matrix) -> Rc<[usize]> {
+fn store_columns(matrix: &ReplicaMatrix) -> Rc<[usize]> {
     let has_peers = |index: usize| matrix.rows.iter().any(|row| row.cells[index].member.is_some());
-    let stores = matrix.lanes.iter().enumerate();
+    let stores = matrix.stores.iter().enumerate();
     stores
         .filter(|(index, store)| !store.is_stopped() || has_peers(*index))
         .map(|(index, _)| index)
@@ -93,14 +95,14 @@ pub(crate) struct RowProps {
 }
 
 /// One Region's row. As a component, it is rendered only when the Region changes.
-pub(crate) struct TableRow;
+pub(crate) struct RegionTableRow;
 
-impl Component for TableRow {
+impl Component for RegionTableRow {
     type Message = ();
     type Properties = RowProps;
 
-    fn create(_ctx: &Context<Self>) -> TableRow {
-        TableRow
+    fn create(_ctx: &Context<Self>) -> RegionTableRow {
+        RegionTableRow
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -114,7 +116,7 @@ impl Component for TableRow {
                     let is_dead_peer = cell.condition.is_dead() && cell.member.is_some();
                     html! {
                         <td key={store_index} class={classes!(is_dead_peer.then_some("bad"))}>
-                            { phrases::cell(cell, *lang) }
+                            { phrases::describe_cell(cell, *lang) }
                         </td>
                     }
                 }) }
@@ -125,10 +127,11 @@ impl Component for TableRow {
 
 /// Each store's (row) cached address of each other store (column). It shows fewer rows than the
 /// table of Regions, because its cells change more often.
-fn caches(props: &Props) -> Html {
-    let cell = |resolver: &ResolverPanel, store: &Lane| {
-        let target = resolver.lines.iter().find(|line| line.target == store.store);
-        let text = target.map_or_else(|| "–".to_owned(), |target| cached(target, props.lang));
+fn address_cache_table(props: &Props) -> Html {
+    let cell = |resolver: &ResolverView, store: &StoreView| {
+        let target = resolver.targets.iter().find(|line| line.target == store.id);
+        let text =
+            target.map_or_else(|| "–".to_owned(), |target| cache_cell_text(target, props.lang));
         html! { <td>{ text }</td> }
     };
     html! {
@@ -137,14 +140,14 @@ fn caches(props: &Props) -> Html {
             <tbody>
                 <tr>
                     <td></td>
-                    { for props.matrix.lanes.iter().map(|store| {
-                        html! { <th scope="col">{ store.store.0 }</th> }
+                    { for props.matrix.stores.iter().map(|store| {
+                        html! { <th scope="col">{ store.id.0 }</th> }
                     }) }
                 </tr>
-                { for props.resolvers.iter().take(MOST_ROWS / 4).map(|resolver| html! {
+                { for props.resolvers.iter().take(MAX_ROWS / 4).map(|resolver| html! {
                     <tr>
                         <th scope="row">{ resolver.store.0 }</th>
-                        { for props.matrix.lanes.iter().map(|store| cell(resolver, store)) }
+                        { for props.matrix.stores.iter().map(|store| cell(resolver, store)) }
                     </tr>
                 }) }
             </tbody>
@@ -154,16 +157,17 @@ fn caches(props: &Props) -> Html {
 
 /// A store's cached address of another store, or what keeps it from connecting. The entry's age is
 /// left out, because it would change all the time.
-fn cached(target: &ResolverLine, lang: Lang) -> String {
-    match target.link {
-        Link::Blacklisted => lang.text("resolver-blacklisted").to_owned(),
-        Link::BackingOff { failures, error, .. } => {
+fn cache_cell_text(target: &ResolverTarget, lang: Lang) -> String {
+    match target.connection {
+        ConnectionState::Blacklisted => lang.text("resolver-blacklisted").to_owned(),
+        ConnectionState::BackingOff { failures, error, .. } => {
             format!("{} ×{failures}", phrases::resolve_error(error, lang))
         }
-        Link::Resolving => lang.text("resolver-asking-pd").to_owned(),
-        Link::Connecting => lang.text("connecting").to_owned(),
-        Link::Idle | Link::Established => {
-            target.entry.as_ref().map_or_else(|| "–".to_owned(), |(address, _)| address.clone())
-        }
+        ConnectionState::Resolving => lang.text("resolver-asking-pd").to_owned(),
+        ConnectionState::Connecting => lang.text("connecting").to_owned(),
+        ConnectionState::Idle | ConnectionState::Established => target
+            .cached_address
+            .as_ref()
+            .map_or_else(|| "–".to_owned(), |(address, _)| address.clone()),
     }
 }

@@ -3,12 +3,12 @@
 use view::Lang;
 use yew::{Callback, Html, Properties, classes, component, html};
 
-use super::sends;
-use super::term;
+use super::glossary;
+use super::send_on_event;
 use crate::model::{Msg, Preference, Settings, Theme};
 
 /// The popover's element ID, which buttons name in `popovertarget`.
-pub(crate) const SHEET: &str = "settings";
+pub(crate) const POPOVER_ID: &str = "settings";
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -20,44 +20,49 @@ pub(crate) struct Props {
 /// The settings popover. The browser opens and closes it, so the model has no state for that.
 #[component]
 pub(crate) fn SettingsSheet(Props { lang, settings, send }: &Props) -> Html {
-    let themes = Theme::ALL.map(|theme| Choice {
+    let themes = Theme::ALL.map(|theme| SettingOption {
         id: theme.name(),
-        word: lang.text(theme_word(theme)),
+        label: lang.text(theme_key(theme)),
         preference: Preference::Theme(theme),
-        chosen: theme == settings.theme,
+        is_chosen: theme == settings.theme,
     });
 
     // A setting that either follows the system or is forced on.
     let system_or_forced = |is_forced: bool, id, key, preference: fn(bool) -> Preference| {
-        let system = Choice {
+        let system = SettingOption {
             id: "auto",
-            word: lang.text("as-system"),
+            label: lang.text("as-system"),
             preference: preference(false),
-            chosen: !is_forced,
+            is_chosen: !is_forced,
         };
-        let forced =
-            Choice { id, word: lang.text(key), preference: preference(true), chosen: is_forced };
+        let forced = SettingOption {
+            id,
+            label: lang.text(key),
+            preference: preference(true),
+            is_chosen: is_forced,
+        };
         [system, forced]
     };
     let contrast =
-        system_or_forced(settings.more_contrast, "more", "contrast-more", Preference::Contrast);
-    let motion = system_or_forced(settings.less_motion, "less", "motion-less", Preference::Motion);
+        system_or_forced(settings.more_contrast, "more", "contrast-more", Preference::MoreContrast);
+    let motion =
+        system_or_forced(settings.less_motion, "less", "motion-less", Preference::LessMotion);
 
-    let shortcuts = [("on", true), ("off", false)].map(|(key, is_enabled)| Choice {
+    let shortcuts = [("on", true), ("off", false)].map(|(key, is_enabled)| SettingOption {
         id: key,
-        word: lang.text(key),
+        label: lang.text(key),
         preference: Preference::Shortcuts(is_enabled),
-        chosen: settings.shortcuts == is_enabled,
+        is_chosen: settings.shortcuts == is_enabled,
     });
     html! {
-        <section id={SHEET} class="sheet" popover="auto" role="dialog"
+        <section id={POPOVER_ID} class="sheet" popover="auto" role="dialog"
             aria-label={lang.text("settings")} data-testid="settings">
             <h2>{ lang.text("settings") }</h2>
-            { row("theme", lang.text("theme"), &themes, send) }
-            { row("contrast", lang.text("contrast"), &contrast, send) }
-            { row("motion", lang.text("motion"), &motion, send) }
-            { row("shortcuts", lang.text("shortcuts-one-character"), &shortcuts, send) }
-            <button type="button" popovertarget={term::SHEET} data-testid="open-glossary">
+            { setting_row("theme", lang.text("theme"), &themes, send) }
+            { setting_row("contrast", lang.text("contrast"), &contrast, send) }
+            { setting_row("motion", lang.text("motion"), &motion, send) }
+            { setting_row("shortcuts", lang.text("shortcuts-one-character"), &shortcuts, send) }
+            <button type="button" popovertarget={glossary::POPOVER_ID} data-testid="open-glossary">
                 { lang.text("glossary") }
             </button>
             <p>{ lang.text("checked-against") }</p>
@@ -66,15 +71,20 @@ pub(crate) fn SettingsSheet(Props { lang, settings, send }: &Props) -> Html {
 }
 
 /// One value of a setting, shown as a button.
-struct Choice {
+struct SettingOption {
     id: &'static str,
-    word: &'static str,
+    label: &'static str,
     preference: Preference,
-    chosen: bool,
+    is_chosen: bool,
 }
 
 /// A setting's label, and a toggle button for each value. `name` begins the buttons' test IDs.
-fn row(name: &'static str, label: &'static str, choices: &[Choice], send: &Callback<Msg>) -> Html {
+fn setting_row(
+    name: &'static str,
+    label: &'static str,
+    choices: &[SettingOption],
+    send: &Callback<Msg>,
+) -> Html {
     html! {
         <div class="setting">
             <span>{ label }</span>
@@ -83,10 +93,10 @@ fn row(name: &'static str, label: &'static str, choices: &[Choice], send: &Callb
                     let preference = choice.preference;
                     html! {
                         <button type="button" data-testid={format!("{name}-{}", choice.id)}
-                            aria-pressed={choice.chosen.to_string()}
-                            class={classes!(choice.chosen.then_some("on"))}
-                            onclick={sends(send, Msg::Prefer(preference))}>
-                            { choice.word }
+                            aria-pressed={choice.is_chosen.to_string()}
+                            class={classes!(choice.is_chosen.then_some("on"))}
+                            onclick={send_on_event(send, Msg::SetPreference(preference))}>
+                            { choice.label }
                         </button>
                     }
                 }) }
@@ -95,7 +105,7 @@ fn row(name: &'static str, label: &'static str, choices: &[Choice], send: &Callb
     }
 }
 
-fn theme_word(theme: Theme) -> &'static str {
+fn theme_key(theme: Theme) -> &'static str {
     match theme {
         Theme::Auto => "theme-system",
         Theme::Light => "theme-light",

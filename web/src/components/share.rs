@@ -2,19 +2,19 @@
 //! opens a run from a file or from pasted text.
 
 use text::{Lang, text};
-use view::export::share::link_length;
+use view::export::share::describe_link_length;
 use yew::{Callback, Event, Html, InputEvent, classes, html};
 
-use super::sends;
-use super::world::{name, release_name};
+use super::cluster::{cluster_letter, release_name};
+use super::send_on_event;
 use crate::effects::share as files;
-use crate::model::share::{AddressMsg, Export, SHARE, Share, ShareMsg};
-use crate::model::{Mode, Model, Msg, ScreenMsg};
+use crate::model::share::{AddressMsg, ExportFormat, SHARE_DIALOG_ID, ShareDialog, ShareMsg};
+use crate::model::{LayoutMode, Model, Msg, ScreenMsg};
 
 pub(crate) fn share_button(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <button type="button" class="screen-link" data-testid="open-share" aria-haspopup="dialog"
-            onclick={sends(send, Msg::Share(ShareMsg::Show))}>
+            onclick={send_on_event(send, Msg::Share(ShareMsg::Show))}>
             { model.lang.text("share") }
         </button>
     }
@@ -22,16 +22,16 @@ pub(crate) fn share_button(model: &Model, send: &Callback<Msg>) -> Html {
 
 pub(crate) fn share_dialog(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
-        <dialog id={SHARE} class="share" aria-labelledby="share-title" data-testid="share"
-            onclose={sends(send, Msg::Share(ShareMsg::Closed))}>
+        <dialog id={SHARE_DIALOG_ID} class="share" aria-labelledby="share-title" data-testid="share"
+            onclose={send_on_event(send, Msg::Share(ShareMsg::Closed))}>
             if model.share.is_open {
-                { content(model, send) }
+                { dialog_content(model, send) }
             }
         </dialog>
     }
 }
 
-fn content(model: &Model, send: &Callback<Msg>) -> Html {
+fn dialog_content(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let share = &model.share;
     html! {
@@ -40,23 +40,23 @@ fn content(model: &Model, send: &Callback<Msg>) -> Html {
                 <h2 id="share-title">{ lang.text("share") }</h2>
                 <button type="button" class="icon" data-testid="close-share"
                     aria-label={lang.text("close")} title={lang.text("close")}
-                    onclick={Callback::from(|_| files::close_dialog(SHARE))}>{ "✕" }</button>
+                    onclick={Callback::from(|_| files::close_dialog(SHARE_DIALOG_ID))}>{ "✕" }</button>
             </div>
             <p class="share-hint">{ lang.text("share-intro") }</p>
-            { link(model, share, send) }
-            { embed(model) }
-            { lesson(model, send) }
-            { files(model, send) }
-            { exports(model, send) }
-            { open(model, share, send) }
+            { link_section(model, share, send) }
+            { embed_section(model) }
+            { lesson_section(model, send) }
+            { file_section(model, send) }
+            { export_section(model, send) }
+            { open_section(model, share, send) }
         </>
     }
 }
 
 /// The run's link with buttons that copy it, or the reason why the run has no link.
-fn link(model: &Model, share: &Share, send: &Callback<Msg>) -> Html {
+fn link_section(model: &Model, share: &ShareDialog, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    if let Some(reason) = &share.no_link {
+    if let Some(reason) = &share.link_error {
         return html! {
             <section>
                 <h3>{ lang.text("share-links") }</h3>
@@ -75,16 +75,16 @@ fn link(model: &Model, share: &Share, send: &Callback<Msg>) -> Html {
                 value={share.link.clone()} aria-label={lang.text("share-link-field")}
                 data-testid="share-link" />
             <p class="share-hint" data-testid="share-length">
-                { link_length(share.link.chars().count(), lang) }
+                { describe_link_length(share.link.chars().count(), lang) }
             </p>
             <div class="share-row">
-                { button("share-copy-link", "copy-link", ShareMsg::CopyLink, model, send) }
-                if share.address.is_some() {
-                    { button("share-copy-address", "copy-address", ShareMsg::CopyAddress,
+                { message_button("share-copy-link", "copy-link", ShareMsg::CopyLink, model, send) }
+                if share.short_address.is_some() {
+                    { message_button("share-copy-address", "copy-address", ShareMsg::CopyAddress,
                         model, send) }
                 }
             </div>
-            if share.address.is_none() {
+            if share.short_address.is_none() {
                 <p class="share-hint">{ lang.text("share-no-address") }</p>
             }
             <p class="share-copied" role="status" data-testid="share-copied">
@@ -95,7 +95,7 @@ fn link(model: &Model, share: &Share, send: &Callback<Msg>) -> Html {
 }
 
 /// The button for the site's embed dialog, which reads the run from its attributes.
-fn embed(model: &Model) -> Html {
+fn embed_section(model: &Model) -> Html {
     let Some((_, run)) = model.share.link.split_once('#') else { return Html::default() };
     let lang = model.lang;
     let scenario = model.run().scenario();
@@ -117,16 +117,16 @@ fn embed(model: &Model) -> Html {
 }
 
 /// The button that opens the run in the lesson editor. A page saved as a single file has no editor.
-fn lesson(model: &Model, send: &Callback<Msg>) -> Html {
+fn lesson_section(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     html! {
-        if model.screen.root.is_some() && model.share.no_link.is_none() {
+        if model.screen.site_root.is_some() && model.share.link_error.is_none() {
             <section>
                 <h3>{ lang.text("lesson-own") }</h3>
                 <p class="share-hint">{ lang.text("editor-from-run-hint") }</p>
                 <div class="share-row">
                     <button type="button" data-testid="make-lesson"
-                        onclick={sends(send, ScreenMsg::MakeLesson.into())}>
+                        onclick={send_on_event(send, ScreenMsg::MakeLesson.into())}>
                         { lang.text("editor-from-run") }
                     </button>
                 </div>
@@ -135,44 +135,44 @@ fn lesson(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-fn files(model: &Model, send: &Callback<Msg>) -> Html {
+fn file_section(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     html! {
         <section>
             <h3>{ lang.text("share-files") }</h3>
             <p class="share-hint">{ lang.text("share-save-run-hint") }</p>
             <div class="share-row">
-                { button("share-save-run", "save-run", ShareMsg::SaveRun, model, send) }
+                { message_button("share-save-run", "save-run", ShareMsg::SaveRun, model, send) }
             </div>
         </section>
     }
 }
 
 /// A switch that chooses the cluster to export, and a button for each export format.
-fn exports(model: &Model, send: &Callback<Msg>) -> Html {
+fn export_section(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let cluster_count = model.frame.worlds.len();
+    let cluster_count = model.frame.clusters.len();
     html! {
         <section>
             <h3>{ lang.text("share-exports") }</h3>
             <div class="share-row">
                 <div class="segments" role="group" aria-label={lang.text("share-world")}>
                     { for (0..cluster_count).map(|cluster| {
-                        let is_chosen = cluster == model.share.world.min(cluster_count - 1);
+                        let is_chosen = cluster == model.share.export_cluster.min(cluster_count - 1);
                         html! {
                             <button type="button" aria-pressed={is_chosen.to_string()}
                                 class={classes!(is_chosen.then_some("on"))}
                                 data-testid={format!("export-world-{cluster}")}
-                                onclick={sends(send, Msg::Share(ShareMsg::World(cluster)))}>
-                                if model.mode == Mode::Lab { { name(cluster) }{ " " } }
+                                onclick={send_on_event(send, Msg::Share(ShareMsg::SetExportCluster(cluster)))}>
+                                if model.mode == LayoutMode::Lab { { cluster_letter(cluster) }{ " " } }
                                 { release_name(model, cluster) }
                             </button>
                         }
                     }) }
                 </div>
-                { for Export::ALL.map(|format| {
-                    let (label_key, id) = export_words(format);
-                    button(label_key, id, ShareMsg::Export(format), model, send)
+                { for ExportFormat::ALL.map(|format| {
+                    let (label_key, id) = export_key_and_id(format);
+                    message_button(label_key, id, ShareMsg::Export(format), model, send)
                 }) }
             </div>
         </section>
@@ -180,28 +180,28 @@ fn exports(model: &Model, send: &Callback<Msg>) -> Html {
 }
 
 /// The text key of a format's button, and its test ID.
-fn export_words(format: Export) -> (&'static str, &'static str) {
+fn export_key_and_id(format: ExportFormat) -> (&'static str, &'static str) {
     match format {
-        Export::Svg => ("share-save-svg", "save-svg"),
-        Export::Png => ("share-save-png", "save-png"),
-        Export::Mermaid => ("share-save-mermaid", "save-mermaid"),
-        Export::Itf => ("share-save-itf", "save-itf"),
-        Export::Shiviz => ("share-save-shiviz", "save-shiviz"),
+        ExportFormat::Svg => ("share-save-svg", "save-svg"),
+        ExportFormat::Png => ("share-save-png", "save-png"),
+        ExportFormat::Mermaid => ("share-save-mermaid", "save-mermaid"),
+        ExportFormat::Itf => ("share-save-itf", "save-itf"),
+        ExportFormat::Shiviz => ("share-save-shiviz", "save-shiviz"),
     }
 }
 
 /// Opens a run from a chosen file or from pasted text, and says why if it is refused.
-fn open(model: &Model, share: &Share, send: &Callback<Msg>) -> Html {
+fn open_section(model: &Model, share: &ShareDialog, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let send_file = send.clone();
     let onchange = Callback::from(move |event: Event| {
         let send = send_file.clone();
         files::read_files(&event, move |name, text| {
-            send.emit(Msg::Share(ShareMsg::Chosen(name, text)));
+            send.emit(Msg::Share(ShareMsg::FileChosen(name, text)));
         });
     });
     let oninput =
-        send.reform(|event: InputEvent| Msg::Share(ShareMsg::Input(files::text_of(&event))));
+        send.reform(|event: InputEvent| Msg::Share(ShareMsg::Input(files::textarea_value(&event))));
     html! {
         <section>
             <h3>{ lang.text("share-open") }</h3>
@@ -212,14 +212,14 @@ fn open(model: &Model, share: &Share, send: &Callback<Msg>) -> Html {
             </label>
             <label class="share-paste">
                 <span>{ lang.text("share-paste") }</span>
-                <textarea rows="4" spellcheck="false" value={share.text.clone()} {oninput}
+                <textarea rows="4" spellcheck="false" value={share.pasted_text.clone()} {oninput}
                     data-testid="paste" />
             </label>
             <div class="share-row">
-                { button("share-open-pasted", "open-pasted", ShareMsg::OpenPasted, model, send) }
+                { message_button("share-open-pasted", "open-pasted", ShareMsg::OpenPasted, model, send) }
             </div>
             <p class="share-refused" role="alert" data-testid="share-refused">
-                if let Some(reason) = &share.refused {
+                if let Some(reason) = &share.open_error {
                     { text!(lang, "share-not-opened", reason = reason.get(lang)) }
                 }
             </p>
@@ -227,14 +227,14 @@ fn open(model: &Model, share: &Share, send: &Callback<Msg>) -> Html {
     }
 }
 
-fn button(
+fn message_button(
     label_key: &'static str,
     test_id: &'static str,
     msg: ShareMsg,
     model: &Model,
     send: &Callback<Msg>,
 ) -> Html {
-    let onclick = sends(send, Msg::Share(msg.clone()));
+    let onclick = send_on_event(send, Msg::Share(msg.clone()));
     html! {
         <button type="button" data-testid={test_id} {onclick}>
             { model.lang.text(label_key) }
@@ -245,9 +245,9 @@ fn button(
 /// A banner that says why the page's URL could not be opened, or has notes on the opened run.
 pub(crate) fn share_notice(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let reason = model.share.notice.iter();
+    let reason = model.share.address_error.iter();
     let error = reason.map(|reason| text!(lang, "share-not-opened", reason = reason.get(lang)));
-    let notes = model.share.notes.iter().map(|note| note.get(lang).to_owned());
+    let notes = model.share.run_notices.iter().map(|note| note.get(lang).to_owned());
     let notices: Vec<String> = error.chain(notes).collect();
     if notices.is_empty() {
         return Html::default();
@@ -256,7 +256,7 @@ pub(crate) fn share_notice(model: &Model, send: &Callback<Msg>) -> Html {
         <p class="notice" role="alert" data-testid="share-notice">
             { notices.join(" ") }
             <button type="button" data-testid="close-share-notice"
-                onclick={sends(send, Msg::Address(AddressMsg::CloseNotice))}>
+                onclick={send_on_event(send, Msg::Address(AddressMsg::CloseNotice))}>
                 { lang.text("close") }
             </button>
         </p>

@@ -3,18 +3,20 @@
 
 use view::Lang;
 use view::guide::Verdict;
-use view::state::branches::differences;
+use view::state::branches::describe_differences;
 use view::words::clock::Elapsed;
 use yew::{Callback, Event, Html, classes, html};
 
-use super::build::forms;
-use super::sends;
-use super::term;
-use super::world::name;
+use super::build::build_forms;
+use super::cluster::cluster_letter;
+use super::glossary;
+use super::send_on_event;
 use crate::effects;
 use crate::model::history::{Bookmark, BranchRow};
-use crate::model::runs::SavedRun;
-use crate::model::{BookmarkMsg, BranchMsg, Mode, Model, Msg, Preference, SavingMsg, Seek, Sheet};
+use crate::model::runs::StoredRun;
+use crate::model::{
+    BookmarkMsg, BranchMsg, LayoutMode, Model, Msg, Preference, SavingMsg, SeekTarget, SheetKind,
+};
 
 /// The open sheet, if there is one.
 pub(crate) fn sheet(model: &Model, send: &Callback<Msg>) -> Html {
@@ -23,17 +25,17 @@ pub(crate) fn sheet(model: &Model, send: &Callback<Msg>) -> Html {
     };
     let lang = model.lang;
     let (title, content) = match sheet {
-        Sheet::Keys => (lang.text("shortcuts"), keys(model, send)),
-        Sheet::History => (lang.text("history"), history(model, send)),
-        Sheet::Build => (lang.text("build"), forms(model, send)),
+        SheetKind::Shortcuts => (lang.text("shortcuts"), shortcuts_sheet(model, send)),
+        SheetKind::History => (lang.text("history"), history_sheet(model, send)),
+        SheetKind::Build => (lang.text("build"), build_forms(model, send)),
     };
     html! {
         <dialog id="keys-sheet" class="sheet" aria-labelledby="sheet-title"
-            onclose={sends(send, Msg::Sheet(None))} data-testid="sheet">
+            onclose={send_on_event(send, Msg::Sheet(None))} data-testid="sheet">
             <div class="sheet-head">
                 <h2 id="sheet-title">{ title }</h2>
                 <button type="button" aria-label={lang.text("close")} data-testid="close-sheet"
-                    onclick={sends(send, Msg::Sheet(None))}>{ "✕" }</button>
+                    onclick={send_on_event(send, Msg::Sheet(None))}>{ "✕" }</button>
             </div>
             { content }
         </dialog>
@@ -41,7 +43,7 @@ pub(crate) fn sheet(model: &Model, send: &Callback<Msg>) -> Html {
 }
 
 /// The keys of each shortcut, and the text key of its description, in the order shown.
-const KEYS: [(&[&str], &str); 18] = [
+const SHORTCUTS: [(&[&str], &str); 18] = [
     (&["Space"], "key-play"),
     (&["←", "→"], "key-event"),
     (&[",", "."], "key-tick"),
@@ -63,13 +65,13 @@ const KEYS: [(&[&str], &str); 18] = [
 ];
 
 /// The list of shortcuts, the switch for the single-character ones, and the glossary.
-fn keys(model: &Model, send: &Callback<Msg>) -> Html {
+fn shortcuts_sheet(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let is_enabled = model.settings.shortcuts;
     html! {
         <>
             <dl class="keys">
-                { for KEYS.iter().map(|(keys, description_key)| html! {
+                { for SHORTCUTS.iter().map(|(keys, description_key)| html! {
                     <div>
                         <dt>{ for keys.iter().map(|key| html! { <kbd>{ *key }</kbd> }) }</dt>
                         <dd>{ lang.text(description_key) }</dd>
@@ -78,18 +80,18 @@ fn keys(model: &Model, send: &Callback<Msg>) -> Html {
             </dl>
             <button type="button" class={classes!("toggle", is_enabled.then_some("on"))}
                 aria-pressed={is_enabled.to_string()} data-testid="shortcuts"
-                onclick={sends(send, Msg::Prefer(Preference::Shortcuts(!is_enabled)))}>
+                onclick={send_on_event(send, Msg::SetPreference(Preference::Shortcuts(!is_enabled)))}>
                 <span aria-hidden="true">{ if is_enabled { "✓" } else { "✗" } }</span>
                 { lang.text("shortcuts-one-character") }
             </button>
             <h3>{ lang.text("glossary") }</h3>
-            <div class="glossary">{ term::entries(lang, model.mode == Mode::Lab) }</div>
+            <div class="glossary">{ glossary::glossary_entries(lang, model.mode == LayoutMode::Lab) }</div>
         </>
     }
 }
 
 /// The run's branches and bookmarks, the saved runs of other scenarios, and a download of all runs.
-fn history(model: &Model, send: &Callback<Msg>) -> Html {
+fn history_sheet(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let rows = model.branch_rows();
     let bookmarks = &model.runs.on_screen().bookmarks;
@@ -100,23 +102,23 @@ fn history(model: &Model, send: &Callback<Msg>) -> Html {
             if rows.is_empty() {
                 <p class="mute">{ lang.text("branches-none") }</p>
             }
-            <ul class="branch-list">{ for rows.iter().map(|row| branch(row, model, send)) }</ul>
+            <ul class="branch-list">{ for rows.iter().map(|row| branch_item(row, model, send)) }</ul>
             <h3>{ lang.text("bookmarks") }</h3>
             if bookmarks.is_empty() {
                 <p class="mute">{ lang.text("bookmarks-none") }</p>
             }
             <ul class="bookmark-list">
-                { for bookmarks.iter().map(|bookmark| one_bookmark(bookmark, lang, send)) }
+                { for bookmarks.iter().map(|bookmark| bookmark_item(bookmark, lang, send)) }
             </ul>
             if !others.is_empty() {
                 <h3>{ lang.text("runs-of-other-scenarios") }</h3>
                 <ul class="branch-list">
-                    { for others.into_iter().map(|run| other_run(run, lang, send)) }
+                    { for others.into_iter().map(|run| other_run_item(run, lang, send)) }
                 </ul>
             }
             <h3>{ lang.text("share-files") }</h3>
             <button type="button" data-testid="download-runs"
-                onclick={sends(send, Msg::Saving(SavingMsg::Download))}>
+                onclick={send_on_event(send, Msg::Saving(SavingMsg::Download))}>
                 { lang.text("runs-download") }
             </button>
         </>
@@ -124,7 +126,7 @@ fn history(model: &Model, send: &Callback<Msg>) -> Html {
 }
 
 /// A saved run of another scenario. Its duration distinguishes it from runs with the same title.
-fn other_run(run: &SavedRun, lang: Lang, send: &Callback<Msg>) -> Html {
+fn other_run_item(run: &StoredRun, lang: Lang, send: &Callback<Msg>) -> Html {
     html! {
         <li key={run.number} class="branch">
             <p class="branch-head">
@@ -142,11 +144,11 @@ fn run_buttons(number: u32, lang: Lang, send: &Callback<Msg>) -> Html {
     html! {
         <>
             <button type="button" data-testid={format!("switch-{number}")}
-                onclick={sends(send, Msg::Branch(BranchMsg::Switch(number)))}>
+                onclick={send_on_event(send, Msg::Branch(BranchMsg::Switch(number)))}>
                 { lang.text("branch-show") }
             </button>
             <button type="button" data-testid={format!("delete-{number}")}
-                onclick={sends(send, Msg::Branch(BranchMsg::Delete(number)))}>
+                onclick={send_on_event(send, Msg::Branch(BranchMsg::Delete(number)))}>
                 { lang.text("remove") }
             </button>
         </>
@@ -154,11 +156,11 @@ fn run_buttons(number: u32, lang: Lang, send: &Callback<Msg>) -> Html {
 }
 
 /// A branch of the run: its name, its time span, its buttons unless it is shown, and its outcome.
-fn branch(row: &BranchRow, model: &Model, send: &Callback<Msg>) -> Html {
+fn branch_item(row: &BranchRow, model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let number = row.number;
-    let end = model.runs.end(number).map_or(row.from, |end| end.at);
-    let span = format!("{} – {}", Elapsed(row.from), Elapsed(end));
+    let end = model.runs.last_frame(number).map_or(row.forks_at, |end| end.at);
+    let span = format!("{} – {}", Elapsed(row.forks_at), Elapsed(end));
     html! {
         <li key={number} class={classes!("branch", row.is_shown.then_some("on"))}>
             <p class="branch-head">
@@ -170,25 +172,25 @@ fn branch(row: &BranchRow, model: &Model, send: &Callback<Msg>) -> Html {
                     { run_buttons(number, lang, send) }
                 }
             </p>
-            { outcome(row, model) }
+            { branch_outcome(row, model) }
         </li>
     }
 }
 
 /// Each cluster's health at the end of a branch. For a branch that is not on the screen, also how
 /// it differs from the one that is.
-fn outcome(row: &BranchRow, model: &Model) -> Html {
+fn branch_outcome(row: &BranchRow, model: &Model) -> Html {
     let lang = model.lang;
-    let Some(end) = model.runs.end(row.number) else { return Html::default() };
+    let Some(end) = model.runs.last_frame(row.number) else { return Html::default() };
     let Some(shown) = model.runs.on_screen().timeline().newest() else { return Html::default() };
 
     let line = |(cluster, text): (usize, String)| {
-        html! { <p><span class="letter">{ name(cluster) }</span>{ " " }{ text }</p> }
+        html! { <p><span class="letter">{ cluster_letter(cluster) }</span>{ " " }{ text }</p> }
     };
-    let verdicts = end.worlds.iter().map(|view| {
-        let verdict = Verdict::of(view);
+    let verdicts = end.clusters.iter().map(|view| {
+        let verdict = Verdict::from_view(view);
         let health = view::guide::health_text(verdict.health, lang);
-        format!("{health} · {}", verdict.finding(lang))
+        format!("{health} · {}", verdict.finding_text(lang))
     });
     html! {
         <>
@@ -196,7 +198,7 @@ fn outcome(row: &BranchRow, model: &Model) -> Html {
             if !row.is_shown {
                 <div class="compared">
                     <p class="mute">{ lang.text("branch-compared") }</p>
-                    { for differences(end, shown, lang).into_iter().enumerate().map(line) }
+                    { for describe_differences(end, shown, lang).into_iter().enumerate().map(line) }
                 </div>
             }
         </>
@@ -204,22 +206,22 @@ fn outcome(row: &BranchRow, model: &Model) -> Html {
 }
 
 /// A bookmark: its time as a link to that moment, its editable name, and a button that removes it.
-fn one_bookmark(bookmark: &Bookmark, lang: Lang, send: &Callback<Msg>) -> Html {
+fn bookmark_item(bookmark: &Bookmark, lang: Lang, send: &Callback<Msg>) -> Html {
     let at = bookmark.at;
     let onchange = send.reform(move |event: Event| {
-        Msg::Bookmark(BookmarkMsg::Name(at, effects::value_of(&event)))
+        Msg::Bookmark(BookmarkMsg::Rename(at, effects::target_value(&event)))
     });
     html! {
         <li key={at.0}>
             <button type="button" class="link"
-                onclick={sends(send, Msg::Seek(Seek::Moment(at)))}>
+                onclick={send_on_event(send, Msg::Seek(SeekTarget::Moment(at)))}>
                 { Elapsed(at).to_string() }
             </button>
             <input type="text" value={bookmark.name.clone()} {onchange} maxlength="60"
                 aria-label={lang.text("bookmark-name")}
                 data-testid={format!("bookmark-name-{}", at.0)} />
             <button type="button"
-                onclick={sends(send, Msg::Bookmark(BookmarkMsg::Remove(at)))}>
+                onclick={send_on_event(send, Msg::Bookmark(BookmarkMsg::Remove(at)))}>
                 { lang.text("remove") }
             </button>
         </li>

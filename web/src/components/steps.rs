@@ -4,59 +4,59 @@
 use scenario::Step;
 use yew::{Callback, Html, classes, html};
 
-use super::sends;
-use super::with_code;
+use super::send_on_event;
+use super::with_inline_code;
 use crate::model::exercise::turn_start;
 use crate::model::{Model, Msg};
 
 /// The numbered steps with "Play all", the current step's caption, and the optional steps.
-pub(crate) fn steps(model: &Model, send: &Callback<Msg>) -> Html {
+pub(crate) fn step_navigation(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     html! {
         <nav class="steps" aria-label={lang.text("steps")}>
             if model.has_steps() {
                 <div class="course">
-                    <ol>{ chips(model, false, send) }</ol>
+                    <ol>{ step_buttons(model, false, send) }</ol>
                     <button type="button" data-testid="play-all"
-                        onclick={sends(send, Msg::PlayAll)}>{ lang.text("play-all") }</button>
+                        onclick={send_on_event(send, Msg::PlayAll)}>{ lang.text("play-all") }</button>
                 </div>
             }
-            { caption(model) }
+            { step_caption(model) }
             // During the exercise, its own panel lists the optional steps.
             if !model.is_in_exercise() {
-                { to_try(model, send) }
+                { optional_steps(model, send) }
             }
         </nav>
     }
 }
 
 /// The button that plays the next step. Its label also says when the steps begin or are done.
-pub(super) fn next_button(model: &Model, send: &Callback<Msg>) -> Html {
+pub(super) fn next_step_button(model: &Model, send: &Callback<Msg>) -> Html {
     let run = model.runs.on_screen().run();
-    let is_over = model.next_done().is_none() && run.next_step().is_none();
+    let is_over = model.next_played_step().is_none() && run.next_step().is_none();
     let label = model.lang.text(match is_over {
-        false if model.is_opening() => "steps-begin",
+        false if model.is_paused_at_start() => "steps-begin",
         true if run.is_idle() => "steps-done",
         true | false => "next-step",
     });
     html! {
         // Only `aria-disabled` at the end, because a disabled button would lose the focus.
         <button type="button" class="primary next-step" data-testid="next-step"
-            aria-disabled={is_over.to_string()} onclick={sends(send, Msg::Step(None))}>
+            aria-disabled={is_over.to_string()} onclick={send_on_event(send, Msg::PlayStep(None))}>
             { label }
         </button>
     }
 }
 
 /// The buttons of the optional steps if `optional` is true, and otherwise of the numbered steps.
-pub(super) fn chips(model: &Model, optional: bool, send: &Callback<Msg>) -> Html {
+pub(super) fn step_buttons(model: &Model, optional: bool, send: &Callback<Msg>) -> Html {
     let steps = model.runs.on_screen().run().scenario().steps.iter().enumerate();
     let steps = steps.filter(|(_, step)| step.optional == optional);
-    steps.map(|(index, step)| chip(model, index, step, send)).collect()
+    steps.map(|(index, step)| step_button(model, index, step, send)).collect()
 }
 
 /// The list of optional steps, once the run has reached the visitor's turn.
-fn to_try(model: &Model, send: &Callback<Msg>) -> Html {
+fn optional_steps(model: &Model, send: &Callback<Msg>) -> Html {
     let run = model.runs.on_screen().run();
     if turn_start(run).is_none() || run.scenario().steps.iter().all(|step| !step.optional) {
         return Html::default();
@@ -64,13 +64,13 @@ fn to_try(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <details class="to-try" open=true data-testid="to-try">
             <summary>{ model.lang.text("steps-to-try") }</summary>
-            <ul>{ chips(model, true, send) }</ul>
+            <ul>{ step_buttons(model, true, send) }</ul>
         </details>
     }
 }
 
 /// The title and text of the step that is being explained.
-fn caption(model: &Model) -> Html {
+fn step_caption(model: &Model) -> Html {
     let lang = model.lang;
     let steps = &model.runs.on_screen().run().scenario().steps;
     let is_solved = model.attempt().is_some_and(|attempt| attempt.is_solved());
@@ -83,16 +83,16 @@ fn caption(model: &Model) -> Html {
     };
     html! {
         <p class="caption" aria-live="polite">
-            <strong>{ title }</strong>{ " " }{ with_code(text) }
+            <strong>{ title }</strong>{ " " }{ with_inline_code(text) }
         </p>
     }
 }
 
 /// A step's button, marked with its number, a tick if it is done, or an arrow if it is optional.
-fn chip(model: &Model, index: usize, step: &Step, send: &Callback<Msg>) -> Html {
+fn step_button(model: &Model, index: usize, step: &Step, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let run = model.runs.on_screen().run();
-    let is_done = run.is_done(index);
+    let is_done = run.is_step_done(index);
     let is_current = model.explained_step() == Some(index);
     let class = classes!(
         "step",
@@ -115,7 +115,7 @@ fn chip(model: &Model, index: usize, step: &Step, send: &Callback<Msg>) -> Html 
                 title={format!("{}\n{}", step.title.get(lang),
                     step.text.get(lang))}
                 data-testid={format!("step-{index}")}
-                onclick={is_enabled.then(|| sends(send, Msg::Step(Some(index))))}>
+                onclick={is_enabled.then(|| send_on_event(send, Msg::PlayStep(Some(index))))}>
                 <span class="sign" aria-hidden="true">{ symbol }</span>
                 <span class="name">
                     { step.title.get(lang) }

@@ -1,24 +1,24 @@
 //! The time bar: the play button, the clock, the timeline, and what the clusters are waiting for.
 
-use view::words::clock::minutes;
+use view::words::clock::format_minutes;
 use yew::{Callback, Html, html};
 
-use super::time_line::time_line;
 use super::time_tools::{icon, time_tools};
-use super::{guide, sends};
+use super::timeline::timeline_slider;
+use super::{guide, send_on_event};
 use crate::model::guide::GuideMsg;
-use crate::model::{Mode, Model, Msg, Notice, Seek};
+use crate::model::{LayoutMode, Model, Msg, Notice, SeekTarget};
 
 pub(crate) fn time_bar(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <div class="time-bar">
             <div class="transport">
-                { clock(model, send) }
+                { play_button_and_clock(model, send) }
                 <span class="writes-name">{ model.lang.text("picture-writes") }</span>
-                { time_line(model, send) }
-                <div class="pace" data-testid="pace">{ pace(model, send) }</div>
+                { timeline_slider(model, send) }
+                <div class="pace" data-testid="pace">{ pace_status(model, send) }</div>
             </div>
-            if model.mode == Mode::Lab { { time_tools(model, send) } }
+            if model.mode == LayoutMode::Lab { { time_tools(model, send) } }
         </div>
     }
 }
@@ -27,28 +27,28 @@ pub(crate) fn time_bar(model: &Model, send: &Callback<Msg>) -> Html {
 pub(super) fn clock_bar(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <div class="time-bar transport">
-            { clock(model, send) }
-            <div class="pace" data-testid="pace">{ pace(model, send) }</div>
+            { play_button_and_clock(model, send) }
+            <div class="pace" data-testid="pace">{ pace_status(model, send) }</div>
         </div>
     }
 }
 
-fn clock(model: &Model, send: &Callback<Msg>) -> Html {
+fn play_button_and_clock(model: &Model, send: &Callback<Msg>) -> Html {
     let at = model.shown_at();
     let (label_key, icon_path) = match model.playback.clock.is_playing() {
         true => ("pause", "M4 3 H7 V13 H4 Z M9 3 H12 V13 H9 Z"),
         false => ("play", "M5 2.5 L14 8 L5 13.5 Z"),
     };
     // Between a lesson's steps the clock stands still, unless the learner is looking at the past.
-    let is_disabled = model.is_between_steps() && model.playback.cursor.is_none();
+    let is_disabled = model.is_between_lesson_steps() && model.playback.cursor.is_none();
     html! {
         <>
             <button type="button" class="play" data-testid="play"
                 aria-label={model.lang.text(label_key)}
                 aria-disabled={is_disabled.then_some("true")}
-                onclick={sends(send, Msg::TogglePlay)}>{ icon(icon_path) }</button>
+                onclick={send_on_event(send, Msg::TogglePlay)}>{ icon(icon_path) }</button>
             <span class="clock" data-testid="elapsed" data-ms={at.0.to_string()}>
-                { minutes(at.0) }
+                { format_minutes(at.0) }
             </span>
         </>
     }
@@ -56,11 +56,11 @@ fn clock(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// Says why the clock runs, stands or is slowed, with a button to skip ahead where that helps. The
 /// first case that applies is shown; with none, the last action's commands are.
-fn pace(model: &Model, send: &Callback<Msg>) -> Html {
+fn pace_status(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let pace = &model.guide.pace;
     let now = model.shown_at();
-    if let Some(percent) = model.runs.shown.replayed() {
+    if let Some(percent) = model.runs.current.replay_percent() {
         return html! {
             <span role="status" data-testid="replaying">
                 { format!("{} {percent} %", lang.text("replaying")) }
@@ -71,32 +71,35 @@ fn pace(model: &Model, send: &Callback<Msg>) -> Html {
     // A button is its text key, its test ID and its message.
     let skip = |key| Some((key, "skip", Msg::Guide(GuideMsg::Skip)));
     let (text, button) = if model.playback.cursor.is_some() {
-        (lang.text("looking-back").into(), Some(("to-newest", "to-now", Msg::Seek(Seek::Now))))
-    } else if model.notice == Some(Notice::Quiet) {
+        (
+            lang.text("looking-back").into(),
+            Some(("to-newest", "to-now", Msg::Seek(SeekTarget::Newest))),
+        )
+    } else if model.notice == Some(Notice::PausedWhileQuiet) {
         return html! { <span role="status">{ lang.text("paused-quiet") }</span> };
-    } else if pace.is_slowed(now) && model.follows_events() {
+    } else if pace.is_in_slow_motion(now) && model.follows_events() {
         (lang.text("pace-slowed").into(), None)
-    } else if model.is_between_steps() {
+    } else if model.is_between_lesson_steps() {
         (lang.text("lesson-clock-stands").into(), None)
-    } else if model.is_in_step() {
+    } else if model.is_lesson_step_playing() {
         (pace.awaited.map(|awaited| awaited.text(now, lang)).unwrap_or_default(), None)
     } else if let Some(awaited) = pace.awaited
-        && !model.is_opening()
+        && !model.is_paused_at_start()
     {
         (awaited.text(now, lang), skip("pace-skip"))
     } else if model.is_in_exercise() {
         (String::new(), skip("pace-skip-minute"))
-    } else if pace.is_resting {
+    } else if pace.is_idle_paused {
         (lang.text("pace-resting").into(), None)
     } else {
-        return guide::commands(model);
+        return guide::last_commands(model);
     };
     html! {
         <>
             <span>{ text }</span>
             if let Some((key, id, msg)) = button {
                 <button type="button" class="screen-link" data-testid={id}
-                    onclick={sends(send, msg)}>{ lang.text(key) }</button>
+                    onclick={send_on_event(send, msg)}>{ lang.text(key) }</button>
             }
         </>
     }

@@ -6,26 +6,26 @@ use std::rc::Rc;
 use text::text;
 use tool_output::answer::advice_text;
 use view::Lang;
-use view::why::{Cause, Path};
+use view::why::{Cause, CausePath};
 use view::words::clock::Elapsed;
 use view::words::narration::Importance;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, classes, html};
 
+use super::cluster::release_name;
 use super::log;
-use super::sends;
-use super::world::release_name;
-use super::{when, with_code};
-use crate::model::advice::Fix;
-use crate::model::inspect::{Answer, SideMsg};
+use super::send_on_event;
+use super::{send_if_some, with_inline_code};
+use crate::model::advice::SuggestedFix;
+use crate::model::side_panel::{SidePanelMsg, WhyAnswer};
 use crate::model::{Model, Msg};
 
 /// The number of log entries below the causes.
 const LOG_LINES: usize = 3;
 
 /// The panel with the answer to the open question, if there is one.
-pub(super) fn why(model: &Model, send: &Callback<Msg>) -> Html {
-    let Some(answer) = model.side.answer.clone() else { return Html::default() };
-    let cluster_count = model.frame.worlds.len();
+pub(super) fn why_panel(model: &Model, send: &Callback<Msg>) -> Html {
+    let Some(answer) = model.side_panel.why_answer.clone() else { return Html::default() };
+    let cluster_count = model.frame.clusters.len();
     let releases: Vec<_> = (0..cluster_count).map(|cluster| release_name(model, cluster)).collect();
     html! { <WhyPanel lang={model.lang} {answer} {releases} send={send.clone()} /> }
 }
@@ -33,7 +33,7 @@ pub(super) fn why(model: &Model, send: &Callback<Msg>) -> Html {
 #[derive(PartialEq, Properties)]
 struct Props {
     lang: Lang,
-    answer: Rc<Answer>,
+    answer: Rc<WhyAnswer>,
     /// The release of each cluster.
     releases: Vec<&'static str>,
     send: Callback<Msg>,
@@ -51,49 +51,49 @@ impl Component for WhyPanel {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
-        let close = sends(&props.send, Msg::Side(SideMsg::Close));
-        let onkeydown = when(&props.send, |event: KeyboardEvent| {
+        let close = send_on_event(&props.send, Msg::SidePanel(SidePanelMsg::CloseWhy));
+        let onkeydown = send_if_some(&props.send, |event: KeyboardEvent| {
             if event.key() != "Escape" {
                 return None;
             }
             event.stop_propagation();
-            Some(Msg::Side(SideMsg::Close))
+            Some(Msg::SidePanel(SidePanelMsg::CloseWhy))
         });
         let title = props.lang.text("why");
         html! {
             <section class="panel causes" aria-label={title} data-testid="why" {onkeydown}>
                 <h2>
                     { title }
-                    if props.releases.len() > 1 { { worlds(props) } }
+                    if props.releases.len() > 1 { { cluster_switch(props) } }
                     <button type="button" class="quiet" id="why-close" onclick={close}
                         aria-label={props.lang.text("close")}>{ "✕" }</button>
                 </h2>
                 <div class="in-short" data-testid="why-summary" aria-live="polite">
                     if let Some(summary) = &props.answer.summary {
                         <p><b>{ &summary.state }</b></p>
-                        <p>{ with_code(&summary.root) }</p>
+                        <p>{ with_inline_code(&summary.root_cause) }</p>
                     } else {
                         <p>{ props.lang.text("why-not-so") }</p>
                     }
                 </div>
-                if props.answer.path.is_some() || props.answer.log.is_some() { { details(props) } }
-                { for props.answer.fix.as_ref().map(|fix| what_helps(props.lang, fix)) }
+                if props.answer.path.is_some() || props.answer.log.is_some() { { cause_details(props) } }
+                { for props.answer.fix.as_ref().map(|fix| suggested_fix(props.lang, fix)) }
             </section>
         }
     }
 }
 
 /// The collapsed section with the chain of causes, and the log lines about the address cache.
-fn details(props: &Props) -> Html {
+fn cause_details(props: &Props) -> Html {
     let key = if props.answer.log.is_some() { "why-details-with-log" } else { "why-details" };
     html! {
         <details data-testid="why-details">
             <summary>{ props.lang.text(key) }</summary>
-            if let Some(path) = &props.answer.path { { whole(props, path) } }
+            if let Some(path) = &props.answer.path { { cause_chain(props, path) } }
             if let Some(lines) = &props.answer.log {
                 <div class="cache-log" data-testid="cache-log">
                     <p>{ props.lang.text("why-cache-log") }</p>
-                    { for lines.iter().take(LOG_LINES).map(log::entry) }
+                    { for lines.iter().take(LOG_LINES).map(log::log_line) }
                     if lines.is_empty() {
                         <p class="mute">{ props.lang.text("inspect-nothing") }</p>
                     }
@@ -104,15 +104,15 @@ fn details(props: &Props) -> Html {
 }
 
 /// A button for each cluster's release, which asks the same question in that cluster.
-fn worlds(props: &Props) -> Html {
+fn cluster_switch(props: &Props) -> Html {
     html! {
         <span class="segments" role="group" aria-label={props.lang.text("why-in-world")}>
             { for props.releases.iter().enumerate().map(|(cluster, release)| {
-                let is_asked = cluster == props.answer.asked.world;
+                let is_asked = cluster == props.answer.asked.cluster;
                 html! {
                     <button type="button" class={classes!(is_asked.then_some("on"))}
                         aria-pressed={is_asked.to_string()}
-                        onclick={sends(&props.send, Msg::Side(SideMsg::AskIn(cluster)))}>
+                        onclick={send_on_event(&props.send, Msg::SidePanel(SidePanelMsg::AskInCluster(cluster)))}>
                         { *release }
                     </button>
                 }
@@ -122,7 +122,7 @@ fn worlds(props: &Props) -> Html {
 }
 
 /// The causes from the event back to its origin, joined by "because", and the number of events.
-fn whole(props: &Props, path: &Path) -> Html {
+fn cause_chain(props: &Props, path: &CausePath) -> Html {
     let last = path.causes.len().saturating_sub(1);
     html! {
         <>
@@ -133,19 +133,19 @@ fn whole(props: &Props, path: &Path) -> Html {
                         _ if index == last => props.lang.text("why-origin"),
                         _ => props.lang.text("why-because"),
                     };
-                    one_cause(props, cause, connective)
+                    cause_item(props, cause, connective)
                 }) }
             </ol>
             <p class="mute">
-                { text!(props.lang, "why-events", count = path.events.saturating_sub(1)) }
+                { text!(props.lang, "why-events", count = path.event_count.saturating_sub(1)) }
             </p>
         </>
     }
 }
 
 /// The advice on how to fix the problem, in the words of `precheck`, or a note that it is pending.
-fn what_helps(lang: Lang, fix: &Fix) -> Html {
-    let text = match &fix.found {
+fn suggested_fix(lang: Lang, fix: &SuggestedFix) -> Html {
+    let text = match &fix.advice {
         Some(advice) => advice_text(advice, lang),
         None => lang.text("advice-pending").to_owned(),
     };
@@ -158,11 +158,11 @@ fn what_helps(lang: Lang, fix: &Fix) -> Html {
 }
 
 /// One cause of the chain, the release behavior that decided it, and other causes that contributed.
-fn one_cause(props: &Props, cause: &Cause, connective: &'static str) -> Html {
+fn cause_item(props: &Props, cause: &Cause, connective: &'static str) -> Html {
     let class = classes!("cause", (cause.importance == Importance::Major).then_some("turning"));
     html! {
         <li {class}>
-            { sentence(props, cause, connective) }
+            { cause_sentence(props, cause, connective) }
             { for cause.decided_by.map(|behavior| html! {
                 <p class="source">
                     { props.lang.text("why-decided-by") }{ " " }
@@ -170,13 +170,13 @@ fn one_cause(props: &Props, cause: &Cause, connective: &'static str) -> Html {
                     { " " }<code>{ behavior.value.source }</code>
                 </p>
             }) }
-            if !cause.others.is_empty() {
+            if !cause.other_causes.is_empty() {
                 <details>
                     <summary>
-                        { props.lang.text("why-also") }{ format!(" ({})", cause.others.len()) }
+                        { props.lang.text("why-also") }{ format!(" ({})", cause.other_causes.len()) }
                     </summary>
-                    <ul>{ for cause.others.iter().map(|other| html! {
-                        <li>{ sentence(props, other, "") }</li>
+                    <ul>{ for cause.other_causes.iter().map(|other| html! {
+                        <li>{ cause_sentence(props, other, "") }</li>
                     }) }</ul>
                 </details>
             }
@@ -185,12 +185,12 @@ fn one_cause(props: &Props, cause: &Cause, connective: &'static str) -> Html {
 }
 
 /// A cause's sentence after `connective` (such as "because"), with a button to go to its moment.
-fn sentence(props: &Props, cause: &Cause, connective: &'static str) -> Html {
-    let Cause { at, about, .. } = *cause;
+fn cause_sentence(props: &Props, cause: &Cause, connective: &'static str) -> Html {
+    let Cause { at, subject: about, .. } = *cause;
     html! {
         <p>
             <button type="button" class="link when" title={props.lang.text("why-go-there")}
-                onclick={sends(&props.send, Msg::Side(SideMsg::Visit(at, about)))}>
+                onclick={send_on_event(&props.send, Msg::SidePanel(SidePanelMsg::Visit(at, about)))}>
                 <time>{ Elapsed(at).to_string() }</time>
             </button>
             if !connective.is_empty() {

@@ -3,7 +3,7 @@
 
 use figure::drawing::{MOVEMENT_MS, Pose, Track, px};
 use js_sys::{Array, Object, Reflect};
-use view::picture::Leg;
+use view::picture::DotMotion;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Element;
@@ -22,9 +22,9 @@ extern "C" {
 }
 
 /// A browser animation, which is cancelled when this is dropped.
-pub(crate) struct Playing(Animation);
+pub(crate) struct RunningAnimation(Animation);
 
-impl Drop for Playing {
+impl Drop for RunningAnimation {
     fn drop(&mut self) {
         self.0.cancel();
     }
@@ -32,29 +32,34 @@ impl Drop for Playing {
 
 /// Moves a message's element, which is otherwise invisible, through `poses`. If `motion` ends
 /// before the destination, the message stays there. If it arrives, it disappears.
-pub(crate) fn fly(element: &Element, poses: &[Pose], motion: Leg) -> Playing {
+pub(crate) fn animate_message(
+    element: &Element,
+    poses: &[Pose],
+    motion: DotMotion,
+) -> RunningAnimation {
     let stops_midway = motion.to < 1.0;
-    let timing = object(&[
-        ("delay", motion.waits_ms.into()),
-        ("duration", motion.lasts_ms.into()),
+    let timing = js_object(&[
+        ("delay", motion.delay_ms.into()),
+        ("duration", motion.duration_ms.into()),
         ("fill", if stops_midway { "forwards" } else { "none" }.into()),
     ]);
-    play(element, &keyframes(poses), &timing)
+    start_animation(element, &keyframes(poses), &timing)
 }
 
 /// Animates the shapes of the picture inside `parent`, which must show the movement's first frame.
 /// Each track has the keyframes of the shape at one index.
-pub(crate) fn glide(parent: &Element, tracks: &[Track]) -> Vec<Playing> {
+pub(crate) fn animate_shapes(parent: &Element, tracks: &[Track]) -> Vec<RunningAnimation> {
     let first = parent.query_selector(".p-shapes > *").ok().flatten();
-    let shapes = Vec::from_iter(std::iter::successors(first, Element::next_element_sibling));
-    let timing = object(&[("duration", MOVEMENT_MS.into()), ("fill", "forwards".into())]);
-    let animate =
-        |track: &Track| Some(play(shapes.get(track.item)?, &keyframes(&track.poses), &timing));
+    let shapes: Vec<_> = std::iter::successors(first, Element::next_element_sibling).collect();
+    let timing = js_object(&[("duration", MOVEMENT_MS.into()), ("fill", "forwards".into())]);
+    let animate = |track: &Track| {
+        Some(start_animation(shapes.get(track.item)?, &keyframes(&track.poses), &timing))
+    };
     tracks.iter().filter_map(animate).collect()
 }
 
-fn play(element: &Element, keyframes: &Object, timing: &Object) -> Playing {
-    Playing(element.unchecked_ref::<Animatable>().animate(keyframes, timing))
+fn start_animation(element: &Element, keyframes: &Object, timing: &Object) -> RunningAnimation {
+    RunningAnimation(element.unchecked_ref::<Animatable>().animate(keyframes, timing))
 }
 
 /// The keyframes for `poses`. Only transform and opacity change, which needs no layout or paint.
@@ -67,10 +72,10 @@ fn keyframes(poses: &[Pose]) -> Object {
     if poses.iter().any(|pose| pose.offset != (0.0, 0.0)) {
         fields.push(("transform", Array::from_iter(poses.iter().map(transform)).into()));
     }
-    object(&fields)
+    js_object(&fields)
 }
 
-fn object(fields: &[(&str, JsValue)]) -> Object {
+fn js_object(fields: &[(&str, JsValue)]) -> Object {
     let object = Object::new();
     for (name, value) in fields {
         let _ = Reflect::set(&object, &(*name).into(), value);

@@ -15,11 +15,11 @@ extern "C" {
     pub(crate) fn hold_runs(name: &str, journal: &str, is_stored: bool);
 
     /// The number of crashes in a row at this entry of the tab's history; `None` on a first visit.
-    pub(crate) fn count() -> Option<u32>;
+    pub(crate) fn crash_count() -> Option<u32>;
 
     /// Sets the number of crashes in a row to 0.
     #[wasm_bindgen(js_name = resetCount)]
-    pub(crate) fn reset_count();
+    pub(crate) fn reset_crash_count();
 }
 
 /// Shows panics in the crash dialog. Yew would replace a hook from `std::panic::set_hook`.

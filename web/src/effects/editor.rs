@@ -5,28 +5,29 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::{HtmlIFrameElement, HtmlTextAreaElement};
 
-use super::screen::{find, setting};
-use super::{element, share, when_settled};
+use super::screen::{query_selector, root_attribute};
+use super::{element_by_id, share, when_settled};
 
 #[wasm_bindgen]
 extern "C" {
     /// Returns a promise of a lesson's HTML file. Defined by `lesson-file.js`.
     #[wasm_bindgen(js_name = packLesson)]
-    fn promise_packed(run: &str, title: &str) -> js_sys::Object;
+    fn pack_lesson_file(run: &str, title: &str) -> js_sys::Object;
 }
 
 /// Makes the single HTML file of a lesson, and calls back with it, or with `None` if that failed.
-pub(crate) fn pack(run: &str, title: &str, callback: impl FnOnce(Option<String>) + 'static) {
-    when_settled(&promise_packed(run, title), move |html| callback(html.as_string()));
+pub(crate) fn pack_lesson(run: &str, title: &str, callback: impl FnOnce(Option<String>) + 'static) {
+    when_settled(&pack_lesson_file(run, title), move |html| callback(html.as_string()));
 }
 
 /// Opens this page in the preview frame with `request` (a query and a fragment), in the current
 /// theme. That adds no history entry, and does not reload the frame if only the fragment changes.
-pub(crate) fn preview(request: &str) {
-    let frame = element("preview").and_then(|frame| frame.dyn_into::<HtmlIFrameElement>().ok());
+pub(crate) fn show_preview(request: &str) {
+    let frame =
+        element_by_id("preview").and_then(|frame| frame.dyn_into::<HtmlIFrameElement>().ok());
     let Some(window) = frame.and_then(|frame| frame.content_window()) else { return };
 
-    let theme_parameter = match setting("data-theme") {
+    let theme_parameter = match root_attribute("data-theme") {
         Some(theme) if theme != "auto" => format!("&theme={theme}"),
         _ => String::new(),
     };
@@ -36,7 +37,8 @@ pub(crate) fn preview(request: &str) {
 
 /// Selects a line of the editor's text, counted from 1, and scrolls to it.
 pub(crate) fn select_line(line: usize) {
-    let field = element("source").and_then(|field| field.dyn_into::<HtmlTextAreaElement>().ok());
+    let field =
+        element_by_id("source").and_then(|field| field.dyn_into::<HtmlTextAreaElement>().ok());
     let Some(field) = field else { return };
 
     // A selection is measured in UTF-16 code units, and each line break counts as one.
@@ -47,7 +49,9 @@ pub(crate) fn select_line(line: usize) {
     let _ = field.focus();
 
     // Scroll to the line's element in the numbered copy behind the field.
-    if let Some(line_element) = find(&format!(".source-lines > :nth-child({})", line.max(1))) {
+    if let Some(line_element) =
+        query_selector(&format!(".source-lines > :nth-child({})", line.max(1)))
+    {
         line_element.scroll_into_view_with_bool(false);
     }
 }

@@ -19,7 +19,7 @@ pub(crate) fn is_lab() -> Option<bool> {
 }
 
 /// A copy of the current entry's state, with the mode set.
-fn state_with(history: &History, is_lab: bool) -> Object {
+fn state_with_mode(history: &History, is_lab: bool) -> Object {
     let state = Object::new();
     if let Ok(current) = history.state() {
         Object::assign(&state, current.unchecked_ref());
@@ -29,21 +29,21 @@ fn state_with(history: &History, is_lab: bool) -> Object {
 }
 
 /// Records the mode in the current entry.
-pub(crate) fn mark(is_lab: bool) {
+pub(crate) fn record_mode(is_lab: bool) {
     if let Some(history) = history() {
-        let _ = history.replace_state(&state_with(&history, is_lab), "");
+        let _ = history.replace_state(&state_with_mode(&history, is_lab), "");
     }
 }
 
 /// Adds an entry with the same URL and this mode.
-pub(crate) fn push(is_lab: bool) {
+pub(crate) fn push_mode(is_lab: bool) {
     if let Some(history) = history() {
-        let _ = history.push_state(&state_with(&history, is_lab), "");
+        let _ = history.push_state(&state_with_mode(&history, is_lab), "");
     }
 }
 
 /// Calls back whenever the browser goes to another entry of this document.
-pub(crate) fn on_move(callback: impl Fn() + 'static) -> Option<EventListener> {
+pub(crate) fn on_navigate(callback: impl Fn() + 'static) -> Option<EventListener> {
     let window = web_sys::window()?;
     Some(EventListener::new(&window, "popstate", move |_| callback()))
 }

@@ -4,7 +4,7 @@ use std::cell::Cell;
 
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use super::{rest::Busy, when_settled};
+use super::{busy::BusyGuard, when_settled};
 use crate::model::library::unpack;
 
 #[wasm_bindgen]
@@ -15,26 +15,26 @@ extern "C" {
 }
 
 thread_local! {
-    static IS_THERE: Cell<bool> = const { Cell::new(false) };
+    static IS_LOADED: Cell<bool> = const { Cell::new(false) };
 }
 
-pub(crate) fn is_there() -> bool {
-    IS_THERE.get()
+pub(crate) fn is_loaded() -> bool {
+    IS_LOADED.get()
 }
 
 /// Unpacks the content of `library.txt`, once. It is leaked, because it is needed for the life of
 /// the page or the worker.
 pub(crate) fn provide(packed: String) {
-    if !IS_THERE.replace(true) {
+    if !IS_LOADED.replace(true) {
         unpack(packed.leak());
     }
 }
 
 /// Downloads the library, and calls back with whether that worked. The page is busy until then.
 pub(crate) fn fetch(callback: impl FnOnce(bool) + 'static) {
-    let busy = Busy::begin();
+    let busy = BusyGuard::begin();
     when_settled(&load_library(), move |_| {
-        callback(is_there());
+        callback(is_loaded());
         drop(busy);
     });
 }

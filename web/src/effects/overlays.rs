@@ -8,19 +8,19 @@ use std::rc::Rc;
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use gloo::timers::callback::Timeout;
 use view::EntityRef;
-use view::picture::Target;
+use view::picture::ClickTarget;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlElement, HtmlInputElement, KeyboardEvent, MouseEvent};
 use web_sys::{PointerEvent, js_sys};
 
-use super::screen::{find, part_around, point_of};
-use super::{element, gloo_document};
+use super::screen::{center_of_target, enclosing_part, query_selector};
+use super::{document, element_by_id};
 
 /// A gesture that opens the menu or the palette.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Gesture {
     /// A right click or a long press on an entity, at this point.
-    On(EntityRef, (i32, i32)),
+    ContextMenu(EntityRef, (i32, i32)),
     /// The Menu key, or Shift+F10.
     MenuKey,
     /// Ctrl+K, or ⌘K.
@@ -28,23 +28,25 @@ pub(crate) enum Gesture {
 }
 
 /// The listeners for gestures. Dropping this removes them.
-pub(crate) struct Gestures {
+pub(crate) struct GestureListeners {
     _listeners: Vec<EventListener>,
 }
 
 /// A press that lasts this many milliseconds opens the menu.
 const LONG_PRESS_MS: u32 = 480;
 /// How far the finger may move during a long press, in pixels.
-const STILL: i32 = 10;
+const MAX_DRIFT_PX: i32 = 10;
 
 /// Calls back for each gesture, until the result is dropped.
-pub(crate) fn on_gesture(callback: impl Fn(Gesture) + 'static) -> Option<Gestures> {
-    let document = gloo_document()?;
+pub(crate) fn on_gesture(callback: impl Fn(Gesture) + 'static) -> Option<GestureListeners> {
+    let document = document()?;
     let callback: Rc<dyn Fn(Gesture)> = Rc::new(callback);
-    let mut listeners =
-        vec![on_keys(&document, callback.clone()), on_right_click(&document, callback.clone())];
+    let mut listeners = vec![
+        on_menu_and_palette_keys(&document, callback.clone()),
+        on_right_click(&document, callback.clone()),
+    ];
     listeners.extend(on_long_press(&document, callback));
-    Some(Gestures { _listeners: listeners })
+    Some(GestureListeners { _listeners: listeners })
 }
 
 /// Reports right clicks on entities. With Shift, or on anything else but the open menu, the browser
@@ -60,9 +62,9 @@ fn on_right_click(document: &Document, callback: Rc<dyn Fn(Gesture)>) -> EventLi
             return;
         }
         let point = (mouse.client_x(), mouse.client_y());
-        if let Some(entity) = thing_at(point) {
+        if let Some(entity) = entity_at(point) {
             event.prevent_default();
-            callback(Gesture::On(entity, point));
+            callback(Gesture::ContextMenu(entity, point));
         }
     })
 }
@@ -78,7 +80,7 @@ fn listen(
 }
 
 /// Reports the keys that open the palette, and outside of fields those that open the menu.
-fn on_keys(document: &Document, callback: Rc<dyn Fn(Gesture)>) -> EventListener {
+fn on_menu_and_palette_keys(document: &Document, callback: Rc<dyn Fn(Gesture)>) -> EventListener {
     listen(document, "keydown", move |event| {
         let Some(key) = event.dyn_ref::<KeyboardEvent>() else { return };
         let name = key.key();
@@ -115,7 +117,7 @@ fn on_long_press(document: &Document, callback: Rc<dyn Fn(Gesture)>) -> [EventLi
         let point = (pointer.client_x(), pointer.client_y());
         press.start.set(point);
         press.has_opened_menu.set(false);
-        let entity = if pointer.pointer_type() == "touch" { thing_at(point) } else { None };
+        let entity = if pointer.pointer_type() == "touch" { entity_at(point) } else { None };
         *press.timer.borrow_mut() = entity.map(|entity| {
             // Weak, because `press` owns the timer.
             let press = Rc::downgrade(&press);
@@ -124,7 +126,7 @@ fn on_long_press(document: &Document, callback: Rc<dyn Fn(Gesture)>) -> [EventLi
                 if let Some(press) = press.upgrade() {
                     press.has_opened_menu.set(true);
                 }
-                callback(Gesture::On(entity, point));
+                callback(Gesture::ContextMenu(entity, point));
             })
         });
     });
@@ -134,7 +136,9 @@ fn on_long_press(document: &Document, callback: Rc<dyn Fn(Gesture)>) -> [EventLi
     let on_move = listen(document, "pointermove", move |event| {
         let Some(pointer) = event.dyn_ref::<PointerEvent>() else { return };
         let (x, y) = press.start.get();
-        if (pointer.client_x() - x).abs() > STILL || (pointer.client_y() - y).abs() > STILL {
+        if (pointer.client_x() - x).abs() > MAX_DRIFT_PX
+            || (pointer.client_y() - y).abs() > MAX_DRIFT_PX
+        {
             press.timer.take();
         }
     });
@@ -145,13 +149,13 @@ fn on_long_press(document: &Document, callback: Rc<dyn Fn(Gesture)>) -> [EventLi
     let on_up = cancel_on("pointerup");
     let on_cancel = cancel_on("pointercancel");
 
-    [on_down, on_move, on_up, on_cancel, on_click_of(document, shared)]
+    [on_down, on_move, on_up, on_cancel, suppress_stray_clicks(document, shared)]
 }
 
 /// Swallows two clicks that would choose an item of a menu that has just opened under the pointer:
 /// the one that ends a long press, and the second of a double click. It listens in the capture
 /// phase, so that no other listener sees them.
-fn on_click_of(document: &Document, press: Rc<LongPress>) -> EventListener {
+fn suppress_stray_clicks(document: &Document, press: Rc<LongPress>) -> EventListener {
     let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     EventListener::new_with_options(document, "click", options, move |event| {
         let click_count = event.dyn_ref::<MouseEvent>().map_or(0, |mouse| mouse.detail());
@@ -169,14 +173,14 @@ fn is_within(event: &web_sys::Event, selector: &str) -> bool {
 }
 
 /// The store, Region, peer, table or PD at a point of a picture.
-fn thing_at((x, y): (i32, i32)) -> Option<EntityRef> {
-    let element = gloo_document()?.element_from_point(x as f32, y as f32)?;
-    let (target, _part) = part_around(&element)?;
+fn entity_at((x, y): (i32, i32)) -> Option<EntityRef> {
+    let element = document()?.element_from_point(x as f32, y as f32)?;
+    let (target, _part) = enclosing_part(&element)?;
     match target {
-        Target::Entity(entity) => Some(entity),
-        Target::Switch(stores) if stores.len() == 1 => Some(EntityRef::Store(stores[0])),
-        Target::Cache(store, _) | Target::Link(store) => Some(EntityRef::Store(store)),
-        Target::Switch(_) | Target::Stores(_) | Target::MoreRegions => None,
+        ClickTarget::Entity(entity) => Some(entity),
+        ClickTarget::Switch(stores) if stores.len() == 1 => Some(EntityRef::Store(stores[0])),
+        ClickTarget::Cache(store, _) | ClickTarget::Link(store) => Some(EntityRef::Store(store)),
+        ClickTarget::Switch(_) | ClickTarget::Stores(_) | ClickTarget::MoreRegions => None,
     }
 }
 
@@ -188,13 +192,13 @@ const WINDOW_MARGIN_PX: i32 = 8;
 /// Positions the popup element `id` inside the window, at the first of these that exists: beside
 /// `point`, above `button`, beside `entity` (without one, above the selection's menu button), or
 /// in the center. The stylesheet may override this: on a phone, the popup is at the bottom.
-pub(crate) fn place(
+pub(crate) fn position_popup(
     id: &str,
     entity: Option<EntityRef>,
     point: Option<(i32, i32)>,
     button: Option<&str>,
 ) {
-    let (Some(element), Some(window)) = (element(id), web_sys::window()) else { return };
+    let (Some(element), Some(window)) = (element_by_id(id), web_sys::window()) else { return };
     let Some(popup) = element.dyn_ref::<HtmlElement>() else { return };
     let pixels = |value: Result<wasm_bindgen::JsValue, _>| {
         value.ok().and_then(|value| value.as_f64()).unwrap_or_default() as i32
@@ -206,13 +210,13 @@ pub(crate) fn place(
     let beside =
         |(x, y)| (start_beside(x, width, window_width), start_beside(y, height, window_height));
     let near_entity = || match entity {
-        Some(entity) => point_of(&Target::Entity(entity)).map(beside),
-        None => above("held-open", height),
+        Some(entity) => center_of_target(&ClickTarget::Entity(entity)).map(beside),
+        None => point_above("held-open", height),
     };
     let centered = ((window_width - width) / 2, (window_height - height) / 2);
     let (x, y) = point
         .map(beside)
-        .or_else(|| above(button?, height))
+        .or_else(|| point_above(button?, height))
         .or_else(near_entity)
         .unwrap_or(centered);
 
@@ -231,44 +235,45 @@ fn start_beside(point: i32, length: i32, window_length: i32) -> i32 {
 }
 
 /// The upper left corner of a popup of this height that ends just above the element `button_id`.
-fn above(button_id: &str, height: i32) -> Option<(i32, i32)> {
+fn point_above(button_id: &str, height: i32) -> Option<(i32, i32)> {
     const GAP_PX: i32 = 6;
-    let button = element(button_id)?.get_bounding_client_rect();
+    let button = element_by_id(button_id)?.get_bounding_client_rect();
     Some((button.x() as i32, button.y() as i32 - height - GAP_PX))
 }
 
 /// The element that had the focus. The picture reuses and replaces its elements, so a part of it is
 /// remembered by selectors: its own, and that of the picture's first part in case it is gone.
-pub(crate) struct Focus {
+pub(crate) struct SavedFocus {
     element: Option<Element>,
-    part: Option<[String; 2]>,
+    part_selectors: Option<[String; 2]>,
 }
 
-impl Focus {
+impl SavedFocus {
     /// Saves the element that has the focus now, and its selectors if it is a part of the picture.
-    pub(crate) fn now() -> Focus {
-        let element = gloo_document().and_then(|document| document.active_element());
+    pub(crate) fn current() -> SavedFocus {
+        let element = document().and_then(|document| document.active_element());
         let part = element.as_ref().and_then(|element| {
             let target = element.get_attribute("data-target")?;
             let cluster = element.closest("[data-world]").ok()??.get_attribute("data-world")?;
             let same_part = format!("[data-world='{cluster}'] [data-target='{target}']");
             Some([same_part, ".picture-box [data-target]".to_owned()])
         });
-        Focus { element, part }
+        SavedFocus { element, part_selectors: part }
     }
 
     /// Saves the current focus, if it is on a part of the picture.
-    pub(crate) fn in_picture() -> Option<Focus> {
-        let focus = Focus::now();
-        focus.part.is_some().then_some(focus)
+    pub(crate) fn in_picture() -> Option<SavedFocus> {
+        let focus = SavedFocus::current();
+        focus.part_selectors.is_some().then_some(focus)
     }
 
     /// Focuses the saved part or element again, if it is still in the document.
     pub(crate) fn restore(&self) {
-        let part = self.part.iter().flatten().find_map(|selector| find(selector));
+        let part =
+            self.part_selectors.iter().flatten().find_map(|selector| query_selector(selector));
         let Some(element) = part.or_else(|| self.element.clone()) else { return };
         // Focusing an element that has the focus would scroll to it.
-        if element.is_connected() && Focus::now().element.as_ref() != Some(&element) {
+        if element.is_connected() && SavedFocus::current().element.as_ref() != Some(&element) {
             let _ = focusable(&element).focus();
         }
     }
@@ -277,12 +282,12 @@ impl Focus {
     ///
     /// A long redraw takes several turns of the event loop. If the visitor has meanwhile moved the
     /// focus (within the picture, to a menu, or to the page around this frame), it stays there.
-    pub(crate) fn keep(&self) {
-        let has_focus = || gloo_document().is_some_and(|document| document.has_focus() == Ok(true));
+    pub(crate) fn restore_if_lost(&self) {
+        let has_focus = || document().is_some_and(|document| document.has_focus() == Ok(true));
         if super::screen::is_framed() && !has_focus() {
             return;
         }
-        let focused = Focus::now().element;
+        let focused = SavedFocus::current().element;
         let is_same_element = focused == self.element;
         if is_same_element || focused.is_none_or(|element| element.tag_name() == "BODY") {
             self.restore();
@@ -296,8 +301,8 @@ fn focusable(element: &Element) -> &HtmlElement {
 }
 
 /// Selects the byte range `range` of the text in the input field `id`.
-pub(crate) fn select_part(id: &str, range: std::ops::Range<usize>) {
-    let Some(input) = element(id).and_then(|field| field.dyn_into::<HtmlInputElement>().ok())
+pub(crate) fn select_range(id: &str, range: std::ops::Range<usize>) {
+    let Some(input) = element_by_id(id).and_then(|field| field.dyn_into::<HtmlInputElement>().ok())
     else {
         return;
     };
@@ -308,8 +313,8 @@ pub(crate) fn select_part(id: &str, range: std::ops::Range<usize>) {
 }
 
 /// Scrolls the element `id` into view, by as little as possible.
-pub(crate) fn reveal(id: &str) {
-    let Some(element) = element(id) else { return };
+pub(crate) fn scroll_into_view(id: &str) {
+    let Some(element) = element_by_id(id) else { return };
     // `block: nearest` moves nothing that is in view already.
     let scroll = js_sys::Reflect::get(&element, &"scrollIntoView".into());
     let options = js_sys::Object::new();

@@ -2,12 +2,12 @@
 //! A *part* is a clickable element of the picture, whose `data-target` says what it stands for.
 
 use gloo::events::EventListener;
-use view::picture::{Size, Target};
+use view::picture::{ClickTarget, Size};
 use wasm_bindgen::prelude::{Closure, wasm_bindgen};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, Event, HtmlElement, ResizeObserver};
 
-use super::{element, gloo_document};
+use super::{document, element_by_id};
 use crate::model::keys::{Point, next_point};
 
 #[wasm_bindgen]
@@ -22,17 +22,17 @@ extern "C" {
 }
 
 /// An attribute of `<html>`, by which the page configures the app.
-pub(crate) fn setting(name: &str) -> Option<String> {
-    gloo_document()?.document_element()?.get_attribute(name)
+pub(crate) fn root_attribute(name: &str) -> Option<String> {
+    document()?.document_element()?.get_attribute(name)
 }
 
-pub(super) fn find(selector: &str) -> Option<Element> {
-    gloo_document()?.query_selector(selector).ok()?
+pub(super) fn query_selector(selector: &str) -> Option<Element> {
+    document()?.query_selector(selector).ok()?
 }
 
 /// The size and font size of the scene's box, or `None` while it is not displayed.
-pub(crate) fn room() -> Option<Size> {
-    let area = find(".picture-box").filter(|area| area.client_width() > 0)?;
+pub(crate) fn scene_size() -> Option<Size> {
+    let area = query_selector(".picture-box").filter(|area| area.client_width() > 0)?;
     let style = web_sys::window()?.get_computed_style(&area).ok()??;
     let font = js_sys::parse_float(&style.get_property_value("font-size").ok()?).ceil() as u32;
     let [width, height] = [area.client_width(), area.client_height()].map(i32::unsigned_abs);
@@ -40,9 +40,9 @@ pub(crate) fn room() -> Option<Size> {
 }
 
 /// Reports the size of the scene's box now and after each change, for the life of the page.
-pub(crate) fn watch_room(callback: impl Fn(Size) + 'static) {
+pub(crate) fn watch_scene_size(callback: impl Fn(Size) + 'static) {
     let report = move || {
-        if let Some(size) = room() {
+        if let Some(size) = scene_size() {
             callback(size);
         }
     };
@@ -50,25 +50,25 @@ pub(crate) fn watch_room(callback: impl Fn(Size) + 'static) {
 
     let report = Closure::<dyn Fn()>::new(report).into_js_value();
     if let Ok(observer) = ResizeObserver::new(report.unchecked_ref())
-        && let Some(area) = find(".picture-box")
+        && let Some(area) = query_selector(".picture-box")
     {
         observer.observe(&area);
     }
 }
 
 /// Reports whenever the app enters or leaves the top window's viewport, for the life of the page.
-pub(crate) fn watch_sight(callback: impl Fn(bool) + 'static) {
+pub(crate) fn watch_visibility(callback: impl Fn(bool) + 'static) {
     let report = Closure::<dyn Fn(js_sys::Array)>::new(move |entries: js_sys::Array| {
         let is_visible = js_sys::Reflect::get(&entries.at(-1), &"isIntersecting".into());
         callback(is_visible.is_ok_and(|value| value.is_truthy()));
     });
-    if let Some(app) = element("app") {
+    if let Some(app) = element_by_id("app") {
         IntersectionObserver::new(&report.into_js_value()).observe(&app);
     }
 }
 
 /// Calls back whenever the page is shown again, such as by the browser's Back button.
-pub(crate) fn on_return(callback: impl Fn() + 'static) -> Option<EventListener> {
+pub(crate) fn on_page_show(callback: impl Fn() + 'static) -> Option<EventListener> {
     let window = web_sys::window()?;
     Some(EventListener::new(&window, "pageshow", move |_| callback()))
 }
@@ -80,14 +80,14 @@ pub(super) fn is_framed() -> bool {
 }
 
 /// Posts a line to the embedding page. Any origin may read it: it holds only what the frame shows.
-pub(crate) fn tell_parent(line: &str) {
+pub(crate) fn post_to_parent(line: &str) {
     if let Some(parent) = web_sys::window().and_then(|window| window.parent().ok()?) {
         let _ = parent.post_message(&line.into(), "*");
     }
 }
 
 /// Reports each text that the embedding page posts. Messages from other windows are ignored.
-pub(crate) fn on_parent_line(callback: yew::Callback<String>) -> Option<EventListener> {
+pub(crate) fn on_parent_message(callback: yew::Callback<String>) -> Option<EventListener> {
     let window = web_sys::window()?;
     let parent = JsValue::from(window.parent().ok()??);
     Some(EventListener::new(&window, "message", move |event| {
@@ -102,7 +102,7 @@ pub(crate) fn on_parent_line(callback: yew::Callback<String>) -> Option<EventLis
 
 /// Sets how many pixels are reserved below the scene for the controls, in a frame over a story.
 pub(crate) fn set_bar_height(height: u32) {
-    if let Some(root) = gloo_document().and_then(|document| document.document_element()) {
+    if let Some(root) = document().and_then(|document| document.document_element()) {
         let style = root.unchecked_ref::<HtmlElement>().style();
         let _ = style.set_property("--bar", &format!("{height}px"));
     }
@@ -110,7 +110,7 @@ pub(crate) fn set_bar_height(height: u32) {
 
 /// Scrolls an element into view, and gives it the focus.
 pub(crate) fn scroll_to(id: &str) {
-    if let Some(target) = element(id) {
+    if let Some(target) = element_by_id(id) {
         let _ = target.unchecked_ref::<HtmlElement>().focus();
         target.scroll_into_view();
     }
@@ -130,63 +130,63 @@ pub(crate) fn print() {
 }
 
 /// Whether the browser and the embedding page allow full screen.
-pub(crate) fn has_full_screen() -> bool {
-    gloo_document().is_some_and(|document| document.fullscreen_enabled())
+pub(crate) fn allows_full_screen() -> bool {
+    document().is_some_and(|document| document.fullscreen_enabled())
 }
 
 pub(crate) fn is_full_screen() -> bool {
-    gloo_document().is_some_and(|document| document.fullscreen_element().is_some())
+    document().is_some_and(|document| document.fullscreen_element().is_some())
 }
 
 pub(crate) fn toggle_full_screen() {
     if is_full_screen()
-        && let Some(document) = gloo_document()
+        && let Some(document) = document()
     {
         document.exit_fullscreen();
-    } else if let Some(app) = element("app") {
+    } else if let Some(app) = element_by_id("app") {
         let _ = app.request_fullscreen();
     }
 }
 
 /// The part that contains `element`: what it stands for, and its own element.
-pub(super) fn part_around(element: &Element) -> Option<(Target, Element)> {
+pub(super) fn enclosing_part(element: &Element) -> Option<(ClickTarget, Element)> {
     let part = element.closest("[data-target]").ok()??;
-    Some((Target::parse(&part.get_attribute("data-target")?)?, part))
+    Some((ClickTarget::parse(&part.get_attribute("data-target")?)?, part))
 }
 
 /// What the part that fired `event` stands for, and the part's center.
-pub(crate) fn part_of(event: &Event) -> Option<(Target, Point)> {
-    let (target, part) = part_around(event.target()?.dyn_ref()?)?;
-    Some((target, anchor(&part)))
+pub(crate) fn part_at_event(event: &Event) -> Option<(ClickTarget, Point)> {
+    let (target, part) = enclosing_part(event.target()?.dyn_ref()?)?;
+    Some((target, center_of_part(&part)))
 }
 
 /// The index of the cluster in whose picture `event` happened.
-pub(crate) fn cluster_of(event: &Event) -> Option<usize> {
+pub(crate) fn cluster_at_event(event: &Event) -> Option<usize> {
     let panel = event.target()?.dyn_ref::<Element>()?.closest("[data-world]").ok()??;
     panel.get_attribute("data-world")?.parse().ok()
 }
 
 /// The center of the part for `target`, in the cluster that has the focus or else in the first.
-pub(super) fn point_of(target: &Target) -> Option<Point> {
+pub(super) fn center_of_target(target: &ClickTarget) -> Option<Point> {
     let selector = format!("[data-target='{target}']");
-    let focused = find(&format!("[data-world]:focus-within {selector}"));
-    focused.or_else(|| find(&selector)).as_ref().map(anchor)
+    let focused = query_selector(&format!("[data-world]:focus-within {selector}"));
+    focused.or_else(|| query_selector(&selector)).as_ref().map(center_of_part)
 }
 
 /// The center of a part's clickable area.
-fn anchor(part: &Element) -> Point {
+fn center_of_part(part: &Element) -> Point {
     let hit = part.query_selector("rect").ok().flatten();
     let area = hit.as_ref().unwrap_or(part).get_bounding_client_rect();
     ((area.x() + area.width() / 2.0) as i32, (area.y() + area.height() / 2.0) as i32)
 }
 
 /// Moves the focus to the part that comes next in `direction`, seen from the point `from`.
-pub(crate) fn walk(from: Point, direction: Point) {
+pub(crate) fn move_focus(from: Point, direction: Point) {
     let mut parts = Vec::new();
-    if let Some(pictures) = element("worlds") {
+    if let Some(pictures) = element_by_id("worlds") {
         collect_parts(&pictures, &mut parts);
     }
-    let points: Vec<Point> = parts.iter().map(anchor).collect();
+    let points: Vec<Point> = parts.iter().map(center_of_part).collect();
     if let Some(next) = next_point(&points, from, direction) {
         let _ = parts[next].unchecked_ref::<HtmlElement>().focus();
     }
@@ -205,28 +205,28 @@ fn collect_parts(parent: &Element, parts: &mut Vec<Element>) {
 
 /// Moves the focus to the first part of the first picture.
 pub(crate) fn focus_picture() {
-    if let Some(part) = find(".picture-box [tabindex='0']") {
+    if let Some(part) = query_selector(".picture-box [tabindex='0']") {
         let _ = part.unchecked_ref::<HtmlElement>().focus();
     }
 }
 
 /// Scrolls this document, and not one that embeds it.
 pub(crate) fn scroll_to_top() {
-    if let Some(root) = gloo_document().and_then(|document| document.document_element()) {
+    if let Some(root) = document().and_then(|document| document.document_element()) {
         root.set_scroll_top(0);
     }
     // In full screen, the app scrolls instead of the document.
-    if let Some(app) = element("app") {
+    if let Some(app) = element_by_id("app") {
         app.set_scroll_top(0);
     }
 }
 
 /// Focuses the part for `target` in a cluster's picture, and returns its center. If a part already
 /// has the focus (taken over from the static picture), the focus stays there.
-pub(crate) fn focus_part(target: &Target, cluster: usize) -> Option<Point> {
-    let part = find(&format!("[data-world='{cluster}'] [data-target='{target}']"))?;
-    if super::Focus::in_picture().is_none() {
+pub(crate) fn focus_part(target: &ClickTarget, cluster: usize) -> Option<Point> {
+    let part = query_selector(&format!("[data-world='{cluster}'] [data-target='{target}']"))?;
+    if super::SavedFocus::in_picture().is_none() {
         let _ = part.unchecked_ref::<HtmlElement>().focus();
     }
-    Some(anchor(&part))
+    Some(center_of_part(&part))
 }

@@ -12,8 +12,8 @@ use web_sys::{
     HtmlDialogElement, HtmlImageElement, HtmlInputElement, HtmlTextAreaElement, Url,
 };
 
-use super::{element, when_settled};
-use crate::model::file::{FileProblem, FileText, LARGEST_FILE};
+use super::{element_by_id, when_settled};
+use crate::model::file::{FileReadError, FileText, MAX_READ_BYTES};
 use crate::model::share::Address;
 
 /// The page's URL, split into the page itself, the query (with `?`) and the fragment (without `#`).
@@ -40,49 +40,50 @@ pub(crate) fn set_address(address: &str) {
 }
 
 /// Calls back whenever the fragment is changed by hand.
-pub(crate) fn on_fragment(callback: impl Fn(Address) + 'static) -> Option<EventListener> {
+pub(crate) fn on_fragment_change(callback: impl Fn(Address) + 'static) -> Option<EventListener> {
     let window = web_sys::window()?;
     Some(EventListener::new(&window, "hashchange", move |_| callback(address())))
 }
 
 /// Copies `text`, then calls back with whether that worked. If not, selects the link's field, so
 /// that the visitor can copy it by hand.
-pub(crate) fn copy(text: &str, callback: impl Fn(bool) + 'static) {
+pub(crate) fn copy_to_clipboard(text: &str, callback: impl Fn(bool) + 'static) {
     // The clipboard exists only in a secure context, such as HTTPS.
     let clipboard = web_sys::window().map(|window| window.navigator().clipboard());
     let Some(clipboard) = clipboard.filter(|clipboard| !clipboard.is_undefined()) else {
-        select_link();
+        select_link_field();
         return callback(false);
     };
     // The promise resolves with `undefined`, or is rejected with an error.
     when_settled(&clipboard.write_text(text), move |result| {
         let copied = result.is_undefined();
         if !copied {
-            select_link();
+            select_link_field();
         }
         callback(copied);
     });
 }
 
-fn select_link() {
-    let field = element("share-link").and_then(|field| field.dyn_into::<HtmlInputElement>().ok());
+fn select_link_field() {
+    let field =
+        element_by_id("share-link").and_then(|field| field.dyn_into::<HtmlInputElement>().ok());
     if let Some(field) = field {
         field.select();
     }
 }
 
 /// Offers `text` as a download with the file name `name`.
-pub(crate) fn save(name: &str, media_type: &str, text: &str) {
+pub(crate) fn download_text(name: &str, media_type: &str, text: &str) {
     let options = BlobPropertyBag::new();
     options.set_type(media_type);
     let parts = Array::of1(&JsValue::from_str(text));
     if let Ok(blob) = Blob::new_with_str_sequence_and_options(&parts, &options) {
-        save_blob(name, &blob);
+        download_blob(name, &blob);
     }
 }
 
 /// Offers a blob as a download, by clicking a temporary link to it.
-pub(super) fn save_blob(name: &str, blob: &Blob) {
+pub(super) fn download_blob(name: &str, blob: &Blob) {
     let Ok(url) = Url::create_object_url_with_blob(blob) else { return };
     let document = web_sys::window().and_then(|window| window.document());
     let anchor = document.and_then(|document| document.create_element("a").ok());
@@ -101,7 +102,7 @@ pub(super) fn save_blob(name: &str, blob: &Blob) {
 const PNG_SCALE: f64 = 1.5;
 
 /// Renders an SVG picture, and offers it as a PNG download with the file name `name`.
-pub(crate) fn save_png(name: &str, svg: &str) {
+pub(crate) fn download_png(name: &str, svg: &str) {
     let Ok(image) = HtmlImageElement::new() else { return };
     let name = name.to_owned();
     let loaded_image = image.clone();
@@ -110,7 +111,7 @@ pub(crate) fn save_png(name: &str, svg: &str) {
         let Some(canvas) = draw_on_canvas(&loaded_image) else { return };
         let on_encoded = Closure::once_into_js(move |blob: JsValue| {
             if let Ok(blob) = blob.dyn_into::<Blob>() {
-                save_blob(&name, &blob);
+                download_blob(&name, &blob);
             }
         });
         let _ = canvas.to_blob(on_encoded.unchecked_ref());
@@ -140,25 +141,25 @@ pub(crate) fn read_files(event: &Event, callback: impl Fn(String, FileText) + Cl
     let Some(input) = input else { return };
     let Some(files) = input.files() else { return };
     for file in (0..files.length()).filter_map(|index| files.get(index)) {
-        read(&file, callback.clone());
+        read_file(&file, callback.clone());
     }
     // Clear the field, or choosing the same file again would fire no event.
     input.set_value("");
 }
 
 /// Reads a file, and calls back with its shortened name and its text, or why it cannot be read.
-fn read(file: &web_sys::File, callback: impl Fn(String, FileText) + 'static) {
+fn read_file(file: &web_sys::File, callback: impl Fn(String, FileText) + 'static) {
     const MAX_NAME_CHARS: usize = 80;
     let name: String = file.name().chars().take(MAX_NAME_CHARS).collect();
-    if file.size() > LARGEST_FILE as f64 {
-        return callback(name, Err(FileProblem::TooLarge));
+    if file.size() > MAX_READ_BYTES as f64 {
+        return callback(name, Err(FileReadError::TooLarge));
     }
     when_settled(&file.array_buffer(), move |result| {
         let text = match result.dyn_ref::<ArrayBuffer>() {
             Some(bytes) => {
-                decode(&Uint8Array::new(bytes)).map_err(|_| FileProblem::UnknownEncoding)
+                decode(&Uint8Array::new(bytes)).map_err(|_| FileReadError::UnknownEncoding)
             }
-            None => Err(FileProblem::NotRead),
+            None => Err(FileReadError::NotRead),
         };
         callback(name, text);
     });
@@ -180,17 +181,17 @@ extern "C" {
 fn decode(bytes: &Uint8Array) -> Result<String, JsValue> {
     let options = Object::new();
     Reflect::set(&options, &"fatal".into(), &JsValue::TRUE)?;
-    TextDecoder::new(Encoding::of(&bytes.to_vec()).label(), &options)?.decode(bytes)
+    TextDecoder::new(Encoding::detect(&bytes.to_vec()).label(), &options)?.decode(bytes)
 }
 
 /// The value of the `<textarea>` that fired `event`.
-pub(crate) fn text_of(event: &Event) -> String {
+pub(crate) fn textarea_value(event: &Event) -> String {
     let target = event.target().and_then(|target| target.dyn_into::<HtmlTextAreaElement>().ok());
     target.map(|area| area.value()).unwrap_or_default()
 }
 
 fn dialog(id: &str) -> Option<HtmlDialogElement> {
-    element(id)?.dyn_into().ok()
+    element_by_id(id)?.dyn_into().ok()
 }
 
 /// Opens the modal dialog `id`. The focused element gets the focus back when the dialog closes.

@@ -2,15 +2,15 @@
 
 use gloo::events::{EventListener, EventListenerOptions};
 
-use crate::model::storage::Area;
+use crate::model::storage::StorageArea;
 
 /// The key under which another page of the site (`plan.js`) passes a file to open.
-const GIVEN: &str = "regionscope.open";
+const PASSED_FILE_KEY: &str = "regionscope.open";
 
 /// A storage area; `None` where the browser denies it.
 pub(crate) struct BrowserArea(Option<web_sys::Storage>);
 
-impl Area for BrowserArea {
+impl StorageArea for BrowserArea {
     fn keys(&self) -> Vec<String> {
         let keys = self.0.iter().flat_map(|storage| js_sys::Object::keys(storage).to_vec());
         keys.filter_map(|key| key.as_string()).collect()
@@ -32,12 +32,12 @@ impl Area for BrowserArea {
 }
 
 /// `localStorage`, which all tabs share.
-pub(crate) fn shared() -> BrowserArea {
+pub(crate) fn local() -> BrowserArea {
     BrowserArea(web_sys::window().and_then(|window| window.local_storage().ok()?))
 }
 
 /// `sessionStorage`, which ends with the tab.
-pub(crate) fn tab() -> BrowserArea {
+pub(crate) fn session() -> BrowserArea {
     BrowserArea(web_sys::window().and_then(|window| window.session_storage().ok()?))
 }
 
@@ -66,17 +66,17 @@ pub(crate) fn ask_before_leaving() -> Option<EventListener> {
 }
 
 /// Removes and returns the scenario file that another page of the site has passed to this tab.
-pub(crate) fn given_file() -> Option<String> {
-    let file = tab().get(GIVEN)?;
-    tab().remove(GIVEN);
+pub(crate) fn take_passed_file() -> Option<String> {
+    let file = session().get(PASSED_FILE_KEY)?;
+    session().remove(PASSED_FILE_KEY);
     Some(file)
 }
 
 /// Stores a preference for later visits, if the browser allows it.
-pub(crate) fn remember(name: &str, value: &str) {
-    shared().set(&format!("regionscope.{name}"), value);
+pub(crate) fn save_preference(name: &str, value: &str) {
+    local().set(&format!("regionscope.{name}"), value);
 }
 
-pub(crate) fn remembered(name: &str) -> Option<String> {
-    shared().get(&format!("regionscope.{name}"))
+pub(crate) fn load_preference(name: &str) -> Option<String> {
+    local().get(&format!("regionscope.{name}"))
 }

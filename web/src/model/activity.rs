@@ -4,11 +4,11 @@
 use scenario::story::InputMode;
 use scenario::{Request, RunInput};
 
-use super::classroom::Page;
-use super::classroom::drill::{DrillMsg, OnCall, refusal, refusal_in_drill};
-use super::classroom::lesson::{LessonMsg, Sitting, Stage};
+use super::classroom::CoursePage;
+use super::classroom::drill::{DrillMsg, DrillState, refusal_in_drill, refusal_while_hidden};
+use super::classroom::lesson::{LessonMsg, LessonStage, LessonState};
 use super::session::Session;
-use super::{BranchMsg, Model, Msg, OverlayMsg, Sheet};
+use super::{BranchMsg, Model, Msg, OverlayMsg, SheetKind};
 
 /// What the visitor is doing. It is derived from the page's state and never stored, because going
 /// back on the timeline or undoing an action is enough to return from free play to the tour.
@@ -20,8 +20,8 @@ pub(crate) enum Activity<'a> {
     Tour,
     /// The story page around this frame plays its steps, until the reader takes over.
     Story,
-    Lesson(&'a Sitting, &'a Session),
-    Drill(&'a OnCall, &'a Session),
+    Lesson(&'a LessonState, &'a Session),
+    Drill(&'a DrillState, &'a Session),
     /// A page of the course that shows no run, such as the overview or the editor.
     CoursePage,
 }
@@ -39,10 +39,10 @@ pub(super) enum Admission<'a> {
 
 impl Model {
     pub(crate) fn activity(&self) -> Activity<'_> {
-        let session = &self.runs.shown;
+        let session = &self.runs.current;
         match &self.classroom.page {
-            Some(Page::Lesson(lesson)) => Activity::Lesson(lesson, session),
-            Some(Page::Drill(drill)) => Activity::Drill(drill, session),
+            Some(CoursePage::Lesson(lesson)) => Activity::Lesson(lesson, session),
+            Some(CoursePage::Drill(drill)) => Activity::Drill(drill, session),
             Some(_) => Activity::CoursePage,
             None if self.screen.is_driven_by_story() => Activity::Story,
             None if self.is_on_tour() => Activity::Tour,
@@ -60,7 +60,7 @@ impl Activity<'_> {
             return Some(msg);
         }
         let is_allowed = match msg {
-            Msg::Step(None) => return Some(LessonMsg::Continue.into()),
+            Msg::PlayStep(None) => return Some(LessonMsg::Continue.into()),
             Msg::Restart if matches!(self, Activity::Lesson(..)) => {
                 return Some(LessonMsg::Restart.into());
             }
@@ -68,11 +68,13 @@ impl Activity<'_> {
             Msg::PlayAll
             | Msg::SetRelease(..)
             | Msg::Bookmark(_)
-            | Msg::Sheet(Some(Sheet::History | Sheet::Build))
+            | Msg::Sheet(Some(SheetKind::History | SheetKind::Build))
             | Msg::Overlays(OverlayMsg::Palette(_))
             | Msg::Branch(BranchMsg::Switch(_) | BranchMsg::Delete(_)) => false,
             Msg::Branch(_) => !self.hides_cluster() && is_in_exercise(),
-            Msg::Seek(_) | Msg::Side(_) | Msg::Overlays(_) | Msg::Graph(_) => !self.hides_cluster(),
+            Msg::Seek(_) | Msg::SidePanel(_) | Msg::Overlays(_) | Msg::Filter(_) => {
+                !self.hides_cluster()
+            }
             _ => true,
         };
         is_allowed.then_some(msg)
@@ -105,12 +107,12 @@ impl Activity<'_> {
         if !self.hides_cluster() {
             return Admission::Accept;
         }
-        let has_drill_rules = matches!(self, Activity::Drill(..)) || self.is_like_drill();
+        let has_drill_rules = matches!(self, Activity::Drill(..)) || self.is_drill_like_task();
         for request in requests {
             let reason = if has_drill_rules {
                 refusal_in_drill(request, session.run().named_cause())
             } else {
-                refusal(request)
+                refusal_while_hidden(request)
             };
             if let Some(reason) = reason {
                 return Admission::Refuse(request, reason);
@@ -136,7 +138,7 @@ impl Activity<'_> {
     pub(crate) fn hides_cluster(self) -> bool {
         match self {
             Activity::Free | Activity::Tour | Activity::Story | Activity::CoursePage => false,
-            Activity::Lesson(..) => self.is_finding_out(),
+            Activity::Lesson(..) => self.is_find_out_task(),
             Activity::Drill(drill, _) => drill.debrief.is_none(),
         }
     }
@@ -146,7 +148,7 @@ impl Activity<'_> {
         match self {
             Activity::Free | Activity::Tour | Activity::Story | Activity::CoursePage => false,
             Activity::Lesson(_, session) => {
-                self.is_finding_out() || session.scenario.input == InputMode::Commands
+                self.is_find_out_task() || session.scenario.input_mode == InputMode::Commands
             }
             Activity::Drill(..) => true,
         }
@@ -169,15 +171,16 @@ impl Activity<'_> {
     }
 
     /// Whether this is a lesson that currently hides the picture for a `find out` task.
-    pub(crate) fn is_finding_out(self) -> bool {
-        matches!(self, Activity::Lesson(lesson, session) if lesson.is_finding_out(session))
+    pub(crate) fn is_find_out_task(self) -> bool {
+        matches!(self, Activity::Lesson(lesson, session) if lesson.hides_picture(session))
     }
 
     /// Whether this is a lesson's unfinished task with the rules of a drill: the learner has to
     /// name the cause before changing anything.
-    pub(crate) fn is_like_drill(self) -> bool {
+    pub(crate) fn is_drill_like_task(self) -> bool {
         let Activity::Lesson(lesson, session) = self else { return false };
-        let has_cause = session.scenario.exercise.as_ref().is_some_and(|task| task.cause.is_some());
-        has_cause && lesson.stage_in(session) == Stage::Task && lesson.is_finding_out(session)
+        let has_cause =
+            session.scenario.exercise.as_ref().is_some_and(|task| task.cause_drill.is_some());
+        has_cause && lesson.stage_in(session) == LessonStage::Task && lesson.hides_picture(session)
     }
 }

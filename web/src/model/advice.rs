@@ -5,64 +5,64 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use scenario::{Issued, Outcome, Query, Request, Run, World};
-use sim::health::Scope;
+use scenario::{ConsoleOutcome, IssuedRequest, Query, Request, Run, SimulatedCluster};
+use sim::health::HealthScope;
 use sim::{Cluster, Millis};
 use tool_output::answer::{AdviceText, Advisor, advice_text};
 use view::Lang;
 use view::why;
-use view::why::refused::unhealthy;
 
-use super::console::{Console, Entry, EntryKind};
-use super::inspect::{Answer, Asked};
+use super::console::{Console, ConsoleEntry, EntryKind};
+use super::side_panel::{WhyAnswer, WhyQuestion};
 
 /// The most scheduled items that a copy of the cluster simulates in one slice.
 const SLICE_ITEMS: usize = 150;
 
 /// The running searches for advice. They are worked on in order.
 #[derive(Default)]
-pub(super) struct Advice {
-    searches: VecDeque<Search>,
+pub(super) struct AdviceQueue {
+    searches: VecDeque<AdviceSearch>,
 }
 
-struct Search {
+struct AdviceSearch {
     advisor: Advisor,
-    place: Place,
+    destination: AdviceDestination,
 }
 
 /// Where a search's result is shown.
-enum Place {
+enum AdviceDestination {
     /// In this entry of the console.
-    Console(Entry),
+    Console(ConsoleEntry),
     /// Below the causes that answer this question.
-    Causes(Asked),
+    WhyPanel(WhyQuestion),
 }
 
 /// The advice below the answer to a *Why?* question.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Fix {
+pub(crate) struct SuggestedFix {
     /// The moment whose state the advice is for.
     pub(crate) at: Millis,
     /// The advice that has worked in a copy of the cluster; `None` while the search runs.
-    pub(crate) found: Option<Vec<AdviceText>>,
+    pub(crate) advice: Option<Vec<AdviceText>>,
 }
 
-impl Search {
+impl AdviceSearch {
     /// The searches for the run's request at index `issued`: one for each cluster in which the
     /// request has met something unhealthy. Each has a console entry that says "pending".
-    fn after(run: &Run, issued: usize, lang: Lang) -> Vec<Search> {
-        let Issued { request, outcomes, .. } = &run.issued()[issued];
+    fn for_request(run: &Run, issued: usize, lang: Lang) -> Vec<AdviceSearch> {
+        let IssuedRequest { request, outcomes, .. } = &run.issued()[issued];
         let mut searches = Vec::new();
-        for (index, (World { cluster, .. }, outcome)) in
-            run.worlds().iter().zip(outcomes).enumerate()
+        for (index, (SimulatedCluster { cluster, .. }, outcome)) in
+            run.clusters().iter().zip(outcomes).enumerate()
         {
             let Some(outcome) = outcome else { continue };
-            let Some(scope) = scope(request, outcome, cluster) else { continue };
+            let Some(scope) = unhealthy_scope(request, outcome, cluster) else { continue };
             let advisor = Advisor::new(cluster, scope);
-            if advisor.is_at_work() {
+            if advisor.has_more_to_try() {
                 let pending = (EntryKind::Done, lang.text("advice-pending").to_owned());
-                let entry = Entry::answered(index, &request.to_string(), pending);
-                searches.push(Search { advisor, place: Place::Console(entry) });
+                let entry = ConsoleEntry::from_cluster(index, &request.to_string(), pending);
+                searches
+                    .push(AdviceSearch { advisor, destination: AdviceDestination::Console(entry) });
             }
         }
         searches
@@ -71,24 +71,34 @@ impl Search {
 
 /// The part of the cluster that may need advice after a request: the unhealthy part for which it
 /// was refused, or the table of a `precheck`.
-fn scope(request: &Request, outcome: &Outcome, cluster: &Cluster) -> Option<Scope> {
-    if let Outcome::Refused(refusal) = outcome {
-        return unhealthy(refusal);
+fn unhealthy_scope(
+    request: &Request,
+    outcome: &ConsoleOutcome,
+    cluster: &Cluster,
+) -> Option<HealthScope> {
+    if let ConsoleOutcome::Refused(refusal) = outcome {
+        return view::why::refused::unhealthy_scope(refusal);
     }
     let Request::Query(Query::Precheck(table)) = request else { return None };
-    Some(Scope::Table(cluster.tidb().table(table)?.id))
+    Some(HealthScope::Table(cluster.tidb().table(table)?.id))
 }
 
-impl Advice {
-    pub(super) fn is_at_work(&self) -> bool {
+impl AdviceQueue {
+    pub(super) fn is_searching(&self) -> bool {
         !self.searches.is_empty()
     }
 
     /// Starts the searches for the run's request at index `issued`, and says so in the console.
-    pub(super) fn begin(&mut self, run: &Run, issued: usize, console: &mut Console, lang: Lang) {
-        for search in Search::after(run, issued, lang) {
-            if let Place::Console(entry) = &search.place {
-                console.answer(entry.clone());
+    pub(super) fn start_for_request(
+        &mut self,
+        run: &Run,
+        issued: usize,
+        console: &mut Console,
+        lang: Lang,
+    ) {
+        for search in AdviceSearch::for_request(run, issued, lang) {
+            if let AdviceDestination::Console(entry) = &search.destination {
+                console.push_entry(entry.clone());
             }
             self.searches.push_back(search);
         }
@@ -97,48 +107,57 @@ impl Advice {
     /// Starts the search for a fix of what a *Why?* question is about, and cancels that of an
     /// earlier question. `run` is the simulation at the shown moment. Returns the pending fix, or
     /// `None` if there is no simulation or nothing is broken.
-    pub(super) fn begin_fix(&mut self, asked: Asked, run: Option<&Run>) -> Option<Fix> {
-        self.searches.retain(|search| matches!(search.place, Place::Console(_)));
+    pub(super) fn start_for_question(
+        &mut self,
+        asked: WhyQuestion,
+        run: Option<&Run>,
+    ) -> Option<SuggestedFix> {
+        self.searches.retain(|search| matches!(search.destination, AdviceDestination::Console(_)));
 
-        let cluster = &run?.worlds()[asked.world].cluster;
-        let advisor = Advisor::new(cluster, why::broken(asked.question, cluster)?);
+        let cluster = &run?.clusters()[asked.cluster].cluster;
+        let advisor = Advisor::new(cluster, why::broken_scope(asked.question, cluster)?);
         let at = cluster.now();
-        self.searches.push_back(Search { advisor, place: Place::Causes(asked) });
-        Some(Fix { at, found: None })
+        self.searches
+            .push_back(AdviceSearch { advisor, destination: AdviceDestination::WhyPanel(asked) });
+        Some(SuggestedFix { at, advice: None })
     }
 
     /// Does a slice of the first search. If it ends, writes its result into the console or into
     /// `answer`, the open *Why?* panel, and returns `true`.
-    pub(super) fn work(
+    pub(super) fn work_slice(
         &mut self,
         console: &mut Console,
-        answer: Option<&mut Rc<Answer>>,
+        answer: Option<&mut Rc<WhyAnswer>>,
         lang: Lang,
     ) -> bool {
-        let Some(Search { advisor, place }) = self.searches.front_mut() else { return false };
+        let Some(AdviceSearch { advisor, destination: place }) = self.searches.front_mut() else {
+            return false;
+        };
 
         // A search for a *Why?* panel that has been closed is dropped unfinished.
-        let answer =
-            answer.filter(|answer| matches!(place, Place::Causes(asked) if *asked == answer.asked));
-        let is_wanted = matches!(place, Place::Console(_)) || answer.is_some();
+        let answer = answer.filter(
+            |answer| matches!(place, AdviceDestination::WhyPanel(asked) if *asked == answer.asked),
+        );
+        let is_wanted = matches!(place, AdviceDestination::Console(_)) || answer.is_some();
         if is_wanted && advisor.work(SLICE_ITEMS) {
             return false;
         }
 
-        let advice: Vec<AdviceText> = advisor.found().iter().map(AdviceText::of).collect();
+        let advice: Vec<AdviceText> =
+            advisor.advice().iter().map(AdviceText::from_advice).collect();
         match place {
-            Place::Console(entry) => {
+            AdviceDestination::Console(entry) => {
                 let entries = Rc::make_mut(&mut console.entries);
                 if let Some(pending) = entries.iter_mut().rfind(|other| *other == entry) {
                     pending.text = advice_text(&advice, lang);
                 }
             }
-            Place::Causes(_) => {
+            AdviceDestination::WhyPanel(_) => {
                 if let Some(answer) = answer.map(Rc::make_mut) {
                     if advice.is_empty() {
                         answer.fix = None;
                     } else if let Some(fix) = &mut answer.fix {
-                        fix.found = Some(advice);
+                        fix.advice = Some(advice);
                     }
                 }
             }

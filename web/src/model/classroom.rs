@@ -10,29 +10,29 @@ pub(crate) mod editor;
 pub(crate) mod learners;
 pub(crate) mod lesson;
 pub(crate) mod progress;
-pub(crate) mod shelf;
+pub(crate) mod own_lessons;
 pub(crate) mod trainer;
 
-use course::drill::Number;
-use course::{Course, Drill, Handout, Lesson, Part};
-use scenario::{Saved, Scenario, Text};
+use course::drill::DrillKey;
+use course::{Course, CoursePart, Drill, Handout, Lesson};
+use scenario::{SavedRun, Scenario, Text};
 use text::{Lang, text};
 
 use super::file::FileText;
 use super::share::Address;
-use super::storage::Area;
+use super::storage::StorageArea;
 use super::{Effect, Update};
-use answers::Answers;
-use drill::{DrillMsg, OnCall};
-use editor::{Editor, EditorMsg};
+use answers::CollectedAnswers;
+use drill::{DrillMsg, DrillState};
+use editor::{EditorMsg, LessonEditor};
 use learners::Learners;
-use lesson::{Assignment, LessonMsg, Sitting};
-use progress::{ProgressMsg, Question};
-use shelf::Shelf;
-use trainer::{Trainer, TrainerMsg};
+use lesson::{Assignment, LessonMsg, LessonState};
+use own_lessons::OwnLessons;
+use progress::{Confirmation, ProgressMsg};
+use trainer::{TrainerMsg, TrainerPage};
 
 /// The ID of the heading above the own lessons and courses.
-pub(crate) const SHELF_HEADING: &str = "own-title";
+pub(crate) const OWN_LESSONS_HEADING_ID: &str = "own-title";
 
 /// A message of the course's pages.
 #[derive(Clone, Debug, PartialEq)]
@@ -49,23 +49,23 @@ pub(crate) enum ClassroomMsg {
     /// Remove the own lesson or course with this ID.
     Remove(String),
     /// Undo the last removal.
-    Restore,
+    UndoRemove,
     /// Another tab or a later page may have changed the storage.
     Refresh,
     /// Copy this text to the clipboard.
     Copy(String),
 }
 
-pub(crate) enum Page {
+pub(crate) enum CoursePage {
     Overview,
     /// Asks for the name that selects the learner's variant.
-    Name,
+    NamePrompt,
     /// The real commands of each lesson.
-    Cards(Vec<course::Card>),
-    Lesson(Sitting),
-    Drill(Box<OnCall>),
-    Trainer(Box<Trainer>),
-    Editor(Box<Editor>),
+    Cards(Vec<course::CommandCard>),
+    Lesson(LessonState),
+    Drill(Box<DrillState>),
+    Trainer(Box<TrainerPage>),
+    Editor(Box<LessonEditor>),
 }
 
 /// The change of the shown run that a newly opened page of the course needs.
@@ -79,53 +79,53 @@ pub(super) enum PageRequest {
 }
 
 /// A key of `sessionStorage`. Its value is the page's query and, on a second line, the learner.
-pub(crate) const TAB_LEARNER: &str = "regionscope.tab-learner";
+pub(crate) const TAB_LEARNER_KEY: &str = "regionscope.tab-learner";
 
 /// The values that the pages read from the browser when they open.
 #[derive(Default)]
-pub(crate) struct Memory {
+pub(crate) struct StoredCourseState {
     /// The help that was taken in the last exercise: see `ExerciseState::persist_help`.
     pub(crate) help: String,
     /// The value of [`TAB_LEARNER_KEY`].
-    pub(crate) learner: Option<String>,
+    pub(crate) tab_learner: Option<String>,
     /// The trainer's answers from before a reload.
-    pub(crate) answers: Answers,
+    pub(crate) answers: CollectedAnswers,
     /// The seed of a drill that the learner is unlikely to have seen.
-    pub(crate) seed: u32,
+    pub(crate) drill_seed: u32,
 }
 
 #[derive(Default)]
 pub(crate) struct Classroom {
     /// `None` in the playground and the lab.
-    pub(crate) page: Option<Page>,
+    pub(crate) page: Option<CoursePage>,
     /// The lessons of the built-in course, or the one part of an own course.
-    pub(crate) parts: Vec<Part>,
+    pub(crate) parts: Vec<CoursePart>,
     /// Whether the address holds or names an own course.
     pub(crate) is_own_course: bool,
     pub(crate) learners: Learners,
-    pub(crate) shelf: Shelf,
+    pub(crate) own_lessons: OwnLessons,
     /// The question that the learner has to answer before the progress is changed.
-    pub(crate) question: Option<Question>,
-    pub(crate) memory: Memory,
+    pub(crate) confirmation: Option<Confirmation>,
+    pub(crate) stored: StoredCourseState,
     /// The content of the name's field.
-    pub(crate) name: String,
+    pub(crate) name_input: String,
     /// Why the address or a file was not opened.
-    pub(crate) problem: Option<Text>,
+    pub(crate) error: Option<Text>,
     /// The link to the learner's run of an earlier version of the open lesson or drill.
-    pub(crate) earlier_run: Option<String>,
+    pub(crate) earlier_version_link: Option<String>,
     /// Whether a file of progress has just been loaded.
-    pub(crate) is_loaded: bool,
+    pub(crate) has_loaded_progress: bool,
     address: Address,
 }
 
 impl Classroom {
     /// Whether the address is a trainer's link for a class, which asks each learner for a name.
-    pub(crate) fn is_handed_out(&self) -> bool {
-        self.parameter("class").is_some()
+    pub(crate) fn is_class_link(&self) -> bool {
+        self.query_parameter("class").is_some()
     }
 
     /// The value of a parameter in the address's query. It is empty if the parameter has no `=`.
-    fn parameter(&self, name: &str) -> Option<&str> {
+    fn query_parameter(&self, name: &str) -> Option<&str> {
         let parts = self.address.query.split(['?', '&']);
         let mut pairs = parts.map(|part| part.split_once('=').unwrap_or((part, "")));
         // A chat program may take the full stop of a sentence for part of the link.
@@ -151,10 +151,10 @@ impl Classroom {
         }
 
         let mut query: Vec<String> = parameter.into_iter().collect();
-        if self.is_handed_out() {
+        if self.is_class_link() {
             query.push("class".into());
         }
-        query.extend(self.parameter("own").map(|id| format!("own={id}")));
+        query.extend(self.query_parameter("own").map(|id| format!("own={id}")));
         match self.address.fragment.as_str() {
             "" => format!("?{}", query.join("&")),
             link => format!("?{}#{link}", query.join("&")),
@@ -162,14 +162,14 @@ impl Classroom {
     }
 
     /// Continues as the learner who was last selected in any tab.
-    pub(crate) fn read_learner(&mut self, shared: &impl Area) {
-        self.learners.open(shared);
-        self.name = self.learners.name().to_owned();
+    pub(crate) fn read_learner(&mut self, shared: &impl StorageArea) {
+        self.learners.load(shared);
+        self.name_input = self.learners.name().to_owned();
     }
 
     /// Carries out one of the effects that store or read the course's state. `shared` is
     /// `localStorage`, and `tab` is `sessionStorage`.
-    pub(crate) fn keep<A: Area>(
+    pub(crate) fn sync_storage<A: StorageArea>(
         &mut self,
         effect: &Effect,
         shared: &A,
@@ -178,22 +178,27 @@ impl Classroom {
     ) -> Update {
         let mut update = Update::redraw();
         match (effect, &mut self.page) {
-            (Effect::KeepProgress, _) => {
+            (Effect::SyncProgress, _) => {
                 self.learners.sync(shared);
-                tab.set(TAB_LEARNER, &format!("{}\n{}", self.address.query, self.learners.name()));
+                tab.set(
+                    TAB_LEARNER_KEY,
+                    &format!("{}\n{}", self.address.query, self.learners.name()),
+                );
             }
             (Effect::ReadLearner, _) => self.read_learner(shared),
-            (Effect::KeepAnswers, Some(Page::Trainer(trainer))) => trainer.answers.store(tab),
-            (Effect::KeepOwn, page) => {
-                self.shelf.sync(shared, unix_ms);
+            (Effect::PersistAnswers, Some(CoursePage::Trainer(trainer))) => {
+                trainer.answers.store(tab)
+            }
+            (Effect::SyncOwnLessons, page) => {
+                self.own_lessons.sync(shared, unix_ms);
                 // The trainer's page takes over another tab's change to the open item. The editor
                 // does not, since that would replace the text while the author types.
-                if let Some(Page::Trainer(trainer)) = page
-                    && self.shelf.read_open(shared)
+                if let Some(CoursePage::Trainer(trainer)) = page
+                    && self.own_lessons.reload_open_item(shared)
                 {
-                    trainer.follow(&self.shelf);
+                    trainer.reload_chosen(&self.own_lessons);
                 }
-                update.effects.extend(self.name_open_item());
+                update.effects.extend(self.put_open_item_in_address());
             }
             _ => {}
         }
@@ -202,8 +207,12 @@ impl Classroom {
 
     /// Returns the effect that puts the ID of the edited lesson or course into the address, so that
     /// a reload continues with it. `None` if the item is not stored, or the address has it already.
-    fn name_open_item(&mut self) -> Option<Effect> {
-        let query = format!("?page={}&own={}", self.parameter("page")?, self.shelf.stored_open()?);
+    fn put_open_item_in_address(&mut self) -> Option<Effect> {
+        let query = format!(
+            "?page={}&own={}",
+            self.query_parameter("page")?,
+            self.own_lessons.stored_open_id()?
+        );
         if query == self.address.query && self.address.fragment.is_empty() {
             return None;
         }
@@ -215,29 +224,35 @@ impl Classroom {
     /// Whether leaving the page would lose a lesson, a course or collected answers.
     pub(crate) fn has_unsaved_work(&self) -> bool {
         let has_answers =
-            matches!(&self.page, Some(Page::Trainer(trainer)) if trainer.answers.is_unsaved);
-        has_answers || self.shelf.unsaved().next().is_some()
+            matches!(&self.page, Some(CoursePage::Trainer(trainer)) if trainer.answers.is_unsaved);
+        has_answers || self.own_lessons.unsaved().next().is_some()
     }
 
-    pub(crate) fn sitting(&self) -> Option<&Sitting> {
-        if let Some(Page::Lesson(lesson)) = &self.page { Some(lesson) } else { None }
+    pub(crate) fn lesson(&self) -> Option<&LessonState> {
+        if let Some(CoursePage::Lesson(lesson)) = &self.page { Some(lesson) } else { None }
     }
 
-    pub(super) fn sitting_mut(&mut self) -> Option<&mut Sitting> {
-        if let Some(Page::Lesson(lesson)) = &mut self.page { Some(lesson) } else { None }
+    pub(super) fn lesson_mut(&mut self) -> Option<&mut LessonState> {
+        if let Some(CoursePage::Lesson(lesson)) = &mut self.page { Some(lesson) } else { None }
     }
 
-    pub(crate) fn on_call(&self) -> Option<&OnCall> {
-        if let Some(Page::Drill(drill)) = &self.page { Some(drill) } else { None }
+    pub(crate) fn drill(&self) -> Option<&DrillState> {
+        if let Some(CoursePage::Drill(drill)) = &self.page { Some(drill) } else { None }
     }
 
     /// Returns the effects that read browser storage again, if the open page shows any of it.
-    pub(super) fn refresh(&self) -> Update {
+    pub(super) fn reload_from_storage(&self) -> Update {
         let effects = match self.page {
             // The overview's links open as the last selected learner, so it shows that one.
-            Some(Page::Overview) => vec![Effect::ReadLearner, Effect::KeepOwn],
-            Some(Page::Trainer(_) | Page::Editor(_)) => vec![Effect::KeepOwn],
-            Some(Page::Name | Page::Cards(_) | Page::Lesson(_) | Page::Drill(_)) | None => {
+            Some(CoursePage::Overview) => vec![Effect::ReadLearner, Effect::SyncOwnLessons],
+            Some(CoursePage::Trainer(_) | CoursePage::Editor(_)) => vec![Effect::SyncOwnLessons],
+            Some(
+                CoursePage::NamePrompt
+                | CoursePage::Cards(_)
+                | CoursePage::Lesson(_)
+                | CoursePage::Drill(_),
+            )
+            | None => {
                 return Update::nothing();
             }
         };
@@ -245,15 +260,15 @@ impl Classroom {
     }
 
     /// Adds a trainer's file to the own lessons. Returns the class link to it, on this `page`.
-    pub(super) fn take_file(&mut self, text: FileText, page: &str) -> Result<Address, Text> {
-        let handout = Handout::read(&text?)?;
-        let id = self.shelf.add(handout.file());
+    pub(super) fn import_handout(&mut self, text: FileText, page: &str) -> Result<Address, Text> {
+        let handout = Handout::from_file_or_link(&text?)?;
+        let id = self.own_lessons.add(handout.to_file());
         // A link with the content is preferred to the ID: it also works without browser storage.
-        let (query, fragment) = match handout.link() {
+        let (query, fragment) = match handout.to_link() {
             Ok(link) => ("?class".to_owned(), link),
             Err(_) => (format!("?class&own={id}"), String::new()),
         };
-        self.problem = None;
+        self.error = None;
         Ok(Address { page: page.to_owned(), query, fragment })
     }
 
@@ -267,12 +282,12 @@ impl Classroom {
     ) -> PageRequest {
         self.restore_tab_learner(&address.query);
         self.address = address;
-        self.parts = course::parts();
+        self.parts = course::built_in_parts();
         self.is_own_course = false;
 
         self.open_named_page(copied, lang).unwrap_or_else(|error| {
-            self.page = Some(Page::Overview);
-            self.problem = Some(error);
+            self.page = Some(CoursePage::Overview);
+            self.error = Some(error);
             PageRequest::Pause(Vec::new())
         })
     }
@@ -280,11 +295,11 @@ impl Classroom {
     /// If `query` reloads this tab's lesson, continues as its learner, even if another tab has
     /// selected somebody else since.
     fn restore_tab_learner(&mut self, query: &str) {
-        let Some(stored) = self.memory.learner.take() else { return };
+        let Some(stored) = self.stored.tab_learner.take() else { return };
         let Some((stored_query, name)) = stored.split_once('\n') else { return };
         if stored_query == query && query.contains("lesson=") && !name.is_empty() {
             self.learners.continue_as(name);
-            self.name = name.to_owned();
+            self.name_input = name.to_owned();
         }
     }
 
@@ -295,26 +310,26 @@ impl Classroom {
         lang: Lang,
     ) -> Result<PageRequest, Text> {
         let fragment = &self.address.fragment;
-        let link = Saved::is_link(fragment).then(|| fragment.clone());
+        let link = SavedRun::is_link(fragment).then(|| fragment.clone());
         let [page, lesson_key, own_id] =
-            ["page", "lesson", "own"].map(|name| self.parameter(name).map(str::to_owned));
+            ["page", "lesson", "own"].map(|name| self.query_parameter(name).map(str::to_owned));
         match page.as_deref() {
             Some("trainer") => return Ok(PageRequest::Show(self.open_trainer(link, own_id))),
             Some("write") => {
                 return Ok(PageRequest::Show(self.open_editor(link, own_id, copied, lang)));
             }
             Some("cards") | None => {}
-            Some(page) => return Err(unknown(page)),
+            Some(page) => return Err(unknown_name_error(page)),
         }
 
         // A damaged link is reported before the learner is asked for a name.
         let handout = match (link, own_id) {
-            (Some(link), _) => Some(Handout::read(&link)?),
-            (None, Some(id)) => Some(self.shelf.handout(&id)?),
+            (Some(link), _) => Some(Handout::from_file_or_link(&link)?),
+            (None, Some(id)) => Some(self.own_lessons.handout(&id)?),
             (None, None) => None,
         };
-        if self.is_handed_out() && self.learners.name().is_empty() {
-            self.page = Some(Page::Name);
+        if self.is_class_link() && self.learners.name().is_empty() {
+            self.page = Some(CoursePage::NamePrompt);
             return Ok(PageRequest::Show(Update::redraw()));
         }
 
@@ -328,7 +343,7 @@ impl Classroom {
                 Some(lesson) if !course::drill::is_drill(&id) => {
                     self.open_lesson(&lesson, Some(id))
                 }
-                Some(_) | None => Err(unknown(&id)),
+                Some(_) | None => Err(unknown_name_error(&id)),
             },
             (None, None) => self.open_drill_or_overview(),
         }
@@ -337,12 +352,14 @@ impl Classroom {
     /// Opens the drill that the address names with `ticket=` or `drill=`, or else the overview.
     fn open_drill_or_overview(&mut self) -> Result<PageRequest, Text> {
         for name in ["ticket", "drill"] {
-            if let Some(value) = self.parameter(name) {
-                let drill = Number::parse(name, value).and_then(Drill::new);
-                return Ok(PageRequest::Drill(Box::new(drill.ok_or_else(|| unknown(value))?)));
+            if let Some(value) = self.query_parameter(name) {
+                let drill = DrillKey::parse(name, value).and_then(Drill::new);
+                return Ok(PageRequest::Drill(Box::new(
+                    drill.ok_or_else(|| unknown_name_error(value))?,
+                )));
             }
         }
-        self.page = Some(Page::Overview);
+        self.page = Some(CoursePage::Overview);
         Ok(PageRequest::Show(Update::redraw()))
     }
 
@@ -359,43 +376,45 @@ impl Classroom {
             }
         };
 
-        let scenarios =
-            lessons.iter().filter_map(|lesson| lesson.for_learner(self.learners.name()).ok());
-        self.page =
-            Some(Page::Cards(scenarios.map(|scenario| course::Card::of(&scenario)).collect()));
+        let scenarios = lessons
+            .iter()
+            .filter_map(|lesson| lesson.scenario_for_learner(self.learners.name()).ok());
+        self.page = Some(CoursePage::Cards(
+            scenarios.map(|scenario| course::CommandCard::from_lesson(&scenario)).collect(),
+        ));
         PageRequest::Pause(Vec::new())
     }
 
     /// Opens the lesson of this key in an own course, or else the course's overview.
     fn open_course(&mut self, course: &Course, key: Option<String>) -> Result<PageRequest, Text> {
-        self.parts = vec![course.part()];
+        self.parts = vec![course.to_part()];
         self.is_own_course = true;
-        let carried = course.carry_over(self.learners.progress());
+        let carried = course.migrate_progress(self.learners.progress());
         if !carried.is_empty() {
-            self.learners.note(|progress| progress.merge(carried));
+            self.learners.update_progress(|progress| progress.merge(carried));
         }
 
         let Some(key) = key else {
-            self.page = Some(Page::Overview);
+            self.page = Some(CoursePage::Overview);
             let mut effects = Vec::new();
             // The header links to the built-in course. Store this one, so that it is listed there.
-            if self.is_handed_out() {
-                self.shelf.add(course.to_string());
-                effects.push(Effect::KeepOwn);
+            if self.is_class_link() {
+                self.own_lessons.add(course.to_string());
+                effects.push(Effect::SyncOwnLessons);
             }
             return Ok(PageRequest::Pause(effects));
         };
-        let lesson = course.lesson(&key).ok_or_else(|| unknown(&key))?;
+        let lesson = course.lesson(&key).ok_or_else(|| unknown_name_error(&key))?;
         self.open_lesson(lesson, Some(lesson.key()))
     }
 
     /// Requests a lesson in the current learner's variant. Its progress is stored under `key`.
     fn open_lesson(&self, lesson: &Lesson, key: Option<String>) -> Result<PageRequest, Text> {
-        let scenario = lesson.for_learner(self.learners.name());
-        let scenario = scenario.map_err(|error| Text::of(|lang| error.problem.text(lang)))?;
+        let scenario = lesson.scenario_for_learner(self.learners.name());
+        let scenario = scenario.map_err(|error| Text::from_fn(|lang| error.problem.text(lang)))?;
         Ok(PageRequest::Lesson(Box::new(Assignment {
             scenario,
-            key,
+            progress_key: key,
             is_built_in: lesson.is_built_in(),
         })))
     }
@@ -403,21 +422,23 @@ impl Classroom {
     /// The document's title, on a page of the course.
     pub(crate) fn title(&self, scenario: &Scenario, lang: Lang) -> Option<String> {
         let name = match self.page.as_ref()? {
-            Page::Overview if self.is_own_course => self.parts[0].title.get(lang),
-            Page::Overview | Page::Name => return Some(lang.text("course-page-title").to_owned()),
-            Page::Cards(_) => lang.text("cards-title"),
-            Page::Lesson(_) => scenario.title.get(lang),
-            Page::Drill(_) => lang.text("oncall-title"),
-            Page::Trainer(_) => lang.text("trainer-title"),
-            Page::Editor(_) => lang.text("editor-title"),
+            CoursePage::Overview if self.is_own_course => self.parts[0].title.get(lang),
+            CoursePage::Overview | CoursePage::NamePrompt => {
+                return Some(lang.text("course-page-title").to_owned());
+            }
+            CoursePage::Cards(_) => lang.text("cards-title"),
+            CoursePage::Lesson(_) => scenario.title.get(lang),
+            CoursePage::Drill(_) => lang.text("oncall-title"),
+            CoursePage::Trainer(_) => lang.text("trainer-title"),
+            CoursePage::Editor(_) => lang.text("editor-title"),
         };
         Some(format!("{} · RegionScope", name.replace('`', "")))
     }
 }
 
 /// The error for an address that names something that the course does not have.
-fn unknown(name: &str) -> Text {
+fn unknown_name_error(name: &str) -> Text {
     const MAX_NAME_CHARS: usize = 60;
     let name: String = name.chars().take(MAX_NAME_CHARS).collect();
-    Text::of(|lang| text!(lang, "overview-unknown", name))
+    Text::from_fn(|lang| text!(lang, "overview-unknown", name))
 }

@@ -4,78 +4,78 @@
 /// A speed: simulated milliseconds for each wall-clock millisecond.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Speed {
-    pub(crate) times: f64,
+    pub(crate) factor: f64,
     pub(crate) label: &'static str,
 }
 
 pub(crate) const SPEEDS: [Speed; 8] = [
     // A message takes a millisecond or three: slow enough to see it travel.
-    Speed { times: 0.02, label: "0.02 ×" },
-    Speed { times: 1.0, label: "1 ×" },
-    Speed { times: 2.0, label: "2 ×" },
-    Speed { times: 4.0, label: "4 ×" },
-    Speed { times: 8.0, label: "8 ×" },
-    Speed { times: 32.0, label: "32 ×" },
-    Speed { times: 128.0, label: "128 ×" },
-    Speed { times: 1024.0, label: "1024 ×" },
+    Speed { factor: 0.02, label: "0.02 ×" },
+    Speed { factor: 1.0, label: "1 ×" },
+    Speed { factor: 2.0, label: "2 ×" },
+    Speed { factor: 4.0, label: "4 ×" },
+    Speed { factor: 8.0, label: "8 ×" },
+    Speed { factor: 32.0, label: "32 ×" },
+    Speed { factor: 128.0, label: "128 ×" },
+    Speed { factor: 1024.0, label: "1024 ×" },
 ];
 
 /// The index after [`SPEEDS`]: the events set the speed.
-pub(crate) const AUTO: usize = SPEEDS.len();
-/// The speed of a scenario's steps and of replayed time under [`AUTO`].
+pub(crate) const AUTO_SPEED: usize = SPEEDS.len();
+/// The speed of a scenario's steps and of replayed time under [`AUTO_SPEED`].
 const STEP_SPEED: f64 = 8.0;
 
 /// The most wall-clock time that one frame counts for, so that a page that was hidden continues
 /// where it was.
-pub(crate) const LONGEST_FRAME_MS: f64 = 100.0;
+pub(crate) const MAX_FRAME_MS: f64 = 100.0;
 /// The wall-clock time without a notable event after which the speed begins to grow. It then
 /// doubles at this interval.
-const PATIENCE_MS: f64 = 600.0;
+const QUIET_DOUBLING_MS: f64 = 600.0;
 /// How often a quiet stretch doubles the speed at most.
-const MOST_DOUBLINGS: f64 = 9.0;
+const MAX_DOUBLINGS: f64 = 9.0;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Clock {
-    pub(crate) playing: Playing,
-    /// An index into [`SPEEDS`], or [`AUTO`].
-    pub(crate) speed: usize,
-    pub(crate) skip: Skip,
+    pub(crate) mode: PlayMode,
+    /// An index into [`SPEEDS`], or [`AUTO_SPEED`].
+    pub(crate) speed_index: usize,
+    pub(crate) quiet_mode: QuietMode,
     /// The wall-clock time since the last notable event.
     quiet_ms: f64,
     /// The fraction of a simulated millisecond that is carried over to the next frame.
-    owed: f64,
+    carried_ms: f64,
     /// The speed of the last frame.
     pub(super) last_speed: f64,
 }
 
 /// Whether the clock runs, and until when.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Playing {
+pub(crate) enum PlayMode {
     Paused,
     Freely,
     /// Until the current step or wait is done.
-    Step,
+    UntilStepEnd,
     /// Until the scenario's end.
-    Through,
+    UntilScenarioEnd,
 }
 
 /// How quiet stretches pass.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Skip {
+pub(crate) enum QuietMode {
     /// At the chosen speed.
-    Keep,
+    KeepSpeed,
     /// Faster and faster.
-    Quiet,
+    SpeedUp,
 }
 
 impl Default for Clock {
     fn default() -> Clock {
         Clock {
-            playing: Playing::Paused,
-            speed: AUTO,
-            skip: Skip::Quiet,
+            mode: PlayMode::Paused,
+            speed_index: AUTO_SPEED,
+            quiet_mode: QuietMode::SpeedUp,
             quiet_ms: 0.0,
-            owed: 0.0,
+            carried_ms: 0.0,
             last_speed: 0.0,
         }
     }
@@ -83,58 +83,58 @@ impl Default for Clock {
 
 impl Clock {
     pub(crate) fn set_speed(&mut self, index: usize) {
-        self.speed = index.min(SPEEDS.len() - 1);
+        self.speed_index = index.min(SPEEDS.len() - 1);
     }
 
-    pub(crate) fn toggle_skip(&mut self) {
-        self.skip = match self.skip {
-            Skip::Keep => Skip::Quiet,
-            Skip::Quiet => Skip::Keep,
+    pub(crate) fn toggle_quiet_speed_up(&mut self) {
+        self.quiet_mode = match self.quiet_mode {
+            QuietMode::KeepSpeed => QuietMode::SpeedUp,
+            QuietMode::SpeedUp => QuietMode::KeepSpeed,
         };
     }
 
     /// Starts the clock at the chosen speed, without any speed-up from an earlier quiet stretch.
-    pub(crate) fn start(&mut self, playing: Playing) {
-        self.playing = playing;
-        self.notice();
+    pub(crate) fn start(&mut self, playing: PlayMode) {
+        self.mode = playing;
+        self.end_quiet_stretch();
     }
 
     /// Advances the clock by a frame at the chosen speed. Returns the simulated milliseconds.
-    pub(crate) fn pass(&mut self, frame_ms: f64) -> u64 {
-        if self.playing == Playing::Paused {
+    pub(crate) fn advance(&mut self, frame_ms: f64) -> u64 {
+        if self.mode == PlayMode::Paused {
             return 0;
         }
-        let frame_ms = frame_ms.clamp(0.0, LONGEST_FRAME_MS);
+        let frame_ms = frame_ms.clamp(0.0, MAX_FRAME_MS);
         self.quiet_ms += frame_ms;
-        let speed = SPEEDS.get(self.speed).map_or(STEP_SPEED, |speed| speed.times);
-        self.pass_at(frame_ms, speed * self.boost())
+        let speed = SPEEDS.get(self.speed_index).map_or(STEP_SPEED, |speed| speed.factor);
+        self.advance_at_speed(frame_ms, speed * self.quiet_speed_up())
     }
 
     /// Advances the clock by a frame at `speed`. Returns the whole simulated milliseconds.
-    pub(crate) fn pass_at(&mut self, frame_ms: f64, speed: f64) -> u64 {
+    pub(crate) fn advance_at_speed(&mut self, frame_ms: f64, speed: f64) -> u64 {
         self.last_speed = speed;
-        self.owed += frame_ms.clamp(0.0, LONGEST_FRAME_MS) * speed;
-        let whole = self.owed.floor();
-        self.owed -= whole;
+        self.carried_ms += frame_ms.clamp(0.0, MAX_FRAME_MS) * speed;
+        let whole = self.carried_ms.floor();
+        self.carried_ms -= whole;
         whole as u64
     }
 
     /// Begins at a whole millisecond, so that slow motion shows all of the first one.
-    pub(crate) fn align(&mut self) {
-        self.owed = 0.0;
+    pub(crate) fn align_to_millisecond(&mut self) {
+        self.carried_ms = 0.0;
     }
 
     /// Ends a quiet stretch: time passes at the chosen speed again.
-    pub(crate) fn notice(&mut self) {
+    pub(crate) fn end_quiet_stretch(&mut self) {
         self.quiet_ms = 0.0;
     }
 
     /// The factor by which a quiet stretch multiplies the speed. It doubles every [`PATIENCE_MS`].
-    pub(crate) fn boost(&self) -> f64 {
-        match self.skip {
-            Skip::Keep => 1.0,
-            Skip::Quiet => {
-                let doublings = (self.quiet_ms / PATIENCE_MS - 1.0).clamp(0.0, MOST_DOUBLINGS);
+    pub(crate) fn quiet_speed_up(&self) -> f64 {
+        match self.quiet_mode {
+            QuietMode::KeepSpeed => 1.0,
+            QuietMode::SpeedUp => {
+                let doublings = (self.quiet_ms / QUIET_DOUBLING_MS - 1.0).clamp(0.0, MAX_DOUBLINGS);
                 // Between two doublings the speed grows evenly.
                 let whole = doublings.floor();
                 f64::from(1_u32 << whole as u32) * (1.0 + doublings - whole)
@@ -143,7 +143,7 @@ impl Clock {
     }
 
     pub(crate) fn is_playing(&self) -> bool {
-        self.playing != Playing::Paused
+        self.mode != PlayMode::Paused
     }
 }
 
@@ -153,26 +153,27 @@ mod tests {
 
     #[test]
     fn time_passes_at_the_chosen_speed() {
-        let mut clock = Clock { playing: Playing::Freely, skip: Skip::Keep, ..Clock::default() };
-        let passed: u64 = (0..60).map(|_| clock.pass(16.5)).sum();
+        let mut clock =
+            Clock { mode: PlayMode::Freely, quiet_mode: QuietMode::KeepSpeed, ..Clock::default() };
+        let passed: u64 = (0..60).map(|_| clock.advance(16.5)).sum();
         assert!((7_900..8_000).contains(&passed), "{passed}");
-        clock.playing = Playing::Paused;
-        assert_eq!(clock.pass(16.0), 0);
+        clock.mode = PlayMode::Paused;
+        assert_eq!(clock.advance(16.0), 0);
     }
 
     #[test]
     fn a_quiet_stretch_passes_ever_faster_until_something_happens() {
-        let mut clock = Clock { playing: Playing::Freely, ..Clock::default() };
-        let first = clock.pass(16.0);
-        let later = (0..300).map(|_| clock.pass(16.0)).max().expect("there are frames");
+        let mut clock = Clock { mode: PlayMode::Freely, ..Clock::default() };
+        let first = clock.advance(16.0);
+        let later = (0..300).map(|_| clock.advance(16.0)).max().expect("there are frames");
         assert!(first * 100 < later, "{first} {later}");
-        clock.notice();
-        assert!(clock.pass(16.0) <= first + 1);
+        clock.end_quiet_stretch();
+        assert!(clock.advance(16.0) <= first + 1);
     }
 
     #[test]
     fn a_hidden_page_goes_on_where_it_was() {
-        let mut clock = Clock { playing: Playing::Freely, ..Clock::default() };
-        assert!(clock.pass(60_000.0) <= 800);
+        let mut clock = Clock { mode: PlayMode::Freely, ..Clock::default() };
+        assert!(clock.advance(60_000.0) <= 800);
     }
 }

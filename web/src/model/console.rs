@@ -3,26 +3,26 @@
 //! `completions` completes words. The `--jq` filter of an answer is applied later, by the browser.
 
 mod entry;
-mod offers;
+mod completions;
 
 use std::rc::Rc;
 
-use scenario::{LineFilter, Outcome, Request, Run, RunInput, Target};
+use scenario::{ClusterTarget, ConsoleOutcome, LineFilter, Request, Run, RunInput};
 use text::text;
-use view::why::refused::{command, full_width};
+use view::why::refused::{command_hint, full_width_hint};
 use view::words::clock::Elapsed;
 use view::{ClusterView, Lang};
 
-use super::overlays::Go;
-use super::{Effect, Remembered};
-pub(crate) use entry::{Entry, EntryKind, answers};
-pub(crate) use offers::{Offers, names_in};
+use super::overlays::HighlightMove;
+use super::{Effect, StoredValue};
+pub(crate) use completions::{CompletionList, completion_names};
+pub(crate) use entry::{ConsoleEntry, EntryKind, answer_entries};
 
 /// The number of typed lines that are remembered from visit to visit.
-const REMEMBERED: usize = 100;
+const MAX_STORED_LINES: usize = 100;
 
 /// The number of answers that the console keeps.
-const KEPT: usize = 200;
+const MAX_ENTRIES: usize = 200;
 
 /// Limits of the shown output of a jq filter. The layout of more would freeze the page.
 const MAX_JQ_LINES: usize = 20_000;
@@ -39,13 +39,13 @@ pub(crate) enum ConsoleMsg {
     /// The Down key: highlight the next completion, or else recall a newer line.
     Newer,
     /// Send commands to these clusters.
-    For(Target),
+    SetTarget(ClusterTarget),
     /// Complete the current word with the candidate at this index, or else the highlighted one.
-    Take(Option<usize>),
+    Complete(Option<usize>),
     /// Close the completions, or else the last answer.
-    CloseOffers,
+    Dismiss,
     /// Repeat the filters for which jq could not be downloaded.
-    FilterAgain,
+    RetryFilters,
     /// jq has applied `filter` to the answer `json`.
     Filtered {
         json: String,
@@ -59,29 +59,29 @@ pub(crate) enum ConsoleMsg {
 pub(crate) struct Console {
     pub(crate) line: String,
     /// The clusters that the user has chosen for commands: see `Model::target_clusters`.
-    pub(super) target: Option<Target>,
+    pub(super) target: Option<ClusterTarget>,
     /// The lines with their answers, oldest first.
-    pub(crate) entries: Rc<Vec<Entry>>,
+    pub(crate) entries: Rc<Vec<ConsoleEntry>>,
     /// The completions of the current word; `None` while their list is closed.
-    pub(crate) offers: Option<Offers>,
+    pub(crate) completions: Option<CompletionList>,
     /// Where in `entries` the last answer begins; `None` once it is dismissed.
-    pub(crate) answered_from: Option<usize>,
+    pub(crate) last_answer_start: Option<usize>,
     /// The submitted lines, oldest first.
     history: Vec<String>,
     /// The history's line on display, counted from the newest.
-    recalled: Option<usize>,
+    history_position: Option<usize>,
     /// The typed wait whose end has not been seen yet.
-    pub(super) open_wait: Option<Request>,
+    pub(super) pending_wait: Option<Request>,
     /// The answers that still have to go to jq: the JSON text and the filter.
-    unfiltered: Vec<(String, String)>,
+    jq_queue: Vec<(String, String)>,
     /// The answers to the last filter, if jq could not be downloaded for them.
-    failed: Vec<Entry>,
+    failed_jq_entries: Vec<ConsoleEntry>,
 }
 
 /// The part of a message that the rest of the page has to handle.
 pub(super) enum ConsoleRequest {
     /// Carry out the commands in this text.
-    Run(String),
+    Submit(String),
     ReportMissingJq,
     CloseNotice,
 }
@@ -97,19 +97,23 @@ impl Console {
         lang: Lang,
     ) -> Option<ConsoleRequest> {
         match msg {
-            ConsoleMsg::Input(line) => self.type_in(line, &names_in(view)),
-            ConsoleMsg::Submit => return Some(ConsoleRequest::Run(self.take())),
-            ConsoleMsg::Paste(text) => return Some(ConsoleRequest::Run(self.take() + &text)),
-            ConsoleMsg::Older if self.point_at_offer(Go::Before) => {}
-            ConsoleMsg::Newer if self.point_at_offer(Go::Next) => {}
+            ConsoleMsg::Input(line) => self.set_line(line, &completion_names(view)),
+            ConsoleMsg::Submit => return Some(ConsoleRequest::Submit(self.take_line())),
+            ConsoleMsg::Paste(text) => {
+                return Some(ConsoleRequest::Submit(self.take_line() + &text));
+            }
+            ConsoleMsg::Older if self.move_highlight(HighlightMove::Previous) => {}
+            ConsoleMsg::Newer if self.move_highlight(HighlightMove::Next) => {}
             ConsoleMsg::Older => self.recall_older(),
             ConsoleMsg::Newer => self.recall_newer(),
-            ConsoleMsg::For(Target::One(cluster)) if cluster >= cluster_count => {}
-            ConsoleMsg::For(target) => self.target = Some(target),
-            ConsoleMsg::Take(candidate) => self.take_offer(candidate, &names_in(view)),
-            ConsoleMsg::CloseOffers => {
-                if self.offers.take().is_none() {
-                    self.answered_from = None;
+            ConsoleMsg::SetTarget(ClusterTarget::One(cluster)) if cluster >= cluster_count => {}
+            ConsoleMsg::SetTarget(target) => self.target = Some(target),
+            ConsoleMsg::Complete(candidate) => {
+                self.accept_completion(candidate, &completion_names(view))
+            }
+            ConsoleMsg::Dismiss => {
+                if self.completions.take().is_none() {
+                    self.last_answer_start = None;
                 }
             }
             ConsoleMsg::Filtered { json, filter, text } => {
@@ -118,9 +122,9 @@ impl Console {
                     return Some(ConsoleRequest::ReportMissingJq);
                 }
             }
-            ConsoleMsg::FilterAgain => {
-                let failed = std::mem::take(&mut self.failed);
-                self.show(failed);
+            ConsoleMsg::RetryFilters => {
+                let failed = std::mem::take(&mut self.failed_jq_entries);
+                self.show_answer(failed);
                 return Some(ConsoleRequest::CloseNotice);
             }
         }
@@ -129,25 +133,30 @@ impl Console {
 
     /// Parses a typed or pasted text into inputs for the `target` clusters, and adds its lines to
     /// the history. `clear` and lines with a syntax error are answered at once.
-    pub(super) fn read(&mut self, text: &str, target: Target, lang: Lang) -> Vec<RunInput> {
+    pub(super) fn parse_lines(
+        &mut self,
+        text: &str,
+        target: ClusterTarget,
+        lang: Lang,
+    ) -> Vec<RunInput> {
         let mut inputs = Vec::new();
         if scenario::is_commented_command(text) {
             let hint = lang.text("console-comment").to_owned();
-            self.show([Entry::of_page(text.trim(), EntryKind::Refused, hint)]);
+            self.show_answer([ConsoleEntry::from_page(text.trim(), EntryKind::Refused, hint)]);
         }
 
-        for line in scenario::pasted(text.lines()) {
-            self.remember(&line);
+        for line in scenario::split_pasted(text.lines()) {
+            self.add_to_history(&line);
             if line == "clear" {
                 self.clear();
                 continue;
             }
             match scenario::parse(&line) {
                 Ok(request) => inputs.push(RunInput::Issue { request, target }),
-                Err(error) => self.show([Entry {
-                    wrong_at: Some(error.column),
-                    right: full_width(&line).or(error.problem.right().map(command)),
-                    ..Entry::of_page(&line, EntryKind::Refused, error.problem.text(lang))
+                Err(error) => self.show_answer([ConsoleEntry {
+                    error_column: Some(error.column),
+                    hint: full_width_hint(&line).or(error.problem.hint_key().map(command_hint)),
+                    ..ConsoleEntry::from_page(&line, EntryKind::Refused, error.problem.text(lang))
                 }]),
             }
         }
@@ -157,133 +166,143 @@ impl Console {
     /// Removes all answers. The Up key still recalls their lines.
     pub(super) fn clear(&mut self) {
         self.entries = Rc::default();
-        self.answered_from = None;
+        self.last_answer_start = None;
     }
 
     /// Answers a request that the page does not pass on.
     pub(super) fn refuse(&mut self, request: &Request, reason: &str) {
-        self.show([Entry::of_page(&request.to_string(), EntryKind::Refused, reason.to_owned())]);
+        self.show_answer([ConsoleEntry::from_page(
+            &request.to_string(),
+            EntryKind::Refused,
+            reason.to_owned(),
+        )]);
     }
 
     /// Shows that a request was taken, although it has no answer.
     pub(super) fn echo(&mut self, request: &Request) {
-        self.answer(Entry::of_page(&request.to_string(), EntryKind::Done, String::new()));
+        self.push_entry(ConsoleEntry::from_page(
+            &request.to_string(),
+            EntryKind::Done,
+            String::new(),
+        ));
     }
 
     /// Shows entries as one new answer.
-    pub(super) fn show(&mut self, entries: impl IntoIterator<Item = Entry>) {
-        self.answered_from = Some(self.entries.len());
+    pub(super) fn show_answer(&mut self, entries: impl IntoIterator<Item = ConsoleEntry>) {
+        self.last_answer_start = Some(self.entries.len());
         for entry in entries {
-            self.answer(entry);
+            self.push_entry(entry);
         }
     }
 
     /// Adapts the console to another run. The answers stay, but lose their *Why?* buttons, which
     /// refer to the events of the previous run.
     pub(super) fn forget_run(&mut self, cluster_count: usize) {
-        if matches!(self.target, Some(Target::One(cluster)) if cluster >= cluster_count) {
+        if matches!(self.target, Some(ClusterTarget::One(cluster)) if cluster >= cluster_count) {
             self.target = None;
         }
-        if self.entries.iter().any(|entry| entry.asked.is_some()) {
-            Rc::make_mut(&mut self.entries).iter_mut().for_each(|entry| entry.asked = None);
+        if self.entries.iter().any(|entry| entry.why.is_some()) {
+            Rc::make_mut(&mut self.entries).iter_mut().for_each(|entry| entry.why = None);
         }
     }
 
-    pub(crate) fn remember(&mut self, line: &str) {
+    pub(crate) fn add_to_history(&mut self, line: &str) {
         if !line.is_empty() && self.history.last().is_none_or(|last| last != line) {
             self.history.push(line.to_owned());
         }
     }
 
     /// Returns the effect that saves the newest lines in browser storage.
-    pub(super) fn kept_history(&self) -> Effect {
-        let start = self.history.len().saturating_sub(REMEMBERED);
-        Effect::Remember(Remembered::History, self.history[start..].join("\n"))
+    pub(super) fn persist_history(&self) -> Effect {
+        let start = self.history.len().saturating_sub(MAX_STORED_LINES);
+        Effect::PersistValue(StoredValue::ConsoleHistory, self.history[start..].join("\n"))
     }
 
     /// Empties the input field, and returns its line.
-    fn take(&mut self) -> String {
-        self.recalled = None;
-        self.offers = None;
+    fn take_line(&mut self) -> String {
+        self.history_position = None;
+        self.completions = None;
         std::mem::take(&mut self.line)
     }
 
     fn recall_older(&mut self) {
-        self.recall(Some(self.recalled.map_or(0, |age| age + 1)));
+        self.recall_line(Some(self.history_position.map_or(0, |age| age + 1)));
     }
 
     fn recall_newer(&mut self) {
-        self.recall(self.recalled.and_then(|age| age.checked_sub(1)));
+        self.recall_line(self.history_position.and_then(|age| age.checked_sub(1)));
     }
 
     /// Puts a line of the history into the input field. `age` is 0 for the newest line, and stops
     /// at the oldest. `None` empties the field.
-    fn recall(&mut self, age: Option<usize>) {
-        self.offers = None;
+    fn recall_line(&mut self, age: Option<usize>) {
+        self.completions = None;
         let (Some(age), Some(oldest_age)) = (age, self.history.len().checked_sub(1)) else {
-            self.recalled = None;
+            self.history_position = None;
             self.line.clear();
             return;
         };
         let age = age.min(oldest_age);
-        self.recalled = Some(age);
+        self.history_position = Some(age);
         self.line = self.history[oldest_age - age].clone();
     }
 
     /// Adds an entry to the last answer, and queues its jq filter, if any. Drops the oldest entry
     /// if the console is full.
-    pub(crate) fn answer(&mut self, entry: Entry) {
-        if let Some(filter) = &entry.filter {
-            self.failed.clear();
-            self.unfiltered.push((entry.text.clone(), filter.clone()));
+    pub(crate) fn push_entry(&mut self, entry: ConsoleEntry) {
+        if let Some(filter) = &entry.jq_filter {
+            self.failed_jq_entries.clear();
+            self.jq_queue.push((entry.text.clone(), filter.clone()));
         }
 
         let entries = Rc::make_mut(&mut self.entries);
         entries.push(entry);
-        if entries.len() > KEPT {
+        if entries.len() > MAX_ENTRIES {
             entries.remove(0);
-            self.answered_from = self.answered_from.map(|start| start.saturating_sub(1));
+            self.last_answer_start = self.last_answer_start.map(|start| start.saturating_sub(1));
         }
     }
 
     /// Takes the answers that jq is to filter, each with its filter.
-    pub(crate) fn take_unfiltered(&mut self) -> Vec<(String, String)> {
-        std::mem::take(&mut self.unfiltered)
+    pub(crate) fn take_jq_queue(&mut self) -> Vec<(String, String)> {
+        std::mem::take(&mut self.jq_queue)
     }
 
     /// Replaces the text of the entries that wait for jq to apply `filter` to `json`. `output` is
     /// `None` if jq could not be downloaded; the entries are then kept for another try.
     fn show_filtered(&mut self, json: &str, filter: &str, output: Option<&str>, lang: Lang) {
         let entries = Rc::make_mut(&mut self.entries).iter_mut();
-        let is_waiting =
-            |entry: &&mut Entry| entry.filter.as_deref() == Some(filter) && entry.text == json;
+        let is_waiting = |entry: &&mut ConsoleEntry| {
+            entry.jq_filter.as_deref() == Some(filter) && entry.text == json
+        };
         for entry in entries.filter(is_waiting) {
             if let Some(output) = output {
-                entry.text = shortened(&LineFilter::apply_all(&entry.then, output), lang);
+                entry.text =
+                    shorten_jq_output(&LineFilter::apply_all(&entry.line_filters, output), lang);
             } else {
-                self.failed.push(entry.clone());
+                self.failed_jq_entries.push(entry.clone());
                 entry.kind = EntryKind::Refused;
                 entry.text = lang.text("jq-missing").to_owned();
             }
-            entry.filter = None;
+            entry.jq_filter = None;
         }
     }
 
     /// Once a typed `wait` has ended, reports each cluster in which its condition was not reached.
     /// A wait that succeeds prints nothing.
-    pub(super) fn follow_wait(&mut self, run: &Run, lang: Lang) {
+    pub(super) fn report_wait_timeout(&mut self, run: &Run, lang: Lang) {
         if !run.is_idle() {
             return;
         }
-        let Some(wait) = self.open_wait.take() else { return };
+        let Some(wait) = self.pending_wait.take() else { return };
         let Some(issued) = run.issued().iter().rfind(|issued| issued.request == wait) else {
             return;
         };
 
         for (cluster, outcome) in issued.outcomes.iter().enumerate() {
-            if let Some(Outcome::NotReached(at)) = outcome {
+            if let Some(ConsoleOutcome::NotReached(at)) = outcome {
                 let text = text!(lang, "console-not-reached", time = Elapsed(*at));
-                self.show([Entry::answered(
+                self.show_answer([ConsoleEntry::from_cluster(
                     cluster,
                     &wait.to_string(),
                     (EntryKind::Refused, text),
@@ -295,7 +314,7 @@ impl Console {
 
 /// Cuts jq's output to the limits, and adds a note if it was longer. An error of jq is the last
 /// line, and is kept.
-fn shortened(output: &str, lang: Lang) -> String {
+fn shorten_jq_output(output: &str, lang: Lang) -> String {
     let lines = output.split_inclusive('\n').take(MAX_JQ_LINES);
     let shown: String = lines.flat_map(str::chars).take(MAX_JQ_CHARS).collect();
     let Some(last_line) = output[shown.len()..].lines().next_back() else { return shown };
@@ -316,7 +335,7 @@ mod tests {
     fn history_is_walked_back_and_forth() {
         let mut console = Console::default();
         for line in ["store", "heal", "heal"] {
-            console.remember(line);
+            console.add_to_history(line);
         }
         console.recall_older();
         assert_eq!(console.line, "heal");

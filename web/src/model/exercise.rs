@@ -1,21 +1,21 @@
 //! The exercise: after a scenario's story has broken the cluster, the visitor repairs it. The
 //! visitor's *turn* begins at the moment from which repairs and optional steps start.
 
-use course::Status;
-use scenario::{Attempt, Condition, Input, Run, RunInput, Text};
+use course::ProgressStatus;
+use scenario::{Attempt, Condition, RecordedInput, Run, RunInput, Text};
 use sim::{Millis, RegionId, StoreId};
-use view::state::replicas::Replicas;
+use view::state::replicas::ReplicasByTable;
 
-use super::classroom::lesson::Stage;
-use super::clock::Playing;
-use super::session::OnReady;
-use super::{Mode, Model, Seek, Submission, Update};
+use super::classroom::lesson::LessonStage;
+use super::clock::PlayMode;
+use super::session::AfterReplay;
+use super::{InputSubmission, LayoutMode, Model, SeekTarget, Update};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ExerciseMsg {
     Hint,
     /// Go back to where the exercise begins.
-    Back,
+    BackToStart,
     SawSolution,
     CopyAnswer,
     SaveAnswer,
@@ -23,20 +23,20 @@ pub(crate) enum ExerciseMsg {
 
 /// The state of the exercise, apart from the run.
 #[derive(Debug, Default)]
-pub(crate) struct Exercise {
+pub(crate) struct ExerciseState {
     /// The number of hints that were shown.
-    pub(crate) hints: usize,
+    pub(crate) hints_shown: usize,
     pub(crate) saw_solution: bool,
     /// The link that was handed in, or why there is none, until the run changes.
-    pub(crate) answer: Option<Result<String, Text>>,
+    pub(crate) answer_link: Option<Result<String, Text>>,
     /// Whether the clock stops as soon as the exercise is solved.
-    pub(super) is_awaited: bool,
+    pub(super) pauses_when_solved: bool,
 }
 
 /// The moment at which the visitor's turn begins, or `None` while the story is still playing. A run
 /// with a single cluster was opened for the exercise, and need not wait for the story's end.
 pub(crate) fn turn_start(run: &Run) -> Option<Millis> {
-    let is_turn = run.story_end().is_some() || run.worlds().len() == 1;
+    let is_turn = run.story_end().is_some() || run.clusters().len() == 1;
     if is_turn { run.exercise_start() } else { None }
 }
 
@@ -45,24 +45,24 @@ impl Model {
     pub(super) fn handle_exercise(&mut self, msg: ExerciseMsg) -> Update {
         let effects = match msg {
             ExerciseMsg::Hint => {
-                self.exercise.hints += 1;
-                vec![self.exercise.kept_help(&self.runs.shown.scenario)]
+                self.exercise.hints_shown += 1;
+                vec![self.exercise.persist_help(&self.runs.current.scenario)]
             }
             // Comparing one's own solution with the author's is no help.
             ExerciseMsg::SawSolution if self.is_solved() => Vec::new(),
             ExerciseMsg::SawSolution => {
                 self.exercise.saw_solution = true;
-                let mut effects = self.classroom.note_status(Status::Shown, &self.runs);
-                effects.push(self.exercise.kept_help(&self.runs.shown.scenario));
+                let mut effects = self.classroom.record_status(ProgressStatus::Shown, &self.runs);
+                effects.push(self.exercise.persist_help(&self.runs.current.scenario));
                 effects
             }
             ExerciseMsg::CopyAnswer => self.copy_answer(),
-            ExerciseMsg::SaveAnswer => vec![self.save_answer()],
-            ExerciseMsg::Back => {
-                self.playback.clock.playing = Playing::Paused;
+            ExerciseMsg::SaveAnswer => vec![self.download_answer()],
+            ExerciseMsg::BackToStart => {
+                self.playback.clock.mode = PlayMode::Paused;
                 self.console.target = None;
                 self.selected = None;
-                self.go_on_from_turn(Vec::new()).effects
+                self.branch_from_turn_start(Vec::new()).effects
             }
         };
         Update { redraw: true, effects }
@@ -71,7 +71,7 @@ impl Model {
     /// Whether the exercise has begun, and the first cluster has the release that needs a repair.
     pub(crate) fn is_in_exercise(&self) -> bool {
         let run = self.runs.on_screen().run();
-        let release = run.record().worlds[0].release;
+        let release = run.record().clusters[0].release;
         let is_buggy = release == Some(run.scenario().releases[0]);
         let has_begun = turn_start(run).is_some_and(|start| start <= self.shown_at());
         run.scenario().exercise.is_some() && is_buggy && has_begun && self.offers_exercise()
@@ -79,9 +79,9 @@ impl Model {
 
     /// An embedded cluster has no exercise, and a lesson has its own only after its steps.
     fn offers_exercise(&self) -> bool {
-        match self.stage() {
-            Some(stage) => stage == Stage::Task,
-            None => self.mode != Mode::Embed,
+        match self.lesson_stage() {
+            Some(stage) => stage == LessonStage::Task,
+            None => self.mode != LayoutMode::Embed,
         }
     }
 
@@ -105,14 +105,15 @@ impl Model {
 
     /// Whether the run that is being replayed will be in its exercise once the replay ends.
     fn is_replaying_to_exercise(&self) -> bool {
-        let session = &self.runs.shown;
+        let session = &self.runs.current;
         let scenario = &session.scenario;
-        if !session.is_replaying() || scenario.exercise.is_none() || self.frame.worlds.len() != 1 {
+        if !session.is_replaying() || scenario.exercise.is_none() || self.frame.clusters.len() != 1
+        {
             return false;
         }
 
         let record = session.record();
-        let release = record.worlds[0].release;
+        let release = record.clusters[0].release;
         let buggy_release = scenario.releases[0];
         if release != Some(buggy_release) {
             return false;
@@ -132,15 +133,16 @@ impl Model {
 
     /// The replicas that have to change for the exercise's open goals, by Region and store. Only
     /// the first cluster has an exercise.
-    pub(crate) fn wanted(&self, cluster: usize) -> Vec<(RegionId, StoreId)> {
+    pub(crate) fn replicas_to_fix(&self, cluster: usize) -> Vec<(RegionId, StoreId)> {
         if cluster != 0 {
             return Vec::new();
         }
         let exercise = &self.runs.on_screen().run().scenario().exercise;
         let (Some(exercise), Some(attempt)) = (exercise, self.attempt()) else { return Vec::new() };
-        let open_goals = exercise.goals.iter().zip(&attempt.met).filter(|(_, is_met)| !**is_met);
+        let open_goals =
+            exercise.goals.iter().zip(&attempt.goals_met).filter(|(_, is_met)| !**is_met);
         let conditions: Vec<&Condition> = open_goals.map(|(goal, _)| &goal.condition).collect();
-        Replicas::of(self.world(cluster)).wanted(&conditions)
+        ReplicasByTable::from_view(self.cluster_view(cluster)).replicas_to_fix(&conditions)
     }
 
     pub(super) fn is_solved(&self) -> bool {
@@ -167,39 +169,40 @@ impl Model {
 
     /// Goes back to the start of the visitor's turn, and performs `inputs` there. Whatever was done
     /// since is kept as a branch.
-    pub(super) fn go_on_from_turn(&mut self, inputs: Vec<RunInput>) -> Update {
+    pub(super) fn branch_from_turn_start(&mut self, inputs: Vec<RunInput>) -> Update {
         let Some(start) = turn_start(self.run()) else { return Update::nothing() };
-        let mut record = self.runs.shown.record().into_owned();
+        let mut record = self.runs.current.record().into_owned();
         let scenario = self.run().scenario();
         if scenario.exercise_step() < scenario.steps.len() {
             record.keep_clusters(1);
         }
 
-        let story_inputs = self.story_inputs(&record.inputs, start);
+        let story_inputs = self.story_input_count(&record.inputs, start);
         let is_at_start = record.inputs.len() == story_inputs && record.until == start;
         if is_at_start {
-            let update = self.seek(Seek::Now);
+            let update = self.seek(SeekTarget::Newest);
             return if inputs.is_empty() {
                 update
             } else {
-                self.submit(Submission::Inputs(inputs))
+                self.submit(InputSubmission::Inputs(inputs))
             };
         }
-        self.show_branch(&record, story_inputs, start, OnReady { inputs, look_at: None });
-        Update { redraw: true, effects: vec![self.kept()] }
+        self.show_branch(&record, story_inputs, start, AfterReplay { inputs, show_at: None });
+        Update { redraw: true, effects: vec![self.persist_runs()] }
     }
 
     /// How many of a run's `inputs` come before the visitor's turn, which begins at `start`: all up
     /// to the story's last step, and the visitor's commands while that step was playing.
-    fn story_inputs(&self, inputs: &[Input], start: Millis) -> usize {
+    fn story_input_count(&self, inputs: &[RecordedInput], start: Millis) -> usize {
         let scenario = self.run().scenario();
-        let is_story_step = |input: &Input| {
+        let is_story_step = |input: &RecordedInput| {
             matches!(input.action, RunInput::StartStep(step)
                 if step < scenario.exercise_step() && !scenario.steps[step].optional)
         };
         let after_story = inputs.iter().rposition(is_story_step).map_or(0, |last| last + 1);
-        let is_early_command =
-            |input: &&Input| input.at < start && !matches!(input.action, RunInput::StartStep(_));
+        let is_early_command = |input: &&RecordedInput| {
+            input.at < start && !matches!(input.action, RunInput::StartStep(_))
+        };
         after_story + inputs[after_story..].iter().take_while(is_early_command).count()
     }
 }

@@ -9,17 +9,19 @@ mod pace;
 
 use std::rc::Rc;
 
-use figure::action_bar::Suggested;
+use figure::action_bar::SuggestedButton;
 use figure::staging;
-use scenario::{Outcome, Request};
-use view::guide::{Action, Awaited, Bar, Cures, Narrated, Narration, Suggestion, Verdict};
+use scenario::{ConsoleOutcome, Request};
+use view::guide::{
+    ActionBar, Awaited, CureCache, LastAction, NarratedCluster, Narration, Suggestion, Verdict,
+};
 
-use super::inspect::Asked;
-use super::tour::Next;
-use super::viewing::Staged;
-use super::{Mode, Model, Update};
-use acting::Acting;
-use history::{History, Taken};
+use super::side_panel::WhyQuestion;
+use super::tour::TourNext;
+use super::viewing::SceneStep;
+use super::{LayoutMode, Model, Update};
+use acting::ActionInProgress;
+use history::{ActionHistory, PastAction};
 use pace::Pace;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -27,7 +29,7 @@ pub(crate) enum GuideMsg {
     /// Let the cluster run by itself.
     Start,
     /// The button with this `data-touch` was clicked. Its menu opens at the point, or else at it.
-    Press(String, Option<(i32, i32)>),
+    ClickButton(String, Option<(i32, i32)>),
     /// Skip the time until what the cluster is waiting for.
     Skip,
     /// Let the events set the speed.
@@ -40,16 +42,16 @@ pub(crate) struct Guide {
     pub(crate) headline: String,
     pub(crate) sentence: String,
     /// The question that *Why?* asks.
-    pub(crate) why: Option<Asked>,
-    pub(crate) bar: Bar,
-    pub(crate) history: History,
+    pub(crate) why: Option<WhyQuestion>,
+    pub(crate) bar: ActionBar,
+    pub(crate) history: ActionHistory,
     /// The last action before the moment that is shown.
-    pub(crate) last: Option<Rc<Taken>>,
+    pub(crate) last_action: Option<Rc<PastAction>>,
     pub(crate) pace: Pace,
-    pub(super) acting: Acting,
+    pub(super) current_action: ActionInProgress,
     verdicts: Vec<Verdict>,
     /// The cures that the diagnosis proposes for each cluster, while a suggestion is shown.
-    cures: Vec<Cures>,
+    cures: Vec<CureCache>,
 }
 
 impl Guide {
@@ -59,17 +61,17 @@ impl Guide {
 
     /// Drops what belonged to the previous run. The texts stay until the next refresh.
     pub(super) fn forget_run(&mut self) {
-        (self.history, self.pace, self.acting, self.cures) = Default::default();
+        (self.history, self.pace, self.current_action, self.cures) = Default::default();
     }
 }
 
 impl Model {
-    pub(super) fn use_guide(&mut self, msg: GuideMsg) -> Update {
+    pub(super) fn handle_guide(&mut self, msg: GuideMsg) -> Update {
         match msg {
             GuideMsg::Start => self.play_freely(),
-            GuideMsg::Press(name, point) => return self.click_button(&name, point),
-            GuideMsg::Skip => self.skip(),
-            GuideMsg::FollowEvents => self.playback.clock.speed = super::clock::AUTO,
+            GuideMsg::ClickButton(name, point) => return self.click_button(&name, point),
+            GuideMsg::Skip => self.skip_wait(),
+            GuideMsg::FollowEvents => self.playback.clock.speed_index = super::clock::AUTO_SPEED,
         }
         Update::redraw()
     }
@@ -77,39 +79,39 @@ impl Model {
     /// Updates the guide and the choice of the scene for the shown moment. With `must_narrate`, the
     /// narration is replaced even if the visitor has had no time to read it.
     pub(super) fn refresh_guide(&mut self, must_narrate: bool) {
-        let verdicts: Vec<Verdict> = self.frame.worlds.iter().map(Verdict::of).collect();
+        let verdicts: Vec<Verdict> = self.frame.clusters.iter().map(Verdict::from_view).collect();
         let old_verdicts = std::mem::replace(&mut self.guide.verdicts, verdicts);
         let health = |verdict: &Verdict| verdict.health;
         let has_same_health =
             self.guide.verdicts.iter().map(health).eq(old_verdicts.iter().map(health));
         let has_new_actions = self.guide.history.update(self.runs.on_screen(), self.lang);
-        self.guide.last = self.guide.history.last_at(self.shown_at());
+        self.guide.last_action = self.guide.history.last_action_at(self.shown_at());
 
         let old_sides = self.viewing.sides;
-        self.direct();
-        self.follow_tour();
+        self.choose_scene();
+        self.mark_act_seen();
 
         // A narration stays until it can have been read, unless it no longer fits the picture.
-        let is_read = !self.playback.clock.is_playing() || self.guide.pace.is_read();
-        let is_new_scene = self.viewing.sides != old_sides || self.staged().is_some();
+        let is_read = !self.playback.clock.is_playing() || self.guide.pace.is_sentence_read();
+        let is_new_scene = self.viewing.sides != old_sides || self.scene_step().is_some();
         if must_narrate || is_read || has_new_actions || !has_same_health || is_new_scene {
             self.update_narration();
         }
 
-        self.guide.pace.await_first(self.awaited(), self.frame.at);
+        self.guide.pace.set_waits(self.current_waits(), self.frame.at);
         if !self.playback.is_scrubbing() {
             self.update_cures();
-            self.guide.bar = self.bar();
+            self.guide.bar = self.build_action_bar();
         }
     }
 
     /// The commands of the last action. Of a lesson's step, only the learner's own command counts.
-    pub(crate) fn last_lines(&self) -> &[String] {
-        let Some(last) = &self.guide.last else { return &[] };
+    pub(crate) fn last_action_lines(&self) -> &[String] {
+        let Some(last) = &self.guide.last_action else { return &[] };
         let steps = &self.runs.on_screen().run().scenario().steps;
         match last.step.and_then(|index| steps.get(index)) {
             Some(step) if self.activity().is_course() && !step.optional => {
-                let own_command = step.action().map(ToString::to_string);
+                let own_command = step.learner_request().map(ToString::to_string);
                 let has_succeeded =
                     own_command.is_some() && own_command.as_ref() == last.lines.first();
                 if has_succeeded { &last.lines[..1] } else { &[] }
@@ -120,14 +122,14 @@ impl Model {
 
     /// Whether the newest moment is shown, and the run is not being replayed.
     pub(crate) fn is_live(&self) -> bool {
-        self.playback.cursor.is_none() && !self.runs.shown.is_replaying()
+        self.playback.cursor.is_none() && !self.runs.current.is_replaying()
     }
 
     /// Everything that the clusters are waiting for, such as an election or a store's timeout.
-    fn awaited(&self) -> Vec<Awaited> {
+    fn current_waits(&self) -> Vec<Awaited> {
         let mut awaited = Vec::new();
         if self.is_live() && self.activity().shows_waits() {
-            let clusters = self.run().worlds().iter().zip(&self.frame.worlds);
+            let clusters = self.run().clusters().iter().zip(&self.frame.clusters);
             for ((simulated, view), verdict) in clusters.zip(&self.guide.verdicts) {
                 awaited.extend(Awaited::all(&simulated.cluster, view, verdict));
             }
@@ -143,18 +145,18 @@ impl Model {
         let mut headline = narration.headline;
         let mut sentence = narration.sentence.text;
         if self.is_live()
-            && let Some(write) = self.guide.pace.write(cluster, self.frame.at)
-            && let Some(progress) = write.sentence(&self.run().worlds()[cluster].cluster, lang)
+            && let Some(write) = self.guide.pace.reported_write(cluster, self.frame.at)
+            && let Some(progress) = write.sentence(&self.run().clusters()[cluster].cluster, lang)
         {
             sentence = progress.text;
         }
 
-        if let Some(staged) = self.staged() {
+        if let Some(staged) = self.scene_step() {
             self.apply_step_texts(staged, &mut headline, &mut sentence);
-        } else if self.guide.last.is_none() && !self.is_tour() {
+        } else if self.guide.last_action.is_none() && !self.is_tour_scenario() {
             // Before the first action, the headline introduces the scenario.
             let scenario = self.runs.on_screen().run().scenario();
-            let is_playground = scenario.warm_up().is_some();
+            let is_playground = scenario.warm_up_end().is_some();
             let intro =
                 if is_playground { lang.text("guide-intro") } else { scenario.title.get(lang) };
             headline = intro.into();
@@ -165,11 +167,11 @@ impl Model {
         }
         self.guide.headline = headline;
         self.guide.sentence = sentence;
-        self.guide.why = narration.sentence.why.map(|question| Asked { world: cluster, question });
+        self.guide.why = narration.sentence.why.map(|question| WhyQuestion { cluster, question });
     }
 
     /// Replaces the narrator's `headline` and `sentence` with the current step's texts, if any.
-    fn apply_step_texts(&self, staged: Staged, headline: &mut String, sentence: &mut String) {
+    fn apply_step_texts(&self, staged: SceneStep, headline: &mut String, sentence: &mut String) {
         let lang = self.lang;
         let step = staged.step_in(self.runs.on_screen());
         if step.has_title() {
@@ -178,23 +180,26 @@ impl Model {
 
         if self.activity().is_course() {
             // The lesson's panel is the narrator, except while a step plays.
-            if !self.is_in_step() {
+            if !self.is_lesson_step_playing() {
                 sentence.clear();
             }
         } else if staged.is_done {
             // The result covers all clusters, even if they take turns on a narrow screen.
             let releases = self.runs.on_screen().releases();
-            let clusters =
-                if self.has_switch() { (0..releases.len()).collect() } else { self.shown_worlds() };
+            let clusters = if self.has_cluster_switch() {
+                (0..releases.len()).collect()
+            } else {
+                self.shown_clusters()
+            };
             let scenes = clusters
                 .into_iter()
-                .filter_map(|cluster| staging::look_for(step, releases[cluster]));
-            let result = staging::sentence(scenes, lang);
+                .filter_map(|cluster| staging::spec_for_release(step, releases[cluster]));
+            let result = staging::step_sentence(scenes, lang);
             if !result.is_empty() {
                 *sentence = result;
             }
-        } else if self.is_tour()
-            && let Some(button_label) = &step.act
+        } else if self.is_tour_scenario()
+            && let Some(button_label) = &step.instruction
         {
             // The step's title would give its result away before it can be seen.
             *headline = format!("{}…", button_label.get(lang));
@@ -205,58 +210,62 @@ impl Model {
     /// Narrates the events of the shown clusters. Also returns the index of the cluster that the
     /// narration is about.
     fn narration(&self) -> (usize, Narration) {
-        let shown = self.shown_worlds();
+        let shown = self.shown_clusters();
         let names: Vec<String> = shown.iter().map(|cluster| self.cluster_name(*cluster)).collect();
         let mut clusters = Vec::new();
         for (&cluster, name) in shown.iter().zip(&names) {
-            clusters.push(Narrated {
-                view: self.world(cluster),
+            clusters.push(NarratedCluster {
+                view: self.cluster_view(cluster),
                 verdict: self.guide.verdict(cluster),
                 events: self.runs.on_screen().events(cluster),
                 release: name,
-                shown: self.viewing.scene.region(),
+                open_region: self.viewing.scene.region(),
             });
         }
 
         // The narrator mentions the visitor's own last action, but not a step of the scenario.
-        let last = self.guide.last.as_ref().filter(|action| action.step.is_none());
+        let last = self.guide.last_action.as_ref().filter(|action| action.step.is_none());
         let count_in = |cluster: &usize| last.map_or(0, |action| action.commands_before[*cluster]);
         let commands_before: Vec<usize> = shown.iter().map(count_in).collect();
-        let action = last.map(|action| Action {
+        let action = last.map(|action| LastAction {
             label: &action.label,
             at: action.at,
             commands_before: &commands_before,
         });
-        let narration = Narration::of(&clusters, action, self.lang);
-        (shown[narration.cluster], narration)
+        let narration = Narration::new(&clusters, action, self.lang);
+        (shown[narration.cluster_index], narration)
     }
 
     /// The action bar's filled button: the next step on the tour, or else the bar's suggestion.
-    pub(crate) fn suggested(&self) -> Option<Suggested> {
+    pub(crate) fn suggested_button(&self) -> Option<SuggestedButton> {
         let lang = self.lang;
         let steps = &self.runs.on_screen().run().scenario().steps;
-        let label_of =
-            |step: &scenario::Step| step.act.as_ref().unwrap_or(&step.title).get(lang).to_owned();
+        let label_of = |step: &scenario::Step| {
+            step.instruction.as_ref().unwrap_or(&step.title).get(lang).to_owned()
+        };
         let label = match (self.next_on_tour(), &self.guide.bar.suggestion) {
-            (Some(Next::Step(step)), _) => label_of(&steps[step]),
-            (Some(Next::Part(part)), _) => label_of(self.tour.parts()[part].steps.first()?),
-            (Some(Next::Skip), _) => lang.text("tour-skip").to_owned(),
-            (Some(Next::Ending), _) if self.mode != Mode::Playground => return None,
-            (Some(Next::Ending), _) if self.tour_part() == Some(0) => {
+            (Some(TourNext::Step(step)), _) => label_of(&steps[step]),
+            (Some(TourNext::Part(part)), _) => label_of(self.tour.parts()[part].steps.first()?),
+            (Some(TourNext::Skip), _) => lang.text("tour-skip").to_owned(),
+            (Some(TourNext::Ending), _) if self.mode != LayoutMode::Playground => return None,
+            (Some(TourNext::Ending), _) if self.tour_part() == Some(0) => {
                 lang.text("tour-to-ending").to_owned()
             }
-            (Some(Next::Ending), _) => lang.text("tour-to-causes").to_owned(),
+            (Some(TourNext::Ending), _) => lang.text("tour-to-causes").to_owned(),
             (None, Some(Suggestion::Do(action))) => action.label.clone(),
             (None, Some(Suggestion::Watch)) => lang.text("bar-watch").to_owned(),
             (None, Some(Suggestion::StartOver)) => lang.text("bar-start-over").to_owned(),
             (None, None) => return None,
         };
-        Some(Suggested { label, is_waiting: self.guide.bar.suggestion == Some(Suggestion::Watch) })
+        Some(SuggestedButton {
+            label,
+            is_waiting: self.guide.bar.suggestion == Some(Suggestion::Watch),
+        })
     }
 
     /// A cluster's release, or its letter if it has a mixture of behaviors.
     pub(super) fn cluster_name(&self, cluster: usize) -> String {
-        match self.runs.on_screen().run().worlds()[cluster].release {
+        match self.runs.on_screen().run().clusters()[cluster].release {
             Some(release) => release.to_string(),
             None => char::from(b'A' + cluster as u8).into(),
         }
@@ -277,8 +286,8 @@ impl Model {
         if !self.has_suggestions() || !self.is_live() {
             return;
         }
-        cures.resize_with(self.frame.worlds.len(), Cures::default);
-        let clusters = self.run().worlds().iter().zip(&self.frame.worlds);
+        cures.resize_with(self.frame.clusters.len(), CureCache::default);
+        let clusters = self.run().clusters().iter().zip(&self.frame.clusters);
         for (cures, (simulated, view)) in cures.iter_mut().zip(clusters) {
             cures.update(&simulated.cluster, view);
         }
@@ -286,22 +295,29 @@ impl Model {
     }
 
     /// Builds the action bar for the shown moment, with its suggestion.
-    fn bar(&self) -> Bar {
-        let views: Vec<_> = self.frame.worlds.iter().collect();
-        let mut bar = Bar::of(&views, self.allowed);
+    fn build_action_bar(&self) -> ActionBar {
+        let views: Vec<_> = self.frame.clusters.iter().collect();
+        let mut bar = ActionBar::new(&views, self.allowed_actions);
         if !self.has_suggestions() {
             return bar;
         }
 
         let is_busy = self.guide.pace.is_busy() || views.iter().any(|view| view.is_recovering());
-        let suggestion = if self.guide.acting.is_pending() {
+        let suggestion = if self.guide.current_action.is_pending() {
             Suggestion::Watch
         } else {
             let refused = self.refused_requests();
-            Suggestion::of(&views, &self.guide.cures, self.allowed, is_busy, &refused, self.lang)
+            Suggestion::new(
+                &views,
+                &self.guide.cures,
+                self.allowed_actions,
+                is_busy,
+                &refused,
+                self.lang,
+            )
         };
         // Before the first action there is nothing to start over from.
-        let is_pointless = suggestion == Suggestion::StartOver && self.guide.last.is_none();
+        let is_pointless = suggestion == Suggestion::StartOver && self.guide.last_action.is_none();
         bar.suggestion = (!is_pointless).then_some(suggestion);
         bar
     }
@@ -312,14 +328,14 @@ impl Model {
         let commands = newest_first.filter(|issued| {
             issued.at <= self.shown_at() && matches!(issued.request, Request::Command(_))
         });
-        let is_refusal = |outcome: &Outcome| matches!(outcome, Outcome::Refused(_));
+        let is_refusal = |outcome: &ConsoleOutcome| matches!(outcome, ConsoleOutcome::Refused(_));
         let refused =
             commands.take_while(|issued| issued.outcomes.iter().flatten().all(is_refusal));
         refused.map(|issued| &issued.request).collect()
     }
 
     /// Whether the clock starts without a click on Play. In the lab, the visitor decides.
-    pub(super) fn runs_by_itself(&self) -> bool {
-        self.mode != Mode::Lab
+    pub(super) fn plays_automatically(&self) -> bool {
+        self.mode != LayoutMode::Lab
     }
 }

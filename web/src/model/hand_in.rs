@@ -1,53 +1,53 @@
 //! The end of an exercise: the progress that it makes, the help that was taken, and the answer that
 //! a learner hands in.
 
-use course::Status;
+use course::ProgressStatus;
 use scenario::Scenario;
 
-use super::classroom::lesson::STAGE;
-use super::exercise::Exercise;
+use super::classroom::lesson::STAGE_ID;
+use super::exercise::ExerciseState;
 use super::share::file_name;
-use super::{Effect, Mode, Model, Remembered};
+use super::{Effect, LayoutMode, Model, StoredValue};
 
-impl Exercise {
+impl ExerciseState {
     /// Returns the effect that stores which help was taken, so that a reload does not undo it.
-    pub(super) fn kept_help(&self, scenario: &Scenario) -> Effect {
-        let (hints, saw_solution) = (self.hints, self.saw_solution);
-        Effect::Remember(
-            Remembered::Help,
-            format!("{}{hints} {saw_solution}", help_subject(scenario)),
+    pub(super) fn persist_help(&self, scenario: &Scenario) -> Effect {
+        let (hints, saw_solution) = (self.hints_shown, self.saw_solution);
+        Effect::PersistValue(
+            StoredValue::ExerciseHelp,
+            format!("{}{hints} {saw_solution}", help_prefix(scenario)),
         )
     }
 
     /// Restores the help that was taken from its `stored` text, if that is about this scenario.
-    pub(super) fn recall_help(&mut self, stored: &str, scenario: &Scenario) {
-        let help = stored.strip_prefix(&help_subject(scenario));
+    pub(super) fn restore_help(&mut self, stored: &str, scenario: &Scenario) {
+        let help = stored.strip_prefix(&help_prefix(scenario));
         if let Some((hints, saw_solution)) = help.and_then(|help| help.split_once(' ')) {
-            self.hints = hints.parse().unwrap_or_default();
+            self.hints_shown = hints.parse().unwrap_or_default();
             self.saw_solution = saw_solution == "true";
         }
     }
 }
 
 /// The prefix by which the stored help names its scenario.
-fn help_subject(scenario: &Scenario) -> String {
+fn help_prefix(scenario: &Scenario) -> String {
     format!("{} {} ", scenario.id, scenario.variant)
 }
 
 impl Model {
     /// Records a solved exercise. A lesson saves the progress, and the lab puts the answer's link
     /// into the address bar.
-    pub(super) fn note_solved(&mut self) -> Vec<Effect> {
+    pub(super) fn record_solved(&mut self) -> Vec<Effect> {
         let Some(attempt) = self.attempt() else { return Vec::new() };
-        if self.classroom.sitting().is_some() {
+        if self.classroom.lesson().is_some() {
             // The focus is in the picture or the console, far from "Next lesson".
-            let mut effects = vec![Effect::Focus(STAGE.into())];
-            let status = if attempt.is_played {
-                Status::Played
+            let mut effects = vec![Effect::Focus(STAGE_ID.into())];
+            let status = if attempt.is_solution_played {
+                ProgressStatus::Played
             } else {
                 self.classroom.status_if_solved(&self.exercise)
             };
-            effects.extend(self.classroom.note_status(status, &self.runs));
+            effects.extend(self.classroom.record_status(status, &self.runs));
             return effects;
         }
         if self.activity().is_course() {
@@ -60,12 +60,12 @@ impl Model {
     /// it cannot be added afterwards.
     pub(crate) fn can_hand_in(&self) -> bool {
         let has_name = !self.classroom.learners.name().is_empty();
-        self.mode != Mode::Embed && (has_name || !self.activity().is_course())
+        self.mode != LayoutMode::Embed && (has_name || !self.activity().is_course())
     }
 
     fn answer_link(&mut self) -> Result<String, scenario::Text> {
-        self.runs.shown.capture();
-        let saved = self.runs.shown.saved(None);
+        self.runs.current.capture();
+        let saved = self.runs.current.to_saved_run(None);
         let link = course::answer_link(&saved, &self.classroom.hand_in(&self.exercise))?;
         Ok(format!("{}#{link}", self.lab_address()))
     }
@@ -73,33 +73,31 @@ impl Model {
     /// Makes the answer's link, shows it, and copies it to the clipboard.
     pub(super) fn copy_answer(&mut self) -> Vec<Effect> {
         let link = self.answer_link();
-        let mut effects = vec![self.kept()];
+        let mut effects = vec![self.persist_runs()];
         if let Ok(link) = &link {
             if !self.activity().is_course() {
                 effects.push(Effect::SetAddress(link.clone()));
             }
             // Later, so that the link's field is there to be selected if copying fails.
-            effects.push(Effect::Later(super::ClassroomMsg::Copy(link.clone()).into()));
+            effects.push(Effect::SendNextTurn(super::ClassroomMsg::Copy(link.clone()).into()));
         }
-        self.exercise.answer = Some(link);
+        self.exercise.answer_link = Some(link);
         effects
     }
 
     /// Returns the effect that downloads the answer as a file, named after the learner.
-    pub(super) fn save_answer(&mut self) -> Effect {
+    pub(super) fn download_answer(&mut self) -> Effect {
         const MAX_NAME_CHARS: usize = 30;
-        self.runs.shown.capture();
-        let saved = self.runs.shown.saved(None);
+        self.runs.current.capture();
+        let saved = self.runs.current.to_saved_run(None);
         let hand_in = self.classroom.hand_in(&self.exercise);
         let letters = hand_in.learner.chars().filter(|c| c.is_alphanumeric());
         let ending = format!("-answer-{}.scn", letters.take(MAX_NAME_CHARS).collect::<String>());
-        let name = match self.classroom.on_call() {
+        let name = match self.classroom.drill() {
             // A drill's ID would reveal its cause.
-            Some(on_call) => {
-                format!("regionscope {}{ending}", on_call.drill.number).replace(' ', "-")
-            }
+            Some(on_call) => format!("regionscope {}{ending}", on_call.drill.key).replace(' ', "-"),
             None => file_name(&saved.scenario, &ending),
         };
-        Effect::Save { name, kind: "text/plain", text: course::answer_file(&saved, &hand_in) }
+        Effect::Download { name, kind: "text/plain", text: course::answer_file(&saved, &hand_in) }
     }
 }

@@ -6,15 +6,17 @@
 mod bookmarks;
 mod past;
 
-use scenario::{Input, Origin, Outcome, Record, Request, Run, RunInput, Saved};
+use scenario::{
+    ConsoleOutcome, RecordedInput, Request, RequestOrigin, Run, RunInput, RunRecord, SavedRun,
+};
 use sim::Millis;
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 use view::Lang;
 
 use super::guide::history::continues_action;
-use super::runs::{Runs, SavedRun};
+use super::runs::{Runs, StoredRun};
 pub(crate) use bookmarks::{Bookmark, BookmarkMsg, Bookmarks};
-pub(crate) use past::Past;
+pub(crate) use past::PastReplay;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum BranchMsg {
@@ -30,97 +32,99 @@ pub(crate) struct BranchRow {
     pub(crate) number: u32,
     pub(crate) is_shown: bool,
     /// The moment at which it leaves the branch that it has most in common with.
-    pub(crate) from: Millis,
+    pub(crate) forks_at: Millis,
     /// The input that sets it apart.
     pub(crate) name: String,
 }
 
 /// The run to which Undo or Redo leads.
-pub(super) enum Jump {
+pub(super) enum UndoTarget {
     /// The saved run of this number.
     Saved(u32),
     /// A new branch that has the first `inputs` of a record, and ends at `until`.
-    Branch { record: Record, inputs: usize, until: Millis },
+    Branch { record: RunRecord, inputs: usize, until: Millis },
     /// The current run.
     Stay,
 }
 
 /// A view of the current run and its saved branches, which finds the targets of Undo and Redo.
-pub(crate) struct History<'a> {
+pub(crate) struct BranchHistory<'a> {
     pub(super) runs: &'a Runs,
     /// The run that an embed was opened with.
-    pub(super) set_up: Option<&'a Saved>,
+    pub(super) embedded_run: Option<&'a SavedRun>,
     pub(super) is_in_course: bool,
 }
 
-impl History<'_> {
+impl BranchHistory<'_> {
     pub(super) fn can_undo(&self) -> bool {
-        self.last_action(&self.runs.shown.record().inputs).is_some()
+        self.last_action_start(&self.runs.current.record().inputs).is_some()
     }
 
     pub(crate) fn can_redo(&self) -> bool {
-        self.ahead().is_some()
+        self.redo_branch().is_some()
     }
 
     /// The run just before the last action.
-    pub(super) fn undo(&self) -> Option<Jump> {
-        let record = self.runs.shown.record().into_owned();
-        let inputs = self.last_action(&record.inputs)?;
-        let until = self.runs.shown.run().begun_at(&record.inputs[inputs]);
-        Some(Jump::Branch { record, inputs, until })
+    pub(super) fn undo(&self) -> Option<UndoTarget> {
+        let record = self.runs.current.record().into_owned();
+        let inputs = self.last_action_start(&record.inputs)?;
+        let until = self.runs.current.run().begun_at(&record.inputs[inputs]);
+        Some(UndoTarget::Branch { record, inputs, until })
     }
 
     /// The run that has one more action than the current one, taken from the branch that Undo has
     /// left. `None` if there is no such branch.
-    pub(super) fn redo(&self) -> Option<Jump> {
-        let current = self.runs.shown.record();
-        let SavedRun { number, record, .. } = self.ahead()?;
+    pub(super) fn redo(&self) -> Option<UndoTarget> {
+        let current = self.runs.current.record();
+        let StoredRun { number, record, .. } = self.redo_branch()?;
 
         // The index of the last input of each action that can be redone.
         let mut action_ends = (current.inputs.len()..record.inputs.len())
-            .filter(|index| !is_question(&record.inputs[*index].action))
+            .filter(|index| !is_query(&record.inputs[*index].action))
             .filter(|index| !continues_action(&record.inputs, index + 1));
-        let Some(first_end) = action_ends.next() else { return Some(Jump::Stay) };
+        let Some(first_end) = action_ends.next() else { return Some(UndoTarget::Stay) };
         if action_ends.next().is_none() {
             // Only one action is left, so the saved branch is the result.
-            return Some(Jump::Saved(*number));
+            return Some(UndoTarget::Saved(*number));
         }
         let until = record.inputs[first_end].at.max(current.until);
-        Some(Jump::Branch { record: record.clone(), inputs: first_end + 1, until })
+        Some(UndoTarget::Branch { record: record.clone(), inputs: first_end + 1, until })
     }
 
     /// How many of the first `inputs` come from the author of an embedded cluster.
-    fn set_up_inputs(&self, inputs: &[Input]) -> usize {
-        let authored = self.set_up.iter().flat_map(|saved| &saved.record.inputs);
+    fn embedded_input_count(&self, inputs: &[RecordedInput]) -> usize {
+        let authored = self.embedded_run.iter().flat_map(|saved| &saved.record.inputs);
         authored.zip(inputs).take_while(|(authored, input)| authored.action == input.action).count()
     }
 
     /// How many of the first `inputs` cannot be undone: the steps of a lesson, the playground's
     /// warm-up, or the inputs that the author of an embedded cluster has prepared.
-    fn fixed_input_count(&self, inputs: &[Input]) -> usize {
-        let scenario = self.runs.shown.run().scenario();
+    fn fixed_input_count(&self, inputs: &[RecordedInput]) -> usize {
+        let scenario = self.runs.current.run().scenario();
         if !self.is_in_course {
-            let warm_up_inputs = usize::from(scenario.warm_up().is_some());
-            return warm_up_inputs.max(self.set_up_inputs(inputs));
+            let warm_up_inputs = usize::from(scenario.warm_up_end().is_some());
+            return warm_up_inputs.max(self.embedded_input_count(inputs));
         }
-        let is_lesson_step = |input: &Input| match input.action {
+        let is_lesson_step = |input: &RecordedInput| match input.action {
             RunInput::StartStep(step) => !scenario.steps[step].optional,
-            RunInput::Issue { .. } | RunInput::SetKnobs { .. } | RunInput::NameCause(_) => false,
+            RunInput::Issue { .. } | RunInput::SetBehaviors { .. } | RunInput::NameCause(_) => {
+                false
+            }
         };
         inputs.iter().rposition(is_lesson_step).map_or(0, |last| last + 1)
     }
 
     /// The index of the first input of the last action that can be undone. Queries and refused
     /// actions are skipped, because undoing them would change nothing.
-    fn last_action(&self, inputs: &[Input]) -> Option<usize> {
+    fn last_action_start(&self, inputs: &[RecordedInput]) -> Option<usize> {
         let undoable = self.fixed_input_count(inputs)..inputs.len();
-        let results = carried_out(self.runs.shown.run(), inputs);
+        let results = command_results(self.runs.current.run(), inputs);
 
         let mut end = inputs.len();
         for start in undoable.rev().filter(|index| !continues_action(inputs, *index)) {
             let action = &results[start..end];
             let is_refused = action.contains(&Some(false)) && !action.contains(&Some(true));
-            if !is_refused && !is_question(&inputs[start].action) {
+            if !is_refused && !is_query(&inputs[start].action) {
                 return Some(start);
             }
             end = start;
@@ -130,47 +134,59 @@ impl History<'_> {
 
     /// The saved branch that begins like the current run, and continues with more than queries. Of
     /// several, the one that was shown last.
-    fn ahead(&self) -> Option<&SavedRun> {
-        let current = self.runs.shown.record();
+    fn redo_branch(&self) -> Option<&StoredRun> {
+        let current = self.runs.current.record();
         self.runs.branches().rfind(|branch| {
             let record = &branch.record;
-            let has_same_start = record.seed == current.seed && record.worlds == current.worlds;
+            let has_same_start = record.seed == current.seed && record.clusters == current.clusters;
             let Some(further) = record.inputs.strip_prefix(current.inputs.as_slice()) else {
                 return false;
             };
-            has_same_start && further.iter().any(|input| !is_question(&input.action))
+            has_same_start && further.iter().any(|input| !is_query(&input.action))
         })
     }
 
     /// The rows of the list of branches, ordered by number. Empty while there is only one run.
     pub(super) fn rows(&self, lang: Lang) -> Vec<BranchRow> {
-        let current = self.runs.shown.record();
-        let mut branches: Vec<(u32, &Record)> =
+        let current = self.runs.current.record();
+        let mut branches: Vec<(u32, &RunRecord)> =
             self.runs.branches().map(|run| (run.number, &run.record)).collect();
         if branches.is_empty() {
             return Vec::new();
         }
-        branches.push((self.runs.shown.number, &current));
-        branches.order_by_key(|(number, _)| *number);
+        branches.push((self.runs.current.number, &current));
+        branches.stable_sort_by_key(|(number, _)| *number);
 
         let mut rows = Vec::new();
         for &(number, record) in &branches {
             let others = branches.iter().filter(|(other_number, _)| *other_number != number);
-            let nearest = others.map(|(_, other)| *other).max_by_key(|other| record.shared(other));
+            let nearest = others
+                .map(|(_, other)| *other)
+                .max_by_key(|other| record.common_input_count(other));
             let (from, name) = self.fork(record, nearest, lang);
-            rows.push(BranchRow { number, is_shown: number == self.runs.shown.number, from, name });
+            rows.push(BranchRow {
+                number,
+                is_shown: number == self.runs.current.number,
+                forks_at: from,
+                name,
+            });
         }
         rows
     }
 
     /// The moment at which the branch of `record` leaves the `nearest` one, and a name for the
     /// branch: its first input that the other does not have.
-    fn fork(&self, record: &Record, nearest: Option<&Record>, lang: Lang) -> (Millis, String) {
-        if let Some(input) = nearest.and_then(|nearest| record.first_other(nearest)) {
+    fn fork(
+        &self,
+        record: &RunRecord,
+        nearest: Option<&RunRecord>,
+        lang: Lang,
+    ) -> (Millis, String) {
+        if let Some(input) = nearest.and_then(|nearest| record.first_differing_input(nearest)) {
             return (input.at, self.input_name(&input.action, lang));
         }
         // The branch has no input of its own, so it forks where the other one has its next.
-        let omitted = nearest.and_then(|nearest| nearest.first_other(record));
+        let omitted = nearest.and_then(|nearest| nearest.first_differing_input(record));
         let moment = omitted.map_or(record.until, |input| input.at);
         (moment, lang.text("branch-without-commands").to_owned())
     }
@@ -179,33 +195,33 @@ impl History<'_> {
     fn input_name(&self, input: &RunInput, lang: Lang) -> String {
         match input {
             RunInput::StartStep(step) => {
-                let title = self.runs.shown.scenario.steps.get(*step).map(|step| &step.title);
+                let title = self.runs.current.scenario.steps.get(*step).map(|step| &step.title);
                 title.map_or("", |title| title.get(lang)).to_owned()
             }
             RunInput::Issue { request, target: _ } => request.to_string(),
             RunInput::NameCause(_) => lang.text("oncall-cause").to_owned(),
-            RunInput::SetKnobs { .. } => lang.text("behaviors").to_owned(),
+            RunInput::SetBehaviors { .. } => lang.text("behaviors").to_owned(),
         }
     }
 }
 
 /// For each input, whether any cluster carried it out. `None` if it is no command, or if the replay
 /// has not reached it.
-fn carried_out(run: &Run, inputs: &[Input]) -> Vec<Option<bool>> {
+fn command_results(run: &Run, inputs: &[RecordedInput]) -> Vec<Option<bool>> {
     // Commands are issued at once, so they have the order of their inputs.
     let mut commands = run.issued().iter().filter(|issued| {
-        issued.origin == Origin::Console && matches!(issued.request, Request::Command(_))
+        issued.origin == RequestOrigin::Console && matches!(issued.request, Request::Command(_))
     });
-    let result_of = |input: &Input| {
+    let result_of = |input: &RecordedInput| {
         let RunInput::Issue { request: Request::Command(_), .. } = input.action else {
             return None;
         };
-        Some(commands.next()?.outcomes.contains(&Some(Outcome::Done)))
+        Some(commands.next()?.outcomes.contains(&Some(ConsoleOutcome::Done)))
     };
     inputs.iter().map(result_of).collect()
 }
 
 /// Whether an input is a query, which changes nothing.
-pub(super) fn is_question(input: &RunInput) -> bool {
+pub(super) fn is_query(input: &RunInput) -> bool {
     matches!(input, RunInput::Issue { request: Request::Query(_), .. })
 }

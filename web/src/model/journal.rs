@@ -20,39 +20,39 @@
 use std::fmt;
 use std::rc::Rc;
 
-use scenario::{Opened, Saved, Text, migration};
+use scenario::{OpenedRun, SavedRun, Text, migration};
 use sim::Millis;
 
 use super::history::{Bookmark, Bookmarks};
-use super::runs::{RunKind, SavedRun};
-use super::share::{both, word};
+use super::runs::{RunKind, StoredRun};
+use super::share::{file_error_text, text_for_key};
 
 pub(crate) const FILE_NAME: &str = "regionscope-runs.txt";
 
 /// The version mark. The previous format had none, and no lines for the kind of a run.
 const HEADER: &str = "== regionscope runs 2";
-const RUN: &str = "== run ";
-const BOOKMARK: &str = "== bookmark ";
-const VIEWED: &str = "== viewed\n";
-const UNTOUCHED: &str = "== untouched\n";
+const RUN_PREFIX: &str = "== run ";
+const BOOKMARK_PREFIX: &str = "== bookmark ";
+const VIEWED_LINE: &str = "== viewed\n";
+const UNTOUCHED_LINE: &str = "== untouched\n";
 
 /// The unparsed text of one run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Section {
+pub(crate) struct JournalSection {
     number: u32,
     /// The lines below `== run N`.
     pub(super) body: String,
 }
 
-impl Section {
+impl JournalSection {
     /// Writes a run's section: the line for its kind, a line for each bookmark, and its run file.
-    pub(super) fn of(run: &SavedRun) -> Section {
+    pub(super) fn from_run(run: &StoredRun) -> JournalSection {
         let mut body = kind_line(run.kind).to_owned();
         for Bookmark { at: Millis(ms), name } in run.bookmarks.iter() {
-            body.push_str(&format!("{BOOKMARK}{ms} {name}\n"));
+            body.push_str(&format!("{BOOKMARK_PREFIX}{ms} {name}\n"));
         }
         body.extend(run.file.lines().flat_map(|line| [line, "\n"]));
-        Section { number: run.number, body }
+        JournalSection { number: run.number, body }
     }
 
     /// The run's kind, as the section's first line states it.
@@ -62,23 +62,23 @@ impl Section {
     }
 }
 
-impl fmt::Display for Section {
+impl fmt::Display for JournalSection {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{RUN}{}\n{}", self.number, self.body)
+        write!(f, "{RUN_PREFIX}{}\n{}", self.number, self.body)
     }
 }
 
 #[derive(Debug, PartialEq)]
-pub(super) struct Unreadable {
-    pub(super) section: Section,
+pub(super) struct UnreadableSection {
+    pub(super) section: JournalSection,
     pub(super) reason: Text,
 }
 
 /// The line with which the section of such a run begins. An own run has none.
 fn kind_line(kind: RunKind) -> &'static str {
     match kind {
-        RunKind::Untouched => UNTOUCHED,
-        RunKind::Viewed => VIEWED,
+        RunKind::Untouched => UNTOUCHED_LINE,
+        RunKind::Viewed => VIEWED_LINE,
         RunKind::Own => "",
     }
 }
@@ -88,25 +88,25 @@ pub(super) fn is_journal(text: &str) -> bool {
 }
 
 /// The journal of these sections; empty if there are none.
-pub(super) fn join(sections: impl Iterator<Item = Section>) -> String {
+pub(super) fn join(sections: impl Iterator<Item = JournalSection>) -> String {
     let text: String = sections.map(|section| section.to_string()).collect();
     if text.is_empty() { text } else { format!("{HEADER}\n{text}") }
 }
 
 /// Splits a journal of any version into its sections. Text before the first run is a section, too,
 /// so that a damaged journal loses nothing.
-pub(super) fn split(text: &str) -> Vec<Section> {
-    let migrated = migration::journal(text);
+pub(super) fn split(text: &str) -> Vec<JournalSection> {
+    let migrated = migration::convert_to_journal(text);
     let text = migrated.as_deref().unwrap_or(text);
 
     let header_lines = usize::from(is_journal(text));
     let mut sections = Vec::new();
-    let mut current = Section { number: 0, body: String::new() };
+    let mut current = JournalSection { number: 0, body: String::new() };
     for line in text.lines().skip(header_lines) {
-        match line.strip_prefix(RUN).and_then(|number| number.parse().ok()) {
+        match line.strip_prefix(RUN_PREFIX).and_then(|number| number.parse().ok()) {
             Some(number) => {
                 sections.push(current);
-                current = Section { number, body: String::new() };
+                current = JournalSection { number, body: String::new() };
             }
             None => current.body.extend([line, "\n"]),
         }
@@ -117,49 +117,50 @@ pub(super) fn split(text: &str) -> Vec<Section> {
 }
 
 /// The runs of a journal, and the sections that cannot be read.
-pub(super) fn read(text: &str) -> (Vec<SavedRun>, Vec<Unreadable>) {
+pub(super) fn read(text: &str) -> (Vec<StoredRun>, Vec<UnreadableSection>) {
     let mut runs = Vec::new();
     let mut unreadable = Vec::new();
     for section in split(text) {
-        match read_one(&section) {
+        match parse_section(&section) {
             Ok(run) => runs.push(run),
-            Err(reason) => unreadable.push(Unreadable { section, reason }),
+            Err(reason) => unreadable.push(UnreadableSection { section, reason }),
         }
     }
     (runs, unreadable)
 }
 
 /// Parses a section into its run, or returns why it cannot be read.
-fn read_one(section: &Section) -> Result<SavedRun, Text> {
+fn parse_section(section: &JournalSection) -> Result<StoredRun, Text> {
     let number = section.number;
     let kind = section.kind();
 
     // The bookmarks stand between the line for the kind and the run file.
     let mut file = &section.body[kind_line(kind).len()..];
     let mut bookmarks = Vec::new();
-    while let Some(after_prefix) = file.strip_prefix(BOOKMARK)
+    while let Some(after_prefix) = file.strip_prefix(BOOKMARK_PREFIX)
         && let Some((line, rest)) = after_prefix.split_once('\n')
     {
         file = rest;
         let (ms, name) = line.split_once(' ').unwrap_or((line, ""));
-        let at = Millis(ms.parse().map_err(|_| word("runs-damaged"))?);
+        let at = Millis(ms.parse().map_err(|_| text_for_key("runs-damaged"))?);
         bookmarks.push(Bookmark { at, name: name.to_owned() });
     }
 
     // A run file that is cut off before its inputs would pass for a scenario file.
     if !file.contains("\nrun\n") {
-        return Err(word("runs-damaged"));
+        return Err(text_for_key("runs-damaged"));
     }
-    let Opened { saved: Saved { scenario, record, .. }, notices, .. } =
-        Opened::from_file(&format!("run {number}"), file).map_err(|error| both(&error))?;
-    Ok(SavedRun {
+    let OpenedRun { saved: SavedRun { scenario, record, .. }, notices, .. } =
+        OpenedRun::from_file(&format!("run {number}"), file)
+            .map_err(|error| file_error_text(&error))?;
+    Ok(StoredRun {
         number,
-        kind: RunKind::of(&scenario, &record, &bookmarks, kind == RunKind::Viewed),
+        kind: RunKind::classify(&scenario, &record, &bookmarks, kind == RunKind::Viewed),
         scenario: Rc::new(scenario),
         record,
         bookmarks: Bookmarks(bookmarks),
         notices,
-        end: None,
+        last_frame: None,
         file: file.into(),
     })
 }
@@ -170,17 +171,17 @@ mod tests {
 
     use super::*;
 
-    fn write<'a>(runs: impl Iterator<Item = &'a SavedRun>) -> String {
-        join(runs.map(Section::of))
+    fn write<'a>(runs: impl Iterator<Item = &'a StoredRun>) -> String {
+        join(runs.map(JournalSection::from_run))
     }
 
-    fn run(number: u32, changed: (&str, &str)) -> SavedRun {
-        let text = library::text("tikv-18440").expect("it is in the library");
+    fn run(number: u32, changed: (&str, &str)) -> StoredRun {
+        let text = library::source_text("tikv-18440").expect("it is in the library");
         let text = text.replace(changed.0, changed.1);
         let inputs = "at 0s step 1\n at 61s stop store 6\n at 61s in b pd-ctl store\n";
         let file =
             format!("{text}\nrun\n seed 7\n cluster 8.5.2\n cluster 8.5.8\n {inputs} until 99s\n");
-        let mut run = read_one(&Section { number, body: file }).expect("it is a run");
+        let mut run = parse_section(&JournalSection { number, body: file }).expect("it is a run");
         run.bookmarks.0.push(Bookmark { at: Millis(7), name: "before all of it".to_owned() });
         run
     }

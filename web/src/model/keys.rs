@@ -1,6 +1,9 @@
 //! The keyboard shortcuts, and the navigation with arrow keys within the picture.
 
-use super::{BookmarkMsg, BranchMsg, GraphMsg, Mode, Msg, ScreenMsg, Seek, Sheet, Unit, Way};
+use super::{
+    BookmarkMsg, BranchMsg, FilterMsg, LayoutMode, Msg, ScreenMsg, SeekTarget, SheetKind, StepUnit,
+    TimeDirection,
+};
 
 /// A key that was pressed outside of any field or control that handles it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -15,7 +18,7 @@ pub(crate) struct Keystroke {
 
 /// The message for a keystroke, or `None` to leave the key to the browser. `has_shortcuts` enables
 /// the shortcuts of a single character.
-pub(crate) fn key_msg(stroke: &Keystroke, mode: Mode, has_shortcuts: bool) -> Option<Msg> {
+pub(crate) fn key_msg(stroke: &Keystroke, mode: LayoutMode, has_shortcuts: bool) -> Option<Msg> {
     let key = stroke.key.as_str();
     if stroke.with_control {
         return match key {
@@ -27,21 +30,22 @@ pub(crate) fn key_msg(stroke: &Keystroke, mode: Mode, has_shortcuts: bool) -> Op
     }
 
     // In a small or zoomed window, these pages scroll, and need the keys for that.
-    let may_scroll = matches!(mode, Mode::Playground | Mode::Course) && !stroke.is_full_screen;
+    let may_scroll =
+        matches!(mode, LayoutMode::Playground | LayoutMode::Course) && !stroke.is_full_screen;
     match key {
-        "PageUp" | "PageDown" if mode == Mode::Embed => Some(ScreenMsg::Leave.into()),
+        "PageUp" | "PageDown" if mode == LayoutMode::Embed => Some(ScreenMsg::Leave.into()),
         // An embedded cluster has no steps, bookmarks, history or filter.
-        "n" | "b" | "h" | "/" if mode == Mode::Embed => None,
+        "n" | "b" | "h" | "/" if mode == LayoutMode::Embed => None,
         "PageUp" | "PageDown" | "Home" | "End" if may_scroll => None,
-        "ArrowLeft" => go(Unit::Event, Way::Back),
-        "ArrowRight" => go(Unit::Event, Way::Forth),
-        "ArrowUp" | "ArrowDown" if !may_scroll => Some(Msg::Graph(GraphMsg::FocusPicture)),
+        "ArrowLeft" => step_msg(StepUnit::Event, TimeDirection::Back),
+        "ArrowRight" => step_msg(StepUnit::Event, TimeDirection::Forward),
+        "ArrowUp" | "ArrowDown" if !may_scroll => Some(Msg::Filter(FilterMsg::FocusPicture)),
         // Presentation remotes send these two.
-        "PageDown" => Some(Msg::Step(None)),
-        "PageUp" => go(Unit::Command, Way::Back),
+        "PageDown" => Some(Msg::PlayStep(None)),
+        "PageUp" => step_msg(StepUnit::Command, TimeDirection::Back),
         "Escape" => Some(ScreenMsg::Escape.into()),
-        "Home" => Some(Msg::Seek(Seek::Moment(sim::Millis::ZERO))),
-        "End" => Some(Msg::Seek(Seek::Now)),
+        "Home" => Some(Msg::Seek(SeekTarget::Moment(sim::Millis::ZERO))),
+        "End" => Some(Msg::Seek(SeekTarget::Newest)),
         _ if has_shortcuts => character_msg(key),
         _ => None,
     }
@@ -51,18 +55,18 @@ pub(crate) fn key_msg(stroke: &Keystroke, mode: Mode, has_shortcuts: bool) -> Op
 fn character_msg(key: &str) -> Option<Msg> {
     match key {
         " " => Some(Msg::TogglePlay),
-        "," => go(Unit::Tick, Way::Back),
-        "." => go(Unit::Tick, Way::Forth),
-        "[" => go(Unit::Command, Way::Back),
-        "]" => go(Unit::Command, Way::Forth),
-        "f" => go(Unit::Failure, Way::Forth),
-        "F" => go(Unit::Failure, Way::Back),
-        "d" => Some(Msg::Seek(Seek::Divergence)),
-        "n" => Some(Msg::Step(None)),
+        "," => step_msg(StepUnit::Second, TimeDirection::Back),
+        "." => step_msg(StepUnit::Second, TimeDirection::Forward),
+        "[" => step_msg(StepUnit::Command, TimeDirection::Back),
+        "]" => step_msg(StepUnit::Command, TimeDirection::Forward),
+        "f" => step_msg(StepUnit::Failure, TimeDirection::Forward),
+        "F" => step_msg(StepUnit::Failure, TimeDirection::Back),
+        "d" => Some(Msg::Seek(SeekTarget::Divergence)),
+        "n" => Some(Msg::PlayStep(None)),
         "b" => Some(Msg::Bookmark(BookmarkMsg::Toggle)),
-        "h" => Some(Msg::Sheet(Some(Sheet::History))),
-        "/" => Some(Msg::Graph(GraphMsg::FocusFilter)),
-        "?" => Some(Msg::Sheet(Some(Sheet::Keys))),
+        "h" => Some(Msg::Sheet(Some(SheetKind::History))),
+        "/" => Some(Msg::Filter(FilterMsg::FocusFilter)),
+        "?" => Some(Msg::Sheet(Some(SheetKind::Shortcuts))),
         "1" | "2" | "3" | "4" | "5" | "6" | "7" | "8" => {
             key.parse().ok().map(|digit: usize| Msg::SetSpeed(digit - 1))
         }
@@ -70,8 +74,8 @@ fn character_msg(key: &str) -> Option<Msg> {
     }
 }
 
-fn go(unit: Unit, direction: Way) -> Option<Msg> {
-    Some(Msg::Seek(Seek::Go(unit, direction)))
+fn step_msg(unit: StepUnit, direction: TimeDirection) -> Option<Msg> {
+    Some(Msg::Seek(SeekTarget::Step(unit, direction)))
 }
 
 /// A point in the window, or a direction.

@@ -7,7 +7,7 @@
 use scenario::library;
 use view::Lang;
 
-use super::graph::GraphMsg;
+use super::filter_and_zoom::FilterMsg;
 use super::{BranchMsg, Effect, Model, Msg, Notice, OverlayMsg, Preference, ScreenMsg, Update};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,43 +37,43 @@ impl Msg {
     /// Whether handling the message may need the library. The tour and free play in English do not.
     pub(super) fn needs_library(&self) -> bool {
         match self {
-            Msg::Prefer(Preference::Lang(lang)) => *lang != Lang::En,
-            Msg::Prefer(preference) => matches!(preference, Preference::View(_)),
+            Msg::SetPreference(Preference::Lang(lang)) => *lang != Lang::En,
+            Msg::SetPreference(preference) => matches!(preference, Preference::RegionDisplay(_)),
             Msg::Branch(msg) => !matches!(msg, BranchMsg::Undo | BranchMsg::Redo),
             Msg::Overlays(msg) => matches!(msg, OverlayMsg::Palette(_)),
             Msg::Screen(msg) => {
                 matches!(msg, ScreenMsg::ToggleLab | ScreenMsg::OpenInLab | ScreenMsg::MakeLesson)
             }
-            Msg::Graph(msg) => *msg == GraphMsg::FocusFilter,
+            Msg::Filter(msg) => *msg == FilterMsg::FocusFilter,
             Msg::Sheet(sheet) => sheet.is_some(),
-            Msg::Open(_)
+            Msg::OpenScenario(_)
             | Msg::Address(_)
             | Msg::Share(_)
             | Msg::Build(_)
-            | Msg::Hunt(_)
+            | Msg::Search(_)
             | Msg::Classroom(_) => true,
             Msg::Frame(_)
             | Msg::TogglePlay
             | Msg::SetSpeed(_)
-            | Msg::ToggleSkip
+            | Msg::ToggleQuietSpeedUp
             | Msg::Seek(_)
-            | Msg::Step(_)
+            | Msg::PlayStep(_)
             | Msg::PlayAll
             | Msg::Restart
             | Msg::Exercise(_)
             | Msg::SetRelease(..)
-            | Msg::SetKnob(..)
-            | Msg::World(_)
+            | Msg::SetBehavior(..)
+            | Msg::Clusters(_)
             | Msg::Bookmark(_)
-            | Msg::Unit(_)
+            | Msg::SetStepUnit(_)
             | Msg::Console(_)
-            | Msg::CarryOut(_)
+            | Msg::PerformSaved(_)
             | Msg::Select(_)
             | Msg::Hover(_)
-            | Msg::Side(_)
+            | Msg::SidePanel(_)
             | Msg::View(_)
             | Msg::Tour(_)
-            | Msg::Strip(_)
+            | Msg::Comparison(_)
             | Msg::Saving(_)
             | Msg::Guide(_)
             | Msg::Library(_)
@@ -84,15 +84,16 @@ impl Msg {
 
 impl Model {
     /// Handles the library's download. Once it has arrived, sends the messages that waited for it.
-    pub(super) fn use_library(&mut self, msg: LibraryMsg) -> Update {
+    pub(super) fn handle_library(&mut self, msg: LibraryMsg) -> Update {
         let mut effects = Vec::new();
         self.notice.take_if(|notice| *notice == Notice::LibraryMissing);
         match msg {
             LibraryMsg::Fetch => effects.push(Effect::FetchLibrary),
             LibraryMsg::Arrived => {
-                self.incidents = library::titles().chain(library::clusters()).collect();
+                self.incidents =
+                    library::incident_titles().chain(library::cluster_titles()).collect();
                 let waiting = self.awaiting_library.take().unwrap_or_default();
-                effects.extend(waiting.into_iter().map(Effect::Then));
+                effects.extend(waiting.into_iter().map(Effect::Send));
             }
             LibraryMsg::Failed => self.notice = Some(Notice::LibraryMissing),
         }

@@ -5,33 +5,33 @@ use std::rc::Rc;
 
 use scenario::Request;
 use sim::{RegionId, StoreId};
-use view::control::actions::{Action, name_of};
+use view::control::actions::{MenuAction, entity_name};
 use view::control::zones;
-use view::guide::{Choice, Kind, fitting, fitting_group, stores_name};
+use view::guide::{ActionKind, QuickAction, store_group_actions, stores_name, top_actions};
 use view::{ClusterView, EntityRef, Lang};
 
-use super::Submission;
-use super::console::Entry;
-use super::inspect::Asked;
-use super::overlays::{Go, OverlayContext, Overlays};
+use super::InputSubmission;
+use super::console::ConsoleEntry;
+use super::overlays::{HighlightMove, OverlayContext, Overlays};
+use super::side_panel::WhyQuestion;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum MenuMsg {
     /// Open the menu of an entity, or of the whole cluster: at a point, or else at the entity.
     Open(Option<EntityRef>, Option<(i32, i32)>),
     /// Open the menu of the selected entity.
-    OpenHeld,
+    OpenForSelection,
     Close,
     /// Move the highlight.
-    Go(Go),
+    MoveHighlight(HighlightMove),
     /// Highlight the item at this index.
-    Point(usize),
+    Highlight(usize),
     /// Highlight the next item that begins with the typed letters.
-    Type(String),
+    TypeAhead(String),
     /// Choose the item at this index, or else the highlighted one.
     Choose(Option<usize>),
     /// Close the menu, and show the causes of the refusal in it.
-    Explain(Asked),
+    Explain(WhyQuestion),
 }
 
 /// What the rest of the page has to do after a menu's message. The last four close the menu.
@@ -41,115 +41,117 @@ pub(super) enum MenuRequest {
     Redraw,
     Select(EntityRef),
     Close,
-    Explain(Asked),
+    Explain(WhyQuestion),
     OpenRegion(RegionId),
-    Submit(Submission),
+    Submit(InputSubmission),
 }
 
 /// Where the visitor clicked, and so where a menu or a note opens.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Place {
+pub(crate) struct MenuAnchor {
     /// The point of the click.
-    pub(crate) at: Option<(i32, i32)>,
+    pub(crate) point: Option<(i32, i32)>,
     /// The ID of the button that it opens at, if there is no point.
     pub(crate) button: Option<String>,
     /// The index of the cluster whose picture was clicked.
-    pub(crate) world: usize,
+    pub(crate) cluster: usize,
 }
 
 /// A refusal or an explanation, shown in place of a menu's items.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Note {
+pub(crate) struct MenuNote {
     /// The command that was refused, and the tool's answer.
     pub(crate) refused: Option<(String, String)>,
     pub(crate) text: String,
     /// The question of the note's *Why?* button.
-    pub(crate) asked: Option<Asked>,
+    pub(crate) why: Option<WhyQuestion>,
 }
 
-impl Note {
-    pub(super) fn plain(text: &str) -> Note {
-        Note { text: text.to_owned(), ..Note::default() }
+impl MenuNote {
+    pub(super) fn plain(text: &str) -> MenuNote {
+        MenuNote { text: text.to_owned(), ..MenuNote::default() }
     }
 
     /// The note for a console entry that refuses a click. It names no command to type: the page may
     /// have no console, and if it has one, the refusal stands there in full.
-    pub(super) fn of(entry: &Entry, lang: Lang) -> Note {
-        Note {
+    pub(super) fn from_refusal(entry: &ConsoleEntry, lang: Lang) -> MenuNote {
+        MenuNote {
             refused: Some((entry.line.clone(), entry.text.clone())),
-            text: entry.right.map(|hint| hint.text(false, lang)).unwrap_or_default(),
-            asked: entry.asked,
+            text: entry.hint.map(|hint| hint.text(false, lang)).unwrap_or_default(),
+            why: entry.why,
         }
     }
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Menu {
+pub(crate) struct ContextMenu {
     /// `None` for the menu of the whole cluster.
-    pub(crate) thing: Option<EntityRef>,
-    pub(crate) name: String,
+    pub(crate) entity: Option<EntityRef>,
+    pub(crate) title: String,
     /// The quick actions, or under "More" all actions by group.
-    pub(crate) items: Rc<[Item]>,
-    pub(crate) place: Place,
-    pub(crate) note: Option<Note>,
+    pub(crate) items: Rc<[MenuItem]>,
+    pub(crate) place: MenuAnchor,
+    pub(crate) note: Option<MenuNote>,
     /// The index of the highlighted item.
-    pub(crate) active: usize,
+    pub(crate) highlighted: usize,
     /// The letters that were typed to find an item.
     typed: String,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Item {
+pub(crate) enum MenuItem {
     /// A quick action that fits the entity's state.
-    Fitting(Choice),
+    Quick(QuickAction),
     /// The previously chosen action, in one zone.
-    InZone(Choice),
+    InZone(QuickAction),
     /// Opens the previously chosen action in the palette, to be edited.
-    Edit(Action, &'static str),
+    Edit(MenuAction, &'static str),
     /// Shows a Region enlarged.
-    Open(RegionId, &'static str),
+    OpenRegion(RegionId, &'static str),
     /// Shows all actions.
     More(&'static str),
     /// One of the actions under "More".
-    Act(Action),
+    Action(MenuAction),
     /// Opens the menu of a related entity.
-    Turn(Option<EntityRef>, String),
+    Related(Option<EntityRef>, String),
 }
 
-impl Item {
+impl MenuItem {
     pub(crate) fn label(&self) -> &str {
         match self {
-            Item::Act(action) => &action.label,
-            Item::Fitting(choice) | Item::InZone(choice) => &choice.label,
-            Item::Open(_, label) | Item::More(label) | Item::Edit(_, label) => label,
-            Item::Turn(_, name) => name,
+            MenuItem::Action(action) => &action.label,
+            MenuItem::Quick(choice) | MenuItem::InZone(choice) => &choice.label,
+            MenuItem::OpenRegion(_, label) | MenuItem::More(label) | MenuItem::Edit(_, label) => {
+                label
+            }
+            MenuItem::Related(_, name) => name,
         }
     }
 
-    fn is_possible(&self) -> bool {
+    fn is_enabled(&self) -> bool {
         match self {
-            Item::Act(action) => action.idle.is_none(),
-            Item::Fitting(_)
-            | Item::InZone(_)
-            | Item::Edit(..)
-            | Item::Open(..)
-            | Item::More(_)
-            | Item::Turn(..) => true,
+            MenuItem::Action(action) => action.disabled_reason.is_none(),
+            MenuItem::Quick(_)
+            | MenuItem::InZone(_)
+            | MenuItem::Edit(..)
+            | MenuItem::OpenRegion(..)
+            | MenuItem::More(_)
+            | MenuItem::Related(..) => true,
         }
     }
 
     /// The item's command, if the visitor has to choose a zone for it first.
-    pub(crate) fn needs_zone(&self) -> Option<&Request> {
+    pub(crate) fn request_needing_zone(&self) -> Option<&Request> {
         let request = match self {
-            Item::Fitting(choice) if choice.requests.len() == 1 => &choice.requests[0],
-            Item::Act(action) if action.idle.is_none() => &action.request,
-            Item::Fitting(_)
-            | Item::Act(_)
-            | Item::InZone(_)
-            | Item::Edit(..)
-            | Item::Open(..)
-            | Item::More(_)
-            | Item::Turn(..) => return None,
+            MenuItem::Quick(choice) if choice.requests.len() == 1 => &choice.requests[0],
+            MenuItem::Action(action) if action.disabled_reason.is_none() => &action.request,
+            MenuItem::Quick(_)
+            | MenuItem::Action(_)
+            | MenuItem::InZone(_)
+            | MenuItem::Edit(..)
+            | MenuItem::OpenRegion(..)
+            | MenuItem::More(_)
+            | MenuItem::Related(..) => return None,
         };
         zones::names_zone(request).then_some(request)
     }
@@ -158,23 +160,23 @@ impl Item {
 impl Overlays {
     /// Handles a message of the context menu, and returns what the rest of the page has to do.
     pub(super) fn update_menu(&mut self, msg: MenuMsg, context: &OverlayContext) -> MenuRequest {
-        let place = |point| Place { at: point, button: None, world: context.cluster() };
+        let place = |point| MenuAnchor { point, button: None, cluster: context.cluster() };
         match (msg, &mut self.menu) {
             (MenuMsg::Open(entity, point), _) => {
                 return self.open_menu(entity, place(point), context);
             }
-            (MenuMsg::OpenHeld, _) => {
+            (MenuMsg::OpenForSelection, _) => {
                 return self.open_menu(context.selected, place(None), context);
             }
             (MenuMsg::Explain(question), _) => return MenuRequest::Explain(question),
             (MenuMsg::Close, _) => return MenuRequest::Close,
             (MenuMsg::Choose(index), _) => return self.choose_item(index, context),
-            (MenuMsg::Go(movement), Some(menu)) => {
-                menu.highlight(movement.apply(Some(menu.active), menu.items.len()));
+            (MenuMsg::MoveHighlight(movement), Some(menu)) => {
+                menu.highlight(movement.apply(Some(menu.highlighted), menu.items.len()));
             }
-            (MenuMsg::Point(index), Some(menu)) => menu.highlight(index),
-            (MenuMsg::Type(letters), Some(menu)) => menu.type_ahead(&letters),
-            (MenuMsg::Go(_) | MenuMsg::Point(_) | MenuMsg::Type(_), None) => {}
+            (MenuMsg::Highlight(index), Some(menu)) => menu.highlight(index),
+            (MenuMsg::TypeAhead(letters), Some(menu)) => menu.type_ahead(&letters),
+            (MenuMsg::MoveHighlight(_) | MenuMsg::Highlight(_) | MenuMsg::TypeAhead(_), None) => {}
         }
         MenuRequest::Redraw
     }
@@ -183,22 +185,22 @@ impl Overlays {
     pub(super) fn open_menu(
         &mut self,
         entity: Option<EntityRef>,
-        place: Place,
+        place: MenuAnchor,
         context: &OverlayContext,
     ) -> MenuRequest {
-        let view = context.view(place.world);
+        let view = context.view(place.cluster);
         let lang = context.lang;
-        let quick_actions = fitting(view, entity, context.allowed, lang);
-        let mut items: Vec<Item> = quick_actions.into_iter().map(Item::Fitting).collect();
+        let quick_actions = top_actions(view, entity, context.allowed, lang);
+        let mut items: Vec<MenuItem> = quick_actions.into_iter().map(MenuItem::Quick).collect();
         if let Some(region) = entity.and_then(EntityRef::region)
             && Some(region) != context.open_region
         {
-            items.push(Item::Open(region, lang.text("guide-open-region")));
+            items.push(MenuItem::OpenRegion(region, lang.text("guide-open-region")));
         }
-        if all_items(entity, context).iter().any(|item| matches!(item, Item::Act(_))) {
-            items.push(Item::More(lang.text("guide-more")));
+        if all_items(entity, context).iter().any(|item| matches!(item, MenuItem::Action(_))) {
+            items.push(MenuItem::More(lang.text("guide-more")));
         }
-        self.show_menu(entity, name_of(view, entity, lang), items, place, lang);
+        self.show_menu(entity, entity_name(view, entity, lang), items, place, lang);
 
         match entity {
             Some(entity) if Some(entity) != context.selected => MenuRequest::Select(entity),
@@ -211,34 +213,36 @@ impl Overlays {
     pub(super) fn open_group_menu(
         &mut self,
         stores: &[StoreId],
-        place: Place,
+        place: MenuAnchor,
         context: &OverlayContext,
     ) {
-        let view = context.view(place.world);
+        let view = context.view(place.cluster);
         let lang = context.lang;
-        let quick_actions = fitting_group(view, stores, context.allowed, lang);
-        let mut items: Vec<Item> = quick_actions.into_iter().map(Item::Fitting).collect();
+        let quick_actions = store_group_actions(view, stores, context.allowed, lang);
+        let mut items: Vec<MenuItem> = quick_actions.into_iter().map(MenuItem::Quick).collect();
         for &store in stores {
-            items
-                .push(Item::Turn(Some(EntityRef::Store(store)), stores_name(view, &[store], lang)));
+            items.push(MenuItem::Related(
+                Some(EntityRef::Store(store)),
+                stores_name(view, &[store], lang),
+            ));
         }
         self.show_menu(None, stores_name(view, stores, lang), items, place, lang);
     }
 
     /// Opens a menu of just these quick actions.
-    pub(super) fn show_choices(
+    pub(super) fn show_quick_actions(
         &mut self,
         title: &str,
-        actions: Vec<Choice>,
-        place: Place,
+        actions: Vec<QuickAction>,
+        place: MenuAnchor,
         lang: Lang,
     ) {
-        let items = actions.into_iter().map(Item::Fitting).collect();
+        let items = actions.into_iter().map(MenuItem::Quick).collect();
         self.show_menu(None, title.into(), items, place, lang);
     }
 
-    pub(super) fn show_note(&mut self, title: String, note: Note, place: Place) {
-        self.menu = Some(Menu { name: title, place, note: Some(note), ..Menu::default() });
+    pub(super) fn show_note(&mut self, title: String, note: MenuNote, place: MenuAnchor) {
+        self.menu = Some(ContextMenu { title, place, note: Some(note), ..ContextMenu::default() });
     }
 
     /// Shows a menu in place of any open overlay. An empty menu says that nothing can be done.
@@ -246,17 +250,17 @@ impl Overlays {
         &mut self,
         entity: Option<EntityRef>,
         title: String,
-        items: Vec<Item>,
-        place: Place,
+        items: Vec<MenuItem>,
+        place: MenuAnchor,
         lang: Lang,
     ) {
         self.palette = None;
-        self.menu = Some(Menu {
-            thing: entity,
-            name: title,
+        self.menu = Some(ContextMenu {
+            entity,
+            title,
             // A disabled item is listed with its reason, but not highlighted.
-            active: items.iter().position(Item::is_possible).unwrap_or_default(),
-            note: items.is_empty().then(|| Note::plain(lang.text("bar-nothing"))),
+            highlighted: items.iter().position(MenuItem::is_enabled).unwrap_or_default(),
+            note: items.is_empty().then(|| MenuNote::plain(lang.text("bar-nothing"))),
             items: items.into(),
             place,
             typed: String::new(),
@@ -267,28 +271,34 @@ impl Overlays {
     /// of zones instead, and returns `None`.
     pub(super) fn prepare_click(
         &mut self,
-        action: Choice,
-        place: Place,
+        action: QuickAction,
+        place: MenuAnchor,
         context: &OverlayContext,
-    ) -> Option<Submission> {
-        if self.ask_for_zone(&Item::Fitting(action.clone()), &place, context) {
+    ) -> Option<InputSubmission> {
+        if self.ask_for_zone(&MenuItem::Quick(action.clone()), &place, context) {
             return None;
         }
-        Some(Submission::Click { requests: action.requests, only: None, place })
+        Some(InputSubmission::Click { requests: action.requests, only: None, place })
     }
 
     /// Opens the menu of zones if the item needs one. Returns whether it has.
-    fn ask_for_zone(&mut self, item: &Item, place: &Place, context: &OverlayContext) -> bool {
+    fn ask_for_zone(
+        &mut self,
+        item: &MenuItem,
+        place: &MenuAnchor,
+        context: &OverlayContext,
+    ) -> bool {
         let lang = context.lang;
-        let Some(request) = item.needs_zone() else { return false };
-        let Some(per_zone) = zones::choices(context.view(place.world), request, lang) else {
+        let Some(request) = item.request_needing_zone() else { return false };
+        let Some(per_zone) = zones::actions_by_zone(context.view(place.cluster), request, lang)
+        else {
             return false;
         };
-        let mut items: Vec<Item> = per_zone.into_iter().map(Item::InZone).collect();
+        let mut items: Vec<MenuItem> = per_zone.into_iter().map(MenuItem::InZone).collect();
         if context.is_lab
-            && let Item::Act(action) = item
+            && let MenuItem::Action(action) = item
         {
-            items.push(Item::Edit(action.clone(), lang.text("zone-edit")));
+            items.push(MenuItem::Edit(action.clone(), lang.text("zone-edit")));
         }
         let title = item.label().trim_end_matches('…').to_owned();
         self.show_menu(None, title, items, place.clone(), lang);
@@ -299,34 +309,38 @@ impl Overlays {
     fn choose_item(&mut self, index: Option<usize>, context: &OverlayContext) -> MenuRequest {
         let Some(menu) = &self.menu else { return MenuRequest::Ignore };
         // Another run with fewer clusters may have been opened since.
-        if menu.place.world >= context.frame.worlds.len() {
+        if menu.place.cluster >= context.frame.clusters.len() {
             return MenuRequest::Ignore;
         }
-        let Some(item) = menu.items.get(index.unwrap_or(menu.active)).cloned() else {
+        let Some(item) = menu.items.get(index.unwrap_or(menu.highlighted)).cloned() else {
             return MenuRequest::Ignore;
         };
-        let Menu { thing: entity, name: title, place, .. } = menu.clone();
+        let ContextMenu { entity, title, place, .. } = menu.clone();
         if self.ask_for_zone(&item, &place, context) {
             return MenuRequest::Redraw;
         }
 
         match item {
-            Item::Fitting(action) | Item::InZone(action) => {
-                let only = action.only.is_some().then_some(place.world);
-                MenuRequest::Submit(Submission::Click { requests: action.requests, only, place })
+            MenuItem::Quick(action) | MenuItem::InZone(action) => {
+                let only = action.only_cluster.is_some().then_some(place.cluster);
+                MenuRequest::Submit(InputSubmission::Click {
+                    requests: action.requests,
+                    only,
+                    place,
+                })
             }
-            Item::Open(region, _) => MenuRequest::OpenRegion(region),
-            Item::More(_) => {
+            MenuItem::OpenRegion(region, _) => MenuRequest::OpenRegion(region),
+            MenuItem::More(_) => {
                 self.show_menu(entity, title, all_items(entity, context), place, context.lang);
                 MenuRequest::Redraw
             }
-            Item::Turn(other, _) => self.open_menu(other, place, context),
-            Item::Act(action) if action.idle.is_some() => MenuRequest::Redraw,
-            Item::Act(action) if runs_as_click(&action, context) => {
+            MenuItem::Related(other, _) => self.open_menu(other, place, context),
+            MenuItem::Action(action) if action.disabled_reason.is_some() => MenuRequest::Redraw,
+            MenuItem::Action(action) if runs_as_click(&action, context) => {
                 let requests = vec![action.request];
-                MenuRequest::Submit(Submission::Click { requests, only: None, place })
+                MenuRequest::Submit(InputSubmission::Click { requests, only: None, place })
             }
-            Item::Act(action) | Item::Edit(action, _) => self
+            MenuItem::Action(action) | MenuItem::Edit(action, _) => self
                 .prepare_request(action, context)
                 .map_or(MenuRequest::Close, MenuRequest::Submit),
         }
@@ -335,17 +349,17 @@ impl Overlays {
 
 /// Whether an action runs just as the menu shows it. Queries and waits count as typed instead, and
 /// the lab lets the visitor edit an action's value first.
-fn runs_as_click(action: &Action, context: &OverlayContext) -> bool {
+fn runs_as_click(action: &MenuAction, context: &OverlayContext) -> bool {
     let asks_for_value = context.is_lab && action.edit.is_some();
-    Kind::of(&action.request).is_some() && !asks_for_value
+    ActionKind::from_request(&action.request).is_some() && !asks_for_value
 }
 
 /// The items under "More": all allowed actions on an entity, then the menus of related entities.
-fn all_items(entity: Option<EntityRef>, context: &OverlayContext) -> Vec<Item> {
+fn all_items(entity: Option<EntityRef>, context: &OverlayContext) -> Vec<MenuItem> {
     let mut items = Vec::new();
     for mut action in context.actions_on(entity) {
-        let is_allowed = match Kind::of(&action.request) {
-            Some(kind) => context.allowed.has(kind),
+        let is_allowed = match ActionKind::from_request(&action.request) {
+            Some(kind) => context.allowed.contains(kind),
             // Queries and waits need the lab's console.
             None => context.is_lab,
         };
@@ -356,12 +370,12 @@ fn all_items(entity: Option<EntityRef>, context: &OverlayContext) -> Vec<Item> {
         if !context.is_lab {
             action.label = action.label.trim_end_matches('…').to_owned();
         }
-        items.push(Item::Act(action));
+        items.push(MenuItem::Action(action));
     }
 
     let view = context.view(0);
     for other in related_entities(entity, view) {
-        items.push(Item::Turn(other, name_of(view, other, context.lang)));
+        items.push(MenuItem::Related(other, entity_name(view, other, context.lang)));
     }
     items
 }
@@ -382,9 +396,9 @@ fn related_entities(entity: Option<EntityRef>, view: &ClusterView) -> Vec<Option
     related
 }
 
-impl Menu {
+impl ContextMenu {
     fn highlight(&mut self, index: usize) {
-        self.active = index.min(self.items.len().saturating_sub(1));
+        self.highlighted = index.min(self.items.len().saturating_sub(1));
         self.typed.clear();
     }
 
@@ -392,12 +406,12 @@ impl Menu {
     /// starts a new search with just these `letters`.
     fn type_ahead(&mut self, letters: &str) {
         self.typed.push_str(&letters.to_ascii_lowercase());
-        let mut matching = self.find_typed(self.active);
+        let mut matching = self.find_typed(self.highlighted);
         if matching.is_none() {
             self.typed = letters.to_ascii_lowercase();
-            matching = self.find_typed(self.active + 1);
+            matching = self.find_typed(self.highlighted + 1);
         }
-        self.active = matching.unwrap_or(self.active);
+        self.highlighted = matching.unwrap_or(self.highlighted);
     }
 
     /// The first item from `start` on, wrapping around, whose label begins with the typed letters.

@@ -3,17 +3,17 @@
 
 use std::rc::Rc;
 
-use scenario::Target;
+use scenario::ClusterTarget;
 use sim::RegionId;
-use view::control::actions::{Action, actions_in};
-use view::guide::Allowed;
+use view::control::actions::{MenuAction, merged_actions};
+use view::guide::AllowedActions;
 use view::state::timeline::Frame;
 use view::{ClusterView, EntityRef, Lang};
 
-use super::console::names_in;
-use super::menu::{Menu, MenuMsg};
+use super::console::completion_names;
+use super::menu::{ContextMenu, MenuMsg};
 use super::palette::{Palette, PaletteMsg};
-use super::{Msg, Submission};
+use super::{InputSubmission, Msg};
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum OverlayMsg {
@@ -23,29 +23,29 @@ pub(crate) enum OverlayMsg {
 
 /// A move of the highlight in a list, as the arrow keys, Home and End make it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Go {
+pub(crate) enum HighlightMove {
     Next,
-    Before,
+    Previous,
     First,
     Last,
 }
 
-impl Go {
+impl HighlightMove {
     /// The index that this move reaches in a list of `length` items, wrapping around at both ends.
     /// `current` is `None` if no item is highlighted yet.
     pub(crate) fn apply(self, current: Option<usize>, length: usize) -> usize {
         match (self, current) {
-            (Go::Next, Some(index)) if index + 1 < length => index + 1,
-            (Go::Next | Go::First, _) => 0,
-            (Go::Before, Some(index)) if index > 0 => index - 1,
-            (Go::Before | Go::Last, _) => length.saturating_sub(1),
+            (HighlightMove::Next, Some(index)) if index + 1 < length => index + 1,
+            (HighlightMove::Next | HighlightMove::First, _) => 0,
+            (HighlightMove::Previous, Some(index)) if index > 0 => index - 1,
+            (HighlightMove::Previous | HighlightMove::Last, _) => length.saturating_sub(1),
         }
     }
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Overlays {
-    pub(crate) menu: Option<Menu>,
+    pub(crate) menu: Option<ContextMenu>,
     pub(crate) palette: Option<Palette>,
     /// The keys of the entries that were last chosen in the palette, newest first.
     pub(crate) recent: Vec<String>,
@@ -56,35 +56,35 @@ pub(super) struct OverlayContext {
     /// The views of all clusters at the shown moment.
     pub(super) frame: Rc<Frame>,
     /// The clusters that commands go to.
-    pub(super) target: Target,
+    pub(super) target: ClusterTarget,
     pub(super) selected: Option<EntityRef>,
     /// The Region that the picture shows enlarged.
     pub(super) open_region: Option<RegionId>,
-    pub(super) allowed: Allowed,
+    pub(super) allowed: AllowedActions,
     pub(super) is_lab: bool,
     pub(super) lang: Lang,
 }
 
 impl OverlayContext {
     pub(super) fn view(&self, cluster: usize) -> &ClusterView {
-        &self.frame.worlds[cluster]
+        &self.frame.clusters[cluster]
     }
 
     /// The index of the first cluster that commands go to.
     pub(super) fn cluster(&self) -> usize {
         match self.target {
-            Target::All => 0,
-            Target::One(cluster) => cluster,
+            ClusterTarget::All => 0,
+            ClusterTarget::One(cluster) => cluster,
         }
     }
 
     /// All actions on an entity in the targeted clusters. `None` stands for the whole cluster.
-    pub(super) fn actions_on(&self, entity: Option<EntityRef>) -> Vec<Action> {
+    pub(super) fn actions_on(&self, entity: Option<EntityRef>) -> Vec<MenuAction> {
         let views = match self.target {
-            Target::All => self.frame.worlds.iter().collect(),
-            Target::One(cluster) => vec![self.view(cluster)],
+            ClusterTarget::All => self.frame.clusters.iter().collect(),
+            ClusterTarget::One(cluster) => vec![self.view(cluster)],
         };
-        actions_in(&views, entity, self.lang)
+        merged_actions(&views, entity, self.lang)
     }
 }
 
@@ -92,7 +92,7 @@ impl Overlays {
     /// The message that builds the open overlay again, such as after a change of language.
     pub(super) fn rebuild_msg(&self) -> Option<Msg> {
         if let Some(menu) = &self.menu {
-            return Some(MenuMsg::Open(menu.thing, menu.place.at).into());
+            return Some(MenuMsg::Open(menu.entity, menu.place.point).into());
         }
         Some(PaletteMsg::Input(self.palette.as_ref()?.typed.clone()).into())
     }
@@ -101,14 +101,14 @@ impl Overlays {
     /// opens its line in the palette instead, and returns `None`.
     pub(super) fn prepare_request(
         &mut self,
-        action: Action,
+        action: MenuAction,
         context: &OverlayContext,
-    ) -> Option<Submission> {
+    ) -> Option<InputSubmission> {
         let line = action.request.to_string();
         let Some(part) = action.edited_part(&line) else {
-            return Some(Submission::Request(action.request));
+            return Some(InputSubmission::Request(action.request));
         };
-        let names = names_in(context.view(0));
+        let names = completion_names(context.view(0));
         self.palette = Some(Palette::with_form(action.label, line, part, &names));
         None
     }

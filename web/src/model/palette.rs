@@ -4,18 +4,18 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use scenario::{Completion, Names, Text, complete};
+use scenario::{Completion, CompletionNames, Text, complete};
 use sim::RegionId;
-use sim::sorted::Order;
-use view::control::actions::{Action, Care, Group, name_of};
+use sim::sorted::StableSort;
+use view::control::actions::{Care, MenuAction, MenuGroup, entity_name};
 use view::{EntityRef, Lang};
 
-use super::console::names_in;
-use super::overlays::{Go, OverlayContext, Overlays};
+use super::console::completion_names;
+use super::overlays::{HighlightMove, OverlayContext, Overlays};
 use super::palette_match::score;
 use super::{
-    Effect, Msg, Preference, Remembered, Seek, Settings, Sheet, Submission, Theme, Unit, ViewForm,
-    Way,
+    Effect, InputSubmission, Msg, Preference, RegionDisplay, SeekTarget, Settings, SheetKind,
+    StepUnit, StoredValue, Theme, TimeDirection,
 };
 
 const MAX_SHOWN: usize = 50;
@@ -43,7 +43,7 @@ pub(crate) enum PaletteMsg {
     Close,
     Input(String),
     /// Move the highlight.
-    Go(Go),
+    MoveHighlight(HighlightMove),
     /// Choose the entry at this index, or else the highlighted one.
     Choose(Option<usize>),
     /// In a form, complete the current word with the highlighted entry.
@@ -58,7 +58,7 @@ pub(super) enum PaletteRequest {
     /// Submit the line of the form.
     SubmitForm(String),
     /// An action was chosen. `None` if its form has opened first.
-    ChoseAction(Option<Submission>),
+    ChoseAction(Option<InputSubmission>),
     /// A function of the page was chosen.
     ChoseMsg(Msg),
 }
@@ -77,33 +77,33 @@ pub(super) struct PaletteContext<'a> {
 pub(crate) struct Palette {
     pub(crate) typed: String,
     /// The search results, best first. In a form, the completions of the current word.
-    pub(crate) found: Rc<[Found]>,
+    pub(crate) entries: Rc<[PaletteEntry]>,
     /// The index of the highlighted entry. A form has none at first.
-    pub(crate) active: Option<usize>,
-    pub(crate) form: Option<Form>,
+    pub(crate) highlighted: Option<usize>,
+    pub(crate) form: Option<PaletteForm>,
 }
 
 /// The state of a command line that the visitor edits before it is submitted.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Form {
+pub(crate) struct PaletteForm {
     pub(crate) label: String,
     /// The byte range of the value that is selected at first.
-    pub(crate) part: Range<usize>,
+    pub(crate) selection: Range<usize>,
     pub(crate) completion: Completion,
     /// The line's parse error: its column, counted from 1, and its message.
-    pub(crate) wrong: Option<(usize, String)>,
+    pub(crate) error: Option<(usize, String)>,
 }
 
 /// One row of the palette.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Found {
+pub(crate) struct PaletteEntry {
     /// What the entry belongs to, such as a store or the timeline.
-    pub(crate) of: String,
+    pub(crate) group: String,
     pub(crate) label: String,
     /// The command line of an action, or the ID of an incident. Otherwise empty.
     pub(crate) line: String,
     /// Why the entry is disabled, if it is.
-    pub(crate) idle: Option<&'static str>,
+    pub(crate) disabled_reason: Option<&'static str>,
     /// Whether the action destroys data.
     pub(crate) care: Care,
     pub(crate) is_recent: bool,
@@ -114,7 +114,7 @@ pub(crate) struct Found {
 #[derive(Clone, Debug, PartialEq)]
 enum PaletteAction {
     /// Performs an action on the cluster.
-    Perform(Action),
+    Perform(MenuAction),
     /// Sends a message to the page.
     Send(Msg),
     /// Replaces the form's line with this one, in which the current word is completed.
@@ -127,42 +127,43 @@ impl Palette {
         label: String,
         line: String,
         part: Range<usize>,
-        names: &Names,
+        names: &CompletionNames,
     ) -> Palette {
-        let form = Form { label, part, completion: Completion::default(), wrong: None };
+        let form =
+            PaletteForm { label, selection: part, completion: Completion::default(), error: None };
         let mut palette =
-            Palette { typed: line, found: Rc::default(), active: None, form: Some(form) };
+            Palette { typed: line, entries: Rc::default(), highlighted: None, form: Some(form) };
         palette.complete_line(names);
         palette
     }
 
     /// Lists the completions of the form's current word, and clears its error.
-    fn complete_line(&mut self, names: &Names) {
+    fn complete_line(&mut self, names: &CompletionNames) {
         let Some(form) = &mut self.form else { return };
         form.completion = complete(&self.typed, names);
-        form.wrong = None;
+        form.error = None;
         let before_word = &self.typed[..form.completion.from];
         let entry = |candidate: &scenario::Candidate| {
             let completed_line = format!("{before_word}{} ", candidate.text);
-            Found::new("", &candidate.text, PaletteAction::Complete(completed_line))
+            PaletteEntry::new("", &candidate.text, PaletteAction::Complete(completed_line))
         };
-        self.found = form.completion.words.iter().map(entry).collect();
-        self.active = None;
+        self.entries = form.completion.words.iter().map(entry).collect();
+        self.highlighted = None;
     }
 
     /// Takes the new content of the text field, and lists the completions or search results for it.
     fn set_text(&mut self, typed: String, recent: &[String], context: &PaletteContext<'_>) {
         self.typed = typed;
         if self.form.is_some() {
-            self.complete_line(&names_in(context.page.view(0)));
+            self.complete_line(&completion_names(context.page.view(0)));
         } else {
-            self.found = context.search(&self.typed, recent);
+            self.entries = context.search(&self.typed, recent);
             self.highlight(0);
         }
     }
 
     fn highlight(&mut self, index: usize) {
-        self.active = if self.found.is_empty() { None } else { Some(index) };
+        self.highlighted = if self.entries.is_empty() { None } else { Some(index) };
     }
 }
 
@@ -177,22 +178,26 @@ impl Overlays {
             (PaletteMsg::Toggle, None) => {
                 let found = context.search("", &self.recent);
                 self.menu = None;
-                self.palette =
-                    Some(Palette { typed: String::new(), found, active: Some(0), form: None });
+                self.palette = Some(Palette {
+                    typed: String::new(),
+                    entries: found,
+                    highlighted: Some(0),
+                    form: None,
+                });
             }
             (PaletteMsg::Toggle | PaletteMsg::Close, _) => self.palette = None,
             (PaletteMsg::Input(typed), Some(palette)) => {
                 palette.set_text(typed, &self.recent, context)
             }
-            (PaletteMsg::Go(movement), Some(palette)) => {
-                palette.highlight(movement.apply(palette.active, palette.found.len()));
+            (PaletteMsg::MoveHighlight(movement), Some(palette)) => {
+                palette.highlight(movement.apply(palette.highlighted, palette.entries.len()));
             }
             (PaletteMsg::Choose(index), _) => return self.choose_entry(index, context),
-            (PaletteMsg::Complete, Some(Palette { form: Some(_), active, .. })) => {
+            (PaletteMsg::Complete, Some(Palette { form: Some(_), highlighted: active, .. })) => {
                 let index = active.unwrap_or(0);
                 return self.choose_entry(Some(index), context);
             }
-            (PaletteMsg::Input(_) | PaletteMsg::Go(_) | PaletteMsg::Complete, _) => {}
+            (PaletteMsg::Input(_) | PaletteMsg::MoveHighlight(_) | PaletteMsg::Complete, _) => {}
         }
         PaletteRequest::Redraw
     }
@@ -205,9 +210,9 @@ impl Overlays {
         context: &PaletteContext<'_>,
     ) -> PaletteRequest {
         let Some(palette) = &mut self.palette else { return PaletteRequest::Ignore };
-        let entry = index.or(palette.active).and_then(|index| palette.found.get(index));
+        let entry = index.or(palette.highlighted).and_then(|index| palette.entries.get(index));
         let Some(entry) = entry.cloned() else { return self.submit_form(context.page.lang) };
-        if entry.idle.is_some() {
+        if entry.disabled_reason.is_some() {
             return PaletteRequest::Ignore;
         }
 
@@ -235,7 +240,7 @@ impl Overlays {
         };
         let line = typed.trim().to_owned();
         if let Err(error) = scenario::parse(&line) {
-            form.wrong = Some((error.column, error.problem.text(lang)));
+            form.error = Some((error.column, error.problem.text(lang)));
             return PaletteRequest::Redraw;
         }
         self.palette = None;
@@ -252,34 +257,34 @@ impl Overlays {
 
     /// Returns the effect that saves the recent choices in browser storage.
     pub(super) fn persist_recent(&self) -> Effect {
-        Effect::Remember(Remembered::Recent, self.recent.join("\n"))
+        Effect::PersistValue(StoredValue::RecentPaletteEntries, self.recent.join("\n"))
     }
 }
 
 impl PaletteContext<'_> {
     /// The entries that match the `typed` text, best first. `recent` has the keys of the last
     /// choices, newest first.
-    fn search(&self, typed: &str, recent: &[String]) -> Rc<[Found]> {
+    fn search(&self, typed: &str, recent: &[String]) -> Rc<[PaletteEntry]> {
         let page = &self.page;
         let query = typed.trim().to_ascii_lowercase();
         let words: Vec<&str> = query.split_whitespace().collect();
-        let mut matches: Vec<(i32, Found)> = Vec::new();
-        let mut add_if_matching = |mut entry: Found, bonus: i32| {
+        let mut matches: Vec<(i32, PaletteEntry)> = Vec::new();
+        let mut add_if_matching = |mut entry: PaletteEntry, bonus: i32| {
             if let Some(score) = entry.rank(&words, recent) {
                 matches.push((score + bonus, entry));
             }
         };
         for entity in self.searched_entities(&words) {
             let bonus = if entity == page.selected { SELECTED_BONUS } else { 0 };
-            let name = name_of(page.view(0), entity, page.lang);
+            let name = entity_name(page.view(0), entity, page.lang);
             for action in page.actions_on(entity) {
-                add_if_matching(Found::for_action(name.clone(), action), bonus);
+                add_if_matching(PaletteEntry::for_action(name.clone(), action), bonus);
             }
         }
         for entry in self.page_entries() {
             add_if_matching(entry, 0);
         }
-        matches.order_by_key(|(score, _)| std::cmp::Reverse(*score));
+        matches.stable_sort_by_key(|(score, _)| std::cmp::Reverse(*score));
 
         // Drop duplicates: stores share actions such as `pd-ctl store remove-tombstone`.
         let mut seen_keys: Vec<String> = Vec::new();
@@ -288,7 +293,7 @@ impl PaletteContext<'_> {
             seen_keys.push(entry.key());
             is_new
         });
-        let typed_command = Found::for_typed_command(typed, page.lang).into_iter();
+        let typed_command = PaletteEntry::for_typed_command(typed, page.lang).into_iter();
         typed_command.chain(matches.into_iter().map(|(_, entry)| entry)).take(MAX_SHOWN).collect()
     }
 
@@ -298,7 +303,7 @@ impl PaletteContext<'_> {
     fn searched_entities(&self, words: &[&str]) -> Vec<Option<EntityRef>> {
         let view = self.page.view(0);
         let mut entities = vec![self.page.selected, None, Some(EntityRef::Pd)];
-        entities.extend(view.matrix.lanes.iter().map(|store| Some(EntityRef::Store(store.store))));
+        entities.extend(view.matrix.stores.iter().map(|store| Some(EntityRef::Store(store.id))));
         entities.extend(view.tables.iter().map(|table| Some(EntityRef::Table(table.id))));
 
         let is_searched = |region: &RegionId| {
@@ -322,70 +327,102 @@ impl PaletteContext<'_> {
     }
 
     /// The entries for the page's own functions: incidents, time, preferences and sheets.
-    fn page_entries(&self) -> Vec<Found> {
+    fn page_entries(&self) -> Vec<PaletteEntry> {
         let lang = self.page.lang;
         let entry = |group_key: &'static str, label: &str, msg: Msg| {
-            Found::new(lang.text(group_key), label, PaletteAction::Send(msg))
+            PaletteEntry::new(lang.text(group_key), label, PaletteAction::Send(msg))
         };
         let mut entries = Vec::new();
         for (id, title) in self.incidents {
-            let open = entry("incident", title.get(lang), Msg::Open((*id).to_owned()));
-            entries.push(Found { line: (*id).to_owned(), ..open });
+            let open = entry("incident", title.get(lang), Msg::OpenScenario((*id).to_owned()));
+            entries.push(PaletteEntry { line: (*id).to_owned(), ..open });
         }
 
         let Settings { more_contrast, less_motion, .. } = *self.settings;
         for (group_key, label_key, msg) in [
             ("time-line", "play", Msg::TogglePlay),
-            ("time-line", "next-step", Msg::Step(None)),
+            ("time-line", "next-step", Msg::PlayStep(None)),
             ("time-line", "play-all", Msg::PlayAll),
             ("time-line", "start-again", Msg::Restart),
-            ("time-line", "step-back", Msg::Seek(Seek::Go(Unit::Event, Way::Back))),
-            ("time-line", "step-event", Msg::Seek(Seek::Go(Unit::Event, Way::Forth))),
-            ("time-line", "step-tick", Msg::Seek(Seek::Go(Unit::Tick, Way::Forth))),
-            ("time-line", "to-newest", Msg::Seek(Seek::Now)),
-            ("time-line", "skip-quiet", Msg::ToggleSkip),
-            ("view", "show-as-table", Msg::Prefer(Preference::View(ViewForm::Table))),
-            ("view", "show-as-picture", Msg::Prefer(Preference::View(ViewForm::Picture))),
-            ("view", "view-heat", Msg::Prefer(Preference::View(ViewForm::Heat))),
-            ("theme", "theme-system", Msg::Prefer(Preference::Theme(Theme::Auto))),
-            ("theme", "theme-light", Msg::Prefer(Preference::Theme(Theme::Light))),
-            ("theme", "theme-dark", Msg::Prefer(Preference::Theme(Theme::Dark))),
-            ("contrast", "contrast-more", Msg::Prefer(Preference::Contrast(!more_contrast))),
-            ("motion", "motion-less", Msg::Prefer(Preference::Motion(!less_motion))),
-            ("more", "build", Msg::Sheet(Some(Sheet::Build))),
-            ("more", "history", Msg::Sheet(Some(Sheet::History))),
-            ("more", "shortcuts", Msg::Sheet(Some(Sheet::Keys))),
+            (
+                "time-line",
+                "step-back",
+                Msg::Seek(SeekTarget::Step(StepUnit::Event, TimeDirection::Back)),
+            ),
+            (
+                "time-line",
+                "step-event",
+                Msg::Seek(SeekTarget::Step(StepUnit::Event, TimeDirection::Forward)),
+            ),
+            (
+                "time-line",
+                "step-tick",
+                Msg::Seek(SeekTarget::Step(StepUnit::Second, TimeDirection::Forward)),
+            ),
+            ("time-line", "to-newest", Msg::Seek(SeekTarget::Newest)),
+            ("time-line", "skip-quiet", Msg::ToggleQuietSpeedUp),
+            (
+                "view",
+                "show-as-table",
+                Msg::SetPreference(Preference::RegionDisplay(RegionDisplay::Table)),
+            ),
+            (
+                "view",
+                "show-as-picture",
+                Msg::SetPreference(Preference::RegionDisplay(RegionDisplay::Picture)),
+            ),
+            (
+                "view",
+                "view-heat",
+                Msg::SetPreference(Preference::RegionDisplay(RegionDisplay::Heatmap)),
+            ),
+            ("theme", "theme-system", Msg::SetPreference(Preference::Theme(Theme::Auto))),
+            ("theme", "theme-light", Msg::SetPreference(Preference::Theme(Theme::Light))),
+            ("theme", "theme-dark", Msg::SetPreference(Preference::Theme(Theme::Dark))),
+            (
+                "contrast",
+                "contrast-more",
+                Msg::SetPreference(Preference::MoreContrast(!more_contrast)),
+            ),
+            ("motion", "motion-less", Msg::SetPreference(Preference::LessMotion(!less_motion))),
+            ("more", "build", Msg::Sheet(Some(SheetKind::Build))),
+            ("more", "history", Msg::Sheet(Some(SheetKind::History))),
+            ("more", "shortcuts", Msg::Sheet(Some(SheetKind::Shortcuts))),
         ] {
             entries.push(entry(group_key, lang.text(label_key), msg));
         }
 
         for other in Lang::ALL {
-            entries.push(entry("language", other.own_name(), Msg::Prefer(Preference::Lang(other))));
+            entries.push(entry(
+                "language",
+                other.native_name(),
+                Msg::SetPreference(Preference::Lang(other)),
+            ));
         }
         entries
     }
 }
 
-impl Found {
+impl PaletteEntry {
     /// An enabled entry without a command line.
-    fn new(group: &str, label: &str, action: PaletteAction) -> Found {
-        Found {
-            of: group.to_owned(),
+    fn new(group: &str, label: &str, action: PaletteAction) -> PaletteEntry {
+        PaletteEntry {
+            group: group.to_owned(),
             label: label.to_owned(),
             line: String::new(),
-            idle: None,
+            disabled_reason: None,
             care: Care::Ordinary,
             is_recent: false,
             action,
         }
     }
 
-    fn for_action(entity_name: String, action: Action) -> Found {
-        Found {
-            of: entity_name,
+    fn for_action(entity_name: String, action: MenuAction) -> PaletteEntry {
+        PaletteEntry {
+            group: entity_name,
             label: action.label.clone(),
             line: action.request.to_string(),
-            idle: action.idle,
+            disabled_reason: action.disabled_reason,
             care: action.care,
             is_recent: false,
             action: PaletteAction::Perform(action),
@@ -393,16 +430,16 @@ impl Found {
     }
 
     /// The entry that runs the `typed` text itself, if that is a valid console line.
-    fn for_typed_command(typed: &str, lang: Lang) -> Option<Found> {
-        let action = Action {
+    fn for_typed_command(typed: &str, lang: Lang) -> Option<PaletteEntry> {
+        let action = MenuAction {
             request: scenario::parse(typed).ok()?,
             label: lang.text("palette-run-line").to_owned(),
-            group: Group::Look,
+            group: MenuGroup::Inspect,
             edit: None,
             care: Care::Ordinary,
-            idle: None,
+            disabled_reason: None,
         };
-        Some(Found::for_action(String::new(), action))
+        Some(PaletteEntry::for_action(String::new(), action))
     }
 
     /// Scores the entry for the typed `words`, and notes whether its key is among the `recent`
@@ -411,7 +448,7 @@ impl Found {
         let line = self.line.to_ascii_lowercase();
         let synonyms =
             SYNONYMS.iter().find(|(part, _)| line.contains(part)).map_or("", |(_, words)| words);
-        let text = format!("{} {} {line} {synonyms}", self.of, self.label).to_ascii_lowercase();
+        let text = format!("{} {} {line} {synonyms}", self.group, self.label).to_ascii_lowercase();
         // An action that destroys data needs an exact match, not a fuzzy one.
         if self.care == Care::Dangerous && !words.iter().all(|word| text.contains(word)) {
             return None;
@@ -422,7 +459,7 @@ impl Found {
             self.is_recent = true;
             total += RECENT_BONUS - i32::try_from(age).unwrap_or(RECENT_BONUS);
         }
-        if self.idle.is_some() {
+        if self.disabled_reason.is_some() {
             total -= DISABLED_PENALTY;
         }
         Some(total)

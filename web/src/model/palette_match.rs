@@ -16,7 +16,7 @@ pub(super) fn score(words: &[&str], text: &str) -> Option<i32> {
 
     let mut total = 0;
     for word in words {
-        total += one(word, text)?;
+        total += word_score(word, text)?;
     }
     // Of two texts that match equally well, the shorter one wins.
     let length_penalty = i32::try_from(text.len() / BYTES_PER_PENALTY_POINT).unwrap_or(0);
@@ -24,7 +24,7 @@ pub(super) fn score(words: &[&str], text: &str) -> Option<i32> {
 }
 
 /// How well one typed word matches `text`: best as a whole word, and worst as letters with gaps.
-fn one(word: &str, text: &str) -> Option<i32> {
+fn word_score(word: &str, text: &str) -> Option<i32> {
     const MIN_FUZZY_LETTERS: usize = 3;
     // Only ASCII separates words: Chinese texts have no separators between theirs.
     let is_separator = |c: char| c.is_ascii() && !c.is_ascii_alphanumeric();
@@ -49,11 +49,11 @@ fn one(word: &str, text: &str) -> Option<i32> {
     }
     let first_letter = word.chars().next()?;
     let starts = text.match_indices(first_letter).map(|(start, _)| start).filter(is_word_start);
-    starts.filter_map(|start| scattered(word, &text[start..])).max()
+    starts.filter_map(|start| subsequence_score(word, &text[start..])).max()
 }
 
 /// The score of `word` if its letters occur in `text` in order, with few gaps between them.
-fn scattered(word: &str, text: &str) -> Option<i32> {
+fn subsequence_score(word: &str, text: &str) -> Option<i32> {
     const BASE_SCORE: i32 = 10;
     const GAP_PENALTY: i32 = 3;
     const MAX_GAPS: i32 = 2;

@@ -4,28 +4,28 @@
 
 use std::rc::Rc;
 
-use figure::drawing::{Drawing, MOVEMENT_MS, Message, Movement, Track};
-use figure::staging::{self, Sides};
+use figure::drawing::{Drawing, DrawnMessage, MOVEMENT_MS, Movement, Track};
+use figure::staging::{self, ShownPanels};
 use scenario::Run;
 use sim::{Millis, StoreId};
 use view::Lang;
-use view::picture::{Detail, Dot, Focus, Picture, Side, Size, Traffic, compose};
+use view::picture::{Dot, PanelInput, Picture, PictureFocus, RaftDetail, Size, Traffic, compose};
 use view::scene::Scene;
 use view::state::timeline::Frame;
 
-use super::{Mode, Model, ViewForm};
+use super::{LayoutMode, Model, RegionDisplay};
 
 /// One frame of the picture, as the component draws it.
 #[derive(Clone, Default)]
-pub(crate) struct Shown {
+pub(crate) struct SceneFrame {
     pub(crate) drawing: Rc<Drawing>,
     /// The movement that the browser plays, if `drawing` is its first frame.
     pub(crate) tracks: Option<Rc<[Track]>>,
-    pub(crate) messages: Vec<Rc<Message>>,
+    pub(crate) messages: Vec<Rc<DrawnMessage>>,
 }
 
-impl PartialEq for Shown {
-    fn eq(&self, other: &Shown) -> bool {
+impl PartialEq for SceneFrame {
+    fn eq(&self, other: &SceneFrame) -> bool {
         // The browser moves the messages, so one that has only flown on needs no drawing.
         Rc::ptr_eq(&self.drawing, &other.drawing)
             && self.messages.len() == other.messages.len()
@@ -33,24 +33,24 @@ impl PartialEq for Shown {
                 .messages
                 .iter()
                 .zip(&other.messages)
-                .all(|(message, other_message)| message.is_like(other_message))
+                .all(|(message, other_message)| message.is_same_flight(other_message))
     }
 }
 
 #[derive(Default)]
-pub(crate) struct Pictures {
+pub(crate) struct PictureAnimator {
     picture: Option<Picture>,
     /// The drawing of `picture`, at which the movement ends.
     target: Rc<Drawing>,
-    movement: Option<Moving>,
+    movement: Option<ActiveMovement>,
     /// The messages in flight, for each panel.
     traffic: Vec<Traffic>,
-    source: Option<Source>,
+    source: Option<PictureSource>,
 }
 
 /// A movement in progress.
-struct Moving {
-    way: Movement,
+struct ActiveMovement {
+    path: Movement,
     /// Its first frame and its tracks, if the browser can play it.
     glide: Option<(Rc<Drawing>, Rc<[Track]>)>,
     age_ms: f64,
@@ -59,9 +59,9 @@ struct Moving {
 }
 
 /// Everything that the picture was made from. It is composed again only if some of this changes.
-struct Source {
+struct PictureSource {
     frame: Rc<Frame>,
-    wishes: Wishes,
+    options: PictureOptions,
     /// Whether the simulation at the shown moment was available, and not only its recorded views.
     has_detail: bool,
     /// For each panel, the Raft entries that are still flying to a store.
@@ -70,18 +70,18 @@ struct Source {
 
 /// The picture's inputs that only the visitor changes. They take effect even during a movement.
 #[derive(PartialEq)]
-struct Wishes {
+struct PictureOptions {
     scene: Scene,
-    sides: Sides,
+    sides: ShownPanels,
     clusters: Vec<usize>,
-    focus: Focus,
+    focus: PictureFocus,
     size: Size,
     lang: Lang,
-    requests: usize,
+    request_count: usize,
     is_scrubbing: bool,
 }
 
-impl Pictures {
+impl PictureAnimator {
     /// The picture that the screen shows or is moving to.
     pub(crate) fn picture(&self) -> Option<&Picture> {
         self.picture.as_ref()
@@ -108,12 +108,12 @@ impl Pictures {
     fn show(&mut self, drawing: Drawing, may_move: bool, is_eventful: bool) {
         if !may_move {
             self.movement = None;
-        } else if self.target.moves_to(&drawing) {
+        } else if self.target.needs_movement_to(&drawing) {
             // A movement that is interrupted continues from where it is.
-            let current = self.movement.as_ref().map(Moving::frame);
+            let current = self.movement.as_ref().map(ActiveMovement::frame);
             let path = Movement::between(current.as_ref().unwrap_or(&self.target), &drawing);
             let glide = path.tracks().map(|tracks| (Rc::new(path.frame(0.0)), tracks.into()));
-            self.movement = Some(Moving { way: path, glide, age_ms: 0.0, is_eventful });
+            self.movement = Some(ActiveMovement { path, glide, age_ms: 0.0, is_eventful });
         }
         if drawing != *self.target {
             self.target = Rc::new(drawing);
@@ -131,7 +131,7 @@ impl Pictures {
     /// frame with its tracks.
     fn frame(&self) -> (Rc<Drawing>, Option<Rc<[Track]>>) {
         match &self.movement {
-            Some(Moving { glide: Some((first, tracks)), .. }) => {
+            Some(ActiveMovement { glide: Some((first, tracks)), .. }) => {
                 (first.clone(), Some(tracks.clone()))
             }
             Some(movement) => (Rc::new(movement.frame()), None),
@@ -140,20 +140,20 @@ impl Pictures {
     }
 }
 
-impl Moving {
+impl ActiveMovement {
     fn frame(&self) -> Drawing {
-        self.way.frame(self.age_ms / MOVEMENT_MS)
+        self.path.frame(self.age_ms / MOVEMENT_MS)
     }
 }
 
 impl Model {
     /// Advances the picture by `wall_ms`, and returns what to draw. Without `has_motion`, one still
     /// picture follows another.
-    pub(crate) fn draw_scene(&mut self, wall_ms: f64, has_motion: bool) -> Shown {
+    pub(crate) fn draw_scene(&mut self, wall_ms: f64, has_motion: bool) -> SceneFrame {
         let size = if self.shows_scene() { self.screen.scene_size() } else { None };
         let Some(size) = size else {
-            self.pictures = Pictures::default();
-            return Shown::default();
+            self.pictures = PictureAnimator::default();
+            return SceneFrame::default();
         };
         let is_flying = has_motion && self.fly_messages(wall_ms);
         if !is_flying {
@@ -164,11 +164,11 @@ impl Model {
         self.compose_picture(size, has_motion && !self.playback.is_scrubbed);
         let (drawing, tracks) = self.pictures.frame();
         let messages = self.message_dots(has_motion);
-        Shown { drawing, tracks, messages }
+        SceneFrame { drawing, tracks, messages }
     }
 
     /// The dots of the messages in the picture: flying while time passes, and otherwise still.
-    fn message_dots(&self, has_motion: bool) -> Vec<Rc<Message>> {
+    fn message_dots(&self, has_motion: bool) -> Vec<Rc<DrawnMessage>> {
         let Some(picture) = self.pictures.picture() else { return Vec::new() };
         let is_playing = self.playback.clock.is_playing();
         let dots_of = |(index, panel)| match self.pictures.traffic.get(index) {
@@ -179,18 +179,20 @@ impl Model {
         };
         let dots: Vec<Vec<Dot>> = picture.panels.iter().enumerate().map(dots_of).collect();
         let dots: Vec<&[Dot]> = dots.iter().map(Vec::as_slice).collect();
-        self.pictures.target.messages(&dots, self.lang).into_iter().map(Rc::new).collect()
+        self.pictures.target.draw_messages(&dots, self.lang).into_iter().map(Rc::new).collect()
     }
 
     fn shows_scene(&self) -> bool {
         let activity = self.activity();
-        self.view_form() == ViewForm::Picture && activity.shows_run() && !activity.hides_cluster()
+        self.region_display() == RegionDisplay::Picture
+            && activity.shows_run()
+            && !activity.hides_cluster()
     }
 
     /// Moves the messages on. Returns whether they fly, which they do while time passes.
     fn fly_messages(&mut self, wall_ms: f64) -> bool {
         let mut traffic = std::mem::take(&mut self.pictures.traffic);
-        if !self.playback.clock.is_playing() || self.runs.shown.is_replaying() {
+        if !self.playback.clock.is_playing() || self.runs.current.is_replaying() {
             return false;
         }
         let Some(run) = self.run_at(self.frame.at) else { return false };
@@ -198,7 +200,7 @@ impl Model {
 
         traffic.resize_with(picture.panels.len(), Traffic::default);
         for (traffic, panel) in traffic.iter_mut().zip(&picture.panels) {
-            if let Some(simulated) = run.worlds().get(panel.cluster) {
+            if let Some(simulated) = run.clusters().get(panel.cluster) {
                 traffic.advance(&simulated.cluster, wall_ms, panel, picture.scene.layers);
             }
         }
@@ -219,7 +221,7 @@ impl Model {
         // With the same options, a new state waits for the end of a movement that events caused.
         let old = self.pictures.source.as_ref();
         if let Some(old) = old
-            && old.wishes == options
+            && old.options == options
         {
             let is_same = Rc::ptr_eq(&old.frame, &self.frame)
                 && old.has_detail == run.is_some()
@@ -232,7 +234,7 @@ impl Model {
         }
 
         let picture = self.compose(&options.clusters, &options.focus, size, run, &in_flight);
-        let mut drawing = Drawing::of(&picture, self.lang);
+        let mut drawing = Drawing::from_picture(&picture, self.lang);
         if options.is_scrubbing {
             // Reuse the controls: they are half the elements, and nobody clicks them while dragging
             // the timeline.
@@ -240,14 +242,14 @@ impl Model {
         }
 
         let event_count =
-            |frame: &Frame| frame.worlds.iter().map(|view| view.events).sum::<usize>();
+            |frame: &Frame| frame.clusters.iter().map(|view| view.event_count).sum::<usize>();
         let has_new_events =
             old.is_some_and(|old| event_count(&old.frame) != event_count(&self.frame));
         let has_same_layout =
-            old.is_some_and(|old| old.wishes.size == size && old.wishes.lang == self.lang);
-        let source = Source {
+            old.is_some_and(|old| old.options.size == size && old.options.lang == self.lang);
+        let source = PictureSource {
             frame: self.frame.clone(),
-            wishes: options,
+            options,
             has_detail: run.is_some(),
             in_flight,
         };
@@ -257,27 +259,27 @@ impl Model {
     }
 
     /// Collects the visitor's current settings for a picture of this size.
-    fn picture_options(&self, size: Size) -> Wishes {
+    fn picture_options(&self, size: Size) -> PictureOptions {
         // The replicas that an exercise has to fix take long to find, and depend on the state
         // alone.
         let replicas_to_fix = match &self.pictures.source {
             Some(old)
                 if Rc::ptr_eq(&old.frame, &self.frame)
                     && self.shows_exercise()
-                    && !old.wishes.focus.wanted.is_empty() =>
+                    && !old.options.focus.replicas_to_fix.is_empty() =>
             {
-                old.wishes.focus.wanted.clone()
+                old.options.focus.replicas_to_fix.clone()
             }
-            Some(_) | None => self.wanted(0),
+            Some(_) | None => self.replicas_to_fix(0),
         };
-        Wishes {
+        PictureOptions {
             scene: self.viewing.scene.clone(),
             sides: self.viewing.sides,
-            clusters: self.shown_worlds(),
-            focus: Focus { wanted: replicas_to_fix, ..self.picture_focus() },
+            clusters: self.shown_clusters(),
+            focus: PictureFocus { replicas_to_fix, ..self.picture_focus() },
             size,
             lang: self.lang,
-            requests: self.runs.on_screen().run().issued().len(),
+            request_count: self.runs.on_screen().run().issued().len(),
             is_scrubbing: self.playback.is_scrubbing(),
         }
     }
@@ -287,19 +289,23 @@ impl Model {
     fn compose(
         &self,
         clusters: &[usize],
-        focus: &Focus,
+        focus: &PictureFocus,
         size: Size,
         run: Option<&Run>,
         in_flight: &[Vec<(StoreId, u64)>],
     ) -> Picture {
         let scene = &self.viewing.scene;
-        let mut details = vec![Detail::default(); clusters.len()];
+        let mut details = vec![RaftDetail::default(); clusters.len()];
         for (panel, (detail, cluster)) in details.iter_mut().zip(clusters).enumerate() {
             if let Some(run) = run {
-                *detail = Detail::of(&run.worlds()[*cluster].cluster, self.world(*cluster), scene);
+                *detail = RaftDetail::from_cluster(
+                    &run.clusters()[*cluster].cluster,
+                    self.cluster_view(*cluster),
+                    scene,
+                );
             }
             if let Some((region, in_flight)) = scene.region().zip(in_flight.get(panel)) {
-                detail.hold_back(region, in_flight);
+                detail.hide_entries_in_flight(region, in_flight);
             }
         }
 
@@ -308,53 +314,58 @@ impl Model {
         let scenario = session.run().scenario();
         let releases = session.releases();
         let step =
-            self.staged().filter(|staged| staged.is_done).map(|staged| staged.step_in(session));
+            self.scene_step().filter(|staged| staged.is_done).map(|staged| staged.step_in(session));
         let side = |(&cluster, detail)| {
-            let look = step.and_then(|step| staging::look_for(step, releases[cluster]));
-            let mut heading = staging::heading(scenario, look, releases[cluster], self.lang);
+            let look = step.and_then(|step| staging::spec_for_release(step, releases[cluster]));
+            let mut heading = staging::panel_heading(scenario, look, releases[cluster], self.lang);
             // The console tells the clusters apart by letters.
-            if self.mode == Mode::Lab && clusters.len() > 1 {
+            if self.mode == LayoutMode::Lab && clusters.len() > 1 {
                 heading.release =
                     format!("{} · {}", char::from(b'A' + cluster as u8), heading.release);
             }
-            let heading = (self.viewing.sides != Sides::Shared).then_some(heading);
-            Side { cluster, view: self.world(cluster), detail, heading }
+            let heading = (self.viewing.sides != ShownPanels::Shared).then_some(heading);
+            PanelInput { cluster, view: self.cluster_view(cluster), detail, heading }
         };
         compose(&clusters.iter().zip(&details).map(side).collect::<Vec<_>>(), scene, focus, size)
     }
 
     /// The current scene in another size, for a file. It shows one cluster unless all fit.
     pub(super) fn still_drawing(&self, size: Size) -> Drawing {
-        let count = self.frame.worlds.len();
-        let fits_all = self.viewing.sides == Sides::All && size.holds(count);
+        let count = self.frame.clusters.len();
+        let fits_all = self.viewing.sides == ShownPanels::All && size.fits_panels(count);
         let clusters =
-            if fits_all { (0..count).collect() } else { self.shown_worlds()[..1].to_vec() };
-        let picture =
-            self.compose(&clusters, &Focus::default(), size, self.run_at(self.frame.at), &[]);
-        Drawing::still(&picture, self.lang)
+            if fits_all { (0..count).collect() } else { self.shown_clusters()[..1].to_vec() };
+        let picture = self.compose(
+            &clusters,
+            &PictureFocus::default(),
+            size,
+            self.run_at(self.frame.at),
+            &[],
+        );
+        Drawing::with_still_messages(&picture, self.lang)
     }
 
     /// What the picture highlights, filters and keeps unfolded.
-    fn picture_focus(&self) -> Focus {
-        let is_lab = self.mode == Mode::Lab;
-        let mut focus = Focus::default();
+    fn picture_focus(&self) -> PictureFocus {
+        let is_lab = self.mode == LayoutMode::Lab;
+        let mut focus = PictureFocus::default();
         if is_lab || self.overlays.menu.is_some() {
             focus.selected = self.hovered.or(self.selected);
         }
         if is_lab {
-            focus.only = self.graph.only.clone();
+            focus.filtered_regions = self.filter.shown_regions.clone();
         }
-        if self.staged().is_none() {
-            focus.unfolded = self.viewing.pointed.clone().unwrap_or_default();
+        if self.scene_step().is_none() {
+            focus.unmerged_stores = self.viewing.pinned_stores.clone().unwrap_or_default();
         }
-        Focus { shows_all_regions: self.viewing.shows_all_regions, ..focus }
+        PictureFocus { shows_all_regions: self.viewing.shows_all_regions, ..focus }
     }
 
     /// The simulation at the shown moment. An earlier moment has one only after a replay.
     fn run_at(&self, moment: Millis) -> Option<&Run> {
         match self.playback.cursor {
             None => Some(self.runs.on_screen().run()),
-            Some(_) => self.past.ready().filter(|run| run.now() == moment),
+            Some(_) => self.past_replay.ready_run().filter(|run| run.now() == moment),
         }
     }
 }

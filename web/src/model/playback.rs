@@ -7,12 +7,12 @@ use std::rc::Rc;
 use figure::drawing::MOVEMENT_MS;
 use sim::Millis;
 use sim::ids::SECOND;
-use view::state::timeline::{Frame, MarkKind};
+use view::state::timeline::{Frame, MarkerKind};
 
-use super::clock::{Clock, Playing};
+use super::clock::{Clock, PlayMode};
 use super::session::Session;
 use super::viewing::ViewMsg;
-use super::{Msg, Seek, Unit, Way};
+use super::{Msg, SeekTarget, StepUnit, TimeDirection};
 
 /// A cluster with more Regions than this is large: a new view in each frame would leave no time to
 /// react to the mouse.
@@ -40,11 +40,11 @@ pub(crate) struct Playback {
     /// no time.
     pub(super) step: Option<usize>,
     /// The unit by which the step buttons move.
-    pub(crate) unit: Unit,
+    pub(crate) step_unit: StepUnit,
     /// The moment up to which the current frame simulates.
-    pub(super) goal: Millis,
+    pub(super) frame_goal: Millis,
     /// The time since the screen last got a new view.
-    pub(super) unseen_ms: f64,
+    pub(super) since_view_ms: f64,
     /// The number of notable events at that time.
     seen_events: usize,
     /// Whether the run was still being replayed at the end of the last frame.
@@ -64,8 +64,8 @@ impl Playback {
         let was_scrubbing = self.is_scrubbing();
         if let Msg::Frame(elapsed_ms) = msg {
             self.scrub_rest_ms -= elapsed_ms;
-        } else if !matches!(msg, Msg::View(ViewMsg::Pointing(_))) {
-            self.is_scrubbed = matches!(msg, Msg::Seek(Seek::Place(_)));
+        } else if !matches!(msg, Msg::View(ViewMsg::MouseOver(_))) {
+            self.is_scrubbed = matches!(msg, Msg::Seek(SeekTarget::SliderPosition(_)));
             self.scrub_rest_ms = if self.is_scrubbed { SCRUB_REST_MS } else { 0.0 };
         }
         was_scrubbing && !self.is_scrubbing()
@@ -74,9 +74,9 @@ impl Playback {
     /// Shows the newest moment, `now`, of a run that has replaced another.
     pub(super) fn forget_run(&mut self, now: Millis) {
         self.cursor = None;
-        self.goal = now;
-        self.unseen_ms = 0.0;
-        self.clock.notice();
+        self.frame_goal = now;
+        self.since_view_ms = 0.0;
+        self.clock.end_quiet_stretch();
     }
 
     /// Puts the cursor at `moment`, or removes it if that is not before the newest moment, `now`.
@@ -89,15 +89,15 @@ impl Playback {
     pub(super) fn play_back(&mut self, from: Millis, simulated_ms: u64, session: &Session) {
         let to = from.after(simulated_ms);
         if session.timeline().next_stop(from).is_some_and(|stop| stop <= to) {
-            self.clock.notice();
+            self.clock.end_quiet_stretch();
         }
-        self.goal = session.run().now();
-        self.move_cursor(to, self.goal);
+        self.frame_goal = session.run().now();
+        self.move_cursor(to, self.frame_goal);
     }
 
     /// Whether the clock runs freely, and no faster than real time.
     pub(super) fn is_slow(&self) -> bool {
-        self.clock.playing == Playing::Freely && self.clock.last_speed <= 1.0
+        self.clock.mode == PlayMode::Freely && self.clock.last_speed <= 1.0
     }
 
     /// Whether the screen, which shows `frame`, should get a new view of the simulation now.
@@ -115,9 +115,9 @@ impl Playback {
         }
         let run = session.run();
         if is_large(frame) {
-            let regions = frame.worlds[0].matrix.rows.len() as f64;
+            let regions = frame.clusters[0].matrix.rows.len() as f64;
             let interval_ms = VIEW_INTERVAL_PER_1000_REGIONS_MS * regions / 1_000.0;
-            if self.unseen_ms < interval_ms || run.is_under_way() {
+            if self.since_view_ms < interval_ms || run.is_mid_moment() {
                 return false;
             }
         }
@@ -128,7 +128,9 @@ impl Playback {
             return true;
         }
         // During a movement the view stays, so that the texts match the picture.
-        if self.unseen_ms < MIN_VIEW_INTERVAL_MS || is_animating && self.unseen_ms < MOVEMENT_MS {
+        if self.since_view_ms < MIN_VIEW_INTERVAL_MS
+            || is_animating && self.since_view_ms < MOVEMENT_MS
+        {
             return false;
         }
 
@@ -137,21 +139,21 @@ impl Playback {
         let second = |Millis(ms): Millis| ms / SECOND;
         self.clock.last_speed != 1.0
             || second(frame.at) != second(run.now())
-            || self.seen_events != session.noticed()
+            || self.seen_events != session.notable_count()
     }
 
     /// Restarts the interval between views, because the screen gets a new one of `session`.
     pub(super) fn note_view(&mut self, session: &Session) {
-        self.unseen_ms = 0.0;
-        self.seen_events = session.noticed();
+        self.since_view_ms = 0.0;
+        self.seen_events = session.notable_count();
     }
 
     /// Ends a frame of a replay. Returns whether the replay's progress should be drawn now.
     pub(super) fn end_replay_frame(&mut self) -> bool {
         self.was_replaying = true;
-        let is_view_due = self.unseen_ms >= REPLAY_VIEW_INTERVAL_MS;
+        let is_view_due = self.since_view_ms >= REPLAY_VIEW_INTERVAL_MS;
         if is_view_due {
-            self.unseen_ms = 0.0;
+            self.since_view_ms = 0.0;
         }
         is_view_due
     }
@@ -163,49 +165,51 @@ impl Playback {
     }
 
     /// Forces a redraw at the end of this frame, even if the shown moment stays the same.
-    pub(super) fn redraw(&mut self) {
+    pub(super) fn force_redraw(&mut self) {
         self.drawn = None;
     }
 }
 
 /// Whether the cluster has too many Regions for a new view in every frame.
 pub(super) fn is_large(frame: &Frame) -> bool {
-    frame.worlds[0].matrix.rows.len() > LARGE_CLUSTER_REGIONS
+    frame.clusters[0].matrix.rows.len() > LARGE_CLUSTER_REGIONS
 }
 
 /// The recorded moment that is one `unit` before or after `from`, if there is one.
 pub(super) fn recorded_moment(
     session: &Session,
     from: Millis,
-    unit: Unit,
-    direction: Way,
+    unit: StepUnit,
+    direction: TimeDirection,
 ) -> Option<Millis> {
     let timeline = session.timeline();
-    let find_marker = |is_wanted: fn(MarkKind) -> bool| match direction {
-        Way::Back => timeline.last_mark(from, is_wanted),
-        Way::Forth => timeline.next_mark(from, is_wanted),
+    let find_marker = |is_wanted: fn(MarkerKind) -> bool| match direction {
+        TimeDirection::Back => timeline.previous_marker(from, is_wanted),
+        TimeDirection::Forward => timeline.next_marker(from, is_wanted),
     };
     let is_at_start = from == Millis::ZERO;
     let mut bookmarks = session.bookmarks.iter().map(|bookmark| bookmark.at);
     match (unit, direction) {
-        (Unit::Event, Way::Back) => {
+        (StepUnit::Event, TimeDirection::Back) => {
             let start = if is_at_start { None } else { Some(Millis::ZERO) };
-            timeline.last_stop(from).or(start)
+            timeline.previous_stop(from).or(start)
         }
-        (Unit::Event, Way::Forth) => timeline.next_stop(from),
-        (Unit::Tick, Way::Back) if is_at_start => None,
-        (Unit::Tick, Way::Back) => Some(Millis(from.0.saturating_sub(SECOND))),
-        (Unit::Tick, Way::Forth) => Some(from.after(SECOND)).filter(|to| *to < session.run().now()),
-        (Unit::Command, _) => find_marker(|kind| match kind {
-            MarkKind::Command | MarkKind::Refusal => true,
-            MarkKind::Failure | MarkKind::Divergence => false,
+        (StepUnit::Event, TimeDirection::Forward) => timeline.next_stop(from),
+        (StepUnit::Second, TimeDirection::Back) if is_at_start => None,
+        (StepUnit::Second, TimeDirection::Back) => Some(Millis(from.0.saturating_sub(SECOND))),
+        (StepUnit::Second, TimeDirection::Forward) => {
+            Some(from.after(SECOND)).filter(|to| *to < session.run().now())
+        }
+        (StepUnit::Command, _) => find_marker(|kind| match kind {
+            MarkerKind::Command | MarkerKind::Refusal => true,
+            MarkerKind::Failure | MarkerKind::Divergence => false,
         }),
-        (Unit::Failure, _) => find_marker(|kind| match kind {
-            MarkKind::Failure | MarkKind::Refusal => true,
-            MarkKind::Command | MarkKind::Divergence => false,
+        (StepUnit::Failure, _) => find_marker(|kind| match kind {
+            MarkerKind::Failure | MarkerKind::Refusal => true,
+            MarkerKind::Command | MarkerKind::Divergence => false,
         }),
-        (Unit::Divergence, _) => find_marker(|kind| kind == MarkKind::Divergence),
-        (Unit::Bookmark, Way::Back) => bookmarks.rfind(|moment| *moment < from),
-        (Unit::Bookmark, Way::Forth) => bookmarks.find(|moment| *moment > from),
+        (StepUnit::Divergence, _) => find_marker(|kind| kind == MarkerKind::Divergence),
+        (StepUnit::Bookmark, TimeDirection::Back) => bookmarks.rfind(|moment| *moment < from),
+        (StepUnit::Bookmark, TimeDirection::Forward) => bookmarks.find(|moment| *moment > from),
     }
 }

@@ -8,7 +8,7 @@ use sim::sorted::SortedSet;
 use view::inspect::Tab;
 use view::state::cluster_view::differing_rows;
 
-use super::{Mode, Model};
+use super::{LayoutMode, Model};
 
 /// A part of the state that is computed from the rest.
 #[derive(Clone, Copy)]
@@ -27,7 +27,7 @@ pub(super) enum Derived {
 
 /// The parts that the next [`Model::refresh`] has to recompute.
 #[derive(Default)]
-pub(super) struct Stale {
+pub(super) struct StaleParts {
     /// The Regions that differ between the clusters, and those that pass the filter.
     rows: bool,
     guide: bool,
@@ -59,13 +59,13 @@ impl Model {
             Derived::Inspector => {
                 self.stale.inspector = true;
                 if is_paused {
-                    self.side.skip_throttle();
+                    self.side_panel.skip_throttle();
                 }
             }
             Derived::InspectorTab => {
                 self.stale.inspector_tab = true;
                 self.stale.inspector = true;
-                self.side.skip_throttle();
+                self.side_panel.skip_throttle();
             }
         }
     }
@@ -75,39 +75,39 @@ impl Model {
         let stale = std::mem::take(&mut self.stale);
         if stale.rows {
             self.refresh_differences();
-            self.graph.look(&self.frame.worlds, &self.differing);
+            self.filter.update_rows(&self.frame.clusters, &self.differing_regions);
         }
         if stale.inspector_tab {
-            self.side.follow(self.selected);
+            self.side_panel.follow_selection(self.selected);
         }
         if stale.guide {
             let old_layers = self.viewing.scene.layers;
             self.refresh_guide(stale.narration);
             // The Raft logs of an earlier moment need a replay, which the old scene may not have.
             if self.viewing.scene.layers != old_layers {
-                self.follow_past();
+                self.update_past_replay();
             }
         }
         if stale.inspector {
-            self.inspect();
+            self.refresh_side_panel();
         }
     }
 
     /// Selects the frame at the timeline's cursor, or else the newest one.
-    pub(super) fn look(&mut self) {
+    pub(super) fn select_frame(&mut self) {
         let frame = match self.playback.cursor {
             // The previous run stays on the screen while its successor is replayed.
-            None if self.runs.before.is_some() => return,
-            None => self.runs.shown.timeline().newest(),
+            None if self.runs.previous.is_some() => return,
+            None => self.runs.current.timeline().newest(),
             Some(moment) => {
-                self.leave_screen();
-                self.runs.shown.timeline().seek(moment)
+                self.drop_previous_run();
+                self.runs.current.timeline().frame_at(moment)
             }
         };
         let frame = frame.expect("a run has recorded its beginning").clone();
 
-        let marker_count = self.runs.shown.timeline().marks().len();
-        let old_marker_count = self.side_texts.seen_marks.replace(marker_count);
+        let marker_count = self.runs.current.timeline().markers().len();
+        let old_marker_count = self.side_texts.seen_marker_count.replace(marker_count);
         if frame == self.frame && old_marker_count == Some(marker_count) {
             self.invalidate(Derived::Inspector);
         } else {
@@ -119,13 +119,13 @@ impl Model {
     /// Finds the Regions in which the clusters differ, and the moment from which the clusters are
     /// shown side by side.
     fn refresh_differences(&mut self) {
-        if let [first, others @ ..] = self.frame.worlds.as_slice() {
+        if let [first, others @ ..] = self.frame.clusters.as_slice() {
             let mut differing = SortedSet::new();
             for other in others {
                 differing.append(&mut differing_rows(&first.matrix, &other.matrix));
             }
-            if differing != *self.differing {
-                self.differing = Rc::new(differing);
+            if differing != *self.differing_regions {
+                self.differing_regions = Rc::new(differing);
             }
         }
         self.viewing.split.search(self.runs.on_screen().timeline());
@@ -137,13 +137,13 @@ impl Model {
         if self.playback.is_scrubbing() {
             return;
         }
-        let is_lab = self.mode == Mode::Lab;
-        let shows_log = if is_lab { self.side.tab == Tab::Log } else { self.has_console() };
+        let is_lab = self.mode == LayoutMode::Lab;
+        let shows_log = if is_lab { self.side_panel.tab == Tab::Log } else { self.has_console() };
         let session = self.runs.on_screen();
-        if is_lab && self.side.shows_tools {
-            self.side_texts.update_marks(session, &self.frame, self.lang);
+        if is_lab && self.side_panel.shows_tools {
+            self.side_texts.update_markers(session, &self.frame, self.lang);
         }
-        if is_lab && self.side.tab == Tab::Story {
+        if is_lab && self.side_panel.tab == Tab::Story {
             self.side_texts.update_events(session, &self.frame, self.lang);
         }
         if shows_log {

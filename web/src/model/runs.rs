@@ -5,40 +5,41 @@
 use std::rc::Rc;
 
 use scenario::{
-    ClusterConfig, Input, Record, Run, RunInput, Saved, Scenario, Text, library, revision,
+    ClusterConfig, RecordedInput, Run, RunInput, RunRecord, SavedRun, Scenario, Text, library,
+    revision,
 };
 use view::Lang;
 use view::state::timeline::Frame;
 
-use super::clock::Playing;
-use super::exercise::Exercise;
-use super::history::{Bookmark, Bookmarks, Past};
-use super::journal::Section;
-use super::session::{OnReady, Session, contrasted, is_begun};
+use super::clock::PlayMode;
+use super::exercise::ExerciseState;
+use super::history::{Bookmark, Bookmarks, PastReplay};
+use super::journal::JournalSection;
+use super::session::{AfterReplay, Session, compared_clusters, is_begun};
 use super::side_texts::SideTexts;
-use super::viewing::Split;
-use super::{Effect, Graph, Model, Notice, Update, journal};
+use super::viewing::SplitSearch;
+use super::{Effect, FilterAndZoom, Model, Notice, Update, journal};
 
 /// How many runs that were only viewed are kept; the oldest goes first. Own runs all stay.
 const MAX_VIEWED_RUNS: usize = 24;
 
 /// Saving a large journal takes longer than a frame. So the next periodic save is put off by a
 /// millisecond for this many bytes.
-const KEPT_BYTES_A_MS: f64 = 30.0;
+const SAVED_BYTES_PER_MS: f64 = 30.0;
 
 /// All runs of the page. Each has a number of its own.
 pub(crate) struct Runs {
     /// The current run.
-    pub(crate) shown: Session,
+    pub(crate) current: Session,
     /// The previous run. It stays on the screen during a short replay of the current one, so that
     /// the picture does not flicker.
-    pub(super) before: Option<Session>,
+    pub(super) previous: Option<Session>,
     /// In the order in which they were last shown.
-    saved: Vec<SavedRun>,
+    saved: Vec<StoredRun>,
     /// Stored text that cannot be read. It is saved again until the user removes it.
-    pub(crate) unreadable: Vec<Section>,
-    /// The wall-clock time since the last save. It starts below zero: see [`KEPT_BYTES_A_MS`].
-    pub(super) unkept_ms: f64,
+    pub(crate) unreadable: Vec<JournalSection>,
+    /// The wall-clock time since the last save. It starts below zero: see [`SAVED_BYTES_PER_MS`].
+    pub(super) since_save_ms: f64,
 }
 
 /// How much the user would lose with a run.
@@ -54,15 +55,15 @@ pub(crate) enum RunKind {
 
 impl RunKind {
     /// Classifies a run. `is_viewed` means that it came from a link, and has had no input since.
-    pub(super) fn of(
+    pub(super) fn classify(
         scenario: &Scenario,
-        record: &Record,
+        record: &RunRecord,
         bookmarks: &[Bookmark],
         is_viewed: bool,
     ) -> RunKind {
         if !bookmarks.is_empty() {
             RunKind::Own
-        } else if !is_begun(scenario, record) && library::has(scenario) {
+        } else if !is_begun(scenario, record) && library::contains(scenario) {
             RunKind::Untouched
         } else if is_viewed {
             RunKind::Viewed
@@ -73,37 +74,38 @@ impl RunKind {
 }
 
 #[derive(Clone)]
-pub(crate) struct SavedRun {
+pub(crate) struct StoredRun {
     pub(crate) number: u32,
     pub(crate) scenario: Rc<Scenario>,
-    pub(crate) record: Record,
+    pub(crate) record: RunRecord,
     pub(crate) bookmarks: Bookmarks,
     pub(super) kind: RunKind,
     /// Notices of migration, for when the run is shown.
     pub(super) notices: Vec<Text>,
     /// The views of its newest moment, if it was on the screen since the page was opened.
-    pub(crate) end: Option<Rc<Frame>>,
+    pub(crate) last_frame: Option<Rc<Frame>>,
     /// The run as the text of a run file.
     pub(super) file: Rc<str>,
 }
 
-impl SavedRun {
+impl StoredRun {
     /// The run's name in a list. The title of a drill reveals its cause, so a drill has its number.
     pub(crate) fn name(&self, lang: Lang) -> String {
         if course::drill::is_drill(&self.scenario.id) {
-            course::drill::Number::of(&self.scenario.id, self.scenario.variant).name(lang)
+            course::drill::DrillKey::from_scenario(&self.scenario.id, self.scenario.variant)
+                .name(lang)
         } else {
             self.scenario.title.get(lang).to_owned()
         }
     }
 
     /// Whether this run is an initial part of the run of `scenario` and `record`.
-    fn is_within(&self, scenario: &Rc<Scenario>, record: &Record) -> bool {
-        Rc::ptr_eq(&self.scenario, scenario) && self.record.is_within(record)
+    fn is_prefix_of(&self, scenario: &Rc<Scenario>, record: &RunRecord) -> bool {
+        Rc::ptr_eq(&self.scenario, scenario) && self.record.is_prefix_of(record)
     }
 
     /// Takes over the kind and the bookmarks of a run that is an initial part of this one.
-    fn absorb(&mut self, other: SavedRun) {
+    fn absorb(&mut self, other: StoredRun) {
         self.kind = match (self.kind, other.kind) {
             (RunKind::Own, _) | (_, RunKind::Own) => RunKind::Own,
             (RunKind::Viewed, _) | (_, RunKind::Viewed) => RunKind::Viewed,
@@ -118,23 +120,30 @@ impl Runs {
     pub(super) fn new(mut shown: Session) -> Runs {
         shown.number = 1;
         shown.capture();
-        Runs { shown, before: None, saved: Vec::new(), unreadable: Vec::new(), unkept_ms: 0.0 }
+        Runs {
+            current: shown,
+            previous: None,
+            saved: Vec::new(),
+            unreadable: Vec::new(),
+            since_save_ms: 0.0,
+        }
     }
 
     /// The run that the picture shows: the previous one while the current one is being replayed.
     pub(crate) fn on_screen(&self) -> &Session {
-        self.before.as_ref().unwrap_or(&self.shown)
+        self.previous.as_ref().unwrap_or(&self.current)
     }
 
     /// The runs of this scenario, without the one on the screen.
-    pub(crate) fn branches(&self) -> impl DoubleEndedIterator<Item = &SavedRun> {
-        self.saved.iter().filter(|run| Rc::ptr_eq(&run.scenario, &self.shown.scenario))
+    pub(crate) fn branches(&self) -> impl DoubleEndedIterator<Item = &StoredRun> {
+        self.saved.iter().filter(|run| Rc::ptr_eq(&run.scenario, &self.current.scenario))
     }
 
     /// The runs of each scenario that is not on the screen. The one that was left last comes last.
-    pub(crate) fn other_scenarios(&self) -> Vec<Vec<&SavedRun>> {
-        let mut groups: Vec<Vec<&SavedRun>> = Vec::new();
-        for run in self.saved.iter().filter(|run| !Rc::ptr_eq(&run.scenario, &self.shown.scenario))
+    pub(crate) fn other_scenarios(&self) -> Vec<Vec<&StoredRun>> {
+        let mut groups: Vec<Vec<&StoredRun>> = Vec::new();
+        for run in
+            self.saved.iter().filter(|run| !Rc::ptr_eq(&run.scenario, &self.current.scenario))
         {
             // Move the scenario's group to the end.
             let index =
@@ -146,69 +155,69 @@ impl Runs {
         groups
     }
 
-    pub(crate) fn saved(&self, number: u32) -> Option<&SavedRun> {
+    pub(crate) fn saved(&self, number: u32) -> Option<&StoredRun> {
         self.saved.iter().find(|run| run.number == number)
     }
 
     /// The number of the most recently shown saved run for which `is_wanted` holds.
-    pub(super) fn last_saved(&self, is_wanted: impl Fn(&SavedRun) -> bool) -> Option<u32> {
+    pub(super) fn find_last_saved(&self, is_wanted: impl Fn(&StoredRun) -> bool) -> Option<u32> {
         self.saved.iter().rfind(|run| is_wanted(run)).map(|run| run.number)
     }
 
-    pub(super) fn all_saved(&self) -> impl Iterator<Item = &SavedRun> {
+    pub(super) fn all_saved(&self) -> impl Iterator<Item = &StoredRun> {
         self.saved.iter()
     }
 
     /// The newest views of a run, if they are known.
-    pub(crate) fn end(&self, number: u32) -> Option<&Rc<Frame>> {
-        if number == self.shown.number {
-            return self.shown.timeline().newest();
+    pub(crate) fn last_frame(&self, number: u32) -> Option<&Rc<Frame>> {
+        if number == self.current.number {
+            return self.current.timeline().newest();
         }
-        self.saved(number)?.end.as_ref()
+        self.saved(number)?.last_frame.as_ref()
     }
 
     /// Returns the existing `Rc` of an equal scenario, if any. Branches are recognized by pointer.
-    pub(super) fn shared(&self, scenario: Rc<Scenario>) -> Rc<Scenario> {
-        let mut known = self.saved.iter().map(|run| &run.scenario).chain([&self.shown.scenario]);
+    pub(super) fn intern_scenario(&self, scenario: Rc<Scenario>) -> Rc<Scenario> {
+        let mut known = self.saved.iter().map(|run| &run.scenario).chain([&self.current.scenario]);
         known.find(|known| **known == scenario).cloned().unwrap_or(scenario)
     }
 
     /// Gives the saved runs of a lesson its present texts. A run holds those of the version that
     /// saved it, and would otherwise count as a run of another lesson.
-    pub(super) fn reword(&mut self, lesson: &Scenario) {
-        let script = revision::script(lesson.clone());
+    pub(super) fn update_lesson_texts(&mut self, lesson: &Scenario) {
+        let script = revision::essential_script(lesson.clone());
         let roles = |scenario: &Scenario| -> Vec<_> {
             scenario.steps.iter().map(|step| step.role).collect()
         };
-        let lesson = self.shared(Rc::new(lesson.clone()));
+        let lesson = self.intern_scenario(Rc::new(lesson.clone()));
         for run in self.saved.iter_mut().filter(|run| run.scenario.id == lesson.id) {
             // A record names steps by their numbers, and the script leaves the mistakes out.
             let has_same_steps = roles(&run.scenario) == roles(&lesson);
-            if has_same_steps && revision::script((*run.scenario).clone()) == script {
+            if has_same_steps && revision::essential_script((*run.scenario).clone()) == script {
                 run.scenario = lesson.clone();
             }
         }
     }
 
     /// The current run in its saved form, including the inputs that are to be performed `next`.
-    fn save(&self, next: &[RunInput]) -> SavedRun {
-        let Session { number, bookmarks, scenario, .. } = &self.shown;
-        let mut record = self.shown.record().into_owned();
+    fn current_as_stored(&self, next: &[RunInput]) -> StoredRun {
+        let Session { number, bookmarks, scenario, .. } = &self.current;
+        let mut record = self.current.record().into_owned();
         let at = record.until;
-        record.inputs.extend(next.iter().map(|input| Input { at, action: input.clone() }));
-        let saved = Saved { scenario: (**scenario).clone(), record, looked_at: None };
-        SavedRun {
+        record.inputs.extend(next.iter().map(|input| RecordedInput { at, action: input.clone() }));
+        let saved = SavedRun { scenario: (**scenario).clone(), record, viewed_at: None };
+        StoredRun {
             number: *number,
-            kind: RunKind::of(scenario, &saved.record, bookmarks, self.shown.is_viewed),
+            kind: RunKind::classify(scenario, &saved.record, bookmarks, self.current.is_viewed),
             notices: Vec::new(),
             scenario: scenario.clone(),
             bookmarks: bookmarks.clone(),
-            end: if self.shown.is_replaying() {
+            last_frame: if self.current.is_replaying() {
                 None
             } else {
-                self.shown.timeline().newest().cloned()
+                self.current.timeline().newest().cloned()
             },
-            file: saved.file().into(),
+            file: saved.to_file().into(),
             record: saved.record,
         }
     }
@@ -216,17 +225,18 @@ impl Runs {
     /// The journal of all runs, the current one first. It includes the inputs that are to be
     /// performed `next`, so that after a crash the page knows which input caused it.
     pub(super) fn journal(&mut self, next: &[RunInput]) -> String {
-        let shown = self.save(next);
+        let shown = self.current_as_stored(next);
         // Unreadable text counts as oldest, or it would displace the run that a new tab offers.
-        let sections = [Section::of(&shown)].into_iter().chain(self.unreadable.iter().cloned());
-        let text = journal::join(sections.chain(self.saved.iter().map(Section::of)));
-        self.unkept_ms = -(text.len() as f64 / KEPT_BYTES_A_MS);
+        let sections =
+            [JournalSection::from_run(&shown)].into_iter().chain(self.unreadable.iter().cloned());
+        let text = journal::join(sections.chain(self.saved.iter().map(JournalSection::from_run)));
+        self.since_save_ms = -(text.len() as f64 / SAVED_BYTES_PER_MS);
         text
     }
 
     /// Makes `session` the current run. The previous one is saved, unless it is untouched.
     pub(super) fn show(&mut self, session: Session) {
-        let previous = self.save(&[]);
+        let previous = self.current_as_stored(&[]);
         if previous.kind != RunKind::Untouched {
             self.saved.push(previous);
         }
@@ -236,33 +246,33 @@ impl Runs {
     /// Makes `session` the current run, and gives it a number if it has none.
     fn put_on_screen(&mut self, mut session: Session) {
         session.capture();
-        let replaced = std::mem::replace(&mut self.shown, session);
+        let replaced = std::mem::replace(&mut self.current, session);
 
         // The previous picture can stay during the replay only if it shows the same clusters.
-        let previous = self.before.take().unwrap_or(replaced);
-        let is_alike = Rc::ptr_eq(&previous.scenario, &self.shown.scenario)
-            && previous.run().worlds().len() == self.shown.run().worlds().len();
-        self.before = (is_alike && self.shown.is_replaying()).then_some(previous);
+        let previous = self.previous.take().unwrap_or(replaced);
+        let is_alike = Rc::ptr_eq(&previous.scenario, &self.current.scenario)
+            && previous.run().clusters().len() == self.current.run().clusters().len();
+        self.previous = (is_alike && self.current.is_replaying()).then_some(previous);
 
-        self.forget_repeated();
-        if self.shown.number == 0 {
-            self.shown.number = self.free_number();
+        self.merge_duplicates();
+        if self.current.number == 0 {
+            self.current.number = self.free_number();
         }
     }
 
     /// Makes `session` the current run, and saves the previous one even if it is untouched.
-    pub(super) fn show_beside(&mut self, session: Session) {
-        self.saved.push(self.save(&[]));
+    pub(super) fn show_keeping_previous(&mut self, session: Session) {
+        self.saved.push(self.current_as_stored(&[]));
         self.put_on_screen(session);
     }
 
     /// Saves a copy of the current run under a new number.
-    pub(super) fn keep_copy(&mut self) {
-        self.saved.push(SavedRun { number: self.free_number(), ..self.save(&[]) });
+    pub(super) fn save_copy(&mut self) {
+        self.saved.push(StoredRun { number: self.free_number(), ..self.current_as_stored(&[]) });
     }
 
     fn is_free(&self, number: u32) -> bool {
-        number != 0 && number != self.shown.number && self.saved(number).is_none()
+        number != 0 && number != self.current.number && self.saved(number).is_none()
     }
 
     pub(super) fn free_number(&self) -> u32 {
@@ -271,16 +281,16 @@ impl Runs {
 
     /// Makes `session` the current run under the previous one's number. That run is not saved.
     pub(super) fn replace(&mut self, mut session: Session) {
-        session.number = self.shown.number;
+        session.number = self.current.number;
         self.put_on_screen(session);
     }
 
     /// Adds the runs of a journal, and returns the number of its first. Runs of different tabs can
     /// have the same number, so some get a new one.
-    pub(super) fn add(&mut self, runs: Vec<SavedRun>) -> Option<u32> {
+    pub(super) fn add(&mut self, runs: Vec<StoredRun>) -> Option<u32> {
         let start = self.saved.len();
         for mut run in runs {
-            run.scenario = self.shared(run.scenario);
+            run.scenario = self.intern_scenario(run.scenario);
             if !self.is_free(run.number) {
                 run.number = self.free_number();
             }
@@ -293,10 +303,10 @@ impl Runs {
     }
 
     /// Makes the saved run with this number the current one, and begins to replay it.
-    pub(super) fn switch(&mut self, number: u32) {
+    pub(super) fn switch_to(&mut self, number: u32) {
         let Some(index) = self.saved.iter().position(|run| run.number == number) else { return };
-        let SavedRun { scenario, record, bookmarks, kind, notices, .. } = self.saved.remove(index);
-        let mut session = Session::open(scenario, record, OnReady::default());
+        let StoredRun { scenario, record, bookmarks, kind, notices, .. } = self.saved.remove(index);
+        let mut session = Session::open(scenario, record, AfterReplay::default());
         session.number = number;
         session.bookmarks = bookmarks;
         session.is_viewed = kind == RunKind::Viewed;
@@ -310,22 +320,23 @@ impl Runs {
 
     /// Merges each saved run that is an initial part of another run into that one. Then drops the
     /// oldest viewed runs if there are too many.
-    fn forget_repeated(&mut self) {
-        let current = self.shown.record().into_owned();
-        let mut distinct: Vec<SavedRun> = Vec::new();
+    fn merge_duplicates(&mut self) {
+        let current = self.current.record().into_owned();
+        let mut distinct: Vec<StoredRun> = Vec::new();
         for mut run in std::mem::take(&mut self.saved) {
-            if run.is_within(&self.shown.scenario, &current) {
-                self.shown.is_viewed &= run.kind != RunKind::Own;
-                self.shown.bookmarks.merge(run.bookmarks);
+            if run.is_prefix_of(&self.current.scenario, &current) {
+                self.current.is_viewed &= run.kind != RunKind::Own;
+                self.current.bookmarks.merge(run.bookmarks);
                 continue;
             }
             // Of two equal runs the later one stays, with its names of bookmarks.
             while let Some(index) =
-                distinct.iter().position(|shorter| shorter.is_within(&run.scenario, &run.record))
+                distinct.iter().position(|shorter| shorter.is_prefix_of(&run.scenario, &run.record))
             {
                 run.absorb(distinct.remove(index));
             }
-            match distinct.iter_mut().find(|other| run.is_within(&other.scenario, &other.record)) {
+            match distinct.iter_mut().find(|other| run.is_prefix_of(&other.scenario, &other.record))
+            {
                 Some(longer) => longer.absorb(run),
                 None => distinct.push(run),
             }
@@ -343,98 +354,99 @@ impl Runs {
 
 impl Model {
     pub(crate) fn run(&self) -> &Run {
-        self.runs.shown.run()
+        self.runs.current.run()
     }
 
     /// Returns the effect that saves all runs in browser storage.
-    pub(crate) fn kept(&mut self) -> Effect {
-        Effect::Keep(self.runs.journal(&[]))
+    pub(crate) fn persist_runs(&mut self) -> Effect {
+        Effect::PersistRuns(self.runs.journal(&[]))
     }
 
     /// Lets `change` replace the current run, and resets the state that belonged to the old one.
     pub(super) fn change_run(&mut self, change: impl FnOnce(&mut Runs)) {
-        let old_scenario = self.runs.shown.scenario.clone();
+        let old_scenario = self.runs.current.scenario.clone();
         change(&mut self.runs);
 
-        self.share.notes = std::mem::take(&mut self.runs.shown.notices);
+        self.share.run_notices = std::mem::take(&mut self.runs.current.notices);
         self.notice = self.notice.filter(|notice| !matches!(notice, Notice::Limit(_)));
-        self.console.forget_run(self.run().worlds().len());
-        self.side.renew();
-        self.past = Past::default();
+        self.console.forget_run(self.run().clusters().len());
+        self.side_panel.forget_run();
+        self.past_replay = PastReplay::default();
         self.guide.forget_run();
-        self.tour.is_left = false;
-        self.exercise.answer = None;
+        self.tour.has_left = false;
+        self.exercise.answer_link = None;
         self.playback.forget_run(self.run().now());
 
         // The selection, the filter and the exercise survive a change to another branch.
-        if !Rc::ptr_eq(&old_scenario, &self.runs.shown.scenario) {
+        if !Rc::ptr_eq(&old_scenario, &self.runs.current.scenario) {
             self.selected = None;
             self.hovered = None;
-            self.console.answered_from = None;
-            self.graph = Graph::default();
+            self.console.last_answer_start = None;
+            self.filter = FilterAndZoom::default();
             self.viewing.forget_cluster();
-            self.exercise = Exercise::default();
+            self.exercise = ExerciseState::default();
         }
-        if self.runs.before.is_none() {
+        if self.runs.previous.is_none() {
             self.side_texts = SideTexts::default();
-            self.viewing.split = Split::default();
+            self.viewing.split = SplitSearch::default();
         }
-        self.look();
+        self.select_frame();
     }
 
     /// Takes the previous run off the screen, where it stayed during the current one's replay.
-    pub(super) fn leave_screen(&mut self) {
-        if self.runs.before.take().is_some() {
+    pub(super) fn drop_previous_run(&mut self) {
+        if self.runs.previous.take().is_some() {
             self.side_texts = SideTexts::default();
-            self.viewing.split = Split::default();
-            self.side.renew();
-            self.past = Past::default();
+            self.viewing.split = SplitSearch::default();
+            self.side_panel.forget_run();
+            self.past_replay = PastReplay::default();
         }
     }
 
     /// Shows a new run, paused. If it has another scenario, a notice offers the way back to the
     /// previous run.
     pub(super) fn open_run(&mut self, session: Session) -> Update {
-        let old_scenario = self.runs.shown.scenario.clone();
+        let old_scenario = self.runs.current.scenario.clone();
         self.change_run(|runs| runs.show(session));
         self.notice = None;
-        if !Rc::ptr_eq(&old_scenario, &self.runs.shown.scenario) {
-            let previous = self.runs.last_saved(|run| Rc::ptr_eq(&run.scenario, &old_scenario));
-            self.notice = previous.map(Notice::Suspended);
+        if !Rc::ptr_eq(&old_scenario, &self.runs.current.scenario) {
+            let previous =
+                self.runs.find_last_saved(|run| Rc::ptr_eq(&run.scenario, &old_scenario));
+            self.notice = previous.map(Notice::OtherRunSaved);
         }
-        self.playback.clock.playing = Playing::Paused;
-        Update { redraw: true, effects: vec![self.kept()] }
+        self.playback.clock.mode = PlayMode::Paused;
+        Update { redraw: true, effects: vec![self.persist_runs()] }
     }
 
     /// Opens a scenario at its beginning, in these clusters.
-    fn begin(&mut self, scenario: Rc<Scenario>, clusters: Vec<ClusterConfig>) -> Update {
-        let record = Record { worlds: clusters, ..Saved::opening((*scenario).clone()).record };
-        self.open_run(Session::open(scenario, record, OnReady::default()))
+    fn start_scenario(&mut self, scenario: Rc<Scenario>, clusters: Vec<ClusterConfig>) -> Update {
+        let record = RunRecord { clusters, ..SavedRun::at_start((*scenario).clone()).record };
+        self.open_run(Session::open(scenario, record, AfterReplay::default()))
     }
 
     /// Begins the current scenario again, in the same releases.
     pub(super) fn restart(&mut self) -> Update {
-        let clusters = self.runs.shown.record().worlds.clone();
+        let clusters = self.runs.current.record().clusters.clone();
         self.selected = None;
-        let update = self.begin(self.runs.shown.scenario.clone(), clusters);
-        if self.runs_by_itself() {
+        let update = self.start_scenario(self.runs.current.scenario.clone(), clusters);
+        if self.plays_automatically() {
             self.play_freely();
         }
         update
     }
 
     /// Opens the library's scenario with this ID, in the releases that it compares.
-    pub(super) fn open(&mut self, id: &str) -> Update {
+    pub(super) fn open_scenario(&mut self, id: &str) -> Update {
         let Some(scenario) = library::load(id) else {
             return Update::nothing();
         };
-        let clusters = contrasted(&scenario);
-        self.begin(self.runs.shared(Rc::new(scenario)), clusters)
+        let clusters = compared_clusters(&scenario);
+        self.start_scenario(self.runs.intern_scenario(Rc::new(scenario)), clusters)
     }
 
     /// The title of the current scenario, if it is not one of the library's incidents.
-    pub(crate) fn own_title(&self) -> Option<&Text> {
-        let Scenario { id, title, .. } = &*self.runs.shown.scenario;
+    pub(crate) fn custom_title(&self) -> Option<&Text> {
+        let Scenario { id, title, .. } = &*self.runs.current.scenario;
         // Only English is compared, because a stored run may have an earlier translation.
         let is_listed = self
             .incidents

@@ -4,11 +4,11 @@
 use course::drill::is_drill;
 use scenario::Text;
 
-use super::journal::{self, Unreadable};
+use super::journal::{self, UnreadableSection};
 use super::runs::RunKind;
-use super::session::OnReady;
-use super::share::word;
-use super::{Effect, Ended, Model, Notice, Update};
+use super::session::AfterReplay;
+use super::share::text_for_key;
+use super::{Effect, Model, Notice, PreviousExit, Update};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum SavingMsg {
@@ -22,7 +22,7 @@ pub(crate) enum SavingMsg {
 }
 
 #[derive(Debug, Default)]
-pub(crate) struct Saving {
+pub(crate) struct SavingStatus {
     has_failed: bool,
     /// A closed warning returns only after saving has worked in between.
     is_warning_closed: bool,
@@ -30,7 +30,7 @@ pub(crate) struct Saving {
     pub(crate) unreadable: Option<Text>,
 }
 
-impl Saving {
+impl SavingStatus {
     pub(crate) fn shows_warning(&self) -> bool {
         self.has_failed && !self.is_warning_closed
     }
@@ -39,7 +39,7 @@ impl Saving {
 impl Model {
     /// Handles the result of a save, and the buttons of the warnings about unsaved or unreadable
     /// runs.
-    pub(super) fn use_saving(&mut self, msg: SavingMsg) -> Update {
+    pub(super) fn handle_saving(&mut self, msg: SavingMsg) -> Update {
         let mut effects = Vec::new();
         match msg {
             // Saving works, or fails, as it did before.
@@ -50,7 +50,7 @@ impl Model {
                 self.saving.has_failed = !is_stored;
                 self.saving.is_warning_closed = false;
             }
-            SavingMsg::Download => effects.push(Effect::Save {
+            SavingMsg::Download => effects.push(Effect::Download {
                 name: journal::FILE_NAME.to_owned(),
                 kind: "text/plain",
                 text: self.runs.journal(&[]),
@@ -59,8 +59,8 @@ impl Model {
             SavingMsg::CloseUnreadable => self.saving.unreadable = None,
             SavingMsg::RemoveUnreadable => {
                 self.saving.unreadable = None;
-                effects.extend(self.runs.unreadable.drain(..).map(Effect::Discard));
-                effects.push(self.kept());
+                effects.extend(self.runs.unreadable.drain(..).map(Effect::DiscardRun));
+                effects.push(self.persist_runs());
             }
         }
         Update { redraw: true, effects }
@@ -69,7 +69,7 @@ impl Model {
     /// Adds the runs of a journal. Returns the number of the first readable one.
     pub(super) fn add_journal(&mut self, text: &str) -> Option<u32> {
         let (runs, unreadable) = journal::read(text);
-        for Unreadable { section, reason } in unreadable {
+        for UnreadableSection { section, reason } in unreadable {
             self.saving.unreadable = Some(reason);
             self.runs.unreadable.push(section);
         }
@@ -78,20 +78,21 @@ impl Model {
 
     /// Takes over the runs of the stored journal `text`. A reloaded tab continues the first run; a
     /// new tab only offers it. Each crash in a row makes the page try less, but removes no run.
-    pub(crate) fn restored(mut self, text: &str, ended: Ended) -> Model {
-        if let Ended::Crashed(3..) = ended {
+    pub(crate) fn with_restored_runs(mut self, text: &str, ended: PreviousExit) -> Model {
+        if let PreviousExit::Crashed(3..) = ended {
             // No run was open at the last crash, so reading them may be the cause.
             self.runs.unreadable = journal::split(text);
             let has_runs = !self.runs.unreadable.is_empty();
-            self.saving.unreadable = has_runs.then(|| word("runs-crashing"));
+            self.saving.unreadable = has_runs.then(|| text_for_key("runs-crashing"));
             return self;
         }
 
         // The stored runs keep their numbers, and the opening run takes a free one.
-        self.runs.shown.number = 0;
+        self.runs.current.number = 0;
         let first = self.add_journal(text).and_then(|number| self.runs.saved(number)).cloned();
-        self.runs.shown.number = self.runs.free_number();
-        self.notice = matches!(ended, Ended::Crashed(_)).then_some(Notice::Skipped);
+        self.runs.current.number = self.runs.free_number();
+        self.notice =
+            matches!(ended, PreviousExit::Crashed(_)).then_some(Notice::SkippedAfterCrash);
         let Some(first) = first else { return self };
 
         let is_touched = first.kind != RunKind::Untouched;
@@ -99,22 +100,22 @@ impl Model {
         // answer that was only viewed is somebody else's.
         let is_own_drill = first.kind == RunKind::Own && is_drill(&first.scenario.id);
         match (ended, first.record.inputs.split_last()) {
-            (Ended::Closed, _) if is_own_drill => {}
-            (Ended::Left, _) if is_own_drill => self.notice = Some(Notice::DrillKept),
-            (Ended::Closed, _) => {
-                self.notice = is_touched.then_some(Notice::Suspended(first.number));
+            (PreviousExit::TabClosed, _) if is_own_drill => {}
+            (PreviousExit::Left, _) if is_own_drill => self.notice = Some(Notice::DrillSaved),
+            (PreviousExit::TabClosed, _) => {
+                self.notice = is_touched.then_some(Notice::OtherRunSaved(first.number));
             }
-            (Ended::Left, _) => {
-                self.change_run(|runs| runs.switch(first.number));
+            (PreviousExit::Left, _) => {
+                self.change_run(|runs| runs.switch_to(first.number));
                 self.notice = is_touched.then_some(Notice::Continued);
             }
             // The last input has probably caused the crash, so the run continues just before it.
-            (Ended::Crashed(1), Some((last, before))) => {
-                self.change_run(|runs| runs.switch(first.number));
-                self.show_branch(&first.record, before.len(), last.at, OnReady::default());
-                self.notice = Some(Notice::Restored);
+            (PreviousExit::Crashed(1), Some((last, before))) => {
+                self.change_run(|runs| runs.switch_to(first.number));
+                self.show_branch(&first.record, before.len(), last.at, AfterReplay::default());
+                self.notice = Some(Notice::RestoredAfterCrash);
             }
-            (Ended::Crashed(_), _) => {}
+            (PreviousExit::Crashed(_), _) => {}
         }
         self.refresh();
         self

@@ -7,8 +7,8 @@ use std::borrow::Cow;
 use std::rc::Rc;
 
 use scenario::{
-    ClusterConfig, Divergence, Input, Issued, Outcome, Record, RecordedOutcome, Replay, Request,
-    Run, RunInput, Saved, Scenario, Text,
+    ClusterConfig, ConsoleOutcome, Divergence, IssuedRequest, RecordedInput, RecordedOutcome,
+    Replay, Request, Run, RunInput, RunRecord, SavedRun, Scenario, Text,
 };
 use sim::event::OperatorName;
 use sim::ids::SECOND;
@@ -16,12 +16,12 @@ use sim::sorted::SortedSet;
 use sim::{Event, Millis, RegionId, Release};
 use tool_output::log::FoldedLog;
 use view::state::cluster_view::{RegionRow, differing_rows};
-use view::state::timeline::{Frame, Mark, MarkKind, Stretch};
-use view::words::narration::{Failure, Importance, significance};
+use view::state::timeline::{Frame, MarkerKind, StretchKind, TimelineMarker};
+use view::words::narration::{EventFailure, Importance, significance};
 use view::{ClusterView, Projector, Timeline};
 
-use super::Unit;
-use super::clock::Playing;
+use super::StepUnit;
+use super::clock::PlayMode;
 use super::history::Bookmarks;
 
 /// The most simulated time in one slice.
@@ -37,13 +37,13 @@ const RECORD_QUIET_EVERY_MS: std::ops::RangeInclusive<u64> = 5_000..=600_000;
 /// longer than this.
 const TO_SCALE_MS: u64 = 60_000;
 /// In a quiet stretch, the time between two views is the stretch's length divided by this.
-const QUIET_PART: u64 = 16;
+const QUIET_INTERVAL_DIVISOR: u64 = 16;
 
 /// The simulated time after a notable event that does not count as quiet yet.
 const AFTERMATH_MS: u64 = 5_000;
 
 /// Play stops after this much simulated time without a lasting change.
-const LONGEST_QUIET_MS: u64 = 30 * 60_000;
+const MAX_QUIET_PLAY_MS: u64 = 30 * 60_000;
 
 /// The most simulated time in which a step forward looks for the next event or command.
 const NEXT_EVENT_LIMIT_MS: u64 = 3_600_000;
@@ -58,7 +58,7 @@ pub(crate) struct Session {
     /// Notices of migration, until the run is shown.
     pub(super) notices: Vec<Text>,
     /// How the run ended when its link was made, until the replay has reached that moment.
-    pub(super) outcome: Option<RecordedOutcome>,
+    pub(super) recorded_outcome: Option<RecordedOutcome>,
     /// Shared with the other runs of this scenario.
     pub(super) scenario: Rc<Scenario>,
     run: Run,
@@ -66,24 +66,24 @@ pub(crate) struct Session {
     projectors: Vec<Projector>,
     timeline: Timeline,
     /// Whether the newest view was only recorded to be shown, and is replaced by the next.
-    is_passing: bool,
+    is_newest_temporary: bool,
     logs: Vec<FoldedLog>,
     /// For each cluster, the indices of its notable events.
     notable: Vec<Vec<usize>>,
     /// For each cluster, how many events were scanned for notable ones.
-    noted: Vec<usize>,
+    scanned_events: Vec<usize>,
     /// For each cluster, the failures that it has had.
-    failed: Vec<SortedSet<Failure>>,
+    seen_failures: Vec<SortedSet<EventFailure>>,
     /// The moment of the last notable event.
-    noticed_at: Millis,
+    last_notable_at: Millis,
     /// When a Region's members, a store's state, an operator or a table's availability last
     /// changed, or Play was pressed.
     changed_at: Millis,
     /// The operators that were seen since anything else changed, by cluster index. One that PD
     /// creates again after it timed out is no change.
-    operators: SortedSet<(usize, RegionId, OperatorName)>,
+    seen_operators: SortedSet<(usize, RegionId, OperatorName)>,
     /// How many of the run's requests were scanned for markers.
-    marked: usize,
+    scanned_requests: usize,
     /// Whether the timeline has its marker for the first difference between the clusters.
     has_diverged: bool,
 }
@@ -92,27 +92,31 @@ pub(crate) struct Session {
 enum RunState {
     Ready,
     /// Its recorded inputs are being performed again.
-    Replaying(Replay, OnReady),
+    Replaying(Replay, AfterReplay),
 }
 
 /// What to do as soon as a replay has ended.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct OnReady {
+pub(crate) struct AfterReplay {
     pub(crate) inputs: Vec<RunInput>,
     /// The moment to show; `None` for the newest.
-    pub(crate) look_at: Option<Millis>,
+    pub(crate) show_at: Option<Millis>,
 }
 
 /// The clusters that a scenario compares: one for each of its releases.
-pub(crate) fn contrasted(scenario: &Scenario) -> Vec<ClusterConfig> {
+pub(crate) fn compared_clusters(scenario: &Scenario) -> Vec<ClusterConfig> {
     scenario.releases.into_iter().map(ClusterConfig::from_release).collect()
 }
 
 impl Session {
     /// Opens the run of a record. Call [`Session::capture`] for its first view, and
-    /// [`Session::replay`] until it has caught up with the record.
-    pub(crate) fn open(scenario: Rc<Scenario>, record: Record, on_ready: OnReady) -> Session {
-        let cluster_count = record.worlds.len();
+    /// [`Session::replay_slice`] until it has caught up with the record.
+    pub(crate) fn open(
+        scenario: Rc<Scenario>,
+        record: RunRecord,
+        on_ready: AfterReplay,
+    ) -> Session {
+        let cluster_count = record.clusters.len();
         let is_new =
             record.until == Millis::ZERO && record.inputs.is_empty() && on_ready.inputs.is_empty();
         let (run, replay) = Replay::begin((*scenario).clone(), record)
@@ -122,27 +126,27 @@ impl Session {
             bookmarks: Bookmarks::default(),
             is_viewed: false,
             notices: Vec::new(),
-            outcome: None,
+            recorded_outcome: None,
             scenario,
             run,
             state: if is_new { RunState::Ready } else { RunState::Replaying(replay, on_ready) },
             projectors: vec![Projector::default(); cluster_count],
             timeline: Timeline::default(),
-            is_passing: false,
+            is_newest_temporary: false,
             logs: vec![FoldedLog::default(); cluster_count],
             notable: vec![Vec::new(); cluster_count],
-            noted: vec![0; cluster_count],
-            failed: vec![SortedSet::new(); cluster_count],
-            noticed_at: Millis::ZERO,
+            scanned_events: vec![0; cluster_count],
+            seen_failures: vec![SortedSet::new(); cluster_count],
+            last_notable_at: Millis::ZERO,
             changed_at: Millis::ZERO,
-            operators: SortedSet::new(),
-            marked: 0,
+            seen_operators: SortedSet::new(),
+            scanned_requests: 0,
             has_diverged: false,
         }
     }
 
     /// The record of the whole run, including the inputs that a replay has yet to perform.
-    pub(crate) fn record(&self) -> Cow<'_, Record> {
+    pub(crate) fn record(&self) -> Cow<'_, RunRecord> {
         let RunState::Replaying(replay, on_ready) = &self.state else {
             return Cow::Borrowed(self.run.record());
         };
@@ -150,24 +154,24 @@ impl Session {
         record.until = replay.until();
         record.inputs.extend(replay.inputs().cloned());
         let queued = on_ready.inputs.iter().cloned();
-        record.inputs.extend(queued.map(|action| Input { at: replay.until(), action }));
+        record.inputs.extend(queued.map(|action| RecordedInput { at: replay.until(), action }));
         Cow::Owned(record)
     }
 
     /// The run as it is stored and shared, with the timeline's `cursor`.
-    pub(super) fn saved(&self, cursor: Option<Millis>) -> Saved {
+    pub(super) fn to_saved_run(&self, cursor: Option<Millis>) -> SavedRun {
         let record = self.record().into_owned();
         let looked_at = cursor.filter(|at| *at < record.until);
-        Saved { scenario: (*self.scenario).clone(), record, looked_at }
+        SavedRun { scenario: (*self.scenario).clone(), record, viewed_at: looked_at }
     }
 
     /// The branch that has the first `inputs` of a record and ends at `until`.
     pub(super) fn branch(
         &self,
-        record: &Record,
+        record: &RunRecord,
         inputs: usize,
         until: Millis,
-        on_ready: OnReady,
+        on_ready: AfterReplay,
     ) -> Session {
         let mut record = record.clone();
         record.inputs.truncate(inputs);
@@ -177,7 +181,7 @@ impl Session {
     }
 
     /// How much of the replay is done, in percent; `None` once the run is ready.
-    pub(crate) fn replayed(&self) -> Option<u64> {
+    pub(crate) fn replay_percent(&self) -> Option<u64> {
         match &self.state {
             RunState::Ready => None,
             RunState::Replaying(replay, _) => {
@@ -187,11 +191,11 @@ impl Session {
     }
 
     pub(crate) fn is_replaying(&self) -> bool {
-        self.replayed().is_some()
+        self.replay_percent().is_some()
     }
 
     /// During a replay, queues the input for the replay's end. Otherwise gives it back.
-    pub(super) fn defer(&mut self, input: RunInput) -> Option<RunInput> {
+    pub(super) fn queue_if_replaying(&mut self, input: RunInput) -> Option<RunInput> {
         match &mut self.state {
             RunState::Ready => Some(input),
             RunState::Replaying(_, on_ready) => {
@@ -202,12 +206,12 @@ impl Session {
     }
 
     /// Replays one more slice. Returns `None` until the replay has ended, and then what to do next.
-    pub(super) fn replay(&mut self) -> Option<OnReady> {
+    pub(super) fn replay_slice(&mut self) -> Option<AfterReplay> {
         let RunState::Replaying(replay, on_ready) = &mut self.state else {
-            return Some(OnReady::default());
+            return Some(AfterReplay::default());
         };
         let old_input_count = self.run.record().inputs.len();
-        let Some(until) = replay.next(&mut self.run) else {
+        let Some(until) = replay.perform_due_inputs(&mut self.run) else {
             let on_ready = std::mem::take(on_ready);
             self.state = RunState::Ready;
             self.capture();
@@ -217,15 +221,17 @@ impl Session {
         if old_input_count < self.run.record().inputs.len() {
             self.capture();
         }
-        self.advance_slice(until, Playing::Freely);
+        self.advance_slice(until, PlayMode::Freely);
         None
     }
 
     /// Simulates one slice towards `goal`. Returns whether there is more to do. With
-    /// [`Playing::Step`], it stops as soon as no step or wait is in progress.
-    pub(crate) fn work(&mut self, goal: Millis, playing: Playing) -> bool {
+    /// [`PlayMode::UntilStepEnd`], it stops as soon as no step or wait is in progress.
+    pub(crate) fn work_slice(&mut self, goal: Millis, playing: PlayMode) -> bool {
         let is_done = self.advance_slice(goal, playing);
-        !is_done || self.can_advance_to(goal) && !(playing == Playing::Step && self.run.is_idle())
+        !is_done
+            || self.can_advance_to(goal)
+                && !(playing == PlayMode::UntilStepEnd && self.run.is_idle())
     }
 
     /// Whether `goal` is ahead, and no limit has stopped the clock.
@@ -235,17 +241,19 @@ impl Session {
 
     /// Simulates one slice, up to `goal` at most, and captures each notable event. Returns `false`
     /// if the slice has ended in the middle of a simulated millisecond.
-    fn advance_slice(&mut self, goal: Millis, playing: Playing) -> bool {
+    fn advance_slice(&mut self, goal: Millis, playing: PlayMode) -> bool {
         let now = self.run.now();
         let until = goal.min(now.after(SLICE_MS)).max(now);
-        let was_under_way = self.run.is_under_way();
+        let was_under_way = self.run.is_mid_moment();
         let mut item_budget = SLICE_ITEMS;
-        while self.can_advance_to(until) && !(playing == Playing::Step && self.run.is_idle()) {
+        while self.can_advance_to(until)
+            && !(playing == PlayMode::UntilStepEnd && self.run.is_idle())
+        {
             self.run.advance_bounded(until, &mut item_budget);
-            if self.run.is_under_way() {
+            if self.run.is_mid_moment() {
                 return false;
             }
-            if self.note_events() {
+            if self.scan_events() {
                 self.capture();
             }
             // After a millisecond that took several slices, give the caller a chance to draw.
@@ -266,79 +274,82 @@ impl Session {
 
     /// Simulates on from the newest moment by one unit. Failures, divergences and bookmarks can
     /// only be reached in the recorded part, so for those nothing happens.
-    pub(super) fn advance_by(&mut self, unit: Unit) {
+    pub(super) fn advance_by(&mut self, unit: StepUnit) {
         let limit = self.run.now().after(NEXT_EVENT_LIMIT_MS);
         match unit {
-            Unit::Event => {
-                self.run.settle();
-                let mut is_notable = self.note_events();
+            StepUnit::Event => {
+                self.run.finish_partial_moment();
+                let mut is_notable = self.scan_events();
                 while self.can_advance_to(limit) && !is_notable {
                     self.run.advance_to_event(limit);
-                    is_notable = self.note_events();
+                    is_notable = self.scan_events();
                 }
             }
-            Unit::Tick => {
+            StepUnit::Second => {
                 let goal = self.run.now().after(SECOND);
-                while self.work(goal, Playing::Freely) {}
+                while self.work_slice(goal, PlayMode::Freely) {}
             }
-            Unit::Command => {
+            StepUnit::Command => {
                 let request_count = self.run.issued().len();
                 while !self.run.is_idle()
                     && self.run.issued().len() == request_count
                     && self.can_advance_to(limit)
                 {
-                    self.work(limit, Playing::Step);
+                    self.work_slice(limit, PlayMode::UntilStepEnd);
                 }
             }
-            Unit::Failure | Unit::Divergence | Unit::Bookmark => return,
+            StepUnit::Failure | StepUnit::Divergence | StepUnit::Bookmark => return,
         }
         self.capture();
     }
 
     /// The number of notable events in all clusters together.
-    pub(crate) fn noticed(&self) -> usize {
+    pub(crate) fn notable_count(&self) -> usize {
         self.notable.iter().map(Vec::len).sum()
     }
 
     /// Records the present view of each cluster on the timeline, and updates logs and markers.
     pub(crate) fn capture(&mut self) {
-        self.run.settle();
-        self.note_events();
+        self.run.finish_partial_moment();
+        self.scan_events();
         let views: Vec<ClusterView> = self
             .projectors
             .iter_mut()
-            .zip(self.run.worlds())
+            .zip(self.run.clusters())
             .map(|(projector, simulated)| projector.project(&simulated.cluster))
             .collect();
         self.note_changes(&views);
 
-        if std::mem::take(&mut self.is_passing) {
+        if std::mem::take(&mut self.is_newest_temporary) {
             self.timeline.drop_newest();
         }
         // The timeline compresses quiet stretches, but in the playground only long ones.
         let now = self.run.now();
-        let is_to_scale =
-            self.run.scenario().warm_up().is_some() && now <= self.noticed_at.after(TO_SCALE_MS);
-        let stretch =
-            if self.is_quiet() && !is_to_scale { Stretch::Quiet } else { Stretch::Eventful };
+        let is_to_scale = self.run.scenario().warm_up_end().is_some()
+            && now <= self.last_notable_at.after(TO_SCALE_MS);
+        let stretch = if self.is_quiet() && !is_to_scale {
+            StretchKind::Quiet
+        } else {
+            StretchKind::Eventful
+        };
         self.timeline.record(now, views, stretch);
 
-        for (log, simulated) in self.logs.iter_mut().zip(self.run.worlds()) {
-            log.read(simulated.cluster.events(), &simulated.cluster.knobs());
+        for (log, simulated) in self.logs.iter_mut().zip(self.run.clusters()) {
+            log.read(simulated.cluster.events(), &simulated.cluster.behaviors());
         }
-        self.mark();
+        self.add_markers();
     }
 
     /// Sets `changed_at` to now if the new `views` show a lasting change or a new operator.
     fn note_changes(&mut self, views: &[ClusterView]) {
-        let old_views = self.timeline.newest().map_or(&[][..], |frame| &frame.worlds);
+        let old_views = self.timeline.newest().map_or(&[][..], |frame| &frame.clusters);
         let mut is_changed = old_views.iter().zip(views).any(|(old, new)| has_changed(old, new));
         if is_changed {
-            self.operators.clear();
+            self.seen_operators.clear();
         }
         for (cluster, view) in views.iter().enumerate() {
             for operator in view.pd.operators.iter() {
-                is_changed |= self.operators.insert((cluster, operator.region, operator.name));
+                is_changed |= self.seen_operators.insert((cluster, operator.region, operator.name));
             }
         }
         if is_changed {
@@ -347,59 +358,59 @@ impl Session {
     }
 
     fn is_quiet(&self) -> bool {
-        self.run.now() > self.noticed_at.after(AFTERMATH_MS)
+        self.run.now() > self.last_notable_at.after(AFTERMATH_MS)
     }
 
     /// The moment at which free play stops, unless something changes first. It never stops during a
     /// step or a wait.
     pub(super) fn play_until(&self) -> Millis {
-        if self.run.is_idle() { self.changed_at.after(LONGEST_QUIET_MS) } else { Millis(u64::MAX) }
+        if self.run.is_idle() { self.changed_at.after(MAX_QUIET_PLAY_MS) } else { Millis(u64::MAX) }
     }
 
     /// Restarts the timer that stops free play when nothing changes.
-    pub(super) fn play_on(&mut self) {
+    pub(super) fn reset_quiet_timer(&mut self) {
         self.changed_at = self.run.now();
     }
 
     /// Scans the new events for notable ones and for failures. Returns whether one was notable.
-    fn note_events(&mut self) -> bool {
-        let old_count = self.noticed();
-        for cluster in 0..self.noted.len() {
+    fn scan_events(&mut self) -> bool {
+        let old_count = self.notable_count();
+        for cluster in 0..self.scanned_events.len() {
             let event_count = self.events(cluster).len();
-            for index in self.noted[cluster]..event_count {
-                let event = &self.run.worlds()[cluster].cluster.events()[index];
+            for index in self.scanned_events[cluster]..event_count {
+                let event = &self.run.clusters()[cluster].cluster.events()[index];
                 if is_notable(event) {
                     self.notable[cluster].push(index);
-                    self.noticed_at = self.noticed_at.max(event.at);
-                    self.timeline.stop(event.at);
+                    self.last_notable_at = self.last_notable_at.max(event.at);
+                    self.timeline.add_stop(event.at);
                 }
                 self.mark_failure(cluster, index);
             }
-            self.noted[cluster] = event_count;
+            self.scanned_events[cluster] = event_count;
         }
-        self.noticed() > old_count
+        self.notable_count() > old_count
     }
 
     /// Adds a marker if the cluster's event at `index` is a new failure. One that several clusters
     /// have at the same moment gets a single marker.
     fn mark_failure(&mut self, cluster: usize, index: usize) {
-        let events = |cluster: usize| self.run.worlds()[cluster].cluster.events();
+        let events = |cluster: usize| self.run.clusters()[cluster].cluster.events();
         let event = &events(cluster)[index];
         let is_new = match significance(&event.kind).failure {
             None => false,
-            Some(Failure::Single) => true,
-            Some(failure) => self.failed[cluster].insert(failure),
+            Some(EventFailure::Single) => true,
+            Some(failure) => self.seen_failures[cluster].insert(failure),
         };
         let is_same = |(other_cluster, other_index): (usize, usize)| {
             let other = &events(other_cluster)[other_index];
             other.at == event.at && other.kind == event.kind
         };
         if is_new
-            && !self.timeline.marks_at(event.at).filter_map(|marker| marker.event).any(is_same)
+            && !self.timeline.markers_at(event.at).filter_map(|marker| marker.event).any(is_same)
         {
-            self.timeline.mark(Mark {
+            self.timeline.add_marker(TimelineMarker {
                 at: event.at,
-                kind: MarkKind::Failure,
+                kind: MarkerKind::Failure,
                 label: String::new(),
                 event: Some((cluster, index)),
             });
@@ -423,10 +434,10 @@ impl Session {
     /// temporary, so that the timeline does not grow with every frame.
     pub(super) fn capture_to_show(&mut self) {
         let is_shown = |newest: &Rc<Frame>| newest.at == self.run.now();
-        if self.run.is_under_way() || !self.timeline.newest().is_some_and(is_shown) {
+        if self.run.is_mid_moment() || !self.timeline.newest().is_some_and(is_shown) {
             let is_due = self.is_capture_due();
             self.capture();
-            self.is_passing = self.is_quiet() && !is_due;
+            self.is_newest_temporary = self.is_quiet() && !is_due;
         }
     }
 
@@ -435,31 +446,44 @@ impl Session {
     fn is_capture_due(&self) -> bool {
         let now = self.run.now();
         let interval_ms = if self.is_quiet() {
-            (now.since(self.noticed_at) / QUIET_PART)
+            (now.since(self.last_notable_at) / QUIET_INTERVAL_DIVISOR)
                 .clamp(*RECORD_QUIET_EVERY_MS.start(), *RECORD_QUIET_EVERY_MS.end())
         } else {
             RECORD_EVERY_MS
         };
-        let last_lasting = self.timeline.frames().iter().rev().nth(usize::from(self.is_passing));
+        let last_lasting =
+            self.timeline.frames().iter().rev().nth(usize::from(self.is_newest_temporary));
         now.since(last_lasting.map_or(Millis::ZERO, |frame| frame.at)) >= interval_ms
     }
 
     /// Adds timeline markers for the new commands, and for the clusters' first visible difference.
-    fn mark(&mut self) {
+    fn add_markers(&mut self) {
         let issued = self.run.issued();
-        for Issued { at, request, outcomes, .. } in &issued[self.marked..] {
+        for IssuedRequest { at, request, outcomes, .. } in &issued[self.scanned_requests..] {
             if let Request::Command(_) = request {
-                let is_refused =
-                    outcomes.iter().flatten().any(|outcome| matches!(outcome, Outcome::Refused(_)));
-                let kind = if is_refused { MarkKind::Refusal } else { MarkKind::Command };
-                self.timeline.mark(Mark { at: *at, kind, label: request.to_string(), event: None });
+                let is_refused = outcomes
+                    .iter()
+                    .flatten()
+                    .any(|outcome| matches!(outcome, ConsoleOutcome::Refused(_)));
+                let kind = if is_refused { MarkerKind::Refusal } else { MarkerKind::Command };
+                self.timeline.add_marker(TimelineMarker {
+                    at: *at,
+                    kind,
+                    label: request.to_string(),
+                    event: None,
+                });
             }
         }
-        self.marked = issued.len();
+        self.scanned_requests = issued.len();
 
         if let Some(at) = self.first_seen_to_differ() {
-            let kind = MarkKind::Divergence;
-            self.timeline.mark(Mark { at, kind, label: String::new(), event: None });
+            let kind = MarkerKind::Divergence;
+            self.timeline.add_marker(TimelineMarker {
+                at,
+                kind,
+                label: String::new(),
+                event: None,
+            });
             self.has_diverged = true;
         }
     }
@@ -471,7 +495,7 @@ impl Session {
             return None;
         }
         let (left, right, _) = self.run.first_divergence()?;
-        let Frame { at, worlds, .. } = &**self.timeline.newest()?;
+        let Frame { at, clusters: worlds, .. } = &**self.timeline.newest()?;
         let differing = differing_rows(&worlds[left].matrix, &worlds[right].matrix);
         (!differing.is_empty()).then_some(*at)
     }
@@ -481,7 +505,7 @@ impl Session {
     }
 
     pub(crate) fn events(&self, cluster: usize) -> &[Event] {
-        self.run.worlds()[cluster].cluster.events()
+        self.run.clusters()[cluster].cluster.events()
     }
 
     pub(crate) fn run(&self) -> &Run {
@@ -494,8 +518,8 @@ impl Session {
 
     /// When the clusters first look different. If they never do, when their events diverge.
     pub(crate) fn diverged_at(&self) -> Option<Millis> {
-        let mut markers = self.timeline.marks().iter();
-        match markers.find(|marker| marker.kind == MarkKind::Divergence) {
+        let mut markers = self.timeline.markers().iter();
+        match markers.find(|marker| marker.kind == MarkerKind::Divergence) {
             Some(marker) => Some(marker.at),
             None => self.first_divergence().map(|(_, _, divergence)| divergence.at),
         }
@@ -508,16 +532,16 @@ impl Session {
 
     /// The release of each cluster; `None` for a mixture of behaviors.
     pub(crate) fn releases(&self) -> Vec<Option<Release>> {
-        self.run.worlds().iter().map(|simulated| simulated.release).collect()
+        self.run.clusters().iter().map(|simulated| simulated.release).collect()
     }
 
     /// The release and the behaviors of each cluster.
-    pub(crate) fn knobs(&self) -> Vec<ClusterConfig> {
-        let clusters = self.run.worlds().iter();
+    pub(crate) fn behaviors(&self) -> Vec<ClusterConfig> {
+        let clusters = self.run.clusters().iter();
         clusters
             .map(|simulated| ClusterConfig {
                 release: simulated.release,
-                behaviors: simulated.cluster.knobs(),
+                behaviors: simulated.cluster.behaviors(),
             })
             .collect()
     }
@@ -525,20 +549,20 @@ impl Session {
     /// Whether the clusters are exactly those that the scenario compares. This is asked in every
     /// frame of the tour, so it allocates nothing.
     pub(super) fn has_scenario_releases(&self) -> bool {
-        let clusters = self.run.worlds().iter();
+        let clusters = self.run.clusters().iter();
         let releases = self.scenario.releases.into_iter();
         clusters
             .map(|simulated| ClusterConfig {
                 release: simulated.release,
-                behaviors: simulated.cluster.knobs(),
+                behaviors: simulated.cluster.behaviors(),
             })
             .eq(releases.map(ClusterConfig::from_release))
     }
 }
 
 /// Whether anything was done in a run, or any time has passed since it was opened.
-pub(super) fn is_begun(scenario: &Scenario, record: &Record) -> bool {
-    match scenario.warm_up() {
+pub(super) fn is_begun(scenario: &Scenario, record: &RunRecord) -> bool {
+    match scenario.warm_up_end() {
         // The playground runs by itself, so only an input beyond its warm-up counts.
         Some(_) => record.inputs.len() > 1,
         None => record.until > scenario.opens_at() || !record.inputs.is_empty(),
@@ -549,7 +573,7 @@ pub(super) fn is_begun(scenario: &Scenario, record: &Record) -> bool {
 /// tables. Clients' writes and address lookups repeat for ever, and do not count.
 fn has_changed(old: &ClusterView, new: &ClusterView) -> bool {
     let stores = |view: &ClusterView| -> Vec<_> {
-        view.matrix.lanes.iter().map(|store| (store.store, store.process, store.standing)).collect()
+        view.matrix.stores.iter().map(|store| (store.id, store.process, store.pd_status)).collect()
     };
     let tables = |view: &ClusterView| -> Vec<_> {
         view.tables.iter().map(|table| (table.id, table.available)).collect()

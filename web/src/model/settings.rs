@@ -1,6 +1,6 @@
 //! The page's preferences, and the names under which the browser remembers them.
 
-use super::{LogFilter, Theme, ViewForm};
+use super::{LogFilter, RegionDisplay, Theme};
 
 /// The visitor's preferences, apart from the language.
 #[derive(Clone, PartialEq)]
@@ -9,7 +9,7 @@ pub(crate) struct Settings {
     pub(crate) more_contrast: bool,
     pub(crate) less_motion: bool,
     pub(crate) log_filter: LogFilter,
-    pub(crate) view_form: ViewForm,
+    pub(crate) region_display: RegionDisplay,
     /// Whether the shortcuts of a single character are enabled.
     pub(crate) shortcuts: bool,
 }
@@ -21,7 +21,7 @@ impl Default for Settings {
             more_contrast: false,
             less_motion: false,
             log_filter: LogFilter::default(),
-            view_form: ViewForm::default(),
+            region_display: RegionDisplay::default(),
             shortcuts: true,
         }
     }
@@ -29,63 +29,64 @@ impl Default for Settings {
 
 /// A value that the browser keeps from visit to visit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Remembered {
+pub(crate) enum StoredValue {
     Lang,
     Theme,
     Contrast,
     Motion,
-    ViewForm,
+    RegionDisplay,
     Shortcuts,
     /// The console's older lines.
-    History,
+    ConsoleHistory,
     /// The palette's last choices.
-    Recent,
+    RecentPaletteEntries,
     /// The help that was taken in the last exercise.
-    Help,
+    ExerciseHelp,
 }
 
-impl Remembered {
+impl StoredValue {
     /// Its name in the browser's storage.
     pub(crate) fn name(self) -> &'static str {
         match self {
-            Remembered::Lang => "lang",
-            Remembered::Theme => "theme",
-            Remembered::Contrast => "contrast",
-            Remembered::Motion => "motion",
-            Remembered::ViewForm => "form",
-            Remembered::Shortcuts => "shortcuts",
-            Remembered::History => "history",
-            Remembered::Recent => "recent",
-            Remembered::Help => "exercise-help",
+            StoredValue::Lang => "lang",
+            StoredValue::Theme => "theme",
+            StoredValue::Contrast => "contrast",
+            StoredValue::Motion => "motion",
+            StoredValue::RegionDisplay => "form",
+            StoredValue::Shortcuts => "shortcuts",
+            StoredValue::ConsoleHistory => "history",
+            StoredValue::RecentPaletteEntries => "recent",
+            StoredValue::ExerciseHelp => "exercise-help",
         }
     }
 }
 
-impl ViewForm {
+impl RegionDisplay {
     /// All of them, in the order of the switch.
-    pub(crate) const ALL: [ViewForm; 3] = [ViewForm::Picture, ViewForm::Heat, ViewForm::Table];
+    pub(crate) const ALL: [RegionDisplay; 3] =
+        [RegionDisplay::Picture, RegionDisplay::Heatmap, RegionDisplay::Table];
 
     /// Its name in the browser's storage.
     pub(crate) fn name(self) -> &'static str {
         match self {
-            ViewForm::Picture => "picture",
-            ViewForm::Heat => "heat",
-            ViewForm::Table => "table",
+            RegionDisplay::Picture => "picture",
+            RegionDisplay::Heatmap => "heat",
+            RegionDisplay::Table => "table",
         }
     }
 
     /// The text key of its label.
-    pub(crate) fn key(self) -> &'static str {
+    pub(crate) fn label_key(self) -> &'static str {
         match self {
-            ViewForm::Picture => "view-picture",
-            ViewForm::Heat => "view-heat",
-            ViewForm::Table => "view-table",
+            RegionDisplay::Picture => "view-picture",
+            RegionDisplay::Heatmap => "view-heat",
+            RegionDisplay::Table => "view-table",
         }
     }
 
     /// Reads a stored name. Earlier versions stored `replicas`, `matrix` and `map` for pictures.
-    pub(crate) fn from_name(name: &str) -> ViewForm {
-        ViewForm::ALL.into_iter().find(|form| form.name() == name).unwrap_or_default()
+    pub(crate) fn from_name(name: &str) -> RegionDisplay {
+        RegionDisplay::ALL.into_iter().find(|form| form.name() == name).unwrap_or_default()
     }
 }
 

@@ -4,7 +4,7 @@
 
 mod export;
 
-use scenario::{Opened, Saved, Scenario, Text};
+use scenario::{OpenedRun, SavedRun, Scenario, Text};
 use sim::Millis;
 use view::Lang;
 use view::state::timeline::Frame;
@@ -12,7 +12,7 @@ use view::state::timeline::Frame;
 use super::file::FileText;
 use super::runs::{RunKind, Runs};
 use super::{Effect, Update, journal};
-pub(crate) use export::Export;
+pub(crate) use export::ExportFormat;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum ShareMsg {
@@ -24,14 +24,14 @@ pub(crate) enum ShareMsg {
     /// Reports whether copying to the clipboard has worked.
     Copied(bool),
     SaveRun,
-    Export(Export),
+    Export(ExportFormat),
     /// Choose the cluster to export, by its index.
-    World(usize),
+    SetExportCluster(usize),
     /// The new content of the field for a pasted link or file.
     Input(String),
     OpenPasted,
     /// A file was chosen: its name and its text.
-    Chosen(String, FileText),
+    FileChosen(String, FileText),
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -56,43 +56,43 @@ pub(crate) struct Address {
 }
 
 impl Address {
-    pub(crate) fn request(&self) -> String {
+    pub(crate) fn query_and_fragment(&self) -> String {
         format!("{}#{}", self.query, self.fragment)
     }
 }
 
 /// The state of the dialog, and the notices about the address and the run that it has opened.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Share {
+pub(crate) struct ShareDialog {
     pub(crate) is_open: bool,
     /// The address of the page without its query and fragment.
     pub(crate) page: String,
     /// The run that an embed was opened with. Its reader can neither undo nor lose it.
-    pub(super) set_up: Option<Saved>,
+    pub(super) embedded_run: Option<SavedRun>,
     /// The link as it was when the dialog was opened.
     pub(crate) link: String,
     /// Why the run has no link.
-    pub(crate) no_link: Option<Text>,
+    pub(crate) link_error: Option<Text>,
     /// The short, readable address, if a query can express the run.
-    pub(crate) address: Option<String>,
+    pub(crate) short_address: Option<String>,
     /// The static pictures of an embed as SVG, for a wide column and for a narrow one.
     pub(crate) posters: [String; 2],
     /// The index of the cluster to export.
-    pub(crate) world: usize,
+    pub(crate) export_cluster: usize,
     /// The content of the field for a pasted link or file.
-    pub(crate) text: String,
+    pub(crate) pasted_text: String,
     /// Whether the last copy to the clipboard has worked; `None` if there is none to report.
     pub(crate) copied: Option<bool>,
     /// Why the pasted text or the chosen file was not opened.
-    pub(crate) refused: Option<Text>,
+    pub(crate) open_error: Option<Text>,
     /// Why the page's address was not opened.
-    pub(crate) notice: Option<Text>,
+    pub(crate) address_error: Option<Text>,
     /// Notices about the run that was opened: of migration, or of another outcome.
-    pub(crate) notes: Vec<Text>,
+    pub(crate) run_notices: Vec<Text>,
 }
 
 /// What the dialog needs from the rest of the page.
-pub(super) struct Shared<'a> {
+pub(super) struct ShareContext<'a> {
     /// Mutable, because making a link captures the run, and copying it saves all runs.
     pub(super) runs: &'a mut Runs,
     pub(super) frame: &'a Frame,
@@ -110,23 +110,23 @@ pub(super) enum ShareRequest {
     ShowDialog,
     /// Download the shown scene as a PNG slide with this file name.
     SaveSlide(String),
-    OpenRun(Box<Opened>, RunKind),
+    OpenRun(Box<OpenedRun>, RunKind),
     /// Add the runs of a download of all runs, and show the first.
     OpenJournal(String),
 }
 
-impl Share {
+impl ShareDialog {
     /// Handles a message of the dialog, and returns what the rest of the page has to do.
-    pub(super) fn update(&mut self, msg: ShareMsg, context: &mut Shared<'_>) -> ShareRequest {
+    pub(super) fn update(&mut self, msg: ShareMsg, context: &mut ShareContext<'_>) -> ShareRequest {
         let mut effects = Vec::new();
         match msg {
             ShareMsg::Show => {
                 self.make_link(context);
-                let query = context.runs.shown.saved(context.cursor).query();
-                self.address =
+                let query = context.runs.current.to_saved_run(context.cursor).to_query();
+                self.short_address =
                     query.map(|query| format!("{}{query}", self.lab_address(context.root)));
                 self.copied = None;
-                self.refused = None;
+                self.open_error = None;
                 self.is_open = true;
                 return ShareRequest::ShowDialog;
             }
@@ -136,32 +136,36 @@ impl Share {
                     self.make_link(context);
                 }
                 // Without a link, the dialog opens and says why.
-                if self.no_link.is_some() {
+                if self.link_error.is_some() {
                     return self.update(ShareMsg::Show, context);
                 }
                 // A reload continues the stored run, which must not be behind the link.
-                effects.push(Effect::Keep(context.runs.journal(&[])));
+                effects.push(Effect::PersistRuns(context.runs.journal(&[])));
                 effects.push(Effect::SetAddress(self.link.clone()));
-                effects.push(Effect::Copy(self.link.clone()));
+                effects.push(Effect::CopyToClipboard(self.link.clone()));
             }
-            ShareMsg::CopyAddress => effects.extend(self.address.clone().map(Effect::Copy)),
+            ShareMsg::CopyAddress => {
+                effects.extend(self.short_address.clone().map(Effect::CopyToClipboard))
+            }
             ShareMsg::Copied(copied) => self.copied = Some(copied),
             ShareMsg::SaveRun => {
-                let saved = context.runs.shown.saved(context.cursor);
+                let saved = context.runs.current.to_saved_run(context.cursor);
                 let name = file_name(&saved.scenario, ".scn");
-                effects.push(Effect::Save { name, kind: "text/plain", text: saved.file() });
+                effects.push(Effect::Download { name, kind: "text/plain", text: saved.to_file() });
             }
-            ShareMsg::Export(format) => return export::export(format, self.world, context),
-            ShareMsg::World(cluster) => self.world = cluster,
-            ShareMsg::Input(text) => self.text = text,
-            ShareMsg::OpenPasted => match read_pasted(self.text.trim()) {
+            ShareMsg::Export(format) => {
+                return export::export(format, self.export_cluster, context);
+            }
+            ShareMsg::SetExportCluster(cluster) => self.export_cluster = cluster,
+            ShareMsg::Input(text) => self.pasted_text = text,
+            ShareMsg::OpenPasted => match read_pasted(self.pasted_text.trim()) {
                 Ok(request) => return request,
-                Err(error) => self.refuse(error),
+                Err(error) => self.show_open_error(error),
             },
-            ShareMsg::Chosen(name, text) => {
+            ShareMsg::FileChosen(name, text) => {
                 match text.map_err(Text::from).and_then(|text| read_file(&name, &text)) {
                     Ok(request) => return request,
-                    Err(error) => self.refuse(error),
+                    Err(error) => self.show_open_error(error),
                 }
             }
         }
@@ -180,32 +184,33 @@ impl Share {
     }
 
     /// Sets the link to the current run at the shown moment, or the reason why it has none.
-    fn make_link(&mut self, context: &mut Shared<'_>) {
-        let session = &mut context.runs.shown;
+    fn make_link(&mut self, context: &mut ShareContext<'_>) {
+        let session = &mut context.runs.current;
         // A link cannot end in the middle of a simulated millisecond. Capturing finishes it.
-        if session.run().is_under_way() {
+        if session.run().is_mid_moment() {
             session.capture();
         }
-        (self.link, self.no_link) = match session.saved(context.cursor).share_link(session.run()) {
-            Ok(link) => (format!("{}#{link}", self.page), None),
-            Err(error) => (String::new(), Some(error.text())),
-        };
+        (self.link, self.link_error) =
+            match session.to_saved_run(context.cursor).share_link(session.run()) {
+                Ok(link) => (format!("{}#{link}", self.page), None),
+                Err(error) => (String::new(), Some(error.text())),
+            };
     }
 
     /// Shows why a text or a file was not opened.
-    pub(super) fn refuse(&mut self, error: Text) {
+    pub(super) fn show_open_error(&mut self, error: Text) {
         // A file from the planner arrives while the dialog is closed, so the page shows the error.
         if !self.is_open {
-            self.notice = Some(error.clone());
+            self.address_error = Some(error.clone());
         }
-        self.refused = Some(error);
+        self.open_error = Some(error);
     }
 
     /// Closes and empties the dialog, after the update that has opened a run from it.
     pub(super) fn close_after(&mut self, mut update: Update) -> Update {
-        let Share { page, notes, .. } = std::mem::take(self);
-        *self = Share { page, notes, ..Share::default() };
-        update.effects.push(Effect::CloseDialog(SHARE));
+        let ShareDialog { page, run_notices: notes, .. } = std::mem::take(self);
+        *self = ShareDialog { page, run_notices: notes, ..ShareDialog::default() };
+        update.effects.push(Effect::CloseDialog(SHARE_DIALOG_ID));
         update
     }
 }
@@ -213,9 +218,9 @@ impl Share {
 /// Parses a pasted link, address or file content into the request that opens it.
 fn read_pasted(text: &str) -> Result<ShareRequest, Text> {
     if text.is_empty() {
-        return Err(word("share-nothing-pasted"));
+        return Err(text_for_key("share-nothing-pasted"));
     }
-    match Opened::from_address(text) {
+    match OpenedRun::from_address(text) {
         Some(opened) if !journal::is_journal(text) => {
             Ok(ShareRequest::OpenRun(Box::new(opened?), RunKind::Viewed))
         }
@@ -228,12 +233,12 @@ fn read_file(name: &str, text: &str) -> Result<ShareRequest, Text> {
     if journal::is_journal(text) {
         return Ok(ShareRequest::OpenJournal(text.to_owned()));
     }
-    let opened = Opened::from_file(name, text).map_err(|error| both(&error))?;
+    let opened = OpenedRun::from_file(name, text).map_err(|error| file_error_text(&error))?;
     Ok(ShareRequest::OpenRun(Box::new(opened), RunKind::Own))
 }
 
 /// The ID of the dialog.
-pub(crate) const SHARE: &str = "share";
+pub(crate) const SHARE_DIALOG_ID: &str = "share";
 
 /// The name of a download for a scenario, which ends with `ending`.
 pub(crate) fn file_name(scenario: &Scenario, ending: &str) -> String {
@@ -244,11 +249,11 @@ pub(crate) fn file_name(scenario: &Scenario, ending: &str) -> String {
 }
 
 /// The parser's error message, which is not translated.
-pub(super) fn both(error: &scenario::FileError) -> Text {
-    Text::of(|_| error.to_string())
+pub(super) fn file_error_text(error: &scenario::FileError) -> Text {
+    Text::from_fn(|_| error.to_string())
 }
 
 /// The text of this key, in all languages.
-pub(super) fn word(key: &'static str) -> Text {
-    Text::of(|lang| lang.text(key).to_owned())
+pub(super) fn text_for_key(key: &'static str) -> Text {
+    Text::from_fn(|lang| lang.text(key).to_owned())
 }

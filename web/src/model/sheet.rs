@@ -3,9 +3,9 @@
 use super::{Effect, Model, Update};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Sheet {
+pub(crate) enum SheetKind {
     /// The list of keyboard shortcuts.
-    Keys,
+    Shortcuts,
     /// The branches, bookmarks and saved runs.
     History,
     /// The forms that change the cluster.
@@ -14,14 +14,14 @@ pub(crate) enum Sheet {
 
 impl Model {
     /// Opens a sheet in place of the open one. `None` closes it.
-    pub(crate) fn show_sheet(&mut self, sheet: Option<Sheet>) -> Update {
+    pub(crate) fn show_sheet(&mut self, sheet: Option<SheetKind>) -> Update {
         if self.sheet == sheet {
             return Update::nothing();
         }
         let effects = if sheet.is_none() { vec![Effect::CloseSheet] } else { Vec::new() };
         self.sheet = sheet;
-        if sheet == Some(Sheet::Build) {
-            self.begin_forms();
+        if sheet == Some(SheetKind::Build) {
+            self.reset_forms();
         }
         Update { redraw: true, effects }
     }

@@ -4,60 +4,60 @@
 
 use std::rc::Rc;
 
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 use sim::{Event, EventId, EventKind, Millis, StoreId};
-use tool_output::log::{self, Level, Repeats};
+use tool_output::log::{self, Level, RepeatedLine};
 use view::Lang;
 use view::why::Question;
-use view::words::narration::{Importance, Names, describe, describe_fixed};
+use view::words::narration::{Importance, TableNames, describe, describe_fixed};
 use view::words::phrases;
 
-use super::inspect::Asked;
+use super::side_panel::WhyQuestion;
 use super::{LogFilter, Session};
-use view::state::timeline::{Frame, Mark, MarkKind};
+use view::state::timeline::{Frame, MarkerKind, TimelineMarker};
 
 /// The number of events that are listed.
-const ITEMS: usize = 14;
+const MAX_EVENT_ITEMS: usize = 14;
 /// The number of log entries that are shown for each cluster.
-const LOG_ENTRIES: usize = 16;
+const MAX_LOG_ENTRIES: usize = 16;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct SideTexts {
     /// The recent notable events, newest first.
-    pub(crate) items: Rc<Vec<Item>>,
+    pub(crate) events: Rc<Vec<EventItem>>,
     /// Where the clusters diverge, if that is at or before the shown moment.
     pub(crate) divergence: Option<Rc<DivergenceText>>,
     /// Each cluster's log, newest first.
     pub(crate) logs: Rc<Vec<Vec<LogEntry>>>,
     /// The labels of the timeline's markers, by time.
-    pub(crate) marks: Rc<Vec<MarkLabel>>,
+    pub(crate) markers: Rc<Vec<MarkerLabel>>,
     /// The number of markers when a frame was last selected; `None` before the first time.
-    pub(super) seen_marks: Option<usize>,
-    marks_lang: Option<Lang>,
-    items_from: Option<ItemsFrom>,
-    logs_from: Option<LogsFrom>,
+    pub(super) seen_marker_count: Option<usize>,
+    markers_lang: Option<Lang>,
+    events_key: Option<EventsCacheKey>,
+    logs_key: Option<LogsCacheKey>,
 }
 
 /// What the events were built from: the index of each cluster's newest notable event.
-type ItemsFrom = (Vec<Option<usize>>, Lang);
+type EventsCacheKey = (Vec<Option<usize>>, Lang);
 /// What the logs were built from: how much each cluster has logged.
-type LogsFrom = (Vec<usize>, LogFilter, Lang);
+type LogsCacheKey = (Vec<usize>, LogFilter, Lang);
 
 /// An event as a sentence, and the indices of the clusters in which it happened.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Item {
+pub(crate) struct EventItem {
     pub(crate) at: Millis,
-    pub(crate) worlds: Vec<usize>,
+    pub(crate) clusters: Vec<usize>,
     pub(crate) text: String,
     pub(crate) importance: Importance,
     /// The question of its *Why?* button; `None` for an event without a cause.
-    pub(crate) asked: Option<Asked>,
+    pub(crate) why: Option<WhyQuestion>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct MarkLabel {
+pub(crate) struct MarkerLabel {
     pub(crate) at: Millis,
-    pub(crate) kind: MarkKind,
+    pub(crate) kind: MarkerKind,
     pub(crate) text: String,
 }
 
@@ -65,17 +65,17 @@ pub(crate) struct MarkLabel {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct DivergenceText {
     pub(crate) at: Millis,
-    pub(crate) sides: Vec<Side>,
+    pub(crate) sides: Vec<DivergenceSide>,
     lang: Lang,
 }
 
 /// What one cluster did at the divergence.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Side {
-    pub(crate) world: usize,
+pub(crate) struct DivergenceSide {
+    pub(crate) cluster: usize,
     pub(crate) text: String,
     /// The question of its *Why?* button.
-    pub(crate) asked: Asked,
+    pub(crate) why: WhyQuestion,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -89,25 +89,25 @@ pub(crate) struct LogEntry {
 
 impl SideTexts {
     /// Rebuilds the labels of the timeline's markers, if their number or the language has changed.
-    pub(super) fn update_marks(&mut self, session: &Session, frame: &Frame, lang: Lang) {
-        let markers = session.timeline().marks();
-        if self.marks.len() != markers.len() || self.marks_lang != Some(lang) {
-            let label = |marker: &Mark| mark_label(session, frame, marker, lang);
-            self.marks = Rc::new(markers.iter().map(label).collect());
-            self.marks_lang = Some(lang);
+    pub(super) fn update_markers(&mut self, session: &Session, frame: &Frame, lang: Lang) {
+        let markers = session.timeline().markers();
+        if self.markers.len() != markers.len() || self.markers_lang != Some(lang) {
+            let label = |marker: &TimelineMarker| marker_label(session, frame, marker, lang);
+            self.markers = Rc::new(markers.iter().map(label).collect());
+            self.markers_lang = Some(lang);
         }
     }
 
     /// Rebuilds the list of recent events and the text of the divergence, each only if what it was
     /// built from has changed.
     pub(super) fn update_events(&mut self, session: &Session, frame: &Frame, lang: Lang) {
-        let views = frame.worlds.iter().enumerate();
+        let views = frame.clusters.iter().enumerate();
         let newest_events =
-            views.map(|(cluster, view)| session.notable(cluster, view.events).last().copied());
+            views.map(|(cluster, view)| session.notable(cluster, view.event_count).last().copied());
         let cache_key = Some((newest_events.collect(), lang));
-        if self.items_from != cache_key {
-            self.items = Rc::new(items(session, frame, lang));
-            self.items_from = cache_key;
+        if self.events_key != cache_key {
+            self.events = Rc::new(recent_events(session, frame, lang));
+            self.events_key = cache_key;
         }
 
         let diverged_at = session.diverged_at().filter(|at| *at <= frame.at);
@@ -126,73 +126,86 @@ impl SideTexts {
         lang: Lang,
         filter: LogFilter,
     ) {
-        let event_counts = || frame.worlds.iter().map(|view| view.events).enumerate();
+        let event_counts = || frame.clusters.iter().map(|view| view.event_count).enumerate();
         let logged = event_counts().map(|(cluster, count)| session.log(cluster).printed(count));
         let cache_key = Some((logged.collect(), filter, lang));
-        if self.logs_from == cache_key {
+        if self.logs_key == cache_key {
             return;
         }
 
-        let is_wanted = |line: &Repeats| filter == LogFilter::All || line.level >= Level::Warn;
+        let is_wanted = |line: &RepeatedLine| filter == LogFilter::All || line.level >= Level::Warn;
         let logs = event_counts()
-            .map(|(cluster, count)| world_log(session, cluster, count, lang, is_wanted));
+            .map(|(cluster, count)| cluster_log(session, cluster, count, lang, is_wanted));
         self.logs = Rc::new(logs.collect());
-        self.logs_from = cache_key;
+        self.logs_key = cache_key;
     }
 }
 
 /// The label of a marker on the timeline: its command, or a sentence about its event.
-fn mark_label(session: &Session, frame: &Frame, marker: &Mark, lang: Lang) -> MarkLabel {
+fn marker_label(
+    session: &Session,
+    frame: &Frame,
+    marker: &TimelineMarker,
+    lang: Lang,
+) -> MarkerLabel {
     let text = match marker.kind {
-        MarkKind::Command | MarkKind::Refusal => marker.label.clone(),
-        MarkKind::Divergence => lang.text("clusters-diverge").to_owned(),
-        MarkKind::Failure => failure(session, frame, marker, lang).unwrap_or_default(),
+        MarkerKind::Command | MarkerKind::Refusal => marker.label.clone(),
+        MarkerKind::Divergence => lang.text("clusters-diverge").to_owned(),
+        MarkerKind::Failure => failure_text(session, frame, marker, lang).unwrap_or_default(),
     };
-    MarkLabel { at: marker.at, kind: marker.kind, text }
+    MarkerLabel { at: marker.at, kind: marker.kind, text }
 }
 
 /// The sentence about the event of a failure's marker.
-fn failure(session: &Session, frame: &Frame, marker: &Mark, lang: Lang) -> Option<String> {
+fn failure_text(
+    session: &Session,
+    frame: &Frame,
+    marker: &TimelineMarker,
+    lang: Lang,
+) -> Option<String> {
     let (cluster, index) = marker.event?;
-    let names = Names::of(&frame.worlds[cluster].tables);
+    let names = TableNames::from_tables(&frame.clusters[cluster].tables);
     Some(describe(session.events(cluster).get(index)?, &names, lang).text)
 }
 
 /// The most recent notable events of all clusters, newest first. An event that happened in several
 /// clusters at the same moment is listed once.
-fn items(session: &Session, frame: &Frame, lang: Lang) -> Vec<Item> {
-    let mut listed: Vec<(&Event, Item)> = Vec::new();
-    for (cluster, view) in frame.worlds.iter().enumerate() {
+fn recent_events(session: &Session, frame: &Frame, lang: Lang) -> Vec<EventItem> {
+    let mut listed: Vec<(&Event, EventItem)> = Vec::new();
+    for (cluster, view) in frame.clusters.iter().enumerate() {
         let events = session.events(cluster);
-        let names = Names::of(&view.tables);
-        let newest_first = session.notable(cluster, view.events).iter().rev().copied();
-        for index in newest_first.filter(|index| !repeats_command(events, *index)).take(ITEMS * 2) {
+        let names = TableNames::from_tables(&view.tables);
+        let newest_first = session.notable(cluster, view.event_count).iter().rev().copied();
+        for index in
+            newest_first.filter(|index| !repeats_command(events, *index)).take(MAX_EVENT_ITEMS * 2)
+        {
             let event = &events[index];
-            let is_same =
-                |(other, _): &&mut (&Event, Item)| other.at == event.at && other.kind == event.kind;
+            let is_same = |(other, _): &&mut (&Event, EventItem)| {
+                other.at == event.at && other.kind == event.kind
+            };
             if let Some((_, item)) = listed.iter_mut().find(is_same) {
-                if !item.worlds.contains(&cluster) {
-                    item.worlds.push(cluster);
+                if !item.clusters.contains(&cluster) {
+                    item.clusters.push(cluster);
                 }
                 continue;
             }
 
             let sentence = describe(event, &names, lang);
-            let why = Asked { world: cluster, question: Question::Event(EventId(index as u64)) };
-            let item = Item {
+            let why = WhyQuestion { cluster, question: Question::Event(EventId(index as u64)) };
+            let item = EventItem {
                 at: event.at,
-                worlds: vec![cluster],
+                clusters: vec![cluster],
                 text: sentence.text,
                 importance: sentence.importance,
-                asked: (!event.causes.is_empty()).then_some(why),
+                why: (!event.causes.is_empty()).then_some(why),
             };
             listed.push((event, item));
         }
     }
 
-    let mut items: Vec<Item> = listed.into_iter().map(|(_, item)| item).collect();
-    items.order_by_key(|item| std::cmp::Reverse(item.at));
-    items.truncate(ITEMS);
+    let mut items: Vec<EventItem> = listed.into_iter().map(|(_, item)| item).collect();
+    items.stable_sort_by_key(|item| std::cmp::Reverse(item.at));
+    items.truncate(MAX_EVENT_ITEMS);
     items
 }
 
@@ -201,7 +214,7 @@ fn items(session: &Session, frame: &Frame, lang: Lang) -> Vec<Item> {
 fn repeats_command(events: &[Event], index: usize) -> bool {
     let effect = &events[index];
     let is_command = |cause: &EventId| {
-        let cause = event(events, *cause);
+        let cause = event_by_id(events, *cause);
         cause.is_some_and(|cause| {
             cause.at == effect.at && matches!(cause.kind, EventKind::Commanded(_))
         })
@@ -233,18 +246,18 @@ fn divergence_text(
     let side = |(cluster, event_id): (usize, Option<EventId>),
                 (other_cluster, other_id): (usize, Option<EventId>)| {
         let event_id = event_id?;
-        let names = Names::of(&frame.worlds[cluster].tables);
-        let sentence = describe(event(session.events(cluster), event_id)?, &names, lang);
+        let names = TableNames::from_tables(&frame.clusters[cluster].tables);
+        let sentence = describe(event_by_id(session.events(cluster), event_id)?, &names, lang);
         let text = if sentence.importance == Importance::Routine {
             // The other cluster left a learner behind. This one has no event for not doing so.
-            let other_event = event(session.events(other_cluster), other_id?)?;
-            let behaviors = session.knobs()[cluster].behaviors;
+            let other_event = event_by_id(session.events(other_cluster), other_id?)?;
+            let behaviors = session.behaviors()[cluster].behaviors;
             describe_fixed(&other_event.kind, &behaviors, lang)?
         } else {
             sentence.text
         };
-        let why = Asked { world: cluster, question: Question::Event(event_id) };
-        Some(Side { world: cluster, text, asked: why })
+        let why = WhyQuestion { cluster, question: Question::Event(event_id) };
+        Some(DivergenceSide { cluster, text, why })
     };
 
     let left = (left, divergence.left);
@@ -253,7 +266,7 @@ fn divergence_text(
     Some(DivergenceText { at, sides: sides.collect(), lang })
 }
 
-fn event(events: &[Event], EventId(index): EventId) -> Option<&Event> {
+fn event_by_id(events: &[Event], EventId(index): EventId) -> Option<&Event> {
     events.get(usize::try_from(index).ok()?)
 }
 
@@ -266,7 +279,7 @@ pub(super) fn connection_log(
     stores: (StoreId, StoreId),
     lang: Lang,
 ) -> Vec<LogEntry> {
-    let is_about_connection = |line: &Repeats| {
+    let is_about_connection = |line: &RepeatedLine| {
         matches!(
             session.events(cluster)[line.first].kind,
             EventKind::Resolved { store, target, .. }
@@ -276,27 +289,28 @@ pub(super) fn connection_log(
             | EventKind::ConnectionAborted { store, target, .. } if (store, target) == stores
         )
     };
-    world_log(session, cluster, event_count, lang, is_about_connection)
+    cluster_log(session, cluster, event_count, lang, is_about_connection)
 }
 
 /// The newest log lines for which `is_wanted` holds, newest first, within a cluster's first
 /// `event_count` events. A line that repeats is listed once, with a note.
-fn world_log(
+fn cluster_log(
     session: &Session,
     cluster_index: usize,
     event_count: usize,
     lang: Lang,
-    is_wanted: impl Fn(&Repeats) -> bool,
+    is_wanted: impl Fn(&RepeatedLine) -> bool,
 ) -> Vec<LogEntry> {
     let events = session.events(cluster_index);
-    let behaviors = session.knobs()[cluster_index].behaviors;
-    let cluster = &session.run().worlds()[cluster_index].cluster;
-    let to_entry = |line: Repeats| {
+    let behaviors = session.behaviors()[cluster_index].behaviors;
+    let cluster = &session.run().clusters()[cluster_index].cluster;
+    let to_entry = |line: RepeatedLine| {
         let first_occurrence = log::lines(&events[line.first], &behaviors).pop()?;
-        let text = first_occurrence.by_clock_of(cluster).to_string();
-        let repeats = line.interval_ms().map(|ms| phrases::repeats(line.count - 1, ms, lang));
+        let text = first_occurrence.with_clock_skew(cluster).to_string();
+        let repeats =
+            line.interval_ms().map(|ms| phrases::describe_repeats(line.count - 1, ms, lang));
         Some(LogEntry { file: line.file.to_string(), level: line.level, text, repeats })
     };
-    let lines = session.log(cluster_index).newest(event_count, LOG_ENTRIES, is_wanted);
+    let lines = session.log(cluster_index).newest_entries(event_count, MAX_LOG_ENTRIES, is_wanted);
     lines.into_iter().rev().filter_map(to_entry).collect()
 }

@@ -13,10 +13,10 @@
 use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 
-use super::Ended;
-use super::journal::{self, Section};
+use super::PreviousExit;
+use super::journal::{self, JournalSection};
 use super::runs::RunKind;
 
 /// Prefix of the shared entries. A value is the time of saving on one line, then the run.
@@ -29,7 +29,7 @@ const PROBE: &str = "regionscope";
 const LEGACY_RUNS: &str = "regionscope.run";
 
 /// `localStorage` or `sessionStorage`. A denied area is empty and refuses every write.
-pub(crate) trait Area {
+pub(crate) trait StorageArea {
     fn keys(&self) -> Vec<String>;
     fn get(&self, key: &str) -> Option<String>;
     /// Returns whether the value was stored.
@@ -44,53 +44,58 @@ pub(crate) struct RunStorage<A> {
     /// `sessionStorage`.
     tab: A,
     /// The shared entries that this tab has read or written. It removes no others.
-    known: BTreeSet<String>,
+    known_keys: BTreeSet<String>,
     /// The shared legacy value as it was read, until its runs have entries of their own.
     legacy: Option<String>,
 }
 
-impl<A: Area> RunStorage<A> {
+impl<A: StorageArea> RunStorage<A> {
     pub(crate) fn new(shared: A, tab: A) -> Self {
-        RunStorage { shared, tab, known: BTreeSet::new(), legacy: None }
+        RunStorage { shared, tab, known_keys: BTreeSet::new(), legacy: None }
     }
 
     /// Returns the journal of all stored runs, which begins with this tab's run or else the newest,
     /// and whether this tab was reloaded or is a new one.
-    pub(crate) fn load(&mut self) -> (String, Ended) {
+    pub(crate) fn load(&mut self) -> (String, PreviousExit) {
         let keys = self.shared.keys().into_iter();
-        self.known = keys.filter(|key| key.starts_with(RUN_PREFIX)).collect();
+        self.known_keys = keys.filter(|key| key.starts_with(RUN_PREFIX)).collect();
         self.legacy = self.shared.get(LEGACY_RUNS);
 
         // The shared entries, oldest first.
-        let values: Vec<_> = self.known.iter().filter_map(|key| self.shared.get(key)).collect();
+        let values: Vec<_> =
+            self.known_keys.iter().filter_map(|key| self.shared.get(key)).collect();
         let mut entries: Vec<_> = values.iter().map(|value| split_time(value)).collect();
-        entries.order();
+        entries.stable_sort();
 
         let tab_runs = self.tab.get(TAB_RUNS).or_else(|| self.tab.get(LEGACY_RUNS));
         let tab_runs = tab_runs.filter(|text| !text.is_empty());
-        let previous_exit = if tab_runs.is_some() { Ended::Left } else { Ended::Closed };
+        let previous_exit =
+            if tab_runs.is_some() { PreviousExit::Left } else { PreviousExit::TabClosed };
 
         // The tab's run is usually among the shared entries too, so duplicates are dropped.
         let first = tab_runs.as_deref().or_else(|| entries.pop().map(|(_, text)| text));
         let texts = first.into_iter().chain(self.legacy.as_deref());
         let texts = texts.chain(entries.into_iter().map(|(_, text)| text));
         let mut seen_keys = BTreeSet::new();
-        let sections = texts.flat_map(journal::split).filter(|run| seen_keys.insert(key_of(run)));
+        let sections =
+            texts.flat_map(journal::split).filter(|run| seen_keys.insert(storage_key(run)));
         (journal::join(sections), previous_exit)
     }
 
     /// Stores a journal. Returns whether all of the user's work in it will outlast the tab.
     pub(crate) fn save(&mut self, journal: &str, unix_ms: u64) -> bool {
         let runs = journal::split(journal).into_iter();
-        let runs: Vec<(String, Section)> = runs.map(|run| (key_of(&run), run)).collect();
+        let runs: Vec<(String, JournalSection)> =
+            runs.map(|run| (storage_key(&run), run)).collect();
         let is_shared_saved = self.save_shared(&runs, unix_ms);
-        let are_own_runs_saved =
-            runs.iter().all(|(key, run)| run.kind() != RunKind::Own || self.known.contains(key));
+        let are_own_runs_saved = runs
+            .iter()
+            .all(|(key, run)| run.kind() != RunKind::Own || self.known_keys.contains(key));
 
         // The tab keeps its current run, and each run that `localStorage` does not have.
         let mut tab_runs = Vec::new();
         for (index, (key, run)) in runs.into_iter().enumerate() {
-            if index == 0 || !self.known.contains(&key) {
+            if index == 0 || !self.known_keys.contains(&key) {
                 tab_runs.push(run);
             }
         }
@@ -106,7 +111,7 @@ impl<A: Area> RunStorage<A> {
 
     /// Brings `localStorage` up to date with the journal's `runs`, each with its key. If that
     /// fails, leaves it as it was and returns `false`.
-    fn save_shared(&mut self, runs: &[(String, Section)], unix_ms: u64) -> bool {
+    fn save_shared(&mut self, runs: &[(String, JournalSection)], unix_ms: u64) -> bool {
         let mut wanted_keys = BTreeSet::new();
         let mut writes = Vec::new();
         for (index, (key, run)) in runs.iter().enumerate() {
@@ -117,9 +122,9 @@ impl<A: Area> RunStorage<A> {
             let is_current = index == 0;
             // Another tab may have removed the run that is on the screen here.
             if is_current && self.shared.get(key).is_none() {
-                self.known.remove(key);
+                self.known_keys.remove(key);
             }
-            if is_current || !self.known.contains(key) {
+            if is_current || !self.known_keys.contains(key) {
                 // The times preserve the journal's order: the newest run, then oldest first.
                 let age = if is_current { 0 } else { runs.len() - index };
                 let time = unix_ms.saturating_sub(age as u64);
@@ -128,7 +133,7 @@ impl<A: Area> RunStorage<A> {
         }
 
         let mut removals: Vec<(&str, Option<String>)> =
-            self.known.difference(&wanted_keys).map(|key| (key.as_str(), None)).collect();
+            self.known_keys.difference(&wanted_keys).map(|key| (key.as_str(), None)).collect();
         // A tab of an earlier version may have written the legacy value again since it was read.
         if self.legacy.is_some() && self.legacy == self.shared.get(LEGACY_RUNS) {
             removals.push((LEGACY_RUNS, None));
@@ -141,17 +146,17 @@ impl<A: Area> RunStorage<A> {
             is_saved = apply_all(&self.shared, removals.into_iter().chain(writes));
         }
         if is_saved {
-            self.known = wanted_keys;
+            self.known_keys = wanted_keys;
             self.legacy = None;
         }
         is_saved
     }
 
     /// Removes a run at the user's request, even if nothing can be written.
-    pub(crate) fn discard(&mut self, run: &Section) {
-        let key = key_of(run);
+    pub(crate) fn discard(&mut self, run: &JournalSection) {
+        let key = storage_key(run);
         self.shared.remove(&key);
-        self.known.remove(&key);
+        self.known_keys.remove(&key);
     }
 
     /// Notes that the tab's run already contains what this address asks for.
@@ -165,14 +170,14 @@ impl<A: Area> RunStorage<A> {
     }
 }
 
-fn is_writable(area: &impl Area) -> bool {
+fn is_writable(area: &impl StorageArea) -> bool {
     apply_all(area, [(PROBE, Some(String::new())), (PROBE, None)].into_iter())
 }
 
 /// Sets each key to its value, or removes it for `None`. If one write fails, undoes the earlier
 /// changes and returns `false`.
 fn apply_all<'a>(
-    area: &impl Area,
+    area: &impl StorageArea,
     changes: impl Iterator<Item = (&'a str, Option<String>)>,
 ) -> bool {
     let apply = |key: &str, value: Option<String>| match value {
@@ -199,7 +204,7 @@ fn apply_all<'a>(
 
 /// The key of a run's shared entry, made from a hash of its text. The hash may differ between
 /// builds: an entry then moves to its new key with the next save.
-fn key_of(run: &Section) -> String {
+fn storage_key(run: &JournalSection) -> String {
     let mut hasher = DefaultHasher::new();
     run.body.hash(&mut hasher);
     format!("{RUN_PREFIX}{:016x}", hasher.finish())

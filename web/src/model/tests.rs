@@ -2,17 +2,17 @@
 
 use std::collections::VecDeque;
 
-use scenario::{Run, Target, library};
+use scenario::{ClusterTarget, Run, library};
 use sim::Release;
 
 use view::inspect::Tab;
 use view::why::Question;
 
-use super::inspect::Asked;
 use super::share::Address;
+use super::side_panel::WhyQuestion;
 use super::*;
 
-const TICK: Msg = Msg::Seek(Seek::Go(Unit::Tick, Way::Forth));
+const TICK: Msg = Msg::Seek(SeekTarget::Step(StepUnit::Second, TimeDirection::Forward));
 
 fn page() -> Model {
     let scenario = library::load("tikv-18440").expect("the incident is part of the program");
@@ -24,7 +24,7 @@ fn send(model: &mut Model, msg: Msg) {
     let mut open = VecDeque::from([msg]);
     while let Some(msg) = open.pop_front() {
         for effect in model.update(msg).effects {
-            if let Effect::Then(next) | Effect::Later(next) = effect {
+            if let Effect::Send(next) | Effect::SendNextTurn(next) = effect {
                 open.push_back(next);
             }
         }
@@ -32,13 +32,13 @@ fn send(model: &mut Model, msg: Msg) {
 }
 
 fn is_bookmarked(model: &Model) -> bool {
-    model.runs.shown.bookmarks.has(model.shown_at())
+    model.runs.current.bookmarks.has(model.shown_at())
 }
 
 /// One frame of 16 ms in which all work is done.
 fn frame(model: &mut Model) {
     send(model, Msg::Frame(16.0));
-    while model.work() {}
+    while model.work_slice() {}
     model.end_frame();
 }
 
@@ -58,31 +58,31 @@ fn type_line(model: &mut Model, line: &str) {
 fn it_opens_on_the_incident_ready_to_play() {
     let model = page();
     assert_eq!(model.frame.at, Millis::ZERO);
-    assert_eq!(model.world(0).matrix.rows.len(), 30);
-    assert_eq!(model.world(0).matrix.lanes.len(), 8);
+    assert_eq!(model.cluster_view(0).matrix.rows.len(), 30);
+    assert_eq!(model.cluster_view(0).matrix.stores.len(), 8);
     assert!(!model.wants_frames());
-    assert!(model.differing.is_empty());
+    assert!(model.differing_regions.is_empty());
 }
 
 #[test]
 fn every_incident_opens_in_its_releases_and_begins() {
     let mut model = page();
-    for id in library::ids() {
+    for id in library::incident_ids() {
         let scenario = library::load(id).expect("it is in the library");
-        send(&mut model, Msg::Open(id.into()));
+        send(&mut model, Msg::OpenScenario(id.into()));
         replay(&mut model);
         assert_eq!(model.run().scenario().opening, scenario.opening, "{id}");
-        let releases = Vec::from_iter(scenario.releases.into_iter().map(Some));
-        assert_eq!(model.runs.shown.releases(), releases, "{id}");
-        send(&mut model, Msg::Seek(Seek::Go(Unit::Event, Way::Forth)));
-        assert!(Millis::ZERO < model.shown_at(), "{id}");
+        let releases: Vec<_> = scenario.releases.into_iter().map(Some).collect();
+        assert_eq!(model.runs.current.releases(), releases, "{id}");
+        send(&mut model, Msg::Seek(SeekTarget::Step(StepUnit::Event, TimeDirection::Forward)));
+        assert!(model.shown_at() > Millis::ZERO, "{id}");
     }
 }
 
 #[test]
 fn a_refused_line_is_answered_and_changes_nothing() {
     let mut model = page();
-    let before = model.world(0).fingerprint;
+    let before = model.cluster_view(0).fingerprint;
     for (line, answer) in [
         ("stop store 77", "no store 77 here"),
         ("ALTER TABLE tpcc.nope SET TIFLASH REPLICA 1;", "Table 'tpcc.nope' doesn't exist"),
@@ -98,7 +98,7 @@ fn a_refused_line_is_answered_and_changes_nothing() {
         assert_eq!(entry.kind, console::EntryKind::Refused, "{line}");
         assert!(entry.text.contains(answer), "{line}: {}", entry.text);
     }
-    assert_eq!(model.world(0).fingerprint, before);
+    assert_eq!(model.cluster_view(0).fingerprint, before);
 }
 
 #[test]
@@ -122,19 +122,19 @@ fn what_helps_is_looked_for_while_the_run_stands() {
 #[test]
 fn scrubbing_back_and_forth_finds_the_same_picture() {
     let mut model = page();
-    model.playback.clock.skip = clock::Skip::Keep;
-    send(&mut model, Msg::Step(None));
+    model.playback.clock.quiet_mode = clock::QuietMode::KeepSpeed;
+    send(&mut model, Msg::PlayStep(None));
     for _ in 0..60 {
         frame(&mut model);
     }
     let newest = model.frame.clone();
-    send(&mut model, Msg::Seek(Seek::Moment(Millis(2_000))));
+    send(&mut model, Msg::Seek(SeekTarget::Moment(Millis(2_000))));
     let then = model.frame.clone();
     assert!(then.at <= Millis(2_000));
     assert_ne!(then, newest);
-    send(&mut model, Msg::Seek(Seek::Now));
+    send(&mut model, Msg::Seek(SeekTarget::Newest));
     assert_eq!(model.frame, newest);
-    send(&mut model, Msg::Seek(Seek::Moment(Millis(2_000))));
+    send(&mut model, Msg::Seek(SeekTarget::Moment(Millis(2_000))));
     assert_eq!(model.frame, then);
 }
 
@@ -144,50 +144,51 @@ fn playing_from_the_past_leads_back_to_the_present() {
     for _ in 0..5 {
         send(&mut model, TICK);
     }
-    send(&mut model, Msg::Seek(Seek::Moment(Millis(1_000))));
+    send(&mut model, Msg::Seek(SeekTarget::Moment(Millis(1_000))));
     assert_eq!(model.playback.cursor, Some(Millis(1_000)));
     send(&mut model, Msg::TogglePlay);
     for _ in 0..60 {
         frame(&mut model);
     }
     assert_eq!(model.playback.cursor, None);
-    assert!(Millis(5_000) < model.frame.at);
+    assert!(model.frame.at > Millis(5_000));
 }
 
 #[test]
-fn other_knobs_replay_the_same_inputs() {
+fn other_behaviors_replay_the_same_inputs() {
     let mut model = page();
-    send(&mut model, Msg::Console(ConsoleMsg::For(Target::One(1))));
+    send(&mut model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(1))));
     type_line(&mut model, "stop store 6");
     for _ in 0..3 {
         send(&mut model, TICK);
     }
-    let (now, before) = (model.frame.at, model.world(1).fingerprint);
+    let (now, before) = (model.frame.at, model.cluster_view(1).fingerprint);
     send(&mut model, Msg::SetRelease(0, Release::V8_5_5));
     assert!(model.wants_frames());
     replay(&mut model);
     assert_eq!(model.frame.at, now);
-    assert_eq!(model.world(1).fingerprint, before, "world B is the same");
-    assert_eq!(model.runs.shown.knobs()[0].release, Some(Release::V8_5_5));
+    assert_eq!(model.cluster_view(1).fingerprint, before, "world B is the same");
+    assert_eq!(model.runs.current.behaviors()[0].release, Some(Release::V8_5_5));
 }
 
 #[test]
 fn an_input_is_kept_before_it_is_performed() {
     let mut model = page();
-    let update = model.update(Msg::Step(None));
-    let [Effect::Keep(text), Effect::Then(Msg::CarryOut(action))] = update.effects.as_slice()
+    let update = model.update(Msg::PlayStep(None));
+    let [Effect::PersistRuns(text), Effect::Send(Msg::PerformSaved(action))] =
+        update.effects.as_slice()
     else {
         panic!("unexpected effects: {:?}", update.effects);
     };
     let (runs, _) = journal::read(text);
     assert_eq!(runs[0].record.inputs.last().map(|input| &input.action), Some(action));
-    assert!(!model.run().is_started(0), "it is done by the second effect only");
+    assert!(!model.run().is_step_started(0), "it is done by the second effect only");
 }
 
 #[test]
 fn the_incident_played_through_leaves_one_world_stuck() {
     let mut model = page();
-    model.playback.clock.speed = clock::SPEEDS.len() - 1;
+    model.playback.clock.speed_index = clock::SPEEDS.len() - 1;
     send(&mut model, Msg::PlayAll);
     for _ in 0..100_000 {
         if !model.wants_frames() {
@@ -196,24 +197,28 @@ fn the_incident_played_through_leaves_one_world_stuck() {
         frame(&mut model);
     }
     assert!(!model.wants_frames(), "it does not end");
-    assert!(0 < model.world(0).headline.tables_unavailable, "{:?}", model.world(0).headline);
-    assert_eq!(model.world(1).headline.tables_unavailable, 0);
-    assert_eq!(model.world(1).headline.dead_peers, 0);
-    assert!(model.runs.shown.first_divergence().is_some());
+    assert!(
+        model.cluster_view(0).totals.tables_unavailable > 0,
+        "{:?}",
+        model.cluster_view(0).totals
+    );
+    assert_eq!(model.cluster_view(1).totals.tables_unavailable, 0);
+    assert_eq!(model.cluster_view(1).totals.dead_peers, 0);
+    assert!(model.runs.current.first_divergence().is_some());
     let scenario = library::load("tikv-18440").expect("the incident is part of the program");
-    let mut run = Run::of_releases(scenario, &[Release::V8_5_2, Release::V8_5_8], None)
+    let mut run = Run::from_releases(scenario, &[Release::V8_5_2, Release::V8_5_8], None)
         .expect("the library's setups are sound");
     run.run_to_end();
-    let expected = run.worlds()[0].cluster.fingerprint();
-    assert_eq!(model.world(0).fingerprint, expected, "frames make no difference");
+    let expected = run.clusters()[0].cluster.fingerprint();
+    assert_eq!(model.cluster_view(0).fingerprint, expected, "frames make no difference");
 }
 
 #[test]
 fn a_step_stops_at_the_moment_its_last_line_is_done() {
     let mut model = page();
-    model.playback.clock.speed = clock::SPEEDS.len() - 1;
+    model.playback.clock.speed_index = clock::SPEEDS.len() - 1;
     for end in [14_000, 15_000, 35_000] {
-        send(&mut model, Msg::Step(None));
+        send(&mut model, Msg::PlayStep(None));
         for _ in 0..10_000 {
             if !model.wants_frames() {
                 break;
@@ -228,15 +233,16 @@ fn a_step_stops_at_the_moment_its_last_line_is_done() {
 fn another_incident_is_opened_with_its_own_releases_and_restored_as_itself() {
     let mut model = page();
     let before = model.run().scenario().id.clone();
-    send(&mut model, Msg::Open("no-such".into()));
+    send(&mut model, Msg::OpenScenario("no-such".into()));
     assert_eq!(model.run().scenario().id, before);
     let (id, _) = model.incidents[model.incidents.len() - 2].clone();
-    send(&mut model, Msg::Open(id.to_owned()));
+    send(&mut model, Msg::OpenScenario(id.to_owned()));
     let scenario = library::load(id).expect("it is one of the list");
     assert_eq!(model.run().scenario().id, id);
-    let releases: Vec<_> = model.runs.shown.knobs().iter().map(|config| config.release).collect();
-    assert_eq!(releases, scenario.releases.compared().map(Some));
-    let restored = page().restored(&model.runs.journal(&[]), Ended::Left);
+    let releases: Vec<_> =
+        model.runs.current.behaviors().iter().map(|config| config.release).collect();
+    assert_eq!(releases, scenario.releases.comparison_pair().map(Some));
+    let restored = page().with_restored_runs(&model.runs.journal(&[]), PreviousExit::Left);
     assert_eq!(restored.run().scenario().id, id);
     assert_eq!(restored.notice, None, "nothing was begun");
 }
@@ -244,41 +250,41 @@ fn another_incident_is_opened_with_its_own_releases_and_restored_as_itself() {
 /// Ticks until the first step of the incident is done.
 fn played(seconds: usize) -> Model {
     let mut model = page();
-    send(&mut model, Msg::Step(None));
+    send(&mut model, Msg::PlayStep(None));
     for _ in 0..seconds {
         send(&mut model, TICK);
     }
-    model.playback.clock.playing = clock::Playing::Paused;
+    model.playback.clock.mode = clock::PlayMode::Paused;
     model
 }
 
 #[test]
 fn holding_a_thing_opens_its_inspector_and_letting_go_the_one_before() {
     let mut model = page();
-    let region = EntityRef::Region(model.world(0).matrix.rows[3].region);
-    let store = EntityRef::Store(model.world(0).matrix.lanes[2].store);
-    assert_eq!(model.side.tab, Tab::Story);
+    let region = EntityRef::Region(model.cluster_view(0).matrix.rows[3].region);
+    let store = EntityRef::Store(model.cluster_view(0).matrix.stores[2].id);
+    assert_eq!(model.side_panel.tab, Tab::Story);
     send(&mut model, Msg::Select(Some(region)));
-    assert_eq!(model.side.tab, Tab::Region);
-    assert!(!model.side.blocks.is_empty());
+    assert_eq!(model.side_panel.tab, Tab::Region);
+    assert!(!model.side_panel.blocks.is_empty());
     send(&mut model, Msg::Select(Some(store)));
-    assert_eq!(model.side.tab, Tab::Store);
+    assert_eq!(model.side_panel.tab, Tab::Store);
     send(&mut model, Msg::Select(None));
-    assert_eq!(model.side.tab, Tab::Story);
-    send(&mut model, Msg::Side(SideMsg::Open(Tab::Invariants)));
-    send(&mut model, Msg::Side(SideMsg::Pin));
+    assert_eq!(model.side_panel.tab, Tab::Story);
+    send(&mut model, Msg::SidePanel(SidePanelMsg::Open(Tab::Invariants)));
+    send(&mut model, Msg::SidePanel(SidePanelMsg::TogglePin));
     send(&mut model, Msg::Select(Some(region)));
-    assert_eq!(model.side.tab, Tab::Invariants);
+    assert_eq!(model.side_panel.tab, Tab::Invariants);
 }
 
 #[test]
 fn the_lab_opens_without_its_tools_and_the_key_of_the_filter_shows_them() {
     let mut model = page();
-    assert!(!model.side.shows_tools);
-    send(&mut model, Msg::Graph(GraphMsg::FocusFilter));
-    assert!(model.side.shows_tools);
-    send(&mut model, Msg::Side(SideMsg::ToggleTools));
-    assert!(!model.side.shows_tools);
+    assert!(!model.side_panel.shows_tools);
+    send(&mut model, Msg::Filter(FilterMsg::FocusFilter));
+    assert!(model.side_panel.shows_tools);
+    send(&mut model, Msg::SidePanel(SidePanelMsg::ToggleTools));
+    assert!(!model.side_panel.shows_tools);
 }
 
 #[test]
@@ -286,22 +292,22 @@ fn causes_are_shown_visited_and_closed_with_the_focus_where_it_was() {
     let mut model = played(20);
     type_line(&mut model, "stop store 502");
     send(&mut model, TICK);
-    let asked = Asked { world: 1, question: Question::Process(sim::StoreId(502)) };
-    let update = model.update(Msg::Side(SideMsg::RequestKind(asked, "opener".to_owned())));
+    let asked = WhyQuestion { cluster: 1, question: Question::Process(sim::StoreId(502)) };
+    let update = model.update(Msg::SidePanel(SidePanelMsg::AskWhy(asked, "opener".to_owned())));
     assert_eq!(update.effects, [Effect::Focus("why-close".to_owned())]);
-    let answer = model.side.answer.clone().expect("somebody asked");
+    let answer = model.side_panel.why_answer.clone().expect("somebody asked");
     let causes = answer.path.as_ref().map(|path| path.causes.clone()).expect("it stopped");
     assert_eq!(causes.len(), 2, "{causes:?}");
-    send(&mut model, Msg::Prefer(Preference::Lang(Lang::Zh)));
-    let shown = model.side.answer.clone().expect("the answer stays");
+    send(&mut model, Msg::SetPreference(Preference::Lang(Lang::Zh)));
+    let shown = model.side_panel.why_answer.clone().expect("the answer stays");
     assert_ne!(shown.path, answer.path, "the causes are in the other language");
-    let visit = SideMsg::Visit(causes[0].at, causes[0].about);
-    send(&mut model, Msg::Side(visit));
+    let visit = SidePanelMsg::Visit(causes[0].at, causes[0].subject);
+    send(&mut model, Msg::SidePanel(visit));
     assert_eq!(model.playback.cursor, Some(causes[0].at));
     assert_eq!(model.selected, Some(EntityRef::Store(sim::StoreId(502))));
-    let update = model.update(Msg::Side(SideMsg::Close));
+    let update = model.update(Msg::SidePanel(SidePanelMsg::CloseWhy));
     assert_eq!(update.effects, [Effect::Focus("opener".to_owned())]);
-    assert_eq!(model.side.answer, None);
+    assert_eq!(model.side_panel.why_answer, None);
 }
 
 #[test]
@@ -314,17 +320,17 @@ fn causes_of_something_broken_end_with_what_has_fixed_it_in_a_copy() {
     }
     let ask = |model: &mut Model, store| {
         let question = Question::Process(sim::StoreId(store));
-        let asked = Asked { world: 0, question };
-        send(model, Msg::Side(SideMsg::RequestKind(asked, String::new())));
-        model.side.answer.clone().expect("somebody asked").fix.clone()
+        let asked = WhyQuestion { cluster: 0, question };
+        send(model, Msg::SidePanel(SidePanelMsg::AskWhy(asked, String::new())));
+        model.side_panel.why_answer.clone().expect("somebody asked").fix.clone()
     };
     let pending = ask(&mut model, 6).expect("the store is stopped");
-    assert_eq!((pending.at, pending.found), (model.run().now(), None));
+    assert_eq!((pending.at, pending.advice), (model.run().now(), None));
     while model.wants_frames() {
         frame(&mut model);
     }
-    let answer = model.side.answer.clone().expect("it is shown");
-    let found = answer.fix.as_ref().and_then(|fix| fix.found.as_ref()).expect("it can be started");
+    let answer = model.side_panel.why_answer.clone().expect("it is shown");
+    let found = answer.fix.as_ref().and_then(|fix| fix.advice.as_ref()).expect("it can be started");
     assert_eq!(found[0].lines, ["start store 6", "wait until running 6"]);
     assert_eq!(ask(&mut model, 5), None, "nothing is wrong with it");
     assert!(!model.wants_frames(), "nobody waits for the other fix");
@@ -333,37 +339,40 @@ fn causes_of_something_broken_end_with_what_has_fixed_it_in_a_copy() {
 #[test]
 fn what_is_not_so_in_a_world_is_said_to_be_so() {
     let mut model = played(3);
-    let asked = Asked { world: 0, question: Question::Pd };
-    send(&mut model, Msg::Side(SideMsg::RequestKind(asked, String::new())));
-    assert_eq!(model.side.answer.as_ref().map(|answer| answer.path.is_some()), Some(false));
+    let asked = WhyQuestion { cluster: 0, question: Question::Pd };
+    send(&mut model, Msg::SidePanel(SidePanelMsg::AskWhy(asked, String::new())));
+    assert_eq!(
+        model.side_panel.why_answer.as_ref().map(|answer| answer.path.is_some()),
+        Some(false)
+    );
 }
 
 #[test]
 fn an_inspector_shows_the_past_as_it_was() {
     let mut model = played(6);
-    send(&mut model, Msg::Side(SideMsg::Open(Tab::Store)));
+    send(&mut model, Msg::SidePanel(SidePanelMsg::Open(Tab::Store)));
     send(&mut model, Msg::Select(Some(EntityRef::Store(sim::StoreId(6)))));
-    let shown = |model: &Model| format!("{:?}", model.side.blocks);
+    let shown = |model: &Model| format!("{:?}", model.side_panel.blocks);
     assert!(shown(&model).contains("\"running\""), "{}", shown(&model));
     let then = model.frame.at;
     send(&mut model, TICK);
     type_line(&mut model, "stop store 6");
     send(&mut model, TICK);
     assert!(shown(&model).contains("\"stopped\""), "{}", shown(&model));
-    send(&mut model, Msg::Seek(Seek::Moment(then)));
-    assert!(model.wants_frames() && model.side.of != then, "it is on its way");
+    send(&mut model, Msg::Seek(SeekTarget::Moment(then)));
+    assert!(model.wants_frames() && model.side_panel.content_at != then, "it is on its way");
     for _ in 0..100 {
         frame(&mut model);
     }
     assert!(!model.wants_frames());
-    assert_eq!((model.frame.at, model.side.of), (then, then));
+    assert_eq!((model.frame.at, model.side_panel.content_at), (then, then));
     assert!(shown(&model).contains("\"running\""), "{}", shown(&model));
-    let past = model.past.ready().expect("it is there");
-    for (world, view) in past.worlds().iter().zip(&model.frame.worlds) {
+    let past = model.past_replay.ready_run().expect("it is there");
+    for (world, view) in past.clusters().iter().zip(&model.frame.clusters) {
         assert_eq!(world.cluster.fingerprint(), view.fingerprint, "the past is the recorded one");
     }
-    send(&mut model, Msg::Seek(Seek::Now));
-    assert_eq!(model.side.of, model.run().now());
+    send(&mut model, Msg::Seek(SeekTarget::Newest));
+    assert_eq!(model.side_panel.content_at, model.run().now());
 }
 
 mod classroom;

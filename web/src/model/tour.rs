@@ -4,17 +4,17 @@
 
 use std::cell::OnceCell;
 
-use scenario::{Record, RunInput, Scenario, library};
+use scenario::{RunInput, RunRecord, Scenario, library};
 use view::guide::restore_links;
 use view::state::links::LinkFault;
 
-use super::menu::Place;
+use super::menu::MenuAnchor;
 use super::refresh::Derived;
-use super::session::{OnReady, contrasted};
-use super::{Effect, Mode, Model, Submission, Update};
+use super::session::{AfterReplay, compared_clusters};
+use super::{Effect, InputSubmission, LayoutMode, Model, Update};
 
 /// The ID of the ending's element.
-pub(crate) const ENDING: &str = "ending";
+pub(crate) const ENDING_ID: &str = "ending";
 
 /// A click on a control of the tour, other than the filled button.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,16 +33,16 @@ pub(crate) enum TourMsg {
 pub(crate) struct Tour {
     parts: OnceCell<Vec<Scenario>>,
     /// The first part of each act whose end the visitor has seen.
-    seen: Vec<usize>,
+    seen_acts: Vec<usize>,
     /// Whether the visitor has chosen free play without having acted yet.
-    pub(super) is_left: bool,
+    pub(super) has_left: bool,
     /// Whether the visitor has asked for the other actions during this act.
     is_unfolded: bool,
 }
 
 /// The meaning of the filled button on the tour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Next {
+pub(crate) enum TourNext {
     /// End the step that is playing at once.
     Skip,
     Step(usize),
@@ -55,7 +55,7 @@ pub(crate) enum Next {
 impl Tour {
     /// The parts, in order. They are parsed when first needed, so that the page starts sooner.
     pub(crate) fn parts(&self) -> &[Scenario] {
-        self.parts.get_or_init(|| library::tour().filter_map(library::load).collect())
+        self.parts.get_or_init(|| library::tour_ids().filter_map(library::load).collect())
     }
 
     /// The first part of each act, with its index. Only such a part lists causes.
@@ -69,7 +69,7 @@ impl Tour {
     }
 
     pub(crate) fn has_seen(&self, act: usize) -> bool {
-        self.seen.contains(&act)
+        self.seen_acts.contains(&act)
     }
 
     /// The numbers of steps that the act of `part` has before that part, and after it.
@@ -92,28 +92,28 @@ impl Model {
     /// The index of the part that is on the screen, if the scenario belongs to the tour.
     pub(crate) fn tour_part(&self) -> Option<usize> {
         let scenario = self.runs.on_screen().run().scenario();
-        scenario.warm_up()?;
-        library::tour().position(|id| id == scenario.id)
+        scenario.warm_up_end()?;
+        library::tour_ids().position(|id| id == scenario.id)
     }
 
     /// Whether the scenario belongs to the tour, even if the visitor has gone over to free play.
-    pub(crate) fn is_tour(&self) -> bool {
+    pub(crate) fn is_tour_scenario(&self) -> bool {
         self.tour_part().is_some()
     }
 
     /// Whether the tour's texts are true of the shown moment: nothing but its steps has happened,
     /// and in its own releases.
     pub(crate) fn is_on_tour(&self) -> bool {
-        if self.tour.is_left || !self.is_tour() {
+        if self.tour.has_left || !self.is_tour_scenario() {
             return false;
         }
-        let actions = self.guide.history.taken.iter();
+        let actions = self.guide.history.actions.iter();
         let mut so_far = actions.take_while(|action| action.at <= self.shown_at());
         so_far.all(|action| action.step.is_some()) && self.runs.on_screen().has_scenario_releases()
     }
 
     /// The index of the tour's step at the shown moment, within its part.
-    pub(crate) fn beat(&self) -> usize {
+    pub(crate) fn tour_step(&self) -> usize {
         self.guide.history.last_step_at(self.shown_at()).unwrap_or(0)
     }
 
@@ -121,12 +121,12 @@ impl Model {
     pub(crate) fn tour_progress(&self) -> (usize, usize) {
         let (before, after) = self.tour_part().map_or((0, 0), |part| self.tour.steps_around(part));
         let in_part = self.runs.on_screen().run().scenario().steps.len();
-        (before + self.beat(), before + in_part + after)
+        (before + self.tour_step(), before + in_part + after)
     }
 
     /// Whether one button stands for the other actions and the choice of releases.
     pub(crate) fn has_folded_actions(&self) -> bool {
-        self.mode == Mode::Playground && self.is_on_tour() && !self.tour.is_unfolded
+        self.mode == LayoutMode::Playground && self.is_on_tour() && !self.tour.is_unfolded
     }
 
     /// Shows the other actions. The first one takes the focus of the button that stood for them.
@@ -138,61 +138,63 @@ impl Model {
     }
 
     /// The meaning of the filled button, while the visitor is on the tour.
-    pub(crate) fn next_on_tour(&self) -> Option<Next> {
+    pub(crate) fn next_on_tour(&self) -> Option<TourNext> {
         let part = self.tour_part()?;
-        let staged = self.staged()?;
+        let staged = self.scene_step()?;
         Some(if !staged.is_done {
-            Next::Skip
+            TourNext::Skip
         } else if staged.step + 1 < self.runs.on_screen().scenario.steps.len() {
-            Next::Step(staged.step + 1)
+            TourNext::Step(staged.step + 1)
         } else {
-            self.tour.continuation(part).map_or(Next::Ending, Next::Part)
+            self.tour.continuation(part).map_or(TourNext::Ending, TourNext::Part)
         })
     }
 
     /// Marks the current act as seen once the visitor has reached its end.
-    pub(super) fn follow_tour(&mut self) {
-        if let (Some(Next::Ending), Some(part)) = (self.next_on_tour(), self.tour_part()) {
+    pub(super) fn mark_act_seen(&mut self) {
+        if let (Some(TourNext::Ending), Some(part)) = (self.next_on_tour(), self.tour_part()) {
             let act = self.tour.act_of(part);
             if !self.tour.has_seen(act) {
-                self.tour.seen.push(act);
+                self.tour.seen_acts.push(act);
             }
         }
     }
 
     /// Whether the ending stands below the cluster. Once it is there, it stays.
     pub(crate) fn shows_ending(&self) -> bool {
-        self.mode == Mode::Playground && self.is_tour() && !self.tour.seen.is_empty()
+        self.mode == LayoutMode::Playground
+            && self.is_tour_scenario()
+            && !self.tour.seen_acts.is_empty()
     }
 
     /// Handles a click on the tour's filled button.
-    pub(super) fn go_on_tour(&mut self, next: Next) -> Update {
+    pub(super) fn continue_tour(&mut self, next: TourNext) -> Update {
         match next {
-            Next::Skip => {
+            TourNext::Skip => {
                 self.playback.cursor = None;
                 self.play_freely();
                 self.guide.pace.hurry();
                 Update::redraw()
             }
-            Next::Step(step) => {
+            TourNext::Step(step) => {
                 // From an earlier moment, the tour goes on in a branch.
-                let update = self.submit(Submission::Inputs(vec![RunInput::StartStep(step)]));
+                let update = self.submit(InputSubmission::Inputs(vec![RunInput::StartStep(step)]));
                 self.play_freely();
                 update
             }
-            Next::Part(part) => self.use_tour(TourMsg::Open(part)),
-            Next::Ending => Update { redraw: true, effects: vec![Effect::ScrollTo(ENDING)] },
+            TourNext::Part(part) => self.handle_tour(TourMsg::Open(part)),
+            TourNext::Ending => Update { redraw: true, effects: vec![Effect::ScrollTo(ENDING_ID)] },
         }
     }
 
     /// Handles a control of the tour. Each starts the clock, and returns to the picture.
-    pub(super) fn use_tour(&mut self, msg: TourMsg) -> Update {
+    pub(super) fn handle_tour(&mut self, msg: TourMsg) -> Update {
         self.tour.is_unfolded = false;
         let mut update = match msg {
             TourMsg::Open(part) => self.open_part(part),
             TourMsg::Return => self.return_to_tour(),
             TourMsg::Leave => {
-                self.tour.is_left = true;
+                self.tour.has_left = true;
                 self.invalidate(Derived::Guide);
                 Update::redraw()
             }
@@ -205,19 +207,19 @@ impl Model {
         self.play_freely();
         update.effects.extend([
             Effect::ScrollToPicture,
-            Effect::Focus(figure::action_bar::SUGGESTION.into()),
+            Effect::Focus(figure::action_bar::SUGGESTION_BUTTON.into()),
         ]);
         update
     }
 
     /// Opens a part at the end of its first step. The visitor's layers and zoom level stay.
     fn open_part(&mut self, part: usize) -> Update {
-        let Some(id) = library::tour().nth(part) else { return Update::nothing() };
-        let choice = self.viewing.choice;
-        let update = self.open(id);
+        let Some(id) = library::tour_ids().nth(part) else { return Update::nothing() };
+        let choice = self.viewing.overrides;
+        let update = self.open_scenario(id);
         // The first step is short. Without it the old cluster would stay on the screen for a frame.
         self.finish_replay();
-        self.viewing.choice = choice;
+        self.viewing.overrides = choice;
         self.notice = None;
         self.invalidate(Derived::Guide);
         update
@@ -225,32 +227,37 @@ impl Model {
 
     /// Restores the slow link with which the first act begins, as a click on that link would.
     fn restore_slow_link(&mut self) -> Update {
-        let view = self.world(0);
-        let slow = view.matrix.links.iter().find(|link| matches!(link.fault, LinkFault::Slow(_)));
+        let view = self.cluster_view(0);
+        let slow =
+            view.matrix.faulty_links.iter().find(|link| matches!(link.fault, LinkFault::Slow(_)));
         let Some((_, sim::fault::Node::Store(store))) = slow.map(|link| link.ends) else {
             return Update::nothing();
         };
         let restore = restore_links(view, store, self.lang);
         let requests = restore.map(|action| action.requests).unwrap_or_default();
-        self.submit(Submission::Click { requests, only: None, place: Place::default() })
+        self.submit(InputSubmission::Click { requests, only: None, place: MenuAnchor::default() })
     }
 
     /// Goes back to the moment before the visitor's first own action, in the tour's own releases.
     /// The run so far stays as a branch.
     fn return_to_tour(&mut self) -> Update {
-        let shown = &self.runs.shown;
-        let record = Record { worlds: contrasted(&shown.scenario), ..shown.record().into_owned() };
-        let is_step = |input: &&scenario::Input| matches!(input.action, RunInput::StartStep(_));
+        let shown = &self.runs.current;
+        let record = RunRecord {
+            clusters: compared_clusters(&shown.scenario),
+            ..shown.record().into_owned()
+        };
+        let is_step =
+            |input: &&scenario::RecordedInput| matches!(input.action, RunInput::StartStep(_));
         let step_count = record.inputs.iter().take_while(is_step).count();
         let until = record.inputs.get(step_count).map_or(record.until, |input| input.at);
 
-        self.tour.is_left = false;
+        self.tour.has_left = false;
         if *shown.record() != record || step_count < record.inputs.len() {
-            self.show_branch(&record, step_count, until, OnReady::default());
+            self.show_branch(&record, step_count, until, AfterReplay::default());
         }
         self.playback.cursor = None;
-        self.viewing.release_distance();
+        self.viewing.reset_zoom();
         self.invalidate(Derived::Guide);
-        Update { redraw: true, effects: vec![self.kept()] }
+        Update { redraw: true, effects: vec![self.persist_runs()] }
     }
 }

@@ -22,8 +22,8 @@ use view::EntityRef;
 
 use super::library::LibraryMsg;
 use super::refresh::Derived;
-use super::{Effect, Model, Msg, Preference, Remembered, Update, ViewForm};
-pub(crate) use inputs::Submission;
+use super::{Effect, Model, Msg, Preference, RegionDisplay, StoredValue, Update};
+pub(crate) use inputs::InputSubmission;
 
 impl Model {
     /// Handles a message, and returns what the browser has to do for it.
@@ -35,7 +35,7 @@ impl Model {
             if !waiting.contains(&msg) {
                 waiting.push(msg);
             }
-            return self.use_library(LibraryMsg::Fetch);
+            return self.handle_library(LibraryMsg::Fetch);
         }
 
         // Scrubbing leaves the action bar and the inspector behind, and the handler may read them.
@@ -66,54 +66,56 @@ impl Model {
                 self.playback.clock.set_speed(index);
                 Update::redraw()
             }
-            Msg::ToggleSkip => {
-                self.playback.clock.toggle_skip();
+            Msg::ToggleQuietSpeedUp => {
+                self.playback.clock.toggle_quiet_speed_up();
                 Update::redraw()
             }
             Msg::Seek(seek) => self.seek(seek),
-            Msg::Step(step) => self.step(step),
+            Msg::PlayStep(step) => self.play_or_revisit_step(step),
             Msg::PlayAll => self.play_all(),
             Msg::Restart => self.restart(),
             Msg::Exercise(msg) => self.handle_exercise(msg),
-            Msg::Open(id) => self.open(&id),
+            Msg::OpenScenario(id) => self.open_scenario(&id),
             Msg::SetRelease(cluster, release) => self.set_release(cluster, release),
-            Msg::SetKnob(cluster, behavior, value) => self.set_knob(cluster, behavior, value),
-            Msg::World(msg) => self.change_worlds(msg),
-            Msg::Branch(msg) => self.use_branches(msg),
+            Msg::SetBehavior(cluster, behavior, value) => {
+                self.set_behavior(cluster, behavior, value)
+            }
+            Msg::Clusters(msg) => self.handle_clusters(msg),
+            Msg::Branch(msg) => self.handle_branch(msg),
             Msg::Bookmark(msg) => {
                 let moment = self.shown_at();
-                self.runs.shown.bookmarks.update(msg, moment);
-                Update { redraw: true, effects: vec![self.kept()] }
+                self.runs.current.bookmarks.update(msg, moment);
+                Update { redraw: true, effects: vec![self.persist_runs()] }
             }
-            Msg::Unit(unit) => {
-                self.playback.unit = unit;
+            Msg::SetStepUnit(unit) => {
+                self.playback.step_unit = unit;
                 Update::redraw()
             }
             Msg::Sheet(sheet) => self.show_sheet(sheet),
-            Msg::Build(msg) => self.use_forms(msg),
-            Msg::Console(msg) => self.use_console(msg),
-            Msg::Overlays(msg) => self.use_overlays(msg),
-            Msg::CarryOut(input) => self.perform_saved(input),
+            Msg::Build(msg) => self.handle_build_form(msg),
+            Msg::Console(msg) => self.handle_console(msg),
+            Msg::Overlays(msg) => self.handle_overlay(msg),
+            Msg::PerformSaved(input) => self.perform_saved(input),
             Msg::Select(entity) => self.toggle_selection(entity),
             Msg::Hover(entity) => {
                 let redraw = self.hovered != entity;
                 self.hovered = entity;
                 Update { redraw, effects: Vec::new() }
             }
-            Msg::Graph(msg) => self.use_graph(msg),
-            Msg::Side(msg) => self.use_side(msg),
-            Msg::Prefer(preference) => self.prefer(preference),
-            Msg::Screen(msg) => self.use_screen(msg),
-            Msg::View(msg) => self.use_view(msg),
-            Msg::Tour(msg) => self.use_tour(msg),
-            Msg::Strip(msg) => self.use_strip(msg),
-            Msg::Hunt(msg) => self.use_hunt(msg),
-            Msg::Guide(msg) => self.use_guide(msg),
-            Msg::Address(msg) => self.use_address(msg),
-            Msg::Share(msg) => self.use_share(msg),
-            Msg::Saving(msg) => self.use_saving(msg),
-            Msg::Classroom(msg) => self.use_classroom(msg),
-            Msg::Library(msg) => self.use_library(msg),
+            Msg::Filter(msg) => self.handle_filter(msg),
+            Msg::SidePanel(msg) => self.handle_side_panel(msg),
+            Msg::SetPreference(preference) => self.set_preference(preference),
+            Msg::Screen(msg) => self.handle_screen(msg),
+            Msg::View(msg) => self.handle_view(msg),
+            Msg::Tour(msg) => self.handle_tour(msg),
+            Msg::Comparison(msg) => self.handle_comparison(msg),
+            Msg::Search(msg) => self.handle_search(msg),
+            Msg::Guide(msg) => self.handle_guide(msg),
+            Msg::Address(msg) => self.handle_address(msg),
+            Msg::Share(msg) => self.handle_share(msg),
+            Msg::Saving(msg) => self.handle_saving(msg),
+            Msg::Classroom(msg) => self.handle_classroom(msg),
+            Msg::Library(msg) => self.handle_library(msg),
             Msg::CloseNotice => {
                 self.notice = None;
                 Update::redraw()
@@ -126,8 +128,8 @@ impl Model {
     fn toggle_selection(&mut self, entity: Option<EntityRef>) -> Update {
         let mut effects = Vec::new();
         if entity.is_none() {
-            self.console.answered_from = None;
-            effects.extend(self.side.close_answer());
+            self.console.last_answer_start = None;
+            effects.extend(self.side_panel.close_why());
         }
         self.select(if self.selected == entity { None } else { entity });
         Update { redraw: true, effects }
@@ -140,46 +142,49 @@ impl Model {
     }
 
     /// Applies a preference, and saves it in browser storage for the next visit.
-    fn prefer(&mut self, preference: Preference) -> Update {
+    fn set_preference(&mut self, preference: Preference) -> Update {
         let effects = match preference {
             Preference::Lang(lang) => {
                 self.lang = lang;
                 self.invalidate(Derived::Texts);
                 let mut effects = vec![
                     Effect::SetLang(lang),
-                    Effect::Remember(Remembered::Lang, lang.tag().to_owned()),
+                    Effect::PersistValue(StoredValue::Lang, lang.tag().to_owned()),
                 ];
-                effects.extend(self.overlays.rebuild_msg().map(Effect::Then));
+                effects.extend(self.overlays.rebuild_msg().map(Effect::Send));
                 effects
             }
             Preference::Theme(theme) => {
                 self.settings.theme = theme;
                 let name = theme.name().to_owned();
-                vec![Effect::SetTheme(theme), Effect::Remember(Remembered::Theme, name)]
+                vec![Effect::SetTheme(theme), Effect::PersistValue(StoredValue::Theme, name)]
             }
-            Preference::Contrast(more) => {
+            Preference::MoreContrast(more) => {
                 self.settings.more_contrast = more;
-                vec![Effect::SetContrast(more), remember_if(Remembered::Contrast, more, "more")]
+                vec![
+                    Effect::SetContrast(more),
+                    persist_or_auto(StoredValue::Contrast, more, "more"),
+                ]
             }
-            Preference::Motion(less) => {
+            Preference::LessMotion(less) => {
                 self.settings.less_motion = less;
-                vec![Effect::SetMotion(less), remember_if(Remembered::Motion, less, "less")]
+                vec![Effect::SetMotion(less), persist_or_auto(StoredValue::Motion, less, "less")]
             }
-            Preference::Log(filter) => {
+            Preference::LogFilter(filter) => {
                 self.settings.log_filter = filter;
                 Vec::new()
             }
-            Preference::View(form) => {
-                self.settings.view_form = form;
-                if form != ViewForm::Picture {
+            Preference::RegionDisplay(form) => {
+                self.settings.region_display = form;
+                if form != RegionDisplay::Picture {
                     self.open_lab();
                 }
-                vec![Effect::Remember(Remembered::ViewForm, form.name().to_owned())]
+                vec![Effect::PersistValue(StoredValue::RegionDisplay, form.name().to_owned())]
             }
             Preference::Shortcuts(are_enabled) => {
                 self.settings.shortcuts = are_enabled;
                 let value = if are_enabled { "on" } else { "off" };
-                vec![Effect::Remember(Remembered::Shortcuts, value.to_owned())]
+                vec![Effect::PersistValue(StoredValue::Shortcuts, value.to_owned())]
             }
         };
         Update { redraw: true, effects }
@@ -188,6 +193,6 @@ impl Model {
 
 /// Returns the effect that stores `value` for a preference that is set, and `auto` for one that
 /// follows the system.
-fn remember_if(name: Remembered, is_set: bool, value: &str) -> Effect {
-    Effect::Remember(name, if is_set { value } else { "auto" }.to_owned())
+fn persist_or_auto(name: StoredValue, is_set: bool, value: &str) -> Effect {
+    Effect::PersistValue(name, if is_set { value } else { "auto" }.to_owned())
 }

@@ -3,7 +3,7 @@
 //! decides, and in free play the events do. The visitor's choices override both. Start at
 //! [`SceneChooser::choose_scene`].
 
-use figure::staging::{self, Sides};
+use figure::staging::{self, ShownPanels};
 use scenario::{Scenario, Step};
 use sim::event::OperatorName;
 use sim::ids::SECOND;
@@ -11,13 +11,14 @@ use sim::{Millis, StoreId};
 use view::guide::Verdict;
 use view::picture::{Size, look_alike};
 use view::scene::{
-    Choice, Distance, Layer, Measure, Scene, Subject, differing_measure, worst_region,
+    ContrastMeasure, Layer, Scene, SceneOverrides, SceneSubject, ZoomLevel, differing_measure,
+    worst_region,
 };
 use view::state::timeline::{Frame, Timeline};
 use view::{ClusterView, EntityRef};
 
-use super::classroom::lesson::{Stage, lesson_steps};
-use super::pictures::Pictures;
+use super::classroom::lesson::{LessonStage, lesson_steps};
+use super::pictures::PictureAnimator;
 use super::session::Session;
 
 /// Clusters that still change are shown side by side once they have differed for this long.
@@ -28,49 +29,49 @@ pub(crate) enum ViewMsg {
     /// Zoom into the Region that matters most.
     OneRegion,
     WholeCluster,
-    Layer(Layer),
+    ToggleLayer(Layer),
     /// Show all clusters even while they look alike, or stop doing so.
     ToggleBoth,
     /// Show this cluster where only one fits.
-    Side(usize),
+    ShowCluster(usize),
     /// The mouse has entered the scene, or has left it.
-    Pointing(bool),
+    MouseOver(bool),
 }
 
 /// The scene on the screen, and the visitor's choices for it.
 #[derive(Debug, Default)]
-pub(crate) struct Viewing {
+pub(crate) struct SceneChooser {
     pub(crate) scene: Scene,
     /// The clusters that it should show. Fewer may fit.
-    pub(crate) sides: Sides,
+    pub(crate) sides: ShownPanels,
     /// The zoom level and the layers that the visitor has chosen.
-    pub(crate) choice: Choice,
+    pub(crate) overrides: SceneOverrides,
     /// Whether the visitor wants all clusters shown even while they look alike.
     pub(crate) wants_both: bool,
     /// The cluster that is shown where only one fits.
-    pub(crate) side: usize,
+    pub(crate) single_cluster: usize,
     pub(super) shows_all_regions: bool,
     /// While the mouse is over the scene: the stores that had cards of their own when it entered.
     /// They keep them, so that nothing moves away under the pointer.
-    pub(super) pointed: Option<Vec<StoreId>>,
+    pub(super) pinned_stores: Option<Vec<StoreId>>,
     /// The scene before the visitor's choices are applied.
-    directed: Scene,
+    base_scene: Scene,
     /// The measure by which the clusters differed when they were last at rest. The picture shows it
     /// in large type, so it must not change with each passing difference.
-    measure: Option<Measure>,
-    pub(super) split: Split,
+    measure: Option<ContrastMeasure>,
+    pub(super) split: SplitSearch,
 }
 
 /// The search for the moment from which the clusters are shown side by side: they are at rest, and
 /// differ in a measure. They stay apart from then on, so that the layout does not flicker.
 #[derive(Debug, Default)]
-pub(super) struct Split {
+pub(super) struct SplitSearch {
     searched_to: Millis,
     differ_since: Option<Millis>,
-    at: Option<Millis>,
+    split_at: Option<Millis>,
 }
 
-impl Split {
+impl SplitSearch {
     /// Searches the frames that were recorded since the last call for the first in which the
     /// clusters differ, and either are at rest or have differed for a long time.
     pub(super) fn search(&mut self, timeline: &Timeline) {
@@ -78,12 +79,12 @@ impl Split {
         // A command can replace the view of the moment that was searched last.
         let first_new = frames.partition_point(|frame| frame.at < self.searched_to);
         for frame in &frames[first_new..] {
-            if self.at.is_some() {
+            if self.split_at.is_some() {
                 return;
             }
             self.searched_to = frame.at;
 
-            let views = Vec::from_iter(&frame.worlds);
+            let views: Vec<_> = frame.clusters.iter().collect();
             if are_alike(frame) || differing_measure(&views, &Scene::default()).is_none() {
                 self.differ_since = None;
                 continue;
@@ -93,51 +94,53 @@ impl Split {
             if views.iter().all(|view| is_at_rest(view))
                 || frame.at.since(differ_since) >= LONGEST_UNSETTLED_MS
             {
-                self.at = Some(frame.at);
+                self.split_at = Some(frame.at);
             }
         }
     }
 }
 
 fn are_alike(frame: &Frame) -> bool {
-    frame.worlds.windows(2).all(|pair| look_alike(&pair[0], &pair[1]))
+    frame.clusters.windows(2).all(|pair| look_alike(&pair[0], &pair[1]))
 }
 
 /// Whether neither a recovery, an election nor a change of members is under way.
 fn is_at_rest(view: &ClusterView) -> bool {
     !view.is_recovering()
-        && !Verdict::of(view).is_electing()
+        && !Verdict::from_view(view).is_electing()
         && view.pd.operators.iter().all(|operator| operator.name == OperatorName::BalanceLeader)
 }
 
 /// A step whose `look` selects the scene.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Staged {
+pub(crate) struct SceneStep {
     pub(crate) step: usize,
     /// Whether the step has ended at the moment that is shown.
     pub(crate) is_done: bool,
 }
 
-impl Staged {
+impl SceneStep {
     pub(crate) fn step_in(self, session: &Session) -> &Step {
         &session.run().scenario().steps[self.step]
     }
 
     /// The clusters that the step shows. While it plays, those of the step before stay, so that a
     /// difference between the clusters is revealed only when the step has ended.
-    fn sides_in(self, session: &Session) -> Sides {
+    fn sides_in(self, session: &Session) -> ShownPanels {
         let step = if self.is_done { self.step } else { self.step.saturating_sub(1) };
-        let Some(end) = session.run().last_moment(step) else { return Sides::default() };
-        let Some(frame) = session.timeline().seek(end) else { return Sides::default() };
-        let views: Vec<&ClusterView> = frame.worlds.iter().collect();
-        staging::sides_of(&session.run().scenario().steps[step], &session.releases(), &views)
+        let Some(end) = session.run().last_moment_of_step(step) else {
+            return ShownPanels::default();
+        };
+        let Some(frame) = session.timeline().frame_at(end) else { return ShownPanels::default() };
+        let views: Vec<&ClusterView> = frame.clusters.iter().collect();
+        staging::sides_for_step(&session.run().scenario().steps[step], &session.releases(), &views)
     }
 }
 
 /// The facts about the shown moment that the choice of its scene depends on.
-pub(super) struct Cues {
+pub(super) struct SceneCues {
     /// The step that determines the scene, if any.
-    pub(super) staged: Option<Staged>,
+    pub(super) staged: Option<SceneStep>,
     /// The last step that had begun.
     pub(super) last_step: Option<usize>,
     pub(super) is_in_course: bool,
@@ -147,7 +150,7 @@ pub(super) struct Cues {
     pub(super) is_writing: bool,
 }
 
-impl Viewing {
+impl SceneChooser {
     /// Records a choice of the visitor. It takes effect with the next
     /// [`SceneChooser::choose_scene`].
     pub(super) fn update(
@@ -155,89 +158,98 @@ impl Viewing {
         msg: ViewMsg,
         frame: &Frame,
         selected: Option<EntityRef>,
-        pictures: &Pictures,
+        pictures: &PictureAnimator,
     ) {
         // A visitor who chooses a zoom level wants to see the picture, which the monitoring covers.
         let is_zoom = matches!(msg, ViewMsg::OneRegion | ViewMsg::WholeCluster);
         if is_zoom && self.scene.layers.has(Layer::Monitoring) {
-            self.choice.set_layer(Layer::Monitoring, false);
+            self.overrides.set_layer(Layer::Monitoring, false);
         }
 
         match msg {
             ViewMsg::OneRegion => {
                 let selected_region = selected.and_then(EntityRef::region);
-                let worst = || worst_region(&Vec::from_iter(&frame.worlds), None);
-                let region = self.scene.region().or(self.directed.region()).or(selected_region);
-                self.choice.distance = region.or_else(worst).map(Distance::Region);
+                let worst = || worst_region(&frame.clusters.iter().collect::<Vec<_>>(), None);
+                let region = self.scene.region().or(self.base_scene.region()).or(selected_region);
+                self.overrides.zoom = region.or_else(worst).map(ZoomLevel::Region);
             }
-            ViewMsg::WholeCluster => self.choice.distance = Some(Distance::Cluster),
-            ViewMsg::Layer(layer) => self.choice.set_layer(layer, !self.scene.layers.has(layer)),
+            ViewMsg::WholeCluster => self.overrides.zoom = Some(ZoomLevel::Cluster),
+            ViewMsg::ToggleLayer(layer) => {
+                self.overrides.set_layer(layer, !self.scene.layers.has(layer))
+            }
             ViewMsg::ToggleBoth => self.wants_both = !self.wants_both,
-            ViewMsg::Side(cluster) => self.side = cluster,
-            ViewMsg::Pointing(true) => self.pointed = Some(pictures.single_stores()),
-            ViewMsg::Pointing(false) => self.pointed = None,
+            ViewMsg::ShowCluster(cluster) => self.single_cluster = cluster,
+            ViewMsg::MouseOver(true) => self.pinned_stores = Some(pictures.single_stores()),
+            ViewMsg::MouseOver(false) => self.pinned_stores = None,
         }
     }
 
     /// Drops the choices that were made for another scenario. The mouse stays over the scene.
     pub(super) fn forget_cluster(&mut self) {
-        *self =
-            Viewing { pointed: self.pointed.as_ref().map(|_| Vec::new()), ..Viewing::default() };
+        *self = SceneChooser {
+            pinned_stores: self.pinned_stores.as_ref().map(|_| Vec::new()),
+            ..SceneChooser::default()
+        };
     }
 
     /// Drops the visitor's zoom level, so that the steps and the events decide again.
-    pub(super) fn release_distance(&mut self) {
-        self.choice.distance = None;
+    pub(super) fn reset_zoom(&mut self) {
+        self.overrides.zoom = None;
     }
 
     /// Shows or hides the Regions that the picture of the whole cluster leaves out. Does nothing in
     /// any other scene.
     pub(super) fn toggle_all_regions(&mut self) {
-        if self.scene.distance == Distance::Cluster && self.scene.subject != Subject::Lookups {
+        if self.scene.zoom == ZoomLevel::Cluster && self.scene.subject != SceneSubject::Lookups {
             self.shows_all_regions = !self.shows_all_regions;
         }
     }
 
     /// Lets a lesson's new stage decide between the picture and the monitoring, since its text
     /// speaks of one of them. The task begins with what the last step showed.
-    pub(super) fn follow_monitoring(&mut self, stage: Stage, scenario: &Scenario) {
-        let last_scene = lesson_steps(scenario).rev().find_map(|(_, step)| step.looks.first());
-        let was_shown = last_scene.is_some_and(|scene| scene.with.has(Layer::Monitoring));
+    pub(super) fn follow_monitoring(&mut self, stage: LessonStage, scenario: &Scenario) {
+        let last_scene = lesson_steps(scenario).rev().find_map(|(_, step)| step.scenes.first());
+        let was_shown = last_scene.is_some_and(|scene| scene.added_layers.has(Layer::Monitoring));
         match stage {
-            Stage::Task => self.choice.set_layer(Layer::Monitoring, was_shown),
-            Stage::Before(_) => self.choice.release_layer(Layer::Monitoring),
-            Stage::Loading | Stage::Playing(_) | Stage::After(_) | Stage::End => {}
+            LessonStage::Task => self.overrides.set_layer(Layer::Monitoring, was_shown),
+            LessonStage::Before(_) => self.overrides.reset_layer(Layer::Monitoring),
+            LessonStage::Loading
+            | LessonStage::Playing(_)
+            | LessonStage::After(_)
+            | LessonStage::End => {}
         }
     }
 
     /// Chooses the scene and its sides for the shown moment: first as the step or the events
     /// suggest, and then with the visitor's choices.
-    pub(super) fn direct(&mut self, session: &Session, frame: &Frame, cues: &Cues) {
-        let views: Vec<&ClusterView> = frame.worlds.iter().collect();
-        let scene_step = cues.staged.filter(|staged| !staged.step_in(session).looks.is_empty());
+    pub(super) fn choose_scene(&mut self, session: &Session, frame: &Frame, cues: &SceneCues) {
+        let views: Vec<&ClusterView> = frame.clusters.iter().collect();
+        let scene_step = cues.staged.filter(|staged| !staged.step_in(session).scenes.is_empty());
         if let Some(scene_step) = scene_step {
             self.follow_step(scene_step, session, cues.is_in_course);
-        } else if self.pointed.is_none() || cues.is_looking_back {
+        } else if self.pinned_stores.is_none() || cues.is_looking_back {
             // Events must not change the scene under the mouse.
             self.follow_events(&views, frame.at, session, cues);
         }
 
-        let mut scene = self.directed.clone();
+        let mut scene = self.base_scene.clone();
         if scene_step.is_none() {
             // A single write is shown with the acknowledgements that commit it.
             scene.layers = scene.layers.with(Layer::Raft, cues.is_writing);
         }
-        scene = self.choice.applied_to(scene);
+        scene = self.overrides.apply_to(scene);
         self.sides = match self.sides {
-            _ if views.len() == 1 => Sides::Shared,
-            _ if self.wants_both || views.len() > 2 => Sides::All,
+            _ if views.len() == 1 => ShownPanels::Shared,
+            _ if self.wants_both || views.len() > 2 => ShownPanels::All,
             // One picture cannot stand for clusters that look different.
-            Sides::Shared if !are_alike(frame) => Sides::One(self.side.min(views.len() - 1)),
-            sides @ (Sides::Shared | Sides::One(_) | Sides::All) => sides,
+            ShownPanels::Shared if !are_alike(frame) => {
+                ShownPanels::One(self.single_cluster.min(views.len() - 1))
+            }
+            sides @ (ShownPanels::Shared | ShownPanels::One(_) | ShownPanels::All) => sides,
         };
 
         // Side by side, free play points out the measure in which the clusters differ.
-        if self.sides == Sides::All && scene_step.is_none() {
+        if self.sides == ShownPanels::All && scene_step.is_none() {
             if self.measure.is_none() || views.iter().all(|view| is_at_rest(view)) {
                 self.measure = differing_measure(&views, &scene);
             }
@@ -247,14 +259,14 @@ impl Viewing {
     }
 
     /// Takes the base scene and the sides from the `look` line of a step.
-    fn follow_step(&mut self, scene_step: Staged, session: &Session, is_in_course: bool) {
+    fn follow_step(&mut self, scene_step: SceneStep, session: &Session, is_in_course: bool) {
         let step = scene_step.step_in(session);
-        let mut scene = staging::scene_in(session.run().scenario(), step).unwrap_or_default();
-        if is_in_course && !scene_step.is_done && scene.subject != Subject::Lookups {
+        let mut scene = staging::scene_for_step(session.run().scenario(), step).unwrap_or_default();
+        if is_in_course && !scene_step.is_done && scene.subject != SceneSubject::Lookups {
             // The stores that the result points at would answer the lesson's question.
             scene.stores.clear();
         }
-        self.directed = scene;
+        self.base_scene = scene;
         self.sides = scene_step.sides_in(session);
     }
 
@@ -264,32 +276,35 @@ impl Viewing {
         views: &[&ClusterView],
         shown_at: Millis,
         session: &Session,
-        cues: &Cues,
+        cues: &SceneCues,
     ) {
         // Free play keeps the last step's zoom level. A lesson's task needs the whole cluster.
-        let zoom = if cues.is_in_course { Distance::Cluster } else { self.directed.distance };
-        self.directed = Scene::following(views, zoom);
+        let zoom = if cues.is_in_course { ZoomLevel::Cluster } else { self.base_scene.zoom };
+        self.base_scene = Scene::for_free_play(views, zoom);
 
-        let have_split = self.split.at.is_some_and(|split_at| shown_at >= split_at);
-        let last_step_showed_all = cues
-            .last_step
-            .is_some_and(|step| Staged { step, is_done: true }.sides_in(session) == Sides::All);
-        self.sides = if have_split || last_step_showed_all { Sides::All } else { Sides::Shared };
+        let have_split = self.split.split_at.is_some_and(|split_at| shown_at >= split_at);
+        let last_step_showed_all = cues.last_step.is_some_and(|step| {
+            SceneStep { step, is_done: true }.sides_in(session) == ShownPanels::All
+        });
+        self.sides =
+            if have_split || last_step_showed_all { ShownPanels::All } else { ShownPanels::Shared };
     }
 
     /// The indices of those of `count` clusters that have a panel in a scene of this size.
-    pub(super) fn shown_worlds(&self, count: usize, size: Option<Size>) -> Vec<usize> {
+    pub(super) fn shown_clusters(&self, count: usize, size: Option<Size>) -> Vec<usize> {
         match self.sides {
-            Sides::Shared => vec![0],
-            Sides::One(cluster) => vec![cluster.min(count - 1)],
-            Sides::All if self.has_switch(count, size) => vec![self.side.min(count - 1)],
-            Sides::All => (0..count).collect(),
+            ShownPanels::Shared => vec![0],
+            ShownPanels::One(cluster) => vec![cluster.min(count - 1)],
+            ShownPanels::All if self.has_cluster_switch(count, size) => {
+                vec![self.single_cluster.min(count - 1)]
+            }
+            ShownPanels::All => (0..count).collect(),
         }
     }
 
     /// Whether the clusters take turns because they do not fit into the scene together.
-    pub(super) fn has_switch(&self, count: usize, size: Option<Size>) -> bool {
-        let fits = size.is_none_or(|size| size.holds(count));
-        self.sides == Sides::All && !fits
+    pub(super) fn has_cluster_switch(&self, count: usize, size: Option<Size>) -> bool {
+        let fits = size.is_none_or(|size| size.fits_panels(count));
+        self.sides == ShownPanels::All && !fits
     }
 }

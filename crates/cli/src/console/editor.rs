@@ -12,23 +12,23 @@ use reedline::{
     KeyCode, KeyModifiers, MenuBuilder, Prompt, PromptEditMode, PromptHistorySearch, Reedline,
     ReedlineEvent, ReedlineMenu, Signal, Span, Suggestion, default_emacs_keybindings,
 };
-use scenario::{Completion, Names, complete};
+use scenario::{Completion, CompletionNames, complete};
 use sim::Cluster;
 
 use crate::terminal::DIM;
 
 /// How many lines the history keeps.
-const KEPT: usize = 1_000;
+const HISTORY_LINES: usize = 1_000;
 
 /// The name of the completion menu, by which the Tab key's binding refers to it.
 const MENU: &str = "completions";
 
 /// The result of one prompt.
-pub(super) enum Typed {
+pub(super) enum PromptInput {
     /// A line, or several that were pasted.
     Lines(String),
     /// The line was abandoned with Ctrl-C.
-    Nothing,
+    Canceled,
     /// The user ended the input with Ctrl-D.
     End,
 }
@@ -36,7 +36,7 @@ pub(super) enum Typed {
 /// Reads lines from a terminal.
 pub(super) struct Editor {
     editor: Reedline,
-    words: Words,
+    completer: CommandCompleter,
 }
 
 impl Editor {
@@ -47,7 +47,7 @@ impl Editor {
         let on_tab = vec![ReedlineEvent::Menu(MENU.to_owned()), ReedlineEvent::MenuNext];
         keys.add_binding(KeyModifiers::NONE, KeyCode::Tab, ReedlineEvent::UntilFound(on_tab));
 
-        let words = Words::default();
+        let words = CommandCompleter::default();
         let menu = Box::new(ColumnarMenu::default().with_name(MENU));
         let has_colors = anstream::AutoStream::choice(&std::io::stdout()) != ColorChoice::Never;
         let mut editor = Reedline::create()
@@ -62,21 +62,21 @@ impl Editor {
 
         // The console also works if the history file cannot be opened.
         if let Some(file) = history_file()
-            && let Ok(history) = FileBackedHistory::with_file(KEPT, file)
+            && let Ok(history) = FileBackedHistory::with_file(HISTORY_LINES, file)
         {
             editor = editor.with_history(Box::new(history));
         }
-        Editor { editor, words }
+        Editor { editor, completer: words }
     }
 
     /// Shows the prompt and reads the input. Completion offers the names in `cluster`.
-    pub(super) fn read(&mut self, prompt: String, cluster: &Cluster) -> Result<Typed> {
-        *self.words.names() = names(cluster);
-        let signal = self.editor.read_line(&Line(prompt))?;
+    pub(super) fn read(&mut self, prompt: String, cluster: &Cluster) -> Result<PromptInput> {
+        *self.completer.names() = completion_names(cluster);
+        let signal = self.editor.read_line(&PlainPrompt(prompt))?;
         if let Signal::Success(lines) = signal {
-            return Ok(Typed::Lines(lines));
+            return Ok(PromptInput::Lines(lines));
         }
-        Ok(if matches!(signal, Signal::CtrlD) { Typed::End } else { Typed::Nothing })
+        Ok(if matches!(signal, Signal::CtrlD) { PromptInput::End } else { PromptInput::Canceled })
     }
 }
 
@@ -91,9 +91,9 @@ fn history_file() -> Option<PathBuf> {
 }
 
 /// The cluster's stores, Regions, tables and zones, for completion.
-fn names(cluster: &Cluster) -> Names {
+fn completion_names(cluster: &Cluster) -> CompletionNames {
     let zones = cluster.pd().stores().values().filter_map(|store| store.meta.labels.get("zone"));
-    Names {
+    CompletionNames {
         stores: cluster.stores().map(|store| store.id()).collect(),
         regions: cluster.region_ids().collect(),
         tables: cluster.tidb().tables().map(|table| table.name.clone()).collect(),
@@ -104,22 +104,22 @@ fn names(cluster: &Cluster) -> Names {
 /// Completes commands, and the names of the cluster's stores, Regions, tables and zones. The names
 /// are shared, because the editor owns clones of this and they are updated before each prompt.
 #[derive(Clone, Default)]
-struct Words(Arc<Mutex<Names>>);
+struct CommandCompleter(Arc<Mutex<CompletionNames>>);
 
-impl Words {
-    fn names(&self) -> MutexGuard<'_, Names> {
+impl CommandCompleter {
+    fn names(&self) -> MutexGuard<'_, CompletionNames> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn of(&self, line: &str) -> Completion {
+    fn completion_for(&self, line: &str) -> Completion {
         complete(line, &self.names())
     }
 }
 
-impl Completer for Words {
+impl Completer for CommandCompleter {
     /// The suggestions for the word before the cursor.
     fn complete(&mut self, line: &str, cursor: usize) -> CompletionResult {
-        let completion = self.of(&line[..cursor]);
+        let completion = self.completion_for(&line[..cursor]);
         let span = Span::new(completion.from, cursor);
         let suggestions = completion.words.into_iter().map(|word| Suggestion {
             value: word.text,
@@ -132,7 +132,7 @@ impl Completer for Words {
 }
 
 /// Shows a placeholder for the next argument, such as `STORE`. The user cannot accept it as input.
-impl Hinter for Words {
+impl Hinter for CommandCompleter {
     /// The dimmed hint after the cursor: the alternatives for the next word, once a space is typed.
     fn handle(
         &mut self,
@@ -143,7 +143,11 @@ impl Hinter for Words {
         _: &str,
     ) -> String {
         let is_between_words = cursor == line.len() && line.ends_with(' ');
-        let next = if is_between_words { self.of(line).next.join(" | ") } else { String::new() };
+        let next = if is_between_words {
+            self.completion_for(line).next.join(" | ")
+        } else {
+            String::new()
+        };
         if has_colors { format!("{DIM}{next}{DIM:#}") } else { next }
     }
 
@@ -157,9 +161,9 @@ impl Hinter for Words {
 }
 
 /// A prompt that consists only of this text, on the left.
-struct Line(String);
+struct PlainPrompt(String);
 
-impl Prompt for Line {
+impl Prompt for PlainPrompt {
     fn render_prompt_left(&self) -> Cow<'_, str> {
         Cow::Borrowed(&self.0)
     }

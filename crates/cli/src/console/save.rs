@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Result, ensure};
-use scenario::{Run, Saved, revision};
+use scenario::{Run, SavedRun, revision};
 
 use crate::output;
 
@@ -16,15 +16,16 @@ pub(super) fn save(run: &Run, path: &Path) -> Result<()> {
         "cannot write {}: it already exists, and is not a run that RegionScope saved",
         path.display()
     );
-    let saved = Saved { record: run.record().clone(), ..Saved::opening(run.scenario().clone()) };
-    output::replace(path, |file| file.write_all(saved.file().as_bytes()))
+    let saved =
+        SavedRun { record: run.record().clone(), ..SavedRun::at_start(run.scenario().clone()) };
+    output::replace(path, |file| file.write_all(saved.to_file().as_bytes()))
 }
 
-/// Whether a text is laid out exactly as [`Saved::file`] writes it. That it parses is not enough,
+/// Whether a text is laid out exactly as [`Saved::to_file`] writes it. That it parses is not enough,
 /// because people write files in the same format, and those must not be overwritten.
 fn is_saved_run(text: &str) -> bool {
     let Some((scenario_part, _)) = text.split_once("\nrun\n") else { return false };
-    Saved::from_file("", text).is_ok_and(|Saved { scenario, .. }| {
+    SavedRun::from_file("", text).is_ok_and(|SavedRun { scenario, .. }| {
         // A library scenario is saved in full, in the wording of the version that saved it. So its
         // text cannot be compared with the current one.
         let is_from_library =

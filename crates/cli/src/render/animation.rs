@@ -6,10 +6,10 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use anyhow::Result;
-use figure::slides::Frame;
+use figure::slides::SlideFrame;
 use resvg::tiny_skia::Pixmap;
 
-use super::raster::{MARK, Painter};
+use super::raster::{Painter, WATERMARK};
 
 /// The size of the animation in pixels: as wide as the column of a README.
 const WIDTH: u16 = 960;
@@ -24,22 +24,22 @@ const UNCHANGED: u8 = 255;
 type Color = [u8; 3];
 
 /// Encodes the frames as a GIF file that loops forever.
-pub(super) fn gif(frames: &[Frame], painter: &Painter) -> Result<Vec<u8>> {
+pub(super) fn encode_gif(frames: &[SlideFrame], painter: &Painter) -> Result<Vec<u8>> {
     // The palette comes from the still frames. Those of a movement use the nearest colors.
-    let paint = |frame: &Frame| painter.paint(&frame.svg, WIDTH.into());
+    let paint = |frame: &SlideFrame| painter.paint(&frame.svg, WIDTH.into());
     let stills = frames.iter().filter(|frame| frame.is_still).map(paint);
-    let mut palette = Palette::of(&stills.collect::<Result<Vec<_>>>()?);
+    let mut palette = Palette::from_pictures(&stills.collect::<Result<Vec<_>>>()?);
 
     let mut palette_bytes = palette.colors.concat();
     palette_bytes.resize(size_of::<Color>() * PALETTE_SIZE, 0);
     let mut encoder = gif::Encoder::new(Vec::new(), WIDTH, HEIGHT, &palette_bytes)?;
     encoder.set_repeat(gif::Repeat::Infinite)?;
-    encoder.write_raw_extension(gif::Extension::Comment.into(), &[MARK.as_bytes()])?;
+    encoder.write_raw_extension(gif::Extension::Comment.into(), &[WATERMARK.as_bytes()])?;
 
     let mut on_screen = vec![UNCHANGED; usize::from(WIDTH) * usize::from(HEIGHT)];
     for frame in frames {
         // Make the pixels that are already on the screen transparent.
-        let mut changes = palette.places(&paint(frame)?);
+        let mut changes = palette.color_indexes(&paint(frame)?);
         for (new, old) in changes.iter_mut().zip(&mut on_screen) {
             if new == old {
                 *new = UNCHANGED;
@@ -49,7 +49,7 @@ pub(super) fn gif(frames: &[Frame], painter: &Painter) -> Result<Vec<u8>> {
         }
         encoder.write_frame(&gif::Frame {
             // GIF counts in hundredths of a second.
-            delay: u16::try_from(frame.ms / 10)?,
+            delay: u16::try_from(frame.duration_ms / 10)?,
             dispose: gif::DisposalMethod::Keep,
             transparent: Some(UNCHANGED),
             width: WIDTH,
@@ -71,22 +71,22 @@ struct Palette {
 
 impl Palette {
     /// Takes the most frequent colors of the pictures, and leaves the last index for `UNCHANGED`.
-    fn of(pictures: &[Pixmap]) -> Palette {
+    fn from_pictures(pictures: &[Pixmap]) -> Palette {
         let mut counts: BTreeMap<Color, usize> = BTreeMap::new();
-        for (color, count) in pictures.iter().flat_map(runs) {
+        for (color, count) in pictures.iter().flat_map(color_runs) {
             *counts.entry(color).or_default() += count;
         }
 
-        let mut colors = Vec::from_iter(counts.keys().copied());
+        let mut colors: Vec<_> = counts.keys().copied().collect();
         colors.sort_by_key(|color| Reverse(counts[color]));
         colors.truncate(UNCHANGED.into());
         Palette { colors, nearest: BTreeMap::new() }
     }
 
     /// The index of the nearest palette color for each pixel of the picture.
-    fn places(&mut self, picture: &Pixmap) -> Vec<u8> {
+    fn color_indexes(&mut self, picture: &Pixmap) -> Vec<u8> {
         let mut indexes = Vec::new();
-        for (color, count) in runs(picture) {
+        for (color, count) in color_runs(picture) {
             let squared_distance = |other: &Color| -> u32 {
                 color.iter().zip(other).map(|(a, b)| u32::from(a.abs_diff(*b)).pow(2)).sum()
             };
@@ -102,7 +102,7 @@ impl Palette {
 }
 
 /// Each run of consecutive pixels with the same color, as that color and the run's length.
-fn runs(picture: &Pixmap) -> impl Iterator<Item = (Color, usize)> {
+fn color_runs(picture: &Pixmap) -> impl Iterator<Item = (Color, usize)> {
     let runs = picture.pixels().chunk_by(|a, b| a == b);
     runs.map(|run| ([run[0].red(), run[0].green(), run[0].blue()], run.len()))
 }

@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
 
 use anyhow::{Context, Result, ensure};
-use figure::drawing::SLIDE;
+use figure::drawing::SLIDE_SIZE;
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::fontdb::{Database, Style};
 use resvg::usvg::{self, Font, FontData, FontKey, FontResolver, FontdbResolver};
 use view::Lang;
 
 /// The text in each image's metadata by which RegionScope recognizes its own files.
-pub(super) const MARK: &str = "Made by RegionScope";
+pub(super) const WATERMARK: &str = "Made by RegionScope";
 
 /// Families about as wide as the layout assumes, the best first.
 const LATIN: [&str; 6] =
@@ -25,7 +25,7 @@ const CHINESE: [&str; 5] =
 const MONOSPACE: [&str; 5] =
     ["DejaVu Sans Mono", "Menlo", "Consolas", "Liberation Mono", "Noto Sans Mono"];
 
-const INSTALL: &str = "Install one, such as the Debian package fonts-noto-cjk";
+const INSTALL_HINT: &str = "Install one, such as the Debian package fonts-noto-cjk";
 
 /// The weight of a regular font face, as in CSS.
 const REGULAR_WEIGHT: u16 = 400;
@@ -36,7 +36,7 @@ pub(super) struct Painter {
     /// The CSS that assigns the chosen font families to the texts.
     style_sheet: String,
     /// The characters that no font has.
-    missing: Mutex<BTreeSet<char>>,
+    missing_characters: Mutex<BTreeSet<char>>,
 }
 
 impl Painter {
@@ -44,20 +44,20 @@ impl Painter {
     pub(super) fn new(lang: Lang) -> Result<Painter> {
         let mut fonts = Database::new();
         fonts.load_system_fonts();
-        Painter::with(fonts, lang)
+        Painter::with_fonts(fonts, lang)
     }
 
     /// Chooses the best text family and monospace family among `fonts`. Fails if there is no font.
-    fn with(fonts: Database, lang: Lang) -> Result<Painter> {
+    fn with_fonts(fonts: Database, lang: Lang) -> Result<Painter> {
         let families = fonts.faces().flat_map(|face| &face.families);
-        let installed = BTreeSet::from_iter(families.map(|(name, _)| name.as_str()));
+        let installed: BTreeSet<_> = families.map(|(name, _)| name.as_str()).collect();
         let preferred = match lang {
             Lang::En => [&LATIN[..], &CHINESE, &["DejaVu Sans"]].concat(),
             Lang::Zh => [&CHINESE[..], &LATIN, &["DejaVu Sans"]].concat(),
         };
         let family = preferred.iter().copied().find(|name| installed.contains(name));
         let family = family.or(installed.first().copied());
-        let family = family.with_context(|| format!("no font was found. {INSTALL}"))?;
+        let family = family.with_context(|| format!("no font was found. {INSTALL_HINT}"))?;
         let monospace = MONOSPACE.into_iter().find(|name| installed.contains(name));
         let style_sheet = format!(
             "text {{ font-family: '{family}' }} text[font-family] {{ font-family: '{}' }}",
@@ -66,7 +66,7 @@ impl Painter {
 
         // A label with a symbol that its family lacks, such as ✓, is set in the first face that has
         // the symbol. So sort the upright, regular faces of the preferred families to the front.
-        let mut faces = Vec::from_iter(fonts.faces().cloned());
+        let mut faces: Vec<_> = fonts.faces().cloned().collect();
         faces.sort_by_key(|face| {
             let is_family = |name: &&str| face.families.iter().any(|(family, _)| family == name);
             let rank = preferred.iter().position(is_family).unwrap_or(preferred.len());
@@ -77,7 +77,7 @@ impl Painter {
             sorted.push_face_info(face);
         }
         let fonts = FontdbResolver::new(|| Arc::new(sorted));
-        Ok(Painter { fonts, style_sheet, missing: Mutex::default() })
+        Ok(Painter { fonts, style_sheet, missing_characters: Mutex::default() })
     }
 
     /// Rasterizes a slide at `width` pixels. Fails if no font has one of its characters.
@@ -88,11 +88,11 @@ impl Painter {
         let tree = usvg::Tree::from_data(svg.as_bytes(), &options, &resolvers)?;
 
         // While the text was laid out, `select_fallback` has recorded the missing characters.
-        let missing = self.missing.lock().expect("nothing panics with the lock");
-        let missing = String::from_iter(missing.iter().take(10));
-        ensure!(missing.is_empty(), "no font of this machine has “{missing}”. {INSTALL}");
+        let missing = self.missing_characters.lock().expect("nothing panics with the lock");
+        let missing: String = missing.iter().take(10).collect();
+        ensure!(missing.is_empty(), "no font of this machine has “{missing}”. {INSTALL_HINT}");
 
-        let (slide_width, slide_height) = SLIDE;
+        let (slide_width, slide_height) = SLIDE_SIZE;
         let height = width * slide_height / slide_width;
         let mut pixels = Pixmap::new(width, height).context("it has no area")?;
         let scale = width as f32 / slide_width as f32;
@@ -110,7 +110,7 @@ impl FontResolver for Painter {
     fn select_fallback(&self, c: char, font: &Font, used: &[FontKey]) -> Option<FontKey> {
         let fallback = self.fonts.select_fallback(c, font, used);
         if fallback.is_none() {
-            self.missing.lock().expect("nothing panics with the lock").insert(c);
+            self.missing_characters.lock().expect("nothing panics with the lock").insert(c);
         }
         fallback
     }
@@ -122,11 +122,11 @@ impl FontResolver for Painter {
 
 /// Encodes the pixels as a PNG file with RegionScope's watermark. A slide is opaque, so their
 /// premultiplied alpha needs no conversion.
-pub(super) fn png(pixels: &Pixmap) -> Result<Vec<u8>> {
+pub(super) fn encode_png(pixels: &Pixmap) -> Result<Vec<u8>> {
     let mut file = Vec::new();
     let mut encoder = png::Encoder::new(&mut file, pixels.width(), pixels.height());
     encoder.set_color(png::ColorType::Rgba);
-    encoder.add_text_chunk("Software".to_owned(), MARK.to_owned())?;
+    encoder.add_text_chunk("Software".to_owned(), WATERMARK.to_owned())?;
     let mut writer = encoder.write_header()?;
     writer.write_image_data(pixels.data())?;
     writer.finish()?;
@@ -139,7 +139,7 @@ mod tests {
 
     #[test]
     fn a_missing_font_or_character_is_an_error() {
-        let error = Painter::with(Database::new(), Lang::En).err().expect("there is no font");
+        let error = Painter::with_fonts(Database::new(), Lang::En).err().expect("there is no font");
         assert!(error.to_string().starts_with("no font was found"), "{error}");
 
         // Unicode will never assign this code point.

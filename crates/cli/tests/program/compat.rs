@@ -342,7 +342,8 @@ fn verify_gives_the_answers_of_079480ee_their_recorded_results() -> Result<()> {
         let rows = table.lines().filter(|line| line.starts_with(|c: char| c.is_ascii_digit()));
         rows.map(|row| row.split(',').take(5).collect::<Vec<_>>().join(",")).collect()
     };
-    for (flags, file) in [("", "verify.csv"), ("--exercise own-course.txt", "verify-own-course.csv")]
+    for (flags, file) in
+        [("", "verify.csv"), ("--exercise own-course.txt", "verify-own-course.csv")]
     {
         let expected = results(&fs::read_to_string(folder.join("json").join(file))?);
         assert_eq!(expected.len(), 4);

@@ -45,7 +45,7 @@ fn verify_prints_a_row_for_each_answer_to_an_own_exercise() -> Result<()> {
     let text = fs::read_to_string(format!("{}/tests/{exercise}", env!("CARGO_MANIFEST_DIR")))?;
     let run = "run\ncluster 8.5.2\nat 0s step 1\nat 20s add store 4 tikv\n\
                at 21s pd-ctl store delete 3\nuntil 21s\n";
-    let link = scenario::Saved::from_file("", &format!("{text}{run}"))?.link();
+    let link = scenario::SavedRun::from_file("", &format!("{text}{run}"))?.to_link();
     let verify = |flags: &str, input: &str| {
         outcome(&mut regionscope(CAPS, &format!("verify --exercise {exercise} {flags} -"), input))
     };
@@ -62,7 +62,7 @@ fn verify_prints_a_row_for_each_answer_to_an_own_exercise() -> Result<()> {
 
 #[test]
 fn check_reports_rows_that_belong_to_no_region() {
-    let lesson = library::text("remove-tiflash");
+    let lesson = library::source_text("remove-tiflash");
     let flawed = lesson.expect("it is in the course").replace("{U} rows ..", "{U} rows 0..");
     let (status, text) = outcome(&mut regionscope(CAPS, "check - --variant 0", &flawed));
     assert_eq!(status, Some(1));
@@ -76,7 +76,7 @@ fn verify_takes_a_course_as_file_or_link_and_does_not_check_what_it_lacks() -> R
         |name| fs::read_to_string(format!("{}/tests/{OWN}/{name}", env!("CARGO_MANIFEST_DIR")));
     let lessons = [read("lesson-3.scn")?, read("move-zone.scn")?].join("== lesson\n");
     let file = format!("regionscope course 1\n== lesson\n{lessons}");
-    let link = scenario::link_of_course(&file).expect("it is short");
+    let link = scenario::course_to_link(&file).expect("it is short");
     let chat = read("chat.txt")?;
     let solved = chat.split_whitespace().find(|word| word.contains("#v2.")).expect("it has links");
     let verify = |exercises: &str, input: &str| {
@@ -95,7 +95,7 @@ fn verify_takes_a_course_as_file_or_link_and_does_not_check_what_it_lacks() -> R
 
 #[test]
 fn check_refuses_a_course_without_lessons() {
-    let link = scenario::link_of_course("regionscope course 1\n").expect("it is short");
+    let link = scenario::course_to_link("regionscope course 1\n").expect("it is short");
     let (status, error) = outcome(&mut regionscope(CAPS, &format!("check {link}"), ""));
     assert!(status == Some(64) && error.contains("the course has no lessons"), "{error}");
 }

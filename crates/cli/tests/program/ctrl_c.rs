@@ -8,7 +8,7 @@ use std::sync::mpsc::{self, Receiver};
 use std::time::Duration;
 
 use anyhow::{Context, Result};
-use scenario::{Request, RunInput, Saved, Target, Wait};
+use scenario::{ClusterTarget, Request, RunInput, SavedRun, Wait};
 
 use crate::PROGRAM;
 use crate::shell::CAPS;
@@ -81,10 +81,10 @@ fn ctrl_c_ends_a_wait_and_keeps_the_cluster() -> Result<()> {
     let saved = fs::read_to_string(folder.path().join("out"))?;
     let (_, run) = saved.split_once("\nrun\n").context("a run is saved")?;
     assert!(run.contains("load all") && run.contains("wait 77s"), "{run}");
-    let run = Saved::from_file("out", &saved)?.record;
+    let run = SavedRun::from_file("out", &saved)?.record;
     let [_, interrupted, next] = &run.inputs[..] else { panic!("{run:?}") };
     let request = Request::Wait(Wait::For(next.at.since(interrupted.at)));
-    let shortened = RunInput::Issue { request, target: Target::All };
+    let shortened = RunInput::Issue { request, target: ClusterTarget::All };
     assert_eq!(interrupted.action, shortened);
     Ok(())
 }

@@ -31,7 +31,7 @@ fn a_script_has_every_step_of_a_long_cure() {
     let (status, script) = diagnose("long-cure", &["--script", "no-majority:2"]);
     assert_eq!(status, Some(0), "{script}");
     let changes = steps.iter().filter_map(|step| step["command"].as_str());
-    let changes = Vec::from_iter(changes.filter(|line| line.starts_with("ALTER TABLE")));
+    let changes: Vec<_> = changes.filter(|line| line.starts_with("ALTER TABLE")).collect();
     assert!(changes.len() > 20 && changes.iter().all(|line| script.contains(line)), "{script}");
     assert_eq!(diagnose("long-cure", &["--script", "no-majority:9"]).0, Some(64));
 }

@@ -100,7 +100,7 @@ fn a_runbook_shows_its_commands_also_those_that_are_not_simulated() {
     let folder = folder_with(&story);
     let scenario = scenario::Scenario::parse("two", &story).expect("it is a scenario");
     assert!(scenario.to_string().contains(commands), "{scenario}");
-    let story = figure::Story::tell(&scenario);
+    let story = figure::Story::from_scenario(&scenario);
     let slide = figure::slides::slide(&story, &story.moments[1], view::Lang::En);
     let places =
         ["# The next command is not simulated.", "'s3://b/&lt;1&gt;'", "pd-ctl store limit 1 5"];

@@ -36,7 +36,7 @@ fn scenario_files_pass_strictly() -> Result<()> {
             }
         }
     }
-    assert!(0 < runs && failures.is_empty(), "{runs} runs\n{failures}");
+    assert!(runs > 0 && failures.is_empty(), "{runs} runs\n{failures}");
     Ok(())
 }
 

@@ -71,7 +71,7 @@ fn a_snapshot_has_the_settings_and_outlasts_a_member_that_is_down() {
         (snapshot.config.leader_schedule_limit, snapshot.config.max_replicas),
         (Some(0), Some(3))
     );
-    assert_eq!(snapshot.evicted, Some([sim::StoreId(2)].into()));
+    assert_eq!(snapshot.evicted_stores, Some([sim::StoreId(2)].into()));
     assert_eq!(snapshot.operators, Some([].into()));
     assert!(Path::new(&folder.path()).join("recovery.json").exists(), "a 503 is asked again");
 }
@@ -316,9 +316,9 @@ fn answer(
 ) -> io::Result<()> {
     let mut stream = BufReader::new(stream);
     let mut request = String::new();
-    while 0 < stream.read_line(&mut request)? {
+    while stream.read_line(&mut request)? > 0 {
         // An empty line ends the headers.
-        while 2 < stream.read_line(&mut String::new())? {}
+        while stream.read_line(&mut String::new())? > 2 {}
         answer_one(stream.get_mut(), std::mem::take(&mut request), stores, regions, asked)?;
     }
     Ok(())

@@ -7,21 +7,21 @@ use std::io::{self, Read};
 use flate2::read::{DeflateDecoder, MultiGzDecoder};
 use rawzip::{CompressionMethod, ZipArchive};
 
-use super::{Reader, file, printable};
+use super::{Reader, file, to_printable};
 use crate::Problem;
 use crate::problem::ArchiveFault;
 
 /// How many bytes one input file may unpack to.
-pub(crate) const UNPACKED_BYTES: u64 = 4 << 30;
+pub(crate) const MAX_UNPACKED_BYTES: u64 = 4 << 30;
 /// The largest zip file. Its directory is at its end, so it is held in memory.
-pub(crate) const ZIP_BYTES: u64 = 256 << 20;
+pub(crate) const MAX_ZIP_BYTES: u64 = 256 << 20;
 /// How many files one input file may contain.
-pub(crate) const FILES: u64 = 10_000;
+pub(crate) const MAX_FILES: u64 = 10_000;
 /// How deeply archives may be nested. A `.log.gz` in a `.tar.gz` in a `.zip` has four layers.
-pub(crate) const LAYERS: usize = 4;
+pub(crate) const MAX_LAYERS: usize = 4;
 
 /// How many bytes are read to recognise a format: one tar block, as tar's signature lies furthest.
-const HEAD: u64 = 512;
+const HEAD_BYTES: u64 = 512;
 
 /// Where a tar header has its signature, `ustar`.
 const TAR_SIGNATURE: std::ops::Range<usize> = 257..263;
@@ -29,14 +29,14 @@ const TAR_SIGNATURE: std::ops::Range<usize> = 257..263;
 const MAX_PATH_BYTES: u64 = 4_096;
 
 /// What remains of the limits while one input file is unpacked.
-struct Budget {
-    bytes: Cell<u64>,
-    files: Cell<u64>,
+struct UnpackBudget {
+    bytes_left: Cell<u64>,
+    files_left: Cell<u64>,
     /// The first specific fault. It is kept here, as decoders pass on only plain `io::Error`s.
     fault: Cell<Option<ArchiveFault>>,
 }
 
-impl Budget {
+impl UnpackBudget {
     /// Records `fault` unless there was an earlier one, and returns an error that stops reading.
     fn fail(&self, fault: ArchiveFault) -> io::Error {
         self.fault.set(self.fault.get().or(Some(fault)));
@@ -45,83 +45,90 @@ impl Budget {
 }
 
 /// Counts unpacked bytes against the budget.
-struct Limited<'a, R>(R, &'a Budget);
+struct BudgetedReader<'a, R>(R, &'a UnpackBudget);
 
-impl<R: Read> Read for Limited<'_, R> {
+impl<R: Read> Read for BudgetedReader<'_, R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        let Limited(input, budget) = self;
+        let BudgetedReader(input, budget) = self;
         let length = input.read(buffer)?;
-        let bytes_left = budget.bytes.get().checked_sub(length as u64);
-        budget.bytes.set(bytes_left.ok_or_else(|| budget.fail(ArchiveFault::TooLarge))?);
+        let bytes_left = budget.bytes_left.get().checked_sub(length as u64);
+        budget.bytes_left.set(bytes_left.ok_or_else(|| budget.fail(ArchiveFault::TooLarge))?);
         Ok(length)
     }
 }
 
 /// Reads a file, or each file in it if it is an archive. A faulty archive becomes a [`Problem`].
 pub(super) fn read(reader: &mut Reader, name: &str, input: &mut dyn Read) -> io::Result<()> {
-    read_within(reader, name, input, UNPACKED_BYTES)
+    read_with_limit(reader, name, input, MAX_UNPACKED_BYTES)
 }
 
-fn read_within(
+fn read_with_limit(
     reader: &mut Reader,
     name: &str,
     input: &mut dyn Read,
     max_bytes: u64,
 ) -> io::Result<()> {
-    let budget = Budget { bytes: max_bytes.into(), files: FILES.into(), fault: None.into() };
-    Unpacking { all: reader, budget: &budget }.any(name, input, 0)
+    let budget = UnpackBudget {
+        bytes_left: max_bytes.into(),
+        files_left: MAX_FILES.into(),
+        fault: None.into(),
+    };
+    Unpacker { reader, budget: &budget }.read_file(name, input, 0)
 }
 
 /// Unpacks one input file recursively, and passes each plain file in it to the reader.
-struct Unpacking<'a> {
-    all: &'a mut Reader,
-    budget: &'a Budget,
+struct Unpacker<'a> {
+    reader: &'a mut Reader,
+    budget: &'a UnpackBudget,
 }
 
-impl Unpacking<'_> {
+impl Unpacker<'_> {
     /// Reads a plain file or an archive. `layers` is the number of archives around it.
-    fn any(&mut self, name: &str, input: &mut dyn Read, layers: usize) -> io::Result<()> {
+    fn read_file(&mut self, name: &str, input: &mut dyn Read, layers: usize) -> io::Result<()> {
         let mut head = Vec::new();
-        input.take(HEAD).read_to_end(&mut head)?;
+        input.take(HEAD_BYTES).read_to_end(&mut head)?;
         let input = &mut head.as_slice().chain(input);
 
         let is_tar =
             matches!(head.get(TAR_SIGNATURE), Some(b"ustar\0" | b"ustar ")) && head.contains(&0);
         let unpack = match head.as_slice() {
-            [0x1F, 0x8B, ..] => Self::gzip,
-            [b'P', b'K', 3, 4, ..] => Self::zip,
-            _ if is_tar => Self::tar,
-            _ => return file::read(self.all, name, &head, input),
+            [0x1F, 0x8B, ..] => Self::read_gzip,
+            [b'P', b'K', 3, 4, ..] => Self::read_zip,
+            _ if is_tar => Self::read_tar,
+            _ => return file::read(self.reader, name, &head, input),
         };
-        if layers == LAYERS {
+        if layers == MAX_LAYERS {
             return Err(self.budget.fail(ArchiveFault::TooDeep));
         }
 
-        let files_before = self.all.files.len();
+        let files_before = self.reader.file_names.len();
         match unpack(self, name, input, layers + 1) {
             // Errors travel up to the outermost archive, which reports them as one problem.
             Err(_) if layers == 0 => {
                 let fault = self.budget.fault.get().unwrap_or(ArchiveFault::Damaged);
-                self.all.snapshot.problems.push(Problem::Archive { file: name.to_owned(), fault });
+                self.reader
+                    .snapshot
+                    .problems
+                    .push(Problem::Archive { file: name.to_owned(), fault });
                 Ok(())
             }
             // An archive without any file counts as an empty file.
-            Ok(()) if self.all.files.len() == files_before => {
-                file::read(self.all, name, &[], &mut io::empty())
+            Ok(()) if self.reader.file_names.len() == files_before => {
+                file::read(self.reader, name, &[], &mut io::empty())
             }
             result => result,
         }
     }
 
-    fn gzip(&mut self, name: &str, input: &mut dyn Read, layers: usize) -> io::Result<()> {
-        let mut unpacked = Limited(MultiGzDecoder::new(input), self.budget);
-        self.any(name, &mut unpacked, layers)?;
+    fn read_gzip(&mut self, name: &str, input: &mut dyn Read, layers: usize) -> io::Result<()> {
+        let mut unpacked = BudgetedReader(MultiGzDecoder::new(input), self.budget);
+        self.read_file(name, &mut unpacked, layers)?;
         // The checksum comes last, and tar stops reading before it.
         io::copy(&mut unpacked, &mut io::sink()).map(drop)
     }
 
     /// Reads each regular file of a tar archive. Fails if the archive is truncated.
-    fn tar(&mut self, name: &str, input: &mut dyn Read, layers: usize) -> io::Result<()> {
+    fn read_tar(&mut self, name: &str, input: &mut dyn Read, layers: usize) -> io::Result<()> {
         // The `tar` crate would load a long path of any length into memory. So iterate over raw
         // entries, where a long path is an entry of its own before its file.
         let mut long_path = Vec::new();
@@ -141,18 +148,18 @@ impl Unpacking<'_> {
                 path = entry.header().path_bytes().into_owned();
             }
             if kind.is_file() {
-                self.member(name, &path, &mut entry, layers)?;
+                self.read_entry(name, &path, &mut entry, layers)?;
             }
         }
         // A complete archive ends with two empty blocks, of which the crate has read one.
-        archive.into_inner().read_exact(&mut [0; HEAD as usize])
+        archive.into_inner().read_exact(&mut [0; HEAD_BYTES as usize])
     }
 
     /// Reads each file of a zip archive, which is loaded whole because its directory comes last.
-    fn zip(&mut self, name: &str, input: &mut dyn Read, layers: usize) -> io::Result<()> {
+    fn read_zip(&mut self, name: &str, input: &mut dyn Read, layers: usize) -> io::Result<()> {
         let mut bytes = Vec::new();
-        let length = input.take(ZIP_BYTES + 1).read_to_end(&mut bytes)?;
-        if length as u64 > ZIP_BYTES {
+        let length = input.take(MAX_ZIP_BYTES + 1).read_to_end(&mut bytes)?;
+        if length as u64 > MAX_ZIP_BYTES {
             return Err(self.budget.fail(ArchiveFault::ZipTooLarge));
         }
 
@@ -171,23 +178,23 @@ impl Unpacking<'_> {
                 CompressionMethod::DEFLATE => Box::new(DeflateDecoder::new(entry.data())),
                 _ => return Err(self.budget.fail(ArchiveFault::Unsupported)),
             };
-            let mut checked = Limited(entry.verifying_reader(unpacked), self.budget);
-            self.member(name, header.file_path().as_ref(), &mut checked, layers)?;
+            let mut checked = BudgetedReader(entry.verifying_reader(unpacked), self.budget);
+            self.read_entry(name, header.file_path().as_ref(), &mut checked, layers)?;
         }
         Ok(())
     }
 
     /// Reads one file of an archive under the name `archive/path`, and charges it to the budget.
-    fn member(
+    fn read_entry(
         &mut self,
         archive: &str,
         path: &[u8],
         input: &mut dyn Read,
         layers: usize,
     ) -> io::Result<()> {
-        let files_left = self.budget.files.get().checked_sub(1);
+        let files_left = self.budget.files_left.get().checked_sub(1);
         self.budget
-            .files
+            .files_left
             .set(files_left.ok_or_else(|| self.budget.fail(ArchiveFault::TooManyFiles))?);
 
         // Windows writes paths in the system's encoding.
@@ -197,7 +204,11 @@ impl Unpacking<'_> {
         if file_name.starts_with("._") || file_name == ".DS_Store" {
             return Ok(());
         }
-        self.any(&format!("{archive}/{}", printable(path.trim_start_matches("./"))), input, layers)
+        self.read_file(
+            &format!("{archive}/{}", to_printable(path.trim_start_matches("./"))),
+            input,
+            layers,
+        )
     }
 }
 
@@ -208,7 +219,7 @@ mod tests {
     use flate2::Compression;
     use flate2::read::GzEncoder;
 
-    use super::{ArchiveFault, Problem, Reader, read_within};
+    use super::{ArchiveFault, Problem, Reader, read_with_limit};
 
     #[test]
     fn unpacking_stops_at_the_limit() {
@@ -216,7 +227,7 @@ mod tests {
             let mut packed =
                 GzEncoder::new(std::io::repeat(b' ').take(100_000), Compression::fast());
             let mut reader = Reader::default();
-            read_within(&mut reader, "a.gz", &mut packed, limit).expect("memory can be read");
+            read_with_limit(&mut reader, "a.gz", &mut packed, limit).expect("memory can be read");
             let problem = Problem::Archive { file: "a.gz".into(), fault: ArchiveFault::TooLarge };
             assert_eq!(reader.finish().problems.contains(&problem), is_too_large);
         }

@@ -6,21 +6,22 @@ use encoding_rs::{Decoder, GB18030, UTF_8, UTF_16BE, UTF_16LE};
 use text::Encoding;
 
 /// How many bytes are decoded at a time, and examined to tell GBK from UTF-8.
-const CHUNK: u64 = 1 << 16;
+const CHUNK_BYTES: u64 = 1 << 16;
 
 /// The no-break spaces that mail, chat and wiki pages put in place of spaces.
-const NO_BREAK: [char; 3] = ['\u{A0}', '\u{2007}', '\u{202F}'];
+const NO_BREAK_SPACES: [char; 3] = ['\u{A0}', '\u{2007}', '\u{202F}'];
 /// A byte order mark, also in the middle of joined files, and a zero-width space.
 const INVISIBLE: [char; 2] = ['\u{FEFF}', '\u{200B}'];
 
 /// Decodes a whole text in UTF-8, UTF-16 or GBK. `None` if it is valid in none of them.
 pub fn decode(bytes: &[u8]) -> Option<String> {
-    let (text, has_errors) = tables(Encoding::of(bytes)).decode_with_bom_removal(bytes);
+    let (text, has_errors) =
+        encoding_tables(Encoding::detect(bytes)).decode_with_bom_removal(bytes);
     (!has_errors).then(|| text.into_owned())
 }
 
 /// Maps by hand: a lookup by label would link the tables of every encoding into the planner.
-fn tables(encoding: Encoding) -> &'static encoding_rs::Encoding {
+fn encoding_tables(encoding: Encoding) -> &'static encoding_rs::Encoding {
     match encoding {
         Encoding::Utf8 => UTF_8,
         Encoding::Utf16Le => UTF_16LE,
@@ -29,13 +30,13 @@ fn tables(encoding: Encoding) -> &'static encoding_rs::Encoding {
     }
 }
 
-fn decoder(encoding: Encoding) -> Decoder {
-    tables(encoding).new_decoder_with_bom_removal()
+fn new_decoder(encoding: Encoding) -> Decoder {
+    encoding_tables(encoding).new_decoder_with_bom_removal()
 }
 
 /// Converts an input to UTF-8, without no-break spaces and invisible characters. The input passes
 /// through undecoded for as long as it is ASCII.
-pub(super) struct Decoded<'a> {
+pub(super) struct DecodingReader<'a> {
     input: &'a mut dyn Read,
     decoder: Option<Decoder>,
     /// Decoded text that has not been read yet.
@@ -45,27 +46,35 @@ pub(super) struct Decoded<'a> {
     has_bare_returns: bool,
 }
 
-impl Decoded<'_> {
+impl DecodingReader<'_> {
     /// `head` is the beginning of `input`.
-    pub(super) fn new<'a>(head: &[u8], input: &'a mut dyn Read) -> Decoded<'a> {
-        let decoder = Encoding::utf16(head).map(decoder);
+    pub(super) fn new<'a>(head: &[u8], input: &'a mut dyn Read) -> DecodingReader<'a> {
+        let decoder = Encoding::utf16(head).map(new_decoder);
         // The line feed may be just beyond the head.
         let has_bare_returns =
             head[..head.len().saturating_sub(3)].contains(&b'\r') && !head.contains(&b'\n');
-        Decoded { input, decoder, text: io::Cursor::default(), has_ended: false, has_bare_returns }
+        DecodingReader {
+            input,
+            decoder,
+            text: io::Cursor::default(),
+            has_ended: false,
+            has_bare_returns,
+        }
     }
 
     /// Decodes `bytes` and the next chunk of the input into `self.text`. Unless the input is
     /// UTF-16, the first call decides between UTF-8 and GBK.
-    fn fill(&mut self, mut bytes: Vec<u8>) -> io::Result<()> {
-        self.has_ended = self.input.take(CHUNK).read_to_end(&mut bytes)? < CHUNK as usize;
-        let decoder = self.decoder.get_or_insert_with(|| decoder(Encoding::utf8_or_gbk(&bytes)));
+    fn decode_chunk(&mut self, mut bytes: Vec<u8>) -> io::Result<()> {
+        self.has_ended =
+            self.input.take(CHUNK_BYTES).read_to_end(&mut bytes)? < CHUNK_BYTES as usize;
+        let decoder =
+            self.decoder.get_or_insert_with(|| new_decoder(Encoding::utf8_or_gbk(&bytes)));
         let capacity = decoder.max_utf8_buffer_length(bytes.len()).expect("a chunk is small");
         let mut text = String::with_capacity(capacity);
         let _ = decoder.decode_to_string(&bytes, &mut text, self.has_ended);
 
         if !text.is_ascii() {
-            text = text.replace(NO_BREAK, " ").replace(INVISIBLE, "");
+            text = text.replace(NO_BREAK_SPACES, " ").replace(INVISIBLE, "");
         }
         if self.has_bare_returns {
             text = text.replace('\r', "\n");
@@ -75,7 +84,7 @@ impl Decoded<'_> {
     }
 }
 
-impl Read for Decoded<'_> {
+impl Read for DecodingReader<'_> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         // No decoder is needed until the first byte that is not ASCII.
         if self.decoder.is_none() {
@@ -88,7 +97,7 @@ impl Read for Decoded<'_> {
                 }
                 return Ok(length);
             }
-            self.fill(buffer[..length].to_vec())?;
+            self.decode_chunk(buffer[..length].to_vec())?;
         }
 
         loop {
@@ -96,7 +105,7 @@ impl Read for Decoded<'_> {
             if length != 0 || self.has_ended || buffer.is_empty() {
                 return Ok(length);
             }
-            self.fill(Vec::new())?;
+            self.decode_chunk(Vec::new())?;
         }
     }
 }

@@ -9,58 +9,58 @@ use std::io::{self, Read};
 use sim::RegionId;
 use sim::placement::Rule;
 
-use super::encoding::Decoded;
+use super::encoding::DecodingReader;
 use super::json::{self, Tape};
-use super::line::{self, Kind, Line};
-use super::log::Log;
-use super::origin::{self, Origin};
-use super::regions::Found;
-use super::source::Source;
-use super::table::{self, Table};
-use super::tikv_ctl::{self, Dump};
-use super::tiup::{self, Node};
-use super::values::{List, Masked};
+use super::json_values::{AnswerContents, MaskedState};
+use super::line::{self, ContentKind, LineKind};
+use super::log::LogScanner;
+use super::origin::{self, AnswerOrigin};
+use super::regions::ParsedRegion;
+use super::source::ByteSource;
+use super::table::{self, TableParser};
+use super::tikv_ctl::{self, RaftLogDump};
+use super::tiup::{self, DisplayedNode};
 use super::{Reader, pd, rules, settings};
-use crate::problem::{Cause, ExportFault, ListOf, Place};
+use crate::problem::{DamageCause, ExportFault, FileLine, ListKind};
 use crate::{Problem, RecoveryStage};
 
 /// The state of reading one file. `json_values` and `rows` have more of its methods.
-pub(super) struct File<'a> {
+pub(super) struct FileParser<'a> {
     pub(super) name: &'a str,
-    pub(super) all: &'a mut Reader,
+    pub(super) reader: &'a mut Reader,
     /// Whether anything in it could be used.
     pub(super) is_used: bool,
     /// Whether an answer was cut that is not a list of stores, Regions, tables or rules.
     pub(super) is_cut: bool,
     /// Whether TiUP's table of nodes has begun and not ended.
-    is_in_nodes: bool,
+    is_in_node_table: bool,
     /// Whether a line is a tool's error.
     has_error: bool,
     /// How many lines or values are of each kind that cannot be used.
-    others: BTreeMap<Kind, u64>,
+    unused_counts: BTreeMap<ContentKind, u64>,
     /// For each list that is cut, the first line where that shows.
-    cut: BTreeMap<ListOf, u64>,
+    cut_lines: BTreeMap<ListKind, u64>,
     /// For each kind of list, the first one that has fewer entries than its `count` field says.
-    pub(super) too_short: BTreeMap<ListOf, Problem>,
+    pub(super) short_lists: BTreeMap<ListKind, Problem>,
     /// For each list, how many entries could not be read, and the line of the first.
-    unreadable: BTreeMap<ListOf, (u64, u64)>,
+    unreadable: BTreeMap<ListKind, (u64, u64)>,
     /// The first line with each kind of damage.
-    causes: BTreeMap<Cause, u64>,
+    damage_lines: BTreeMap<DamageCause, u64>,
     /// The list that the last entry belonged to. A cut is attributed to this list.
-    pub(super) list: Option<ListOf>,
-    pub(super) origin: Origin,
+    pub(super) current_list: Option<ListKind>,
+    pub(super) origin: AnswerOrigin,
     /// What the outermost JSON value has contained so far.
-    pub(super) current: List,
+    pub(super) current_answer: AnswerContents,
     /// The Regions that are being assembled from rows of `tikv_region_peers`.
-    pub(super) rows: BTreeMap<RegionId, Found>,
+    pub(super) regions_from_rows: BTreeMap<RegionId, ParsedRegion>,
     /// Whether the file has a result of `information_schema.tiflash_replica`, cut or not.
-    pub(super) has_replicas: bool,
+    pub(super) has_tiflash_replicas: bool,
     /// The placement rules from the file's unfiltered lists.
     pub(super) listed_rules: Vec<Rule>,
     pub(super) recovery: Vec<RecoveryStage>,
-    pub(super) dump: Dump,
-    pub(super) masked: Masked,
-    pub(super) log: Log,
+    pub(super) dump: RaftLogDump,
+    pub(super) masked_state: MaskedState,
+    pub(super) log: LogScanner,
 }
 
 /// Reads a plain file to its end. `head` is a copy of the first bytes of `input`.
@@ -70,14 +70,14 @@ pub(super) fn read(
     head: &[u8],
     input: &mut dyn Read,
 ) -> io::Result<()> {
-    reader.files.push(name.to_owned());
-    let mut file = File::new(reader, name);
-    let mut text = Decoded::new(head, input);
-    let mut source = Source::new(&mut text);
-    match line::no_text(head) {
+    reader.file_names.push(name.to_owned());
+    let mut file = FileParser::new(reader, name);
+    let mut text = DecodingReader::new(head, input);
+    let mut source = ByteSource::new(&mut text);
+    match line::binary_kind(head) {
         // UTF-16 looks binary because of its zero bytes.
-        Some(kind) if text::Encoding::utf16(head).is_none() => file.note_other(kind),
-        Some(_) | None => file.lines(&mut source),
+        Some(kind) if text::Encoding::utf16(head).is_none() => file.note_unused(kind),
+        Some(_) | None => file.read_lines(&mut source),
     }
 
     let last_line = source.line();
@@ -86,8 +86,8 @@ pub(super) fn read(
         file.note_cut(last_line);
     }
     // A masked file that lacks its end line was cut.
-    if file.masked == Masked::Open {
-        file.cut.entry(ListOf::Regions).or_insert(last_line);
+    if file.masked_state == MaskedState::Open {
+        file.cut_lines.entry(ListKind::Regions).or_insert(last_line);
     }
     file.finish();
     result
@@ -100,39 +100,39 @@ fn looks_like_query_columns(line: &[u8]) -> bool {
     after_commas.any(|part| matches!(part, [] | [b' ', ..]))
 }
 
-impl<'a> File<'a> {
-    fn new(reader: &'a mut Reader, name: &'a str) -> File<'a> {
-        File {
+impl<'a> FileParser<'a> {
+    fn new(reader: &'a mut Reader, name: &'a str) -> FileParser<'a> {
+        FileParser {
             name,
-            all: reader,
+            reader,
             is_used: false,
             is_cut: false,
-            is_in_nodes: false,
+            is_in_node_table: false,
             has_error: false,
-            others: BTreeMap::new(),
-            cut: BTreeMap::new(),
-            too_short: BTreeMap::new(),
+            unused_counts: BTreeMap::new(),
+            cut_lines: BTreeMap::new(),
+            short_lists: BTreeMap::new(),
             unreadable: BTreeMap::new(),
-            causes: BTreeMap::new(),
-            list: None,
-            origin: Origin::new(name),
-            current: List::default(),
-            rows: BTreeMap::new(),
-            has_replicas: false,
+            damage_lines: BTreeMap::new(),
+            current_list: None,
+            origin: AnswerOrigin::new(name),
+            current_answer: AnswerContents::default(),
+            regions_from_rows: BTreeMap::new(),
+            has_tiflash_replicas: false,
             listed_rules: Vec::new(),
             recovery: Vec::new(),
-            dump: Dump::default(),
-            masked: Masked::No,
-            log: Log::default(),
+            dump: RaftLogDump::default(),
+            masked_state: MaskedState::Unmasked,
+            log: LogScanner::default(),
         }
     }
 
     /// Classifies each line and passes it to its parser, until the input ends.
-    fn lines(&mut self, source: &mut Source<'_>) {
+    fn read_lines(&mut self, source: &mut ByteSource<'_>) {
         let mut tape = Tape::default();
-        let mut table = Table::default();
+        let mut table = TableParser::default();
         while let Some(next_byte) = source.peek() {
-            if self.masked == Masked::Newer {
+            if self.masked_state == MaskedState::NewerFormat {
                 break;
             }
             if source.skip_colour() {
@@ -145,43 +145,49 @@ impl<'a> File<'a> {
             // The columns in a query that is spread over lines must not pass for a CSV header.
             let is_query = !table.is_open()
                 && self.origin.is_in_query()
-                && looks_like_query_columns(source.rest_of_line());
+                && looks_like_query_columns(source.peek_line());
             let kind = if !is_at_start {
-                line::rest(next_byte)
-            } else if !is_query && table.claims(source.rest_of_line(), is_last) {
-                Line::Row
+                line::classify_after_value(next_byte)
+            } else if !is_query && table.claims_line(source.peek_line(), is_last) {
+                LineKind::Row
             } else {
-                line::kind(source.rest_of_line())
+                line::classify(source.peek_line())
             };
 
             match kind {
-                Line::Blank => source.skip_line(),
-                Line::Json(offset) => {
+                LineKind::Blank => source.skip_line(),
+                LineKind::Json(offset) => {
                     self.end_table(&mut table, None, line);
                     (0..offset).for_each(|_| source.skip());
-                    self.json(source, &mut tape);
+                    self.read_json(source, &mut tape);
                 }
-                Line::RegionInfo(offset) => {
+                LineKind::RegionInfo(offset) => {
                     (0..offset).for_each(|_| source.skip());
-                    match tikv_ctl::region_info(&source.take_line()) {
-                        Some(json) => self.json(&mut Source::new(&mut json.as_bytes()), &mut tape),
-                        None => self.note_unreadable(ListOf::Regions, line),
+                    match tikv_ctl::region_info_to_json(&source.take_line()) {
+                        Some(json) => {
+                            self.read_json(&mut ByteSource::new(&mut json.as_bytes()), &mut tape)
+                        }
+                        None => self.note_unreadable(ListKind::Regions, line),
                     }
                 }
-                Line::LeftOut => {
+                LineKind::Ellipsis => {
                     self.note_cut(line);
                     source.skip_line();
                 }
-                Line::Row => {
+                LineKind::Row => {
                     let text = source.take_line();
-                    table.line(&text, is_last, &mut |event| self.table_event(event, line));
+                    table.parse_line(&text, is_last, &mut |event| {
+                        self.handle_table_event(event, line)
+                    });
                 }
-                Line::Other(kind @ (Kind::TikvLog | Kind::PdLog)) => {
-                    if !self.log.line(kind, &source.take_line()) {
-                        self.note_other(kind);
+                LineKind::Other(kind @ (ContentKind::TikvLog | ContentKind::PdLog)) => {
+                    if !self.log.handle_line(kind, &source.take_line()) {
+                        self.note_unused(kind);
                     }
                 }
-                Line::Other(kind) => self.other(kind, &source.take_line(), &mut table, line),
+                LineKind::Other(kind) => {
+                    self.handle_other_line(kind, &source.take_line(), &mut table, line)
+                }
             }
         }
         self.end_table(&mut table, None, source.line().saturating_sub(1).max(1));
@@ -189,118 +195,124 @@ impl<'a> File<'a> {
 
     /// Ends the open table, if any, and with it the answer to the last command. `row_count` is
     /// from the client's line `3 rows in set`.
-    fn end_table(&mut self, table: &mut Table, row_count: Option<u64>, line: u64) {
+    fn end_table(&mut self, table: &mut TableParser, row_count: Option<u64>, line: u64) {
         let mut has_ended = false;
         table.end(row_count, &mut |event| {
             has_ended = true;
-            self.table_event(event, line);
+            self.handle_table_event(event, line);
         });
         if has_ended {
-            self.origin.answered();
+            self.origin.end_answer();
         }
     }
 
     /// Reads one JSON value, and notes a cut if it is too large or damaged.
-    fn json(&mut self, source: &mut Source<'_>, tape: &mut Tape) {
+    fn read_json(&mut self, source: &mut ByteSource<'_>, tape: &mut Tape) {
         let line = source.line();
         // A closing bracket outside any value means that the beginning of the list was cut.
         if source.is_next(b"]") || source.is_next(b"}") {
             self.note_cut(line);
         }
-        if !json::read(source, tape, &mut |value| self.value(value)) {
-            self.note_other(Kind::Json);
+        if !json::read(source, tape, &mut |value| self.handle_value(value)) {
+            self.note_unused(ContentKind::Json);
             self.note_cut(line);
         }
         if let Some((cause, line)) = tape.damage.take() {
-            self.note_cause(cause, line);
+            self.note_damage(cause, line);
             self.note_cut(line);
         }
     }
 
     /// Handles a line that is neither JSON, nor a table row, nor from a log of TiKV, PD or TiDB.
-    fn other(&mut self, kind: Kind, text: &str, table: &mut Table, line: u64) {
+    fn handle_other_line(
+        &mut self,
+        kind: ContentKind,
+        text: &str,
+        table: &mut TableParser,
+        line: u64,
+    ) {
         let text = &line::without_colours(text);
-        if tiup::is_head(text) || tiup::is_total(text) {
-            self.is_in_nodes = tiup::is_head(text);
+        if tiup::is_table_header(text) || tiup::is_table_footer(text) {
+            self.is_in_node_table = tiup::is_table_header(text);
         }
 
-        if let Some(count) = table::row_count(text) {
+        if let Some(count) = table::parse_row_count(text) {
             // `Empty set` is useful in one case: it says that no table has a TiFlash replica.
             let is_empty_replica_list = count == 0
-                && self.origin.says("tiflash")
-                && self.origin.says("replica")
+                && self.origin.mentions("tiflash")
+                && self.origin.mentions("replica")
                 && !self.origin.is_filtered_query();
             self.end_table(table, Some(count), line);
-            self.has_replicas |= is_empty_replica_list;
+            self.has_tiflash_replicas |= is_empty_replica_list;
             self.is_used |= is_empty_replica_list;
-            self.note_other(if count == 0 { Kind::EmptyAnswer } else { Kind::Text });
-            self.origin.answered();
-        } else if let Some(node) = Node::read(text) {
-            self.all.stores.nodes.insert(node);
+            self.note_unused(if count == 0 { ContentKind::EmptyAnswer } else { ContentKind::Text });
+            self.origin.end_answer();
+        } else if let Some(node) = DisplayedNode::parse(text) {
+            self.reader.stores.tiup_nodes.insert(node);
             self.is_used = true;
-        } else if let Some(name) = tiup::cluster_name(text) {
+        } else if let Some(name) = tiup::parse_cluster_name(text) {
             // The greater name wins, so that the order of the files does not matter.
-            let cluster_name = &mut self.all.snapshot.cluster_name;
+            let cluster_name = &mut self.reader.snapshot.cluster_name;
             *cluster_name = cluster_name.take().max(Some(name));
-        } else if let Some((id, status)) = tiup::pd_member(text) {
-            self.all.members.add_row(id, status);
+        } else if let Some((id, status)) = tiup::parse_pd_member(text) {
+            self.reader.pd_members.add_tiup_row(id, status);
             self.is_used = true;
-        } else if let Some(parsed) = settings::without_evict_leader(text, &self.origin) {
-            self.all.settings.add(parsed);
+        } else if let Some(parsed) = settings::parse_no_evict_leader(text, &self.origin) {
+            self.reader.settings.add(parsed);
             self.is_used = true;
-        } else if self.log.other(kind, text) {
-            self.origin.answered();
+        } else if self.log.handle_other_line(kind, text) {
+            self.origin.end_answer();
             self.is_used = true;
         } else {
             // The line has no data, but may be the command of the next answer.
-            self.has_error |= kind != Kind::Log && line::is_error(text);
+            self.has_error |= kind != ContentKind::Log && line::is_error(text);
             if origin::is_command(text) {
                 self.end_table(table, None, line);
             }
-            self.origin.line(text);
-            self.note_other(kind);
+            self.origin.handle_line(text);
+            self.note_unused(kind);
         }
     }
 
-    pub(super) fn place(&self, line: u64) -> Place {
-        Place { file: self.name.to_owned(), line }
+    pub(super) fn file_line(&self, line: u64) -> FileLine {
+        FileLine { file: self.name.to_owned(), line }
     }
 
     /// Counts a line or value that adds nothing to the snapshot.
-    pub(super) fn note_other(&mut self, kind: Kind) {
-        *self.others.entry(kind).or_default() += 1;
+    pub(super) fn note_unused(&mut self, kind: ContentKind) {
+        *self.unused_counts.entry(kind).or_default() += 1;
     }
 
     /// Notes that something is missing in the list that is being read.
     pub(super) fn note_cut(&mut self, line: u64) {
-        if let Some(list) = self.list {
-            self.cut.entry(list).or_insert(line);
+        if let Some(list) = self.current_list {
+            self.cut_lines.entry(list).or_insert(line);
         }
     }
 
-    pub(super) fn note_unreadable(&mut self, list: ListOf, line: u64) {
+    pub(super) fn note_unreadable(&mut self, list: ListKind, line: u64) {
         let (count, _first_line) = self.unreadable.entry(list).or_insert((0, line));
         *count += 1;
     }
 
-    pub(super) fn note_cause(&mut self, cause: Cause, line: u64) {
-        self.causes.entry(cause).or_insert(line);
+    pub(super) fn note_damage(&mut self, cause: DamageCause, line: u64) {
+        self.damage_lines.entry(cause).or_insert(line);
     }
 
-    fn is_intact(&self, list: ListOf) -> bool {
-        !self.cut.contains_key(&list) && !self.unreadable.contains_key(&list)
+    fn is_intact(&self, list: ListKind) -> bool {
+        !self.cut_lines.contains_key(&list) && !self.unreadable.contains_key(&list)
     }
 
     /// Why the file lacks the answer that it was meant to have. `None` if it has the answer, or
     /// seems to be an unrelated file.
     fn export_fault(&self) -> Option<ExportFault> {
-        if self.is_cut || self.is_in_nodes {
+        if self.is_cut || self.is_in_node_table {
             Some(ExportFault::Cut)
-        } else if self.is_used || !self.causes.is_empty() {
+        } else if self.is_used || !self.damage_lines.is_empty() {
             None
         } else if self.has_error {
             Some(ExportFault::Error)
-        } else if self.others.is_empty() && self.origin.is_export() {
+        } else if self.unused_counts.is_empty() && self.origin.is_named_like_export() {
             Some(ExportFault::Empty)
         } else {
             None
@@ -309,17 +321,17 @@ impl<'a> File<'a> {
 
     /// The problems with this file's lists, and the damage found in it.
     fn problems(&self) -> Vec<Problem> {
-        let mut problems: Vec<Problem> = self.too_short.values().cloned().collect();
+        let mut problems: Vec<Problem> = self.short_lists.values().cloned().collect();
         for (&of, &(count, line)) in &self.unreadable {
-            problems.push(Problem::Unreadable { of, place: self.place(line), count });
+            problems.push(Problem::Unreadable { of, place: self.file_line(line), count });
         }
         if self.is_used {
-            for (&of, &line) in &self.cut {
-                problems.push(Problem::Cut { of, place: self.place(line) });
+            for (&of, &line) in &self.cut_lines {
+                problems.push(Problem::Cut { of, place: self.file_line(line) });
             }
         }
-        for (&cause, &line) in &self.causes {
-            problems.push(Problem::Damaged { place: self.place(line), cause });
+        for (&cause, &line) in &self.damage_lines {
+            problems.push(Problem::Damaged { place: self.file_line(line), cause });
         }
         problems
     }
@@ -327,16 +339,17 @@ impl<'a> File<'a> {
     /// Hands the file's results and problems over to the reader.
     fn finish(mut self) {
         // Only now are all rows of each Region known.
-        for (_, parsed) in std::mem::take(&mut self.rows) {
-            if pd::are_members(&parsed.region.peers) {
-                self.all.regions.push(parsed);
+        for (_, parsed) in std::mem::take(&mut self.regions_from_rows) {
+            if pd::are_valid_peers(&parsed.region.peers) {
+                self.reader.regions.push(parsed);
             } else {
-                self.note_unreadable(ListOf::Regions, 1);
+                self.note_unreadable(ListKind::Regions, 1);
             }
         }
         self.is_used |= self.log.is_read;
-        let has_replicas = self.has_replicas && self.is_intact(ListOf::Tables);
-        let has_rules = self.is_intact(ListOf::Rules) && rules::cover_all_keys(&self.listed_rules);
+        let has_replicas = self.has_tiflash_replicas && self.is_intact(ListKind::Tables);
+        let has_rules =
+            self.is_intact(ListKind::Rules) && rules::cover_all_keys(&self.listed_rules);
 
         let mut problems = self.problems();
         let fault = self.export_fault();
@@ -347,29 +360,34 @@ impl<'a> File<'a> {
             problems.push(Problem::Dropped { file: self.name.to_owned() });
         }
 
-        let File { name, all: reader, log, dump, .. } = self;
+        let FileParser { name, reader, log, dump, .. } = self;
         reader.snapshot.problems.extend(problems);
         reader.snapshot.has_tiflash_replicas |= has_replicas;
         reader.snapshot.has_all_rules |= has_rules;
         reader.snapshot.logs_read += usize::from(log.is_read);
-        reader.snapshot.sightings.extend(log.finish(name));
+        reader.snapshot.log_matches.extend(log.finish(name));
         reader.recoveries.push(self.recovery);
         if !dump.logs.is_empty() {
             reader.dumps.push((name.to_owned(), dump));
         }
 
-        reader.used += usize::from(self.is_used);
+        reader.used_files += usize::from(self.is_used);
         // List an unused file, unless a problem already explains it.
-        if !self.is_used && self.causes.is_empty() && fault.is_none() {
-            reader.not_used.entry(main_kind(self.others)).or_default().push(name.to_owned());
+        if !self.is_used && self.damage_lines.is_empty() && fault.is_none() {
+            reader
+                .unused_files
+                .entry(main_kind(self.unused_counts))
+                .or_default()
+                .push(name.to_owned());
         }
     }
 }
 
 /// The kind of content that best describes an unused file, given the count of each kind in it.
 /// Plain text ranks last, because prompts and prose surround everything.
-fn main_kind(counts: BTreeMap<Kind, u64>) -> Kind {
-    let rank =
-        |(kind, count): &(Kind, u64)| (kind.names_a_cause(), *kind != Kind::Text, *count, *kind);
-    counts.into_iter().max_by_key(rank).map_or(Kind::Empty, |(kind, _)| kind)
+fn main_kind(counts: BTreeMap<ContentKind, u64>) -> ContentKind {
+    let rank = |(kind, count): &(ContentKind, u64)| {
+        (kind.explains_unused_file(), *kind != ContentKind::Text, *count, *kind)
+    };
+    counts.into_iter().max_by_key(rank).map_or(ContentKind::Empty, |(kind, _)| kind)
 }

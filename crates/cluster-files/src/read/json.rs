@@ -5,69 +5,69 @@
 //! are nodes on a flat [`Tape`]. Each list element is *offered* to a callback as soon as it ends.
 //! If the callback *consumes* it, it is removed from the tape.
 
-use super::line::{self, Line};
-use super::source::Source;
-use crate::problem::Cause;
+use super::line::{self, LineKind};
+use super::source::ByteSource;
+use crate::problem::DamageCause;
 
 /// The deepest nesting. PD's output has at most eight levels.
-const DEPTH: usize = 32;
+const MAX_DEPTH: usize = 32;
 /// The most values on the tape, and the most bytes of text. A Region has about sixty values.
-const NODES: usize = 1 << 18;
-const TEXT: usize = 1 << 24;
+const MAX_NODES: usize = 1 << 18;
+const MAX_TEXT_BYTES: usize = 1 << 24;
 
 /// The values that are being read, parents before their children.
 #[derive(Default)]
 pub(super) struct Tape {
-    nodes: Vec<Node>,
+    nodes: Vec<TapeNode>,
     /// The member names and scalar values of the nodes, in the same order.
     text: Vec<u8>,
     /// The first damage whose cause is known, and its line.
-    pub(super) damage: Option<(Cause, u64)>,
+    pub(super) damage: Option<(DamageCause, u64)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Shape {
+enum JsonType {
     Object,
     Array,
-    Text,
+    String,
     /// A number, `true`, `false` or `null`.
-    Word,
+    Literal,
 }
 
-struct Node {
-    shape: Shape,
+struct TapeNode {
+    json_type: JsonType,
     /// Whether the value's end was read, and nothing is known to be missing inside it.
-    is_whole: bool,
+    is_complete: bool,
     /// False for an object whose opening brace was cut off.
     has_beginning: bool,
     /// Whether it is an element of a list with the name `regions`.
     is_listed_region: bool,
     line: u32,
     /// Offsets in the tape's text. The name ends where the value starts.
-    name: u32,
-    value: u32,
+    name_start: u32,
+    value_start: u32,
     value_end: u32,
     /// The index of the node after its last descendant.
-    next: u32,
+    subtree_end: u32,
     /// How many of its elements were consumed, and so removed from the tape.
-    taken: u32,
+    consumed_count: u32,
 }
 
 /// A value on the tape.
 #[derive(Clone, Copy)]
 pub(super) struct Value<'a> {
     tape: &'a Tape,
-    at: usize,
+    index: usize,
 }
 
 impl<'a> Value<'a> {
-    fn node(self) -> &'a Node {
-        &self.tape.nodes[self.at]
+    fn node(self) -> &'a TapeNode {
+        &self.tape.nodes[self.index]
     }
 
     /// Whether this is a top-level value.
     pub(super) fn is_outermost(self) -> bool {
-        self.at == 0
+        self.index == 0
     }
 
     /// The line in which it begins.
@@ -76,8 +76,8 @@ impl<'a> Value<'a> {
     }
 
     /// Whether the value's end was read, and nothing is known to be missing inside it.
-    pub(super) fn is_whole(self) -> bool {
-        self.node().is_whole
+    pub(super) fn is_complete(self) -> bool {
+        self.node().is_complete
     }
 
     /// False for an object whose opening brace was cut off.
@@ -91,31 +91,33 @@ impl<'a> Value<'a> {
     }
 
     pub(super) fn is_array(self) -> bool {
-        self.node().shape == Shape::Array
+        self.node().json_type == JsonType::Array
     }
 
     /// How many of its elements were consumed, and so removed from the tape.
-    pub(super) fn taken(self) -> u32 {
-        self.node().taken
+    pub(super) fn consumed_count(self) -> u32 {
+        self.node().consumed_count
     }
 
     /// The numbers, booleans and nulls at any depth in this value.
-    pub(super) fn words(self) -> impl Iterator<Item = &'a str> {
-        let indexes = self.at..self.node().next as usize;
-        let subtree = indexes.map(move |index| Value { at: index, ..self });
-        let literals = subtree.filter(|value| value.node().shape == Shape::Word);
+    pub(super) fn literals(self) -> impl Iterator<Item = &'a str> {
+        let indexes = self.index..self.node().subtree_end as usize;
+        let subtree = indexes.map(move |index| Value { index, ..self });
+        let literals = subtree.filter(|value| value.node().json_type == JsonType::Literal);
         literals.filter_map(|literal| str::from_utf8(literal.text()?).ok())
     }
 
     /// Converts to serde's JSON value, with control characters replaced. A number that is not a
     /// `u64` becomes `null`.
     pub(super) fn to_json(self) -> serde_json::Value {
-        let name = |child: Value<'_>| super::printable(&String::from_utf8_lossy(child.name()));
-        match self.node().shape {
-            Shape::Object => self.children().map(|child| (name(child), child.to_json())).collect(),
-            Shape::Array => self.children().map(Value::to_json).collect(),
-            Shape::Text => self.string().into(),
-            Shape::Word => match self.text() {
+        let name = |child: Value<'_>| super::to_printable(&String::from_utf8_lossy(child.name()));
+        match self.node().json_type {
+            JsonType::Object => {
+                self.children().map(|child| (name(child), child.to_json())).collect()
+            }
+            JsonType::Array => self.children().map(Value::to_json).collect(),
+            JsonType::String => self.string().into(),
+            JsonType::Literal => match self.text() {
                 Some(word @ (b"true" | b"false")) => (word == b"true").into(),
                 Some(_) | None => self.number().into(),
             },
@@ -125,24 +127,24 @@ impl<'a> Value<'a> {
     /// How many objects a list has: those that were consumed, and those still on the tape.
     pub(super) fn len(self) -> u64 {
         let remaining = self.children().filter(|child| child.text().is_none());
-        u64::from(self.node().taken) + remaining.count() as u64
+        u64::from(self.node().consumed_count) + remaining.count() as u64
     }
 
     /// Its name in the object around it; empty if it has none.
     pub(super) fn name(self) -> &'a [u8] {
-        &self.tape.text[self.node().name as usize..self.node().value as usize]
+        &self.tape.text[self.node().name_start as usize..self.node().value_start as usize]
     }
 
     /// The members or elements that have not been consumed.
     pub(super) fn children(self) -> impl Iterator<Item = Value<'a>> {
-        let end = self.node().next as usize;
-        let mut index = self.at + 1;
+        let end = self.node().subtree_end as usize;
+        let mut index = self.index + 1;
         std::iter::from_fn(move || {
             if index >= end {
                 return None;
             }
-            let child = Value { tape: self.tape, at: index };
-            index = child.node().next as usize;
+            let child = Value { tape: self.tape, index };
+            index = child.node().subtree_end as usize;
             Some(child)
         })
     }
@@ -150,20 +152,22 @@ impl<'a> Value<'a> {
     /// The member of an object with this name. `null`, and a string or number that was cut, count
     /// as absent.
     pub(super) fn get(self, name: &str) -> Option<Value<'a>> {
-        if self.node().shape != Shape::Object {
+        if self.node().json_type != JsonType::Object {
             return None;
         }
-        let is_present = |child: &Value<'_>| match child.node().shape {
-            Shape::Object | Shape::Array => true,
-            Shape::Text | Shape::Word => child.is_whole() && child.text() != Some(b"null"),
+        let is_present = |child: &Value<'_>| match child.node().json_type {
+            JsonType::Object | JsonType::Array => true,
+            JsonType::String | JsonType::Literal => {
+                child.is_complete() && child.text() != Some(b"null")
+            }
         };
         self.children().find(|child| child.name() == name.as_bytes() && is_present(child))
     }
 
     /// The bytes of a string, without its quotes, or of a literal. `None` for an object or array.
     pub(super) fn text(self) -> Option<&'a [u8]> {
-        let Node { shape, value, value_end, .. } = self.node();
-        let is_scalar = matches!(shape, Shape::Text | Shape::Word);
+        let TapeNode { json_type: shape, value_start: value, value_end, .. } = self.node();
+        let is_scalar = matches!(shape, JsonType::String | JsonType::Literal);
         is_scalar.then(|| &self.tape.text[*value as usize..*value_end as usize])
     }
 
@@ -174,7 +178,7 @@ impl<'a> Value<'a> {
 
     /// A string or literal, with control characters replaced.
     pub(super) fn string(self) -> Option<String> {
-        self.text().map(|text| super::printable(&String::from_utf8_lossy(text)))
+        self.text().map(|text| super::to_printable(&String::from_utf8_lossy(text)))
     }
 }
 
@@ -184,55 +188,58 @@ impl<'a> Value<'a> {
 /// Returns false if the value is deeper or larger than anything that PD prints. The rest of the
 /// line is skipped then.
 pub(super) fn read(
-    source: &mut Source<'_>,
+    source: &mut ByteSource<'_>,
     tape: &mut Tape,
     consume: &mut dyn FnMut(Value<'_>) -> bool,
 ) -> bool {
     tape.nodes.clear();
     tape.text.clear();
-    Parser { source, tape, open: Vec::new(), name: None, take: consume }.value()
+    Parser { source, tape, open_nodes: Vec::new(), name_start: None, consume }.parse_value()
 }
 
 /// Appends to the tape's text, unless that is already longer than anything that PD prints.
-fn add(text: &mut Vec<u8>, part: &[u8]) {
-    if text.len() <= TEXT {
+fn append_within_limit(text: &mut Vec<u8>, part: &[u8]) {
+    if text.len() <= MAX_TEXT_BYTES {
         text.extend_from_slice(part);
     }
 }
 
 struct Parser<'a, 'b> {
-    source: &'a mut Source<'b>,
+    source: &'a mut ByteSource<'b>,
     tape: &'a mut Tape,
     /// The objects and arrays that have not ended, the innermost last.
-    open: Vec<usize>,
+    open_nodes: Vec<usize>,
     /// Where a member's name starts in the tape's text, while its value is still to come.
-    name: Option<u32>,
-    take: &'a mut dyn FnMut(Value<'_>) -> bool,
+    name_start: Option<u32>,
+    consume: &'a mut dyn FnMut(Value<'_>) -> bool,
 }
 
 impl Parser<'_, '_> {
     /// Parses tokens until the top-level value ends. Returns false if it exceeds a limit.
-    fn value(&mut self) -> bool {
+    fn parse_value(&mut self) -> bool {
         while let Some(byte) = self.source.peek() {
             match byte {
                 b' ' | b'\t' | b'\r' | b'\n' | b',' | b':' => self.source.skip(),
-                b'"' => self.text(),
-                b'{' => self.begin(Shape::Object),
+                b'"' => self.parse_string(),
+                b'{' => self.open_container(JsonType::Object),
                 // A log line or a prompt may begin with a bracket, too.
-                b'[' if self.source.is_at_line_start() && !self.is_json() => self.other(),
-                b'[' => self.begin(Shape::Array),
-                b'}' => self.end(Shape::Object),
-                b']' => self.end(Shape::Array),
-                b'-' | b'0'..=b'9' | b't' | b'f' | b'n' => self.word(),
-                _ => self.other(),
+                b'[' if self.source.is_at_line_start() && !self.is_json_line() => {
+                    self.skip_non_json()
+                }
+                b'[' => self.open_container(JsonType::Array),
+                b'}' => self.parse_closing_bracket(JsonType::Object),
+                b']' => self.parse_closing_bracket(JsonType::Array),
+                b'-' | b'0'..=b'9' | b't' | b'f' | b'n' => self.parse_literal(),
+                _ => self.skip_non_json(),
             }
 
             // Nothing is open any more, so the top-level value has ended.
-            if self.open.is_empty() && self.name.is_none() {
+            if self.open_nodes.is_empty() && self.name_start.is_none() {
                 return true;
             }
-            let is_too_large = self.tape.nodes.len() > NODES || self.tape.text.len() > TEXT;
-            if is_too_large || self.open.len() > DEPTH {
+            let is_too_large =
+                self.tape.nodes.len() > MAX_NODES || self.tape.text.len() > MAX_TEXT_BYTES;
+            if is_too_large || self.open_nodes.len() > MAX_DEPTH {
                 self.source.skip_line();
                 return false;
             }
@@ -241,144 +248,144 @@ impl Parser<'_, '_> {
         true
     }
 
-    fn is_json(&mut self) -> bool {
-        matches!(line::kind(self.source.rest_of_line()), Line::Json(_))
+    fn is_json_line(&mut self) -> bool {
+        matches!(line::classify(self.source.peek_line()), LineKind::Json(_))
     }
 
     /// Closes all open objects and arrays as incomplete.
     fn close_all(&mut self) {
-        while !self.open.is_empty() {
-            self.close(false);
+        while !self.open_nodes.is_empty() {
+            self.close_innermost(false);
         }
     }
 
-    fn shape(&self) -> Option<Shape> {
-        self.open.last().map(|index| self.tape.nodes[*index].shape)
+    fn innermost_type(&self) -> Option<JsonType> {
+        self.open_nodes.last().map(|index| self.tape.nodes[*index].json_type)
     }
 
     /// Adds a node and returns its index. Its value is the tape's text from `value_start` on, and
     /// it takes the pending member name, if there is one.
-    fn push(&mut self, shape: Shape, value_start: u32, is_complete: bool) -> usize {
-        let name_start = self.name.take().unwrap_or(value_start);
+    fn push_node(&mut self, shape: JsonType, value_start: u32, is_complete: bool) -> usize {
+        let name_start = self.name_start.take().unwrap_or(value_start);
         let value_end = self.tape.text.len() as u32;
         let subtree_end = self.tape.nodes.len() as u32 + 1;
         let line = self.source.line().try_into().unwrap_or(u32::MAX);
-        self.tape.nodes.push(Node {
-            shape,
-            is_whole: is_complete,
+        self.tape.nodes.push(TapeNode {
+            json_type: shape,
+            is_complete,
             has_beginning: true,
             is_listed_region: false,
             line,
-            name: name_start,
-            value: value_start,
+            name_start,
+            value_start,
             value_end,
-            next: subtree_end,
-            taken: 0,
+            subtree_end,
+            consumed_count: 0,
         });
         self.tape.nodes.len() - 1
     }
 
     /// Adds a string or a literal, and offers it if it is the top-level value.
-    fn push_scalar(&mut self, shape: Shape, value_start: u32, is_complete: bool) {
-        let index = self.push(shape, value_start, is_complete);
-        if self.open.is_empty() {
+    fn push_scalar(&mut self, shape: JsonType, value_start: u32, is_complete: bool) {
+        let index = self.push_node(shape, value_start, is_complete);
+        if self.open_nodes.is_empty() {
             self.offer(index);
         }
     }
 
     /// Handles `{` or `[`.
-    fn begin(&mut self, shape: Shape) {
+    fn open_container(&mut self, shape: JsonType) {
         // A member without a name means that the object was cut, and the next element begins.
-        if self.name.is_none() && self.shape() == Some(Shape::Object) {
-            while self.shape() == Some(Shape::Object) {
-                self.close(false);
+        if self.name_start.is_none() && self.innermost_type() == Some(JsonType::Object) {
+            while self.innermost_type() == Some(JsonType::Object) {
+                self.close_innermost(false);
             }
-            self.leave_out();
+            self.mark_incomplete();
         }
 
-        let index = self.push(shape, self.tape.text.len() as u32, true);
-        let parent = self.open.last().map(|parent| Value { tape: self.tape, at: *parent });
+        let index = self.push_node(shape, self.tape.text.len() as u32, true);
+        let parent = self.open_nodes.last().map(|parent| Value { tape: self.tape, index: *parent });
         self.tape.nodes[index].is_listed_region =
             parent.is_some_and(|list| list.name() == b"regions");
-        self.open.push(index);
+        self.open_nodes.push(index);
         self.source.skip();
     }
 
     /// Notes that something is missing in the innermost open object or array.
-    fn leave_out(&mut self) {
-        if let Some(index) = self.open.last() {
-            self.tape.nodes[*index].is_whole = false;
+    fn mark_incomplete(&mut self) {
+        if let Some(index) = self.open_nodes.last() {
+            self.tape.nodes[*index].is_complete = false;
         }
     }
 
     /// Handles `}` or `]`: closes the innermost value of that type. Values that are still open
     /// inside it are incomplete. A bracket that matches nothing is ignored.
-    fn end(&mut self, shape: Shape) {
+    fn parse_closing_bracket(&mut self, shape: JsonType) {
         self.source.skip();
-        if self.open.iter().any(|index| self.tape.nodes[*index].shape == shape) {
-            while self.shape() != Some(shape) {
-                self.close(false);
+        if self.open_nodes.iter().any(|index| self.tape.nodes[*index].json_type == shape) {
+            while self.innermost_type() != Some(shape) {
+                self.close_innermost(false);
             }
-            self.close(true);
+            self.close_innermost(true);
         }
     }
 
     /// Closes the innermost open value and offers it. `has_end` says that its bracket was read.
-    fn close(&mut self, has_end: bool) {
-        let Some(index) = self.open.pop() else { return };
-        self.name = None;
-        self.tape.nodes[index].next = self.tape.nodes.len() as u32;
-        self.tape.nodes[index].is_whole &= has_end;
+    fn close_innermost(&mut self, has_end: bool) {
+        let Some(index) = self.open_nodes.pop() else { return };
+        self.name_start = None;
+        self.tape.nodes[index].subtree_end = self.tape.nodes.len() as u32;
+        self.tape.nodes[index].is_complete &= has_end;
         self.offer(index);
     }
 
     /// Offers a finished value to the callback, and removes it from the tape if it is consumed.
     /// Members stay with their object, except those of a map whose keys are IDs.
     fn offer(&mut self, index: usize) {
-        let value = Value { tape: self.tape, at: index };
-        let is_member = self.shape().is_some_and(|parent| parent != Shape::Array);
+        let value = Value { tape: self.tape, index };
+        let is_member = self.innermost_type().is_some_and(|parent| parent != JsonType::Array);
         if is_member && !value.name().first().is_some_and(u8::is_ascii_digit) {
             return;
         }
 
-        let is_consumed = (self.take)(value);
+        let is_consumed = (self.consume)(value);
         if is_consumed {
-            self.tape.text.truncate(self.tape.nodes[index].name as usize);
+            self.tape.text.truncate(self.tape.nodes[index].name_start as usize);
             self.tape.nodes.truncate(index);
-            if let Some(parent) = self.open.last() {
-                self.tape.nodes[*parent].taken += 1;
+            if let Some(parent) = self.open_nodes.last() {
+                self.tape.nodes[*parent].consumed_count += 1;
             }
         }
     }
 
     /// Parses a quoted string, which is either the name of a member or a value.
-    fn text(&mut self) {
+    fn parse_string(&mut self) {
         let start = self.tape.text.len() as u32;
         let has_end = self.copy_quoted_text();
-        if !has_end && !self.open.is_empty() && self.is_wrapped() {
-            self.note(Cause::Wrapped);
+        if !has_end && !self.open_nodes.is_empty() && self.is_wrapped() {
+            self.note_damage(DamageCause::Wrapped);
         }
 
-        let is_name = match self.shape() {
-            Some(Shape::Object) => self.name.is_none(),
-            Some(Shape::Array) => false,
+        let is_name = match self.innermost_type() {
+            Some(JsonType::Object) => self.name_start.is_none(),
+            Some(JsonType::Array) => false,
             // At the top level, a colon shows a member whose object was cut: `"stores": [`.
-            Some(Shape::Text | Shape::Word) | None => {
+            Some(JsonType::String | JsonType::Literal) | None => {
                 self.source.take_while(|byte| byte == b' ', |_| {});
                 self.source.peek() == Some(b':')
             }
         };
         if !is_name {
-            return self.push_scalar(Shape::Text, start, has_end);
+            return self.push_scalar(JsonType::String, start, has_end);
         }
 
         // Make up for the missing opening brace.
-        if self.open.is_empty() {
-            let index = self.push(Shape::Object, start, true);
+        if self.open_nodes.is_empty() {
+            let index = self.push_node(JsonType::Object, start, true);
             self.tape.nodes[index].has_beginning = false;
-            self.open.push(index);
+            self.open_nodes.push(index);
         }
-        self.name = Some(start);
+        self.name_start = Some(start);
     }
 
     /// Copies a quoted string to the tape, with its escapes resolved. Returns false if the line
@@ -387,13 +394,16 @@ impl Parser<'_, '_> {
         self.source.skip();
         loop {
             let text = &mut self.tape.text;
-            self.source.take_while(|byte| byte != b'"' && byte != b'\\', |part| add(text, part));
+            self.source.take_while(
+                |byte| byte != b'"' && byte != b'\\',
+                |part| append_within_limit(text, part),
+            );
             match self.source.peek() {
                 Some(b'"') => {
                     self.source.skip();
                     return true;
                 }
-                Some(b'\\') => self.escape(),
+                Some(b'\\') => self.parse_escape(),
                 Some(_) | None => return false,
             }
         }
@@ -401,19 +411,19 @@ impl Parser<'_, '_> {
 
     /// Whether an unterminated string ends in the next line, as when a terminal wraps long lines.
     fn is_wrapped(&mut self) -> bool {
-        let next_line = self.source.next_line();
+        let next_line = self.source.peek_next_line();
         let quote = next_line.iter().position(|byte| *byte == b'"');
         quote.is_some_and(|quote| {
             matches!(next_line.get(quote + 1), None | Some(b':' | b',' | b'}' | b']' | b'\r'))
         })
     }
 
-    fn note(&mut self, cause: Cause) {
+    fn note_damage(&mut self, cause: DamageCause) {
         self.tape.damage.get_or_insert((cause, self.source.line()));
     }
 
     /// Copies the character that a backslash escape stands for to the tape.
-    fn escape(&mut self) {
+    fn parse_escape(&mut self) {
         self.source.skip();
         let escaped = self.source.peek();
         let plain = match escaped {
@@ -422,17 +432,17 @@ impl Parser<'_, '_> {
             Some(b'r') => b'\r',
             Some(b'u') => {
                 self.source.skip();
-                return self.unicode();
+                return self.parse_unicode_escape();
             }
             Some(b'\n') | None => return,
             Some(byte) => byte,
         };
-        add(&mut self.tape.text, &[plain]);
+        append_within_limit(&mut self.tape.text, &[plain]);
         self.source.skip();
     }
 
     /// Parses the four hexadecimal digits after `\u`, and copies their character to the tape.
-    fn unicode(&mut self) {
+    fn parse_unicode_escape(&mut self) {
         let mut code = 0;
         for _ in 0..4 {
             let digit = self.source.peek().and_then(|byte| char::from(byte).to_digit(16));
@@ -441,44 +451,45 @@ impl Parser<'_, '_> {
             self.source.skip();
         }
         let char = char::from_u32(code).unwrap_or(char::REPLACEMENT_CHARACTER);
-        add(&mut self.tape.text, char.encode_utf8(&mut [0; 4]).as_bytes());
+        append_within_limit(&mut self.tape.text, char.encode_utf8(&mut [0; 4]).as_bytes());
     }
 
     /// Parses a number, `true`, `false` or `null`. Any other word is discarded.
-    fn word(&mut self) {
+    fn parse_literal(&mut self) {
         let starts_line = self.source.is_at_line_start();
         let start = self.tape.text.len();
         let text = &mut self.tape.text;
         self.source.take_while(
             |byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'+' | b'.'),
-            |part| add(text, part),
+            |part| append_within_limit(text, part),
         );
         let word = &text[start..];
         let is_number = !word.first().is_some_and(u8::is_ascii_alphabetic);
         let is_json = is_number || matches!(word, b"true" | b"false" | b"null");
-        let expects_name = self.name.is_none() && self.shape() == Some(Shape::Object);
+        let expects_name =
+            self.name_start.is_none() && self.innermost_type() == Some(JsonType::Object);
         if is_json && !expects_name {
             // A number at the very end of the input may have lost digits.
             let has_end = self.source.peek().is_some();
-            return self.push_scalar(Shape::Word, start as u32, has_end);
+            return self.push_scalar(JsonType::Literal, start as u32, has_end);
         }
 
         self.tape.text.truncate(start);
         // This is the rest of a number that was wrapped from the line before.
         if starts_line && is_number && matches!(self.source.peek(), Some(b',' | b'}')) {
-            self.note(Cause::Wrapped);
+            self.note_damage(DamageCause::Wrapped);
         }
         // A line of prose between members loses no data, but a stray word may.
         if starts_line && !is_json {
             self.source.skip_line();
         } else {
-            self.leave_out();
+            self.mark_incomplete();
         }
     }
 
     /// Skips input that is not JSON: a colour code, a comment, `...`, or a line of something else.
     /// The open value is marked incomplete if data may have been lost.
-    fn other(&mut self) {
+    fn skip_non_json(&mut self) {
         if self.source.skip_colour() {
             return;
         }
@@ -486,24 +497,24 @@ impl Parser<'_, '_> {
             return self.source.skip_line();
         }
         if self.source.is_next(b"...") || self.source.is_next("…".as_bytes()) {
-            self.leave_out();
+            self.mark_incomplete();
             return self.source.skip_line();
         }
 
         let is_curly_quote = self.source.is_next("“".as_bytes());
         if is_curly_quote {
-            self.note(Cause::CurlyQuotes);
+            self.note_damage(DamageCause::CurlyQuotes);
         }
         if is_curly_quote || !self.source.is_at_line_start() {
-            self.leave_out();
+            self.mark_incomplete();
             return self.source.skip();
         }
 
-        match line::kind(self.source.rest_of_line()) {
+        match line::classify(self.source.peek_line()) {
             // Another answer begins, so the open values were cut.
-            Line::Row | Line::RegionInfo(_) => self.close_all(),
-            Line::Other(_) => self.source.skip_line(),
-            Line::Blank | Line::Json(_) | Line::LeftOut => self.source.skip(),
+            LineKind::Row | LineKind::RegionInfo(_) => self.close_all(),
+            LineKind::Other(_) => self.source.skip_line(),
+            LineKind::Blank | LineKind::Json(_) | LineKind::Ellipsis => self.source.skip(),
         }
     }
 }

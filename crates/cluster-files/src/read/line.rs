@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Line {
+pub(super) enum LineKind {
     /// An empty line, or a Markdown code fence.
     Blank,
     /// JSON begins at this byte offset.
@@ -13,16 +13,16 @@ pub(super) enum Line {
     /// A Region in a message of `tikv-ctl`, such as that of `bad-ssts`, begins at this byte offset.
     RegionInfo(usize),
     /// `...`, in place of lines that were left out.
-    LeftOut,
+    Ellipsis,
     /// Something else.
-    Other(Kind),
+    Other(ContentKind),
 }
 
 /// The kind of content that is recognised, but has no usable description of stores or Regions.
 /// Masked files store the names of the variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Kind {
+pub enum ContentKind {
     Empty,
     /// Prompts, prose, and whatever else.
     Text,
@@ -55,10 +55,10 @@ pub enum Kind {
     StoreLimits,
 }
 
-impl Kind {
+impl ContentKind {
     /// Whether it explains why a file is of no use, however few of its lines are of this kind.
-    pub(super) fn names_a_cause(self) -> bool {
-        matches!(self, Kind::Stamped | Kind::NewerFormat)
+    pub(super) fn explains_unused_file(self) -> bool {
+        matches!(self, ContentKind::Stamped | ContentKind::NewerFormat)
     }
 }
 
@@ -67,53 +67,53 @@ const REGION_INFO: &[u8] = b"RegionInfo { region: ";
 
 /// Classifies the rest of a line after a JSON value, by its next byte. It is either more JSON,
 /// such as the end of the surrounding list, or a prompt, which is skipped like a blank line.
-pub(super) fn rest(next_byte: u8) -> Line {
+pub(super) fn classify_after_value(next_byte: u8) -> LineKind {
     match next_byte {
-        b' ' | b'\t' | b'\r' | b'\n' | b',' | b'{' | b'}' | b']' | b'"' => Line::Json(0),
-        _ => Line::Blank,
+        b' ' | b'\t' | b'\r' | b'\n' | b',' | b'{' | b'}' | b']' | b'"' => LineKind::Json(0),
+        _ => LineKind::Blank,
     }
 }
 
 /// Classifies a line. `line` may be only its first kilobyte.
-pub(super) fn kind(line: &[u8]) -> Line {
+pub(super) fn classify(line: &[u8]) -> LineKind {
     // Skip indentation, and Markdown's marks for quotes and inline code.
     let is_margin = |byte: &u8| byte.is_ascii_whitespace() || matches!(byte, b'>' | b'`');
     let start = line.iter().position(|byte| !is_margin(byte)).unwrap_or(line.len());
     let text = String::from_utf8_lossy(&line[start..]);
     let text = text.trim_end();
-    if let Some(log) = log(text) {
-        return Line::Other(log);
+    if let Some(log) = log_kind(text) {
+        return LineKind::Other(log);
     }
 
-    let json = Line::Json(start);
+    let json = LineKind::Json(start);
     match text.as_bytes() {
-        [] => Line::Blank,
+        [] => LineKind::Blank,
         // PD's HTTP errors begin like a list of numbers.
         _ if ["[404] ", "[500] ", "[503] "].iter().any(|status| text.starts_with(status)) => {
-            Line::Other(Kind::Text)
+            LineKind::Other(ContentKind::Text)
         }
-        _ if is_stamped(text) => Line::Other(Kind::Stamped),
+        _ if is_timestamped_json(text) => LineKind::Other(ContentKind::Stamped),
         // Rows and borders of a table, and the row headers that `\G` prints.
-        [b'|', ..] => Line::Row,
-        [b'-', b'-', ..] if text.contains(['+', '|']) => Line::Row,
-        [b'+', b'-', ..] => Line::Row,
-        [b'*', b'*', b'*', ..] if text.contains(". row *") => Line::Row,
+        [b'|', ..] => LineKind::Row,
+        [b'-', b'-', ..] if text.contains(['+', '|']) => LineKind::Row,
+        [b'+', b'-', ..] => LineKind::Row,
+        [b'*', b'*', b'*', ..] if text.contains(". row *") => LineKind::Row,
         [b'{' | b'}' | b']' | b',', ..] => json,
         // A bracket begins a list, a section of TOML, or a prompt such as `[root@pd ~]#`.
         [b'[', rest @ ..] => match rest.trim_ascii_start() {
             [] | [b'{' | b'"' | b'[' | b']' | b'0'..=b'9', ..] => json,
-            [..] if text.ends_with(']') => Line::Other(Kind::Toml),
-            [..] => Line::Other(Kind::Text),
+            [..] if text.ends_with(']') => LineKind::Other(ContentKind::Toml),
+            [..] => LineKind::Other(ContentKind::Text),
         },
         [b'"', rest @ ..] if !rest.ends_with(b"\":") => json,
-        _ if text.starts_with("...") || text.starts_with('…') => Line::LeftOut,
-        _ if text.contains('\t') => Line::Row,
-        _ => within(line).unwrap_or_else(|| Line::Other(words(text))),
+        _ if text.starts_with("...") || text.starts_with('…') => LineKind::Ellipsis,
+        _ if text.contains('\t') => LineKind::Row,
+        _ => find_embedded_value(line).unwrap_or_else(|| LineKind::Other(text_kind(text))),
     }
 }
 
 /// Whether this is a line of indented JSON with a timestamp before it.
-fn is_stamped(text: &str) -> bool {
+fn is_timestamped_json(text: &str) -> bool {
     let is_time_char = |c: char| c.is_ascii_digit() || "-/:.+TZ[] ".contains(c);
     let rest = text.trim_start_matches(is_time_char);
     let time = &text[..text.len() - rest.len()];
@@ -122,15 +122,15 @@ fn is_stamped(text: &str) -> bool {
 }
 
 /// Finds a value in the middle of a line: a Region in a message, or a JSON object after a prompt.
-fn within(line: &[u8]) -> Option<Line> {
+fn find_embedded_value(line: &[u8]) -> Option<LineKind> {
     let find = |text: &[u8]| line.windows(text.len()).position(|part| part == text);
-    let region = find(REGION_INFO).map(|offset| Line::RegionInfo(offset + REGION_INFO.len()));
-    region.or_else(|| find(b"{\"").map(Line::Json))
+    let region = find(REGION_INFO).map(|offset| LineKind::RegionInfo(offset + REGION_INFO.len()));
+    region.or_else(|| find(b"{\"").map(LineKind::Json))
 }
 
 /// The program whose log this line is from, or `None` if it is not a log line. A log line has a
 /// level in brackets, begins with a date, or is a JSON object that names its caller.
-fn log(text: &str) -> Option<Kind> {
+fn log_kind(text: &str) -> Option<ContentKind> {
     // Kubernetes wraps each line in JSON, and `log.format = "json"` makes each an object.
     let is_log_object =
         ["{\"log\"", "{\"level\"", "{\"time\""].iter().any(|prefix| text.starts_with(prefix));
@@ -146,13 +146,17 @@ fn log(text: &str) -> Option<Kind> {
     // `<unknown>` below stands for TiKV, but TiFlash's client has no source file either. Its
     // messages begin with its name.
     if text.contains("[\"pingcap.") {
-        return Some(Kind::Log);
+        return Some(ContentKind::Log);
     }
     // The first source file tells the program. An error further on may name those of another.
-    let markers = [(".rs:", Kind::TikvLog), (".go:", Kind::PdLog), ("<unknown>", Kind::TikvLog)];
+    let markers = [
+        (".rs:", ContentKind::TikvLog),
+        (".go:", ContentKind::PdLog),
+        ("<unknown>", ContentKind::TikvLog),
+    ];
     let positions =
         markers.into_iter().filter_map(|(marker, kind)| Some((text.find(marker)?, kind)));
-    Some(positions.min().map_or(Kind::Log, |(_, kind)| kind))
+    Some(positions.min().map_or(ContentKind::Log, |(_, kind)| kind))
 }
 
 /// Whether a line begins with a year and a month, such as `2025/05/`.
@@ -181,11 +185,11 @@ pub(super) fn is_error(line: &str) -> bool {
 }
 
 /// Classifies a line without data: a message of tikv-ctl, YAML, TOML or prose.
-fn words(text: &str) -> Kind {
+fn text_kind(text: &str) -> ContentKind {
     let tikv_ctl_prefixes =
         ["removing stores [", "Debugger::", "corruption info:", "region state: "];
     if tikv_ctl_prefixes.iter().any(|prefix| text.starts_with(prefix)) {
-        return Kind::TikvCtl;
+        return ContentKind::TikvCtl;
     }
 
     let is_key = |key: &str| {
@@ -196,55 +200,64 @@ fn words(text: &str) -> Kind {
     let item = text.strip_prefix("- ").unwrap_or(text);
     let key_before = |separator: &str| item.split_once(separator).map(|(key, _)| key);
     if key_before(": ").or(item.strip_suffix(':')).is_some_and(is_key) {
-        Kind::Yaml
+        ContentKind::Yaml
     } else if key_before(" = ").is_some_and(is_key) {
-        Kind::Toml
+        ContentKind::Toml
     } else {
-        Kind::Text
+        ContentKind::Text
     }
 }
 
 /// The kind of a file whose first bytes show that it is not text. `None` for text.
-pub(super) fn no_text(head: &[u8]) -> Option<Kind> {
+pub(super) fn binary_kind(head: &[u8]) -> Option<ContentKind> {
     // zstd, xz, bzip2, 7z, rar.
     const COMPRESSED: [&[u8]; 5] =
         [b"\x28\xB5\x2F\xFD", b"\xFD7zXZ", b"BZh", b"7z\xBC\xAF", b"Rar!"];
     if COMPRESSED.iter().any(|magic| head.starts_with(magic)) {
-        return Some(Kind::Compressed);
+        return Some(ContentKind::Compressed);
     }
     let first_line = head.split(|byte| *byte == b'\n').next().unwrap_or_default();
-    first_line.contains(&0).then_some(Kind::Binary)
+    first_line.contains(&0).then_some(ContentKind::Binary)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Kind, Line, kind};
+    use super::{ContentKind, LineKind, classify};
 
     #[test]
     fn the_beginning_of_a_line_says_what_it_is() {
         for (line, expected) in [
-            ("  {", Line::Json(2)),
-            ("`    \"region 1 demotes", Line::Json(5)),
-            ("\"stores\": [", Line::Json(0)),
-            ("[", Line::Json(0)),
-            ("region.json:{\"count\":3", Line::Json(12)),
-            ("[root@pd ~]# pd-ctl region", Line::Other(Kind::Text)),
-            ("[2024/11/19 18:13:27.752 +08:00] [WARN] [client.rs:138]", Line::Other(Kind::TikvLog)),
+            ("  {", LineKind::Json(2)),
+            ("`    \"region 1 demotes", LineKind::Json(5)),
+            ("\"stores\": [", LineKind::Json(0)),
+            ("[", LineKind::Json(0)),
+            ("region.json:{\"count\":3", LineKind::Json(12)),
+            ("[root@pd ~]# pd-ctl region", LineKind::Other(ContentKind::Text)),
+            (
+                "[2024/11/19 18:13:27.752 +08:00] [WARN] [client.rs:138]",
+                LineKind::Other(ContentKind::TikvLog),
+            ),
             (
                 "411 [2023/01/19 10:20:02.052 +00:00] [INFO] [region.go:703]",
-                Line::Other(Kind::PdLog),
+                LineKind::Other(ContentKind::PdLog),
             ),
-            ("2018/07/30 19:50:17.875 INFO store.rs:1006: [region 7]", Line::Other(Kind::TikvLog)),
-            ("{\"log\":\"[2019/11/19 17:28:00.699] [INFO] [a.go:1]", Line::Other(Kind::PdLog)),
-            ("> > ```", Line::Blank),
-            ("| REGION_ID |", Line::Row),
-            (" .....3 lines", Line::LeftOut),
-            ("\"44\":", Line::Other(Kind::Yaml)),
-            ("- host: 10.0.1.1", Line::Other(Kind::Yaml)),
-            ("max-replicas = 3", Line::Other(Kind::Toml)),
-            ("» store", Line::Other(Kind::Text)),
+            (
+                "2018/07/30 19:50:17.875 INFO store.rs:1006: [region 7]",
+                LineKind::Other(ContentKind::TikvLog),
+            ),
+            (
+                "{\"log\":\"[2019/11/19 17:28:00.699] [INFO] [a.go:1]",
+                LineKind::Other(ContentKind::PdLog),
+            ),
+            ("> > ```", LineKind::Blank),
+            ("| REGION_ID |", LineKind::Row),
+            (" .....3 lines", LineKind::Ellipsis),
+            ("\"44\":", LineKind::Other(ContentKind::Yaml)),
+            ("- host: 10.0.1.1", LineKind::Other(ContentKind::Yaml)),
+            ("max-replicas = 3", LineKind::Other(ContentKind::Toml)),
+            ("» store", LineKind::Other(ContentKind::Text)),
         ] {
-            assert_eq!(kind(line.as_bytes()), expected, "{line}");
+            assert_eq!(classify(line.as_bytes()), expected, "{line}");
         }
     }
 }

@@ -9,48 +9,48 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::civil::{DateTime, date};
 use sim::{RegionId, StoreId, TableId};
 
-use super::line::Kind;
-use super::{members, printable};
-use crate::errors::Known;
-use crate::{Message, Sighting};
+use super::line::ContentKind;
+use super::{pd_members, to_printable};
+use crate::errors::KnownError;
+use crate::{LogMatch, LogMessage};
 
 /// How many stores, Regions or tables are kept for each kind of message in one file.
-const SUBJECTS: usize = 1_000;
+const MAX_SUBJECTS: usize = 1_000;
 
 /// How many details are kept for one message.
-const DETAILS: usize = 10;
+const MAX_DETAILS: usize = 10;
 
 /// A TiFlash learner that lacks this many entries is catching up. Under writes, each lacks a few.
-const FAR_BEHIND: u64 = 1_000;
+const FAR_BEHIND_ENTRIES: u64 = 1_000;
 
 /// Failed connections to one store within this time count as one failure.
 const SAME_FAILURE_MS: u64 = 1_000;
 
 /// The messages that are active at the current line of one file.
 #[derive(Default)]
-pub(super) struct Log {
+pub(super) struct LogScanner {
     /// Whether a line in one of the two formats was read.
     pub(super) is_read: bool,
     /// Whether a message was left out, because its kind had [`SUBJECTS`] subjects already.
     pub(super) has_overflowed: bool,
     /// Grouped by kind, so that a flood of one kind cannot push out another.
-    seen: BTreeMap<Message, BTreeMap<Message, Lines>>,
+    active: BTreeMap<LogMessage, BTreeMap<LogMessage, MatchingLines>>,
     /// "resolve store not found", and the failed requests of PD's client. They accompany the line
     /// about a failed address lookup, so they count only if that line is not logged.
-    hints: BTreeMap<StoreId, Lines>,
+    lookup_hints: BTreeMap<StoreId, MatchingLines>,
     /// The time of the last line that had one.
     end_ms: Option<u64>,
 }
 
 /// A summary of the lines with one message.
 #[derive(Default)]
-struct Lines {
+struct MatchingLines {
     count: u64,
     last_ms: Option<u64>,
     details: BTreeSet<String>,
 }
 
-impl Lines {
+impl MatchingLines {
     fn add(&mut self, time_ms: Option<u64>) {
         self.count += 1;
         self.last_ms = time_ms.or(self.last_ms);
@@ -58,157 +58,171 @@ impl Lines {
 }
 
 /// The messages about a failed lookup of a store's address.
-const LOOKUPS: [fn(StoreId) -> Message; 3] =
-    [Message::StoreNotFound, Message::StoreTombstone, Message::ResolveFailed];
+const LOOKUP_FAILURES: [fn(StoreId) -> LogMessage; 3] =
+    [LogMessage::StoreNotFound, LogMessage::StoreTombstone, LogMessage::ResolveFailed];
 
 /// The kinds of messages that a successful start of TiKV clears.
-const FAILED_STARTS: [Message; 11] = [
-    Message::AddressHeld(StoreId(0)),
-    Message::RefusedForLabels,
-    Message::RefusedForRelease,
-    Message::RefusedWithoutRules,
-    Message::RefusedAsTombstone,
-    Message::DuplicateAddress,
-    Message::ClusterIdMismatch,
-    Message::PdUnreachable,
-    Message::Starting,
-    Message::DamagedFile,
-    Message::Panic,
+const FAILED_STARTS: [LogMessage; 11] = [
+    LogMessage::AddressHeld(StoreId(0)),
+    LogMessage::RefusedForLabels,
+    LogMessage::RefusedForRelease,
+    LogMessage::RefusedWithoutRules,
+    LogMessage::RefusedAsTombstone,
+    LogMessage::DuplicateAddress,
+    LogMessage::ClusterIdMismatch,
+    LogMessage::PdUnreachable,
+    LogMessage::Starting,
+    LogMessage::DamagedFile,
+    LogMessage::Panic,
 ];
 
-impl Log {
+impl LogScanner {
     /// Handles a log line of TiKV, PD or TiDB. Returns whether it is in a known log format.
-    pub(super) fn line(&mut self, kind: Kind, line: &str) -> bool {
-        let Some(message) = message(line) else { return false };
-        let time_ms = time(line);
+    pub(super) fn handle_line(&mut self, kind: ContentKind, line: &str) -> bool {
+        let Some(message) = message_text(line) else { return false };
+        let time_ms = parse_time_ms(line);
         self.is_read = true;
         self.end_ms = time_ms.or(self.end_ms);
-        if kind == Kind::TikvLog {
-            self.of_tikv(message, line, time_ms);
+        if kind == ContentKind::TikvLog {
+            self.handle_tikv_message(message, line, time_ms);
         } else {
-            self.of_pd_or_tidb(message, line, time_ms);
+            self.handle_pd_or_tidb_message(message, line, time_ms);
         }
         true
     }
 
     /// Handles a line of TiFlash's own log, or a line outside any log, which may be a tool's error.
     /// Returns whether the line was recognised.
-    pub(super) fn other(&mut self, kind: Kind, line: &str) -> bool {
-        if kind != Kind::Log {
-            let Some(error) = Known::in_line(line) else { return false };
-            self.add_plain(error.message(), None);
+    pub(super) fn handle_other_line(&mut self, kind: ContentKind, line: &str) -> bool {
+        if kind != ContentKind::Log {
+            let Some(error) = KnownError::find_in_line(line) else { return false };
+            self.add_without_subject(error.message(), None);
             return true;
         }
 
-        let Some(message) = message(line) else { return false };
-        let time_ms = time(line);
+        let Some(message) = message_text(line) else { return false };
+        let time_ms = parse_time_ms(line);
         self.end_ms = time_ms.or(self.end_ms);
-        self.of_tiflash(message, time_ms).is_some()
+        self.handle_tiflash_message(message, time_ms).is_some()
     }
 
     /// Records that a TiFlash learner is behind if a read waits for many entries, or times out.
     /// Returns `None` for any other message. TiFlash: `Region::waitIndex`.
-    fn of_tiflash(&mut self, message: &str, time_ms: Option<u64>) -> Option<()> {
+    fn handle_tiflash_message(&mut self, message: &str, time_ms: Option<u64>) -> Option<()> {
         let (before, after) = message.split_once("wait learner index")?;
         let is_behind = if before.ends_with("need to ") {
             let (_, applied) = before.rsplit_once("index")?;
-            let applied = number(applied.trim_start_matches([' ', '=']))?;
-            let awaited = number(after.trim_start_matches([':', ' ']))?;
-            awaited.saturating_sub(applied) >= FAR_BEHIND
+            let applied = leading_number(applied.trim_start_matches([' ', '=']))?;
+            let awaited = leading_number(after.trim_start_matches([':', ' ']))?;
+            awaited.saturating_sub(applied) >= FAR_BEHIND_ENTRIES
         } else {
             after.contains(" timeout")
         };
         if is_behind {
-            self.add_plain(Message::TiflashBehind, time_ms);
+            self.add_without_subject(LogMessage::TiflashBehind, time_ms);
         }
         Some(())
     }
 
     /// Records or clears the message that a line of TiKV stands for. `message` is the part of
     /// `line` from the message text on.
-    fn of_tikv(&mut self, message: &str, line: &str, time_ms: Option<u64>) -> Option<()> {
+    fn handle_tikv_message(
+        &mut self,
+        message: &str,
+        line: &str,
+        time_ms: Option<u64>,
+    ) -> Option<()> {
         let starts_with = |prefix: &str| message.starts_with(prefix);
-        let store = || field(line, "store_id").map(StoreId);
+        let store = || number_field(line, "store_id").map(StoreId);
         let store_in_error = || {
             let (_, rest) = line.split_once("invalid store ID ")?;
-            number(rest).map(StoreId)
+            leading_number(rest).map(StoreId)
         };
-        let region = || field(line, "region_id").map(RegionId);
+        let region = || number_field(line, "region_id").map(RegionId);
 
         if starts_with("resolve store address failed") {
             let kind = if line.contains("StoreTombstone(") || line.contains("has been removed") {
-                Message::StoreTombstone
+                LogMessage::StoreTombstone
             } else if line.contains("invalid store ID") {
-                Message::StoreNotFound
+                LogMessage::StoreNotFound
             } else {
-                Message::ResolveFailed
+                LogMessage::ResolveFailed
             };
             // A line that was cut before its last field still names the store in the error.
             self.add(kind, store().or_else(store_in_error)?, StoreId(0), time_ms);
         } else if starts_with("store is not found in PD, retrying resolve") {
-            self.add(Message::StoreNotFound, store()?, StoreId(0), time_ms);
+            self.add(LogMessage::StoreNotFound, store()?, StoreId(0), time_ms);
         } else if starts_with("request failed") && line.contains("duplicated store address") {
-            self.add_duplicate(line, time_ms);
+            self.add_duplicate_address(line, time_ms);
         } else if starts_with("store heartbeat failed") && line.contains(" not found") {
             let (before, _) = line.split_once(" not found")?;
             let (_, store) = before.rsplit_once("store ")?;
-            self.add(Message::HeartbeatRefused, StoreId(store.parse().ok()?), StoreId(0), time_ms);
+            self.add(
+                LogMessage::HeartbeatRefused,
+                StoreId(store.parse().ok()?),
+                StoreId(0),
+                time_ms,
+            );
         } else if starts_with("resolve store not found") || starts_with("request failed") {
             let store = if starts_with("request failed") { store_in_error() } else { store() }?;
             self.add_lookup_hint(store, time_ms);
         } else if starts_with("resolve store address ok") {
             let store = store()?;
-            self.hints.remove(&store);
-            for kind in LOOKUPS {
-                self.end(kind(StoreId(0)), kind(store));
+            self.lookup_hints.remove(&store);
+            for kind in LOOKUP_FAILURES {
+                self.clear(kind(StoreId(0)), kind(store));
             }
         } else if starts_with("wait connect timeout") || starts_with("connection abort") {
             self.add_failed_connection(store()?, time_ms);
         } else if starts_with("connection established") {
-            self.end(Message::ConnectFailed(StoreId(0)), Message::ConnectFailed(store()?));
+            self.clear(LogMessage::ConnectFailed(StoreId(0)), LogMessage::ConnectFailed(store()?));
         } else if starts_with("tombstone peer receives a stale message") {
-            self.add(Message::DestroyedPeer, region()?, RegionId(0), time_ms);
+            self.add(LogMessage::DestroyedPeer, region()?, RegionId(0), time_ms);
         } else if starts_with("canceled generating snap") {
-            self.add(Message::SnapshotCanceled, region()?, RegionId(0), time_ms);
+            self.add(LogMessage::SnapshotCanceled, region()?, RegionId(0), time_ms);
         } else if starts_with("disk usage ") {
             let (_, new_usage) = message.split_once("->")?;
             if new_usage.starts_with("Normal") {
-                self.seen.remove(&Message::DiskFull);
+                self.active.remove(&LogMessage::DiskFull);
             } else if new_usage.starts_with("Al") {
                 // `AlmostFull` or `AlreadyFull`.
-                self.add_plain(Message::DiskFull, time_ms);
+                self.add_without_subject(LogMessage::DiskFull, time_ms);
             }
         } else if starts_with("validate PD endpoints failed") {
-            self.add_plain(Message::PdUnreachable, time_ms);
+            self.add_without_subject(LogMessage::PdUnreachable, time_ms);
         } else if starts_with("failed to connect to PD member") {
             let (_, url) = line.rsplit_once("endpoints")?;
             let url = url.trim_start_matches(['=', ':', '"', '\\']);
             let address = url.split(['"', '\\', ' ']).next()?.trim_end().trim_end_matches(']');
-            self.add_detail(Message::PdConnectFailed, Some(members::address(address)), time_ms);
+            self.add_with_detail(
+                LogMessage::PdConnectFailed,
+                Some(pd_members::url_address(address)),
+                time_ms,
+            );
         } else if starts_with("connected to PD leader") {
-            self.seen.remove(&Message::PdConnectFailed);
+            self.active.remove(&LogMessage::PdConnectFailed);
         } else if starts_with("Welcome to TiKV") {
-            self.end_process();
-            self.add_plain(Message::Starting, time_ms);
+            self.clear_on_restart();
+            self.add_without_subject(LogMessage::Starting, time_ms);
         } else if starts_with("listening on addr") {
             // Older releases do not say that they are ready.
-            self.seen.remove(&Message::Starting);
+            self.active.remove(&LogMessage::Starting);
         } else if starts_with("TiKV is ready to serve") {
-            self.end_process();
-            self.seen.retain(|kind, _| !FAILED_STARTS.contains(kind));
+            self.clear_on_restart();
+            self.active.retain(|kind, _| !FAILED_STARTS.contains(kind));
         } else if is_fatal(line) {
-            self.seen.remove(&Message::Starting);
+            self.active.remove(&LogMessage::Starting);
             self.add_fatal(line, time_ms);
         } else if line.contains("[<unknown>]") {
             // Older releases of TiFlash name no source file.
-            self.of_tiflash(message, time_ms);
+            self.handle_tiflash_message(message, time_ms);
         }
         Some(())
     }
 
     fn add_lookup_hint(&mut self, store: StoreId, time_ms: Option<u64>) {
-        if self.hints.len() < SUBJECTS || self.hints.contains_key(&store) {
-            self.hints.entry(store).or_default().add(time_ms);
+        if self.lookup_hints.len() < MAX_SUBJECTS || self.lookup_hints.contains_key(&store) {
+            self.lookup_hints.entry(store).or_default().add(time_ms);
         } else {
             self.has_overflowed = true;
         }
@@ -218,44 +232,52 @@ impl Log {
     /// the store's own cluster ID after a mismatch.
     fn add_fatal(&mut self, line: &str, time_ms: Option<u64>) {
         if line.contains("duplicated store address") {
-            return self.add_duplicate(line, time_ms);
+            return self.add_duplicate_address(line, time_ms);
         }
-        let message = fatal(line);
+        let message = fatal_cause(line);
         let words = line.split(|c: char| !c.is_ascii_alphanumeric() && c != '.');
-        let detail = if message == Message::DamagedFile {
+        let detail = if message == LogMessage::DamagedFile {
             words.map(|word| word.trim_end_matches('.')).find(|word| word.ends_with(".sst"))
-        } else if message == Message::ClusterIdMismatch {
+        } else if message == LogMessage::ClusterIdMismatch {
             let next_word = words.skip_while(|word| *word != "local").nth(1);
             next_word.filter(|id| id.parse::<u64>().is_ok())
         } else {
             None
         };
-        self.add_detail(message, detail, time_ms);
+        self.add_with_detail(message, detail, time_ms);
     }
 
     /// Records or clears the message that a line of PD or TiDB stands for. `message` is the part
     /// of `line` from the message text on.
-    fn of_pd_or_tidb(&mut self, message: &str, line: &str, time_ms: Option<u64>) -> Option<()> {
+    fn handle_pd_or_tidb_message(
+        &mut self,
+        message: &str,
+        line: &str,
+        time_ms: Option<u64>,
+    ) -> Option<()> {
         let starts_with = |prefix: &str| message.starts_with(prefix);
-        let table = || field(line, "tableID").map(TableId);
+        let table = || number_field(line, "tableID").map(TableId);
         if starts_with("operator timeout") {
-            let region = RegionId(field(line, "region-id")?);
-            self.add(Message::OperatorTimeout, region, RegionId(0), time_ms);
+            let region = RegionId(number_field(line, "region-id")?);
+            self.add(LogMessage::OperatorTimeout, region, RegionId(0), time_ms);
         } else if starts_with("skip removing tombstone") {
             let (_, rest) = message.split_once("id:")?;
-            let store = StoreId(number(rest)?);
-            self.add(Message::TombstoneKept, store, StoreId(0), time_ms);
+            let store = StoreId(leading_number(rest)?);
+            self.add(LogMessage::TombstoneKept, store, StoreId(0), time_ms);
         } else if starts_with("tikv reports `DiskFull`") {
             let (_, rest) = line.split_once("store_id:")?;
-            let store = StoreId(number(rest)?);
-            self.add(Message::WriteRefused, store, StoreId(0), time_ms);
+            let store = StoreId(leading_number(rest)?);
+            self.add(LogMessage::WriteRefused, store, StoreId(0), time_ms);
         } else if starts_with("Tiflash replica is not available") {
-            self.add(Message::TiflashNotReady, table()?, TableId(0), time_ms);
+            self.add(LogMessage::TiflashNotReady, table()?, TableId(0), time_ms);
         } else if starts_with("Tiflash replica is available") {
-            self.end(Message::TiflashNotReady(TableId(0)), Message::TiflashNotReady(table()?));
+            self.clear(
+                LogMessage::TiflashNotReady(TableId(0)),
+                LogMessage::TiflashNotReady(table()?),
+            );
         } else if is_fatal(line) || starts_with("Welcome to ") {
             // Other lines repeat the errors of clients, which the files of PD explain better.
-            self.add_plain(Known::in_line(line)?.message(), time_ms);
+            self.add_without_subject(KnownError::find_in_line(line)?.message(), time_ms);
         }
         Some(())
     }
@@ -264,14 +286,14 @@ impl Log {
     /// `zero` is the ID 0 of the subject's type.
     fn add<T>(
         &mut self,
-        variant: impl Fn(T) -> Message,
+        variant: impl Fn(T) -> LogMessage,
         subject: T,
         zero: T,
         time_ms: Option<u64>,
     ) {
-        let same_kind = self.seen.entry(variant(zero)).or_default();
+        let same_kind = self.active.entry(variant(zero)).or_default();
         let message = variant(subject);
-        if same_kind.len() < SUBJECTS || same_kind.contains_key(&message) {
+        if same_kind.len() < MAX_SUBJECTS || same_kind.contains_key(&message) {
             same_kind.entry(message).or_default().add(time_ms);
         } else {
             self.has_overflowed = true;
@@ -280,79 +302,86 @@ impl Log {
 
     /// Records that PD refused a store's address as a duplicate. The refusal names the store that
     /// holds the address, unless the line was cut before that.
-    fn add_duplicate(&mut self, line: &str, time_ms: Option<u64>) {
-        match line.split_once("already registered by id:").and_then(|(_, rest)| number(rest)) {
-            Some(holder) => self.add(Message::AddressHeld, StoreId(holder), StoreId(0), time_ms),
-            None => self.add_plain(Message::DuplicateAddress, time_ms),
+    fn add_duplicate_address(&mut self, line: &str, time_ms: Option<u64>) {
+        match line
+            .split_once("already registered by id:")
+            .and_then(|(_, rest)| leading_number(rest))
+        {
+            Some(holder) => self.add(LogMessage::AddressHeld, StoreId(holder), StoreId(0), time_ms),
+            None => self.add_without_subject(LogMessage::DuplicateAddress, time_ms),
         }
     }
 
     /// Counts a failed connection to a store. One failure is logged for each connection, and by
     /// some releases twice. Retries are 5 s apart, so lines within a second count once.
     fn add_failed_connection(&mut self, store: StoreId, time_ms: Option<u64>) {
-        let failures = self.seen.get(&Message::ConnectFailed(StoreId(0)));
-        let last_ms = failures.and_then(|lines| lines.get(&Message::ConnectFailed(store))?.last_ms);
+        let failures = self.active.get(&LogMessage::ConnectFailed(StoreId(0)));
+        let last_ms =
+            failures.and_then(|lines| lines.get(&LogMessage::ConnectFailed(store))?.last_ms);
         let is_repeat =
             last_ms.zip(time_ms).is_some_and(|(last, now)| now.abs_diff(last) < SAME_FAILURE_MS);
         if !is_repeat {
-            self.add(Message::ConnectFailed, store, StoreId(0), time_ms);
+            self.add(LogMessage::ConnectFailed, store, StoreId(0), time_ms);
         }
     }
 
-    pub(super) fn add_plain(&mut self, message: Message, time_ms: Option<u64>) {
+    pub(super) fn add_without_subject(&mut self, message: LogMessage, time_ms: Option<u64>) {
         self.add(|()| message, (), (), time_ms);
     }
 
-    fn add_detail(&mut self, message: Message, detail: Option<&str>, time_ms: Option<u64>) {
-        let lines = self.seen.entry(message).or_default().entry(message).or_default();
+    fn add_with_detail(&mut self, message: LogMessage, detail: Option<&str>, time_ms: Option<u64>) {
+        let lines = self.active.entry(message).or_default().entry(message).or_default();
         lines.add(time_ms);
-        if lines.details.len() < DETAILS {
-            lines.details.extend(detail.map(printable));
+        if lines.details.len() < MAX_DETAILS {
+            lines.details.extend(detail.map(to_printable));
         }
     }
 
-    fn end(&mut self, kind: Message, message: Message) {
-        if let Some(seen) = self.seen.get_mut(&kind) {
+    fn clear(&mut self, kind: LogMessage, message: LogMessage) {
+        if let Some(seen) = self.active.get_mut(&kind) {
             seen.remove(&message);
         }
     }
 
     /// Clears the messages that a restart ends. A new process has no connections and no cached
     /// addresses. It registers with PD, and assumes a free disk without logging that.
-    fn end_process(&mut self) {
-        self.hints.clear();
-        self.seen.remove(&Message::DiskFull);
-        self.seen.remove(&Message::PdConnectFailed);
-        let others: [fn(_) -> _; 2] = [Message::ConnectFailed, Message::HeartbeatRefused];
-        for kind in LOOKUPS.into_iter().chain(others) {
-            self.seen.remove(&kind(StoreId(0)));
+    fn clear_on_restart(&mut self) {
+        self.lookup_hints.clear();
+        self.active.remove(&LogMessage::DiskFull);
+        self.active.remove(&LogMessage::PdConnectFailed);
+        let others: [fn(_) -> _; 2] = [LogMessage::ConnectFailed, LogMessage::HeartbeatRefused];
+        for kind in LOOKUP_FAILURES.into_iter().chain(others) {
+            self.active.remove(&kind(StoreId(0)));
         }
     }
 
     /// The messages that are active at the end of the file. A store with only lookup hints counts
     /// as not found.
-    pub(super) fn finish(self, file: &str) -> impl Iterator<Item = Sighting> {
-        let mut active: BTreeMap<Message, Lines> = self.seen.into_values().flatten().collect();
-        let logged: BTreeSet<Message> = active.keys().copied().collect();
-        for (store, lines) in self.hints {
-            if !LOOKUPS.iter().any(|kind| logged.contains(&kind(store))) {
-                active.insert(Message::StoreNotFound(store), lines);
+    pub(super) fn finish(self, file: &str) -> impl Iterator<Item = LogMatch> {
+        let mut active: BTreeMap<LogMessage, MatchingLines> =
+            self.active.into_values().flatten().collect();
+        let logged: BTreeSet<LogMessage> = active.keys().copied().collect();
+        for (store, lines) in self.lookup_hints {
+            if !LOOKUP_FAILURES.iter().any(|kind| logged.contains(&kind(store))) {
+                active.insert(LogMessage::StoreNotFound(store), lines);
             }
         }
 
-        active.into_iter().map(move |(message, Lines { count, last_ms, details })| Sighting {
-            message,
-            file: file.to_owned(),
-            count,
-            last_ms,
-            log_end_ms: self.end_ms,
-            details: details.into_iter().collect(),
+        active.into_iter().map(move |(message, MatchingLines { count, last_ms, details })| {
+            LogMatch {
+                message,
+                file: file.to_owned(),
+                count,
+                last_ms,
+                log_end_ms: self.end_ms,
+                details: details.into_iter().collect(),
+            }
         })
     }
 }
 
 /// The part of a log line from its message on. Kubernetes puts a backslash before each quote.
-fn message(line: &str) -> Option<&str> {
+fn message_text(line: &str) -> Option<&str> {
     let is_json = line.trim_start().starts_with('{');
     let rest = if is_json
         && let Some((_, rest)) =
@@ -367,7 +396,7 @@ fn message(line: &str) -> Option<&str> {
 }
 
 /// The number in the last field of a log line like `[name=7]`, `"name":7` or `"name":"7"`.
-fn field(line: &str, name: &str) -> Option<u64> {
+fn number_field(line: &str, name: &str) -> Option<u64> {
     line.rmatch_indices(name).find_map(|(start, _)| {
         // Ignore a match at the end of a longer name.
         if !line[..start].ends_with(['[', '"']) {
@@ -375,12 +404,12 @@ fn field(line: &str, name: &str) -> Option<u64> {
         }
         let rest = line[start + name.len()..].trim_start_matches(['\\', '"']);
         let value = rest.strip_prefix(['=', ':'])?;
-        number(value.trim_start_matches([' ', '\\', '"']))
+        leading_number(value.trim_start_matches([' ', '\\', '"']))
     })
 }
 
 /// The number that a text begins with. `None` if nothing follows it, as it may have been cut.
-fn number(text: &str) -> Option<u64> {
+fn leading_number(text: &str) -> Option<u64> {
     text[..text.find(|c: char| !c.is_ascii_digit())?].parse().ok()
 }
 
@@ -391,24 +420,24 @@ fn is_fatal(line: &str) -> bool {
 }
 
 /// The cause that a FATAL line of TiKV names. Any unknown cause counts as a panic.
-fn fatal(line: &str) -> Message {
+fn fatal_cause(line: &str) -> LogMessage {
     let causes = [
-        ("StoreTombstone", Message::RefusedAsTombstone),
+        ("StoreTombstone", LogMessage::RefusedAsTombstone),
         // PD: `cluster.go:checkStoreLabels`, `checkStoreVersion`; `grpc_service.go:PutStore`.
-        ("key matching the label was not found", Message::RefusedForLabels),
-        ("label configuration is incorrect", Message::RefusedForLabels),
-        ("version should compatible", Message::RefusedForRelease),
-        ("placement rules is disabled", Message::RefusedWithoutRules),
-        ("cluster ID mismatch", Message::ClusterIdMismatch),
+        ("key matching the label was not found", LogMessage::RefusedForLabels),
+        ("label configuration is incorrect", LogMessage::RefusedForLabels),
+        ("version should compatible", LogMessage::RefusedForRelease),
+        ("placement rules is disabled", LogMessage::RefusedWithoutRules),
+        ("cluster ID mismatch", LogMessage::ClusterIdMismatch),
         // RocksDB's status for a file that fails its checks.
-        ("Corruption: ", Message::DamagedFile),
+        ("Corruption: ", LogMessage::DamagedFile),
     ];
     let cause = causes.into_iter().find(|(words, _)| line.contains(words));
-    cause.map_or(Message::Panic, |(_, message)| message)
+    cause.map_or(LogMessage::Panic, |(_, message)| message)
 }
 
 /// Parses the first time like `2025/05/06 10:04:41.004 +08:00` in a line to Unix milliseconds.
-fn time(line: &str) -> Option<u64> {
+fn parse_time_ms(line: &str) -> Option<u64> {
     const PATTERN: &[u8] = b"0000/00/00 00:00:00.000 +00:00";
     let fits = |(byte, expected): (&u8, &u8)| match expected {
         b'0' => byte.is_ascii_digit(),

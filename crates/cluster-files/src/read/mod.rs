@@ -17,7 +17,7 @@ mod file;
 mod json;
 mod line;
 mod log;
-mod members;
+mod pd_members;
 mod new_leader;
 mod origin;
 mod pd;
@@ -31,8 +31,8 @@ mod table;
 mod tikv_ctl;
 mod tiup;
 mod units;
-mod values;
-mod whole;
+mod json_values;
+mod cross_checks;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, BufRead};
@@ -43,17 +43,17 @@ use sim::{RegionId, StoreId, TableId};
 
 use crate::keys::keyspace_and_table;
 use crate::{Problem, RecoveryStage, Snapshot, Store};
-pub(crate) use archive::{FILES, LAYERS, UNPACKED_BYTES, ZIP_BYTES};
+pub(crate) use archive::{MAX_FILES, MAX_LAYERS, MAX_UNPACKED_BYTES, MAX_ZIP_BYTES};
 pub use encoding::decode;
-pub use line::Kind;
-use members::FoundMembers;
-use regions::{Contradictions, Detail, Found, Range};
-use rows::Name;
-use rules::FoundRules;
-use settings::Settings;
-pub(crate) use settings::Stated;
-use stores::FoundStores;
-use tikv_ctl::Dump;
+pub use line::ContentKind;
+use pd_members::PdMemberMerger;
+use regions::{Contradictions, ParsedRegion, RegionDetailLevel, RegionRange};
+use rows::ParsedTableName;
+use rules::RuleMerger;
+pub(crate) use settings::ParsedSettings;
+use settings::SettingsMerger;
+use stores::StoreMerger;
+use tikv_ctl::RaftLogDump;
 
 /// Reads files and pastes, in any order, and merges them into a snapshot of one cluster.
 #[derive(Default)]
@@ -61,26 +61,26 @@ pub struct Reader {
     /// The result. Until `finish`, it has only the facts that need no merging.
     snapshot: Snapshot,
     /// Every description of a Region in the order of reading, including older epochs.
-    regions: Vec<Found>,
+    regions: Vec<ParsedRegion>,
     /// From `tikv_region_status`.
-    ranges: BTreeMap<RegionId, Range>,
-    stores: FoundStores,
-    members: FoundMembers,
-    rules: FoundRules,
-    settings: Settings,
-    names: BTreeMap<TableId, Name>,
+    ranges: BTreeMap<RegionId, RegionRange>,
+    stores: StoreMerger,
+    pd_members: PdMemberMerger,
+    rules: RuleMerger,
+    settings: SettingsMerger,
+    table_names: BTreeMap<TableId, ParsedTableName>,
     /// The stages of an unsafe recovery, file by file.
     recoveries: Vec<Vec<RecoveryStage>>,
     /// The Raft log positions that tikv-ctl printed, each with the name of its file.
-    dumps: Vec<(String, Dump)>,
+    dumps: Vec<(String, RaftLogDump)>,
     /// The names of all files, in the order in which they were read.
-    files: Vec<String>,
+    file_names: Vec<String>,
     /// The reports that PD was still waiting for in an earlier sample.
-    earlier: Option<new_leader::Silence>,
+    earlier_sample: Option<new_leader::EarlierSample>,
     /// The number of files that had usable content.
-    used: usize,
+    used_files: usize,
     /// The names of the files without usable content, by the kind of content that they have.
-    not_used: BTreeMap<Kind, Vec<String>>,
+    unused_files: BTreeMap<ContentKind, Vec<String>>,
 }
 
 impl Reader {
@@ -94,22 +94,25 @@ impl Reader {
 
     /// A reader for a later sample of the same cluster. A store or Region that has not reported to
     /// PD's leader in either sample is really silent, and not just unknown to a new leader.
-    pub fn after(earlier: &Snapshot) -> Reader {
-        Reader { earlier: new_leader::Silence::of(earlier), ..Reader::default() }
+    pub fn for_later_sample(earlier: &Snapshot) -> Reader {
+        Reader {
+            earlier_sample: new_leader::EarlierSample::from_snapshot(earlier),
+            ..Reader::default()
+        }
     }
 
     /// The number of files so far that had usable content.
-    pub fn count_used(&self) -> usize {
-        self.used
+    pub fn used_file_count(&self) -> usize {
+        self.used_files
     }
 
     /// Merges everything that was read into a snapshot, whose `problems` say what is missing.
     pub fn finish(mut self) -> Snapshot {
-        std::mem::take(&mut self.members).finish(&mut self.snapshot);
+        std::mem::take(&mut self.pd_members).finish(&mut self.snapshot);
         self.stores.merge(&mut self.snapshot);
         let has_rows = self.finish_regions();
         self.stores.finish(&mut self.snapshot);
-        self.finish_logs();
+        self.finish_dumps();
 
         let Reader { mut snapshot, mut recoveries, .. } = self;
         self.rules.finish(&mut snapshot);
@@ -119,20 +122,21 @@ impl Reader {
         recoveries.sort_by_cached_key(|stages| (latest(stages), stages.len(), stages.clone()));
         recoveries.dedup();
         snapshot.recovery = recoveries.concat();
-        snapshot.sightings.sort();
+        snapshot.log_matches.sort();
 
-        add_names(&mut snapshot, self.names);
+        add_table_names(&mut snapshot, self.table_names);
         find_keyspaces(&mut snapshot);
-        add_tiflash_rules(&mut snapshot);
+        add_tiflash_replicas_from_rules(&mut snapshot);
         inherit_tiflash_replicas(&mut snapshot);
 
-        let new_leader = new_leader::doubt(&mut snapshot, self.earlier.as_ref());
+        let new_leader =
+            new_leader::discard_doubtful_states(&mut snapshot, self.earlier_sample.as_ref());
         snapshot.problems.extend(new_leader);
-        snapshot.problems.extend(whole::missing(&snapshot));
+        snapshot.problems.extend(cross_checks::find_problems(&snapshot));
         if has_rows {
-            snapshot.problems.extend(whole::missing_rows(&snapshot));
+            snapshot.problems.extend(cross_checks::check_peer_rows(&snapshot));
         }
-        for (kind, mut files) in self.not_used {
+        for (kind, mut files) in self.unused_files {
             files.sort();
             snapshot.problems.push(Problem::NotUsed { kind, files });
         }
@@ -146,19 +150,19 @@ impl Reader {
     fn finish_regions(&mut self) -> bool {
         let snapshot = &mut self.snapshot;
         let mut parsed = std::mem::take(&mut self.regions);
-        regions::join(&mut parsed, &std::mem::take(&mut self.ranges));
-        let Contradictions { regions: differing, changed } =
-            regions::keep_newest(&mut parsed, &snapshot.unheard());
+        regions::join_ranges(&mut parsed, &std::mem::take(&mut self.ranges));
+        let Contradictions { differing, changed } =
+            regions::keep_newest(&mut parsed, &snapshot.silent_stores());
 
         // Regions without a key range cannot be checked for overlaps, and go to the end.
-        let mut without_range: Vec<Found> =
-            parsed.extract_if(.., |region| region.detail < Detail::Range).collect();
-        let outdated = regions::without_overlaps(&mut parsed);
-        snapshot.without_range = without_range.len();
+        let mut without_range: Vec<ParsedRegion> =
+            parsed.extract_if(.., |region| region.detail < RegionDetailLevel::Range).collect();
+        let outdated = regions::remove_overlaps(&mut parsed);
+        snapshot.rangeless_region_count = without_range.len();
         parsed.append(&mut without_range);
 
         let without_roles = parsed.iter().filter(|region| !region.has_roles).count();
-        let without_status = parsed.iter().filter(|region| !region.has_marks).count();
+        let without_status = parsed.iter().filter(|region| !region.has_peer_status).count();
         let has_rows = parsed.iter().any(|region| region.is_from_rows);
         add_regions(snapshot, parsed);
 
@@ -166,7 +170,7 @@ impl Reader {
             snapshot.problems.push(Problem::RegionsDiffer { regions: differing });
         }
         let file_names =
-            |indexes: [u32; 2]| indexes.map(|index| self.files[index as usize].clone());
+            |indexes: [u32; 2]| indexes.map(|index| self.file_names[index as usize].clone());
         let changed = changed.into_iter().map(|(files, count)| (count, file_names(files)));
         // Only the pair of files with the most changed Regions is reported.
         if let Some((regions, files)) = changed.max() {
@@ -179,25 +183,25 @@ impl Reader {
             snapshot.problems.push(Problem::NoRoles { count: without_roles });
         }
         if without_status > 0 {
-            snapshot.problems.push(Problem::NoMarks { count: without_status });
+            snapshot.problems.push(Problem::NoPeerStatus { count: without_status });
         }
-        if snapshot.without_range > 0 {
-            snapshot.problems.push(Problem::NoRanges { count: snapshot.without_range });
+        if snapshot.rangeless_region_count > 0 {
+            snapshot.problems.push(Problem::NoRanges { count: snapshot.rangeless_region_count });
         }
         has_rows
     }
 
     /// Adds the Raft log positions from tikv-ctl, or a problem if a file's store is ambiguous.
-    fn finish_logs(&mut self) {
+    fn finish_dumps(&mut self) {
         for (file, dump) in std::mem::take(&mut self.dumps) {
-            match dump.store(&file) {
+            match dump.identify_store(&file) {
                 Some(store) => {
                     for (region, position) in dump.logs {
-                        keep_max(&mut self.snapshot.logs, (region, store), position);
+                        insert_max(&mut self.snapshot.log_positions, (region, store), position);
                     }
                 }
                 None => {
-                    let stores = dump.stores.into_iter().collect();
+                    let stores = dump.candidate_stores.into_iter().collect();
                     self.snapshot.problems.push(Problem::WhichStore { file, stores });
                 }
             }
@@ -207,11 +211,11 @@ impl Reader {
 
 /// Moves the merged Regions into the snapshot, which keeps their leaders and the status of their
 /// peers in maps and sets of its own.
-fn add_regions(snapshot: &mut Snapshot, mut parsed_regions: Vec<Found>) {
+fn add_regions(snapshot: &mut Snapshot, mut parsed_regions: Vec<ParsedRegion>) {
     for parsed in parsed_regions.iter_mut().filter(|parsed| !parsed.has_roles) {
-        learn_roles(&mut parsed.region, &snapshot.stores);
+        mark_tiflash_learners(&mut parsed.region, &snapshot.stores);
     }
-    snapshot.regions = regions::packed(&parsed_regions);
+    snapshot.regions = regions::compact_copies(&parsed_regions);
 
     let mut unreported = Vec::new();
     let mut leaders = Vec::new();
@@ -236,7 +240,7 @@ fn add_regions(snapshot: &mut Snapshot, mut parsed_regions: Vec<Found>) {
     down.sort_unstable();
     pending.sort_unstable();
     witnesses.sort_unstable();
-    snapshot.unreported = unreported.into_iter().collect();
+    snapshot.unreported_regions = unreported.into_iter().collect();
     snapshot.leaders = leaders.into_iter().collect();
     snapshot.down_peers = down.iter().map(|(peer, _)| *peer).collect();
     snapshot.down_seconds =
@@ -246,19 +250,19 @@ fn add_regions(snapshot: &mut Snapshot, mut parsed_regions: Vec<Found>) {
 }
 
 /// Replaces control characters, which a terminal would interpret.
-fn printable(text: &str) -> String {
+fn to_printable(text: &str) -> String {
     text.replace(char::is_control, "\u{FFFD}")
 }
 
 /// Inserts `value` unless the key has a greater one, so that the order of files does not matter.
-fn keep_max<K: Ord, V: Ord>(map: &mut BTreeMap<K, V>, key: K, value: V) {
+fn insert_max<K: Ord, V: Ord>(map: &mut BTreeMap<K, V>, key: K, value: V) {
     if map.get(&key).is_none_or(|known| *known < value) {
         map.insert(key, value);
     }
 }
 
 /// Makes the peers on TiFlash stores learners. For Regions that were given without roles.
-fn learn_roles(region: &mut Region, stores: &BTreeMap<StoreId, Store>) {
+fn mark_tiflash_learners(region: &mut Region, stores: &BTreeMap<StoreId, Store>) {
     for peer in &mut region.peers {
         if stores.get(&peer.store).is_some_and(|store| store.meta.engine == Engine::TiFlash) {
             peer.role = PeerRole::Learner;
@@ -267,8 +271,8 @@ fn learn_roles(region: &mut Region, stores: &BTreeMap<StoreId, Store>) {
 }
 
 /// Names each table `database.table`, and each partition `database.table partition`.
-fn add_names(snapshot: &mut Snapshot, names: BTreeMap<TableId, Name>) {
-    for (id, Name { partition, database, table, .. }) in names {
+fn add_table_names(snapshot: &mut Snapshot, names: BTreeMap<TableId, ParsedTableName>) {
+    for (id, ParsedTableName { partition, database, table, .. }) in names {
         let suffix = partition.as_ref().map(|name| format!(" {name}")).unwrap_or_default();
         snapshot.table_names.insert(id, format!("{database}.{table}{suffix}"));
         if let Some(partition) = partition {
@@ -283,7 +287,7 @@ fn add_names(snapshot: &mut Snapshot, names: BTreeMap<TableId, Name>) {
 
 /// Finds the keyspaces that have tables. PD 8.x has Regions at the bounds of keyspaces without any.
 fn find_keyspaces(snapshot: &mut Snapshot) {
-    let start_keys = || snapshot.with_ranges().iter().map(|region| &region.start);
+    let start_keys = || snapshot.regions_with_ranges().iter().map(|region| &region.start);
     let keyspaces: Vec<u32> =
         start_keys().filter_map(keyspace_and_table).map(|(keyspace, _)| keyspace).collect();
     let (Some(first), Some(last)) = (keyspaces.first(), keyspaces.last()) else { return };
@@ -294,7 +298,7 @@ fn find_keyspaces(snapshot: &mut Snapshot) {
     } else {
         // Table IDs repeat across keyspaces, so the names from SQL cannot be used.
         snapshot.problems.push(Problem::Keyspaces { count: keyspaces.len() });
-        let regions = snapshot.with_ranges().iter();
+        let regions = snapshot.regions_with_ranges().iter();
         let ids: BTreeSet<TableId> =
             regions.filter_map(|region| snapshot.table_of(&region.start)).collect();
         snapshot.has_keyspaces = true;
@@ -309,7 +313,7 @@ fn find_keyspaces(snapshot: &mut Snapshot) {
 
 /// Sets the table of each placement rule. A rule of the group `tiflash` also gives its table's
 /// replica count and location labels, unless `information_schema.tiflash_replica` did.
-fn add_tiflash_rules(snapshot: &mut Snapshot) {
+fn add_tiflash_replicas_from_rules(snapshot: &mut Snapshot) {
     for index in 0..snapshot.rules.len() {
         let table = snapshot.table_of(&snapshot.rules[index].start);
         let rule = &mut snapshot.rules[index];

@@ -23,20 +23,20 @@ const OLDEST_HEARTBEAT_MS: u64 = 6 * MINUTE;
 const REGION_REPORT_MS: u64 = 70 * SECOND;
 
 /// The stores and Regions that had not reported in an earlier sample, and its time.
-pub(super) struct Silence {
-    at_ms: u64,
-    stores: BTreeSet<StoreId>,
-    regions: BTreeSet<RegionId>,
+pub(super) struct EarlierSample {
+    time_ms: u64,
+    unreported_stores: BTreeSet<StoreId>,
+    unreported_regions: BTreeSet<RegionId>,
 }
 
-impl Silence {
+impl EarlierSample {
     /// `None` if the time of the sample is unknown.
-    pub(super) fn of(earlier: &Snapshot) -> Option<Silence> {
+    pub(super) fn from_snapshot(earlier: &Snapshot) -> Option<EarlierSample> {
         let stores = earlier.stores.values().filter(|store| store.is_unreported);
-        Some(Silence {
-            at_ms: earlier.now_ms?,
-            stores: stores.map(|store| store.meta.id).collect(),
-            regions: earlier.unreported.iter().copied().collect(),
+        Some(EarlierSample {
+            time_ms: earlier.now_ms?,
+            unreported_stores: stores.map(|store| store.meta.id).collect(),
+            unreported_regions: earlier.unreported_regions.iter().copied().collect(),
         })
     }
 }
@@ -56,14 +56,14 @@ struct RegionReports {
 
 impl RegionReports {
     /// A Region that had not reported in the `earlier` sample either is silent, and not late.
-    fn new(snapshot: &Snapshot, earlier: Option<&Silence>) -> RegionReports {
+    fn new(snapshot: &Snapshot, earlier: Option<&EarlierSample>) -> RegionReports {
         let (with_majority, without_majority): (Vec<&Region>, Vec<&Region>) = snapshot
             .regions
             .iter()
             .partition(|region| has_majority(region, |peer| is_up(snapshot, peer.store)));
         let is_late = |id: &RegionId| {
-            snapshot.unreported.contains(id)
-                && earlier.is_none_or(|sample| !sample.regions.contains(id))
+            snapshot.unreported_regions.contains(id)
+                && earlier.is_none_or(|sample| !sample.unreported_regions.contains(id))
         };
         let late: Vec<RegionId> =
             with_majority.iter().map(|region| region.id).filter(is_late).collect();
@@ -82,7 +82,7 @@ impl RegionReports {
             has_region_without_majority: !without_majority.is_empty(),
             are_all_without_majority_unreported: without_majority
                 .iter()
-                .all(|region| snapshot.unreported.contains(&region.id)),
+                .all(|region| snapshot.unreported_regions.contains(&region.id)),
         }
     }
 
@@ -102,14 +102,18 @@ fn is_up(snapshot: &Snapshot, store: StoreId) -> bool {
 
 /// Resets the status to unknown for each Disconnected store that may only have had no time to
 /// report to a new PD leader. Returns the problem if the leader may be new.
-pub(super) fn doubt(snapshot: &mut Snapshot, earlier: Option<&Silence>) -> Option<Problem> {
+pub(super) fn discard_doubtful_states(
+    snapshot: &mut Snapshot,
+    earlier: Option<&EarlierSample>,
+) -> Option<Problem> {
     // The earlier sample counts only if a report was due between the two samples.
-    let older_than = |ms: u64| earlier.filter(|sample| snapshot.now_ms >= Some(sample.at_ms + ms));
+    let older_than =
+        |ms: u64| earlier.filter(|sample| snapshot.now_ms >= Some(sample.time_ms + ms));
     let store_sample = older_than(DISCONNECTED_AFTER);
     let reports = RegionReports::new(snapshot, older_than(REGION_REPORT_MS));
     let is_awaited = |store: &Store| {
         store.is_unreported
-            && store_sample.is_none_or(|sample| !sample.stores.contains(&store.meta.id))
+            && store_sample.is_none_or(|sample| !sample.unreported_stores.contains(&store.meta.id))
     };
 
     // A store that has just been added has not reported either, but it has no replicas.
@@ -124,8 +128,8 @@ pub(super) fn doubt(snapshot: &mut Snapshot, earlier: Option<&Silence>) -> Optio
 
     // The Regions show a new leader even where the stores' capacities do not, as when a store
     // reports while PD writes its answer. With few stores Up, no Region has a majority or is late.
-    let has_no_report =
-        reports.has_region_without_majority && snapshot.unreported.len() == snapshot.regions.len();
+    let has_no_report = reports.has_region_without_majority
+        && snapshot.unreported_regions.len() == snapshot.regions.len();
     let doubts_all_stores = (reports.are_many_late || has_no_report) && store_sample.is_none();
     let latest_heartbeat = snapshot.stores.values().filter_map(|store| store.last_heartbeat).max();
 

@@ -2,55 +2,56 @@
 //! not say what they list, so the prompt before them decides, or else the name of the file.
 
 /// How much of a command is kept.
-const LONGEST: usize = 1 << 11;
+const MAX_COMMAND_BYTES: usize = 1 << 11;
 
 /// The file's name and the last command in it, both in lower case.
-pub(super) struct Origin {
-    file: String,
+pub(super) struct AnswerOrigin {
+    file_name: String,
     command: String,
 }
 
-impl Origin {
-    pub(super) fn new(path: &str) -> Origin {
+impl AnswerOrigin {
+    pub(super) fn new(path: &str) -> AnswerOrigin {
         let file = path.rsplit(['/', '\\']).next().unwrap_or_default().to_lowercase();
-        Origin { file, command: String::new() }
+        AnswerOrigin { file_name: file, command: String::new() }
     }
 
     /// Handles a line outside any answer, which may begin a command or continue an SQL query.
-    pub(super) fn line(&mut self, line: &str) {
+    pub(super) fn handle_line(&mut self, line: &str) {
         let line = line.to_lowercase();
         if is_command(&line) {
             self.command = line;
-        } else if self.is_in_query() && self.command.len() < LONGEST {
+        } else if self.is_in_query() && self.command.len() < MAX_COMMAND_BYTES {
             self.command = format!("{} {line}", self.command);
         }
     }
 
     /// Whether an SQL statement has begun and not ended.
     pub(super) fn is_in_query(&self) -> bool {
-        self.command.contains("select") && !self.command_has(&[";", "\\g"])
+        self.command.contains("select") && !self.command_contains_any(&[";", "\\g"])
     }
 
     /// Forgets the command, whose answer has ended.
-    pub(super) fn answered(&mut self) {
+    pub(super) fn end_answer(&mut self) {
         self.command.clear();
     }
 
     /// Whether the command, or without one the file's name, has this text.
-    pub(super) fn says(&self, text: &str) -> bool {
-        let origin = if self.command.is_empty() { &self.file } else { &self.command };
+    pub(super) fn mentions(&self, text: &str) -> bool {
+        let origin = if self.command.is_empty() { &self.file_name } else { &self.command };
         origin.contains(text)
     }
 
     /// Whether the file is named like the saved output of a command that a diagnosis asks for.
-    pub(super) fn is_export(&self) -> bool {
+    pub(super) fn is_named_like_export(&self) -> bool {
         const SUBJECTS: &str = "store region health member rule config schedul evict operator \
             replica recovery display tomb input";
-        !self.file.ends_with(".log") && SUBJECTS.split(' ').any(|word| self.file.contains(word))
+        !self.file_name.ends_with(".log")
+            && SUBJECTS.split(' ').any(|word| self.file_name.contains(word))
     }
 
     /// Whether the command itself has one of these texts.
-    pub(super) fn command_has(&self, texts: &[&str]) -> bool {
+    pub(super) fn command_contains_any(&self, texts: &[&str]) -> bool {
         texts.iter().any(|text| self.command.contains(text))
     }
 

@@ -12,60 +12,61 @@ use sim::store::{Engine, StoreMeta, StoreStatus};
 use sim::{PeerId, RegionId, StoreId};
 
 use super::json::Value;
-use super::regions::{Detail, Found};
+use super::regions::{ParsedRegion, RegionDetailLevel};
 use super::units;
 use crate::Store;
 use crate::snapshot::RecoveryStage;
 
 /// The first of these fields that an object has. People rename fields with `--jq`.
-fn any<'a>(value: Value<'a>, names: &[&str]) -> Option<Value<'a>> {
+fn first_field<'a>(value: Value<'a>, names: &[&str]) -> Option<Value<'a>> {
     names.iter().find_map(|name| value.get(name))
 }
 
-fn number(value: Value<'_>, names: &[&str]) -> Option<u64> {
-    any(value, names)?.number()
+fn number_field(value: Value<'_>, names: &[&str]) -> Option<u64> {
+    first_field(value, names)?.number()
 }
 
 fn is_true(value: Value<'_>, name: &str) -> bool {
     value.get(name).and_then(Value::text) == Some(b"true")
 }
 
-fn string(value: Value<'_>, names: &[&str]) -> String {
-    any(value, names).and_then(Value::string).unwrap_or_default()
+fn string_field(value: Value<'_>, names: &[&str]) -> String {
+    first_field(value, names).and_then(Value::string).unwrap_or_default()
 }
 
 /// Parses an element of `stores`, or the answer about one store. It needs an ID and an address.
-pub(super) fn store(value: Value<'_>) -> Option<Store> {
+pub(super) fn parse_store(value: Value<'_>) -> Option<Store> {
     let store = value.get("store").unwrap_or(value);
     let status = value.get("status").unwrap_or(value);
-    let id = StoreId(number(store, &["id", "store_id"])?);
-    let address = any(store, &["address", "addr"])?.string()?;
-    let labels = any(store, &["labels", "label"]);
-    let size_mib = |name: &str| units::mib(&status.get(name)?.string()?);
-    let used_mib = size_mib("used_size").or_else(|| number(status, &["region_size"]));
+    let id = StoreId(number_field(store, &["id", "store_id"])?);
+    let address = first_field(store, &["address", "addr"])?.string()?;
+    let labels = first_field(store, &["labels", "label"]);
+    let size_mib = |name: &str| units::parse_mib(&status.get(name)?.string()?);
+    let used_mib = size_mib("used_size").or_else(|| number_field(status, &["region_size"]));
     let non_empty = |name: &str| store.get(name)?.string().filter(|text| !text.is_empty());
-    let start_seconds = number(store, &["start_timestamp"]).filter(|seconds| *seconds != 0);
+    let start_seconds = number_field(store, &["start_timestamp"]).filter(|seconds| *seconds != 0);
 
     // PD omits `labels` if there are none, so its absence counts only in PD's own form, and not in
     // one that `--jq` made. Masked files set `engine_assumed` if the labels were not given.
-    let is_pd_form = value.get("store").is_some() && store.is_whole();
-    let has_labels = !is_true(store, "engine_assumed") && labels.map_or(is_pd_form, are_labels);
+    let is_pd_form = value.get("store").is_some() && store.is_complete();
+    let has_labels =
+        !is_true(store, "engine_assumed") && labels.map_or(is_pd_form, are_valid_labels);
 
-    let labeled = labeled_store(id, address, labels);
+    let labeled = store_with_labels(id, address, labels);
     Some(Store {
-        status: store_status(&string(store, &["state_name", "state"])),
-        version: version(&string(store, &["version"])),
-        last_heartbeat: number(store, &["last_heartbeat"]).map(|nanos| nanos / 1_000_000),
+        status: parse_store_status(&string_field(store, &["state_name", "state"])),
+        version: normalize_version(&string_field(store, &["version"])),
+        last_heartbeat: number_field(store, &["last_heartbeat"]).map(|nanos| nanos / 1_000_000),
         is_destroyed: is_true(store, "physically_destroyed"),
-        region_count: number(status, &["region_count"]),
-        leader_count: number(status, &["leader_count"]),
-        slow_score: number(status, &["slow_score"]),
-        is_unreported: string(status, &["capacity"]) == "0B",
+        region_count: number_field(status, &["region_count"]),
+        leader_count: number_field(status, &["leader_count"]),
+        slow_score: number_field(status, &["slow_score"]),
+        is_unreported: string_field(status, &["capacity"]) == "0B",
         is_busy: is_true(status, "is_busy"),
         peer_address: non_empty("peer_address"),
         node: non_empty("tiup_node"),
         has_labels,
-        space: space(size_mib("capacity"), size_mib("available"), used_mib),
+        space: disk_space(size_mib("capacity"), size_mib("available"), used_mib),
         started_ms: start_seconds.and_then(|seconds| seconds.checked_mul(1_000)),
         ..labeled
     })
@@ -73,17 +74,17 @@ pub(super) fn store(value: Value<'_>) -> Option<Store> {
 
 /// A store's heartbeat time without a time zone. A masked file has it if SQL described the store.
 pub(super) fn local_heartbeat(value: Value<'_>) -> Option<u64> {
-    number(value.get("store")?, &["local_heartbeat_ms"])
+    number_field(value.get("store")?, &["local_heartbeat_ms"])
 }
 
 /// Removes the `v` that TiFlash puts before its version.
-pub(super) fn version(text: &str) -> String {
+pub(super) fn normalize_version(text: &str) -> String {
     text.trim_start_matches('v').to_owned()
 }
 
 /// A store's disk space. `None` if a size is missing, or the capacity is 0, as for a store that
 /// has sent no heartbeat since PD's start.
-pub(super) fn space(
+pub(super) fn disk_space(
     capacity_mib: Option<u64>,
     available_mib: Option<u64>,
     used_mib: Option<u64>,
@@ -97,14 +98,14 @@ pub(super) fn space(
 }
 
 /// Whether this is a complete list in which each label has a key and a value.
-fn are_labels(list: Value<'_>) -> bool {
+fn are_valid_labels(list: Value<'_>) -> bool {
     let is_label = |label: Value<'_>| label.get("key").is_some() && label.get("value").is_some();
-    list.is_whole() && list.text().is_none() && list.children().all(is_label)
+    list.is_complete() && list.text().is_none() && list.children().all(is_label)
 }
 
 /// A store with the labels in `list`, of which `engine` sets its engine. TiFlash has
 /// `engine=tiflash`. Any other engine but TiKV is taken for a TiFlash compute node.
-pub(super) fn labeled_store(id: StoreId, address: String, list: Option<Value<'_>>) -> Store {
+pub(super) fn store_with_labels(id: StoreId, address: String, list: Option<Value<'_>>) -> Store {
     let key_and_value =
         |label: Value<'_>| Some((label.get("key")?.string()?, label.get("value")?.string()?));
     let labels = list.into_iter().flat_map(Value::children).filter_map(key_and_value);
@@ -115,14 +116,14 @@ pub(super) fn labeled_store(id: StoreId, address: String, list: Option<Value<'_>
     let engine = if other_engine.is_some() { Engine::TiFlash } else { Engine::TiKv };
     Store {
         is_compute: other_engine.is_some_and(|name| name != "tiflash"),
-        has_labels: list.is_some_and(are_labels),
+        has_labels: list.is_some_and(are_valid_labels),
         ..Store::new(StoreMeta { id, engine, address, labels: labels.into_iter().collect() })
     }
 }
 
 /// Parses a `state_name`, or the number in `state`. The number for Up gives `None`, because it
 /// also covers Disconnected and Down, which PD derives from the last heartbeat.
-pub(super) fn store_status(state: &str) -> Option<StoreStatus> {
+pub(super) fn parse_store_status(state: &str) -> Option<StoreStatus> {
     match state {
         "1" => Some(StoreStatus::Offline),
         "2" => Some(StoreStatus::Tombstone),
@@ -132,31 +133,31 @@ pub(super) fn store_status(state: &str) -> Option<StoreStatus> {
 
 /// Parses an element of `regions`, the answer about one Region, or what `--jq` made of either.
 /// `None` if the description is damaged or contradicts itself.
-pub(super) fn region(value: Value<'_>) -> Option<Found> {
-    let id = RegionId(number(value, &["id", "region_id"])?);
-    if let Some(stores) = value.get("peer_stores").filter(|stores| stores.is_whole()) {
+pub(super) fn parse_region(value: Value<'_>) -> Option<ParsedRegion> {
+    let id = RegionId(number_field(value, &["id", "region_id"])?);
+    if let Some(stores) = value.get("peer_stores").filter(|stores| stores.is_complete()) {
         return region_from_peer_stores(id, stores);
     }
 
-    let peers = peers(value.get("peers")?)?;
-    let mut parsed = Found::new(members(id, peers), Detail::Members);
-    if let Some(start) = value.get("start_key").and_then(key)
-        && let Some(end) = value.get("end_key").and_then(key)
+    let peers = parse_peers(value.get("peers")?)?;
+    let mut parsed = ParsedRegion::new(region_without_range(id, peers), RegionDetailLevel::Peers);
+    if let Some(start) = value.get("start_key").and_then(parse_key)
+        && let Some(end) = value.get("end_key").and_then(parse_key)
     {
         // No Region has an empty range.
         if !end.is_empty() && end <= start {
             return None;
         }
-        if let Some(epoch) = any(value, &["epoch", "region_epoch"]) {
-            let version = number(epoch, &["version"])?;
-            let conf_ver = number(epoch, &["conf_ver"])?;
+        if let Some(epoch) = first_field(value, &["epoch", "region_epoch"]) {
+            let version = number_field(epoch, &["version"])?;
+            let conf_ver = number_field(epoch, &["conf_ver"])?;
             parsed.region.epoch = RegionEpoch { version, conf_ver };
         }
         parsed.region = Region { start, end, ..parsed.region };
-        parsed.detail = Detail::Range;
+        parsed.detail = RegionDetailLevel::Range;
     }
 
-    parsed.is_unreported = number(value, &["approximate_size"]) == Some(0);
+    parsed.is_unreported = number_field(value, &["approximate_size"]) == Some(0);
     let peer_values = value.get("peers").into_iter().flat_map(Value::children);
     let witnesses = peer_values.filter(|peer| is_true(*peer, "is_witness"));
     parsed.witnesses = witnesses.filter_map(peer_id).collect();
@@ -165,20 +166,24 @@ pub(super) fn region(value: Value<'_>) -> Option<Found> {
 
 /// A Region from a `peer_stores` list, which has only the stores of its peers. Each peer gets the
 /// ID 0 and is taken for a voter.
-fn region_from_peer_stores(id: RegionId, stores: Value<'_>) -> Option<Found> {
+fn region_from_peer_stores(id: RegionId, stores: Value<'_>) -> Option<ParsedRegion> {
     let voter_on = |store: Value<'_>| {
         Some(Peer { id: PeerId(0), store: StoreId(store.number()?), role: PeerRole::Voter })
     };
-    let peers = stores.children().take(MEMBERS + 1).map(voter_on).collect::<Option<Vec<Peer>>>()?;
-    if !are_members(&peers) {
+    let peers =
+        stores.children().take(MAX_PEERS + 1).map(voter_on).collect::<Option<Vec<Peer>>>()?;
+    if !are_valid_peers(&peers) {
         return None;
     }
-    Some(Found { has_roles: false, ..Found::new(members(id, peers), Detail::Stores) })
+    Some(ParsedRegion {
+        has_roles: false,
+        ..ParsedRegion::new(region_without_range(id, peers), RegionDetailLevel::PeerStores)
+    })
 }
 
 /// Adds the leader and the down and pending peers from the Region's JSON. `None` if one of these
 /// peers cannot be read, or is not among the Region's peers.
-fn with_peer_status(mut parsed: Found, value: Value<'_>) -> Option<Found> {
+fn with_peer_status(mut parsed: ParsedRegion, value: Value<'_>) -> Option<ParsedRegion> {
     // A Region without a leader has no such field, or one without an ID.
     parsed.leader = value.get("leader").and_then(peer_id);
 
@@ -187,15 +192,15 @@ fn with_peer_status(mut parsed: Found, value: Value<'_>) -> Option<Found> {
     let listed_peers = |list_name: &str| {
         let entries = value.get(list_name).into_iter().flat_map(Value::children);
         let id = |entry: Value<'_>| peer_id(entry.get("peer").unwrap_or(entry));
-        let entries = entries.filter(move |entry| entry.is_whole() || id(*entry).is_some());
-        entries.map(move |entry| Some((id(entry)?, number(entry, &["down_seconds"]))))
+        let entries = entries.filter(move |entry| entry.is_complete() || id(*entry).is_some());
+        entries.map(move |entry| Some((id(entry)?, number_field(entry, &["down_seconds"]))))
     };
     parsed.down = listed_peers("down_peers").collect::<Option<_>>()?;
     // Spare capacity adds up over a million Regions.
     parsed.down.shrink_to_fit();
     let pending = listed_peers("pending_peers").map(|entry| entry.map(|(id, _)| id));
     parsed.pending = pending.collect::<Option<_>>()?;
-    parsed.has_marks = has_marks(value, parsed.detail);
+    parsed.has_peer_status = shows_peer_status(value, parsed.detail);
 
     // Peers and status come from one heartbeat, so an unknown ID means that peers are missing.
     let down = parsed.down.iter().map(|(id, _)| id);
@@ -204,60 +209,61 @@ fn with_peer_status(mut parsed: Found, value: Value<'_>) -> Option<Found> {
 }
 
 fn peer_id(peer: Value<'_>) -> Option<PeerId> {
-    number(peer, &["id"]).map(PeerId)
+    number_field(peer, &["id"]).map(PeerId)
 }
 
 /// Whether a Region's JSON would show its leader and its down and pending peers. PD omits empty
 /// fields, so their absence counts only in PD's own form: in its list, or with the statistics that
 /// come last.
-fn has_marks(value: Value<'_>, detail: Detail) -> bool {
+fn shows_peer_status(value: Value<'_>, detail: RegionDetailLevel) -> bool {
     let has = |name: &str| value.children().any(|member| member.name() == name.as_bytes());
-    let is_pd_form =
-        detail == Detail::Range && has("epoch") && (value.is_listed_region() || has("read_keys"));
+    let is_pd_form = detail == RegionDetailLevel::Range
+        && has("epoch")
+        && (value.is_listed_region() || has("read_keys"));
     is_pd_form || ["leader", "down_peers", "pending_peers"].into_iter().all(has)
 }
 
 /// A Region of which only the peers are known.
-pub(super) fn members(id: RegionId, peers: Vec<Peer>) -> Region {
+pub(super) fn region_without_range(id: RegionId, peers: Vec<Peer>) -> Region {
     Region { id, start: Key::default(), end: Key::default(), epoch: RegionEpoch::default(), peers }
 }
 
 /// Parses all peers of a Region or none, because a missing one might decide about the majority.
-fn peers(list: Value<'_>) -> Option<Vec<Peer>> {
-    if !list.is_whole() || list.children().take(MEMBERS + 1).count() > MEMBERS {
+fn parse_peers(list: Value<'_>) -> Option<Vec<Peer>> {
+    if !list.is_complete() || list.children().take(MAX_PEERS + 1).count() > MAX_PEERS {
         return None;
     }
 
     // Allocate exactly: spare capacity adds up over a million Regions.
     let mut peers = Vec::with_capacity(list.children().count());
     for peer in list.children() {
-        if !peer.is_whole() {
+        if !peer.is_complete() {
             return None;
         }
-        let store = StoreId(number(peer, &["store_id"])?);
-        peers.push(Peer { id: peer_id(peer)?, store, role: role(peer)? });
+        let store = StoreId(number_field(peer, &["store_id"])?);
+        peers.push(Peer { id: peer_id(peer)?, store, role: parse_role(peer)? });
     }
-    are_members(&peers).then_some(peers)
+    are_valid_peers(&peers).then_some(peers)
 }
 
 /// More peers than any real Region has.
-pub(super) const MEMBERS: usize = 64;
+pub(super) const MAX_PEERS: usize = 64;
 
 /// Whether these can be the peers of a Region: there are some, not too many, and each is on a
 /// different store. No store has the ID 0.
-pub(super) fn are_members(peers: &[Peer]) -> bool {
+pub(super) fn are_valid_peers(peers: &[Peer]) -> bool {
     let has_own_store = |(index, peer): (usize, &Peer)| {
         peer.store != StoreId(0) && peers[..index].iter().all(|other| other.store != peer.store)
     };
-    (1..=MEMBERS).contains(&peers.len()) && peers.iter().enumerate().all(has_own_store)
+    (1..=MAX_PEERS).contains(&peers.len()) && peers.iter().enumerate().all(has_own_store)
 }
 
 /// Parses a peer's role. 4.0 has only `is_learner`, 5.0 only `role`, later releases `role_name`,
 /// too. A voter's `role` is 0 and left out. `tikv-ctl` writes `role` as a name.
-fn role(peer: Value<'_>) -> Option<PeerRole> {
+fn parse_role(peer: Value<'_>) -> Option<PeerRole> {
     const ROLES: [PeerRole; 4] =
         [PeerRole::Voter, PeerRole::Learner, PeerRole::IncomingVoter, PeerRole::DemotingVoter];
-    if let Some(role) = any(peer, &["role_name", "role"]) {
+    if let Some(role) = first_field(peer, &["role_name", "role"]) {
         let by_number = role.number().and_then(|role| ROLES.get(usize::try_from(role).ok()?));
         let mut by_name = ROLES.iter().filter(|known| Some(known.name().as_bytes()) == role.text());
         return by_number.or_else(|| by_name.next()).copied();
@@ -267,12 +273,12 @@ fn role(peer: Value<'_>) -> Option<PeerRole> {
 }
 
 /// A key in hexadecimal.
-fn key(value: Value<'_>) -> Option<Key> {
-    hex_key(value.text()?)
+fn parse_key(value: Value<'_>) -> Option<Key> {
+    parse_hex_key(value.text()?)
 }
 
 /// Parses a key in hexadecimal. `None` for any other character, or an odd number of digits.
-pub(super) fn hex_key(digits: &[u8]) -> Option<Key> {
+pub(super) fn parse_hex_key(digits: &[u8]) -> Option<Key> {
     let digit = |index: usize| char::from(*digits.get(index)?).to_digit(16);
     let mut bytes = Vec::with_capacity(digits.len() / 2);
     for index in (0..digits.len()).step_by(2) {
@@ -283,7 +289,7 @@ pub(super) fn hex_key(digits: &[u8]) -> Option<Key> {
 
 /// Parses an element of a rule's `label_constraints`.
 fn parse_label_constraint(value: Value<'_>) -> Option<LabelConstraint> {
-    let op_name = string(value, &["op"]);
+    let op_name = string_field(value, &["op"]);
     Some(LabelConstraint {
         key: value.get("key")?.string()?,
         op: LabelOp::ALL.into_iter().find(|op| op.name() == op_name)?,
@@ -298,28 +304,28 @@ fn string_list(value: Value<'_>, name: &str) -> Vec<String> {
 
 /// Parses a placement rule, alone or in the `rule-fits` of a Region. The settings of its group are
 /// filled in when all files have been read.
-pub(super) fn rule(value: Value<'_>) -> Option<Rule> {
+pub(super) fn parse_rule(value: Value<'_>) -> Option<Rule> {
     let rule = value.get("rule").unwrap_or(value);
     // A rule that was cut may lack its constraints.
-    if !rule.is_whole() {
+    if !rule.is_complete() {
         return None;
     }
 
     let constraints = rule.get("label_constraints").into_iter().flat_map(Value::children);
     let constraints: Option<Vec<_>> = constraints.map(parse_label_constraint).collect();
-    let role_name = string(rule, &["role"]);
-    let start = rule.get("start_key").and_then(key)?;
+    let role_name = string_field(rule, &["role"]);
+    let start = rule.get("start_key").and_then(parse_key)?;
     Some(Rule {
         group: RuleGroup { id: rule.get("group_id")?.string()?, index: 0, overrides: false },
         id: rule.get("id")?.string()?,
-        index: number(rule, &["index"]).unwrap_or(0),
+        index: number_field(rule, &["index"]).unwrap_or(0),
         overrides: is_true(rule, "override"),
-        end: rule.get("end_key").and_then(key)?,
+        end: rule.get("end_key").and_then(parse_key)?,
         role: RuleRole::ALL.into_iter().find(|role| role.name() == role_name)?,
-        count: number(rule, &["count"]).filter(|count| *count <= MEMBERS as u64)?,
+        count: number_field(rule, &["count"]).filter(|count| *count <= MAX_PEERS as u64)?,
         constraints: constraints?,
         location_labels: string_list(rule, "location_labels"),
-        isolation_level: string(rule, &["isolation_level"]),
+        isolation_level: string_field(rule, &["isolation_level"]),
         table: start.table(),
         start,
         set_by: None,
@@ -327,24 +333,24 @@ pub(super) fn rule(value: Value<'_>) -> Option<Rule> {
 }
 
 /// Parses the settings of a rule group. Any rules inside it were consumed before.
-pub(super) fn rule_group(value: Value<'_>) -> Option<RuleGroup> {
+pub(super) fn parse_rule_group(value: Value<'_>) -> Option<RuleGroup> {
     // Go omits fields that have their zero value, so PD's own group has only its ID.
     let has_settings =
-        any(value, &["group_override", "group_index", "override", "index"]).is_some();
-    if !has_settings && string(value, &["id"]) != "pd" {
+        first_field(value, &["group_override", "group_index", "override", "index"]).is_some();
+    if !has_settings && string_field(value, &["id"]) != "pd" {
         return None;
     }
     Some(RuleGroup {
-        id: any(value, &["group_id", "id"])?.string()?,
-        index: number(value, &["group_index", "index"]).unwrap_or(0),
+        id: first_field(value, &["group_id", "id"])?.string()?,
+        index: number_field(value, &["group_index", "index"]).unwrap_or(0),
         overrides: is_true(value, "group_override") || is_true(value, "override"),
     })
 }
 
 /// Parses a stage of `unsafe remove-failed-stores show`. A line that was cut ends with `…`.
-pub(super) fn recovery_stage(value: Value<'_>) -> Option<RecoveryStage> {
+pub(super) fn parse_recovery_stage(value: Value<'_>) -> Option<RecoveryStage> {
     let line_text = |line: Value<'_>| {
-        let ellipsis = if line.is_whole() { "" } else { "…" };
+        let ellipsis = if line.is_complete() { "" } else { "…" };
         Some(line.string()? + ellipsis)
     };
     let lines = |list: Value<'_>| list.children().filter_map(line_text).collect::<Vec<_>>();
@@ -357,7 +363,7 @@ pub(super) fn recovery_stage(value: Value<'_>) -> Option<RecoveryStage> {
     let actions = value.get("actions").into_iter().flat_map(Value::children);
     let actions: BTreeMap<StoreId, Vec<String>> = actions.filter_map(store_actions).collect();
     let details = value.get("details").map(lines).unwrap_or_default();
-    let [info, time] = ["info", "time"].map(|name| string(value, &[name]));
+    let [info, time] = ["info", "time"].map(|name| string_field(value, &[name]));
     let is_empty = info.is_empty() && details.is_empty();
     (!is_empty).then_some(RecoveryStage { info, time, actions, details })
 }

@@ -9,33 +9,33 @@ use sim::{PeerId, RegionId, StoreId};
 
 /// How much of a Region was given.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Detail {
+pub(super) enum RegionDetailLevel {
     /// Only the stores of its peers.
-    Stores,
+    PeerStores,
     /// Its peers as rows of an SQL result, of which some may be missing.
-    Rows,
+    PeerRows,
     /// All its peers.
-    Members,
+    Peers,
     /// Its peers and key range, and usually its epoch.
     Range,
 }
 
 /// One description of a Region, from one place in the input.
-pub(super) struct Found {
+pub(super) struct ParsedRegion {
     pub(super) region: Region,
-    pub(super) detail: Detail,
+    pub(super) detail: RegionDetailLevel,
     pub(super) leader: Option<PeerId>,
     /// The down peers, each with its `down_seconds` if given.
     pub(super) down: Vec<(PeerId, Option<u64>)>,
     pub(super) pending: Vec<PeerId>,
     pub(super) witnesses: Vec<PeerId>,
     /// The index of its file, if this is PD's JSON. Stores know some Regions in older epochs.
-    pub(super) file_of_pd: Option<u32>,
+    pub(super) pd_file_index: Option<u32>,
     /// Whether the description shows which peers vote.
     pub(super) has_roles: bool,
     /// Whether the description would show the leader, and the down and pending peers.
-    pub(super) has_marks: bool,
-    /// Whether its size is 0: see [`Snapshot::unreported`](crate::Snapshot::unreported).
+    pub(super) has_peer_status: bool,
+    /// Whether its size is 0: see [`Snapshot::unreported_regions`](crate::Snapshot::unreported).
     pub(super) is_unreported: bool,
     /// Whether its peers are rows of an SQL result, of which some may be missing.
     pub(super) is_from_rows: bool,
@@ -45,24 +45,24 @@ pub(super) struct Found {
 
 /// A Region's row in `tikv_region_status`. Ordered by epoch, so the newer one is the greater.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Range {
+pub(super) struct RegionRange {
     pub(super) epoch: RegionEpoch,
     pub(super) start: Key,
     pub(super) end: Key,
 }
 
-impl Found {
-    pub(super) fn new(region: Region, detail: Detail) -> Found {
-        Found {
+impl ParsedRegion {
+    pub(super) fn new(region: Region, detail: RegionDetailLevel) -> ParsedRegion {
+        ParsedRegion {
             region,
             detail,
             leader: None,
             down: Vec::new(),
             pending: Vec::new(),
             witnesses: Vec::new(),
-            file_of_pd: None,
+            pd_file_index: None,
             has_roles: true,
-            has_marks: false,
+            has_peer_status: false,
             is_unreported: false,
             is_from_rows: false,
             is_masked: false,
@@ -71,12 +71,12 @@ impl Found {
 
     /// Takes over the peer status of the description that this one replaces, for the peers that
     /// are still in the Region.
-    fn inherit(&mut self, older: &Found) {
+    fn inherit_peer_status(&mut self, older: &ParsedRegion) {
         let is_member = |peer: &PeerId| self.region.peer(*peer).is_some();
-        if !self.has_marks {
+        if !self.has_peer_status {
             self.leader = self.leader.or(older.leader.filter(is_member));
         }
-        self.has_marks |= older.has_marks;
+        self.has_peer_status |= older.has_peer_status;
         self.is_unreported |= older.is_unreported;
 
         for (peers, older_peers) in
@@ -95,9 +95,9 @@ impl Found {
 
     /// Whether the two descriptions have different peers. SQL does not show joint states, so roles
     /// are not compared if either comes from it.
-    fn differs_from(&self, other: &Found) -> bool {
+    fn has_other_peers_than(&self, other: &ParsedRegion) -> bool {
         let compare_roles = !self.is_from_rows && !other.is_from_rows;
-        let peers = |parsed: &Found| {
+        let peers = |parsed: &ParsedRegion| {
             let identity = |peer: &Peer| (peer.store, peer.id, compare_roles.then_some(peer.role));
             parsed.region.peers.iter().map(identity).collect::<BTreeSet<_>>()
         };
@@ -109,19 +109,19 @@ impl Found {
 #[derive(Default)]
 pub(super) struct Contradictions {
     /// The Regions that have different peers in two descriptions of the same epoch.
-    pub(super) regions: Vec<RegionId>,
+    pub(super) differing: Vec<RegionId>,
     /// How many Regions have changed between two files of PD, by the files' indexes, older first.
     pub(super) changed: BTreeMap<[u32; 2], usize>,
 }
 
 /// Gives the Regions from `tikv_region_peers` their keys from `tikv_region_status`.
-pub(super) fn join(regions: &mut [Found], ranges: &BTreeMap<RegionId, Range>) {
+pub(super) fn join_ranges(regions: &mut [ParsedRegion], ranges: &BTreeMap<RegionId, RegionRange>) {
     for parsed in regions.iter_mut().filter(|parsed| parsed.is_from_rows) {
-        if let Some(Range { epoch, start, end }) = ranges.get(&parsed.region.id) {
+        if let Some(RegionRange { epoch, start, end }) = ranges.get(&parsed.region.id) {
             parsed.region.epoch = *epoch;
             parsed.region.start = start.clone();
             parsed.region.end = end.clone();
-            parsed.detail = Detail::Range;
+            parsed.detail = RegionDetailLevel::Range;
         }
     }
 }
@@ -129,7 +129,7 @@ pub(super) fn join(regions: &mut [Found], ranges: &BTreeMap<RegionId, Range>) {
 /// Keeps only the best description of each Region, and returns the contradictions among them.
 /// `silent_stores` are the stores that PD does not hear from.
 pub(super) fn keep_newest(
-    regions: &mut Vec<Found>,
+    regions: &mut Vec<ParsedRegion>,
     silent_stores: &BTreeSet<StoreId>,
 ) -> Contradictions {
     sort_best_last(regions, silent_stores);
@@ -141,10 +141,10 @@ pub(super) fn keep_newest(
         }
         let is_same_version =
             newer.detail == older.detail && newer.region.epoch == older.region.epoch;
-        if is_same_version && newer.differs_from(older) {
-            contradictions.regions.push(newer.region.id);
+        if is_same_version && newer.has_other_peers_than(older) {
+            contradictions.differing.push(newer.region.id);
         }
-        if let (Some(older_file), Some(newer_file)) = (older.file_of_pd, newer.file_of_pd)
+        if let (Some(older_file), Some(newer_file)) = (older.pd_file_index, newer.pd_file_index)
             && older_file != newer_file
             && older.region.epoch < newer.region.epoch
         {
@@ -152,33 +152,33 @@ pub(super) fn keep_newest(
         }
 
         // tikv-ctl prints no peer status. At equal epochs, no file may erase that of another.
-        if newer.file_of_pd.is_none() || is_same_version {
-            newer.inherit(older);
+        if newer.pd_file_index.is_none() || is_same_version {
+            newer.inherit_peer_status(older);
         }
         // `dedup_by` keeps the first of the two.
         std::mem::swap(newer, older);
         true
     });
-    contradictions.regions.dedup();
+    contradictions.differing.dedup();
     contradictions
 }
 
 /// Sorts descriptions by Region ID, with the best of each Region last: the most detailed, then the
 /// newest epoch, then an unmasked one, then PD's.
-fn sort_best_last(regions: &mut [Found], silent_stores: &BTreeSet<StoreId>) {
-    let rank = |parsed: &Found| {
-        let is_from_pd = parsed.file_of_pd.is_some();
+fn sort_best_last(regions: &mut [ParsedRegion], silent_stores: &BTreeSet<StoreId>) {
+    let rank = |parsed: &ParsedRegion| {
+        let is_from_pd = parsed.pd_file_index.is_some();
         (parsed.detail, parsed.region.epoch, !parsed.is_masked, is_from_pd, parsed.has_roles)
     };
     // The content breaks ties, so that the order of the files does not. No leader is the worse
     // case, and wins. An election leaves the epoch as it is, so a leader on a silent store is the
     // older of two.
-    let content = |parsed: &Found| {
+    let content = |parsed: &ParsedRegion| {
         let Region { start, end, peers, .. } = parsed.region.clone();
         let leader = parsed.leader.and_then(|leader| parsed.region.peer(leader));
         let is_leader_silent = leader.is_some_and(|peer| silent_stores.contains(&peer.store));
         let leader_rank = Reverse((is_leader_silent, parsed.leader));
-        (parsed.has_marks, leader_rank, peers.len(), peers, start, end, !parsed.is_from_rows)
+        (parsed.has_peer_status, leader_rank, peers.len(), peers, start, end, !parsed.is_from_rows)
     };
     regions.sort_unstable_by(|a, b| {
         let by_id = a.region.id.cmp(&b.region.id);
@@ -188,8 +188,8 @@ fn sort_best_last(regions: &mut [Found], silent_stores: &BTreeSet<StoreId>) {
 
 /// Sorts Regions by key, and removes those that overlap one with a newer epoch. Returns the IDs of
 /// the removed ones. PD: `buildUpFromReports`, `CheckAndPutRegion`.
-pub(super) fn without_overlaps(regions: &mut Vec<Found>) -> Vec<RegionId> {
-    regions.sort_unstable_by(|Found { region: a, .. }, Found { region: b, .. }| {
+pub(super) fn remove_overlaps(regions: &mut Vec<ParsedRegion>) -> Vec<RegionId> {
+    regions.sort_unstable_by(|ParsedRegion { region: a, .. }, ParsedRegion { region: b, .. }| {
         (&a.start, a.id).cmp(&(&b.start, b.id))
     });
     let has_overlap = regions.windows(2).any(|pair| pair[0].region.overlaps(&pair[1].region));
@@ -199,7 +199,7 @@ pub(super) fn without_overlaps(regions: &mut Vec<Found>) -> Vec<RegionId> {
 
     // Accept the Regions newest first, unless a neighbour that was already accepted overlaps.
     regions.sort_unstable_by_key(|parsed| (Reverse(parsed.region.epoch), parsed.region.id));
-    let mut accepted: BTreeMap<Key, Found> = BTreeMap::new();
+    let mut accepted: BTreeMap<Key, ParsedRegion> = BTreeMap::new();
     let mut outdated = Vec::new();
     for parsed in regions.drain(..) {
         let region = &parsed.region;
@@ -217,11 +217,11 @@ pub(super) fn without_overlaps(regions: &mut Vec<Found>) -> Vec<RegionId> {
 
 /// Copies the Regions, so that their keys and peers lie in memory in this order. PD lists Regions
 /// in no order, so each later pass over the originals would miss the CPU cache at every Region.
-pub(super) fn packed(regions: &[Found]) -> Vec<Region> {
+pub(super) fn compact_copies(regions: &[ParsedRegion]) -> Vec<Region> {
     // Cloning a key shares its bytes, which neighbouring Regions do for their common boundary.
     let reallocate = |key: &Key| Key::new(key.bytes());
     let mut last_end = Key::default();
-    let copy_region = |Found { region, .. }: &Found| {
+    let copy_region = |ParsedRegion { region, .. }: &ParsedRegion| {
         let start =
             if region.start == last_end { last_end.clone() } else { reallocate(&region.start) };
         last_end = reallocate(&region.end);
@@ -231,7 +231,7 @@ pub(super) fn packed(regions: &[Found]) -> Vec<Region> {
 }
 
 /// How many key ranges belong to none of the Regions, which must be sorted by key.
-pub(super) fn gaps(regions: &[Region]) -> usize {
+pub(super) fn count_gaps(regions: &[Region]) -> usize {
     let is_gap = |pair: &&[Region]| pair[0].end != pair[1].start;
     let has_gap_before = regions.first().is_some_and(|region| !region.start.is_empty());
     let has_gap_after = regions.last().is_some_and(|region| !region.end.is_empty());

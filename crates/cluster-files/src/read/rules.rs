@@ -9,14 +9,14 @@ use crate::Snapshot;
 
 /// The rules of all files so far.
 #[derive(Default)]
-pub(super) struct FoundRules {
+pub(super) struct RuleMerger {
     /// By group ID and rule ID.
     rules: BTreeMap<(String, String), Rule>,
     /// The index of each group, and whether it overrides the groups before it.
     groups: BTreeMap<String, (u64, bool)>,
 }
 
-impl FoundRules {
+impl RuleMerger {
     /// Of two rules with one name, keeps the one with more replicas. Their content breaks a tie,
     /// so that the order of the files does not.
     pub(super) fn add(&mut self, rule: Rule) {
@@ -28,7 +28,7 @@ impl FoundRules {
     }
 
     pub(super) fn add_group(&mut self, group: RuleGroup) {
-        super::keep_max(&mut self.groups, group.id, (group.index, group.overrides));
+        super::insert_max(&mut self.groups, group.id, (group.index, group.overrides));
     }
 
     /// Moves the rules into the snapshot, each with the settings of its group.
@@ -37,14 +37,15 @@ impl FoundRules {
         for rule in &mut snapshot.rules {
             let group = &mut rule.group;
             let given = self.groups.get(&group.id).copied();
-            (group.index, group.overrides) = given.unwrap_or_else(|| as_tidb_sets(&group.id));
+            (group.index, group.overrides) =
+                given.unwrap_or_else(|| default_group_settings(&group.id));
         }
     }
 }
 
 /// A group's index and override flag where they were not given, as by `placement-rules show`. TiDB
 /// gives its own groups fixed ones: a table's placement policy replaces PD's default rule.
-fn as_tidb_sets(group: &str) -> (u64, bool) {
+fn default_group_settings(group: &str) -> (u64, bool) {
     match group.strip_prefix("TiDB_DDL_") {
         Some(table) if table.parse::<u64>().is_ok() => (40, true),
         _ if group == "tiflash" => (120, false),

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use sim::{RegionId, StoreId};
 
 use super::json::Value;
-use super::origin::Origin;
+use super::origin::AnswerOrigin;
 use super::units;
 use crate::{Config, Snapshot};
 
@@ -18,7 +18,7 @@ const MAX_CONFIGS: usize = 100;
 
 /// The settings of all files so far. `None` means that no file gave the list.
 #[derive(Default)]
-pub(super) struct Settings {
+pub(super) struct SettingsMerger {
     configs: Vec<Config>,
     schedulers: Option<BTreeSet<String>>,
     evicted: Option<BTreeSet<u64>>,
@@ -27,19 +27,19 @@ pub(super) struct Settings {
 
 /// The settings from one answer, or of one snapshot. Masked files store these field names.
 #[derive(Default, Serialize, Deserialize)]
-pub(crate) struct Stated {
+pub(crate) struct ParsedSettings {
     config: Config,
     schedulers: Option<BTreeSet<String>>,
     evicted: Option<BTreeSet<u64>>,
     operators: Option<BTreeMap<u64, String>>,
 }
 
-impl Stated {
-    pub(crate) fn of(snapshot: &Snapshot) -> Stated {
+impl ParsedSettings {
+    pub(crate) fn from_snapshot(snapshot: &Snapshot) -> ParsedSettings {
         let operator = |(RegionId(id), name): (&RegionId, &String)| (*id, name.clone());
-        let evicted = snapshot.evicted.as_ref();
+        let evicted = snapshot.evicted_stores.as_ref();
         let operators = snapshot.operators.as_ref();
-        Stated {
+        ParsedSettings {
             config: snapshot.config.clone(),
             schedulers: snapshot.schedulers.clone(),
             evicted: evicted.map(|stores| stores.iter().map(|StoreId(id)| *id).collect()),
@@ -48,9 +48,12 @@ impl Stated {
     }
 }
 
-impl Settings {
+impl SettingsMerger {
     /// Adds the settings from one answer. Lists are joined, so that no file hides another's entry.
-    pub(super) fn add(&mut self, Stated { config, schedulers, evicted, operators }: Stated) {
+    pub(super) fn add(
+        &mut self,
+        ParsedSettings { config, schedulers, evicted, operators }: ParsedSettings,
+    ) {
         if !self.configs.contains(&config) && self.configs.len() < MAX_CONFIGS {
             self.configs.push(config);
         }
@@ -63,7 +66,7 @@ impl Settings {
         if let Some(operators) = operators {
             let merged = self.operators.get_or_insert_default();
             for (region, name) in operators {
-                super::keep_max(merged, region, name);
+                super::insert_max(merged, region, name);
             }
         }
     }
@@ -81,7 +84,7 @@ impl Settings {
             Some(true) => self.evicted.filter(|stores| !stores.is_empty()),
             None => self.evicted,
         };
-        snapshot.evicted = evicted.map(|ids| ids.into_iter().map(StoreId).collect());
+        snapshot.evicted_stores = evicted.map(|ids| ids.into_iter().map(StoreId).collect());
         snapshot.schedulers = self.schedulers;
         snapshot.operators = self.operators.map(|operators| {
             operators.into_iter().map(|(region, name)| (RegionId(region), name)).collect()
@@ -116,31 +119,31 @@ fn unanimous<T: PartialEq>(mut values: impl Iterator<Item = T>) -> Option<T> {
 
 /// Parses a top-level JSON value as an answer about the configuration, schedulers or operators.
 /// `None` if it is none of these.
-pub(super) fn stated(value: Value<'_>, origin: &Origin) -> Option<Stated> {
-    let config = config(value);
-    let evicted = evicted(value, origin);
-    let schedulers = schedulers(value, origin);
-    let operators = operators(value, origin);
+pub(super) fn parse_settings(value: Value<'_>, origin: &AnswerOrigin) -> Option<ParsedSettings> {
+    let config = parse_config(value);
+    let evicted = parse_evicted_stores(value, origin);
+    let schedulers = parse_schedulers(value, origin);
+    let operators = parse_operators(value, origin);
     let is_empty = config == Config::default()
         && evicted.is_none()
         && schedulers.is_none()
         && operators.is_none();
-    (!is_empty).then_some(Stated { config, schedulers, evicted, operators })
+    (!is_empty).then_some(ParsedSettings { config, schedulers, evicted, operators })
 }
 
 /// Recognises PD's answer to `scheduler config evict-leader-scheduler` if there is no such
 /// scheduler, which means that no store is evicted.
-pub(super) fn without_evict_leader(line: &str, origin: &Origin) -> Option<Stated> {
+pub(super) fn parse_no_evict_leader(line: &str, origin: &AnswerOrigin) -> Option<ParsedSettings> {
     let line = line.trim().trim_start_matches("[404] ");
-    let is_other_scheduler =
-        origin.command_has(&["scheduler"]) && !origin.command_has(&[EVICT_LEADER]);
+    let is_other_scheduler = origin.command_contains_any(&["scheduler"])
+        && !origin.command_contains_any(&[EVICT_LEADER]);
     (line == "scheduler not found" && !is_other_scheduler)
-        .then(|| Stated { evicted: Some(BTreeSet::new()), ..Stated::default() })
+        .then(|| ParsedSettings { evicted: Some(BTreeSet::new()), ..ParsedSettings::default() })
 }
 
 /// Parses `config show`, also with `all`, `schedule` or `replication`, or the same from the HTTP
 /// API. Settings that the value lacks stay `None`.
-fn config(value: Value<'_>) -> Config {
+fn parse_config(value: Value<'_>) -> Config {
     // The answer about one section has its settings at the top level.
     let [schedule, replication] =
         ["schedule", "replication"].map(|name| value.get(name).unwrap_or(value));
@@ -148,7 +151,7 @@ fn config(value: Value<'_>) -> Config {
     let number = |section: Value<'_>, name| section.get(name)?.number();
 
     // PD omits `halt-scheduling` if it is off, which counts only in PD's own, uncut section.
-    let is_schedule_complete = schedule.is_whole()
+    let is_schedule_complete = schedule.is_complete()
         && schedule.has_beginning()
         && ["max-snapshot-count", "max-store-down-time"]
             .iter()
@@ -161,7 +164,7 @@ fn config(value: Value<'_>) -> Config {
     Config {
         is_dr_auto_sync: mode.and_then(Value::string).map(|mode| mode == "dr-auto-sync"),
         max_replicas: number(replication, "max-replicas")
-            .filter(|count| *count <= super::pd::MEMBERS as u64),
+            .filter(|count| *count <= super::pd::MAX_PEERS as u64),
         location_labels: replication.get("location-labels").and_then(parse_location_labels),
         isolation_level: text(replication, "isolation-level"),
         has_placement_rules: text(replication, "enable-placement-rules")
@@ -170,10 +173,10 @@ fn config(value: Value<'_>) -> Config {
         region_schedule_limit: number(schedule, "region-schedule-limit"),
         replica_schedule_limit: number(schedule, "replica-schedule-limit"),
         low_space_ratio: text(schedule, "low-space-ratio")
-            .and_then(|ratio| units::scaled(&ratio, 1_000))
+            .and_then(|ratio| units::parse_scaled(&ratio, 1_000))
             .filter(|ratio| *ratio <= 1_000),
         max_store_down_ms: text(schedule, "max-store-down-time")
-            .and_then(|duration| units::millis(&duration)),
+            .and_then(|duration| units::parse_duration_ms(&duration)),
         is_halted: match text(schedule, "halt-scheduling") {
             Some(text) => text.parse().ok(),
             None => is_schedule_complete.then_some(false),
@@ -183,7 +186,7 @@ fn config(value: Value<'_>) -> Config {
 
 /// Parses `location-labels`, which is either a list or one string with commas.
 fn parse_location_labels(value: Value<'_>) -> Option<Vec<String>> {
-    if !value.is_whole() {
+    if !value.is_complete() {
         return None;
     }
     let mut labels: Vec<String> = match value.string() {
@@ -195,44 +198,45 @@ fn parse_location_labels(value: Value<'_>) -> Option<Vec<String>> {
 }
 
 /// Parses the store IDs in the configuration of the evict-leader scheduler.
-fn evicted(value: Value<'_>, origin: &Origin) -> Option<BTreeSet<u64>> {
+fn parse_evicted_stores(value: Value<'_>, origin: &AnswerOrigin) -> Option<BTreeSet<u64>> {
     let ranges = value.get("store-id-ranges")?;
     // The grant-leader scheduler has the same field.
-    if !ranges.is_whole() || origin.says("grant") {
+    if !ranges.is_complete() || origin.mentions("grant") {
         return None;
     }
     ranges.children().map(|store| str::from_utf8(store.name()).ok()?.parse().ok()).collect()
 }
 
 /// The strings of a list from which nothing was cut or consumed. Go prints an empty one as `null`.
-fn texts(value: Value<'_>) -> Option<Vec<String>> {
-    let is_complete_list = value.is_array() && value.is_whole() && value.taken() == 0;
+fn complete_string_list(value: Value<'_>) -> Option<Vec<String>> {
+    let is_complete_list = value.is_array() && value.is_complete() && value.consumed_count() == 0;
     if !is_complete_list && value.text() != Some(b"null") {
         return None;
     }
-    value.children().map(|child| if child.is_whole() { child.string() } else { None }).collect()
+    value.children().map(|child| if child.is_complete() { child.string() } else { None }).collect()
 }
 
 /// Parses `scheduler show`. A list of the paused schedulers looks the same, so a list without its
 /// command counts only if it has both balancing schedulers, or evict-leader.
-fn schedulers(value: Value<'_>, origin: &Origin) -> Option<BTreeSet<String>> {
-    let names: BTreeSet<String> = texts(value)?.into_iter().collect();
+fn parse_schedulers(value: Value<'_>, origin: &AnswerOrigin) -> Option<BTreeSet<String>> {
+    let names: BTreeSet<String> = complete_string_list(value)?.into_iter().collect();
     let is_scheduler_name = |name: &String| {
         !name.contains(' ') && (name.contains("-scheduler") || name.starts_with("scatter-range"))
     };
-    let is_asked_for = origin.says("scheduler") && !origin.says("evict") && !origin.says("config");
+    let is_asked_for =
+        origin.mentions("scheduler") && !origin.mentions("evict") && !origin.mentions("config");
     let looks_unfiltered = names.contains(EVICT_LEADER)
         || ["balance-leader-scheduler", "balance-region-scheduler"]
             .iter()
             .all(|name| names.contains(*name));
-    let is_filtered = ["status", "paused", "disabled"].iter().any(|word| origin.says(word));
+    let is_filtered = ["status", "paused", "disabled"].iter().any(|word| origin.mentions(word));
     (names.iter().all(is_scheduler_name) && (is_asked_for || looks_unfiltered) && !is_filtered)
         .then_some(names)
 }
 
 /// Parses `operator show` into the name of each Region's operator. `None` for a list of only one
 /// kind of operator, and for an empty list that may answer another command.
-fn operators(value: Value<'_>, origin: &Origin) -> Option<BTreeMap<u64, String>> {
+fn parse_operators(value: Value<'_>, origin: &AnswerOrigin) -> Option<BTreeMap<u64, String>> {
     // An entry is `NAME ... (kind:KINDS, region:ID(...`. PD: `Operator.String`.
     let region_and_name = |text: &String| {
         let (name, rest) = text.trim_start_matches('"').split_once(' ')?;
@@ -242,9 +246,10 @@ fn operators(value: Value<'_>, origin: &Origin) -> Option<BTreeMap<u64, String>>
         Some((region.parse().ok()?, name.to_owned()))
     };
     let operators: BTreeMap<_, _> =
-        texts(value)?.iter().map(region_and_name).collect::<Option<_>>()?;
+        complete_string_list(value)?.iter().map(region_and_name).collect::<Option<_>>()?;
 
-    let is_filtered = origin.command_has(&["show admin", "show leader", "show region", "kind="]);
-    let is_operator_list = !operators.is_empty() || origin.says("operator");
+    let is_filtered =
+        origin.command_contains_any(&["show admin", "show leader", "show region", "kind="]);
+    let is_operator_list = !operators.is_empty() || origin.mentions("operator");
     (is_operator_list && !is_filtered).then_some(operators)
 }

@@ -8,33 +8,34 @@ use sim::region::{PeerRole, Region};
 use sim::store::{Engine, StoreStatus};
 
 use super::pd;
-use super::tiup::Node;
+use super::tiup::DisplayedNode;
 use crate::{Problem, Snapshot, Store};
 
 /// The stores of all files so far.
 #[derive(Default)]
-pub(super) struct FoundStores {
+pub(super) struct StoreMerger {
     /// Each description with its *local* heartbeat time from SQL, which has no time zone and so is
     /// never compared with pd-ctl's.
-    described: Vec<(Store, Option<u64>)>,
+    descriptions: Vec<(Store, Option<u64>)>,
     /// Whether an uncut list of PD with a store that is Up was read. Other lists may be those of
     /// `store check`, and the output of SQL or `--jq` does not show whether rows are missing.
-    pub(super) has_whole_list: bool,
+    pub(super) has_complete_list: bool,
     /// The rows of `tiup cluster display`.
-    pub(super) nodes: BTreeSet<Node>,
+    pub(super) tiup_nodes: BTreeSet<DisplayedNode>,
 }
 
-impl FoundStores {
+impl StoreMerger {
     pub(super) fn add(&mut self, store: Store, local_heartbeat: Option<u64>) {
-        self.described.push((store, local_heartbeat));
+        self.descriptions.push((store, local_heartbeat));
     }
 
     /// Moves the stores into the snapshot, and reports where the files disagree about them.
     pub(super) fn merge(&mut self, snapshot: &mut Snapshot) {
         let mut differing = self.merge_descriptions(snapshot);
-        let conflicting = self.add_nodes(&mut snapshot.stores, &mut differing);
-        self.add_other_nodes(snapshot);
-        let removed = self.nodes.iter().filter(|node| node.status == Some(StoreStatus::Tombstone));
+        let conflicting = self.merge_tiup_nodes(&mut snapshot.stores, &mut differing);
+        self.add_unmatched_tiup_nodes(snapshot);
+        let removed =
+            self.tiup_nodes.iter().filter(|node| node.status == Some(StoreStatus::Tombstone));
         snapshot.tombstone_nodes.extend(removed.map(|node| node.id.clone()));
 
         if !conflicting.is_empty() {
@@ -52,14 +53,15 @@ impl FoundStores {
     /// descriptions differ in state or address.
     fn merge_descriptions(&mut self, snapshot: &mut Snapshot) -> BTreeSet<StoreId> {
         // The debug text only breaks ties, so that the order of the files does not.
-        self.described.sort_by_cached_key(|(store, local_heartbeat)| {
+        self.descriptions.sort_by_cached_key(|(store, local_heartbeat)| {
             let is_masked = store.meta.address.contains("_OF_STORE_");
             (store.last_heartbeat, *local_heartbeat, store.status, !is_masked, format!("{store:?}"))
         });
-        snapshot.now_ms = self.described.iter().filter_map(|(store, _)| store.last_heartbeat).max();
+        snapshot.now_ms =
+            self.descriptions.iter().filter_map(|(store, _)| store.last_heartbeat).max();
 
         let mut differing = BTreeSet::new();
-        for (mut store, local_heartbeat) in self.described.drain(..) {
+        for (mut store, local_heartbeat) in self.descriptions.drain(..) {
             // SQL's times have no zone, so they are used only if there are no others.
             if snapshot.now_ms.is_none() {
                 store.last_heartbeat = local_heartbeat;
@@ -69,7 +71,7 @@ impl FoundStores {
                 if states_differ || older.meta.address != store.meta.address {
                     differing.insert(store.meta.id);
                 }
-                inherit(&mut store, older);
+                fill_missing_fields(&mut store, older);
             }
             snapshot.stores.insert(store.meta.id, store);
         }
@@ -79,7 +81,7 @@ impl FoundStores {
     /// Matches TiUP's rows to stores by address. Returns the stores that only one of PD and TiUP
     /// takes for alive: the rows have no time, so nothing tells which is right. Stores whose states
     /// differ in another way are added to `differing`.
-    fn add_nodes(
+    fn merge_tiup_nodes(
         &self,
         stores: &mut BTreeMap<StoreId, Store>,
         differing: &mut BTreeSet<StoreId>,
@@ -87,7 +89,7 @@ impl FoundStores {
         use StoreStatus::{Disconnected, Down, Up};
         let mut conflicting = BTreeSet::new();
         let is_tombstone = |status| status == Some(StoreStatus::Tombstone);
-        for node in &self.nodes {
+        for node in &self.tiup_nodes {
             // A new store may have the address of a Tombstone.
             let candidates =
                 stores.values_mut().filter(|store| node.has_address(&store.meta.address));
@@ -111,13 +113,13 @@ impl FoundStores {
 
     /// Records the TiUP nodes that are not Up and match no store. A complete list of stores makes
     /// them unnecessary. TiUP asks PD for their states, so these mean nothing if PD is down.
-    fn add_other_nodes(&self, snapshot: &mut Snapshot) {
+    fn add_unmatched_tiup_nodes(&self, snapshot: &mut Snapshot) {
         let members = &snapshot.pd_members;
         let is_pd_down = !members.is_empty() && members.values().all(|is_up| !is_up);
-        if self.has_whole_list || is_pd_down {
+        if self.has_complete_list || is_pd_down {
             return snapshot.nodes.clear();
         }
-        for node in &self.nodes {
+        for node in &self.tiup_nodes {
             if let Some(status) = node.status
                 && !matches!(status, StoreStatus::Up | StoreStatus::Tombstone)
                 && snapshot.stores.values().all(|store| !node.has_address(&store.meta.address))
@@ -133,11 +135,11 @@ impl FoundStores {
         snapshot.problems.extend(assume_engines(&mut snapshot.stores, &snapshot.regions));
         let stores = &mut snapshot.stores;
         let has_up_store = stores.values().any(|store| store.status == Some(StoreStatus::Up));
-        let is_list_complete = self.has_whole_list && has_up_store;
+        let is_list_complete = self.has_complete_list && has_up_store;
         if !is_list_complete && !stores.is_empty() {
             // Absence from a partial list does not make a store dead.
             for peer in snapshot.regions.iter().flat_map(|region| &region.peers) {
-                let unknown = || pd::labeled_store(peer.store, String::new(), None);
+                let unknown = || pd::store_with_labels(peer.store, String::new(), None);
                 stores.entry(peer.store).or_insert_with(unknown);
             }
         }
@@ -145,7 +147,7 @@ impl FoundStores {
 }
 
 /// Fills in what the newer description of a store lacks from an older one.
-fn inherit(store: &mut Store, older: Store) {
+fn fill_missing_fields(store: &mut Store, older: Store) {
     if older.has_labels && !store.has_labels {
         store.meta.engine = older.meta.engine;
         store.meta.labels = older.meta.labels;

@@ -13,13 +13,14 @@ use jiff::civil::{DateTime, date};
 use super::units;
 
 /// Every useful result has one of these columns.
-const KEYS: [&str; 5] = ["STORE_ID", "REGION_ID", "TABLE_ID", "TIDB_TABLE_ID", "TIDB_PARTITION_ID"];
+const ID_COLUMNS: [&str; 5] =
+    ["STORE_ID", "REGION_ID", "TABLE_ID", "TIDB_TABLE_ID", "TIDB_PARTITION_ID"];
 const SEPARATORS: [u8; 4] = *b"\t,;|";
 /// How clients and exporters write NULL.
 const NULLS: [&str; 6] = ["", "NULL", "\\N", "<null>", "(null)", "[NULL]"];
 /// The longest record with line breaks in its cells, and the most cells in a row.
-const RECORD: usize = 1 << 16;
-const CELLS: usize = 1 << 10;
+const MAX_RECORD_BYTES: usize = 1 << 16;
+const MAX_CELLS: usize = 1 << 10;
 /// How many more cells than columns a separated row may have and still be parsed.
 const SPARE_CELLS: usize = 8;
 
@@ -32,7 +33,7 @@ pub(super) struct PrintedRow<'a> {
 
 impl<'a> PrintedRow<'a> {
     /// Whether there is a cell for each column.
-    pub(super) fn is_whole(self) -> bool {
+    pub(super) fn is_complete(self) -> bool {
         self.cells.len() >= self.columns.len()
     }
 
@@ -40,7 +41,7 @@ impl<'a> PrintedRow<'a> {
         self.columns.iter().position(|column| column.eq_ignore_ascii_case(name))
     }
 
-    pub(super) fn has(self, name: &str) -> bool {
+    pub(super) fn has_column(self, name: &str) -> bool {
         self.position(name).is_some()
     }
 
@@ -59,19 +60,19 @@ impl<'a> PrintedRow<'a> {
 
     /// A cell as a string that can be printed.
     pub(super) fn string(self, name: &str) -> Option<String> {
-        self.get(name).map(super::printable)
+        self.get(name).map(super::to_printable)
     }
 
     /// A DATETIME in milliseconds since 1970, in its own time zone. Spreadsheets drop the seconds,
     /// and such a time is too coarse to tell whether a store is silent.
-    pub(super) fn millis(self, name: &str) -> Option<u64> {
+    pub(super) fn datetime_ms(self, name: &str) -> Option<u64> {
         let cell = self.get(name).filter(|cell| cell.matches(':').count() == 2)?;
         let time: DateTime = cell.trim_end_matches('Z').parse().ok()?;
         time.duration_since(date(1970, 1, 1).into()).as_millis().try_into().ok()
     }
 
     pub(super) fn number(self, name: &str) -> Option<u64> {
-        units::integer(self.get(name)?)
+        units::parse_integer(self.get(name)?)
     }
 
     /// A boolean, which some exporters write as a word.
@@ -85,7 +86,7 @@ impl<'a> PrintedRow<'a> {
 }
 
 /// What the parser has found. Only `Row` has usable cells.
-pub(super) enum Event<'a> {
+pub(super) enum TableEvent<'a> {
     Row(PrintedRow<'a>),
     /// A row with more cells than there are columns.
     Unreadable(PrintedRow<'a>),
@@ -96,10 +97,10 @@ pub(super) enum Event<'a> {
     },
 }
 
-type Take<'a> = &'a mut dyn FnMut(Event<'_>);
+type EventHandler<'a> = &'a mut dyn FnMut(TableEvent<'_>);
 
 #[derive(Default)]
-enum Form {
+enum TableFormat {
     #[default]
     None,
     Drawn {
@@ -119,39 +120,46 @@ enum Form {
         record: String,
     },
     /// The names and cells of the row so far.
-    Stacked(Vec<(String, String)>),
+    Vertical(Vec<(String, String)>),
 }
 
 /// The state of the table that is being read, if any.
 #[derive(Default)]
-pub(super) struct Table {
-    form: Form,
+pub(super) struct TableParser {
+    format: TableFormat,
     columns: Vec<String>,
-    rows: u64,
+    row_count: u64,
     is_cut: bool,
     /// Whether the last line that was not blank belonged to the table.
-    is_current: bool,
+    owns_last_line: bool,
 }
 
-impl Table {
+impl TableParser {
     /// Whether a line that begins with `head` is a header or a row, whatever else it looks like.
     /// Drawn lines need no claim, as `|` shows them. `is_last` says that the input ends there.
-    pub(super) fn claims(&mut self, head: &[u8], is_last: bool) -> bool {
+    pub(super) fn claims_line(&mut self, head: &[u8], is_last: bool) -> bool {
         let first_byte = head.trim_ascii_start().first();
-        let claims = match &self.form {
+        let claims = match &self.format {
             // A quoted cell goes on in this line.
-            Form::Separated { record, .. } if !record.is_empty() => true,
+            TableFormat::Separated { record, .. } if !record.is_empty() => true,
             // A blank line does not interrupt the table.
             _ if first_byte.is_none() => return false,
             // JSON, or a log line.
             _ if matches!(first_byte, Some(b'{' | b'[')) => false,
-            Form::Stacked(_) if stacked_cell(&String::from_utf8_lossy(head)).is_some() => true,
-            Form::Separated { separator, .. } => {
-                self.is_separated_row(head, *separator, is_last) || separated_header(head).is_some()
+            TableFormat::Vertical(_)
+                if parse_vertical_cell(&String::from_utf8_lossy(head)).is_some() =>
+            {
+                true
             }
-            Form::None | Form::Drawn { .. } | Form::Stacked(_) => separated_header(head).is_some(),
+            TableFormat::Separated { separator, .. } => {
+                self.is_separated_row(head, *separator, is_last)
+                    || parse_separated_header(head).is_some()
+            }
+            TableFormat::None | TableFormat::Drawn { .. } | TableFormat::Vertical(_) => {
+                parse_separated_header(head).is_some()
+            }
         };
-        self.is_current = claims;
+        self.owns_last_line = claims;
         claims
     }
 
@@ -163,34 +171,36 @@ impl Table {
         }
 
         // Too few cells are a row that was cut, but only directly after another line of the table.
-        let may_be_cut_row = self.is_current && (cells > 1 || is_last);
+        let may_be_cut_row = self.owns_last_line && (cells > 1 || is_last);
         if cells < self.columns.len() && !may_be_cut_row {
             return false;
         }
         let line = String::from_utf8_lossy(head);
-        !super::origin::is_command(&line) && row_count(&line).is_none()
+        !super::origin::is_command(&line) && parse_row_count(&line).is_none()
     }
 
     /// Whether a table is being read.
     pub(super) fn is_open(&self) -> bool {
-        !matches!(self.form, Form::None)
+        !matches!(self.format, TableFormat::None)
     }
 
     /// Parses a line of a table in any format. `is_last` says that the input ends in the line.
-    pub(super) fn line(&mut self, line: &str, is_last: bool, emit: Take<'_>) {
-        self.is_current = true;
-        if matches!(&self.form, Form::Separated { record, .. } if !record.is_empty()) {
+    pub(super) fn parse_line(&mut self, line: &str, is_last: bool, emit: EventHandler<'_>) {
+        self.owns_last_line = true;
+        if matches!(&self.format, TableFormat::Separated { record, .. } if !record.is_empty()) {
             // A quoted cell goes on in this line.
-            return self.separated(line, emit);
+            return self.parse_separated_line(line, emit);
         }
 
         // Ignore Markdown's quote marks.
         let trimmed = line.trim_start_matches(['>', ' ']).trim();
         if trimmed.starts_with("***") {
-            return self.next_stacked(trimmed, emit);
+            return self.begin_vertical_row(trimmed, emit);
         }
-        if let (Form::Stacked(cells), Some((name, cell))) = (&mut self.form, stacked_cell(line)) {
-            if cells.len() < CELLS {
+        if let (TableFormat::Vertical(cells), Some((name, cell))) =
+            (&mut self.format, parse_vertical_cell(line))
+        {
+            if cells.len() < MAX_CELLS {
                 cells.push((name.to_owned(), cell.to_owned()));
             }
             return;
@@ -198,69 +208,72 @@ impl Table {
         let is_border =
             trimmed.contains('-') && trimmed.bytes().all(|byte| b"-+|: ".contains(&byte));
         if is_border {
-            return self.rule(trimmed);
+            return self.note_border(trimmed);
         }
         if let Some(drawn) = trimmed.strip_prefix('|') {
-            return self.drawn(drawn, emit);
+            return self.parse_drawn_line(drawn, emit);
         }
 
         // In joined files, the header of an unknown result may directly follow another result.
-        let is_unknown_header = !is_last && line.contains('\t') && line.split('\t').all(is_heading);
-        if let Some((separator, columns)) = separated_header(line.as_bytes()) {
+        let is_unknown_header =
+            !is_last && line.contains('\t') && line.split('\t').all(looks_like_column_name);
+        if let Some((separator, columns)) = parse_separated_header(line.as_bytes()) {
             let csv = Box::new(ReaderBuilder::new().delimiter(separator).build());
             let is_spaced = line.contains(", ");
-            let form = Form::Separated { separator, csv, is_spaced, record: String::new() };
+            let form = TableFormat::Separated { separator, csv, is_spaced, record: String::new() };
             self.begin(form, columns, emit);
             // If the input ends in the header, more columns and rows may have followed.
             self.is_cut = is_last;
-        } else if is_unknown_header || !matches!(self.form, Form::Separated { .. }) {
+        } else if is_unknown_header || !matches!(self.format, TableFormat::Separated { .. }) {
             self.end(None, emit);
-            emit(Event::Row(PrintedRow { columns: &[], cells: &[] }));
+            emit(TableEvent::Row(PrintedRow { columns: &[], cells: &[] }));
         } else {
-            self.separated(line, emit);
+            self.parse_separated_line(line, emit);
         }
     }
 
     /// Ends the table, if one is open. `row_count` is from the client's line `3 rows in set`.
     /// Without it, the format has to show whether the table is complete.
-    pub(super) fn end(&mut self, row_count: Option<u64>, emit: Take<'_>) {
-        self.end_stacked_row(emit);
-        let has_end = match &self.form {
-            Form::None => return,
-            Form::Drawn { borders, is_boxed: true, .. } => self.has_bottom_border(*borders),
-            Form::Drawn { is_markdown, .. } => *is_markdown || self.rows > 0,
-            Form::Separated { record, .. } => record.is_empty(),
-            Form::Stacked(_) => true,
+    pub(super) fn end(&mut self, row_count: Option<u64>, emit: EventHandler<'_>) {
+        self.end_vertical_row(emit);
+        let has_end = match &self.format {
+            TableFormat::None => return,
+            TableFormat::Drawn { borders, is_boxed: true, .. } => self.has_bottom_border(*borders),
+            TableFormat::Drawn { is_markdown, .. } => *is_markdown || self.row_count > 0,
+            TableFormat::Separated { record, .. } => record.is_empty(),
+            TableFormat::Vertical(_) => true,
         };
-        let is_complete = !self.is_cut && row_count.map_or(has_end, |count| count == self.rows);
+        let is_complete =
+            !self.is_cut && row_count.map_or(has_end, |count| count == self.row_count);
         let header = PrintedRow { columns: &self.columns, cells: &[] };
-        emit(Event::End { header, is_complete });
-        *self = Table::default();
+        emit(TableEvent::End { header, is_complete });
+        *self = TableParser::default();
     }
 
     /// Whether this many borders since the last row include the table's bottom border. Without a
     /// row, the first border is the one below the header.
     fn has_bottom_border(&self, borders: u64) -> bool {
-        if self.rows == 0 { borders > 1 } else { borders > 0 }
+        if self.row_count == 0 { borders > 1 } else { borders > 0 }
     }
 
-    fn begin(&mut self, form: Form, columns: Vec<String>, emit: Take<'_>) {
+    fn begin(&mut self, form: TableFormat, columns: Vec<String>, emit: EventHandler<'_>) {
         self.end(None, emit);
-        *self = Table { form, columns, is_current: true, ..Table::default() };
+        *self =
+            TableParser { format: form, columns, owns_last_line: true, ..TableParser::default() };
     }
 
-    fn row(&mut self, cells: &[&str], emit: Take<'_>) {
-        self.rows += 1;
+    fn emit_row(&mut self, cells: &[&str], emit: EventHandler<'_>) {
+        self.row_count += 1;
         let row = PrintedRow { columns: &self.columns, cells };
-        self.is_cut |= !row.is_whole();
+        self.is_cut |= !row.is_complete();
         let is_too_long = cells.iter().skip(self.columns.len()).any(|cell| !cell.is_empty());
-        emit(if is_too_long { Event::Unreadable(row) } else { Event::Row(row) });
+        emit(if is_too_long { TableEvent::Unreadable(row) } else { TableEvent::Row(row) });
     }
 
     /// Records a border of a drawn table, by which `end` tells whether the table is complete. A
     /// Markdown border that does not span all columns was cut, and is ignored.
-    fn rule(&mut self, line: &str) {
-        if let Form::Drawn { borders, is_boxed, is_markdown } = &mut self.form {
+    fn note_border(&mut self, line: &str) {
+        if let TableFormat::Drawn { borders, is_boxed, is_markdown } = &mut self.format {
             let is_box = line.starts_with('+');
             *borders += u64::from(is_box);
             *is_boxed |= is_box;
@@ -270,27 +283,27 @@ impl Table {
     }
 
     /// Parses a header or a row of a drawn table. `line` begins after the first `|`.
-    fn drawn(&mut self, line: &str, emit: Take<'_>) {
+    fn parse_drawn_line(&mut self, line: &str, emit: EventHandler<'_>) {
         let (cells, is_line_cut) = split_drawn_line(line, self.columns.len());
         if !is_line_cut && self.is_drawn_header(&cells) {
             // The last border is the top of this table, and not the bottom of the one before.
-            if let Form::Drawn { borders, .. } = &mut self.form {
+            if let TableFormat::Drawn { borders, .. } = &mut self.format {
                 *borders = borders.saturating_sub(1);
             }
-            let form = Form::Drawn { borders: 0, is_boxed: false, is_markdown: false };
+            let form = TableFormat::Drawn { borders: 0, is_boxed: false, is_markdown: false };
             return self.begin(form, cells, emit);
         }
 
-        let Form::Drawn { borders, .. } = &mut self.form else {
+        let TableFormat::Drawn { borders, .. } = &mut self.format else {
             // This row has no header. If the line before passed for one with `|` as a separator,
             // it was really the rest of a drawn header that was cut.
-            self.is_cut |= self.rows == 0;
+            self.is_cut |= self.row_count == 0;
             self.end(None, emit);
-            return emit(Event::Row(PrintedRow { columns: &[], cells: &[] }));
+            return emit(TableEvent::Row(PrintedRow { columns: &[], cells: &[] }));
         };
         *borders = 0;
         self.is_cut |= is_line_cut;
-        self.row(&cells.iter().map(String::as_str).collect::<Vec<_>>(), emit);
+        self.emit_row(&cells.iter().map(String::as_str).collect::<Vec<_>>(), emit);
     }
 
     /// Whether the cells of a drawn line are a header. While a drawn table is open, they must look
@@ -299,25 +312,27 @@ impl Table {
         if cells.iter().any(|cell| cell.starts_with(|c: char| c.is_ascii_digit())) {
             return false;
         }
-        let is_in_table = match self.form {
-            Form::Drawn { borders, .. } => !self.has_bottom_border(borders),
-            Form::None | Form::Separated { .. } | Form::Stacked(_) => false,
+        let is_in_table = match self.format {
+            TableFormat::Drawn { borders, .. } => !self.has_bottom_border(borders),
+            TableFormat::None | TableFormat::Separated { .. } | TableFormat::Vertical(_) => false,
         };
         !is_in_table
-            || cells.iter().any(|cell| is_key(cell))
-            || cells.iter().all(|cell| is_heading(cell))
+            || cells.iter().any(|cell| is_id_column(cell))
+            || cells.iter().all(|cell| looks_like_column_name(cell))
     }
 
     /// Parses a row of a separated table. A row whose quoted cell has a line break is collected in
     /// `record` until it ends.
-    fn separated(&mut self, line: &str, emit: Take<'_>) {
-        let Form::Separated { csv, record, is_spaced, .. } = &mut self.form else { return };
+    fn parse_separated_line(&mut self, line: &str, emit: EventHandler<'_>) {
+        let TableFormat::Separated { csv, record, is_spaced, .. } = &mut self.format else {
+            return;
+        };
         let is_continued = !record.is_empty();
         // A space before a quote would make it part of the cell.
         let line = &if *is_spaced { line.replace(", \"", ",\"") } else { line.to_owned() };
         record.extend([line.trim_end_matches('\r'), "\n"]);
         // Only a quote can close a cell, and parsing for each line would take quadratic time.
-        if is_continued && !line.contains('"') && record.len() < RECORD {
+        if is_continued && !line.contains('"') && record.len() < MAX_RECORD_BYTES {
             return;
         }
 
@@ -327,15 +342,15 @@ impl Table {
         csv.reset();
         let (result, bytes_read, _, cell_count) =
             csv.read_record(record.as_bytes(), &mut text, &mut ends);
-        if result == ReadRecordResult::InputEmpty && record.len() < RECORD {
+        if result == ReadRecordResult::InputEmpty && record.len() < MAX_RECORD_BYTES {
             // A quote is still open.
             return;
         }
         let is_record = result == ReadRecordResult::Record && bytes_read == record.len();
         record.clear();
         if !is_record {
-            self.rows += 1;
-            return emit(Event::Unreadable(PrintedRow { columns: &self.columns, cells: &[] }));
+            self.row_count += 1;
+            return emit(TableEvent::Unreadable(PrintedRow { columns: &self.columns, cells: &[] }));
         }
 
         let cell = |index: usize| {
@@ -348,33 +363,33 @@ impl Table {
             cells.resize(self.columns.len(), "");
         }
         if cells.iter().any(|cell| !cell.is_empty()) {
-            self.row(&cells, emit);
+            self.emit_row(&cells, emit);
         }
     }
 
     /// Handles a line such as `*** 2. row ***`. Row 1 begins a new table, and a skipped number
     /// means that the table is cut.
-    fn next_stacked(&mut self, line: &str, emit: Take<'_>) {
+    fn begin_vertical_row(&mut self, line: &str, emit: EventHandler<'_>) {
         let number = line.trim_start_matches(['*', ' ']).split('.').next().unwrap_or_default();
         let number: Option<u64> = number.parse().ok();
-        if number == Some(1) || !matches!(self.form, Form::Stacked(_)) {
-            self.begin(Form::Stacked(Vec::new()), Vec::new(), emit);
+        if number == Some(1) || !matches!(self.format, TableFormat::Vertical(_)) {
+            self.begin(TableFormat::Vertical(Vec::new()), Vec::new(), emit);
         } else {
-            self.end_stacked_row(emit);
+            self.end_vertical_row(emit);
         }
-        self.is_cut |= number != Some(self.rows + 1);
+        self.is_cut |= number != Some(self.row_count + 1);
     }
 
     /// Emits the cells collected for a vertical row, if the table is vertical.
-    fn end_stacked_row(&mut self, emit: Take<'_>) {
-        let Form::Stacked(cells) = &mut self.form else { return };
+    fn end_vertical_row(&mut self, emit: EventHandler<'_>) {
+        let TableFormat::Vertical(cells) = &mut self.format else { return };
         let (names, cells): (Vec<String>, Vec<String>) = std::mem::take(cells).into_iter().unzip();
         // The first row sets the columns. If a later row has others, one of the two was cut.
-        if self.rows == 0 || !self.columns.starts_with(&names) {
-            self.is_cut |= self.rows != 0;
+        if self.row_count == 0 || !self.columns.starts_with(&names) {
+            self.is_cut |= self.row_count != 0;
             self.columns = names;
         }
-        self.row(&cells.iter().map(String::as_str).collect::<Vec<_>>(), emit);
+        self.emit_row(&cells.iter().map(String::as_str).collect::<Vec<_>>(), emit);
     }
 }
 
@@ -394,7 +409,7 @@ fn split_drawn_line(line: &str, column_count: usize) -> (Vec<String>, bool) {
 }
 
 /// The number in `3 rows in set`, or 0 for `Empty set`.
-pub(super) fn row_count(line: &str) -> Option<u64> {
+pub(super) fn parse_row_count(line: &str) -> Option<u64> {
     let line = line.trim();
     if line.starts_with("Empty set") {
         return Some(0);
@@ -406,7 +421,7 @@ pub(super) fn row_count(line: &str) -> Option<u64> {
 
 /// The separator and the column names, if the line is the header of a separated table with a known
 /// ID column.
-fn separated_header(line: &[u8]) -> Option<(u8, Vec<String>)> {
+fn parse_separated_header(line: &[u8]) -> Option<(u8, Vec<String>)> {
     let is_allowed = |byte: &u8| byte.is_ascii_graphic() || byte.is_ascii_whitespace();
     // A colon shows a member of JSON, and a leading `|` a drawn table.
     if line.contains(&b':') || !line.iter().all(is_allowed) || line.starts_with(b"|") {
@@ -416,14 +431,14 @@ fn separated_header(line: &[u8]) -> Option<(u8, Vec<String>)> {
     let line = str::from_utf8(line).ok()?.trim_end_matches('\r');
     let separator = SEPARATORS.into_iter().find(|byte| line.trim().as_bytes().contains(byte))?;
     let columns = || line.split(char::from(separator)).map(|name| name.trim().trim_matches('"'));
-    let is_header = columns().any(is_key)
-        && columns().count() <= CELLS
+    let is_header = columns().any(is_id_column)
+        && columns().count() <= MAX_CELLS
         && !columns().any(|name| name.parse::<u64>().is_ok() || super::origin::is_command(name));
     is_header.then(|| (separator, columns().map(str::to_owned).collect()))
 }
 
 /// The column name and the cell in a line such as `STORE_ID: 4` of a vertical table.
-fn stacked_cell(line: &str) -> Option<(&str, &str)> {
+fn parse_vertical_cell(line: &str) -> Option<(&str, &str)> {
     let (name, cell) = line.split_once(':')?;
     let name = name.trim_start();
     let is_name_byte = |byte: u8| byte.is_ascii_alphanumeric() || b"_()*".contains(&byte);
@@ -431,12 +446,12 @@ fn stacked_cell(line: &str) -> Option<(&str, &str)> {
     is_name.then(|| (name, cell.trim()))
 }
 
-fn is_key(name: &str) -> bool {
-    KEYS.iter().any(|key| key.eq_ignore_ascii_case(name))
+fn is_id_column(name: &str) -> bool {
+    ID_COLUMNS.iter().any(|key| key.eq_ignore_ascii_case(name))
 }
 
 /// Whether a cell looks like a column of `information_schema`, and not like a value.
-fn is_heading(cell: &str) -> bool {
+fn looks_like_column_name(cell: &str) -> bool {
     let cell = cell.trim();
     !NULLS.contains(&cell) && cell.bytes().all(|byte| byte.is_ascii_uppercase() || byte == b'_')
 }

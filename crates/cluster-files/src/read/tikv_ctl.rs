@@ -7,39 +7,39 @@ use sim::{RegionId, StoreId};
 
 use super::json::Value;
 use super::pd;
-use super::regions::Found;
+use super::regions::ParsedRegion;
 use crate::snapshot::LogPosition;
 
 /// The Raft log positions on one store. The output does not say which store that is.
 #[derive(Default)]
-pub(super) struct Dump {
+pub(super) struct RaftLogDump {
     pub(super) logs: Vec<(RegionId, LogPosition)>,
     /// The stores that have a peer in every Region of the dump.
-    pub(super) stores: BTreeSet<StoreId>,
+    pub(super) candidate_stores: BTreeSet<StoreId>,
 }
 
 /// An element of `region_infos`.
-pub(super) struct Replica {
+pub(super) struct DumpedReplica {
     /// The Region as the store knows it.
-    pub(super) found: Found,
+    pub(super) parsed: ParsedRegion,
     log: Option<LogPosition>,
 }
 
 /// Whether an element of `region_infos` has no replica: it was removed, or is not initialized and
 /// knows no peers. Before 7.1.6, 7.5.2 and 8.1.1, a removed one has no `state`, but no Raft state
 /// either.
-pub(super) fn is_empty(value: Value<'_>) -> bool {
+pub(super) fn has_no_replica(value: Value<'_>) -> bool {
     let region = value.get("region_local_state").and_then(|state| state.get("region"));
     let is_removed = |region: Value<'_>| {
         region.get("state").and_then(Value::text) == Some(b"Tombstone")
-            || region.get("peers").is_some_and(|peers| peers.is_whole() && peers.len() == 0)
+            || region.get("peers").is_some_and(|peers| peers.is_complete() && peers.len() == 0)
     };
-    let lacks_raft_state = value.is_whole() && value.get("raft_local_state").is_none();
+    let lacks_raft_state = value.is_complete() && value.get("raft_local_state").is_none();
     region.is_some_and(is_removed) || lacks_raft_state
 }
 
 /// Parses an element of `region_infos`. Its log position is `None` if any part is missing.
-pub(super) fn replica(value: Value<'_>) -> Option<Replica> {
+pub(super) fn parse_replica(value: Value<'_>) -> Option<DumpedReplica> {
     let region = value.get("region_local_state")?.get("region")?;
     let number = |value: Option<Value<'_>>, name| value?.get(name)?.number();
     let raft = value.get("raft_local_state");
@@ -52,7 +52,7 @@ pub(super) fn replica(value: Value<'_>) -> Option<Replica> {
             applied: number(value.get("raft_apply_state"), "applied_index")?,
         })
     };
-    Some(Replica { found: pd::region(region)?, log: log_position() })
+    Some(DumpedReplica { parsed: pd::parse_region(region)?, log: log_position() })
 }
 
 /// Converts the Region in a message such as that of `tikv-ctl bad-ssts` to JSON that is good enough
@@ -61,7 +61,7 @@ pub(super) fn replica(value: Value<'_>) -> Option<Replica> {
 /// The message has kvproto's text format, in which a list is a repeated field and empty fields are
 /// left out: `id: 4 region_epoch { version: 2 } peers { id: 5 store_id: 1 }, leader: Some(id: 5
 /// store_id: 1) }`.
-pub(super) fn region_info(text: &str) -> Option<String> {
+pub(super) fn region_info_to_json(text: &str) -> Option<String> {
     // Turns `id: 5 store_id: 1` into `"id":"5","store_id":"1",`.
     let json_members = |text: &str| {
         let text = text.replace(['{', '}', ')'], "").replace(": ", ":");
@@ -84,30 +84,30 @@ pub(super) fn region_info(text: &str) -> Option<String> {
     Some(format!("{{{region},\"peers\":[{peers}],\"leader\":{{{leader}}}}}"))
 }
 
-impl Dump {
+impl RaftLogDump {
     /// Adds a replica's log position, if it has one, and narrows down the dump's store.
-    pub(super) fn add(&mut self, replica: &Replica) {
+    pub(super) fn add(&mut self, replica: &DumpedReplica) {
         let Some(log) = replica.log else { return };
-        let region = &replica.found.region;
+        let region = &replica.parsed.region;
         if self.logs.is_empty() {
-            self.stores = region.peers.iter().map(|peer| peer.store).collect();
+            self.candidate_stores = region.peers.iter().map(|peer| peer.store).collect();
         }
-        self.stores.retain(|store| region.peer_on(*store).is_some());
+        self.candidate_stores.retain(|store| region.peer_on(*store).is_some());
         self.logs.push((region.id, log));
     }
 
     /// The store that the dump is from: the only candidate, or else the only candidate whose ID is
     /// in the file's name, as in `store-4.json`.
-    pub(super) fn store(&self, path: &str) -> Option<StoreId> {
+    pub(super) fn identify_store(&self, path: &str) -> Option<StoreId> {
         let file_name = path.rsplit(['/', '\\']).next().unwrap_or_default();
         let numbers =
             file_name.split(|c: char| !c.is_ascii_digit()).filter_map(|id| id.parse().ok());
         let in_file_name: BTreeSet<StoreId> =
-            numbers.map(StoreId).filter(|id| self.stores.contains(id)).collect();
+            numbers.map(StoreId).filter(|id| self.candidate_stores.contains(id)).collect();
         let single = |stores: &BTreeSet<StoreId>| match stores.len() {
             1 => stores.first().copied(),
             _ => None,
         };
-        single(&self.stores).or_else(|| single(&in_file_name))
+        single(&self.candidate_stores).or_else(|| single(&in_file_name))
     }
 }

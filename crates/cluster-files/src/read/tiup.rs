@@ -5,7 +5,7 @@ use sim::tiup::host_and_port;
 
 /// A row of a TiKV or TiFlash node.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Node {
+pub(super) struct DisplayedNode {
     /// TiUP's ID: the host, and the first of the ports.
     pub(super) id: String,
     pub(super) engine: Engine,
@@ -15,22 +15,22 @@ pub(super) struct Node {
 }
 
 /// Parses the line above the table that names the cluster.
-pub(super) fn cluster_name(line: &str) -> Option<String> {
-    Some(super::printable(line.trim().strip_prefix("Cluster name:")?.trim()))
+pub(super) fn parse_cluster_name(line: &str) -> Option<String> {
+    Some(super::to_printable(line.trim().strip_prefix("Cluster name:")?.trim()))
 }
 
 /// Whether the line is the header of the table of nodes.
-pub(super) fn is_head(line: &str) -> bool {
+pub(super) fn is_table_header(line: &str) -> bool {
     line.split_whitespace().take(3).eq(["ID", "Role", "Host"])
 }
 
 /// Whether the line is the one below that table. Without it, rows may be missing.
-pub(super) fn is_total(line: &str) -> bool {
+pub(super) fn is_table_footer(line: &str) -> bool {
     line.trim_start().starts_with("Total nodes:")
 }
 
 /// Parses the row of a PD member into its node ID and its status, which is empty unless it is Up.
-pub(super) fn pd_member(line: &str) -> Option<(&str, &str)> {
+pub(super) fn parse_pd_member(line: &str) -> Option<(&str, &str)> {
     let mut words = line.split_whitespace();
     let id = words.next().filter(|id| has_port(id))?;
     let is_pd_row = words.next() == Some("pd") && words.any(are_ports);
@@ -48,10 +48,10 @@ fn are_ports(word: &str) -> bool {
     word.contains('/') && word.split('/').all(|port| port.parse::<u16>().is_ok())
 }
 
-impl Node {
+impl DisplayedNode {
     /// Parses the row of a TiKV or TiFlash node. The columns after `Ports` differ between releases
     /// of TiUP, so the status is the first word there that names one.
-    pub(super) fn read(line: &str) -> Option<Node> {
+    pub(super) fn parse(line: &str) -> Option<DisplayedNode> {
         let mut words = line.split_whitespace();
         let id = words.next().filter(|id| has_port(id))?;
         let engine = match words.next()? {
@@ -61,8 +61,8 @@ impl Node {
         };
         let ports = words.find(|word| are_ports(word))?;
         let status = |word: &str| StoreStatus::ALL.into_iter().find(|status| status.name() == word);
-        Some(Node {
-            id: super::printable(id),
+        Some(DisplayedNode {
+            id: super::to_printable(id),
             engine,
             ports: ports.split('/').map(str::to_owned).collect(),
             status: words.find_map(status),

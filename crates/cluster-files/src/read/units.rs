@@ -5,7 +5,7 @@ const MAX_DECIMALS: usize = 9;
 
 /// Parses a decimal number and multiplies it by `scale`, rounded to the nearest integer.
 /// Spreadsheets may write a decimal comma.
-pub(super) fn scaled(text: &str, scale: u64) -> Option<u64> {
+pub(super) fn parse_scaled(text: &str, scale: u64) -> Option<u64> {
     let (whole, decimals) = text.split_once(['.', ',']).unwrap_or((text, ""));
     if !whole.bytes().chain(decimals.bytes()).all(|byte| byte.is_ascii_digit()) {
         return None;
@@ -21,35 +21,35 @@ pub(super) fn scaled(text: &str, scale: u64) -> Option<u64> {
 }
 
 /// An integer. A data frame writes `45.0` in a column that also has NULL.
-pub(super) fn integer(text: &str) -> Option<u64> {
+pub(super) fn parse_integer(text: &str) -> Option<u64> {
     text.strip_suffix(".0").unwrap_or(text).parse().ok()
 }
 
 /// A fraction such as `0.25` or `2.5e-05` in ten-thousandths. Unlike an ID, it may be rounded.
-pub(super) fn basis_points(text: &str) -> Option<u64> {
+pub(super) fn parse_basis_points(text: &str) -> Option<u64> {
     let (number, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
     let places = u32::try_from(-exponent.parse::<i16>().map(i32::from).ok()?).ok()?;
-    scaled(number, 10_000).map(|points| points / 10_u64.saturating_pow(places))
+    parse_scaled(number, 10_000).map(|points| points / 10_u64.saturating_pow(places))
 }
 
 /// A size such as `499.4GiB` in MiB. PD 3.0 has a space before the unit.
-pub(super) fn mib(text: &str) -> Option<u64> {
+pub(super) fn parse_mib(text: &str) -> Option<u64> {
     let (number, unit) = text.split_at(text.find(|c: char| c.is_ascii_alphabetic())?);
     let units = ["B", "KiB", "MiB", "GiB", "TiB", "PiB"];
     let power = units.iter().position(|known| *known == unit)?;
-    let bytes = scaled(number.trim_end(), 1 << (10 * power))?;
+    let bytes = parse_scaled(number.trim_end(), 1 << (10 * power))?;
     const MIB: u64 = 1 << 20;
     Some(bytes.checked_add(MIB / 2)? / MIB)
 }
 
 /// Parses a duration such as `1h30m0s` to milliseconds. `None` for an empty text.
-pub(super) fn millis(mut text: &str) -> Option<u64> {
+pub(super) fn parse_duration_ms(mut text: &str) -> Option<u64> {
     let mut total_ms = None;
     while !text.is_empty() {
         let (number, rest) = text.split_at(text.find(|c: char| c.is_ascii_alphabetic())?);
         let units = [("ms", 1), ("s", 1_000), ("m", 60_000), ("h", 3_600_000)];
         let (unit, unit_ms) = units.into_iter().find(|(unit, _)| rest.starts_with(unit))?;
-        total_ms = Some(scaled(number, unit_ms)?.checked_add(total_ms.unwrap_or(0))?);
+        total_ms = Some(parse_scaled(number, unit_ms)?.checked_add(total_ms.unwrap_or(0))?);
         text = &rest[unit.len()..];
     }
     total_ms
@@ -58,7 +58,7 @@ pub(super) fn millis(mut text: &str) -> Option<u64> {
 /// Whether a spreadsheet has rounded this ID or key to a form such as `7.48E+35`.
 pub(super) fn has_exponent(text: &str) -> bool {
     let Some((mantissa, exponent)) = text.split_once(['E', 'e']) else { return false };
-    let is_number = scaled(mantissa, 1).is_some() && exponent.parse::<u8>().is_ok();
+    let is_number = parse_scaled(mantissa, 1).is_some() && exponent.parse::<u8>().is_ok();
     // A long hexadecimal key may consist of digits and one `E`, too.
     let may_be_key =
         text.len() >= 8 && !exponent.starts_with('+') && !mantissa.contains(['.', ',']);
@@ -67,18 +67,19 @@ pub(super) fn has_exponent(text: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{basis_points, has_exponent, mib, millis, scaled};
+    use super::{has_exponent, parse_basis_points, parse_duration_ms, parse_mib, parse_scaled};
 
     #[test]
     fn units_are_converted_exactly() {
-        let ratios = ["0.8", "1", "0,5", "0.3333333333333", "", "1e3"].map(|it| scaled(it, 1_000));
+        let ratios =
+            ["0.8", "1", "0,5", "0.3333333333333", "", "1e3"].map(|it| parse_scaled(it, 1_000));
         assert_eq!(ratios, [Some(800), Some(1_000), Some(500), Some(333), None, None]);
-        let sizes = ["0B", "1.5GiB", "1TiB", "20 GiB", "600KiB", "1.5G", "7"].map(mib);
+        let sizes = ["0B", "1.5GiB", "1TiB", "20 GiB", "600KiB", "1.5G", "7"].map(parse_mib);
         assert_eq!(sizes[..5], [0, 1_536, 1 << 20, 20_480, 1].map(Some));
         assert_eq!(sizes[5..], [None, None]);
-        let times = ["30m0s", "1h0m1.5s", "10ms", "30", ""].map(millis);
+        let times = ["30m0s", "1h0m1.5s", "10ms", "30", ""].map(parse_duration_ms);
         assert_eq!(times, [Some(1_800_000), Some(3_601_500), Some(10), None, None]);
-        let shares = ["0.25", "2.5E-01", "1e-30", "1e2"].map(basis_points);
+        let shares = ["0.25", "2.5E-01", "1e-30", "1e2"].map(parse_basis_points);
         assert_eq!(shares, [Some(2_500), Some(2_500), Some(0), None]);
         let cells = ["7.48E+35", "1e3", "7480000000E8", "end"].map(has_exponent);
         assert_eq!(cells, [true, true, false, false]);

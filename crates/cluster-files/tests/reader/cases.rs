@@ -1,7 +1,7 @@
 //! The files in `tests/plans` that are about reading.
 
-use cluster_files::problem::Cause;
-use cluster_files::{Message, Problem, Snapshot};
+use cluster_files::problem::DamageCause;
+use cluster_files::{LogMessage, Problem, Snapshot};
 use sim::store::Engine;
 use sim::{StoreId, TableId};
 
@@ -41,12 +41,12 @@ fn damage_is_named_by_its_cause() {
     let curly = stores.replace(" \"", " “").replace('"', "”");
     let latin1 = b"TABLE_SCHEMA,TABLE_NAME,TIDB_TABLE_ID\nshop,caf\xE9s,45\n";
     for (text, cause) in [
-        (&bytes("plans/saved-forms/region-wrapped.json")[..], Cause::Wrapped),
-        (curly.as_bytes(), Cause::CurlyQuotes),
-        (b"REGION_ID,PEER_ID,STORE_ID\n12,1.23E+11,1\n", Cause::Exponent),
-        (b"REGION_ID;START_KEY;END_KEY\n12;7,48E+35;\n", Cause::Exponent),
-        (br#"{"id":1e3,"peers":[{"id":2,"store_id":1}]}"#, Cause::Exponent),
-        (latin1, Cause::Garbled),
+        (&bytes("plans/saved-forms/region-wrapped.json")[..], DamageCause::Wrapped),
+        (curly.as_bytes(), DamageCause::CurlyQuotes),
+        (b"REGION_ID,PEER_ID,STORE_ID\n12,1.23E+11,1\n", DamageCause::Exponent),
+        (b"REGION_ID;START_KEY;END_KEY\n12;7,48E+35;\n", DamageCause::Exponent),
+        (br#"{"id":1e3,"peers":[{"id":2,"store_id":1}]}"#, DamageCause::Exponent),
+        (latin1, DamageCause::Garbled),
     ] {
         let snapshot = read(&[("it", text)]);
         assert!(
@@ -60,7 +60,7 @@ fn damage_is_named_by_its_cause() {
 #[test]
 fn sql_alone_is_complete() {
     let sql = case("sql-alone", "sql_store.txt sql_status.txt sql_peers.txt");
-    assert_eq!((&sql.problems[..], sql.with_ranges().len()), (&[][..], 10));
+    assert_eq!((&sql.problems[..], sql.regions_with_ranges().len()), (&[][..], 10));
     assert_eq!(sql.regions, case("saved-forms", "region.json").regions);
 }
 
@@ -118,12 +118,12 @@ fn a_masked_file_of_format_2_keeps_opening() {
         (snapshot.config.leader_schedule_limit, snapshot.config.is_halted),
         (Some(0), Some(false))
     );
-    assert_eq!(snapshot.evicted, Some([StoreId(3)].into()));
+    assert_eq!(snapshot.evicted_stores, Some([StoreId(3)].into()));
     assert_eq!(snapshot.operators.as_ref().map(|all| all.len()), Some(1));
-    let messages: Vec<_> = snapshot.sightings.iter().map(|it| (it.message, it.count)).collect();
-    assert_eq!(messages, [(Message::StoreNotFound(StoreId(502)), 1)]);
+    let messages: Vec<_> = snapshot.log_matches.iter().map(|it| (it.message, it.count)).collect();
+    assert_eq!(messages, [(LogMessage::StoreNotFound(StoreId(502)), 1)]);
     let [wrapped, .., unused] = &snapshot.problems[..] else { panic!("{:?}", snapshot.problems) };
-    assert!(matches!(wrapped, Problem::Damaged { cause: Cause::Wrapped, .. }));
+    assert!(matches!(wrapped, Problem::Damaged { cause: DamageCause::Wrapped, .. }));
     assert!(matches!(unused, Problem::NotUsed { .. }));
     assert!(!snapshot.is_complete());
 }

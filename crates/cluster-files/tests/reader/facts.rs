@@ -53,7 +53,10 @@ fn a_cut_answer_is_the_whole_or_unknown() {
             assert_ne!(cut.config.is_halted, Some(false), "{part}");
             assert!(cut.config.region_schedule_limit.is_none_or(|it| it == 2_048), "{part}");
             assert!(cut.schedulers.is_none() || cut.schedulers == whole.schedulers, "{part}");
-            assert!(cut.evicted.is_none() || cut.evicted == whole.evicted, "{part}");
+            assert!(
+                cut.evicted_stores.is_none() || cut.evicted_stores == whole.evicted_stores,
+                "{part}"
+            );
             assert!(cut.operators.is_none() || cut.operators == whole.operators, "{part}");
             assert!(!cut.has_all_rules || cut.rules == whole.rules, "{part}");
         }
@@ -64,17 +67,23 @@ fn a_cut_answer_is_the_whole_or_unknown() {
 fn schedulers_and_operators_are_read_unless_they_are_filtered() {
     let snapshot = of(&[SCHEDULERS, EVICTED, OPERATORS].concat());
     assert_eq!(snapshot.schedulers.map(|names| names.len()), Some(4));
-    assert_eq!(snapshot.evicted, Some([StoreId(2), StoreId(70)].into()));
+    assert_eq!(snapshot.evicted_stores, Some([StoreId(2), StoreId(70)].into()));
     let operators = snapshot.operators.expect("they were given");
     assert_eq!(operators[&RegionId(60)], "replace-rule-offline-peer");
     assert_eq!(operators.len(), 2);
 
-    assert_eq!(of(SCHEDULERS).evicted, None);
-    assert_eq!(of("[404] scheduler not found\n").evicted, Some([].into()));
-    assert_eq!(of("» scheduler config x-scheduler\n[404] scheduler not found\n").evicted, None);
+    assert_eq!(of(SCHEDULERS).evicted_stores, None);
+    assert_eq!(of("[404] scheduler not found\n").evicted_stores, Some([].into()));
+    assert_eq!(
+        of("» scheduler config x-scheduler\n[404] scheduler not found\n").evicted_stores,
+        None
+    );
     assert_eq!(of(&format!("» scheduler show --status paused\n{SCHEDULERS}")).schedulers, None);
     assert_eq!(of("[\"balance-region-scheduler\"]").schedulers, None);
-    assert_eq!(of(&format!("» scheduler config grant-leader-scheduler\n{EVICTED}")).evicted, None);
+    assert_eq!(
+        of(&format!("» scheduler config grant-leader-scheduler\n{EVICTED}")).evicted_stores,
+        None
+    );
     assert_eq!(of(&format!("» operator show leader\n{OPERATORS}")).operators, None);
 }
 
@@ -151,8 +160,8 @@ fn tables_have_progress_and_names_for_sql() {
     let snapshot = of(TABLES);
     let half = TiflashProgress { is_available: false, progress_bp: 5_000 };
     assert_eq!(snapshot.tiflash_progress, [(TableId(48), half)].into());
-    assert_eq!(snapshot.table_named(Some("SHOP"), "Orders"), [TableId(45), TableId(46)]);
-    assert_eq!(snapshot.table_named(Some("other"), "orders"), []);
+    assert_eq!(snapshot.find_tables(Some("SHOP"), "Orders"), [TableId(45), TableId(46)]);
+    assert_eq!(snapshot.find_tables(Some("other"), "orders"), []);
     assert_eq!(snapshot.sql_name(TableId(46)).as_deref(), Some("shop.orders"));
     // `partitions` has a row without any number for a table that has none.
     let rows = "TABLE_SCHEMA\tTABLE_NAME\tPARTITION_NAME\tTIDB_PARTITION_ID\n\
@@ -163,7 +172,7 @@ fn tables_have_progress_and_names_for_sql() {
 #[test]
 fn a_shape_without_marks_is_named() {
     let has_notice =
-        |text: &str| of(text).problems.iter().any(|it| matches!(it, Problem::NoMarks { .. }));
+        |text: &str| of(text).problems.iter().any(|it| matches!(it, Problem::NoPeerStatus { .. }));
     let peers = r#""peers":[{"id":13,"store_id":1}],"leader":{"id":13}"#;
     assert!(has_notice(&region(peers)), "--jq has picked these fields");
     assert!(has_notice(&PEERS.replace("STATUS", "REMARK")));

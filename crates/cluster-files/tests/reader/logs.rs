@@ -1,6 +1,6 @@
 //! The messages in logs, and the later lines that end them.
 
-use cluster_files::{Message, Problem, Sighting, Snapshot};
+use cluster_files::{LogMatch, LogMessage, Problem, Snapshot};
 use sim::{RegionId, StoreId, TableId};
 
 use crate::samples::logs::{JSON, TIKV};
@@ -18,22 +18,22 @@ fn log(lines: &[&str]) -> Snapshot {
 }
 
 /// The messages that hold after these lines, other than that a start has begun.
-fn messages(lines: &[&str]) -> Vec<Message> {
+fn messages(lines: &[&str]) -> Vec<LogMessage> {
     let snapshot = log(lines);
     assert_eq!(
         (snapshot.logs_read, &snapshot.problems[..]),
         (1, &[Problem::NoStores, Problem::NoRegions][..])
     );
-    let messages = snapshot.sightings.iter().map(|sighting| sighting.message);
-    messages.filter(|message| *message != Message::Starting).collect()
+    let messages = snapshot.log_matches.iter().map(|sighting| sighting.message);
+    messages.filter(|message| *message != LogMessage::Starting).collect()
 }
 
 #[test]
 fn each_format_gives_the_count_and_the_times() {
     let wrapped = |line: &str| serde_json::json!({ "log": line }).to_string() + "\n";
     let of_kubernetes: String = TIKV.lines().map(wrapped).collect();
-    let expected = Sighting {
-        message: Message::StoreNotFound(StoreId(502)),
+    let expected = LogMatch {
+        message: LogMessage::StoreNotFound(StoreId(502)),
         file: "tikv.log".to_owned(),
         count: 2,
         last_ms: Some(1_746_497_081_004),
@@ -42,7 +42,7 @@ fn each_format_gives_the_count_and_the_times() {
     };
     for text in [TIKV, JSON, &of_kubernetes] {
         let snapshot = read(&[("tikv.log", text.repeat(2).as_bytes())]);
-        assert_eq!(snapshot.sightings, std::slice::from_ref(&expected), "{text}");
+        assert_eq!(snapshot.log_matches, std::slice::from_ref(&expected), "{text}");
     }
 }
 
@@ -58,87 +58,95 @@ fn each_message_is_seen_until_a_later_line_ends_it() {
     };
     let others = [ready, welcome, resolved, connected];
     let lookup = &[ready, welcome, resolved][..];
-    let cases: [(&str, Message, &[&str]); 22] = [
+    let cases: [(&str, LogMessage, &[&str]); 22] = [
         (
             r#"ERROR a.rs ["request failed"] [err="invalid store ID 5, not found"]"#,
-            Message::StoreNotFound(store),
+            LogMessage::StoreNotFound(store),
             lookup,
         ),
         (
             r#"ERROR a.rs ["request failed"] [err="duplicated store address: id:7"]"#,
-            Message::DuplicateAddress,
+            LogMessage::DuplicateAddress,
             &[ready],
         ),
-        (&failed("StoreTombstone(5)"), Message::StoreTombstone(store), lookup),
-        (&failed("\"store 5 has been removed\""), Message::StoreTombstone(store), lookup),
-        (&failed("Grpc(RpcFailure)"), Message::ResolveFailed(store), lookup),
+        (&failed("StoreTombstone(5)"), LogMessage::StoreTombstone(store), lookup),
+        (&failed("\"store 5 has been removed\""), LogMessage::StoreTombstone(store), lookup),
+        (&failed("Grpc(RpcFailure)"), LogMessage::ResolveFailed(store), lookup),
         (
             r#"INFO a.rs ["resolve store not found"] [store_id=5]"#,
-            Message::StoreNotFound(store),
+            LogMessage::StoreNotFound(store),
             lookup,
         ),
         (
             r#"WARN a.rs ["store is not found in PD, retrying resolve"] [store_id=5]"#,
-            Message::StoreNotFound(store),
+            LogMessage::StoreNotFound(store),
             lookup,
         ),
         (
             r#"ERROR a.rs ["wait connect timeout"] [store_id=5]"#,
-            Message::ConnectFailed(store),
+            LogMessage::ConnectFailed(store),
             &[ready, welcome, connected],
         ),
         (
             r#"ERROR a.rs ["connection aborted"] [store_id=5] [to_store_id=6]"#,
-            Message::ConnectFailed(store),
+            LogMessage::ConnectFailed(store),
             &[ready, welcome, connected],
         ),
         (
             r#"INFO a.rs ["tombstone peer receives a stale message"] [region_id=9]"#,
-            Message::DestroyedPeer(region),
+            LogMessage::DestroyedPeer(region),
             &[],
         ),
         (
             r#"INFO a.rs ["canceled generating snap"] [region_id=9]"#,
-            Message::SnapshotCanceled(region),
+            LogMessage::SnapshotCanceled(region),
             &[],
         ),
         (
             r#"WARN a.rs ["disk usage Normal->AlmostFull, kv"]"#,
-            Message::DiskFull,
+            LogMessage::DiskFull,
             &[ready, welcome, r#"WARN a.rs ["disk usage AlmostFull->Normal"]"#],
         ),
         (
             r#"FATAL a.rs ["failed to start node: StoreTombstone(1)"]"#,
-            Message::RefusedAsTombstone,
+            LogMessage::RefusedAsTombstone,
             &[ready],
         ),
         (
             r#"FATAL a.rs ["failed to start node: duplicated store address"]"#,
-            Message::DuplicateAddress,
+            LogMessage::DuplicateAddress,
             &[ready],
         ),
         (
             r#"FATAL a.rs ["failed to bootstrap: cluster ID mismatch"]"#,
-            Message::ClusterIdMismatch,
+            LogMessage::ClusterIdMismatch,
             &[ready],
         ),
-        (r#"WARN a.rs ["validate PD endpoints failed"]"#, Message::PdUnreachable, &[ready]),
+        (r#"WARN a.rs ["validate PD endpoints failed"]"#, LogMessage::PdUnreachable, &[ready]),
         (
             r#"ERROR a.rs ["failed to connect to PD member"] [endpoints=http://a:2379]"#,
-            Message::PdConnectFailed,
+            LogMessage::PdConnectFailed,
             &[ready, welcome, r#"INFO a.rs ["connected to PD leader"]"#],
         ),
-        (r#"FATAL a.rs ["Corruption: block checksum mismatch"]"#, Message::DamagedFile, &[ready]),
-        (r#"FATAL a.rs ["to_commit 9 is out of range"]"#, Message::Panic, &[ready]),
-        (r#"INFO a.go ["operator timeout"] [region-id=9]"#, Message::OperatorTimeout(region), &[]),
+        (
+            r#"FATAL a.rs ["Corruption: block checksum mismatch"]"#,
+            LogMessage::DamagedFile,
+            &[ready],
+        ),
+        (r#"FATAL a.rs ["to_commit 9 is out of range"]"#, LogMessage::Panic, &[ready]),
+        (
+            r#"INFO a.go ["operator timeout"] [region-id=9]"#,
+            LogMessage::OperatorTimeout(region),
+            &[],
+        ),
         (
             r#"WARN a.go ["skip removing tombstone"] [store="id:5 address:1"]"#,
-            Message::TombstoneKept(store),
+            LogMessage::TombstoneKept(store),
             &[],
         ),
         (
             r#"INFO a.go ["Tiflash replica is not available"] [tableID=45]"#,
-            Message::TiflashNotReady(TableId(45)),
+            LogMessage::TiflashNotReady(TableId(45)),
             &[r#"INFO a.go ["Tiflash replica is available"] [tableID=45]"#],
         ),
     ];
@@ -160,8 +168,8 @@ fn a_start_lasts_until_the_store_listens_or_fails() {
         (r#"INFO a.rs ["TiKV is ready to serve"]"#, false),
         (r#"FATAL a.rs ["x"]"#, false),
     ] {
-        let sightings = log(&[welcome, later]).sightings;
-        assert_eq!(sightings.iter().any(|it| it.message == Message::Starting), is_starting);
+        let sightings = log(&[welcome, later]).log_matches;
+        assert_eq!(sightings.iter().any(|it| it.message == LogMessage::Starting), is_starting);
     }
 }
 
@@ -179,7 +187,7 @@ fn a_flood_of_one_message_is_bounded_and_hides_no_other() {
     let line = |id| format!(r#"INFO a.rs ["canceled generating snap"] [region_id={id}]"#);
     let flood: Vec<String> = (0..1_100).map(line).chain([r#"FATAL a.rs ["x"]"#.into()]).collect();
     let snapshot = log(&flood.iter().map(String::as_str).collect::<Vec<_>>());
-    let last = snapshot.sightings.last().map(|sighting| sighting.message);
-    assert_eq!((snapshot.sightings.len(), last), (1_001, Some(Message::Panic)));
+    let last = snapshot.log_matches.last().map(|sighting| sighting.message);
+    assert_eq!((snapshot.log_matches.len(), last), (1_001, Some(LogMessage::Panic)));
     assert!(snapshot.problems.contains(&Problem::Dropped { file: "it".to_owned() }));
 }

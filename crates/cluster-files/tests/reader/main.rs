@@ -41,9 +41,10 @@ fn summary(snapshot: &Snapshot) -> String {
         let (group, id) = rule.name();
         lines.push(format!("rule {group}/{id}: {} {}", rule.count, rule.role.name()));
     }
-    let stores: std::collections::BTreeSet<_> = snapshot.logs.keys().map(|(_, id)| id).collect();
+    let stores: std::collections::BTreeSet<_> =
+        snapshot.log_positions.keys().map(|(_, id)| id).collect();
     for id in stores {
-        let count = snapshot.logs.keys().filter(|(_, store)| store == id).count();
+        let count = snapshot.log_positions.keys().filter(|(_, store)| store == id).count();
         lines.push(format!("logs of store {id}: {count}"));
     }
     for stage in &snapshot.recovery {
@@ -53,7 +54,7 @@ fn summary(snapshot: &Snapshot) -> String {
     // Most files have only one of both.
     // Most samples of one Region are shorter than PD's shape: `facts` tests that notice.
     let is_missing = |problem: &&Problem| {
-        matches!(problem, Problem::NoStores | Problem::NoRegions | Problem::NoMarks { .. })
+        matches!(problem, Problem::NoStores | Problem::NoRegions | Problem::NoPeerStatus { .. })
     };
     let problems = snapshot.problems.iter().filter(|problem| !is_missing(problem));
     lines.extend(problems.map(|problem| format!("! {}", problem.text(Lang::En))));

@@ -186,7 +186,7 @@ for voters";
     let snapshot = read(&[("jq", lines.as_bytes()), ("store", STORES.as_bytes())]);
     let text = summary(&snapshot);
     assert!(text.ends_with(expected), "{text}");
-    assert_eq!((snapshot.without_range, snapshot.with_ranges().len()), (2, 0));
+    assert_eq!((snapshot.rangeless_region_count, snapshot.regions_with_ranges().len()), (2, 0));
     // What PD itself prints is known better, wherever it comes.
     assert_eq!(understood(&format!("{REGIONS}{lines}{STORES}")), BOTH);
 }
@@ -260,10 +260,10 @@ fn placement_rules_tell_how_many_tiflash_replicas_are_wanted() {
 fn the_dump_of_a_store_says_how_far_its_logs_are() {
     let snapshot = read(&[("tikv-2.json", dump(90).as_bytes())]);
     let log = LogPosition { term: 7, last_index: 90, commit: 90, applied: 90 };
-    assert_eq!(snapshot.logs.get(&(RegionId(12), StoreId(2))), Some(&log));
+    assert_eq!(snapshot.log_positions.get(&(RegionId(12), StoreId(2))), Some(&log));
     // Each of the two has all Regions, and the file's name does not tell them apart.
     let snapshot = read(&[("dump.json", dump(90).as_bytes())]);
-    assert!(snapshot.logs.is_empty());
+    assert!(snapshot.log_positions.is_empty());
     let which =
         Problem::WhichStore { file: "dump.json".to_owned(), stores: vec![StoreId(1), StoreId(2)] };
     assert!(snapshot.problems.contains(&which), "{:?}", snapshot.problems);
@@ -332,12 +332,12 @@ fn what_is_of_another_kind_is_named() {
 fn what_is_missing_is_said_with_the_command_that_helps() {
     let first = |text: &str| read(&[("it", text.as_bytes())]).problems.remove(0);
     assert_eq!(first(STORES), Problem::NoRegions);
-    assert_eq!(first(STORES).command(), Some("pd-ctl region"));
+    assert_eq!(first(STORES).suggested_command(), Some("pd-ctl region"));
     assert_eq!(first(REGIONS), Problem::NoStores);
-    assert_eq!(first(REGIONS).command(), Some("pd-ctl store"));
+    assert_eq!(first(REGIONS).suggested_command(), Some("pd-ctl store"));
     let on_unknown = REGIONS.replace("\"store_id\":1}", "\"store_id\":9}") + STORES;
     assert_eq!(first(&on_unknown), Problem::UnknownStores { stores: vec![StoreId(9)] });
-    assert_eq!(first(&on_unknown).command(), Some("pd-ctl store check Tombstone"));
+    assert_eq!(first(&on_unknown).suggested_command(), Some("pd-ctl store check Tombstone"));
 }
 
 #[test]

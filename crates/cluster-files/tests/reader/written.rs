@@ -51,7 +51,7 @@ fn a_masked_file_keeps_its_notices_and_facts() {
     let files =
         [("it", text.as_bytes()), ("cut", &REGIONS.as_bytes()[..300]), ("a.gz", b"\x1F\x8B")];
     let masked = read(&files).masked();
-    assert!(5 < masked.problems.len() && !masked.sightings.is_empty(), "{masked:#?}");
+    assert!(masked.problems.len() > 5 && !masked.log_matches.is_empty(), "{masked:#?}");
     let mut expected = masked.clone();
     expected.problems.sort();
     assert_eq!(read(&[("ticket", written(&masked).as_bytes())]), expected);

@@ -1,16 +1,16 @@
 //! One of every request there is.
 
 use commands::{
-    Bound, Comparison, Condition, DEFAULT_LIMIT_MS, HostQuery, Measure, Place, Query, Request,
-    Select, Top, Wait,
+    Bound, ClusterMeasure, Condition, DEFAULT_LIMIT_MS, HostQuery, Query, Request, Select,
+    SqlComparison, TikvCtlTarget, TopRegionsBy, Wait,
 };
 use sim::clients::ReadFrom;
 use sim::command::{
-    Load, MachineCommand, Nodes, RemoveFailStores, ReplicationMode, ReplicationOption, SplitPolicy,
-    TiupAction, TiupCommand,
+    MachineCommand, NodeSelector, RemoveFailStores, ReplicationMode, ReplicationOption,
+    SplitPolicy, StoreLimitType, TiupAction, TiupCommand,
 };
 use sim::fault::{Links, MessageFault, MessageFaults, MessageKind, Node};
-use sim::host::{ANY_STORE, HostAction, Hosts, ServiceVerb};
+use sim::host::{ANY_STORE, HostAction, HostSelector, ServiceVerb};
 use sim::message::{DemotePlan, ForceLeaderPlan, PeerChange, RecoveryPlan};
 use sim::pd::operator::OperatorKind;
 use sim::pd::region_check::RegionCheck;
@@ -60,14 +60,16 @@ fn faults() -> Vec<Command> {
         Command::Machine(MachineCommand::ResumeApply(store)),
         Command::Machine(MachineCommand::UnmountDisk(store)),
         Command::Machine(MachineCommand::MountDisks(stores(&[5, 6]))),
-        HostAction::Mount(Vec::new()).on(Hosts::Exec(Nodes::All)),
-        HostAction::Mount(vec!["/dev/nvme0n1".into(), "/tikv/5/data".into()]).on(Hosts::Unnamed),
-        HostAction::Systemctl(ServiceVerb::Stop, "tikv-20160".into()).on(Hosts::Ssh("a".into())),
+        HostAction::Mount(Vec::new()).on(HostSelector::Exec(NodeSelector::All)),
+        HostAction::Mount(vec!["/dev/nvme0n1".into(), "/tikv/5/data".into()])
+            .on(HostSelector::Unnamed),
+        HostAction::Systemctl(ServiceVerb::Stop, "tikv-20160".into())
+            .on(HostSelector::Ssh("a".into())),
         HostAction::TikvCtl(
             "/data/tikv-20160".into(),
             MachineCommand::RecreateRegion { store: ANY_STORE, region }.into(),
         )
-        .on(Hosts::Ssh("a".into())),
+        .on(HostSelector::Ssh("a".into())),
         Command::Machine(MachineCommand::SlowDisk { store, by_ms: 200 }),
         Command::Machine(MachineCommand::SkewClock { store, by_ms: 30_000 }),
         Command::Machine(MachineCommand::SkewClock { store, by_ms: -1_500 }),
@@ -85,22 +87,22 @@ fn faults() -> Vec<Command> {
         })),
         Command::Tiup(TiupCommand {
             action: TiupAction::Stop,
-            nodes: Nodes::At(vec!["10.0.2.5:20160".into(), "10.0.2.6:20160".into()]),
+            nodes: NodeSelector::At(vec!["10.0.2.5:20160".into(), "10.0.2.6:20160".into()]),
         }),
         Command::Tiup(TiupCommand {
             action: TiupAction::Start,
-            nodes: Nodes::Roles(vec![sim::tiup::Role::Tiflash]),
+            nodes: NodeSelector::Roles(vec![sim::tiup::TiupRole::Tiflash]),
         }),
         Command::Tiup(TiupCommand {
             action: TiupAction::ScaleIn { force: true },
-            nodes: Nodes::At(vec!["10.0.2.5:20160".into()]),
+            nodes: NodeSelector::At(vec!["10.0.2.5:20160".into()]),
         }),
         PdCommand::SetStoreLimit { store: None, labels: vec![], per_minute: 60, load: None }.into(),
         PdCommand::SetStoreLimit {
             store: Some(store),
             labels: vec![],
             per_minute: 5,
-            load: Some(Load::Remove),
+            load: Some(StoreLimitType::Remove),
         }
         .into(),
         Command::Cut(both_ways()),
@@ -293,7 +295,7 @@ fn commands_of_pd() -> Vec<Command> {
         Command::Pd(PdCommand::StartMembers(vec![sim::PdMemberId(2)])),
         Command::Pd(PdCommand::DeleteMember(sim::command::MemberKey::Name(sim::PdMemberId(2)))),
         Command::Pd(PdCommand::DeleteMember(sim::command::MemberKey::Id(7))),
-        sim::tiup::TiupAction::ScaleOutPd(vec!["pd-4".to_owned()]).on(sim::tiup::Nodes::All),
+        sim::tiup::TiupAction::ScaleOutPd(vec!["pd-4".to_owned()]).on(sim::tiup::NodeSelector::All),
         Command::Pd(PdCommand::ForceNewPdCluster),
         Command::Pd(PdCommand::LosePdLeader),
         Command::Pd(PdCommand::ResignPdLeader),
@@ -362,7 +364,7 @@ fn replication_options() -> impl Iterator<Item = ReplicationOption> {
 fn queries() -> Vec<Query> {
     let region = RegionId(52973);
     let of_table = |table, column, value: &str| {
-        Select::all(table).with(column, Comparison::Equal, value.to_owned())
+        Select::all(table).with(column, SqlComparison::Equal, value.to_owned())
     };
     let mut queries = vec![
         Query::Stores(Vec::new()),
@@ -393,9 +395,9 @@ fn queries() -> Vec<Query> {
             limit: Some(3),
             vertical: true,
             ..Select::all(InfoTable::TikvRegionPeers)
-                .with(2, Comparison::In, "1,2".to_owned())
-                .with(5, Comparison::Like, "d%".to_owned())
-                .with(6, Comparison::AtLeast, "600".to_owned())
+                .with(2, SqlComparison::In, "1,2".to_owned())
+                .with(5, SqlComparison::Like, "d%".to_owned())
+                .with(6, SqlComparison::AtLeast, "600".to_owned())
         }),
         Query::Select(Select {
             columns: vec![2],
@@ -407,17 +409,23 @@ fn queries() -> Vec<Query> {
         Query::StoreLimits,
         Query::RegionsByKey,
         Query::Siblings(RegionId(52973)),
-        Query::TopRegions(Top::Size, 10),
-        Query::TopRegions(Top::Version, 16),
-        Query::Nodes(Nodes::All),
-        Query::Host(Hosts::Ssh("10.0.2.5".into()), HostQuery::Df(Some("/tikv/5".into()))),
-        Query::Host(Hosts::Exec(Nodes::At(vec!["tikv-5".into()])), HostQuery::Lsblk),
-        Query::Host(Hosts::Unnamed, HostQuery::Fstab),
-        Query::Host(Hosts::Unnamed, HostQuery::Status("tikv-20160".into())),
+        Query::TopRegions(TopRegionsBy::Size, 10),
+        Query::TopRegions(TopRegionsBy::Version, 16),
+        Query::Nodes(NodeSelector::All),
+        Query::Host(HostSelector::Ssh("10.0.2.5".into()), HostQuery::Df(Some("/tikv/5".into()))),
+        Query::Host(HostSelector::Exec(NodeSelector::At(vec!["tikv-5".into()])), HostQuery::Lsblk),
+        Query::Host(HostSelector::Unnamed, HostQuery::Fstab),
+        Query::Host(HostSelector::Unnamed, HostQuery::Status("tikv-20160".into())),
         Query::File("scale-out.yml".into()),
-        Query::RaftRegion { at: Place::Directory(Hosts::Unnamed, "/data".into()), region: None },
-        Query::RaftRegion { at: Place::Store(StoreId(5)), region: None },
-        Query::RaftRegion { at: Place::Host("10.0.2.5:20160".into()), region: Some(RegionId(7)) },
+        Query::RaftRegion {
+            at: TikvCtlTarget::Directory(HostSelector::Unnamed, "/data".into()),
+            region: None,
+        },
+        Query::RaftRegion { at: TikvCtlTarget::Store(StoreId(5)), region: None },
+        Query::RaftRegion {
+            at: TikvCtlTarget::Host("10.0.2.5:20160".into()),
+            region: Some(RegionId(7)),
+        },
         Query::Jq { query: Box::new(Query::Regions), filter: ".regions[].id".into() },
         Query::Jq {
             query: Box::new(Query::Store(StoreId(5))),
@@ -463,21 +471,21 @@ pub(crate) fn requests() -> Vec<Request> {
         Condition::PdHasLeader,
         Condition::PdMembersRun(vec![sim::PdMemberId(2)]),
         Condition::Alert(sim::monitor::AlertRule::ClusterSpace),
-        Condition::Within(Measure::PdMembers, Bound::AtLeast(2)),
-        Condition::Within(Measure::Errors(9001), Bound::AtLeast(1)),
-        Condition::Within(Measure::Leaders(StoreId(5)), Bound::AtMost(0)),
-        Condition::Within(Measure::Regions(StoreId(5)), Bound::AtLeast(3)),
-        Condition::Within(Measure::Disk(StoreId(5)), Bound::AtMost(80)),
-        Condition::Within(Measure::Replicas("test.t".to_owned()), Bound::AtLeast(3)),
-        Condition::Within(Measure::TiflashReplicas("test.t".to_owned()), Bound::AtLeast(2)),
-        Condition::Within(Measure::SlowLeaders, Bound::AtMost(0)),
-        Condition::Within(Measure::Zones("test.t".to_owned()), Bound::AtLeast(3)),
-        Condition::Within(Measure::Starts(StoreId(5)), Bound::AtLeast(1)),
-        Condition::Within(Measure::Operators, Bound::AtMost(0)),
-        Condition::Within(Measure::EvictedStores, Bound::AtMost(0)),
-        Condition::Within(Measure::Progress("tpcc.stock".into()), Bound::AtLeast(50)),
-        Condition::Within(Measure::FailedWrites, Bound::AtLeast(1)),
-        Condition::Within(Measure::LostWrites, Bound::AtMost(0)),
+        Condition::Within(ClusterMeasure::PdMembers, Bound::AtLeast(2)),
+        Condition::Within(ClusterMeasure::Errors(9001), Bound::AtLeast(1)),
+        Condition::Within(ClusterMeasure::Leaders(StoreId(5)), Bound::AtMost(0)),
+        Condition::Within(ClusterMeasure::Regions(StoreId(5)), Bound::AtLeast(3)),
+        Condition::Within(ClusterMeasure::Disk(StoreId(5)), Bound::AtMost(80)),
+        Condition::Within(ClusterMeasure::Replicas("test.t".to_owned()), Bound::AtLeast(3)),
+        Condition::Within(ClusterMeasure::TiflashReplicas("test.t".to_owned()), Bound::AtLeast(2)),
+        Condition::Within(ClusterMeasure::SlowLeaders, Bound::AtMost(0)),
+        Condition::Within(ClusterMeasure::Zones("test.t".to_owned()), Bound::AtLeast(3)),
+        Condition::Within(ClusterMeasure::Starts(StoreId(5)), Bound::AtLeast(1)),
+        Condition::Within(ClusterMeasure::Operators, Bound::AtMost(0)),
+        Condition::Within(ClusterMeasure::EvictedStores, Bound::AtMost(0)),
+        Condition::Within(ClusterMeasure::Progress("tpcc.stock".into()), Bound::AtLeast(50)),
+        Condition::Within(ClusterMeasure::FailedWrites, Bound::AtLeast(1)),
+        Condition::Within(ClusterMeasure::LostWrites, Bound::AtMost(0)),
         Condition::StoreIs { store: StoreId(502), state: Some(StoreState::Tombstone) },
         Condition::StoreIs { store: StoreId(502), state: None },
         Condition::Blacklisted { by: StoreId(5), store: StoreId(502) },

@@ -7,29 +7,32 @@ mod renumber;
 mod stored;
 
 use commands::words::Span;
-use commands::{Bound, Condition, Measure};
+use commands::{Bound, ClusterMeasure, Condition};
 use scenario::story::InputMode;
-use scenario::{Check, Origin, Outcome, Request, Run, Scenario, Text, holds, library, measured};
+use scenario::{
+    ConditionCheck, ConsoleOutcome, Request, RequestOrigin, Run, Scenario, Text, holds, library,
+    measure_value,
+};
 use sim::ids::SECOND;
 use sim::{Cluster, Millis, Release};
 use text::Lang;
 
-use crate::check::play;
+use crate::check::play_as_attempt;
 
 /// An unfinished lesson. Its texts are in one language.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Draft {
+pub struct LessonDraft {
     /// The ID of the scenario. Characters that an ID cannot have are replaced.
     pub id: String,
     pub title: String,
     pub lang: Lang,
     pub release: Release,
     /// The commands of the playground's warm-up. They are also lines of the first step.
-    pub set_up: Vec<SetUp>,
+    pub warm_up: Vec<WarmUpCommand>,
     /// One step for each command of the run.
     pub steps: Vec<DraftStep>,
     /// The index of the first step that belongs to the solution, and is hidden from learners.
-    pub task_from: usize,
+    pub solution_start: usize,
     /// The title of the exercise.
     pub task: String,
     /// Hints, one per line.
@@ -39,14 +42,14 @@ pub struct Draft {
     /// Whether each learner gets other store IDs.
     pub varies: bool,
     /// Whether learners click or type.
-    pub input: InputMode,
+    pub input_mode: InputMode,
     /// The lines of the scenario file that give the seed and the cluster.
-    cluster: String,
+    cluster_lines: String,
 }
 
 /// A command of the warm-up, which the author did not issue.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SetUp {
+pub struct WarmUpCommand {
     pub line: String,
     /// Whether the author wants it in the lesson.
     pub is_kept: bool,
@@ -62,50 +65,57 @@ pub struct DraftStep {
     pub lines: Vec<String>,
 }
 
-impl Draft {
+impl LessonDraft {
     /// A draft of one cluster of a run, without texts or goals.
-    pub fn of(run: &Run, id: &str) -> Draft {
-        let cluster_index = chosen_world(run);
+    pub fn from_run(run: &Run, id: &str) -> LessonDraft {
+        let cluster_index = source_cluster_index(run);
         let (steps, solution_start) = recorded_steps(run, cluster_index);
-        let release = run.record().worlds[cluster_index].release;
-        Draft {
+        let release = run.record().clusters[cluster_index].release;
+        LessonDraft {
             id: id.to_owned(),
             title: String::new(),
             lang: Lang::En,
             release: release.unwrap_or(run.scenario().releases[0]),
-            set_up: set_up(run.scenario()),
-            task_from: solution_start,
+            warm_up: warm_up_commands(run.scenario()),
+            solution_start,
             steps,
             task: String::new(),
             hint: String::new(),
             goals: Vec::new(),
             varies: true,
-            input: run.scenario().input,
-            cluster: cluster_lines(run),
+            input_mode: run.scenario().input_mode,
+            cluster_lines: cluster_lines(run),
         }
     }
 
     /// Plays the draft to suggest goals. Returns the conditions that the solution makes true, and
     /// those that hold both before and after it. An exercise needs at least one of the first kind.
-    pub fn goals_by_change(&self) -> (Vec<Check>, Vec<Check>) {
-        let plain = Draft { varies: false, goals: Vec::new(), ..self.clone() };
-        let Ok(scenario) = Scenario::parse("", &plain.text()) else { return Default::default() };
+    pub fn suggest_goals(&self) -> (Vec<ConditionCheck>, Vec<ConditionCheck>) {
+        let plain = LessonDraft { varies: false, goals: Vec::new(), ..self.clone() };
+        let Ok(scenario) = Scenario::parse("", &plain.to_scenario_file()) else {
+            return Default::default();
+        };
 
-        let start_run = Run::at_task(scenario.clone());
-        let solved_run = scenario.solution().map(|index| play(&scenario, &scenario.steps[index]));
-        let before = &start_run.worlds()[0].cluster;
-        let after = &solved_run.as_ref().unwrap_or(&start_run).worlds()[0].cluster;
+        let start_run = Run::at_exercise_start(scenario.clone());
+        let solved_run = scenario
+            .solution_step()
+            .map(|index| play_as_attempt(&scenario, &scenario.steps[index]));
+        let before = &start_run.clusters()[0].cluster;
+        let after = &solved_run.as_ref().unwrap_or(&start_run).clusters()[0].cluster;
 
-        let is_satisfied = |check: &Check, cluster| holds(&check.condition, cluster) == check.holds;
-        let true_after = candidates(after).into_iter().filter(|check| is_satisfied(check, after));
+        let is_satisfied =
+            |check: &ConditionCheck, cluster| holds(&check.condition, cluster) == check.holds;
+        let true_after =
+            candidate_goals(after).into_iter().filter(|check| is_satisfied(check, after));
         true_after.partition(|check| !is_satisfied(check, before))
     }
 
     /// The steps without the warm-up commands that the author has not chosen to keep.
     pub fn kept_steps(&self) -> Vec<DraftStep> {
         let mut steps = self.steps.clone();
-        let is_dropped =
-            |line: &str| self.set_up.iter().any(|command| command.line == line && !command.is_kept);
+        let is_dropped = |line: &str| {
+            self.warm_up.iter().any(|command| command.line == line && !command.is_kept)
+        };
         if let Some(first) = steps.first_mut() {
             first.lines.retain(|line| !is_dropped(line));
         }
@@ -113,37 +123,37 @@ impl Draft {
     }
 
     /// Prints the draft as a scenario file.
-    pub fn text(&self) -> String {
+    pub fn to_scenario_file(&self) -> String {
         let steps = self.kept_steps();
-        let (shown, solution) = steps.split_at(self.task_from.min(steps.len()));
+        let (shown, solution) = steps.split_at(self.solution_start.min(steps.len()));
         let id = self.id.to_lowercase().replace(|c: char| !c.is_ascii_alphanumeric(), "-");
 
         let mut out = format!("scenario {}\n", if id.is_empty() { "my-lesson" } else { &id });
-        out += &self.prose("title", &self.title);
-        if self.input == InputMode::Commands {
+        out += &self.prose_lines("title", &self.title);
+        if self.input_mode == InputMode::Commands {
             out += "input commands\n";
         }
         out += &format!("releases {}\n", self.release.name());
-        out += &self.cluster;
+        out += &self.cluster_lines;
 
         for step in shown {
             out += "\nstep\n";
-            out += &self.prose("title", &step.title);
-            out += &self.prose("text", &step.text);
+            out += &self.prose_lines("title", &step.title);
+            out += &self.prose_lines("text", &step.text);
             out += &indented(&step.lines);
         }
 
         out += "\nexercise\n";
         let task = if self.task.trim().is_empty() { &self.title } else { &self.task };
-        out += &self.prose("title", task);
-        out += &self.prose("hint", &self.hint);
+        out += &self.prose_lines("title", task);
+        out += &self.prose_lines("hint", &self.hint);
         out += &indented(&self.goals);
 
         // The remaining steps are merged into one solution.
         if !solution.is_empty() {
             out += "\nsolution\n";
             for step in solution {
-                out += &self.prose("text", &step.text);
+                out += &self.prose_lines("text", &step.text);
             }
             for step in solution {
                 out += &indented(&step.lines);
@@ -155,7 +165,7 @@ impl Draft {
 
     /// Formats the author's text as `KEYWORD LANGUAGE TEXT` lines. Every line gets the keyword, so
     /// that no text can become a command.
-    fn prose(&self, keyword: &str, text: &str) -> String {
+    fn prose_lines(&self, keyword: &str, text: &str) -> String {
         let language = if self.lang == Lang::Zh { "zh" } else { "en" };
         let lines = text.split(['\n', '\r']).map(|line| line.replace(char::is_control, " "));
         let lines = lines.filter(|line| !line.trim().is_empty());
@@ -165,8 +175,8 @@ impl Draft {
 
 impl DraftStep {
     /// Appends a wait, rounded up to whole seconds, unless `ms` is zero.
-    fn wait(&mut self, ms: u64) {
-        if 0 < ms {
+    fn push_wait(&mut self, ms: u64) {
+        if ms > 0 {
             self.lines.push(format!("wait {}", Span(ms.next_multiple_of(SECOND))));
         }
     }
@@ -186,12 +196,13 @@ fn recorded_steps(run: &Run, cluster_index: usize) -> (Vec<DraftStep>, usize) {
     let mut previous_scenario_step = None;
     for issued in run.issued() {
         let outcome = &issued.outcomes[cluster_index];
-        if !matches!(outcome, Some(Outcome::Done | Outcome::Asked)) {
+        if !matches!(outcome, Some(ConsoleOutcome::Done | ConsoleOutcome::Asked)) {
             continue;
         }
-        current.wait(issued.at.since(previous_at));
+        current.push_wait(issued.at.since(previous_at));
 
-        let is_typed_command = issued.origin == Origin::Console && *outcome == Some(Outcome::Done);
+        let is_typed_command =
+            issued.origin == RequestOrigin::Console && *outcome == Some(ConsoleOutcome::Done);
         let scenario_step = issued.origin.step();
         let begins_scenario_step =
             scenario_step.is_some() && scenario_step != previous_scenario_step;
@@ -206,7 +217,7 @@ fn recorded_steps(run: &Run, cluster_index: usize) -> (Vec<DraftStep>, usize) {
         previous_at = issued.at;
         previous_scenario_step = scenario_step;
     }
-    current.wait(run.now().since(previous_at));
+    current.push_wait(run.now().since(previous_at));
 
     let solution_start = solution_start.unwrap_or(steps.len());
     steps.push(current);
@@ -220,24 +231,24 @@ fn indented(lines: &[String]) -> String {
 /// The index of the cluster that a draft is made from: normally the first. By default, the
 /// playground and the other starter scenarios show a faulty release beside its fix. The author did
 /// not choose that fault, so the draft then takes the last cluster.
-fn chosen_world(run: &Run) -> usize {
+fn source_cluster_index(run: &Run) -> usize {
     let scenario = run.scenario();
-    let clusters = &run.record().worlds;
-    let is_starter =
-        scenario.warm_up().is_some() || library::clusters().any(|(id, _)| id == scenario.id);
+    let clusters = &run.record().clusters;
+    let is_starter = scenario.warm_up_end().is_some()
+        || library::cluster_titles().any(|(id, _)| id == scenario.id);
     let releases = clusters.iter().map(|config| config.release);
     let has_default_releases = releases.eq(scenario.releases.into_iter().map(Some));
     if is_starter && has_default_releases { clusters.len() - 1 } else { 0 }
 }
 
 /// The commands of a scenario's warm-up (its first step), all marked as not kept.
-fn set_up(scenario: &Scenario) -> Vec<SetUp> {
-    if scenario.warm_up().is_none() {
+fn warm_up_commands(scenario: &Scenario) -> Vec<WarmUpCommand> {
+    if scenario.warm_up_end().is_none() {
         return Vec::new();
     }
     let requests = scenario.steps[0].lines.iter().map(|line| &line.request);
     let commands = requests.filter(|request| matches!(request, Request::Command(_)));
-    commands.map(|command| SetUp { line: command.to_string(), is_kept: false }).collect()
+    commands.map(|command| WarmUpCommand { line: command.to_string(), is_kept: false }).collect()
 }
 
 /// The lines of a scenario file for the run's seed and initial cluster.
@@ -248,7 +259,7 @@ fn cluster_lines(run: &Run) -> String {
         seed: run.seed(),
         variant: 0,
         minutes: None,
-        input: InputMode::Clicks,
+        input_mode: InputMode::Clicks,
         steps: Vec::new(),
         causes: Vec::new(),
         exercise: None,
@@ -263,7 +274,7 @@ fn cluster_lines(run: &Run) -> String {
 }
 
 /// Conditions that an author may want as goals, whether or not they hold in `cluster`.
-fn candidates(cluster: &Cluster) -> Vec<Check> {
+fn candidate_goals(cluster: &Cluster) -> Vec<ConditionCheck> {
     let mut conditions = Vec::new();
     for store in cluster.stores().map(|store| store.id()) {
         let state = cluster.pd().stores().get(&store).map(|record| record.state);
@@ -271,17 +282,17 @@ fn candidates(cluster: &Cluster) -> Vec<Check> {
             Condition::StoreIs { store, state },
             Condition::Running(vec![store]),
             Condition::Disconnected(vec![store]),
-            Condition::Within(Measure::Regions(store), Bound::AtLeast(1)),
-            Condition::Within(Measure::Regions(store), Bound::AtMost(0)),
-            Condition::Within(Measure::Leaders(store), Bound::AtMost(0)),
+            Condition::Within(ClusterMeasure::Regions(store), Bound::AtLeast(1)),
+            Condition::Within(ClusterMeasure::Regions(store), Bound::AtMost(0)),
+            Condition::Within(ClusterMeasure::Leaders(store), Bound::AtMost(0)),
         ]);
     }
 
     for table in cluster.tidb().tables().map(|table| table.name.clone()) {
         conditions.push(Condition::Writable(table.clone()));
         conditions.push(Condition::Available(table.clone()));
-        for measure in [Measure::Replicas(table.clone()), Measure::Zones(table)] {
-            if let Some(count) = measured(&measure, cluster)
+        for measure in [ClusterMeasure::Replicas(table.clone()), ClusterMeasure::Zones(table)] {
+            if let Some(count) = measure_value(&measure, cluster)
                 && count > 1
             {
                 conditions.push(Condition::Within(measure, Bound::AtLeast(count)));
@@ -292,11 +303,11 @@ fn candidates(cluster: &Cluster) -> Vec<Check> {
     conditions.extend([
         Condition::AllLed,
         Condition::RecoveryFinished,
-        Condition::Within(Measure::EvictedStores, Bound::AtMost(0)),
+        Condition::Within(ClusterMeasure::EvictedStores, Bound::AtMost(0)),
     ]);
 
-    let check = |holds, condition| Check { number: 0, holds, condition };
-    let mut checks: Vec<Check> =
+    let check = |holds, condition| ConditionCheck { line_number: 0, holds, condition };
+    let mut checks: Vec<ConditionCheck> =
         conditions.into_iter().map(|condition| check(true, condition)).collect();
     checks.push(check(false, Condition::DeadPeers { at_least: 1 }));
     checks

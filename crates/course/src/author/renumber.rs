@@ -5,19 +5,19 @@ use commands::words::List;
 use sim::sorted::SortedSet;
 
 /// How far the IDs of a variant can lie beyond the author's.
-const SHIFTS: u64 = 90;
+const MAX_ID_SHIFT: u64 = 90;
 
 /// Rewrites the draft with `{S3}` for store 3, and adds a `vary` line. Variant 0 has the author's
 /// IDs. Other variants keep their order and adjacency, so that a store which a learner adds gets
 /// the expected ID.
 pub(super) fn with_varied_stores(draft: &str) -> String {
-    let store_lines: Vec<StoreLine<'_>> = draft.lines().filter_map(declared).collect();
+    let store_lines: Vec<StoreLine<'_>> = draft.lines().filter_map(parse_store_line).collect();
     let ids: SortedSet<u64> = store_lines.iter().flat_map(|line| &line.ids).copied().collect();
     let Some(max_id) = ids.last() else { return draft.to_owned() };
 
     let names: Vec<String> = ids.iter().map(|id| format!("S{id}")).collect();
     let author_ids: Vec<&u64> = ids.iter().collect();
-    let further_ids = format!("{}..{}", max_id + 1, max_id + SHIFTS);
+    let further_ids = format!("{}..{}", max_id + 1, max_id + MAX_ID_SHIFT);
     let mut vary_line =
         Some(format!("vary {} from {},{further_ids} in a row\n", List(&names), List(&author_ids)));
 
@@ -44,8 +44,8 @@ pub(super) fn with_varied_stores(draft: &str) -> String {
 /// Appends `line` to `out`, with `{S3}` wherever the number 3 refers to one of `store_ids`.
 fn push_with_placeholders(out: &mut String, line: &str, store_ids: &SortedSet<u64>) {
     let mut copied_until = 0;
-    for (offset, number) in numbers(line) {
-        if number.parse().is_ok_and(|id| store_ids.contains(&id)) && is_store(line, offset) {
+    for (offset, number) in standalone_numbers(line) {
+        if number.parse().is_ok_and(|id| store_ids.contains(&id)) && is_store_id(line, offset) {
             out.extend([&line[copied_until..offset], "{S", number, "}"]);
             copied_until = offset + number.len();
         }
@@ -61,7 +61,7 @@ struct StoreLine<'a> {
 }
 
 /// Parses `store IDS ENGINE … [address ADDRESS]`, or the `add store` command of the same form.
-fn declared(line: &str) -> Option<StoreLine<'_>> {
+fn parse_store_line(line: &str) -> Option<StoreLine<'_>> {
     let mut words = line.strip_prefix("store ").or(line.strip_prefix("    add store "))?.split(' ');
     let ids = words.next()?.split(',').filter_map(|id| id.parse().ok()).collect();
     let engine = words.next()?;
@@ -91,7 +91,7 @@ fn is_prose(line: &str) -> bool {
 
 /// The standalone numbers in a line, each with its byte offset. Digits inside a word, an address, a
 /// version or a percentage do not count.
-fn numbers(line: &str) -> impl Iterator<Item = (usize, &str)> {
+fn standalone_numbers(line: &str) -> impl Iterator<Item = (usize, &str)> {
     let is_digit = |c: char| c.is_ascii_digit();
     line.match_indices(is_digit).filter_map(move |(offset, _)| {
         let (before, rest) = line.split_at(offset);
@@ -105,7 +105,7 @@ fn numbers(line: &str) -> impl Iterator<Item = (usize, &str)> {
 }
 
 /// Whether the number at this byte offset of a scenario file's line refers to a store.
-fn is_store(line: &str, offset: usize) -> bool {
+fn is_store_id(line: &str, offset: usize) -> bool {
     // In a list such as `1,2,3`, the words before the whole list decide.
     let before = line[..offset].trim_end_matches(|c: char| c.is_ascii_digit() || c == ',');
     if is_prose(line) {

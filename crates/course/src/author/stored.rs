@@ -5,11 +5,11 @@ use scenario::story::InputMode;
 use sim::Release;
 use text::Lang;
 
-use super::{Draft, DraftStep, SetUp};
+use super::{DraftStep, LessonDraft, WarmUpCommand};
 
-impl Draft {
+impl LessonDraft {
     /// Serializes the draft. The result has no empty line.
-    pub fn stored(&self) -> String {
+    pub fn to_stored(&self) -> String {
         let mut out = String::new();
         let mut write_field = |name: &str, value: &str| {
             for line in value.split('\n') {
@@ -21,16 +21,16 @@ impl Draft {
         write_field("title", &self.title);
         write_field("lang", self.lang.tag());
         write_field("release", self.release.name());
-        write_field("task-from", &self.task_from.to_string());
+        write_field("task-from", &self.solution_start.to_string());
         write_field("task", &self.task);
         write_field("hint", &self.hint);
         write_field("varies", &self.varies.to_string());
-        write_field("typed", &(self.input == InputMode::Commands).to_string());
-        write_field("cluster", &self.cluster);
+        write_field("typed", &(self.input_mode == InputMode::Commands).to_string());
+        write_field("cluster", &self.cluster_lines);
         for goal in &self.goals {
             write_field("goal", goal);
         }
-        for SetUp { line, is_kept } in &self.set_up {
+        for WarmUpCommand { line, is_kept } in &self.warm_up {
             write_field("set-up", &format!("{is_kept} {line}"));
         }
 
@@ -46,50 +46,52 @@ impl Draft {
     }
 
     /// Parses the text of [`LessonDraft::to_stored`]. `None` if it is damaged.
-    pub fn from_stored(text: &str) -> Option<Draft> {
+    pub fn from_stored(text: &str) -> Option<LessonDraft> {
         let fields: Vec<(&str, &str)> =
             text.split('\n').map(|line| line.split_once(' ').unwrap_or((line, ""))).collect();
         let mut sections = fields.split(|(name, _)| *name == "step");
         let header = sections.next()?;
-        let steps = Vec::from_iter(sections.map(|section| DraftStep {
-            title: value(section, "step-title"),
-            text: value(section, "step-text"),
-            lines: lines(section, "step-line"),
-        }));
+        let steps: Vec<_> = sections
+            .map(|section| DraftStep {
+                title: field_value(section, "step-title"),
+                text: field_value(section, "step-text"),
+                lines: field_lines(section, "step-line"),
+            })
+            .collect();
 
-        let set_up = lines(header, "set-up").into_iter().map(|stored| {
+        let set_up = field_lines(header, "set-up").into_iter().map(|stored| {
             let (is_kept, line) = stored.split_once(' ')?;
-            Some(SetUp { line: line.to_owned(), is_kept: is_kept.parse().ok()? })
+            Some(WarmUpCommand { line: line.to_owned(), is_kept: is_kept.parse().ok()? })
         });
-        let is_typed: bool = value(header, "typed").parse().ok()?;
-        Some(Draft {
-            id: value(header, "id"),
-            title: value(header, "title"),
-            lang: Lang::ALL.into_iter().find(|lang| lang.tag() == value(header, "lang"))?,
-            release: Release::from_name(&value(header, "release"))?,
-            set_up: set_up.collect::<Option<_>>()?,
-            task_from: value(header, "task-from")
+        let is_typed: bool = field_value(header, "typed").parse().ok()?;
+        Some(LessonDraft {
+            id: field_value(header, "id"),
+            title: field_value(header, "title"),
+            lang: Lang::ALL.into_iter().find(|lang| lang.tag() == field_value(header, "lang"))?,
+            release: Release::from_name(&field_value(header, "release"))?,
+            warm_up: set_up.collect::<Option<_>>()?,
+            solution_start: field_value(header, "task-from")
                 .parse()
                 .ok()
                 .filter(|index| *index < steps.len())?,
             steps,
-            task: value(header, "task"),
-            hint: value(header, "hint"),
-            goals: lines(header, "goal"),
-            varies: value(header, "varies").parse().ok()?,
-            input: if is_typed { InputMode::Commands } else { InputMode::Clicks },
-            cluster: value(header, "cluster"),
+            task: field_value(header, "task"),
+            hint: field_value(header, "hint"),
+            goals: field_lines(header, "goal"),
+            varies: field_value(header, "varies").parse().ok()?,
+            input_mode: if is_typed { InputMode::Commands } else { InputMode::Clicks },
+            cluster_lines: field_value(header, "cluster"),
         })
     }
 }
 
 /// The value on each line of the field `field_name`.
-fn lines(fields: &[(&str, &str)], field_name: &str) -> Vec<String> {
+fn field_lines(fields: &[(&str, &str)], field_name: &str) -> Vec<String> {
     let matching = fields.iter().filter(|(name, _)| *name == field_name);
     matching.map(|(_, line)| (*line).to_owned()).collect()
 }
 
 /// The value of a field, which may span several lines.
-fn value(fields: &[(&str, &str)], field_name: &str) -> String {
-    lines(fields, field_name).join("\n")
+fn field_value(fields: &[(&str, &str)], field_name: &str) -> String {
+    field_lines(fields, field_name).join("\n")
 }

@@ -3,7 +3,7 @@
 //! An answer is a *link*, which is a version such as `v2.` followed by a base64url *code*, or a
 //! short address with `?incident=`. *Address* stands for either.
 
-use scenario::{MAX_LINK_CHARS, Opened, Text, file_in_link, learner_name};
+use scenario::{MAX_LINK_CHARS, OpenedRun, Text, file_from_link, normalize_learner_name};
 use text::text;
 
 use super::Submission;
@@ -17,10 +17,10 @@ const MAX_NAME_WORD_LEN: usize = 30;
 
 /// The answers in pasted text, in order. A link that was wrapped over several lines is joined
 /// again. A truncated link is listed as unreadable, and does not affect the next one.
-pub fn split(pasted: &str) -> Vec<Submission> {
+pub fn find_submissions(pasted: &str) -> Vec<Submission> {
     let pasted = pasted.trim_start_matches('\u{feff}');
     if is_run_file(pasted) {
-        return vec![Submission::file("", pasted)];
+        return vec![Submission::from_file("", pasted)];
     }
 
     // Old Mac programs end lines with a carriage return alone.
@@ -33,15 +33,15 @@ pub fn split(pasted: &str) -> Vec<Submission> {
     let mut next_index = 0;
     while let Some(word) = words.get(next_index) {
         next_index += 1;
-        let Some((prefix, address)) = address_in(word.text) else {
+        let Some((prefix, address)) = find_address(word.text) else {
             preceding.push(*word);
             continue;
         };
-        let (address, joined_count) = joined(address, &words[next_index..]);
+        let (address, joined_count) = join_wrapped_link(address, &words[next_index..]);
         next_index += joined_count;
 
-        preceding.push(Word { text: prefix, ..*word });
-        let mut sender = sender(&preceding);
+        preceding.push(ChatWord { text: prefix, ..*word });
+        let mut sender = find_sender(&preceding);
         preceding.clear();
 
         // The rest of the line belongs to this address, unless it has another one.
@@ -49,19 +49,19 @@ pub fn split(pasted: &str) -> Vec<Submission> {
         let trailing_count =
             words[next_index..].iter().take_while(|next| next.line == last_line).count();
         let trailing = &words[next_index..next_index + trailing_count];
-        if trailing.iter().all(|next| address_in(next.text).is_none()) {
+        if trailing.iter().all(|next| find_address(next.text).is_none()) {
             next_index += trailing_count;
             if sender.is_empty() {
-                sender = name_in(trailing);
+                sender = extract_name(trailing);
             }
         }
 
         // A link to a course is the trainer's own message, and not an answer.
-        if scenario::course_in_link(&address).is_some() {
+        if scenario::course_from_link(&address).is_some() {
             continue;
         }
-        let no_run = || Err(Text::of(|lang| text!(lang, "class-no-run")));
-        let opened = Opened::from_address(&address).unwrap_or_else(no_run);
+        let no_run = || Err(Text::from_fn(|lang| text!(lang, "class-no-run")));
+        let opened = OpenedRun::from_address(&address).unwrap_or_else(no_run);
         submissions.push(Submission { line: word.line, sender, opened });
     }
     submissions
@@ -74,32 +74,34 @@ fn is_run_file(text: &str) -> bool {
 
 /// A word of the pasted text, with its line number.
 #[derive(Clone, Copy)]
-struct Word<'a> {
+struct ChatWord<'a> {
     line: usize,
     text: &'a str,
 }
 
 /// Splits the text at white space, and drops the `>` that begins the lines of a quoted e-mail.
-fn split_words(pasted: &str) -> Vec<Word<'_>> {
+fn split_words(pasted: &str) -> Vec<ChatWord<'_>> {
     let words = pasted.lines().zip(1..).flat_map(|(text, line)| {
-        text.trim_start_matches(['>', ' ']).split_whitespace().map(move |text| Word { line, text })
+        text.trim_start_matches(['>', ' '])
+            .split_whitespace()
+            .map(move |text| ChatWord { line, text })
     });
     words.collect()
 }
 
 /// Whether `c` can occur in a link's code, including percent escapes and invisible break hints.
-fn is_code(c: char) -> bool {
+fn is_code_char(c: char) -> bool {
     c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '%' | '\u{ad}' | '\u{200b}')
 }
 
 /// The longest prefix of `text` that could be part of a link's code.
-fn code_at(text: &str) -> &str {
-    text.split(|c| !is_code(c)).next().unwrap_or_default()
+fn leading_code(text: &str) -> &str {
+    text.split(|c| !is_code_char(c)).next().unwrap_or_default()
 }
 
 /// Finds a RegionScope address in a word. Returns the text before the URL, and the part of the URL
 /// that holds the run. Chinese has no spaces, so a word can be a whole message.
-fn address_in(word: &str) -> Option<(&str, String)> {
+fn find_address(word: &str) -> Option<(&str, String)> {
     let text_before = |start: usize| &word[..word.find("http").unwrap_or(start).min(start)];
 
     // Take the longest link, because a chat may show a shortened one before the whole one.
@@ -126,27 +128,28 @@ fn link_at(word: &str, start: usize) -> Option<String> {
     let (version, rest) = link.split_at_checked("v2.".len())?;
     let [_, b'0'..=b'9', b'.'] = version.as_bytes() else { return None };
 
-    let code = code_at(rest);
+    let code = leading_code(rest);
     let is_fragment = before.ends_with('#') || before.ends_with("%23");
-    let is_bare_link = !before.ends_with(is_code) && code.len() >= MIN_BARE_CODE_LEN;
+    let is_bare_link = !before.ends_with(is_code_char) && code.len() >= MIN_BARE_CODE_LEN;
     (is_fragment || is_bare_link).then(|| format!("{version}{code}"))
 }
 
 /// Repairs a link that was wrapped, by appending `following` words until it decodes. Returns the
 /// link and the number of appended words. If nothing helps, the link stays as it is.
-fn joined(link: String, following: &[Word<'_>]) -> (String, usize) {
-    if !link.starts_with('v') || file_in_link(&link).is_ok() {
+fn join_wrapped_link(link: String, following: &[ChatWord<'_>]) -> (String, usize) {
+    if !link.starts_with('v') || file_from_link(&link).is_ok() {
         return (link, 0);
     }
 
     let mut candidate = link.clone();
     for (word, count) in following.iter().zip(1..) {
-        let piece = code_at(word.text);
+        let piece = leading_code(word.text);
         candidate.push_str(piece);
-        if piece.is_empty() || candidate.len() > MAX_LINK_CHARS || address_in(word.text).is_some() {
+        if piece.is_empty() || candidate.len() > MAX_LINK_CHARS || find_address(word.text).is_some()
+        {
             break;
         }
-        if file_in_link(&candidate).is_ok() {
+        if file_from_link(&candidate).is_ok() {
             return (candidate, count);
         }
         // The code has ended within this word, so it cannot continue in the next one.
@@ -160,7 +163,7 @@ fn joined(link: String, following: &[Word<'_>]) -> (String, usize) {
 /// The sender of a link, from the words since the previous link; empty if none is found.
 ///
 /// Chats print either `TIME NAME: MESSAGE`, or a heading with the name and time above the message.
-fn sender(preceding: &[Word<'_>]) -> String {
+fn find_sender(preceding: &[ChatWord<'_>]) -> String {
     let mut lines: Vec<_> = preceding.chunk_by(|a, b| a.line == b.line).collect();
     // The lines below the latest time are the message.
     if let Some(heading) = lines.iter().rposition(|line| line.iter().any(|word| is_time(word.text)))
@@ -169,20 +172,20 @@ fn sender(preceding: &[Word<'_>]) -> String {
     }
 
     // The name is on the last remaining line, or on the one above it.
-    let mut names = lines.iter().rev().take(2).map(|line| name_in(line));
+    let mut names = lines.iter().rev().take(2).map(|line| extract_name(line));
     names.find(|name| !name.is_empty()).unwrap_or_default()
 }
 
 /// Extracts a name from a line: the words before any colon, without times, dates, and pieces of
 /// links.
-fn name_in(words: &[Word<'_>]) -> String {
+fn extract_name(words: &[ChatWord<'_>]) -> String {
     const NOISE: [&str; 12] =
         ["am", "pm", "today", "yesterday", "at", "-", "—", "上午", "下午", "今天", "昨天", ""];
     let is_punctuation = |c: char| "[]()<>,，#*\"'（）【】“”".contains(c);
     let is_noise = |word: &str| {
         let trimmed = word.trim_matches(is_punctuation).to_lowercase();
-        let is_link_piece =
-            (word.len() > MAX_NAME_WORD_LEN && word.chars().all(is_code)) || word.contains("://");
+        let is_link_piece = (word.len() > MAX_NAME_WORD_LEN && word.chars().all(is_code_char))
+            || word.contains("://");
         is_time(word) || is_date(&trimmed) || is_link_piece || NOISE.contains(&trimmed.as_str())
     };
 
@@ -190,7 +193,7 @@ fn name_in(words: &[Word<'_>]) -> String {
         words.iter().map(|word| word.text).filter(|word| !is_noise(word)).collect();
     let line = remaining.join(" ");
     let name = line.split([':', '：']).next().unwrap_or_default();
-    learner_name(name.trim_end_matches([' ', ',', '，', '<', '[', '(', '#']))
+    normalize_learner_name(name.trim_end_matches([' ', ',', '，', '<', '[', '(', '#']))
 }
 
 /// Whether the word contains a time, as in `10:32`, `[10:32:05]`, `9:41PM` or `下午3:05`.
@@ -203,5 +206,5 @@ fn is_time(word: &str) -> bool {
 fn is_date(word: &str) -> bool {
     let is_separator = |c: char| "/-.年月日".contains(c);
     word.chars().all(|c| c.is_ascii_digit() || is_separator(c))
-        && 2 <= word.matches(is_separator).count()
+        && word.matches(is_separator).count() >= 2
 }

@@ -3,7 +3,7 @@
 use csv_core::{QuoteStyle, Terminator, WriterBuilder};
 use text::Lang;
 
-use super::{Assessment, Row, Table};
+use super::{Assessment, ResultRow, ResultsTable};
 
 /// The number of columns, without the replay.
 pub const COLUMNS: usize = 9;
@@ -27,7 +27,7 @@ pub fn headings(lang: Lang) -> [String; COLUMNS] {
     .map(|key| lang.text(key).to_owned())
 }
 
-impl Row {
+impl ResultRow {
     /// The verdict's label, which also tells an assisted solution from the learner's own.
     pub fn result_text(&self, lang: Lang) -> &'static str {
         if self.is_assisted { lang.text("class-assisted") } else { self.result.text(lang) }
@@ -64,12 +64,13 @@ impl Row {
     }
 }
 
-impl Table {
+impl ResultsTable {
     /// The table as CSV, with the commands and the replay in two more columns. `page` is the
     /// address to which `#` and a link are appended.
-    pub fn csv(&self, lang: Lang, page: &str) -> String {
+    pub fn to_csv(&self, lang: Lang, page: &str) -> String {
         let extra_headings = ["class-typed", "class-replay"].map(|key| lang.text(key).to_owned());
-        let mut records = vec![Vec::from_iter(headings(lang).into_iter().chain(extra_headings))];
+        let mut records =
+            vec![headings(lang).into_iter().chain(extra_headings).collect::<Vec<_>>()];
         for row in &self.rows {
             let mut cells = Vec::from(row.cells(lang));
             // The apostrophe stops a spreadsheet from turning names such as `007` and `3-1` into
@@ -77,19 +78,19 @@ impl Table {
             if cells[NAME_COLUMN].starts_with(char::is_numeric) {
                 cells[NAME_COLUMN].insert(0, '\'');
             }
-            let replay_url = row.replay.as_ref().map(|link| format!("{page}#{link}"));
+            let replay_url = row.replay_link.as_ref().map(|link| format!("{page}#{link}"));
             cells.push(row.commands.join("\n"));
             cells.push(replay_url.unwrap_or_default());
-            records.push(cells.into_iter().map(defused).collect());
+            records.push(cells.into_iter().map(escape_formula).collect());
         }
 
         // Excel reads a file without the byte order mark in the system's code page.
-        records.iter().fold("\u{feff}".to_owned(), |csv, record| csv + &line(record))
+        records.iter().fold("\u{feff}".to_owned(), |csv, record| csv + &csv_line(record))
     }
 }
 
 /// Formats one record of a CSV file, with its line ending.
-fn line(cells: &[String]) -> String {
+fn csv_line(cells: &[String]) -> String {
     let mut writer = WriterBuilder::new()
         .terminator(Terminator::CRLF)
         .quote_style(QuoteStyle::NonNumeric)
@@ -111,7 +112,7 @@ fn line(cells: &[String]) -> String {
 }
 
 /// Prefixes an apostrophe if a spreadsheet would take the cell for a formula.
-fn defused(cell: String) -> String {
+fn escape_formula(cell: String) -> String {
     let is_formula = cell.trim_start().starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']);
     if is_formula { format!("'{cell}") } else { cell }
 }

@@ -11,20 +11,20 @@ mod original;
 
 use std::collections::VecDeque;
 
-use scenario::{Opened, Outcome, Record, Run, Saved, Scenario, Text};
+use scenario::{ConsoleOutcome, OpenedRun, Run, RunRecord, SavedRun, Scenario, Text};
 use text::{Lang, text};
 
-use crate::course::at_line;
-use crate::replay::{Replaying, Stepped};
-use crate::{drill, shortcoming, variant_of, warning};
-pub use chat::split;
+use crate::course::parse_error_text;
+use crate::replay::{AnswerReplay, ReplayStatus};
+use crate::{drill, failure_reason, shared_machine_warning, variant_for_name};
+pub use chat::find_submissions;
 pub use export::{COLUMNS, headings};
-pub use original::Lessons;
+pub use original::AcceptedLessons;
 
 /// The [`scenario::Run::work`] that one answer may take. A lesson needs hours to use it up.
-pub const BUDGET: u64 = 3_000_000;
+pub const ANSWER_BUDGET: u64 = 3_000_000;
 /// The [`scenario::Run::work`] of one [`ResultsTable::work_slice`]: about one frame of the page.
-pub(crate) const SLICE: u64 = 20_000;
+pub(crate) const WORK_PER_SLICE: u64 = 20_000;
 
 /// One answer, before it is judged.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,14 +34,15 @@ pub struct Submission {
     /// The sender in the chat, or the name of the file.
     pub sender: String,
     /// The run, or why it cannot be opened.
-    pub opened: Result<Opened, Text>,
+    pub opened: Result<OpenedRun, Text>,
 }
 
 impl Submission {
     /// An answer that was handed in as a file, which holds a run or a link.
-    pub fn file(name: &str, text: &str) -> Submission {
-        let opened = Opened::from_address(text)
-            .unwrap_or_else(|| Opened::from_file(name, text).map_err(|file| at_line(&file.error)));
+    pub fn from_file(name: &str, text: &str) -> Submission {
+        let opened = OpenedRun::from_address(text).unwrap_or_else(|| {
+            OpenedRun::from_file(name, text).map_err(|file| parse_error_text(&file.error))
+        });
         // The file name stands in for the sender only if the answer names no learner.
         let is_signed = opened.as_ref().is_ok_and(|opened| !opened.hand_in.learner.is_empty());
         let sender = if is_signed { "" } else { name };
@@ -79,7 +80,7 @@ impl Assessment {
 
 /// A judged answer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Row {
+pub struct ResultRow {
     /// The row's position in the table, from 1.
     pub number: usize,
     /// See [`Submission::line`].
@@ -103,62 +104,63 @@ pub struct Row {
     /// The number of the first row with the same commands at the same times.
     pub duplicate_of: Option<usize>,
     /// A link to the run at the moment of its verdict, starting at `v2.`.
-    pub replay: Option<String>,
+    pub replay_link: Option<String>,
     /// Notices on the format or an outcome that has changed.
     pub notices: Vec<Text>,
 }
 
-impl Row {
+impl ResultRow {
     /// Sets the row's replay link to this run. Keeps the previous link if the run is too large.
-    fn link_to(&mut self, scenario: &Scenario, record: &Record) {
-        let saved = Saved { scenario: scenario.clone(), record: record.clone(), looked_at: None };
-        if let Ok(link) = scenario::link_of_file(&saved.short_file()) {
-            self.replay = Some(link);
+    fn set_replay_link(&mut self, scenario: &Scenario, record: &RunRecord) {
+        let saved =
+            SavedRun { scenario: scenario.clone(), record: record.clone(), viewed_at: None };
+        if let Ok(link) = scenario::file_to_link(&saved.to_short_file()) {
+            self.replay_link = Some(link);
         }
     }
 }
 
 /// The results of a class.
-pub struct Table {
-    lessons: Lessons,
+pub struct ResultsTable {
+    lessons: AcceptedLessons,
     /// The [`scenario::Run::work`] after which an answer is given up; `None` for no limit.
     budget: Option<u64>,
-    rows: Vec<Row>,
+    rows: Vec<ResultRow>,
     /// The run of each readable answer so far, for finding duplicates.
-    seen: Vec<SeenRun>,
+    seen_runs: Vec<SeenRun>,
     queue: VecDeque<Submission>,
     /// The answer that is being replayed.
-    current: Option<Pending>,
+    current: Option<PendingRow>,
     is_over_budget: bool,
 }
 
 /// The run of an earlier answer.
 struct SeenRun {
     variant: u32,
-    record: Record,
+    record: RunRecord,
     row_number: usize,
 }
 
 /// A row that waits for its verdict.
-struct Pending {
-    row: Row,
-    replaying: Replaying,
+struct PendingRow {
+    row: ResultRow,
+    replay: AnswerReplay,
     saw_solution: bool,
 }
 
-impl Table {
-    /// An empty table for answers to these lessons, each with the usual [`BUDGET`].
-    pub fn new(lessons: Lessons) -> Table {
-        Table::with_budget(lessons, Some(BUDGET))
+impl ResultsTable {
+    /// An empty table for answers to these lessons, each with the usual [`ANSWER_BUDGET`].
+    pub fn new(lessons: AcceptedLessons) -> ResultsTable {
+        ResultsTable::with_budget(lessons, Some(ANSWER_BUDGET))
     }
 
     /// Like [`ResultsTable::new`], with another budget or with none.
-    pub fn with_budget(lessons: Lessons, budget: Option<u64>) -> Table {
-        Table {
+    pub fn with_budget(lessons: AcceptedLessons, budget: Option<u64>) -> ResultsTable {
+        ResultsTable {
             lessons,
             budget,
             rows: Vec::new(),
-            seen: Vec::new(),
+            seen_runs: Vec::new(),
             queue: VecDeque::new(),
             current: None,
             is_over_budget: false,
@@ -166,12 +168,12 @@ impl Table {
     }
 
     /// The answers that are judged so far.
-    pub fn rows(&self) -> &[Row] {
+    pub fn rows(&self) -> &[ResultRow] {
         &self.rows
     }
 
     /// The number of answers that have no row yet.
-    pub fn waiting(&self) -> usize {
+    pub fn waiting_count(&self) -> usize {
         self.queue.len() + usize::from(self.current.is_some())
     }
 
@@ -183,8 +185,8 @@ impl Table {
     /// Replays an answer to its end, after any that are queued, and adds its row.
     pub fn add(&mut self, submission: &Submission) {
         self.enqueue(submission.clone());
-        while 0 < self.waiting() {
-            self.work();
+        while self.waiting_count() > 0 {
+            self.work_slice();
         }
     }
 
@@ -194,116 +196,128 @@ impl Table {
     }
 
     /// Does a short slice of the work on the first waiting answer.
-    pub fn work(&mut self) {
+    pub fn work_slice(&mut self) {
         if let Some(pending) = self.current.take() {
-            self.go_on(pending);
+            self.continue_replay(pending);
         } else if let Some(submission) = self.queue.pop_front() {
-            self.begin(submission);
+            self.start_replay(submission);
         }
     }
 
     /// Starts the replay of an answer. An answer that cannot be replayed gets its row at once.
-    fn begin(&mut self, Submission { line, sender, opened }: Submission) {
-        let mut row = Row { number: self.rows.len() + 1, line, name: sender, ..Row::default() };
+    fn start_replay(&mut self, Submission { line, sender, opened }: Submission) {
+        let mut row =
+            ResultRow { number: self.rows.len() + 1, line, name: sender, ..ResultRow::default() };
         let prepared = match &opened {
-            Ok(opened) => self.prepare(opened, &mut row),
+            Ok(opened) => self.prepare_replay(opened, &mut row),
             Err(reason) => Err((Assessment::Unreadable, reason.clone())),
         };
         match prepared {
             Ok(replay) => {
                 let saw_solution = opened.is_ok_and(|opened| opened.hand_in.saw_solution);
-                self.current = Some(Pending { row, replaying: replay, saw_solution });
+                self.current = Some(PendingRow { row, replay, saw_solution });
             }
-            Err((result, reason)) => self.rows.push(Row { result, reason, ..row }),
+            Err((result, reason)) => self.rows.push(ResultRow { result, reason, ..row }),
         }
     }
 
     /// Fills `row` with what the answer states, and prepares its replay in the original scenario.
     /// If it cannot be replayed, the error is the row's verdict and the reason.
-    fn prepare(&mut self, opened: &Opened, row: &mut Row) -> Result<Replaying, (Assessment, Text)> {
-        let Opened { saved, hand_in, notices, outcome } = opened;
-        row.name = name(&hand_in.learner, &row.name);
+    fn prepare_replay(
+        &mut self,
+        opened: &OpenedRun,
+        row: &mut ResultRow,
+    ) -> Result<AnswerReplay, (Assessment, Text)> {
+        let OpenedRun { saved, hand_in, notices, outcome } = opened;
+        row.name = display_name(&hand_in.learner, &row.name);
         row.exercise = saved.scenario.title.clone();
         row.hints = hand_in.hints;
         row.notices.clone_from(notices);
-        row.duplicate_of = self.first_with(saved, row.number);
-        row.link_to(&saved.scenario, &saved.record);
+        row.duplicate_of = self.register_run(saved, row.number);
+        row.set_replay_link(&saved.scenario, &saved.record);
 
-        let original = self.lessons.original(&saved.scenario);
+        let original = self.lessons.find_original(&saved.scenario);
         let original = original.map_err(|reason| (Assessment::NotChecked, reason))?;
 
         // An answer in another name's variant may have been copied from that learner.
         let is_signed = !hand_in.learner.is_empty();
-        let is_own_variant = saved.scenario.variant == variant_of(&hand_in.learner);
+        let is_own_variant = saved.scenario.variant == variant_for_name(&hand_in.learner);
         if original.is_personal && is_signed && !is_own_variant {
-            let reason = Text::of(|lang| text!(lang, "class-other-variant"));
+            let reason = Text::from_fn(|lang| text!(lang, "class-other-variant"));
             return Err((Assessment::NotSolved, reason));
         }
 
-        row.link_to(&original.scenario, &saved.record);
-        Replaying::begin(original.scenario, &saved.record, outcome.clone())
+        row.set_replay_link(&original.scenario, &saved.record);
+        AnswerReplay::new(original.scenario, &saved.record, outcome.clone())
             .map_err(|reason| (Assessment::NotSolved, reason))
     }
 
     /// Continues a replay for one slice of work. Adds the row if the replay ends, reaches a limit
     /// of the simulation, or exceeds the budget.
-    fn go_on(&mut self, mut pending: Pending) {
-        let pause_at = pending.replaying.run.work() + SLICE;
+    fn continue_replay(&mut self, mut pending: PendingRow) {
+        let pause_at = pending.replay.run.work() + WORK_PER_SLICE;
         let stop_reason = loop {
-            match pending.replaying.step() {
-                Stepped::Going => {}
-                Stepped::Done => return self.rows.push(pending.judged()),
-                Stepped::Stopped(stop_reason) => break stop_reason,
+            match pending.replay.step() {
+                ReplayStatus::Running => {}
+                ReplayStatus::Done => return self.rows.push(pending.into_judged_row()),
+                ReplayStatus::Stopped(stop_reason) => break stop_reason,
             }
 
-            let run = &pending.replaying.run;
+            let run = &pending.replay.run;
             if self.budget.is_some_and(|budget| run.work() > budget) {
                 self.is_over_budget = true;
                 let minutes = run.now().0 / sim::ids::MINUTE;
-                break Text::of(|lang| text!(lang, "class-over-budget", minutes));
+                break Text::from_fn(|lang| text!(lang, "class-over-budget", minutes));
             }
             if run.work() >= pause_at {
                 self.current = Some(pending);
                 return;
             }
         };
-        self.rows.push(Row { result: Assessment::NotChecked, reason: stop_reason, ..pending.row });
+        self.rows.push(ResultRow {
+            result: Assessment::NotChecked,
+            reason: stop_reason,
+            ..pending.row
+        });
     }
 
     /// Remembers the run of this row, and returns the number of the first earlier row with the same
     /// inputs. A later end or another learner's name does not make a run different.
-    fn first_with(&mut self, saved: &Saved, row_number: usize) -> Option<usize> {
+    fn register_run(&mut self, saved: &SavedRun, row_number: usize) -> Option<usize> {
         let variant = saved.scenario.variant;
         let record = &saved.record;
-        let duplicate = self.seen.iter().find(|seen| {
+        let duplicate = self.seen_runs.iter().find(|seen| {
             seen.variant == variant
-                && seen.record.scenario == record.scenario
+                && seen.record.scenario_id == record.scenario_id
                 && seen.record.inputs == record.inputs
         });
         let first_row = duplicate.map(|seen| seen.row_number);
-        self.seen.push(SeenRun { variant, record: record.clone(), row_number });
+        self.seen_runs.push(SeenRun { variant, record: record.clone(), row_number });
         first_row
     }
 }
 
-impl Pending {
+impl PendingRow {
     /// Completes the row with the verdict on the finished replay.
-    fn judged(self) -> Row {
-        let Pending { mut row, replaying: Replaying { run, notice, .. }, saw_solution } = self;
+    fn into_judged_row(self) -> ResultRow {
+        let PendingRow { mut row, replay: AnswerReplay { run, notice, .. }, saw_solution } = self;
         row.notices.extend(notice);
         // The judge may have waited beyond the answer's end.
-        row.link_to(run.scenario(), run.record());
+        row.set_replay_link(run.scenario(), run.record());
 
-        let executed = run.tried(0).filter(|issued| issued.outcomes[0] == Some(Outcome::Done));
+        let executed = run
+            .learner_requests(0)
+            .filter(|issued| issued.outcomes[0] == Some(ConsoleOutcome::Done));
         row.commands = executed.map(|issued| issued.request.to_string()).collect();
         let attempt = run.attempt(0);
         let harms = attempt.iter().flat_map(|attempt| &attempt.harms);
-        row.harms = harms.map(|harm| Text::of(|lang| run.explain(0, harm, lang))).collect();
+        row.harms =
+            harms.map(|harm| Text::from_fn(|lang| run.explain_harm(0, harm, lang))).collect();
 
-        if let Some(reason) = shortcoming(&run) {
+        if let Some(reason) = failure_reason(&run) {
             row.result = Assessment::NotSolved;
             row.reason = reason;
-        } else if attempt.is_some_and(|attempt| attempt.is_played) {
+        } else if attempt.is_some_and(|attempt| attempt.is_solution_played) {
             row.result = Assessment::Played;
         } else {
             row.result = Assessment::Solved;
@@ -316,18 +330,20 @@ impl Pending {
 
 /// The remarks on a solved answer: a warning about the repair, and the help that the learner had.
 fn remarks_on_solved(run: &Run, saw_solution: bool) -> Text {
-    let mut remarks: Vec<Text> = warning(run).into_iter().collect();
+    let mut remarks: Vec<Text> = shared_machine_warning(run).into_iter().collect();
     if saw_solution {
         let is_drill = drill::is_drill(&run.scenario().id);
         let key = if is_drill { "class-second-attempt" } else { "class-saw-solution" };
-        remarks.push(Text::of(|lang| lang.text(key).to_owned()));
+        remarks.push(Text::from_fn(|lang| lang.text(key).to_owned()));
     }
-    Text::of(|lang| remarks.iter().map(|remark| remark.get(lang)).collect::<Vec<_>>().join(" "))
+    Text::from_fn(|lang| {
+        remarks.iter().map(|remark| remark.get(lang)).collect::<Vec<_>>().join(" ")
+    })
 }
 
 /// The name for a row: the learner's, followed by the sender's if that seems to be another person.
 /// Two names are the same person's if one has all the words of the other.
-fn name(learner: &str, sender: &str) -> String {
+fn display_name(learner: &str, sender: &str) -> String {
     let words = |name: &str| name.split_whitespace().map(str::to_lowercase).collect::<Vec<_>>();
     let learner_words = words(learner);
     let sender_words = words(sender);

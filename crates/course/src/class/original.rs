@@ -7,7 +7,7 @@ use crate::{Lesson, drill};
 
 /// The lessons that answers are checked against.
 #[derive(Clone, Debug)]
-pub enum Lessons {
+pub enum AcceptedLessons {
     /// Only these lessons.
     Only(Vec<Lesson>),
     /// These lessons, and then all that are built in.
@@ -15,33 +15,36 @@ pub enum Lessons {
 }
 
 /// The scenario in which an answer has to be replayed.
-pub(super) struct Original {
+pub(super) struct OriginalScenario {
     pub(super) scenario: Scenario,
     /// Whether the learner's name selects the variant.
     pub(super) is_personal: bool,
 }
 
-impl Lessons {
+impl AcceptedLessons {
     /// The first lesson with the ID, cluster, commands and goals of an answer's scenario. The ID
     /// does not suffice: people copy files, and keep several versions of one.
     ///
     /// # Errors
     /// The message that says why no lesson matches.
-    pub(super) fn original(&self, answered: &Scenario) -> Result<Original, Text> {
+    pub(super) fn find_original(&self, answered: &Scenario) -> Result<OriginalScenario, Text> {
         let (lessons, has_library) = match self {
-            Lessons::Only(lessons) => (lessons, false),
-            Lessons::WithLibrary(lessons) => (lessons, true),
+            AcceptedLessons::Only(lessons) => (lessons, false),
+            AcceptedLessons::WithLibrary(lessons) => (lessons, true),
         };
 
         // The lessons with this ID, then their forms in version 0.1.0, then the built-in one.
         let mut candidates: Vec<Lesson> =
             lessons.iter().filter(|lesson| lesson.id() == answered.id).cloned().collect();
-        let former: Vec<Lesson> = candidates.iter().filter_map(Lesson::former).collect();
+        let former: Vec<Lesson> =
+            candidates.iter().filter_map(Lesson::with_former_releases).collect();
         candidates.extend(former);
         if has_library {
             candidates.extend(Lesson::built_in(&answered.id));
         }
-        if let Some(original) = candidates.iter().find_map(|lesson| fitting(lesson, answered)) {
+        if let Some(original) =
+            candidates.iter().find_map(|lesson| matching_original(lesson, answered))
+        {
             return Ok(original);
         }
 
@@ -52,23 +55,25 @@ impl Lessons {
         } else {
             "class-other-exercise"
         };
-        Err(Text::of(|lang| lang.text(key).to_owned()))
+        Err(Text::from_fn(|lang| lang.text(key).to_owned()))
     }
 }
 
 /// The scenario of `lesson` in the answer's variant, if its cluster, commands and goals equal those
 /// of `answered`. A built-in lesson may match in any of its revisions.
-fn fitting(lesson: &Lesson, answered: &Scenario) -> Option<Original> {
+fn matching_original(lesson: &Lesson, answered: &Scenario) -> Option<OriginalScenario> {
     let scenario = if lesson.is_built_in() {
         revision::original(answered)?
     } else {
         let scenario = lesson.scenario(answered.variant).ok()?;
-        if revision::script(scenario.clone()) != revision::script(answered.clone()) {
+        if revision::essential_script(scenario.clone())
+            != revision::essential_script(answered.clone())
+        {
             return None;
         }
         scenario
     };
     // The variant of a drill comes from its link, and not from a name.
-    let is_personal = lesson.varies() && !drill::is_drill(lesson.id());
-    Some(Original { scenario, is_personal })
+    let is_personal = lesson.has_variants() && !drill::is_drill(lesson.id());
+    Some(OriginalScenario { scenario, is_personal })
 }

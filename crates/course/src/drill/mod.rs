@@ -3,20 +3,20 @@
 //! of fault and its variant. Afterwards a [`Debrief`] compares the attempt with the known solution,
 //! and a [`DrillReview`] rates each command. Start reading at [`Drill`].
 
-mod number;
+mod key;
 mod review;
 
 use scenario::{Attempt, Run, Scenario, Text, library};
 
-use crate::check::play;
-use crate::verdict::{flaw_of_cause, flaw_of_repair, warning};
-pub use number::{FINAL, Number};
-pub use review::{Mark, Review, Reviewed};
+use crate::check::play_as_attempt;
+use crate::verdict::{diagnosis_failure, repair_failure, shared_machine_warning};
+pub use key::{DrillKey, FINAL_DRILLS};
+pub use review::{CommandRating, DrillReview, ReviewedCommand};
 
 /// A cluster with a hidden fault. The scenario's ID, title and steps give the fault away.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Drill {
-    pub number: Number,
+    pub key: DrillKey,
     /// The scenario; its exercise is the ticket.
     pub scenario: Scenario,
 }
@@ -25,9 +25,9 @@ pub struct Drill {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Debrief {
     /// Why the cause that the learner named does not count; `None` if it is the true one.
-    pub flaw_of_cause: Option<Text>,
+    pub diagnosis_failure: Option<Text>,
     /// Why the repair does not count; `None` if it does.
-    pub flaw_of_repair: Option<Text>,
+    pub repair_failure: Option<Text>,
     /// A danger that the repair has left behind. It is shown whether or not the drill is passed.
     pub warning: Option<Text>,
     /// The name of the true cause.
@@ -35,9 +35,9 @@ pub struct Debrief {
     /// How that cause affected this cluster.
     pub explanation: Text,
     /// The learner's result.
-    pub own: Score,
+    pub learner_score: RepairScore,
     /// The result of the first known solution.
-    pub known: Score,
+    pub solution_score: RepairScore,
     /// The explanation and the lines of each known solution.
     pub solutions: Vec<(Text, Vec<String>)>,
 }
@@ -45,15 +45,15 @@ pub struct Debrief {
 impl Debrief {
     /// Whether the learner has named the cause and repaired the cluster without harm.
     pub fn is_passed(&self) -> bool {
-        self.flaw_of_cause.is_none() && self.flaw_of_repair.is_none()
+        self.diagnosis_failure.is_none() && self.repair_failure.is_none()
     }
 }
 
 /// The cost of a repair, from the start of the drill.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Score {
+pub struct RepairScore {
     /// The number of commands that changed the cluster.
-    pub commands: usize,
+    pub command_count: usize,
     /// The time in which some table was not writable.
     pub downtime_ms: u64,
     pub lost_writes: u64,
@@ -61,10 +61,10 @@ pub struct Score {
     pub elapsed_ms: u64,
 }
 
-impl From<Attempt> for Score {
-    fn from(attempt: Attempt) -> Score {
-        let Attempt { commands, downtime_ms, lost_writes, elapsed_ms, .. } = attempt;
-        Score { commands, downtime_ms, lost_writes, elapsed_ms }
+impl From<Attempt> for RepairScore {
+    fn from(attempt: Attempt) -> RepairScore {
+        let Attempt { command_count: commands, downtime_ms, lost_writes, elapsed_ms, .. } = attempt;
+        RepairScore { command_count: commands, downtime_ms, lost_writes, elapsed_ms }
     }
 }
 
@@ -80,8 +80,8 @@ pub fn is_drill(id: &str) -> bool {
 
 impl Drill {
     /// Loads the drill that `key` selects.
-    pub fn new(key: Number) -> Option<Drill> {
-        Some(Drill { number: key, scenario: library::load_variant(key.kind(), key.seed())? })
+    pub fn new(key: DrillKey) -> Option<Drill> {
+        Some(Drill { key, scenario: library::load_variant(key.scenario_id(), key.seed())? })
     }
 
     /// Plays the first known solution, and compares the learner's `run` with it. `None` before the
@@ -94,21 +94,21 @@ impl Drill {
             causes.join(" ")
         };
         let solutions = scenario.steps.iter().filter(|step| step.is_solution()).map(|step| {
-            let lines = step.lines.iter().map(|line| scenario.named(&line.request));
+            let lines = step.lines.iter().map(|line| scenario.with_cluster_name(&line.request));
             (step.text.clone(), lines.collect())
         });
 
         let learner_attempt = run.attempt(0)?;
-        let first_solution = &scenario.steps[scenario.solution()?];
-        let solution_attempt = play(scenario, first_solution).attempt(0)?;
+        let first_solution = &scenario.steps[scenario.solution_step()?];
+        let solution_attempt = play_as_attempt(scenario, first_solution).attempt(0)?;
         Some(Debrief {
-            flaw_of_cause: flaw_of_cause(run),
-            flaw_of_repair: flaw_of_repair(run),
-            warning: warning(run),
+            diagnosis_failure: diagnosis_failure(run),
+            repair_failure: repair_failure(run),
+            warning: shared_machine_warning(run),
             cause: scenario.title.clone(),
-            explanation: Text::of(explanation),
-            own: learner_attempt.into(),
-            known: solution_attempt.into(),
+            explanation: Text::from_fn(explanation),
+            learner_score: learner_attempt.into(),
+            solution_score: solution_attempt.into(),
             solutions: solutions.collect(),
         })
     }

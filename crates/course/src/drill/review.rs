@@ -5,18 +5,21 @@
 //! needless and stays out of later trials. A command that only undid a needless one becomes
 //! needless in turn, so the trials repeat in *rounds* until nothing changes.
 
-use scenario::{Attempt, Issued, Origin, Outcome, Record, Request, Run, RunInput, Scenario, Text};
+use scenario::{
+    Attempt, ConsoleOutcome, IssuedRequest, Request, RequestOrigin, Run, RunInput, RunRecord,
+    Scenario, Text,
+};
 use sim::Millis;
 
-use crate::class::{BUDGET, SLICE};
-use crate::replay::{Replaying, Stepped};
+use crate::class::{ANSWER_BUDGET, WORK_PER_SLICE};
+use crate::replay::{AnswerReplay, ReplayStatus};
 
 /// The [`Run::work`] that all replays of one review may take.
-const REVIEW_BUDGET: u64 = 10 * BUDGET;
+const REVIEW_BUDGET: u64 = 10 * ANSWER_BUDGET;
 
 /// A command's contribution to the repair.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Mark {
+pub enum CommandRating {
     /// Its trials are not done yet, or took too long.
     Unknown,
     /// The run ends worse without it.
@@ -31,58 +34,58 @@ pub enum Mark {
 
 /// One of the learner's commands.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Reviewed {
+pub struct ReviewedCommand {
     pub at: Millis,
     /// The command, as it is printed.
     pub command: String,
     /// The command's contribution to the repair.
-    pub mark: Mark,
+    pub rating: CommandRating,
     /// The explanation of each harm that it caused.
     pub harms: Vec<Text>,
     /// The command's index in the record's inputs.
-    input: usize,
+    input_index: usize,
 }
 
 /// The review of a run, which [`DrillReview::work_slice`] completes bit by bit.
-pub struct Review {
+pub struct DrillReview {
     scenario: Scenario,
-    record: Record,
-    commands: Vec<Reviewed>,
+    record: RunRecord,
+    commands: Vec<ReviewedCommand>,
     /// How the run ends with all its commands.
     baseline: Option<Attempt>,
     /// The current replay, with the index of the command that it omits (`None` for the baseline).
-    trial: Option<(Option<usize>, Replaying)>,
+    trial: Option<(Option<usize>, AnswerReplay)>,
     /// The indices of the commands that this round has yet to try. The last is tried first, so that
     /// of two commands with the same effect, the earlier one counts as useful.
-    round: Vec<usize>,
+    untried: Vec<usize>,
     /// Whether another round is needed: at first, and whenever a command turns out to be needless.
-    has_found: bool,
+    needs_another_round: bool,
     /// The [`Run::work`] of all replays so far.
-    spent: u64,
+    work_spent: u64,
 }
 
-impl Review {
+impl DrillReview {
     /// Lists the learner's commands in `run`, rates those that need no trial, and starts the
     /// baseline replay if any others remain.
-    pub fn begin(run: &Run) -> Review {
-        let mut review = Review {
+    pub fn new(run: &Run) -> DrillReview {
+        let mut review = DrillReview {
             scenario: run.scenario().clone(),
             record: run.record().clone(),
             commands: list_commands(run),
             baseline: None,
             trial: None,
-            round: Vec::new(),
-            has_found: true,
-            spent: 0,
+            untried: Vec::new(),
+            needs_another_round: true,
+            work_spent: 0,
         };
-        if review.commands.iter().any(|command| command.mark == Mark::Unknown) {
-            review.try_without(None);
+        if review.commands.iter().any(|command| command.rating == CommandRating::Unknown) {
+            review.start_replay_without(None);
         }
         review
     }
 
     /// The commands in the order in which they were issued.
-    pub fn commands(&self) -> &[Reviewed] {
+    pub fn commands(&self) -> &[ReviewedCommand] {
         &self.commands
     }
 
@@ -93,74 +96,81 @@ impl Review {
 
     /// Replays for about one frame of the page. The review stops early, and leaves commands
     /// unrated, if it exceeds its budget or a limit of the simulation.
-    pub fn work(&mut self) {
+    pub fn work_slice(&mut self) {
         let Some((omitted, mut replay)) = self.trial.take() else { return };
 
         let work_before = replay.run.work();
-        let mut status = Stepped::Going;
-        while matches!(status, Stepped::Going) && replay.run.work() < work_before + SLICE {
+        let mut status = ReplayStatus::Running;
+        while matches!(status, ReplayStatus::Running)
+            && replay.run.work() < work_before + WORK_PER_SLICE
+        {
             status = replay.step();
         }
-        self.spent += replay.run.work() - work_before;
+        self.work_spent += replay.run.work() - work_before;
 
         match status {
-            Stepped::Going if self.spent < REVIEW_BUDGET => {
+            ReplayStatus::Running if self.work_spent < REVIEW_BUDGET => {
                 self.trial = Some((omitted, replay));
             }
-            Stepped::Going | Stepped::Stopped(_) => {}
-            Stepped::Done => {
-                self.note(omitted, replay.run.attempt(0));
-                self.try_next();
+            ReplayStatus::Running | ReplayStatus::Stopped(_) => {}
+            ReplayStatus::Done => {
+                self.record_result(omitted, replay.run.attempt(0));
+                self.start_next_trial();
             }
         }
     }
 
     /// Records how a replay ended: as the baseline if it omitted nothing, and otherwise by rating
     /// the omitted command as needless if no goal was lost and no harm was added.
-    fn note(&mut self, omitted: Option<usize>, attempt: Option<Attempt>) {
+    fn record_result(&mut self, omitted: Option<usize>, attempt: Option<Attempt>) {
         let Some(omitted) = omitted else {
             self.baseline = attempt;
             return;
         };
         let (Some(baseline), Some(trial)) = (&self.baseline, attempt) else { return };
 
-        let loses_goal =
-            baseline.met.iter().zip(&trial.met).any(|(was_met, is_met)| *was_met && !is_met);
+        let loses_goal = baseline
+            .goals_met
+            .iter()
+            .zip(&trial.goals_met)
+            .any(|(was_met, is_met)| *was_met && !is_met);
         let adds_harm = trial.harms.iter().any(|harm| !baseline.harms.contains(harm));
         if !loses_goal && !adds_harm {
-            self.commands[omitted].mark = Mark::Needless;
-            self.has_found = true;
+            self.commands[omitted].rating = CommandRating::Needless;
+            self.needs_another_round = true;
         }
     }
 
     /// Starts the next trial, in a new round if one is needed. Once a whole round has found nothing
     /// needless, the remaining commands are useful.
-    fn try_next(&mut self) {
+    fn start_next_trial(&mut self) {
         let unrated: Vec<usize> = (0..self.commands.len())
-            .filter(|index| self.commands[*index].mark == Mark::Unknown)
+            .filter(|index| self.commands[*index].rating == CommandRating::Unknown)
             .collect();
-        if self.round.is_empty() && self.has_found {
-            self.has_found = false;
-            self.round.clone_from(&unrated);
+        if self.untried.is_empty() && self.needs_another_round {
+            self.needs_another_round = false;
+            self.untried.clone_from(&unrated);
         }
 
-        if let Some(index) = self.round.pop() {
-            self.try_without(Some(index));
+        if let Some(index) = self.untried.pop() {
+            self.start_replay_without(Some(index));
         } else {
             for index in unrated {
-                self.commands[index].mark = Mark::Useful;
+                self.commands[index].rating = CommandRating::Useful;
             }
         }
     }
 
     /// Starts a replay without the command at the index `omitted`, and without the commands that
     /// were refused or are known to be needless.
-    fn try_without(&mut self, omitted: Option<usize>) {
+    fn start_replay_without(&mut self, omitted: Option<usize>) {
         let mut record = self.record.clone();
         // Remove from the back, so that the remaining indices stay valid.
         for (index, command) in self.commands.iter().enumerate().rev() {
-            if omitted == Some(index) || matches!(command.mark, Mark::Needless | Mark::Refused) {
-                record.inputs.remove(command.input);
+            if omitted == Some(index)
+                || matches!(command.rating, CommandRating::Needless | CommandRating::Refused)
+            {
+                record.inputs.remove(command.input_index);
             }
         }
 
@@ -170,26 +180,26 @@ impl Review {
             !matches!(input.action, RunInput::Issue { request: Request::Wait(_), .. })
         });
 
-        let replay = Replaying::begin(self.scenario.clone(), &record, None);
+        let replay = AnswerReplay::new(self.scenario.clone(), &record, None);
         self.trial = replay.ok().map(|replay| (omitted, replay));
     }
 }
 
 /// The learner's commands in `run`. Those that need a trial are rated `Unknown`.
-fn list_commands(run: &Run) -> Vec<Reviewed> {
+fn list_commands(run: &Run) -> Vec<ReviewedCommand> {
     let attempt = run.attempt(0);
-    let are_goals_met = attempt.as_ref().is_some_and(|attempt| !attempt.met.contains(&false));
+    let are_goals_met = attempt.as_ref().is_some_and(|attempt| !attempt.goals_met.contains(&false));
     // Each harm that a command caused, with that command's index in `run.issued()`.
     let harms = attempt.iter().flat_map(|attempt| &attempt.harms);
     let blamed_harms: Vec<_> =
-        harms.filter_map(|harm| Some((run.blame(0, harm)?.issued, harm))).collect();
+        harms.filter_map(|harm| Some((run.blame(0, harm)?.request_index, harm))).collect();
 
     // Typed commands are executed at once, so both lists have them in the same order.
     let inputs = run.record().inputs.iter().enumerate().filter(|(_, input)| {
         matches!(input.action, RunInput::Issue { request: Request::Command(_), .. })
     });
     let typed = run.issued().iter().enumerate().filter(|(_, issued)| {
-        issued.origin == Origin::Console && matches!(issued.request, Request::Command(_))
+        issued.origin == RequestOrigin::Console && matches!(issued.request, Request::Command(_))
     });
 
     let mut commands = Vec::new();
@@ -197,25 +207,25 @@ fn list_commands(run: &Run) -> Vec<Reviewed> {
         let harms: Vec<Text> = blamed_harms
             .iter()
             .filter(|(blamed_index, _)| *blamed_index == request_index)
-            .map(|(_, harm)| Text::of(|lang| run.explain(0, harm, lang)))
+            .map(|(_, harm)| Text::from_fn(|lang| run.explain_harm(0, harm, lang)))
             .collect();
-        let rating = if issued.outcomes[0] != Some(Outcome::Done) {
-            Mark::Refused
+        let rating = if issued.outcomes[0] != Some(ConsoleOutcome::Done) {
+            CommandRating::Refused
         } else if !harms.is_empty() {
-            Mark::Harmful
+            CommandRating::Harmful
         } else if !are_goals_met && is_in_a_solution(run.scenario(), issued) {
             // The first steps of an unfinished repair reach no goal, so a trial cannot rate them.
-            Mark::Useful
+            CommandRating::Useful
         } else {
-            Mark::Unknown
+            CommandRating::Unknown
         };
-        let command = run.scenario().named(&issued.request);
-        commands.push(Reviewed { at: issued.at, command, mark: rating, harms, input: input_index });
+        let command = run.scenario().with_cluster_name(&issued.request);
+        commands.push(ReviewedCommand { at: issued.at, command, rating, harms, input_index });
     }
     commands
 }
 
-fn is_in_a_solution(scenario: &Scenario, issued: &Issued) -> bool {
+fn is_in_a_solution(scenario: &Scenario, issued: &IssuedRequest) -> bool {
     let solutions = scenario.steps.iter().filter(|step| step.is_solution());
     solutions.flat_map(|step| &step.lines).any(|line| line.request == issued.request)
 }

@@ -1,24 +1,24 @@
 //! The findings with their evidence and cures, and the subjects that were not checked.
 
 use diagnosis::findings::{Cure, Finding};
-use diagnosis::report::Unchecked;
-use diagnosis::words::meaning;
+use diagnosis::report::UncheckedSubject;
+use diagnosis::words::code_meaning;
 use figure::terms;
 use real_cluster::CureId;
 use sim::health::Severity;
 use text::{Lang, text};
 use yew::{Html, html};
 
-use super::steps::block;
-use super::{Page, sentence};
+use super::steps::command_block;
+use super::{ReportPage, sentence};
 
 /// How many IDs or names of a list are shown at once.
-const FEW: usize = 12;
+const MAX_SHOWN: usize = 12;
 
 /// How many can be unfolded. `regionscope diagnose --json` has all.
-const MOST: usize = 500;
+const MAX_UNFOLDED: usize = 500;
 
-impl Page<'_> {
+impl ReportPage<'_> {
     pub(super) fn findings(&self) -> Html {
         let findings = &self.report.findings;
         html! {
@@ -27,7 +27,7 @@ impl Page<'_> {
                     <h2>{ self.lang.text("plan-page-findings") }</h2>
                     { for findings.iter().map(|finding| self.finding(finding)) }
                     if findings.iter().any(|finding| !finding.cures.is_empty()) {
-                        { self.tiup_ctl() }
+                        { self.tiup_ctl_hint() }
                     }
                 </section>
             }
@@ -49,9 +49,9 @@ impl Page<'_> {
             }
         });
         let entries = [
-            (text!(lang, "diagnosis-tables"), self.listed(tables)),
-            (text!(lang, "diagnosis-stores"), self.listed(stores)),
-            (text!(lang, "diagnosis-regions", count = regions.len()), self.listed(regions)),
+            (text!(lang, "diagnosis-tables"), self.folded_list(tables)),
+            (text!(lang, "diagnosis-stores"), self.folded_list(stores)),
+            (text!(lang, "diagnosis-regions", count = regions.len()), self.folded_list(regions)),
             (text!(lang, "diagnosis-evidence"), sentences(evidence, lang)),
             (text!(lang, "diagnosis-why"), sentences(causes, lang)),
             (text!(lang, "diagnosis-course"), sentences(prognosis.as_slice(), lang)),
@@ -68,11 +68,11 @@ impl Page<'_> {
                     <h3>{ finding.summary(lang) }</h3>
                     <code>{ code.name() }</code>
                 </summary>
-                <p>{ terms::with_code(meaning(*code, lang)) }</p>
+                <p>{ terms::with_code(code_meaning(*code, lang)) }</p>
                 <dl>{ for entries.into_iter().filter_map(entry) }</dl>
                 <div id={format!("cure-{}", code.name())}>
                     { for finding.cures.iter().enumerate().map(|(index, cure)| {
-                        self.cure_of(finding, cure, index)
+                        self.finding_cure(finding, cure, index)
                     }) }
                 </div>
             </details>
@@ -81,18 +81,18 @@ impl Page<'_> {
 
     /// The finding's cure with this `index`. The unsafe recovery is only linked, since the recovery
     /// plan shows it.
-    fn cure_of(&self, finding: &Finding, cure: &Cure, index: usize) -> Html {
-        if cure.steps == self.report.recovery && 0 < self.plan.regions.lost() {
+    fn finding_cure(&self, finding: &Finding, cure: &Cure, index: usize) -> Html {
+        if cure.steps == self.report.recovery_steps && self.plan.regions.lost() > 0 {
             let text = self.lang.text("plan-page-see-recovery");
             return html! { <p class="aside"><a href="#recovery-plan">{ text }</a></p> };
         }
-        self.cure(cure, CureId::Of(finding.code, index), cure.heading(index, self.lang))
+        self.cure_block(cure, CureId::Finding(finding.code, index), cure.heading(index, self.lang))
     }
 
     /// A list whose rest can be unfolded; `None` if it is empty.
-    fn listed(&self, items: &[impl ToString]) -> Option<Html> {
-        let shown: Vec<String> = items.iter().take(MOST).map(ToString::to_string).collect();
-        let (first, rest) = shown.split_at(shown.len().min(FEW));
+    fn folded_list(&self, items: &[impl ToString]) -> Option<Html> {
+        let shown: Vec<String> = items.iter().take(MAX_UNFOLDED).map(ToString::to_string).collect();
+        let (first, rest) = shown.split_at(shown.len().min(MAX_SHOWN));
         let and_more = |shown: usize| text!(self.lang, "report-more", more = items.len() - shown);
         (!items.is_empty()).then(|| {
             html! {
@@ -100,9 +100,9 @@ impl Page<'_> {
                     { first.join(", ") }
                     if !rest.is_empty() {
                         <details>
-                            <summary>{ and_more(FEW) }</summary>
+                            <summary>{ and_more(MAX_SHOWN) }</summary>
                             { rest.join(", ") }
-                            if MOST < items.len() { { " " }{ and_more(MOST) } }
+                            if items.len() > MAX_UNFOLDED { { " " }{ and_more(MAX_UNFOLDED) } }
                         </details>
                     }
                 </>
@@ -113,7 +113,7 @@ impl Page<'_> {
     /// The section on the subjects that the files do not cover, each with the command that would.
     pub(super) fn unchecked(&self) -> Html {
         let lang = self.lang;
-        let item = |unchecked: &Unchecked| {
+        let item = |unchecked: &UncheckedSubject| {
             let command = unchecked.command();
             let tool = unchecked.tool();
             html! {
@@ -124,7 +124,7 @@ impl Page<'_> {
                             { " · " }<b>{ lang.text("diagnosis-needed") }</b>
                         }
                     </p>
-                    { block(&[command.to_owned()], tool, None, lang) }
+                    { command_block(&[command.to_owned()], tool, None, lang) }
                 </li>
             }
         };

@@ -2,27 +2,30 @@
 //! database tables, as in the picture.
 
 use diagnosis::Forecast;
-use diagnosis::recovery::rehearsal::TiflashRepair;
+use diagnosis::recovery::simulation::TiflashRepair;
 use text::text;
 use yew::{Html, classes, html};
 
 use super::rows::TableGroup;
-use super::{Page, sentence};
+use super::{ReportPage, sentence};
 
-impl Page<'_> {
+impl ReportPage<'_> {
     /// The table of losses, with a column for the data, and one for the TiFlash replicas on each
     /// simulated release.
-    pub(super) fn losses(&self) -> Html {
-        let Page { plan, rows, lang, .. } = self;
-        let hit = plan.tables.iter().filter(|table| 0 < table.hit).count();
+    pub(super) fn losses_table(&self) -> Html {
+        let ReportPage { plan, rows, lang, .. } = self;
+        let hit = plan.tables.iter().filter(|table| table.hit > 0).count();
         let forecasts = || self.report.forecasts.iter().filter(|forecast| forecast.has_tiflash());
-        let meanings =
-            diagnosis::report::sheet::repairs(self.snapshot, &self.report.forecasts, *lang);
+        let meanings = diagnosis::report::plan_report::explain_tiflash_repairs(
+            self.snapshot,
+            &self.report.forecasts,
+            *lang,
+        );
         let release = |forecast: &Forecast| {
             text!(
                 *lang,
                 "plan-page-column-tiflash",
-                release = self.snapshot.name_of(forecast.release)
+                release = self.snapshot.release_name(forecast.release)
             )
         };
         html! {
@@ -53,11 +56,11 @@ impl Page<'_> {
                     </thead>
                     <tbody>
                         { for rows.rows.iter().map(|row| html! {
-                            <tr class={classes!((0 < row.hit).then_some("meant"))}>
-                                { self.name(row) }
-                                { self.data(row) }
-                                { for row.tiflash.iter().map(|repair| {
-                                    self.tiflash(*repair, row.emptied == row.regions)
+                            <tr class={classes!((row.hit > 0).then_some("meant"))}>
+                                { self.name_cell(row) }
+                                { self.data_cell(row) }
+                                { for row.tiflash_repairs.iter().map(|repair| {
+                                    self.tiflash_cell(*repair, row.emptied == row.regions)
                                 }) }
                             </tr>
                         }) }
@@ -74,19 +77,19 @@ impl Page<'_> {
 
     /// The cell that names the repair that a row's TiFlash replicas need. It is highlighted if a
     /// plain reset is not enough.
-    fn tiflash(&self, repair: Option<TiflashRepair>, is_emptied: bool) -> Html {
+    fn tiflash_cell(&self, repair: Option<TiflashRepair>, is_emptied: bool) -> Html {
         let Some(repair) = repair else { return html! { <td></td> } };
         if is_emptied {
             return html! { <td>{ self.lang.text("plan-page-tiflash-empty") }</td> };
         }
         let is_blocked = matches!(repair, TiflashRepair::ResetAndWait | TiflashRepair::Unknown);
         let class = classes!(is_blocked.then_some("broken"));
-        html! { <td {class}>{ diagnosis::report::sheet::repair(repair, self.lang) }</td> }
+        html! { <td {class}>{ diagnosis::report::plan_report::repair_label(repair, self.lang) }</td> }
     }
 
     /// The header cell of a row: its first table's name, which unfolds to all of them.
-    fn name(&self, row: &TableGroup) -> Html {
-        let names: Vec<String> = row.tables.iter().map(|table| self.table(*table)).collect();
+    fn name_cell(&self, row: &TableGroup) -> Html {
+        let names: Vec<String> = row.tables.iter().map(|table| self.table_name(*table)).collect();
         let name = match &names[..] {
             [] => html! { { self.lang.text("report-outside-tables") } },
             [name] => html! { { name } },
@@ -103,7 +106,7 @@ impl Page<'_> {
     }
 
     /// The cell that says what a recovery does to the data of a row's tables.
-    fn data(&self, row: &TableGroup) -> Html {
+    fn data_cell(&self, row: &TableGroup) -> Html {
         let TableGroup { hit, emptied, regions, .. } = row;
         if self.plan.loses_metadata && !row.tables.is_empty() {
             return html! { <td>{ self.lang.text("plan-page-definition-lost") }</td> };
@@ -114,8 +117,8 @@ impl Page<'_> {
                 if *hit == 0 {
                     { self.lang.text("plan-page-writes-safe") }
                 }
-                if 0 < *emptied {
-                    <div>{ self.per_table(row, all_lost) }</div>
+                if *emptied > 0 {
+                    <div>{ self.qualify_count(row, all_lost) }</div>
                 }
                 if emptied < hit {
                     <div>{ self.lang.text("plan-page-writes-may-be-lost") }</div>

@@ -10,41 +10,48 @@ mod rows;
 mod steps;
 
 use cluster_files::{Problem, Snapshot};
-use diagnosis::cure::commands::Tool;
-use diagnosis::recovery::plan::TABLE_NAMES;
-use diagnosis::report::sheet::{self, Entry, Section, advice};
-use diagnosis::{Plan, Progress, Report};
+use diagnosis::cure::commands::StepTool;
+use diagnosis::recovery::plan::TABLE_NAMES_QUERY;
+use diagnosis::report::plan_report::{self, PlanSection, SectionLine, advice};
+use diagnosis::{FailurePlan, RecoveryProgress, Report};
 use figure::terms;
 use sim::health::Health;
 use text::{Lang, text};
 use yew::{Html, html};
 
-use rows::Rows;
+use rows::TableGrid;
 
 /// A report, with the rows of its picture.
-pub struct Page<'a> {
+pub struct ReportPage<'a> {
     report: &'a Report<'a>,
     snapshot: &'a Snapshot,
-    plan: &'a Plan,
-    rows: Rows,
+    plan: &'a FailurePlan,
+    rows: TableGrid,
     /// Whether all tables are in one schema: then the picture leaves its name out.
     has_one_schema: bool,
     lang: Lang,
 }
 
-impl<'a> Page<'a> {
-    pub fn of(report: &'a Report<'a>) -> Page<'a> {
-        let Report { input: snapshot, plan, lang, .. } = report;
+impl<'a> ReportPage<'a> {
+    pub fn new(report: &'a Report<'a>) -> ReportPage<'a> {
+        let Report { snapshot, plan, lang, .. } = report;
         let mut schemas = snapshot.table_names.values().map(|name| name.split('.').next());
         let first = schemas.next();
         let has_one_schema = schemas.all(|schema| Some(schema) == first);
-        Page { report, snapshot, plan, rows: Rows::of(report), has_one_schema, lang: *lang }
+        ReportPage {
+            report,
+            snapshot,
+            plan,
+            rows: TableGrid::from_report(report),
+            has_one_schema,
+            lang: *lang,
+        }
     }
 
     /// The whole page. The recovery plan appears only if Regions have lost their majority.
     pub fn html(&self) -> Html {
-        let is_lost = 0 < self.plan.regions.lost();
-        let has_losses = is_lost && !advice::fails(self.report);
+        let is_lost = self.plan.regions.lost() > 0;
+        let has_losses = is_lost && !advice::recovery_always_fails(self.report);
         let has_plan = is_lost && !advice::is_only_what_if(self.report);
         let has_picture = !self.snapshot.stores.is_empty() || !self.snapshot.regions.is_empty();
         // With incomplete files, their problems may hide a failure, so they come right after the
@@ -52,19 +59,19 @@ impl<'a> Page<'a> {
         let is_complete = self.snapshot.is_complete();
         html! {
             <>
-                { self.facts() }
+                { self.input_summary() }
                 { self.verdict() }
-                { self.progress() }
+                { self.recovery_progress() }
                 { notices(advice::warnings(self.report), self.lang) }
                 if !is_complete { { notices(self.report.problems.clone(), self.lang) } }
                 if has_picture {
-                    { self.members() }
-                    if has_losses { { self.losses() } }
+                    { self.cluster_figure() }
+                    if has_losses { { self.losses_table() } }
                 }
-                { self.actions(has_picture) }
+                { self.action_buttons(has_picture) }
                 if has_plan { { self.recovery_plan() } }
                 { self.findings() }
-                if !has_plan { { self.without_recovery() } }
+                if !has_plan { { self.good_to_know_section() } }
                 if is_complete && !self.report.problems.is_empty() {
                     <section class="part">
                         <h2>{ self.lang.text("diagnosis-problems") }</h2>
@@ -78,22 +85,23 @@ impl<'a> Page<'a> {
 
     /// Counts of the stores, Regions and other input that was read, and the command whose output
     /// would help most.
-    fn facts(&self) -> Html {
-        let Page { snapshot, plan, lang, .. } = self;
+    fn input_summary(&self) -> Html {
+        let ReportPage { snapshot, plan, lang, .. } = self;
         let add_logs = plan.log_command(snapshot);
-        let next = snapshot.problems.iter().find_map(Problem::command);
-        let read = [self.report.origin(), sheet::read(snapshot, plan, *lang)].concat();
+        let next = snapshot.problems.iter().find_map(Problem::suggested_command);
+        let read =
+            [self.report.origin(), plan_report::input_summary(snapshot, plan, *lang)].concat();
         let how_to_add = |command| text!(*lang, "plan-page-how-to-add-logs", command);
         html! {
             <div class="facts">
                 { for read.into_iter().map(|read| html! { <span>{ read }</span> }) }
                 if let Some(command) = next {
                     <span>{ terms::with_code(&text!(*lang, "plan-page-next", command)) }</span>
-                } else if plan.lacks_names(snapshot) {
+                } else if plan.lacks_table_names(snapshot) {
                     <details>
                         <summary>{ lang.text("plan-page-add-names") }</summary>
                         <p>{ terms::with_code(
-                            &text!(*lang, "plan-page-how-to-add-names", command = TABLE_NAMES)
+                            &text!(*lang, "plan-page-how-to-add-names", command = TABLE_NAMES_QUERY)
                         ) }</p>
                     </details>
                 } else if let Some(command) = add_logs {
@@ -108,14 +116,14 @@ impl<'a> Page<'a> {
 
     /// The verdict and the next step. Advice on a recovery takes the place of the heading.
     fn verdict(&self) -> Html {
-        let Page { report, lang, .. } = *self;
+        let ReportPage { report, lang, .. } = *self;
         let (health, verdict) = (report.health.name(), report.headline());
         if let Some(headline) = advice::headline(report) {
             return html! {
                 <>
                     <p class="verdict" data-verdict={health}><strong>{ verdict }</strong></p>
                     <h1>{ headline }</h1>
-                    { self.failed() }
+                    { self.failed_stores() }
                 </>
             };
         }
@@ -134,7 +142,7 @@ impl<'a> Page<'a> {
                     </p>
                 }
                 if report.health == Health::Healthy {
-                    { for sheet::tolerance(report).into_iter().map(|line| html! {
+                    { for plan_report::tolerance_summary(report).into_iter().map(|line| html! {
                         <p class="aside">{ line }</p>
                     }) }
                 }
@@ -146,8 +154,8 @@ impl<'a> Page<'a> {
     }
 
     /// The failed stores with their addresses.
-    fn failed(&self) -> Html {
-        let stores = self.plan.failed.iter().map(|id| self.snapshot.described(*id, self.lang));
+    fn failed_stores(&self) -> Html {
+        let stores = self.plan.failed.iter().map(|id| self.snapshot.describe_store(*id, self.lang));
         html! {
             if !self.plan.failed.is_empty() {
                 <p class="facts">
@@ -160,11 +168,11 @@ impl<'a> Page<'a> {
 
     /// The progress of a recovery that PD shows. If it is under way, its first line is the page's
     /// headline, and is not repeated.
-    fn progress(&self) -> Html {
-        let lines = match advice::begun(self.report) {
+    fn recovery_progress(&self) -> Html {
+        let lines = match advice::ongoing_recovery(self.report) {
             Some(begun) => begun.lines(self.lang).split_off(1),
             None if self.plan.regions.lost() == 0 => Vec::new(),
-            None => Progress::of(self.snapshot)
+            None => RecoveryProgress::from_snapshot(self.snapshot)
                 .map(|progress| progress.lines(self.lang))
                 .unwrap_or_default(),
         };
@@ -180,7 +188,7 @@ impl<'a> Page<'a> {
 
     /// The buttons that open the cluster in the simulation, and that give the report as text for a
     /// ticket.
-    fn actions(&self, has_picture: bool) -> Html {
+    fn action_buttons(&self, has_picture: bool) -> Html {
         let button = |task: &'static str, text: &'static str| {
             html! { <button type="button" class="second-choice" data-do={task}>{ text }</button> }
         };
@@ -215,7 +223,7 @@ fn sentence(text: &str, lang: Lang) -> Html {
 }
 
 /// A section of the plan under its own heading.
-fn section(section: &Section, lang: Lang) -> Html {
+fn section(section: &PlanSection, lang: Lang) -> Html {
     html! {
         <section class="more">
             <h3>{ terms::with_code(&section.heading) }</h3>
@@ -225,14 +233,14 @@ fn section(section: &Section, lang: Lang) -> Html {
 }
 
 /// The lines of a section as a list. A long list can be unfolded, and a command has its box.
-fn entries(lines: &[Entry], lang: Lang) -> Html {
-    let entry = |line: &Entry| {
+fn entries(lines: &[SectionLine], lang: Lang) -> Html {
+    let entry = |line: &SectionLine| {
         html! {
             <li>
                 if let Some(command) = &line.command {
                     <div class="cure gives-up">
                         <p>{ sentence(&line.text, lang) }</p>
-                        { steps::block(std::slice::from_ref(command), Tool::Shell, None, lang) }
+                        { steps::command_block(std::slice::from_ref(command), StepTool::Shell, None, lang) }
                     </div>
                 } else if line.rest.is_empty() {
                     { sentence(&line.text, lang) }

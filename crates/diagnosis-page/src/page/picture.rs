@@ -5,20 +5,20 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use diagnosis::report::sheet::advice;
+use diagnosis::report::plan_report::advice;
 use diagnosis::words as findings;
-use figure::drawing::{Drawing, Role, SceneView};
+use figure::drawing::{ControlRole, Drawing, SceneView};
 use sim::StoreId;
 use sim::health::Severity;
 use text::text;
-use view::picture::files::{Caption, FileStores, FileTables, of_files};
-use view::picture::{Picture, Target};
+use view::picture::files::{Caption, FileStores, FileTables, compose_from_files};
+use view::picture::{ClickTarget, Picture};
 use view::scene::Grade;
-use view::state::cluster_view::Standing;
+use view::state::cluster_view::StatusInPd;
 use yew::{Html, html};
 
-use super::Page;
-use super::rows::{Column, TableGroup};
+use super::ReportPage;
+use super::rows::{GridColumn, TableGroup};
 
 /// The CSS class, width and font size of the picture for a desktop and for a phone. The worker that
 /// renders the page does not know the window's size, so it renders both and CSS chooses.
@@ -27,15 +27,15 @@ const SIZES: [(&str, u32, u32); 2] = [("for-desk", 1_100, 15), ("for-phone", 350
 /// A picture may shrink until its font has this size. Below that, it scrolls.
 const MIN_FONT_SIZE: f64 = 13.0;
 
-impl Page<'_> {
+impl ReportPage<'_> {
     /// The picture of where the tables have their replicas, with a caption that says which moment
     /// it shows, and how many Regions are unavailable.
-    pub(super) fn members(&self) -> Html {
-        let Page { plan, lang, .. } = self;
+    pub(super) fn cluster_figure(&self) -> Html {
+        let ReportPage { plan, lang, .. } = self;
         let lost = plan.regions.lost();
         let is_actual_state =
-            plan.assumed_to_return.is_empty() && advice::living(self.report).is_empty();
-        let moment_key = match advice::begun(self.report) {
+            plan.assumed_to_return.is_empty() && advice::live_failed_stores(self.report).is_empty();
+        let moment_key = match advice::ongoing_recovery(self.report) {
             Some(_) => "plan-page-before",
             None if is_actual_state => "plan-page-now",
             None => "plan-page-then",
@@ -66,7 +66,7 @@ impl Page<'_> {
                     }
                 </figcaption>
                 { for SIZES.map(scene) }
-                { self.sentence() }
+                { self.helpful_stores_note() }
                 <p class="aside">{ lang.text("plan-page-tick") }</p>
             </figure>
         }
@@ -74,34 +74,37 @@ impl Page<'_> {
 
     /// Lays out the picture for a width and a smallest font size.
     pub fn picture(&self, width: u32, font: u32) -> Picture {
-        let helpful: BTreeSet<StoreId> =
-            diagnosis::sets(self.snapshot, self.plan).iter().flatten().copied().collect();
+        let helpful: BTreeSet<StoreId> = diagnosis::bring_back_sets(self.snapshot, self.plan)
+            .iter()
+            .flatten()
+            .copied()
+            .collect();
         let cards: Vec<FileStores> =
-            self.rows.columns.iter().map(|column| self.card(column, &helpful)).collect();
+            self.rows.columns.iter().map(|column| self.store_card(column, &helpful)).collect();
         let picture_row = |row: &TableGroup| FileTables {
-            caption: self.caption(row),
-            marks: row.marks.clone(),
+            caption: self.row_caption(row),
+            replica_states: row.replica_states.clone(),
             is_unavailable: row.hit > 0,
         };
         let rows: Vec<FileTables> = self.rows.rows.iter().map(picture_row).collect();
-        of_files(&cards, &rows, width, font)
+        compose_from_files(&cards, &rows, width, font)
     }
 
     /// Draws the picture. Of its controls, only the stores' switches remain, labelled with the
     /// stores' addresses. The summary lists the rows for screen readers.
     fn drawing(&self, width: u32, font: u32) -> Drawing {
-        let mut drawing = Drawing::of(&self.picture(width, font), self.lang);
+        let mut drawing = Drawing::from_picture(&self.picture(width, font), self.lang);
         let controls = Rc::make_mut(&mut drawing.controls);
-        controls.retain(|control| matches!(control.role, Role::Switch(_)));
+        controls.retain(|control| matches!(control.role, ControlRole::Switch(_)));
         for control in controls {
-            if let Target::Switch(stores) = &control.target
+            if let ClickTarget::Switch(stores) = &control.target
                 && let [store] = stores[..]
             {
-                control.label = self.snapshot.described(store, self.lang);
+                control.label = self.snapshot.describe_store(store, self.lang);
             }
         }
 
-        let row_summary = |row: &TableGroup| match self.caption(row) {
+        let row_summary = |row: &TableGroup| match self.row_caption(row) {
             Caption { name, fault: Some((_, wordings)) } => format!("{name}: {}", wordings[0]),
             Caption { name, fault: None } => name,
         };
@@ -111,10 +114,10 @@ impl Page<'_> {
     }
 
     /// The card at the head of a column. It shows a status only if all its stores have the same.
-    fn card(&self, column: &Column, helpful: &BTreeSet<StoreId>) -> FileStores {
+    fn store_card(&self, column: &GridColumn, helpful: &BTreeSet<StoreId>) -> FileStores {
         let status_in_pd = |id: &StoreId| match self.snapshot.stores.get(id) {
-            Some(store) => store.status.map(Standing::Known),
-            None if self.plan.gone.contains(id) => Some(Standing::Unknown),
+            Some(store) => store.status.map(StatusInPd::Known),
+            None if self.plan.gone_stores.contains(id) => Some(StatusInPd::Unknown),
             None => None,
         };
         let first = column.stores[0];
@@ -125,30 +128,30 @@ impl Page<'_> {
             engine: self.snapshot.stores.get(&first).map(|store| store.meta.engine),
             zone: column.zone.clone(),
             is_failed: column.is_failed,
-            standing: if is_status_shared { first_status } else { None },
+            pd_status: if is_status_shared { first_status } else { None },
             would_help: helpful.contains(&first),
         }
     }
 
     /// A row's caption: its first table, and below that how many Regions are unavailable, or else
     /// the most important finding. The fault has several wordings, longest first, to fit the space.
-    fn caption(&self, row: &TableGroup) -> Caption {
+    fn row_caption(&self, row: &TableGroup) -> Caption {
         let lang = self.lang;
         let TableGroup { hit, regions, .. } = row;
         let name = match &row.tables[..] {
             [] => text!(lang, "picture-no-table"),
-            [table] => self.table(*table),
-            [table, others @ ..] => format!("{} +{}", self.table(*table), others.len()),
+            [table] => self.table_name(*table),
+            [table, others @ ..] => format!("{} +{}", self.table_name(*table), others.len()),
         };
 
         let fault = if *hit > 0 {
             let number = text!(lang, "plan-page-unavailable-of", hit, all = regions);
             let short = format!("✕ {hit}/{regions}");
-            Some((Grade::Broken, vec![self.per_table(row, number.clone()), number, short]))
+            Some((Grade::Broken, vec![self.qualify_count(row, number.clone()), number, short]))
         } else {
             row.finding.map(|code| {
                 let is_outage = code.severity() == Severity::Unavailable;
-                let name = findings::name(code, lang).to_owned();
+                let name = findings::code_name(code, lang).to_owned();
                 let wordings = vec![name, text!(lang, "plan-page-has-finding")];
                 (if is_outage { Grade::Broken } else { Grade::AtRisk }, wordings)
             })
@@ -157,7 +160,7 @@ impl Page<'_> {
     }
 
     /// Adds "each" or "in total" to a text with a number of Regions, if the row has several tables.
-    pub(super) fn per_table(&self, row: &TableGroup, number: String) -> String {
+    pub(super) fn qualify_count(&self, row: &TableGroup, number: String) -> String {
         match row.tables.len() {
             0 | 1 => number,
             _ if row.is_sum => text!(self.lang, "plan-page-in-total", number),
@@ -166,7 +169,7 @@ impl Page<'_> {
     }
 
     /// A table's name, without the schema if all have the same.
-    pub(super) fn table(&self, table: sim::TableId) -> String {
+    pub(super) fn table_name(&self, table: sim::TableId) -> String {
         let Some(name) = self.snapshot.table_names.get(&table) else {
             return text!(self.lang, "unnamed-table", id = table);
         };
@@ -177,9 +180,9 @@ impl Page<'_> {
     }
 
     /// A sentence on how many Regions the helpful stores would bring back. Empty if there are none.
-    fn sentence(&self) -> Html {
-        let Page { snapshot, plan, lang, .. } = self;
-        let sets = diagnosis::sets(snapshot, plan);
+    fn helpful_stores_note(&self) -> Html {
+        let ReportPage { snapshot, plan, lang, .. } = self;
+        let sets = diagnosis::bring_back_sets(snapshot, plan);
         let count = plan.regions.lost();
         let Some(first_set) = sets.first() else { return html! {} };
         let sentence = if first_set.len() != 1 {

@@ -8,40 +8,40 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use cluster_files::Snapshot;
-use diagnosis::recovery::rehearsal::TiflashRepair;
+use diagnosis::recovery::simulation::TiflashRepair;
 use diagnosis::recovery::tables::TableIds;
-use diagnosis::{Forecast, Plan, Report};
+use diagnosis::{FailurePlan, Forecast, Report};
 use sim::health::{Code, Severity};
 use sim::region::{Peer, PeerRole};
 use sim::sorted::SortedSet;
 use sim::store::Engine;
 use sim::{PeerId, RegionId, StoreId, TableId};
-use view::picture::Mark;
+use view::picture::ReplicaState;
 
 /// How many stores get a column of their own.
-const MOST_COLUMNS: usize = 14;
+const MAX_COLUMNS: usize = 14;
 
 /// How many rows there are for tables with hit Regions. The last one has all further tables.
-const MOST_ROWS: usize = 20;
+const MAX_LOSS_ROWS: usize = 20;
 
 /// The worst replica state of a table in each column. `None` where it has no replica.
-type StatesByColumn = Vec<Option<Mark>>;
+type StatesByColumn = Vec<Option<ReplicaState>>;
 
 /// The picture's grid: a row for each group of tables that are alike, and a column for each store.
-pub(super) struct Rows {
-    pub(super) columns: Vec<Column>,
+pub(super) struct TableGrid {
+    pub(super) columns: Vec<GridColumn>,
     pub(super) rows: Vec<TableGroup>,
 }
 
 /// One store, or the running stores of a zone if there are too many stores.
-pub(super) struct Column {
+pub(super) struct GridColumn {
     pub(super) stores: Vec<StoreId>,
     pub(super) zone: String,
     pub(super) is_failed: bool,
     pub(super) is_tiflash: bool,
 }
 
-impl Column {
+impl GridColumn {
     fn sort_key(&self) -> (bool, &str, bool, &[StoreId]) {
         (self.zone.is_empty(), &self.zone, self.is_tiflash, &self.stores)
     }
@@ -50,7 +50,7 @@ impl Column {
 /// Tables that share a row. A group without tables stands for the Regions outside any table.
 pub(super) struct TableGroup {
     pub(super) tables: Vec<TableId>,
-    pub(super) marks: StatesByColumn,
+    pub(super) replica_states: StatesByColumn,
     /// The most important finding about them, unless a majority is lost.
     pub(super) finding: Option<Code>,
     /// How many Regions each table has, and how many of them are hit and emptied.
@@ -60,12 +60,12 @@ pub(super) struct TableGroup {
     /// Whether the numbers are totals over all tables, as in the row of all further tables.
     pub(super) is_sum: bool,
     /// What brings their TiFlash replicas back, for each release; `None` without such replicas.
-    pub(super) tiflash: Vec<Option<TiflashRepair>>,
+    pub(super) tiflash_repairs: Vec<Option<TiflashRepair>>,
 }
 
 impl TableGroup {
     /// Converts the numbers per table to totals.
-    fn together(mut self) -> TableGroup {
+    fn into_sum(mut self) -> TableGroup {
         let table_count = self.tables.len();
         for number in [&mut self.regions, &mut self.hit, &mut self.emptied] {
             *number *= table_count;
@@ -75,10 +75,10 @@ impl TableGroup {
     }
 
     /// Merges two groups whose numbers are totals: adds these, and keeps the worst of the rest.
-    fn with(mut self, other: TableGroup) -> TableGroup {
+    fn merge(mut self, other: TableGroup) -> TableGroup {
         self.tables.extend(other.tables);
-        keep_worst(&mut self.marks, other.marks);
-        for (repair, other_repair) in self.tiflash.iter_mut().zip(other.tiflash) {
+        keep_worst(&mut self.replica_states, other.replica_states);
+        for (repair, other_repair) in self.tiflash_repairs.iter_mut().zip(other.tiflash_repairs) {
             *repair = (*repair).max(other_repair);
         }
         self.regions += other.regions;
@@ -88,11 +88,11 @@ impl TableGroup {
     }
 }
 
-impl Rows {
-    pub(super) fn of(report: &Report<'_>) -> Rows {
-        let columns = columns(report.input, &report.plan);
+impl TableGrid {
+    pub(super) fn from_report(report: &Report<'_>) -> TableGrid {
+        let columns = build_columns(report.snapshot, &report.plan);
         let states = states_by_table(report, &columns);
-        Rows { rows: rows(report, states), columns }
+        TableGrid { rows: build_rows(report, states), columns }
     }
 }
 
@@ -107,7 +107,7 @@ fn keep_worst(states: &mut StatesByColumn, others: StatesByColumn) {
 /// `None`.
 fn states_by_table(
     report: &Report<'_>,
-    columns: &[Column],
+    columns: &[GridColumn],
 ) -> BTreeMap<Option<TableId>, StatesByColumn> {
     let mut column_indexes = BTreeMap::new();
     for (index, column) in columns.iter().enumerate() {
@@ -115,13 +115,13 @@ fn states_by_table(
     }
 
     let mut by_table: BTreeMap<Option<TableId>, StatesByColumn> = BTreeMap::new();
-    let table_ids = TableIds::of(report.input);
-    for region in report.input.with_ranges() {
+    let table_ids = TableIds::from_snapshot(report.snapshot);
+    for region in report.snapshot.regions_with_ranges() {
         let mut add_region_to = |table: Option<TableId>| {
             let states = by_table.entry(table).or_insert_with(|| vec![None; columns.len()]);
             for peer in &region.peers {
                 let Some(&index) = column_indexes.get(&peer.store) else { continue };
-                let state = mark(report, region.id, *peer, &columns[index]);
+                let state = replica_state(report, region.id, *peer, &columns[index]);
                 states[index] = states[index].max(Some(state));
             }
         };
@@ -137,33 +137,38 @@ fn states_by_table(
 }
 
 /// The state in which a peer is drawn in its store's column.
-fn mark(report: &Report<'_>, region: RegionId, peer: Peer, column: &Column) -> Mark {
-    let Report { input: snapshot, plan, .. } = report;
+fn replica_state(
+    report: &Report<'_>,
+    region: RegionId,
+    peer: Peer,
+    column: &GridColumn,
+) -> ReplicaState {
+    let Report { snapshot, plan, .. } = report;
     let is_learner = peer.role == PeerRole::Learner;
     // A store that is assumed to return brings its peers back.
     let is_among = |peers: &SortedSet<PeerId>| {
         peers.contains(&peer.id) && !plan.assumed_to_return.contains(&peer.store)
     };
-    if plan.gone.contains(&peer.store) || report.is_dead_on_living_store(region, peer) {
-        Mark::Dead
+    if plan.gone_stores.contains(&peer.store) || report.is_dead_on_living_store(region, peer) {
+        ReplicaState::Dead
     } else if column.is_failed {
-        Mark::Stopped
+        ReplicaState::Stopped
     } else if is_among(&snapshot.down_peers) {
-        Mark::Down
+        ReplicaState::Down
     } else if is_among(&snapshot.pending_peers) {
-        Mark::Pending
+        ReplicaState::Pending
     } else if is_learner && column.is_tiflash {
-        Mark::Learner
+        ReplicaState::Learner
     } else if !is_learner && plan.without_leader.binary_search(&region).is_ok() {
-        Mark::Leaderless
+        ReplicaState::Leaderless
     } else {
-        Mark::Follower
+        ReplicaState::Follower
     }
 }
 
 /// The picture's rows: tables with hit Regions, then those with a finding, then the other tables,
 /// and last the Regions outside any table.
-fn rows(
+fn build_rows(
     report: &Report<'_>,
     mut states: BTreeMap<Option<TableId>, StatesByColumn>,
 ) -> Vec<TableGroup> {
@@ -176,13 +181,13 @@ fn rows(
     // The worst groups keep rows of their own, and the rest share the last one.
     let (mut hit, others): (Vec<TableGroup>, Vec<TableGroup>) =
         groups.into_iter().partition(|row| row.hit > 0);
-    if hit.len() > MOST_ROWS {
-        let rest = hit.split_off(MOST_ROWS - 1);
-        hit.extend(rest.into_iter().map(TableGroup::together).reduce(TableGroup::with));
+    if hit.len() > MAX_LOSS_ROWS {
+        let rest = hit.split_off(MAX_LOSS_ROWS - 1);
+        hit.extend(rest.into_iter().map(TableGroup::into_sum).reduce(TableGroup::merge));
     }
 
     // Tables that lose data come first. Otherwise sort by name, which is what a reader looks for.
-    let names = &report.input.table_names;
+    let names = &report.snapshot.table_names;
     let first_table = |row: &TableGroup| (names.get(&row.tables[0]), row.tables[0]);
     hit.sort_by_key(|row| (row.is_sum, row.emptied == 0, first_table(row)));
     hit.into_iter().chain(others).chain(outside).collect()
@@ -195,7 +200,7 @@ fn group_tables(
     forecasts: &[&Forecast],
     states: &mut BTreeMap<Option<TableId>, StatesByColumn>,
 ) -> Vec<TableGroup> {
-    let names = &report.input.table_names;
+    let names = &report.snapshot.table_names;
     let findings = main_findings(report);
     let mut groups: BTreeMap<_, TableGroup> = BTreeMap::new();
     for table in &report.plan.tables {
@@ -215,16 +220,16 @@ fn group_tables(
         let key = (loss, finding.map(Reverse), repairs.clone());
         let group = groups.entry(key).or_insert_with(|| TableGroup {
             tables: Vec::new(),
-            marks: table_states.clone(),
+            replica_states: table_states.clone(),
             finding,
             regions: table.regions,
             hit: table.hit,
             emptied: table.emptied,
             is_sum: false,
-            tiflash: repairs,
+            tiflash_repairs: repairs,
         });
         group.tables.push(table.id);
-        keep_worst(&mut group.marks, table_states);
+        keep_worst(&mut group.replica_states, table_states);
     }
     groups.into_values().rev().collect()
 }
@@ -247,51 +252,52 @@ fn main_findings(report: &Report<'_>) -> BTreeMap<TableId, Code> {
 /// The row for the Regions outside any table. It is shown only if something is wrong with them, or
 /// the picture has no other row. `release_count` is the number of forecasts with TiFlash.
 fn outside_row(
-    plan: &Plan,
+    plan: &FailurePlan,
     states: StatesByColumn,
     release_count: usize,
     is_only_row: bool,
 ) -> Option<TableGroup> {
     let outside = plan.outside_tables;
     // The states after `Learner` are the unhealthy ones.
-    let has_unhealthy_replica = states.iter().any(|state| *state > Some(Mark::Learner));
+    let has_unhealthy_replica = states.iter().any(|state| *state > Some(ReplicaState::Learner));
     let is_shown = outside.hit > 0
         || (plan.regions.lost() == 0 && has_unhealthy_replica)
         || (is_only_row && outside.regions > 0);
     is_shown.then(|| TableGroup {
         tables: Vec::new(),
-        marks: states,
+        replica_states: states,
         finding: None,
         regions: outside.regions,
         hit: outside.hit,
         emptied: outside.emptied,
         is_sum: false,
-        tiflash: vec![None; release_count],
+        tiflash_repairs: vec![None; release_count],
     })
 }
 
 /// The picture's columns, sorted by zone. Stores without a zone come last, such as those that PD
 /// has no record of, but that still have peers. If there are too many stores, the running ones of
 /// each zone and engine share a column.
-fn columns(snapshot: &Snapshot, plan: &Plan) -> Vec<Column> {
+fn build_columns(snapshot: &Snapshot, plan: &FailurePlan) -> Vec<GridColumn> {
     let peers = snapshot.regions.iter().flat_map(|region| &region.peers);
     let mut stores: BTreeSet<StoreId> = peers.map(|peer| peer.store).collect();
-    stores.extend(snapshot.stores.keys().filter(|store| !plan.gone.contains(store)));
-    let has_too_many_stores = stores.len() > MOST_COLUMNS;
+    stores.extend(snapshot.stores.keys().filter(|store| !plan.gone_stores.contains(store)));
+    let has_too_many_stores = stores.len() > MAX_COLUMNS;
     // A dead store that is assumed to return keeps its own switch, so that it can be failed again.
-    let can_share =
-        |column: &Column| !column.is_failed && !plan.assumed_to_return.contains(&column.stores[0]);
+    let can_share = |column: &GridColumn| {
+        !column.is_failed && !plan.assumed_to_return.contains(&column.stores[0])
+    };
 
-    let mut columns: Vec<Column> = Vec::new();
+    let mut columns: Vec<GridColumn> = Vec::new();
     for id in stores {
         let store = snapshot.stores.get(&id);
-        let column = Column {
+        let column = GridColumn {
             stores: vec![id],
             zone: store.map(|store| store.meta.label("zone").to_owned()).unwrap_or_default(),
-            is_failed: plan.failed.contains(&id) || plan.gone.contains(&id),
+            is_failed: plan.failed.contains(&id) || plan.gone_stores.contains(&id),
             is_tiflash: store.is_some_and(|store| store.meta.engine == Engine::TiFlash),
         };
-        let is_alike = |other: &&mut Column| {
+        let is_alike = |other: &&mut GridColumn| {
             can_share(other) && other.zone == column.zone && other.is_tiflash == column.is_tiflash
         };
         if has_too_many_stores

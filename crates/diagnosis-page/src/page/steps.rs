@@ -1,35 +1,35 @@
 //! Renders a cure, the steps that fix a problem: numbered commands, each with its tool and a button
 //! that copies it.
 
-use diagnosis::cure::commands::{PlannedCommand, Tool};
+use diagnosis::cure::commands::{PlannedCommand, StepTool};
 use diagnosis::findings::Cure;
 use figure::terms;
 use real_cluster::CureId;
 use text::{Lang, text};
 use yew::{Html, classes, html};
 
-use super::{Page, sentence};
+use super::{ReportPage, sentence};
 
 /// A block of commands with more lines than this scrolls.
-const SHORT: usize = 8;
+const MAX_UNSCROLLED_LINES: usize = 8;
 
-impl Page<'_> {
+impl ReportPage<'_> {
     /// A cure's numbered steps under a heading. One that cannot be undone is styled as a warning.
-    pub(super) fn cure(&self, cure: &Cure, id: CureId, heading: String) -> Html {
+    pub(super) fn cure_block(&self, cure: &Cure, id: CureId, heading: String) -> Html {
         let lang = self.lang;
-        let steps = cure.numbered(lang).into_iter().zip(1..);
+        let steps = cure.numbered_steps(lang).into_iter().zip(1..);
         let is_irreversible =
             !cure.gives_up.is_empty() || cure.steps.iter().any(PlannedCommand::is_destructive);
         html! {
             <div class={classes!("cure", is_irreversible.then_some("gives-up"))}>
-                { self.cure_head(id, heading) }
-                <ol>{ for steps.map(|(steps, number)| step(steps, number, lang)) }</ol>
+                { self.cure_heading(id, heading) }
+                <ol>{ for steps.map(|(steps, number)| step_item(steps, number, lang)) }</ol>
             </div>
         }
     }
 
     /// The heading of a cure, with "Try it" where the playground can play it.
-    pub(super) fn cure_head(&self, id: CureId, heading: String) -> Html {
+    pub(super) fn cure_heading(&self, id: CureId, heading: String) -> Html {
         html! {
             <div class="cure-head">
                 <h4>{ heading }</h4>
@@ -45,7 +45,7 @@ impl Page<'_> {
     }
 
     /// A hint on how to run pd-ctl through TiUP, if the cluster's version is known.
-    pub(super) fn tiup_ctl(&self) -> Html {
+    pub(super) fn tiup_ctl_hint(&self) -> Html {
         html! {
             if let Some(version) = diagnosis::cure::shell::version(self.snapshot) {
                 <p class="aside">
@@ -58,20 +58,20 @@ impl Page<'_> {
 
 /// One numbered step: an instruction, and its commands. These are all of one kind, so the first
 /// stands for all.
-fn step(commands: &[PlannedCommand], number: usize, lang: Lang) -> Html {
+fn step_item(commands: &[PlannedCommand], number: usize, lang: Lang) -> Html {
     let first = &commands[0];
     let lines: Vec<String> = commands.iter().map(PlannedCommand::command).collect();
     let label = text!(lang, "plan-page-copy-step", number);
     html! {
         <li class={classes!(first.is_destructive().then_some("final"))}>
-            <p>{ note(&first.instruction(lang), first, lang) }</p>
-            { block(&lines, first.tool(), Some(label), lang) }
+            <p>{ note_with_link(&first.instruction(lang), first, lang) }</p>
+            { command_block(&lines, first.tool(), Some(label), lang) }
         </li>
     }
 }
 
 /// Renders a text about a step. The URL of the step's documentation in it becomes a link.
-pub(super) fn note(text: &str, step: &PlannedCommand, lang: Lang) -> Html {
+pub(super) fn note_with_link(text: &str, step: &PlannedCommand, lang: Lang) -> Html {
     let Some(link) = step.link() else { return sentence(text, lang) };
     let Some((before, after)) = text.split_once(link) else { return sentence(text, lang) };
     html! {
@@ -87,13 +87,18 @@ pub(super) fn note(text: &str, step: &PlannedCommand, lang: Lang) -> Html {
 
 /// A box with lines to type into one tool, and a button that copies them. `label` names the button
 /// for screen readers. A manual step has no box.
-pub(super) fn block(lines: &[String], tool: Tool, label: Option<String>, lang: Lang) -> Html {
+pub(super) fn command_block(
+    lines: &[String],
+    tool: StepTool,
+    label: Option<String>,
+    lang: Lang,
+) -> Html {
     let name = match tool {
-        Tool::Shell => lang.text("plan-page-shell"),
-        Tool::Sql => "SQL",
-        Tool::Manual => return Html::default(),
+        StepTool::Shell => lang.text("plan-page-shell"),
+        StepTool::Sql => "SQL",
+        StepTool::Manual => return Html::default(),
     };
-    let is_long = lines.len() > SHORT;
+    let is_long = lines.len() > MAX_UNSCROLLED_LINES;
     html! {
         <div class="typed" data-tool={tool.name()}>
             <span>{ name }</span>

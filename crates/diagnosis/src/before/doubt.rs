@@ -13,7 +13,7 @@ fn is_harmless(code: Code) -> bool {
 }
 
 /// The findings that can affect voters, but for which the files name neither a store nor a Region.
-pub(super) fn unplaced(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
+pub(super) fn findings_without_location(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
     findings.iter().filter(|finding| {
         !is_harmless(finding.code) && finding.stores.is_empty() && finding.regions.is_empty()
     })
@@ -22,11 +22,14 @@ pub(super) fn unplaced(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
 /// Marks the peers on each finding's running stores as in doubt: in the finding's Regions, or in
 /// all Regions if it names none. Returns the stores that are in doubt as a whole, each with the
 /// finding's code.
-pub(super) fn mark(facts: &mut Facts<'_>, findings: &[Finding]) -> BTreeMap<StoreId, Code> {
-    let mut peers = BTreeMap::from_iter(facts.peers.iter().map(|(id, peer)| (*id, *peer)));
+pub(super) fn mark_doubtful_peers(
+    facts: &mut Facts<'_>,
+    findings: &[Finding],
+) -> BTreeMap<StoreId, Code> {
+    let mut peers: BTreeMap<_, _> = facts.peers.iter().map(|(id, peer)| (*id, *peer)).collect();
     let mut unreliable_stores = BTreeMap::new();
     for finding in findings.iter().filter(|finding| !is_harmless(finding.code)) {
-        let stores = at_fault(facts, finding);
+        let stores = stores_at_fault(facts, finding);
         if stores.is_empty() {
             continue;
         }
@@ -49,9 +52,9 @@ pub(super) fn mark(facts: &mut Facts<'_>, findings: &[Finding]) -> BTreeMap<Stor
 }
 
 /// The running stores that a finding blames.
-fn at_fault(facts: &Facts<'_>, finding: &Finding) -> BTreeSet<StoreId> {
-    let running = finding.stores.iter().filter(|store| facts.runs(**store) == Some(true));
-    let named = BTreeSet::from_iter(running.copied());
+fn stores_at_fault(facts: &Facts<'_>, finding: &Finding) -> BTreeSet<StoreId> {
+    let running = finding.stores.iter().filter(|store| facts.is_running(**store) == Some(true));
+    let named: BTreeSet<_> = running.copied().collect();
     if !matches!(finding.code, Code::NetworkFault | Code::StoreBlacklisted) {
         return named;
     }
@@ -59,8 +62,8 @@ fn at_fault(facts: &Facts<'_>, finding: &Finding) -> BTreeSet<StoreId> {
     // The log of a store that is cut off blames all the others. The side with the down peers is the
     // one at fault.
     let peers = facts.regions.iter().flat_map(|facts| &facts.region.peers);
-    let with_down_peers =
-        peers.filter(|peer| named.contains(&peer.store) && facts.peer(peer.id).down_s.is_some());
-    let with_down_peers = BTreeSet::from_iter(with_down_peers.map(|peer| peer.store));
+    let with_down_peers = peers
+        .filter(|peer| named.contains(&peer.store) && facts.peer_facts(peer.id).down_s.is_some());
+    let with_down_peers: BTreeSet<_> = with_down_peers.map(|peer| peer.store).collect();
     if with_down_peers.is_empty() { named } else { with_down_peers }
 }

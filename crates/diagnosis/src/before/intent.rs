@@ -4,9 +4,9 @@
 use std::collections::BTreeSet;
 
 use ::commands::{Problem, Request};
-use sim::command::{MachineCommand, Nodes, TiupAction, TiupCommand};
+use sim::command::{MachineCommand, NodeSelector, TiupAction, TiupCommand};
 use sim::store::StoreStatus;
-use sim::tiup::{Role, host_and_port, is_pd, node_id};
+use sim::tiup::{TiupRole, host_and_port, is_pd_node_id, node_id};
 use sim::{Command, PdCommand, Release, StoreId};
 use text::{Lang, text};
 
@@ -14,9 +14,9 @@ use cluster_files::{Snapshot, Store};
 
 /// A command whose safety can be checked.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Intent {
+pub struct ProposedCommand {
     pub(super) text: String,
-    pub(super) action: Action,
+    pub(super) effect: CommandEffect,
     /// The target release, if the command is an upgrade.
     pub(super) upgrades_to: Option<Release>,
     /// Whether queries on TiFlash may fail while a rolling restart is at their only replica.
@@ -25,19 +25,19 @@ pub struct Intent {
 
 /// The effect of a command, as far as it matters for safety.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Action {
+pub(super) enum CommandEffect {
     /// Stops or restarts stores at the same time.
-    Stop(Selection),
+    Stop(NodeSelection),
     /// Restarts stores one after the other.
-    Roll(Selection),
+    RollingRestart(NodeSelection),
     /// The same with `--force`: no leader moves first, and a node that fails does not end it.
-    ForceRoll(Selection),
+    ForcedRollingRestart(NodeSelection),
     /// Takes stores offline, so that PD moves their replicas.
-    ScaleIn(Selection),
+    ScaleIn(NodeSelection),
     /// Deletes stores with their data at once.
-    Destroy(Selection),
+    Destroy(NodeSelection),
     /// Begins an unsafe recovery without these stores.
-    GiveUp(Vec<StoreId>),
+    UnsafeRecovery(Vec<StoreId>),
     /// Replaces programs or configuration files, and restarts nothing.
     CopyFiles,
     RemoveTombstones,
@@ -49,45 +49,47 @@ pub(super) enum Action {
 
 /// The nodes that a command names.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Selection {
+pub(super) enum NodeSelection {
     Stores(Vec<StoreId>),
     /// TiUP's `-N` and `-R`.
-    Nodes(Nodes),
+    Nodes(NodeSelector),
     /// A machine, or a Pod.
     Host(String),
 }
 
-impl Intent {
+impl ProposedCommand {
     /// Reads a command of the console, or one of the others that stop a machine or a node.
     ///
     /// # Errors
     /// Returns a translated message if the line is not a supported command.
-    pub fn parse(line: &str, lang: Lang) -> Result<Intent, String> {
+    pub fn parse(line: &str, lang: Lang) -> Result<ProposedCommand, String> {
         let text = line.trim().to_owned();
-        let (action, upgrades_to) = match beside_console(&text) {
+        let (action, upgrades_to) = match parse_non_console_command(&text) {
             Some(action) => (action, None),
             None => {
-                let command = of_console(&text, lang)?;
+                let command = parse_console_equivalent(&text, lang)?;
                 let upgrades_to = command.upgraded_to();
-                let effect = action(command).ok_or_else(|| text!(lang, "before-unsupported"))?;
+                let effect = effect_of(command).ok_or_else(|| text!(lang, "before-unsupported"))?;
                 (effect, upgrades_to)
             }
         };
-        Ok(Intent { text, action, upgrades_to, accepts_tiflash_pause: false })
+        Ok(ProposedCommand { text, effect: action, upgrades_to, accepts_tiflash_pause: false })
     }
 
     /// Whether it is a TiUP command for another cluster than the one called `name`.
-    pub(super) fn is_for_other(&self, name: &str) -> bool {
+    pub(super) fn is_for_other_cluster(&self, name: &str) -> bool {
         self.text.starts_with("tiup ") && self.text.split_whitespace().all(|word| word != name)
     }
 }
 
 /// Parses the supported commands that the console does not have; `None` for any other line.
-fn beside_console(line: &str) -> Option<Action> {
-    let words = Vec::from_iter(line.split_whitespace());
+fn parse_non_console_command(line: &str) -> Option<CommandEffect> {
+    let words: Vec<_> = line.split_whitespace().collect();
     let host = match words[..] {
         ["pd-ctl", "store", "delete", "addr", address] => {
-            return Some(Action::ScaleIn(Selection::Nodes(Nodes::At(vec![address.to_owned()]))));
+            return Some(CommandEffect::ScaleIn(NodeSelection::Nodes(NodeSelector::At(vec![
+                address.to_owned(),
+            ]))));
         }
         ["stop" | "restart" | "reboot", "host", host] | ["reboot", host] => host,
         ["ssh", login, "reboot"] | ["ssh", login, "sudo", "reboot"] => login.rsplit('@').next()?,
@@ -97,13 +99,13 @@ fn beside_console(line: &str) -> Option<Action> {
         | ["kubectl", "-n", _, "delete", "pod", pod] => pod,
         _ => return None,
     };
-    Some(Action::Stop(Selection::Host(host.to_owned())))
+    Some(CommandEffect::Stop(NodeSelection::Host(host.to_owned())))
 }
 
 /// Parses a line as a command of the console, after rewriting the forms that the console lacks into
 /// commands with the same effect on the nodes.
-fn of_console(line: &str, lang: Lang) -> Result<Command, String> {
-    let line = match Vec::from_iter(line.split_whitespace())[..] {
+fn parse_console_equivalent(line: &str, lang: Lang) -> Result<Command, String> {
+    let line = match line.split_whitespace().collect::<Vec<_>>()[..] {
         // The console does not keep which members of PD `stop` selects.
         ["tiup", "cluster", "stop", ref rest @ ..] => {
             format!("tiup cluster restart {}", rest.join(" "))
@@ -132,39 +134,43 @@ fn of_console(line: &str, lang: Lang) -> Result<Command, String> {
 
 /// The effect of a console command; `None` if there is no safety check for it.
 #[expect(clippy::wildcard_enum_match_arm, reason = "a few commands out of all")]
-fn action(command: Command) -> Option<Action> {
+fn effect_of(command: Command) -> Option<CommandEffect> {
     Some(match command {
         Command::StopStores(stores) | Command::Machine(MachineCommand::Restart(stores)) => {
-            Action::Stop(Selection::Stores(stores))
+            CommandEffect::Stop(NodeSelection::Stores(stores))
         }
         Command::Pd(PdCommand::DeleteStore(store)) => {
-            Action::ScaleIn(Selection::Stores(vec![store]))
+            CommandEffect::ScaleIn(NodeSelection::Stores(vec![store]))
         }
         Command::Pd(PdCommand::DestroyStore(store)) => {
-            Action::Destroy(Selection::Stores(vec![store]))
+            CommandEffect::Destroy(NodeSelection::Stores(vec![store]))
         }
         Command::Pd(PdCommand::StopPd) => {
-            Action::Stop(Selection::Nodes(Nodes::Roles(vec![Role::Pd])))
+            CommandEffect::Stop(NodeSelection::Nodes(NodeSelector::Roles(vec![TiupRole::Pd])))
         }
-        Command::Pd(PdCommand::RemoveFailedStores { stores, .. }) => Action::GiveUp(stores),
-        Command::Pd(PdCommand::RemoveTombstone) => Action::RemoveTombstones,
-        Command::SetTiflashReplica { table, count } => Action::SetTiflashReplica { table, count },
+        Command::Pd(PdCommand::RemoveFailedStores { stores, .. }) => {
+            CommandEffect::UnsafeRecovery(stores)
+        }
+        Command::Pd(PdCommand::RemoveTombstone) => CommandEffect::RemoveTombstones,
+        Command::SetTiflashReplica { table, count } => {
+            CommandEffect::SetTiflashReplica { table, count }
+        }
         Command::Tiup(TiupCommand { action, nodes }) => {
-            let nodes = Selection::Nodes(nodes);
+            let nodes = NodeSelection::Nodes(nodes);
             match action {
-                TiupAction::Stop | TiupAction::Restart => Action::Stop(nodes),
+                TiupAction::Stop | TiupAction::Restart => CommandEffect::Stop(nodes),
                 TiupAction::Reload(rolling) | TiupAction::Upgrade(_, rolling) => {
                     if rolling.skip_restart {
-                        Action::CopyFiles
+                        CommandEffect::CopyFiles
                     } else if rolling.force {
-                        Action::ForceRoll(nodes)
+                        CommandEffect::ForcedRollingRestart(nodes)
                     } else {
-                        Action::Roll(nodes)
+                        CommandEffect::RollingRestart(nodes)
                     }
                 }
-                TiupAction::ScaleIn { force: false } => Action::ScaleIn(nodes),
-                TiupAction::ScaleIn { force: true } => Action::Destroy(nodes),
-                TiupAction::Prune { .. } => Action::RemoveTombstones,
+                TiupAction::ScaleIn { force: false } => CommandEffect::ScaleIn(nodes),
+                TiupAction::ScaleIn { force: true } => CommandEffect::Destroy(nodes),
+                TiupAction::Prune { .. } => CommandEffect::RemoveTombstones,
                 TiupAction::Start | TiupAction::ScaleOut(_) | TiupAction::ScaleOutPd(_) => {
                     return None;
                 }
@@ -174,9 +180,9 @@ fn action(command: Command) -> Option<Action> {
     })
 }
 
-impl Selection {
+impl NodeSelection {
     /// Returns the selected stores, ascending, and the names that match no store.
-    pub(super) fn stores(&self, snapshot: &Snapshot) -> (Vec<StoreId>, Vec<String>) {
+    pub(super) fn resolve_stores(&self, snapshot: &Snapshot) -> (Vec<StoreId>, Vec<String>) {
         // A Tombstone may have had the address of a store in service.
         let in_service = || {
             snapshot.stores.values().filter(|store| store.status != Some(StoreStatus::Tombstone))
@@ -191,28 +197,31 @@ impl Selection {
         };
 
         match self {
-            Selection::Stores(ids) => {
+            NodeSelection::Stores(ids) => {
                 for id in ids {
-                    add_matches(id.to_string(), Vec::from_iter(snapshot.stores.get(id)));
+                    add_matches(
+                        id.to_string(),
+                        snapshot.stores.get(id).into_iter().collect::<Vec<_>>(),
+                    );
                 }
             }
-            Selection::Host(host) => {
-                let matches =
-                    Vec::from_iter(in_service().filter(|store| is_on(host, &store.meta.address)));
+            NodeSelection::Host(host) => {
+                let matches: Vec<_> =
+                    in_service().filter(|store| is_on_host(host, &store.meta.address)).collect();
                 // A host that runs only PD has no store, and is not a mistake.
                 let mut pd_members = snapshot.pd_members.keys().chain(&snapshot.listed_pd_members);
-                if !matches.is_empty() || !pd_members.any(|id| is_on(host, id)) {
+                if !matches.is_empty() || !pd_members.any(|id| is_on_host(host, id)) {
                     add_matches(host.clone(), matches);
                 }
             }
-            Selection::Nodes(nodes) => {
+            NodeSelection::Nodes(nodes) => {
                 let (node_ids, roles) = nodes.filters();
                 let has_role = |store: &&Store| {
-                    roles.is_empty() || roles.contains(&Role::of(store.meta.engine))
+                    roles.is_empty() || roles.contains(&TiupRole::from_engine(store.meta.engine))
                 };
-                for id in node_ids.iter().filter(|id| !is_pd(id)) {
-                    let is_selected = |store: &&Store| has_role(store) && is_node(store, id);
-                    let mut matches = Vec::from_iter(in_service().filter(is_selected));
+                for id in node_ids.iter().filter(|id| !is_pd_node_id(id)) {
+                    let is_selected = |store: &&Store| has_role(store) && has_node_id(store, id);
+                    let mut matches: Vec<_> = in_service().filter(is_selected).collect();
                     if matches.is_empty() {
                         matches.extend(snapshot.stores.values().filter(is_selected));
                     }
@@ -227,30 +236,30 @@ impl Selection {
     }
 
     pub(super) fn includes_pd(&self) -> bool {
-        matches!(self, Selection::Nodes(nodes) if nodes.includes_pd())
+        matches!(self, NodeSelection::Nodes(nodes) if nodes.includes_pd())
     }
 
     pub(super) fn is_all_of_pd(&self) -> bool {
-        matches!(self, Selection::Nodes(nodes) if nodes.includes(Role::Pd, |_| false))
+        matches!(self, NodeSelection::Nodes(nodes) if nodes.includes(TiupRole::Pd, |_| false))
     }
 
     pub(super) fn names_tidb(&self) -> bool {
-        matches!(self, Selection::Nodes(nodes) if nodes.names_tidb())
+        matches!(self, NodeSelection::Nodes(nodes) if nodes.names_tidb())
     }
 
     /// Whether it includes the member of PD with this node ID.
     pub(super) fn has_pd_member(&self, member: &str) -> bool {
         match self {
-            Selection::Stores(_) => false,
-            Selection::Nodes(nodes) => nodes.includes(Role::Pd, |id| id == member),
-            Selection::Host(host) => is_on(host, member),
+            NodeSelection::Stores(_) => false,
+            NodeSelection::Nodes(nodes) => nodes.includes(TiupRole::Pd, |id| id == member),
+            NodeSelection::Host(host) => is_on_host(host, member),
         }
     }
 }
 
 /// Whether an address is on a machine or a Pod. A Pod's address is its name, followed by a service
 /// such as `basic-tikv-peer`.
-fn is_on(host: &str, address: &str) -> bool {
+fn is_on_host(host: &str, address: &str) -> bool {
     let (address_host, _port) = host_and_port(address);
     let address_host = address_host.trim_matches(['[', ']']);
     address_host == host.trim_matches(['[', ']'])
@@ -260,7 +269,7 @@ fn is_on(host: &str, address: &str) -> bool {
 }
 
 /// Whether `id` is the store's address, or its node ID in TiUP.
-fn is_node(store: &Store, id: &str) -> bool {
+fn has_node_id(store: &Store, id: &str) -> bool {
     let default_id = || node_id(store.meta.engine, &store.meta.address);
     store.meta.address == id || store.node.clone().unwrap_or_else(default_id) == id
 }

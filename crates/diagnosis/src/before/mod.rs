@@ -9,33 +9,33 @@
 mod doubt;
 mod intent;
 mod pd;
-mod room;
+mod capacity;
 mod scale_in;
 mod stop;
 mod topology;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use text::{Lang, list, text};
+use text::{Lang, short_list, text};
 
-use crate::words::{issue_words, name};
-use sim::health::{Code, Facts, HealthIssue, Scope, Space, TableFacts};
-use sim::sorted::Order;
+use crate::words::{code_name, issue_text};
+use sim::health::{Code, Facts, HealthIssue, HealthScope, SpaceState, TableFacts};
+use sim::sorted::StableSort;
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 
-pub use self::intent::Intent;
-use self::intent::{Action, Selection};
-pub(crate) use self::room::rooms;
+pub(crate) use self::capacity::capacity_by_group;
+pub use self::intent::ProposedCommand;
+use self::intent::{CommandEffect, NodeSelection};
 pub(crate) use self::stop::{has_healthy_majority, is_rolling_restart_safe};
 use crate::cure::deploy::tombstone_warning;
 use crate::findings::{bugs, settings};
-use crate::recovery::plan::TABLE_NAMES;
-use crate::{Majorities, Report};
+use crate::recovery::plan::TABLE_NAMES_QUERY;
+use crate::{MajorityVerdict, Report};
 use cluster_files::Snapshot;
 
 /// How many issues of a table are spelled out.
-const MOST_ISSUES: usize = 10;
+const MAX_LISTED_ISSUES: usize = 10;
 
 /// The possible answers, from best to worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -50,18 +50,18 @@ pub enum Safety {
 
 /// Whether one command is safe, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Gate {
+pub struct SafetyVerdict {
     /// The command as it was given.
     pub command: String,
     /// The worst of the reasons.
     pub safety: Safety,
     /// The reasons, the worst first.
-    pub reasons: Vec<Reason>,
+    pub reasons: Vec<SafetyReason>,
 }
 
 /// The result of one check.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Reason {
+pub struct SafetyReason {
     /// The answer that it supports.
     pub safety: Safety,
     /// The sentence that the operator reads, translated.
@@ -83,51 +83,61 @@ impl Safety {
     }
 }
 
-impl Gate {
+impl SafetyVerdict {
     /// Checks a command against the cluster of a report.
-    pub fn of(report: &Report<'_>, intent: &Intent) -> Gate {
-        let Report { input: snapshot, lang, .. } = *report;
-        let mut facts = crate::facts::of(snapshot);
-        let unfit = doubt::mark(&mut facts, &report.findings);
-        let mut check = Check {
+    pub fn new(report: &Report<'_>, intent: &ProposedCommand) -> SafetyVerdict {
+        let Report { snapshot, lang, .. } = *report;
+        let mut facts = crate::facts::from_snapshot(snapshot);
+        let unfit = doubt::mark_doubtful_peers(&mut facts, &report.findings);
+        let mut check = SafetyCheck {
             snapshot,
             facts: &facts,
-            unfit,
+            unreliable_stores: unfit,
             accepts_tiflash_pause: intent.accepts_tiflash_pause,
             lang,
             reasons: Vec::new(),
         };
 
         check.check_preconditions(report, intent);
-        match &intent.action {
-            Action::Stop(nodes) => {
-                check.on_nodes(nodes, stop::together, pd::together);
+        match &intent.effect {
+            CommandEffect::Stop(nodes) => {
+                check.check_nodes(nodes, stop::check_stop, pd::check_stop);
                 if nodes.names_tidb() {
-                    check.say(Safety::Unknown, text!(lang, "before-tidb"));
+                    check.add_reason(Safety::Unknown, text!(lang, "before-tidb"));
                 }
             }
-            Action::Roll(nodes) => {
-                check.on_nodes(nodes, stop::one_by_one, pd::one_by_one);
+            CommandEffect::RollingRestart(nodes) => {
+                check.check_nodes(nodes, stop::check_rolling_restart, pd::check_rolling_restart);
                 check.mention_dead_machines();
             }
-            Action::ForceRoll(nodes) => {
-                check.on_nodes(nodes, stop::one_by_one, pd::one_by_one);
-                check.say(Safety::Unsafe, text!(lang, "before-forced-roll"));
+            CommandEffect::ForcedRollingRestart(nodes) => {
+                check.check_nodes(nodes, stop::check_rolling_restart, pd::check_rolling_restart);
+                check.add_reason(Safety::Unsafe, text!(lang, "before-forced-roll"));
             }
-            Action::ScaleIn(nodes) => check.on_nodes(nodes, scale_in::drain, pd::unchecked),
-            Action::Destroy(nodes) => check.on_nodes(nodes, scale_in::destroy, pd::unchecked),
-            Action::GiveUp(stores) => check.give_up(stores, report.plan_verdict()),
-            Action::CopyFiles => check.say(Safety::Safe, text!(lang, "before-no-restart")),
-            Action::RemoveTombstones => check.remove_tombstones(),
-            Action::SetTiflashReplica { table, count } => check.set_tiflash(table, *count),
+            CommandEffect::ScaleIn(nodes) => {
+                check.check_nodes(nodes, scale_in::check_scale_in, pd::mention_unchecked)
+            }
+            CommandEffect::Destroy(nodes) => {
+                check.check_nodes(nodes, scale_in::check_forced_scale_in, pd::mention_unchecked)
+            }
+            CommandEffect::UnsafeRecovery(stores) => {
+                check.check_unsafe_recovery(stores, report.plan_verdict())
+            }
+            CommandEffect::CopyFiles => {
+                check.add_reason(Safety::Safe, text!(lang, "before-no-restart"))
+            }
+            CommandEffect::RemoveTombstones => check.check_tombstone_removal(),
+            CommandEffect::SetTiflashReplica { table, count } => {
+                check.check_set_tiflash_replica(table, *count)
+            }
         }
 
         let mut reasons = check.reasons;
         let safety = reasons.iter().map(|reason| reason.safety).max().unwrap_or(Safety::Unknown);
         // A reassurance would mislead beside a worse answer.
         reasons.retain(|reason| reason.safety != Safety::Safe || safety == Safety::Safe);
-        reasons.order_by_key(|reason| std::cmp::Reverse(reason.safety));
-        Gate { command: intent.text.clone(), safety, reasons }
+        reasons.stable_sort_by_key(|reason| std::cmp::Reverse(reason.safety));
+        SafetyVerdict { command: intent.text.clone(), safety, reasons }
     }
 
     /// The answer in one line.
@@ -144,7 +154,7 @@ impl Gate {
 /// Whether the tables `ids` already ask for `count` TiFlash replicas, and all of them work. The
 /// statement then changes nothing. If a replica is missing, the operator has to be told why
 /// instead.
-fn has_replicas(facts: &Facts<'_>, ids: &[TableId], count: u64) -> bool {
+fn has_tiflash_replicas_already(facts: &Facts<'_>, ids: &[TableId], count: u64) -> bool {
     let is_named = |table: &TableFacts| ids.contains(&table.id);
     let is_ready = |table: &&TableFacts| {
         is_named(table)
@@ -164,114 +174,127 @@ fn has_replicas(facts: &Facts<'_>, ids: &[TableId], count: u64) -> bool {
 }
 
 /// Collects the reasons for one verdict.
-struct Check<'a> {
+struct SafetyCheck<'a> {
     snapshot: &'a Snapshot,
     facts: &'a Facts<'a>,
     /// The stores that report to PD but cannot be relied on, each with the finding that says why.
-    unfit: BTreeMap<StoreId, Code>,
+    unreliable_stores: BTreeMap<StoreId, Code>,
     accepts_tiflash_pause: bool,
     lang: Lang,
-    reasons: Vec<Reason>,
+    reasons: Vec<SafetyReason>,
 }
 
-impl Check<'_> {
+impl SafetyCheck<'_> {
     /// The checks that apply to every command.
-    fn check_preconditions(&mut self, report: &Report<'_>, intent: &Intent) {
-        let Check { snapshot, facts, lang, .. } = *self;
-        let knows_liveness = facts.stores.values().all(|store| store.runs().is_some());
+    fn check_preconditions(&mut self, report: &Report<'_>, intent: &ProposedCommand) {
+        let SafetyCheck { snapshot, facts, lang, .. } = *self;
+        let knows_liveness = facts.stores.values().all(|store| store.is_running().is_some());
         if !facts.knows_stores || !facts.knows_regions || !knows_liveness {
-            self.say(Safety::Unknown, text!(lang, "before-incomplete"));
+            self.add_reason(Safety::Unknown, text!(lang, "before-incomplete"));
         } else if !report.allows_all_clear() {
-            self.say(Safety::Unknown, text!(lang, "before-unread"));
+            self.add_reason(Safety::Unknown, text!(lang, "before-unread"));
         }
         if facts.is_recovering() {
-            self.say(Safety::Unsafe, text!(lang, "before-recovering"));
+            self.add_reason(Safety::Unsafe, text!(lang, "before-recovering"));
         }
 
         // A store that crashes again and again is mostly Up, and its log does not name it.
-        for finding in doubt::unplaced(&report.findings) {
+        for finding in doubt::findings_without_location(&report.findings) {
             let finding = finding.summary(lang);
-            self.say(Safety::Unknown, text!(lang, "before-unplaced", finding));
+            self.add_reason(Safety::Unknown, text!(lang, "before-unplaced", finding));
         }
 
         if let Some(name) = &snapshot.cluster_name
-            && intent.is_for_other(name)
+            && intent.is_for_other_cluster(name)
         {
-            self.say(Safety::Unknown, text!(lang, "before-other-cluster", name));
+            self.add_reason(Safety::Unknown, text!(lang, "before-other-cluster", name));
         }
         if let Some((target, current)) = intent.upgrades_to.zip(snapshot.release())
             && target < current
         {
-            self.say(
+            self.add_reason(
                 Safety::Unsafe,
-                text!(lang, "before-downgrade", own = snapshot.name_of(current)),
+                text!(lang, "before-downgrade", own = snapshot.release_name(current)),
             );
         }
         if report.findings.iter().any(|finding| finding.code == Code::PdNoMajority) {
-            self.say(Safety::Unsafe, text!(lang, "before-pd-is-out"));
+            self.add_reason(Safety::Unsafe, text!(lang, "before-pd-is-out"));
         }
     }
 
-    fn say(&mut self, safety: Safety, text: String) {
-        self.say_of(safety, text, &[], &[]);
+    fn add_reason(&mut self, safety: Safety, text: String) {
+        self.add_reason_about(safety, text, &[], &[]);
     }
 
     /// Adds a reason that concerns some stores and Regions, and names those Regions' tables. A
     /// duplicate is dropped.
-    fn say_of(&mut self, safety: Safety, text: String, stores: &[StoreId], regions: &[RegionId]) {
+    fn add_reason_about(
+        &mut self,
+        safety: Safety,
+        text: String,
+        stores: &[StoreId],
+        regions: &[RegionId],
+    ) {
         let regions: BTreeSet<RegionId> = regions.iter().copied().collect();
         let affected = self.facts.regions.iter().filter(|facts| regions.contains(&facts.region.id));
         let tables: BTreeSet<TableId> = affected
             .flat_map(|region| self.facts.tables_of(region))
             .map(|table| table.id)
             .collect();
-        let tables = self.snapshot.names_of(&Vec::from_iter(tables), self.lang);
+        let tables = self.snapshot.table_labels(&tables.into_iter().collect::<Vec<_>>(), self.lang);
 
         let regions = regions.into_iter().collect();
-        let reason = Reason { safety, text, stores: stores.to_vec(), regions, tables };
+        let reason = SafetyReason { safety, text, stores: stores.to_vec(), regions, tables };
         if !self.reasons.contains(&reason) {
             self.reasons.push(reason);
         }
     }
 
     /// Stores as an operator knows them: `TiKV 1 (10.0.1.1:20160)`.
-    fn described(&self, stores: &[StoreId]) -> String {
-        let stores = stores.iter().map(|store| self.snapshot.described(*store, self.lang));
-        list(self.lang, &stores.collect::<Vec<_>>())
+    fn describe_stores(&self, stores: &[StoreId]) -> String {
+        let stores = stores.iter().map(|store| self.snapshot.describe_store(*store, self.lang));
+        short_list(self.lang, &stores.collect::<Vec<_>>())
     }
 
     /// Checks a command that takes `nodes` away: their stores with `check_stores`, and PD's members
     /// with `check_pd`.
-    fn on_nodes(
+    fn check_nodes(
         &mut self,
-        nodes: &Selection,
-        check_stores: fn(&mut Check<'_>, &[StoreId]),
-        check_pd: fn(&mut Check<'_>, &Selection),
+        nodes: &NodeSelection,
+        check_stores: fn(&mut SafetyCheck<'_>, &[StoreId]),
+        check_pd: fn(&mut SafetyCheck<'_>, &NodeSelection),
     ) {
         let lang = self.lang;
-        let (stores, unmatched) = nodes.stores(self.snapshot);
+        let (stores, unmatched) = nodes.resolve_stores(self.snapshot);
         for node in unmatched {
-            self.say(Safety::Unknown, text!(lang, "before-no-such-node", node));
+            self.add_reason(Safety::Unknown, text!(lang, "before-no-such-node", node));
         }
         if !stores.is_empty() {
             check_stores(self, &stores);
-            topology::check(self, &stores);
+            topology::check_special_roles(self, &stores);
         }
         check_pd(self, nodes);
         if nodes.names_tidb() {
             // TiDB servers are not checked. That decides the answer only if no store was checked.
             let safety = if stores.is_empty() { Safety::Unknown } else { Safety::Safe };
-            self.say(safety, text!(lang, "before-tidb"));
+            self.add_reason(safety, text!(lang, "before-tidb"));
         }
     }
 
     /// Names the running stores that the checks did not rely on, except those that go `away`
     /// anyway.
-    fn mention_unfit(&mut self, safety: Safety, away: &[StoreId]) {
-        for (id, code) in self.unfit.clone().into_iter().filter(|(id, _)| !away.contains(id)) {
-            let store = self.described(&[id]);
-            let finding = name(code, self.lang);
-            self.say_of(safety, text!(self.lang, "before-unfit", store, finding), &[id], &[]);
+    fn mention_unreliable_stores(&mut self, safety: Safety, away: &[StoreId]) {
+        for (id, code) in
+            self.unreliable_stores.clone().into_iter().filter(|(id, _)| !away.contains(id))
+        {
+            let store = self.describe_stores(&[id]);
+            let finding = code_name(code, self.lang);
+            self.add_reason_about(
+                safety,
+                text!(self.lang, "before-unfit", store, finding),
+                &[id],
+                &[],
+            );
         }
     }
 
@@ -279,37 +302,41 @@ impl Check<'_> {
     /// stops the command but does no harm.
     fn mention_dead_machines(&mut self) {
         let silent = self.facts.stores.values().filter(|store| store.is_silent());
-        let silent = Vec::from_iter(silent.map(|store| store.meta.id));
+        let silent: Vec<_> = silent.map(|store| store.meta.id).collect();
         if !silent.is_empty() {
-            let text = text!(self.lang, "before-dead-machines", stores = self.described(&silent));
-            self.say_of(Safety::Safe, text, &silent, &[]);
+            let text =
+                text!(self.lang, "before-dead-machines", stores = self.describe_stores(&silent));
+            self.add_reason_about(Safety::Safe, text, &silent, &[]);
         }
         if let Some(warning) = tombstone_warning(self.snapshot, self.lang) {
-            self.say(Safety::Safe, warning);
+            self.add_reason(Safety::Safe, warning);
         }
     }
 
     /// Unsafe recovery is never safe: no file shows that the data of a store is lost for good.
-    fn give_up(&mut self, stores: &[StoreId], majorities: Majorities) {
-        let Check { facts, lang, .. } = *self;
-        let living = stores.iter().copied().filter(|store| facts.runs(*store) == Some(true));
-        let living = Vec::from_iter(living);
+    fn check_unsafe_recovery(&mut self, stores: &[StoreId], majorities: MajorityVerdict) {
+        let SafetyCheck { facts, lang, .. } = *self;
+        let living = stores.iter().copied().filter(|store| facts.is_running(*store) == Some(true));
+        let living: Vec<_> = living.collect();
         if !living.is_empty() {
-            let text = text!(lang, "before-gives-up-living", stores = self.described(&living));
-            self.say_of(Safety::Unsafe, text, &living, &[]);
+            let text =
+                text!(lang, "before-gives-up-living", stores = self.describe_stores(&living));
+            self.add_reason_about(Safety::Unsafe, text, &living, &[]);
         }
         match majorities {
-            Majorities::NoMajorityLost => self.say(Safety::Unsafe, text!(lang, "before-needless")),
-            Majorities::MajorityLost | Majorities::NotEnoughData => {
-                self.say(Safety::Unknown, text!(lang, "before-gives-up"));
+            MajorityVerdict::NoMajorityLost => {
+                self.add_reason(Safety::Unsafe, text!(lang, "before-needless"))
+            }
+            MajorityVerdict::MajorityLost | MajorityVerdict::NotEnoughData => {
+                self.add_reason(Safety::Unknown, text!(lang, "before-gives-up"));
             }
         }
     }
 
     /// Erasing the records of Tombstones is unsafe while Regions have peers on them: other stores
     /// would look up their addresses without end.
-    fn remove_tombstones(&mut self) {
-        let Check { facts, lang, .. } = *self;
+    fn check_tombstone_removal(&mut self) {
+        let SafetyCheck { facts, lang, .. } = *self;
         // A store without a record may be a Tombstone that `pd-ctl store` leaves out.
         let is_tombstone = |store: StoreId| match facts.stores.get(&store) {
             Some(store) => store.is_removed(),
@@ -323,98 +350,108 @@ impl Check<'_> {
                 regions.push(region.id);
             }
         }
-        let stores = Vec::from_iter(stores);
+        let stores: Vec<_> = stores.into_iter().collect();
         if !stores.is_empty() {
-            let text = text!(lang, "before-members-on-tombstones", stores = list(lang, &stores));
-            self.say_of(Safety::Unsafe, text, &stores, &regions);
+            let text =
+                text!(lang, "before-members-on-tombstones", stores = short_list(lang, &stores));
+            self.add_reason_about(Safety::Unsafe, text, &stores, &regions);
             return;
         }
-        self.say(Safety::Safe, text!(lang, "before-no-members"));
+        self.add_reason(Safety::Safe, text!(lang, "before-no-members"));
 
         // A Tombstone whose process still runs can start such lookups too (tikv#17875).
         let has_no_tombstones =
             facts.knows_tombstones && !facts.stores.values().any(|store| store.is_removed());
-        let is_fixed = facts.knobs.is_some() && bugs::LOOKUP_LOOP.if_in(self.snapshot).is_none();
+        let is_fixed =
+            facts.behaviors.is_some() && bugs::LOOKUP_LOOP.if_affects(self.snapshot).is_none();
         if !has_no_tombstones && !is_fixed {
-            self.say(Safety::Safe, text!(lang, "before-stop-tombstones"));
+            self.add_reason(Safety::Safe, text!(lang, "before-stop-tombstones"));
         }
     }
 
     /// Checks `ALTER TABLE table SET TIFLASH REPLICA count`.
-    fn set_tiflash(&mut self, table: &str, count: u64) {
-        let Check { snapshot, facts, lang, .. } = *self;
+    fn check_set_tiflash_replica(&mut self, table: &str, count: u64) {
+        let SafetyCheck { snapshot, facts, lang, .. } = *self;
         let mut ids = match table.split_once('.') {
-            Some((database, name)) => snapshot.table_named(Some(database), name),
-            None => snapshot.table_named(None, table),
+            Some((database, name)) => snapshot.find_tables(Some(database), name),
+            None => snapshot.find_tables(None, table),
         };
-        let names: BTreeSet<_> = ids.iter().map(|id| snapshot.whole_table(*id)).collect();
+        let names: BTreeSet<_> = ids.iter().map(|id| snapshot.base_table_name(*id)).collect();
         if names.len() != 1 {
-            return self.say(
+            return self.add_reason(
                 Safety::Unknown,
-                text!(lang, "before-no-such-table", table, query = TABLE_NAMES),
+                text!(lang, "before-no-such-table", table, query = TABLE_NAMES_QUERY),
             );
         }
 
         // Removing every learner is how a Region gets rid of dead ones, so it is always allowed.
         if count == 0 {
-            return self.say(Safety::Safe, text!(lang, "before-drops-replicas"));
+            return self.add_reason(Safety::Safe, text!(lang, "before-drops-replicas"));
         }
 
         // A partitioned table has no rows under its own ID.
         if ids.len() > 1 {
             ids.retain(|id| snapshot.partitions.contains_key(id));
         }
-        if has_replicas(facts, &ids, count) {
-            return self.say(Safety::Safe, text!(lang, "before-no-change", count));
+        if has_tiflash_replicas_already(facts, &ids, count) {
+            return self.add_reason(Safety::Safe, text!(lang, "before-no-change", count));
         }
 
         self.check_table_health(&ids);
         self.check_tiflash_space(count);
-        self.mention_unfit(Safety::Unknown, &[]);
-        self.say(Safety::Safe, text!(lang, "before-table-healthy"));
-        self.mention_settings();
+        self.mention_unreliable_stores(Safety::Unknown, &[]);
+        self.add_reason(Safety::Safe, text!(lang, "before-table-healthy"));
+        self.mention_blocking_settings();
     }
 
     /// Runs the health check of the console's `precheck` on a table, given as its ID or those of
     /// its partitions. Every issue makes a change of its TiFlash replicas unsafe.
     fn check_table_health(&mut self, ids: &[TableId]) {
-        let Check { facts, lang, .. } = *self;
-        let mut issues = facts.issues_within(Scope::Table(ids[0]), ids);
+        let SafetyCheck { facts, lang, .. } = *self;
+        let mut issues = facts.issues_with_partitions(HealthScope::Table(ids[0]), ids);
         // A real cluster always has some operator running. A recovery has a reason of its own.
         issues.retain(|issue| {
             !matches!(issue, HealthIssue::OperatorUnderWay { .. } | HealthIssue::RecoveryRuns(_))
         });
 
-        for issue in issues.iter().take(MOST_ISSUES) {
-            let text = issue_words(issue, lang);
-            self.say_of(Safety::Unsafe, text, issue.store().as_slice(), issue.region().as_slice());
-        }
-        if issues.len() > MOST_ISSUES {
-            self.say(
+        for issue in issues.iter().take(MAX_LISTED_ISSUES) {
+            let text = issue_text(issue, lang);
+            self.add_reason_about(
                 Safety::Unsafe,
-                text!(lang, "evidence-more", more = issues.len() - MOST_ISSUES),
+                text,
+                issue.store().as_slice(),
+                issue.region().as_slice(),
+            );
+        }
+        if issues.len() > MAX_LISTED_ISSUES {
+            self.add_reason(
+                Safety::Unsafe,
+                text!(lang, "evidence-more", more = issues.len() - MAX_LISTED_ISSUES),
             );
         }
     }
 
     /// Each of `count` replicas needs a TiFlash store of its own with free space.
     fn check_tiflash_space(&mut self, count: u64) {
-        let Check { facts, lang, .. } = *self;
-        let spaces = || facts.in_service(Engine::TiFlash).map(|store| store.space);
+        let SafetyCheck { facts, lang, .. } = *self;
+        let spaces = || facts.up_stores(Engine::TiFlash).map(|store| store.space);
         // A store with unknown space (`None`) counts as usable here.
-        let stores = spaces().filter(|space| *space <= Some(Space::Enough)).count() as u64;
+        let stores = spaces().filter(|space| *space <= Some(SpaceState::Enough)).count() as u64;
         if stores < count && facts.knows_stores {
-            self.say(Safety::Unsafe, text!(lang, "before-few-tiflash-stores", count, stores));
+            self.add_reason(
+                Safety::Unsafe,
+                text!(lang, "before-few-tiflash-stores", count, stores),
+            );
         } else if spaces().any(|space| space.is_none()) {
-            self.say(Safety::Unknown, text!(lang, "before-space-unknown"));
+            self.add_reason(Safety::Unknown, text!(lang, "before-space-unknown"));
         }
     }
 
     /// Names a setting that keeps PD from moving replicas. It only delays a change, so it does not
     /// decide the answer.
-    fn mention_settings(&mut self) {
-        if let Some(cause) = settings::holding_back(self.facts, self.lang) {
-            self.say(Safety::Safe, text!(self.lang, "before-waits", cause));
+    fn mention_blocking_settings(&mut self) {
+        if let Some(cause) = settings::blocking_setting(self.facts, self.lang) {
+            self.add_reason(Safety::Safe, text!(self.lang, "before-waits", cause));
         }
     }
 }

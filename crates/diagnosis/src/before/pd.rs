@@ -1,47 +1,47 @@
 //! The safety checks for PD's own members: whether PD keeps its majority while a command takes some
 //! of them away.
 
-use text::{list, text};
+use text::{short_list, text};
 
-use super::intent::Selection;
-use super::{Check, Safety};
+use super::intent::NodeSelection;
+use super::{Safety, SafetyCheck};
 
 /// Checks a command that stops the selected members at the same time.
-pub(super) fn together(check: &mut Check<'_>, nodes: &Selection) {
+pub(super) fn check_stop(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
     if nodes.is_all_of_pd() && check.snapshot.pd_members.is_empty() {
-        return check.say(Safety::Unsafe, text!(check.lang, "before-all-of-pd"));
+        return check.add_reason(Safety::Unsafe, text!(check.lang, "before-all-of-pd"));
     }
-    without(check, nodes, usize::MAX);
+    check_majority(check, nodes, usize::MAX);
 }
 
 /// Checks a command that stops one member at a time.
-pub(super) fn one_by_one(check: &mut Check<'_>, nodes: &Selection) {
-    without(check, nodes, 1);
+pub(super) fn check_rolling_restart(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
+    check_majority(check, nodes, 1);
 }
 
 /// Says that PD's members are not checked, for commands that do more than stop them for a while.
-pub(super) fn unchecked(check: &mut Check<'_>, nodes: &Selection) {
+pub(super) fn mention_unchecked(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
     if nodes.includes_pd() {
-        check.say(Safety::Unknown, text!(check.lang, "before-pd"));
+        check.add_reason(Safety::Unknown, text!(check.lang, "before-pd"));
     }
 }
 
 /// Checks that PD keeps its majority while up to `at_once` of the selected members are away.
-fn without(check: &mut Check<'_>, nodes: &Selection, at_once: usize) {
+fn check_majority(check: &mut SafetyCheck<'_>, nodes: &NodeSelection, at_once: usize) {
     let lang = check.lang;
     let members = &check.snapshot.pd_members;
-    let away = Vec::from_iter(members.keys().filter(|id| nodes.has_pd_member(id)));
+    let away: Vec<_> = members.keys().filter(|id| nodes.has_pd_member(id)).collect();
     if away.is_empty() {
         // The command may still hit a member whose health is unknown. A list without health at
         // least shows whether a host has a member.
         let listed = &check.snapshot.listed_pd_members;
         let may_have_member = match nodes {
-            Selection::Host(_) if members.is_empty() && listed.is_empty() => true,
-            Selection::Host(_) => listed.iter().any(|id| nodes.has_pd_member(id)),
-            Selection::Stores(_) | Selection::Nodes(_) => nodes.includes_pd(),
+            NodeSelection::Host(_) if members.is_empty() && listed.is_empty() => true,
+            NodeSelection::Host(_) => listed.iter().any(|id| nodes.has_pd_member(id)),
+            NodeSelection::Stores(_) | NodeSelection::Nodes(_) => nodes.includes_pd(),
         };
         if may_have_member {
-            check.say(Safety::Unknown, text!(lang, "before-pd-unlisted"));
+            check.add_reason(Safety::Unknown, text!(lang, "before-pd-unlisted"));
         }
         return;
     }
@@ -49,10 +49,10 @@ fn without(check: &mut Check<'_>, nodes: &Selection, at_once: usize) {
     let leaving = away.iter().filter(|id| members[**id]).count().min(at_once);
     let left = members.values().filter(|is_up| **is_up).count() - leaving;
     let all = members.len() + check.snapshot.unstarted_pd_members.len();
-    let nodes = list(lang, &away);
+    let nodes = short_list(lang, &away);
     if 2 * left > all {
-        check.say(Safety::Safe, text!(lang, "before-pd-keeps-majority", left, all));
+        check.add_reason(Safety::Safe, text!(lang, "before-pd-keeps-majority", left, all));
     } else {
-        check.say(Safety::Unsafe, text!(lang, "before-pd-loses-majority", left, all, nodes));
+        check.add_reason(Safety::Unsafe, text!(lang, "before-pd-loses-majority", left, all, nodes));
     }
 }

@@ -4,25 +4,25 @@ use std::collections::BTreeSet;
 
 use sim::disk::GIB;
 use sim::health::Facts;
-use sim::health::{Leader, RegionFacts, Space, StoreFacts};
+use sim::health::{LeaderState, RegionFacts, SpaceState, StoreFacts};
 use sim::ids::MINUTE;
 use sim::region::{Peer, PeerRole};
 use sim::store::{Engine, StoreMeta, StoreStatus};
 use sim::{RegionId, StoreId};
-use text::{list, text};
+use text::{short_list, text};
 
-use super::{Check, Safety, has_healthy_majority, rooms, stop};
+use super::{Safety, SafetyCheck, capacity_by_group, has_healthy_majority, stop};
 use crate::facts::regions_on;
-use crate::findings::placement::{Blockage, with_status};
+use crate::findings::placement::{PlacementBlockers, with_status};
 
 /// Checks that the `stores` would become Tombstone if they were taken offline.
-pub(super) fn drain(check: &mut Check<'_>, stores: &[StoreId]) {
-    let Check { snapshot, lang, .. } = *check;
+pub(super) fn check_scale_in(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
+    let SafetyCheck { snapshot, lang, .. } = *check;
     let is_removed = |id: &StoreId| check.facts.stores.get(id).is_some_and(StoreFacts::is_removed);
     let (removed, stores): (Vec<StoreId>, Vec<StoreId>) =
         stores.iter().copied().partition(is_removed);
     if !removed.is_empty() {
-        tombstones(check, &removed);
+        check_tombstones(check, &removed);
     }
     if stores.is_empty() {
         return;
@@ -40,44 +40,44 @@ pub(super) fn drain(check: &mut Check<'_>, stores: &[StoreId]) {
         snapshot.stores.values().any(|store| !store.has_labels || !store.meta.labels.is_empty());
     let has_tiflash = stores.iter().any(|store| facts.engine(*store) == Some(Engine::TiFlash));
     if !facts.knows_rules && (may_have_labels || has_tiflash && !facts.knows_tiflash) {
-        check.say(Safety::Unknown, text!(lang, "before-rules-unknown"));
+        check.add_reason(Safety::Unknown, text!(lang, "before-rules-unknown"));
     }
 
     if regions_on(&facts, stores).next().is_some() {
-        doubtful_targets(check, stores);
-        unfinished_moves(check, stores);
-        room(check, stores);
-        isolation(check, stores);
+        check_target_stores(check, stores);
+        check_unfinished_moves(check, stores);
+        check_capacity(check, stores);
+        check_isolation(check, stores);
     }
-    let text = text!(lang, "before-drains", stores = check.described(stores));
-    check.say_of(Safety::Safe, text, stores, &[]);
-    check.mention_settings();
+    let text = text!(lang, "before-drains", stores = check.describe_stores(stores));
+    check.add_reason_about(Safety::Safe, text, stores, &[]);
+    check.mention_blocking_settings();
 }
 
 /// Adds the reasons why the `stores`, which are Offline in `facts`, would stay so for ever. Returns
 /// whether there are any.
-fn mention_blockers(check: &mut Check<'_>, facts: &Facts<'_>, stores: &[StoreId]) -> bool {
+fn mention_blockers(check: &mut SafetyCheck<'_>, facts: &Facts<'_>, stores: &[StoreId]) -> bool {
     let lang = check.lang;
     let mut causes = Vec::new();
 
     // PD cannot change the peers of a Region without a working leader.
     let unavailable: Vec<RegionId> = regions_on(facts, stores)
         .filter(|region| {
-            region.leader == Leader::Unreported || !has_healthy_majority(facts, region, &[])
+            region.leader == LeaderState::Unreported || !has_healthy_majority(facts, region, &[])
         })
         .map(|facts| facts.region.id)
         .collect();
     if !unavailable.is_empty() {
-        causes.push(text!(lang, "cause-unavailable", regions = list(lang, &unavailable)));
+        causes.push(text!(lang, "cause-unavailable", regions = short_list(lang, &unavailable)));
     }
 
     // The rule checker may find no place for a replica, or never remove the old peer.
     if facts.knows_stores {
         let is_leaving = |store: &StoreId| stores.contains(store);
-        let blockage = Blockage::of(facts, regions_on(facts, stores))
-            .only(|shortfall| shortfall.leaving.iter().any(is_leaving));
+        let blockage = PlacementBlockers::check_regions(facts, regions_on(facts, stores))
+            .retain_shortfalls(|shortfall| shortfall.leaving.iter().any(is_leaving));
         causes.extend(blockage.causes(facts, lang));
-        if causes.is_empty() && blockage.kept.iter().any(|(_, store)| is_leaving(store)) {
+        if causes.is_empty() && blockage.kept_peers.iter().any(|(_, store)| is_leaving(store)) {
             causes.push(text!(lang, "cause-kept"));
         }
     }
@@ -85,9 +85,14 @@ fn mention_blockers(check: &mut Check<'_>, facts: &Facts<'_>, stores: &[StoreId]
     if causes.is_empty() {
         return false;
     }
-    check.say_of(Safety::Unsafe, text!(lang, "before-stays-offline"), stores, &unavailable);
+    check.add_reason_about(
+        Safety::Unsafe,
+        text!(lang, "before-stays-offline"),
+        stores,
+        &unavailable,
+    );
     for cause in causes {
-        check.say_of(Safety::Unsafe, cause, stores, &[]);
+        check.add_reason_about(Safety::Unsafe, cause, stores, &[]);
     }
     true
 }
@@ -95,39 +100,40 @@ fn mention_blockers(check: &mut Check<'_>, facts: &Facts<'_>, stores: &[StoreId]
 /// Checks the scale-in of stores that are Tombstone already. PD has nothing to move off them. Their
 /// data is worth keeping only if they have peers of Regions without a majority, and no recovery has
 /// given them up.
-fn tombstones(check: &mut Check<'_>, stores: &[StoreId]) {
-    let Check { facts, lang, .. } = *check;
+fn check_tombstones(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
+    let SafetyCheck { facts, lang, .. } = *check;
     let is_given_up =
-        |id: &StoreId| facts.recovery.iter().any(|recovery| recovery.named.contains(id));
+        |id: &StoreId| facts.recovery.iter().any(|recovery| recovery.named_stores.contains(id));
     let is_on_tombstone = |peer: &Peer| stores.contains(&peer.store) && !is_given_up(&peer.store);
     let needs_their_data = |region: &&RegionFacts<'_>| {
         region.region.peers.iter().any(is_on_tombstone) && !has_healthy_majority(facts, region, &[])
     };
-    let regions =
-        Vec::from_iter(facts.regions.iter().filter(needs_their_data).map(|facts| facts.region.id));
+    let regions: Vec<_> =
+        facts.regions.iter().filter(needs_their_data).map(|facts| facts.region.id).collect();
 
-    let described = check.described(stores);
+    let described = check.describe_stores(stores);
     if regions.is_empty() {
         let text = text!(lang, "before-tombstones", stores = described);
-        check.say_of(Safety::Safe, text, stores, &[]);
+        check.add_reason_about(Safety::Safe, text, stores, &[]);
     } else {
         let text = text!(lang, "before-tombstones-needed", stores = described);
-        check.say_of(Safety::Unsafe, text, stores, &regions);
+        check.add_reason_about(Safety::Unsafe, text, stores, &regions);
     }
 }
 
 /// Checks `scale-in --force`, which deletes the stores' data at once, and so is only for dead
 /// stores.
-pub(super) fn destroy(check: &mut Check<'_>, stores: &[StoreId]) {
+pub(super) fn check_forced_scale_in(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
     let facts = check.facts;
     let has_peers =
         |store: &StoreId| facts.regions.iter().any(|facts| facts.region.peer_on(*store).is_some());
-    let living = stores.iter().copied().filter(|id| facts.runs(*id) == Some(true) && has_peers(id));
+    let living =
+        stores.iter().copied().filter(|id| facts.is_running(*id) == Some(true) && has_peers(id));
     let living: Vec<StoreId> = living.collect();
     if !living.is_empty() {
-        let text = text!(check.lang, "before-forced", stores = check.described(&living));
-        check.say_of(Safety::Unsafe, text, &living, &[]);
-        stop::together(check, stores);
+        let text = text!(check.lang, "before-forced", stores = check.describe_stores(&living));
+        check.add_reason_about(Safety::Unsafe, text, &living, &[]);
+        stop::check_stop(check, stores);
         return;
     }
 
@@ -144,22 +150,22 @@ pub(super) fn destroy(check: &mut Check<'_>, stores: &[StoreId]) {
             Some(_) | None => false,
         }
     };
-    let maybe_alive =
-        Vec::from_iter(stores.iter().copied().filter(is_not_down_yet).filter(has_peers));
+    let maybe_alive: Vec<_> =
+        stores.iter().copied().filter(is_not_down_yet).filter(has_peers).collect();
     if !maybe_alive.is_empty() {
         let text =
-            text!(check.lang, "before-forced-silent", stores = check.described(&maybe_alive));
-        check.say_of(Safety::Unknown, text, &maybe_alive, &[]);
+            text!(check.lang, "before-forced-silent", stores = check.describe_stores(&maybe_alive));
+        check.add_reason_about(Safety::Unknown, text, &maybe_alive, &[]);
     }
 
-    check.say(Safety::Safe, text!(check.lang, "before-forced-deletes"));
-    drain(check, stores);
+    check.add_reason(Safety::Safe, text!(check.lang, "before-forced-deletes"));
+    check_scale_in(check, stores);
 }
 
 /// Names the stores that PD may choose for a replica or a leader although they cannot take one now.
 /// With location labels, PD also waits for a silent store that isolates best, instead of taking
 /// another. PD: `replica_strategy.go:SelectStoreToAdd`.
-fn doubtful_targets(check: &mut Check<'_>, leaving: &[StoreId]) {
+fn check_target_stores(check: &mut SafetyCheck<'_>, leaving: &[StoreId]) {
     let facts = check.facts;
     let is_doubtful = |store: &&StoreFacts<'_>| {
         let StoreMeta { id, engine, .. } = *store.meta;
@@ -183,21 +189,23 @@ fn doubtful_targets(check: &mut Check<'_>, leaving: &[StoreId]) {
             None => has_location_labels,
         };
         let is_awaited = store.is_silent() && moving_regions().any(waits_for_store);
-        let is_unfit = store.space == Some(Space::Full) || check.unfit.contains_key(&id);
+        let is_unfit =
+            store.space == Some(SpaceState::Full) || check.unreliable_stores.contains_key(&id);
         is_awaited || is_unfit && moving_regions().next().is_some()
     };
 
-    let stores =
-        Vec::from_iter(facts.stores.values().filter(is_doubtful).map(|store| store.meta.id));
+    let stores: Vec<_> =
+        facts.stores.values().filter(is_doubtful).map(|store| store.meta.id).collect();
     if !stores.is_empty() {
-        let text = text!(check.lang, "before-doubtful-targets", stores = check.described(&stores));
-        check.say_of(Safety::Unknown, text, &stores, &[]);
+        let text =
+            text!(check.lang, "before-doubtful-targets", stores = check.describe_stores(&stores));
+        check.add_reason_about(Safety::Unknown, text, &stores, &[]);
     }
 }
 
 /// Names the leaving TiKV stores that are silent and have a learner. PD may still be moving a
 /// replica there, and that operator holds its Region until it times out.
-fn unfinished_moves(check: &mut Check<'_>, leaving: &[StoreId]) {
+fn check_unfinished_moves(check: &mut SafetyCheck<'_>, leaving: &[StoreId]) {
     let facts = check.facts;
     let is_awaited = |id: &StoreId| {
         let is_learner = |peer: Peer| peer.role == PeerRole::Learner;
@@ -207,16 +215,17 @@ fn unfinished_moves(check: &mut Check<'_>, leaving: &[StoreId]) {
             .is_some_and(|store| store.meta.engine == Engine::TiKv && store.is_silent())
             && facts.regions.iter().any(|facts| facts.region.peer_on(*id).is_some_and(is_learner))
     };
-    let stores = Vec::from_iter(leaving.iter().copied().filter(is_awaited));
+    let stores: Vec<_> = leaving.iter().copied().filter(is_awaited).collect();
     if !stores.is_empty() {
-        let text = text!(check.lang, "before-unfinished-moves", stores = check.described(&stores));
-        check.say_of(Safety::Unknown, text, &stores, &[]);
+        let text =
+            text!(check.lang, "before-unfinished-moves", stores = check.describe_stores(&stores));
+        check.add_reason_about(Safety::Unknown, text, &stores, &[]);
     }
 }
 
 /// Compares the data that has to move with the free space on the stores that would take it.
-fn room(check: &mut Check<'_>, leaving: &[StoreId]) {
-    for group in rooms(check.snapshot, check.facts, leaving) {
+fn check_capacity(check: &mut SafetyCheck<'_>, leaving: &[StoreId]) {
+    for group in capacity_by_group(check.snapshot, check.facts, leaving) {
         match group.needed_mib.zip(group.free_mib) {
             Some((needed, free)) if free >= needed => {}
             Some((needed, free)) => {
@@ -226,23 +235,23 @@ fn room(check: &mut Check<'_>, leaving: &[StoreId]) {
                     room = free / GIB,
                     needed = needed.div_ceil(GIB)
                 );
-                check.say_of(Safety::Unsafe, text, leaving, &[]);
+                check.add_reason_about(Safety::Unsafe, text, leaving, &[]);
             }
-            None => check.say(Safety::Unknown, text!(check.lang, "before-space-unknown")),
+            None => check.add_reason(Safety::Unknown, text!(check.lang, "before-space-unknown")),
         }
     }
 }
 
 /// Mentions if a zone loses its last store, so that voters have to share the remaining zones. PD
 /// accepts that unless a rule has an isolation level.
-fn isolation(check: &mut Check<'_>, leaving: &[StoreId]) {
+fn check_isolation(check: &mut SafetyCheck<'_>, leaving: &[StoreId]) {
     let facts = check.facts;
     let Some(rule) = facts.rules.all().iter().find(|rule| rule.is_default()) else { return };
     let Some(label) = rule.location_labels.first() else { return };
-    let stores = || facts.in_service(Engine::TiKv).map(|store| store.meta);
-    let zones_before = BTreeSet::from_iter(stores().map(|meta| meta.label(label))).len();
+    let stores = || facts.up_stores(Engine::TiKv).map(|store| store.meta);
+    let zones_before = stores().map(|meta| meta.label(label)).collect::<BTreeSet<_>>().len();
     let staying = stores().filter(|meta| !leaving.contains(&meta.id));
-    let zones_after = BTreeSet::from_iter(staying.map(|meta| meta.label(label))).len();
+    let zones_after = staying.map(|meta| meta.label(label)).collect::<BTreeSet<_>>().len();
     if zones_after < zones_before && (zones_after as u64) < rule.count {
         let text = text!(
             check.lang,
@@ -251,6 +260,6 @@ fn isolation(check: &mut Check<'_>, leaving: &[StoreId]) {
             left = zones_after,
             count = rule.count
         );
-        check.say(Safety::Safe, text);
+        check.add_reason(Safety::Safe, text);
     }
 }

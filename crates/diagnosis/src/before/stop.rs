@@ -4,17 +4,17 @@
 use std::collections::BTreeMap;
 
 use sim::health::quorum::has_majority;
-use sim::health::{Facts, Leader, RegionFacts, Space};
+use sim::health::{Facts, LeaderState, RegionFacts, SpaceState};
 use sim::region::{Peer, PeerRole};
 use sim::store::Engine;
 use sim::{RegionId, StoreId};
-use text::{list, text};
+use text::{short_list, text};
 
-use super::{Check, Safety, topology};
+use super::{Safety, SafetyCheck, topology};
 
 /// The effect of some stores' absence on a Region.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Harm {
+enum StopHarm {
     LosesMajority,
     /// Its last working TiFlash replica is on one of the stores.
     LosesTiflash,
@@ -29,61 +29,62 @@ enum Harm {
 }
 
 /// Checks a command that stops all `stores` at the same time.
-pub(super) fn together(check: &mut Check<'_>, stores: &[StoreId]) {
-    let mut harmed: BTreeMap<Harm, Vec<RegionId>> = BTreeMap::new();
+pub(super) fn check_stop(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
+    let mut harmed: BTreeMap<StopHarm, Vec<RegionId>> = BTreeMap::new();
     for region in &check.facts.regions {
-        if let Some(harm) = harm(check.facts, region, stores) {
+        if let Some(harm) = harm_to_region(check.facts, region, stores) {
             harmed.entry(harm).or_default().push(region.region.id);
         }
     }
     for (harm, regions) in harmed {
-        tell(check, harm, stores, &regions);
+        report_harm(check, harm, stores, &regions);
     }
-    unreported(check, stores);
+    check_unreported_regions(check, stores);
 
     // This reason is dropped from the verdict if there is a worse one.
-    let text = text!(check.lang, "before-keeps-majority", stores = check.described(stores));
-    check.say_of(Safety::Safe, text, stores, &[]);
+    let text = text!(check.lang, "before-keeps-majority", stores = check.describe_stores(stores));
+    check.add_reason_about(Safety::Safe, text, stores, &[]);
 }
 
 /// Checks a command that restarts the `stores` one at a time.
-pub(super) fn one_by_one(check: &mut Check<'_>, stores: &[StoreId]) {
-    let mut harmed: BTreeMap<(Harm, StoreId), Vec<RegionId>> = BTreeMap::new();
-    for (harm, store, region) in single_harms(check.facts) {
+pub(super) fn check_rolling_restart(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
+    let mut harmed: BTreeMap<(StopHarm, StoreId), Vec<RegionId>> = BTreeMap::new();
+    for (harm, store, region) in harms_by_single_store(check.facts) {
         if !stores.contains(&store) {
             continue;
         }
         // The restart brings the store back by itself.
-        let harm = if harm == Harm::LosesTiflash { Harm::PausesTiflash } else { harm };
+        let harm = if harm == StopHarm::LosesTiflash { StopHarm::PausesTiflash } else { harm };
         harmed.entry((harm, store)).or_default().push(region);
     }
     for ((harm, store), regions) in harmed {
-        tell(check, harm, &[store], &regions);
+        report_harm(check, harm, &[store], &regions);
     }
     for store in stores {
-        topology::leaders(check, *store);
+        topology::check_leader_transfer(check, *store);
     }
-    unreported(check, stores);
+    check_unreported_regions(check, stores);
 
     // This reason is dropped from the verdict if there is a worse one.
-    let text = text!(check.lang, "before-keeps-majority-each", stores = check.described(stores));
-    check.say_of(Safety::Safe, text, stores, &[]);
+    let text =
+        text!(check.lang, "before-keeps-majority-each", stores = check.describe_stores(stores));
+    check.add_reason_about(Safety::Safe, text, stores, &[]);
 }
 
 /// Names the Regions on the `stores` that have not reported to PD's leader: PD shows no down or
 /// pending peers for them, even if they have some.
-fn unreported(check: &mut Check<'_>, stores: &[StoreId]) {
+fn check_unreported_regions(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
     let regions = check
         .snapshot
         .regions
         .iter()
-        .filter(|region| check.snapshot.unreported.contains(&region.id));
+        .filter(|region| check.snapshot.unreported_regions.contains(&region.id));
     let on_stores =
         regions.filter(|region| region.peers.iter().any(|peer| stores.contains(&peer.store)));
-    let ids = Vec::from_iter(on_stores.map(|region| region.id));
+    let ids: Vec<_> = on_stores.map(|region| region.id).collect();
     if !ids.is_empty() {
-        let text = text!(check.lang, "before-unreported", regions = list(check.lang, &ids));
-        check.say_of(Safety::Unknown, text, stores, &ids);
+        let text = text!(check.lang, "before-unreported", regions = short_list(check.lang, &ids));
+        check.add_reason_about(Safety::Unknown, text, stores, &ids);
     }
 }
 
@@ -91,8 +92,8 @@ fn unreported(check: &mut Check<'_>, stores: &[StoreId]) {
 pub(crate) fn is_rolling_restart_safe(facts: &Facts<'_>) -> bool {
     facts.knows_stores
         && facts.knows_regions
-        && single_harms(facts)
-            .all(|(harm, ..)| matches!(harm, Harm::LosesTiflash | Harm::MayLoseTiflash))
+        && harms_by_single_store(facts)
+            .all(|(harm, ..)| matches!(harm, StopHarm::LosesTiflash | StopHarm::MayLoseTiflash))
 }
 
 /// Whether a Region can commit writes without the stores `away`. A pending voter or one with a full
@@ -103,35 +104,44 @@ pub(crate) fn has_healthy_majority(
     away: &[StoreId],
 ) -> bool {
     has_majority(region.region, |peer| {
-        let is_full =
-            facts.stores.get(&peer.store).is_some_and(|store| store.space == Some(Space::Full));
+        let is_full = facts
+            .stores
+            .get(&peer.store)
+            .is_some_and(|store| store.space == Some(SpaceState::Full));
         !away.contains(&peer.store)
             && facts.may_answer(peer)
-            && !facts.peer(peer.id).is_pending
-            && !facts.peer(peer.id).is_in_doubt
+            && !facts.peer_facts(peer.id).is_pending
+            && !facts.peer_facts(peer.id).is_in_doubt
             && !is_full
     })
 }
 
 /// The harm that the absence of each single store does to each Region.
-fn single_harms<'a>(facts: &'a Facts<'a>) -> impl Iterator<Item = (Harm, StoreId, RegionId)> + 'a {
+fn harms_by_single_store<'a>(
+    facts: &'a Facts<'a>,
+) -> impl Iterator<Item = (StopHarm, StoreId, RegionId)> + 'a {
     facts.regions.iter().flat_map(move |region| {
         let stores = region.region.peers.iter().map(|peer| peer.store);
         stores.filter_map(move |store| {
-            Some((harm(facts, region, &[store])?, store, region.region.id))
+            Some((harm_to_region(facts, region, &[store])?, store, region.region.id))
         })
     })
 }
 
 /// The worst harm that a Region suffers if the stores `away` stop, if any.
-fn harm(facts: &Facts<'_>, region: &RegionFacts<'_>, away: &[StoreId]) -> Option<Harm> {
+fn harm_to_region(
+    facts: &Facts<'_>,
+    region: &RegionFacts<'_>,
+    away: &[StoreId],
+) -> Option<StopHarm> {
     let peers = || region.region.peers.iter().copied();
-    let leaves = |peer: &Peer| away.contains(&peer.store) && facts.runs(peer.store) != Some(false);
+    let leaves =
+        |peer: &Peer| away.contains(&peer.store) && facts.is_running(peer.store) != Some(false);
     // A silent store may only fail to reach PD, and serve unless its leader reports it down.
     let may_serve = |peer: &Peer| {
         let store = facts.stores.get(&peer.store).filter(|store| away.contains(&store.meta.id));
         store.is_some_and(|store| store.is_silent() && !store.is_destroyed)
-            && facts.peer(peer.id).down_s.is_none()
+            && facts.peer_facts(peer.id).down_s.is_none()
     };
     if !peers().any(|peer| leaves(&peer) || may_serve(&peer)) {
         return None;
@@ -141,59 +151,59 @@ fn harm(facts: &Facts<'_>, region: &RegionFacts<'_>, away: &[StoreId]) -> Option
     let is_voter = |peer: &Peer| peer.role != PeerRole::Learner;
     let loses_voter = peers().filter(is_voter).any(|peer| leaves(&peer));
     if loses_voter && !has_healthy_majority(facts, region, away) {
-        return Some(Harm::LosesMajority);
+        return Some(StopHarm::LosesMajority);
     }
 
     let serving = || peers().filter(|peer| facts.serves_tiflash(*peer));
-    let stays = |peer: Peer| !leaves(&peer) && !facts.peer(peer.id).is_in_doubt;
+    let stays = |peer: Peer| !leaves(&peer) && !facts.peer_facts(peer.id).is_in_doubt;
     if serving().any(|peer| leaves(&peer)) && !serving().any(stays) {
-        return Some(Harm::LosesTiflash);
+        return Some(StopHarm::LosesTiflash);
     }
 
     // Harm that occurs only if a silent store still serves.
     let is_silent_voter = |peer: &Peer| may_serve(peer) && is_voter(peer);
     if peers().any(|peer| is_silent_voter(&peer)) && !has_healthy_majority(facts, region, away) {
-        return Some(Harm::MayLoseMajority);
+        return Some(StopHarm::MayLoseMajority);
     }
     let is_tiflash = |peer: &Peer| facts.engine(peer.store) == Some(Engine::TiFlash);
     if peers().filter(is_tiflash).any(|peer| may_serve(&peer))
         && !peers().any(|peer| facts.serves_tiflash(peer))
     {
-        return Some(Harm::MayLoseTiflash);
+        return Some(StopHarm::MayLoseTiflash);
     }
 
     // A learner on TiKV is usually about to take the place of a voter.
     let is_joining =
         |peer: &Peer| !is_voter(peer) && facts.engine(peer.store) == Some(Engine::TiKv);
     let loses_future_voter = peers().filter(is_joining).any(|peer| leaves(&peer));
-    let has_no_leader = region.leader == Leader::Unreported;
-    (loses_voter && (has_no_leader || loses_future_voter)).then_some(Harm::Unsettled)
+    let has_no_leader = region.leader == LeaderState::Unreported;
+    (loses_voter && (has_no_leader || loses_future_voter)).then_some(StopHarm::Unsettled)
 }
 
 /// Adds the reason for one kind of harm that stopping the stores `away` does to the Regions `ids`.
-fn tell(check: &mut Check<'_>, harm: Harm, away: &[StoreId], ids: &[RegionId]) {
+fn report_harm(check: &mut SafetyCheck<'_>, harm: StopHarm, away: &[StoreId], ids: &[RegionId]) {
     let lang = check.lang;
     let count = ids.len();
-    let stores = check.described(away);
-    let regions = list(lang, ids);
+    let stores = check.describe_stores(away);
+    let regions = short_list(lang, ids);
     let (safety, text) = match harm {
-        Harm::LosesMajority => {
+        StopHarm::LosesMajority => {
             (Safety::Unsafe, text!(lang, "before-loses-majority", count, stores, regions))
         }
-        Harm::LosesTiflash => {
+        StopHarm::LosesTiflash => {
             (Safety::Unsafe, text!(lang, "before-last-tiflash", count, stores, regions))
         }
-        Harm::PausesTiflash if check.accepts_tiflash_pause => {
+        StopHarm::PausesTiflash if check.accepts_tiflash_pause => {
             (Safety::Safe, text!(lang, "before-pause-accepted", stores))
         }
-        Harm::PausesTiflash => (Safety::Unsafe, text!(lang, "before-pauses-tiflash", stores)),
-        Harm::MayLoseMajority | Harm::MayLoseTiflash => {
+        StopHarm::PausesTiflash => (Safety::Unsafe, text!(lang, "before-pauses-tiflash", stores)),
+        StopHarm::MayLoseMajority | StopHarm::MayLoseTiflash => {
             (Safety::Unknown, text!(lang, "before-may-serve", stores, regions))
         }
-        Harm::Unsettled => (Safety::Unknown, text!(lang, "before-changing", regions)),
+        StopHarm::Unsettled => (Safety::Unknown, text!(lang, "before-changing", regions)),
     };
-    check.say_of(safety, text, away, ids);
-    if matches!(harm, Harm::LosesMajority | Harm::LosesTiflash) {
-        check.mention_unfit(safety, away);
+    check.add_reason_about(safety, text, away, ids);
+    if matches!(harm, StopHarm::LosesMajority | StopHarm::LosesTiflash) {
+        check.mention_unreliable_stores(safety, away);
     }
 }

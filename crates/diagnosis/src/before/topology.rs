@@ -7,65 +7,65 @@ use sim::placement::{Rule, RuleRole};
 use sim::region::{Peer, PeerRole};
 use sim::store::Engine;
 use sim::{RegionId, StoreId};
-use text::{list, text};
+use text::{short_list, text};
 
-use super::{Check, Safety};
+use super::{Safety, SafetyCheck};
 
 /// The checks for any command that takes these stores away, for a while or for good.
-pub(super) fn check(check: &mut Check<'_>, away: &[StoreId]) {
-    let Check { snapshot, facts, lang, .. } = *check;
+pub(super) fn check_special_roles(check: &mut SafetyCheck<'_>, away: &[StoreId]) {
+    let SafetyCheck { snapshot, facts, lang, .. } = *check;
     let has_tikv = away.iter().any(|store| facts.engine(*store) == Some(Engine::TiKv));
     if has_tikv && snapshot.config.is_dr_auto_sync == Some(true) {
-        check.say(Safety::Unknown, text!(lang, "before-dr-auto-sync"));
+        check.add_reason(Safety::Unknown, text!(lang, "before-dr-auto-sync"));
     }
 
     // A busy store votes, but may not have applied its logs, and then serves nothing as a leader.
     let busy =
         snapshot.stores.values().filter(|store| store.is_busy && !away.contains(&store.meta.id));
-    let busy = Vec::from_iter(busy.map(|store| store.meta.id));
+    let busy: Vec<_> = busy.map(|store| store.meta.id).collect();
     if has_tikv && !busy.is_empty() {
-        let text = text!(lang, "before-busy", stores = check.described(&busy));
-        check.say_of(Safety::Unknown, text, &busy, &[]);
+        let text = text!(lang, "before-busy", stores = check.describe_stores(&busy));
+        check.add_reason_about(Safety::Unknown, text, &busy, &[]);
     }
 
     // Queries on TiFlash need at least one compute node, if the cluster has such nodes.
     let compute =
-        facts.stores.values().filter(|store| store.is_compute && store.runs() == Some(true));
-    let compute = Vec::from_iter(compute.map(|store| store.meta.id));
+        facts.stores.values().filter(|store| store.is_compute && store.is_running() == Some(true));
+    let compute: Vec<_> = compute.map(|store| store.meta.id).collect();
     if !compute.is_empty() && compute.iter().all(|store| away.contains(store)) {
-        check.say_of(Safety::Unknown, text!(lang, "before-last-compute"), &compute, &[]);
+        check.add_reason_about(Safety::Unknown, text!(lang, "before-last-compute"), &compute, &[]);
     }
 
     // A placement rule can ask for learners on TiKV.
     let is_for_learners =
         |rule: &Rule| rule.role == RuleRole::Learner && rule.engine() == Engine::TiKv;
-    let regions = without_any(check, away, is_for_learners);
+    let regions = regions_depending_on(check, away, is_for_learners);
     if !regions.is_empty() {
-        let text = text!(lang, "before-last-learner", regions = list(lang, &regions));
-        check.say_of(Safety::Unknown, text, away, &regions);
+        let text = text!(lang, "before-last-learner", regions = short_list(lang, &regions));
+        check.add_reason_about(Safety::Unknown, text, away, &regions);
     }
 }
 
 /// Checks that leaders can leave a store before it restarts. PD moves a leader only to a store that
 /// a rule with the role leader or voter admits. PD: `operator/builder.go:allowLeader`.
-pub(super) fn leaders(check: &mut Check<'_>, store: StoreId) {
+pub(super) fn check_leader_transfer(check: &mut SafetyCheck<'_>, store: StoreId) {
     let may_lead = |rule: &Rule| matches!(rule.role, RuleRole::Leader | RuleRole::Voter);
     if check.facts.rules.all().iter().all(|rule| rule.role != RuleRole::Follower) {
         return;
     }
-    let regions = without_any(check, &[store], may_lead);
+    let regions = regions_depending_on(check, &[store], may_lead);
     if !regions.is_empty() {
-        let stores = check.described(&[store]);
-        let ids = list(check.lang, &regions);
+        let stores = check.describe_stores(&[store]);
+        let ids = short_list(check.lang, &regions);
         let text = text!(check.lang, "before-only-leader", stores, regions = ids);
-        check.say_of(Safety::Unsafe, text, &[store], &regions);
+        check.add_reason_about(Safety::Unsafe, text, &[store], &regions);
     }
 }
 
 /// The Regions that have peers for the placement rules that `is_relevant` selects, but only on the
 /// stores that go `away`.
-fn without_any(
-    check: &Check<'_>,
+fn regions_depending_on(
+    check: &SafetyCheck<'_>,
     away: &[StoreId],
     is_relevant: fn(&Rule) -> bool,
 ) -> Vec<RegionId> {

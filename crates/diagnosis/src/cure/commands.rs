@@ -6,22 +6,22 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use ::commands::words::List;
 use sim::release::{PdCommands, ShowWords};
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 use sim::store::{Engine, StoreStatus};
-use sim::tiup::Role;
+use sim::tiup::TiupRole;
 use sim::{RegionId, Release, StoreId, TableId};
-use text::{Lang, list, text};
+use text::{Lang, short_list, text};
 
-use crate::cure::deploy::{Deployed, Task, is_kubernetes};
-use crate::cure::waits::{Until, Wait};
-use crate::recovery::forecast::Risk;
+use crate::cure::deploy::{DeployStep, DeployTask, is_kubernetes};
+use crate::cure::waits::{ExpectedAnswer, StepWait};
+use crate::recovery::forecast::FailureRisk;
 use crate::releases::LATEST;
 use cluster_files::Snapshot;
 
 /// The placeholder for the host of a new store, which its number follows.
 pub const NEW_HOST: &str = "NEW_HOST_";
 
-pub(crate) const API: &str = "http://PD_ADDRESS:2379/pd/api/v1";
+pub(crate) const PD_API_URL: &str = "http://PD_ADDRESS:2379/pd/api/v1";
 
 /// How PD is rebuilt, from a surviving member or from none.
 const PD_RECOVER_GUIDE: &str = "https://docs.pingcap.com/tidb/stable/pd-recover";
@@ -30,7 +30,7 @@ const PD_RECOVER_GUIDE: &str = "https://docs.pingcap.com/tidb/stable/pd-recover"
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PlannedCommand {
     /// A step of TiUP or of TiDB Operator.
-    Deploy(Deployed),
+    Deploy(DeployStep),
     /// Keeps an Offline store in the cluster.
     CancelDelete {
         store: StoreId,
@@ -40,13 +40,13 @@ pub enum PlannedCommand {
         is_kubernetes: bool,
     },
     /// Takes a dead store offline.
-    Delete(StoreId),
+    DeleteStore(StoreId),
     /// Erases the records of the Tombstones.
     RemoveTombstones,
     /// Shows the operators that run. PD does not cancel them when a recovery begins (pd#10908).
     ShowOperators,
     /// Says why the recovery that follows may fail.
-    MayFail(Risk),
+    MayFail(FailureRisk),
     /// Says how to go on after a failed recovery: with an upgrade first, if a bug was the cause.
     RecoverAgain(Option<Release>),
     /// Gives up these stores, all at once. Tombstones among them are accepted.
@@ -54,7 +54,7 @@ pub enum PlannedCommand {
     /// Gives up the stores that PD has no record of, which no command can name.
     AutoDetect,
     /// Waits until PD says, in these words, that the recovery has finished.
-    Show(ShowWords),
+    AwaitRecovery(ShowWords),
     /// Ends a recovery, which only the present leader of PD knows of.
     ResignLeader,
     /// Writes the topology file of new stores.
@@ -86,13 +86,13 @@ pub enum PlannedCommand {
     /// Adds a learner to a Region.
     AddLearner(RegionId, StoreId),
     /// Deletes a Region from PD.
-    Forget {
+    ForgetRegion {
         region: RegionId,
         /// Whether it is deleted from PD's storage too, as it can be from 7.3.
         from_storage: bool,
     },
     /// Changes a setting of PD.
-    Set(&'static str, String),
+    SetConfig(&'static str, String),
     /// Keeps all leaders off a store.
     EvictLeader(StoreId),
     /// Ends the eviction of leaders from a store, or from all.
@@ -112,9 +112,9 @@ pub enum PlannedCommand {
     /// Compares the table's rows with its indexes.
     CheckTable(String),
     /// Waits for a condition.
-    Await(Wait),
+    Await(StepWait),
     /// Saves the output of a command, for another diagnosis.
-    Save(String),
+    SaveOutput(String),
     /// Checks that a store that cannot start has its own data directory.
     CheckMount,
     /// Frees disk space. No command of the cluster does that.
@@ -135,20 +135,20 @@ pub struct NewStore {
 
 /// Where a step is typed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Tool {
+pub enum StepTool {
     Shell,
     Sql,
     /// Nowhere: it is done to a machine or an application.
     Manual,
 }
 
-impl Tool {
+impl StepTool {
     /// The name in JSON.
     pub fn name(self) -> &'static str {
         match self {
-            Tool::Shell => "shell",
-            Tool::Sql => "sql",
-            Tool::Manual => "manual",
+            StepTool::Shell => "shell",
+            StepTool::Sql => "sql",
+            StepTool::Manual => "manual",
         }
     }
 }
@@ -156,20 +156,20 @@ impl Tool {
 impl PlannedCommand {
     /// The steps that start stores and wait until they are Up. Offline stores never show as Up, so
     /// they are not waited for.
-    pub(crate) fn start(snapshot: &Snapshot, stores: &[StoreId]) -> Vec<PlannedCommand> {
+    pub(crate) fn start_stores(snapshot: &Snapshot, stores: &[StoreId]) -> Vec<PlannedCommand> {
         let is_offline = |id: &StoreId| {
             snapshot.stores.get(id).is_some_and(|store| store.status == Some(StoreStatus::Offline))
         };
         let up: Vec<StoreId> = stores.iter().copied().filter(|id| !is_offline(id)).collect();
-        let mut steps = vec![Task::Start(stores.to_vec()).on(snapshot)];
+        let mut steps = vec![DeployTask::Start(stores.to_vec()).into_step(snapshot)];
         if !up.is_empty() {
-            steps.push(Wait::Up(up).into());
+            steps.push(StepWait::Up(up).into());
         }
         steps
     }
 
     /// Its task, if the deployment tool carries it out.
-    pub fn task(&self) -> Option<&Task> {
+    pub fn task(&self) -> Option<&DeployTask> {
         if let PlannedCommand::Deploy(deployed) = self { Some(&deployed.task) } else { None }
     }
 
@@ -177,7 +177,7 @@ impl PlannedCommand {
     pub(crate) fn cancel_delete(snapshot: &Snapshot, store: StoreId) -> PlannedCommand {
         PlannedCommand::CancelDelete {
             store,
-            has_command: offers(snapshot, PdCommands::CancelDelete),
+            has_command: pd_supports(snapshot, PdCommands::CancelDelete),
             is_kubernetes: is_kubernetes(snapshot),
         }
     }
@@ -189,11 +189,11 @@ impl PlannedCommand {
         }
         let up =
             snapshot.stores.values().filter(|store| store.status == Some(StoreStatus::Up)).count();
-        let wait = Wait::UpCount(up + stores.len()).into();
+        let wait = StepWait::UpCount(up + stores.len()).into();
         // TiUP adds the stores of all engines from one topology file.
 
         if !is_kubernetes(snapshot) {
-            let add = Task::ScaleOut(stores[0].engine, stores.len()).on(snapshot);
+            let add = DeployTask::ScaleOut(stores[0].engine, stores.len()).into_step(snapshot);
             return vec![PlannedCommand::DescribeStores(stores), add, wait];
         }
 
@@ -202,7 +202,7 @@ impl PlannedCommand {
         for engine in [Engine::TiKv, Engine::TiFlash] {
             let count = stores.iter().filter(|store| store.engine == engine).count();
             if count > 0 {
-                steps.push(Task::ScaleOut(engine, count).on(snapshot));
+                steps.push(DeployTask::ScaleOut(engine, count).into_step(snapshot));
             }
         }
         steps.push(wait);
@@ -218,14 +218,14 @@ impl PlannedCommand {
         store_count: u64,
     ) -> Vec<PlannedCommand> {
         if store_count == 0 {
-            return tables.iter().map(|table| table.set_tiflash(snapshot, 0)).collect();
+            return tables.iter().map(|table| table.set_tiflash_step(snapshot, 0)).collect();
         }
         let remove = |table: &NamedTable| PlannedCommand::RemoveTiflashReplicas(table.name.clone());
         let mut steps: Vec<PlannedCommand> = tables.iter().map(remove).collect();
         if !tables.is_empty() {
             let ids = tables.iter().flat_map(|table| &table.ids).copied().collect();
-            steps.push(Wait::no_learners(snapshot, ids).into());
-            steps.extend(tables.iter().map(|table| table.set_tiflash(snapshot, store_count)));
+            steps.push(StepWait::no_learners(snapshot, ids).into());
+            steps.extend(tables.iter().map(|table| table.set_tiflash_step(snapshot, store_count)));
         }
         steps
     }
@@ -236,11 +236,11 @@ impl PlannedCommand {
         snapshot: &Snapshot,
         peers: impl IntoIterator<Item = (RegionId, StoreId)>,
     ) -> Vec<PlannedCommand> {
-        let peers = Vec::from_iter(peers);
-        let regions =
-            BTreeMap::from_iter(snapshot.regions.iter().map(|region| (region.id, region)));
-        let mut queues =
-            Vec::from_iter(peers.chunk_by(|(region, _), (next_region, _)| region == next_region));
+        let peers: Vec<_> = peers.into_iter().collect();
+        let regions: BTreeMap<_, _> =
+            snapshot.regions.iter().map(|region| (region.id, region)).collect();
+        let mut queues: Vec<_> =
+            peers.chunk_by(|(region, _), (next_region, _)| region == next_region).collect();
         let mut steps = Vec::new();
         while !queues.is_empty() {
             for queue in &queues {
@@ -253,7 +253,7 @@ impl PlannedCommand {
             for queue in &mut queues {
                 let (region, store) = queue[0];
                 if let Some(peer) = regions.get(&region).and_then(|region| region.peer_on(store)) {
-                    steps.push(Wait::Removed(region, peer.id).into());
+                    steps.push(StepWait::Removed(region, peer.id).into());
                 }
                 *queue = &queue[1..];
             }
@@ -262,26 +262,26 @@ impl PlannedCommand {
     }
 
     /// Whether it takes stores out of the cluster for good.
-    pub fn gives_up(&self) -> bool {
-        use PlannedCommand::{AutoDetect, Delete, RemoveFailedStores, RepairOffline};
-        matches!(self, RemoveFailedStores(_) | AutoDetect | Delete(_) | RepairOffline { .. })
+    pub fn gives_up_stores(&self) -> bool {
+        use PlannedCommand::{AutoDetect, DeleteStore, RemoveFailedStores, RepairOffline};
+        matches!(self, RemoveFailedStores(_) | AutoDetect | DeleteStore(_) | RepairOffline { .. })
     }
 
     /// Whether it cannot be undone: it gives up stores, or deletes nodes or PD's identity.
     pub fn is_destructive(&self) -> bool {
         use PlannedCommand::{DeleteMember, RebuildPd, RecoverPd};
-        self.gives_up()
+        self.gives_up_stores()
             || matches!(self, DeleteMember(_) | RecoverPd(_) | RebuildPd)
-            || matches!(self.task(), Some(Task::Remove { .. }))
+            || matches!(self.task(), Some(DeployTask::Remove { .. }))
     }
 
     /// Whether it is a task for TiDB Operator, which no command carries out.
-    pub fn is_for_operator(&self) -> bool {
-        matches!(self, PlannedCommand::Deploy(Deployed { operator: Some(_), .. }))
+    pub fn is_for_tidb_operator(&self) -> bool {
+        matches!(self, PlannedCommand::Deploy(DeployStep { operator: Some(_), .. }))
     }
 
     /// The condition that the step waits for: its own, or the result of a task of TiDB Operator.
-    fn wait(&self) -> Option<&Wait> {
+    fn wait(&self) -> Option<&StepWait> {
         if let PlannedCommand::Await(wait) = self {
             return Some(wait);
         }
@@ -290,17 +290,17 @@ impl PlannedCommand {
     }
 
     /// The answer that ends it, if it is a wait.
-    pub fn until(&self) -> Option<Until> {
-        if let PlannedCommand::Show(words) = self {
-            return Some(Until::Says(words.finished()));
+    pub fn until(&self) -> Option<ExpectedAnswer> {
+        if let PlannedCommand::AwaitRecovery(words) = self {
+            return Some(ExpectedAnswer::Says(words.finished()));
         }
-        self.wait().map(Wait::until)
+        self.wait().map(StepWait::until)
     }
 
     /// The timeout of a wait in minutes, and its polling interval in seconds. The default is for a
     /// recovery, which fails up to two minutes after its own timeout of ten.
-    pub(crate) fn patience(&self) -> (u64, u64) {
-        self.wait().map_or((15, 10), Wait::patience)
+    pub(crate) fn timeout_and_interval(&self) -> (u64, u64) {
+        self.wait().map_or((15, 10), StepWait::timeout_and_interval)
     }
 
     /// The page of the documentation that its note names.
@@ -314,46 +314,46 @@ impl PlannedCommand {
 
     /// The wait for a recovery to finish. Scripts compare the answer, whose capitalization depends
     /// on the release.
-    pub(crate) fn show(snapshot: &Snapshot) -> PlannedCommand {
-        PlannedCommand::Show(snapshot.release().unwrap_or(LATEST).knobs().show_words)
+    pub(crate) fn await_recovery(snapshot: &Snapshot) -> PlannedCommand {
+        PlannedCommand::AwaitRecovery(snapshot.release().unwrap_or(LATEST).behaviors().show_words)
     }
 
     /// Where the step's command is typed.
-    pub fn tool(&self) -> Tool {
+    pub fn tool(&self) -> StepTool {
         use PlannedCommand as Step;
         if self.command().is_empty() {
-            return Tool::Manual;
+            return StepTool::Manual;
         }
         let is_sql = matches!(
             self,
             Step::SetTiflashReplica { .. }
                 | Step::RemoveTiflashReplicas(_)
                 | Step::CheckTable(_)
-                | Step::Await(Wait::TiflashReady(_))
+                | Step::Await(StepWait::TiflashReady(_))
         );
-        if is_sql { Tool::Sql } else { Tool::Shell }
+        if is_sql { StepTool::Sql } else { StepTool::Shell }
     }
 
     /// The command line; empty for a manual step.
     pub fn command(&self) -> String {
         match self {
-            Self::Deploy(Deployed { command, .. })
-            | Self::Save(command)
+            Self::Deploy(DeployStep { command, .. })
+            | Self::SaveOutput(command)
             | Self::FindRegion(command) => command.clone(),
             Self::CancelDelete { store, has_command: true, .. } => {
                 format!("pd-ctl store cancel-delete {store}")
             }
             Self::CancelDelete { store, has_command: false, .. } => {
-                format!("curl -X POST '{API}/store/{store}/state?state=Up'")
+                format!("curl -X POST '{PD_API_URL}/store/{store}/state?state=Up'")
             }
-            Self::Delete(store) => format!("pd-ctl store delete {store}"),
+            Self::DeleteStore(store) => format!("pd-ctl store delete {store}"),
             Self::RemoveTombstones => "pd-ctl store remove-tombstone".to_owned(),
             Self::ShowOperators => "pd-ctl operator show".to_owned(),
             Self::RemoveFailedStores(stores) => {
                 format!("pd-ctl unsafe remove-failed-stores {}", List(stores))
             }
             Self::AutoDetect => "pd-ctl unsafe remove-failed-stores --auto-detect".to_owned(),
-            Self::Show(_) => "pd-ctl unsafe remove-failed-stores show".to_owned(),
+            Self::AwaitRecovery(_) => "pd-ctl unsafe remove-failed-stores show".to_owned(),
             Self::ResignLeader => "pd-ctl member leader resign".to_owned(),
             Self::DescribeStores(stores) => write_topology(stores, NEW_HOST),
             Self::DescribeMember(number) => {
@@ -374,7 +374,7 @@ impl PlannedCommand {
                 )
             }
             Self::DeleteTiflashRule(table) => {
-                format!("curl -X DELETE {API}/config/rule/tiflash/table-{table}-r")
+                format!("curl -X DELETE {PD_API_URL}/config/rule/tiflash/table-{table}-r")
             }
             Self::RemovePeer(region, store) => {
                 format!("pd-ctl operator add remove-peer {region} {store}")
@@ -382,11 +382,11 @@ impl PlannedCommand {
             Self::AddLearner(region, store) => {
                 format!("pd-ctl operator add add-learner {region} {store}")
             }
-            Self::Forget { region, from_storage } => {
+            Self::ForgetRegion { region, from_storage } => {
                 let place = if *from_storage { "storage" } else { "cache" };
-                format!("curl -X DELETE {API}/admin/{place}/region/{region}")
+                format!("curl -X DELETE {PD_API_URL}/admin/{place}/region/{region}")
             }
-            Self::Set(name, value) => format!("pd-ctl config set {name} {value}"),
+            Self::SetConfig(name, value) => format!("pd-ctl config set {name} {value}"),
             Self::EvictLeader(store) => {
                 format!("pd-ctl scheduler add evict-leader-scheduler {store}")
             }
@@ -395,7 +395,10 @@ impl PlannedCommand {
                 format!("pd-ctl scheduler remove evict-leader-scheduler{store}")
             }
             Self::SetTiflashReplica { table, count, labels, .. } => {
-                format!("ALTER TABLE {table} SET TIFLASH REPLICA {count}{};", location(labels))
+                format!(
+                    "ALTER TABLE {table} SET TIFLASH REPLICA {count}{};",
+                    location_labels_clause(labels)
+                )
             }
             Self::RemoveTiflashReplicas(table) => {
                 format!("ALTER TABLE {table} SET TIFLASH REPLICA 0;")
@@ -430,7 +433,7 @@ impl PlannedCommand {
                 return text!(lang, "step-keep-pod", store);
             }
             Self::CancelDelete { .. } => "step-cancel-delete",
-            Self::Delete(_) => "step-delete",
+            Self::DeleteStore(_) => "step-delete",
             Self::RemoveTombstones => "step-erase-tombstones",
             Self::ShowOperators => "step-show-operators",
             Self::MayFail(risk) => return risk.text(lang),
@@ -440,7 +443,7 @@ impl PlannedCommand {
             Self::RecoverAgain(None) => "step-recover-again",
             Self::RemoveFailedStores(_) => "step-remove-failed-stores",
             Self::AutoDetect => "step-auto-detect",
-            Self::Show(_) => "step-show",
+            Self::AwaitRecovery(_) => "step-show",
             Self::ResignLeader => "step-resign",
             Self::DescribeStores(_) => "step-topology",
             Self::DescribeMember(_) => "step-pd-topology",
@@ -453,9 +456,9 @@ impl PlannedCommand {
             Self::DeleteTiflashRule(_) => "step-delete-rule",
             Self::RemovePeer(..) => "step-remove-peer",
             Self::AddLearner(..) => "step-add-learner",
-            Self::Forget { from_storage: true, .. } => "step-forget",
-            Self::Forget { from_storage: false, .. } => "step-forget-cached",
-            Self::Set(..) => "step-setting",
+            Self::ForgetRegion { from_storage: true, .. } => "step-forget",
+            Self::ForgetRegion { from_storage: false, .. } => "step-forget-cached",
+            Self::SetConfig(..) => "step-setting",
             Self::EvictLeader(_) => "step-evict",
             Self::RemoveEvictLeader(_) => "step-remove-evict",
             Self::SetTiflashReplica { count, before, .. } if count < before => {
@@ -465,13 +468,13 @@ impl PlannedCommand {
             Self::RemoveTiflashReplicas(_) => "step-remove-tiflash-replicas",
             Self::CheckTable(_) => "step-check-table",
             Self::Await(wait) => return wait.note(lang).to_owned(),
-            Self::Save(_) => "step-save",
+            Self::SaveOutput(_) => "step-save",
             Self::CheckMount => "step-check-mount",
             Self::FreeDisk(stores) => {
-                return text!(lang, "step-free-disk", stores = list(lang, stores));
+                return text!(lang, "step-free-disk", stores = short_list(lang, stores));
             }
             Self::CheckNetwork(stores) => {
-                return text!(lang, "step-check-network", stores = list(lang, stores));
+                return text!(lang, "step-check-network", stores = short_list(lang, stores));
             }
             Self::PauseWrites => "step-pause-writes",
         };
@@ -479,22 +482,25 @@ impl PlannedCommand {
     }
 }
 
-impl From<Wait> for PlannedCommand {
-    fn from(wait: Wait) -> PlannedCommand {
+impl From<StepWait> for PlannedCommand {
+    fn from(wait: StepWait) -> PlannedCommand {
         PlannedCommand::Await(wait)
     }
 }
 
 /// Whether the cluster's PD has these commands. Without a version it is taken for a recent release,
 /// and with a version that is too old to be known, for the oldest.
-pub(crate) fn offers(snapshot: &Snapshot, commands: PdCommands) -> bool {
+pub(crate) fn pd_supports(snapshot: &Snapshot, commands: PdCommands) -> bool {
     let oldest = || snapshot.version().map(|_| Release::V5_0_0Rc);
-    snapshot.release().or_else(oldest).is_none_or(|release| release.knobs().pd_commands >= commands)
+    snapshot
+        .release()
+        .or_else(oldest)
+        .is_none_or(|release| release.behaviors().pd_commands >= commands)
 }
 
 /// The clause that keeps a table's `LOCATION LABELS`. A label that would need escapes, which depend
 /// on the SQL mode, becomes a placeholder.
-fn location(labels: &[String]) -> String {
+fn location_labels_clause(labels: &[String]) -> String {
     if labels.is_empty() {
         return String::new();
     }
@@ -505,11 +511,11 @@ fn location(labels: &[String]) -> String {
             format!("\"{label}\"")
         }
     };
-    format!(" LOCATION LABELS {}", Vec::from_iter(labels.iter().map(quoted)).join(", "))
+    format!(" LOCATION LABELS {}", labels.iter().map(quoted).collect::<Vec<_>>().join(", "))
 }
 
 /// A label from the files, or a placeholder if it has characters that PD allows in none.
-fn plain<'a>(text: &'a str, placeholder: &'a str) -> &'a str {
+fn plain_label_or<'a>(text: &'a str, placeholder: &'a str) -> &'a str {
     let is_allowed = |c: char| c.is_ascii_alphanumeric() || "._-/".contains(c);
     if !text.is_empty() && text.chars().all(is_allowed) { text } else { placeholder }
 }
@@ -517,10 +523,10 @@ fn plain<'a>(text: &'a str, placeholder: &'a str) -> &'a str {
 /// The command that writes a topology for TiUP on one line. Each host is `host_prefix` and a
 /// number. Labels come from the files, so only plain ones are written.
 pub(super) fn write_topology(stores: &[NewStore], host_prefix: &str) -> String {
-    let mut sections: BTreeMap<Role, Vec<String>> = BTreeMap::new();
+    let mut sections: BTreeMap<TiupRole, Vec<String>> = BTreeMap::new();
     for (store, number) in stores.iter().zip(1..) {
         let label = |(key, value): (&String, &String)| {
-            format!("{}: \"{}\"", plain(key, "LABEL"), plain(value, "VALUE"))
+            format!("{}: \"{}\"", plain_label_or(key, "LABEL"), plain_label_or(value, "VALUE"))
         };
         let labels = store.labels.iter().map(label).collect::<Vec<_>>().join(", ");
         // TiFlash passes its labels to its Raft proxy.
@@ -531,13 +537,13 @@ pub(super) fn write_topology(stores: &[NewStore], host_prefix: &str) -> String {
             format!(", {section}: {{server.labels: {{{labels}}}}}")
         };
         let node = format!("{{host: {host_prefix}{number}{labels}}}");
-        sections.entry(Role::of(store.engine)).or_default().push(node);
+        sections.entry(TiupRole::from_engine(store.engine)).or_default().push(node);
     }
 
-    let section = |(role, nodes): (Role, Vec<String>)| {
+    let section = |(role, nodes): (TiupRole, Vec<String>)| {
         format!("{}_servers: [{}]", role.name(), nodes.join(", "))
     };
-    let sections = Vec::from_iter(sections.into_iter().map(section)).join(", ");
+    let sections = sections.into_iter().map(section).collect::<Vec<_>>().join(", ");
     format!("echo '{{{sections}}}' > scale-out.yml")
 }
 
@@ -550,7 +556,10 @@ pub(crate) struct NamedTable {
 impl NamedTable {
     /// The tables with these IDs, each once, in the order of their IDs. Those without a known name
     /// are left out.
-    pub(crate) fn all(snapshot: &Snapshot, ids: impl Iterator<Item = TableId>) -> Vec<NamedTable> {
+    pub(crate) fn from_ids(
+        snapshot: &Snapshot,
+        ids: impl Iterator<Item = TableId>,
+    ) -> Vec<NamedTable> {
         let mut by_name: BTreeMap<String, BTreeSet<TableId>> = BTreeMap::new();
         for (name, id) in ids.filter_map(|id| Some((snapshot.sql_name(id)?, id))) {
             by_name.entry(name).or_default().insert(id);
@@ -565,7 +574,7 @@ impl NamedTable {
 
         let table = |(name, ids)| NamedTable { name, ids: Vec::from_iter::<BTreeSet<_>>(ids) };
         let mut tables: Vec<NamedTable> = by_name.into_iter().map(table).collect();
-        tables.order_by_key(|table| table.ids[0]);
+        tables.stable_sort_by_key(|table| table.ids[0]);
         tables
     }
 
@@ -575,7 +584,7 @@ impl NamedTable {
     }
 
     /// The step that asks for as many TiFlash replicas as before, but at most `store_count`.
-    pub(crate) fn set_tiflash(&self, snapshot: &Snapshot, store_count: u64) -> PlannedCommand {
+    pub(crate) fn set_tiflash_step(&self, snapshot: &Snapshot, store_count: u64) -> PlannedCommand {
         let before = self.tiflash_replicas(snapshot).unwrap_or(0);
         let labels = self.ids.iter().find_map(|id| snapshot.tiflash_labels.get(id));
         PlannedCommand::SetTiflashReplica {
@@ -594,21 +603,21 @@ pub struct ListedCommand {
     /// The step's purpose.
     pub note: String,
     /// Whether it is printed as a comment, so that pasting all lines does not run it.
-    pub is_held: bool,
+    pub is_commented_out: bool,
 }
 
 /// The steps as a list of commands that is safe to paste into a shell as a whole. A step is
 /// commented out if it cannot be undone, follows such a step or a wait, or is not for a shell.
-pub fn listed(steps: &[PlannedCommand], lang: Lang) -> Vec<ListedCommand> {
+pub fn list_commands(steps: &[PlannedCommand], lang: Lang) -> Vec<ListedCommand> {
     let mut commands = Vec::new();
     let mut must_pause = false;
     for step in steps {
-        let is_held = must_pause || step.is_destructive() || step.tool() != Tool::Shell;
+        let is_held = must_pause || step.is_destructive() || step.tool() != StepTool::Shell;
         must_pause |= step.until().is_some() || step.is_destructive();
 
-        let tool = if step.tool() == Tool::Sql { "[SQL] " } else { "" };
+        let tool = if step.tool() == StepTool::Sql { "[SQL] " } else { "" };
         let note = format!("{tool}{}", step.instruction(lang));
-        commands.push(ListedCommand { command: step.command(), note, is_held });
+        commands.push(ListedCommand { command: step.command(), note, is_commented_out: is_held });
     }
     commands
 }

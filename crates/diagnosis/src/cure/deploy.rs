@@ -12,11 +12,11 @@ use text::{Lang, text};
 
 use super::commands::PlannedCommand;
 use super::shell;
-use super::waits::Wait;
+use super::waits::StepWait;
 
 /// A request to the cluster's deployment tool.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Task {
+pub enum DeployTask {
     /// Start stores that have stopped.
     Start(Vec<StoreId>),
     /// Start members of PD, by their client addresses.
@@ -48,23 +48,23 @@ pub enum Task {
 
 /// A task with its command line.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Deployed {
-    pub task: Task,
+pub struct DeployStep {
+    pub task: DeployTask,
     /// The line to type. With TiDB Operator it only shows something, or is empty.
     pub command: String,
     /// `None` with TiUP.
-    pub operator: Option<Operator>,
+    pub operator: Option<OperatorGuide>,
 }
 
 /// The Pods, guide and wait that stand in for a command in a cluster of TiDB Operator.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Operator {
+pub struct OperatorGuide {
     /// The Pods that it concerns, each as `NAMESPACE/NAME`.
     pods: Vec<String>,
     /// The page of Operator's documentation that says how.
     link: Option<String>,
     /// The wait by which PD shows that Operator is done, unless that is a step of its own.
-    pub(super) result: Option<Wait>,
+    pub(super) result: Option<StepWait>,
 }
 
 /// The Kubernetes Pod in which TiDB Operator runs a node. Clusters in several namespaces can share
@@ -72,7 +72,7 @@ pub struct Operator {
 struct Pod<'a> {
     name: &'a str,
     namespace: &'a str,
-    is_of_v2: bool,
+    is_operator_v2: bool,
 }
 
 /// Whether TiDB Operator has deployed the cluster.
@@ -86,100 +86,112 @@ pub(crate) fn tombstone_warning(snapshot: &Snapshot, lang: Lang) -> Option<Strin
     if snapshot.tombstone_nodes.is_empty() {
         return None;
     }
-    let nodes = text::list(lang, &Vec::from_iter(&snapshot.tombstone_nodes));
+    let nodes = text::short_list(lang, &snapshot.tombstone_nodes.iter().collect::<Vec<_>>());
     Some(text!(lang, "cause-tombstone-nodes", nodes))
 }
 
-impl Task {
+impl DeployTask {
     /// Whether TiUP connects to every machine of its topology for it.
     pub(crate) fn reaches_all_machines(&self) -> bool {
-        matches!(self, Task::Reload(..) | Task::Upgrade(_) | Task::ScaleOut(..) | Task::ScaleOutPd)
+        matches!(
+            self,
+            DeployTask::Reload(..)
+                | DeployTask::Upgrade(_)
+                | DeployTask::ScaleOut(..)
+                | DeployTask::ScaleOutPd
+        )
     }
 
     /// The step for the tool that has deployed this cluster.
-    pub fn on(self, snapshot: &Snapshot) -> PlannedCommand {
+    pub fn into_step(self, snapshot: &Snapshot) -> PlannedCommand {
         PlannedCommand::Deploy(match Pod::all(snapshot).next() {
-            Some(pod) => self.for_operator(snapshot, pod.is_of_v2),
-            None => Deployed { command: self.for_tiup(snapshot), task: self, operator: None },
+            Some(pod) => self.for_operator(snapshot, pod.is_operator_v2),
+            None => DeployStep { command: self.tiup_command(snapshot), task: self, operator: None },
         })
     }
 
     /// The TiUP command line for the task.
-    fn for_tiup(&self, snapshot: &Snapshot) -> String {
+    fn tiup_command(&self, snapshot: &Snapshot) -> String {
         let name = shell::cluster_name(snapshot);
         let on_nodes = |verb: &str, stores: &[StoreId], members: &[String]| {
-            format!("tiup cluster {verb} {name} -N {}", shell::nodes(snapshot, stores, members))
+            format!("tiup cluster {verb} {name} -N {}", shell::node_ids(snapshot, stores, members))
         };
         match self {
-            Task::Start(stores) => on_nodes("start", stores, &[]),
-            Task::StartPd(members) => on_nodes("start", &[], members),
-            Task::Stop(stores) => on_nodes("stop", stores, &[]),
-            Task::Restart(stores) => on_nodes("restart", stores, &[]),
-            Task::RestartAll => format!("tiup cluster restart {name}"),
-            Task::Reload(_, stores) => on_nodes("reload", stores, &[]),
-            Task::Upgrade(release) => {
+            DeployTask::Start(stores) => on_nodes("start", stores, &[]),
+            DeployTask::StartPd(members) => on_nodes("start", &[], members),
+            DeployTask::Stop(stores) => on_nodes("stop", stores, &[]),
+            DeployTask::Restart(stores) => on_nodes("restart", stores, &[]),
+            DeployTask::RestartAll => format!("tiup cluster restart {name}"),
+            DeployTask::Reload(_, stores) => on_nodes("reload", stores, &[]),
+            DeployTask::Upgrade(release) => {
                 format!("tiup cluster upgrade {name} v{}", release.last_patch())
             }
-            Task::ScaleOut(..) | Task::ScaleOutPd => {
+            DeployTask::ScaleOut(..) | DeployTask::ScaleOutPd => {
                 format!("tiup cluster scale-out {name} scale-out.yml")
             }
-            Task::Remove { stores, members } => on_nodes("scale-in", stores, members) + " --force",
-            Task::Display | Task::CheckTopology => format!("tiup cluster display {name}"),
+            DeployTask::Remove { stores, members } => {
+                on_nodes("scale-in", stores, members) + " --force"
+            }
+            DeployTask::Display | DeployTask::CheckTopology => {
+                format!("tiup cluster display {name}")
+            }
         }
     }
 
     /// The task for a cluster of TiDB Operator: the Pods that it concerns, a link to the guide, and
     /// commands that only show the state or the result.
-    fn for_operator(self, snapshot: &Snapshot, is_v2: bool) -> Deployed {
+    fn for_operator(self, snapshot: &Snapshot, is_v2: bool) -> DeployStep {
         let pods_of = |stores: &[StoreId]| {
             let known = stores.iter().filter_map(|id| snapshot.stores.get(id));
-            Vec::from_iter(known.filter_map(|store| Pod::at(&store.meta.address)))
+            known.filter_map(|store| Pod::from_address(&store.meta.address)).collect::<Vec<_>>()
         };
         // The Pods, the page of Operator's documentation, and the wait that shows the result.
         let (pods, page, result) = match &self {
-            Task::Start(stores) => (pods_of(stores), Some("deploy-failures"), None),
-            Task::StartPd(members) => {
-                let pods = members.iter().filter_map(|address| Pod::at(address));
+            DeployTask::Start(stores) => (pods_of(stores), Some("deploy-failures"), None),
+            DeployTask::StartPd(members) => {
+                let pods = members.iter().filter_map(|address| Pod::from_address(address));
                 (pods.collect(), Some("deploy-failures"), None)
             }
-            Task::Restart(stores) | Task::Reload(_, stores) => {
-                let restarted = Wait::restarted(snapshot, stores.clone());
+            DeployTask::Restart(stores) | DeployTask::Reload(_, stores) => {
+                let restarted = StepWait::restarted(snapshot, stores.clone());
                 (pods_of(stores), Some("restart-a-tidb-cluster"), Some(restarted))
             }
-            Task::RestartAll => (Vec::new(), Some("restart-a-tidb-cluster"), None),
-            Task::Upgrade(_) => {
-                (Vec::new(), Some("upgrade-a-tidb-cluster"), Some(Wait::upgraded(snapshot)))
+            DeployTask::RestartAll => (Vec::new(), Some("restart-a-tidb-cluster"), None),
+            DeployTask::Upgrade(_) => {
+                (Vec::new(), Some("upgrade-a-tidb-cluster"), Some(StepWait::upgraded(snapshot)))
             }
-            Task::ScaleOut(..) => (Vec::new(), Some("scale-a-tidb-cluster"), None),
-            Task::ScaleOutPd => (Vec::new(), Some("maintain-a-kubernetes-node"), None),
-            Task::Stop(stores) | Task::Remove { stores, .. } => {
+            DeployTask::ScaleOut(..) => (Vec::new(), Some("scale-a-tidb-cluster"), None),
+            DeployTask::ScaleOutPd => (Vec::new(), Some("maintain-a-kubernetes-node"), None),
+            DeployTask::Stop(stores) | DeployTask::Remove { stores, .. } => {
                 (pods_of(stores), Some("maintain-a-kubernetes-node"), None)
             }
-            Task::Display | Task::CheckTopology => (Pod::all(snapshot).collect(), None, None),
+            DeployTask::Display | DeployTask::CheckTopology => {
+                (Pod::all(snapshot).collect(), None, None)
+            }
         };
 
         let mut by_namespace: SortedMap<&str, Vec<&str>> = SortedMap::new();
         for pod in &pods {
             by_namespace.entry(pod.namespace).or_default().push(pod.name);
         }
-        let mut commands = Vec::from_iter(result.as_ref().map(Wait::query));
+        let mut commands: Vec<_> = result.as_ref().map(StepWait::query).into_iter().collect();
         for (namespace, names) in by_namespace {
-            if matches!(self, Task::Start(_) | Task::StartPd(_)) {
+            if matches!(self, DeployTask::Start(_) | DeployTask::StartPd(_)) {
                 commands.push(format!("kubectl describe pod -n {namespace} {}", names.join(" ")));
-            } else if matches!(self, Task::Display | Task::CheckTopology) {
+            } else if matches!(self, DeployTask::Display | DeployTask::CheckTopology) {
                 commands.push(format!("kubectl get pods -n {namespace}"));
             }
         }
 
         let version = if is_v2 { "v2.0" } else { "stable" };
-        let operator = Operator {
+        let operator = OperatorGuide {
             pods: pods.iter().map(|pod| format!("{}/{}", pod.namespace, pod.name)).collect(),
             link: page.map(|page| {
                 format!("https://docs.pingcap.com/tidb-in-kubernetes/{version}/{page}")
             }),
             result,
         };
-        Deployed { task: self, command: commands.join("; "), operator: Some(operator) }
+        DeployStep { task: self, command: commands.join("; "), operator: Some(operator) }
     }
 }
 
@@ -187,9 +199,9 @@ impl<'a> Pod<'a> {
     /// The Pod behind a node's address, if it has the form that TiDB Operator uses:
     /// `POD.NAME-tikv-peer.NAMESPACE.svc` in v1, and the same without `.svc` in v2. tidb-operator
     /// v2.0.1: `pkg/apiutil/core/v1alpha1/tikv.go`.
-    fn at(address: &'a str) -> Option<Pod<'a>> {
+    fn from_address(address: &'a str) -> Option<Pod<'a>> {
         let (host, _port) = host_and_port(address);
-        let parts = Vec::from_iter(host.split('.'));
+        let parts: Vec<_> = host.split('.').collect();
         let ([name, service, namespace] | [name, service, namespace, "svc", ..]) = parts[..] else {
             return None;
         };
@@ -197,17 +209,17 @@ impl<'a> Pod<'a> {
         services.iter().any(|end| service.ends_with(end)).then(|| Pod {
             name: shell::plain_or(name, "POD"),
             namespace: shell::plain_or(namespace, "NAMESPACE"),
-            is_of_v2: parts.len() == 3,
+            is_operator_v2: parts.len() == 3,
         })
     }
 
     fn all(snapshot: &'a Snapshot) -> impl Iterator<Item = Pod<'a>> {
         let stores = snapshot.stores.values().map(|store| &store.meta.address);
-        stores.chain(snapshot.pd_members.keys()).filter_map(|address| Pod::at(address))
+        stores.chain(snapshot.pd_members.keys()).filter_map(|address| Pod::from_address(address))
     }
 }
 
-impl Deployed {
+impl DeployStep {
     pub(super) fn link(&self) -> Option<&str> {
         self.operator.as_ref()?.link.as_deref()
     }
@@ -216,19 +228,19 @@ impl Deployed {
     pub(super) fn note(&self, lang: Lang) -> String {
         let Some(operator) = &self.operator else {
             let key = match &self.task {
-                Task::Start(_) => "step-start-stores",
-                Task::StartPd(_) => "step-start-pd",
-                Task::Stop(_) => "step-stop-stores",
-                Task::Restart(_) => "step-restart",
-                Task::RestartAll => "step-restart-all",
-                Task::Reload(Engine::TiKv, _) => "step-reload",
-                Task::Reload(Engine::TiFlash, _) => "step-reload-tiflash",
-                Task::Upgrade(_) => "step-upgrade",
-                Task::ScaleOut(..) => "step-scale-out",
-                Task::ScaleOutPd => "step-scale-out-pd",
-                Task::Remove { .. } => "step-remove-nodes",
-                Task::Display => "step-display",
-                Task::CheckTopology => "step-check-topology",
+                DeployTask::Start(_) => "step-start-stores",
+                DeployTask::StartPd(_) => "step-start-pd",
+                DeployTask::Stop(_) => "step-stop-stores",
+                DeployTask::Restart(_) => "step-restart",
+                DeployTask::RestartAll => "step-restart-all",
+                DeployTask::Reload(Engine::TiKv, _) => "step-reload",
+                DeployTask::Reload(Engine::TiFlash, _) => "step-reload-tiflash",
+                DeployTask::Upgrade(_) => "step-upgrade",
+                DeployTask::ScaleOut(..) => "step-scale-out",
+                DeployTask::ScaleOutPd => "step-scale-out-pd",
+                DeployTask::Remove { .. } => "step-remove-nodes",
+                DeployTask::Display => "step-display",
+                DeployTask::CheckTopology => "step-check-topology",
             };
             return lang.text(key).to_owned();
         };
@@ -236,21 +248,23 @@ impl Deployed {
         let pods = lang.list(&operator.pods);
         let link = self.link().unwrap_or_default();
         match &self.task {
-            Task::Start(_) | Task::StartPd(_) => text!(lang, "step-pod-down", link),
-            Task::Stop(_) => lang.text("step-stop-stores").to_owned(),
-            Task::Restart(_) => text!(lang, "step-restart-pods", pods, link),
-            Task::RestartAll => text!(lang, "step-restart-all-pods", link),
-            Task::Reload(Engine::TiKv, _) => text!(lang, "step-reload-pods", pods, link),
-            Task::Reload(Engine::TiFlash, _) => text!(lang, "step-reload-tiflash-pods", pods, link),
-            Task::Upgrade(release) => {
+            DeployTask::Start(_) | DeployTask::StartPd(_) => text!(lang, "step-pod-down", link),
+            DeployTask::Stop(_) => lang.text("step-stop-stores").to_owned(),
+            DeployTask::Restart(_) => text!(lang, "step-restart-pods", pods, link),
+            DeployTask::RestartAll => text!(lang, "step-restart-all-pods", link),
+            DeployTask::Reload(Engine::TiKv, _) => text!(lang, "step-reload-pods", pods, link),
+            DeployTask::Reload(Engine::TiFlash, _) => {
+                text!(lang, "step-reload-tiflash-pods", pods, link)
+            }
+            DeployTask::Upgrade(release) => {
                 text!(lang, "step-upgrade-pods", release = release.last_patch(), link)
             }
-            Task::ScaleOut(engine, count) => {
+            DeployTask::ScaleOut(engine, count) => {
                 text!(lang, "step-more-pods", engine = engine.name(), count, link)
             }
-            Task::ScaleOutPd => text!(lang, "step-replace-pd-pod", link),
-            Task::Remove { .. } => text!(lang, "step-replace-pods", pods, link),
-            Task::Display | Task::CheckTopology => lang.text("step-display").to_owned(),
+            DeployTask::ScaleOutPd => text!(lang, "step-replace-pd-pod", link),
+            DeployTask::Remove { .. } => text!(lang, "step-replace-pods", pods, link),
+            DeployTask::Display | DeployTask::CheckTopology => lang.text("step-display").to_owned(),
         }
     }
 }

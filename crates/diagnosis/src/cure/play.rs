@@ -6,23 +6,23 @@ use commands::words::List;
 use sim::TableId;
 
 use super::commands::{PlannedCommand, write_topology};
-use super::deploy::Task;
-use super::waits::Wait;
+use super::deploy::DeployTask;
+use super::waits::StepWait;
 
 /// Translates steps for one simulated cluster.
-pub struct Stage<'a> {
+pub struct StepTranslator<'a> {
     /// The cluster that the cure was made for.
-    pub input: &'a Snapshot,
+    pub snapshot: &'a Snapshot,
     /// The name of a table in the simulation, if it is there. Each partition is a table there.
-    pub table: &'a dyn Fn(TableId) -> Option<String>,
+    pub simulated_table_name: &'a dyn Fn(TableId) -> Option<String>,
     /// The beginning of the names of the hosts that a scale-out adds.
     pub host_prefix: &'a str,
 }
 
-impl Stage<'_> {
+impl StepTranslator<'_> {
     /// The console lines for a step: empty if it changes nothing in a simulation, and `None` if it
     /// cannot be simulated.
-    pub fn lines(&self, step: &PlannedCommand) -> Option<Vec<String>> {
+    pub fn console_lines(&self, step: &PlannedCommand) -> Option<Vec<String>> {
         use PlannedCommand as Step;
         let set_replicas = |name: &str, count: u64| {
             let tables = self.tables_named(name).into_iter();
@@ -32,20 +32,21 @@ impl Stage<'_> {
         };
         Some(match step {
             Step::Deploy(deployed) => match &deployed.task {
-                Task::Start(stores) => vec![format!("start store {}", List(stores))],
-                Task::Restart(stores) => vec![format!("restart store {}", List(stores))],
+                DeployTask::Start(stores) => vec![format!("start store {}", List(stores))],
+                DeployTask::Restart(stores) => vec![format!("restart store {}", List(stores))],
                 // The simulation has no dead machines, and does not share the members of a real PD.
-                Task::Display | Task::CheckTopology | Task::Remove { .. } | Task::ScaleOutPd => {
-                    Vec::new()
-                }
-                Task::Reload(..) | Task::Upgrade(_) | Task::ScaleOut(..) => {
-                    if step.is_for_operator() {
+                DeployTask::Display
+                | DeployTask::CheckTopology
+                | DeployTask::Remove { .. }
+                | DeployTask::ScaleOutPd => Vec::new(),
+                DeployTask::Reload(..) | DeployTask::Upgrade(_) | DeployTask::ScaleOut(..) => {
+                    if step.is_for_tidb_operator() {
                         return None;
                     }
-                    vec![step.command(), until("tiup finished")]
+                    vec![step.command(), wait_until("tiup finished")]
                 }
-                Task::StartPd(_) => vec!["start pd".to_owned(), until("pd has leader")],
-                Task::Stop(_) | Task::RestartAll => return None,
+                DeployTask::StartPd(_) => vec!["start pd".to_owned(), wait_until("pd has leader")],
+                DeployTask::Stop(_) | DeployTask::RestartAll => return None,
             },
             Step::SetTiflashReplica { table, count, .. } => set_replicas(table, *count),
             Step::RemoveTiflashReplicas(table) => set_replicas(table, 0),
@@ -53,9 +54,9 @@ impl Stage<'_> {
                 stores.iter().map(|id| format!("fill disk of {id} to 0%")).collect()
             }
             Step::DescribeStores(stores) => vec![write_topology(stores, self.host_prefix)],
-            Step::Show(_) => vec![until("recovery finished"), step.command()],
+            Step::AwaitRecovery(_) => vec![wait_until("recovery finished"), step.command()],
             Step::Await(wait) => {
-                self.conditions(wait)?.iter().map(|condition| until(condition)).collect()
+                self.conditions(wait)?.iter().map(|condition| wait_until(condition)).collect()
             }
             // The simulation has no indexes to compare, no mounts and no shell.
             Step::CheckTable(_)
@@ -65,18 +66,18 @@ impl Stage<'_> {
             | Step::RecoverAgain(_)
             | Step::DescribeMember(_)
             | Step::FindRegion(_)
-            | Step::Save(_) => Vec::new(),
+            | Step::SaveOutput(_) => Vec::new(),
             Step::CancelDelete { .. }
-            | Step::Delete(_)
+            | Step::DeleteStore(_)
             | Step::ShowOperators
             | Step::RemoveFailedStores(_)
             | Step::RemoveTombstones
             | Step::AutoDetect
             | Step::RemovePeer(..)
             | Step::AddLearner(..)
-            | Step::Forget { .. }
+            | Step::ForgetRegion { .. }
             | Step::ResignLeader
-            | Step::Set(..)
+            | Step::SetConfig(..)
             | Step::EvictLeader(_)
             | Step::RemoveEvictLeader(_) => vec![step.command()],
             Step::RepairOffline { .. }
@@ -90,23 +91,23 @@ impl Stage<'_> {
     }
 
     /// The `wait until` conditions that end a wait; `None` if it cannot be simulated.
-    fn conditions(&self, wait: &Wait) -> Option<Vec<String>> {
+    fn conditions(&self, wait: &StepWait) -> Option<Vec<String>> {
         Some(match wait {
-            Wait::Up(stores) => vec![format!("running {}", List(stores))],
+            StepWait::Up(stores) => vec![format!("running {}", List(stores))],
             // The step before it has waited for its nodes.
-            Wait::UpCount(_) | Wait::Members(_) => Vec::new(),
-            Wait::Tombstone(store) => vec![format!("store {store} is Tombstone")],
-            Wait::Removed(..) => vec!["operators at most 0".to_owned()],
-            Wait::AllRegions => vec!["all regions led".to_owned()],
-            Wait::NoLearners { tables, .. } => {
-                let tables = tables.iter().filter_map(|id| (self.table)(*id));
+            StepWait::UpCount(_) | StepWait::Members(_) => Vec::new(),
+            StepWait::Tombstone(store) => vec![format!("store {store} is Tombstone")],
+            StepWait::Removed(..) => vec!["operators at most 0".to_owned()],
+            StepWait::AllRegions => vec!["all regions led".to_owned()],
+            StepWait::NoLearners { tables, .. } => {
+                let tables = tables.iter().filter_map(|id| (self.simulated_table_name)(*id));
                 tables.map(|table| format!("no learners {table}")).collect()
             }
-            Wait::TiflashReady(table) => {
-                let tables = self.tables_named(&self.input.sql_name(*table)?).into_iter();
+            StepWait::TiflashReady(table) => {
+                let tables = self.tables_named(&self.snapshot.sql_name(*table)?).into_iter();
                 tables.map(|table| format!("available {table}")).collect()
             }
-            Wait::NoRecovery | Wait::Restarted(..) | Wait::Upgraded(..) => return None,
+            StepWait::NoRecovery | StepWait::Restarted(..) | StepWait::Upgraded(..) => return None,
         })
     }
 
@@ -115,15 +116,15 @@ impl Stage<'_> {
         // Quoting every name of a large cluster for each step would take seconds, so rule most out
         // first. A backtick changes when it is quoted.
         let may_match = |id: &TableId| {
-            let unquoted = self.input.database_and_name(*id);
+            let unquoted = self.snapshot.database_and_name(*id);
             unquoted.is_some_and(|(_, unquoted)| unquoted.contains('`') || name.contains(unquoted))
         };
-        let ids = self.input.table_names.keys().copied().filter(may_match);
-        let named = ids.filter(|id| self.input.sql_name(*id).as_deref() == Some(name));
-        named.filter_map(self.table).collect()
+        let ids = self.snapshot.table_names.keys().copied().filter(may_match);
+        let named = ids.filter(|id| self.snapshot.sql_name(*id).as_deref() == Some(name));
+        named.filter_map(self.simulated_table_name).collect()
     }
 }
 
-fn until(condition: &str) -> String {
+fn wait_until(condition: &str) -> String {
     format!("wait until {condition}")
 }

@@ -13,8 +13,8 @@ fn is_plain(text: &str) -> bool {
     !text.is_empty() && !text.starts_with('-') && text.chars().all(is_allowed)
 }
 
-fn address(store: StoreId, address: &str) -> String {
-    if is_plain(address) { address.to_owned() } else { mask::address(store) }
+fn address_or_placeholder(store: StoreId, address: &str) -> String {
+    if is_plain(address) { address.to_owned() } else { mask::address_placeholder(store) }
 }
 
 /// The text if a shell takes it for one word, or else a placeholder.
@@ -28,45 +28,49 @@ pub(super) fn cluster_name(snapshot: &Snapshot) -> &str {
 }
 
 /// TiUP's IDs of these stores and members of PD, as `-N` takes them.
-pub(super) fn nodes(snapshot: &Snapshot, stores: &[StoreId], members: &[String]) -> String {
+pub(super) fn node_ids(snapshot: &Snapshot, stores: &[StoreId], members: &[String]) -> String {
     let node = |id: &StoreId| {
-        let Some(store) = snapshot.stores.get(id) else { return mask::address(*id) };
+        let Some(store) = snapshot.stores.get(id) else { return mask::address_placeholder(*id) };
         if let Some(node) = &store.node {
-            return address(*id, node);
+            return address_or_placeholder(*id, node);
         }
         // TiUP knows a TiKV node by its address (`BaseInstance.ID`), and a TiFlash node by a port
         // that only `tiup cluster display` shows. If TiFlash has its default port in PD, assume the
         // default for that one too.
         let meta = &store.meta;
         if meta.engine == Engine::TiKv || meta.address.ends_with(":3930") {
-            address(*id, &node_id(meta.engine, &meta.address))
+            address_or_placeholder(*id, &node_id(meta.engine, &meta.address))
         } else {
-            mask::address(*id)
+            mask::address_placeholder(*id)
         }
     };
     let members = members.iter().map(|id| plain_or(id, "ADDRESS_OF_MEMBER").to_owned());
-    Vec::from_iter(stores.iter().map(node).chain(members)).join(",")
+    stores.iter().map(node).chain(members).collect::<Vec<_>>().join(",")
 }
 
 /// The address at which a store answers tikv-ctl.
 fn debug_address(snapshot: &Snapshot, store: &StoreMeta) -> String {
     let given = snapshot.stores.get(&store.id).and_then(|store| store.peer_address.as_deref());
     match given {
-        Some(given) if store.engine == Engine::TiFlash => address(store.id, given),
-        Some(_) | None => address(store.id, &store.peer_address()),
+        Some(given) if store.engine == Engine::TiFlash => address_or_placeholder(store.id, given),
+        Some(_) | None => address_or_placeholder(store.id, &store.peer_address()),
     }
 }
 
 /// The command that prints a running store's replica of a Region.
-pub(crate) fn find_region(snapshot: &Snapshot, store: &StoreMeta, region: RegionId) -> String {
+pub(crate) fn find_region_command(
+    snapshot: &Snapshot,
+    store: &StoreMeta,
+    region: RegionId,
+) -> String {
     format!("tikv-ctl --host {} raft region -r {region}", debug_address(snapshot, store))
 }
 
 /// The command that saves the log positions of a running store. From 6.5 on, tikv-ctl stops after
 /// 16 Regions by default; earlier releases have no `--limit`. TiKV: `cmd.rs:RaftCmd::Region`.
-pub(crate) fn dump_logs(snapshot: &Snapshot, store: &StoreMeta) -> String {
+pub(crate) fn dump_logs_command(snapshot: &Snapshot, store: &StoreMeta) -> String {
     let (id, host) = (store.id, debug_address(snapshot, store));
-    let limit = if snapshot.is_before((6, 5)) == Some(true) { "" } else { " --limit 0" };
+    let limit = if snapshot.is_older_than((6, 5)) == Some(true) { "" } else { " --limit 0" };
     format!("tikv-ctl --host {host} raft region --all-regions --skip-tombstone{limit} > {id}.json")
 }
 
@@ -79,7 +83,7 @@ pub fn version(snapshot: &Snapshot) -> Option<&str> {
 /// missing or incomplete. TiFlash answers too, at the address for its peers. tidb-engine-ext:
 /// `proxy_server/src/run.rs:create_debug`.
 pub fn log_command(snapshot: &Snapshot) -> Option<String> {
-    let has_logs = |id: StoreId| snapshot.logs.keys().any(|(_, store)| *store == id);
+    let has_logs = |id: StoreId| snapshot.log_positions.keys().any(|(_, store)| *store == id);
     let is_up = |store: &&Store| store.status == Some(StoreStatus::Up);
     let running = snapshot.stores.values().filter(is_up).filter(|store| !store.is_compute);
     let running = running.map(|store| &store.meta);
@@ -94,5 +98,5 @@ pub fn log_command(snapshot: &Snapshot) -> Option<String> {
     let candidates = running.filter(|meta| !has_logs(meta.id) || is_incomplete(meta.id));
     let next =
         candidates.min_by_key(|meta| (is_incomplete(meta.id), meta.engine == Engine::TiFlash))?;
-    Some(dump_logs(snapshot, next))
+    Some(dump_logs_command(snapshot, next))
 }

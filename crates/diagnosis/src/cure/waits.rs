@@ -13,7 +13,7 @@ use cluster_files::Snapshot;
 
 /// A condition that a cure waits for.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Wait {
+pub enum StepWait {
     /// PD shows these stores as Up.
     Up(Vec<StoreId>),
     /// At least so many stores are Up.
@@ -47,7 +47,7 @@ pub enum Wait {
 
 /// The answer that ends a wait.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Until {
+pub enum ExpectedAnswer {
     /// The query prints `true`.
     True,
     /// The SQL query returns a row.
@@ -56,29 +56,29 @@ pub enum Until {
     Says(&'static str),
 }
 
-impl Wait {
+impl StepWait {
     /// The wait until these stores have restarted: until they have a later start time than any in
     /// the snapshot. If the snapshot has no times, only until they are Up.
-    pub(super) fn restarted(snapshot: &Snapshot, stores: Vec<StoreId>) -> Wait {
+    pub(super) fn restarted(snapshot: &Snapshot, stores: Vec<StoreId>) -> StepWait {
         let started = snapshot.stores.values().filter_map(|store| store.started_ms).max();
         match started.or(snapshot.now_ms) {
-            Some(ms) => Wait::Restarted(stores, ms / 1_000),
-            None => Wait::Up(stores),
+            Some(ms) => StepWait::Restarted(stores, ms / 1_000),
+            None => StepWait::Up(stores),
         }
     }
 
     /// The wait until the stores that are Up have left the cluster's release.
-    pub(super) fn upgraded(snapshot: &Snapshot) -> Wait {
+    pub(super) fn upgraded(snapshot: &Snapshot) -> StepWait {
         let up = snapshot.stores.values().filter(|store| store.status == Some(StoreStatus::Up));
         let stores = up.map(|store| store.meta.id).collect();
         match shell::version(snapshot) {
-            Some(version) => Wait::Upgraded(stores, version.to_owned()),
-            None => Wait::restarted(snapshot, stores),
+            Some(version) => StepWait::Upgraded(stores, version.to_owned()),
+            None => StepWait::restarted(snapshot, stores),
         }
     }
 
     /// The wait until the TiFlash learners of these tables are gone.
-    pub(crate) fn no_learners(snapshot: &Snapshot, tables: BTreeSet<TableId>) -> Wait {
+    pub(crate) fn no_learners(snapshot: &Snapshot, tables: BTreeSet<TableId>) -> StepWait {
         // Merge consecutive IDs, as partitions usually have, into one key range. The indexes
         // between their rows have no learners.
         let mut spans: Vec<(TableId, TableId)> = Vec::new();
@@ -92,7 +92,7 @@ impl Wait {
 
         let keys = |(from, to)| (snapshot.record_prefix(from), snapshot.table_prefix(to));
         let tiflash = snapshot.stores.values().filter(|store| store.meta.engine == Engine::TiFlash);
-        Wait::NoLearners {
+        StepWait::NoLearners {
             tables: tables.into_iter().collect(),
             ranges: spans.into_iter().map(keys).collect(),
             stores: tiflash.filter(|store| !store.is_compute).map(|store| store.meta.id).collect(),
@@ -114,31 +114,31 @@ impl Wait {
         };
 
         match self {
-            Wait::Up(stores) => all_up(stores, ""),
-            Wait::Restarted(stores, second) => {
+            StepWait::Up(stores) => all_up(stores, ""),
+            StepWait::Restarted(stores, second) => {
                 all_up(stores, &format!(" | select(.start_timestamp > {second})"))
             }
             // TiFlash puts a `v` before its version.
-            Wait::Upgraded(stores, old) => {
+            StepWait::Upgraded(stores, old) => {
                 all_up(stores, &format!(r#" | select(.version | ltrimstr("v") != "{old}")"#))
             }
-            Wait::Members(count) => {
+            StepWait::Members(count) => {
                 format!("pd-ctl health | jq 'map(select(.health)) | length >= {count}'")
             }
-            Wait::UpCount(count) => format!("pd-ctl store --jq='[{up}] | length >= {count}'"),
-            Wait::Tombstone(store) => {
+            StepWait::UpCount(count) => format!("pd-ctl store --jq='[{up}] | length >= {count}'"),
+            StepWait::Tombstone(store) => {
                 format!(r#"pd-ctl store {store} --jq='.store.state_name == "Tombstone"'"#)
             }
-            Wait::Removed(region, peer) => {
+            StepWait::Removed(region, peer) => {
                 format!("pd-ctl region {region} --jq='all(.peers[]; .id != {peer})'")
             }
             // Without gaps, each end is another Region's start, and the empty key is both.
-            Wait::AllRegions => concat!(
+            StepWait::AllRegions => concat!(
                 "pd-ctl region --jq='[.regions[]?] | length > 0 and ",
                 "(map(.start_key) | sort) == (map(.end_key) | sort)'"
             )
             .to_owned(),
-            Wait::NoLearners { ranges, stores, .. } => {
+            StepWait::NoLearners { ranges, stores, .. } => {
                 let overlaps = |(from, to): &(Key, Key)| {
                     format!(r#".start_key < "{to}" and (.end_key == "" or .end_key > "{from}")"#)
                 };
@@ -146,71 +146,74 @@ impl Wait {
                 let learners = format!(".peers[] | select({})", is_any_of(".store_id", stores));
                 format!("pd-ctl region --jq='[.regions[] | select({regions}) | {learners}] == []'")
             }
-            Wait::TiflashReady(table) => {
+            StepWait::TiflashReady(table) => {
                 let complete = format!("TABLE_ID = {table} AND AVAILABLE = 1 AND PROGRESS = 1");
                 format!("SELECT * FROM information_schema.tiflash_replica WHERE {complete};")
             }
-            Wait::NoRecovery => "pd-ctl unsafe remove-failed-stores show".to_owned(),
+            StepWait::NoRecovery => "pd-ctl unsafe remove-failed-stores show".to_owned(),
         }
     }
 
     /// The answer that ends it.
-    pub fn until(&self) -> Until {
+    pub fn until(&self) -> ExpectedAnswer {
         match self {
-            Wait::Up(_)
-            | Wait::UpCount(_)
-            | Wait::Restarted(..)
-            | Wait::Upgraded(..)
-            | Wait::Members(_)
-            | Wait::Tombstone(_)
-            | Wait::Removed(..)
-            | Wait::AllRegions
-            | Wait::NoLearners { .. } => Until::True,
-            Wait::TiflashReady(_) => Until::Row,
-            Wait::NoRecovery => Until::Says("No on-going recovery"),
+            StepWait::Up(_)
+            | StepWait::UpCount(_)
+            | StepWait::Restarted(..)
+            | StepWait::Upgraded(..)
+            | StepWait::Members(_)
+            | StepWait::Tombstone(_)
+            | StepWait::Removed(..)
+            | StepWait::AllRegions
+            | StepWait::NoLearners { .. } => ExpectedAnswer::True,
+            StepWait::TiflashReady(_) => ExpectedAnswer::Row,
+            StepWait::NoRecovery => ExpectedAnswer::Says("No on-going recovery"),
         }
     }
 
     /// A script's timeout in minutes, and its polling interval in seconds. Copying data can take
     /// hours, and a query of all Regions is costly for PD.
-    pub(super) fn patience(&self) -> (u64, u64) {
+    pub(super) fn timeout_and_interval(&self) -> (u64, u64) {
         match self {
-            Wait::Up(_)
-            | Wait::UpCount(_)
-            | Wait::Members(_)
-            | Wait::Removed(..)
-            | Wait::NoRecovery => (15, 10),
-            Wait::AllRegions => (15, 60),
-            Wait::NoLearners { .. } => (6 * 60, 60),
-            Wait::Restarted(..)
-            | Wait::Upgraded(..)
-            | Wait::Tombstone(_)
-            | Wait::TiflashReady(_) => (24 * 60, 60),
+            StepWait::Up(_)
+            | StepWait::UpCount(_)
+            | StepWait::Members(_)
+            | StepWait::Removed(..)
+            | StepWait::NoRecovery => (15, 10),
+            StepWait::AllRegions => (15, 60),
+            StepWait::NoLearners { .. } => (6 * 60, 60),
+            StepWait::Restarted(..)
+            | StepWait::Upgraded(..)
+            | StepWait::Tombstone(_)
+            | StepWait::TiflashReady(_) => (24 * 60, 60),
         }
     }
 
     /// Describes the condition, translated.
     pub fn note(&self, lang: Lang) -> &'static str {
         lang.text(match self {
-            Wait::Up(_) | Wait::UpCount(_) | Wait::Restarted(..) | Wait::Upgraded(..) => "wait-up",
-            Wait::Members(_) => "wait-members",
-            Wait::Tombstone(_) => "wait-tombstone",
-            Wait::Removed(..) => "wait-removed",
-            Wait::AllRegions => "step-await-regions",
-            Wait::NoLearners { .. } => "wait-learners-gone",
-            Wait::TiflashReady(_) => "wait-tiflash",
-            Wait::NoRecovery => "wait-no-recovery",
+            StepWait::Up(_)
+            | StepWait::UpCount(_)
+            | StepWait::Restarted(..)
+            | StepWait::Upgraded(..) => "wait-up",
+            StepWait::Members(_) => "wait-members",
+            StepWait::Tombstone(_) => "wait-tombstone",
+            StepWait::Removed(..) => "wait-removed",
+            StepWait::AllRegions => "step-await-regions",
+            StepWait::NoLearners { .. } => "wait-learners-gone",
+            StepWait::TiflashReady(_) => "wait-tiflash",
+            StepWait::NoRecovery => "wait-no-recovery",
         })
     }
 }
 
-impl Until {
+impl ExpectedAnswer {
     /// The instruction to repeat the query.
     pub fn text(self, lang: Lang) -> String {
         match self {
-            Until::True => text!(lang, "until-true"),
-            Until::Row => text!(lang, "until-row"),
-            Until::Says(words) => text!(lang, "until-says", words),
+            ExpectedAnswer::True => text!(lang, "until-true"),
+            ExpectedAnswer::Row => text!(lang, "until-row"),
+            ExpectedAnswer::Says(words) => text!(lang, "until-says", words),
         }
     }
 }

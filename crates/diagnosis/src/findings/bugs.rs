@@ -10,116 +10,117 @@ use sim::release::{
     TiflashReports, TombstoneAnswer,
 };
 use sim::store::Engine;
-use sim::{Knobs, Release};
+use sim::{Release, ReleaseBehaviors};
 use text::{Lang, text};
 
-use crate::Progress;
+use crate::RecoveryProgress;
 use crate::cure::commands::PlannedCommand;
-use crate::cure::deploy::Task;
+use crate::cure::deploy::DeployTask;
 use crate::releases::LATEST;
 use cluster_files::Snapshot;
 
 /// A bug of TiKV or PD for which the library has an incident.
-pub(crate) struct Bug {
+pub(crate) struct KnownBug {
     pub(crate) incident: &'static str,
     /// The upstream issue; the incident's ID if there is none.
     issue: &'static str,
     /// Whether a release with these behaviors has the bug.
-    is_in: fn(&Knobs) -> bool,
+    is_present: fn(&ReleaseBehaviors) -> bool,
 }
 
-pub(crate) const DEAD_LEARNERS: Bug = Bug {
+pub(crate) const DEAD_LEARNERS: KnownBug = KnownBug {
     incident: "tikv-18440",
     issue: "tikv#18440",
-    is_in: |knobs| {
-        knobs.learners_on_demotion == LearnersOnDemotion::Keep
-            || knobs.orphaned_peers == OrphanedPeers::Ignore
+    is_present: |behaviors| {
+        behaviors.learners_on_demotion == LearnersOnDemotion::Keep
+            || behaviors.orphaned_peers == OrphanedPeers::Ignore
     },
 };
 /// 8.5.7 ends the lookups by a change that can leave a cluster without leaders, so it is no fix.
 /// 8.5.8 takes that change back, and only logs less.
-pub(crate) const LOOKUP_LOOP: Bug = Bug {
+pub(crate) const LOOKUP_LOOP: KnownBug = KnownBug {
     incident: "tikv-17875",
     issue: "tikv#17875",
-    is_in: |knobs| knobs.not_found != NotFound::Refresh,
+    is_present: |behaviors| behaviors.not_found != NotFound::Refresh,
 };
-pub(crate) const TOMBSTONE_LOOP: Bug = Bug {
+pub(crate) const TOMBSTONE_LOOP: KnownBug = KnownBug {
     incident: "tikv-9590",
     issue: "tikv#9590",
-    is_in: |knobs| knobs.tombstone == TombstoneAnswer::Retry,
+    is_present: |behaviors| behaviors.tombstone == TombstoneAnswer::Retry,
 };
-pub(crate) const BLACKLIST: Bug = Bug {
+pub(crate) const BLACKLIST: KnownBug = KnownBug {
     incident: "tikv-19980",
     issue: "tikv#19980",
-    is_in: |knobs| knobs.not_found == NotFound::Blacklist,
+    is_present: |behaviors| behaviors.not_found == NotFound::Blacklist,
 };
-pub(crate) const NO_TIMEOUT: Bug = Bug {
+pub(crate) const NO_TIMEOUT: KnownBug = KnownBug {
     incident: "pd-6107",
     issue: "pd#6107",
-    is_in: |knobs| knobs.recovery_timeout == RecoveryTimeout::Ignored,
+    is_present: |behaviors| behaviors.recovery_timeout == RecoveryTimeout::Ignored,
 };
-pub(crate) const FORCED_COMMIT: Bug = Bug {
+pub(crate) const FORCED_COMMIT: KnownBug = KnownBug {
     incident: "tikv-18197",
     issue: "tikv#18197",
-    is_in: |knobs| knobs.forced_commit == ForcedCommit::AllPeers,
+    is_present: |behaviors| behaviors.forced_commit == ForcedCommit::AllPeers,
 };
-pub(crate) const NEVER_REPORTS: Bug = Bug {
+pub(crate) const NEVER_REPORTS: KnownBug = KnownBug {
     incident: "tikv-12644",
     issue: "tikv#12644",
-    is_in: |knobs| knobs.residual_joint == ResidualJoint::NeverReports,
+    is_present: |behaviors| behaviors.residual_joint == ResidualJoint::NeverReports,
 };
-pub(crate) const TIFLASH_SKIPPED: Bug = Bug {
+pub(crate) const TIFLASH_SKIPPED: KnownBug = KnownBug {
     incident: "pd-5044",
     issue: "pd#5044",
-    is_in: |knobs| knobs.tiflash_reports == TiflashReports::Skipped,
+    is_present: |behaviors| behaviors.tiflash_reports == TiflashReports::Skipped,
 };
-pub(crate) const SNAPSHOTS: Bug = Bug {
+pub(crate) const SNAPSHOT_CANCELED: KnownBug = KnownBug {
     incident: "tikv-18872",
     issue: "tikv#18872",
-    is_in: |knobs| knobs.snapshot_cancel == SnapshotCancel::WhenOutdated,
+    is_present: |behaviors| behaviors.snapshot_cancel == SnapshotCancel::WhenOutdated,
 };
-pub(crate) const DELETE_CHECK: Bug = Bug {
+pub(crate) const DELETE_CHECK: KnownBug = KnownBug {
     incident: "pd-10350",
     issue: "pd#10350",
-    is_in: |knobs| knobs.store_delete_check != StoreDeleteCheck::TikvStores,
+    is_present: |behaviors| behaviors.store_delete_check != StoreDeleteCheck::TikvStores,
 };
-pub(crate) const BEHIND_OFFLINE: Bug = Bug {
+pub(crate) const BEHIND_OFFLINE: KnownBug = KnownBug {
     incident: "pd-10924",
     issue: "pd#10924",
-    is_in: |knobs| knobs.missing_learner == MissingLearner::AfterOfflinePeer,
+    is_present: |behaviors| behaviors.missing_learner == MissingLearner::AfterOfflinePeer,
 };
-pub(crate) const LIVE_TOMBSTONE: Bug = Bug {
+pub(crate) const LIVE_TOMBSTONE: KnownBug = KnownBug {
     incident: "live-store-tombstone",
     issue: "live-store-tombstone",
-    is_in: |knobs| knobs.empty_store == EmptyStore::ByCache,
+    is_present: |behaviors| behaviors.empty_store == EmptyStore::ByCache,
 };
-pub(crate) const STORED_REGION: Bug = Bug {
+pub(crate) const STORED_REGION: KnownBug = KnownBug {
     incident: "recovered-region-refused",
     issue: "recovered-region-refused",
-    is_in: |knobs| knobs.stored_regions == StoredRegions::Binding,
+    is_present: |behaviors| behaviors.stored_regions == StoredRegions::Binding,
 };
 
-impl Bug {
+impl KnownBug {
     /// The bug, if the cluster's release is known to have it.
-    pub(crate) fn if_in(&'static self, snapshot: &Snapshot) -> Option<&'static Bug> {
+    pub(crate) fn if_affects(&'static self, snapshot: &Snapshot) -> Option<&'static KnownBug> {
         self.is_in_release(snapshot.release()?).then_some(self)
     }
 
     pub(crate) fn is_in_release(&self, release: Release) -> bool {
-        (self.is_in)(&release.knobs())
+        (self.is_present)(&release.behaviors())
     }
 
     /// The first later release of the cluster's line without the bug.
     pub(crate) fn fixed_in_line(&self, snapshot: &Snapshot) -> Option<Release> {
-        self.later_in_line(snapshot).next()
+        self.fixed_releases_in_line(snapshot).next()
     }
 
     /// The release to upgrade to for the fix: the newest of the cluster's line, since earlier ones
     /// with the fix can have other bugs. Changing lines is a big step during an outage, so the
     /// latest release is advised only if the line has no fix.
-    pub(crate) fn upgrade_to(&self, snapshot: &Snapshot) -> Option<Release> {
-        let newest_of_line =
-            self.later_in_line(snapshot).find(|release| release.newest_of_line() == Some(*release));
+    pub(crate) fn upgrade_target(&self, snapshot: &Snapshot) -> Option<Release> {
+        let newest_of_line = self
+            .fixed_releases_in_line(snapshot)
+            .find(|release| release.newest_of_line() == Some(*release));
         if newest_of_line.is_some() {
             return newest_of_line;
         }
@@ -127,37 +128,41 @@ impl Bug {
     }
 
     /// The step of that upgrade.
-    pub(crate) fn upgrade(&self, snapshot: &Snapshot) -> Option<PlannedCommand> {
-        Some(Task::Upgrade(self.upgrade_to(snapshot)?).on(snapshot))
+    pub(crate) fn upgrade_step(&self, snapshot: &Snapshot) -> Option<PlannedCommand> {
+        Some(DeployTask::Upgrade(self.upgrade_target(snapshot)?).into_step(snapshot))
     }
 
     /// A sentence on which release fixes the bug; `None` unless the cluster's release is known to
     /// have it.
-    pub(crate) fn text(&self, snapshot: &Snapshot, lang: Lang) -> Option<String> {
+    pub(crate) fn fix_text(&self, snapshot: &Snapshot, lang: Lang) -> Option<String> {
         let current = snapshot.release().filter(|release| self.is_in_release(*release))?;
         let issue = self.issue;
         if let Some(fixed) = self.fixed_in_line(snapshot) {
             return Some(text!(lang, "bug-fixed", issue, fixed));
         }
-        let Some(fixed) = self.later(current).next() else {
+        let Some(fixed) = self.fixed_releases_after(current).next() else {
             return Some(text!(lang, "bug-open", issue));
         };
-        let line = line(snapshot.name_of(current));
+        let line = release_line(snapshot.release_name(current));
         Some(text!(lang, "bug-fixed-elsewhere", issue, line, fixed))
     }
 
     /// The later releases of the cluster's line without the bug; none unless the cluster's release
     /// is known to have it.
-    fn later_in_line<'a>(&'a self, snapshot: &'a Snapshot) -> impl Iterator<Item = Release> + 'a {
+    fn fixed_releases_in_line<'a>(
+        &'a self,
+        snapshot: &'a Snapshot,
+    ) -> impl Iterator<Item = Release> + 'a {
         let current = snapshot.release().filter(|release| self.is_in_release(*release));
         current.into_iter().flat_map(move |current| {
-            self.later(current)
-                .filter(move |release| line(release.name()) == line(snapshot.name_of(current)))
+            self.fixed_releases_after(current).filter(move |release| {
+                release_line(release.name()) == release_line(snapshot.release_name(current))
+            })
         })
     }
 
     /// The releases after `current` that have long-term support and do not have the bug.
-    fn later(&self, current: Release) -> impl Iterator<Item = Release> {
+    fn fixed_releases_after(&self, current: Release) -> impl Iterator<Item = Release> {
         let later = Release::ALL
             .into_iter()
             .filter(move |release| *release > current && *release <= LATEST);
@@ -166,15 +171,15 @@ impl Bug {
 }
 
 /// The line of a version: `8.5` for `8.5.2`.
-fn line(version: &str) -> &str {
+fn release_line(version: &str) -> &str {
     version.match_indices('.').nth(1).map_or(version, |(second_dot, _)| &version[..second_dot])
 }
 
 /// The bug that has made the `latest` recovery go wrong, and would do so again.
-pub(crate) fn of_recovery(
+pub(crate) fn bug_in_recovery(
     snapshot: &Snapshot,
     latest: Option<&RecoveryFacts>,
-) -> Option<&'static Bug> {
+) -> Option<&'static KnownBug> {
     let recovery = latest?;
     if recovery.stage == RecoveryStage::Idle {
         return None;
@@ -183,20 +188,24 @@ pub(crate) fn of_recovery(
     if recovery.stage == RecoveryStage::Finished {
         let has_tiflash =
             snapshot.stores.values().any(|store| store.meta.engine == Engine::TiFlash);
-        return if has_tiflash { TIFLASH_SKIPPED.if_in(snapshot) } else { None };
+        return if has_tiflash { TIFLASH_SKIPPED.if_affects(snapshot) } else { None };
     }
     // It destroys TiFlash learners that are ahead, and only then can it meet tikv#18197.
-    if recovery.destroyed.is_empty() { None } else { FORCED_COMMIT.if_in(snapshot) }
+    if recovery.destroyed_learner_regions.is_empty() {
+        None
+    } else {
+        FORCED_COMMIT.if_affects(snapshot)
+    }
 }
 
 /// Whether the recovery in the files has failed because `--auto-detect` of 6.3 and 6.4 does not
 /// tell TiKV which stores have failed (pd#5753, fixed by pd#5754).
 pub(crate) fn auto_detect_fails(snapshot: &Snapshot) -> bool {
     let has_failed = |recovery: RecoveryFacts| {
-        recovery.stage == RecoveryStage::Failed && recovery.named.is_empty()
+        recovery.stage == RecoveryStage::Failed && recovery.named_stores.is_empty()
     };
     snapshot
         .release()
-        .is_some_and(|release| release.knobs().detected_stores == DetectedStores::Withheld)
-        && Progress::facts(snapshot).is_some_and(has_failed)
+        .is_some_and(|release| release.behaviors().detected_stores == DetectedStores::Withheld)
+        && RecoveryProgress::facts(snapshot).is_some_and(has_failed)
 }

@@ -3,18 +3,21 @@
 use sim::StoreId;
 use sim::disk::DiskSpace;
 use sim::health::placement::crowded_stores;
-use sim::health::{Leader, Observation};
+use sim::health::{HealthFinding, LeaderState};
 use sim::store::Engine;
 use text::text;
 
-use super::{Context, Explanation, Prognosis};
+use super::{ExplainContext, Explanation, Prognosis};
 use crate::before::has_healthy_majority;
 use crate::cure::commands::PlannedCommand;
 
 /// Advises freeing space, and says whether other files or the stores' own data fill the disks.
 /// Dropping tables helps only in the second case.
-pub(super) fn full(context: Context<'_>, observation: &Observation) -> Explanation {
-    let Context { snapshot, lang, .. } = context;
+pub(super) fn explain_full_disk(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
+    let ExplainContext { snapshot, lang, .. } = context;
     // The store's data is less than a quarter of what is on the disk.
     let is_mostly_other_files =
         |disk: DiskSpace| 4 * disk.used_mib < disk.capacity_mib - disk.available_mib;
@@ -33,8 +36,11 @@ pub(super) fn full(context: Context<'_>, observation: &Observation) -> Explanati
 
 /// Advises evicting the leaders from slow stores. Writes do not wait for a slow follower, but only
 /// if the other voters are a majority without it.
-pub(super) fn slow(context: Context<'_>, observation: &Observation) -> Explanation {
-    let Context { facts, lang, .. } = context;
+pub(super) fn explain_slow_store(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
+    let ExplainContext { facts, lang, .. } = context;
     let explanation = Explanation::new(Prognosis::Unknown);
     let needs_slow_voter = facts.regions.iter().any(|region| {
         observation.stores.iter().any(|store| region.region.peer_on(*store).is_some())
@@ -46,8 +52,10 @@ pub(super) fn slow(context: Context<'_>, observation: &Observation) -> Explanati
 
     // `scheduler show` does not name the evicted stores, but such a store leads nothing.
     let is_evicted = |store: &StoreId| {
-        let leads = facts.regions.iter().any(|region| region.leader == Leader::Reported(*store));
-        facts.scheduling.evicted.contains(store) || facts.scheduling.evicts == Some(true) && !leads
+        let leads =
+            facts.regions.iter().any(|region| region.leader == LeaderState::Reported(*store));
+        facts.scheduling.evicted_stores.contains(store)
+            || facts.scheduling.has_evict_leader == Some(true) && !leads
     };
     let may_lead =
         |store: &StoreId| facts.engine(*store) == Some(Engine::TiKv) && !is_evicted(store);
@@ -55,7 +63,7 @@ pub(super) fn slow(context: Context<'_>, observation: &Observation) -> Explanati
     explanation.cured_by(stores.map(PlannedCommand::EvictLeader))
 }
 
-pub(super) fn uneven(context: Context<'_>) -> Explanation {
+pub(super) fn explain_uneven_stores(context: ExplainContext<'_>) -> Explanation {
     let label = crowded_stores(context.facts).map(|(label, _)| label);
     Explanation::new(Prognosis::Stays)
         .because(label.map(|label| text!(context.lang, "cause-uneven", label)))

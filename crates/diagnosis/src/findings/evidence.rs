@@ -1,48 +1,53 @@
 //! The *evidence* for a finding: sentences that say what the cluster's files show about it.
 
-use text::{Lang, list, roughly, text};
+use text::{Lang, rough_duration, short_list, text};
 
-use crate::words::issue_words;
+use crate::words::issue_text;
 use sim::StoreId;
 use sim::disk::GIB;
-use sim::health::log::{Message, Sighting};
-use sim::health::{Code, HealthIssue, Observation};
+use sim::health::log::{LogMatch, LogMessage};
+use sim::health::{Code, HealthFinding, HealthIssue};
 use sim::region::Peer;
 use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreStatus};
 use sim::tidb::PROGRESS_FULL;
 
-use super::{Context, members, settings};
-use crate::Progress;
-use cluster_files::errors::Known;
+use super::{ExplainContext, pd_members, settings};
+use crate::RecoveryProgress;
+use cluster_files::errors::KnownError;
 use cluster_files::{Problem, Snapshot};
 
 /// How many lines of one kind are given.
-const EXAMPLES: usize = 3;
+const MAX_EXAMPLES: usize = 3;
 /// How many stores or tables get a line each.
-const MOST_LISTED: usize = 10;
+const MAX_LISTED: usize = 10;
 
 /// The evidence for an observation of the health rules: the state of its stores, peers or settings,
 /// then the matching log lines.
-pub(super) fn of(context: Context<'_>, observation: &Observation) -> Vec<String> {
-    let Context { snapshot, lang, .. } = context;
-    let states = || observation.stores.iter().filter_map(|store| state(context, *store));
+pub(super) fn collect_evidence(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Vec<String> {
+    let ExplainContext { snapshot, lang, .. } = context;
+    let states = || observation.stores.iter().filter_map(|store| store_state(context, *store));
     let per_store = |describe: fn(&Snapshot, StoreId, Lang) -> Option<String>| {
         let lines = observation.stores.iter().filter_map(|store| describe(snapshot, *store, lang));
-        some(lines, MOST_LISTED, lang)
+        first_lines(lines, MAX_LISTED, lang)
     };
 
     let mut lines: Vec<String> = match observation.code {
         Code::RecoveryHangs | Code::RecoveryRunning | Code::RecoveryFailed => {
-            let stage = Progress::of(snapshot).map(|progress| progress.stage_text(lang));
-            stage.into_iter().chain(some(states(), MOST_LISTED, lang)).collect()
+            let stage =
+                RecoveryProgress::from_snapshot(snapshot).map(|progress| progress.stage_text(lang));
+            stage.into_iter().chain(first_lines(states(), MAX_LISTED, lang)).collect()
         }
-        Code::DiskFull | Code::LowSpace | Code::WritesRefused => per_store(space),
+        Code::DiskFull | Code::LowSpace | Code::WritesRefused => per_store(disk_usage),
         Code::DeadLearner | Code::DownPeer | Code::SnapshotCanceled | Code::PendingPeer => {
-            let stores = some(states(), EXAMPLES, lang);
-            [some(peers(context, observation), EXAMPLES, lang), stores].concat()
+            let stores = first_lines(states(), MAX_EXAMPLES, lang);
+            [first_lines(down_and_pending_peers(context, observation), MAX_EXAMPLES, lang), stores]
+                .concat()
         }
-        Code::StoreSlow => per_store(slowness),
+        Code::StoreSlow => per_store(slow_score),
         Code::FewReplicas => {
             let voters = observation
                 .voters
@@ -59,14 +64,14 @@ pub(super) fn of(context: Context<'_>, observation: &Observation) -> Vec<String>
             let line = |member| text!(lang, "evidence-member-down", member);
             let unstarted = snapshot.unstarted_pd_members.iter();
             let unstarted = unstarted.map(|id| text!(lang, "evidence-member-unstarted", id));
-            members::silent(snapshot).into_iter().map(line).chain(unstarted).collect()
+            pd_members::down_members(snapshot).into_iter().map(line).chain(unstarted).collect()
         }
-        Code::PdLeaderNew => new_leader(snapshot, lang),
-        Code::MixedReleases => vec![releases(snapshot, lang)],
-        Code::StoreRestarted => per_store(start),
+        Code::PdLeaderNew => new_pd_leader_lines(snapshot, lang),
+        Code::MixedReleases => vec![running_releases(snapshot, lang)],
+        Code::StoreRestarted => per_store(store_uptime),
         Code::RecoveryDamage => {
             let details = snapshot.recovery.last().into_iter().flat_map(|stage| &stage.details);
-            some(details.cloned(), EXAMPLES, lang)
+            first_lines(details.cloned(), MAX_EXAMPLES, lang)
         }
         Code::StoreDown | Code::StoreOffline => {
             let matches_code = |(_, state): &(&String, &StoreStatus)| {
@@ -75,13 +80,13 @@ pub(super) fn of(context: Context<'_>, observation: &Observation) -> Vec<String>
             let nodes = snapshot.nodes.iter().filter(matches_code);
             let nodes =
                 nodes.map(|(node, state)| text!(lang, "evidence-node", node, state = state.name()));
-            some(states().chain(nodes), MOST_LISTED, lang)
+            first_lines(states().chain(nodes), MAX_LISTED, lang)
         }
         Code::IsolationIgnored => {
             let value = snapshot.config.isolation_level.clone().unwrap_or_default();
             vec![text!(lang, "evidence-setting", name = "isolation-level", value)]
         }
-        Code::UnevenStores => per_store(replicas),
+        Code::UnevenStores => per_store(replica_count),
         Code::EvictLeader => vec![text!(lang, "evidence-scheduler")],
         Code::NoMajority
         | Code::NoLeader
@@ -94,7 +99,7 @@ pub(super) fn of(context: Context<'_>, observation: &Observation) -> Vec<String>
         | Code::StartRefused
         | Code::AddressUnusable
         | Code::SharedMachine
-        | Code::AddressLookup => some(states(), MOST_LISTED, lang),
+        | Code::AddressLookup => first_lines(states(), MAX_LISTED, lang),
         Code::RowsWithoutRegion
         | Code::PdUnavailable
         | Code::TiflashMissing
@@ -112,18 +117,22 @@ pub(super) fn of(context: Context<'_>, observation: &Observation) -> Vec<String>
     };
 
     if matches!(observation.code, Code::DeadLearner | Code::TiflashMissing) {
-        lines.extend(some(tables(snapshot, observation, lang), MOST_LISTED, lang));
+        lines.extend(first_lines(
+            tiflash_progress_lines(snapshot, observation, lang),
+            MAX_LISTED,
+            lang,
+        ));
     }
     let log_lines = observation
-        .sightings
+        .log_matches
         .iter()
-        .map(|index| logged(snapshot, &snapshot.sightings[*index], lang));
-    lines.extend(some(log_lines, MOST_LISTED, lang));
+        .map(|index| describe_log_match(snapshot, &snapshot.log_matches[*index], lang));
+    lines.extend(first_lines(log_lines, MAX_LISTED, lang));
     lines
 }
 
 /// The first `limit` lines, followed by one that says how many more there are.
-fn some(mut lines: impl Iterator<Item = String>, limit: usize, lang: Lang) -> Vec<String> {
+fn first_lines(mut lines: impl Iterator<Item = String>, limit: usize, lang: Lang) -> Vec<String> {
     let mut first: Vec<String> = lines.by_ref().take(limit).collect();
     let more = lines.count();
     if more > 0 {
@@ -134,8 +143,8 @@ fn some(mut lines: impl Iterator<Item = String>, limit: usize, lang: Lang) -> Ve
 
 /// Describes a store's status in PD, and for how long it has been silent; `None` if the files do
 /// not tell.
-fn state(context: Context<'_>, id: StoreId) -> Option<String> {
-    let Context { snapshot, facts, lang, .. } = context;
+fn store_state(context: ExplainContext<'_>, id: StoreId) -> Option<String> {
+    let ExplainContext { snapshot, facts, lang, .. } = context;
     let Some(store_facts) = facts.stores.get(&id) else {
         // PD does not list the store. Unless Tombstones were listed too, it may be one.
         return match (facts.knows_stores, facts.knows_tombstones) {
@@ -145,23 +154,23 @@ fn state(context: Context<'_>, id: StoreId) -> Option<String> {
         };
     };
 
-    let store = snapshot.described(id, lang);
+    let store = snapshot.describe_store(id, lang);
     let state = store_facts.status()?.name();
     Some(match store_facts.silent_ms {
         Some(ms) if store_facts.is_silent() => {
-            text!(lang, "evidence-store-silent", store, state, time = roughly(ms))
+            text!(lang, "evidence-store-silent", store, state, time = rough_duration(ms))
         }
         Some(_) | None => text!(lang, "evidence-store", store, state),
     })
 }
 
 /// Names the stores and counts the Regions that have not yet reported to PD's new leader.
-fn new_leader(snapshot: &Snapshot, lang: Lang) -> Vec<String> {
+fn new_pd_leader_lines(snapshot: &Snapshot, lang: Lang) -> Vec<String> {
     let mut lines = Vec::new();
     for problem in &snapshot.problems {
         let Problem::NewLeader { stores, regions } = problem else { continue };
         if !stores.is_empty() {
-            lines.push(text!(lang, "evidence-unheard-stores", stores = list(lang, stores)));
+            lines.push(text!(lang, "evidence-unheard-stores", stores = short_list(lang, stores)));
         }
         if *regions > 0 {
             lines.push(text!(lang, "evidence-unheard-regions", count = regions));
@@ -171,25 +180,26 @@ fn new_leader(snapshot: &Snapshot, lang: Lang) -> Vec<String> {
 }
 
 /// Each release that stores run, with its engine: `TiKV 8.5.2, TiFlash 8.5.2`.
-pub(crate) fn releases(snapshot: &Snapshot, lang: Lang) -> String {
+pub(crate) fn running_releases(snapshot: &Snapshot, lang: Lang) -> String {
     let stores =
         snapshot.stores.values().filter(|store| store.status != Some(StoreStatus::Tombstone));
     let known = stores.filter(|store| !store.version.is_empty());
-    let all = SortedSet::from_iter(known.map(|store| (store.meta.engine, &store.version)));
+    let all: SortedSet<_> = known.map(|store| (store.meta.engine, &store.version)).collect();
     let name = |(engine, version): (Engine, _)| format!("{} {version}", engine.name());
-    list(lang, &Vec::from_iter(all.into_iter().map(name)))
+    short_list(lang, &all.into_iter().map(name).collect::<Vec<_>>())
 }
 
-fn start(snapshot: &Snapshot, id: StoreId, lang: Lang) -> Option<String> {
-    let time = roughly(snapshot.now_ms?.saturating_sub(snapshot.stores.get(&id)?.started_ms?));
-    Some(text!(lang, "evidence-started", store = snapshot.described(id, lang), time))
+fn store_uptime(snapshot: &Snapshot, id: StoreId, lang: Lang) -> Option<String> {
+    let time =
+        rough_duration(snapshot.now_ms?.saturating_sub(snapshot.stores.get(&id)?.started_ms?));
+    Some(text!(lang, "evidence-started", store = snapshot.describe_store(id, lang), time))
 }
 
 /// Describes a store's disk in GiB: its free space, and how much the store's own data and other
 /// files take.
-fn space(snapshot: &Snapshot, id: StoreId, lang: Lang) -> Option<String> {
+fn disk_usage(snapshot: &Snapshot, id: StoreId, lang: Lang) -> Option<String> {
     let disk = snapshot.stores.get(&id)?.space?;
-    let store = snapshot.described(id, lang);
+    let store = snapshot.describe_store(id, lang);
     let available = disk.available_mib / GIB;
     let capacity = disk.capacity_mib / GIB;
     let own = disk.used_mib / GIB;
@@ -197,48 +207,48 @@ fn space(snapshot: &Snapshot, id: StoreId, lang: Lang) -> Option<String> {
     Some(text!(lang, "evidence-space", store, available, capacity, own, other))
 }
 
-fn replicas(snapshot: &Snapshot, id: StoreId, lang: Lang) -> Option<String> {
+fn replica_count(snapshot: &Snapshot, id: StoreId, lang: Lang) -> Option<String> {
     let count = snapshot.stores.get(&id)?.region_count?;
-    Some(text!(lang, "evidence-replicas", store = snapshot.described(id, lang), count))
+    Some(text!(lang, "evidence-replicas", store = snapshot.describe_store(id, lang), count))
 }
 
-fn slowness(snapshot: &Snapshot, id: StoreId, lang: Lang) -> Option<String> {
+fn slow_score(snapshot: &Snapshot, id: StoreId, lang: Lang) -> Option<String> {
     let score = snapshot.stores.get(&id)?.slow_score?;
-    Some(text!(lang, "evidence-slow", store = snapshot.described(id, lang), score))
+    Some(text!(lang, "evidence-slow", store = snapshot.describe_store(id, lang), score))
 }
 
 /// Describes the first few down or pending peers on the observation's stores. There may be a
 /// million, so the rest is not looked at.
-fn peers<'a>(
-    context: Context<'a>,
-    observation: &'a Observation,
+fn down_and_pending_peers<'a>(
+    context: ExplainContext<'a>,
+    observation: &'a HealthFinding,
 ) -> impl Iterator<Item = String> + 'a {
     let issue = move |region, peer: Peer| {
-        let facts = context.facts.peer(peer.id);
+        let facts = context.facts.peer_facts(peer.id);
         if let Some(seconds) = facts.down_s {
             return Some(HealthIssue::PeerDown { region, peer, seconds });
         }
         facts.is_pending.then_some(HealthIssue::PeerPending { region, peer })
     };
     context
-        .regions(observation)
+        .regions_of(observation)
         .flat_map(|facts| facts.region.peers.iter().map(|peer| (facts.region.id, *peer)))
         .filter(|(_, peer)| observation.stores.contains(&peer.store))
         .filter_map(move |(region, peer)| issue(region, peer))
-        .take(EXAMPLES)
-        .map(move |issue| issue_words(&issue, context.lang))
+        .take(MAX_EXAMPLES)
+        .map(move |issue| issue_text(&issue, context.lang))
 }
 
 /// Quotes the rows of `information_schema.tiflash_replica` for the observation's tables.
-fn tables<'a>(
+fn tiflash_progress_lines<'a>(
     snapshot: &'a Snapshot,
-    observation: &'a Observation,
+    observation: &'a HealthFinding,
     lang: Lang,
 ) -> impl Iterator<Item = String> + 'a {
     observation.tables.iter().filter_map(move |id| {
         let count = snapshot.tiflash_replicas.get(id)?;
         let row = snapshot.tiflash_progress.get(id)?;
-        let table = snapshot.name_of_table(*id, lang);
+        let table = snapshot.table_label(*id, lang);
         let available = u8::from(row.is_available);
         let progress = row.progress_bp as f64 / PROGRESS_FULL as f64;
         Some(text!(lang, "evidence-table", table, count, available, progress))
@@ -246,40 +256,41 @@ fn tables<'a>(
 }
 
 /// Says which message a log file contains, and how often.
-fn logged(snapshot: &Snapshot, sighting: &Sighting, lang: Lang) -> String {
-    let details = list(lang, &sighting.details);
+fn describe_log_match(snapshot: &Snapshot, sighting: &LogMatch, lang: Lang) -> String {
+    let details = short_list(lang, &sighting.details);
     let message = match sighting.message {
-        Message::StoreNotFound(store) => text!(lang, "log-store-not-found", store),
-        Message::StoreTombstone(store) => text!(lang, "log-store-tombstone", store),
-        Message::ResolveFailed(store) => text!(lang, "log-resolve-failed", store),
-        Message::ConnectFailed(store) => text!(lang, "log-connect-failed", store),
-        Message::DestroyedPeer(region) => text!(lang, "log-destroyed-peer", region),
-        Message::SnapshotCanceled(region) => text!(lang, "log-snapshot-canceled", region),
-        Message::DiskFull => text!(lang, "log-disk-full"),
-        Message::RefusedAsTombstone => text!(lang, "log-refused-as-tombstone"),
-        Message::DuplicateAddress => text!(lang, "log-duplicate-address"),
-        Message::AddressHeld(store) => text!(lang, "log-address-held", store),
-        Message::RefusedForLabels => text!(lang, "log-refused-for-labels"),
-        Message::RefusedForRelease => text!(lang, "log-refused-for-release"),
-        Message::RefusedWithoutRules => text!(lang, "log-refused-without-rules"),
-        Message::HeartbeatRefused(store) => text!(lang, "log-heartbeat-refused", store),
-        Message::WriteRefused(store) => text!(lang, "log-write-refused", store),
-        Message::ClusterIdMismatch => text!(lang, "log-cluster-id"),
-        Message::PdUnreachable => text!(lang, "log-pd-unreachable"),
-        Message::PdConnectFailed => text!(lang, "log-pd-connect-failed", addresses = details),
-        Message::Starting => text!(lang, "log-starting"),
-        Message::DamagedFile if details.is_empty() => text!(lang, "log-damaged-data"),
-        Message::DamagedFile => text!(lang, "log-damaged-file", files = details),
-        Message::TiflashBehind => text!(lang, "log-tiflash-behind"),
-        Message::NotBootstrapped | Message::CommonError(_) | Message::OutOfScope(_) => {
-            let known = Known::of(sighting.message).expect("its table has made the message");
+        LogMessage::StoreNotFound(store) => text!(lang, "log-store-not-found", store),
+        LogMessage::StoreTombstone(store) => text!(lang, "log-store-tombstone", store),
+        LogMessage::ResolveFailed(store) => text!(lang, "log-resolve-failed", store),
+        LogMessage::ConnectFailed(store) => text!(lang, "log-connect-failed", store),
+        LogMessage::DestroyedPeer(region) => text!(lang, "log-destroyed-peer", region),
+        LogMessage::SnapshotCanceled(region) => text!(lang, "log-snapshot-canceled", region),
+        LogMessage::DiskFull => text!(lang, "log-disk-full"),
+        LogMessage::RefusedAsTombstone => text!(lang, "log-refused-as-tombstone"),
+        LogMessage::DuplicateAddress => text!(lang, "log-duplicate-address"),
+        LogMessage::AddressHeld(store) => text!(lang, "log-address-held", store),
+        LogMessage::RefusedForLabels => text!(lang, "log-refused-for-labels"),
+        LogMessage::RefusedForRelease => text!(lang, "log-refused-for-release"),
+        LogMessage::RefusedWithoutRules => text!(lang, "log-refused-without-rules"),
+        LogMessage::HeartbeatRefused(store) => text!(lang, "log-heartbeat-refused", store),
+        LogMessage::WriteRefused(store) => text!(lang, "log-write-refused", store),
+        LogMessage::ClusterIdMismatch => text!(lang, "log-cluster-id"),
+        LogMessage::PdUnreachable => text!(lang, "log-pd-unreachable"),
+        LogMessage::PdConnectFailed => text!(lang, "log-pd-connect-failed", addresses = details),
+        LogMessage::Starting => text!(lang, "log-starting"),
+        LogMessage::DamagedFile if details.is_empty() => text!(lang, "log-damaged-data"),
+        LogMessage::DamagedFile => text!(lang, "log-damaged-file", files = details),
+        LogMessage::TiflashBehind => text!(lang, "log-tiflash-behind"),
+        LogMessage::NotBootstrapped | LogMessage::CommonError(_) | LogMessage::OutOfScope(_) => {
+            let known =
+                KnownError::from_message(sighting.message).expect("its table has made the message");
             lang.text(known.key).to_owned()
         }
-        Message::Panic => text!(lang, "log-panic"),
-        Message::OperatorTimeout(region) => text!(lang, "log-operator-timeout", region),
-        Message::TombstoneKept(store) => text!(lang, "log-tombstone-kept", store),
-        Message::TiflashNotReady(table) => {
-            text!(lang, "log-tiflash-not-ready", table = snapshot.name_of_table(table, lang))
+        LogMessage::Panic => text!(lang, "log-panic"),
+        LogMessage::OperatorTimeout(region) => text!(lang, "log-operator-timeout", region),
+        LogMessage::TombstoneKept(store) => text!(lang, "log-tombstone-kept", store),
+        LogMessage::TiflashNotReady(table) => {
+            text!(lang, "log-tiflash-not-ready", table = snapshot.table_label(table, lang))
         }
     };
     text!(lang, "evidence-log", file = sighting.file, count = sighting.count, message)

@@ -9,30 +9,30 @@
 pub(crate) mod bugs;
 mod disks;
 pub(crate) mod evidence;
-pub(crate) mod lost;
-mod members;
-mod order;
+pub(crate) mod lost_nodes;
+mod pd_members;
+mod ordering;
 mod outages;
-mod pasted;
+mod tool_errors;
 pub(crate) mod placement;
 mod replicas;
 pub(crate) mod settings;
-mod silence;
-mod starts;
+mod silent_stores;
+mod refused_starts;
 mod stores;
 mod traits;
 
-use sim::health::{Code, Diagnosis, Facts, Observation, RegionFacts};
-use sim::sorted::Order;
+use sim::health::{Code, Diagnosis, Facts, HealthFinding, RegionFacts};
+use sim::sorted::StableSort;
 use sim::{RegionId, StoreId, TableId};
-use text::{Lang, list, text};
+use text::{Lang, short_list, text};
 
-use self::bugs::Bug;
-pub(crate) use self::order::by_cause;
+use self::bugs::KnownBug;
+pub(crate) use self::ordering::order_by_cause;
 pub use self::traits::CodeTraits;
-use crate::Plan;
+use crate::FailurePlan;
 use crate::cure::commands::PlannedCommand;
-use crate::cure::deploy::{Task, tombstone_warning};
+use crate::cure::deploy::{DeployTask, tombstone_warning};
 use cluster_files::Snapshot;
 
 /// Something that is wrong with the cluster, or worth a note, explained for the operator.
@@ -87,7 +87,7 @@ pub struct Cure {
     /// The stores that it gives up. It is only for the case that their data is lost for good.
     pub gives_up: Vec<StoreId>,
     /// Whether a recovery that failed has given them up already.
-    pub is_repeat: bool,
+    pub is_retry: bool,
     pub steps: Vec<PlannedCommand>,
 }
 
@@ -98,7 +98,7 @@ impl Finding {
         if self.code == Code::StoreOffline && is_stuck {
             return lang.text("summary-stuck");
         }
-        self.lost_zones.as_deref().unwrap_or(crate::words::name(self.code, lang))
+        self.lost_zones.as_deref().unwrap_or(crate::words::code_name(self.code, lang))
     }
 }
 
@@ -116,7 +116,7 @@ impl Prognosis {
 
 impl Cure {
     /// Groups the steps for numbering: consecutive commands of one kind share a number.
-    pub fn numbered(&self, lang: Lang) -> Vec<&[PlannedCommand]> {
+    pub fn numbered_steps(&self, lang: Lang) -> Vec<&[PlannedCommand]> {
         let is_alike = |a: &PlannedCommand, b: &PlannedCommand| {
             std::mem::discriminant(a) == std::mem::discriminant(b) && a.note(lang) == b.note(lang)
         };
@@ -127,12 +127,13 @@ impl Cure {
     /// cures.
     pub fn heading(&self, index: usize, lang: Lang) -> String {
         let replaces_pd_members = self.steps.iter().any(|step| {
-            matches!(step.task(), Some(Task::ScaleOutPd)) || *step == PlannedCommand::RebuildPd
+            matches!(step.task(), Some(DeployTask::ScaleOutPd))
+                || *step == PlannedCommand::RebuildPd
         });
         let count = self.gives_up.len();
-        let stores = list(lang, &self.gives_up);
+        let stores = short_list(lang, &self.gives_up);
 
-        if self.is_repeat {
+        if self.is_retry {
             text!(lang, "cure-again")
         } else if matches!(self.steps[0], PlannedCommand::RecoverPd(_)) {
             text!(lang, "cure-if-pd-empty")
@@ -150,13 +151,13 @@ impl Cure {
 
 /// The inputs from which findings are explained.
 #[derive(Clone, Copy)]
-pub(crate) struct Context<'a> {
+pub(crate) struct ExplainContext<'a> {
     pub(crate) snapshot: &'a Snapshot,
     pub(crate) facts: &'a Facts<'a>,
     pub(crate) diagnosis: &'a Diagnosis,
-    pub(crate) plan: &'a Plan,
+    pub(crate) plan: &'a FailurePlan,
     /// The steps of the unsafe recovery that the plan is about.
-    pub(crate) recovery: &'a [PlannedCommand],
+    pub(crate) recovery_steps: &'a [PlannedCommand],
     pub(crate) lang: Lang,
 }
 
@@ -166,7 +167,7 @@ struct Explanation {
     causes: Vec<String>,
     prognosis: Prognosis,
     cures: Vec<Cure>,
-    bug: Option<&'static Bug>,
+    bug: Option<&'static KnownBug>,
 }
 
 impl Explanation {
@@ -181,38 +182,41 @@ impl Explanation {
 
     /// Adds a cure that gives up no store, unless it has no steps.
     fn cured_by(self, steps: impl IntoIterator<Item = PlannedCommand>) -> Explanation {
-        self.if_lost(Vec::new(), steps)
+        self.cured_if_lost(Vec::new(), steps)
     }
 
     /// Adds a cure for the case that the stores `gives_up` are lost for good, unless it has no
     /// steps.
-    fn if_lost(
+    fn cured_if_lost(
         mut self,
         gives_up: Vec<StoreId>,
         steps: impl IntoIterator<Item = PlannedCommand>,
     ) -> Explanation {
-        let steps = Vec::from_iter(steps);
+        let steps: Vec<_> = steps.into_iter().collect();
         if !steps.is_empty() {
-            self.cures.push(Cure { gives_up, is_repeat: false, steps });
+            self.cures.push(Cure { gives_up, is_retry: false, steps });
         }
         self
     }
 
-    fn with_bug(self, bug: impl Into<Option<&'static Bug>>) -> Explanation {
+    fn with_bug(self, bug: impl Into<Option<&'static KnownBug>>) -> Explanation {
         Explanation { bug: bug.into(), ..self }
     }
 }
 
-impl<'a> Context<'a> {
+impl<'a> ExplainContext<'a> {
     /// Explains an observation of the rules, with its evidence from the files.
-    pub(crate) fn explain(self, observation: &Observation) -> Finding {
-        Finding { evidence: evidence::of(self, observation), ..self.without_evidence(observation) }
+    pub(crate) fn explain(self, observation: &HealthFinding) -> Finding {
+        Finding {
+            evidence: evidence::collect_evidence(self, observation),
+            ..self.explain_without_evidence(observation)
+        }
     }
 
     /// Explains an observation without evidence, as for a simulated cluster, which has no files.
-    pub(crate) fn without_evidence(self, observation: &Observation) -> Finding {
+    pub(crate) fn explain_without_evidence(self, observation: &HealthFinding) -> Finding {
         let mut explanation = self.explanation(observation);
-        silence::fit_start(self, &mut explanation);
+        silent_stores::refine_start_cure(self, &mut explanation);
         let Explanation { mut causes, prognosis, mut cures, bug } = explanation;
 
         // A recovery takes minutes and changes every Region, so other cures would be out of date.
@@ -226,14 +230,14 @@ impl<'a> Context<'a> {
         // TiUP would fail at the machine of a Tombstone that is still in its topology, if that is
         // dead.
         let mut tasks = cures.iter().flat_map(|cure| &cure.steps).filter_map(PlannedCommand::task);
-        if tasks.any(Task::reaches_all_machines) {
+        if tasks.any(DeployTask::reaches_all_machines) {
             causes.extend(tombstone_warning(self.snapshot, self.lang));
         }
 
         let mut regions = observation.regions.clone();
-        regions.order();
+        regions.stable_sort();
         let lost_zones = if observation.code == Code::StoreDown {
-            silence::lost_zones(self, &observation.stores)
+            silent_stores::lost_zones(self, &observation.stores)
         } else {
             None
         };
@@ -243,13 +247,13 @@ impl<'a> Context<'a> {
             follows_from: None,
             stores: observation.stores.clone(),
             regions,
-            tables: self.snapshot.names_of(&observation.tables, self.lang),
+            tables: self.snapshot.table_labels(&observation.tables, self.lang),
             table_ids: observation.tables.clone(),
             evidence: Vec::new(),
             causes,
             prognosis: if waits_for_recovery { Prognosis::Unknown } else { prognosis },
             cures,
-            fix: bug.and_then(|bug| bug.text(self.snapshot, self.lang)),
+            fix: bug.and_then(|bug| bug.fix_text(self.snapshot, self.lang)),
             fixed_in: bug
                 .and_then(|bug| bug.fixed_in_line(self.snapshot))
                 .map(|release| release.name()),
@@ -258,72 +262,77 @@ impl<'a> Context<'a> {
     }
 
     /// Chooses the causes, the prognosis and the cures for an observation by its code.
-    fn explanation(self, observation: &Observation) -> Explanation {
+    fn explanation(self, observation: &HealthFinding) -> Explanation {
         match observation.code {
-            Code::RecoveryHangs => outages::recovery_hangs(self, observation),
+            Code::RecoveryHangs => outages::explain_hanging_recovery(self, observation),
             Code::RecoveryRunning => Explanation::new(Prognosis::ByItself)
-                .cured_by([PlannedCommand::show(self.snapshot)]),
-            Code::RecoveryFailed => outages::recovery_failed(self),
-            Code::NoMajority => outages::no_majority(self, observation),
-            Code::NoLeader => outages::no_leader(self, observation),
-            Code::RegionRefused => outages::region_refused(self, observation),
+                .cured_by([PlannedCommand::await_recovery(self.snapshot)]),
+            Code::RecoveryFailed => outages::explain_failed_recovery(self),
+            Code::NoMajority => outages::explain_no_majority(self, observation),
+            Code::NoLeader => outages::explain_no_leader(self, observation),
+            Code::RegionRefused => outages::explain_region_refused(self, observation),
             Code::RowsWithoutRegion | Code::AddressUnusable | Code::IsolationIgnored => {
                 Explanation::new(Prognosis::Stays)
             }
-            Code::StorePanic => silence::crashed(self, observation),
-            Code::PdNotBootstrapped => pasted::not_bootstrapped(self, observation),
-            Code::ToolError => pasted::errors(self, observation),
+            Code::StorePanic => silent_stores::explain_crash(self, observation),
+            Code::PdNotBootstrapped => tool_errors::explain_not_bootstrapped(self, observation),
+            Code::ToolError => tool_errors::explain_tool_errors(self, observation),
             Code::WritesRefused => Explanation::new(Prognosis::WithOthers),
-            Code::StoreUnregistered => starts::unregistered(self, observation),
-            Code::PdUnavailable => {
-                Explanation::new(Prognosis::Stays).cured_by([Task::Display.on(self.snapshot)])
+            Code::StoreUnregistered => {
+                refused_starts::explain_unregistered_store(self, observation)
             }
-            Code::PdNoMajority | Code::PdMemberDown => members::down(self),
-            Code::StartRefused => starts::refused(self, observation),
-            Code::RecoveryDamage => outages::recovery_damage(self, observation),
-            Code::DeadLearner => replicas::dead_learner(self, observation),
-            Code::TiflashMissing => replicas::tiflash_missing(self, observation),
-            Code::FewReplicas | Code::RuleUnmet => replicas::voters_missing(self, observation),
-            Code::DeadPeer => replicas::dead_peer(self, observation),
-            Code::DownPeer => replicas::down_peer(self, observation),
-            Code::SnapshotCanceled | Code::PendingPeer => replicas::pending_peer(self, observation),
-            Code::DiskFull | Code::LowSpace => disks::full(self, observation),
-            Code::StoreSlow => disks::slow(self, observation),
-            Code::UnevenStores => disks::uneven(self),
+            Code::PdUnavailable => Explanation::new(Prognosis::Stays)
+                .cured_by([DeployTask::Display.into_step(self.snapshot)]),
+            Code::PdNoMajority | Code::PdMemberDown => pd_members::explain_down_members(self),
+            Code::StartRefused => refused_starts::explain_refused_start(self, observation),
+            Code::RecoveryDamage => outages::explain_recovery_damage(self, observation),
+            Code::DeadLearner => replicas::explain_dead_learner(self, observation),
+            Code::TiflashMissing => replicas::explain_missing_tiflash(self, observation),
+            Code::FewReplicas | Code::RuleUnmet => {
+                replicas::explain_missing_voters(self, observation)
+            }
+            Code::DeadPeer => replicas::explain_dead_peer(self, observation),
+            Code::DownPeer => replicas::explain_down_peer(self, observation),
+            Code::SnapshotCanceled | Code::PendingPeer => {
+                replicas::explain_pending_peer(self, observation)
+            }
+            Code::DiskFull | Code::LowSpace => disks::explain_full_disk(self, observation),
+            Code::StoreSlow => disks::explain_slow_store(self, observation),
+            Code::UnevenStores => disks::explain_uneven_stores(self),
             Code::StoreDown if observation.stores.is_empty() => {
-                Explanation::new(Prognosis::Unknown).cured_by(self.missing_answers())
+                Explanation::new(Prognosis::Unknown).cured_by(self.save_missing_lists())
             }
-            Code::StoreDown => stores::down(self, observation),
-            Code::OfflineAtRisk => stores::offline_at_risk(self, observation),
-            Code::StoreOffline => stores::offline(self, observation),
-            Code::NetworkFault => stores::network(observation),
-            Code::StoreBlacklisted => stores::blacklisted(self),
-            Code::AddressLookup => stores::lookups(self, observation),
-            Code::SchedulingHalted => settings::halted(),
-            Code::LimitZero => settings::limits(self),
-            Code::EvictLeader => settings::evict_leader(self, observation),
+            Code::StoreDown => stores::explain_down_stores(self, observation),
+            Code::OfflineAtRisk => stores::explain_offline_at_risk(self, observation),
+            Code::StoreOffline => stores::explain_offline_stores(self, observation),
+            Code::NetworkFault => stores::explain_network_fault(observation),
+            Code::StoreBlacklisted => stores::explain_blacklisted_store(self),
+            Code::AddressLookup => stores::explain_address_lookups(self, observation),
+            Code::SchedulingHalted => settings::explain_halted_scheduling(),
+            Code::LimitZero => settings::explain_zero_limits(self),
+            Code::EvictLeader => settings::explain_evict_leader(self, observation),
             Code::TombstoneKept => Explanation::new(Prognosis::WithOthers),
             Code::OperatorTimeout
             | Code::TiflashBehind
             | Code::MixedReleases
             | Code::SharedMachine
             | Code::OutOfScope => Explanation::new(Prognosis::Unknown),
-            Code::RegionUnreported => outages::unreported(self, observation),
+            Code::RegionUnreported => outages::explain_unreported_regions(self, observation),
             Code::OperatorRunning | Code::PastErrors | Code::PdLeaderNew | Code::StoreRestarted => {
                 Explanation::new(Prognosis::ByItself)
             }
         }
     }
 
-    fn has(self, code: Code) -> bool {
-        self.diagnosis.get(code).is_some()
+    fn has_finding(self, code: Code) -> bool {
+        self.diagnosis.finding(code).is_some()
     }
 
     /// The facts about an observation's Regions. One pass is enough, since both lists are in key
     /// order.
-    fn regions(
+    fn regions_of(
         self,
-        observation: &'a Observation,
+        observation: &'a HealthFinding,
     ) -> impl Iterator<Item = &'a RegionFacts<'a>> + 'a {
         let mut ids = observation.regions.iter().peekable();
         self.facts.regions.iter().filter(move |facts| ids.next_if_eq(&&facts.region.id).is_some())

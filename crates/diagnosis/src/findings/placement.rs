@@ -3,47 +3,48 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sim::health::placement::{Hindrance, Placement, Shortfall};
-use sim::health::{Facts, Record, RegionFacts};
+use sim::health::placement::{Hindrance, RepairForecast, Shortfall};
+use sim::health::{Facts, RegionFacts, StoreRecordState};
 use sim::limits::MAX_REPLICAS;
 use sim::placement::{LabelConstraint, LabelOp, Rule};
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId};
-use text::{Lang, list, text};
+use text::{Lang, short_list, text};
 
-use crate::Plan;
+use crate::FailurePlan;
 use crate::cure::commands::{NewStore, PlannedCommand};
 use crate::facts::regions_on;
 use crate::releases::LATEST;
 use cluster_files::Snapshot;
 
 /// How many different causes are listed.
-const MOST_CAUSES: usize = 5;
+const MAX_CAUSES: usize = 5;
 
 /// Everything that keeps PD's rule checker from repairing some Regions.
 #[derive(Default)]
-pub(crate) struct Blockage {
+pub(crate) struct PlacementBlockers {
     /// For each rule that is not met, and each set of stores that leave it, the worst case.
     pub(crate) shortfalls: Vec<Shortfall>,
     /// The dead or leaving peers that PD keeps although every rule is met.
-    pub(crate) kept: Vec<(RegionId, StoreId)>,
+    pub(crate) kept_peers: Vec<(RegionId, StoreId)>,
 }
 
-impl Blockage {
+impl PlacementBlockers {
     /// Runs the rule checker on the `regions`, as the cluster's release does, or else the latest.
-    pub(crate) fn of<'a>(
+    pub(crate) fn check_regions<'a>(
         facts: &'a Facts<'a>,
         regions: impl Iterator<Item = &'a RegionFacts<'a>>,
-    ) -> Blockage {
-        let mut placement = Placement::new(facts, facts.knobs.unwrap_or(LATEST.knobs()));
+    ) -> PlacementBlockers {
+        let mut placement =
+            RepairForecast::new(facts, facts.behaviors.unwrap_or(LATEST.behaviors()));
         let mut worst: BTreeMap<(String, String, Vec<StoreId>), Shortfall> = BTreeMap::new();
         let mut kept = Vec::new();
         for region in regions {
             // The checker can end in several ways, and all of them count.
-            for ending in placement.endings(region) {
+            for ending in placement.outcomes(region) {
                 if ending.shortfalls.is_empty() {
-                    kept.extend(ending.kept.iter().map(|store| (region.region.id, *store)));
+                    kept.extend(ending.stuck_stores.iter().map(|store| (region.region.id, *store)));
                 }
                 for shortfall in &ending.shortfalls {
                     let rule = &shortfall.rule;
@@ -56,11 +57,14 @@ impl Blockage {
             }
         }
         kept.dedup();
-        Blockage { shortfalls: worst.into_values().collect(), kept }
+        PlacementBlockers { shortfalls: worst.into_values().collect(), kept_peers: kept }
     }
 
     /// Only the shortfalls that `keep` accepts.
-    pub(crate) fn only(mut self, keep: impl FnMut(&Shortfall) -> bool) -> Blockage {
+    pub(crate) fn retain_shortfalls(
+        mut self,
+        keep: impl FnMut(&Shortfall) -> bool,
+    ) -> PlacementBlockers {
         self.shortfalls.retain(keep);
         self
     }
@@ -68,8 +72,8 @@ impl Blockage {
     /// Describes the first few distinct shortfalls, and says so if the rules were only assumed.
     pub(crate) fn causes(&self, facts: &Facts<'_>, lang: Lang) -> Vec<String> {
         let mut causes: Vec<String> = Vec::new();
-        for cause in self.shortfalls.iter().map(|shortfall| cause(shortfall, lang)) {
-            if causes.len() < MOST_CAUSES && !causes.contains(&cause) {
+        for cause in self.shortfalls.iter().map(|shortfall| describe_shortfall(shortfall, lang)) {
+            if causes.len() < MAX_CAUSES && !causes.contains(&cause) {
                 causes.push(cause);
             }
         }
@@ -80,7 +84,7 @@ impl Blockage {
     }
 
     /// The step that frees disk space, if low space is the only reason for all shortfalls.
-    pub(crate) fn free_disks(&self) -> Option<PlannedCommand> {
+    pub(crate) fn free_disks_step(&self) -> Option<PlannedCommand> {
         let mut stores = BTreeSet::new();
         for shortfall in &self.shortfalls {
             let Hindrance::LowSpace(low) = &shortfall.hindrance else { return None };
@@ -99,7 +103,7 @@ impl Blockage {
         });
         // Strictest rules first: a store with certain labels may also do for a rule that asks for
         // none.
-        shortfalls.order_by_key(|shortfall| {
+        shortfalls.stable_sort_by_key(|shortfall| {
             std::cmp::Reverse((shortfall.rule.constraints.len(), shortfall.missing))
         });
 
@@ -108,7 +112,7 @@ impl Blockage {
             // Each store planned so far can take one of this rule's missing replicas.
             let mut unused = stores.clone();
             for nth in 0..shortfall.missing as usize {
-                let (required, inherited) = labels(facts, shortfall, nth);
+                let (required, inherited) = labels_for_new_store(facts, shortfall, nth);
                 let engine = shortfall.rule.engine();
                 let suits = |store: &NewStore| {
                     store.engine == engine
@@ -131,7 +135,7 @@ type Labels = BTreeMap<String, String>;
 
 /// Returns the labels that the `nth` new store for a rule must have, and its other location labels.
 /// Values are taken from the store that it replaces, or else are placeholders.
-fn labels(facts: &Facts<'_>, shortfall: &Shortfall, nth: usize) -> (Labels, Labels) {
+fn labels_for_new_store(facts: &Facts<'_>, shortfall: &Shortfall, nth: usize) -> (Labels, Labels) {
     let rule = &shortfall.rule;
     let replaced = shortfall.leaving.get(nth).and_then(|store| facts.stores.get(store));
     let location = |key: &String| {
@@ -164,7 +168,7 @@ fn labels(facts: &Facts<'_>, shortfall: &Shortfall, nth: usize) -> (Labels, Labe
 }
 
 /// Says in a sentence why PD cannot meet a rule.
-fn cause(shortfall: &Shortfall, lang: Lang) -> String {
+fn describe_shortfall(shortfall: &Shortfall, lang: Lang) -> String {
     let Rule { count, constraints, isolation_level: level, .. } = &shortfall.rule;
     let (group, id) = shortfall.rule.name();
     let rule = format!("{group}/{id}");
@@ -188,11 +192,13 @@ fn cause(shortfall: &Shortfall, lang: Lang) -> String {
             let relevant = constraints
                 .iter()
                 .filter(|constraint| constraint.key != "engine" || constraints.len() == 1);
-            let constraints = list(lang, &relevant.map(describe).collect::<Vec<_>>());
+            let constraints = short_list(lang, &relevant.map(describe).collect::<Vec<_>>());
             text!(lang, "cause-constraints", rule, count, constraints)
         }
         Hindrance::Isolation => text!(lang, "cause-isolation", rule, level, count),
-        Hindrance::LowSpace(stores) => text!(lang, "cause-low-space", stores = list(lang, stores)),
+        Hindrance::LowSpace(stores) => {
+            text!(lang, "cause-low-space", stores = short_list(lang, stores))
+        }
         Hindrance::Checker => text!(lang, "cause-checker", rule),
     }
 }
@@ -205,22 +211,28 @@ pub(crate) fn with_status<'a>(
 ) -> Facts<'a> {
     let mut changed = facts.clone();
     for store in changed.stores.values_mut().filter(|store| stores.contains(&store.meta.id)) {
-        store.record = Record::Status(status);
+        store.record = StoreRecordState::Status(status);
     }
     changed
 }
 
 /// The TiKV stores to add so that the placement rules can be met once the plan's stores are given
 /// up.
-pub(crate) fn after_recovery(snapshot: &Snapshot, plan: &Plan) -> Vec<NewStore> {
-    let mut facts = with_status(&crate::facts::of(snapshot), &plan.failed, StoreStatus::Tombstone);
+pub(crate) fn stores_needed_after_recovery(
+    snapshot: &Snapshot,
+    plan: &FailurePlan,
+) -> Vec<NewStore> {
+    let mut facts =
+        with_status(&crate::facts::from_snapshot(snapshot), &plan.failed, StoreStatus::Tombstone);
     // The recovery keeps the Offline stores, and needs all others alive.
     for store in facts.stores.values_mut().filter(|store| !store.is_removed()) {
-        store.record = Record::Status(StoreStatus::Up);
-        store.is_heard = Some(true);
+        store.record = StoreRecordState::Status(StoreStatus::Up);
+        store.is_connected = Some(true);
     }
 
     let lost = plan.given_up();
-    let blockage = Blockage::of(&facts, regions_on(&facts, &lost));
-    blockage.only(|shortfall| shortfall.rule.engine() == Engine::TiKv).new_stores(&facts)
+    let blockage = PlacementBlockers::check_regions(&facts, regions_on(&facts, &lost));
+    blockage
+        .retain_shortfalls(|shortfall| shortfall.rule.engine() == Engine::TiKv)
+        .new_stores(&facts)
 }

@@ -5,28 +5,34 @@
 use std::collections::BTreeSet;
 
 use sim::health::placement::Shortfall;
-use sim::health::{Code, Observation, RegionFacts, Severity, StoreFacts};
+use sim::health::{Code, HealthFinding, RegionFacts, Severity, StoreFacts};
 use sim::region::Peer;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId, TableId};
-use text::{list, text};
+use text::{short_list, text};
 
-use super::placement::Blockage;
-use super::{Context, Explanation, Prognosis, bugs, settings};
+use super::placement::PlacementBlockers;
+use super::{ExplainContext, Explanation, Prognosis, bugs, settings};
 use crate::cure::commands::{NamedTable, PlannedCommand};
-use crate::cure::waits::Wait;
+use crate::cure::waits::StepWait;
 
 /// Advises replacing dead TiFlash learners: by a reset where the table has no working replica to
 /// lose, and otherwise by removing them one by one.
-pub(super) fn dead_learner(context: Context<'_>, observation: &Observation) -> Explanation {
-    let Context { snapshot, facts, lang, .. } = context;
+pub(super) fn explain_dead_learner(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
+    let ExplainContext { snapshot, facts, lang, .. } = context;
     let mut explanation = Explanation::new(Prognosis::Stays).with_bug(&bugs::DEAD_LEARNERS);
-    if is_out(context) {
+    if has_outage(context) {
         return explanation;
     }
 
     // Unless PD's account of a recovery or a log confirms them, the learners may only be cut off.
-    let is_proven = facts.recovery.as_ref().is_some_and(|recovery| !recovery.destroyed.is_empty());
+    let is_proven = facts
+        .recovery
+        .as_ref()
+        .is_some_and(|recovery| !recovery.destroyed_learner_regions.is_empty());
     let mut network_check = Vec::new();
     if !is_proven && !facts.knows_logs {
         explanation.causes.push(text!(lang, "cause-maybe-network"));
@@ -37,7 +43,7 @@ pub(super) fn dead_learner(context: Context<'_>, observation: &Observation) -> E
         |peer: &&Peer| observation.stores.contains(&peer.store) && !facts.serves_tiflash(**peer);
     let dead_learners = |facts: &RegionFacts<'_>| {
         let dead = facts.region.peers.iter().filter(is_dead);
-        Vec::from_iter(dead.map(|peer| (facts.region.id, peer.store)))
+        dead.map(|peer| (facts.region.id, peer.store)).collect::<Vec<_>>()
     };
 
     // First cure: reset some tables, and remove the learners that no reset covers.
@@ -48,11 +54,11 @@ pub(super) fn dead_learner(context: Context<'_>, observation: &Observation) -> E
         let mut region_tables = facts.tiflash_tables_of(region).peekable();
         region_tables.peek().is_some() && region_tables.all(|table| reset_ids.contains(&table.id))
     };
-    let not_reset = context.regions(observation).filter(|region| !is_reset(region));
+    let not_reset = context.regions_of(observation).filter(|region| !is_reset(region));
     let mut steps = network_check.clone();
     steps.extend(PlannedCommand::remove_peers(snapshot, not_reset.flat_map(dead_learners)));
-    steps.extend(PlannedCommand::reset_tiflash(snapshot, &tables, tiflash_stores(context)));
-    steps.extend(tables.iter().filter_map(|table| until_ready(context, table)));
+    steps.extend(PlannedCommand::reset_tiflash(snapshot, &tables, tiflash_store_count(context)));
+    steps.extend(tables.iter().filter_map(|table| wait_until_ready(context, table)));
     explanation = explanation.cured_by(steps);
     if tables.is_empty() {
         return explanation;
@@ -61,28 +67,28 @@ pub(super) fn dead_learner(context: Context<'_>, observation: &Observation) -> E
     // Second cure: remove every dead learner, without a reset.
     let removals = PlannedCommand::remove_peers(
         snapshot,
-        context.regions(observation).flat_map(dead_learners),
+        context.regions_of(observation).flat_map(dead_learners),
     );
     explanation.cured_by(network_check.into_iter().chain(removals))
 }
 
 /// The tables with dead learners for which a reset costs nothing, because one of their Regions has
 /// no working learner anyway.
-fn tables_to_reset(context: Context<'_>, observation: &Observation) -> Vec<NamedTable> {
-    let Context { snapshot, facts, .. } = context;
+fn tables_to_reset(context: ExplainContext<'_>, observation: &HealthFinding) -> Vec<NamedTable> {
+    let ExplainContext { snapshot, facts, .. } = context;
     // PD removes the learners that a table no longer wants only while the voters are healthy.
     let voter_faults = [Code::FewReplicas, Code::DownPeer, Code::RuleUnmet, Code::StoreDown];
-    if voter_faults.iter().any(|code| context.has(*code)) {
+    if voter_faults.iter().any(|code| context.has_finding(*code)) {
         return Vec::new();
     }
 
     let mut ids = BTreeSet::new();
-    for region in context.regions(observation) {
+    for region in context.regions_of(observation) {
         if !region.region.peers.iter().any(|peer| facts.serves_tiflash(*peer)) {
             ids.extend(facts.tiflash_tables_of(region).map(|table| table.id));
         }
     }
-    let mut tables = NamedTable::all(snapshot, ids.into_iter());
+    let mut tables = NamedTable::from_ids(snapshot, ids.into_iter());
     // The replica count has to be known in order to set it back.
     tables.retain(|table| table.tiflash_replicas(snapshot).is_some());
     tables
@@ -90,12 +96,15 @@ fn tables_to_reset(context: Context<'_>, observation: &Observation) -> Vec<Named
 
 /// Explains tables that lack TiFlash replicas. It tries these causes in turn: PD finds no store,
 /// TiDB has written no placement rule, or PD waits for something else.
-pub(super) fn tiflash_missing(context: Context<'_>, observation: &Observation) -> Explanation {
-    let Context { snapshot, facts, lang, .. } = context;
+pub(super) fn explain_missing_tiflash(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
+    let ExplainContext { snapshot, facts, lang, .. } = context;
     if !facts.knows_stores || !facts.knows_regions {
-        return Explanation::new(Prognosis::Unknown).cured_by(context.missing_answers());
+        return Explanation::new(Prognosis::Unknown).cured_by(context.save_missing_lists());
     }
-    let named = NamedTable::all(snapshot, observation.tables.iter().copied());
+    let named = NamedTable::from_ids(snapshot, observation.tables.iter().copied());
 
     // Check all Regions of the tables. TiDB does not count a learner on an Offline store, so a
     // Region can hold a table back without lacking one.
@@ -105,9 +114,11 @@ pub(super) fn tiflash_missing(context: Context<'_>, observation: &Observation) -
             .any(|table| observation.tables.binary_search(&table.id).is_ok())
     };
     let blockage =
-        Blockage::of(facts, facts.regions.iter().filter(is_of_tables)).only(|shortfall| {
-            shortfall.rule.engine() == Engine::TiFlash && !is_only_silent(context, shortfall)
-        });
+        PlacementBlockers::check_regions(facts, facts.regions.iter().filter(is_of_tables))
+            .retain_shortfalls(|shortfall| {
+                shortfall.rule.engine() == Engine::TiFlash
+                    && !is_met_by_silent_stores(context, shortfall)
+            });
     if !blockage.shortfalls.is_empty() {
         return explain_too_few_tiflash_stores(context, &blockage, &named);
     }
@@ -121,10 +132,11 @@ pub(super) fn tiflash_missing(context: Context<'_>, observation: &Observation) -
     if !without_rule.is_empty() {
         let names: Vec<&str> = without_rule.iter().map(|table| table.name.as_str()).collect();
         // TiDB ignores a statement that asks for the same number again, so it takes a reset.
-        let reset = PlannedCommand::reset_tiflash(snapshot, &without_rule, tiflash_stores(context));
-        let waits = without_rule.iter().filter_map(|table| until_ready(context, table));
+        let reset =
+            PlannedCommand::reset_tiflash(snapshot, &without_rule, tiflash_store_count(context));
+        let waits = without_rule.iter().filter_map(|table| wait_until_ready(context, table));
         return Explanation::new(Prognosis::Unknown)
-            .because([text!(lang, "cause-no-rule", tables = list(lang, &names))])
+            .because([text!(lang, "cause-no-rule", tables = short_list(lang, &names))])
             .cured_by(reset.into_iter().chain(waits));
     }
 
@@ -132,40 +144,41 @@ pub(super) fn tiflash_missing(context: Context<'_>, observation: &Observation) -
     if let Some(explanation) = waiting_for_others(context, &silent) {
         return explanation;
     }
-    if context.has(Code::DownPeer) {
+    if context.has_finding(Code::DownPeer) {
         return Explanation::new(Prognosis::WithOthers);
     }
     if let Some(explanation) = explain_offline_peer_bug(context, observation) {
         return explanation;
     }
-    let waits = with_rule.iter().filter_map(|table| until_ready(context, table));
-    Explanation::new(prognosis(context)).cured_by(waits)
+    let waits = with_rule.iter().filter_map(|table| wait_until_ready(context, table));
+    Explanation::new(repair_prognosis(context)).cured_by(waits)
 }
 
 /// Explains `tables` for whose TiFlash replicas PD finds too few stores. The cures free disk space,
 /// lower the replica count, or add stores.
 fn explain_too_few_tiflash_stores(
-    context: Context<'_>,
-    blockers: &Blockage,
+    context: ExplainContext<'_>,
+    blockers: &PlacementBlockers,
     tables: &[NamedTable],
 ) -> Explanation {
-    let Context { snapshot, facts, lang, .. } = context;
+    let ExplainContext { snapshot, facts, lang, .. } = context;
     let causes = blockers.causes(facts, lang);
     // The scale-in of a running store has a finding and cures of its own.
-    let is_due_to_scale_in =
-        |shortfall: &Shortfall| shortfall.leaving.iter().any(|id| facts.runs(*id) == Some(true));
+    let is_due_to_scale_in = |shortfall: &Shortfall| {
+        shortfall.leaving.iter().any(|id| facts.is_running(*id) == Some(true))
+    };
     if blockers.shortfalls.iter().all(is_due_to_scale_in) {
         return Explanation::new(Prognosis::WithOthers).because(causes);
     }
 
-    let store_count = tiflash_stores(context);
+    let store_count = tiflash_store_count(context);
     let too_many =
         tables.iter().filter(|table| table.tiflash_replicas(snapshot) > Some(store_count));
     let fewer_replicas: Vec<_> =
-        too_many.map(|table| table.set_tiflash(snapshot, store_count)).collect();
+        too_many.map(|table| table.set_tiflash_step(snapshot, store_count)).collect();
     let more_stores = PlannedCommand::scale_out(snapshot, blockers.new_stores(facts));
     let explanation =
-        Explanation::new(Prognosis::Stays).because(causes).cured_by(blockers.free_disks());
+        Explanation::new(Prognosis::Stays).because(causes).cured_by(blockers.free_disks_step());
     if store_count == 0 {
         // A lower count would give up TiFlash altogether, so it is the last choice.
         return explanation.cured_by(more_stores).cured_by(fewer_replicas);
@@ -176,18 +189,18 @@ fn explain_too_few_tiflash_stores(
 /// With pd#10924, PD adds a missing learner only after it has moved the Region's peer off an
 /// Offline store. The cure adds the learner by hand. `None` if the bug does not apply.
 fn explain_offline_peer_bug(
-    context: Context<'_>,
-    observation: &Observation,
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
 ) -> Option<Explanation> {
-    let Context { snapshot, facts, lang, .. } = context;
-    let bug = bugs::BEHIND_OFFLINE.if_in(snapshot)?;
+    let ExplainContext { snapshot, facts, lang, .. } = context;
+    let bug = bugs::BEHIND_OFFLINE.if_affects(snapshot)?;
     let is_offline = |peer: &Peer| {
         facts
             .stores
             .get(&peer.store)
             .is_some_and(|store| store.status() == Some(StoreStatus::Offline))
     };
-    let regions = context.regions(observation).map(|facts| facts.region);
+    let regions = context.regions_of(observation).map(|facts| facts.region);
     let blocked: Vec<_> = regions.filter(|region| region.peers.iter().any(is_offline)).collect();
     if blocked.is_empty() {
         return None;
@@ -195,7 +208,7 @@ fn explain_offline_peer_bug(
 
     let mut steps = Vec::new();
     for region in blocked {
-        let mut tiflash = facts.in_service(Engine::TiFlash).map(|store| store.meta.id);
+        let mut tiflash = facts.up_stores(Engine::TiFlash).map(|store| store.meta.id);
         if let Some(store) = tiflash.find(|store| region.peer_on(*store).is_none()) {
             steps.push(PlannedCommand::AddLearner(region.id, store));
         }
@@ -207,44 +220,52 @@ fn explain_offline_peer_bug(
 
 /// Explains Regions with too few voters. If PD finds no store for them, the cures free disk space
 /// or add stores. Otherwise PD repairs them, perhaps after other findings are cured.
-pub(super) fn voters_missing(context: Context<'_>, observation: &Observation) -> Explanation {
-    let Context { snapshot, facts, lang, .. } = context;
+pub(super) fn explain_missing_voters(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
+    let ExplainContext { snapshot, facts, lang, .. } = context;
     if !facts.knows_stores {
         return Explanation::new(Prognosis::Unknown);
     }
-    let blockage = Blockage::of(facts, context.regions(observation)).only(|shortfall| {
-        shortfall.rule.engine() == Engine::TiKv && !is_only_silent(context, shortfall)
-    });
-    if !blockage.shortfalls.is_empty() && !is_out(context) {
+    let blockage = PlacementBlockers::check_regions(facts, context.regions_of(observation))
+        .retain_shortfalls(|shortfall| {
+            shortfall.rule.engine() == Engine::TiKv && !is_met_by_silent_stores(context, shortfall)
+        });
+    if !blockage.shortfalls.is_empty() && !has_outage(context) {
         return Explanation::new(Prognosis::Stays)
             .because(blockage.causes(facts, lang))
-            .cured_by(blockage.free_disks())
+            .cured_by(blockage.free_disks_step())
             .cured_by(PlannedCommand::scale_out(snapshot, blockage.new_stores(facts)));
     }
 
     if let Some(explanation) = waiting_for_others(context, &silent_stores(context, Engine::TiKv)) {
         return explanation;
     }
-    if context.has(Code::DownPeer) {
+    if context.has_finding(Code::DownPeer) {
         return Explanation::new(Prognosis::WithOthers);
     }
-    Explanation::new(prognosis(context))
+    Explanation::new(repair_prognosis(context))
 }
 
 /// Explains peers on stores that were removed. Those that PD would keep for good have to be removed
 /// by hand.
-pub(super) fn dead_peer(context: Context<'_>, observation: &Observation) -> Explanation {
-    let Context { facts, lang, .. } = context;
+pub(super) fn explain_dead_peer(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
+    let ExplainContext { facts, lang, .. } = context;
     if !facts.knows_stores || !facts.knows_regions {
-        return Explanation::new(Prognosis::Unknown).cured_by(context.missing_answers());
+        return Explanation::new(Prognosis::Unknown).cured_by(context.save_missing_lists());
     }
     if let Some(explanation) = waiting_for_others(context, &[]) {
         return explanation;
     }
 
     // PD cannot repair a Region with a dead learner, which has a cure of its own.
-    let Blockage { shortfalls, mut kept } = Blockage::of(facts, context.regions(observation));
-    let dead_learners = context.diagnosis.get(Code::DeadLearner);
+    let PlacementBlockers { shortfalls, kept_peers: mut kept } =
+        PlacementBlockers::check_regions(facts, context.regions_of(observation));
+    let dead_learners = context.diagnosis.finding(Code::DeadLearner);
     let blocked: BTreeSet<RegionId> =
         dead_learners.into_iter().flat_map(|other| &other.regions).copied().collect();
     let is_blocked =
@@ -252,7 +273,7 @@ pub(super) fn dead_peer(context: Context<'_>, observation: &Observation) -> Expl
 
     // A store without a record may run, and its peers with it.
     let is_surely_dead =
-        |store: &StoreId| facts.stores.contains_key(store) || !context.has(Code::NoLeader);
+        |store: &StoreId| facts.stores.contains_key(store) || !context.has_finding(Code::NoLeader);
     kept.retain(|(region, store)| {
         observation.stores.contains(store) && !blocked.contains(region) && is_surely_dead(store)
     });
@@ -261,24 +282,27 @@ pub(super) fn dead_peer(context: Context<'_>, observation: &Observation) -> Expl
             .because([text!(lang, "cause-kept")])
             .cured_by(PlannedCommand::remove_peers(context.snapshot, kept));
     }
-    Explanation::new(if is_blocked { Prognosis::WithOthers } else { prognosis(context) })
+    Explanation::new(if is_blocked { Prognosis::WithOthers } else { repair_prognosis(context) })
 }
 
 /// Explains peers that their leaders report as down although their stores run.
-pub(super) fn down_peer(context: Context<'_>, observation: &Observation) -> Explanation {
+pub(super) fn explain_down_peer(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
     if !context.facts.knows_stores {
-        return Explanation::new(Prognosis::Unknown).cured_by(context.missing_answers());
+        return Explanation::new(Prognosis::Unknown).cured_by(context.save_missing_lists());
     }
-    if context.has(Code::NetworkFault) || context.has(Code::StoreBlacklisted) {
+    if context.has_finding(Code::NetworkFault) || context.has_finding(Code::StoreBlacklisted) {
         return Explanation::new(Prognosis::WithOthers);
     }
 
     // Several causes look alike here, so they are named, and each step is harmless.
-    let Context { facts, lang, .. } = context;
+    let ExplainContext { facts, lang, .. } = context;
     let stores = || observation.stores.iter().filter_map(|store| facts.stores.get(store));
     let mut explanation = Explanation::new(Prognosis::Unknown);
     if stores().any(|store| store.has_just_started(facts.now_ms))
-        && context.has(Code::StoreRestarted)
+        && context.has_finding(Code::StoreRestarted)
     {
         explanation.causes.push(text!(lang, "cause-just-started"));
     }
@@ -286,28 +310,32 @@ pub(super) fn down_peer(context: Context<'_>, observation: &Observation) -> Expl
     if stores().any(|store| store.meta.engine == Engine::TiFlash) {
         explanation.causes.push(text!(lang, "cause-down-learner"));
         let search = "grep 'tombstone peer' tiflash_tikv.log > destroyed.log";
-        steps.push(PlannedCommand::Save(search.to_owned()));
+        steps.push(PlannedCommand::SaveOutput(search.to_owned()));
     }
     explanation.cured_by(steps)
 }
 
 /// Explains peers that are behind. There is a cure only if their snapshots keep being canceled.
-pub(super) fn pending_peer(context: Context<'_>, observation: &Observation) -> Explanation {
+pub(super) fn explain_pending_peer(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
     if observation.code == Code::PendingPeer {
         return Explanation::new(Prognosis::Unknown);
     }
-    let upgrade =
-        bugs::SNAPSHOTS.if_in(context.snapshot).and_then(|bug| bug.upgrade(context.snapshot));
+    let upgrade = bugs::SNAPSHOT_CANCELED
+        .if_affects(context.snapshot)
+        .and_then(|bug| bug.upgrade_step(context.snapshot));
     Explanation::new(Prognosis::Stays)
         .cured_by([PlannedCommand::PauseWrites])
         .cured_by(upgrade)
-        .with_bug(&bugs::SNAPSHOTS)
+        .with_bug(&bugs::SNAPSHOT_CANCELED)
 }
 
 /// Whether PD's rule checker will finish a repair by itself. That is certain only if its rules and
 /// limit are known and all stores are fit: an operator waits for a store that is silent, cut off or
 /// full.
-pub(super) fn prognosis(context: Context<'_>) -> Prognosis {
+pub(super) fn repair_prognosis(context: ExplainContext<'_>) -> Prognosis {
     let facts = context.facts;
     let is_awaited =
         |store: &StoreFacts<'_>| store.is_silent() && store.status() != Some(StoreStatus::Offline);
@@ -318,8 +346,8 @@ pub(super) fn prognosis(context: Context<'_>) -> Prognosis {
         Code::StoreBlacklisted,
         Code::StoreSlow,
     ];
-    let has_unfit_store =
-        facts.stores.values().any(is_awaited) || faults.iter().any(|code| context.has(*code));
+    let has_unfit_store = facts.stores.values().any(is_awaited)
+        || faults.iter().any(|code| context.has_finding(*code));
     if facts.knows_rules && facts.scheduling.replica_limit.is_some() && !has_unfit_store {
         Prognosis::ByItself
     } else {
@@ -329,25 +357,25 @@ pub(super) fn prognosis(context: Context<'_>) -> Prognosis {
 
 /// The explanation for a repair that waits for a setting, for the `silent` stores, or for the end
 /// of an outage; `None` if it waits for none of these.
-fn waiting_for_others(context: Context<'_>, silent: &[StoreId]) -> Option<Explanation> {
+fn waiting_for_others(context: ExplainContext<'_>, silent: &[StoreId]) -> Option<Explanation> {
     let lang = context.lang;
-    let mut causes = Vec::from_iter(settings::holding_back(context.facts, lang));
+    let mut causes: Vec<_> = settings::blocking_setting(context.facts, lang).into_iter().collect();
     if !silent.is_empty() {
-        causes.push(text!(lang, "cause-silent", stores = list(lang, silent)));
+        causes.push(text!(lang, "cause-silent", stores = short_list(lang, silent)));
     }
-    if causes.is_empty() && !is_out(context) {
+    if causes.is_empty() && !has_outage(context) {
         return None;
     }
     Some(Explanation::new(Prognosis::WithOthers).because(causes))
 }
 
 /// Whether Regions lack a leader. That is cured first, and changes what else is needed.
-fn is_out(context: Context<'_>) -> bool {
+fn has_outage(context: ExplainContext<'_>) -> bool {
     let mut codes = context.diagnosis.findings.iter().map(|finding| finding.code);
     codes.any(|code| code.severity() == Severity::Unavailable && code != Code::WritesRefused)
 }
 
-fn silent_stores(context: Context<'_>, engine: Engine) -> Vec<StoreId> {
+fn silent_stores(context: ExplainContext<'_>, engine: Engine) -> Vec<StoreId> {
     let stores = context
         .facts
         .stores
@@ -357,7 +385,7 @@ fn silent_stores(context: Context<'_>, engine: Engine) -> Vec<StoreId> {
 }
 
 /// Whether the rule would be met again if the silent stores came back. Starting them comes first.
-fn is_only_silent(context: Context<'_>, shortfall: &Shortfall) -> bool {
+fn is_met_by_silent_stores(context: ExplainContext<'_>, shortfall: &Shortfall) -> bool {
     let may_serve = |store: &&StoreFacts<'_>| {
         store.is_silent()
             && store.status() != Some(StoreStatus::Offline)
@@ -367,7 +395,7 @@ fn is_only_silent(context: Context<'_>, shortfall: &Shortfall) -> bool {
 }
 
 /// How many TiFlash stores stay in the cluster, alive or not.
-fn tiflash_stores(context: Context<'_>) -> u64 {
+fn tiflash_store_count(context: ExplainContext<'_>) -> u64 {
     let stores = context
         .facts
         .stores
@@ -379,9 +407,9 @@ fn tiflash_stores(context: Context<'_>) -> u64 {
 }
 
 /// The step that waits until TiDB shows the table's TiFlash replicas as complete.
-fn until_ready(context: Context<'_>, table: &NamedTable) -> Option<PlannedCommand> {
+fn wait_until_ready(context: ExplainContext<'_>, table: &NamedTable) -> Option<PlannedCommand> {
     // TiDB reports the progress under the ID of the table, not of a partition.
     let id = table.ids.iter().find(|id| !context.snapshot.partitions.contains_key(id))?;
     let (_keyspace, id_in_tidb) = context.snapshot.keyspace_of(*id);
-    Some(Wait::TiflashReady(id_in_tidb).into())
+    Some(StepWait::TiflashReady(id_in_tidb).into())
 }

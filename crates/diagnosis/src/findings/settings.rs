@@ -1,28 +1,31 @@
 //! The causes and cures for settings and schedulers that hold PD back.
 
 use sim::ScheduleConfig;
-use sim::health::{Code, Facts, Observation};
+use sim::health::{Code, Facts, HealthFinding};
 use text::{Lang, text};
 
-use super::{Context, Explanation, Prognosis};
+use super::{ExplainContext, Explanation, Prognosis};
 use crate::cure::commands::PlannedCommand;
 
-pub(super) fn halted() -> Explanation {
-    let resume = PlannedCommand::Set("halt-scheduling", false.to_string());
+pub(super) fn explain_halted_scheduling() -> Explanation {
+    let resume = PlannedCommand::SetConfig("halt-scheduling", false.to_string());
     Explanation::new(Prognosis::Stays).cured_by([resume])
 }
 
-pub(super) fn limits(context: Context<'_>) -> Explanation {
-    let restore = |(name, default): (_, u64)| PlannedCommand::Set(name, default.to_string());
+pub(super) fn explain_zero_limits(context: ExplainContext<'_>) -> Explanation {
+    let restore = |(name, default): (_, u64)| PlannedCommand::SetConfig(name, default.to_string());
     Explanation::new(Prognosis::Stays).cured_by(zero_limits(context.facts).map(restore))
 }
 
 /// Advises removing the evict-leader scheduler, except from slow stores, where it is itself the
 /// cure.
-pub(super) fn evict_leader(context: Context<'_>, observation: &Observation) -> Explanation {
-    let slow = context.diagnosis.get(Code::StoreSlow).map_or(&[][..], |slow| &slow.stores);
+pub(super) fn explain_evict_leader(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
+    let slow = context.diagnosis.finding(Code::StoreSlow).map_or(&[][..], |slow| &slow.stores);
     let others = observation.stores.iter().filter(|store| !slow.contains(store));
-    let mut stores = Vec::from_iter(others.copied().map(Some));
+    let mut stores: Vec<_> = others.copied().map(Some).collect();
     if stores.is_empty() && !slow.is_empty() {
         return Explanation::new(Prognosis::WithOthers)
             .because([text!(context.lang, "cause-evicts-slow")]);
@@ -33,7 +36,8 @@ pub(super) fn evict_leader(context: Context<'_>, observation: &Observation) -> E
     }
 
     // A rolling restart or upgrade evicts leaders, and may still be running.
-    let is_rolling = context.has(Code::MixedReleases) || context.has(Code::StoreRestarted);
+    let is_rolling =
+        context.has_finding(Code::MixedReleases) || context.has_finding(Code::StoreRestarted);
     let explanation = if is_rolling {
         Explanation::new(Prognosis::Unknown).because([text!(context.lang, "cause-rolling")])
     } else {
@@ -58,7 +62,7 @@ pub(super) fn zero_limits(facts: &Facts<'_>) -> impl Iterator<Item = (&'static s
 }
 
 /// A sentence on the setting that keeps PD from adding and removing replicas, if one does.
-pub(crate) fn holding_back(facts: &Facts<'_>, lang: Lang) -> Option<String> {
+pub(crate) fn blocking_setting(facts: &Facts<'_>, lang: Lang) -> Option<String> {
     if facts.scheduling.is_halted == Some(true) {
         return Some(text!(lang, "cause-halted"));
     }

@@ -4,59 +4,69 @@
 
 use std::collections::BTreeSet;
 
-use sim::health::log::Message;
+use sim::health::log::LogMessage;
 use sim::health::placement::Hindrance;
-use sim::health::{Code, Leader, Observation, Record, RegionFacts};
+use sim::health::{Code, HealthFinding, LeaderState, RegionFacts, StoreRecordState};
 use sim::region::Peer;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId, TableId};
-use text::{list, text};
+use text::{short_list, text};
 
-use super::placement::Blockage;
-use super::{Context, Explanation, Prognosis, bugs, replicas, settings};
+use super::placement::PlacementBlockers;
+use super::{ExplainContext, Explanation, Prognosis, bugs, replicas, settings};
 use crate::before;
 use crate::cure::commands::{NewStore, PlannedCommand};
-use crate::cure::deploy::{Task, is_kubernetes};
-use crate::cure::waits::Wait;
+use crate::cure::deploy::{DeployTask, is_kubernetes};
+use crate::cure::waits::StepWait;
 use crate::facts::regions_on;
 
-pub(super) fn network(observation: &Observation) -> Explanation {
+pub(super) fn explain_network_fault(observation: &HealthFinding) -> Explanation {
     Explanation::new(Prognosis::Stays)
         .cured_by([PlannedCommand::CheckNetwork(observation.stores.clone())])
 }
 
 /// The first cure starts the stores. The second, for stores that are lost for good, lets PD replace
 /// their replicas.
-pub(super) fn down(context: Context<'_>, observation: &Observation) -> Explanation {
-    let Context { snapshot, facts, plan, .. } = context;
+pub(super) fn explain_down_stores(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
+    let ExplainContext { snapshot, facts, plan, .. } = context;
     let can_start = |id: &StoreId| facts.stores.get(id).is_some_and(|store| !store.is_destroyed);
     let startable: Vec<StoreId> = observation.stores.iter().copied().filter(can_start).collect();
     let prognosis = if startable.is_empty() { Prognosis::WithOthers } else { Prognosis::Stays };
     let mut explanation = Explanation::new(prognosis);
-    explanation.causes.extend(without_tiflash(context, observation));
+    explanation.causes.extend(lost_tiflash_cause(context, observation));
     if !startable.is_empty() {
-        explanation = explanation.cured_by(PlannedCommand::start(snapshot, &startable));
+        explanation = explanation.cured_by(PlannedCommand::start_stores(snapshot, &startable));
     }
 
     // `store delete` does not help a Region without a majority, and incomplete files must not lead
     // to removing a store.
     if plan.recovery.is_needed()
-        || context.has(Code::NoMajority)
+        || context.has_finding(Code::NoMajority)
         || !facts.knows_stores
         || !facts.knows_regions
     {
         return explanation;
     }
-    explanation.if_lost(observation.stores.clone(), super::lost::cure(context, &observation.stores))
+    explanation.cured_if_lost(
+        observation.stores.clone(),
+        super::lost_nodes::lost_stores_cure(context, &observation.stores),
+    )
 }
 
 /// The steps that add the stores that PD needs to replace the replicas of the `lost` ones: those
 /// that the placement rules ask for, and more if the remaining disks are too small.
-pub(super) fn replacement(context: Context<'_>, lost: &[StoreId]) -> Vec<PlannedCommand> {
-    let Context { snapshot, facts, .. } = context;
-    let mut new_stores = Blockage::of(facts, regions_on(facts, lost)).new_stores(facts);
+pub(super) fn scale_out_to_replace(
+    context: ExplainContext<'_>,
+    lost: &[StoreId],
+) -> Vec<PlannedCommand> {
+    let ExplainContext { snapshot, facts, .. } = context;
+    let mut new_stores =
+        PlacementBlockers::check_regions(facts, regions_on(facts, lost)).new_stores(facts);
 
-    for group in before::rooms(snapshot, facts, lost) {
+    for group in before::capacity_by_group(snapshot, facts, lost) {
         let engine = group.example.engine;
         let planned = new_stores.iter().filter(|store| store.engine == engine).count();
         // If replicas have to stay in their zone, the new stores need its label.
@@ -71,8 +81,8 @@ pub(super) fn replacement(context: Context<'_>, lost: &[StoreId]) -> Vec<Planned
 
 /// A sentence that names the tables whose only TiFlash replicas are on the stores that are down.
 /// TiDB still shows them as AVAILABLE.
-fn without_tiflash(context: Context<'_>, observation: &Observation) -> Option<String> {
-    let Context { snapshot, facts, lang, .. } = context;
+fn lost_tiflash_cause(context: ExplainContext<'_>, observation: &HealthFinding) -> Option<String> {
+    let ExplainContext { snapshot, facts, lang, .. } = context;
     let is_lost = |peer: &Peer| {
         observation.stores.contains(&peer.store)
             && facts.engine(peer.store) == Some(Engine::TiFlash)
@@ -83,14 +93,18 @@ fn without_tiflash(context: Context<'_>, observation: &Observation) -> Option<St
     };
     let tables =
         facts.regions.iter().filter(is_unserved).flat_map(|region| facts.tiflash_tables_of(region));
-    let tables = Vec::from_iter(BTreeSet::from_iter(tables.map(|table| table.id)));
-    let names = snapshot.names_of(&tables, lang);
-    (!names.is_empty()).then(|| text!(lang, "cause-no-tiflash", tables = list(lang, &names)))
+    let tables: Vec<_> =
+        tables.map(|table| table.id).collect::<BTreeSet<_>>().into_iter().collect();
+    let names = snapshot.table_labels(&tables, lang);
+    (!names.is_empty()).then(|| text!(lang, "cause-no-tiflash", tables = short_list(lang, &names)))
 }
 
 /// Explains Offline stores that PD may mark as Tombstone after a recovery. During the recovery, the
 /// cure cancels their scale-in. Before it, the recovery's own steps do that.
-pub(super) fn offline_at_risk(context: Context<'_>, observation: &Observation) -> Explanation {
+pub(super) fn explain_offline_at_risk(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
     let stores = if context.facts.is_recovering() { &observation.stores[..] } else { &[] };
     Explanation::new(Prognosis::WithOthers)
         .cured_by(
@@ -100,56 +114,59 @@ pub(super) fn offline_at_risk(context: Context<'_>, observation: &Observation) -
 }
 
 /// Explains a scale-in: names the rule, label, disk or limit that keeps the stores Offline.
-pub(super) fn offline(context: Context<'_>, observation: &Observation) -> Explanation {
-    let Context { facts, lang, .. } = context;
+pub(super) fn explain_offline_stores(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
+    let ExplainContext { facts, lang, .. } = context;
     if !facts.knows_stores || !facts.knows_regions {
-        return Explanation::new(Prognosis::Unknown).cured_by(context.missing_answers());
+        return Explanation::new(Prognosis::Unknown).cured_by(context.save_missing_lists());
     }
 
     // Causes that other findings cover: settings, and Regions without a leader.
     let regions = || regions_on(facts, &observation.stores);
-    let mut causes = Vec::from_iter(settings::holding_back(facts, lang));
-    let leaderless = context.unled(regions());
+    let mut causes: Vec<_> = settings::blocking_setting(facts, lang).into_iter().collect();
+    let leaderless = context.regions_without_leader(regions());
     if !leaderless.is_empty() {
-        causes.push(text!(lang, "cause-unavailable", regions = list(lang, &leaderless)));
+        causes.push(text!(lang, "cause-unavailable", regions = short_list(lang, &leaderless)));
     }
 
     // Ask PD's rule checker whether it finds a place for every replica.
     let is_leaving = |store: &StoreId| observation.stores.contains(store);
-    let blockers =
-        Blockage::of(facts, regions()).only(|shortfall| shortfall.leaving.iter().any(is_leaving));
+    let blockers = PlacementBlockers::check_regions(facts, regions())
+        .retain_shortfalls(|shortfall| shortfall.leaving.iter().any(is_leaving));
     if !blockers.shortfalls.is_empty() {
         return explain_blocked_scale_in(context, observation, &blockers, causes);
     }
-    if blockers.kept.iter().any(|(_, store)| is_leaving(store)) {
+    if blockers.kept_peers.iter().any(|(_, store)| is_leaving(store)) {
         causes.push(text!(lang, "cause-kept"));
     }
     if !causes.is_empty() {
         return Explanation::new(Prognosis::WithOthers).because(causes);
     }
-    if context.has(Code::OperatorTimeout) {
+    if context.has_finding(Code::OperatorTimeout) {
         return Explanation::new(Prognosis::Unknown).because([text!(lang, "cause-moves-time-out")]);
     }
 
     // Nothing is in the way, so the scale-in only takes time.
-    let waits = observation.stores.iter().map(|store| Wait::Tombstone(*store).into());
+    let waits = observation.stores.iter().map(|store| StepWait::Tombstone(*store).into());
     let pace = text!(lang, "cause-store-limit");
-    Explanation::new(replicas::prognosis(context)).because([pace]).cured_by(waits)
+    Explanation::new(replicas::repair_prognosis(context)).because([pace]).cured_by(waits)
 }
 
 /// Explains a scale-in for whose replicas PD finds no place. The cures delete a leftover TiFlash
 /// rule, or else cancel the scale-in or add stores.
 fn explain_blocked_scale_in(
-    context: Context<'_>,
-    observation: &Observation,
-    blockers: &Blockage,
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+    blockers: &PlacementBlockers,
     other_causes: Vec<String>,
 ) -> Explanation {
-    let Context { snapshot, facts, lang, .. } = context;
+    let ExplainContext { snapshot, facts, lang, .. } = context;
     let leftover = leftover_rules(context, blockers);
     if !leftover.is_empty() {
         return Explanation::new(Prognosis::Stays)
-            .because([text!(lang, "cause-leftover-rule", tables = list(lang, &leftover))])
+            .because([text!(lang, "cause-leftover-rule", tables = short_list(lang, &leftover))])
             .cured_by(leftover.into_iter().map(PlannedCommand::DeleteTiflashRule));
     }
 
@@ -157,52 +174,60 @@ fn explain_blocked_scale_in(
     let is_stuck =
         |id: &StoreId| blockers.shortfalls.iter().any(|shortfall| shortfall.leaving.contains(id));
     let can_stay =
-        observation.stores.iter().filter(|id| is_stuck(id) && facts.runs(**id) == Some(true));
+        observation.stores.iter().filter(|id| is_stuck(id) && facts.is_running(**id) == Some(true));
     let cancel = can_stay.map(|id| PlannedCommand::cancel_delete(snapshot, *id));
 
     // With pd#10350, PD counts TiFlash stores when it checks that enough TiKV stores are left.
     let lacks_tikv_stores = blockers.shortfalls.iter().any(|shortfall| {
         shortfall.hindrance == Hindrance::TooFewStores && shortfall.rule.is_default()
     });
-    let is_miscounted = lacks_tikv_stores && facts.in_service(Engine::TiFlash).next().is_some();
+    let is_miscounted = lacks_tikv_stores && facts.up_stores(Engine::TiFlash).next().is_some();
     Explanation::new(Prognosis::Stays)
         .because(blockers.causes(facts, lang))
         .because(other_causes)
         .cured_by(cancel)
         .cured_by(PlannedCommand::scale_out(snapshot, blockers.new_stores(facts)))
-        .with_bug(if is_miscounted { bugs::DELETE_CHECK.if_in(snapshot) } else { None })
+        .with_bug(if is_miscounted { bugs::DELETE_CHECK.if_affects(snapshot) } else { None })
 }
 
 /// The tables whose TiFlash placement rules block a scale-in although `tiflash_replica` is empty.
 /// If it had any row, the rules might belong to the partitions of that table.
-fn leftover_rules(context: Context<'_>, blockage: &Blockage) -> Vec<TableId> {
+fn leftover_rules(context: ExplainContext<'_>, blockage: &PlacementBlockers) -> Vec<TableId> {
     if !context.snapshot.has_tiflash_replicas || !context.snapshot.tiflash_progress.is_empty() {
         return Vec::new();
     }
     let rules = blockage.shortfalls.iter().map(|shortfall| &shortfall.rule);
     let tables = rules.filter(|rule| rule.group.id == "tiflash").filter_map(|rule| rule.table);
-    Vec::from_iter(BTreeSet::from_iter(tables))
+    tables.collect::<BTreeSet<_>>().into_iter().collect()
 }
 
 /// Advises restarting the TiKV stores: only that clears the blacklist of stores that they take for
 /// Tombstones. TiKV: `raft_client.rs`, `tombstone_stores`.
-pub(super) fn blacklisted(context: Context<'_>) -> Explanation {
+pub(super) fn explain_blacklisted_store(context: ExplainContext<'_>) -> Explanation {
     // Without healthy majorities, a rolling restart would wait for leaders that cannot move.
     let steps = if before::is_rolling_restart_safe(context.facts) {
-        context.reload(&[Engine::TiKv])
+        context.reload_steps(&[Engine::TiKv])
     } else {
-        Vec::from_iter(context.on_living(Engine::TiKv, Task::Restart))
+        context
+            .task_on_running_stores(Engine::TiKv, DeployTask::Restart)
+            .into_iter()
+            .collect::<Vec<_>>()
     };
     Explanation::new(Prognosis::Stays).cured_by(steps).with_bug(&bugs::BLACKLIST)
 }
 
 /// Explains stores that look up the address of a removed store without end. Only a restart ends
 /// that loop, and only once no Region has a peer on the removed store.
-pub(super) fn lookups(context: Context<'_>, observation: &Observation) -> Explanation {
-    let Context { snapshot, facts, lang, .. } = context;
-    let messages = || observation.sightings.iter().map(|index| snapshot.sightings[*index].message);
+pub(super) fn explain_address_lookups(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
+    let ExplainContext { snapshot, facts, lang, .. } = context;
+    let messages =
+        || observation.log_matches.iter().map(|index| snapshot.log_matches[*index].message);
     if !facts.knows_stores || !facts.knows_regions {
-        let explanation = Explanation::new(Prognosis::Unknown).cured_by(context.missing_answers());
+        let explanation =
+            Explanation::new(Prognosis::Unknown).cured_by(context.save_missing_lists());
         return explanation.with_bug(&bugs::DEAD_LEARNERS);
     }
 
@@ -210,16 +235,17 @@ pub(super) fn lookups(context: Context<'_>, observation: &Observation) -> Explan
     // in a simulation from the lookups themselves.
     let is_looked_up = |record| {
         facts
-            .lookups
+            .failed_lookups
             .iter()
-            .any(|lookup| !lookup.is_blacklisted && facts.record(lookup.target) == record)
+            .any(|lookup| !lookup.is_blacklisted && facts.store_record(lookup.target) == record)
     };
-    let is_erased = is_looked_up(Record::Missing)
-        || messages().any(|message| matches!(message, Message::StoreNotFound(_)));
-    let is_tombstone = is_looked_up(Record::Status(StoreStatus::Tombstone))
-        || messages().any(|message| !matches!(message, Message::ResolveFailed(_)));
+    let is_erased = is_looked_up(StoreRecordState::Missing)
+        || messages().any(|message| matches!(message, LogMessage::StoreNotFound(_)));
+    let is_tombstone = is_looked_up(StoreRecordState::Status(StoreStatus::Tombstone))
+        || messages().any(|message| !matches!(message, LogMessage::ResolveFailed(_)));
     if !is_erased && !is_tombstone {
-        return Explanation::new(Prognosis::Unknown).cured_by([Task::Display.on(snapshot)]);
+        return Explanation::new(Prognosis::Unknown)
+            .cured_by([DeployTask::Display.into_step(snapshot)]);
     }
     let bug = if is_erased { &bugs::LOOKUP_LOOP } else { &bugs::TOMBSTONE_LOOP };
 
@@ -227,73 +253,82 @@ pub(super) fn lookups(context: Context<'_>, observation: &Observation) -> Explan
         regions_on(facts, &observation.stores).map(|facts| facts.region.id).collect();
     let mut explanation = Explanation::new(Prognosis::Stays).with_bug(bug);
     if !regions.is_empty() {
-        explanation.causes.push(text!(lang, "cause-members-left", regions = list(lang, &regions)));
+        explanation.causes.push(text!(
+            lang,
+            "cause-members-left",
+            regions = short_list(lang, &regions)
+        ));
         // The cure of dead learners comes first, and frees PD to remove these peers.
-        if !context.has(Code::DeadLearner) {
+        if !context.has_finding(Code::DeadLearner) {
             return explanation;
         }
     }
-    if !before::is_rolling_restart_safe(facts) || context.has(Code::StoreSlow) {
+    if !before::is_rolling_restart_safe(facts) || context.has_finding(Code::StoreSlow) {
         return explanation.because([text!(lang, "cause-restart-unsafe")]);
     }
     // Restart both engines: a log does not name its store, and TiFlash's proxy has the same
     // resolver.
-    explanation.cured_by(context.reload(&[Engine::TiKv, Engine::TiFlash]))
+    explanation.cured_by(context.reload_steps(&[Engine::TiKv, Engine::TiFlash]))
 }
 
-impl<'a> Context<'a> {
+impl<'a> ExplainContext<'a> {
     /// The running stores of an engine. Commands name them one by one, because TiUP's topology may
     /// still have removed stores, which `restart -R tikv` would start with their old data.
-    pub(super) fn living(self, engine: Engine) -> Vec<StoreId> {
+    pub(super) fn running_stores(self, engine: Engine) -> Vec<StoreId> {
         let stores = self.facts.stores.values().filter(|store| store.meta.engine == engine);
-        stores.filter(|store| store.runs() == Some(true)).map(|store| store.meta.id).collect()
+        stores.filter(|store| store.is_running() == Some(true)).map(|store| store.meta.id).collect()
     }
 
     /// The step that applies a `task` to the running stores of an engine; `None` if none runs.
-    pub(super) fn on_living(
+    pub(super) fn task_on_running_stores(
         self,
         engine: Engine,
-        task: impl FnOnce(Vec<StoreId>) -> Task,
+        task: impl FnOnce(Vec<StoreId>) -> DeployTask,
     ) -> Option<PlannedCommand> {
-        let stores = self.living(engine);
-        if stores.is_empty() { None } else { Some(task(stores).on(self.snapshot)) }
+        let stores = self.running_stores(engine);
+        if stores.is_empty() { None } else { Some(task(stores).into_step(self.snapshot)) }
     }
 
     /// The steps that restart the running stores one by one. The topology is checked first, because
     /// `reload` refreshes the configuration on every machine, whatever `-N` says. TiUP:
     /// `manager/reload.go`.
-    fn reload(self, engines: &[Engine]) -> Vec<PlannedCommand> {
+    fn reload_steps(self, engines: &[Engine]) -> Vec<PlannedCommand> {
         let mut steps = Vec::new();
         if !is_kubernetes(self.snapshot) {
-            steps.push(Task::CheckTopology.on(self.snapshot));
+            steps.push(DeployTask::CheckTopology.into_step(self.snapshot));
         }
         for &engine in engines {
-            steps.extend(self.on_living(engine, |stores| Task::Reload(engine, stores)));
+            steps.extend(
+                self.task_on_running_stores(engine, |stores| DeployTask::Reload(engine, stores)),
+            );
         }
         steps
     }
 
     /// Those of these Regions that have no working leader.
-    fn unled(self, regions: impl Iterator<Item = &'a RegionFacts<'a>>) -> Vec<RegionId> {
+    fn regions_without_leader(
+        self,
+        regions: impl Iterator<Item = &'a RegionFacts<'a>>,
+    ) -> Vec<RegionId> {
         let is_led = |region: &RegionFacts<'_>| {
-            matches!(region.leader, Leader::Reported(_))
+            matches!(region.leader, LeaderState::Reported(_))
                 && before::has_healthy_majority(self.facts, region, &[])
         };
         regions.filter(|region| !is_led(region)).map(|facts| facts.region.id).collect()
     }
 
     /// The steps that save PD's lists of stores and Regions, where the files lack them.
-    pub(super) fn missing_answers(self) -> Vec<PlannedCommand> {
+    pub(super) fn save_missing_lists(self) -> Vec<PlannedCommand> {
         // Such a PD has neither list.
-        if self.has(Code::PdNotBootstrapped) {
+        if self.has_finding(Code::PdNotBootstrapped) {
             return Vec::new();
         }
         let mut steps = Vec::new();
         if !self.facts.knows_stores {
-            steps.push(PlannedCommand::Save("pd-ctl store > store.json".to_owned()));
+            steps.push(PlannedCommand::SaveOutput("pd-ctl store > store.json".to_owned()));
         }
         if !self.facts.knows_regions {
-            steps.push(PlannedCommand::Save("pd-ctl region > region.json".to_owned()));
+            steps.push(PlannedCommand::SaveOutput("pd-ctl region > region.json".to_owned()));
         }
         steps
     }

@@ -7,16 +7,16 @@
 use std::collections::BTreeMap;
 
 use sim::StoreId;
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 
-use sim::health::quorum::Shortage;
+use sim::health::quorum::VoterShortage;
 
 /// How many of the smallest sets are listed.
-const SETS: usize = 10;
+const MAX_SETS: usize = 10;
 /// How many demands are looked at before the search gives up: some seconds' work. With thirty
 /// failed stores it takes less than a hundredth of this if Regions have three voters, and a third
 /// if seven.
-const EFFORT: usize = 100_000_000;
+const MAX_EFFORT: usize = 100_000_000;
 
 /// How the return of failed stores would help the Regions without a majority.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -25,34 +25,34 @@ pub struct BringBack {
     /// ten, sorted.
     pub sets: Vec<Vec<StoreId>>,
     /// Why `sets` is empty although Regions lack their majority.
-    pub without_set: Option<WithoutSet>,
+    pub no_set_reason: Option<NoSetReason>,
     /// Each store that can come back, and how many Regions would have a majority again if it alone
     /// did.
-    pub alone: Vec<(StoreId, usize)>,
+    pub regained_by_store: Vec<(StoreId, usize)>,
 }
 
 /// Why no set of stores can be named.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum WithoutSet {
+pub enum NoSetReason {
     /// So many Regions stay without a majority even if every store comes back that can: they have
     /// too many voters on stores that are gone for good.
-    Beyond { regions: usize },
+    StoresGoneForGood { regions: usize },
     /// There are too many stores and combinations to search.
-    TooMany,
+    SearchTooLarge,
 }
 
 /// The distinct shortages of Regions, each with the number of Regions that have it. There are few,
 /// however many Regions there are: most lie on the same stores as many others.
-pub type Patterns = BTreeMap<Vec<Shortage>, usize>;
+pub type ShortagePatterns = BTreeMap<Vec<VoterShortage>, usize>;
 
 impl BringBack {
     /// Searches for Regions with these shortages. `returnable` are the failed stores that can come
     /// back, ascending.
-    pub fn of(patterns: &Patterns, returnable: &[StoreId]) -> BringBack {
+    pub fn new(patterns: &ShortagePatterns, returnable: &[StoreId]) -> BringBack {
         // A store helps a Region alone if the Region lacks one voter, and has one on that store.
         let regained = |store: StoreId| {
             let helps =
-                |shortage: &Shortage| shortage.missing == 1 && shortage.dead.contains(&store);
+                |shortage: &VoterShortage| shortage.missing == 1 && shortage.dead.contains(&store);
             let regained = patterns.iter().filter(|(shortages, _)| shortages.iter().all(helps));
             regained.map(|(_, regions)| regions).sum()
         };
@@ -62,15 +62,15 @@ impl BringBack {
             Ok(sets) => (sets, None),
             Err(reason) => (Vec::new(), Some(reason)),
         };
-        BringBack { sets, without_set, alone }
+        BringBack { sets, no_set_reason: without_set, regained_by_store: alone }
     }
 }
 
 /// The smallest sets of `returnable` stores that end all shortages, or why there are none.
 fn smallest_sets(
-    patterns: &Patterns,
+    patterns: &ShortagePatterns,
     returnable: &[StoreId],
-) -> Result<Vec<Vec<StoreId>>, WithoutSet> {
+) -> Result<Vec<Vec<StoreId>>, NoSetReason> {
     if patterns.is_empty() {
         return Ok(Vec::new());
     }
@@ -80,7 +80,7 @@ fn smallest_sets(
     let mut demands = Vec::new();
     for (shortages, regions) in patterns {
         let can_return = |store: &&StoreId| returnable.binary_search(store).is_ok();
-        let has_enough = |shortage: &Shortage| {
+        let has_enough = |shortage: &VoterShortage| {
             shortage.missing <= shortage.dead.iter().filter(can_return).count()
         };
         if !shortages.iter().all(has_enough) {
@@ -88,15 +88,15 @@ fn smallest_sets(
         }
         demands.extend(shortages);
     }
-    if 0 < hopeless_regions {
-        return Err(WithoutSet::Beyond { regions: hopeless_regions });
+    if hopeless_regions > 0 {
+        return Err(NoSetReason::StoresGoneForGood { regions: hopeless_regions });
     }
 
     // Only stores that some Region lacks can be part of a smallest set.
     let lacked = |store: &&StoreId| demands.iter().any(|shortage| shortage.dead.contains(store));
     let stores: Vec<StoreId> = returnable.iter().filter(lacked).copied().collect();
     if StoreSet::BITS as usize <= stores.len() {
-        return Err(WithoutSet::TooMany);
+        return Err(NoSetReason::SearchTooLarge);
     }
 
     // Search with bit sets, in which bit `n` stands for `stores[n]`.
@@ -105,13 +105,13 @@ fn smallest_sets(
     let demands = demands
         .iter()
         .map(|shortage| Demand::new(to_bits(&shortage.dead), shortage.missing as u32));
-    let sets = Search { effort_left: EFFORT }.smallest_sets(&distinct(demands));
+    let sets = SetSearch { effort_left: MAX_EFFORT }.smallest_sets(&distinct(demands));
 
     let to_ids = |set: &StoreSet| {
         let stores = stores.iter().enumerate().filter(|(index, _)| set >> index & 1 == 1);
         stores.map(|(_, store)| *store).collect()
     };
-    Ok(sets.ok_or(WithoutSet::TooMany)?.iter().map(to_ids).collect())
+    Ok(sets.ok_or(NoSetReason::SearchTooLarge)?.iter().map(to_ids).collect())
 }
 
 /// A set of stores: bit `n` stands for the `n`th one.
@@ -120,37 +120,37 @@ type StoreSet = u64;
 /// At least `count` of the `stores` have to come back.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Demand {
-    of: StoreSet,
+    stores: StoreSet,
     count: u32,
 }
 
 impl Demand {
     fn new(stores: StoreSet, count: u32) -> Demand {
-        Demand { of: stores, count }
+        Demand { stores, count }
     }
 
     /// The rest of the demand once the stores `back` are chosen to return, and the stores `away`
     /// not to. `None` if it is met.
-    fn after(self, back: StoreSet, away: StoreSet) -> Option<Demand> {
-        let count = self.count.checked_sub((self.of & back).count_ones())?;
-        (0 < count).then_some(Demand { of: self.of & !back & !away, count })
+    fn remaining_after(self, back: StoreSet, away: StoreSet) -> Option<Demand> {
+        let count = self.count.checked_sub((self.stores & back).count_ones())?;
+        (count > 0).then_some(Demand { stores: self.stores & !back & !away, count })
     }
 }
 
 fn distinct(demands: impl Iterator<Item = Demand>) -> Vec<Demand> {
     let mut demands: Vec<Demand> = demands.collect();
-    demands.order();
+    demands.stable_sort();
     demands.dedup();
     demands
 }
 
 /// The search for the smallest sets that meet every demand. Its methods return `None` when the
 /// effort is used up.
-struct Search {
+struct SetSearch {
     effort_left: usize,
 }
 
-impl Search {
+impl SetSearch {
     /// Finds the smallest size that is enough, and lists the first sets of that size.
     fn smallest_sets(&mut self, demands: &[Demand]) -> Option<Vec<StoreSet>> {
         let mut size = 0;
@@ -158,13 +158,13 @@ impl Search {
             size += 1;
         }
         let mut sets = Vec::new();
-        self.list(demands, 0, 0, size, &mut sets)?;
+        self.collect_sets(demands, 0, 0, size, &mut sets)?;
         Some(sets)
     }
 
     /// Adds to `sets` each way to meet the demands by extending `chosen` with `more` stores, from
     /// the store with the index `next` on.
-    fn list(
+    fn collect_sets(
         &mut self,
         demands: &[Demand],
         chosen: StoreSet,
@@ -172,7 +172,7 @@ impl Search {
         more: u32,
         sets: &mut Vec<StoreSet>,
     ) -> Option<()> {
-        if SETS <= sets.len() || !self.can_meet(demands, more)? {
+        if sets.len() >= MAX_SETS || !self.can_meet(demands, more)? {
             return Some(());
         }
         if demands.is_empty() {
@@ -182,12 +182,13 @@ impl Search {
 
         // Try with the next store, then without it, so that the sets come out sorted.
         let store = 1 << next;
-        if 0 < more {
-            let rest = distinct(demands.iter().filter_map(|demand| demand.after(store, 0)));
-            self.list(&rest, chosen | store, next + 1, more - 1, sets)?;
+        if more > 0 {
+            let rest =
+                distinct(demands.iter().filter_map(|demand| demand.remaining_after(store, 0)));
+            self.collect_sets(&rest, chosen | store, next + 1, more - 1, sets)?;
         }
-        let rest = distinct(demands.iter().filter_map(|demand| demand.after(0, store)));
-        self.list(&rest, chosen, next + 1, more, sets)
+        let rest = distinct(demands.iter().filter_map(|demand| demand.remaining_after(0, store)));
+        self.collect_sets(&rest, chosen, next + 1, more, sets)
     }
 
     /// Whether the return of at most `budget` stores can meet the demands.
@@ -198,36 +199,39 @@ impl Search {
         }
 
         // A demand that needs all of its stores forces them to return.
-        let is_tight = |demand: &&Demand| demand.of.count_ones() <= demand.count;
-        let forced = demands.iter().filter(is_tight).fold(0, |set, demand| set | demand.of);
-        if demands.iter().any(|demand| demand.of.count_ones() < demand.count)
-            || at_least(demands).max(forced.count_ones()) > budget
+        let is_tight = |demand: &&Demand| demand.stores.count_ones() <= demand.count;
+        let forced = demands.iter().filter(is_tight).fold(0, |set, demand| set | demand.stores);
+        if demands.iter().any(|demand| demand.stores.count_ones() < demand.count)
+            || lower_bound(demands).max(forced.count_ones()) > budget
         {
             return Some(false);
         }
         if forced != 0 {
-            let rest = distinct(demands.iter().filter_map(|demand| demand.after(forced, 0)));
+            let rest =
+                distinct(demands.iter().filter_map(|demand| demand.remaining_after(forced, 0)));
             return self.can_meet(&rest, budget - forced.count_ones());
         }
 
         // Otherwise branch: the most demanded store either returns or stays away.
-        let store = most_wanted(demands);
-        let if_back = distinct(demands.iter().filter_map(|demand| demand.after(store, 0)));
+        let store = most_demanded_store(demands);
+        let if_back =
+            distinct(demands.iter().filter_map(|demand| demand.remaining_after(store, 0)));
         if self.can_meet(&if_back, budget - 1)? {
             return Some(true);
         }
-        let if_away = distinct(demands.iter().filter_map(|demand| demand.after(0, store)));
+        let if_away =
+            distinct(demands.iter().filter_map(|demand| demand.remaining_after(0, store)));
         self.can_meet(&if_away, budget)
     }
 }
 
 /// A lower bound on how many stores have to return: the sum over demands that share no store.
-fn at_least(demands: &[Demand]) -> u32 {
+fn lower_bound(demands: &[Demand]) -> u32 {
     let mut taken = 0;
     let mut count = 0;
     for demand in demands {
-        if demand.of & taken == 0 {
-            taken |= demand.of;
+        if demand.stores & taken == 0 {
+            taken |= demand.stores;
             count += demand.count;
         }
     }
@@ -235,11 +239,11 @@ fn at_least(demands: &[Demand]) -> u32 {
 }
 
 /// The store that occurs in the most demands, as a set of one. The lowest index wins a tie.
-fn most_wanted(demands: &[Demand]) -> StoreSet {
+fn most_demanded_store(demands: &[Demand]) -> StoreSet {
     let mut demanded = [0; StoreSet::BITS as usize];
     for demand in demands {
         // Visit each set bit, lowest first.
-        let mut rest = demand.of;
+        let mut rest = demand.stores;
         while rest != 0 {
             demanded[rest.trailing_zeros() as usize] += 1;
             rest &= rest - 1;

@@ -4,15 +4,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sim::health::recovery::Obstacle;
+use sim::health::recovery::RecoveryObstacle;
 use sim::placement::Rule;
 use sim::store::Engine;
 use sim::{RegionId, Release, StoreId, TableId};
-use text::{Lang, list, text};
+use text::{Lang, short_list, text};
 
-use crate::Plan;
+use crate::FailurePlan;
 use crate::findings::bugs;
-use crate::recovery::rehearsal::{self, Chance, Condition, Outlook, Rehearsal, TiflashRepair};
+use crate::recovery::simulation::{
+    self, Chance, LogCondition, RecoverySimulation, RegionForecast, TiflashRepair,
+};
 use crate::recovery::tables::TableIds;
 use crate::releases::LATEST;
 use cluster_files::Snapshot;
@@ -24,27 +26,27 @@ pub struct Forecast {
     /// Whether the whole recovery fails.
     pub fails: Chance,
     /// How many seconds it takes where the logs do not make it fail.
-    pub takes_s: u64,
+    pub duration_s: u64,
     /// How many Regions lose acknowledged writes.
     pub regions: LossCounts,
     /// The Regions whose combination of peers could not be simulated, in key order.
-    pub unusual: Vec<RegionId>,
+    pub unsimulated_regions: Vec<RegionId>,
     pub tables: BTreeMap<TableId, TableForecast>,
     /// The TiFlash stores whose logs decide which repair the TiFlash replicas need: it takes more
     /// if
     /// one of them is ahead of all running TiKV stores.
-    pub tiflash_decides: BTreeSet<StoreId>,
+    pub deciding_tiflash_stores: BTreeSet<StoreId>,
 }
 
 /// The risk that a recovery fails, depending on Raft logs that the files do not show.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Risk {
+pub struct FailureRisk {
     /// The name of the release that was simulated.
     release: String,
     /// The TiFlash stores whose logs decide it; none if other logs do.
     stores: Vec<StoreId>,
     /// The release to upgrade to, on which those logs do not matter.
-    fixed: Release,
+    fixed_in: Release,
 }
 
 /// How often something happens over all orders of the logs. For several Regions, the highest
@@ -84,34 +86,36 @@ impl Forecast {
     /// Simulates the plan's recovery. `None` if none is needed, PD refuses it, the live stores are
     /// not
     /// known, or a witness may become leader, which the simulation does not model.
-    pub fn of(snapshot: &Snapshot, plan: &Plan, release: Release) -> Option<Forecast> {
+    pub fn simulate(snapshot: &Snapshot, plan: &FailurePlan, release: Release) -> Option<Forecast> {
         let has_witness = !plan.only_witnesses.is_empty() || !plan.with_witness.is_empty();
-        let are_stores_in_doubt = || plan.recovery.obstacles.iter().any(Obstacle::is_doubt);
+        let are_stores_in_doubt = || plan.recovery.obstacles.iter().any(RecoveryObstacle::is_doubt);
         if plan.regions.lost() == 0 || has_witness || are_stores_in_doubt() {
             return None;
         }
         let has_record = |store: &StoreId| snapshot.stores.contains_key(store);
-        let named = plan.recovery.named.iter().copied().filter(has_record).collect();
-        let simulation = rehearsal::rehearse(snapshot, &named, release)?;
+        let named = plan.recovery.named_stores.iter().copied().filter(has_record).collect();
+        let simulation = simulation::simulate_recovery(snapshot, &named, release)?;
 
         let mut regions = LossCounts::default();
         let mut unusual = Vec::new();
         let mut tiflash_decides = BTreeSet::new();
         let mut tables: BTreeMap<TableId, TableForecast> = BTreeMap::new();
-        let table_ids = TableIds::of(snapshot);
-        let with_ranges = snapshot.with_ranges().len();
+        let table_ids = TableIds::from_snapshot(snapshot);
+        let with_ranges = snapshot.regions_with_ranges().len();
         for (index, region) in snapshot.regions.iter().enumerate() {
             // The simulation assumes that peers on live stores work, so it cannot speak for Regions
             // where they may not.
             let is_in_doubt = plan.majority_in_doubt.binary_search(&region.id).is_ok()
                 || plan.data_in_doubt.binary_search(&region.id).is_ok();
-            let forecast = if is_in_doubt { None } else { simulation.outlook(snapshot, region) };
+            let forecast =
+                if is_in_doubt { None } else { simulation.forecast_region(snapshot, region) };
             if forecast.is_none() && !is_in_doubt && simulation.fails != Chance::Always {
                 unusual.push(region.id);
             }
-            regions.count(forecast.as_ref());
+            regions.add(forecast.as_ref());
             if let Some(forecast) = &forecast
-                && let Chance::Sometimes(Condition::TiflashAhead(stores)) = &forecast.tiflash_stuck
+                && let Chance::Sometimes(LogCondition::TiflashAhead(stores)) =
+                    &forecast.tiflash_stuck
             {
                 tiflash_decides.extend(stores);
             }
@@ -134,36 +138,48 @@ impl Forecast {
                 table.tiflash = Some(TiflashRepair::NotSimulated);
             }
         }
-        let Rehearsal { fails, takes_s, .. } = simulation;
-        Some(Forecast { release, fails, takes_s, regions, unusual, tables, tiflash_decides })
+        let RecoverySimulation { fails, duration_s: takes_s, .. } = simulation;
+        Some(Forecast {
+            release,
+            fails,
+            duration_s: takes_s,
+            regions,
+            unsimulated_regions: unusual,
+            tables,
+            deciding_tiflash_stores: tiflash_decides,
+        })
     }
 }
 
-impl Risk {
+impl FailureRisk {
     pub fn text(&self, lang: Lang) -> String {
-        let Risk { release, stores, fixed } = self;
+        let FailureRisk { release, stores, fixed_in: fixed } = self;
         if stores.is_empty() {
             return text!(lang, "report-may-fail", release);
         }
-        let (stores, fixed) = (list(lang, stores), fixed.last_patch());
+        let (stores, fixed) = (short_list(lang, stores), fixed.last_patch());
         text!(lang, "report-may-fail-by-tiflash", release, stores, fixed)
     }
 }
 
 impl Forecast {
     /// The risk of failure; `None` if the recovery ends the same way whatever the logs are.
-    pub(crate) fn risk(&self, snapshot: &Snapshot) -> Option<Risk> {
+    pub(crate) fn failure_risk(&self, snapshot: &Snapshot) -> Option<FailureRisk> {
         let Chance::Sometimes(condition) = &self.fails else { return None };
-        let stores = if let Condition::TiflashAhead(stores) = condition {
+        let stores = if let LogCondition::TiflashAhead(stores) = condition {
             stores.clone()
         } else {
             Vec::new()
         };
-        let fixed = match bugs::FORCED_COMMIT.upgrade_to(snapshot) {
+        let fixed = match bugs::FORCED_COMMIT.upgrade_target(snapshot) {
             Some(fixed) if snapshot.release() == Some(self.release) => fixed,
             Some(_) | None => LATEST,
         };
-        Some(Risk { release: snapshot.name_of(self.release).to_owned(), stores, fixed })
+        Some(FailureRisk {
+            release: snapshot.release_name(self.release).to_owned(),
+            stores,
+            fixed_in: fixed,
+        })
     }
 
     /// Whether the forecast covers any table with TiFlash replicas.
@@ -174,8 +190,8 @@ impl Forecast {
 
 impl LossCounts {
     /// Counts one Region; without a forecast, as unknown.
-    fn count(&mut self, forecast: Option<&Outlook>) {
-        match forecast.map(Frequency::of_loss) {
+    fn add(&mut self, forecast: Option<&RegionForecast>) {
+        match forecast.map(Frequency::of_write_loss) {
             Some(Frequency::Never) => self.never += 1,
             Some(Frequency::Sometimes) => self.sometimes += 1,
             Some(Frequency::Always) => self.always += 1,
@@ -186,13 +202,13 @@ impl LossCounts {
 
 impl TableForecast {
     /// Takes in one of the table's Regions, whose `forecast` is `None` if it was not simulated.
-    fn add(&mut self, forecast: Option<&Outlook>, has_tiflash: bool) {
+    fn add(&mut self, forecast: Option<&RegionForecast>, has_tiflash: bool) {
         let Some(forecast) = forecast else {
             self.is_partial = true;
             return;
         };
-        self.writes_lost = self.writes_lost.max(Frequency::of_loss(forecast));
-        self.unavailable = self.unavailable.max(Frequency::of(&forecast.unavailable));
+        self.writes_lost = self.writes_lost.max(Frequency::of_write_loss(forecast));
+        self.unavailable = self.unavailable.max(Frequency::from_chance(&forecast.unavailable));
         if has_tiflash {
             self.tiflash = self.tiflash.max(Some(forecast.tiflash_repair));
         }
@@ -210,7 +226,7 @@ impl Frequency {
     }
 
     /// How often, without the condition.
-    pub fn of(chance: &Chance) -> Frequency {
+    pub fn from_chance(chance: &Chance) -> Frequency {
         match chance {
             Chance::Never => Frequency::Never,
             Chance::Sometimes(_) => Frequency::Sometimes,
@@ -219,8 +235,8 @@ impl Frequency {
     }
 
     /// How often a Region loses acknowledged writes, whether only the last ones or all.
-    fn of_loss(forecast: &Outlook) -> Frequency {
-        Frequency::of(&forecast.writes_lost).max(Frequency::of(&forecast.emptied))
+    fn of_write_loss(forecast: &RegionForecast) -> Frequency {
+        Frequency::from_chance(&forecast.writes_lost).max(Frequency::from_chance(&forecast.emptied))
     }
 }
 

@@ -10,7 +10,7 @@
 pub mod plan;
 pub mod bring_back;
 pub mod tables;
-pub mod rehearsal;
+pub mod simulation;
 pub mod forecast;
 pub mod tolerance;
 pub mod warning;

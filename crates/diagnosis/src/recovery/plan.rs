@@ -5,24 +5,24 @@
 use std::collections::BTreeSet;
 
 use sim::health::Facts;
-use sim::health::quorum::{self, Standing};
-use sim::health::recovery::{Obstacle, Recovery, RecoveryAction};
+use sim::health::quorum::{self, QuorumState};
+use sim::health::recovery::{RecoveryAction, RecoveryAssessment, RecoveryObstacle};
 use sim::region::{Peer, PeerRole, Region};
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 
-use crate::recovery::bring_back::{BringBack, Patterns, WithoutSet};
+use crate::recovery::bring_back::{BringBack, NoSetReason, ShortagePatterns};
 use crate::recovery::tables::{self, OutsideLoss, TableLoss};
-use crate::recovery::tolerance::{self, Level};
-use crate::recovery::warning::Warning;
+use crate::recovery::tolerance::{self, FailureLevel};
+use crate::recovery::warning::PlanWarning;
 use cluster_files::{Problem, Snapshot};
 
 /// The consequences of some failed stores, and of an unsafe recovery that gives them up.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Plan {
+pub struct FailurePlan {
     /// The recovery that gives up the failed stores.
-    pub recovery: Recovery,
+    pub recovery: RecoveryAssessment,
     /// How many TiKV stores are in service after it.
     tikv_left: u64,
     /// The same for TiFlash.
@@ -35,7 +35,7 @@ pub struct Plan {
     /// they come back. Ascending.
     pub assumed_to_return: Vec<StoreId>,
     /// Tombstones and unlisted stores on which Regions have members. Ascending.
-    pub gone: Vec<StoreId>,
+    pub gone_stores: Vec<StoreId>,
     /// Unlisted stores that [`FailurePlan::bring_back`] counts on, because the listed ones are not
     /// enough.
     /// PD lets a store without a record register again. Ascending. PD: `checkStore`.
@@ -90,7 +90,7 @@ pub struct RegionCounts {
 
 /// Whether any Region has lost its majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Majorities {
+pub enum MajorityVerdict {
     NoMajorityLost,
     MajorityLost,
     /// Stores, Regions or leaders are missing from the files, or dead stores were not named, so a
@@ -99,21 +99,21 @@ pub enum Majorities {
 }
 
 /// Prints the names of all tables.
-pub const TABLE_NAMES: &str = "SELECT TABLE_SCHEMA, TABLE_NAME, TIDB_TABLE_ID \
+pub const TABLE_NAMES_QUERY: &str = "SELECT TABLE_SCHEMA, TABLE_NAME, TIDB_TABLE_ID \
     FROM information_schema.tables WHERE TABLE_TYPE = 'BASE TABLE'";
 
 /// Prints the names of all partitions, whose IDs are in the keys of partitioned tables.
-pub const PARTITION_NAMES: &str = "SELECT TABLE_SCHEMA, TABLE_NAME, PARTITION_NAME, \
+pub const PARTITION_NAMES_QUERY: &str = "SELECT TABLE_SCHEMA, TABLE_NAME, PARTITION_NAME, \
     TIDB_PARTITION_ID FROM information_schema.partitions";
 
-impl Plan {
+impl FailurePlan {
     /// The command whose output would improve the plan most, if any would.
     pub fn next_command(&self, snapshot: &Snapshot) -> Option<String> {
-        if let Some(command) = snapshot.problems.iter().find_map(Problem::command) {
+        if let Some(command) = snapshot.problems.iter().find_map(Problem::suggested_command) {
             return Some(command.to_owned());
         }
-        if self.lacks_names(snapshot) {
-            return Some(TABLE_NAMES.to_owned());
+        if self.lacks_table_names(snapshot) {
+            return Some(TABLE_NAMES_QUERY.to_owned());
         }
         self.log_command(snapshot)
     }
@@ -128,29 +128,29 @@ impl Plan {
 
     /// Whether table names are missing and would help. If Regions are lost, only the names of
     /// affected tables would.
-    pub fn lacks_names(&self, snapshot: &Snapshot) -> bool {
-        let needs_name = |table: &TableLoss| 0 < table.hit || self.regions.lost() == 0;
+    pub fn lacks_table_names(&self, snapshot: &Snapshot) -> bool {
+        let needs_name = |table: &TableLoss| table.hit > 0 || self.regions.lost() == 0;
         snapshot.table_names.is_empty() && self.tables.iter().any(needs_name)
     }
 
     /// The plan for a cluster in which exactly the stores `failed` have failed. By default, those
     /// are the stores that PD does not hear from.
-    pub fn of(snapshot: &Snapshot, failed: Option<&BTreeSet<StoreId>>) -> Plan {
-        let facts = crate::facts::of(snapshot);
+    pub fn new(snapshot: &Snapshot, failed: Option<&BTreeSet<StoreId>>) -> FailurePlan {
+        let facts = crate::facts::from_snapshot(snapshot);
         let is_explicit = failed.is_some();
-        let unheard = snapshot.unheard();
+        let unheard = snapshot.silent_stores();
         let failed = failed.unwrap_or(&unheard);
-        let recovery = Recovery::of(&facts, failed);
-        let (tables, outside_tables) = tables::losses(snapshot, &recovery.actions);
+        let recovery = RecoveryAssessment::new(&facts, failed);
+        let (tables, outside_tables) = tables::count_losses(snapshot, &recovery.actions);
 
-        let mut plan = Plan {
-            tikv_left: recovery.left(&facts, Engine::TiKv).count() as u64,
-            tiflash_left: recovery.left(&facts, Engine::TiFlash).count() as u64,
+        let mut plan = FailurePlan {
+            tikv_left: recovery.remaining_stores(&facts, Engine::TiKv).count() as u64,
+            tiflash_left: recovery.remaining_stores(&facts, Engine::TiFlash).count() as u64,
             failed: failed.iter().copied().collect(),
             is_explicit,
             assumed_to_return: unheard.difference(failed).copied().collect(),
-            gone: recovery.gone.clone(),
-            loses_metadata: recovery.obstacles.contains(&Obstacle::MetadataLost),
+            gone_stores: recovery.gone.clone(),
+            loses_metadata: recovery.obstacles.contains(&RecoveryObstacle::MetadataLost),
             tables,
             outside_tables,
             recovery,
@@ -180,16 +180,16 @@ impl Plan {
 
     /// Counts and lists the Regions by the state of their majority. Returns the voters that they
     /// are short of.
-    fn count_majorities(&mut self, snapshot: &Snapshot) -> Patterns {
-        let mut patterns = Patterns::new();
+    fn count_majorities(&mut self, snapshot: &Snapshot) -> ShortagePatterns {
+        let mut patterns = ShortagePatterns::new();
         for region in &snapshot.regions {
             let (state, shortages) =
-                quorum::standing(region, |store| !self.recovery.is_alive(store));
+                quorum::quorum_state(region, |store| !self.recovery.is_alive(store));
             match state {
-                Standing::Untouched => self.regions.untouched += 1,
-                Standing::Degraded => self.regions.degraded += 1,
-                Standing::MajorityLost => self.majority_lost.push(region.id),
-                Standing::AllVotersLost => self.all_voters_lost.push(region.id),
+                QuorumState::Untouched => self.regions.untouched += 1,
+                QuorumState::Degraded => self.regions.degraded += 1,
+                QuorumState::MajorityLost => self.majority_lost.push(region.id),
+                QuorumState::AllVotersLost => self.all_voters_lost.push(region.id),
             }
             if !shortages.is_empty() {
                 *patterns.entry(shortages).or_default() += 1;
@@ -216,7 +216,7 @@ impl Plan {
         let is_down = |peer: &Peer| snapshot.down_peers.contains(&peer.id);
         let is_behind = |peer: &Peer| is_down(peer) || snapshot.pending_peers.contains(&peer.id);
 
-        let has_range = index < snapshot.with_ranges().len();
+        let has_range = index < snapshot.regions_with_ranges().len();
         if has_range
             && !snapshot.leaders.contains_key(&region.id)
             && quorum::has_majority(region, |peer| is_running(peer.store))
@@ -244,7 +244,7 @@ impl Plan {
                 let is_silent = |store| {
                     !recovery.is_alive(store) || region.peer_on(store).is_some_and(stays_down)
                 };
-                let (_, shortages) = quorum::standing(region, is_silent);
+                let (_, shortages) = quorum::quorum_state(region, is_silent);
                 if !shortages.is_empty() {
                     self.majority_in_doubt.push(region.id);
                 }
@@ -277,7 +277,7 @@ impl Plan {
             &mut self.majority_in_doubt,
             &mut self.data_in_doubt,
         ] {
-            list.order();
+            list.stable_sort();
         }
     }
 
@@ -286,15 +286,15 @@ impl Plan {
         &mut self,
         snapshot: &Snapshot,
         facts: &Facts<'_>,
-        shortages: &Patterns,
+        shortages: &ShortagePatterns,
     ) {
         // Without any list of stores, assume that every failed store can return.
         let can_return = |id: &StoreId| {
             facts.stores.get(id).map_or(facts.stores.is_empty(), |store| !store.is_removed())
         };
         let mut returnable: Vec<StoreId> = self.failed.iter().copied().filter(can_return).collect();
-        self.bring_back = BringBack::of(shortages, &returnable);
-        if !matches!(self.bring_back.without_set, Some(WithoutSet::Beyond { .. })) {
+        self.bring_back = BringBack::new(shortages, &returnable);
+        if !matches!(self.bring_back.no_set_reason, Some(NoSetReason::StoresGoneForGood { .. })) {
             return;
         }
 
@@ -302,19 +302,20 @@ impl Plan {
         // recovery has removed them.
         let was_removed =
             |id: &StoreId| facts.recovery.iter().any(|recovery| recovery.has_removed(*id));
-        let unlisted = self.gone.iter().copied().filter(|id| !snapshot.stores.contains_key(id));
+        let unlisted =
+            self.gone_stores.iter().copied().filter(|id| !snapshot.stores.contains_key(id));
         self.may_return = unlisted.filter(|id| !was_removed(id)).collect();
         if !self.may_return.is_empty() {
             returnable.extend(&self.may_return);
-            returnable.order();
-            self.bring_back = BringBack::of(shortages, &returnable);
+            returnable.stable_sort();
+            self.bring_back = BringBack::new(shortages, &returnable);
         }
     }
 }
 
-impl Plan {
+impl FailurePlan {
     /// How many stores of an engine are in service after the recovery.
-    pub fn left(&self, engine: Engine) -> u64 {
+    pub fn stores_left(&self, engine: Engine) -> u64 {
         match engine {
             Engine::TiKv => self.tikv_left,
             Engine::TiFlash => self.tiflash_left,
@@ -323,20 +324,20 @@ impl Plan {
 
     /// The stores that the recovery gives up, ascending.
     pub fn given_up(&self) -> Vec<StoreId> {
-        let all: BTreeSet<StoreId> = self.failed.iter().chain(&self.gone).copied().collect();
+        let all: BTreeSet<StoreId> = self.failed.iter().chain(&self.gone_stores).copied().collect();
         all.into_iter().collect()
     }
 
     /// Whether a majority is lost. Saying that none is takes complete evidence.
-    pub fn verdict(&self, snapshot: &Snapshot) -> Majorities {
+    pub fn verdict(&self, snapshot: &Snapshot) -> MajorityVerdict {
         if snapshot.stores.is_empty() || snapshot.regions.is_empty() {
-            Majorities::NotEnoughData
-        } else if 0 < self.regions.lost() {
-            Majorities::MajorityLost
-        } else if self.assumed_to_return.is_empty() && self.knows_all(snapshot) {
-            Majorities::NoMajorityLost
+            MajorityVerdict::NotEnoughData
+        } else if self.regions.lost() > 0 {
+            MajorityVerdict::MajorityLost
+        } else if self.assumed_to_return.is_empty() && self.has_full_evidence(snapshot) {
+            MajorityVerdict::NoMajorityLost
         } else {
-            Majorities::NotEnoughData
+            MajorityVerdict::NotEnoughData
         }
     }
 
@@ -344,27 +345,30 @@ impl Plan {
     /// are
     /// back. Until then the verdict is [`MajorityVerdict::NotEnoughData`].
     pub fn has_majorities_after_return(&self, snapshot: &Snapshot) -> bool {
-        !self.assumed_to_return.is_empty() && self.regions.lost() == 0 && self.knows_all(snapshot)
+        !self.assumed_to_return.is_empty()
+            && self.regions.lost() == 0
+            && self.has_full_evidence(snapshot)
     }
 
     /// The cost of further failures; empty unless every Region is known to have its majority.
-    pub fn tolerance(&self, snapshot: &Snapshot) -> Vec<Level> {
-        if self.regions.lost() > 0 || !self.knows_all(snapshot) {
+    pub fn tolerance(&self, snapshot: &Snapshot) -> Vec<FailureLevel> {
+        if self.regions.lost() > 0 || !self.has_full_evidence(snapshot) {
             return Vec::new();
         }
-        tolerance::levels(snapshot, &self.recovery)
+        tolerance::failure_levels(snapshot, &self.recovery)
     }
 
     /// The IDs of the affected tables or partitions without a known name, for which no SQL can be
     /// given.
-    pub(crate) fn unnamed(&self, snapshot: &Snapshot) -> Vec<TableId> {
-        let hit = self.tables.iter().filter(|table| 0 < table.hit).map(|table| table.id);
+    pub(crate) fn unnamed_tables(&self, snapshot: &Snapshot) -> Vec<TableId> {
+        let hit = self.tables.iter().filter(|table| table.hit > 0).map(|table| table.id);
         hit.filter(|id| !snapshot.table_names.contains_key(id)).collect()
     }
 
     /// Whether the files are complete, and no warning suggests a failure that the plan overlooks.
-    fn knows_all(&self, snapshot: &Snapshot) -> bool {
-        snapshot.is_complete() && !Warning::all(snapshot, self).iter().any(Warning::hides_harm)
+    fn has_full_evidence(&self, snapshot: &Snapshot) -> bool {
+        snapshot.is_complete()
+            && !PlanWarning::all(snapshot, self).iter().any(PlanWarning::may_hide_failures)
     }
 }
 

@@ -8,21 +8,21 @@ use sim::event::RecoveryStage as Stage;
 use sim::health::RecoveryFacts;
 use sim::ids::SECOND;
 use sim::release::RecoveryTimeout;
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 use sim::store::StoreStatus;
 use sim::{RegionId, StoreId, TableId};
-use text::{Lang, list, text};
+use text::{Lang, short_list, text};
 
-use crate::Plan;
+use crate::FailurePlan;
 use cluster_files::{RecoveryStage, Snapshot};
 
 /// Stores send a heartbeat every 10 s, and report with the one after they have done what PD wants.
 /// After 40 s, and since 8.5.7 after 60 s, PD asks again. PD: `storeRequestInterval`.
-const USUAL_S: u64 = 40;
+const USUAL_STAGE_S: u64 = 40;
 
 /// The state of the latest recovery that PD shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Progress {
+pub struct RecoveryProgress {
     pub stage: Stage,
     /// The error that made it fail, in PD's words.
     pub error: Option<String>,
@@ -45,76 +45,77 @@ pub struct Progress {
     /// The Regions outside tables that PD calls affected then.
     pub affected_meta: Vec<RegionId>,
     /// The differences from the plan.
-    pub departures: Vec<Departure>,
+    pub deviations: Vec<Deviation>,
 }
 
 /// A way in which a real recovery differs from the plan.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Departure {
+pub enum Deviation {
     /// PD waits for dead stores, which the command did not name: it will fail.
-    Overlooked(Vec<StoreId>),
+    DeadStoresNotNamed(Vec<StoreId>),
     /// The same on a release that ignores the timeout: it waits for ever (pd#6107).
     Hangs(Vec<StoreId>),
     /// PD waits for longer than usual.
     Slow(Vec<StoreId>),
     /// These Regions got a force leader although they had a majority when the files were saved.
-    Unexpected(Vec<RegionId>),
+    UnexpectedForceLeader(Vec<RegionId>),
     /// These Regions have no majority, but got no force leader.
-    NotLed(Vec<RegionId>),
+    MissingForceLeader(Vec<RegionId>),
 }
 
-impl Progress {
+impl RecoveryProgress {
     /// The latest recovery in the snapshot, compared with the plan; `None` if it shows none.
-    pub fn of(snapshot: &Snapshot) -> Option<Progress> {
-        let (mut progress, actions) = Progress::parse(snapshot)?;
-        progress.compare(snapshot, &actions);
+    pub fn from_snapshot(snapshot: &Snapshot) -> Option<RecoveryProgress> {
+        let (mut progress, actions) = RecoveryProgress::parse(snapshot)?;
+        progress.compare_with_plan(snapshot, &actions);
         Some(progress)
     }
 
     /// The latest recovery in the snapshot, as facts for the health rules.
     pub(crate) fn facts(snapshot: &Snapshot) -> Option<RecoveryFacts> {
-        let (progress, actions) = Progress::parse(snapshot)?;
-        let is_first = |entry: &&RecoveryStage| stage(entry) == Some(Stage::CollectReport);
+        let (progress, actions) = RecoveryProgress::parse(snapshot)?;
+        let is_first = |entry: &&RecoveryStage| parse_stage(entry) == Some(Stage::CollectReport);
         let started_s =
-            snapshot.recovery.iter().rfind(is_first).and_then(|entry| moment_s(&entry.time));
-        let latest_s = snapshot.recovery.last().and_then(|entry| moment_s(&entry.time));
+            snapshot.recovery.iter().rfind(is_first).and_then(|entry| parse_time_s(&entry.time));
+        let latest_s = snapshot.recovery.last().and_then(|entry| parse_time_s(&entry.time));
         Some(RecoveryFacts {
             stage: progress.stage,
-            lasted_ms: latest_s
+            elapsed_ms: latest_s
                 .zip(started_s)
                 .map(|(latest_s, started_s)| latest_s.saturating_sub(started_s) * SECOND),
-            named: progress.failed.into_iter().collect(),
-            awaited: [progress.unheard, progress.busy].concat(),
-            destroyed: actions.destroyed.into_iter().collect(),
-            affected: progress.affected,
+            named_stores: progress.failed.into_iter().collect(),
+            awaited_stores: [progress.unheard, progress.busy].concat(),
+            destroyed_learner_regions: actions.destroyed.into_iter().collect(),
+            affected_tables: progress.affected,
         })
     }
 
     /// Parses the latest recovery, without comparing it with the plan. Also returns PD's orders to
     /// the stores.
-    fn parse(snapshot: &Snapshot) -> Option<(Progress, Actions)> {
+    fn parse(snapshot: &Snapshot) -> Option<(RecoveryProgress, RegionActions)> {
         // Every recovery begins by collecting reports.
-        let begins_recovery = |entry: &RecoveryStage| stage(entry) == Some(Stage::CollectReport);
+        let begins_recovery =
+            |entry: &RecoveryStage| parse_stage(entry) == Some(Stage::CollectReport);
         let start = snapshot.recovery.iter().rposition(begins_recovery).unwrap_or(0);
         let entries = &snapshot.recovery[start..];
 
         // The last entry may only report on the stage that an earlier entry began.
         let (current_stage, stage_entry) =
-            entries.iter().rev().find_map(|entry| Some((stage(entry)?, entry)))?;
+            entries.iter().rev().find_map(|entry| Some((parse_stage(entry)?, entry)))?;
         let last = entries.last()?;
-        let lasted_s = match (moment_s(&stage_entry.time), moment_s(&last.time)) {
+        let lasted_s = match (parse_time_s(&stage_entry.time), parse_time_s(&last.time)) {
             (Some(from), Some(to)) => to.saturating_sub(from),
             _ => 0,
         };
 
         let actions =
-            Actions::of(entries.iter().flat_map(|entry| entry.actions.values().flatten()));
-        let progress = Progress {
+            RegionActions::parse(entries.iter().flat_map(|entry| entry.actions.values().flatten()));
+        let progress = RecoveryProgress {
             stage: current_stage,
             error: entries.iter().find_map(parse_error),
             failed: parse_failed_stores(&entries[0]),
-            unheard: ids(&last.details, "not dispatched plan"),
-            busy: ids(&last.details, "not reported to PD"),
+            unheard: stores_in_line(&last.details, "not dispatched plan"),
+            busy: stores_in_line(&last.details, "not reported to PD"),
             lasted_s,
             tiflash_ahead: Vec::new(),
             has_given_up: false,
@@ -123,15 +124,15 @@ impl Progress {
                 .into_iter()
                 .map(RegionId)
                 .collect(),
-            departures: Vec::new(),
+            deviations: Vec::new(),
         };
         Some((progress, actions))
     }
 
     /// Compares PD's `actions` with the plan for the same stores, and records the deviations.
-    fn compare(&mut self, snapshot: &Snapshot, actions: &Actions) {
+    fn compare_with_plan(&mut self, snapshot: &Snapshot, actions: &RegionActions) {
         let named = if self.failed.is_empty() { None } else { Some(&self.failed) };
-        let plan = Plan::of(snapshot, named);
+        let plan = FailurePlan::new(snapshot, named);
         let lost: BTreeSet<RegionId> =
             plan.majority_lost.iter().chain(&plan.all_voters_lost).copied().collect();
         let emptied: BTreeSet<RegionId> = plan.emptied.iter().copied().collect();
@@ -156,33 +157,34 @@ impl Progress {
         let known: BTreeSet<RegionId> = snapshot.regions.iter().map(|region| region.id).collect();
         let unexpected = &(&actions.forced & &known) - &lost;
         if !unexpected.is_empty() {
-            self.departures.push(Departure::Unexpected(unexpected.into_iter().collect()));
+            self.deviations
+                .push(Deviation::UnexpectedForceLeader(unexpected.into_iter().collect()));
         }
 
         let knows_all_force_leaders =
-            self.stage > Stage::ForceLeader && self.error.is_none() && !actions.is_cut;
+            self.stage > Stage::ForceLeader && self.error.is_none() && !actions.is_truncated;
         let missing = &needs_force_leader - &actions.forced;
         if knows_all_force_leaders && !missing.is_empty() {
-            self.departures.push(Departure::NotLed(missing.into_iter().collect()));
+            self.deviations.push(Deviation::MissingForceLeader(missing.into_iter().collect()));
         }
     }
 
     /// Records a deviation if PD waits for dead stores, or unusually long for live ones.
     fn record_awaited_stores(&mut self, snapshot: &Snapshot) {
-        let silent = snapshot.unheard();
+        let silent = snapshot.silent_stores();
         let (dead, mut slow): (Vec<StoreId>, Vec<StoreId>) =
             self.unheard.iter().partition(|store| silent.contains(store));
         if !dead.is_empty() {
-            let timeout = snapshot.release().map(|release| release.knobs().recovery_timeout);
-            self.departures.push(match timeout {
-                Some(RecoveryTimeout::Ignored) => Departure::Hangs(dead),
-                Some(RecoveryTimeout::Kept) | None => Departure::Overlooked(dead),
+            let timeout = snapshot.release().map(|release| release.behaviors().recovery_timeout);
+            self.deviations.push(match timeout {
+                Some(RecoveryTimeout::Ignored) => Deviation::Hangs(dead),
+                Some(RecoveryTimeout::Kept) | None => Deviation::DeadStoresNotNamed(dead),
             });
         }
 
         slow.extend(&self.busy);
-        if self.lasted_s > USUAL_S && self.stage.is_running() && !slow.is_empty() {
-            self.departures.push(Departure::Slow(slow));
+        if self.lasted_s > USUAL_STAGE_S && self.stage.is_running() && !slow.is_empty() {
+            self.deviations.push(Deviation::Slow(slow));
         }
     }
 
@@ -208,24 +210,27 @@ impl Progress {
     /// Describes the recovery, one sentence a line, the most important first.
     pub fn lines(&self, lang: Lang) -> Vec<String> {
         let mut lines = vec![self.stage_text(lang)];
-        lines.extend(self.departures.iter().map(|deviation| deviation.text(lang)));
+        lines.extend(self.deviations.iter().map(|deviation| deviation.text(lang)));
 
         // This sentence gives the usual duration, which would mislead if PD waits for dead stores.
         let awaited: Vec<StoreId> = self.unheard.iter().chain(&self.busy).copied().collect();
-        let is_stuck = self
-            .departures
-            .iter()
-            .any(|deviation| matches!(deviation, Departure::Hangs(_) | Departure::Overlooked(_)));
+        let is_stuck = self.deviations.iter().any(|deviation| {
+            matches!(deviation, Deviation::Hangs(_) | Deviation::DeadStoresNotNamed(_))
+        });
         if self.stage.is_running() && !is_stuck && !awaited.is_empty() {
-            lines.push(text!(lang, "progress-waits", stores = list(lang, &awaited)));
+            lines.push(text!(lang, "progress-waits", stores = short_list(lang, &awaited)));
         }
 
         if !self.tiflash_ahead.is_empty() {
-            let regions = list(lang, &self.tiflash_ahead);
+            let regions = short_list(lang, &self.tiflash_ahead);
             lines.push(text!(lang, "progress-tiflash-ahead", regions));
         }
         if !self.affected_meta.is_empty() {
-            lines.push(text!(lang, "progress-meta", regions = list(lang, &self.affected_meta)));
+            lines.push(text!(
+                lang,
+                "progress-meta",
+                regions = short_list(lang, &self.affected_meta)
+            ));
         }
         // The other files are from before the recovery, and so out of date once it has ended.
         if self.has_given_up && !self.stage.is_running() {
@@ -235,20 +240,24 @@ impl Progress {
     }
 }
 
-impl Departure {
+impl Deviation {
     /// The sentence that the operator reads.
     pub fn text(&self, lang: Lang) -> String {
         match self {
-            Departure::Overlooked(stores) => {
-                text!(lang, "progress-overlooked", stores = list(lang, stores))
+            Deviation::DeadStoresNotNamed(stores) => {
+                text!(lang, "progress-overlooked", stores = short_list(lang, stores))
             }
-            Departure::Hangs(stores) => text!(lang, "progress-hangs", stores = list(lang, stores)),
-            Departure::Slow(stores) => text!(lang, "progress-slow", stores = list(lang, stores)),
-            Departure::Unexpected(regions) => {
-                text!(lang, "progress-unexpected", regions = list(lang, regions))
+            Deviation::Hangs(stores) => {
+                text!(lang, "progress-hangs", stores = short_list(lang, stores))
             }
-            Departure::NotLed(regions) => {
-                text!(lang, "progress-not-led", regions = list(lang, regions))
+            Deviation::Slow(stores) => {
+                text!(lang, "progress-slow", stores = short_list(lang, stores))
+            }
+            Deviation::UnexpectedForceLeader(regions) => {
+                text!(lang, "progress-unexpected", regions = short_list(lang, regions))
+            }
+            Deviation::MissingForceLeader(regions) => {
+                text!(lang, "progress-not-led", regions = short_list(lang, regions))
             }
         }
     }
@@ -256,34 +265,34 @@ impl Departure {
 
 /// The orders that PD gave the stores during a recovery.
 #[derive(Default)]
-struct Actions {
+struct RegionActions {
     /// The Regions that got a force leader.
     forced: BTreeSet<RegionId>,
     /// The Regions of which a peer was destroyed.
     destroyed: BTreeSet<RegionId>,
     /// Whether the end of some line is missing, so that the sets may be incomplete.
-    is_cut: bool,
+    is_truncated: bool,
 }
 
-impl Actions {
+impl RegionActions {
     /// Collects the Regions from PD's lines of actions.
-    fn of<'a>(lines: impl Iterator<Item = &'a String>) -> Actions {
-        let mut actions = Actions::default();
+    fn parse<'a>(lines: impl Iterator<Item = &'a String>) -> RegionActions {
+        let mut actions = RegionActions::default();
         for line in lines {
-            let regions = numbers(line).into_iter().map(RegionId);
+            let regions = trailing_numbers(line).into_iter().map(RegionId);
             if line.starts_with("force leader on regions") {
                 actions.forced.extend(regions);
             } else if line.starts_with("tombstone the peer of region") {
                 actions.destroyed.extend(regions);
             }
-            actions.is_cut |= line.ends_with('…');
+            actions.is_truncated |= line.ends_with('…');
         }
         actions
     }
 }
 
 /// The stage that an entry begins, whatever the release. PD: `changeStage`.
-fn stage(entry: &RecoveryStage) -> Option<Stage> {
+fn parse_stage(entry: &RecoveryStage) -> Option<Stage> {
     // People often paste only the details of this stage, without its headline.
     if entry.info.is_empty() && entry.details.iter().any(|line| line.contains(" demotes peers ")) {
         return Some(Stage::DemoteFailedVoter);
@@ -307,7 +316,7 @@ fn stage(entry: &RecoveryStage) -> Option<Stage> {
 /// The error that an entry reports, in PD's words.
 fn parse_error(entry: &RecoveryStage) -> Option<String> {
     // Up to 6.2, PD gives the error without this prefix.
-    if stage(entry) == Some(Stage::ExitForceLeader)
+    if parse_stage(entry) == Some(Stage::ExitForceLeader)
         && let Some(error) = entry.details.first()
     {
         return Some(error.trim_start_matches("triggered by error: ").to_owned());
@@ -325,32 +334,32 @@ fn parse_error(entry: &RecoveryStage) -> Option<String> {
 fn parse_failed_stores(entry: &RecoveryStage) -> BTreeSet<StoreId> {
     let lines = entry.details.iter().chain([&entry.info]);
     let lines = lines.filter(|line| line.to_ascii_lowercase().contains("failed stores "));
-    lines.flat_map(|line| numbers(line)).map(StoreId).collect()
+    lines.flat_map(|line| trailing_numbers(line)).map(StoreId).collect()
 }
 
 /// The IDs at the end of the entry's detail lines that begin with `prefix`, in any case.
 fn sorted_ids(entry: &RecoveryStage, prefix: &str) -> Vec<u64> {
     let lines = entry.details.iter().filter(|line| line.to_ascii_lowercase().starts_with(prefix));
-    let mut ids: Vec<u64> = lines.flat_map(|line| numbers(line)).collect();
-    ids.order();
+    let mut ids: Vec<u64> = lines.flat_map(|line| trailing_numbers(line)).collect();
+    ids.stable_sort();
     ids
 }
 
 /// The stores at the end of the lines that contain `phrase`.
-fn ids(details: &[String], phrase: &str) -> Vec<StoreId> {
+fn stores_in_line(details: &[String], phrase: &str) -> Vec<StoreId> {
     let lines = details.iter().filter(|line| line.contains(phrase));
-    lines.flat_map(|line| numbers(line)).map(StoreId).collect()
+    lines.flat_map(|line| trailing_numbers(line)).map(StoreId).collect()
 }
 
 /// The numbers at the end of a line, such as `34, 44`. A number that is cut off by `…` is left out.
-fn numbers(line: &str) -> Vec<u64> {
+fn trailing_numbers(line: &str) -> Vec<u64> {
     let is_list = |c: char| c.is_ascii_digit() || ", …".contains(c);
     let begin = line.trim_end_matches(is_list).len();
     line[begin..].split(", ").filter_map(|number| number.trim().parse().ok()).collect()
 }
 
 /// Parses a time such as `2026-12-17 10:45:07.924` into seconds. Only differences are meaningful.
-fn moment_s(text: &str) -> Option<u64> {
+fn parse_time_s(text: &str) -> Option<u64> {
     // jiff's parser would add ten kilobytes to the page's download.
     let field = |offset: usize| text.get(offset..offset + 2)?.parse().ok();
     let day = jiff::civil::Date::new(text.get(..4)?.parse().ok()?, field(5)?, field(8)?).ok()?;

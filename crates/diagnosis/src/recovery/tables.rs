@@ -6,7 +6,7 @@ use std::ops::Range;
 use sim::TableId;
 use sim::health::recovery::RecoveryAction;
 use sim::region::{Key, Region};
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 
 use cluster_files::Snapshot;
 
@@ -39,20 +39,20 @@ pub struct OutsideLoss {
 
 /// Returns the losses of each table, and those outside tables. `actions` has the recovery's action
 /// for each Region of the snapshot. Regions without a known key range are left out.
-pub(crate) fn losses(
+pub(crate) fn count_losses(
     snapshot: &Snapshot,
     actions: &[RecoveryAction],
 ) -> (Vec<TableLoss>, OutsideLoss) {
-    let ids = TableIds::of(snapshot);
+    let ids = TableIds::from_snapshot(snapshot);
     let no_loss =
         |id: &_| TableLoss { id: *id, regions: 0, hit: 0, emptied: 0, shared: 0, shared_hit: 0 };
     let mut tables: Vec<TableLoss> = ids.ids.iter().map(no_loss).collect();
     let mut outside = OutsideLoss::default();
 
-    for (region, action) in snapshot.with_ranges().iter().zip(actions) {
+    for (region, action) in snapshot.regions_with_ranges().iter().zip(actions) {
         let hit = usize::from(*action != RecoveryAction::None);
-        let emptied = usize::from(action.loses_all());
-        let range = ids.range(region);
+        let emptied = usize::from(action.loses_all_data());
+        let range = ids.index_range(region);
         if range.is_empty() {
             outside.regions += 1;
             outside.hit += hit;
@@ -68,7 +68,7 @@ pub(crate) fn losses(
         }
     }
 
-    tables.retain(|table| 0 < table.regions);
+    tables.retain(|table| table.regions > 0);
     (tables, outside)
 }
 
@@ -82,9 +82,9 @@ pub struct TableIds {
 impl TableIds {
     /// Finds the tables that have a name in the snapshot, or a key at which a Region begins or
     /// ends.
-    pub fn of(snapshot: &Snapshot) -> TableIds {
+    pub fn from_snapshot(snapshot: &Snapshot) -> TableIds {
         let mut ids: Vec<TableId> = snapshot.table_names.keys().copied().collect();
-        for region in snapshot.with_ranges() {
+        for region in snapshot.regions_with_ranges() {
             let first = snapshot.table_of(&region.start);
             if let Some(table) = first
                 && ids.last() != Some(&table)
@@ -100,9 +100,9 @@ impl TableIds {
             }
         }
 
-        ids.order();
+        ids.stable_sort();
         ids.dedup();
-        ids.order_by_cached_key(|id| snapshot.table_prefix(*id));
+        ids.stable_sort_by_cached_key(|id| snapshot.table_prefix(*id));
         let range = |id: &TableId| {
             (snapshot.table_prefix(*id), snapshot.table_prefix(TableId(id.0.wrapping_add(1))))
         };
@@ -115,11 +115,11 @@ impl TableIds {
 
     /// The tables that overlap a Region, which must have a known key range.
     pub fn of_region(&self, region: &Region) -> &[TableId] {
-        &self.ids[self.range(region)]
+        &self.ids[self.index_range(region)]
     }
 
     /// The indexes of the tables that overlap a Region.
-    fn range(&self, region: &Region) -> Range<usize> {
+    fn index_range(&self, region: &Region) -> Range<usize> {
         let from = self.ranges.partition_point(|(_, end)| *end <= region.start);
         let reaches = |(start, _): &(Key, Key)| region.end.is_empty() || *start < region.end;
         from..from + self.ranges[from..].iter().take_while(|range| reaches(range)).count()

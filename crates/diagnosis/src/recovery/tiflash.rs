@@ -8,15 +8,15 @@ use sim::region::{Peer, PeerRole};
 use sim::store::Engine;
 
 use crate::findings::bugs;
-use crate::recovery::rehearsal::TiflashRepair;
+use crate::recovery::simulation::TiflashRepair;
 use crate::recovery::steps;
 use crate::recovery::tables::TableIds;
-use crate::{Forecast, Plan, Progress};
+use crate::{FailurePlan, Forecast, RecoveryProgress};
 use cluster_files::Snapshot;
 
 /// The tables to reset after the planned recovery.
 #[derive(Default)]
-pub(crate) struct Resets {
+pub(crate) struct TiflashResets {
     /// Tables that needed it in the simulation.
     pub(crate) simulated: BTreeSet<TableId>,
     /// Tables that the simulation does not cover. The worst case is assumed: without a reset, a
@@ -24,14 +24,18 @@ pub(crate) struct Resets {
     pub(crate) assumed: BTreeSet<TableId>,
 }
 
-impl Resets {
+impl TiflashResets {
     /// Takes the `forecast`'s word where it covers a table, and assumes the worst elsewhere.
-    pub(crate) fn of(snapshot: &Snapshot, plan: &Plan, forecast: Option<&Forecast>) -> Resets {
+    pub(crate) fn new(
+        snapshot: &Snapshot,
+        plan: &FailurePlan,
+        forecast: Option<&Forecast>,
+    ) -> TiflashResets {
         // A forecast covers one release, and only the stores that PD lists.
         let is_covered = snapshot.release().is_some()
-            && plan.gone.iter().all(|store| snapshot.stores.contains_key(store));
-        let replicated = with_learners(snapshot);
-        let mut resets = Resets::default();
+            && plan.gone_stores.iter().all(|store| snapshot.stores.contains_key(store));
+        let replicated = tables_with_learners(snapshot);
+        let mut resets = TiflashResets::default();
         for table in plan.tables.iter().filter(|table| replicated.contains(&table.id)) {
             let table_forecast = forecast.and_then(|forecast| forecast.tables.get(&table.id));
             let is_fully_simulated = is_covered
@@ -50,15 +54,16 @@ impl Resets {
         }
 
         // No forecast knows of the learners that a failed recovery has destroyed already.
-        if let Some(earlier) = Progress::facts(snapshot)
-            && let Some(release) = steps::upgrade(snapshot, Some(&earlier)).or(snapshot.release())
+        if let Some(earlier) = RecoveryProgress::facts(snapshot)
+            && let Some(release) =
+                steps::required_upgrade(snapshot, Some(&earlier)).or(snapshot.release())
             && bugs::DEAD_LEARNERS.is_in_release(release)
         {
-            let ids = TableIds::of(snapshot);
+            let ids = TableIds::from_snapshot(snapshot);
             let hit = snapshot
-                .with_ranges()
+                .regions_with_ranges()
                 .iter()
-                .filter(|region| earlier.destroyed.contains(&region.id));
+                .filter(|region| earlier.destroyed_learner_regions.contains(&region.id));
             resets.assumed.extend(hit.flat_map(|region| ids.of_region(region)));
         }
 
@@ -66,7 +71,7 @@ impl Resets {
         // Region without keys may belong to any table.
         let is_unnamed = |id: &TableId| !snapshot.table_names.contains_key(id);
         let has_unnamed = resets.simulated.union(&resets.assumed).any(is_unnamed);
-        if has_unnamed || 0 < snapshot.without_range {
+        if has_unnamed || snapshot.rangeless_region_count > 0 {
             let wanted = snapshot.tiflash_replicas.iter().filter(|(_, count)| **count > 0);
             let wanted: BTreeSet<TableId> = wanted.map(|(id, _)| *id).collect();
             resets.assumed.extend(wanted.difference(&replicated));
@@ -80,8 +85,8 @@ impl Resets {
 }
 
 /// The tables with a learner on TiFlash, or on an unlisted store, which may be TiFlash.
-fn with_learners(snapshot: &Snapshot) -> BTreeSet<TableId> {
-    let ids = TableIds::of(snapshot);
+fn tables_with_learners(snapshot: &Snapshot) -> BTreeSet<TableId> {
+    let ids = TableIds::from_snapshot(snapshot);
     let is_tiflash = |peer: &Peer| {
         peer.role == PeerRole::Learner
             && snapshot
@@ -90,6 +95,6 @@ fn with_learners(snapshot: &Snapshot) -> BTreeSet<TableId> {
                 .is_none_or(|store| store.meta.engine == Engine::TiFlash)
     };
     let regions =
-        snapshot.with_ranges().iter().filter(|region| region.peers.iter().any(is_tiflash));
+        snapshot.regions_with_ranges().iter().filter(|region| region.peers.iter().any(is_tiflash));
     regions.flat_map(|region| ids.of_region(region)).copied().collect()
 }

@@ -7,9 +7,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim::health::quorum;
-use sim::health::recovery::Recovery;
+use sim::health::recovery::RecoveryAssessment;
 use sim::region::{Peer, PeerRole, Region};
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 use sim::store::{Engine, StoreStatus};
 use sim::{StoreId, TableId};
 
@@ -24,20 +24,20 @@ pub const MACHINE: &str = "machine";
 
 /// One way to group stores that can fail together, and the cost of losing one or two groups.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Level {
+pub struct FailureLevel {
     /// The label whose values make the groups, such as `zone`; `None` where each store is one.
     pub label: Option<String>,
     /// How many groups there are.
     pub groups: usize,
     /// The groups whose loss costs a majority, the worst first.
-    pub one: Vec<Loss>,
+    pub single_losses: Vec<GroupLoss>,
     /// The pairs of other groups whose loss costs a majority, the worst first.
-    pub two: Vec<Loss>,
+    pub pair_losses: Vec<GroupLoss>,
 }
 
 /// The cost of losing some groups.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Loss {
+pub struct GroupLoss {
     /// The groups' names: label values from the widest on, such as `z1/r1`, or store IDs.
     pub groups: Vec<String>,
     /// How many Regions would lose their majority.
@@ -67,7 +67,7 @@ pub enum Mislabeled {
 }
 
 /// All Regions that have the same voters: on the same stores, in the same roles, and down alike.
-struct Pattern<'a> {
+struct VoterPattern<'a> {
     /// One of those Regions.
     region: &'a Region,
     /// The stores whose voter is down.
@@ -79,43 +79,43 @@ struct Pattern<'a> {
 
 /// The cost of further failures, on top of the stores that the `recovery` counts as failed. The
 /// widest level comes first, and single stores last.
-pub fn levels(snapshot: &Snapshot, recovery: &Recovery) -> Vec<Level> {
+pub fn failure_levels(snapshot: &Snapshot, recovery: &RecoveryAssessment) -> Vec<FailureLevel> {
     let patterns = voter_patterns(snapshot);
 
     // One grouping for each location label.
     let labels = location_labels(snapshot);
     let paths = (1..=labels.len()).map(|count| &labels[..count]);
     let mut groupings: Vec<(Option<String>, BTreeMap<StoreId, String>)> =
-        paths.map(|path| (path.last().cloned(), groups(snapshot, recovery, path))).collect();
+        paths.map(|path| (path.last().cloned(), group_stores(snapshot, recovery, path))).collect();
 
     // One by machine, unless a label gives the same groups, and one of single stores.
-    let singles = groups(snapshot, recovery, &[]);
-    let machine = |id: &StoreId| Some((*id, machine(&snapshot.stores[id])?.to_owned()));
+    let singles = group_stores(snapshot, recovery, &[]);
+    let machine = |id: &StoreId| Some((*id, host_of(&snapshot.stores[id])?.to_owned()));
     let machines: BTreeMap<StoreId, String> = singles.keys().filter_map(machine).collect();
-    if groupings.iter().all(|(_, groups)| members(groups) != members(&machines)) {
+    if groupings.iter().all(|(_, groups)| partition(groups) != partition(&machines)) {
         groupings.push((Some(MACHINE.to_owned()), machines));
     }
     groupings.push((None, singles));
 
     let mut levels = Vec::new();
     for (label, group_by_store) in groupings {
-        let group_count = members(&group_by_store).len();
+        let group_count = partition(&group_by_store).len();
         // A label that differs on every store would only repeat the level of single stores.
         if label.is_none() || group_count < group_by_store.len() {
-            levels.push(level(label, group_count, &group_by_store, recovery, &patterns));
+            levels.push(evaluate_level(label, group_count, &group_by_store, recovery, &patterns));
         }
     }
     levels
 }
 
 /// Groups the Regions by their voters, so that each combination is examined only once.
-fn voter_patterns(snapshot: &Snapshot) -> Vec<Pattern<'_>> {
+fn voter_patterns(snapshot: &Snapshot) -> Vec<VoterPattern<'_>> {
     // A dead store that is assumed to return brings its peers back.
-    let unheard = snapshot.unheard();
+    let unheard = snapshot.silent_stores();
     let is_down =
         |peer: &Peer| snapshot.down_peers.contains(&peer.id) && !unheard.contains(&peer.store);
 
-    let mut patterns: BTreeMap<Vec<(StoreId, PeerRole, bool)>, Pattern<'_>> = BTreeMap::new();
+    let mut patterns: BTreeMap<Vec<(StoreId, PeerRole, bool)>, VoterPattern<'_>> = BTreeMap::new();
     for region in &snapshot.regions {
         let mut voters: Vec<(StoreId, PeerRole, bool)> = region
             .peers
@@ -123,10 +123,10 @@ fn voter_patterns(snapshot: &Snapshot) -> Vec<Pattern<'_>> {
             .filter(|peer| peer.role != PeerRole::Learner)
             .map(|peer| (peer.store, peer.role, is_down(peer)))
             .collect();
-        voters.order();
+        voters.stable_sort();
 
         let down = voters.iter().filter(|(.., down)| *down).map(|(store, ..)| *store).collect();
-        let new = || Pattern { region, down, regions: 0, tables: BTreeSet::new() };
+        let new = || VoterPattern { region, down, regions: 0, tables: BTreeSet::new() };
         let pattern = patterns.entry(voters).or_insert_with(new);
         pattern.regions += 1;
         pattern.tables.extend(snapshot.table_of(&region.start));
@@ -135,12 +135,12 @@ fn voter_patterns(snapshot: &Snapshot) -> Vec<Pattern<'_>> {
 }
 
 /// The host in a store's address.
-fn machine(store: &Store) -> Option<&str> {
+fn host_of(store: &Store) -> Option<&str> {
     store.meta.address.rsplit_once(':').map(|(host, _)| host)
 }
 
 /// The stores of each group without the groups' names, so that groupings can be compared.
-fn members(groups: &BTreeMap<StoreId, String>) -> BTreeSet<Vec<StoreId>> {
+fn partition(groups: &BTreeMap<StoreId, String>) -> BTreeSet<Vec<StoreId>> {
     let mut members: BTreeMap<&str, Vec<StoreId>> = BTreeMap::new();
     for (store, group) in groups {
         members.entry(group).or_default().push(*store);
@@ -151,7 +151,11 @@ fn members(groups: &BTreeMap<StoreId, String>) -> BTreeSet<Vec<StoreId>> {
 /// Names the group of each live TiKV store; only they have voters. Stores share a group if they
 /// agree in all labels of `path`: rack `r1` of another zone is another rack. With an empty `path`,
 /// each store is its own group. PD: `CompareLocation`.
-fn groups(snapshot: &Snapshot, recovery: &Recovery, path: &[String]) -> BTreeMap<StoreId, String> {
+fn group_stores(
+    snapshot: &Snapshot,
+    recovery: &RecoveryAssessment,
+    path: &[String],
+) -> BTreeMap<StoreId, String> {
     let mut groups = BTreeMap::new();
     for (&id, store) in &snapshot.stores {
         let is_tombstone = store.status == Some(StoreStatus::Tombstone);
@@ -172,13 +176,13 @@ fn groups(snapshot: &Snapshot, recovery: &Recovery, path: &[String]) -> BTreeMap
 }
 
 /// Finds the Regions that lose their majority with each group, and with each pair of groups.
-fn level(
+fn evaluate_level(
     label: Option<String>,
     group_count: usize,
     groups: &BTreeMap<StoreId, String>,
-    recovery: &Recovery,
-    patterns: &[Pattern<'_>],
-) -> Level {
+    recovery: &RecoveryAssessment,
+    patterns: &[VoterPattern<'_>],
+) -> FailureLevel {
     let mut one = BTreeMap::new();
     let mut two = BTreeMap::new();
     for pattern in patterns {
@@ -190,7 +194,7 @@ fn level(
                         None => !recovery.is_alive(store),
                     }
             };
-            let (_, shortages) = quorum::standing(pattern.region, is_dead);
+            let (_, shortages) = quorum::quorum_state(pattern.region, is_dead);
             !shortages.is_empty()
         };
         // Regions without a majority have nothing more to lose.
@@ -202,46 +206,51 @@ fn level(
         let mut region_groups: Vec<&String> =
             peers.filter_map(|peer| groups.get(&peer.store)).collect();
         // Shorter names first, so that store IDs are in numeric order.
-        region_groups.order_by_key(|group| (group.len(), *group));
+        region_groups.stable_sort_by_key(|group| (group.len(), *group));
         region_groups.dedup();
 
         let (fatal, others): (Vec<&String>, Vec<&String>) =
             region_groups.into_iter().partition(|group| loses_majority(&[group]));
         for group in fatal {
-            add(&mut one, vec![group], pattern);
+            add_loss(&mut one, vec![group], pattern);
         }
         for (index, first) in others.iter().enumerate() {
             for second in &others[index + 1..] {
                 if loses_majority(&[first, second]) {
-                    add(&mut two, vec![first, second], pattern);
+                    add_loss(&mut two, vec![first, second], pattern);
                 }
             }
         }
     }
-    Level { label, groups: group_count, one: worst_first(one), two: worst_first(two) }
+    FailureLevel {
+        label,
+        groups: group_count,
+        single_losses: worst_first(one),
+        pair_losses: worst_first(two),
+    }
 }
 
 /// Adds the Regions of a `pattern` to the cost of losing the groups `lost`.
-fn add<'a>(
-    losses: &mut BTreeMap<Vec<&'a String>, Loss>,
+fn add_loss<'a>(
+    losses: &mut BTreeMap<Vec<&'a String>, GroupLoss>,
     lost: Vec<&'a String>,
-    pattern: &Pattern<'_>,
+    pattern: &VoterPattern<'_>,
 ) {
     let groups = lost.iter().map(|group| (*group).clone()).collect();
-    let new = Loss { groups, regions: 0, tables: Vec::new() };
+    let new = GroupLoss { groups, regions: 0, tables: Vec::new() };
     let loss = losses.entry(lost).or_insert(new);
     loss.regions += pattern.regions;
     loss.tables.extend(&pattern.tables);
 }
 
 /// Sorts the losses by their number of Regions, descending, and lists each of their tables once.
-fn worst_first(losses: BTreeMap<Vec<&String>, Loss>) -> Vec<Loss> {
-    let mut losses: Vec<Loss> = losses.into_values().collect();
+fn worst_first(losses: BTreeMap<Vec<&String>, GroupLoss>) -> Vec<GroupLoss> {
+    let mut losses: Vec<GroupLoss> = losses.into_values().collect();
     for loss in &mut losses {
-        loss.tables.order();
+        loss.tables.stable_sort();
         loss.tables.dedup();
     }
-    losses.order_by_key(|loss| std::cmp::Reverse(loss.regions));
+    losses.stable_sort_by_key(|loss| std::cmp::Reverse(loss.regions));
     losses
 }
 
@@ -264,7 +273,7 @@ fn location_labels(snapshot: &Snapshot) -> Vec<String> {
 }
 
 /// Finds the TiKV stores that lack a location label, or share a machine but differ in one.
-pub fn mislabeled(snapshot: &Snapshot) -> Vec<Mislabeled> {
+pub fn find_mislabeled_stores(snapshot: &Snapshot) -> Vec<Mislabeled> {
     let is_tikv = |store: &&Store| {
         store.meta.engine == Engine::TiKv
             && store.status.is_some_and(|status| status != StoreStatus::Tombstone)
@@ -272,7 +281,7 @@ pub fn mislabeled(snapshot: &Snapshot) -> Vec<Mislabeled> {
     let stores = || snapshot.stores.values().filter(is_tikv);
     let mut machines: BTreeMap<&str, Vec<&Store>> = BTreeMap::new();
     for store in stores() {
-        if let Some(machine) = machine(store) {
+        if let Some(machine) = host_of(store) {
             machines.entry(machine).or_default().push(store);
         }
     }
@@ -290,7 +299,7 @@ pub fn mislabeled(snapshot: &Snapshot) -> Vec<Mislabeled> {
                 .map(|store| store.meta.label(&label))
                 .filter(|value| !value.is_empty())
                 .collect();
-            if 1 < values.len() {
+            if values.len() > 1 {
                 let stores = stores.iter().map(|store| store.meta.id).collect();
                 let machine = (*machine).to_owned();
                 mistakes.push(Mislabeled::OneMachine { label: label.clone(), machine, stores });

@@ -1,24 +1,24 @@
 //! The warnings that an operator must read before the unsafe recovery of a plan: its *obstacles*,
 //! which rule it out, and the circumstances that make it worse or uncertain.
 
-use text::{Lang, list, text};
+use text::{Lang, short_list, text};
 
-use crate::words::obstacle;
-use sim::health::recovery::Obstacle;
+use crate::words::obstacle_text;
+use sim::health::recovery::RecoveryObstacle;
 use sim::store::StoreStatus;
 use sim::{RegionId, StoreId, TableId};
 
-use crate::Plan;
+use crate::FailurePlan;
 use crate::findings::bugs;
-use crate::recovery::bring_back::WithoutSet;
-use crate::recovery::plan::{PARTITION_NAMES, TABLE_NAMES};
+use crate::recovery::bring_back::NoSetReason;
+use crate::recovery::plan::{PARTITION_NAMES_QUERY, TABLE_NAMES_QUERY};
 use cluster_files::Snapshot;
 
 /// Something about the stores or the Regions that the operator has to know before a recovery.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Warning {
+pub enum PlanWarning {
     /// A reason why no recovery is advised.
-    Obstacle(Obstacle),
+    Obstacle(RecoveryObstacle),
     /// PD does not hear from these stores, and they were not named: a recovery would wait for their
     /// reports.
     NotNamed(Vec<StoreId>),
@@ -55,108 +55,127 @@ pub enum Warning {
     SearchStopped,
 }
 
-impl Warning {
+impl PlanWarning {
     /// All warnings about a plan, the obstacles first.
-    pub fn all(snapshot: &Snapshot, plan: &Plan) -> Vec<Warning> {
-        let mut warnings: Vec<Warning> =
-            plan.recovery.obstacles.iter().cloned().map(Warning::Obstacle).collect();
+    pub fn all(snapshot: &Snapshot, plan: &FailurePlan) -> Vec<PlanWarning> {
+        let mut warnings: Vec<PlanWarning> =
+            plan.recovery.obstacles.iter().cloned().map(PlanWarning::Obstacle).collect();
 
         // Regions. Lost metadata is an obstacle, which says more than this count.
         if plan.outside_tables.emptied > 0 && !plan.loses_metadata {
-            warnings.push(Warning::OutsideEmptied(plan.outside_tables.emptied));
+            warnings.push(PlanWarning::OutsideEmptied(plan.outside_tables.emptied));
         }
-        warn_if_any(&mut warnings, Warning::WithWitness, &plan.with_witness);
-        warn_if_any(&mut warnings, Warning::MajorityInDoubt, &plan.majority_in_doubt);
-        warn_if_any(&mut warnings, Warning::DataInDoubt, &plan.data_in_doubt);
-        warn_if_any(&mut warnings, Warning::NoLeader, &plan.without_leader);
+        warn_if_any(&mut warnings, PlanWarning::WithWitness, &plan.with_witness);
+        warn_if_any(&mut warnings, PlanWarning::MajorityInDoubt, &plan.majority_in_doubt);
+        warn_if_any(&mut warnings, PlanWarning::DataInDoubt, &plan.data_in_doubt);
+        warn_if_any(&mut warnings, PlanWarning::NoLeader, &plan.without_leader);
 
         add_store_warnings(&mut warnings, snapshot, plan);
 
         // Bringing stores back.
-        match plan.bring_back.without_set {
-            Some(WithoutSet::Beyond { regions }) => warnings.push(Warning::BeyondReturn(regions)),
-            Some(WithoutSet::TooMany) => warnings.push(Warning::SearchStopped),
+        match plan.bring_back.no_set_reason {
+            Some(NoSetReason::StoresGoneForGood { regions }) => {
+                warnings.push(PlanWarning::BeyondReturn(regions))
+            }
+            Some(NoSetReason::SearchTooLarge) => warnings.push(PlanWarning::SearchStopped),
             None => {}
         }
         let may_blacklist =
-            snapshot.release().is_none() || bugs::BLACKLIST.if_in(snapshot).is_some();
+            snapshot.release().is_none() || bugs::BLACKLIST.if_affects(snapshot).is_some();
         if may_blacklist && !plan.may_return.is_empty() {
-            warnings.push(Warning::RestartAfterReturn);
+            warnings.push(PlanWarning::RestartAfterReturn);
         }
 
         // If no table has a name, the plan's next command asks for the names instead.
         if !snapshot.table_names.is_empty() {
-            warn_if_any(&mut warnings, Warning::Unnamed, &plan.unnamed(snapshot));
+            warn_if_any(&mut warnings, PlanWarning::Unnamed, &plan.unnamed_tables(snapshot));
         }
         warnings
     }
 
     /// The reasons why no recovery command is given although Regions have lost their majority.
-    pub fn against_recovery(plan: &Plan) -> Vec<Warning> {
+    pub fn blocking_recovery(plan: &FailurePlan) -> Vec<PlanWarning> {
         if plan.regions.lost() == 0 {
             return Vec::new();
         }
-        plan.recovery.obstacles.iter().cloned().map(Warning::Obstacle).collect()
+        plan.recovery.obstacles.iter().cloned().map(PlanWarning::Obstacle).collect()
     }
 
     /// Whether a store or peer may be dead without counting as failed, if only because a store ID
     /// was mistyped.
-    pub fn hides_harm(&self) -> bool {
-        use Warning::{MajorityInDoubt, NoLeader, NoRecord, SilentOffline};
+    pub fn may_hide_failures(&self) -> bool {
+        use PlanWarning::{MajorityInDoubt, NoLeader, NoRecord, SilentOffline};
         matches!(self, SilentOffline(_) | NoRecord(_) | MajorityInDoubt(_) | NoLeader(_))
-            || matches!(self, Warning::Obstacle(obstacle) if obstacle.is_doubt())
+            || matches!(self, PlanWarning::Obstacle(obstacle) if obstacle.is_doubt())
     }
 
     /// The sentence that the operator reads.
     pub fn text(&self, lang: Lang) -> String {
         match self {
-            Warning::Obstacle(reason) => obstacle(reason, lang),
-            Warning::NotNamed(stores) => text!(lang, "warn-not-named", stores = list(lang, stores)),
-            Warning::NoRecord(stores) => text!(lang, "warn-no-record", stores = list(lang, stores)),
-            Warning::Tombstones(stores) => {
-                text!(lang, "warn-tombstones", stores = list(lang, stores))
+            PlanWarning::Obstacle(reason) => obstacle_text(reason, lang),
+            PlanWarning::NotNamed(stores) => {
+                text!(lang, "warn-not-named", stores = short_list(lang, stores))
             }
-            Warning::SilentOffline(stores) => {
-                text!(lang, "warn-silent-offline", stores = list(lang, stores))
+            PlanWarning::NoRecord(stores) => {
+                text!(lang, "warn-no-record", stores = short_list(lang, stores))
             }
-            Warning::Offline(stores) => text!(lang, "warn-offline", stores = list(lang, stores)),
-            Warning::MayReturn(stores) => {
-                text!(lang, "warn-may-return", stores = list(lang, stores))
+            PlanWarning::Tombstones(stores) => {
+                text!(lang, "warn-tombstones", stores = short_list(lang, stores))
             }
-            Warning::WithWitness(regions) => {
-                text!(lang, "warn-with-witness", regions = list(lang, regions))
+            PlanWarning::SilentOffline(stores) => {
+                text!(lang, "warn-silent-offline", stores = short_list(lang, stores))
             }
-            Warning::MajorityInDoubt(regions) => {
-                text!(lang, "warn-majority-in-doubt", regions = list(lang, regions))
+            PlanWarning::Offline(stores) => {
+                text!(lang, "warn-offline", stores = short_list(lang, stores))
             }
-            Warning::DataInDoubt(regions) => {
-                text!(lang, "warn-data-in-doubt", regions = list(lang, regions))
+            PlanWarning::MayReturn(stores) => {
+                text!(lang, "warn-may-return", stores = short_list(lang, stores))
             }
-            Warning::RestartAfterReturn => text!(lang, "warn-restart-after-return"),
-            Warning::NoLeader(regions) => {
-                text!(lang, "warn-no-leader", count = regions.len(), regions = list(lang, regions))
+            PlanWarning::WithWitness(regions) => {
+                text!(lang, "warn-with-witness", regions = short_list(lang, regions))
             }
-            Warning::Unnamed(ids) => {
-                let ids = list(lang, ids);
-                text!(lang, "warn-unnamed", ids, tables = TABLE_NAMES, partitions = PARTITION_NAMES)
+            PlanWarning::MajorityInDoubt(regions) => {
+                text!(lang, "warn-majority-in-doubt", regions = short_list(lang, regions))
             }
-            Warning::OutsideEmptied(count) => text!(lang, "warn-outside-emptied", count),
-            Warning::BeyondReturn(regions) => text!(lang, "warn-beyond-return", regions),
-            Warning::SearchStopped => text!(lang, "warn-search-stopped"),
+            PlanWarning::DataInDoubt(regions) => {
+                text!(lang, "warn-data-in-doubt", regions = short_list(lang, regions))
+            }
+            PlanWarning::RestartAfterReturn => text!(lang, "warn-restart-after-return"),
+            PlanWarning::NoLeader(regions) => {
+                text!(
+                    lang,
+                    "warn-no-leader",
+                    count = regions.len(),
+                    regions = short_list(lang, regions)
+                )
+            }
+            PlanWarning::Unnamed(ids) => {
+                let ids = short_list(lang, ids);
+                text!(
+                    lang,
+                    "warn-unnamed",
+                    ids,
+                    tables = TABLE_NAMES_QUERY,
+                    partitions = PARTITION_NAMES_QUERY
+                )
+            }
+            PlanWarning::OutsideEmptied(count) => text!(lang, "warn-outside-emptied", count),
+            PlanWarning::BeyondReturn(regions) => text!(lang, "warn-beyond-return", regions),
+            PlanWarning::SearchStopped => text!(lang, "warn-search-stopped"),
         }
     }
 }
 
 /// Adds the warnings about stores that the plan may count wrongly, or that the recovery endangers.
-fn add_store_warnings(warnings: &mut Vec<Warning>, snapshot: &Snapshot, plan: &Plan) {
+fn add_store_warnings(warnings: &mut Vec<PlanWarning>, snapshot: &Snapshot, plan: &FailurePlan) {
     let has_record = |store: &StoreId| snapshot.stores.contains_key(store);
-    warn_if_any(warnings, Warning::NotNamed, &plan.assumed_to_return);
+    warn_if_any(warnings, PlanWarning::NotNamed, &plan.assumed_to_return);
     if !snapshot.stores.is_empty() {
         let unrecorded: Vec<StoreId> =
             plan.failed.iter().copied().filter(|id| !has_record(id)).collect();
-        warn_if_any(warnings, Warning::NoRecord, &unrecorded);
+        warn_if_any(warnings, PlanWarning::NoRecord, &unrecorded);
     }
-    warn_if_any(warnings, Warning::MayReturn, &plan.may_return);
+    warn_if_any(warnings, PlanWarning::MayReturn, &plan.may_return);
 
     // PD shows an Offline store as Offline whether it is dead or alive.
     let mut dead_offline = Vec::new();
@@ -166,7 +185,7 @@ fn add_store_warnings(warnings: &mut Vec<Warning>, snapshot: &Snapshot, plan: &P
             continue;
         }
         let has_failed = plan.failed.contains(&id);
-        let is_heard = snapshot.is_heard(store);
+        let is_heard = snapshot.has_recent_heartbeat(store);
         let is_dead = is_heard == Some(false) || is_heard.is_none() && store.is_destroyed;
         if has_failed && is_dead && !plan.is_explicit {
             dead_offline.push(id);
@@ -176,14 +195,18 @@ fn add_store_warnings(warnings: &mut Vec<Warning>, snapshot: &Snapshot, plan: &P
         }
     }
 
-    let tombstones: Vec<StoreId> = plan.gone.iter().copied().filter(has_record).collect();
-    warn_if_any(warnings, Warning::SilentOffline, &dead_offline);
-    warn_if_any(warnings, Warning::Tombstones, &tombstones);
-    warn_if_any(warnings, Warning::Offline, &live_offline);
+    let tombstones: Vec<StoreId> = plan.gone_stores.iter().copied().filter(has_record).collect();
+    warn_if_any(warnings, PlanWarning::SilentOffline, &dead_offline);
+    warn_if_any(warnings, PlanWarning::Tombstones, &tombstones);
+    warn_if_any(warnings, PlanWarning::Offline, &live_offline);
 }
 
 /// Adds a `warning` about the `ids`, unless there are none.
-fn warn_if_any<T: Copy>(warnings: &mut Vec<Warning>, warning: fn(Vec<T>) -> Warning, ids: &[T]) {
+fn warn_if_any<T: Copy>(
+    warnings: &mut Vec<PlanWarning>,
+    warning: fn(Vec<T>) -> PlanWarning,
+    ids: &[T],
+) {
     if !ids.is_empty() {
         warnings.push(warning(ids.to_vec()));
     }

@@ -5,20 +5,20 @@ use std::collections::BTreeSet;
 
 use text::Lang;
 
-use crate::words::meaning;
+use crate::words::code_meaning;
 use serde_json::{Value, json};
 use sim::{RegionId, StoreId};
 
-use super::motion::Pace;
+use super::sample_diff::ChangePace;
 use crate::Report;
-use crate::before::Gate;
+use crate::before::SafetyVerdict;
 use crate::cure::commands::PlannedCommand;
 use crate::findings::{Cure, Finding, Prognosis};
 
 const FORMAT: u32 = 1;
 
 /// The report as JSON, with the `safety` of a command if `--before` asked for it.
-pub fn diagnosis(report: &Report<'_>, safety: Option<&Gate>) -> Value {
+pub fn diagnosis(report: &Report<'_>, safety: Option<&SafetyVerdict>) -> Value {
     let unchecked = report.unchecked.iter().map(|unchecked| {
         json!({
             "subject": unchecked.subject.name(),
@@ -26,8 +26,8 @@ pub fn diagnosis(report: &Report<'_>, safety: Option<&Gate>) -> Value {
             "command": unchecked.command(),
         })
     });
-    let versions = report.input.stores.values().map(|store| store.version.as_str());
-    let versions = BTreeSet::from_iter(versions.filter(|version| !version.is_empty()));
+    let versions = report.snapshot.stores.values().map(|store| store.version.as_str());
+    let versions: BTreeSet<_> = versions.filter(|version| !version.is_empty()).collect();
     let mut output = json!({
         "format": FORMAT,
         "verdict": report.health.name(),
@@ -35,10 +35,10 @@ pub fn diagnosis(report: &Report<'_>, safety: Option<&Gate>) -> Value {
         "findings": findings(report),
         "unchecked": Value::from_iter(unchecked),
         "read": {
-            "stores": report.input.stores.len(),
-            "regions": report.input.regions.len(),
-            "logs": report.input.logs_read,
-            "version": report.input.version(),
+            "stores": report.snapshot.stores.len(),
+            "regions": report.snapshot.regions.len(),
+            "logs": report.snapshot.logs_read,
+            "version": report.snapshot.version(),
             "time": report.time().map(|time| time.to_string()),
             "old": report.is_old,
             "releases": versions,
@@ -46,9 +46,10 @@ pub fn diagnosis(report: &Report<'_>, safety: Option<&Gate>) -> Value {
         },
     });
 
-    if let Some(diff) = &report.motion {
+    if let Some(diff) = &report.sample_diff {
         let changes = diff.changes.iter().map(|change| {
-            let left_s = if let Pace::Moving(ms) = change.pace { Some(ms / 1_000) } else { None };
+            let left_s =
+                if let ChangePace::Moving(ms) = change.pace { Some(ms / 1_000) } else { None };
             json!({
                 "kind": change.kind.name(),
                 "store": change.store.map(|store| store.0),
@@ -66,8 +67,8 @@ pub fn diagnosis(report: &Report<'_>, safety: Option<&Gate>) -> Value {
             json!({
                 "answer": reason.safety.name(),
                 "text": reason.text,
-                "stores": stores(&reason.stores),
-                "regions": regions(&reason.regions),
+                "stores": store_ids(&reason.stores),
+                "regions": region_ids(&reason.regions),
                 "tables": reason.tables,
             })
         });
@@ -81,10 +82,10 @@ pub fn diagnosis(report: &Report<'_>, safety: Option<&Gate>) -> Value {
 }
 
 pub(crate) fn findings(report: &Report<'_>) -> Value {
-    report.findings.iter().map(|each| finding(each, report)).collect()
+    report.findings.iter().map(|each| finding_json(each, report)).collect()
 }
 
-fn finding(finding: &Finding, report: &Report<'_>) -> Value {
+fn finding_json(finding: &Finding, report: &Report<'_>) -> Value {
     let lang = report.lang;
     // Scripts may run `commands` unseen, so it never holds a cure that gives up a store.
     let harmless_cure = finding.cures.first().filter(|cure| cure.gives_up.is_empty());
@@ -95,9 +96,9 @@ fn finding(finding: &Finding, report: &Report<'_>) -> Value {
         "follows_from": finding.follows_from.map(|code| code.name()),
         "muted": report.is_muted(finding),
         "summary": finding.summary(lang),
-        "meaning": meaning(finding.code, lang),
-        "stores": stores(&finding.stores),
-        "regions": regions(&finding.regions),
+        "meaning": code_meaning(finding.code, lang),
+        "stores": store_ids(&finding.stores),
+        "regions": region_ids(&finding.regions),
         "tables": finding.tables,
         "evidence": finding.evidence,
         "causes": finding.causes,
@@ -107,14 +108,14 @@ fn finding(finding: &Finding, report: &Report<'_>) -> Value {
             Prognosis::Unknown => None,
         },
         "commands": Value::from_iter(commands.filter(|command| !command.is_empty())),
-        "cures": Value::from_iter(finding.cures.iter().map(|each| cure(each, lang))),
+        "cures": Value::from_iter(finding.cures.iter().map(|each| cure_json(each, lang))),
         "fixed_in": finding.fixed_in,
         "fix": finding.fix,
         "incident": finding.incident,
     })
 }
 
-fn cure(cure: &Cure, lang: Lang) -> Value {
+fn cure_json(cure: &Cure, lang: Lang) -> Value {
     let step = |step: &PlannedCommand| {
         json!({
             "tool": step.tool().name(),
@@ -124,13 +125,13 @@ fn cure(cure: &Cure, lang: Lang) -> Value {
         })
     };
     let steps = Value::from_iter(cure.steps.iter().map(step));
-    json!({"gives_up": stores(&cure.gives_up), "steps": steps})
+    json!({"gives_up": store_ids(&cure.gives_up), "steps": steps})
 }
 
-fn stores(ids: &[StoreId]) -> Value {
+fn store_ids(ids: &[StoreId]) -> Value {
     ids.iter().map(|id| id.0).collect()
 }
 
-fn regions(ids: &[RegionId]) -> Value {
+fn region_ids(ids: &[RegionId]) -> Value {
     ids.iter().map(|id| id.0).collect()
 }

@@ -3,38 +3,38 @@
 
 use std::fmt;
 
-use text::{Lang, list, roughly, text};
+use text::{Lang, rough_duration, short_list, text};
 
-use crate::words::meaning;
+use crate::words::code_meaning;
 use sim::health::{Code, Health, Severity};
 use unicode_width::UnicodeWidthStr;
 
 use crate::Report;
-use crate::before::Gate;
-use crate::cure::commands::{ListedCommand, PlannedCommand, Tool};
-use crate::cure::deploy::Task;
+use crate::before::SafetyVerdict;
+use crate::cure::commands::{ListedCommand, PlannedCommand, StepTool};
+use crate::cure::deploy::DeployTask;
 use crate::findings::{Cure, Finding};
-use crate::report::sheet::{self, Section, Sheet};
+use crate::report::plan_report::{self, PlanReport, PlanSection};
 
 /// The most steps of a cure that are printed. A longer one is left to `--script`: a part of it
 /// could remove what the rest restores.
-const MOST_STEPS: usize = 60;
+const MAX_PRINTED_STEPS: usize = 60;
 
 /// How many stores the line of a finding names.
-const MOST_NAMED: usize = 3;
+const MAX_NAMED_STORES: usize = 3;
 
 /// A line of text. Its [`fmt::Display`] has neither colors nor line breaks.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
     /// Its indentation in columns.
     pub indent: usize,
-    pub style: Style,
+    pub style: LineStyle,
     pub text: String,
 }
 
 /// How a line is printed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Style {
+pub enum LineStyle {
     /// It stands out.
     Heading,
     /// It is wrapped to the width of the screen.
@@ -55,10 +55,14 @@ impl fmt::Display for Line {
         let Line { indent, style, text } = self;
         let margin = " ".repeat(*indent);
         match style {
-            Style::Heading | Style::Prose | Style::Command => write!(f, "{margin}{text}"),
-            Style::Beside { heading } => write!(f, "{heading}{}{text}", &margin[heading.width()..]),
-            Style::CommandWith { note } => write!(f, "{margin}{text}  # {note}"),
-            Style::Comment => write!(f, "{margin}# {text}"),
+            LineStyle::Heading | LineStyle::Prose | LineStyle::Command => {
+                write!(f, "{margin}{text}")
+            }
+            LineStyle::Beside { heading } => {
+                write!(f, "{heading}{}{text}", &margin[heading.width()..])
+            }
+            LineStyle::CommandWith { note } => write!(f, "{margin}{text}  # {note}"),
+            LineStyle::Comment => write!(f, "{margin}# {text}"),
         }
     }
 }
@@ -69,21 +73,21 @@ struct Lines {
 }
 
 impl Lines {
-    fn add(&mut self, indent: usize, style: Style, text: impl Into<String>) {
+    fn add(&mut self, indent: usize, style: LineStyle, text: impl Into<String>) {
         self.lines.push(Line { indent, style, text: text.into() });
     }
 
     fn heading(&mut self, text: impl Into<String>) {
-        self.add(0, Style::Prose, "");
-        self.add(0, Style::Heading, text);
+        self.add(0, LineStyle::Prose, "");
+        self.add(0, LineStyle::Heading, text);
     }
 
     fn bullet(&mut self, indent: usize, text: &str) {
-        self.add(indent, Style::Prose, format!("- {text}"));
+        self.add(indent, LineStyle::Prose, format!("- {text}"));
     }
 
     fn labeled(&mut self, label: &str, text: &str) {
-        self.add(2, Style::Prose, format!("{label}: {text}"));
+        self.add(2, LineStyle::Prose, format!("{label}: {text}"));
     }
 
     /// Adds a label with its only item on the same line, or with several items as bullets.
@@ -92,7 +96,7 @@ impl Lines {
             [] => {}
             [only] => self.labeled(label, only),
             _ => {
-                self.add(2, Style::Prose, format!("{label}:"));
+                self.add(2, LineStyle::Prose, format!("{label}:"));
                 for item in items {
                     self.bullet(4, item);
                 }
@@ -105,27 +109,28 @@ impl Lines {
 pub fn diagnosis(report: &Report<'_>) -> Vec<Line> {
     let lang = report.lang;
     let mut lines = Lines::default();
-    lines.add(0, Style::Heading, report.headline());
-    let sources = [report.origin(), sheet::read(report.input, &report.plan, lang)].concat();
-    lines.add(0, Style::Prose, sources.join(" · "));
+    lines.add(0, LineStyle::Heading, report.headline());
+    let sources =
+        [report.origin(), plan_report::input_summary(report.snapshot, &report.plan, lang)].concat();
+    lines.add(0, LineStyle::Prose, sources.join(" · "));
     if report.keeps_majorities() {
-        lines.add(0, Style::Prose, text!(lang, "diagnosis-has-majority"));
+        lines.add(0, LineStyle::Prose, text!(lang, "diagnosis-has-majority"));
     }
     if report.health == Health::Healthy {
-        for line in sheet::tolerance(report) {
-            lines.add(0, Style::Prose, line);
+        for line in plan_report::tolerance_summary(report) {
+            lines.add(0, LineStyle::Prose, line);
         }
     }
     add_summary(&mut lines, report);
     add_next_step(&mut lines, report);
 
-    if let Some(diff) = &report.motion {
-        lines.heading(text!(lang, "motion-heading", time = roughly(diff.elapsed_ms)));
+    if let Some(diff) = &report.sample_diff {
+        lines.heading(text!(lang, "motion-heading", time = rough_duration(diff.elapsed_ms)));
         for change in &diff.changes {
             lines.bullet(2, &change.text);
         }
         if diff.changes.is_empty() {
-            lines.add(2, Style::Prose, text!(lang, "motion-nothing"));
+            lines.add(2, LineStyle::Prose, text!(lang, "motion-nothing"));
         }
     }
 
@@ -154,7 +159,7 @@ fn add_missing_input(lines: &mut Lines, report: &Report<'_>) {
             subject = format!("{subject} ({})", text!(lang, "diagnosis-needed"));
         }
         lines.bullet(2, &subject);
-        lines.add(6, Style::Command, unchecked.command());
+        lines.add(6, LineStyle::Command, unchecked.command());
     }
 }
 
@@ -163,16 +168,16 @@ fn add_missing_input(lines: &mut Lines, report: &Report<'_>) {
 fn add_summary(lines: &mut Lines, report: &Report<'_>) {
     let lang = report.lang;
     if report.faults().next().is_some() {
-        lines.add(0, Style::Prose, "");
+        lines.add(0, LineStyle::Prose, "");
     }
     for finding in report.faults() {
         let indent = if finding.follows_from.is_some() { 4 } else { 2 };
         let mut line = format!("- {}", finding.summary(lang));
         let mut details = Vec::new();
         if finding.follows_from.is_none() {
-            let stores = finding.stores.iter().take(MOST_NAMED);
-            details.extend(stores.map(|store| report.input.described(*store, lang)));
-            if let more @ 1.. = finding.stores.len().saturating_sub(MOST_NAMED) {
+            let stores = finding.stores.iter().take(MAX_NAMED_STORES);
+            details.extend(stores.map(|store| report.snapshot.describe_store(*store, lang)));
+            if let more @ 1.. = finding.stores.len().saturating_sub(MAX_NAMED_STORES) {
                 details.push(format!("+{more}"));
             }
         }
@@ -185,7 +190,7 @@ fn add_summary(lines: &mut Lines, report: &Report<'_>) {
         if !details.is_empty() {
             line = format!("{line}: {}", lang.list(&details));
         }
-        lines.add(indent, Style::Prose, line);
+        lines.add(indent, LineStyle::Prose, line);
     }
 }
 
@@ -200,9 +205,9 @@ fn add_next_step(lines: &mut Lines, report: &Report<'_>) {
     let mut harmless = cures.clone().filter(|(_, cure)| cure.gives_up.is_empty());
     let Some((finding, cure)) = harmless.next() else {
         if let Some((finding, cure)) = cures.clone().next() {
-            let stores = list(lang, &cure.gives_up);
+            let stores = short_list(lang, &cure.gives_up);
             let code = finding.code.name();
-            lines.add(2, Style::Prose, text!(lang, "diagnosis-next-if-lost", stores, code));
+            lines.add(2, LineStyle::Prose, text!(lang, "diagnosis-next-if-lost", stores, code));
         }
         return;
     };
@@ -211,21 +216,22 @@ fn add_next_step(lines: &mut Lines, report: &Report<'_>) {
     let note = step.instruction(lang);
     lines.add(
         2,
-        Style::Prose,
+        LineStyle::Prose,
         text!(lang, "diagnosis-next", finding = finding.summary(lang), note),
     );
     // SQL is not shown here: the first statement of a TiFlash reset must not be run without the
     // rest.
-    if step.tool() == Tool::Shell {
-        lines.add(6, Style::Command, step.command());
+    if step.tool() == StepTool::Shell {
+        lines.add(6, LineStyle::Command, step.command());
     }
 
     // Stores and members of PD that are down together are started together.
     for other in harmless.map(|(_, cure)| &cure.steps[0]) {
-        if let (Some(Task::Start(_)), Some(Task::StartPd(_)))
-        | (Some(Task::StartPd(_)), Some(Task::Start(_))) = (step.task(), other.task())
+        if let (Some(DeployTask::Start(_)), Some(DeployTask::StartPd(_)))
+        | (Some(DeployTask::StartPd(_)), Some(DeployTask::Start(_))) =
+            (step.task(), other.task())
         {
-            return lines.add(6, Style::Command, other.command());
+            return lines.add(6, LineStyle::Command, other.command());
         }
     }
 }
@@ -242,25 +248,25 @@ pub fn findings(report: &Report<'_>) -> Vec<Line> {
 /// The recovery plan. The commands come last, so that their risks are read first.
 pub fn plan(report: &Report<'_>) -> Vec<Line> {
     let lang = report.lang;
-    let plan_report = Sheet::of(report);
+    let plan_report = PlanReport::from_report(report);
     let mut lines = Lines::default();
 
     // The opening facts are a table, with their headings in the left column.
     let column = plan_report.facts.iter().map(|fact| fact.heading.width()).max().unwrap_or(0) + 2;
-    for Section { heading, lines: entries } in &plan_report.facts {
+    for PlanSection { heading, lines: entries } in &plan_report.facts {
         for (index, entry) in entries.iter().enumerate() {
             let heading = if index == 0 { heading.clone() } else { String::new() };
-            lines.add(column, Style::Beside { heading }, entry.folded(lang));
+            lines.add(column, LineStyle::Beside { heading }, entry.folded(lang));
         }
     }
 
-    for Section { heading, lines: entries } in
+    for PlanSection { heading, lines: entries } in
         plan_report.sections.iter().chain(&plan_report.afterwards)
     {
         lines.heading(heading);
         for entry in entries {
             let indent = if entry.text.is_empty() { 0 } else { 2 };
-            lines.add(indent, Style::Prose, entry.folded(lang));
+            lines.add(indent, LineStyle::Prose, entry.folded(lang));
         }
     }
 
@@ -268,41 +274,45 @@ pub fn plan(report: &Report<'_>) -> Vec<Line> {
     if !plan_report.commands.is_empty() {
         lines.heading(plan_report.commands_heading);
     }
-    if plan_report.commands.iter().any(|command| command.is_held) {
-        lines.add(2, Style::Comment, lang.text("commands-wait"));
+    if plan_report.commands.iter().any(|command| command.is_commented_out) {
+        lines.add(2, LineStyle::Comment, lang.text("commands-wait"));
     }
-    for ListedCommand { command, note, is_held } in plan_report.commands {
+    for ListedCommand { command, note, is_commented_out: is_held } in plan_report.commands {
         if command.is_empty() {
-            lines.add(2, Style::Comment, note);
+            lines.add(2, LineStyle::Comment, note);
             continue;
         }
         let command = if is_held { format!("# {command}") } else { command };
-        lines.add(2, Style::CommandWith { note }, command);
+        lines.add(2, LineStyle::CommandWith { note }, command);
     }
     lines.lines
 }
 
 /// Whether a command is safe, with the reasons, followed by the cluster's health.
-pub fn verdict(verdict: &Gate, report: &Report<'_>) -> Vec<Line> {
+pub fn verdict(verdict: &SafetyVerdict, report: &Report<'_>) -> Vec<Line> {
     let lang = report.lang;
     let mut lines = Lines::default();
-    lines.add(0, Style::Heading, verdict.headline(lang));
+    lines.add(0, LineStyle::Heading, verdict.headline(lang));
     for reason in &verdict.reasons {
         lines.bullet(2, &reason.text);
         if !reason.tables.is_empty() {
-            let tables = list(lang, &reason.tables);
-            lines.add(4, Style::Prose, format!("{}: {tables}", text!(lang, "diagnosis-tables")));
+            let tables = short_list(lang, &reason.tables);
+            lines.add(
+                4,
+                LineStyle::Prose,
+                format!("{}: {tables}", text!(lang, "diagnosis-tables")),
+            );
         }
     }
     for problem in &report.problems {
         lines.bullet(2, problem);
     }
 
-    lines.add(0, Style::Prose, "");
-    lines.add(0, Style::Prose, report.headline());
+    lines.add(0, LineStyle::Prose, "");
+    lines.add(0, LineStyle::Prose, report.headline());
     let origin = report.origin();
     if !origin.is_empty() {
-        lines.add(0, Style::Prose, origin.join(" · "));
+        lines.add(0, LineStyle::Prose, origin.join(" · "));
     }
     lines.lines
 }
@@ -313,19 +323,19 @@ fn add_finding(lines: &mut Lines, finding: &Finding, lang: Lang) {
     let is_note = code.severity() == Severity::Note;
     let note = if is_note { format!("{}: ", text!(lang, "severity-note")) } else { String::new() };
     lines.heading(format!("[{}] {note}{}", code.name(), finding.summary(lang)));
-    lines.add(2, Style::Prose, meaning(*code, lang));
+    lines.add(2, LineStyle::Prose, code_meaning(*code, lang));
 
     if !stores.is_empty() {
-        lines.labeled(lang.text("diagnosis-stores"), &list(lang, stores));
+        lines.labeled(lang.text("diagnosis-stores"), &short_list(lang, stores));
     }
     if !regions.is_empty() {
         lines.labeled(
             &text!(lang, "diagnosis-regions", count = regions.len()),
-            &list(lang, regions),
+            &short_list(lang, regions),
         );
     }
     if !tables.is_empty() {
-        lines.labeled(lang.text("diagnosis-tables"), &list(lang, tables));
+        lines.labeled(lang.text("diagnosis-tables"), &short_list(lang, tables));
     }
 
     lines.list(lang.text("diagnosis-evidence"), &finding.evidence);
@@ -345,31 +355,35 @@ fn add_finding(lines: &mut Lines, finding: &Finding, lang: Lang) {
         add_cure(lines, *code, cure, index, lang);
     }
     if *code == Code::NoMajority {
-        lines.add(2, Style::Prose, text!(lang, "diagnosis-see-plan"));
+        lines.add(2, LineStyle::Prose, text!(lang, "diagnosis-see-plan"));
     }
 }
 
 /// Adds the cure with this `index` among those of a finding, as numbered steps. Consecutive
 /// commands of one kind share a number.
 fn add_cure(lines: &mut Lines, code: Code, cure: &Cure, index: usize, lang: Lang) {
-    lines.add(2, Style::Heading, format!("{}:", cure.heading(index, lang)));
-    if cure.steps.len() > MOST_STEPS {
-        lines.add(4, Style::Prose, text!(lang, "diagnosis-long-cure", count = cure.steps.len()));
+    lines.add(2, LineStyle::Heading, format!("{}:", cure.heading(index, lang)));
+    if cure.steps.len() > MAX_PRINTED_STEPS {
+        lines.add(
+            4,
+            LineStyle::Prose,
+            text!(lang, "diagnosis-long-cure", count = cure.steps.len()),
+        );
         let script = format!("--script {}:{} > cure.sh", code.name(), index + 1);
-        return lines.add(7, Style::Command, format!("regionscope diagnose FILES {script}"));
+        return lines.add(7, LineStyle::Command, format!("regionscope diagnose FILES {script}"));
     }
 
-    for (steps, number) in cure.numbered(lang).into_iter().zip(1..) {
+    for (steps, number) in cure.numbered_steps(lang).into_iter().zip(1..) {
         let first = &steps[0];
         let tool = match first.tool() {
-            Tool::Shell => "[shell] ",
-            Tool::Sql => "[SQL] ",
-            Tool::Manual => "",
+            StepTool::Shell => "[shell] ",
+            StepTool::Sql => "[SQL] ",
+            StepTool::Manual => "",
         };
-        lines.add(4, Style::Prose, format!("{number}. {tool}{}", first.instruction(lang)));
+        lines.add(4, LineStyle::Prose, format!("{number}. {tool}{}", first.instruction(lang)));
         for command in steps.iter().map(PlannedCommand::command) {
             if !command.is_empty() {
-                lines.add(7, Style::Command, command);
+                lines.add(7, LineStyle::Command, command);
             }
         }
     }

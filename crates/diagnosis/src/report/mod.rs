@@ -5,29 +5,29 @@
 
 pub mod json;
 pub mod lines;
-pub mod motion;
+pub mod sample_diff;
 pub mod plan_json;
 pub mod script;
-pub mod sheet;
+pub mod plan_report;
 
 use std::collections::BTreeSet;
 
-use sim::health::{Code, Diagnosis, Health, Severity, Subject};
+use sim::health::{CheckSubject, Code, Diagnosis, Health, Severity};
 use sim::ids::HOUR;
 use sim::region::Peer;
 use sim::{RegionId, Release, StoreId};
 use text::{Lang, text};
 
-use self::motion::{ChangeKind, Motion, Pace};
-use crate::cure::commands::{PlannedCommand, Tool};
-use crate::findings::evidence::releases;
-use crate::findings::{Context, Finding, Prognosis, by_cause};
-use crate::{Forecast, Majorities, Plan};
+use self::sample_diff::{ChangePace, OngoingChangeKind, SampleDiff};
+use crate::cure::commands::{PlannedCommand, StepTool};
+use crate::findings::evidence::running_releases;
+use crate::findings::{ExplainContext, Finding, Prognosis, order_by_cause};
+use crate::{FailurePlan, Forecast, MajorityVerdict};
 use cluster_files::{Problem, Snapshot};
 
 /// The user's choices for a report.
 #[derive(Clone, Debug, Default)]
-pub struct Options {
+pub struct ReportOptions {
     /// Exactly these stores count as failed. By default, those that PD does not hear from do.
     pub failed: Option<BTreeSet<StoreId>>,
     /// The releases on which a recovery is simulated. By default, the cluster's own and the latest.
@@ -41,74 +41,75 @@ pub struct Options {
 #[derive(Clone, Debug)]
 pub struct Report<'a> {
     /// The parsed files.
-    pub input: &'a Snapshot,
+    pub snapshot: &'a Snapshot,
     pub lang: Lang,
     pub health: Health,
     /// The findings, the most important first.
     pub findings: Vec<Finding>,
     /// The subjects that the files do not cover.
-    pub unchecked: Vec<Unchecked>,
+    pub unchecked: Vec<UncheckedSubject>,
     /// The problems with the files themselves, as sentences.
     pub problems: Vec<String>,
     /// Whether every file could be read.
-    pub is_whole: bool,
+    pub read_all_files: bool,
     /// Whether the files are over an hour old: see [`Report::note_age`].
     pub is_old: bool,
     /// The consequences of the failed stores.
-    pub plan: Plan,
+    pub plan: FailurePlan,
     /// The recovery, simulated on each release. Empty unless a majority is lost.
     pub forecasts: Vec<Forecast>,
     /// The steps of that recovery, or what remains of them after it.
-    pub recovery: Vec<PlannedCommand>,
+    pub recovery_steps: Vec<PlannedCommand>,
     /// The progress since an earlier sample: see [`Report::compare_with_earlier`].
-    pub motion: Option<Motion>,
+    pub sample_diff: Option<SampleDiff>,
     /// The codes that do not count for [`Report::health_unless_muted`].
     pub muted: Vec<Code>,
 }
 
 /// A subject that could not be checked because its file is missing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Unchecked {
-    pub subject: Subject,
+pub struct UncheckedSubject {
+    pub subject: CheckSubject,
     /// Whether the cluster cannot be called healthy without it.
     pub is_essential: bool,
 }
 
 impl<'a> Report<'a> {
     /// Applies the health rules to a snapshot, explains their findings, and plans the recovery.
-    pub fn of(snapshot: &'a Snapshot, options: &Options) -> Report<'a> {
+    pub fn new(snapshot: &'a Snapshot, options: &ReportOptions) -> Report<'a> {
         let lang = options.lang;
-        let plan = Plan::of(snapshot, options.failed.as_ref());
+        let plan = FailurePlan::new(snapshot, options.failed.as_ref());
         let releases = if options.releases.is_empty() {
-            crate::releases(snapshot)
+            crate::releases_to_simulate(snapshot)
         } else {
             options.releases.clone()
         };
         let forecasts: Vec<Forecast> = releases
             .into_iter()
-            .filter_map(|release| Forecast::of(snapshot, &plan, release))
+            .filter_map(|release| Forecast::simulate(snapshot, &plan, release))
             .collect();
-        let recovery = PlannedCommand::all(snapshot, &plan, forecasts.first());
+        let recovery = PlannedCommand::for_recovery(snapshot, &plan, forecasts.first());
 
-        let facts = crate::facts::of(snapshot);
-        let diagnosis = Diagnosis::of(&facts);
-        let context = Context {
+        let facts = crate::facts::from_snapshot(snapshot);
+        let diagnosis = Diagnosis::from_facts(&facts);
+        let context = ExplainContext {
             snapshot,
             facts: &facts,
             diagnosis: &diagnosis,
             plan: &plan,
-            recovery: &recovery,
+            recovery_steps: &recovery,
             lang,
         };
-        let findings = by_cause(
+        let findings = order_by_cause(
             diagnosis.findings.iter().map(|observation| context.explain(observation)).collect(),
         );
 
         // A PD that is not bootstrapped has no stores and no Regions to ask for.
-        let is_bootstrapped = diagnosis.get(Code::PdNotBootstrapped).is_none();
+        let is_bootstrapped = diagnosis.finding(Code::PdNotBootstrapped).is_none();
         let subjects = if is_bootstrapped { &diagnosis.unchecked[..] } else { &[] };
-        let unchecked =
-            subjects.iter().map(|&(subject, is_essential)| Unchecked { subject, is_essential });
+        let unchecked = subjects
+            .iter()
+            .map(|&(subject, is_essential)| UncheckedSubject { subject, is_essential });
 
         // A file that could not be read may have shown a fault.
         let is_unread = |problem: &Problem| {
@@ -117,18 +118,18 @@ impl<'a> Report<'a> {
         let is_whole = options.unread.is_empty() && !snapshot.problems.iter().any(is_unread);
 
         let mut report = Report {
-            input: snapshot,
+            snapshot,
             lang,
             health: diagnosis.health,
             findings,
             unchecked: unchecked.collect(),
             problems: describe_problems(snapshot, options, &plan, is_bootstrapped),
-            is_whole,
+            read_all_files: is_whole,
             is_old: false,
             plan,
             forecasts,
-            recovery,
-            motion: None,
+            recovery_steps: recovery,
+            sample_diff: None,
             muted: Vec::new(),
         };
         if !report.allows_all_clear() {
@@ -140,14 +141,14 @@ impl<'a> Report<'a> {
     /// Whether the files can support "healthy" or "safe": none is unreadable, empty or cut off, and
     /// none contains a tool's error.
     pub fn allows_all_clear(&self) -> bool {
-        self.is_whole
-            && !self.input.problems.iter().any(Problem::cuts_a_list)
+        self.read_all_files
+            && !self.snapshot.problems.iter().any(Problem::is_cut_list)
             && self.findings.iter().all(|finding| finding.code != Code::ToolError)
     }
 
     /// Adds a notice if the files are old at `now_ms`, in milliseconds since the Unix epoch.
     pub fn note_age(&mut self, now_ms: u64) {
-        self.is_old = self.input.now_ms.is_some_and(|saved| now_ms.saturating_sub(saved) > HOUR);
+        self.is_old = self.snapshot.now_ms.is_some_and(|saved| now_ms.saturating_sub(saved) > HOUR);
         if self.is_old {
             self.problems.push(text!(self.lang, "diagnosis-old"));
         }
@@ -155,15 +156,17 @@ impl<'a> Report<'a> {
 
     /// Adds the progress since an `earlier` sample, which also settles whether a scale-in ends by
     /// itself.
-    pub fn compare(&mut self, earlier: &Snapshot) {
-        self.motion = Motion::between(earlier, self.input, self.lang);
-        let Some(diff) = &self.motion else {
+    pub fn compare_with_earlier(&mut self, earlier: &Snapshot) {
+        self.sample_diff = SampleDiff::between(earlier, self.snapshot, self.lang);
+        let Some(diff) = &self.sample_diff else {
             return self.problems.push(text!(self.lang, "motion-none"));
         };
 
-        let mut scale_ins = diff.changes.iter().filter(|change| change.kind == ChangeKind::ScaleIn);
-        let is_moving = scale_ins.clone().all(|change| matches!(change.pace, Pace::Moving(_)));
-        let is_stuck = scale_ins.any(|change| change.pace == Pace::Stuck);
+        let mut scale_ins =
+            diff.changes.iter().filter(|change| change.kind == OngoingChangeKind::ScaleIn);
+        let is_moving =
+            scale_ins.clone().all(|change| matches!(change.pace, ChangePace::Moving(_)));
+        let is_stuck = scale_ins.any(|change| change.pace == ChangePace::Stuck);
         for finding in self.findings.iter_mut().filter(|finding| finding.code == Code::StoreOffline)
         {
             finding.prognosis = match finding.prognosis {
@@ -206,7 +209,7 @@ impl<'a> Report<'a> {
 
     /// Whether a finding says that this peer will never answer although its store runs.
     pub fn is_dead_on_living_store(&self, region: RegionId, peer: Peer) -> bool {
-        let Report { input: snapshot, plan, findings, .. } = self;
+        let Report { snapshot, plan, findings, .. } = self;
         let is_behind =
             snapshot.down_peers.contains(&peer.id) || snapshot.pending_peers.contains(&peer.id);
         let mut dead_peer_findings = findings
@@ -215,12 +218,12 @@ impl<'a> Report<'a> {
         let names_peer = |finding: &Finding| {
             finding.stores.contains(&peer.store) && finding.regions.binary_search(&region).is_ok()
         };
-        is_behind && !plan.gone.contains(&peer.store) && dead_peer_findings.any(names_peer)
+        is_behind && !plan.gone_stores.contains(&peer.store) && dead_peer_findings.any(names_peer)
     }
 
     /// The time of the latest heartbeat in the files, in UTC, to the second.
     pub fn time(&self) -> Option<jiff::Timestamp> {
-        jiff::Timestamp::from_second(i64::try_from(self.input.now_ms? / 1_000).ok()?).ok()
+        jiff::Timestamp::from_second(i64::try_from(self.snapshot.now_ms? / 1_000).ok()?).ok()
     }
 
     /// Phrases for the time of the files and for the releases in them, as far as those are known.
@@ -234,7 +237,7 @@ impl<'a> Report<'a> {
                 text!(self.lang, "diagnosis-as-of", time)
             });
         }
-        parts.push(releases(self.input, self.lang));
+        parts.push(running_releases(self.snapshot, self.lang));
         parts.retain(|part| !part.is_empty());
         parts
     }
@@ -260,10 +263,10 @@ impl<'a> Report<'a> {
     }
 
     /// Whether a majority is lost. A file that could not be read may have shown that one is.
-    pub fn plan_verdict(&self) -> Majorities {
-        let verdict = self.plan.verdict(self.input);
-        if verdict == Majorities::NoMajorityLost && !self.is_whole {
-            Majorities::NotEnoughData
+    pub fn plan_verdict(&self) -> MajorityVerdict {
+        let verdict = self.plan.verdict(self.snapshot);
+        if verdict == MajorityVerdict::NoMajorityLost && !self.read_all_files {
+            MajorityVerdict::NotEnoughData
         } else {
             verdict
         }
@@ -273,7 +276,7 @@ impl<'a> Report<'a> {
     /// is tempting then, and would only do harm.
     pub fn keeps_majorities(&self) -> bool {
         self.faults().any(|finding| !finding.regions.is_empty())
-            && self.plan_verdict() == Majorities::NoMajorityLost
+            && self.plan_verdict() == MajorityVerdict::NoMajorityLost
     }
 
     /// The findings that are more than notes.
@@ -285,15 +288,15 @@ impl<'a> Report<'a> {
 /// The problems with the files and the options, as sentences.
 fn describe_problems(
     snapshot: &Snapshot,
-    options: &Options,
-    plan: &Plan,
+    options: &ReportOptions,
+    plan: &FailurePlan,
     is_bootstrapped: bool,
 ) -> Vec<String> {
     let mut problems = options.unread.clone();
     // That a release cannot be simulated matters only if a recovery is needed.
     if plan.regions.lost() > 0 {
         for release in &options.releases {
-            problems.extend(crate::not_simulated(*release, options.lang));
+            problems.extend(crate::not_simulated_reason(*release, options.lang));
         }
     }
     for problem in &snapshot.problems {
@@ -305,38 +308,40 @@ fn describe_problems(
     problems
 }
 
-impl Unchecked {
+impl UncheckedSubject {
     /// The subject's name, translated.
     pub fn text(self, lang: Lang) -> &'static str {
         lang.text(match self.subject {
-            Subject::Stores => "subject-stores",
-            Subject::Regions => "subject-regions",
-            Subject::Tiflash => "subject-tiflash",
-            Subject::Placement => "subject-placement",
-            Subject::Disks => "subject-disks",
-            Subject::Limits => "subject-limits",
-            Subject::Schedulers => "subject-schedulers",
-            Subject::PdMembers => "subject-pd-members",
-            Subject::Logs => "subject-logs",
+            CheckSubject::Stores => "subject-stores",
+            CheckSubject::Regions => "subject-regions",
+            CheckSubject::Tiflash => "subject-tiflash",
+            CheckSubject::Placement => "subject-placement",
+            CheckSubject::Disks => "subject-disks",
+            CheckSubject::Limits => "subject-limits",
+            CheckSubject::Schedulers => "subject-schedulers",
+            CheckSubject::PdMembers => "subject-pd-members",
+            CheckSubject::Logs => "subject-logs",
         })
     }
 
     /// Where its command is typed.
-    pub fn tool(self) -> Tool {
-        if self.subject == Subject::Tiflash { Tool::Sql } else { Tool::Shell }
+    pub fn tool(self) -> StepTool {
+        if self.subject == CheckSubject::Tiflash { StepTool::Sql } else { StepTool::Shell }
     }
 
     /// The command that prints the missing information.
     pub fn command(self) -> &'static str {
         match self.subject {
-            Subject::Stores | Subject::Disks => "pd-ctl store --state Up,Offline,Tombstone",
-            Subject::Regions => "pd-ctl region",
-            Subject::Tiflash => "SELECT * FROM information_schema.tiflash_replica;",
-            Subject::Placement => "pd-ctl config placement-rules show",
-            Subject::Limits => "pd-ctl config show",
-            Subject::Schedulers => "pd-ctl scheduler show",
-            Subject::PdMembers => "pd-ctl health",
-            Subject::Logs => "tail -n 10000 tikv.log",
+            CheckSubject::Stores | CheckSubject::Disks => {
+                "pd-ctl store --state Up,Offline,Tombstone"
+            }
+            CheckSubject::Regions => "pd-ctl region",
+            CheckSubject::Tiflash => "SELECT * FROM information_schema.tiflash_replica;",
+            CheckSubject::Placement => "pd-ctl config placement-rules show",
+            CheckSubject::Limits => "pd-ctl config show",
+            CheckSubject::Schedulers => "pd-ctl scheduler show",
+            CheckSubject::PdMembers => "pd-ctl health",
+            CheckSubject::Logs => "tail -n 10000 tikv.log",
         }
     }
 }

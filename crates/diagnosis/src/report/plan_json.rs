@@ -8,11 +8,11 @@ use sim::{RegionId, StoreId};
 
 use crate::findings::Finding;
 use crate::recovery::forecast::{Forecast, Frequency, LossCounts};
-use crate::recovery::rehearsal::TiflashRepair;
-use crate::recovery::tolerance::{Level, Loss};
-use crate::recovery::warning::Warning;
+use crate::recovery::simulation::TiflashRepair;
+use crate::recovery::tolerance::{FailureLevel, GroupLoss};
+use crate::recovery::warning::PlanWarning;
 use crate::report::json;
-use crate::{Majorities, Progress, Report};
+use crate::{MajorityVerdict, RecoveryProgress, Report};
 
 /// The whole output.
 #[derive(Serialize)]
@@ -23,9 +23,9 @@ pub struct PlanJson<'a> {
     /// The verdict and the findings of `regionscope diagnose`.
     health: &'static str,
     findings: serde_json::Value,
-    read: Read,
+    read: ReadJson,
     failed: Vec<u64>,
-    regions: Regions,
+    regions: RegionCountsJson,
     majority_lost: Vec<u64>,
     all_voters_lost: Vec<u64>,
     /// Those of both lists that a recovery replaces by empty Regions.
@@ -42,33 +42,33 @@ pub struct PlanJson<'a> {
     tiflash_missing: Vec<u64>,
     /// Unlisted stores that may be started only if no earlier recovery has removed them.
     may_return: Vec<u64>,
-    bring_back: Vec<Group>,
+    bring_back: Vec<BringBackSetJson>,
     /// How much each failed store would help if it alone came back.
-    alone: Vec<Alone>,
-    tables: Vec<Table<'a>>,
-    outside_tables: Outside,
+    alone: Vec<SingleStoreJson>,
+    tables: Vec<TableLossJson<'a>>,
+    outside_tables: OutsideLossJson,
     /// The forecast of the recovery on each release, simulated with every order of the logs.
-    forecasts: Vec<Release>,
+    forecasts: Vec<ForecastJson>,
     /// Sentences about the recovery that PD shows.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     recovery: Vec<String>,
-    commands: Vec<Command>,
+    commands: Vec<CommandJson>,
     /// The problems that keep the recovery out of `commands`.
     withheld: Vec<String>,
     /// The cost of further failures; only where every Region has its majority.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    tolerance: Vec<Tolerance>,
+    tolerance: Vec<ToleranceJson>,
 }
 
 #[derive(Serialize)]
-struct Read {
+struct ReadJson {
     stores: usize,
     regions: usize,
     problems: Vec<String>,
 }
 
 #[derive(Serialize)]
-struct Regions {
+struct RegionCountsJson {
     untouched: usize,
     degraded: usize,
     majority_lost: usize,
@@ -76,19 +76,19 @@ struct Regions {
 }
 
 #[derive(Serialize)]
-struct Group {
+struct BringBackSetJson {
     stores: Vec<u64>,
     regions_regained: usize,
 }
 
 #[derive(Serialize)]
-struct Alone {
+struct SingleStoreJson {
     store: u64,
     regions_regained: usize,
 }
 
 #[derive(Serialize)]
-struct Table<'a> {
+struct TableLossJson<'a> {
     id: u64,
     #[serde(skip_serializing_if = "Option::is_none")]
     name: Option<&'a str>,
@@ -103,26 +103,26 @@ struct Table<'a> {
 
 /// Regions of which no table has a part.
 #[derive(Serialize)]
-struct Outside {
+struct OutsideLossJson {
     regions: usize,
     hit: usize,
     emptied: usize,
 }
 
 #[derive(Serialize)]
-struct Release {
+struct ForecastJson {
     release: &'static str,
     fails: &'static str,
     takes_seconds: u64,
     /// How many Regions lose acknowledged writes.
-    writes_lost: Losses,
-    tables: Vec<Outlook>,
+    writes_lost: LossCountsJson,
+    tables: Vec<TableForecastJson>,
     /// The TiFlash stores whose logs decide between the possible repairs of TiFlash replicas.
     tiflash_decides: Vec<u64>,
 }
 
 #[derive(Serialize)]
-struct Losses {
+struct LossCountsJson {
     never: usize,
     sometimes: usize,
     always: usize,
@@ -130,7 +130,7 @@ struct Losses {
 }
 
 #[derive(Serialize)]
-struct Outlook {
+struct TableForecastJson {
     id: u64,
     writes_lost: &'static str,
     unavailable: &'static str,
@@ -143,41 +143,42 @@ struct Outlook {
 }
 
 #[derive(Serialize)]
-struct Command {
+struct CommandJson {
     command: String,
     note: String,
 }
 
 #[derive(Serialize)]
-struct Tolerance {
+struct ToleranceJson {
     /// The label whose values make the groups; `null` where each store is one.
     label: Option<String>,
     groups: usize,
-    one: Vec<Cost>,
-    two: Vec<Cost>,
+    one: Vec<GroupLossJson>,
+    two: Vec<GroupLossJson>,
 }
 
 #[derive(Serialize)]
-struct Cost {
+struct GroupLossJson {
     groups: Vec<String>,
     majority_lost: usize,
     tables: Vec<u64>,
 }
 
 impl PlanJson<'_> {
-    pub fn of<'a>(report: &Report<'a>) -> PlanJson<'a> {
-        let Report { input: snapshot, plan, forecasts, .. } = report;
+    pub fn from_report<'a>(report: &Report<'a>) -> PlanJson<'a> {
+        let Report { snapshot, plan, forecasts, .. } = report;
         let lang = report.lang;
-        let warnings = Warning::all(snapshot, plan);
+        let warnings = PlanWarning::all(snapshot, plan);
         let problems = report.problems.iter().cloned();
         let problems = problems.chain(warnings.iter().map(|warning| warning.text(lang)));
 
         let regions = |ids: &[RegionId]| ids.iter().map(|id| id.0).collect();
-        let groups = crate::sets(snapshot, plan)
-            .iter()
-            .map(|set| Group { stores: stores(set), regions_regained: plan.regions.lost() });
-        let alone = plan.bring_back.alone.iter();
-        let tables = plan.tables.iter().map(|table| Table {
+        let groups = crate::bring_back_sets(snapshot, plan).iter().map(|set| BringBackSetJson {
+            stores: store_ids(set),
+            regions_regained: plan.regions.lost(),
+        });
+        let alone = plan.bring_back.regained_by_store.iter();
+        let tables = plan.tables.iter().map(|table| TableLossJson {
             id: table.id.0,
             name: snapshot.table_names.get(&table.id).map(String::as_str),
             regions: table.regions,
@@ -193,25 +194,25 @@ impl PlanJson<'_> {
         let lacking =
             report.findings.iter().filter(is_of_tiflash).flat_map(|finding| &finding.table_ids);
         let lacking: BTreeSet<u64> = lacking.map(|id| id.0).collect();
-        let steps = report.recovery.iter();
-        let withheld = Warning::against_recovery(plan);
+        let steps = report.recovery_steps.iter();
+        let withheld = PlanWarning::blocking_recovery(plan);
 
         PlanJson {
             format: 1,
             verdict: match report.plan_verdict() {
-                Majorities::NoMajorityLost => "no-majority-lost",
-                Majorities::MajorityLost => "majority-lost",
-                Majorities::NotEnoughData => "not-enough-data",
+                MajorityVerdict::NoMajorityLost => "no-majority-lost",
+                MajorityVerdict::MajorityLost => "majority-lost",
+                MajorityVerdict::NotEnoughData => "not-enough-data",
             },
             health: report.health.name(),
             findings: json::findings(report),
-            read: Read {
+            read: ReadJson {
                 stores: snapshot.stores.len(),
                 regions: snapshot.regions.len(),
                 problems: problems.collect(),
             },
-            failed: stores(&plan.failed),
-            regions: Regions {
+            failed: store_ids(&plan.failed),
+            regions: RegionCountsJson {
                 untouched: plan.regions.untouched,
                 degraded: plan.regions.degraded,
                 majority_lost: plan.regions.majority_lost,
@@ -225,37 +226,53 @@ impl PlanJson<'_> {
             with_down_voter: regions(&plan.with_down_voter),
             with_pending_voter: regions(&plan.with_pending_voter),
             tiflash_missing: lacking.into_iter().collect(),
-            may_return: stores(&plan.may_return),
+            may_return: store_ids(&plan.may_return),
             bring_back: groups.collect(),
             alone: alone
-                .map(|(store, regained)| Alone { store: store.0, regions_regained: *regained })
+                .map(|(store, regained)| SingleStoreJson {
+                    store: store.0,
+                    regions_regained: *regained,
+                })
                 .collect(),
             tables: tables.collect(),
-            outside_tables: Outside {
+            outside_tables: OutsideLossJson {
                 regions: outside.regions,
                 hit: outside.hit,
                 emptied: outside.emptied,
             },
-            forecasts: forecasts.iter().map(Release::of).collect(),
-            recovery: Progress::of(snapshot).map_or_else(Vec::new, |progress| progress.lines(lang)),
+            forecasts: forecasts.iter().map(ForecastJson::from_forecast).collect(),
+            recovery: RecoveryProgress::from_snapshot(snapshot)
+                .map_or_else(Vec::new, |progress| progress.lines(lang)),
             commands: steps
-                .map(|step| Command { command: step.command(), note: step.note(lang) })
+                .map(|step| CommandJson { command: step.command(), note: step.note(lang) })
                 .collect(),
             withheld: withheld.iter().map(|warning| warning.text(lang)).collect(),
-            tolerance: plan.tolerance(snapshot).into_iter().map(Tolerance::of).collect(),
+            tolerance: plan
+                .tolerance(snapshot)
+                .into_iter()
+                .map(ToleranceJson::from_level)
+                .collect(),
         }
     }
 }
 
-fn stores(ids: &[StoreId]) -> Vec<u64> {
+fn store_ids(ids: &[StoreId]) -> Vec<u64> {
     ids.iter().map(|id| id.0).collect()
 }
 
-impl Release {
-    fn of(forecast: &Forecast) -> Release {
-        let Forecast { release, fails, takes_s, regions, tables, tiflash_decides, .. } = forecast;
+impl ForecastJson {
+    fn from_forecast(forecast: &Forecast) -> ForecastJson {
+        let Forecast {
+            release,
+            fails,
+            duration_s: takes_s,
+            regions,
+            tables,
+            deciding_tiflash_stores: tiflash_decides,
+            ..
+        } = forecast;
         let LossCounts { never, sometimes, always, unknown } = *regions;
-        let tables = tables.iter().map(|(id, table)| Outlook {
+        let tables = tables.iter().map(|(id, table)| TableForecastJson {
             id: id.0,
             writes_lost: table.writes_lost.name(),
             unavailable: table.unavailable.name(),
@@ -268,29 +285,29 @@ impl Release {
             }),
             is_partial: table.is_partial,
         });
-        Release {
+        ForecastJson {
             release: release.name(),
-            fails: Frequency::of(fails).name(),
+            fails: Frequency::from_chance(fails).name(),
             takes_seconds: *takes_s,
-            writes_lost: Losses { never, sometimes, always, unknown },
+            writes_lost: LossCountsJson { never, sometimes, always, unknown },
             tables: tables.collect(),
             tiflash_decides: tiflash_decides.iter().map(|store| store.0).collect(),
         }
     }
 }
 
-impl Tolerance {
-    fn of(level: Level) -> Tolerance {
-        let cost = |Loss { groups, regions, tables }| Cost {
+impl ToleranceJson {
+    fn from_level(level: FailureLevel) -> ToleranceJson {
+        let cost = |GroupLoss { groups, regions, tables }| GroupLossJson {
             groups,
             majority_lost: regions,
             tables: tables.iter().map(|table| table.0).collect(),
         };
-        Tolerance {
+        ToleranceJson {
             label: level.label,
             groups: level.groups,
-            one: level.one.into_iter().map(cost).collect(),
-            two: level.two.into_iter().map(cost).collect(),
+            one: level.single_losses.into_iter().map(cost).collect(),
+            two: level.pair_losses.into_iter().map(cost).collect(),
         }
     }
 }

@@ -8,9 +8,9 @@ use std::collections::BTreeSet;
 use sim::store::Engine;
 use text::Lang;
 
-use crate::cure::commands::{PlannedCommand, Tool};
-use crate::cure::deploy::Task;
-use crate::cure::waits::Until;
+use crate::cure::commands::{PlannedCommand, StepTool};
+use crate::cure::deploy::DeployTask;
+use crate::cure::waits::ExpectedAnswer;
 use crate::findings::Cure;
 
 /// The variables of `script.sh` that hold its messages, with the keys of those.
@@ -31,95 +31,95 @@ const PLACEHOLDERS: [&str; 8] =
 
 /// The whole script. It asks before a step that deletes data or depends on what the operator sees.
 pub fn script(cure: &Cure, lang: Lang) -> String {
-    let messages = MESSAGES.map(|(name, key)| format!("{name}={}", quoted(lang.text(key))));
+    let messages = MESSAGES.map(|(name, key)| format!("{name}={}", shell_quote(lang.text(key))));
     let mut lines = vec![include_str!("script.sh").replace("# TEXTS", &messages.join("\n"))];
 
     lines.push("cure() {".to_owned());
-    for (steps, number) in cure.numbered(lang).into_iter().zip(1..) {
-        lines.push(format!("    step {number} {}", quoted(&steps[0].note(lang))));
-        lines.extend(of_steps(steps, lang).into_iter().map(|line| format!("    {line}")));
+    for (steps, number) in cure.numbered_steps(lang).into_iter().zip(1..) {
+        lines.push(format!("    step {number} {}", shell_quote(&steps[0].note(lang))));
+        lines.extend(group_lines(steps, lang).into_iter().map(|line| format!("    {line}")));
     }
     lines.push("}\n".to_owned());
 
     // Check for placeholders and unset variables at the start, not halfway through the cure.
-    let executed = Vec::from_iter(cure.steps.iter().filter(|step| is_run(step)));
-    let unfilled = BTreeSet::from_iter(executed.iter().flat_map(|step| placeholders(step)));
+    let executed: Vec<_> = cure.steps.iter().filter(|step| is_run_by_script(step)).collect();
+    let unfilled: BTreeSet<_> = executed.iter().flat_map(|step| placeholders(step)).collect();
     if !unfilled.is_empty() {
         // The brackets keep the pattern out of the operator's search and replace.
         let words = unfilled.iter().map(|word| format!("[{}]{}", &word[..1], &word[1..]));
-        let pattern = quoted(&Vec::from_iter(words).join("|"));
+        let pattern = shell_quote(&words.collect::<Vec<_>>().join("|"));
         lines.push(format!("left=$(declare -f cure | grep -owE {pattern} | sort -u) || :"));
-        let message = quoted(lang.text("script-replace"));
+        let message = shell_quote(lang.text("script-replace"));
         lines.push(format!("[[ -z $left ]] || printf '%s\\n' {message} \"$left\" >&2"));
         lines.push("[[ -z $left ]] || exit 64".to_owned());
     }
     if executed.iter().any(|step| step.command().starts_with("pd-ctl")) {
         lines.push(": \"${PD_CTL:?}\"".to_owned());
     }
-    if executed.iter().any(|step| step.tool() == Tool::Sql) {
+    if executed.iter().any(|step| step.tool() == StepTool::Sql) {
         lines.push(": \"${MYSQL:?}\"".to_owned());
     }
     lines.push("cure".to_owned());
-    lines.push(format!("printf '\\n%s\\n' {}\n", quoted(lang.text("script-done"))));
+    lines.push(format!("printf '\\n%s\\n' {}\n", shell_quote(lang.text("script-done"))));
     lines.join("\n")
 }
 
 /// The script's lines for consecutive steps of one kind, with the confirmations around them.
-fn of_steps(steps: &[PlannedCommand], lang: Lang) -> Vec<String> {
-    let confirm = |key| format!("confirm {}", quoted(lang.text(key)));
+fn group_lines(steps: &[PlannedCommand], lang: Lang) -> Vec<String> {
+    let confirm = |key| format!("confirm {}", shell_quote(lang.text(key)));
     let first = &steps[0];
     let mut lines = Vec::new();
-    if !is_run(first) {
+    if !is_run_by_script(first) {
         // Show the commands, if there are any, and leave them to the operator.
         let commands =
             steps.iter().map(PlannedCommand::command).filter(|command| !command.is_empty());
-        lines.extend(commands.map(|command| format!("echo {}", quoted(&command))));
+        lines.extend(commands.map(|command| format!("echo {}", shell_quote(&command))));
         lines.push(confirm(if lines.is_empty() { "script-go-on" } else { "script-by-hand" }));
         return lines;
     }
 
-    if has_condition(first) {
+    if needs_confirmation(first) {
         lines.push(confirm("script-go-on"));
     }
     for step in steps {
-        lines.extend(of_step(step, lang));
+        lines.extend(step_lines(step, lang));
     }
     // The operator has to look for dead machines in the output.
-    if first.task() == Some(&Task::CheckTopology) {
+    if first.task() == Some(&DeployTask::CheckTopology) {
         lines.push(confirm("script-go-on"));
     }
     lines
 }
 
 /// The script's lines for one step that it runs itself.
-fn of_step(step: &PlannedCommand, lang: Lang) -> Vec<String> {
+fn step_lines(step: &PlannedCommand, lang: Lang) -> Vec<String> {
     let mut command = step.command();
-    if step.tool() == Tool::Sql {
-        command = format!("sql {}", quoted(&command));
+    if step.tool() == StepTool::Sql {
+        command = format!("sql {}", shell_quote(&command));
     }
     // A wait repeats its query until the answer matches. A second pattern means failure.
 
     if let Some(until) = step.until() {
-        let mut patterns = quoted(match until {
-            Until::True => "^true$",
-            Until::Row => ".",
-            Until::Says(words) => words,
+        let mut patterns = shell_quote(match until {
+            ExpectedAnswer::True => "^true$",
+            ExpectedAnswer::Row => ".",
+            ExpectedAnswer::Says(words) => words,
         });
         // Releases differ in the capital. A new leader of PD knows of no recovery.
-        if matches!(step, PlannedCommand::Show(_)) {
+        if matches!(step, PlannedCommand::AwaitRecovery(_)) {
             patterns += " 'recovery [Ff]ailed|No on-going recovery'";
         }
-        let (minutes, pause_s) = step.patience();
+        let (minutes, pause_s) = step.timeout_and_interval();
         return vec![
             format!("query() {{ {command}; }}"),
             format!("await {minutes} {pause_s} {patterns}"),
         ];
     }
 
-    vec![if let Some(pattern) = expected(step) {
-        format!("expect {} {command}", quoted(pattern))
-    } else if matches!(step.task(), Some(Task::Remove { .. })) {
-        format!("{command} || confirm {}", quoted(lang.text("script-removed-already")))
+    vec![if let Some(pattern) = expected_output(step) {
+        format!("expect {} {command}", shell_quote(pattern))
+    } else if matches!(step.task(), Some(DeployTask::Remove { .. })) {
+        format!("{command} || confirm {}", shell_quote(lang.text("script-removed-already")))
     } else if command.starts_with("echo ") {
         format!("{command} || stop \"$failed\"")
     } else {
@@ -128,13 +128,13 @@ fn of_step(step: &PlannedCommand, lang: Lang) -> Vec<String> {
 }
 
 /// The pattern that a step's output must match, for a tool whose exit status does not show failure.
-fn expected(step: &PlannedCommand) -> Option<&'static str> {
+fn expected_output(step: &PlannedCommand) -> Option<&'static str> {
     use PlannedCommand as Step;
     if matches!(step, Step::FindRegion(_)) {
         Some("NOT_FOUND|NotFound|Tombstone")
     } else if matches!(step, Step::RecoverPd(_)) {
         Some("recover success")
-    } else if matches!(step, Step::Delete(_)) {
+    } else if matches!(step, Step::DeleteStore(_)) {
         // TiUP's scale-in may have drained the store already.
         Some("Success!|has been removed")
     } else if step.command().starts_with("pd-ctl") && *step != Step::ShowOperators {
@@ -147,22 +147,26 @@ fn expected(step: &PlannedCommand) -> Option<&'static str> {
 /// Whether the script runs a step itself, rather than showing it. Steps that the simulation cannot
 /// test are only shown: it has no indexes, log files or Kubernetes. An offline repair is typed on
 /// other machines.
-fn is_run(step: &PlannedCommand) -> bool {
-    use PlannedCommand::{CheckTable, RepairOffline, Save};
-    let is_shown = matches!(step, CheckTable(_) | RepairOffline { .. } | Save(_))
-        || step.is_for_operator() && step.until().is_none();
-    step.tool() != Tool::Manual && !is_shown
+fn is_run_by_script(step: &PlannedCommand) -> bool {
+    use PlannedCommand::{CheckTable, RepairOffline, SaveOutput};
+    let is_shown = matches!(step, CheckTable(_) | RepairOffline { .. } | SaveOutput(_))
+        || step.is_for_tidb_operator() && step.until().is_none();
+    step.tool() != StepTool::Manual && !is_shown
 }
 
 /// Whether the step's note asks the operator to decide or do something before it runs.
-fn has_condition(step: &PlannedCommand) -> bool {
+fn needs_confirmation(step: &PlannedCommand) -> bool {
     use PlannedCommand::{CancelDelete, DeleteTiflashRule};
     step.is_destructive()
-        || step.is_for_operator()
+        || step.is_for_tidb_operator()
         || matches!(step, DeleteTiflashRule(_) | CancelDelete { is_kubernetes: true, .. })
         || matches!(
             step.task(),
-            Some(Task::Stop(_) | Task::RestartAll | Task::Reload(Engine::TiFlash, _))
+            Some(
+                DeployTask::Stop(_)
+                    | DeployTask::RestartAll
+                    | DeployTask::Reload(Engine::TiFlash, _)
+            )
         )
 }
 
@@ -171,7 +175,7 @@ fn placeholders(step: &PlannedCommand) -> Vec<String> {
     let command = step.command();
     let is_placeholder = |word: &&str| {
         // Masked files name tables `db.table_N`. Other names in SQL are real, even `NEW_ORDER`.
-        if step.tool() == Tool::Sql {
+        if step.tool() == StepTool::Sql {
             return word.starts_with("db.table_") || *word == "LABEL";
         }
         PLACEHOLDERS.iter().any(|placeholder| {
@@ -183,6 +187,6 @@ fn placeholders(step: &PlannedCommand) -> Vec<String> {
 }
 
 /// Quotes a text as one word that the shell does not interpret.
-fn quoted(text: &str) -> String {
+fn shell_quote(text: &str) -> String {
     format!("'{}'", text.replace('\'', r"'\''"))
 }

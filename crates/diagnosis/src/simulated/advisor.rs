@@ -2,11 +2,11 @@
 //! *attempt* assumes that stopped stores can be started again, and a second that they are lost.
 
 use ::commands::Request;
-use sim::health::Scope;
+use sim::health::HealthScope;
 use sim::{Cluster, Command, Replay, StoreId};
 
-use super::Stopped;
-use super::attempt::Attempt;
+use super::StoppedStores;
+use super::attempt::CureAttempt;
 
 /// The steps that made a copy of the cluster pass the health check, and their cost.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,20 +24,20 @@ pub struct Advice {
 
 /// Searches for advice in slices of work, so that a page stays responsive.
 pub struct Advisor {
-    scope: Scope,
+    scope: HealthScope,
     replay: Replay,
     /// Whether there are stopped stores of which only the operator knows whether they are lost.
     is_loss_possible: bool,
-    attempt: Option<Attempt>,
-    found: Vec<Advice>,
+    attempt: Option<CureAttempt>,
+    advice: Vec<Advice>,
 }
 
 impl Advice {
     /// All advice at once: see [`Advisor`].
-    pub fn all(cluster: &Cluster, scope: Scope) -> Vec<Advice> {
+    pub fn all(cluster: &Cluster, scope: HealthScope) -> Vec<Advice> {
         let mut advisor = Advisor::new(cluster, scope);
         while advisor.work(usize::MAX) {}
-        advisor.found
+        advisor.advice
     }
 
     /// Whether it is for the case that stopped stores are not lost.
@@ -48,26 +48,26 @@ impl Advice {
 
 impl Advisor {
     /// Starts a search for advice on the issues within `scope` that the cluster has now.
-    pub fn new(cluster: &Cluster, scope: Scope) -> Advisor {
-        let replay = Replay::of(cluster);
+    pub fn new(cluster: &Cluster, scope: HealthScope) -> Advisor {
+        let replay = Replay::from_cluster(cluster);
         let is_loss_possible = cluster.stores().any(|store| {
-            let is_replaced = cluster.replaced().any(|id| id == store.id());
+            let is_replaced = cluster.replaced_stores().any(|id| id == store.id());
             !store.has_process() && !store.has_lost_disk() && !is_replaced
         });
         let mut attempt = None;
         if !cluster.health_of(scope).is_empty() {
-            attempt = Some(Attempt::new(replay.clone(), scope, Stopped::Return));
+            attempt = Some(CureAttempt::new(replay.clone(), scope, StoppedStores::Return));
         }
-        Advisor { scope, replay, is_loss_possible, attempt, found: Vec::new() }
+        Advisor { scope, replay, is_loss_possible, attempt, advice: Vec::new() }
     }
 
     /// The advice found so far. Advice that starts stopped stores comes first.
-    pub fn found(&self) -> &[Advice] {
-        &self.found
+    pub fn advice(&self) -> &[Advice] {
+        &self.advice
     }
 
     /// Whether there is more to try.
-    pub fn is_at_work(&self) -> bool {
+    pub fn has_more_to_try(&self) -> bool {
         self.attempt.is_some()
     }
 
@@ -77,16 +77,17 @@ impl Advisor {
         let Some(attempt) = &mut self.attempt else { return false };
         let Some(has_helped) = attempt.work(&mut budget) else { return true };
         if has_helped {
-            self.found.push(attempt.advice());
+            self.advice.push(attempt.advice());
         }
 
         // If all advice so far relies on starting stores, or there is none, try again as if they
         // were lost.
-        let is_first = attempt.stopped == Stopped::Return;
+        let is_first = attempt.stopped == StoppedStores::Return;
         self.attempt = None;
-        if is_first && self.is_loss_possible && self.found.iter().all(Advice::starts_stores) {
-            self.attempt = Some(Attempt::new(self.replay.clone(), self.scope, Stopped::Lost));
+        if is_first && self.is_loss_possible && self.advice.iter().all(Advice::starts_stores) {
+            self.attempt =
+                Some(CureAttempt::new(self.replay.clone(), self.scope, StoppedStores::Lost));
         }
-        self.is_at_work()
+        self.has_more_to_try()
     }
 }

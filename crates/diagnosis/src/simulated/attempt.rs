@@ -3,16 +3,16 @@
 
 use std::collections::{BTreeSet, VecDeque};
 
-use ::commands::{ConditionStatus, Request, Wait, status};
-use sim::health::{Code, HealthIssue, Scope};
+use ::commands::{ConditionStatus, Request, Wait, wait_status};
+use sim::health::{Code, HealthIssue, HealthScope};
 use sim::ids::{MINUTE, SECOND};
 use sim::store::StoreState;
 use sim::{Cluster, Command, Millis, PdCommand, Replay, StoreId};
 
-use super::{Advice, PlayableCure, Stopped, playable_cures};
+use super::{Advice, PlayableCure, StoppedStores, playable_cures};
 
 /// How often the copy is diagnosed, in simulated milliseconds.
-const LOOK_EVERY_MS: u64 = 5 * SECOND;
+const DIAGNOSE_EVERY_MS: u64 = 5 * SECOND;
 /// Nobody types faster than a command a second: the cluster goes on meanwhile.
 const TYPING_MS: u64 = SECOND;
 /// The time that a cure gets before the next one. Each leader reports within a minute, and PD
@@ -22,51 +22,51 @@ const SETTLE_MS: u64 = 90 * SECOND;
 const LIMIT_MS: u64 = 30 * MINUTE;
 
 /// An attempt, with its own copy of the cluster.
-pub(super) struct Attempt {
-    pub(super) stopped: Stopped,
-    scope: Scope,
+pub(super) struct CureAttempt {
+    pub(super) stopped: StoppedStores,
+    scope: HealthScope,
     replay: Replay,
     cluster: Cluster,
     /// The state before the first step, once the copy has reached it.
-    start: Option<Start>,
+    baseline: Option<Baseline>,
     /// The stores that have run since.
-    ran: BTreeSet<StoreId>,
+    stores_that_ran: BTreeSet<StoreId>,
     /// The commands typed so far, with the waits between them.
     steps: Vec<Request>,
     /// The cures so far. One that has not helped once does not help a second time.
-    tried: Vec<Vec<Request>>,
+    tried_cures: Vec<Vec<Request>>,
     /// The rest of the present cure.
-    rest: VecDeque<Request>,
+    pending_requests: VecDeque<Request>,
     /// When the next step or diagnosis is due.
-    next: Millis,
+    next_due: Millis,
     /// When the latest step ended.
-    last_step: Millis,
+    last_step_at: Millis,
     /// When the next cure may begin.
-    settled: Millis,
+    next_cure_at: Millis,
 }
 
 /// The state before the first step, against which the attempt's cost is measured.
-struct Start {
+struct Baseline {
     at: Millis,
     given_up: BTreeSet<StoreId>,
     lost_writes: u64,
 }
 
-impl Attempt {
-    pub(super) fn new(replay: Replay, scope: Scope, stopped: Stopped) -> Attempt {
-        Attempt {
+impl CureAttempt {
+    pub(super) fn new(replay: Replay, scope: HealthScope, stopped: StoppedStores) -> CureAttempt {
+        CureAttempt {
             stopped,
             scope,
             cluster: replay.start(),
             replay,
-            start: None,
-            ran: BTreeSet::new(),
+            baseline: None,
+            stores_that_ran: BTreeSet::new(),
             steps: Vec::new(),
-            tried: Vec::new(),
-            rest: VecDeque::new(),
-            next: Millis::ZERO,
-            last_step: Millis::ZERO,
-            settled: Millis::ZERO,
+            tried_cures: Vec::new(),
+            pending_requests: VecDeque::new(),
+            next_due: Millis::ZERO,
+            last_step_at: Millis::ZERO,
+            next_cure_at: Millis::ZERO,
         }
     }
 
@@ -78,22 +78,22 @@ impl Attempt {
             return None;
         }
         let cluster = &self.cluster;
-        if self.start.is_none() {
-            self.next = cluster.now();
-            self.last_step = cluster.now();
+        if self.baseline.is_none() {
+            self.next_due = cluster.now();
+            self.last_step_at = cluster.now();
         }
-        let start = self.start.get_or_insert_with(|| Start {
+        let start = self.baseline.get_or_insert_with(|| Baseline {
             at: cluster.now(),
-            given_up: cluster.given_up().collect(),
+            given_up: cluster.given_up_stores().collect(),
             lost_writes: cluster.client_stats().lost(),
         });
         let deadline = start.at.after(LIMIT_MS);
 
-        while self.cluster.advance_bounded(self.next, budget) {
+        while self.cluster.advance_bounded(self.next_due, budget) {
             let running = self.cluster.stores().filter(|store| store.is_running());
-            self.ran.extend(running.map(|store| store.id()));
+            self.stores_that_ran.extend(running.map(|store| store.id()));
             // Finish the current cure before diagnosing again.
-            if let Some(request) = self.rest.pop_front() {
+            if let Some(request) = self.pending_requests.pop_front() {
                 if !self.carry_out(request) {
                     return Some(false);
                 }
@@ -102,7 +102,7 @@ impl Attempt {
                 if issues.is_empty() && !self.is_about_to_change() {
                     return Some(!self.has_lost_a_live_store());
                 }
-                self.choose(&issues);
+                self.start_next_cure(&issues);
             }
             if self.cluster.now() >= deadline {
                 return Some(false);
@@ -113,20 +113,20 @@ impl Attempt {
 
     /// Queues the most urgent untried cure for these issues, unless the previous one still needs
     /// time to take effect.
-    fn choose(&mut self, issues: &[HealthIssue]) {
+    fn start_next_cure(&mut self, issues: &[HealthIssue]) {
         let now = self.cluster.now();
-        self.next = now.after(LOOK_EVERY_MS);
+        self.next_due = now.after(DIAGNOSE_EVERY_MS);
         // The end of a recovery clears PD's Region cache, so the cluster has to settle after it.
-        if self.cluster.pd().recovery().stage().is_running() && self.stopped_stores_reported() {
-            self.settled = now.after(SETTLE_MS);
+        if self.cluster.pd().recovery().stage().is_running() && self.awaits_only_running_stores() {
+            self.next_cure_at = now.after(SETTLE_MS);
         }
-        if now < self.settled || issues.is_empty() {
+        if now < self.next_cure_at || issues.is_empty() {
             return;
         }
 
         let mut cures = playable_cures(&self.cluster, self.stopped).into_iter();
         let is_next = |cure: &PlayableCure| {
-            !self.tried.contains(&cure.requests) && self.concerns(cure, issues)
+            !self.tried_cures.contains(&cure.requests) && self.concerns(cure, issues)
         };
         let Some(PlayableCure { requests, .. }) = cures.find(is_next) else { return };
 
@@ -138,16 +138,16 @@ impl Attempt {
         }
 
         // The advice has to include the time that has passed.
-        if now > self.last_step {
-            self.steps.push(Request::Wait(Wait::For(now.since(self.last_step))));
+        if now > self.last_step_at {
+            self.steps.push(Request::Wait(Wait::For(now.since(self.last_step_at))));
         }
-        self.rest = requests.iter().cloned().collect();
-        self.tried.push(requests);
-        self.next = now;
+        self.pending_requests = requests.iter().cloned().collect();
+        self.tried_cures.push(requests);
+        self.next_due = now;
     }
 
     /// Whether the running recovery waits for no stopped store. One that does needs a cure itself.
-    fn stopped_stores_reported(&self) -> bool {
+    fn awaits_only_running_stores(&self) -> bool {
         let runs = |id: StoreId| self.cluster.store(id).is_some_and(|store| store.is_running());
         self.cluster.pd().recovery().progress().all(|(store, _)| runs(store))
     }
@@ -195,23 +195,23 @@ impl Attempt {
                 if self.cluster.apply(command).is_err() {
                     return matches!(command, Command::Pd(PdCommand::AddOperator(_)));
                 }
-                let is_last = self.rest.is_empty();
-                self.next = if is_last { now } else { now.after(TYPING_MS) };
+                let is_last = self.pending_requests.is_empty();
+                self.next_due = if is_last { now } else { now.after(TYPING_MS) };
             }
-            Request::Wait(wait) => match status(wait, &self.cluster) {
+            Request::Wait(wait) => match wait_status(wait, &self.cluster) {
                 ConditionStatus::Holds => {}
                 ConditionStatus::Never => return false,
                 ConditionStatus::NotYet => {
-                    self.next = now.after(TYPING_MS);
-                    self.rest.push_front(request);
+                    self.next_due = now.after(TYPING_MS);
+                    self.pending_requests.push_front(request);
                     return true;
                 }
             },
             Request::Query(_) => {}
         }
         self.steps.push(request);
-        self.last_step = now;
-        self.settled = now.after(SETTLE_MS);
+        self.last_step_at = now;
+        self.next_cure_at = now.after(SETTLE_MS);
         true
     }
 
@@ -235,23 +235,23 @@ impl Attempt {
     /// Whether a store that ran during the attempt was given up while it held a Region that now has
     /// no leader.
     fn has_lost_a_live_store(&self) -> bool {
-        let stores = self.given_up().filter(|store| self.ran.contains(store));
+        let stores = self.newly_given_up().filter(|store| self.stores_that_ran.contains(store));
         let mut stores = stores.filter_map(|store| self.cluster.store(store));
-        stores.any(|store| store.regions_here().any(|region| !self.cluster.has_leader_in(&region)))
+        stores.any(|store| store.local_regions().any(|region| !self.cluster.has_leader_in(&region)))
     }
 
     /// The stores that were given up since the first step.
-    fn given_up(&self) -> impl Iterator<Item = StoreId> {
-        let is_new = |id: &StoreId| self.start.iter().all(|start| !start.given_up.contains(id));
-        self.cluster.given_up().filter(is_new)
+    fn newly_given_up(&self) -> impl Iterator<Item = StoreId> {
+        let is_new = |id: &StoreId| self.baseline.iter().all(|start| !start.given_up.contains(id));
+        self.cluster.given_up_stores().filter(is_new)
     }
 
     /// The result of an attempt that has helped.
     pub(super) fn advice(&self) -> Advice {
-        let start = self.start.as_ref().expect("an attempt that has ended has begun");
+        let start = self.baseline.as_ref().expect("an attempt that has ended has begun");
 
         // A Tombstone that a recovery names may have had data that could still be saved.
-        let mut gives_up = BTreeSet::from_iter(self.given_up());
+        let mut gives_up: BTreeSet<_> = self.newly_given_up().collect();
         for step in &self.steps {
             if let Request::Command(Command::Pd(PdCommand::RemoveFailedStores { stores, .. })) =
                 step

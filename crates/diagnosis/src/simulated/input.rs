@@ -2,13 +2,13 @@
 //! parts that cures read.
 
 use cluster_files::{Snapshot, Store, TiflashProgress};
-use sim::health::{Facts, Leader};
-use sim::sorted::Order;
+use sim::health::{Facts, LeaderState};
+use sim::sorted::StableSort;
 use sim::{Cluster, Release};
 
 /// A snapshot with PD's members and records of the stores, the Regions of the `facts`, and TiDB's
 /// tables.
-pub(super) fn of(cluster: &Cluster, facts: &Facts<'_>) -> Snapshot {
+pub(super) fn snapshot_from_cluster(cluster: &Cluster, facts: &Facts<'_>) -> Snapshot {
     let mut snapshot = Snapshot {
         has_tombstones: true,
         has_tiflash_replicas: true,
@@ -21,7 +21,7 @@ pub(super) fn of(cluster: &Cluster, facts: &Facts<'_>) -> Snapshot {
     snapshot.pd_members =
         members.all().map(|member| (member.address(), members.is_running(member))).collect();
 
-    let version = Release::like(&cluster.knobs()).name();
+    let version = Release::closest_to_behaviors(&cluster.behaviors()).name();
     for (id, record) in cluster.pd().stores() {
         let store = Store {
             status: Some(record.status(cluster.now())),
@@ -38,20 +38,20 @@ pub(super) fn of(cluster: &Cluster, facts: &Facts<'_>) -> Snapshot {
 
     let mut leaders = Vec::new();
     for region_facts in facts.regions.iter().filter(|region_facts| region_facts.has_range) {
-        if let Leader::Elected(store) = region_facts.leader {
+        if let LeaderState::Elected(store) = region_facts.leader {
             leaders.extend(
                 region_facts.region.peer_on(store).map(|peer| (region_facts.region.id, peer.id)),
             );
         }
         snapshot.regions.push(region_facts.region.clone());
     }
-    leaders.order();
+    leaders.stable_sort();
     snapshot.leaders = leaders.into_iter().collect();
 
     for table in cluster.tidb().tables() {
         snapshot.table_names.insert(table.id, table.name.clone());
         // A replica count that still awaits its health check counts as set.
-        if let count @ 1.. = table.held.unwrap_or(table.replica_count) {
+        if let count @ 1.. = table.held_replica_count.unwrap_or(table.replica_count) {
             snapshot.tiflash_replicas.insert(table.id, count);
             let progress =
                 TiflashProgress { is_available: table.available, progress_bp: table.progress_bp };

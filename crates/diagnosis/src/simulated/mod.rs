@@ -13,16 +13,16 @@ mod requests;
 use ::commands::Request;
 use cluster_files::Snapshot;
 use sim::command::MachineCommand;
-use sim::health::{Code, Diagnosis, Facts, Process, Severity};
-use sim::sorted::Order;
+use sim::health::{Code, Diagnosis, Facts, ProcessState, Severity};
+use sim::sorted::StableSort;
 use sim::{Cluster, Command, PdCommand, RegionId, StoreId};
 use text::Lang;
 
 pub use advisor::{Advice, Advisor};
 
-use crate::Plan;
+use crate::FailurePlan;
 use crate::cure::commands::PlannedCommand;
-use crate::findings::{CodeTraits, Context, Cure, Finding, by_cause};
+use crate::findings::{CodeTraits, Cure, ExplainContext, Finding, order_by_cause};
 
 /// A cure that a simulated cluster can carry out now.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,7 +42,7 @@ pub struct PlayableCure {
 
 /// An assumption about the stopped stores that still have their disks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stopped {
+pub enum StoppedStores {
     /// They can be started again.
     Return,
     /// They are lost for good.
@@ -50,33 +50,33 @@ pub enum Stopped {
 }
 
 /// The first cure of each finding that can be carried out, the most urgent first.
-pub fn playable_cures(cluster: &Cluster, stopped: Stopped) -> Vec<PlayableCure> {
+pub fn playable_cures(cluster: &Cluster, stopped: StoppedStores) -> Vec<PlayableCure> {
     // TiUP stops and starts stores by itself, and a command would race with it.
     if cluster.tiup().is_busy() {
         return Vec::new();
     }
     if !cluster.pd().members().has_majority() {
-        return vec![PlayableCure::of_simulation(
+        return vec![PlayableCure::simulation_only(
             Code::PdUnavailable,
             Vec::new(),
             PdCommand::StartPd.into(),
         )];
     }
     let mut facts = cluster.facts();
-    let mut playable_cures = Vec::from_iter(resume(&facts));
+    let mut playable_cures: Vec<_> = resume_cure(&facts).into_iter().collect();
     if !cluster.pd().is_serving() {
         return playable_cures;
     }
 
     // The rules judge the simulation's own facts. The cures read the rest as if from files.
-    let destroyed = with_destroyed_peers(&facts);
+    let destroyed = regions_with_destroyed_peers(&facts);
     if let Some(recovery) = &mut facts.recovery {
-        recovery.named = cluster.replaced().collect();
-        recovery.destroyed = destroyed;
+        recovery.named_stores = cluster.replaced_stores().collect();
+        recovery.destroyed_learner_regions = destroyed;
     }
-    let snapshot = input::of(cluster, &facts);
+    let snapshot = input::snapshot_from_cluster(cluster, &facts);
 
-    let player = requests::Player { cluster, snapshot: &snapshot, stopped };
+    let player = requests::CureTranslator { cluster, snapshot: &snapshot, stopped };
     for Finding { code, stores, regions, cures, .. } in explain_faults(&snapshot, &facts) {
         for cure in cures {
             if let Some(requests) = player.requests(&cure) {
@@ -93,66 +93,68 @@ pub fn playable_cures(cluster: &Cluster, stopped: Stopped) -> Vec<PlayableCure> 
             }
         }
     }
-    playable_cures.order_by_key(PlayableCure::rank);
+    playable_cures.stable_sort_by_key(PlayableCure::urgency_rank);
     playable_cures
 }
 
 /// The findings of a simulated cluster that are more than notes, with their cures.
 fn explain_faults(snapshot: &Snapshot, facts: &Facts<'_>) -> Vec<Finding> {
-    let plan = Plan::of(snapshot, Some(&facts.failed_stores()));
+    let plan = FailurePlan::new(snapshot, Some(&facts.failed_stores()));
     let mut recovery = Vec::new();
     if !plan.recovery.steps.is_empty() {
-        recovery = PlannedCommand::recover(snapshot, &plan, facts.recovery.as_ref());
+        recovery = PlannedCommand::until_recovered(snapshot, &plan, facts.recovery.as_ref());
     }
 
-    let diagnosis = Diagnosis::of(facts);
+    let diagnosis = Diagnosis::from_facts(facts);
     // Only the cures' commands are used, so the language does not matter.
-    let context = Context {
+    let context = ExplainContext {
         snapshot,
         facts,
         diagnosis: &diagnosis,
         plan: &plan,
-        recovery: &recovery,
+        recovery_steps: &recovery,
         lang: Lang::En,
     };
     let faults = diagnosis
         .findings
         .iter()
         .filter(|observation| observation.code.severity() > Severity::Note);
-    by_cause(faults.map(|observation| context.without_evidence(observation)).collect())
+    order_by_cause(
+        faults.map(|observation| context.explain_without_evidence(observation)).collect(),
+    )
 }
 
 /// The Regions with a peer that its store has destroyed, ascending.
-fn with_destroyed_peers(facts: &Facts<'_>) -> Vec<RegionId> {
+fn regions_with_destroyed_peers(facts: &Facts<'_>) -> Vec<RegionId> {
     let regions = facts.regions.iter().map(|facts| facts.region);
-    let regions =
-        regions.filter(|region| region.peers.iter().any(|peer| facts.peer(peer.id).is_destroyed));
-    let mut ids = Vec::from_iter(regions.map(|region| region.id));
-    ids.order();
+    let regions = regions
+        .filter(|region| region.peers.iter().any(|peer| facts.peer_facts(peer.id).is_destroyed));
+    let mut ids: Vec<_> = regions.map(|region| region.id).collect();
+    ids.stable_sort();
     ids
 }
 
 /// The cure that resumes paused processes, or else a store that does not apply its log. The health
 /// rules count both as down, but no real command ends these faults.
-fn resume(facts: &Facts<'_>) -> Option<PlayableCure> {
+fn resume_cure(facts: &Facts<'_>) -> Option<PlayableCure> {
     let in_state = |process| {
         let stores = facts.stores.values().filter(|store| store.process == Some(process));
-        Vec::from_iter(stores.map(|store| store.meta.id))
+        stores.map(|store| store.meta.id).collect::<Vec<_>>()
     };
-    let paused = in_state(Process::Paused);
+    let paused = in_state(ProcessState::Paused);
     if !paused.is_empty() {
         let command = Command::Machine(MachineCommand::Resume(paused.clone()));
-        return Some(PlayableCure::of_simulation(Code::StoreDown, paused, command));
+        return Some(PlayableCure::simulation_only(Code::StoreDown, paused, command));
     }
 
-    let not_applying = *in_state(Process::NotApplying).first()?;
+    let not_applying = *in_state(ProcessState::NotApplying).first()?;
     let command = Command::Machine(MachineCommand::ResumeApply(not_applying));
-    Some(PlayableCure::of_simulation(Code::StoreDown, vec![not_applying], command))
+    Some(PlayableCure::simulation_only(Code::StoreDown, vec![not_applying], command))
 }
 
 impl PlayableCure {
     /// A cure of one command, which has no counterpart in a real cluster.
-    fn of_simulation(code: Code, stores: Vec<StoreId>, command: Command) -> PlayableCure {
+    fn simulation_only(code: Code, stores: Vec<StoreId>, command: Command) -> PlayableCure {
         PlayableCure {
             code,
             stores,
@@ -170,7 +172,7 @@ impl PlayableCure {
 
     /// Lower is more urgent: restoring machines, then ending outages, then the settings that hold
     /// PD back, then the rest.
-    fn rank(&self) -> u8 {
+    fn urgency_rank(&self) -> u8 {
         if self.restores() {
             0
         } else if self.code.severity() == Severity::Unavailable {

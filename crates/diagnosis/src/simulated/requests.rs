@@ -9,21 +9,21 @@ use sim::fault::{Fault, Links, Node};
 use sim::sorted::{SortedMap, SortedSet};
 use sim::{Cluster, Command, StoreId, TableId};
 
-use super::Stopped;
+use super::StoppedStores;
 use crate::cure::commands::{NEW_HOST, PlannedCommand};
-use crate::cure::deploy::Task;
-use crate::cure::play::Stage;
-use crate::cure::waits::Wait;
+use crate::cure::deploy::DeployTask;
+use crate::cure::play::StepTranslator;
+use crate::cure::waits::StepWait;
 use crate::findings::Cure;
 
 /// Turns cures into requests for one cluster at one moment.
-pub(super) struct Player<'a> {
+pub(super) struct CureTranslator<'a> {
     pub(super) cluster: &'a Cluster,
     pub(super) snapshot: &'a Snapshot,
-    pub(super) stopped: Stopped,
+    pub(super) stopped: StoppedStores,
 }
 
-impl Player<'_> {
+impl CureTranslator<'_> {
     /// The commands and waits of a cure. `None` if it cannot be carried out, if it would give up a
     /// store that runs, or if it only waits.
     pub(super) fn requests(&self, cure: &Cure) -> Option<Vec<Request>> {
@@ -34,7 +34,7 @@ impl Player<'_> {
         }
         let mut requests = Vec::new();
         for step in &cure.steps {
-            requests.extend(self.of_step(step)?);
+            requests.extend(self.step_requests(step)?);
         }
         requests.retain(|request| !matches!(request, Request::Query(_)));
         requests.dedup();
@@ -42,56 +42,58 @@ impl Player<'_> {
     }
 
     /// The requests for one step; `None` if it cannot be carried out.
-    fn of_step(&self, step: &PlannedCommand) -> Option<Vec<Request>> {
+    fn step_requests(&self, step: &PlannedCommand) -> Option<Vec<Request>> {
         // Start and await only the stores that can return. A real operator finds that out by
         // trying.
         let returning = |stores: &[StoreId]| {
-            let stores = Vec::from_iter(stores.iter().copied().filter(|id| self.can_return(*id)));
+            let stores: Vec<_> = stores.iter().copied().filter(|id| self.can_return(*id)).collect();
             if stores.is_empty() { None } else { Some(stores) }
         };
 
-        if let Some(Task::Start(stores)) = step.task() {
+        if let Some(DeployTask::Start(stores)) = step.task() {
             let stores = returning(stores)?;
-            let mut requests = self.mount(&stores);
-            requests.extend(self.typed(&Task::Start(stores).on(self.snapshot))?);
+            let mut requests = self.mount_requests(&stores);
+            requests.extend(self.parse_step(&DeployTask::Start(stores).into_step(self.snapshot))?);
             return Some(requests);
         }
-        if let PlannedCommand::Await(Wait::Up(stores)) = step {
-            return self.typed(&Wait::Up(returning(stores)?).into());
+        if let PlannedCommand::Await(StepWait::Up(stores)) = step {
+            return self.parse_step(&StepWait::Up(returning(stores)?).into());
         }
         if let PlannedCommand::CheckNetwork(stores) = step {
-            return Some(self.heal(stores));
+            return Some(self.heal_requests(stores));
         }
         if let PlannedCommand::FreeDisk(stores) = step {
-            return stores.iter().map(|store| self.free_disk(*store)).collect();
+            return stores.iter().map(|store| self.free_disk_request(*store)).collect();
         }
-        self.typed(step)
+        self.parse_step(step)
     }
 
     /// Prints a step as console lines, and parses those into requests.
-    fn typed(&self, step: &PlannedCommand) -> Option<Vec<Request>> {
+    fn parse_step(&self, step: &PlannedCommand) -> Option<Vec<Request>> {
         let table = |id: TableId| self.snapshot.table_names.get(&id).cloned();
         // The hosts of a second scale-out must differ from those of the first.
         let is_taken =
             self.cluster.stores().any(|store| store.meta().address.starts_with(NEW_HOST));
         let unique_prefix = format!("{NEW_HOST}{}_", self.cluster.stores().count());
         let host_prefix = if is_taken { unique_prefix.as_str() } else { NEW_HOST };
-        let lines = Stage { input: self.snapshot, table: &table, host_prefix }.lines(step)?;
+        let lines =
+            StepTranslator { snapshot: self.snapshot, simulated_table_name: &table, host_prefix }
+                .console_lines(step)?;
         lines.iter().map(|line| ::commands::parse(line).ok()).collect()
     }
 
     /// Whether a stopped store brings its replicas back when it is started.
     fn can_return(&self, id: StoreId) -> bool {
-        self.stopped == Stopped::Return
+        self.stopped == StoppedStores::Return
             && self
                 .cluster
                 .store(id)
                 .is_some_and(|store| !store.has_process() && !store.has_lost_disk())
-            && self.cluster.replaced().all(|replaced| replaced != id)
+            && self.cluster.replaced_stores().all(|replaced| replaced != id)
     }
 
     /// The commands that mount the unmounted disks of these stores.
-    fn mount(&self, stores: &[StoreId]) -> Vec<Request> {
+    fn mount_requests(&self, stores: &[StoreId]) -> Vec<Request> {
         let stores = stores.iter().filter_map(|id| self.cluster.store(*id));
         let unmounted = stores.filter(|store| store.is_unmounted());
         let commands = unmounted.map(|store| MachineCommand::MountDisks(vec![store.id()]));
@@ -100,7 +102,7 @@ impl Player<'_> {
 
     /// The commands that heal the cut links of these stores or, if there are none, their delays and
     /// message faults.
-    fn heal(&self, stores: &[StoreId]) -> Vec<Request> {
+    fn heal_requests(&self, stores: &[StoreId]) -> Vec<Request> {
         let mut cuts = Vec::new();
         let mut others = Vec::new();
         for fault in self.cluster.faults() {
@@ -124,12 +126,12 @@ impl Player<'_> {
         others.retain(touches_stores);
         let broken = if cuts.is_empty() { others } else { cuts };
         let heal = |links| Request::Command(Command::Heal(Some(links)));
-        grouped(broken).into_iter().map(heal).collect()
+        merge_links(broken).into_iter().map(heal).collect()
     }
 
     /// The command that frees a disk: it deletes the injected files or, without any, doubles the
     /// disk, to at least 100 GiB.
-    fn free_disk(&self, store: StoreId) -> Option<Request> {
+    fn free_disk_request(&self, store: StoreId) -> Option<Request> {
         let is_filled = |fault: &Fault| matches!(fault, Fault::FilledDisk(id, _) if *id == store);
         let command = if self.cluster.faults().iter().any(is_filled) {
             MachineCommand::FillDisk { store, percent: 0 }
@@ -144,7 +146,7 @@ impl Player<'_> {
 
 /// Merges links into few groups, each in both directions: nodes with the same targets share a
 /// group.
-fn grouped(links_to_merge: Vec<Links>) -> Vec<Links> {
+fn merge_links(links_to_merge: Vec<Links>) -> Vec<Links> {
     let mut targets_by_source: SortedMap<Node, SortedSet<Node>> = SortedMap::new();
     for links in links_to_merge {
         for from in links.from {

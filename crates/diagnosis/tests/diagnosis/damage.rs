@@ -9,7 +9,7 @@ use std::path::Path;
 use std::{env, fs};
 
 use cluster_files::{Reader, Snapshot};
-use diagnosis::{Options, Report, Sheet};
+use diagnosis::{PlanReport, Report, ReportOptions};
 use sim::prng::Prng;
 use text::Lang;
 
@@ -114,7 +114,9 @@ fn damaged(corpus: &[Vec<u8>], prng: &mut Prng) -> Vec<u8> {
 
 /// What holds whatever was read: also, a plan can be made of it.
 fn check(snapshot: &Snapshot) {
-    assert!(snapshot.with_ranges().is_sorted_by(|a, b| a.start < b.start && !a.overlaps(b)));
+    assert!(
+        snapshot.regions_with_ranges().is_sorted_by(|a, b| a.start < b.start && !a.overlaps(b))
+    );
     for region in &snapshot.regions {
         let is_alone =
             |at: usize| region.peers[..at].iter().all(|peer| peer.store != region.peers[at].store);
@@ -134,9 +136,9 @@ fn check(snapshot: &Snapshot) {
     for problem in &snapshot.problems {
         assert!(Lang::ALL.into_iter().all(|lang| !problem.text(lang).is_empty()));
     }
-    let report = Report::of(snapshot, &Options::default());
+    let report = Report::new(snapshot, &ReportOptions::default());
     assert!(
-        !Sheet::of(&report).facts.is_empty()
+        !PlanReport::from_report(&report).facts.is_empty()
             && !diagnosis::report::lines::diagnosis(&report).is_empty()
     );
 }

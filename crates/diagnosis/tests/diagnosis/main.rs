@@ -45,5 +45,7 @@ fn before(recovery: &str) -> Snapshot {
 }
 
 fn pasted(texts: &[impl AsRef<str>]) -> Snapshot {
-    samples::read(&Vec::from_iter(texts.iter().map(|text| ("pasted", text.as_ref().as_bytes()))))
+    samples::read(
+        &texts.iter().map(|text| ("pasted", text.as_ref().as_bytes())).collect::<Vec<_>>(),
+    )
 }

@@ -1,7 +1,7 @@
 //! What is said of a recovery while PD carries it out, on PD's own words.
 
-use diagnosis::Progress;
-use diagnosis::recovery::progress::Departure;
+use diagnosis::RecoveryProgress;
+use diagnosis::recovery::progress::Deviation;
 use sim::event::RecoveryStage;
 use sim::store::StoreStatus;
 use sim::{RegionId, StoreId, TableId};
@@ -14,9 +14,9 @@ fn recorded_recoveries_went_as_planned() {
     for folder in recoveries() {
         let files =
             ["store.json", "region.json", "commands.txt"].map(|file| recorded(&folder, file));
-        let progress = Progress::of(&pasted(&files)).expect("it was shown");
+        let progress = RecoveryProgress::from_snapshot(&pasted(&files)).expect("it was shown");
         assert_eq!(progress.stage, RecoveryStage::Finished, "{folder}");
-        assert_eq!(progress.departures, [], "{folder}");
+        assert_eq!(progress.deviations, [], "{folder}");
         let save_again = "The files are from before it. To see what is left to do, save them again";
         let lines = progress.lines(Lang::En);
         assert_eq!(lines, ["The recovery has finished", save_again], "{folder}");
@@ -36,13 +36,17 @@ fn a_dead_store_that_was_not_named_is_noticed() {
         {"info":"Collecting reports from alive stores(0/2)","time":"2026-12-18 00:00:45.596",
          "details":["Stores that have not dispatched plan: 5","Stores that have reported to PD: ",
                     "Stores that have not reported to PD: 1"]}]"#;
-    let progress = Progress::of(&pasted(&[stores, shown])).expect("it was shown");
+    let progress =
+        RecoveryProgress::from_snapshot(&pasted(&[stores, shown])).expect("it was shown");
     assert_eq!(progress.stage, RecoveryStage::CollectReport);
     assert_eq!(progress.failed, [StoreId(4)].into());
     assert_eq!((progress.unheard, progress.busy), (vec![StoreId(5)], vec![StoreId(1)]));
     assert_eq!(progress.lasted_s, 55);
     let [overlooked, slow] = [vec![StoreId(5)], vec![StoreId(1)]];
-    assert_eq!(progress.departures, [Departure::Overlooked(overlooked), Departure::Slow(slow)]);
+    assert_eq!(
+        progress.deviations,
+        [Deviation::DeadStoresNotNamed(overlooked), Deviation::Slow(slow)]
+    );
 }
 
 #[test]
@@ -54,7 +58,7 @@ fn a_failed_recovery_names_its_error() {
          "details":["triggered by error: Exceeds timeout 10:45"]},
         {"info":"Unsafe recovery Failed: Exceeds timeout 10:45","time":"2026-12-17 10:47:29.067",
          "details":["no newly created empty regions"]}]"#;
-    let progress = Progress::of(&pasted(&[shown])).expect("it was shown");
+    let progress = RecoveryProgress::from_snapshot(&pasted(&[shown])).expect("it was shown");
     assert_eq!(progress.lines(Lang::En), ["The recovery has failed: Exceeds timeout 10:45"]);
 }
 
@@ -66,7 +70,7 @@ fn a_recovery_that_is_being_stopped_is_not_taken_for_a_success() {
          "time":"2026-12-17 10:45:07.924"},
         {"info":"Unsafe recovery enters exit force leader stage","time":"2026-12-17 10:55:07.924",
          "details":["Exceeds timeout 2026-12-17 10:55"]}]"#;
-    let progress = Progress::of(&pasted(&[shown])).expect("it was shown");
+    let progress = RecoveryProgress::from_snapshot(&pasted(&[shown])).expect("it was shown");
     let stopped = "The recovery is being stopped: Exceeds timeout 2026-12-17 10:55";
     assert_eq!(progress.lines(Lang::En), [stopped]);
 }
@@ -74,7 +78,7 @@ fn a_recovery_that_is_being_stopped_is_not_taken_for_a_success() {
 #[test]
 fn the_middle_of_a_stage_shows_the_stage() {
     let shown = r#"  "region 10 demotes peers { id:11 store_id:1 }, { id:12 store_id:2 }","#;
-    let progress = Progress::of(&pasted(&[shown])).expect("it was shown");
+    let progress = RecoveryProgress::from_snapshot(&pasted(&[shown])).expect("it was shown");
     assert_eq!(progress.stage, RecoveryStage::DemoteFailedVoter);
 }
 
@@ -83,15 +87,15 @@ fn the_middle_of_a_stage_shows_the_stage() {
 fn files_from_after_the_recovery_are_not_compared_with_it() {
     let files = ["store.json", "region.json", "commands.txt"];
     let mut snapshot = pasted(&files.map(|file| recorded("14-8.5.2", file)));
-    for id in Progress::of(&snapshot).expect("it was shown").failed {
+    for id in RecoveryProgress::from_snapshot(&snapshot).expect("it was shown").failed {
         let store = snapshot.stores.get_mut(&id).expect("it was recorded");
         store.status = Some(StoreStatus::Tombstone);
         for region in &mut snapshot.regions {
             region.peers.retain(|peer| peer.store != id);
         }
     }
-    let progress = Progress::of(&snapshot).expect("it was shown");
-    assert_eq!(progress.departures, []);
+    let progress = RecoveryProgress::from_snapshot(&snapshot).expect("it was shown");
+    assert_eq!(progress.deviations, []);
     assert!(progress.affected.contains(&TableId(99)), "{:?}", progress.affected);
 }
 
@@ -101,6 +105,7 @@ fn regions_without_a_leader_are_missed() {
     let [stores, regions, shown] =
         ["store.json", "region.json", "commands.txt"].map(|file| recorded("14-8.5.2", file));
     let shown = shown.replace("regions: 34, 44", "regions: 44");
-    let progress = Progress::of(&pasted(&[stores, regions, shown])).expect("it was shown");
-    assert_eq!(progress.departures, [Departure::NotLed(vec![RegionId(34)])]);
+    let progress =
+        RecoveryProgress::from_snapshot(&pasted(&[stores, regions, shown])).expect("it was shown");
+    assert_eq!(progress.deviations, [Deviation::MissingForceLeader(vec![RegionId(34)])]);
 }

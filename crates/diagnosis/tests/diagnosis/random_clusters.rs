@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use diagnosis::Plan;
+use diagnosis::FailurePlan;
 use sim::prng::Prng;
 use sim::region::{Key, PeerRole};
 use sim::store::StoreStatus;
@@ -23,12 +23,12 @@ fn the_judge_agrees_about_every_cluster() {
     for seed in seeds.clone() {
         let cluster = Cluster::of(seed);
         let snapshot = pasted(&cluster.files(&mut Prng::new(seed)));
-        let plan = Plan::of(&snapshot, cluster.named.as_ref());
-        lost += usize::from(0 < plan.regions.lost());
+        let plan = FailurePlan::new(&snapshot, cluster.named.as_ref());
+        lost += usize::from(plan.regions.lost() > 0);
         judged += usize::from(cluster.judge(&plan, seed));
     }
-    if SEEDS <= seeds.end - seeds.start {
-        assert!(0 < lost && 0 < judged, "the clusters show nothing: {lost} {judged}");
+    if seeds.end - seeds.start >= SEEDS {
+        assert!(lost > 0 && judged > 0, "the clusters show nothing: {lost} {judged}");
     }
 }
 
@@ -119,7 +119,7 @@ impl Cluster {
     }
 
     /// Checks the plan; whether also the sets to bring back, which there may be too many of.
-    fn judge(&self, plan: &Plan, seed: u64) -> bool {
+    fn judge(&self, plan: &FailurePlan, seed: u64) -> bool {
         let unheard =
             |status: &StoreStatus| matches!(status, StoreStatus::Disconnected | StoreStatus::Down);
         let unheard = self.stores.iter().filter(|(_, status)| unheard(status)).map(|(id, _)| *id);
@@ -169,7 +169,7 @@ impl Cluster {
             let rest = &dead - &BTreeSet::from([*store]);
             (*store, all_lost - self.lost(&rest).count())
         });
-        assert!(plan.bring_back.alone.iter().copied().eq(alone), "seed {seed}");
+        assert!(plan.bring_back.regained_by_store.iter().copied().eq(alone), "seed {seed}");
         if all_lost == 0 {
             assert_eq!(plan.bring_back.sets, Vec::<Vec<StoreId>>::new(), "seed {seed}");
             return false;
@@ -187,7 +187,7 @@ impl Cluster {
     /// Each table with its Regions, and those that cannot elect a leader.
     fn tables(&self, dead: &BTreeSet<StoreId>) -> impl Iterator<Item = (TableId, usize, usize)> {
         let begun = self.regions.iter().filter_map(|region| region.start);
-        let ended = self.regions.iter().filter_map(|region| region.end).filter(|(_, row)| 0 < *row);
+        let ended = self.regions.iter().filter_map(|region| region.end).filter(|(_, row)| *row > 0);
         let ids: BTreeSet<u64> = begun.chain(ended).map(|(table, _)| table).collect();
         let tables = ids.into_iter().map(|id| {
             let has_part = |region: &&Region| {
@@ -234,7 +234,7 @@ impl Cluster {
                     may_stay.push(more);
                 }
             }
-            if TRIED < may_stay.len() {
+            if may_stay.len() > TRIED {
                 return None;
             }
         }
@@ -258,7 +258,7 @@ impl Region {
                 .iter()
                 .filter(|(_, role)| votes(role))
                 .map(|(store, _)| if dead.contains(store) { -1 } else { 1 });
-            0 < balance.sum::<i64>()
+            balance.sum::<i64>() > 0
         })
     }
 
@@ -326,7 +326,7 @@ fn regions(
                     peers.push((free.swap_remove(at), role));
                 }
             };
-            let missing = u64::from(prng.once_in(10) && 1 < replicas);
+            let missing = u64::from(prng.once_in(10) && replicas > 1);
             add(replicas - missing, PeerRole::Voter, prng);
             if prng.once_in(8) {
                 let changed = prng.between(1, 2);

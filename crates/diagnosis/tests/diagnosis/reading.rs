@@ -1,7 +1,7 @@
 //! The tables and commands that follow from the samples of the reader.
 
 use cluster_files::Snapshot;
-use diagnosis::Plan;
+use diagnosis::FailurePlan;
 use diagnosis::cure::shell::log_command;
 use diagnosis::recovery::tables::TableIds;
 use sim::{StoreId, TableId};
@@ -17,7 +17,7 @@ fn tables_are_known_in_keyspaces_also_when_masked() {
         .replace("7800000174800000FF0000000066", "7800000274800000FF0000000065")
         .replace("7800000174800000FF0000000067", "7800000274800000FF0000000067");
     let tables = |snapshot: &Snapshot| -> Vec<_> {
-        let ids = TableIds::of(snapshot);
+        let ids = TableIds::from_snapshot(snapshot);
         let of_regions = snapshot.regions.iter().map(|region| ids.of_region(region).to_vec());
         of_regions.flatten().map(|id| snapshot.keyspace_of(id)).collect()
     };
@@ -31,7 +31,7 @@ fn tables_are_known_in_keyspaces_also_when_masked() {
     }
     let snapshot =
         read(&[("it", two.as_bytes()), ("stores", &bytes("plans/keyspaces/store.json"))]);
-    let plan = Plan::of(&snapshot, Some(&[StoreId(1)].into()));
+    let plan = FailurePlan::new(&snapshot, Some(&[StoreId(1)].into()));
     let names: Vec<_> = plan.tables.iter().map(|table| &snapshot.table_names[&table.id]).collect();
     assert_eq!(
         names,
@@ -43,7 +43,7 @@ fn tables_are_known_in_keyspaces_also_when_masked() {
 fn one_command_is_named_that_would_help_most() {
     let next = |text: &str| {
         let snapshot = read(&[("it", text.as_bytes())]);
-        Plan::of(&snapshot, None).next_command(&snapshot)
+        FailurePlan::new(&snapshot, None).next_command(&snapshot)
     };
     assert_eq!(next(STORES).as_deref(), Some("pd-ctl region"));
     let both = format!("{STORES}{REGIONS}");

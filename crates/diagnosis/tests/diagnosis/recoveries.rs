@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use cluster_files::{Problem, Snapshot};
-use diagnosis::Plan;
+use diagnosis::FailurePlan;
 use sim::region::{Key, Region};
 use sim::{RegionId, TableId};
 
@@ -23,7 +23,7 @@ fn the_plan_names_what_pd_then_did() {
     for name in recoveries() {
         let snapshot = before(&name);
         assert_eq!(snapshot.problems, [], "{name}");
-        let plan = Plan::of(&snapshot, None);
+        let plan = FailurePlan::new(&snapshot, None);
         let course = Playthrough::read(&recorded(&name, "commands.txt"));
 
         let lost: BTreeSet<RegionId> =
@@ -32,7 +32,7 @@ fn the_plan_names_what_pd_then_did() {
         assert_eq!(&lost - &emptied, course.forced, "{name}: leaders by force");
         assert_eq!(ranges(&snapshot, &emptied), course.created, "{name}: empty ranges");
 
-        let hit = plan.tables.iter().filter(|table| 0 < table.hit).map(|table| table.id);
+        let hit = plan.tables.iter().filter(|table| table.hit > 0).map(|table| table.id);
         let hit: BTreeSet<TableId> = hit.collect();
         assert!(course.tables.is_subset(&hit), "{name}: {:?} of {hit:?}", course.tables);
         // PD's list lacks tables in the midst of an emptied range, and no others.

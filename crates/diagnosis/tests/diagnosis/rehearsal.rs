@@ -4,8 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cluster_files::{LogPosition, Snapshot, Store};
-use diagnosis::recovery::rehearsal::{
-    Chance, Condition, Outlook, Rehearsal, TiflashRepair, rehearse,
+use diagnosis::recovery::simulation::{
+    Chance, LogCondition, RecoverySimulation, RegionForecast, TiflashRepair, simulate_recovery,
 };
 use sim::ids::{MINUTE, SECOND};
 use sim::prng::Prng;
@@ -35,7 +35,7 @@ fn whole_clusters_fare_as_rehearsed() {
     let mut seen = BTreeMap::new();
     for seed in seeds::range(10, 40) {
         let case = Case::of(seed);
-        let rehearsal = rehearse(&case.snapshot, &case.failed, case.release)
+        let rehearsal = simulate_recovery(&case.snapshot, &case.failed, case.release)
             .unwrap_or_else(|| panic!("seed {seed}: PD accepts the command"));
         SimulatedRecovery::of(&case, seed).compare(&case, &rehearsal, seed, &mut seen);
     }
@@ -54,10 +54,11 @@ fn members_that_always_stay_did_so_in_pd() {
         let before = before(&name);
         let after = recorded(&name, "region-after.json");
         let after = read(&[("region-after.json", after.as_bytes())]);
-        let failed = before.unheard();
+        let failed = before.silent_stores();
         let release = name.rsplit('-').next().and_then(Release::from_name);
         let release = release.expect("a folder is named after its release");
-        let rehearsal = rehearse(&before, &failed, release).expect("PD accepted the command");
+        let rehearsal =
+            simulate_recovery(&before, &failed, release).expect("PD accepted the command");
         for region in &before.regions {
             let Some(after) = after.regions.iter().find(|other| other.id == region.id) else {
                 continue;
@@ -65,12 +66,12 @@ fn members_that_always_stay_did_so_in_pd() {
             let had = region.peers.iter().any(|peer| failed.contains(&peer.store));
             if had && !after.peers.iter().any(|peer| failed.contains(&peer.store)) {
                 removed += 1;
-                let outlook = rehearsal.outlook(&before, region).expect("it was simulated");
-                assert_ne!(outlook.left, Chance::Always, "{name}, region {}", region.id);
+                let outlook = rehearsal.forecast_region(&before, region).expect("it was simulated");
+                assert_ne!(outlook.keeps_dead_peer, Chance::Always, "{name}, region {}", region.id);
             }
         }
     }
-    assert!(0 < removed, "PD has removed no member: the recordings show nothing");
+    assert!(removed > 0, "PD has removed no member: the recordings show nothing");
 }
 
 /// TiKV 8.5.2 and PD keep learners that are gone (tikv#18458, pd#9624), and before, the recovery
@@ -87,18 +88,20 @@ fn tiflash_replicas_come_back_from_8_5_5_on() {
         "epoch":{"conf_ver":4,"version":1},"peers":[{"id":11,"store_id":1},{"id":12,"store_id":2},
             {"id":13,"store_id":3},{"id":14,"store_id":4,"role":1,"role_name":"Learner"}]}]}"#;
     let snapshot = pasted(&[stores, regions]);
-    let failed = snapshot.unheard();
-    let rehearse = |release| rehearse(&snapshot, &failed, release).expect("PD accepts it");
-    let if_ahead = Chance::Sometimes(Condition::TiflashAhead(vec![StoreId(4)]));
+    let failed = snapshot.silent_stores();
+    let rehearse = |release| simulate_recovery(&snapshot, &failed, release).expect("PD accepts it");
+    let if_ahead = Chance::Sometimes(LogCondition::TiflashAhead(vec![StoreId(4)]));
     assert_eq!(rehearse(Release::V6_5_5).fails, if_ahead);
     let on_8_5_2 = rehearse(Release::V8_5_2);
-    let outlook = on_8_5_2.outlook(&snapshot, &snapshot.regions[0]).expect("it was simulated");
+    let outlook =
+        on_8_5_2.forecast_region(&snapshot, &snapshot.regions[0]).expect("it was simulated");
     assert_eq!((on_8_5_2.fails, outlook.tiflash_stuck), (Chance::Never, if_ahead));
     assert_eq!(outlook.tiflash_repair, TiflashRepair::ResetAndWait);
-    assert_eq!(outlook.writes_lost, Chance::Sometimes(Condition::FailedStoresAhead));
-    assert_eq!(outlook.leaders, [StoreId(1)]);
+    assert_eq!(outlook.writes_lost, Chance::Sometimes(LogCondition::FailedStoresAhead));
+    assert_eq!(outlook.force_leader_stores, [StoreId(1)]);
     let on_8_5_5 = rehearse(Release::V8_5_5);
-    let outlook = on_8_5_5.outlook(&snapshot, &snapshot.regions[0]).expect("it was simulated");
+    let outlook =
+        on_8_5_5.forecast_region(&snapshot, &snapshot.regions[0]).expect("it was simulated");
     assert_eq!((on_8_5_5.fails, outlook.tiflash_stuck), (Chance::Never, Chance::Never));
 }
 
@@ -126,7 +129,7 @@ impl Case {
             if is_dead {
                 failed.insert(id);
             }
-            let address = StoreMeta::usual_address(id, engine);
+            let address = StoreMeta::default_address(id, engine);
             let status = match is_dead {
                 _ if id == BURIED => StoreStatus::Tombstone,
                 true => StoreStatus::Down,
@@ -152,7 +155,7 @@ impl Case {
             let id = TableId(table);
             let tiflash_replicas = prng.between(0, tiflash);
             snapshot.tiflash_replicas.insert(id, tiflash_replicas);
-            let (name, available) = (format!("test.t{id}"), 0 < tiflash_replicas);
+            let (name, available) = (format!("test.t{id}"), tiflash_replicas > 0);
             setup.tables.push(TableSetup { id, name, tiflash_replicas, available });
             let rows = (1..prng.between(1, 8)).map(|row| Key::record(id, row * 1_000));
             let ends = std::iter::once(Key::record_prefix(id)).chain(rows);
@@ -172,7 +175,7 @@ impl Case {
                     let is_there = ![BURIED, ERASED].contains(&peer.store);
                     if is_there && !failed.contains(&peer.store) && !prng.once_in(4) {
                         let log = log_of(region, peer.store);
-                        snapshot.logs.insert((region.region.id, peer.store), log);
+                        snapshot.log_positions.insert((region.region.id, peer.store), log);
                     }
                 }
             }
@@ -225,7 +228,7 @@ fn region(
     let is_quiet = prng.once_in(3);
     let ahead =
         peers.iter().map(|peer| (peer.store, if is_quiet { 0 } else { prng.between(0, 3) }));
-    let ahead = SortedMap::from_iter(ahead.filter(|(_, writes)| 0 < *writes));
+    let ahead: SortedMap<_, _> = ahead.filter(|(_, writes)| *writes > 0).collect();
     RegionSetup {
         region: Region {
             id: RegionId(id),
@@ -261,7 +264,7 @@ struct SimulatedRecovery {
 
 impl SimulatedRecovery {
     fn of(case: &Case, seed: u64) -> SimulatedRecovery {
-        let cluster = Cluster::new(&case.setup, case.release.knobs(), seed);
+        let cluster = Cluster::new(&case.setup, case.release.behaviors(), seed);
         let mut cluster = cluster.expect("the cluster can be");
         let carry_out = |cluster: &mut Cluster, command: Command| {
             cluster.apply(&command).map(drop).expect("the command is right");
@@ -299,7 +302,7 @@ impl SimulatedRecovery {
         let new = (1_000..1_000 + case.setup.max_replicas).map(|id| StoreMeta {
             id: StoreId(id),
             engine: Engine::TiKv,
-            address: StoreMeta::usual_address(StoreId(id), Engine::TiKv),
+            address: StoreMeta::default_address(StoreId(id), Engine::TiKv),
             labels: SortedMap::new(),
         });
         carry_out(&mut cluster, Command::AddStores(new.collect()));
@@ -346,7 +349,7 @@ impl SimulatedRecovery {
     fn compare(
         &self,
         case: &Case,
-        rehearsal: &Rehearsal,
+        rehearsal: &RecoverySimulation,
         seed: u64,
         seen: &mut BTreeMap<String, usize>,
     ) {
@@ -360,7 +363,7 @@ impl SimulatedRecovery {
             let place = format!("seed {seed}, {}, region {region}: {what}", case.release);
             assert!(*chance != Chance::Never || !happened, "{place} never, and it happened");
             assert!(*chance != Chance::Always || happened, "{place} always, and it did not happen");
-            if let Chance::Sometimes(Condition::TiflashAhead(stores)) = chance
+            if let Chance::Sometimes(LogCondition::TiflashAhead(stores)) = chance
                 && region != RegionId(0)
             {
                 let setup = case.setup.regions.iter().find(|setup| setup.region.id == region);
@@ -381,16 +384,16 @@ impl SimulatedRecovery {
         }
         for region in &case.snapshot.regions {
             let id = region.id;
-            let outlook: Outlook = rehearsal
-                .outlook(&case.snapshot, region)
+            let outlook: RegionForecast = rehearsal
+                .forecast_region(&case.snapshot, region)
                 .unwrap_or_else(|| panic!("seed {seed}: region {id} was not rehearsed"));
             check("writes are lost", &outlook.writes_lost, self.lost_writes.contains(&id), id);
             check("it is emptied", &outlook.emptied, self.emptied.contains(&id), id);
             check("it has no leader", &outlook.unavailable, self.leaderless.contains(&id), id);
             check("TiFlash is stuck", &outlook.tiflash_stuck, self.stuck.contains(&id), id);
-            check("a member stays", &outlook.left, self.left.contains(&id), id);
+            check("a member stays", &outlook.keeps_dead_peer, self.left.contains(&id), id);
             if let Some(leader) = self.forced.get(&id) {
-                let leaders = &outlook.leaders;
+                let leaders = &outlook.force_leader_stores;
                 assert!(leaders.contains(leader), "seed {seed}, region {id}: {leader} led");
             }
         }

@@ -4,8 +4,8 @@
 use std::collections::BTreeSet;
 
 use cluster_files::Snapshot;
-use diagnosis::Plan;
-use diagnosis::recovery::tolerance::{self, Loss, Mislabeled};
+use diagnosis::FailurePlan;
+use diagnosis::recovery::tolerance::{self, GroupLoss, Mislabeled};
 use sim::StoreId;
 
 /// Nine TiKV in two zones.
@@ -16,7 +16,7 @@ fn snapshot() -> Snapshot {
 #[test]
 fn each_loss_costs_what_its_plan_says() {
     let snapshot = snapshot();
-    let levels = Plan::of(&snapshot, Some(&BTreeSet::new())).tolerance(&snapshot);
+    let levels = FailurePlan::new(&snapshot, Some(&BTreeSet::new())).tolerance(&snapshot);
     let labels: Vec<_> =
         levels.iter().map(|level| (level.label.as_deref(), level.groups)).collect();
     assert_eq!(labels, [(Some("zone"), 2), (None, 9)], "each store is a host of its own");
@@ -31,22 +31,22 @@ fn each_loss_costs_what_its_plan_says() {
                 groups.contains(&group)
             };
             let failed: BTreeSet<StoreId> = snapshot.stores.keys().copied().filter(is_in).collect();
-            Plan::of(&snapshot, Some(&failed)).regions.lost()
+            FailurePlan::new(&snapshot, Some(&failed)).regions.lost()
         };
-        for Loss { groups, regions, .. } in &level.one {
+        for GroupLoss { groups, regions, .. } in &level.single_losses {
             assert_eq!(lost_with(groups), *regions, "{groups:?}");
         }
         let alone = |group: &String| {
-            let is_it = |loss: &&Loss| loss.groups == [group.clone()];
-            level.one.iter().find(is_it).map_or(0, |loss| loss.regions)
+            let is_it = |loss: &&GroupLoss| loss.groups == [group.clone()];
+            level.single_losses.iter().find(is_it).map_or(0, |loss| loss.regions)
         };
-        for Loss { groups, regions, .. } in &level.two {
+        for GroupLoss { groups, regions, .. } in &level.pair_losses {
             let more = lost_with(groups) - groups.iter().map(alone).sum::<usize>();
             assert_eq!(more, *regions, "{groups:?}");
         }
-        compared += level.one.len() + level.two.len();
+        compared += level.single_losses.len() + level.pair_losses.len();
     }
-    assert!(20 < compared, "{compared} losses");
+    assert!(compared > 20, "{compared} losses");
 }
 
 /// As PD compares places, from the widest label on. PD: `CompareLocation`.
@@ -56,22 +56,25 @@ fn racks_of_the_same_name_in_two_zones_are_two() {
     for store in snapshot.stores.values_mut() {
         store.meta.labels.insert("rack".to_owned(), "r1".to_owned());
     }
-    let levels = Plan::of(&snapshot, Some(&BTreeSet::new())).tolerance(&snapshot);
+    let levels = FailurePlan::new(&snapshot, Some(&BTreeSet::new())).tolerance(&snapshot);
     let racks = levels.iter().find(|level| level.label.as_deref() == Some("rack"));
     let racks = racks.expect("the stores have racks");
     assert_eq!(racks.groups, 2);
-    assert_eq!(racks.one, levels[0].one.iter().map(in_rack).collect::<Vec<_>>());
+    assert_eq!(
+        racks.single_losses,
+        levels[0].single_losses.iter().map(in_rack).collect::<Vec<_>>()
+    );
 }
 
-fn in_rack(zone: &Loss) -> Loss {
+fn in_rack(zone: &GroupLoss) -> GroupLoss {
     let groups = zone.groups.iter().map(|zone| format!("{zone}/r1")).collect();
-    Loss { groups, ..zone.clone() }
+    GroupLoss { groups, ..zone.clone() }
 }
 
 #[test]
 fn labels_that_do_not_fit_are_found() {
     let mut snapshot = snapshot();
-    assert_eq!(tolerance::mislabeled(&snapshot), []);
+    assert_eq!(tolerance::find_mislabeled_stores(&snapshot), []);
     let two = snapshot.stores.get_mut(&StoreId(2)).expect("it was recorded");
     two.meta.address = "10.0.1.1:20161".to_owned();
     let three = snapshot.stores.get_mut(&StoreId(3)).expect("it was recorded");
@@ -84,6 +87,6 @@ fn labels_that_do_not_fit_are_found() {
         stores: vec![one, two],
     };
     let missing = Mislabeled::Missing { label: "zone".to_owned(), stores: vec![three] };
-    let found = tolerance::mislabeled(&snapshot);
+    let found = tolerance::find_mislabeled_stores(&snapshot);
     assert_eq!(found, [missing, on_machine("zone"), on_machine("host")]);
 }

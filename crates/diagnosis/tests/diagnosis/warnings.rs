@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use cluster_files::Snapshot;
 use diagnosis::cure::commands::PlannedCommand;
-use diagnosis::recovery::rehearsal::TiflashRepair;
-use diagnosis::recovery::warning::Warning;
-use diagnosis::{Forecast, Majorities, Options, Plan, Report, Sheet};
-use sim::health::recovery::Obstacle;
+use diagnosis::recovery::simulation::TiflashRepair;
+use diagnosis::recovery::warning::PlanWarning;
+use diagnosis::{FailurePlan, Forecast, MajorityVerdict, PlanReport, Report, ReportOptions};
+use sim::health::recovery::RecoveryObstacle;
 use sim::region::{Peer, PeerRole};
 use sim::store::Engine;
 use sim::{PeerId, RegionId, Release, StoreId, TableId};
@@ -37,43 +37,43 @@ fn snapshot(stores: &[(&str, u64)]) -> Snapshot {
 }
 
 /// What is warned of, and what the plan comes to.
-fn plan(stores: &[(&str, u64)], failed: Option<&[u64]>) -> (Vec<Warning>, Majorities) {
+fn plan(stores: &[(&str, u64)], failed: Option<&[u64]>) -> (Vec<PlanWarning>, MajorityVerdict) {
     let snapshot = snapshot(stores);
     let failed: Option<BTreeSet<StoreId>> =
         failed.map(|failed| failed.iter().copied().map(StoreId).collect());
-    let plan = Plan::of(&snapshot, failed.as_ref());
-    (Warning::all(&snapshot, &plan), plan.verdict(&snapshot))
+    let plan = FailurePlan::new(&snapshot, failed.as_ref());
+    (PlanWarning::all(&snapshot, &plan), plan.verdict(&snapshot))
 }
 
 #[test]
 fn a_healthy_cluster_needs_no_warning() {
     let healthy = [("Up", 0), ("Up", 9), ("Up", 3), ("Up", 0)];
-    assert_eq!(plan(&healthy, None), (vec![], Majorities::NoMajorityLost));
+    assert_eq!(plan(&healthy, None), (vec![], MajorityVerdict::NoMajorityLost));
 }
 
 #[test]
 fn a_store_that_pd_calls_offline_may_be_dead() {
     let one = StoreId(1);
     let alive = [("Offline", 9), ("Up", 0), ("Up", 0), ("Up", 0)];
-    let offline = vec![Warning::Offline(vec![one])];
-    assert_eq!(plan(&alive, None), (offline, Majorities::NoMajorityLost));
+    let offline = vec![PlanWarning::Offline(vec![one])];
+    assert_eq!(plan(&alive, None), (offline, MajorityVerdict::NoMajorityLost));
     let dead = [("Offline", 90), ("Up", 0), ("Up", 0), ("Up", 0)];
-    let silent = vec![Warning::SilentOffline(vec![one])];
-    assert_eq!(plan(&dead, None), (silent, Majorities::NotEnoughData));
-    assert_eq!(plan(&dead, Some(&[1])), (vec![], Majorities::NoMajorityLost));
+    let silent = vec![PlanWarning::SilentOffline(vec![one])];
+    assert_eq!(plan(&dead, None), (silent, MajorityVerdict::NotEnoughData));
+    assert_eq!(plan(&dead, Some(&[1])), (vec![], MajorityVerdict::NoMajorityLost));
 }
 
 #[test]
 fn a_store_that_goes_offline_alive_is_not_given_up() {
     let offline = |silence| [("Offline", silence), ("Down", 9_000), ("Up", 0), ("Up", 0)];
-    let may_live = vec![Warning::Obstacle(Obstacle::OfflineNamed(vec![StoreId(1)]))];
-    assert_eq!(plan(&offline(9), Some(&[1, 2])), (may_live, Majorities::MajorityLost));
-    assert_eq!(plan(&offline(90), Some(&[1, 2])), (vec![], Majorities::MajorityLost));
+    let may_live = vec![PlanWarning::Obstacle(RecoveryObstacle::OfflineNamed(vec![StoreId(1)]))];
+    assert_eq!(plan(&offline(9), Some(&[1, 2])), (may_live, MajorityVerdict::MajorityLost));
+    assert_eq!(plan(&offline(90), Some(&[1, 2])), (vec![], MajorityVerdict::MajorityLost));
     for (silence, has_commands) in [(9, false), (90, true)] {
         let snapshot = snapshot(&offline(silence));
-        let plan = Plan::of(&snapshot, Some(&[1, 2].map(StoreId).into()));
+        let plan = FailurePlan::new(&snapshot, Some(&[1, 2].map(StoreId).into()));
         assert_eq!(
-            !PlannedCommand::all(&snapshot, &plan, None).is_empty(),
+            !PlannedCommand::for_recovery(&snapshot, &plan, None).is_empty(),
             has_commands,
             "{silence}"
         );
@@ -83,19 +83,19 @@ fn a_store_that_goes_offline_alive_is_not_given_up() {
 #[test]
 fn what_is_named_is_compared_with_what_pd_knows() {
     let two_down = [("Down", 9_000), ("Disconnected", 60), ("Up", 0), ("Up", 0)];
-    assert_eq!(plan(&two_down, None), (vec![], Majorities::MajorityLost));
-    let not_named = vec![Warning::NotNamed(vec![StoreId(2)])];
-    assert_eq!(plan(&two_down, Some(&[1])), (not_named, Majorities::NotEnoughData));
+    assert_eq!(plan(&two_down, None), (vec![], MajorityVerdict::MajorityLost));
+    let not_named = vec![PlanWarning::NotNamed(vec![StoreId(2)])];
+    assert_eq!(plan(&two_down, Some(&[1])), (not_named, MajorityVerdict::NotEnoughData));
     // The only Region has the definitions of all tables, too.
     let still_up = vec![
-        Warning::Obstacle(Obstacle::MetadataLost),
-        Warning::Obstacle(Obstacle::StillUp(vec![StoreId(3)])),
+        PlanWarning::Obstacle(RecoveryObstacle::MetadataLost),
+        PlanWarning::Obstacle(RecoveryObstacle::StillUp(vec![StoreId(3)])),
     ];
-    assert_eq!(plan(&two_down, Some(&[1, 2, 3])), (still_up, Majorities::MajorityLost));
+    assert_eq!(plan(&two_down, Some(&[1, 2, 3])), (still_up, MajorityVerdict::MajorityLost));
     // A number that was mistyped must not look like good news.
     let healthy = [("Up", 0), ("Up", 0), ("Up", 0), ("Up", 0)];
-    let no_record = vec![Warning::NoRecord(vec![StoreId(40)])];
-    assert_eq!(plan(&healthy, Some(&[40])), (no_record, Majorities::NotEnoughData));
+    let no_record = vec![PlanWarning::NoRecord(vec![StoreId(40)])];
+    assert_eq!(plan(&healthy, Some(&[40])), (no_record, MajorityVerdict::NotEnoughData));
 }
 
 #[test]
@@ -103,7 +103,7 @@ fn a_dead_store_that_is_not_named_is_assumed_to_return() {
     let two_down = snapshot(&[("Down", 9_000), ("Disconnected", 60), ("Up", 0), ("Up", 0)]);
     let plan = |snapshot: &Snapshot, failed: &[u64]| {
         let failed = failed.iter().copied().map(StoreId).collect();
-        let plan = Plan::of(snapshot, Some(&failed));
+        let plan = FailurePlan::new(snapshot, Some(&failed));
         (plan.has_majorities_after_return(snapshot), plan.assumed_to_return)
     };
     assert_eq!(plan(&two_down, &[1]), (true, vec![StoreId(2)]));
@@ -117,8 +117,8 @@ fn a_dead_store_that_is_not_named_is_assumed_to_return() {
 #[test]
 fn what_no_return_can_mend_is_said() {
     let gone = [("Down", 60), ("Up", 0), ("Up", 0), ("Tombstone", 900)];
-    let warnings = vec![Warning::Tombstones(vec![StoreId(4)]), Warning::BeyondReturn(1)];
-    assert_eq!(plan(&gone, None), (warnings, Majorities::MajorityLost));
+    let warnings = vec![PlanWarning::Tombstones(vec![StoreId(4)]), PlanWarning::BeyondReturn(1)];
+    assert_eq!(plan(&gone, None), (warnings, MajorityVerdict::MajorityLost));
 }
 
 #[test]
@@ -131,12 +131,12 @@ fn an_old_release_has_no_recovery_to_recommend() {
         for store in snapshot.stores.values_mut() {
             store.version = version.to_owned();
         }
-        let plan = Plan::of(&snapshot, None);
-        let warns =
-            Warning::all(&snapshot, &plan).contains(&Warning::Obstacle(Obstacle::NoRecovery));
+        let plan = FailurePlan::new(&snapshot, None);
+        let warns = PlanWarning::all(&snapshot, &plan)
+            .contains(&PlanWarning::Obstacle(RecoveryObstacle::NoRecovery));
         assert_eq!(warns, !has_recovery, "{version}");
         assert_eq!(
-            !PlannedCommand::all(&snapshot, &plan, None).is_empty(),
+            !PlannedCommand::for_recovery(&snapshot, &plan, None).is_empty(),
             has_recovery,
             "{version}"
         );
@@ -154,7 +154,7 @@ fn a_plan_is_made_for_the_clusters_release_and_the_latest() {
         for store in snapshot.stores.values_mut().skip(1) {
             store.version = version.to_owned();
         }
-        assert_eq!(diagnosis::releases(&snapshot), expected, "{version}");
+        assert_eq!(diagnosis::releases_to_simulate(&snapshot), expected, "{version}");
     }
 }
 
@@ -169,7 +169,7 @@ fn a_table_is_checked_once_and_not_by_its_partitions() {
     let tables = "TABLE_SCHEMA\tTABLE_NAME\tPARTITION_NAME\tTIDB_PARTITION_ID\n\
         shop\tmy orders\tp0\t46\nshop\tmy orders\tp1\t47\nshop\tcarts\tNULL\t48\n";
     let snapshot = pasted(&[stores, regions, tables]);
-    let steps = PlannedCommand::all(&snapshot, &Plan::of(&snapshot, None), None);
+    let steps = PlannedCommand::for_recovery(&snapshot, &FailurePlan::new(&snapshot, None), None);
     let checks = steps.iter().filter(|step| matches!(step, PlannedCommand::CheckTable(_)));
     let checks: Vec<String> = checks.map(PlannedCommand::command).collect();
     assert_eq!(checks, ["ADMIN CHECK TABLE shop.`my orders`;", "ADMIN CHECK TABLE shop.carts;"]);
@@ -183,38 +183,41 @@ fn a_recovery_with_a_witness_is_not_promised() {
     let region = vec![RegionId(10)];
     let mut snapshot = snapshot(&two_down);
     snapshot.witnesses = [PeerId(13)].into_iter().collect();
-    let plan = Plan::of(&snapshot, None);
+    let plan = FailurePlan::new(&snapshot, None);
     assert_eq!((&plan.only_witnesses, &plan.emptied), (&region, &vec![]));
     assert_eq!(plan.outside_tables.emptied, 1, "its data is lost all the same");
-    let warnings = Warning::all(&snapshot, &plan);
+    let warnings = PlanWarning::all(&snapshot, &plan);
     let expected = [
-        Warning::Obstacle(Obstacle::MetadataLost),
-        Warning::Obstacle(Obstacle::OnlyWitnesses(region.clone())),
+        PlanWarning::Obstacle(RecoveryObstacle::MetadataLost),
+        PlanWarning::Obstacle(RecoveryObstacle::OnlyWitnesses(region.clone())),
     ];
     assert_eq!(warnings, expected);
-    assert_eq!(PlannedCommand::all(&snapshot, &plan, None), []);
-    assert_eq!(Forecast::of(&snapshot, &plan, Release::V8_5_7), None);
+    assert_eq!(PlannedCommand::for_recovery(&snapshot, &plan, None), []);
+    assert_eq!(Forecast::simulate(&snapshot, &plan, Release::V8_5_7), None);
 
     let fourth = Peer { id: PeerId(14), store: StoreId(4), role: PeerRole::Voter };
     snapshot.regions[0].peers.push(fourth);
-    let plan = Plan::of(&snapshot, None);
-    assert_eq!(Warning::all(&snapshot, &plan), [Warning::WithWitness(region)]);
-    assert_eq!(Forecast::of(&snapshot, &plan, Release::V8_5_7), None);
+    let plan = FailurePlan::new(&snapshot, None);
+    assert_eq!(PlanWarning::all(&snapshot, &plan), [PlanWarning::WithWitness(region)]);
+    assert_eq!(Forecast::simulate(&snapshot, &plan, Release::V8_5_7), None);
 }
 
 #[test]
 fn a_peer_that_is_down_on_a_living_store_may_cost_the_majority() {
     let healthy = [("Up", 0), ("Up", 0), ("Up", 0), ("Up", 0)];
     let one_down = [("Down", 60), ("Up", 0), ("Up", 0), ("Up", 0)];
-    let in_doubt = vec![Warning::MajorityInDoubt(vec![RegionId(10)])];
+    let in_doubt = vec![PlanWarning::MajorityInDoubt(vec![RegionId(10)])];
     for (stores, warnings, verdict) in [
-        (healthy, vec![], Majorities::NoMajorityLost),
-        (one_down, in_doubt, Majorities::NotEnoughData),
+        (healthy, vec![], MajorityVerdict::NoMajorityLost),
+        (one_down, in_doubt, MajorityVerdict::NotEnoughData),
     ] {
         let mut snapshot = snapshot(&stores);
         snapshot.down_peers = [PeerId(12)].into_iter().collect();
-        let plan = Plan::of(&snapshot, None);
-        assert_eq!((Warning::all(&snapshot, &plan), plan.verdict(&snapshot)), (warnings, verdict));
+        let plan = FailurePlan::new(&snapshot, None);
+        assert_eq!(
+            (PlanWarning::all(&snapshot, &plan), plan.verdict(&snapshot)),
+            (warnings, verdict)
+        );
     }
 }
 
@@ -222,13 +225,16 @@ fn a_peer_that_is_down_on_a_living_store_may_cost_the_majority() {
 fn a_replica_that_waits_for_a_snapshot_may_have_no_data() {
     let mut snapshot = snapshot(&[("Down", 60), ("Down", 60), ("Up", 0), ("Up", 0)]);
     let forecast = |snapshot: &Snapshot| {
-        let plan = Plan::of(snapshot, None);
-        let forecast = Forecast::of(snapshot, &plan, Release::V8_5_7);
-        (Warning::all(snapshot, &plan), forecast.expect("PD accepts the command").regions.unknown)
+        let plan = FailurePlan::new(snapshot, None);
+        let forecast = Forecast::simulate(snapshot, &plan, Release::V8_5_7);
+        (
+            PlanWarning::all(snapshot, &plan),
+            forecast.expect("PD accepts the command").regions.unknown,
+        )
     };
     assert_eq!(forecast(&snapshot), (vec![], 0));
     snapshot.pending_peers = [PeerId(13)].into_iter().collect();
-    assert_eq!(forecast(&snapshot), (vec![Warning::DataInDoubt(vec![RegionId(10)])], 1));
+    assert_eq!(forecast(&snapshot), (vec![PlanWarning::DataInDoubt(vec![RegionId(10)])], 1));
 }
 
 /// PD removes a member too many only when all rules are satisfied.
@@ -245,8 +251,8 @@ fn tiflash_replicas_of_a_table_with_a_placement_policy_are_not_promised() {
         })
         .into();
     let tiflash = |snapshot: &Snapshot| {
-        let plan = Plan::of(snapshot, None);
-        let forecast = Forecast::of(snapshot, &plan, Release::V8_5_7).expect("PD accepts it");
+        let plan = FailurePlan::new(snapshot, None);
+        let forecast = Forecast::simulate(snapshot, &plan, Release::V8_5_7).expect("PD accepts it");
         forecast.tables[&table].tiflash
     };
     let rule = |group: &str, id: &str, start: &str| {
@@ -275,9 +281,9 @@ fn a_recovery_without_a_simulation_says_so() {
     for peer in &mut snapshot.regions[0].peers[1..] {
         peer.store = StoreId(peer.store.0 + 50);
     }
-    let plan = Plan::of(&snapshot, None);
-    assert_eq!(Forecast::of(&snapshot, &plan, Release::V8_5_7), None);
-    let report = Sheet::of(&Report::of(&snapshot, &Options::default()));
+    let plan = FailurePlan::new(&snapshot, None);
+    assert_eq!(Forecast::simulate(&snapshot, &plan, Release::V8_5_7), None);
+    let report = PlanReport::from_report(&Report::new(&snapshot, &ReportOptions::default()));
     let mut lines = report.sections.iter().flat_map(|section| &section.lines);
     assert!(lines.any(|line| line.text.contains("Not simulated: what `--auto-detect`")));
 }

@@ -8,37 +8,40 @@ mod question;
 mod question_views;
 mod rows;
 mod words;
-mod written;
+mod text_format;
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use sim::Release;
-use sim::sorted::{Order, SortedMap, SortedSet};
+use sim::sorted::{SortedMap, SortedSet, StableSort};
 
-use crate::deciding::SEEDS;
-use crate::plays::Plays;
+use crate::deciding::SEED_COUNT;
+use crate::outcome_cache::OutcomeCache;
 use crate::rerun::Playable;
-use crate::{Behaviors, Fact, Host, Outcome, Played, Progress, Rerun, Stage};
-pub use question::{Answer, Question};
-pub use rows::{Bar, Row, is_lts};
+use crate::{
+    ComparisonProgress, ComparisonStage, DecidingBehaviors, ExploreProgress, Host, OutcomeFact,
+    Rerun, RunOutcome,
+};
+pub use question::{HarmQuestion, ReleaseAnswer};
+pub use rows::{AnswerBar, AnswerRow, is_lts};
 
 /// The outcomes of a run in all releases.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Comparison {
     /// The groups, in the order of their oldest releases.
-    pub groups: Vec<Group>,
+    pub groups: Vec<ReleaseGroup>,
     /// The pairs of neighbors in [`Release::ALL`] whose outcomes differ.
     pub boundaries: Vec<Boundary>,
 }
 
 /// Releases in which a run has the same outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Group {
+pub struct ReleaseGroup {
     /// The releases, oldest first.
     pub releases: Vec<Release>,
-    pub outcome: Outcome,
+    pub outcome: RunOutcome,
     /// The facts of the outcome that occur with some seeds only.
-    pub by_luck: SortedSet<Fact>,
+    pub seed_dependent_facts: SortedSet<OutcomeFact>,
 }
 
 /// Facts that change from one release to the next for the same reason.
@@ -49,8 +52,8 @@ pub struct Boundary {
     /// The newer release. The run is not applicable to any releases in between.
     pub to: Release,
     /// The facts that only one of the two releases has.
-    pub facts: SortedSet<Fact>,
-    pub behaviors: Behaviors,
+    pub facts: SortedSet<OutcomeFact>,
+    pub behaviors: DecidingBehaviors,
 }
 
 impl Boundary {
@@ -61,54 +64,59 @@ impl Boundary {
 }
 
 /// The facts of one release, each with whether it depends on the seed.
-type Facts = SortedMap<Fact, bool>;
+type FactsWithSeedDependence = SortedMap<OutcomeFact, bool>;
 
 impl Comparison {
     /// Plays the run in each release, and with more seeds wherever the outcome changes.
-    pub fn of(rerun: &Rerun, host: &impl Host) -> Comparison {
-        Comparison::of_any(rerun, host)
+    pub fn from_rerun(rerun: &Rerun, host: &impl Host) -> Comparison {
+        Comparison::from_playable(rerun, host)
     }
 
     /// The comparison for the tour's first act, as recorded by `site --sides`. It is built in
     /// because the tour's ending cannot wait for a worker to compute it.
-    pub fn of_first_act() -> Comparison {
+    pub fn for_first_act() -> Comparison {
         Comparison::parse(include_str!("../../first-act.txt")).expect("a test reads it")
     }
 
-    fn of_any(run: &impl Playable, host: &impl Host) -> Comparison {
+    fn from_playable(run: &impl Playable, host: &impl Host) -> Comparison {
         // Play every release with the run's own seed.
-        let cache = Plays::of(run);
-        play_all(&cache, Stage::Releases, &Release::ALL.map(|release| (release, 0)), host);
-        let outcomes = Release::ALL.map(|release| (release, cache.outcome(release.knobs(), 0)));
+        let cache = OutcomeCache::new(run);
+        play_all(
+            &cache,
+            ComparisonStage::Releases,
+            &Release::ALL.map(|release| (release, 0)),
+            host,
+        );
+        let outcomes = Release::ALL.map(|release| (release, cache.outcome(release.behaviors(), 0)));
         let applicable: Vec<_> =
             outcomes.iter().filter(|(_, outcome)| outcome.facts().is_some()).collect();
-        play_all(&cache, Stage::Seeds, &confirmation_jobs(&applicable), host);
+        play_all(&cache, ComparisonStage::Seeds, &confirmation_jobs(&applicable), host);
 
         // Trace each fact separately: the seed may decide one fact, and a behavior another.
         let mut comparison = Comparison::default();
-        let mut facts_by_release: SortedMap<Release, Facts> = SortedMap::new();
+        let mut facts_by_release: SortedMap<Release, FactsWithSeedDependence> = SortedMap::new();
         let all_facts: SortedSet<_> =
             applicable.iter().flat_map(|(_, outcome)| outcome.facts()).flatten().collect();
         for fact in all_facts {
             let observed: Vec<_> =
                 applicable.iter().map(|(release, outcome)| (*release, outcome.has(fact))).collect();
-            for (release, depends_on_seed) in comparison.follow(fact, &observed, &cache, host) {
+            for (release, depends_on_seed) in comparison.trace_fact(fact, &observed, &cache, host) {
                 facts_by_release.entry(release).or_default().insert(fact.clone(), depends_on_seed);
             }
         }
-        comparison.boundaries.order_by_key(|boundary| boundary.from);
+        comparison.boundaries.stable_sort_by_key(|boundary| boundary.from);
 
         // Group the releases by the traced facts, so that the seed alone does not split a group.
         for (release, outcome) in outcomes {
             let facts = facts_by_release.remove(&release).unwrap_or_default();
             let outcome = match outcome {
-                Outcome::Ends(_) => Outcome::Ends(facts.keys().cloned().collect()),
-                Outcome::NotApplicable(_) => outcome,
+                RunOutcome::Ends(_) => RunOutcome::Ends(facts.keys().cloned().collect()),
+                RunOutcome::NotApplicable(_) => outcome,
             };
-            let group = comparison.add(release, outcome);
+            let group = comparison.add_to_group(release, outcome);
             for (fact, depends_on_seed) in facts {
                 if depends_on_seed {
-                    group.by_luck.insert(fact);
+                    group.seed_dependent_facts.insert(fact);
                 }
             }
         }
@@ -119,15 +127,15 @@ impl Comparison {
     ///
     /// `observed` says for each release whether the run's own seed produced the fact. Returns the
     /// releases that have the fact, each with whether that depends on the seed.
-    fn follow(
+    fn trace_fact(
         &mut self,
-        fact: &Fact,
+        fact: &OutcomeFact,
         observed: &[(Release, bool)],
-        cache: &Plays<'_, impl Playable>,
+        cache: &OutcomeCache<'_, impl Playable>,
         host: &impl Host,
     ) -> Vec<(Release, bool)> {
         // Cut the releases into spans wherever the other seeds confirm a change.
-        let mut spans = vec![Stretch::new(observed[0])];
+        let mut spans = vec![ReleaseSpan::new(observed[0])];
         for pair in observed.windows(2) {
             let (from, had_fact) = pair[0];
             let (to, has_fact) = pair[1];
@@ -137,30 +145,44 @@ impl Comparison {
                 continue;
             }
 
-            let [before, after] = [from, to].map(|release| cache.count(fact, release, host));
-            let is_confirmed = if has_fact { after.exceeds(before) } else { before.exceeds(after) };
+            let [before, after] =
+                [from, to].map(|release| cache.count_seeds_with(fact, release, host));
+            let is_confirmed = if has_fact {
+                after.clearly_exceeds(before)
+            } else {
+                before.clearly_exceeds(after)
+            };
             if is_confirmed {
-                self.add_boundary(from, to, fact, cache.deciding(fact, [from, to], host));
-                span.is_by_luck |= before.is_mixed();
-                spans.push(Stretch { is_by_luck: after.is_mixed(), ..Stretch::new(pair[1]) });
+                self.add_boundary(from, to, fact, cache.deciding_behaviors(fact, [from, to], host));
+                span.depends_on_seed |= before.is_mixed();
+                spans.push(ReleaseSpan {
+                    depends_on_seed: after.is_mixed(),
+                    ..ReleaseSpan::new(pair[1])
+                });
             } else {
                 // The seed made the difference, so the fact can occur anywhere in this span.
                 span.has_fact = true;
-                span.is_by_luck = true;
+                span.depends_on_seed = true;
                 span.releases.push(to);
             }
         }
 
         let mut affected = Vec::new();
         for span in spans.iter().filter(|span| span.has_fact) {
-            affected.extend(span.releases.iter().map(|release| (*release, span.is_by_luck)));
+            affected.extend(span.releases.iter().map(|release| (*release, span.depends_on_seed)));
         }
         affected
     }
 
     /// Records that `fact` changes between two releases. Facts that change there because of the
     /// same behaviors share one boundary.
-    fn add_boundary(&mut self, from: Release, to: Release, fact: &Fact, behaviors: Behaviors) {
+    fn add_boundary(
+        &mut self,
+        from: Release,
+        to: Release,
+        fact: &OutcomeFact,
+        behaviors: DecidingBehaviors,
+    ) {
         let is_same =
             |boundary: &&mut Boundary| boundary.from == from && boundary.behaviors == behaviors;
         match self.boundaries.iter_mut().find(is_same) {
@@ -173,24 +195,28 @@ impl Comparison {
     }
 
     /// Adds a release to the group of its outcome, which is created if needed. Returns the group.
-    fn add(&mut self, release: Release, outcome: Outcome) -> &mut Group {
+    fn add_to_group(&mut self, release: Release, outcome: RunOutcome) -> &mut ReleaseGroup {
         let index = self.groups.iter().position(|group| group.outcome == outcome);
         let index = index.unwrap_or_else(|| {
-            self.groups.push(Group { releases: Vec::new(), outcome, by_luck: SortedSet::new() });
+            self.groups.push(ReleaseGroup {
+                releases: Vec::new(),
+                outcome,
+                seed_dependent_facts: SortedSet::new(),
+            });
             self.groups.len() - 1
         });
         self.groups[index].releases.push(release);
-        self.groups[index].releases.order();
+        self.groups[index].releases.stable_sort();
         &mut self.groups[index]
     }
 
     /// The group of a release; `None` only in a comparison without groups.
-    pub fn group(&self, release: Release) -> Option<&Group> {
+    pub fn group(&self, release: Release) -> Option<&ReleaseGroup> {
         self.groups.iter().find(|group| group.releases.contains(&release))
     }
 
     /// The facts shared by all releases to which the run is applicable.
-    pub fn common(&self) -> SortedSet<&Fact> {
+    pub fn common_facts(&self) -> SortedSet<&OutcomeFact> {
         let mut fact_sets = self.groups.iter().filter_map(|group| group.outcome.facts());
         let mut common: SortedSet<_> = fact_sets.next().into_iter().flatten().collect();
         for facts in fact_sets {
@@ -200,11 +226,11 @@ impl Comparison {
     }
 
     /// The later production releases that avoid the worst avoidable harm of `present`, and add no
-    /// harm that is as bad. Not all of them are good advice: see [`Question::advised`].
-    pub fn upgrades(&self, present: Release) -> Vec<Release> {
+    /// harm that is as bad. Not all of them are good advice: see [`HarmQuestion::advised_upgrade`].
+    pub fn helpful_upgrades(&self, present: Release) -> Vec<Release> {
         let harms = |release| {
             let facts = self.group(release)?.outcome.facts()?;
-            Some(SortedSet::from_iter(facts.iter().filter(|fact| fact.is_harm())))
+            Some(facts.iter().filter(|fact| fact.is_harm()).collect::<SortedSet<_>>())
         };
         let Some(present_harms) = harms(present) else { return Vec::new() };
 
@@ -219,8 +245,8 @@ impl Comparison {
                 continue;
             };
             let mut new_harms = later_harms.difference(&present_harms);
-            if new_harms.all(|new_harm| worst_avoided.aspect < new_harm.aspect) {
-                upgrades.push((worst_avoided.aspect, release));
+            if new_harms.all(|new_harm| worst_avoided.kind < new_harm.kind) {
+                upgrades.push((worst_avoided.kind, release));
             }
         }
 
@@ -232,7 +258,7 @@ impl Comparison {
 
 /// The (release, seed index) jobs that tell a real difference from an effect of the seed: all other
 /// seeds, for each release whose outcome differs from a neighbor's.
-fn confirmation_jobs(outcomes: &[&(Release, Outcome)]) -> Vec<(Release, u64)> {
+fn confirmation_jobs(outcomes: &[&(Release, RunOutcome)]) -> Vec<(Release, u64)> {
     let mut releases = Vec::new();
     for pair in outcomes.windows(2) {
         let (older, older_outcome) = pair[0];
@@ -243,14 +269,14 @@ fn confirmation_jobs(outcomes: &[&(Release, Outcome)]) -> Vec<(Release, u64)> {
     }
     releases.dedup();
 
-    let other_seeds = |release| (1..SEEDS as u64).map(move |seed_index| (release, seed_index));
+    let other_seeds = |release| (1..SEED_COUNT as u64).map(move |seed_index| (release, seed_index));
     releases.into_iter().flat_map(other_seeds).collect()
 }
 
 /// Caches the outcome of each (release, seed index) job, and reports progress to the host.
 fn play_all(
-    cache: &Plays<'_, impl Playable>,
-    stage: Stage,
+    cache: &OutcomeCache<'_, impl Playable>,
+    stage: ComparisonStage,
     jobs: &[(Release, u64)],
     host: &impl Host,
 ) {
@@ -265,73 +291,93 @@ fn play_all(
 
     let finished = AtomicUsize::new(0);
     host.map(&interleaved, |(release, seed_index)| {
-        cache.outcome(release.knobs(), *seed_index);
+        cache.outcome(release.behaviors(), *seed_index);
         let done = finished.fetch_add(1, Ordering::Relaxed) + 1;
-        host.show(Progress::Played(Played { stage, done, of: jobs.len() }));
+        host.report_progress(ExploreProgress::Played(ComparisonProgress {
+            stage,
+            done,
+            total: jobs.len(),
+        }));
     });
 }
 
 /// Consecutive releases with no boundary for one fact between them.
-struct Stretch {
+struct ReleaseSpan {
     releases: Vec<Release>,
     has_fact: bool,
-    is_by_luck: bool,
+    depends_on_seed: bool,
 }
 
-impl Stretch {
-    fn new((release, has_fact): (Release, bool)) -> Stretch {
-        Stretch { releases: vec![release], has_fact, is_by_luck: false }
+impl ReleaseSpan {
+    fn new((release, has_fact): (Release, bool)) -> ReleaseSpan {
+        ReleaseSpan { releases: vec![release], has_fact, depends_on_seed: false }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use sim::release::{DownMembers, Knob, OrphanedPeers};
-    use sim::{KnobReader, Knobs};
+    use sim::release::{DownMembers, OrphanedPeers, ReleaseBehavior};
+    use sim::{BehaviorReader, ReleaseBehaviors};
 
     use super::*;
-    use crate::rerun::Play;
-    use crate::{Aspect, OneCore};
+    use crate::rerun::PlayResult;
+    use crate::{HarmKind, OneCore};
 
     /// A run whose only fact is decided by a function of the behaviors and the seed.
-    struct Rigged(fn(&Knobs, u64) -> bool);
+    struct Rigged(fn(&ReleaseBehaviors, u64) -> bool);
 
     impl Playable for Rigged {
-        fn play(&self, knobs: Knobs, turn: u64) -> Play {
-            let fact = Fact { aspect: Aspect::DeadMembers, subject: String::new() };
-            let outcome = Outcome::Ends(SortedSet::from_iter(self.0(&knobs, turn).then_some(fact)));
+        fn play(&self, behaviors: ReleaseBehaviors, turn: u64) -> PlayResult {
+            let fact = OutcomeFact { kind: HarmKind::DeadMembers, subject: String::new() };
+            let outcome = RunOutcome::Ends(
+                self.0(&behaviors, turn).then_some(fact).into_iter().collect::<SortedSet<_>>(),
+            );
             // These runs depend on no other behaviors.
-            let reader = KnobReader::new(knobs);
+            let reader = BehaviorReader::new(behaviors);
             reader.decide(|it: DownMembers| it);
             reader.decide(|it: OrphanedPeers| it);
-            Play { outcome, alike: reader.alike(), fingerprint: 0 }
+            PlayResult { outcome, equivalent_behaviors: reader.equivalent(), fingerprint: 0 }
         }
     }
 
-    fn is_new(knob: Knob, knobs: &Knobs) -> bool {
-        knob.get(knobs) == 1
+    fn is_new(behavior: ReleaseBehavior, behaviors: &ReleaseBehaviors) -> bool {
+        behavior.get(behaviors) == 1
     }
 
-    fn boundary_to_8_5_5(run: Rigged) -> Behaviors {
-        let boundaries = Comparison::of_any(&run, &OneCore).boundaries;
+    fn boundary_to_8_5_5(run: Rigged) -> DecidingBehaviors {
+        let boundaries = Comparison::from_playable(&run, &OneCore).boundaries;
         boundaries.into_iter().find(|it| it.to == Release::V8_5_5).expect("it is one").behaviors
     }
 
     #[test]
     fn a_behavior_that_only_changes_the_luck_makes_no_boundary() {
-        let lucky = Rigged(|knobs, turn| is_new(Knob::DownMembers, knobs) == (turn % 2 == 0));
-        let Comparison { groups, boundaries } = Comparison::of_any(&lucky, &OneCore);
-        assert_eq!((groups.len(), groups[0].by_luck.len(), boundaries), (1, 1, Vec::new()));
+        let lucky = Rigged(|behaviors, turn| {
+            is_new(ReleaseBehavior::DownMembers, behaviors) == (turn % 2 == 0)
+        });
+        let Comparison { groups, boundaries } = Comparison::from_playable(&lucky, &OneCore);
+        assert_eq!(
+            (groups.len(), groups[0].seed_dependent_facts.len(), boundaries),
+            (1, 1, Vec::new())
+        );
     }
 
     #[test]
     fn behaviors_decide_alone_or_together() {
-        let alone = boundary_to_8_5_5(Rigged(|knobs, _| !is_new(Knob::OrphanedPeers, knobs)));
-        assert_eq!(alone, Behaviors { knobs: vec![Knob::OrphanedPeers], are_together: false });
-        let both = boundary_to_8_5_5(Rigged(|knobs, _| {
-            !is_new(Knob::OrphanedPeers, knobs) || !is_new(Knob::DownMembers, knobs)
+        let alone = boundary_to_8_5_5(Rigged(|behaviors, _| {
+            !is_new(ReleaseBehavior::OrphanedPeers, behaviors)
         }));
-        let knobs = vec![Knob::OrphanedPeers, Knob::DownMembers];
-        assert_eq!(both, Behaviors { knobs, are_together: true });
+        assert_eq!(
+            alone,
+            DecidingBehaviors {
+                behaviors: vec![ReleaseBehavior::OrphanedPeers],
+                are_together: false
+            }
+        );
+        let both = boundary_to_8_5_5(Rigged(|behaviors, _| {
+            !is_new(ReleaseBehavior::OrphanedPeers, behaviors)
+                || !is_new(ReleaseBehavior::DownMembers, behaviors)
+        }));
+        let behaviors = vec![ReleaseBehavior::OrphanedPeers, ReleaseBehavior::DownMembers];
+        assert_eq!(both, DecidingBehaviors { behaviors, are_together: true });
     }
 }

@@ -6,51 +6,54 @@
 
 use scenario::Scenario;
 use sim::Release;
-use sim::release::{Knob, NotFound};
+use sim::release::{NotFound, ReleaseBehavior};
 use sim::sorted::SortedSet;
 
-use super::{Boundary, Comparison, Group};
-use crate::{Aspect, Fact};
+use super::{Boundary, Comparison, ReleaseGroup};
+use crate::{HarmKind, OutcomeFact};
 
 /// The incident that shows why a fix was reverted. There is only one such fix.
-const WHY_TAKEN_BACK: &str = "tikv-19980";
+const REVERT_INCIDENT_ID: &str = "tikv-19980";
 
 /// Asks whether a release ends a run without one kind of harm, so Yes is always the good answer.
 #[derive(Clone, Debug)]
-pub struct Question<'a> {
+pub struct HarmQuestion<'a> {
     pub(super) comparison: &'a Comparison,
     pub(super) scenario: &'a Scenario,
     /// The kind of harm; `None` if the run harms no release.
-    pub aspect: Option<Aspect>,
+    pub harm_kind: Option<HarmKind>,
     /// The facts that make the answer No.
-    pub(super) facts: SortedSet<&'a Fact>,
+    pub(super) asked_facts: SortedSet<&'a OutcomeFact>,
     /// The facts that all releases share.
-    pub(super) common: SortedSet<&'a Fact>,
+    pub(super) common_facts: SortedSet<&'a OutcomeFact>,
 }
 
 /// One release's answer to a [`Question`], in the order from good to bad.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Answer {
+pub enum ReleaseAnswer {
     Yes,
     /// Yes, but with a worse harm that other releases do not have.
-    YesBut(Aspect),
+    YesBut(HarmKind),
     /// Yes, but thanks to a change that a later release reverted.
-    TakenBack,
+    Reverted,
     /// It depends on the seed.
     Sometimes,
     No,
     /// No, and applications notice a worse harm that other releases do not have.
-    NoAnd(Aspect),
+    NoAnd(HarmKind),
     /// The release lacks a command of the run.
     NotPlayable,
 }
 
-impl Answer {
+impl ReleaseAnswer {
     /// Whether the release has the harm that was asked about.
     pub fn is_affected(self) -> bool {
         match self {
-            Answer::Sometimes | Answer::No | Answer::NoAnd(_) => true,
-            Answer::Yes | Answer::YesBut(_) | Answer::TakenBack | Answer::NotPlayable => false,
+            ReleaseAnswer::Sometimes | ReleaseAnswer::No | ReleaseAnswer::NoAnd(_) => true,
+            ReleaseAnswer::Yes
+            | ReleaseAnswer::YesBut(_)
+            | ReleaseAnswer::Reverted
+            | ReleaseAnswer::NotPlayable => false,
         }
     }
 }
@@ -58,40 +61,40 @@ impl Answer {
 impl Comparison {
     /// The main question about a run of this scenario. For a story, it is about the harm in which
     /// the story's two releases differ; otherwise, about the worst harm in which any releases do.
-    pub fn question<'a>(&'a self, scenario: &'a Scenario) -> Question<'a> {
+    pub fn question<'a>(&'a self, scenario: &'a Scenario) -> HarmQuestion<'a> {
         self.questions(scenario).remove(0)
     }
 
     /// The main question, then the others that releases answer differently, the worst harm first.
     /// There is always at least one.
-    pub fn questions<'a>(&'a self, scenario: &'a Scenario) -> Vec<Question<'a>> {
+    pub fn questions<'a>(&'a self, scenario: &'a Scenario) -> Vec<HarmQuestion<'a>> {
         let all_facts = self.groups.iter().filter_map(|group| group.outcome.facts()).flatten();
         let harms: SortedSet<_> = all_facts.filter(|fact| fact.is_harm()).collect();
-        let common = self.common();
+        let common = self.common_facts();
         let differing: SortedSet<_> = harms.difference(&common).copied().collect();
-        let question_about = |kind: Aspect, candidates: &SortedSet<&'a Fact>| {
+        let question_about = |kind: HarmKind, candidates: &SortedSet<&'a OutcomeFact>| {
             // A recovery that never ends does not succeed either.
-            let is_asked = |fact: &&Fact| {
-                fact.aspect == kind
-                    || (kind == Aspect::RecoveryFailed && fact.aspect == Aspect::RecoveryStuck)
+            let is_asked = |fact: &&OutcomeFact| {
+                fact.kind == kind
+                    || (kind == HarmKind::RecoveryFailed && fact.kind == HarmKind::RecoveryStuck)
             };
             let facts = candidates.iter().copied().filter(is_asked).collect();
-            Question {
+            HarmQuestion {
                 comparison: self,
                 scenario,
-                aspect: Some(kind),
-                facts,
-                common: common.clone(),
+                harm_kind: Some(kind),
+                asked_facts: facts,
+                common_facts: common.clone(),
             }
         };
 
         // Ask about each kind of harm that some release avoids.
-        let kinds: SortedSet<_> = differing.iter().map(|fact| fact.aspect).collect();
+        let kinds: SortedSet<_> = differing.iter().map(|fact| fact.kind).collect();
         let mut questions: Vec<_> =
             kinds.into_iter().map(|kind| question_about(kind, &differing)).collect();
         questions.retain(|question| {
             let mut playable = self.groups.iter().filter(|group| group.outcome.facts().is_some());
-            playable.any(|group| !question.answer_of(group).is_affected())
+            playable.any(|group| !question.group_answer(group).is_affected())
         });
 
         // A story's own harm moves to the front.
@@ -107,8 +110,14 @@ impl Comparison {
         // If all releases answer alike, the reader still wants to know about the worst harm.
         if questions.is_empty() {
             questions.push(match harms.first() {
-                Some(worst) => question_about(worst.aspect, &harms),
-                None => Question { comparison: self, scenario, aspect: None, facts: harms, common },
+                Some(worst) => question_about(worst.kind, &harms),
+                None => HarmQuestion {
+                    comparison: self,
+                    scenario,
+                    harm_kind: None,
+                    asked_facts: harms,
+                    common_facts: common,
+                },
             });
         }
         questions
@@ -117,43 +126,47 @@ impl Comparison {
     /// The first release with the fix of a story's own harm, in the line of the advised release.
     pub fn first_fixed(&self, story: &Scenario) -> Option<Release> {
         let question = self.question(story);
-        question.fixed_in(question.advised(story.releases[0])?)
+        question.fixed_in(question.advised_upgrade(story.releases[0])?)
     }
 }
 
-impl<'a> Question<'a> {
-    pub fn answer(&self, release: Release) -> Answer {
-        let Some(group) = self.comparison.group(release) else { return Answer::NotPlayable };
-        let answer = self.answer_of(group);
-        if answer == Answer::Yes && gives_up_early(release) && self.taken_back().is_some() {
-            return Answer::TakenBack;
+impl<'a> HarmQuestion<'a> {
+    pub fn answer(&self, release: Release) -> ReleaseAnswer {
+        let Some(group) = self.comparison.group(release) else { return ReleaseAnswer::NotPlayable };
+        let answer = self.group_answer(group);
+        if answer == ReleaseAnswer::Yes
+            && blacklists_unknown_stores(release)
+            && self.reverted_fix().is_some()
+        {
+            return ReleaseAnswer::Reverted;
         }
         answer
     }
 
     /// The answer of a group of releases, judged by its outcome alone.
-    fn answer_of(&self, group: &Group) -> Answer {
-        let Some(facts) = group.outcome.facts() else { return Answer::NotPlayable };
-        let (asked, others): (Vec<&Fact>, Vec<&Fact>) =
-            facts.iter().partition(|fact| self.facts.contains(fact));
-        let worst_other = others.into_iter().find(|fact| !self.common.contains(fact));
+    fn group_answer(&self, group: &ReleaseGroup) -> ReleaseAnswer {
+        let Some(facts) = group.outcome.facts() else { return ReleaseAnswer::NotPlayable };
+        let (asked, others): (Vec<&OutcomeFact>, Vec<&OutcomeFact>) =
+            facts.iter().partition(|fact| self.asked_facts.contains(fact));
+        let worst_other = others.into_iter().find(|fact| !self.common_facts.contains(fact));
 
         // When asking whether a recovery ends, one that ends by failing is no plain Yes either.
-        let is_worse = |kind: &Aspect| {
-            Some(*kind) < self.aspect
-                || (*kind == Aspect::RecoveryFailed && self.aspect == Some(Aspect::RecoveryStuck))
+        let is_worse = |kind: &HarmKind| {
+            Some(*kind) < self.harm_kind
+                || (*kind == HarmKind::RecoveryFailed
+                    && self.harm_kind == Some(HarmKind::RecoveryStuck))
         };
-        let worse_harm = worst_other.map(|fact| fact.aspect).filter(is_worse);
+        let worse_harm = worst_other.map(|fact| fact.kind).filter(is_worse);
 
         if asked.is_empty() {
-            return worse_harm.map_or(Answer::Yes, Answer::YesBut);
+            return worse_harm.map_or(ReleaseAnswer::Yes, ReleaseAnswer::YesBut);
         }
-        if asked.iter().all(|fact| group.by_luck.contains(*fact)) {
-            return Answer::Sometimes;
+        if asked.iter().all(|fact| group.seed_dependent_facts.contains(*fact)) {
+            return ReleaseAnswer::Sometimes;
         }
         match worse_harm {
-            Some(kind) if kind.is_felt() => Answer::NoAnd(kind),
-            Some(_) | None => Answer::No,
+            Some(kind) if kind.affects_applications() => ReleaseAnswer::NoAnd(kind),
+            Some(_) | None => ReleaseAnswer::No,
         }
     }
 
@@ -161,9 +174,10 @@ impl<'a> Question<'a> {
     /// and from it on, the whole line answers Yes.
     pub fn fixed_in(&self, release: Release) -> Option<Release> {
         let line = release.line()?;
-        let releases =
-            Vec::from_iter(Release::ALL.into_iter().filter(|release| release.line() == Some(line)));
-        let last_bad = releases.iter().rposition(|release| self.answer(*release) != Answer::Yes)?;
+        let releases: Vec<_> =
+            Release::ALL.into_iter().filter(|release| release.line() == Some(line)).collect();
+        let last_bad =
+            releases.iter().rposition(|release| self.answer(*release) != ReleaseAnswer::Yes)?;
         if !self.answer(releases[last_bad]).is_affected() {
             return None;
         }
@@ -172,7 +186,7 @@ impl<'a> Question<'a> {
 
     /// The release to install in place of an affected one: the newest of its line, or else of the
     /// newest line that helps. To help, a release must answer Yes and add no harm that is as bad.
-    pub fn advised(&self, present: Release) -> Option<Release> {
+    pub fn advised_upgrade(&self, present: Release) -> Option<Release> {
         if !self.answer(present).is_affected() {
             return None;
         }
@@ -181,34 +195,34 @@ impl<'a> Question<'a> {
             let facts = self.comparison.group(*release).and_then(|group| group.outcome.facts());
             let mut new_facts =
                 facts.into_iter().flatten().filter(|fact| !present_outcome.has(fact));
-            matches!(self.answer(*release), Answer::Yes | Answer::YesBut(_))
-                && new_facts.all(|fact| self.aspect < Some(fact.aspect))
+            matches!(self.answer(*release), ReleaseAnswer::Yes | ReleaseAnswer::YesBut(_))
+                && new_facts.all(|fact| self.harm_kind < Some(fact.kind))
         };
-        upgrades_of(present).find(helps)
+        upgrade_candidates(present).find(helps)
     }
 
     /// The release whose fix of this harm was later reverted, and the ID of the incident that shows
     /// why. Only one fix was: treating a store that PD does not know as removed (tikv#19980).
-    pub fn taken_back(&self) -> Option<(Release, &'static str)> {
+    pub fn reverted_fix(&self) -> Option<(Release, &'static str)> {
         let is_reverted_fix = |boundary: &&Boundary| {
             boundary.to.line().is_some()
-                && gives_up_early(boundary.to)
-                && boundary.behaviors.knobs.contains(&Knob::NotFound)
+                && blacklists_unknown_stores(boundary.to)
+                && boundary.behaviors.behaviors.contains(&ReleaseBehavior::NotFound)
                 && self
                     .comparison
                     .group(boundary.to)
-                    .is_some_and(|to| !self.answer_of(to).is_affected())
+                    .is_some_and(|to| !self.group_answer(to).is_affected())
         };
-        self.boundaries().find(is_reverted_fix).map(|boundary| (boundary.to, WHY_TAKEN_BACK))
+        self.boundaries().find(is_reverted_fix).map(|boundary| (boundary.to, REVERT_INCIDENT_ID))
     }
 
     /// The boundaries at which the harm in question begins or ends.
     pub(super) fn boundaries(&self) -> impl Iterator<Item = &'a Boundary> {
         let is_affected = |release| {
-            self.comparison.group(release).map(|group| self.answer_of(group).is_affected())
+            self.comparison.group(release).map(|group| self.group_answer(group).is_affected())
         };
         self.comparison.boundaries.iter().filter(move |boundary| {
-            boundary.facts.iter().any(|fact| self.facts.contains(fact))
+            boundary.facts.iter().any(|fact| self.asked_facts.contains(fact))
                 && is_affected(boundary.from) != is_affected(boundary.to)
         })
     }
@@ -216,7 +230,7 @@ impl<'a> Question<'a> {
 
 /// The releases that may be advised in place of `present`, in order of preference: the newest of
 /// its own line, then the newest of each later line, from the latest line down.
-pub(super) fn upgrades_of(present: Release) -> impl Iterator<Item = Release> {
+pub(super) fn upgrade_candidates(present: Release) -> impl Iterator<Item = Release> {
     let is_newest_of_line = |release: &Release| release.newest_of_line() == Some(*release);
     let newest_of_lines = Release::ALL.into_iter().rev().filter(is_newest_of_line);
     let candidates = present.newest_of_line().into_iter().chain(newest_of_lines);
@@ -224,6 +238,6 @@ pub(super) fn upgrades_of(present: Release) -> impl Iterator<Item = Release> {
 }
 
 /// Whether a release treats a store that PD does not know yet as removed (tikv#19980).
-fn gives_up_early(release: Release) -> bool {
-    release.knobs().not_found == NotFound::Blacklist
+fn blacklists_unknown_stores(release: Release) -> bool {
+    release.behaviors().not_found == NotFound::Blacklist
 }

@@ -5,7 +5,7 @@ use sim::Release;
 use text::Lang;
 use view::releases::{AnswerKind, AnswerView, BarView, ChangeView, QuestionView, RowView};
 
-use super::{Answer, Boundary, Comparison, Question, Row};
+use super::{AnswerRow, Boundary, Comparison, HarmQuestion, ReleaseAnswer};
 
 impl Comparison {
     /// All questions about a run of `scenario`, the main one first. `shown` are the releases on the
@@ -30,24 +30,24 @@ impl Comparison {
     }
 }
 
-fn question_view(question: &Question<'_>, shown: &[Release], lang: Lang) -> QuestionView {
+fn question_view(question: &HarmQuestion<'_>, shown: &[Release], lang: Lang) -> QuestionView {
     let rows = question.rows(shown).into_iter().map(|row| row_view(row, lang));
-    let groups = question.by_answer().into_iter();
+    let groups = question.releases_by_answer().into_iter();
     let groups = groups.map(|(answer, releases)| (answer_view(answer, lang), releases));
-    let boundaries = question.deciding().into_iter();
+    let boundaries = question.deciding_boundaries().into_iter();
     QuestionView {
         text: question.text(lang),
         summary: question.summary(shown[0], lang),
-        revert_incident: question.taken_back().map(|(_release, incident)| incident),
-        common_harm: question.common(lang),
+        revert_incident: question.reverted_fix().map(|(_release, incident)| incident),
+        common_harm: question.common_facts_sentence(lang),
         rows: rows.collect(),
         releases_by_answer: groups.collect(),
         changes: boundaries.map(|boundary| change_view(question, boundary, lang)).collect(),
-        advises_upgrade: question.advised(shown[0]).is_some(),
+        advises_upgrade: question.advised_upgrade(shown[0]).is_some(),
     }
 }
 
-fn row_view(row: Row, lang: Lang) -> RowView {
+fn row_view(row: AnswerRow, lang: Lang) -> RowView {
     let bars = row.bars.iter().map(|bar| BarView {
         answer: answer_view(bar.answer, lang),
         span: bar.span(lang),
@@ -56,21 +56,23 @@ fn row_view(row: Row, lang: Lang) -> RowView {
     RowView { name: lang.list(&row.names), bars: bars.collect(), fix: row.fix }
 }
 
-fn answer_view(answer: Answer, lang: Lang) -> AnswerView {
+fn answer_view(answer: ReleaseAnswer, lang: Lang) -> AnswerView {
     let kind = match answer {
-        Answer::Yes => AnswerKind::Yes,
-        Answer::YesBut(_) | Answer::TakenBack | Answer::Sometimes => AnswerKind::Mixed,
-        Answer::No | Answer::NoAnd(_) => AnswerKind::No,
-        Answer::NotPlayable => AnswerKind::NotPlayable,
+        ReleaseAnswer::Yes => AnswerKind::Yes,
+        ReleaseAnswer::YesBut(_) | ReleaseAnswer::Reverted | ReleaseAnswer::Sometimes => {
+            AnswerKind::Mixed
+        }
+        ReleaseAnswer::No | ReleaseAnswer::NoAnd(_) => AnswerKind::No,
+        ReleaseAnswer::NotPlayable => AnswerKind::NotPlayable,
     };
     AnswerView { kind, symbol: answer.sign(), text: answer.text(lang) }
 }
 
-fn change_view(question: &Question<'_>, boundary: &Boundary, lang: Lang) -> ChangeView {
+fn change_view(question: &HarmQuestion<'_>, boundary: &Boundary, lang: Lang) -> ChangeView {
     ChangeView {
         title: boundary.title(),
         effects: question.describe_change(boundary, lang),
         behaviors_heading: boundary.behaviors.heading(lang),
-        behaviors: boundary.behaviors.changes(boundary.from, boundary.to, lang),
+        behaviors: boundary.behaviors.describe_changes(boundary.from, boundary.to, lang),
     }
 }

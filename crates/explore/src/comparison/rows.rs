@@ -5,33 +5,33 @@
 use sim::Release;
 use sim::sorted::SortedMap;
 use text::Lang;
-use view::words::knob;
+use view::words::behavior;
 
-use super::words::span;
-use super::{Answer, Boundary, Question};
+use super::words::format_span;
+use super::{Boundary, HarmQuestion, ReleaseAnswer};
 
 /// One LTS line, several lines with the same answer, or a single release outside the LTS lines.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Row {
+pub struct AnswerRow {
     /// Such as `8.5` or `master`, the newest first.
     pub names: Vec<String>,
-    pub bars: Vec<Bar>,
+    pub bars: Vec<AnswerBar>,
     /// The release of [`Question::fixed_in`], and the pull requests that are known to be its fix.
     pub fix: Option<(Release, Vec<&'static str>)>,
 }
 
 /// Consecutive releases of a line that give the same answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Bar {
-    pub answer: Answer,
+pub struct AnswerBar {
+    pub answer: ReleaseAnswer,
     pub first: Release,
     pub last: Release,
 }
 
-impl Bar {
+impl AnswerBar {
     /// Its patch releases: "8.5.5 to 8.5.8".
     pub fn span(&self, lang: Lang) -> String {
-        span(self.first, self.last, lang)
+        format_span(self.first, self.last, lang)
     }
 }
 
@@ -41,15 +41,15 @@ pub fn is_lts(release: &Release) -> bool {
     !release.is_interim() && *release != Release::V5_4_3
 }
 
-impl<'a> Question<'a> {
+impl<'a> HarmQuestion<'a> {
     /// The rows, newest first. A release outside the LTS lines gets a row only if it is in `shown`.
-    pub fn rows(&self, shown: &[Release]) -> Vec<Row> {
+    pub fn rows(&self, shown: &[Release]) -> Vec<AnswerRow> {
         let mut releases = Release::ALL.to_vec();
         releases.retain(|release| is_lts(release) || shown.contains(release));
 
         let is_same_lts_line =
             |release: &Release, next: &Release| is_lts(release) && release.line() == next.line();
-        let mut rows: Vec<Row> = Vec::new();
+        let mut rows: Vec<AnswerRow> = Vec::new();
         let mut is_above_lts = false;
         for line in releases.chunk_by(is_same_lts_line).rev() {
             let oldest = line[0];
@@ -66,7 +66,7 @@ impl<'a> Question<'a> {
                 above.names.push(name);
             } else {
                 let fix = self.fixed_in(oldest).map(|fix| (fix, self.pull_requests(fix)));
-                rows.push(Row { names: vec![name], bars, fix });
+                rows.push(AnswerRow { names: vec![name], bars, fix });
             }
             is_above_lts = is_lts(&oldest);
         }
@@ -74,9 +74,9 @@ impl<'a> Question<'a> {
     }
 
     /// Divides the releases of a line into bars, one for each change of the answer.
-    fn bars(&self, line: &[Release]) -> Vec<Bar> {
+    fn bars(&self, line: &[Release]) -> Vec<AnswerBar> {
         let chunks = line.chunk_by(|release, next| self.answer(*release) == self.answer(*next));
-        let bar = |releases: &[Release]| Bar {
+        let bar = |releases: &[Release]| AnswerBar {
             answer: self.answer(releases[0]),
             first: releases[0],
             last: releases[releases.len() - 1],
@@ -85,8 +85,8 @@ impl<'a> Question<'a> {
     }
 
     /// All releases by their answer, the good ones first.
-    pub fn by_answer(&self) -> SortedMap<Answer, Vec<Release>> {
-        let mut releases: SortedMap<Answer, Vec<Release>> = SortedMap::new();
+    pub fn releases_by_answer(&self) -> SortedMap<ReleaseAnswer, Vec<Release>> {
+        let mut releases: SortedMap<ReleaseAnswer, Vec<Release>> = SortedMap::new();
         for release in Release::ALL {
             releases.entry(self.answer(release)).or_default().push(release);
         }
@@ -95,14 +95,17 @@ impl<'a> Question<'a> {
 
     /// The boundaries that show which behaviors decide the answer. A boundary between two lines is
     /// left out if another has the same behaviors, since it only shows that a backport is missing.
-    pub fn deciding(&self) -> Vec<&'a Boundary> {
+    pub fn deciding_boundaries(&self) -> Vec<&'a Boundary> {
         let is_within_line = |boundary: &&Boundary| {
             boundary.from.line().is_some() && boundary.from.line() == boundary.to.line()
         };
         let (mut deciding, between_lines): (Vec<&Boundary>, Vec<&Boundary>) =
             self.boundaries().partition(is_within_line);
         for boundary in between_lines {
-            if deciding.iter().all(|other| other.behaviors.knobs != boundary.behaviors.knobs) {
+            if deciding
+                .iter()
+                .all(|other| other.behaviors.behaviors != boundary.behaviors.behaviors)
+            {
                 deciding.push(boundary);
             }
         }
@@ -115,9 +118,11 @@ impl<'a> Question<'a> {
         for Boundary { from, behaviors, .. } in
             self.boundaries().filter(|boundary| boundary.to == fix)
         {
-            for behavior in &behaviors.knobs {
-                let [before, after] = [*from, fix].map(|release| behavior.get(&release.knobs()));
-                if let Some((source, value_with_pr)) = knob::pull_request(*behavior, before, after)
+            for behavior in &behaviors.behaviors {
+                let [before, after] =
+                    [*from, fix].map(|release| behavior.get(&release.behaviors()));
+                if let Some((source, value_with_pr)) =
+                    behavior::pull_request(*behavior, before, after)
                     && value_with_pr == after
                     && !sources.contains(&source)
                 {

@@ -7,7 +7,7 @@ use sim::{Cluster, Command, Refusal, Release};
 
 /// One thing that happens to a cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Action {
+pub enum ScriptAction {
     /// A command, which may be refused.
     Command(Command),
     /// A wait of this many milliseconds.
@@ -16,13 +16,13 @@ pub enum Action {
     Upgrade(Release),
 }
 
-impl Action {
+impl ScriptAction {
     /// The action as a line of a scenario. An instant upgrade, without TiUP, has no such line.
     pub fn request(&self) -> Option<Request> {
         match self {
-            Action::Command(command) => Some(Request::Command(command.clone())),
-            Action::Wait(ms) => Some(Request::Wait(Wait::For(*ms))),
-            Action::Upgrade(_) => None,
+            ScriptAction::Command(command) => Some(Request::Command(command.clone())),
+            ScriptAction::Wait(ms) => Some(Request::Wait(Wait::For(*ms))),
+            ScriptAction::Upgrade(_) => None,
         }
     }
 
@@ -32,21 +32,23 @@ impl Action {
     /// If the cluster refuses the command. Nothing has changed then.
     pub fn apply(&self, cluster: &mut Cluster) -> Result<(), Refusal> {
         match self {
-            Action::Command(command) => cluster.apply(command)?,
-            Action::Wait(ms) => cluster.advance(cluster.now().after(*ms)),
-            Action::Upgrade(release) => cluster.apply(&Command::SetKnobs(release.knobs()))?,
+            ScriptAction::Command(command) => cluster.apply(command)?,
+            ScriptAction::Wait(ms) => cluster.advance(cluster.now().after(*ms)),
+            ScriptAction::Upgrade(release) => {
+                cluster.apply(&Command::SetBehaviors(release.behaviors()))?
+            }
         };
         Ok(())
     }
 }
 
 /// Prints the action's line in a scenario, or a comment if it has none.
-impl fmt::Display for Action {
+impl fmt::Display for ScriptAction {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Action::Command(command) => Request::Command(command.clone()).fmt(f),
-            Action::Wait(ms) => Wait::For(*ms).fmt(f),
-            Action::Upgrade(release) => write!(f, "# knobs {release}"),
+            ScriptAction::Command(command) => Request::Command(command.clone()).fmt(f),
+            ScriptAction::Wait(ms) => Wait::For(*ms).fmt(f),
+            ScriptAction::Upgrade(release) => write!(f, "# knobs {release}"),
         }
     }
 }

@@ -12,16 +12,16 @@ use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreMeta, StoreState};
 use sim::{Command, PdCommand, PdMemberId, Setup, StoreId, TableCommand};
 
-use super::{Action, Script, remove_failed_stores};
+use super::{ScriptAction, ScriptGenerator, remove_failed_stores};
 
-const MOMENTS_MS: [u64; 3] = [2 * SECOND, 5 * SECOND, 10 * SECOND];
+const SHORT_WAITS_MS: [u64; 3] = [2 * SECOND, 5 * SECOND, 10 * SECOND];
 /// PD sees a store as Disconnected after 20 s, and a Region reports once a minute.
-const WHILES_MS: [u64; 4] = [30 * SECOND, 30 * SECOND, 70 * SECOND, 3 * MINUTE];
+const LONG_WAITS_MS: [u64; 4] = [30 * SECOND, 30 * SECOND, 70 * SECOND, 3 * MINUTE];
 
-impl<'a> Script<'a> {
+impl<'a> ScriptGenerator<'a> {
     /// A generator that treats the setup's stopped and Tombstone stores as stopped.
-    fn of_running(prng: &'a mut Prng, setup: &'a Setup) -> Script<'a> {
-        let mut script = Script::new(prng, setup, false);
+    fn for_search(prng: &'a mut Prng, setup: &'a Setup) -> ScriptGenerator<'a> {
+        let mut script = ScriptGenerator::new(prng, setup, false);
         let gone = setup
             .stores
             .iter()
@@ -31,92 +31,100 @@ impl<'a> Script<'a> {
     }
 
     /// Generates one failure that nobody repairs. Most ordinary sequences repair theirs.
-    pub(crate) fn unattended(prng: &'a mut Prng, setup: &'a Setup) -> Vec<Action> {
-        let mut script = Script::of_running(prng, setup);
-        let failed = script.failure_domain();
+    pub(crate) fn generate_unrepaired_failure(
+        prng: &'a mut Prng,
+        setup: &'a Setup,
+    ) -> Vec<ScriptAction> {
+        let mut script = ScriptGenerator::for_search(prng, setup);
+        let failed = script.random_failure_domain();
         if !failed.is_empty() {
-            script.ask(Command::StopStores(failed));
+            script.push_command(Command::StopStores(failed));
         }
         script.actions
     }
 
     /// Generates a write load and one or two episodes, using only stores and tables that exist.
-    pub(crate) fn ordinary(prng: &'a mut Prng, setup: &'a Setup) -> Vec<Action> {
-        let mut script = Script::of_running(prng, setup);
+    pub(crate) fn generate_ordinary(prng: &'a mut Prng, setup: &'a Setup) -> Vec<ScriptAction> {
+        let mut script = ScriptGenerator::for_search(prng, setup);
         let writes_per_minute = if script.prng.once_in(24) { 600 } else { 60 };
-        let tables = Vec::from_iter(script.some_table());
-        script.ask(Command::SetLoad { tables, writes_per_minute });
-        script.rest(&[5 * SECOND, 5 * SECOND, MINUTE]);
+        let tables: Vec<_> = script.random_existing_table().into_iter().collect();
+        script.push_command(Command::SetLoad { tables, writes_per_minute });
+        script.wait_one_of(&[5 * SECOND, 5 * SECOND, MINUTE]);
         for _ in 0..script.prng.one_of(&[1, 1, 2]) {
-            script.episode();
+            script.push_episode();
         }
         // Usually stop the load: an idle cluster is much cheaper to simulate while it settles.
         if !script.prng.once_in(4) {
-            script.ask(Command::SetLoad { tables: Vec::new(), writes_per_minute: 0 });
+            script.push_command(Command::SetLoad { tables: Vec::new(), writes_per_minute: 0 });
         }
         script.actions
     }
 
     /// Appends up to two disturbances, one main event, and up to two follow-up actions.
-    fn episode(&mut self) {
+    fn push_episode(&mut self) {
         for _ in 0..self.prng.one_of(&[0, 1, 1, 1, 2]) {
-            self.disturb();
+            self.push_disturbance();
         }
         match self.prng.between(1, 24) {
-            1..=4 => self.retire(),
+            1..=4 => self.retire_store(),
             5 | 6 => self.rebuild_pd(),
             7 => {
                 let count = self.prng.between(1, 2) as usize;
-                let members = SortedSet::from_iter(self.prng.some_of(&PdMemberId::ALL, count));
-                self.ask(PdCommand::StopMembers(members.into_iter().collect()).into());
-                self.rest(&WHILES_MS);
+                let members: SortedSet<_> =
+                    self.prng.some_of(&PdMemberId::ALL, count).into_iter().collect();
+                self.push_command(PdCommand::StopMembers(members.into_iter().collect()).into());
+                self.wait_one_of(&LONG_WAITS_MS);
             }
-            _ => self.fail(),
+            _ => self.fail_stores(),
         }
         for _ in 0..self.prng.between(0, 2) {
-            self.tidy_up();
+            self.push_follow_up();
         }
     }
 
-    fn rest(&mut self, choices: &[u64]) {
+    fn wait_one_of(&mut self, choices: &[u64]) {
         let ms = self.prng.one_of(choices);
-        self.actions.push(Action::Wait(ms));
+        self.actions.push(ScriptAction::Wait(ms));
     }
 
     /// Makes something slow or unfinished when the failure comes: a link, a disk, a scale-in, a
     /// split or a new TiFlash replica.
-    fn disturb(&mut self) {
-        let Some(store) = self.some_running() else { return };
+    fn push_disturbance(&mut self) {
+        let Some(store) = self.random_running_store() else { return };
         let engine = self.engine_of(store);
         let by_ms = self.prng.one_of(&[2 * SECOND, 8 * SECOND]);
-        let mut others = self.of_engine(&self.running(), Engine::TiKv);
+        let mut others = self.stores_with_engine(&self.running_stores(), Engine::TiKv);
         others.retain(|other| *other != store);
 
         match self.prng.between(1, 10) {
             _ if others.is_empty() => return,
-            1..=3 => self.ask(Command::Delay { links: Links::one_way(&others, &[store]), by_ms }),
+            1..=3 => self
+                .push_command(Command::Delay { links: Links::one_way(&others, &[store]), by_ms }),
             4 if engine == Engine::TiKv => {
-                self.ask(Command::Delay { links: Links::one_way(&[store], &others), by_ms });
+                self.push_command(Command::Delay {
+                    links: Links::one_way(&[store], &others),
+                    by_ms,
+                });
             }
-            4..=6 => self.ask(Command::Cut(Links::between(&[store], &others))),
+            4..=6 => self.push_command(Command::Cut(Links::between(&[store], &others))),
             7 => {
                 let by_ms = self.prng.one_of(&[SECOND, 20 * MINUTE]);
-                self.ask(Command::Machine(MachineCommand::SlowDisk { store, by_ms }));
+                self.push_command(Command::Machine(MachineCommand::SlowDisk { store, by_ms }));
             }
-            8 => self.ask(PdCommand::DeleteStore(store).into()),
+            8 => self.push_command(PdCommand::DeleteStore(store).into()),
             9 => {
-                let Some(table) = self.some_table() else { return };
+                let Some(table) = self.random_existing_table() else { return };
                 let at = SplitPoints::By(vec![self.prng.between(1, 30) as i64 * 100 + 50]);
-                self.ask(TableCommand::Split { table, at }.into());
+                self.push_command(TableCommand::Split { table, at }.into());
             }
-            _ => self.change_tiflash(),
+            _ => self.change_tiflash_replicas(),
         }
-        self.rest(&[2 * SECOND, 5 * SECOND, 5 * SECOND, 45 * SECOND]);
+        self.wait_one_of(&[2 * SECOND, 5 * SECOND, 5 * SECOND, 45 * SECOND]);
     }
 
     /// Stops a group of stores, and then restarts them, scales them in, or runs unsafe recovery.
-    fn fail(&mut self) {
-        let failed = self.failure_domain();
+    fn fail_stores(&mut self) {
+        let failed = self.random_failure_domain();
         if failed.is_empty() {
             return;
         }
@@ -124,42 +132,43 @@ impl<'a> Script<'a> {
 
         // A disturbance holds back one store. With more than three replicas several voters
         // survive, so the links to all of them may slow down before a large failure.
-        let failing = self.of_engine(&failed, Engine::TiKv);
-        let surviving = self.of_engine(&self.running(), Engine::TiKv);
-        if 2 < failing.len() && 1 < surviving.len() && self.prng.once_in(2) {
+        let failing = self.stores_with_engine(&failed, Engine::TiKv);
+        let surviving = self.stores_with_engine(&self.running_stores(), Engine::TiKv);
+        if failing.len() > 2 && surviving.len() > 1 && self.prng.once_in(2) {
             let links = Links::one_way(&failing, &surviving);
-            self.ask(Command::Delay { links, by_ms: 8 * SECOND });
-            self.rest(&[5 * SECOND]);
+            self.push_command(Command::Delay { links, by_ms: 8 * SECOND });
+            self.wait_one_of(&[5 * SECOND]);
         }
 
-        self.ask(Command::StopStores(failed.clone()));
+        self.push_command(Command::StopStores(failed.clone()));
         if !self.prng.once_in(4) {
-            self.ask(Command::Heal(None));
+            self.push_command(Command::Heal(None));
         }
-        self.rest(&WHILES_MS);
+        self.wait_one_of(&LONG_WAITS_MS);
 
         // Unsafe recovery is more likely if several TiKV stores have failed.
         let max_choice = if failing.len() < 2 { 4 } else { 10 };
         match self.prng.between(1, max_choice) {
             1 | 2 => {
                 self.stopped.retain(|store| !failed.contains(store));
-                self.ask(Command::StartStores(failed));
+                self.push_command(Command::StartStores(failed));
             }
             3 => {
                 for store in failed {
-                    self.ask(PdCommand::DeleteStore(store).into());
+                    self.push_command(PdCommand::DeleteStore(store).into());
                 }
             }
-            _ => self.give_up(),
+            _ => self.remove_stopped_stores(),
         }
-        self.rest(&WHILES_MS);
+        self.wait_one_of(&LONG_WAITS_MS);
     }
 
     /// Picks running stores that fail together: one store, a zone, or voters of one Region.
-    fn failure_domain(&mut self) -> Vec<StoreId> {
-        let Some(store) = self.some_running() else { return Vec::new() };
-        let meta = self.metas().find(|meta| meta.id == store);
-        let zone = meta.and_then(|meta| meta.labels.get("zone")).map(|zone| self.zone(zone));
+    fn random_failure_domain(&mut self) -> Vec<StoreId> {
+        let Some(store) = self.random_running_store() else { return Vec::new() };
+        let meta = self.known_stores().find(|meta| meta.id == store);
+        let zone =
+            meta.and_then(|meta| meta.labels.get("zone")).map(|zone| self.stores_in_zone(zone));
         let mut failed = match (self.prng.between(1, 6), zone) {
             (1, _) => vec![store],
             (2 | 3, Some(zone)) => zone,
@@ -167,7 +176,7 @@ impl<'a> Script<'a> {
             _ => {
                 let region = &self.setup.regions[self.prng.below(self.setup.regions.len())].region;
                 let voters = region.peers.iter().filter(|peer| peer.role == PeerRole::Voter);
-                let voters = Vec::from_iter(voters.map(|peer| peer.store));
+                let voters: Vec<_> = voters.map(|peer| peer.store).collect();
                 // Usually just enough voters to lose the majority.
                 let count =
                     if self.prng.once_in(5) { voters.len() } else { voters.len().div_ceil(2) };
@@ -179,131 +188,132 @@ impl<'a> Script<'a> {
             }
         };
         failed.retain(|store| !self.stopped.contains(store));
-        SortedSet::from_iter(failed).into_iter().collect()
+        failed.into_iter().collect::<SortedSet<_>>().into_iter().collect()
     }
 
     /// Runs unsafe recovery for the stopped stores. Now and then the operator adds a new store
     /// first, or forgets to name one of the stopped ones.
-    fn give_up(&mut self) {
+    fn remove_stopped_stores(&mut self) {
         if self.prng.once_in(4) {
-            self.add_like_another();
+            self.add_similar_store();
         }
-        let mut stores = Vec::from_iter(self.stopped.iter().copied());
-        if 1 < stores.len() && self.prng.once_in(8) {
+        let mut stores: Vec<_> = self.stopped.iter().copied().collect();
+        if stores.len() > 1 && self.prng.once_in(8) {
             stores.remove(self.prng.below(stores.len()));
         }
-        self.ask(remove_failed_stores(stores, false, None));
-        self.rest(&[70 * SECOND]);
+        self.push_command(remove_failed_stores(stores, false, None));
+        self.wait_one_of(&[70 * SECOND]);
     }
 
     /// Scales a running store in. Then it may be stopped and its tombstone removed, in any order.
-    fn retire(&mut self) {
-        let Some(store) = self.some_running() else { return };
-        self.ask(PdCommand::DeleteStore(store).into());
-        self.rest(&WHILES_MS);
+    fn retire_store(&mut self) {
+        let Some(store) = self.random_running_store() else { return };
+        self.push_command(PdCommand::DeleteStore(store).into());
+        self.wait_one_of(&LONG_WAITS_MS);
         self.stopped.insert(store);
         let cleanups = [Command::StopStores(vec![store]), PdCommand::RemoveTombstone.into()];
         let count = self.prng.between(0, 2) as usize;
         for command in self.prng.some_of(&cleanups, count) {
-            self.ask(command);
-            self.rest(&[2 * SECOND, 70 * SECOND]);
+            self.push_command(command);
+            self.wait_one_of(&[2 * SECOND, 70 * SECOND]);
         }
     }
 
     /// Loses PD, perhaps with some stores, and rebuilds it. The surviving stores then start, and
     /// unsafe recovery removes the lost ones.
     fn rebuild_pd(&mut self) {
-        let lost = if self.prng.once_in(2) { self.failure_domain() } else { Vec::new() };
-        self.ask(Command::StopStores(self.running()));
+        let lost = if self.prng.once_in(2) { self.random_failure_domain() } else { Vec::new() };
+        self.push_command(Command::StopStores(self.running_stores()));
         self.stopped.extend(lost.iter().copied());
 
-        self.ask(PdCommand::StopPd.into());
-        self.ask(PdCommand::ForceNewPdCluster.into());
-        self.rest(&[10 * SECOND]);
+        self.push_command(PdCommand::StopPd.into());
+        self.push_command(PdCommand::ForceNewPdCluster.into());
+        self.wait_one_of(&[10 * SECOND]);
         for command in [PdCommand::RecoverPd, PdCommand::StopPd, PdCommand::StartPd] {
-            self.ask(command.into());
+            self.push_command(command.into());
         }
-        self.rest(&[10 * SECOND]);
+        self.wait_one_of(&[10 * SECOND]);
 
-        let running = self.running();
+        let running = self.running_stores();
         let batch_size = if self.prng.once_in(2) { 1 } else { running.len().max(1) };
         for stores in running.chunks(batch_size) {
-            self.ask(Command::StartStores(stores.to_vec()));
-            self.rest(&[20 * SECOND, 40 * SECOND]);
+            self.push_command(Command::StartStores(stores.to_vec()));
+            self.wait_one_of(&[20 * SECOND, 40 * SECOND]);
         }
         if !lost.is_empty() {
-            self.ask(remove_failed_stores(Vec::new(), true, None));
-            self.rest(&WHILES_MS);
+            self.push_command(remove_failed_stores(Vec::new(), true, None));
+            self.wait_one_of(&LONG_WAITS_MS);
         }
     }
 
     /// Appends an everyday action, such as follows a failure.
-    fn tidy_up(&mut self) {
+    fn push_follow_up(&mut self) {
         match self.prng.between(1, 8) {
-            1 | 2 => self.change_tiflash(),
-            3 => self.ask(PdCommand::RemoveTombstone.into()),
-            4 | 5 => self.add_like_another(),
+            1 | 2 => self.change_tiflash_replicas(),
+            3 => self.push_command(PdCommand::RemoveTombstone.into()),
+            4 | 5 => self.add_similar_store(),
             6 => {
-                self.ask(PdCommand::StopPd.into());
-                self.rest(&MOMENTS_MS);
-                self.ask(PdCommand::StartPd.into());
+                self.push_command(PdCommand::StopPd.into());
+                self.wait_one_of(&SHORT_WAITS_MS);
+                self.push_command(PdCommand::StartPd.into());
             }
             _ => {
-                let Some(store) = self.some_running() else { return };
-                self.ask(Command::Machine(MachineCommand::Restart(vec![store])));
+                let Some(store) = self.random_running_store() else { return };
+                self.push_command(Command::Machine(MachineCommand::Restart(vec![store])));
             }
         }
-        self.rest(&[10 * SECOND, MINUTE]);
+        self.wait_one_of(&[10 * SECOND, MINUTE]);
     }
 
     /// Sets a table's TiFlash replicas to a count that the running stores can hold. Half of the
     /// time it drops the existing replicas first.
-    fn change_tiflash(&mut self) {
-        let max_count = self.of_engine(&self.running(), Engine::TiFlash).len().min(2) as u64;
-        let Some(table) = self.some_table() else { return };
+    fn change_tiflash_replicas(&mut self) {
+        let max_count =
+            self.stores_with_engine(&self.running_stores(), Engine::TiFlash).len().min(2) as u64;
+        let Some(table) = self.random_existing_table() else { return };
         if max_count == 0 {
             return;
         }
 
         if self.prng.once_in(2) {
-            self.ask(Command::SetTiflashReplica { table: table.clone(), count: 0 });
+            self.push_command(Command::SetTiflashReplica { table: table.clone(), count: 0 });
         }
         let count = self.prng.between(1, max_count);
-        self.ask(Command::SetTiflashReplica { table, count });
+        self.push_command(Command::SetTiflashReplica { table, count });
     }
 
     /// Adds a store with the engine and the labels of a random existing one.
-    fn add_like_another(&mut self) {
-        let known = Vec::from_iter(self.metas().cloned());
+    fn add_similar_store(&mut self) {
+        let known: Vec<_> = self.known_stores().cloned().collect();
         let Some(last_id) = known.iter().map(|meta| meta.id.0).max() else { return };
         let id = StoreId(last_id + 1);
         let template = self.prng.one_of(&known);
-        let address = StoreMeta::usual_address(id, template.engine);
+        let address = StoreMeta::default_address(id, template.engine);
         let meta = StoreMeta { id, address, ..template };
         self.added.push(meta.clone());
-        self.ask(Command::AddStores(vec![meta]));
+        self.push_command(Command::AddStores(vec![meta]));
     }
 
-    fn some_running(&mut self) -> Option<StoreId> {
-        let running = self.running();
+    fn random_running_store(&mut self) -> Option<StoreId> {
+        let running = self.running_stores();
         (!running.is_empty()).then(|| self.prng.one_of(&running))
     }
 
-    fn some_table(&mut self) -> Option<String> {
+    fn random_existing_table(&mut self) -> Option<String> {
         let tables = &self.setup.tables;
         (!tables.is_empty()).then(|| tables[self.prng.below(tables.len())].name.clone())
     }
 
     fn engine_of(&self, store: StoreId) -> Engine {
-        self.metas().find(|meta| meta.id == store).map_or(Engine::TiKv, |meta| meta.engine)
+        self.known_stores().find(|meta| meta.id == store).map_or(Engine::TiKv, |meta| meta.engine)
     }
 }
 
 /// The number of machines and links that fail in a sequence. Links count by their smaller side, and
 /// PD's three members as three. An operator's actions do not count.
-pub(crate) fn failures(actions: &[Action]) -> usize {
-    let count = |action: &Action| {
-        let Action::Command(command) = action else { return 0 };
+pub(crate) fn count_failures(actions: &[ScriptAction]) -> usize {
+    let count = |action: &ScriptAction| {
+        let ScriptAction::Command(command) = action else { return 0 };
         if let Command::StopStores(stores) = command {
             stores.len()
         } else if let Command::Cut(links) | Command::Delay { links, .. } = command {

@@ -6,48 +6,48 @@ use sim::ids::{MINUTE, SECOND};
 use sim::pd::identity::CLUSTER_ID;
 use sim::region::Key;
 use sim::replication::{ReplicationMode, ReplicationOption};
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 use sim::{AddOperator, Command, Halt, PdCommand, RegionId, Scheduler, Setting};
 
-use super::Script;
+use super::ScriptGenerator;
 
 /// The `--alloc-id` of a rebuilt PD: above any ID that a sequence allocates, and below the gap
 /// that `pd-recover --from-old-member` leaves.
 const ALLOC_ID: u64 = 50_000_000;
 
-impl Script<'_> {
-    fn ask_pd(&mut self, command: PdCommand) {
-        self.ask(Command::Pd(command));
+impl ScriptGenerator<'_> {
+    fn push_pd_command(&mut self, command: PdCommand) {
+        self.push_command(Command::Pd(command));
     }
 
     /// Splits a Region, merges two, or changes the settings by which PD merges Regions itself.
-    pub(super) fn reshape(&mut self) {
+    pub(super) fn split_or_merge(&mut self) {
         match self.prng.between(1, 5) {
             1 | 2 => {
-                let region = self.region();
+                let region = self.random_region();
                 let (policy, keys) = if self.prng.once_in(2) {
-                    (SplitPolicy::UseKey, self.keys())
+                    (SplitPolicy::UseKey, self.random_split_keys())
                 } else {
                     let policies = [SplitPolicy::Scan, SplitPolicy::Approximate];
                     (self.prng.one_of(&policies), Vec::new())
                 };
-                self.ask_pd(PdCommand::SplitRegion { region, policy, keys });
+                self.push_pd_command(PdCommand::SplitRegion { region, policy, keys });
             }
             3 | 4 => {
-                let (source, target) = self.neighbours();
-                self.ask_pd(AddOperator::MergeRegion { source, target }.into());
+                let (source, target) = self.random_neighbors();
+                self.push_pd_command(AddOperator::MergeRegion { source, target }.into());
             }
             _ => {
                 let ms = self.prng.one_of(&[SECOND, MINUTE, 60 * MINUTE]);
-                self.ask_pd(PdCommand::Set(Setting::SplitMergeInterval(ms)));
+                self.push_pd_command(PdCommand::Set(Setting::SplitMergeInterval(ms)));
                 let mib = self.prng.one_of(&[0, 20, 54, 200]);
-                self.ask_pd(PdCommand::Set(Setting::MaxMergeRegionSize(mib)));
+                self.push_pd_command(PdCommand::Set(Setting::MaxMergeRegionSize(mib)));
             }
         }
     }
 
     /// One or two row keys of a random table, at which no Region of the setup begins.
-    fn keys(&mut self) -> Vec<Key> {
+    fn random_split_keys(&mut self) -> Vec<Key> {
         let tables: Vec<_> = self.setup.tables.iter().map(|table| table.id).collect();
         let table = self.prng.one_of(&tables);
         let first = self.prng.between(1, 9);
@@ -57,12 +57,12 @@ impl Script<'_> {
     }
 
     /// Two adjacent Regions in random order, or now and then any two.
-    fn neighbours(&mut self) -> (RegionId, RegionId) {
+    fn random_neighbors(&mut self) -> (RegionId, RegionId) {
         let mut regions: Vec<_> = self.setup.regions.iter().map(|setup| &setup.region).collect();
-        regions.order_by(|a, b| a.start.cmp(&b.start));
+        regions.stable_sort_by(|a, b| a.start.cmp(&b.start));
         let last = regions.len() - 1;
         if last == 0 || self.prng.once_in(8) {
-            return (self.region(), self.region());
+            return (self.random_region(), self.random_region());
         }
         let index = self.prng.between(1, last as u64) as usize;
         let (left, right) = (regions[index - 1].id, regions[index].id);
@@ -71,7 +71,7 @@ impl Script<'_> {
 
     /// Randomly adds or removes the evict-leader or balance-leader scheduler.
     pub(super) fn set_schedulers(&mut self) {
-        let store = self.store();
+        let store = self.random_store();
         let command = self.prng.one_of(&[
             PdCommand::AddScheduler(Scheduler::EvictLeader(store)),
             PdCommand::AddScheduler(Scheduler::EvictLeader(store)),
@@ -79,14 +79,14 @@ impl Script<'_> {
             PdCommand::RemoveScheduler(Scheduler::BalanceLeader),
             PdCommand::AddScheduler(Scheduler::BalanceLeader),
         ]);
-        self.ask_pd(command);
+        self.push_pd_command(command);
     }
 
     /// Switches DR Auto-Sync on over the two zones, or one time in four, off.
-    pub(super) fn replicate_over_two(&mut self) {
+    pub(super) fn toggle_dr_auto_sync(&mut self) {
         let set = |option| PdCommand::SetReplication(option);
         if self.prng.once_in(4) {
-            return self.ask_pd(set(ReplicationOption::Mode(ReplicationMode::Majority)));
+            return self.push_pd_command(set(ReplicationOption::Mode(ReplicationMode::Majority)));
         }
         let (primary, dr) = self.prng.one_of(&[("dc1", "dc2"), ("dc2", "dc1")]);
         let (primary_replicas, dr_replicas) = self.prng.one_of(&[(2, 1), (1, 1), (3, 2)]);
@@ -100,55 +100,55 @@ impl Script<'_> {
             ReplicationOption::WaitStoreTimeout(wait_ms),
             ReplicationOption::Mode(ReplicationMode::DrAutoSync),
         ] {
-            self.ask_pd(set(option));
+            self.push_pd_command(set(option));
         }
     }
 
     /// Halts or resumes PD's scheduling, or changes `max-store-down-time`.
-    pub(super) fn configure(&mut self) {
+    pub(super) fn configure_pd(&mut self) {
         let ms = self.prng.one_of(&[MINUTE, 5 * MINUTE, 30 * MINUTE]);
         let command = self.prng.one_of(&[
             PdCommand::SetHaltScheduling(Halt::Halted),
             PdCommand::SetHaltScheduling(Halt::Active),
             PdCommand::Set(Setting::MaxStoreDownTime(ms)),
         ]);
-        self.ask_pd(command);
+        self.push_pd_command(command);
     }
 
     /// Usually aborts an unsafe recovery. Otherwise PD loses all its disks and is rebuilt, with the
     /// right cluster ID or, by mistake, with another.
-    pub(super) fn upset_pd(&mut self) {
+    pub(super) fn abort_recovery_or_wipe_pd(&mut self) {
         if !self.prng.once_in(4) {
-            return self.ask_pd(PdCommand::AbortRecovery);
+            return self.push_pd_command(PdCommand::AbortRecovery);
         }
 
         for command in [PdCommand::StopPd, PdCommand::LosePdDisks, PdCommand::StartPd] {
-            self.ask_pd(command);
+            self.push_pd_command(command);
         }
-        self.pause(6 * SECOND, 40 * SECOND);
+        self.wait_between(6 * SECOND, 40 * SECOND);
         let cluster_id = if self.prng.once_in(8) { 42 } else { CLUSTER_ID };
-        self.ask_pd(PdCommand::RebuildPd { cluster_id, alloc_id: ALLOC_ID });
-        self.ask_pd(PdCommand::StopPd);
-        self.ask_pd(PdCommand::StartPd);
-        self.pause(6 * SECOND, 20 * SECOND);
+        self.push_pd_command(PdCommand::RebuildPd { cluster_id, alloc_id: ALLOC_ID });
+        self.push_pd_command(PdCommand::StopPd);
+        self.push_pd_command(PdCommand::StartPd);
+        self.wait_between(6 * SECOND, 20 * SECOND);
 
         // A store only registers with PD when it starts.
-        for store in self.running() {
-            self.ask(Command::StopStores(vec![store]));
-            self.ask(Command::StartStores(vec![store]));
-            self.pause(SECOND, 10 * SECOND);
+        for store in self.running_stores() {
+            self.push_command(Command::StopStores(vec![store]));
+            self.push_command(Command::StartStores(vec![store]));
+            self.wait_between(SECOND, 10 * SECOND);
         }
     }
 
     /// Sets a random rate of reads, or of queries that only TiFlash may answer.
-    pub(super) fn ask_clients(&mut self) {
-        let table = self.table();
+    pub(super) fn set_read_load(&mut self) {
+        let table = self.random_table();
         let tables = self.prng.one_of(&[vec![], vec![table]]);
         let per_minute = self.prng.one_of(&[0, 6, 60, 120]);
         let command = self.prng.one_of(&[
             Command::SetReads { tables: tables.clone(), reads_per_minute: per_minute },
             Command::SetQueries { tables, queries_per_minute: per_minute },
         ]);
-        self.ask(command);
+        self.push_command(command);
     }
 }

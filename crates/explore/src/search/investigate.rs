@@ -7,12 +7,12 @@
 use sim::Command;
 use sim::ids::{MINUTE, SECOND};
 
-use super::{Finding, Hit, Search};
-use crate::plays::Plays;
+use super::{Search, SearchFinding, SearchHit};
+use crate::outcome_cache::OutcomeCache;
 use crate::rerun::Sequence;
-use crate::script::Action;
-use crate::shrink::{leave_out, stores_of, without};
-use crate::{Behaviors, Host, Progress};
+use crate::script::ScriptAction;
+use crate::shrink::{minimize, stores_of, without_store};
+use crate::{DecidingBehaviors, ExploreProgress, Host};
 
 /// The round durations to which shrinking tries to shorten a wait.
 const ROUND_WAITS_MS: [u64; 2] = [5 * SECOND, MINUTE];
@@ -20,43 +20,48 @@ const ROUND_WAITS_MS: [u64; 2] = [5 * SECOND, MINUTE];
 impl Search {
     /// Confirms and shrinks a hit, and finds the behaviors that cause it. Returns `None` if the
     /// harm depends on the seed or heals by itself, or if the host stops the search first.
-    pub(super) fn investigate(&self, mut hit: Hit, host: &impl Host) -> Option<Finding> {
-        if !hit.is_confirmed(&Plays::of(&self.sequence(&hit.actions)), host) {
+    pub(super) fn investigate(
+        &self,
+        mut hit: SearchHit,
+        host: &impl Host,
+    ) -> Option<SearchFinding> {
+        if !hit.is_confirmed(&OutcomeCache::new(&self.sequence(&hit.actions)), host) {
             return None;
         }
 
-        host.show(Progress::Shrinking(&hit.actions));
+        host.report_progress(ExploreProgress::Shrinking(&hit.actions));
         hit.actions = self.shrink(&hit, host);
         let sequence = self.sequence(&hit.actions);
-        let cache = Plays::of(&sequence);
-        if host.is_over() || !hit.is_confirmed(&cache, host) {
+        let cache = OutcomeCache::new(&sequence);
+        if host.should_stop() || !hit.is_confirmed(&cache, host) {
             return None;
         }
 
-        let behaviors = match hit.spared {
-            Some(spared) => cache.deciding(&hit.fact, [hit.release, spared], host),
-            None => Behaviors::default(),
+        let behaviors = match hit.unaffected_release {
+            Some(spared) => cache.deciding_behaviors(&hit.fact, [hit.release, spared], host),
+            None => DecidingBehaviors::default(),
         };
-        let (scenario, progress) = self.story(&hit, &behaviors)?;
-        let Hit { fact, release, spared, actions, number } = hit;
-        Some(Finding {
+        let (scenario, progress) = self.write_story(&hit, &behaviors)?;
+        let SearchHit { fact, release, unaffected_release: spared, actions, try_number: number } =
+            hit;
+        Some(SearchFinding {
             fact,
             release,
-            spared,
+            unaffected_release: spared,
             behaviors,
             actions,
-            found_in: number,
-            progress,
+            try_number: number,
+            tiflash_progress: progress,
             scenario,
         })
     }
 
     /// Shrinks the hit's sequence until no step, store or wait can be removed or reduced.
-    fn shrink(&self, hit: &Hit, host: &impl Host) -> Vec<Action> {
-        let still_hits = |actions: &[Action]| {
-            let reproduces = !host.is_over() && self.reproduces(hit, actions);
+    fn shrink(&self, hit: &SearchHit, host: &impl Host) -> Vec<ScriptAction> {
+        let still_hits = |actions: &[ScriptAction]| {
+            let reproduces = !host.should_stop() && self.reproduces(hit, actions);
             if reproduces {
-                host.show(Progress::Shrinking(actions));
+                host.report_progress(ExploreProgress::Shrinking(actions));
             }
             reproduces
         };
@@ -70,7 +75,7 @@ impl Search {
             {
                 actions = lighter;
             }
-            leave_out(&mut actions, still_hits);
+            minimize(&mut actions, still_hits);
             actions = join_waits(actions);
             shrink_each_action(&mut actions, still_hits);
             if actions == before {
@@ -80,46 +85,52 @@ impl Search {
     }
 
     /// Whether `actions` cause the hit's harm in its release, and not in the unaffected one.
-    fn reproduces(&self, hit: &Hit, actions: &[Action]) -> bool {
+    fn reproduces(&self, hit: &SearchHit, actions: &[ScriptAction]) -> bool {
         let sequence = self.sequence(actions);
-        let cache = Plays::of(&sequence);
+        let cache = OutcomeCache::new(&sequence);
         let is_unharmed = |release: sim::Release, seed_index| {
-            let outcome = cache.outcome(release.knobs(), seed_index);
+            let outcome = cache.outcome(release.behaviors(), seed_index);
             outcome.facts().is_some_and(|facts| !facts.contains(&hit.fact))
         };
         let reproduces_with = |seed_index| {
-            cache.outcome(hit.release.knobs(), seed_index).has(&hit.fact)
-                && hit.spared.is_none_or(|release| is_unharmed(release, seed_index))
+            cache.outcome(hit.release.behaviors(), seed_index).has(&hit.fact)
+                && hit.unaffected_release.is_none_or(|release| is_unharmed(release, seed_index))
         };
         // A second seed keeps the sequence from shrinking to one that only hits by chance.
         reproduces_with(0) && reproduces_with(1)
     }
 }
 
-impl Hit {
+impl SearchHit {
     /// Whether most seeds produce the harm, and clearly more than in the unaffected release.
-    fn is_confirmed(&self, cache: &Plays<'_, Sequence<'_>>, host: &impl Host) -> bool {
-        let count_in = |release| cache.count(&self.fact, release, host);
+    fn is_confirmed(&self, cache: &OutcomeCache<'_, Sequence<'_>>, host: &impl Host) -> bool {
+        let count_in = |release| cache.count_seeds_with(&self.fact, release, host);
         let count = count_in(self.release);
-        count.is_majority() && self.spared.is_none_or(|release| count.exceeds(count_in(release)))
+        count.is_majority()
+            && self
+                .unaffected_release
+                .is_none_or(|release| count.clearly_exceeds(count_in(release)))
     }
 }
 
 /// The sequence with one write a second, if it begins by setting a heavier load.
-fn with_lighter_load(actions: &[Action]) -> Option<Vec<Action>> {
+fn with_lighter_load(actions: &[ScriptAction]) -> Option<Vec<ScriptAction>> {
     let (first, rest) = actions.split_first()?;
-    let Action::Command(Command::SetLoad { tables, writes_per_minute: 61.. }) = first else {
+    let ScriptAction::Command(Command::SetLoad { tables, writes_per_minute: 61.. }) = first else {
         return None;
     };
     let lighter = Command::SetLoad { tables: tables.clone(), writes_per_minute: 60 };
-    Some([&[Action::Command(lighter)], rest].concat())
+    Some([&[ScriptAction::Command(lighter)], rest].concat())
 }
 
 /// Replaces each action by smaller variants, for as long as `still_hits` accepts the sequence.
-fn shrink_each_action(actions: &mut Vec<Action>, still_hits: impl Fn(&[Action]) -> bool) {
+fn shrink_each_action(
+    actions: &mut Vec<ScriptAction>,
+    still_hits: impl Fn(&[ScriptAction]) -> bool,
+) {
     let mut index = 0;
     while index < actions.len() {
-        let mut candidates = smaller(&actions[index]).into_iter().map(|variant| {
+        let mut candidates = smaller_variants(&actions[index]).into_iter().map(|variant| {
             let mut candidate = actions.clone();
             candidate[index] = variant;
             candidate
@@ -132,25 +143,27 @@ fn shrink_each_action(actions: &mut Vec<Action>, still_hits: impl Fn(&[Action]) 
 }
 
 /// The variants of an action with a shorter wait, or without one of its stores.
-fn smaller(action: &Action) -> Vec<Action> {
+fn smaller_variants(action: &ScriptAction) -> Vec<ScriptAction> {
     match action {
-        Action::Wait(ms) => {
-            ROUND_WAITS_MS.into_iter().filter(|shorter| shorter < ms).map(Action::Wait).collect()
-        }
-        Action::Command(_) | Action::Upgrade(_) => {
+        ScriptAction::Wait(ms) => ROUND_WAITS_MS
+            .into_iter()
+            .filter(|shorter| shorter < ms)
+            .map(ScriptAction::Wait)
+            .collect(),
+        ScriptAction::Command(_) | ScriptAction::Upgrade(_) => {
             let stores = stores_of(action).into_iter();
-            let variants = stores.filter_map(|store| without(action.clone(), store));
+            let variants = stores.filter_map(|store| without_store(action.clone(), store));
             variants.filter(|variant| variant != action).collect()
         }
     }
 }
 
 /// Merges consecutive waits into one.
-fn join_waits(actions: Vec<Action>) -> Vec<Action> {
+fn join_waits(actions: Vec<ScriptAction>) -> Vec<ScriptAction> {
     let mut joined = Vec::new();
     for action in actions {
         match (joined.last_mut(), action) {
-            (Some(Action::Wait(before)), Action::Wait(ms)) => *before += ms,
+            (Some(ScriptAction::Wait(before)), ScriptAction::Wait(ms)) => *before += ms,
             (_, action) => joined.push(action),
         }
     }

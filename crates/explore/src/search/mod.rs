@@ -2,7 +2,7 @@
 //!
 //! A *try* plays one sequence. A try that ends as the goal asks is a *hit*. A hit that other seeds
 //! confirm is shrunk, and becomes a *finding* (`investigate.rs`). Kinds of harm are ordered worst
-//! first. Start at [`Search::round`].
+//! first. Start at [`Search::run_round`].
 //!
 //! A search goes in rounds: a round's tries are independent of each other, and its new hits are
 //! investigated afterwards. So the findings depend on the seed and the number of tries, and not on
@@ -12,37 +12,37 @@ mod investigate;
 mod story;
 mod words;
 
-use scenario::variant::mix;
+use scenario::variant::split_mix64;
 use scenario::{Request, Scenario};
 use sim::ids::SECOND;
 use sim::prng::Prng;
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 use sim::{Cluster, Command, PdCommand, Release, Scheduler, SetupError};
 
-use crate::plays::Plays;
-use crate::reduce::{MOST_REGIONS, reduce};
+use crate::outcome_cache::OutcomeCache;
+use crate::reduce::{MAX_REGIONS, reduce};
 use crate::rerun::{Playable, Sequence};
-use crate::script::{Action, Script, failures};
-use crate::{Aspect, Behaviors, Fact, Host, Outcome, Progress};
+use crate::script::{ScriptAction, ScriptGenerator, count_failures};
+use crate::{DecidingBehaviors, ExploreProgress, HarmKind, Host, OutcomeFact, RunOutcome};
 pub use words::step_title;
 
-const ROUND: u64 = 24;
+const TRIES_PER_ROUND: u64 = 24;
 
-/// The number of tries after which a demonstration ([`Search::first`]) gives up.
-const MOST_TRIES: u64 = 240;
+/// The number of tries after which a demonstration ([`Search::find_first`]) gives up.
+const MAX_DEMO_TRIES: u64 = 240;
 
 /// For this many tries, a demonstration ignores differences that applications do not notice.
-const PATIENT_TRIES: u64 = 160;
+const STRICT_DEMO_TRIES: u64 = 160;
 
 /// A demonstration reduces a cluster with more Regions than this, so that nobody waits long.
-const FEW_REGIONS: usize = 12;
+const MAX_DEMO_REGIONS: usize = 12;
 
 /// The time before the first try's action. Every Region has elected a leader by then.
 const WARM_UP_MS: u64 = 30 * SECOND;
 
 /// What a search looks for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Goal {
+pub enum SearchGoal {
     /// A harm that one of two releases has, and the other does not.
     Difference(Release, Release),
     /// The fewest failures that make a table unavailable, or lose an acknowledged write.
@@ -51,57 +51,57 @@ pub enum Goal {
 
 /// A sequence that cannot be shortened, and the harm that it ends with.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Finding {
+pub struct SearchFinding {
     /// The worst harm of the sequence that matches the search's goal.
-    pub fact: Fact,
+    pub fact: OutcomeFact,
     /// The release that has the harm.
     pub release: Release,
     /// The release that does not have the harm, in a search for differences.
-    pub spared: Option<Release>,
+    pub unaffected_release: Option<Release>,
     /// The behaviors that make the difference.
-    pub behaviors: Behaviors,
+    pub behaviors: DecidingBehaviors,
     /// The sequence, without the warm-up.
-    pub actions: Vec<Action>,
+    pub actions: Vec<ScriptAction>,
     /// The number of the try that hit it, from 1.
-    pub found_in: u64,
+    pub try_number: u64,
     /// If a TiFlash replica is missing, its table's `PROGRESS` in each release, in percent.
-    pub progress: Vec<u64>,
+    pub tiflash_progress: Vec<u64>,
     /// The sequence as a story that expects the harm.
     pub scenario: Scenario,
 }
 
-impl Finding {
+impl SearchFinding {
     /// The number of machines and links that fail in the sequence.
-    pub fn failures(&self) -> usize {
-        failures(&self.actions)
+    pub fn failure_count(&self) -> usize {
+        count_failures(&self.actions)
     }
 }
 
 /// A try that has ended as the goal asks, but perhaps only with this seed.
-struct Hit {
-    fact: Fact,
+struct SearchHit {
+    fact: OutcomeFact,
     release: Release,
-    spared: Option<Release>,
-    actions: Vec<Action>,
-    number: u64,
+    unaffected_release: Option<Release>,
+    actions: Vec<ScriptAction>,
+    try_number: u64,
 }
 
 /// A search, and its findings so far.
 pub struct Search {
     /// The scenario whose cluster is searched.
-    cluster: Scenario,
+    base_scenario: Scenario,
     /// The number of kinds of Region, if the cluster was reduced to one of each.
     kinds: Option<usize>,
     /// The actions before each sequence: PD's settings, and the warm-up.
-    prelude: Vec<Action>,
-    goal: Goal,
+    prelude: Vec<ScriptAction>,
+    goal: SearchGoal,
     seed: u64,
     /// The harms that the cluster has when nothing happens to it.
-    before: Outcome,
+    baseline: RunOutcome,
     tries: u64,
-    found: Vec<Finding>,
+    found: Vec<SearchFinding>,
     /// The mildest kind of harm that is worth a finding.
-    pub least: Aspect,
+    pub mildest_harm: HarmKind,
 }
 
 impl Search {
@@ -110,8 +110,8 @@ impl Search {
     ///
     /// # Errors
     /// If the cluster cannot be built.
-    pub fn new(cluster: Scenario, goal: Goal, seed: u64) -> Result<Search, SetupError> {
-        Search::within(MOST_REGIONS, cluster, goal, seed)
+    pub fn new(cluster: Scenario, goal: SearchGoal, seed: u64) -> Result<Search, SetupError> {
+        Search::with_region_limit(MAX_REGIONS, cluster, goal, seed)
     }
 
     /// Searches for a demonstration: one try at a time, up to the first difference between two
@@ -119,18 +119,26 @@ impl Search {
     ///
     /// # Errors
     /// If the cluster cannot be built.
-    pub fn first(
+    pub fn find_first(
         cluster: Scenario,
         [a, b]: [Release; 2],
         seed: u64,
         host: &impl Host,
-    ) -> Result<Option<Finding>, SetupError> {
-        let mut search = Search::within(FEW_REGIONS, cluster, Goal::Difference(a, b), seed)?;
-        for number in 1..=MOST_TRIES {
+    ) -> Result<Option<SearchFinding>, SetupError> {
+        let mut search = Search::with_region_limit(
+            MAX_DEMO_REGIONS,
+            cluster,
+            SearchGoal::Difference(a, b),
+            seed,
+        )?;
+        for number in 1..=MAX_DEMO_TRIES {
             // Prefer a harm that applications notice, and settle for a milder one later.
-            search.least =
-                if number <= PATIENT_TRIES { Aspect::TiflashMissing } else { Aspect::Lookups };
-            search.round(number, host);
+            search.mildest_harm = if number <= STRICT_DEMO_TRIES {
+                HarmKind::TiflashMissing
+            } else {
+                HarmKind::Lookups
+            };
+            search.run_round(number, host);
             if !search.found.is_empty() {
                 break;
             }
@@ -140,10 +148,10 @@ impl Search {
 
     /// Begins a search with the PD settings that open the scenario's first step. A cluster with
     /// more than `max_regions` Regions is reduced.
-    fn within(
+    fn with_region_limit(
         max_regions: usize,
         cluster: Scenario,
-        goal: Goal,
+        goal: SearchGoal,
         seed: u64,
     ) -> Result<Search, SetupError> {
         let mut settings = Vec::new();
@@ -156,9 +164,9 @@ impl Search {
         }
 
         if cluster.setup.regions.len() > max_regions {
-            return Search::reduced(cluster, settings, goal, seed);
+            return Search::on_reduced_cluster(cluster, settings, goal, seed);
         }
-        Search::after(cluster, settings, goal, seed)
+        Search::with_prelude(cluster, settings, goal, seed)
     }
 
     /// Begins a search on a cluster reduced to one Region of each kind. `commands` are applied
@@ -166,10 +174,10 @@ impl Search {
     ///
     /// # Errors
     /// If the cluster cannot be built.
-    pub fn reduced(
+    pub fn on_reduced_cluster(
         mut cluster: Scenario,
         mut commands: Vec<Command>,
-        goal: Goal,
+        goal: SearchGoal,
         seed: u64,
     ) -> Result<Search, SetupError> {
         let (reduced_setup, kinds) = reduce(&cluster.setup);
@@ -177,38 +185,38 @@ impl Search {
         // The few Regions are spread unevenly. If PD moved them, a finding would name stores that
         // share no Region in the whole cluster.
         commands.push(PdCommand::RemoveScheduler(Scheduler::BalanceRegion).into());
-        Ok(Search { kinds: Some(kinds), ..Search::after(cluster, commands, goal, seed)? })
+        Ok(Search { kinds: Some(kinds), ..Search::with_prelude(cluster, commands, goal, seed)? })
     }
 
     /// Begins a search in which each try starts with `commands` and a warm-up.
-    fn after(
+    fn with_prelude(
         cluster: Scenario,
         commands: Vec<Command>,
-        goal: Goal,
+        goal: SearchGoal,
         seed: u64,
     ) -> Result<Search, SetupError> {
         // Build the cluster once, so that the tries can rely on a valid setup.
-        let (Goal::Difference(release, _) | Goal::Damage(release)) = goal;
-        Cluster::new(&cluster.setup, release.knobs(), seed)?;
+        let (SearchGoal::Difference(release, _) | SearchGoal::Damage(release)) = goal;
+        Cluster::new(&cluster.setup, release.behaviors(), seed)?;
 
-        let mut prelude = Vec::from_iter(commands.into_iter().map(Action::Command));
-        prelude.push(Action::Wait(WARM_UP_MS));
+        let mut prelude: Vec<_> = commands.into_iter().map(ScriptAction::Command).collect();
+        prelude.push(ScriptAction::Wait(WARM_UP_MS));
         let mut search = Search {
-            cluster,
+            base_scenario: cluster,
             kinds: None,
             prelude,
             goal,
             seed,
-            before: Outcome::Ends(Default::default()),
+            baseline: RunOutcome::Ends(Default::default()),
             tries: 0,
             found: Vec::new(),
-            least: Aspect::Lookups,
+            mildest_harm: HarmKind::Lookups,
         };
 
         // Harms that the untouched cluster already has do not count as damage.
-        if let Goal::Damage(_) = goal {
-            search.before = search.sequence(&[]).play(release.knobs(), 0).outcome;
-            search.least = Aspect::Unavailable;
+        if let SearchGoal::Damage(_) = goal {
+            search.baseline = search.sequence(&[]).play(release.behaviors(), 0).outcome;
+            search.mildest_harm = HarmKind::Unavailable;
         }
         Ok(search)
     }
@@ -223,71 +231,87 @@ impl Search {
     }
 
     /// The findings, the most harmful first.
-    pub fn found(&self) -> &[Finding] {
+    pub fn found(&self) -> &[SearchFinding] {
         &self.found
     }
 
     /// The harms that a search for damage leaves out, because the cluster has them from the start.
-    pub fn harms_before(&self) -> impl Iterator<Item = &Fact> {
-        self.before.facts().into_iter().flatten().filter(|fact| fact.aspect <= self.least)
+    pub fn baseline_harms(&self) -> impl Iterator<Item = &OutcomeFact> {
+        self.baseline.facts().into_iter().flatten().filter(|fact| fact.kind <= self.mildest_harm)
     }
 
     /// Plays one round of tries, up to a total of `max_tries`, and investigates the new hits.
-    pub fn round(&mut self, max_tries: u64, host: &impl Host) {
-        let numbers: Vec<_> = (self.tries + 1..=max_tries.min(self.tries + ROUND)).collect();
+    pub fn run_round(&mut self, max_tries: u64, host: &impl Host) {
+        let numbers: Vec<_> =
+            (self.tries + 1..=max_tries.min(self.tries + TRIES_PER_ROUND)).collect();
         // A try that the host has cancelled gives `None`, and one without a hit `Some(None)`.
         let results =
-            host.map(&numbers, |number| (!host.is_over()).then(|| self.try_one(*number, host)));
+            host.map(&numbers, |number| (!host.should_stop()).then(|| self.run_try(*number, host)));
         self.tries += results.iter().flatten().count() as u64;
 
         // Hits of one kind are mostly the same difference, so only the smallest is investigated.
         let mut hits: Vec<_> = results.into_iter().flatten().flatten().collect();
-        hits.order_by_key(|hit| (hit.fact.aspect, hit.release, failures(&hit.actions), hit.number));
-        hits.dedup_by_key(|hit| (hit.fact.aspect, hit.release));
+        hits.stable_sort_by_key(|hit| {
+            (hit.fact.kind, hit.release, count_failures(&hit.actions), hit.try_number)
+        });
+        hits.dedup_by_key(|hit| (hit.fact.kind, hit.release));
         for hit in hits {
-            if !host.is_over()
-                && !self.is_known(&hit)
+            if !host.should_stop()
+                && !self.is_covered(&hit)
                 && let Some(finding) = self.investigate(hit, host)
             {
-                self.keep(finding);
+                self.record_finding(finding);
             }
         }
     }
 
-    fn sequence<'a>(&'a self, actions: &'a [Action]) -> Sequence<'a> {
-        Sequence { setup: &self.cluster.setup, seed: self.seed, prelude: &self.prelude, actions }
+    fn sequence<'a>(&'a self, actions: &'a [ScriptAction]) -> Sequence<'a> {
+        Sequence {
+            setup: &self.base_scenario.setup,
+            seed: self.seed,
+            prelude: &self.prelude,
+            actions,
+        }
     }
 
     /// Generates and plays the sequence of try `number`. Returns a hit unless the sequence is
     /// harmless, or an earlier finding covers it.
-    fn try_one(&self, number: u64, host: &impl Host) -> Option<Hit> {
-        let mut prng = Prng::new(mix(mix(self.seed) ^ number));
-        let setup = &self.cluster.setup;
+    fn run_try(&self, number: u64, host: &impl Host) -> Option<SearchHit> {
+        let mut prng = Prng::new(split_mix64(split_mix64(self.seed) ^ number));
+        let setup = &self.base_scenario.setup;
         let actions = match self.goal {
             // Ordinary sequences mostly repair their failures, so every fourth try does not.
-            Goal::Damage(_) if number % 4 == 1 => Script::unattended(&mut prng, setup),
-            Goal::Damage(_) | Goal::Difference(..) => Script::ordinary(&mut prng, setup),
+            SearchGoal::Damage(_) if number % 4 == 1 => {
+                ScriptGenerator::generate_unrepaired_failure(&mut prng, setup)
+            }
+            SearchGoal::Damage(_) | SearchGoal::Difference(..) => {
+                ScriptGenerator::generate_ordinary(&mut prng, setup)
+            }
         };
 
         let harm = self.worst_harm(&actions);
-        host.show(Progress::Tried { actions: &actions, is_hit: harm.is_some() });
+        host.report_progress(ExploreProgress::Tried { actions: &actions, is_hit: harm.is_some() });
         let (fact, release, spared) = harm?;
-        let hit = Hit { fact, release, spared, actions, number };
-        (!self.is_known(&hit)).then_some(hit)
+        let hit =
+            SearchHit { fact, release, unaffected_release: spared, actions, try_number: number };
+        (!self.is_covered(&hit)).then_some(hit)
     }
 
     /// Plays a sequence, and returns its worst harm that matches the goal, the release that has the
     /// harm, and (in a search for differences) the release that does not.
-    fn worst_harm(&self, actions: &[Action]) -> Option<(Fact, Release, Option<Release>)> {
+    fn worst_harm(
+        &self,
+        actions: &[ScriptAction],
+    ) -> Option<(OutcomeFact, Release, Option<Release>)> {
         let sequence = self.sequence(actions);
-        let cache = Plays::of(&sequence);
-        let outcome_in = |release: Release| cache.outcome(release.knobs(), 0);
+        let cache = OutcomeCache::new(&sequence);
+        let outcome_in = |release: Release| cache.outcome(release.behaviors(), 0);
         match self.goal {
-            Goal::Damage(release) => {
-                let fact = self.worst_extra_harm(&outcome_in(release), &self.before)?;
+            SearchGoal::Damage(release) => {
+                let fact = self.worst_extra_harm(&outcome_in(release), &self.baseline)?;
                 Some((fact, release, None))
             }
-            Goal::Difference(a, b) => {
+            SearchGoal::Difference(a, b) => {
                 let [in_a, in_b] = [a, b].map(outcome_in);
                 let only_a = self.worst_extra_harm(&in_a, &in_b).map(|fact| (fact, a, Some(b)));
                 let only_b = self.worst_extra_harm(&in_b, &in_a).map(|fact| (fact, b, Some(a)));
@@ -297,56 +321,60 @@ impl Search {
     }
 
     /// The worst harm that `outcome` has and `other` does not, if it is bad enough for a finding.
-    fn worst_extra_harm(&self, outcome: &Outcome, other: &Outcome) -> Option<Fact> {
+    fn worst_extra_harm(&self, outcome: &RunOutcome, other: &RunOutcome) -> Option<OutcomeFact> {
         let other_facts = other.facts()?;
         let mut extra = outcome.facts()?.difference(other_facts);
 
         // A finding can claim that there are dead members, but not on which store. So they are no
         // difference if both outcomes have some.
-        let is_dead_members = |fact: &Fact| fact.aspect == Aspect::DeadMembers;
+        let is_dead_members = |fact: &OutcomeFact| fact.kind == HarmKind::DeadMembers;
         let other_has_dead_members = other_facts.iter().any(is_dead_members);
         let worst = extra.find(|fact| !(other_has_dead_members && is_dead_members(fact)))?;
-        (worst.aspect <= self.least).then(|| worst.clone())
+        (worst.kind <= self.mildest_harm).then(|| worst.clone())
     }
 
     /// Whether an earlier finding covers `hit`, so that investigating it would show nothing new.
-    fn is_known(&self, hit: &Hit) -> bool {
+    fn is_covered(&self, hit: &SearchHit) -> bool {
         let mut findings = self.found.iter().filter(|finding| finding.release == hit.release);
-        findings.any(|finding| match hit.spared {
+        findings.any(|finding| match hit.unaffected_release {
             // A search for damage wants fewer failures, and shrinking seldom removes over half.
             None => {
-                finding.fact.aspect == hit.fact.aspect
-                    && 2 * finding.failures() <= failures(&hit.actions) + 1
+                finding.fact.kind == hit.fact.kind
+                    && 2 * finding.failure_count() <= count_failures(&hit.actions) + 1
             }
             // A difference is covered if switching the finding's behaviors prevents this harm too.
             Some(unaffected) => {
-                let unaffected_knobs = unaffected.knobs();
-                let mut fixed_knobs = hit.release.knobs();
-                for behavior in &finding.behaviors.knobs {
-                    fixed_knobs = behavior.set(fixed_knobs, behavior.get(&unaffected_knobs));
+                let unaffected_behaviors = unaffected.behaviors();
+                let mut fixed_behaviors = hit.release.behaviors();
+                for behavior in &finding.behaviors.behaviors {
+                    fixed_behaviors =
+                        behavior.set(fixed_behaviors, behavior.get(&unaffected_behaviors));
                 }
-                let is_at_least_as_bad = finding.fact.aspect <= hit.fact.aspect;
+                let is_at_least_as_bad = finding.fact.kind <= hit.fact.kind;
                 is_at_least_as_bad
-                    && !self.sequence(&hit.actions).play(fixed_knobs, 0).outcome.has(&hit.fact)
+                    && !self.sequence(&hit.actions).play(fixed_behaviors, 0).outcome.has(&hit.fact)
             }
         })
     }
 
     /// Adds a finding. Only the worst is kept for each set of behaviors, and only the smallest for
     /// each kind of damage.
-    fn keep(&mut self, new: Finding) {
-        let is_same = |old: &Finding| match self.goal {
-            Goal::Damage(_) => old.fact.aspect == new.fact.aspect,
-            Goal::Difference(..) => old.release == new.release && old.behaviors == new.behaviors,
+    fn record_finding(&mut self, new: SearchFinding) {
+        let is_same = |old: &SearchFinding| match self.goal {
+            SearchGoal::Damage(_) => old.fact.kind == new.fact.kind,
+            SearchGoal::Difference(..) => {
+                old.release == new.release && old.behaviors == new.behaviors
+            }
         };
-        let rank =
-            |finding: &Finding| (finding.fact.aspect, finding.failures(), finding.actions.len());
+        let rank = |finding: &SearchFinding| {
+            (finding.fact.kind, finding.failure_count(), finding.actions.len())
+        };
         match self.found.iter().position(is_same) {
             Some(index) if rank(&new) < rank(&self.found[index]) => self.found[index] = new,
             Some(_) => {}
             None => self.found.push(new),
         }
-        self.found.order_by_key(|finding| (finding.fact.aspect, finding.found_in));
+        self.found.stable_sort_by_key(|finding| (finding.fact.kind, finding.try_number));
     }
 }
 

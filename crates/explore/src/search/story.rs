@@ -2,81 +2,91 @@
 //! for each command, and `expect` lines that check the harm. In a search for differences, the
 //! scenario also plays the *unaffected* release, which does not have the harm.
 
-use commands::{Bound, Condition, Measure, holds, measured};
-use scenario::story::{Cause, Expectation, Health, Look, Subject};
-use scenario::{Check, Line, Releases, Request, Run, Scenario, Step, Text};
-use sim::sorted::Order;
+use commands::{Bound, ClusterMeasure, Condition, holds, measure_value};
+use scenario::story::{Expectation, IncidentCause, SceneSpec, SceneSubject, StatedHealth};
+use scenario::{ConditionCheck, Releases, Request, Run, Scenario, Step, StepLine, Text};
+use sim::sorted::StableSort;
 use sim::store::{Engine, StoreState};
 use sim::{Cluster, Release, StoreId};
 use text::{Lang, text};
 
-use super::{Goal, Hit, Search, step_title};
+use super::{Search, SearchGoal, SearchHit, step_title};
 use crate::outcome::LONGEST_SETTLING_MS;
-use crate::script::Action;
+use crate::script::ScriptAction;
 use crate::shrink::stores_of;
-use crate::{Aspect, Behaviors, Fact};
+use crate::{DecidingBehaviors, HarmKind, OutcomeFact};
 
 impl Search {
-    /// Returns the hit's scenario and [`Finding::progress`](super::Finding::progress), or `None` if
+    /// Returns the hit's scenario and [`SearchFinding::tiflash_progress`](super::Finding::progress), or `None` if
     /// the harm is gone after the longest settling time.
-    pub(super) fn story(&self, hit: &Hit, behaviors: &Behaviors) -> Option<(Scenario, Vec<u64>)> {
-        let Hit { fact, release, spared, .. } = hit;
+    pub(super) fn write_story(
+        &self,
+        hit: &SearchHit,
+        behaviors: &DecidingBehaviors,
+    ) -> Option<(Scenario, Vec<u64>)> {
+        let SearchHit { fact, release, unaffected_release: spared, .. } = hit;
         let mut story = self.draft_story(hit)?;
 
         // The ending is written from a run of the story itself, so the file cannot claim more.
-        let mut run = Run::of_releases(story.clone(), &story.releases, None).ok()?;
-        run.start_all();
+        let mut run = Run::from_releases(story.clone(), &story.releases, None).ok()?;
+        run.start_all_steps();
         run.finish_script();
         story.end = run.now();
-        let clusters: Vec<_> = run.worlds().iter().map(|simulated| &simulated.cluster).collect();
+        let clusters: Vec<_> = run.clusters().iter().map(|simulated| &simulated.cluster).collect();
         story.expectations = verified_expectations(fact, story.releases, &clusters)?;
 
         let last_step = story.steps.len() - 1;
-        story.steps[last_step].looks = ending(hit, clusters[0]);
+        story.steps[last_step].scenes = final_scenes(hit, clusters[0]);
         if let Some(spared) = spared {
-            let text = Text::of(|lang| reason(behaviors, *release, *spared, lang));
+            let text = Text::from_fn(|lang| cause_text(behaviors, *release, *spared, lang));
             story.steps[last_step].text = text.clone();
-            story.causes.push(Cause { text, step: last_step });
+            story.causes.push(IncidentCause { text, step: last_step });
         }
 
         let mut tiflash_progress = Vec::new();
-        if fact.aspect == Aspect::TiflashMissing {
-            let measure = Measure::Progress(fact.subject.clone());
+        if fact.kind == HarmKind::TiflashMissing {
+            let measure = ClusterMeasure::Progress(fact.subject.clone());
             tiflash_progress
-                .extend(clusters.iter().filter_map(|cluster| measured(&measure, cluster)));
+                .extend(clusters.iter().filter_map(|cluster| measure_value(&measure, cluster)));
         }
         Some((Scenario::parse(&story.id, &story.to_string()).ok()?, tiflash_progress))
     }
 
     /// The hit's scenario without its ending: the prelude, a step for each command with the waits
     /// that follow it, and a last step in which the cluster settles.
-    fn draft_story(&self, hit: &Hit) -> Option<Scenario> {
-        let Hit { fact, release, spared, .. } = hit;
-        let mut steps = vec![step(words("found-start"), &self.prelude)];
-        for actions in hit.actions.chunk_by(|_, next| matches!(next, Action::Wait(_))) {
+    fn draft_story(&self, hit: &SearchHit) -> Option<Scenario> {
+        let SearchHit { fact, release, unaffected_release: spared, .. } = hit;
+        let mut steps = vec![scenario_step(text_for_key("found-start"), &self.prelude)];
+        for actions in hit.actions.chunk_by(|_, next| matches!(next, ScriptAction::Wait(_))) {
             match &actions[0] {
-                Action::Command(command) => {
-                    let title = Text::of(|lang| step_title(command, &self.cluster.setup, lang));
-                    steps.push(Step { looks: looks_at(&actions[0]), ..step(title, actions) });
+                ScriptAction::Command(command) => {
+                    let title =
+                        Text::from_fn(|lang| step_title(command, &self.base_scenario.setup, lang));
+                    steps.push(Step {
+                        scenes: scenes_for_action(&actions[0]),
+                        ..scenario_step(title, actions)
+                    });
                 }
-                Action::Wait(_) | Action::Upgrade(_) => steps[0].lines.extend(lines(actions)),
+                ScriptAction::Wait(_) | ScriptAction::Upgrade(_) => {
+                    steps[0].lines.extend(scenario_lines(actions))
+                }
             }
         }
-        let harm = Text::of(|lang| sentence_case(&fact.text(lang)));
-        steps.push(step(harm.clone(), &[Action::Wait(LONGEST_SETTLING_MS)]));
+        let harm = Text::from_fn(|lang| sentence_case(&fact.text(lang)));
+        steps.push(scenario_step(harm.clone(), &[ScriptAction::Wait(LONGEST_SETTLING_MS)]));
 
         let releases = match self.goal {
-            Goal::Difference(..) => Releases::two(*release, (*spared)?),
-            Goal::Damage(_) => Releases::one(*release),
+            SearchGoal::Difference(..) => Releases::two(*release, (*spared)?),
+            SearchGoal::Damage(_) => Releases::one(*release),
         };
-        let opening = Text::of(|lang| match spared {
+        let opening = Text::from_fn(|lang| match spared {
             Some(spared) => {
                 text!(lang, "found-difference", fact = fact.text(lang), release, spared)
             }
             None => text!(lang, "found-damage", fact = fact.text(lang), release),
         });
         Some(Scenario {
-            id: format!("found-{}-{}", fact.aspect.name(), hit.number),
+            id: format!("found-{}-{}", fact.kind.name(), hit.try_number),
             title: harm,
             opening,
             seed: self.seed,
@@ -87,7 +97,7 @@ impl Search {
             exercise: None,
             releases,
             expectations: Vec::new(),
-            ..self.cluster.clone()
+            ..self.base_scenario.clone()
         })
     }
 }
@@ -95,13 +105,14 @@ impl Search {
 /// The expectations that the first release ends with `fact` and the second, if any, does not.
 /// Returns `None` unless they hold in `clusters`, which have played the story in these releases.
 fn verified_expectations(
-    fact: &Fact,
+    fact: &OutcomeFact,
     releases: Releases,
     clusters: &[&Cluster],
 ) -> Option<Vec<Expectation>> {
-    let affected_checks = claim(fact, clusters[0], clusters.get(1).copied());
+    let affected_checks = checks_for_fact(fact, clusters[0], clusters.get(1).copied());
     let first_check = affected_checks.first()?;
-    let unaffected_checks = vec![Check { holds: !first_check.holds, ..first_check.clone() }];
+    let unaffected_checks =
+        vec![ConditionCheck { holds: !first_check.holds, ..first_check.clone() }];
 
     let mut expectations = Vec::new();
     let checks_by_release = releases.into_iter().zip([affected_checks, unaffected_checks]);
@@ -114,8 +125,8 @@ fn verified_expectations(
     Some(expectations)
 }
 
-fn words(key: &'static str) -> Text {
-    Text::of(|lang| lang.text(key).to_owned())
+fn text_for_key(key: &'static str) -> Text {
+    Text::from_fn(|lang| lang.text(key).to_owned())
 }
 
 /// Capitalizes a clause for use as a headline, unless it begins with a table's name (`db.table`).
@@ -129,53 +140,66 @@ fn sentence_case(clause: &str) -> String {
     }
 }
 
-fn reason(behaviors: &Behaviors, from: Release, to: Release, lang: Lang) -> String {
-    let changes =
-        behaviors.changes(from, to, lang).join(if lang == Lang::Zh { "；" } else { "; " });
+fn cause_text(behaviors: &DecidingBehaviors, from: Release, to: Release, lang: Lang) -> String {
+    let changes = behaviors.describe_changes(from, to, lang).join(if lang == Lang::Zh {
+        "；"
+    } else {
+        "; "
+    });
     format!("{} {changes}", behaviors.heading(lang))
 }
 
-fn lines(actions: &[Action]) -> Vec<Line> {
-    let line =
-        |request: Request| Line { number: 0, written: String::new(), request, checks: vec![] };
-    actions.iter().filter_map(Action::request).map(line).collect()
+fn scenario_lines(actions: &[ScriptAction]) -> Vec<StepLine> {
+    let line = |request: Request| StepLine {
+        line_number: 0,
+        written: String::new(),
+        request,
+        checks: vec![],
+    };
+    actions.iter().filter_map(ScriptAction::request).map(line).collect()
 }
 
-fn step(title: Text, actions: &[Action]) -> Step {
-    Step { title, lines: lines(actions), ..Step::default() }
+fn scenario_step(title: Text, actions: &[ScriptAction]) -> Step {
+    Step { title, lines: scenario_lines(actions), ..Step::default() }
 }
 
 /// A scene that shows the stores of a command. If there are none, the events choose the scene.
-fn looks_at(action: &Action) -> Vec<Look> {
+fn scenes_for_action(action: &ScriptAction) -> Vec<SceneSpec> {
     let stores = stores_of(action);
-    if stores.is_empty() { Vec::new() } else { vec![Look { stores, ..Look::default() }] }
+    if stores.is_empty() { Vec::new() } else { vec![SceneSpec { stores, ..SceneSpec::default() }] }
 }
 
 /// The `expect` checks that state `fact` about `cluster`. They are chosen so that the first one
 /// fails in the `unaffected` cluster.
-fn claim(fact: &Fact, cluster: &Cluster, unaffected: Option<&Cluster>) -> Vec<Check> {
-    let is = |condition| Check { number: 0, holds: true, condition };
-    let is_not = |condition| Check { number: 0, holds: false, condition };
+fn checks_for_fact(
+    fact: &OutcomeFact,
+    cluster: &Cluster,
+    unaffected: Option<&Cluster>,
+) -> Vec<ConditionCheck> {
+    let is = |condition| ConditionCheck { line_number: 0, holds: true, condition };
+    let is_not = |condition| ConditionCheck { line_number: 0, holds: false, condition };
     let table = fact.subject.clone();
-    match fact.aspect {
-        Aspect::LostWrites => {
+    match fact.kind {
+        HarmKind::LostWrites => {
             let least = unaffected.map_or(0, |unaffected| unaffected.client_stats().lost()) + 1;
-            vec![is(Condition::Within(Measure::LostWrites, Bound::AtLeast(least)))]
+            vec![is(Condition::Within(ClusterMeasure::LostWrites, Bound::AtLeast(least)))]
         }
-        Aspect::Unavailable => vec![is_not(Condition::Writable(table))],
-        Aspect::TiflashMissing => vec![is_not(Condition::Available(table))],
-        Aspect::RecoveryFailed => vec![is(Condition::RecoveryFailed)],
-        Aspect::RecoveryStuck => {
+        HarmKind::Unavailable => vec![is_not(Condition::Writable(table))],
+        HarmKind::TiflashMissing => vec![is_not(Condition::Available(table))],
+        HarmKind::RecoveryFailed => vec![is(Condition::RecoveryFailed)],
+        HarmKind::RecoveryStuck => {
             // Put first the way in which the recovery ended in the unaffected cluster.
             let mut ends = [Condition::RecoveryFinished, Condition::RecoveryFailed];
-            ends.order_by_key(|end| unaffected.is_none_or(|unaffected| !holds(end, unaffected)));
+            ends.stable_sort_by_key(|end| {
+                unaffected.is_none_or(|unaffected| !holds(end, unaffected))
+            });
             ends.map(is_not).into()
         }
-        Aspect::StuckStore => {
+        HarmKind::StuckStore => {
             let state = Some(StoreState::Offline);
-            offline(cluster).map(|store| is(Condition::StoreIs { store, state })).collect()
+            offline_stores(cluster).map(|store| is(Condition::StoreIs { store, state })).collect()
         }
-        Aspect::LaggingMembers => {
+        HarmKind::LaggingMembers => {
             let tables = cluster.tidb().tables();
             let conditions = tables.map(|table| Condition::Healthy(table.name.clone()));
             let tells_apart = |healthy: &Condition| {
@@ -183,60 +207,59 @@ fn claim(fact: &Fact, cluster: &Cluster, unaffected: Option<&Cluster>) -> Vec<Ch
             };
             conditions.filter(tells_apart).map(is_not).collect()
         }
-        Aspect::DeadMembers => vec![is(Condition::DeadPeers { at_least: 1 })],
-        Aspect::Lookups => {
+        HarmKind::DeadMembers => vec![is(Condition::DeadPeers { at_least: 1 })],
+        HarmKind::Lookups => {
             // Clearly more failures than the unaffected cluster has.
             let at_least = 2 * unaffected.map_or(0, Cluster::failed_resolves) + 10;
             vec![is(Condition::FailedResolves { at_least })]
         }
-        Aspect::Refused => Vec::new(),
+        HarmKind::Refused => Vec::new(),
     }
 }
 
-fn offline(cluster: &Cluster) -> impl Iterator<Item = StoreId> {
+fn offline_stores(cluster: &Cluster) -> impl Iterator<Item = StoreId> {
     let records = cluster.pd().stores().iter();
     records.filter(|(_, record)| record.state == StoreState::Offline).map(|(store, _)| *store)
 }
 
 /// The scenes of the last step, which show the harm: one scene, or one for each of two releases.
-fn ending(hit: &Hit, cluster: &Cluster) -> Vec<Look> {
-    let Hit { fact, release, spared, .. } = hit;
+fn final_scenes(hit: &SearchHit, cluster: &Cluster) -> Vec<SceneSpec> {
+    let SearchHit { fact, release, unaffected_release: spared, .. } = hit;
     let running = |engine| {
         let stores = cluster.stores().filter(|store| store.is_running());
-        Vec::from_iter(
-            stores
-                .filter(|store| cluster.store_meta(store).engine == engine)
-                .map(|store| store.id()),
-        )
+        stores
+            .filter(|store| cluster.store_meta(store).engine == engine)
+            .map(|store| store.id())
+            .collect::<Vec<_>>()
     };
-    let table = || Subject::Tables(vec![fact.subject.clone()]);
-    let (subject, mut stores) = match fact.aspect {
-        Aspect::LostWrites | Aspect::Unavailable => (table(), running(Engine::TiKv)),
-        Aspect::TiflashMissing => (table(), running(Engine::TiFlash)),
-        Aspect::StuckStore => (Subject::States, offline(cluster).collect()),
-        Aspect::Lookups => {
+    let table = || SceneSubject::Tables(vec![fact.subject.clone()]);
+    let (subject, mut stores) = match fact.kind {
+        HarmKind::LostWrites | HarmKind::Unavailable => (table(), running(Engine::TiKv)),
+        HarmKind::TiflashMissing => (table(), running(Engine::TiFlash)),
+        HarmKind::StuckStore => (SceneSubject::States, offline_stores(cluster).collect()),
+        HarmKind::Lookups => {
             let loops = cluster.orphaned_resolve_loops();
-            (Subject::Lookups, loops.iter().take(1).map(|(store, ..)| *store).collect())
+            (SceneSubject::Lookups, loops.iter().take(1).map(|(store, ..)| *store).collect())
         }
-        Aspect::RecoveryStuck
-        | Aspect::RecoveryFailed
-        | Aspect::LaggingMembers
-        | Aspect::DeadMembers
-        | Aspect::Refused => (Subject::default(), Vec::new()),
+        HarmKind::RecoveryStuck
+        | HarmKind::RecoveryFailed
+        | HarmKind::LaggingMembers
+        | HarmKind::DeadMembers
+        | HarmKind::Refused => (SceneSubject::default(), Vec::new()),
     };
     if stores.is_empty() {
         stores = cluster.stores().map(|store| store.id()).collect();
     }
 
-    let look = Look { subject, stores, ..Look::default() };
+    let look = SceneSpec { subject, stores, ..SceneSpec::default() };
     let Some(spared) = spared else { return vec![look] };
-    let scene_in = |release: &Release, health, key| Look {
+    let scene_in = |release: &Release, health, key| SceneSpec {
         release: Some(*release),
-        outcome: Some((health, words(key))),
+        outcome: Some((health, text_for_key(key))),
         ..look.clone()
     };
     vec![
-        scene_in(release, Health::Broken, "found-affected"),
-        scene_in(spared, Health::Whole, "found-spared"),
+        scene_in(release, StatedHealth::Broken, "found-affected"),
+        scene_in(spared, StatedHealth::Whole, "found-spared"),
     ]
 }

@@ -9,10 +9,10 @@ use text::{Lang, text};
 /// same sentence as in the lab's history.
 #[expect(clippy::wildcard_enum_match_arm, reason = "it only presents")]
 pub fn step_title(command: &Command, setup: &Setup, lang: Lang) -> String {
-    let name_stores = |stores: &[StoreId]| names(stores, setup, lang);
+    let name_stores = |stores: &[StoreId]| store_names(stores, setup, lang);
     let name_nodes = |nodes: &[Node]| {
         let store = |node: &Node| if let Node::Store(id) = node { Some(*id) } else { None };
-        name_stores(&Vec::from_iter(nodes.iter().filter_map(store)))
+        name_stores(&nodes.iter().filter_map(store).collect::<Vec<_>>())
     };
     match command {
         Command::SetLoad { tables, writes_per_minute: 1.. } if !tables.is_empty() => {
@@ -41,13 +41,13 @@ pub fn step_title(command: &Command, setup: &Setup, lang: Lang) -> String {
         Command::Pd(PdCommand::RemoveTombstone) => text!(lang, "found-remove-tombstone"),
         Command::Pd(PdCommand::ForceNewPdCluster) => text!(lang, "found-new-pd"),
         Command::Pd(PdCommand::RecoverPd) => text!(lang, "found-recover-pd"),
-        _ => commands::sentence(command, lang),
+        _ => commands::describe_command(command, lang),
     }
 }
 
 /// Names stores as the picture does: `TiKV 1, 2, TiFlash 502`. A store that the sequence itself
 /// added is not in `setup`, so it is just called `store`.
-fn names(stores: &[StoreId], setup: &Setup, lang: Lang) -> String {
+fn store_names(stores: &[StoreId], setup: &Setup, lang: Lang) -> String {
     let mut groups = Vec::new();
     for (engine, name) in
         [(Some(Engine::TiKv), "TiKV"), (Some(Engine::TiFlash), "TiFlash"), (None, "store")]
@@ -56,7 +56,7 @@ fn names(stores: &[StoreId], setup: &Setup, lang: Lang) -> String {
             let store = setup.stores.iter().find(|store| store.meta.id == **id);
             store.map(|store| store.meta.engine) == engine
         };
-        let ids = Vec::from_iter(stores.iter().filter(is_of_engine).map(StoreId::to_string));
+        let ids: Vec<_> = stores.iter().filter(is_of_engine).map(StoreId::to_string).collect();
         if !ids.is_empty() {
             groups.push(format!("{name} {}", lang.list(&ids)));
         }

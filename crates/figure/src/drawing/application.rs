@@ -6,45 +6,55 @@
 
 use text::text;
 use view::EntityRef;
-use view::picture::{Band, Layout, Mark, Opened, Span, Target};
+use view::picture::{Band, ClickTarget, PanelLayout, RegionDetail, ReplicaState, Span};
 use view::scene::Grade;
 
-use super::item::{Area, Color, Depth, Paint, Point, Role, Shape, Stroke};
-use super::opened::{self, Body};
-use super::pen::{BOX_ROUNDING, Font, Pen, straight};
-use super::words;
+use super::item::{Area, Color, ControlRole, Depth, Paint, Point, Shape, Stroke};
+use super::labels;
+use super::pen::{BOX_ROUNDING, Font, Pen, straight_curve};
+use super::region_detail::{self, ReplicaLayout};
 
 /// Draws the application's box, if the panel shows one Region and has room for the box.
 pub(super) fn draw(pen: &mut Pen<'_>) {
-    let body = Body::of(pen);
-    let Some(detail) = &pen.panel.opened else { return };
-    let Some(area) = area(pen, body) else { return };
+    let body = ReplicaLayout::new(pen);
+    let Some(detail) = &pen.panel.region_detail else { return };
+    let Some(area) = box_area(pen, body) else { return };
     let name = pen.lang.text("picture-app");
     let states = service_states(pen, detail);
 
     // The box turns red when writes fail. A click on it selects the table.
     let can_write = can_write(pen, detail);
     let paint = if can_write {
-        Paint::line(Color::Line, Stroke::Thin).over(Color::Paper)
+        Paint::outline(Color::Line, Stroke::Thin).with_fill(Color::Paper)
     } else {
         Paint::tinted(Color::Broken, Stroke::Thin)
     };
-    pen.rect(("app", 0, 0), Depth::Mark, area, BOX_ROUNDING, paint);
+    pen.draw_rect(("app", 0, 0), Depth::Mark, area, BOX_ROUNDING, paint);
     if let Some((table, _)) = detail.table.tables.first() {
         let texts: Vec<_> = states.iter().map(|(_, state)| state.clone()).collect();
         let label = format!("{name}: {}", pen.lang.list(&texts));
-        pen.control(Role::Button, Target::Entity(EntityRef::Table(*table)), label, area);
+        pen.add_control(
+            ControlRole::Button,
+            ClickTarget::Entity(EntityRef::Table(*table)),
+            label,
+            area,
+        );
     }
 
-    let leader = detail.row.members.iter().find(|member| member.mark == Mark::Leader);
+    let leader = detail.row.members.iter().find(|member| member.state == ReplicaState::Leader);
     if can_write && let Some(leader) = leader {
-        let path = Shape::Curve(way(area, pen.layout, body, leader.column));
-        pen.add(("app-link", 0, 0), Depth::Line, path, Paint::line(Color::Kv, Stroke::Thin));
+        let path = Shape::Curve(write_path(area, pen.layout, body, leader.column));
+        pen.add_shape(
+            ("app-link", 0, 0),
+            Depth::Line,
+            path,
+            Paint::outline(Color::Kv, Stroke::Thin),
+        );
     }
 
     if pen.layout.gutter.width == 0.0 {
         let (color, text) = one_line_label(pen, detail);
-        pen.write(("app", 0, 2), &text, area.center(), Font::small(color).bold());
+        pen.draw_text(("app", 0, 2), &text, area.center(), Font::small(color).bold());
     } else {
         draw_name_and_states(pen, name, &states, area);
         draw_notes(pen, detail, area, body);
@@ -54,21 +64,21 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
 /// Draws the application's name and a line for each of its states, centered in `area`.
 fn draw_name_and_states(pen: &mut Pen<'_>, name: &str, states: &[(Color, String)], area: Area) {
     let (x, middle_y) = area.center();
-    let name_y = middle_y - states.len() as f64 * Layout::LINE * pen.em / 2.0;
-    pen.write(("app", 0, 1), name, (x, name_y), Font::normal(Color::Ink).bold());
+    let name_y = middle_y - states.len() as f64 * PanelLayout::LINE_HEIGHT * pen.em / 2.0;
+    pen.draw_text(("app", 0, 1), name, (x, name_y), Font::normal(Color::Ink).bold());
     for (index, (color, state)) in states.iter().enumerate() {
-        let y = name_y + (index + 1) as f64 * Layout::LINE * pen.em;
-        pen.write(("app", index as u64, 2), state, (x, y), Font::small(*color).bold());
+        let y = name_y + (index + 1) as f64 * PanelLayout::LINE_HEIGHT * pen.em;
+        pen.draw_text(("app", index as u64, 2), state, (x, y), Font::small(*color).bold());
     }
 }
 
 /// Writes need timestamps from PD as well as a working Region.
-fn can_write(pen: &Pen<'_>, detail: &Opened) -> bool {
+fn can_write(pen: &Pen<'_>, detail: &RegionDetail) -> bool {
     detail.row.accepts_writes && pen.panel.has_timestamps
 }
 
 /// Lines that say whether writes work and, if the table wants TiFlash, whether analytics do.
-fn service_states(pen: &Pen<'_>, detail: &Opened) -> Vec<(Color, String)> {
+fn service_states(pen: &Pen<'_>, detail: &RegionDetail) -> Vec<(Color, String)> {
     let state = |works: bool, name_key, failure_key| {
         if works {
             (Color::Whole, format!("✓ {}", pen.lang.text(name_key)))
@@ -84,7 +94,7 @@ fn service_states(pen: &Pen<'_>, detail: &Opened) -> Vec<(Color, String)> {
 }
 
 /// The application's name with its first failure, for a panel without a gutter.
-fn one_line_label(pen: &Pen<'_>, detail: &Opened) -> (Color, String) {
+fn one_line_label(pen: &Pen<'_>, detail: &RegionDetail) -> (Color, String) {
     match service_states(pen, detail).into_iter().find(|(color, _)| *color == Color::Broken) {
         Some((color, state)) => (color, text!(pen.lang, "picture-app-state", state)),
         None => (Color::Whole, format!("{} ✓", pen.lang.text("picture-app"))),
@@ -92,36 +102,41 @@ fn one_line_label(pen: &Pen<'_>, detail: &Opened) -> (Color, String) {
 }
 
 /// The area of the application's box, or `None` if the panel has no such box.
-pub(super) fn area(pen: &Pen<'_>, body: Body) -> Option<Area> {
+pub(super) fn box_area(pen: &Pen<'_>, body: ReplicaLayout) -> Option<Area> {
     let Pen { em, layout, .. } = *pen;
-    let detail = pen.panel.opened.as_ref()?;
+    let detail = pen.panel.region_detail.as_ref()?;
 
     // In the gutter, the box is level with the replicas' symbols.
     if layout.gutter.width > 0.0 {
         let span = Span { left: layout.gutter.left, width: layout.gutter.width - 1.6 * em };
         let padding = (0.36 * layout.body.height - 2.4 * em).clamp(0.45 * em, 1.3 * em);
         let line_count = 1 + service_states(pen, detail).len();
-        let height = line_count as f64 * Layout::LINE * em + padding;
+        let height = line_count as f64 * PanelLayout::LINE_HEIGHT * em + padding;
         // A tall box in a short panel must not reach into PD's bar.
-        let y = body.mark_y.max(layout.lane.top + 0.4 * em + height / 2.0);
-        return Some(Area::around((span.middle(), y), span.width, height));
+        let y = body.symbol_y.max(layout.pd_gap.top + 0.4 * em + height / 2.0);
+        return Some(Area::centered_at((span.middle(), y), span.width, height));
     }
 
     // Otherwise it needs the lane between PD and the cards, which a remark of PD may occupy.
-    let has_pd_remark = pen.panel.pd.is_some();
-    if pen.is_contrast() || layout.lane.height <= 3.0 * em || has_pd_remark {
+    let has_pd_remark = pen.panel.pd_activity.is_some();
+    if pen.is_contrast() || layout.pd_gap.height <= 3.0 * em || has_pd_remark {
         return None;
     }
     let (_, label) = one_line_label(pen, detail);
-    let width = pen.width(&label, Font::small(Color::Ink).bold()) + 0.9 * em;
-    let band = Band { top: layout.lane.top + 0.6 * em, height: 1.4 * em };
+    let width = pen.text_width(&label, Font::small(Color::Ink).bold()) + 0.9 * em;
+    let band = Band { top: layout.pd_gap.top + 0.6 * em, height: 1.4 * em };
     Some(Area::new(Span { left: layout.content.left + 0.3 * em, width }, band))
 }
 
 /// The quadratic curve from the application's box to the leader's symbol.
-pub(super) fn way(app: Area, layout: &Layout, body: Body, leader_column: usize) -> [Point; 3] {
+pub(super) fn write_path(
+    app: Area,
+    layout: &PanelLayout,
+    body: ReplicaLayout,
+    leader_column: usize,
+) -> [Point; 3] {
     let leader_x = layout.cards[leader_column].middle();
-    let symbol_top = body.mark_y - body.radius;
+    let symbol_top = body.symbol_y - body.radius;
 
     // Without a gutter, the box is above the cards, and the curve bends down to the leader.
     if layout.gutter.width == 0.0 {
@@ -130,24 +145,25 @@ pub(super) fn way(app: Area, layout: &Layout, body: Body, leader_column: usize) 
     }
     if leader_column == 0 {
         let symbol_left = leader_x - 1.15 * body.radius;
-        return straight((app.span.right(), body.mark_y), (symbol_left, body.mark_y));
+        return straight_curve((app.span.right(), body.symbol_y), (symbol_left, body.symbol_y));
     }
 
     // Arch over the stores in between. The control point is twice as high as the apex.
-    let apex = (layout.lane.top + 0.4 * layout.lane.height).max(body.mark_y - 3.0 * body.radius);
+    let apex =
+        (layout.pd_gap.top + 0.4 * layout.pd_gap.height).max(body.symbol_y - 3.0 * body.radius);
     let control = (f64::midpoint(app.span.middle(), leader_x), 2.0 * apex - symbol_top);
     [(app.span.middle(), app.band.top), control, (leader_x, symbol_top)]
 }
 
 /// Draws the Region's name and the table's other problems below the box, as far as they fit.
-fn draw_notes(pen: &mut Pen<'_>, detail: &Opened, area: Area, body: Body) {
+fn draw_notes(pen: &mut Pen<'_>, detail: &RegionDetail, area: Area, body: ReplicaLayout) {
     let Pen { em, lang, layout, .. } = *pen;
     let mut lines = Vec::new();
-    if !pen.picture.scene.has_two_lists() {
-        lines.push((Font::small(Color::Soft), vec![words::regions(&detail.row, lang)]));
-        let shows_losses = opened::lost_with(pen, detail, body).is_none();
+    if !pen.picture.scene.shows_both_pd_lists() {
+        lines.push((Font::small(Color::Soft), vec![labels::region_name(&detail.row, lang)]));
+        let shows_losses = region_detail::lost_writes_member(pen, detail, body).is_none();
         // Skip the first status, about writes, which is in the box.
-        for status in words::status(&detail.table, shows_losses, lang).into_iter().skip(1) {
+        for status in labels::table_status(&detail.table, shows_losses, lang).into_iter().skip(1) {
             if status.grade != Grade::Good {
                 lines.push((Font::small(status.grade.into()).bold(), status.wordings));
             }
@@ -158,10 +174,10 @@ fn draw_notes(pen: &mut Pen<'_>, detail: &Opened, area: Area, body: Body) {
     let next_band = if layout.caches.height > 0.0 { layout.caches } else { layout.names };
     let max_width = area.span.width + em;
     for (index, (font, wordings)) in lines.iter().enumerate() {
-        let y = area.band.bottom() + (0.85 + index as f64 * Layout::LINE) * em;
+        let y = area.band.bottom() + (0.85 + index as f64 * PanelLayout::LINE_HEIGHT) * em;
         if y < next_band.top - 0.8 * em {
             let name = ("app-note", index as u64, 0);
-            pen.write_fitting(name, wordings, (area.span.middle(), y), *font, max_width);
+            pen.draw_first_fitting(name, wordings, (area.span.middle(), y), *font, max_width);
         }
     }
 }

@@ -4,18 +4,19 @@
 //! The *gutter* is the margin left of the cards, and the *lane* the space between PD and the cards.
 //! *Wordings* are alternative texts, longest first. Lengths are multiples of `em`, the text size.
 
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 use text::text;
 use tool_output::log::Level;
 use view::picture::{
-    Band, CacheEntry, CacheState, Column, Grid, Layout, Lookup, LookupLine, Span, Target,
+    Band, CacheEntry, CacheState, ClickTarget, Column, Grid, LookupLogLine, PanelLayout,
+    ShownLookup, Span,
 };
-use view::scene::Subject;
+use view::scene::SceneSubject;
 
-use super::item::{Area, Color, Depth, Paint, Point, Role, Shape, Stroke};
-use super::movement::along;
+use super::item::{Area, Color, ControlRole, Depth, Paint, Point, Shape, Stroke};
+use super::labels;
+use super::movement::point_on_curve;
 use super::pen::{Font, Pen};
-use super::words;
 
 /// Draws the caches and the lookup, if the panel shows them. A scene about lookups gets details.
 pub(super) fn draw(pen: &mut Pen<'_>) {
@@ -27,10 +28,10 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     // One label in the gutter serves all caches, unless each card has its own heading.
     let is_about_lookups = is_about_lookups(pen);
     if layout.gutter.width > 0.0 && !is_about_lookups {
-        let font = Font::small(Color::Soft).at_start();
+        let font = Font::small(Color::Soft).align_left();
         let position = (layout.gutter.left, layout.caches.top + 0.9 * em);
         let max_width = layout.gutter.width - 0.3 * em;
-        pen.write_fitting(("caches", 0, 0), &cache_heading(pen), position, font, max_width);
+        pen.draw_first_fitting(("caches", 0, 0), &cache_heading(pen), position, font, max_width);
     }
 
     for (_, column, card) in pen.cards() {
@@ -51,7 +52,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
 }
 
 fn is_about_lookups(pen: &Pen<'_>) -> bool {
-    pen.picture.scene.subject == Subject::Lookups
+    pen.picture.scene.subject == SceneSubject::Lookups
 }
 
 fn cache_heading(pen: &Pen<'_>) -> [&'static str; 2] {
@@ -60,11 +61,17 @@ fn cache_heading(pen: &Pen<'_>) -> [&'static str; 2] {
 
 /// Draws "stopped" or "removed" in place of the cache of a store that does not run.
 fn draw_stopped_label(pen: &mut Pen<'_>, column: &Column, card: Span) {
-    let key = if words::can_return(column) { "picture-stopped" } else { "picture-removed" };
+    let key = if labels::can_return(column) { "picture-stopped" } else { "picture-removed" };
     let name = ("gone", column.stores[0].0, 0);
     let position = (card.middle(), pen.layout.caches.middle());
     let max_width = card.width - 0.2 * pen.em;
-    pen.write_fitting(name, &[pen.lang.text(key)], position, Font::small(Color::OnDark), max_width);
+    pen.draw_first_fitting(
+        name,
+        &[pen.lang.text(key)],
+        position,
+        Font::small(Color::OnDark),
+        max_width,
+    );
 }
 
 /// Draws as many entries of a store's cache as fit into its card.
@@ -81,35 +88,40 @@ fn draw_cache(pen: &mut Pen<'_>, column: &Column, card: Span) {
     let line_height = match (has_large_text, is_tall) {
         (true, _) => 2.3 * em,
         (false, true) => 1.7 * em,
-        (false, false) => Layout::LINE * em,
+        (false, false) => PanelLayout::LINE_HEIGHT * em,
     };
     let max_lines = ((height / line_height + 0.05) as usize).max(1);
 
     // The entry that is being looked up comes first.
     let looked_up = pen.panel.lookup.as_ref().map(|lookup| lookup.target);
     let mut entries: Vec<_> = column.cache.iter().collect();
-    entries.order_by_key(|entry| Some(entry.target) != looked_up);
+    entries.stable_sort_by_key(|entry| Some(entry.target) != looked_up);
 
     for (index, entry) in entries.into_iter().take(max_lines).enumerate() {
         let center = (card.middle(), top + (index as f64 + 0.5) * line_height);
-        let area = Area::around(center, max_width + 0.2 * em, 0.9 * line_height);
+        let area = Area::centered_at(center, max_width + 0.2 * em, 0.9 * line_height);
         let color = entry_color(entry, Some(entry.target) == looked_up);
         if matches!(color, Color::Broken | Color::Warn) {
             let name = ("entry-ground", card_id, entry.target.0);
-            pen.rect(name, Depth::Mark, area, 0.3, Paint::fill(color.tint()));
+            pen.draw_rect(name, Depth::Mark, area, 0.3, Paint::fill(color.tint()));
         }
 
         let font = Font::small_label(color);
         let font = if has_large_text { font.sized(1.25) } else { font };
-        let wordings = words::cache_entry(entry, pen.lang);
-        let fallback = pen.clipped(&entry.target.to_string(), font, card.width);
-        let text = pen.fitting(&wordings, font, max_width).unwrap_or(&fallback);
-        pen.write(("entry", card_id, entry.target.0), text, center, font);
+        let wordings = labels::cache_entry(entry, pen.lang);
+        let fallback = pen.ellipsized(&entry.target.to_string(), font, card.width);
+        let text = pen.first_fitting(&wordings, font, max_width).unwrap_or(&fallback);
+        pen.draw_text(("entry", card_id, entry.target.0), text, center, font);
 
         // Only the first entry and the highlighted ones can be clicked.
         if index == 0 || color != Color::Soft {
-            let label = format!("{}: {}", words::cache_name(column, pen.lang), wordings[0]);
-            pen.control(Role::Button, Target::Cache(entry.owner, entry.target), label, area);
+            let label = format!("{}: {}", labels::cache_name(column, pen.lang), wordings[0]);
+            pen.add_control(
+                ControlRole::Button,
+                ClickTarget::Cache(entry.owner, entry.target),
+                label,
+                area,
+            );
         }
     }
 }
@@ -122,12 +134,18 @@ fn draw_cache_heading(pen: &mut Pen<'_>, card_id: u64, card: Span, max_width: f6
     let mut top = band.top + 0.25 * em;
     if !is_about_lookups(pen) {
         let name = ("cache-rule", card_id, 0);
-        let paint = Paint::line(Color::Line, Stroke::Thin);
-        pen.line(name, (card.left, band.top), (card.right(), band.top), paint);
+        let paint = Paint::outline(Color::Line, Stroke::Thin);
+        pen.draw_line(name, (card.left, band.top), (card.right(), band.top), paint);
     } else if band.height > 5.0 * em {
         let name = ("cache-name", card_id, 0);
         let position = (card.middle(), top + 0.65 * em);
-        pen.write_fitting(name, &cache_heading(pen), position, Font::small(Color::Soft), max_width);
+        pen.draw_first_fitting(
+            name,
+            &cache_heading(pen),
+            position,
+            Font::small(Color::Soft),
+            max_width,
+        );
         top += 1.35 * em;
     }
     top
@@ -139,7 +157,7 @@ fn entry_color(entry: &CacheEntry, is_looked_up: bool) -> Color {
         CacheState::Retrying(_) | CacheState::Asking => Color::Broken,
         CacheState::Blacklisted if entry.is_target_running => Color::Broken,
         CacheState::Dialing | CacheState::Stale => Color::Warn,
-        CacheState::Settled | CacheState::Blacklisted | CacheState::GivenUp => {
+        CacheState::Healthy | CacheState::Blacklisted | CacheState::GivenUp => {
             if is_looked_up {
                 Color::Ink
             } else {
@@ -151,10 +169,10 @@ fn entry_color(entry: &CacheEntry, is_looked_up: bool) -> Color {
 
 /// The two quadratic curves of a lookup: the request up to PD, and the response back down. They
 /// bulge away from each other.
-pub(super) fn ways(pen: &Pen<'_>, lookup: &Lookup) -> [[Point; 3]; 2] {
-    let store_x = pen.x(lookup.column);
-    let pd_x = pen.x(lookup.asked_at);
-    let lane = pen.layout.lane;
+pub(super) fn lookup_paths(pen: &Pen<'_>, lookup: &ShownLookup) -> [[Point; 3]; 2] {
+    let store_x = pen.column_x(lookup.column);
+    let pd_x = pen.column_x(lookup.pd_column);
+    let lane = pen.layout.pd_gap;
 
     // One em, signed so that the request keeps to the store's side.
     let unit = pen.em.copysign(store_x - pd_x);
@@ -169,17 +187,17 @@ pub(super) fn ways(pen: &Pen<'_>, lookup: &Lookup) -> [[Point; 3]; 2] {
 }
 
 /// Draws a lookup's request and response as two labeled arrows.
-fn draw_lookup(pen: &mut Pen<'_>, lookup: &Lookup) {
+fn draw_lookup(pen: &mut Pen<'_>, lookup: &ShownLookup) {
     let response_color = if lookup.answer.is_ok() { Color::Whole } else { Color::Broken };
     let colors = [Color::Kv, response_color];
-    let paths = ways(pen, lookup);
+    let paths = lookup_paths(pen, lookup);
     for (index, (path, color)) in paths.into_iter().zip(colors).enumerate() {
         draw_arrow(pen, index as u64, path, color);
     }
 
     // A scene about lookups shows the number of failures elsewhere.
     let with_count = !is_about_lookups(pen);
-    for (index, wordings) in words::lookup(lookup, with_count, pen.lang).iter().enumerate() {
+    for (index, wordings) in labels::lookup(lookup, with_count, pen.lang).iter().enumerate() {
         let other_path = paths[1 - index];
         draw_arrow_label(pen, index as u64, wordings, paths[index], other_path, colors[index]);
     }
@@ -187,8 +205,8 @@ fn draw_lookup(pen: &mut Pen<'_>, lookup: &Lookup) {
 
 /// Draws a curved arrow, whose head follows the direction in which the curve ends.
 fn draw_arrow(pen: &mut Pen<'_>, id: u64, path: [Point; 3], color: Color) {
-    let paint = Paint::line(color, Stroke::Thick);
-    pen.add(("lookup", id, 0), Depth::Line, Shape::Curve(path), paint);
+    let paint = Paint::outline(color, Stroke::Thick);
+    pen.add_shape(("lookup", id, 0), Depth::Line, Shape::Curve(path), paint);
 
     let [_, (control_x, control_y), (tip_x, tip_y)] = path;
     let backwards = (control_y - tip_y).atan2(control_x - tip_x);
@@ -196,7 +214,7 @@ fn draw_arrow(pen: &mut Pen<'_>, id: u64, path: [Point; 3], color: Color) {
     for (barb, radians) in [(1, 0.5), (2, -0.5)] {
         let angle = backwards + radians;
         let end = (tip_x + barb_length * angle.cos(), tip_y + barb_length * angle.sin());
-        pen.line(("lookup", id, barb), (tip_x, tip_y), end, paint);
+        pen.draw_line(("lookup", id, barb), (tip_x, tip_y), end, paint);
     }
 }
 
@@ -213,10 +231,10 @@ fn draw_arrow_label(
     let Pen { em, layout, .. } = *pen;
 
     // The label is level with a point near its arrow's tip, and so near the other arrow's tail.
-    let (near_tip_x, y) = along(path, 0.72);
-    let (other_tail_x, _) = along(other_path, 0.28);
-    let (middle_x, _) = along(path, 0.5);
-    let (other_middle_x, _) = along(other_path, 0.5);
+    let (near_tip_x, y) = point_on_curve(path, 0.72);
+    let (other_tail_x, _) = point_on_curve(other_path, 0.28);
+    let (middle_x, _) = point_on_curve(path, 0.5);
+    let (other_middle_x, _) = point_on_curve(other_path, 0.5);
     let arrow_xs = [near_tip_x, other_tail_x, middle_x, other_middle_x];
     let left = arrow_xs.into_iter().fold(f64::MAX, f64::min) - 0.6 * em;
     let right = arrow_xs.into_iter().fold(f64::MIN, f64::max) + 0.6 * em;
@@ -225,15 +243,18 @@ fn draw_arrow_label(
     if middle_x > other_middle_x {
         places.reverse();
     }
-    let sizes: &[f64] =
-        if layout.lane.height > 4.0 * em { &[1.25, 1.0, Grid::SMALL] } else { &[Grid::SMALL] };
+    let sizes: &[f64] = if layout.pd_gap.height > 4.0 * em {
+        &[1.25, 1.0, Grid::SMALL_TEXT]
+    } else {
+        &[Grid::SMALL_TEXT]
+    };
     for text in wordings {
         for (x, max_width) in places {
             for size in sizes {
                 let font = Font::normal(color).sized(*size).bold();
-                let font = if x == left { font.at_end() } else { font.at_start() };
-                if pen.width(text, font) <= max_width {
-                    pen.write(("lookup-words", id, 0), text, (x, y), font);
+                let font = if x == left { font.align_right() } else { font.align_left() };
+                if pen.text_width(text, font) <= max_width {
+                    pen.draw_text(("lookup-words", id, 0), text, (x, y), font);
                     return;
                 }
             }
@@ -242,7 +263,7 @@ fn draw_arrow_label(
 }
 
 /// Draws the number of failed lookups as a large figure in the gutter, if there is room.
-fn draw_failure_count(pen: &mut Pen<'_>, lookup: &Lookup) {
+fn draw_failure_count(pen: &mut Pen<'_>, lookup: &ShownLookup) {
     let Pen { em, layout, .. } = *pen;
     let count = lookup.failures;
     if layout.gutter.width == 0.0 || count == 0 || layout.caches.height < 2.5 * em {
@@ -254,20 +275,20 @@ fn draw_failure_count(pen: &mut Pen<'_>, lookup: &Lookup) {
 
     // The figure grows with the available height, as far as the gutter's width allows.
     let figure = count.to_string();
-    let font = Font::normal(Color::Broken).bold().at_start();
+    let font = Font::normal(Color::Broken).bold().align_left();
     let size_by_height = (0.3 * layout.caches.height / em).clamp(1.3, 3.0);
-    let size = size_by_height.min(max_width / pen.width(&figure, font));
-    pen.write(("failures", 0, 0), &figure, (left, top + 0.5 * size * em), font.sized(size));
+    let size = size_by_height.min(max_width / pen.text_width(&figure, font));
+    pen.draw_text(("failures", 0, 0), &figure, (left, top + 0.5 * size * em), font.sized(size));
 
     let label = text!(pen.lang, "measure-lookups", count);
-    let label_font = Font::small(Color::Soft).at_start();
+    let label_font = Font::small(Color::Soft).align_left();
     let below = (left, top + (size + 0.6) * em);
-    pen.write_fitting(("failures", 0, 1), &[label], below, label_font, max_width);
+    pen.draw_first_fitting(("failures", 0, 1), &[label], below, label_font, max_width);
 }
 
 /// Draws the line that the lookup leaves in the store's log, in a box below the cards.
-fn draw_log_line(pen: &mut Pen<'_>, lookup: &Lookup) {
-    let Some(LookupLine { level, message, count }) = lookup.log else { return };
+fn draw_log_line(pen: &mut Pen<'_>, lookup: &ShownLookup) {
+    let Some(LookupLogLine { level, message, count }) = lookup.log else { return };
     let Pen { em, layout, .. } = *pen;
     let span =
         Span { left: layout.gutter.right(), width: layout.content.width - layout.gutter.width };
@@ -275,22 +296,22 @@ fn draw_log_line(pen: &mut Pen<'_>, lookup: &Lookup) {
     let band = Band { top: layout.log.bottom() - height, height };
     let color = if level == Level::Error { Color::Broken } else { Color::Warn };
     let background = Paint::tinted(color, Stroke::Thin);
-    pen.rect(("log", 0, 0), Depth::Card, Area::new(span, band), 0.4, background);
+    pen.draw_rect(("log", 0, 0), Depth::Card, Area::new(span, band), 0.4, background);
 
     // The number of repeats goes on the right.
     let repeats = format!("×{count}");
-    let repeats_font = Font::small(color).bold().at_end();
-    pen.write(("log", 0, 1), &repeats, (span.right() - 0.5 * em, band.middle()), repeats_font);
+    let repeats_font = Font::small(color).bold().align_right();
+    pen.draw_text(("log", 0, 1), &repeats, (span.right() - 0.5 * em, band.middle()), repeats_font);
 
     // The line gets the remaining width, with as much detail as fits.
-    let font = Font::small(color).at_start();
-    let max_width = span.width - pen.width(&repeats, repeats_font) - 1.4 * em;
+    let font = Font::small(color).align_left();
+    let max_width = span.width - pen.text_width(&repeats, repeats_font) - 1.4 * em;
     let level = level.name();
     let wordings = [
         format!("[{level}] [\"{message}\"] [store_id={}]", lookup.target),
         format!("[{level}] [\"{message}\"]"),
-        pen.clipped(message, font, max_width),
+        pen.ellipsized(message, font, max_width),
     ];
-    let text = pen.fitting(&wordings, font, max_width).unwrap_or(&wordings[2]);
-    pen.write(("log", 0, 2), text, (span.left + 0.5 * em, band.middle()), font);
+    let text = pen.first_fitting(&wordings, font, max_width).unwrap_or(&wordings[2]);
+    pen.draw_text(("log", 0, 2), text, (span.left + 0.5 * em, band.middle()), font);
 }

@@ -1,7 +1,7 @@
 //! Draws the row of boxes above PD's bar: TiDB, where applications connect, and PD's own members.
 //! Lengths are multiples of `em`, the text size.
 
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 use text::text;
 use view::Lang;
 use view::picture::{Band, Components, Span};
@@ -32,7 +32,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     let slots = components.members.len().max(3) as f64;
     let width = ((content.right() - link.right() - (slots - 1.0) * gap) / slots).min(10.0 * em);
     let mut members: Vec<_> = components.members.iter().collect();
-    members.order_by_key(|member| member.role != MemberRole::Leader);
+    members.stable_sort_by_key(|member| member.role != MemberRole::Leader);
     for (index, member) in members.into_iter().enumerate() {
         let span = Span { left: link.right() + index as f64 * (width + gap), width };
         draw_member(pen, member, Area::new(span, band));
@@ -48,18 +48,23 @@ fn draw_timestamp_link(pen: &mut Pen<'_>, link: Span, y: f64) {
     } else {
         (Color::Broken, Stroke::Dotted, "picture-no-timestamps")
     };
-    pen.line(("timestamps", 0, 0), (link.left, y), (link.right(), y), Paint::line(color, stroke));
+    pen.draw_line(
+        ("timestamps", 0, 0),
+        (link.left, y),
+        (link.right(), y),
+        Paint::outline(color, stroke),
+    );
 
     let above = (link.left + link.width / 2.0, y - 0.6 * pen.em);
     let label = [pen.lang.text(key)];
-    pen.write_fitting(("timestamps", 0, 1), &label, above, Font::small(color), link.width);
+    pen.draw_first_fitting(("timestamps", 0, 1), &label, above, Font::small(color), link.width);
 }
 
 /// Draws TiDB's box. It is red and shows the error if clients get one.
 fn draw_tidb(pen: &mut Pen<'_>, components: &Components, area: Area) {
     let (paint, notes, note_color) = match components.error {
         None => (
-            Paint::line(Color::Line, Stroke::Thin).over(Color::Paper),
+            Paint::outline(Color::Line, Stroke::Thin).with_fill(Color::Paper),
             vec![text!(pen.lang, "picture-tidb-is"), text!(pen.lang, "picture-tidb-is-short")],
             Color::Soft,
         ),
@@ -70,16 +75,17 @@ fn draw_tidb(pen: &mut Pen<'_>, components: &Components, area: Area) {
             (Paint::tinted(Color::Broken, Stroke::Thin), notes, Color::Broken)
         }
     };
-    pen.rect(("tidb", 0, 0), Depth::Card, area, BOX_ROUNDING, paint);
+    pen.draw_rect(("tidb", 0, 0), Depth::Card, area, BOX_ROUNDING, paint);
     draw_label(pen, ("tidb", 0), area, "TiDB", &notes, (Color::Ink, note_color));
 }
 
 /// Draws the box of a PD member, with its name, role and zone.
 fn draw_member(pen: &mut Pen<'_>, member: &PdMember, area: Area) {
     let (paint, text_colors) = match member.role {
-        MemberRole::Leader => {
-            (Paint::line(Color::Ink, Stroke::Thick).over(Color::Sunk), (Color::Ink, Color::Ink))
-        }
+        MemberRole::Leader => (
+            Paint::outline(Color::Ink, Stroke::Thick).with_fill(Color::Sunk),
+            (Color::Ink, Color::Ink),
+        ),
         MemberRole::Follower => (Paint::fill(Color::Sunk), (Color::Ink, Color::Soft)),
         MemberRole::Leaderless => {
             (Paint::tinted(Color::Warn, Stroke::Thin), (Color::Ink, Color::Warn))
@@ -87,13 +93,13 @@ fn draw_member(pen: &mut Pen<'_>, member: &PdMember, area: Area) {
         MemberRole::Stopped => (Paint::fill(Color::Dark), (Color::OnDark, Color::OnDark)),
     };
     let id = member.id.0;
-    pen.rect(("pd-member", id, 0), Depth::Card, area, BOX_ROUNDING, paint);
+    pen.draw_rect(("pd-member", id, 0), Depth::Card, area, BOX_ROUNDING, paint);
 
     // Connect the leader to PD's bar, since the bar shows what the leader knows.
     if member.role == MemberRole::Leader {
         let x = area.span.middle();
-        let paint = Paint::line(Color::Ink, Stroke::Thick);
-        pen.line(("pd-leads", 0, 0), (x, area.band.bottom()), (x, pen.layout.pd.top), paint);
+        let paint = Paint::outline(Color::Ink, Stroke::Thick);
+        pen.draw_line(("pd-leads", 0, 0), (x, area.band.bottom()), (x, pen.layout.pd.top), paint);
     }
 
     let role = role(member.role, pen.lang).to_owned();
@@ -120,15 +126,15 @@ fn draw_label(
     if area.band.height < TWO_LINE_HEIGHT * em {
         let mut wordings: Vec<_> = notes.iter().map(|note| format!("{name} {note}")).collect();
         wordings.push(name.to_owned());
-        pen.write_fitting((part, id, 1), &wordings, (x, y), name_font, max_width);
+        pen.draw_first_fitting((part, id, 1), &wordings, (x, y), name_font, max_width);
         return;
     }
 
     let note_font = Font::small(note_color);
     let has_note =
-        pen.write_fitting((part, id, 2), notes, (x, y + 0.55 * em), note_font, max_width);
+        pen.draw_first_fitting((part, id, 2), notes, (x, y + 0.55 * em), note_font, max_width);
     let name_y = if has_note { y - 0.52 * em } else { y };
-    pen.write((part, id, 1), name, (x, name_y), name_font);
+    pen.draw_text((part, id, 1), name, (x, name_y), name_font);
 }
 
 fn role(role: MemberRole, lang: Lang) -> &'static str {
@@ -141,7 +147,7 @@ fn role(role: MemberRole, lang: Lang) -> &'static str {
 }
 
 /// Describes TiDB and each PD member, for screen readers.
-pub(super) fn in_full(components: &Components, lang: Lang) -> Vec<String> {
+pub(super) fn describe(components: &Components, lang: Lang) -> Vec<String> {
     let member = |member: &PdMember| format!("{}: {}", member.id.name(), role(member.role, lang));
     let tidb = components.error.map_or("TiDB".to_owned(), |error| format!("TiDB: {error}"));
     [tidb].into_iter().chain(components.members.iter().map(member)).collect()

@@ -1,7 +1,7 @@
 //! Writes a drawing as a self-contained SVG file, for Markdown, slides and animations.
 
-use view::export::plain;
-use view::picture::{Detail, Focus, Side, Size, compose};
+use view::export::sanitize_name;
+use view::picture::{PanelInput, PictureFocus, RaftDetail, Size, compose};
 use view::scene::Scene;
 use view::words::clock::Elapsed;
 use view::{ClusterView, Lang};
@@ -15,24 +15,29 @@ use super::{Drawing, PICTURE_CSS, TOKENS_CSS};
 pub fn export(view: &ClusterView, title: &str, lang: Lang) -> String {
     let rows = view.matrix.rows.len().min(20) as u32;
     let size = Size::new(1040, 300 + 26 * rows);
-    svg_file(title, &state(view, lang), &whole(view, size, lang))
+    svg_file(title, &state_line(view, lang), &draw_whole_cluster(view, size, lang))
 }
 
 /// Like [`export`], but laid out as a slide.
 pub fn export_slide(view: &ClusterView, title: &str, lang: Lang) -> String {
-    slide_file(title, &state(view, lang), &[], &whole(view, SLIDE_SCENE, lang))
+    slide_file(
+        title,
+        &state_line(view, lang),
+        &[],
+        &draw_whole_cluster(view, SLIDE_SCENE_SIZE, lang),
+    )
 }
 
-fn whole(view: &ClusterView, size: Size, lang: Lang) -> Drawing {
-    let scene = Scene::following(&[view], Scene::default().distance);
-    let side = Side { cluster: 0, view, detail: &Detail::default(), heading: None };
-    let focus = Focus { shows_all_regions: true, ..Focus::default() };
-    Drawing::of(&compose(&[side], &scene, &focus, size), lang)
+fn draw_whole_cluster(view: &ClusterView, size: Size, lang: Lang) -> Drawing {
+    let scene = Scene::for_free_play(&[view], Scene::default().zoom);
+    let side = PanelInput { cluster: 0, view, detail: &RaftDetail::default(), heading: None };
+    let focus = PictureFocus { shows_all_regions: true, ..PictureFocus::default() };
+    Drawing::from_picture(&compose(&[side], &scene, &focus, size), lang)
 }
 
 /// The simulated time and the cluster's most important finding.
-fn state(view: &ClusterView, lang: Lang) -> String {
-    format!("{} · {}", Elapsed(view.at), view::guide::Verdict::of(view).finding(lang))
+fn state_line(view: &ClusterView, lang: Lang) -> String {
+    format!("{} · {}", Elapsed(view.at), view::guide::Verdict::from_view(view).finding_text(lang))
 }
 
 /// An SVG file of a drawing under a headline and a sentence, either of which may be empty. The file
@@ -41,33 +46,34 @@ pub fn svg_file(headline: &str, sentence: &str, drawing: &Drawing) -> String {
     let has_heading = !headline.is_empty() || !sentence.is_empty();
     let margin = if has_heading { 1.4 * drawing.em } else { 0.3 * drawing.em };
     let corner = (margin, 0.6 * margin);
-    let (lines, heading_bottom) = heading(headline, sentence, drawing.em, drawing.width, corner);
+    let (lines, heading_bottom) =
+        heading_lines(headline, sentence, drawing.em, drawing.width, corner);
 
     let drawing_top = heading_bottom + 0.4 * margin;
     let transform = format!("translate({} {})", px(margin), px(drawing_top));
     let size = (drawing.width + 2.0 * margin, drawing_top + drawing.height + margin);
 
-    let [light, dark] = styles();
+    let [light, dark] = theme_styles();
     let style = format!("{light}\n@media (prefers-color-scheme: dark) {{{dark}}}");
-    document(headline, size, style, lines, drawing, transform)
+    svg_document(headline, size, style, lines, drawing, transform)
 }
 
 /// The width and height of a slide.
-pub const SLIDE: (u32, u32) = (1280, 720);
+pub const SLIDE_SIZE: (u32, u32) = (1280, 720);
 
 /// The size available to a slide's scene. Its smallest text is 2.5% of the slide's height.
-pub const SLIDE_SCENE: Size = Size { width: 1200, height: 530, font: 18 };
+pub const SLIDE_SCENE_SIZE: Size = Size { width: 1200, height: 530, font: 18 };
 
 /// The height of a line of commands on a slide.
-const COMMAND_LINE: u32 = 28;
+const COMMAND_LINE_HEIGHT: u32 = 28;
 
 /// The space between the scene and the commands.
 const COMMAND_GAP: u32 = 14;
 
 /// The size left for a slide's scene above this many lines of commands.
-pub fn slide_scene(commands: usize) -> Size {
-    let below = if commands == 0 { 0 } else { COMMAND_GAP + COMMAND_LINE * commands as u32 };
-    Size { height: SLIDE_SCENE.height - below, ..SLIDE_SCENE }
+pub fn slide_scene_size(commands: usize) -> Size {
+    let below = if commands == 0 { 0 } else { COMMAND_GAP + COMMAND_LINE_HEIGHT * commands as u32 };
+    Size { height: SLIDE_SCENE_SIZE.height - below, ..SLIDE_SCENE_SIZE }
 }
 
 /// An SVG file of a light 16:9 slide: a heading, the drawing, and lines of commands below it. The
@@ -78,15 +84,15 @@ pub fn slide_file(
     commands: &[String],
     drawing: &Drawing,
 ) -> String {
-    let (slide_width, slide_height) = SLIDE;
+    let (slide_width, slide_height) = SLIDE_SIZE;
     let width = f64::from(slide_width);
     let height = f64::from(slide_height);
     let margin = 40.0;
-    let scene_width = f64::from(SLIDE_SCENE.width);
-    let scene_top = height - f64::from(SLIDE_SCENE.height) - 24.0;
+    let scene_width = f64::from(SLIDE_SCENE_SIZE.width);
+    let scene_top = height - f64::from(SLIDE_SCENE_SIZE.height) - 24.0;
 
     // Use the largest font in which the heading fits above the scene.
-    let heading_in = |em: f64| heading(headline, sentence, em, scene_width, (margin, 20.0));
+    let heading_in = |em: f64| heading_lines(headline, sentence, em, scene_width, (margin, 20.0));
     let fits = |em: &f64| {
         let (_, bottom) = heading_in(*em);
         bottom <= scene_top - 6.0
@@ -94,12 +100,13 @@ pub fn slide_file(
     let em = [24.0, 22.0, 20.0, 17.0].into_iter().find(fits).unwrap_or(14.0);
     let (mut lines, _) = heading_in(em);
 
-    let scene_height = f64::from(slide_scene(commands.len()).height);
+    let scene_height = f64::from(slide_scene_size(commands.len()).height);
     for (number, command) in (1..).zip(commands) {
-        let bottom = scene_top + scene_height + f64::from(COMMAND_GAP + COMMAND_LINE * number);
+        let bottom =
+            scene_top + scene_height + f64::from(COMMAND_GAP + COMMAND_LINE_HEIGHT * number);
         lines.push(html! {
             <text class={if command.starts_with('#') { "f-soft" } else { "f-ink" }} x={px(margin)}
-                y={px(bottom)} font-size="18" font-family="monospace">{ plain(command) }</text>
+                y={px(bottom)} font-size="18" font-family="monospace">{ sanitize_name(command) }</text>
         });
     }
 
@@ -108,13 +115,13 @@ pub fn slide_file(
     let left = px((width - zoom * drawing.width) / 2.0);
     let transform =
         format!("translate({left} {}) scale(0.{:03})", px(scene_top), (zoom * 999.0) as u32);
-    let [light, _] = styles();
-    document(headline, (width, height), light, lines, drawing, transform)
+    let [light, _] = theme_styles();
+    svg_document(headline, (width, height), light, lines, drawing, transform)
 }
 
 /// Wraps a headline and a sentence into `<text>` lines, starting at the given top left corner.
 /// Returns the lines and the y of their lower edge.
-fn heading(
+fn heading_lines(
     headline: &str,
     sentence: &str,
     em: f64,
@@ -126,7 +133,8 @@ fn heading(
         [(headline, 1.6, "f-ink", Some("700")), (sentence, 1.05, "f-soft", None)]
     {
         let size = ems * em;
-        for line in wrap(&plain(&text.replace('`', "")), 0.97 * max_width / size, weight.is_some())
+        for line in
+            wrap(&sanitize_name(&text.replace('`', "")), 0.97 * max_width / size, weight.is_some())
         {
             top += 1.35 * size;
             lines.push(html! {
@@ -139,7 +147,7 @@ fn heading(
 }
 
 /// Assembles the SVG file from its text `lines` and the drawing, which `transform` positions.
-fn document(
+fn svg_document(
     headline: &str,
     (width, height): (f64, f64),
     style: String,
@@ -147,7 +155,7 @@ fn document(
     drawing: &Drawing,
     transform: String,
 ) -> String {
-    let headline = plain(headline);
+    let headline = sanitize_name(headline);
     let [width, height] = [width, height].map(px);
     let file = html! {
         <svg xmlns="http://www.w3.org/2000/svg" class="picture" role="img" width={width.clone()}
@@ -169,7 +177,7 @@ fn document(
 
 /// The picture's CSS for the light and the dark theme. The variables of `tokens.css` are replaced
 /// by their values, because presentation programs do not support CSS variables.
-fn styles() -> [String; 2] {
+fn theme_styles() -> [String; 2] {
     // The rules after this comment only apply in web pages.
     let rules = PICTURE_CSS.split("/* In pages").next().unwrap_or_default();
     let rules: String = rules.lines().filter(|line| line.starts_with('.')).collect();

@@ -1,6 +1,6 @@
 //! The shapes, colors and clickable areas that every drawing is made of.
 
-use view::picture::{Band, Mark, Span, Target};
+use view::picture::{Band, ClickTarget, ReplicaState, Span};
 use view::scene::Grade;
 
 /// A point as (x, y), with y growing downwards.
@@ -18,7 +18,7 @@ impl Area {
         Area { span, band }
     }
 
-    pub(super) fn around((x, y): Point, width: f64, height: f64) -> Area {
+    pub(super) fn centered_at((x, y): Point, width: f64, height: f64) -> Area {
         let span = Span { left: x - width / 2.0, width };
         Area { span, band: Band { top: y - height / 2.0, height } }
     }
@@ -38,33 +38,34 @@ impl Area {
 
 /// One shape of a drawing, with its paint and its identity.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Item {
+pub struct DrawingItem {
     /// An item keeps its key from scene to scene, so that it can be animated between them.
-    pub(super) key: Key,
+    pub(super) key: ItemKey,
     pub shape: Shape,
     pub(super) paint: Paint,
     pub(super) depth: Depth,
     /// From 0 for invisible to 1.
     pub opacity: f64,
     /// How the item disappears when the next drawing lacks it.
-    pub(super) exit: Exit,
+    pub(super) exit: ExitAnimation,
     /// Whether the item is left over from the previous drawing, during a movement.
     pub(super) is_leaving: bool,
 }
 
 /// The identity of an item: its panel, its kind, and up to two IDs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Key {
-    pub(super) side: usize,
+pub(super) struct ItemKey {
+    pub(super) panel_index: usize,
     pub(super) part: &'static str,
     pub(super) ids: (u64, u64),
 }
 
-impl Key {
+impl ItemKey {
     /// A hash of the key, which other keys are unlikely to share.
-    pub(super) fn number(self) -> u32 {
+    pub(super) fn hash_u32(self) -> u32 {
         let (first_id, second_id) = self.ids;
-        let parts = self.part.bytes().map(u64::from).chain([self.side as u64, first_id, second_id]);
+        let parts =
+            self.part.bytes().map(u64::from).chain([self.panel_index as u64, first_id, second_id]);
         let mixed = parts.fold(0, |hash: u64, part| {
             (hash.rotate_left(5) ^ part).wrapping_mul(0x9E37_79B9_7F4A_7C15)
         });
@@ -85,7 +86,7 @@ pub(super) enum Depth {
 
 /// The ways in which an item leaves the picture.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum Exit {
+pub(super) enum ExitAnimation {
     #[default]
     Fade,
     /// Slides down: the oldest block of a log makes room for a new one.
@@ -108,7 +109,7 @@ pub enum Shape {
     Curve([Point; 3]),
     /// A vertical zigzag that fills an area.
     Tear(Area),
-    Text(Text),
+    Text(TextShape),
 }
 
 /// The symbols of replicas.
@@ -126,26 +127,26 @@ pub enum Glyph {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Text {
-    pub words: String,
+pub struct TextShape {
+    pub content: String,
     /// The anchor, at half the height of the letters.
-    pub at: Point,
+    pub position: Point,
     pub size: f64,
     pub(super) anchor: Anchor,
     pub(super) is_bold: bool,
 }
 
-impl Text {
+impl TextShape {
     /// The area that the text covers, estimated for common fonts.
     pub fn area(&self) -> Area {
-        let width = super::pen::width_in_ems(&self.words, self.is_bold) * self.size;
-        let (x, y) = self.at;
+        let width = super::pen::width_in_ems(&self.content, self.is_bold) * self.size;
+        let (x, y) = self.position;
         let left = match self.anchor {
             Anchor::Start => x,
             Anchor::Middle => x - width / 2.0,
             Anchor::End => x - width,
         };
-        Area::around((left + width / 2.0, y), width, 0.8 * self.size)
+        Area::centered_at((left + width / 2.0, y), width, 0.8 * self.size)
     }
 }
 
@@ -252,28 +253,28 @@ impl Paint {
         Paint { fill: Some(color), stroke: None }
     }
 
-    pub(super) fn line(color: Color, stroke: Stroke) -> Paint {
+    pub(super) fn outline(color: Color, stroke: Stroke) -> Paint {
         Paint { fill: None, stroke: Some((color, stroke)) }
     }
 
     /// An outline, filled with the pale tint of the same color.
     pub(super) fn tinted(color: Color, stroke: Stroke) -> Paint {
-        Paint::line(color, stroke).over(color.tint())
+        Paint::outline(color, stroke).with_fill(color.tint())
     }
 
-    pub(super) fn over(self, fill: Color) -> Paint {
+    pub(super) fn with_fill(self, fill: Color) -> Paint {
         Paint { fill: Some(fill), ..self }
     }
 }
 
-impl Item {
+impl DrawingItem {
     pub fn colors(&self) -> impl Iterator<Item = Color> {
         self.paint.fill.into_iter().chain(self.paint.stroke.map(|(color, _)| color))
     }
 
     /// The index of the item's panel in the picture.
-    pub fn side(&self) -> usize {
-        self.key.side
+    pub fn panel_index(&self) -> usize {
+        self.key.panel_index
     }
 }
 
@@ -282,9 +283,9 @@ impl Item {
 pub struct Control {
     /// The cluster that a click acts on.
     pub cluster: usize,
-    pub target: Target,
+    pub target: ClickTarget,
     /// Its kind for the keyboard and for screen readers.
-    pub role: Role,
+    pub role: ControlRole,
     /// Its name and tooltip.
     pub label: String,
     pub area: Area,
@@ -292,11 +293,11 @@ pub struct Control {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Role {
+pub enum ControlRole {
     /// A button in the order of the Tab key.
     Button,
     /// A replica. Tab skips it, because there are too many; the arrow keys reach it.
-    Replica(Mark),
+    Replica(ReplicaState),
     /// A switch, and whether it is on.
     Switch(bool),
 }

@@ -6,15 +6,15 @@
 //! Lengths are multiples of `em`, the text size.
 
 use sim::health::Health;
-use view::picture::{Band, Layout, Span, Target};
-use view::scene::{Grade, Value};
+use view::picture::{Band, ClickTarget, PanelLayout, Span};
+use view::scene::{Grade, Measurement};
 
-use super::item::{Area, Color, Depth, Paint, Role};
+use super::item::{Area, Color, ControlRole, Depth, Paint};
+use super::labels;
 use super::pen::{Font, Pen};
-use super::words;
 
 pub(super) fn draw(pen: &mut Pen<'_>) {
-    if let Some(value) = pen.panel.value {
+    if let Some(value) = pen.panel.measurement {
         draw_background(pen, value.grade);
         draw_header(pen, value);
     }
@@ -28,65 +28,65 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
 /// Tints the whole panel in the color of its value's grade.
 fn draw_background(pen: &mut Pen<'_>, grade: Grade) {
     // An amber panel would outshine a red one, so next to a red one it is gray.
-    let mut values = pen.picture.panels.iter().filter_map(|panel| panel.value);
+    let mut values = pen.picture.panels.iter().filter_map(|panel| panel.measurement);
     let is_beside_worse =
         grade == Grade::AtRisk && values.any(|value| value.grade == Grade::Broken);
     let tint = if is_beside_worse { Color::Sunk } else { Color::from(grade).tint() };
 
-    let (width, height) = pen.picture.grid.panel;
+    let (width, height) = pen.picture.grid.panel_size;
     let area = Area::new(Span { left: 0.0, width }, Band { top: 0.0, height });
-    let background = pen.rect(("panel", 0, 0), Depth::Panel, area, 1.0, Paint::fill(tint));
+    let background = pen.draw_rect(("panel", 0, 0), Depth::Panel, area, 1.0, Paint::fill(tint));
     background.opacity = if tint == Color::WarnTint { 0.5 } else { 1.0 };
 }
 
 /// Draws the release and its role (such as "with the bug") on the left, and the value on the right.
-fn draw_header(pen: &mut Pen<'_>, value: Value) {
+fn draw_header(pen: &mut Pen<'_>, value: Measurement) {
     let Pen { em, layout, .. } = *pen;
-    let Layout { content, head: band, .. } = *layout;
+    let PanelLayout { content, head: band, .. } = *layout;
     let heading = pen.panel.heading.clone().unwrap_or_default();
     let is_tall = band.height > 4.0 * em;
 
     let title_size = if is_tall { 1.3 } else { 1.1 };
-    let title_font = Font::normal(Color::Ink).bold().at_start().sized(title_size);
-    let release = pen.clipped(&heading.release, title_font, 0.6 * content.width);
+    let title_font = Font::normal(Color::Ink).bold().align_left().sized(title_size);
+    let release = pen.ellipsized(&heading.release, title_font, 0.6 * content.width);
     let title_y = band.top + 0.6 * title_size * em;
-    pen.write(("release", 0, 0), &release, (content.left, title_y), title_font);
+    pen.draw_text(("release", 0, 0), &release, (content.left, title_y), title_font);
 
-    let beside_release = content.width - pen.width(&release, title_font) - em;
+    let beside_release = content.width - pen.text_width(&release, title_font) - em;
     let value_width = draw_value(pen, value, beside_release);
 
     // The role takes up to two lines below the release.
-    let font = Font::small(value.grade.into()).bold().at_start();
+    let font = Font::small(value.grade.into()).bold().align_left();
     let max_width = content.width - value_width - 0.5 * em;
     let lines = pen.wrapped(&heading.role, font, max_width, 2);
-    let lines = lines.unwrap_or_else(|| vec![pen.clipped(&heading.role, font, max_width)]);
+    let lines = lines.unwrap_or_else(|| vec![pen.ellipsized(&heading.role, font, max_width)]);
     let first_offset = if is_tall { 2.25 } else { 1.95 - 0.25 * (lines.len() as f64 - 1.0) };
     let line_height = if is_tall { 1.15 } else { 0.98 };
     for (index, line) in lines.iter().enumerate() {
         let y = band.top + (first_offset + index as f64 * line_height) * em;
-        pen.write(("role", index as u64, 0), line, (content.left, y), font);
+        pen.draw_text(("role", index as u64, 0), line, (content.left, y), font);
     }
 }
 
 /// Draws the value, as large as `max_width` and the header's height allow, above its label. Returns
 /// the width that the two take.
-fn draw_value(pen: &mut Pen<'_>, value: Value, max_width: f64) -> f64 {
+fn draw_value(pen: &mut Pen<'_>, value: Measurement, max_width: f64) -> f64 {
     let em = pen.em;
     let band = pen.layout.head;
     let right = pen.layout.content.right();
-    let (amount, label) = words::value(value, pen.lang);
+    let (amount, label) = labels::value_and_label(value, pen.lang);
 
     // A word is set smaller than a number.
     let height_in_ems = band.height / em - 1.3;
     let is_word = amount.contains(char::is_alphabetic);
     let max_size = if is_word { 0.66 * height_in_ems } else { height_in_ems };
-    let font = Font::normal(value.grade.into()).bold().at_end();
-    let font = font.sized((max_width / pen.width(&amount, font)).clamp(1.0, max_size));
-    pen.write(("value", 0, 0), &amount, (right, band.top + 0.42 * height_in_ems * em), font);
+    let font = Font::normal(value.grade.into()).bold().align_right();
+    let font = font.sized((max_width / pen.text_width(&amount, font)).clamp(1.0, max_size));
+    pen.draw_text(("value", 0, 0), &amount, (right, band.top + 0.42 * height_in_ems * em), font);
 
-    let label_font = Font::small(Color::Soft).at_end();
-    pen.write(("measure", 0, 0), &label, (right, band.bottom() - 0.9 * em), label_font);
-    pen.width(&amount, font).max(pen.width(&label, label_font))
+    let label_font = Font::small(Color::Soft).align_right();
+    pen.draw_text(("measure", 0, 0), &label, (right, band.bottom() - 0.9 * em), label_font);
+    pen.text_width(&amount, font).max(pen.text_width(&label, label_font))
 }
 
 /// The release of a panel that is shown alone, unless it stands for all clusters.
@@ -100,29 +100,40 @@ fn draw_gutter(pen: &mut Pen<'_>) {
     let left = layout.gutter.left;
     let max_width = layout.gutter.width - 0.4 * em;
     if let Some(verdict) = &pen.panel.verdict {
-        let font = Font::small(Grade::from(verdict.health).into()).bold().at_start();
-        let text = words::verdict(verdict.health, lang);
-        pen.write(("verdict", 0, 0), &text, (left, layout.pd.middle()), font);
+        let font = Font::small(Grade::from(verdict.health).into()).bold().align_left();
+        let text = labels::verdict(verdict.health, lang);
+        pen.draw_text(("verdict", 0, 0), &text, (left, layout.pd.middle()), font);
     }
 
     // From the bottom up: the worst problem of the hidden Regions, their number, and the release.
     let mut y = layout.names.through(layout.zones).bottom() - 0.7 * em;
-    if let Some(hidden) = pen.panel.rest {
+    if let Some(hidden) = pen.panel.hidden_regions {
         let bottom = y + 0.6 * em;
-        if let Some((grade, problem)) = words::rest_trouble(hidden, lang) {
-            let font = Font::small(grade.into()).at_start();
-            pen.write(("rest-trouble", 0, 0), &problem, (left, y), font);
-            y -= Layout::LINE * em;
+        if let Some((grade, problem)) = labels::hidden_regions_problem(hidden, lang) {
+            let font = Font::small(grade.into()).align_left();
+            pen.draw_text(("rest-trouble", 0, 0), &problem, (left, y), font);
+            y -= PanelLayout::LINE_HEIGHT * em;
         }
-        let font = Font::small(Color::Soft).at_start();
-        pen.write_fitting(("rest", 0, 0), &words::rest(hidden, lang), (left, y), font, max_width);
+        let font = Font::small(Color::Soft).align_left();
+        pen.draw_first_fitting(
+            ("rest", 0, 0),
+            &labels::hidden_regions(hidden, lang),
+            (left, y),
+            font,
+            max_width,
+        );
         let band = Band { top: y - 0.7 * em, height: bottom - y + 0.7 * em };
         add_show_all_button(pen, Area::new(Span { left, width: max_width }, band));
-        y -= Layout::LINE * em;
+        y -= PanelLayout::LINE_HEIGHT * em;
     }
     if let Some(release) = single_panel_release(pen) {
-        let font = Font::small(Color::Ink).bold().at_start();
-        pen.write(("release", 0, 0), &pen.clipped(release, font, max_width), (left, y), font);
+        let font = Font::small(Color::Ink).bold().align_left();
+        pen.draw_text(
+            ("release", 0, 0),
+            &pen.ellipsized(release, font, max_width),
+            (left, y),
+            font,
+        );
     }
 }
 
@@ -133,19 +144,25 @@ fn draw_footer(pen: &mut Pen<'_>) {
     let mut left = layout.content.left;
     for (part, color, note) in footer_notes(pen) {
         let font = Font::small_label(color);
-        pen.write((part, 0, 0), &note, (left, y), font.at_start());
-        left += pen.width(&note, font) + 0.7 * em;
+        pen.draw_text((part, 0, 0), &note, (left, y), font.align_left());
+        left += pen.text_width(&note, font) + 0.7 * em;
     }
 
-    let Some(hidden) = pen.panel.rest else { return };
+    let Some(hidden) = pen.panel.hidden_regions else { return };
     let mut right = layout.content.right();
-    if let Some((grade, problem)) = words::rest_trouble(hidden, lang) {
-        let font = Font::small(grade.into()).at_end();
-        pen.write(("rest-trouble", 0, 0), &problem, (right, y), font);
-        right -= pen.width(&problem, font) + 0.5 * em;
+    if let Some((grade, problem)) = labels::hidden_regions_problem(hidden, lang) {
+        let font = Font::small(grade.into()).align_right();
+        pen.draw_text(("rest-trouble", 0, 0), &problem, (right, y), font);
+        right -= pen.text_width(&problem, font) + 0.5 * em;
     }
-    let font = Font::small(Color::Soft).at_end();
-    pen.write_fitting(("rest", 0, 0), &words::rest(hidden, lang), (right, y), font, right - left);
+    let font = Font::small(Color::Soft).align_right();
+    pen.draw_first_fitting(
+        ("rest", 0, 0),
+        &labels::hidden_regions(hidden, lang),
+        (right, y),
+        font,
+        right - left,
+    );
     let span = Span { left, width: layout.content.right() - left };
     add_show_all_button(pen, Area::new(span, layout.footer));
 }
@@ -160,23 +177,24 @@ fn footer_notes(pen: &Pen<'_>) -> Vec<(&'static str, Color, String)> {
 
     if let Some(verdict) = &pen.panel.verdict {
         let color = Color::from(Grade::from(verdict.health));
-        let mut text = words::verdict(verdict.health, lang);
+        let mut text = labels::verdict(verdict.health, lang);
         // A bare "Degraded" would seem to contradict the large value, so name the finding instead.
         if pen.is_contrast() && verdict.health == Health::Degraded {
-            let finding = format!("{} {}", words::grade_sign(Grade::AtRisk), verdict.finding(lang));
-            let reserved = if pen.panel.rest.is_some() { 6.0 * em } else { 0.0 };
+            let finding =
+                format!("{} {}", labels::grade_sign(Grade::AtRisk), verdict.finding_text(lang));
+            let reserved = if pen.panel.hidden_regions.is_some() { 6.0 * em } else { 0.0 };
             let max_width = layout.content.width - reserved;
-            text = pen.clipped(&finding, Font::small(color).bold(), max_width);
+            text = pen.ellipsized(&finding, Font::small(color).bold(), max_width);
         }
         notes.push(("verdict", color, text));
     }
 
-    if let Some(detail) = &pen.panel.opened {
+    if let Some(detail) = &pen.panel.region_detail {
         let can_write = detail.row.accepts_writes && pen.panel.has_timestamps;
         if pen.is_contrast() && !can_write {
             notes.push(("writes", Color::Broken, lang.text("picture-writes-fail").to_owned()));
         } else if notes.is_empty() {
-            notes.push(("region", Color::Soft, words::regions(&detail.row, lang)));
+            notes.push(("region", Color::Soft, labels::region_name(&detail.row, lang)));
         }
     }
     notes
@@ -184,5 +202,5 @@ fn footer_notes(pen: &Pen<'_>) -> Vec<(&'static str, Color, String)> {
 
 fn add_show_all_button(pen: &mut Pen<'_>, area: Area) {
     let label = pen.lang.text("picture-show-all").to_owned();
-    pen.control(Role::Button, Target::MoreRegions, label, area);
+    pen.add_control(ControlRole::Button, ClickTarget::MoreRegions, label, area);
 }

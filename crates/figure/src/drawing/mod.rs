@@ -1,6 +1,6 @@
 //! Draws a [`Picture`], in three steps that every page and file shares.
 //!
-//! 1. [`Drawing::of`] turns the picture into a flat list of shapes, each with a key.
+//! 1. [`Drawing::from_picture`] turns the picture into a flat list of shapes, each with a key.
 //! 2. A [`Movement`] pairs the shapes of two drawings by those keys, and makes the frames between.
 //! 3. [`SceneView`] writes a drawing as SVG into a page, and [`svg_file`] as a file.
 //!
@@ -17,29 +17,31 @@ mod caches;
 mod components;
 mod file;
 mod item;
-mod lists;
+mod pd_lists;
 mod margins;
-mod marks;
+mod replica_symbols;
 mod messages;
 mod movement;
-mod opened;
+mod region_detail;
 mod pd;
 mod pen;
-mod records;
+mod pd_records;
 mod rows;
 mod stores;
 mod svg;
-mod words;
+mod labels;
 
 use std::rc::Rc;
 
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 use view::Lang;
 use view::picture::{Dot, Picture};
 
-pub use file::{SLIDE, SLIDE_SCENE, export, export_slide, slide_file, slide_scene, svg_file};
-pub use item::{Area, Color, Control, Item, Role, Shape, Text};
-pub use messages::Message;
+pub use file::{
+    SLIDE_SCENE_SIZE, SLIDE_SIZE, export, export_slide, slide_file, slide_scene_size, svg_file,
+};
+pub use item::{Area, Color, Control, ControlRole, DrawingItem, Shape, TextShape};
+pub use messages::DrawnMessage;
 pub use movement::{MOVEMENT_MS, Movement, Pose, Track};
 use pen::Pen;
 pub use svg::{SceneView, element, px};
@@ -58,21 +60,21 @@ pub struct Drawing {
     pub em: f64,
     /// The picture in a sentence, for screen readers.
     pub summary: String,
-    pub items: Vec<Item>,
+    pub items: Vec<DrawingItem>,
     /// The clickable areas. The frames of a movement share them.
     pub controls: Rc<Vec<Control>>,
     /// For each panel, the paths along which messages fly.
-    ways: Vec<messages::Ways>,
+    message_paths: Vec<messages::MessagePaths>,
 }
 
 impl Drawing {
     /// Draws a picture, except for its messages, which are animated separately.
-    pub fn of(picture: &Picture, lang: Lang) -> Drawing {
+    pub fn from_picture(picture: &Picture, lang: Lang) -> Drawing {
         let mut drawing = Drawing {
             width: picture.grid.width,
             height: picture.grid.height,
             em: picture.grid.em,
-            summary: words::summary(picture, lang),
+            summary: labels::summary(picture, lang),
             ..Drawing::default()
         };
         for panel_index in 0..picture.panels.len() {
@@ -81,30 +83,30 @@ impl Drawing {
             components::draw(&mut pen);
             pd::draw(&mut pen);
             stores::draw(&mut pen);
-            opened::draw(&mut pen);
+            region_detail::draw(&mut pen);
             application::draw(&mut pen);
             rows::draw(&mut pen);
             caches::draw(&mut pen);
-            let paths = messages::Ways::of(&pen);
-            drawing.ways.push(paths);
+            let paths = messages::MessagePaths::new(&pen);
+            drawing.message_paths.push(paths);
         }
-        drawing.items.order_by_key(|item| item.depth);
+        drawing.items.stable_sort_by_key(|item| item.depth);
         drawing
     }
 
     /// Draws a static picture, including the messages that are in flight at its moment.
-    pub fn still(picture: &Picture, lang: Lang) -> Drawing {
-        let mut drawing = Drawing::of(picture, lang);
+    pub fn with_still_messages(picture: &Picture, lang: Lang) -> Drawing {
+        let mut drawing = Drawing::from_picture(picture, lang);
         let dots: Vec<&[Dot]> = picture.panels.iter().map(|panel| &panel.messages[..]).collect();
-        let messages = drawing.messages(&dots, lang);
-        drawing.items.extend(messages.iter().flat_map(Message::placed));
+        let messages = drawing.draw_messages(&dots, lang);
+        drawing.items.extend(messages.iter().flat_map(DrawnMessage::placed_shapes));
         drawing
     }
 
     /// Draws messages in flight. `dots` has one slice of them for each panel.
-    pub fn messages(&self, dots: &[&[Dot]], lang: Lang) -> Vec<Message> {
+    pub fn draw_messages(&self, dots: &[&[Dot]], lang: Lang) -> Vec<DrawnMessage> {
         let mut messages = Vec::new();
-        for (paths, dots) in self.ways.iter().zip(dots) {
+        for (paths, dots) in self.message_paths.iter().zip(dots) {
             messages::draw(&mut messages, paths, dots, lang);
         }
         messages
@@ -118,7 +120,7 @@ impl Drawing {
     /// All texts, in the order in which they are painted.
     pub fn texts(&self) -> impl Iterator<Item = &str> {
         self.items.iter().filter_map(|item| match &item.shape {
-            Shape::Text(text) => Some(text.words.as_str()),
+            Shape::Text(text) => Some(text.content.as_str()),
             Shape::Box(..) | Shape::Glyph(..) | Shape::Curve(_) | Shape::Tear(..) => None,
         })
     }

@@ -3,36 +3,38 @@
 //! A frame depends only on the two drawings and the progress (0 to 1), so the page and an exported
 //! animation get the same frames. Items are matched by their keys.
 
-use sim::sorted::{Order, SortedMap};
+use sim::sorted::{SortedMap, StableSort};
 use view::picture::{Band, Span};
 
 use super::Drawing;
-use super::item::{Area, Color, Exit, Glyph, Item, Key, Paint, Point, Shape, Stroke, Text};
-use super::pen::straight;
+use super::item::{
+    Area, Color, DrawingItem, ExitAnimation, Glyph, ItemKey, Paint, Point, Shape, Stroke, TextShape,
+};
+use super::pen::straight_curve;
 
 pub const MOVEMENT_MS: f64 = 450.0;
 
 /// The number of poses (keyframes) in a track. The browser interpolates linearly between them.
-const POSES: usize = 7;
+const POSES_PER_TRACK: usize = 7;
 
 /// A browser gives each track its own layer, and many layers cost more than redrawing each frame.
-const MOST_TRACKS: usize = 96;
+const MAX_TRACKS: usize = 96;
 
 /// The animation from one drawing to the next. Items with the same key move and blend, new ones
 /// fade in, and the others play their exit animation.
 pub struct Movement {
     /// In the order in which they are painted.
-    pairs: Vec<Pair>,
+    transitions: Vec<Transition>,
     after: Drawing,
 }
 
 /// What happens to one item during a movement.
-enum Pair {
-    Stays(Item),
+enum Transition {
+    Stays(DrawingItem),
     /// The item before and after.
-    Changes(Box<Item>, Item),
-    Comes(Item),
-    Leaves(Item),
+    Changes(Box<DrawingItem>, DrawingItem),
+    Appears(DrawingItem),
+    Leaves(DrawingItem),
 }
 
 /// The keyframes of an item that only shifts and fades.
@@ -57,35 +59,37 @@ impl Movement {
     pub fn between(before: &Drawing, after: &Drawing) -> Movement {
         // Each old item, and whether a new item continues it.
         let remaining = before.items.iter().filter(|item| !item.is_leaving);
-        let mut old_items: SortedMap<Key, (&Item, bool)> =
+        let mut old_items: SortedMap<ItemKey, (&DrawingItem, bool)> =
             remaining.map(|item| (item.key, (item, false))).collect();
-        let old_panel_count = before.ways.len();
+        let old_panel_count = before.message_paths.len();
 
         let mut transitions = Vec::new();
         for item in &after.items {
             // The items of an added panel grow out of their counterparts in the first panel.
-            let is_in_new_panel = item.key.side >= old_panel_count;
-            let key = if is_in_new_panel { Key { side: 0, ..item.key } } else { item.key };
+            let is_in_new_panel = item.key.panel_index >= old_panel_count;
+            let key =
+                if is_in_new_panel { ItemKey { panel_index: 0, ..item.key } } else { item.key };
             let Some((old, is_continued)) = old_items.get_mut(&key) else {
-                transitions.push(Pair::Comes(item.clone()));
+                transitions.push(Transition::Appears(item.clone()));
                 continue;
             };
             *is_continued |= !is_in_new_panel;
             transitions.push(if *old == item {
-                Pair::Stays(item.clone())
+                Transition::Stays(item.clone())
             } else {
-                Pair::Changes(Box::new(Item::clone(old)), item.clone())
+                Transition::Changes(Box::new(DrawingItem::clone(old)), item.clone())
             });
         }
 
         let leaving = old_items.into_values().filter(|(_, is_continued)| !is_continued);
-        transitions.extend(leaving.map(|(item, _)| Pair::Leaves(item.clone())));
-        transitions.order_by_key(|transition| match transition {
-            Pair::Stays(item) | Pair::Changes(_, item) | Pair::Comes(item) | Pair::Leaves(item) => {
-                item.depth
-            }
+        transitions.extend(leaving.map(|(item, _)| Transition::Leaves(item.clone())));
+        transitions.stable_sort_by_key(|transition| match transition {
+            Transition::Stays(item)
+            | Transition::Changes(_, item)
+            | Transition::Appears(item)
+            | Transition::Leaves(item) => item.depth,
         });
-        Movement { pairs: transitions, after: after.clone() }
+        Movement { transitions, after: after.clone() }
     }
 
     /// The frame at `progress`, from 0 to 1. Every frame has the controls of the final drawing.
@@ -93,15 +97,15 @@ impl Movement {
         if progress >= 1.0 {
             return self.after.clone();
         }
-        let mut items = Vec::with_capacity(self.pairs.len() + 16);
-        for transition in &self.pairs {
+        let mut items = Vec::with_capacity(self.transitions.len() + 16);
+        for transition in &self.transitions {
             transition.draw(&mut items, progress.max(0.0), self.after.em);
         }
         Drawing {
             items,
             summary: self.after.summary.clone(),
             controls: self.after.controls.clone(),
-            ways: self.after.ways.clone(),
+            message_paths: self.after.message_paths.clone(),
             ..self.after
         }
     }
@@ -111,18 +115,22 @@ impl Movement {
     pub fn tracks(&self) -> Option<Vec<Track>> {
         let mut tracks = Vec::new();
         let mut items_before = 0;
-        for transition in &self.pairs {
-            if let Pair::Stays(_) = transition {
+        for transition in &self.transitions {
+            if let Transition::Stays(_) = transition {
                 items_before += 1;
                 continue;
             }
 
             // Draw all poses into one list. A transition has equally many items in each pose.
             let mut items = Vec::new();
-            for pose in 0..POSES {
-                transition.draw(&mut items, pose as f64 / (POSES - 1) as f64, self.after.em);
+            for pose in 0..POSES_PER_TRACK {
+                transition.draw(
+                    &mut items,
+                    pose as f64 / (POSES_PER_TRACK - 1) as f64,
+                    self.after.em,
+                );
             }
-            let items_per_pose = items.len() / POSES;
+            let items_per_pose = items.len() / POSES_PER_TRACK;
 
             for (index, first) in items[..items_per_pose].iter().enumerate() {
                 let mut poses = Vec::new();
@@ -133,7 +141,7 @@ impl Movement {
                 tracks.push(Track { item: items_before + index, poses });
             }
             items_before += items_per_pose;
-            if tracks.len() > MOST_TRACKS {
+            if tracks.len() > MAX_TRACKS {
                 return None;
             }
         }
@@ -141,17 +149,17 @@ impl Movement {
     }
 }
 
-impl Pair {
+impl Transition {
     /// Appends the items that show this transition at `progress`.
-    fn draw(&self, items: &mut Vec<Item>, progress: f64, em: f64) {
+    fn draw(&self, items: &mut Vec<DrawingItem>, progress: f64, em: f64) {
         let eased = 1.0 - (1.0 - progress).powi(3);
         match self {
-            Pair::Stays(item) => items.push(item.clone()),
-            Pair::Changes(old, new) => change(items, old, new, eased, progress),
-            Pair::Comes(item) => {
-                items.push(Item { opacity: item.opacity * progress, ..item.clone() });
+            Transition::Stays(item) => items.push(item.clone()),
+            Transition::Changes(old, new) => draw_changing(items, old, new, eased, progress),
+            Transition::Appears(item) => {
+                items.push(DrawingItem { opacity: item.opacity * progress, ..item.clone() });
             }
-            Pair::Leaves(item) => leave(items, item, progress, em),
+            Transition::Leaves(item) => draw_leaving(items, item, progress, em),
         }
     }
 }
@@ -159,10 +167,12 @@ impl Pair {
 impl Drawing {
     /// Whether the change to `after` needs an animation. A counter or a timer that has merely
     /// advanced does not.
-    pub fn moves_to(&self, after: &Drawing) -> bool {
-        let is_unmoved = |(a, b): (&Item, &Item)| {
+    pub fn needs_movement_to(&self, after: &Drawing) -> bool {
+        let is_unmoved = |(a, b): (&DrawingItem, &DrawingItem)| {
             let has_same_shape = match (&a.shape, &b.shape) {
-                (Shape::Text(a), Shape::Text(b)) => a.at == b.at && is_recount(a, b),
+                (Shape::Text(a), Shape::Text(b)) => {
+                    a.position == b.position && differ_only_in_digits(a, b)
+                }
                 (Shape::Glyph(Glyph::Timer(_), a, _), Shape::Glyph(Glyph::Timer(_), b, _)) => {
                     a == b
                 }
@@ -176,25 +186,35 @@ impl Drawing {
 }
 
 /// Whether two texts are the same except for their digits.
-fn is_recount(a: &Text, b: &Text) -> bool {
+fn differ_only_in_digits(a: &TextShape, b: &TextShape) -> bool {
     let is_not_digit = |c: &char| !c.is_ascii_digit();
-    a.words.chars().filter(is_not_digit).eq(b.words.chars().filter(is_not_digit))
+    a.content.chars().filter(is_not_digit).eq(b.content.chars().filter(is_not_digit))
 }
 
 /// Appends an item that changes from `old` to `new`. Motion follows `eased`, the eased `progress`.
-fn change(items: &mut Vec<Item>, old: &Item, new: &Item, eased: f64, progress: f64) {
-    let shape = new.shape.coming_from(&old.shape, eased);
+fn draw_changing(
+    items: &mut Vec<DrawingItem>,
+    old: &DrawingItem,
+    new: &DrawingItem,
+    eased: f64,
+    progress: f64,
+) {
+    let shape = new.shape.interpolated_from(&old.shape, eased);
     if looks_alike(old, new) {
-        items.push(Item { shape, opacity: mix(old.opacity, new.opacity, eased), ..new.clone() });
+        items.push(DrawingItem {
+            shape,
+            opacity: lerp(old.opacity, new.opacity, eased),
+            ..new.clone()
+        });
         return;
     }
 
     // Otherwise both items move together, while one fades into the other.
-    let old_shape = old.shape.coming_from(&new.shape, 1.0 - eased);
-    let leaving = Item { shape: old_shape, is_leaving: true, ..old.clone() };
+    let old_shape = old.shape.interpolated_from(&new.shape, 1.0 - eased);
+    let leaving = DrawingItem { shape: old_shape, is_leaving: true, ..old.clone() };
     let becomes_dead = new.paint.stroke.is_some_and(|(_, stroke)| stroke == Stroke::Dashed);
-    let (old_opacity, new_opacity) = if old.exit == Exit::Break && becomes_dead {
-        shatter(items, &leaving, progress);
+    let (old_opacity, new_opacity) = if old.exit == ExitAnimation::Break && becomes_dead {
+        draw_shards(items, &leaving, progress);
         (0.0, progress)
     } else if matches!(new.shape, Shape::Text(_)) {
         // Overlapping texts cannot be read, so one fades out before the other fades in.
@@ -205,17 +225,17 @@ fn change(items: &mut Vec<Item>, old: &Item, new: &Item, eased: f64, progress: f
     } else {
         (1.0 - eased, eased)
     };
-    items.push(Item { opacity: old.opacity * old_opacity, ..leaving });
-    items.push(Item { shape, opacity: new.opacity * new_opacity, ..new.clone() });
+    items.push(DrawingItem { opacity: old.opacity * old_opacity, ..leaving });
+    items.push(DrawingItem { shape, opacity: new.opacity * new_opacity, ..new.clone() });
 }
 
 /// Whether `old` can turn into `new` just by moving and resizing, without a cross-fade.
-fn looks_alike(old: &Item, new: &Item) -> bool {
+fn looks_alike(old: &DrawingItem, new: &DrawingItem) -> bool {
     if old.paint != new.paint {
         return false;
     }
     match (&old.shape, &new.shape) {
-        (Shape::Text(a), Shape::Text(b)) => is_recount(a, b),
+        (Shape::Text(a), Shape::Text(b)) => differ_only_in_digits(a, b),
         (Shape::Glyph(a, ..), Shape::Glyph(b, ..)) => {
             std::mem::discriminant(a) == std::mem::discriminant(b)
         }
@@ -224,7 +244,7 @@ fn looks_alike(old: &Item, new: &Item) -> bool {
 }
 
 /// Appends the four shards of a destroyed replica, which fly apart, fall and fade.
-fn shatter(items: &mut Vec<Item>, replica: &Item, progress: f64) {
+fn draw_shards(items: &mut Vec<DrawingItem>, replica: &DrawingItem, progress: f64) {
     let Shape::Glyph(_, (x, y), radius) = replica.shape else { return };
     let paint = Paint::fill(replica.colors().last().unwrap_or(Color::Dim));
     let spread = 0.8 * radius * progress.sqrt();
@@ -233,46 +253,52 @@ fn shatter(items: &mut Vec<Item>, replica: &Item, progress: f64) {
     for (quarter, (right, down)) in directions.iter().enumerate() {
         let center = (x + right * spread, y + down * spread + fall);
         let shape = Shape::Glyph(Glyph::Shard(quarter), center, radius);
-        items.push(Item { shape, paint, opacity: 1.0 - progress.powi(3), ..replica.clone() });
+        items.push(DrawingItem {
+            shape,
+            paint,
+            opacity: 1.0 - progress.powi(3),
+            ..replica.clone()
+        });
     }
 }
 
 /// Appends an item that the next drawing no longer has, at `progress` of its exit animation.
-fn leave(items: &mut Vec<Item>, item: &Item, progress: f64, em: f64) {
+fn draw_leaving(items: &mut Vec<DrawingItem>, item: &DrawingItem, progress: f64, em: f64) {
     let late_fade = 1.0 - progress.powi(3);
     let (offset, opacity) = match item.exit {
-        Exit::Fade | Exit::Break => ((0.0, 0.0), (1.0 - 1.6 * progress).max(0.0)),
-        Exit::Sink => ((0.0, 0.9 * em * progress), (1.0 - 2.5 * progress).max(0.0)),
-        Exit::Fall => ((2.5 * em * progress, 9.0 * em * progress * progress), late_fade),
-        Exit::StrikeOut => ((0.0, 0.0), late_fade),
+        ExitAnimation::Fade | ExitAnimation::Break => ((0.0, 0.0), (1.0 - 1.6 * progress).max(0.0)),
+        ExitAnimation::Sink => ((0.0, 0.9 * em * progress), (1.0 - 2.5 * progress).max(0.0)),
+        ExitAnimation::Fall => ((2.5 * em * progress, 9.0 * em * progress * progress), late_fade),
+        ExitAnimation::StrikeOut => ((0.0, 0.0), late_fade),
     };
     let shape = item.shape.clone().moved(offset);
-    let leaving = Item { shape, opacity: item.opacity * opacity, is_leaving: true, ..item.clone() };
+    let leaving =
+        DrawingItem { shape, opacity: item.opacity * opacity, is_leaving: true, ..item.clone() };
 
     // The line that strikes a text out grows from left to right.
-    if let (Exit::StrikeOut, Shape::Text(text)) = (item.exit, &item.shape) {
+    if let (ExitAnimation::StrikeOut, Shape::Text(text)) = (item.exit, &item.shape) {
         let span = text.area().span;
-        let (_, y) = text.at;
+        let (_, y) = text.position;
         let length = (span.width + 0.6 * em) * (2.5 * progress).min(1.0);
         let start_x = span.left - 0.3 * em;
-        let shape = Shape::Curve(straight((start_x, y), (start_x + length, y)));
-        let paint = Paint::line(Color::Ink, Stroke::Thick);
-        items.push(Item { shape, paint, ..leaving.clone() });
+        let shape = Shape::Curve(straight_curve((start_x, y), (start_x + length, y)));
+        let paint = Paint::outline(Color::Ink, Stroke::Thick);
+        items.push(DrawingItem { shape, paint, ..leaving.clone() });
     }
     items.push(leaving);
 }
 
-fn mix(from: f64, to: f64, share: f64) -> f64 {
+fn lerp(from: f64, to: f64, share: f64) -> f64 {
     from + (to - from) * share
 }
 
-fn mix_points((from_x, from_y): Point, (to_x, to_y): Point, share: f64) -> Point {
-    (mix(from_x, to_x, share), mix(from_y, to_y, share))
+fn lerp_points((from_x, from_y): Point, (to_x, to_y): Point, share: f64) -> Point {
+    (lerp(from_x, to_x, share), lerp(from_y, to_y, share))
 }
 
 /// The point of a quadratic curve at `share`, from 0 at its start to 1 at its end.
-pub(super) fn along([from, via, to]: [Point; 3], share: f64) -> Point {
-    mix_points(mix_points(from, via, share), mix_points(via, to, share), share)
+pub(super) fn point_on_curve([from, via, to]: [Point; 3], share: f64) -> Point {
+    lerp_points(lerp_points(from, via, share), lerp_points(via, to, share), share)
 }
 
 impl Area {
@@ -282,11 +308,11 @@ impl Area {
         self
     }
 
-    fn coming_from(self, old: Area, share: f64) -> Area {
+    fn interpolated_from(self, old: Area, share: f64) -> Area {
         let (left, top) =
-            mix_points((old.span.left, old.band.top), (self.span.left, self.band.top), share);
-        let width = mix(old.span.width, self.span.width, share);
-        let height = mix(old.band.height, self.band.height, share);
+            lerp_points((old.span.left, old.band.top), (self.span.left, self.band.top), share);
+        let width = lerp(old.span.width, self.span.width, share);
+        let height = lerp(old.band.height, self.band.height, share);
         Area::new(Span { left, width }, Band { top, height })
     }
 }
@@ -300,7 +326,7 @@ impl Shape {
             Shape::Glyph(glyph, center, radius) => Shape::Glyph(glyph, moved(center), radius),
             Shape::Curve(points) => Shape::Curve(points.map(moved)),
             Shape::Tear(area) => Shape::Tear(area.moved(offset)),
-            Shape::Text(text) => Shape::Text(Text { at: moved(text.at), ..text }),
+            Shape::Text(text) => Shape::Text(TextShape { position: moved(text.position), ..text }),
         }
     }
 
@@ -318,33 +344,35 @@ impl Shape {
         match self {
             Shape::Box(area, _) | Shape::Tear(area) => (area.span.left, area.band.top),
             Shape::Glyph(_, point, _) | Shape::Curve([point, ..]) => *point,
-            Shape::Text(text) => text.at,
+            Shape::Text(text) => text.position,
         }
     }
 
     /// This shape, with its position and size between those of `old` (`share` 0) and its own (1).
-    fn coming_from(&self, old: &Shape, share: f64) -> Shape {
+    fn interpolated_from(&self, old: &Shape, share: f64) -> Shape {
         match (old, self) {
             (Shape::Box(old, old_radius), Shape::Box(area, radius)) => {
-                Shape::Box(area.coming_from(*old, share), mix(*old_radius, *radius, share))
+                Shape::Box(area.interpolated_from(*old, share), lerp(*old_radius, *radius, share))
             }
             (Shape::Glyph(_, old_center, old_radius), Shape::Glyph(glyph, center, radius)) => {
-                let radius = mix(*old_radius, *radius, share);
-                Shape::Glyph(*glyph, mix_points(*old_center, *center, share), radius)
+                let radius = lerp(*old_radius, *radius, share);
+                Shape::Glyph(*glyph, lerp_points(*old_center, *center, share), radius)
             }
             (Shape::Curve(old), Shape::Curve(points)) => {
-                Shape::Curve([0, 1, 2].map(|index| mix_points(old[index], points[index], share)))
+                Shape::Curve([0, 1, 2].map(|index| lerp_points(old[index], points[index], share)))
             }
-            (Shape::Tear(old), Shape::Tear(area)) => Shape::Tear(area.coming_from(*old, share)),
+            (Shape::Tear(old), Shape::Tear(area)) => {
+                Shape::Tear(area.interpolated_from(*old, share))
+            }
             (Shape::Text(old), Shape::Text(text)) => {
                 // The texts may be aligned differently, so interpolate between their centers.
-                let (anchor_x, _) = text.at;
-                let (_, old_y) = old.at;
+                let (anchor_x, _) = text.position;
+                let (_, old_y) = old.position;
                 let start_x = anchor_x + old.area().span.middle() - text.area().span.middle();
-                let position = mix_points((start_x, old_y), text.at, share);
+                let position = lerp_points((start_x, old_y), text.position, share);
                 // A browser prepares a font anew for each size, so sizes change by whole pixels.
                 let size = text.size + ((old.size - text.size) * (1.0 - share)).round();
-                Shape::Text(Text { at: position, size, ..text.clone() })
+                Shape::Text(TextShape { position, size, ..text.clone() })
             }
             _ => self.clone(),
         }

@@ -7,13 +7,13 @@
 use sim::store::Engine;
 use text::text;
 use view::EntityRef;
-use view::picture::{Listed, Listing, Opened, PdActivity, Span, Target};
-use view::scene::Subject;
+use view::picture::{ClickTarget, PdActivity, PdEntry, PdEntryStatus, RegionDetail, Span};
+use view::scene::SceneSubject;
 
-use super::item::{Area, Color, Depth, Exit, Paint, Point, Role, Stroke};
-use super::marks::engine_color;
+use super::item::{Area, Color, ControlRole, Depth, ExitAnimation, Paint, Point, Stroke};
 use super::pen::{BOX_ROUNDING, Font, Pen};
-use super::{lists, opened, records, words};
+use super::replica_symbols::engine_color;
+use super::{labels, pd_lists, pd_records, region_detail};
 
 /// The width of the name `PD` within the bar, in ems.
 const NAME_WIDTH: f64 = 2.3;
@@ -22,34 +22,37 @@ const NAME_WIDTH: f64 = 2.3;
 pub(super) fn draw(pen: &mut Pen<'_>) {
     let Pen { layout, lang, .. } = *pen;
     let scene = &pen.picture.scene;
-    let is_silent = pen.panel.pd == Some(PdActivity::Silent);
+    let is_silent = pen.panel.pd_activity == Some(PdActivity::Unavailable);
 
     // With two lists, the bar extends over the gutter to make room for their names.
-    let left = if scene.has_two_lists() { layout.content.left } else { layout.gutter.right() };
+    let left =
+        if scene.shows_both_pd_lists() { layout.content.left } else { layout.gutter.right() };
     let bar = Area::new(Span { left, width: layout.content.right() - left }, layout.pd);
     let background = if is_silent {
         Paint::fill(Color::Dark)
     } else if pen.is_contrast() {
-        Paint::line(Color::Line, Stroke::Thin).over(Color::Paper)
+        Paint::outline(Color::Line, Stroke::Thin).with_fill(Color::Paper)
     } else {
         Paint::fill(Color::Sunk)
     };
-    pen.rect(("pd", 0, 0), Depth::Card, bar, BOX_ROUNDING, background);
-    let label = words::pd_in_full(pen.panel, lang);
-    pen.control(Role::Button, Target::Entity(EntityRef::Pd), label, bar);
+    pen.draw_rect(("pd", 0, 0), Depth::Card, bar, BOX_ROUNDING, background);
+    let label = labels::describe_pd(pen.panel, lang);
+    pen.add_control(ControlRole::Button, ClickTarget::Entity(EntityRef::Pd), label, bar);
 
     let available = draw_name(pen, bar.span, is_silent);
     if is_silent {
         let center = (available.middle(), layout.pd.middle());
         let font = Font::small(Color::OnDark).bold();
-        pen.write(("pd-silent", 0, 0), lang.text("picture-pd-silent"), center, font);
+        pen.draw_text(("pd-silent", 0, 0), lang.text("picture-pd-silent"), center, font);
         return;
     }
-    match &pen.panel.opened {
-        Some(detail) if scene.has_two_lists() => lists::draw(pen, detail, available),
+    match &pen.panel.region_detail {
+        Some(detail) if scene.shows_both_pd_lists() => pd_lists::draw(pen, detail, available),
         Some(detail) => draw_members(pen, detail, available),
-        None if scene.subject == Subject::Lookups => records::addresses(pen, available),
-        None => records::states(pen, available),
+        None if scene.subject == SceneSubject::Lookups => {
+            pd_records::draw_addresses(pen, available)
+        }
+        None => pd_records::draw_states(pen, available),
     }
     draw_remark(pen);
 }
@@ -59,11 +62,11 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
 fn draw_name(pen: &mut Pen<'_>, bar: Span, is_silent: bool) -> Span {
     let Pen { em, layout, lang, .. } = *pen;
     let font = Font::normal(Color::Ink).bold();
-    let caption_font = Font::small(Color::Soft).at_start();
+    let caption_font = Font::small(Color::Soft).align_left();
     let left = layout.content.left;
     let after_name = left + 1.6 * em;
     let y = layout.pd.middle();
-    let is_about_lookups = pen.picture.scene.subject == Subject::Lookups;
+    let is_about_lookups = pen.picture.scene.subject == SceneSubject::Lookups;
     let [first_half, second_half] = if is_about_lookups {
         [text!(lang, "picture-pd-knows"), text!(lang, "picture-pd-addresses")]
     } else {
@@ -74,28 +77,32 @@ fn draw_name(pen: &mut Pen<'_>, bar: Span, is_silent: bool) -> Span {
         // One line above the bar.
         let y = layout.head.top + 0.55 * em;
         let caption = format!("{first_half} {second_half}");
-        pen.write(("pd", 0, 1), "PD", (left, y), font.at_start());
-        pen.write(("pd", 0, 2), &caption, (after_name, y), caption_font);
+        pen.draw_text(("pd", 0, 1), "PD", (left, y), font.align_left());
+        pen.draw_text(("pd", 0, 2), &caption, (after_name, y), caption_font);
     } else if bar.left == left {
         // No gutter is free, so the name goes inside the bar.
         let font = if is_silent { Font::normal(Color::OnDark).bold() } else { font };
-        pen.write(("pd", 0, 1), "PD", (left + 0.55 * em, y), font.at_start());
+        pen.draw_text(("pd", 0, 1), "PD", (left + 0.55 * em, y), font.align_left());
         return Span { left: left + NAME_WIDTH * em, width: bar.width - NAME_WIDTH * em };
-    } else if pen.panel.opened.is_some() || is_about_lookups {
+    } else if pen.panel.region_detail.is_some() || is_about_lookups {
         // Two lines in the gutter.
-        pen.write(("pd", 0, 1), "PD", (left, y - 0.55 * em), font.at_start());
-        pen.write(("pd", 0, 2), &first_half, (after_name, y - 0.52 * em), caption_font);
-        pen.write(("pd", 0, 3), &second_half, (left, y + 0.6 * em), caption_font);
+        pen.draw_text(("pd", 0, 1), "PD", (left, y - 0.55 * em), font.align_left());
+        pen.draw_text(("pd", 0, 2), &first_half, (after_name, y - 0.52 * em), caption_font);
+        pen.draw_text(("pd", 0, 3), &second_half, (left, y + 0.6 * em), caption_font);
     } else {
         // Just the name, left of the bar.
-        pen.write(("pd", 0, 1), "PD", (bar.left - 0.5 * em, y), font.at_end());
+        pen.draw_text(("pd", 0, 1), "PD", (bar.left - 0.5 * em, y), font.align_right());
     }
     bar
 }
 
 /// Places boxes in a row, each as near to its preferred place as it can be without overlap.
 /// `preferred` has the middle and the width of each box, from left to right.
-pub(super) fn spread(preferred: &[(f64, f64)], available: Span, gap: f64) -> Vec<Span> {
+pub(super) fn place_without_overlap(
+    preferred: &[(f64, f64)],
+    available: Span,
+    gap: f64,
+) -> Vec<Span> {
     // Push each box to the right until it clears the previous one.
     let mut spans: Vec<Span> = Vec::new();
     for (middle, width) in preferred {
@@ -113,8 +120,8 @@ pub(super) fn spread(preferred: &[(f64, f64)], available: Span, gap: f64) -> Vec
 }
 
 /// An entry in PD's list of a Region's members.
-enum Entry<'a> {
-    Member(&'a Listed),
+enum ListEntry<'a> {
+    Member(&'a PdEntry),
     /// Members in a card of several stores, which are only counted.
     Count {
         column: usize,
@@ -123,7 +130,7 @@ enum Entry<'a> {
 }
 
 /// Draws PD's list of the Region's members, each entry as close as possible above its store's card.
-fn draw_members(pen: &mut Pen<'_>, detail: &Opened, available: Span) {
+fn draw_members(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
     let em = pen.em;
     let entries = list_entries(pen, detail, available);
     let slot_width = available.width / entries.len().max(1) as f64;
@@ -136,20 +143,26 @@ fn draw_members(pen: &mut Pen<'_>, detail: &Opened, available: Span) {
 
     let y = pen.layout.pd.middle();
     let height = (0.74 * pen.layout.pd.height).max(1.4 * em);
-    for (entry, span) in entries.iter().zip(spread(&preferred, available, gap)) {
+    for (entry, span) in entries.iter().zip(place_without_overlap(&preferred, available, gap)) {
         let center = (span.middle(), y);
         match entry {
-            Entry::Count { column, count } => {
+            ListEntry::Count { column, count } => {
                 let column = &pen.panel.columns[*column];
                 let (text, color) = if column.is_running {
                     (format!("×{count}"), Color::Kv)
                 } else {
                     (format!("+{count}"), Color::Soft)
                 };
-                pen.write(("quiet", column.stores[0].0, 0), &text, center, Font::small(color));
+                pen.draw_text(("quiet", column.stores[0].0, 0), &text, center, Font::small(color));
             }
-            Entry::Member(listed) => {
-                draw_member(pen, detail, listed, Area::around(center, span.width, height), font);
+            ListEntry::Member(listed) => {
+                draw_member(
+                    pen,
+                    detail,
+                    listed,
+                    Area::centered_at(center, span.width, height),
+                    font,
+                );
             }
         }
     }
@@ -157,25 +170,30 @@ fn draw_members(pen: &mut Pen<'_>, detail: &Opened, available: Span) {
 
 /// The entries of PD's list. In a card of several stores, TiKV members are only counted, and so are
 /// all members if there are more than four.
-fn list_entries<'a>(pen: &Pen<'_>, detail: &'a Opened, available: Span) -> Vec<Entry<'a>> {
+fn list_entries<'a>(
+    pen: &Pen<'_>,
+    detail: &'a RegionDetail,
+    available: Span,
+) -> Vec<ListEntry<'a>> {
     // A lost zone is the exception: its members get entries if the bar has room in all panels.
-    let mut details = pen.picture.panels.iter().filter_map(|panel| panel.opened.as_ref());
-    let has_room = details.all(|detail| detail.list.len() as f64 * 2.9 * pen.em <= available.width);
+    let mut details = pen.picture.panels.iter().filter_map(|panel| panel.region_detail.as_ref());
+    let has_room =
+        details.all(|detail| detail.pd_entries.len() as f64 * 2.9 * pen.em <= available.width);
 
     let mut entries = Vec::new();
-    for members in detail.list.chunk_by(|a, b| a.column == b.column) {
+    for members in detail.pd_entries.chunk_by(|a, b| a.column == b.column) {
         let column = members[0].column;
         let card = &pen.panel.columns[column];
         let is_summarized = card.stores.len() > 1 && !(card.is_lost_zone && has_room);
-        let is_counted = |listed: &&Listed| {
+        let is_counted = |listed: &&PdEntry| {
             is_summarized && (listed.engine == Engine::TiKv || members.len() > 4)
         };
         let counted = members.iter().filter(is_counted);
-        let count = counted.filter(|listed| listed.listing != Listing::StruckOut).count();
+        let count = counted.filter(|listed| listed.status != PdEntryStatus::StruckOut).count();
         if count > 0 {
-            entries.push(Entry::Count { column, count });
+            entries.push(ListEntry::Count { column, count });
         }
-        entries.extend(members.iter().filter(|listed| !is_counted(listed)).map(Entry::Member));
+        entries.extend(members.iter().filter(|listed| !is_counted(listed)).map(ListEntry::Member));
     }
     entries
 }
@@ -183,16 +201,16 @@ fn list_entries<'a>(pen: &Pen<'_>, detail: &'a Opened, available: Span) -> Vec<E
 /// The middle and the width that an entry would like, if each may take `slot_width` with its `gap`.
 fn preferred_place(
     pen: &Pen<'_>,
-    detail: &Opened,
-    entry: &Entry<'_>,
+    detail: &RegionDetail,
+    entry: &ListEntry<'_>,
     font: Font,
     slot_width: f64,
     gap: f64,
 ) -> (f64, f64) {
     let em = pen.em;
     let listed = match entry {
-        Entry::Member(listed) => listed,
-        Entry::Count { column, .. } => {
+        ListEntry::Member(listed) => listed,
+        ListEntry::Count { column, .. } => {
             let card = pen.layout.cards[*column];
             let x = if pen.panel.columns[*column].is_running { card.middle() } else { card.left };
             return (x, 1.4 * em);
@@ -200,14 +218,14 @@ fn preferred_place(
     };
 
     let card = pen.layout.cards[listed.column];
-    let text_width = pen.width(&listed.store.to_string(), font);
+    let text_width = pen.text_width(&listed.store.to_string(), font);
     let width = (4.0 * em).min(0.7 * card.width).max(text_width + 0.9 * em).min(slot_width - gap);
     if pen.panel.columns[listed.column].is_lost_zone {
         return (card.middle(), width.min(text_width + 1.1 * em));
     }
 
     // A struck-out entry shrinks and moves left, to make way for its replacement.
-    if listed.listing == Listing::StruckOut && detail.replaced == Some(listed.store) {
+    if listed.status == PdEntryStatus::StruckOut && detail.replaced_on == Some(listed.store) {
         let narrow = width.min(text_width + 0.9 * em);
         return (card.middle() - f64::midpoint(width, narrow) - gap, narrow);
     }
@@ -215,41 +233,52 @@ fn preferred_place(
 }
 
 /// Draws one entry of PD's list: a box with the store's ID, styled by whether the entry is correct.
-fn draw_member(pen: &mut Pen<'_>, detail: &Opened, listed: &Listed, area: Area, mut font: Font) {
+fn draw_member(
+    pen: &mut Pen<'_>,
+    detail: &RegionDetail,
+    listed: &PdEntry,
+    area: Area,
+    mut font: Font,
+) {
     let store = listed.store.0;
     let is_running = pen.panel.columns[listed.column].is_running;
     let engine_color = engine_color(listed.engine);
     let is_harmless = !is_running && listed.engine == Engine::TiKv && detail.row.accepts_writes;
-    let (paint, color) = match listed.listing {
-        Listing::Right => (Paint::fill(engine_color.tint()), engine_color),
-        Listing::Stale if is_harmless => (Paint::line(Color::Dim, Stroke::Dashed), Color::Soft),
-        Listing::Stale => (Paint::tinted(Color::Broken, Stroke::Dashed), Color::Broken),
-        Listing::Unlisted => (Paint::line(Color::Warn, Stroke::Dashed), Color::Warn),
-        Listing::StruckOut => (Paint::line(Color::Dim, Stroke::Thin), Color::Soft),
+    let (paint, color) = match listed.status {
+        PdEntryStatus::Correct => (Paint::fill(engine_color.tint()), engine_color),
+        PdEntryStatus::Stale if is_harmless => {
+            (Paint::outline(Color::Dim, Stroke::Dashed), Color::Soft)
+        }
+        PdEntryStatus::Stale => (Paint::tinted(Color::Broken, Stroke::Dashed), Color::Broken),
+        PdEntryStatus::Unlisted => (Paint::outline(Color::Warn, Stroke::Dashed), Color::Warn),
+        PdEntryStatus::StruckOut => (Paint::outline(Color::Dim, Stroke::Thin), Color::Soft),
     };
     font.color = color;
 
     // A struck-out entry has its own key, since its replacement may be on the same store.
-    let part = if listed.listing == Listing::StruckOut { "unlisted" } else { "listed" };
-    pen.rect((part, store, 0), Depth::Mark, area, 0.4, paint).exit = Exit::StrikeOut;
-    let text =
-        if listed.listing == Listing::Unlisted { format!("{store}?") } else { store.to_string() };
-    pen.write((part, store, 1), &text, area.center(), font).exit = Exit::StrikeOut;
-    if listed.listing == Listing::StruckOut {
-        strike_out(pen, store, area.center(), pen.width(&text, font));
+    let part = if listed.status == PdEntryStatus::StruckOut { "unlisted" } else { "listed" };
+    pen.draw_rect((part, store, 0), Depth::Mark, area, 0.4, paint).exit = ExitAnimation::StrikeOut;
+    let text = if listed.status == PdEntryStatus::Unlisted {
+        format!("{store}?")
+    } else {
+        store.to_string()
+    };
+    pen.draw_text((part, store, 1), &text, area.center(), font).exit = ExitAnimation::StrikeOut;
+    if listed.status == PdEntryStatus::StruckOut {
+        strike_out(pen, store, area.center(), pen.text_width(&text, font));
     }
 
     // A stale entry points at the missing replica, and a renewed one at the new replica.
-    let pointer = if listed.listing == Listing::Stale && is_running {
-        Paint::line(Color::Broken, Stroke::Dotted)
-    } else if listed.listing == Listing::Right && detail.replaced == Some(listed.store) {
-        Paint::line(Color::Whole, Stroke::Thick)
+    let pointer = if listed.status == PdEntryStatus::Stale && is_running {
+        Paint::outline(Color::Broken, Stroke::Dotted)
+    } else if listed.status == PdEntryStatus::Correct && detail.replaced_on == Some(listed.store) {
+        Paint::outline(Color::Whole, Stroke::Thick)
     } else {
         return;
     };
-    let body = opened::Body::of(pen);
-    let above_symbol = (pen.x(listed.column), body.mark_y - body.radius - 0.2 * pen.em);
-    pen.line(
+    let body = region_detail::ReplicaLayout::new(pen);
+    let above_symbol = (pen.column_x(listed.column), body.symbol_y - body.radius - 0.2 * pen.em);
+    pen.draw_line(
         ("pointer", store, 0),
         (area.span.middle(), area.band.bottom()),
         above_symbol,
@@ -260,25 +289,25 @@ fn draw_member(pen: &mut Pen<'_>, detail: &Opened, listed: &Listed, area: Area, 
 /// Draws a line through the text of a store's entry, which has this center and width.
 pub(super) fn strike_out(pen: &mut Pen<'_>, store: u64, (x, y): Point, width: f64) {
     let half = width / 2.0 + 0.25 * pen.em;
-    let paint = Paint::line(Color::Soft, Stroke::Thin);
-    pen.line(("struck", store, 0), (x - half, y), (x + half, y), paint).depth = Depth::Label;
+    let paint = Paint::outline(Color::Soft, Stroke::Thin);
+    pen.draw_line(("struck", store, 0), (x - half, y), (x + half, y), paint).depth = Depth::Label;
 }
 
 /// The y of the middle of PD's remark.
 pub(super) fn remark_y(pen: &Pen<'_>) -> f64 {
-    let lane = pen.layout.lane;
+    let lane = pen.layout.pd_gap;
     lane.top + (0.5 * lane.height).min(1.25 * pen.em)
 }
 
 /// Draws PD's remark as a bubble that hangs from its bar, unless a lookup's arrows need the space.
 fn draw_remark(pen: &mut Pen<'_>) {
     let Pen { em, layout, .. } = *pen;
-    let Some(activity) = pen.panel.pd else { return };
+    let Some(activity) = pen.panel.pd_activity else { return };
     if pen.panel.lookup.is_some() {
         return;
     }
 
-    let (color, wordings) = words::activity(activity, pen.lang);
+    let (color, wordings) = labels::pd_remark(activity, pen.lang);
     let left = layout.gutter.right();
     let right = layout.content.right();
     let font = Font::small(color).bold();
@@ -293,14 +322,14 @@ fn draw_remark(pen: &mut Pen<'_>) {
         }
         _ => None,
     };
-    let mut x = subject_column.map_or(f64::midpoint(left, right), |column| pen.x(column));
-    let width = pen.width(&text, font) + 1.4 * em;
-    if subject_column.is_some() && pen.panel.opened.is_some() && x - width >= left {
+    let mut x = subject_column.map_or(f64::midpoint(left, right), |column| pen.column_x(column));
+    let width = pen.text_width(&text, font) + 1.4 * em;
+    if subject_column.is_some() && pen.panel.region_detail.is_some() && x - width >= left {
         x -= width / 2.0;
     }
 
-    let bubble = pen.pill(("remark", 0, 0), &text, (x, remark_y(pen)), font);
+    let bubble = pen.draw_pill(("remark", 0, 0), &text, (x, remark_y(pen)), font);
     let stem_x = bubble.span.middle();
-    let paint = Paint::line(color, Stroke::Thin);
-    pen.line(("remark", 1, 0), (stem_x, layout.pd.bottom()), (stem_x, bubble.band.top), paint);
+    let paint = Paint::outline(color, Stroke::Thin);
+    pen.draw_line(("remark", 1, 0), (stem_x, layout.pd.bottom()), (stem_x, bubble.band.top), paint);
 }

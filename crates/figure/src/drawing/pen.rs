@@ -7,13 +7,13 @@
 use std::rc::Rc;
 
 use view::Lang;
-use view::export::plain;
-use view::picture::{Column, Grid, Layout, Panel, Picture, Span, Target};
+use view::export::sanitize_name;
+use view::picture::{ClickTarget, Column, Grid, Panel, PanelLayout, Picture, Span};
 
 use super::Drawing;
 use super::item::{
-    Anchor, Area, Color, Control, Depth, Exit, Glyph, Item, Key, Paint, Point, Role, Shape, Stroke,
-    Text,
+    Anchor, Area, Color, Control, ControlRole, Depth, DrawingItem, ExitAnimation, Glyph, ItemKey,
+    Paint, Point, Shape, Stroke, TextShape,
 };
 
 /// The corner radius of cards and other large boxes, in ems.
@@ -21,7 +21,7 @@ pub(super) const BOX_ROUNDING: f64 = 0.65;
 
 /// The kind of an item and two IDs. Together with the panel they make the item's key, by which
 /// animations recognize it in the next drawing.
-pub(super) type Name = (&'static str, u64, u64);
+pub(super) type ItemName = (&'static str, u64, u64);
 
 /// The size in pixels that a clickable area should have, so that a finger can hit it.
 pub(super) const MIN_CONTROL_PX: f64 = 24.0;
@@ -41,7 +41,7 @@ impl Font {
     }
 
     pub(super) fn small(color: Color) -> Font {
-        Font { ems: Grid::SMALL, ..Font::normal(color) }
+        Font { ems: Grid::SMALL_TEXT, ..Font::normal(color) }
     }
 
     /// A small font that is bold unless it is gray, so that colored labels stand out.
@@ -57,18 +57,24 @@ impl Font {
         Font { ems, ..self }
     }
 
-    pub(super) fn at_start(self) -> Font {
+    pub(super) fn align_left(self) -> Font {
         Font { anchor: Anchor::Start, ..self }
     }
 
-    pub(super) fn at_end(self) -> Font {
+    pub(super) fn align_right(self) -> Font {
         Font { anchor: Anchor::End, ..self }
     }
 
     /// A text in this font, where ordinary text has the size `em`.
     pub(super) fn text(self, text: &str, position: Point, em: f64) -> Shape {
         let Font { ems, is_bold, anchor, .. } = self;
-        Shape::Text(Text { words: plain(text), at: position, size: ems * em, anchor, is_bold })
+        Shape::Text(TextShape {
+            content: sanitize_name(text),
+            position,
+            size: ems * em,
+            anchor,
+            is_bold,
+        })
     }
 }
 
@@ -77,8 +83,8 @@ pub(super) struct Pen<'a> {
     drawing: &'a mut Drawing,
     pub(super) picture: &'a Picture,
     pub(super) panel: &'a Panel,
-    pub(super) layout: &'a Layout,
-    pub(super) side: usize,
+    pub(super) layout: &'a PanelLayout,
+    pub(super) panel_index: usize,
     pub(super) corner: Point,
     pub(super) em: f64,
     pub(super) lang: Lang,
@@ -97,7 +103,7 @@ impl<'a> Pen<'a> {
             picture,
             panel,
             layout: &panel.layout,
-            side: panel_index,
+            panel_index,
             corner: picture.grid.corners[panel_index],
             em: picture.grid.em,
             lang,
@@ -106,7 +112,7 @@ impl<'a> Pen<'a> {
 
     /// Whether the picture shows several clusters side by side.
     pub(super) fn is_contrast(&self) -> bool {
-        self.picture.grid.is_contrast()
+        self.picture.grid.is_side_by_side()
     }
 
     /// Each column (one store, or several merged) with its index and the span of its card.
@@ -116,112 +122,136 @@ impl<'a> Pen<'a> {
     }
 
     /// The middle of a column's card.
-    pub(super) fn x(&self, column: usize) -> f64 {
+    pub(super) fn column_x(&self, column: usize) -> f64 {
         self.layout.cards[column].middle()
     }
 
     /// `color`, or a light color if the column's card is dark because its store is stopped.
-    pub(super) fn on_card(&self, column: usize, color: Color) -> Color {
+    pub(super) fn color_on_card(&self, column: usize, color: Color) -> Color {
         if self.panel.columns[column].is_running { color } else { Color::OnDark }
     }
 
     /// Adds an opaque item, and returns it so that the caller can adjust its opacity or exit.
-    pub(super) fn add(
+    pub(super) fn add_shape(
         &mut self,
-        name: Name,
+        name: ItemName,
         depth: Depth,
         shape: Shape,
         paint: Paint,
-    ) -> &mut Item {
+    ) -> &mut DrawingItem {
         let (part, first_id, second_id) = name;
-        let key = Key { side: self.side, part, ids: (first_id, second_id) };
+        let key = ItemKey { panel_index: self.panel_index, part, ids: (first_id, second_id) };
         let shape = shape.moved(self.corner);
-        let item =
-            Item { key, shape, paint, depth, opacity: 1.0, exit: Exit::Fade, is_leaving: false };
+        let item = DrawingItem {
+            key,
+            shape,
+            paint,
+            depth,
+            opacity: 1.0,
+            exit: ExitAnimation::Fade,
+            is_leaving: false,
+        };
         self.drawing.items.push_mut(item)
     }
 
     /// Draws a rectangle whose corners have a radius of `rounding` ems.
-    pub(super) fn rect(
+    pub(super) fn draw_rect(
         &mut self,
-        name: Name,
+        name: ItemName,
         depth: Depth,
         area: Area,
         rounding: f64,
         paint: Paint,
-    ) -> &mut Item {
+    ) -> &mut DrawingItem {
         let radius = (rounding * self.em).min(area.band.height / 2.0).min(area.span.width / 2.0);
-        self.add(name, depth, Shape::Box(area, radius), paint)
+        self.add_shape(name, depth, Shape::Box(area, radius), paint)
     }
 
     /// Draws a symbol, such as that of a replica.
-    pub(super) fn glyph(
+    pub(super) fn draw_glyph(
         &mut self,
-        name: Name,
+        name: ItemName,
         glyph: Glyph,
         center: Point,
         radius: f64,
         paint: Paint,
-    ) -> &mut Item {
-        self.add(name, Depth::Mark, Shape::Glyph(glyph, center, radius), paint)
+    ) -> &mut DrawingItem {
+        self.add_shape(name, Depth::Mark, Shape::Glyph(glyph, center, radius), paint)
     }
 
-    pub(super) fn line(&mut self, name: Name, from: Point, to: Point, paint: Paint) -> &mut Item {
-        self.add(name, Depth::Line, Shape::Curve(straight(from, to)), paint)
-    }
-
-    pub(super) fn write(
+    pub(super) fn draw_line(
         &mut self,
-        name: Name,
+        name: ItemName,
+        from: Point,
+        to: Point,
+        paint: Paint,
+    ) -> &mut DrawingItem {
+        self.add_shape(name, Depth::Line, Shape::Curve(straight_curve(from, to)), paint)
+    }
+
+    pub(super) fn draw_text(
+        &mut self,
+        name: ItemName,
         text: &str,
         position: Point,
         font: Font,
-    ) -> &mut Item {
-        self.add(name, Depth::Label, font.text(text, position, self.em), Paint::fill(font.color))
+    ) -> &mut DrawingItem {
+        self.add_shape(
+            name,
+            Depth::Label,
+            font.text(text, position, self.em),
+            Paint::fill(font.color),
+        )
     }
 
     /// Draws the first of `wordings` that fits into `max_width`. Returns whether any does.
-    pub(super) fn write_fitting(
+    pub(super) fn draw_first_fitting(
         &mut self,
-        name: Name,
+        name: ItemName,
         wordings: &[impl AsRef<str>],
         position: Point,
         font: Font,
         max_width: f64,
     ) -> bool {
-        let Some(text) = self.fitting(wordings, font, max_width) else { return false };
-        self.write(name, text, position, font);
+        let Some(text) = self.first_fitting(wordings, font, max_width) else { return false };
+        self.draw_text(name, text, position, font);
         true
     }
 
     /// Draws a text on a rounded background, which keeps lines behind it from crossing the letters.
     /// The pill is moved sideways to stay within the panel. Returns its area.
-    pub(super) fn pill(&mut self, name: Name, text: &str, (x, y): Point, font: Font) -> Area {
-        let width = self.width(text, font) + 0.9 * self.em;
+    pub(super) fn draw_pill(
+        &mut self,
+        name: ItemName,
+        text: &str,
+        (x, y): Point,
+        font: Font,
+    ) -> Area {
+        let width = self.text_width(text, font) + 0.9 * self.em;
         let content = self.layout.content;
         let x = x.min(content.right() - width / 2.0).max(content.left + width / 2.0);
-        let area = Area::around((x, y), width, 1.3 * self.em);
-        let background = Paint::line(font.color, Stroke::Thin).over(Color::Paper);
-        self.rect(name, Depth::Label, area, 1.0, background);
+        let area = Area::centered_at((x, y), width, 1.3 * self.em);
+        let background = Paint::outline(font.color, Stroke::Thin).with_fill(Color::Paper);
+        self.draw_rect(name, Depth::Label, area, 1.0, background);
 
         // The text is a second item, which needs a key of its own.
         let (part, first_id, second_id) = name;
-        self.write((part, first_id, u64::MAX - second_id), text, area.center(), font);
+        self.draw_text((part, first_id, u64::MAX - second_id), text, area.center(), font);
         area
     }
 
-    pub(super) fn width(&self, text: &str, font: Font) -> f64 {
+    pub(super) fn text_width(&self, text: &str, font: Font) -> f64 {
         width_in_ems(text, font.is_bold) * font.ems * self.em
     }
 
     /// The first of `wordings` that fits into `max_width`.
-    pub(super) fn fitting<'w>(
+    pub(super) fn first_fitting<'w>(
         &self,
         wordings: &'w [impl AsRef<str>],
         font: Font,
         max_width: f64,
     ) -> Option<&'w str> {
-        wordings.iter().map(AsRef::as_ref).find(|text| self.width(text, font) <= max_width)
+        wordings.iter().map(AsRef::as_ref).find(|text| self.text_width(text, font) <= max_width)
     }
 
     /// The first of `wordings` that fits into `max_width`, or else the last one, cut short.
@@ -231,20 +261,22 @@ impl<'a> Pen<'a> {
         font: Font,
         max_width: f64,
     ) -> String {
-        match self.fitting(wordings, font, max_width) {
+        match self.first_fitting(wordings, font, max_width) {
             Some(text) => text.to_owned(),
-            None => self.clipped(&wordings[wordings.len() - 1], font, max_width),
+            None => self.ellipsized(&wordings[wordings.len() - 1], font, max_width),
         }
     }
 
     /// `text`, or its beginning and an ellipsis if it is wider than `max_width`.
-    pub(super) fn clipped(&self, text: &str, font: Font, max_width: f64) -> String {
-        if self.width(text, font) <= max_width {
+    pub(super) fn ellipsized(&self, text: &str, font: Font, max_width: f64) -> String {
+        if self.text_width(text, font) <= max_width {
             return text.to_owned();
         }
         // Each step measures the whole prefix, so a very long text is cut down first.
         let mut prefix: String = text.chars().take(120).collect();
-        while prefix.chars().count() > 1 && self.width(&format!("{prefix}.."), font) > max_width {
+        while prefix.chars().count() > 1
+            && self.text_width(&format!("{prefix}.."), font) > max_width
+        {
             prefix.pop();
         }
         format!("{}…", prefix.trim_end())
@@ -260,13 +292,19 @@ impl<'a> Pen<'a> {
     ) -> Option<Vec<String>> {
         let lines = wrap(text, max_width / (font.ems * self.em), font.is_bold);
         let fits = lines.len() <= max_lines
-            && lines.iter().all(|line| self.width(line, font) <= max_width);
+            && lines.iter().all(|line| self.text_width(line, font) <= max_width);
         fits.then_some(lines)
     }
 
     /// Makes `area` clickable. `label` is its tooltip and its name for screen readers.
-    pub(super) fn control(&mut self, role: Role, target: Target, label: String, area: Area) {
-        let is_selected = self.picture.selected.map(Target::Entity).as_ref() == Some(&target);
+    pub(super) fn add_control(
+        &mut self,
+        role: ControlRole,
+        target: ClickTarget,
+        label: String,
+        area: Area,
+    ) {
+        let is_selected = self.picture.selected.map(ClickTarget::Entity).as_ref() == Some(&target);
         let cluster = self.panel.cluster;
         let area = area.moved(self.corner);
         let control = Control { cluster, target, role, label, area, is_selected };
@@ -275,7 +313,7 @@ impl<'a> Pen<'a> {
 }
 
 /// A straight line as a quadratic curve, so that an animation can bend it into an arc.
-pub(super) fn straight(from: Point, to: Point) -> [Point; 3] {
+pub(super) fn straight_curve(from: Point, to: Point) -> [Point; 3] {
     let (from_x, from_y) = from;
     let (to_x, to_y) = to;
     [from, (f64::midpoint(from_x, to_x), f64::midpoint(from_y, to_y)), to]
@@ -314,7 +352,10 @@ pub(super) fn wrap(text: &str, max_ems: f64, is_bold: bool) -> Vec<String> {
 }
 
 /// The first and last index of each run of consecutive items with the same key.
-pub(super) fn runs<T, K: PartialEq>(items: &[T], key: impl Fn(&T) -> K) -> Vec<(usize, usize)> {
+pub(super) fn equal_ranges<T, K: PartialEq>(
+    items: &[T],
+    key: impl Fn(&T) -> K,
+) -> Vec<(usize, usize)> {
     let mut next = 0;
     let run = |chunk: &[T]| {
         next += chunk.len();

@@ -4,37 +4,40 @@
 //! The rows of a table form a *block*, whose name and status are in the *gutter*, the left margin.
 //! A *contrast* shows clusters side by side. Lengths are multiples of `em`, the text size.
 
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 use text::text;
 use view::EntityRef;
-use view::picture::{Band, Block, Condition, Layout, Mark, Member, Panel, Row, Span, Target};
+use view::picture::{
+    Band, ClickTarget, Panel, PanelLayout, RegionHealth, ReplicaState, Row, RowMember, Span,
+    TableBlock,
+};
 use view::scene::{Grade, Layer};
 use view::state::links::LinkFault;
 
-use super::item::{Area, Color, Depth, Glyph, Paint, Point, Role, Stroke};
-use super::marks::{self, DIMMED};
+use super::item::{Area, Color, ControlRole, Depth, Glyph, Paint, Point, Stroke};
+use super::labels;
 use super::pen::{Font, MIN_CONTROL_PX, Pen};
-use super::words;
+use super::replica_symbols::{self, DIMMED_OPACITY};
 
 /// The maximum height of a row, in ems.
-const HIGHEST_ROW: f64 = 3.6;
+const MAX_ROW_HEIGHT: f64 = 3.6;
 
 /// The height of a row with which the room for the tables' status is judged, in ems.
 const COMPACT_ROW_HEIGHT: f64 = 1.3;
 
 /// The minimum gap between two tables, in ems.
-const GAP: f64 = 0.25;
+const MIN_TABLE_GAP: f64 = 0.25;
 
 /// The vertical band of each block, and those of its rows. Tables first get room for their status,
 /// and then the rows grow as far as they can.
-pub(super) fn bands(panel: &Panel, em: f64) -> Vec<(Band, Vec<Band>)> {
+pub(super) fn block_bands(panel: &Panel, em: f64) -> Vec<(Band, Vec<Band>)> {
     let blocks = &panel.blocks;
     let body = panel.layout.body;
 
     // Heights are in ems until the bands are made.
     let available = body.height / em;
     let total_height = |row_height, text_lines| -> f64 {
-        blocks.iter().map(|block| block_height(block, row_height, text_lines) + GAP).sum()
+        blocks.iter().map(|block| block_height(block, row_height, text_lines) + MIN_TABLE_GAP).sum()
     };
     let fits = |text_lines: &f64| total_height(COMPACT_ROW_HEIGHT, *text_lines) <= available;
     let text_lines = [3.0, 2.0].into_iter().find(fits).unwrap_or(1.0);
@@ -42,7 +45,7 @@ pub(super) fn bands(panel: &Panel, em: f64) -> Vec<(Band, Vec<Band>)> {
     // Taller rows need wider gaps, too.
     let extra_gaps =
         |row_height: f64| blocks.len() as f64 * 0.4 * (row_height - COMPACT_ROW_HEIGHT).max(0.0);
-    let mut row_height = HIGHEST_ROW;
+    let mut row_height = MAX_ROW_HEIGHT;
     while row_height > 1.0
         && total_height(row_height, text_lines) + extra_gaps(row_height) > available
     {
@@ -51,7 +54,7 @@ pub(super) fn bands(panel: &Panel, em: f64) -> Vec<(Band, Vec<Band>)> {
 
     // The remaining height goes to the gaps. Each block's rows are centered in it.
     let spare = available - total_height(row_height, text_lines);
-    let gap = (GAP + spare / blocks.len().max(1) as f64) * em;
+    let gap = (MIN_TABLE_GAP + spare / blocks.len().max(1) as f64) * em;
     let mut top = body.top + gap / 2.0;
     let mut bands = Vec::new();
     for block in blocks {
@@ -68,13 +71,13 @@ pub(super) fn bands(panel: &Panel, em: f64) -> Vec<(Band, Vec<Band>)> {
 }
 
 /// The height of a block in ems: enough for its rows, and for `text_lines` of name and status.
-fn block_height(block: &Block, row_height: f64, text_lines: f64) -> f64 {
+fn block_height(block: &TableBlock, row_height: f64, text_lines: f64) -> f64 {
     let needed_lines = match block.caption {
         Some(_) => f64::min(text_lines, 2.0),
         None if block.tables.is_empty() => 1.0,
         None => text_lines,
     };
-    (block.rows.len() as f64 * row_height).max(needed_lines * Layout::LINE)
+    (block.rows.len() as f64 * row_height).max(needed_lines * PanelLayout::LINE_HEIGHT)
 }
 
 /// Draws every block with its rows.
@@ -85,7 +88,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     let has_notable_row = pen.picture.panels.iter().flat_map(Panel::rows).any(|row| !row.is_quiet);
 
     let mut used_labels = Vec::new();
-    let blocks = panel.blocks.iter().zip(bands(panel, pen.em));
+    let blocks = panel.blocks.iter().zip(block_bands(panel, pen.em));
     for (block_index, (block, (block_band, row_bands))) in blocks.enumerate() {
         draw_table_status(pen, block_index, block, block_band, id_width);
         for (row, band) in block.rows.iter().zip(row_bands) {
@@ -104,17 +107,17 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
 /// keeps its room for the tables' names, and a real cluster's picture has no single Regions.
 fn id_column_width(pen: &Pen<'_>) -> f64 {
     let font = Font::small(Color::Soft).bold();
-    let widths = pen.panel.rows().map(|row| pen.width(&words::row_number(row), font));
+    let widths = pen.panel.rows().map(|row| pen.text_width(&labels::row_number(row), font));
     let width = widths.fold(0.0, f64::max) + 0.5 * pen.em;
     let has_room = pen.layout.gutter.width - width >= 4.15 * pen.em;
-    if has_room && !pen.picture.is_of_files { width } else { 0.0 }
+    if has_room && !pen.picture.is_from_files { width } else { 0.0 }
 }
 
 /// Draws a table's name in the gutter, and as many lines of its status as fit, the worst first.
 fn draw_table_status(
     pen: &mut Pen<'_>,
     block_index: usize,
-    block: &Block,
+    block: &TableBlock,
     band: Band,
     id_width: f64,
 ) {
@@ -124,52 +127,52 @@ fn draw_table_status(
     // If all sides of a contrast have lost the same writes, the story's text says so once.
     let differs = |panel: &Panel| panel.blocks[block_index].lost_writes != block.lost_writes;
     let shows_losses = !pen.is_contrast() || pen.picture.panels.iter().any(differs);
-    let mut status = words::status(block, shows_losses, lang);
+    let mut status = labels::table_status(block, shows_losses, lang);
     if let [(table, name)] = &block.tables[..] {
         let full_status: Vec<_> = status.iter().map(|line| line.wordings[0].clone()).collect();
         let label = format!("{name}: {}", lang.list(&full_status));
-        let target = Target::Entity(EntityRef::Table(*table));
-        pen.control(Role::Button, target, label, Area::new(span, band));
+        let target = ClickTarget::Entity(EntityRef::Table(*table));
+        pen.add_control(ControlRole::Button, target, label, Area::new(span, band));
     }
 
     // A healthy table gets one line of status, or two in a scene about particular tables.
     if status.iter().all(|line| line.grade == Grade::Good) {
         status.truncate(if pen.picture.scene.tables().is_empty() { 1 } else { 2 });
     }
-    status.order_by_key(|line| std::cmp::Reverse(line.grade));
+    status.stable_sort_by_key(|line| std::cmp::Reverse(line.grade));
     let worst = status.first().map_or(Grade::Good, |line| line.grade);
-    let max_lines = ((band.height + 0.3 * em) / (Layout::LINE * em)).max(1.0) as usize;
+    let max_lines = ((band.height + 0.3 * em) / (PanelLayout::LINE_HEIGHT * em)).max(1.0) as usize;
     status.truncate(max_lines - 1);
 
     let id = block.tables.first().map_or(u64::MAX - block_index as u64, |(table, _)| table.0);
-    let name_y = band.middle() - status.len() as f64 * Layout::LINE * em / 2.0;
+    let name_y = band.middle() - status.len() as f64 * PanelLayout::LINE_HEIGHT * em / 2.0;
     // Without a line of status, the name itself shows the worst grade.
     let name_grade = if status.is_empty() { worst } else { Grade::Good };
     let (name, font) = table_title(pen, block, name_grade, span.width);
-    pen.write(("table", id, 0), &name, (span.left, name_y), font.at_start());
+    pen.draw_text(("table", id, 0), &name, (span.left, name_y), font.align_left());
     for (index, line) in status.iter().enumerate() {
-        let y = name_y + (index + 1) as f64 * Layout::LINE * em;
+        let y = name_y + (index + 1) as f64 * PanelLayout::LINE_HEIGHT * em;
         let font = Font::small(line.grade.into()).bold();
         let text = pen.fitting_or_ellipsized(&line.wordings, font, span.width);
-        pen.write(("status", id, index as u64), &text, (span.left, y), font.at_start());
+        pen.draw_text(("status", id, index as u64), &text, (span.left, y), font.align_left());
     }
 }
 
 /// A block's name, cut to `max_width`, and its font. A bad `grade` adds its sign and its color.
-fn table_title(pen: &Pen<'_>, block: &Block, grade: Grade, max_width: f64) -> (String, Font) {
-    let mut name = words::tables(block, pen.lang);
+fn table_title(pen: &Pen<'_>, block: &TableBlock, grade: Grade, max_width: f64) -> (String, Font) {
+    let mut name = labels::table_name(block, pen.lang);
     let normal_font = Font::normal(Color::Ink).bold();
     let font = if block.tables.is_empty() && block.caption.is_none() {
         Font::small(Color::Soft)
     } else if grade != Grade::Good {
-        name = format!("{} {name}", words::grade_sign(grade));
+        name = format!("{} {name}", labels::grade_sign(grade));
         Font::small(grade.into()).bold()
-    } else if pen.width(&name, normal_font) > max_width {
+    } else if pen.text_width(&name, normal_font) > max_width {
         Font::small(Color::Ink).bold()
     } else {
         normal_font
     };
-    (pen.clipped(&name, font, max_width), font)
+    (pen.ellipsized(&name, font, max_width), font)
 }
 
 /// Draws a row's Region ID, or its number of Regions. A click on it opens the close view.
@@ -179,14 +182,19 @@ fn draw_row_id(pen: &mut Pen<'_>, row: &Row, band: Band, width: f64) {
     }
     let region = row.regions[0];
     let right = pen.layout.gutter.right();
-    let color = if row.condition == Condition::Broken { Color::Broken } else { Color::Soft };
-    let font = Font::small(color).bold().at_end();
+    let color = if row.health == RegionHealth::Broken { Color::Broken } else { Color::Soft };
+    let font = Font::small(color).bold().align_right();
     let position = (right - 0.4 * pen.em, band.middle());
-    pen.write(("row", region.0, 0), &words::row_number(row), position, font);
+    pen.draw_text(("row", region.0, 0), &labels::row_number(row), position, font);
 
     let area = Area::new(Span { left: right - width, width }, band);
-    let label = words::row_in_full(row, pen.lang);
-    pen.control(Role::Button, Target::Entity(EntityRef::Region(region)), label, area);
+    let label = labels::describe_row(row, pen.lang);
+    pen.add_control(
+        ControlRole::Button,
+        ClickTarget::Entity(EntityRef::Region(region)),
+        label,
+        area,
+    );
 }
 
 /// Joins a row's neighboring replicas with lines, except across a network partition. A line is red
@@ -196,25 +204,31 @@ fn draw_row_line(pen: &mut Pen<'_>, row: &Row, band: Band, is_dimmed: bool) {
     let columns = &pen.panel.columns;
     let opacity = if is_dimmed {
         0.25
-    } else if row.condition == Condition::Broken {
+    } else if row.health == RegionHealth::Broken {
         1.0
     } else {
         0.45
     };
-    let is_dead = |member: &Member| member.is_harmful && columns[member.column].is_running;
+    let is_dead = |member: &RowMember| member.is_harmful && columns[member.column].is_running;
 
     for (left, right) in row.members.iter().zip(row.members.iter().skip(1)) {
         if left.column == right.column || columns[left.column].is_cut_from(&columns[right.column]) {
             continue;
         }
-        let is_cut = right.link == Some(LinkFault::Cut) && columns[right.column].partition == 0;
+        let is_cut =
+            right.link_fault == Some(LinkFault::Cut) && columns[right.column].partition == 0;
         let paint = if !row.accepts_writes || is_dead(left) || is_dead(right) || is_cut {
-            Paint::line(Color::Broken, Stroke::Dotted)
+            Paint::outline(Color::Broken, Stroke::Dotted)
         } else {
-            Paint::line(Color::Dim, Stroke::Thin)
+            Paint::outline(Color::Dim, Stroke::Thin)
         };
         let name = ("row-line", row.regions[0].0, right.store.0);
-        let line = pen.line(name, (pen.x(left.column), y), (pen.x(right.column), y), paint);
+        let line = pen.draw_line(
+            name,
+            (pen.column_x(left.column), y),
+            (pen.column_x(right.column), y),
+            paint,
+        );
         line.opacity = opacity;
     }
 }
@@ -246,10 +260,10 @@ fn draw_replicas(
             draw_symbol(pen, row, member, center, radius, is_dimmed);
 
             let click_width = slot_width.min(3.0 * radius).max(slot_width.min(MIN_CONTROL_PX));
-            let area = Area::around(center, click_width, band.height);
-            let target = Target::Entity(EntityRef::Peer(row.regions[0], member.store));
-            let label = words::member(row, member, pen.lang);
-            pen.control(Role::Replica(member.mark), target, label, area);
+            let area = Area::centered_at(center, click_width, band.height);
+            let target = ClickTarget::Entity(EntityRef::Peer(row.regions[0], member.store));
+            let label = labels::describe_member(row, member, pen.lang);
+            pen.add_control(ControlRole::Replica(member.state), target, label, area);
         }
 
         // A lone symbol has room beside it for its log or a label.
@@ -265,19 +279,25 @@ fn draw_replicas(
     }
 
     // A dotted circle marks a replica that the exercise wants changed.
-    for column in &row.wanted {
+    for column in &row.columns_to_fix {
         let name = ("wanted", row.regions[0].0, *column as u64);
-        let paint = Paint::line(Color::Ink, Stroke::Dotted);
-        pen.glyph(name, Glyph::Circle, (pen.x(*column), band.middle()), 1.22 * row_radius, paint);
+        let paint = Paint::outline(Color::Ink, Stroke::Dotted);
+        pen.draw_glyph(
+            name,
+            Glyph::Circle,
+            (pen.column_x(*column), band.middle()),
+            1.22 * row_radius,
+            paint,
+        );
     }
 }
 
 /// As many of `members` as fit side by side into a card, preferring those that have a problem.
-fn members_that_fit(members: &[Member], card_width: f64, radius: f64) -> Vec<&Member> {
+fn members_that_fit(members: &[RowMember], card_width: f64, radius: f64) -> Vec<&RowMember> {
     let max_count = ((card_width / (2.1 * radius)) as usize).max(1);
-    let mut shown: Vec<&Member> = members.iter().collect();
+    let mut shown: Vec<&RowMember> = members.iter().collect();
     if shown.len() > max_count {
-        shown.order_by_key(|member| (!member.is_harmful, !member.mark.is_silent()));
+        shown.stable_sort_by_key(|member| (!member.is_harmful, !member.state.is_unresponsive()));
         shown.truncate(max_count);
     }
     shown
@@ -287,7 +307,7 @@ fn members_that_fit(members: &[Member], card_width: f64, radius: f64) -> Vec<&Me
 fn draw_symbol(
     pen: &mut Pen<'_>,
     row: &Row,
-    member: &Member,
+    member: &RowMember,
     center: Point,
     radius: f64,
     is_dimmed: bool,
@@ -297,10 +317,17 @@ fn draw_symbol(
     if is_dimmed && pen.panel.columns[member.column].is_running {
         // Mask the row's line, which would show through the translucent symbol.
         let name = ("mask", region, member.store.0);
-        let mask_radius = if member.mark.leads() { radius } else { 0.72 * radius };
-        pen.glyph(name, Glyph::Circle, center, mask_radius, Paint::fill(Color::Paper));
+        let mask_radius = if member.state.leads() { radius } else { 0.72 * radius };
+        pen.draw_glyph(name, Glyph::Circle, center, mask_radius, Paint::fill(Color::Paper));
     }
-    marks::draw(pen, region, member, center, radius, if is_dimmed { DIMMED } else { 1.0 });
+    replica_symbols::draw(
+        pen,
+        region,
+        member,
+        center,
+        radius,
+        if is_dimmed { DIMMED_OPACITY } else { 1.0 },
+    );
 }
 
 /// Labels a kind of symbol the first time that there is room for it, so that the picture needs no
@@ -308,23 +335,27 @@ fn draw_symbol(
 fn label_once(
     pen: &mut Pen<'_>,
     row: &Row,
-    member: &Member,
+    member: &RowMember,
     band: Band,
     radius: f64,
     used_labels: &mut Vec<String>,
 ) {
     let lang = pen.lang;
-    let is_ordinary =
-        matches!(member.mark, Mark::Leader | Mark::Follower | Mark::Leaderless | Mark::Learner)
-            && !member.is_candidate;
-    let wordings = if is_ordinary && pen.picture.is_of_files && !member.is_learner {
+    let is_ordinary = matches!(
+        member.state,
+        ReplicaState::Leader
+            | ReplicaState::Follower
+            | ReplicaState::Leaderless
+            | ReplicaState::Learner
+    ) && !member.is_candidate;
+    let wordings = if is_ordinary && pen.picture.is_from_files && !member.is_learner {
         // A real cluster's files do not tell which voter leads now.
         vec![lang.text("picture-voter").to_owned()]
-    } else if member.mark == Mark::Follower && member.leads > 0 {
-        let count = member.leads;
+    } else if member.state == ReplicaState::Follower && member.leader_count > 0 {
+        let count = member.leader_count;
         vec![text!(lang, "picture-leads", count), text!(lang, "picture-leads-short", count)]
     } else {
-        words::role(member, false, lang)
+        labels::role(member, false, lang)
     };
 
     // Labels that differ only in a number explain the same symbol.
@@ -332,7 +363,7 @@ fn label_once(
     if used_labels.contains(&kind) || (is_ordinary && pen.is_contrast()) {
         return;
     }
-    let color = marks::color(pen, member);
+    let color = replica_symbols::color(pen, member);
     let font = if is_ordinary { Font::small(Color::Soft) } else { Font::small(color).bold() };
     if draw_symbol_label(pen, row, member, band, radius, &wordings, font) {
         used_labels.push(kind);
@@ -343,7 +374,7 @@ fn label_once(
 fn draw_symbol_label(
     pen: &mut Pen<'_>,
     row: &Row,
-    member: &Member,
+    member: &RowMember,
     band: Band,
     radius: f64,
     wordings: &[String],
@@ -354,18 +385,25 @@ fn draw_symbol_label(
     let name = |part| (part, row.regions[0].0, member.store.0);
 
     let width_beside = card.width / 2.0 - radius - 0.45 * em;
-    if let Some(text) = pen.fitting(wordings, font, width_beside) {
+    if let Some(text) = pen.first_fitting(wordings, font, width_beside) {
         // A background hides the row's line behind the text.
         let left = card.middle() + radius + 0.3 * em;
-        let width = pen.width(text, font) + 0.3 * em;
-        let background = Area::around((left + width / 2.0 - 0.2 * em, band.middle()), width, em);
-        pen.rect(name("label-ground"), Depth::Mark, background, 0.0, Paint::fill(Color::Paper));
-        pen.write(name("label"), text, (left, band.middle()), font.at_start());
+        let width = pen.text_width(text, font) + 0.3 * em;
+        let background =
+            Area::centered_at((left + width / 2.0 - 0.2 * em, band.middle()), width, em);
+        pen.draw_rect(
+            name("label-ground"),
+            Depth::Mark,
+            background,
+            0.0,
+            Paint::fill(Color::Paper),
+        );
+        pen.draw_text(name("label"), text, (left, band.middle()), font.align_left());
         return true;
     }
 
     // Below its symbol, a label keeps well clear of the next row, or it would seem to name that.
-    let mut row_bands = bands(pen.panel, em).into_iter().flat_map(|(_, rows)| rows);
+    let mut row_bands = block_bands(pen.panel, em).into_iter().flat_map(|(_, rows)| rows);
     let max_bottom = match row_bands.find(|next| next.top > band.middle()) {
         Some(next) => next.middle() - radius - 0.8 * em,
         None => pen.layout.body.bottom(),
@@ -374,31 +412,37 @@ fn draw_symbol_label(
     if y + 0.45 * em > max_bottom {
         return false;
     }
-    pen.write_fitting(name("label"), wordings, (card.middle(), y), font, card.width)
+    pen.draw_first_fitting(name("label"), wordings, (card.middle(), y), font, card.width)
 }
 
 /// Draws the Region's last four log entries beside a replica's symbol, as small blocks. Those that
 /// the replica lacks are hollow.
-fn draw_small_stack(pen: &mut Pen<'_>, row: &Row, member: &Member, band: Band, radius: f64) {
+fn draw_small_stack(pen: &mut Pen<'_>, row: &Row, member: &RowMember, band: Band, radius: f64) {
     let Some(log) = member.log else { return };
     let card = pen.layout.cards[member.column];
     let width = (card.width / 2.0 - radius - 0.5 * pen.em).min(2.0 * pen.em);
-    if width < 0.3 * pen.em || member.mark == Mark::Dead {
+    if width < 0.3 * pen.em || member.state == ReplicaState::Dead {
         return;
     }
 
-    let live = row.members.iter().filter(|other| !other.mark.is_silent());
-    let top_index = live.filter_map(|other| Some(other.log?.last)).max().unwrap_or(0);
+    let live = row.members.iter().filter(|other| !other.state.is_unresponsive());
+    let top_index = live.filter_map(|other| Some(other.log?.last_index)).max().unwrap_or(0);
     let x = card.middle() + radius + 0.25 * pen.em + width / 2.0;
     for below_top in 0..4 {
         let y = band.middle() + (below_top as f64 - 1.5) * 0.5 * radius;
-        let is_missing = log.last + below_top < top_index;
+        let is_missing = log.last_index + below_top < top_index;
         let paint = if is_missing {
-            Paint::line(Color::Warn, Stroke::Thin).over(Color::Paper)
+            Paint::outline(Color::Warn, Stroke::Thin).with_fill(Color::Paper)
         } else {
-            Paint::fill(marks::engine_color(member.engine))
+            Paint::fill(replica_symbols::engine_color(member.engine))
         };
         let name = ("small-block", row.regions[0].0, 4 * member.store.0 + below_top);
-        pen.rect(name, Depth::Mark, Area::around((x, y), width, 0.36 * radius), 0.1, paint);
+        pen.draw_rect(
+            name,
+            Depth::Mark,
+            Area::centered_at((x, y), width, 0.36 * radius),
+            0.1,
+            paint,
+        );
     }
 }

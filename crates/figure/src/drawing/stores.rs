@@ -7,20 +7,20 @@
 
 use text::text;
 use view::EntityRef;
-use view::picture::{Band, Column, Layout, NameLayout, Sign, Span, Target};
+use view::picture::{Band, ClickTarget, Column, FaultBadge, NameLayout, PanelLayout, Span};
 use view::scene::Layer;
-use view::state::cluster_view::Space;
+use view::state::cluster_view::SpaceState;
 
-use super::item::{Area, Color, Depth, Glyph, Paint, Point, Role, Shape, Stroke};
-use super::pen::{BOX_ROUNDING, Font, MIN_CONTROL_PX, Pen, runs};
-use super::words;
+use super::item::{Area, Color, ControlRole, Depth, Glyph, Paint, Point, Shape, Stroke};
+use super::labels;
+use super::pen::{BOX_ROUNDING, Font, MIN_CONTROL_PX, Pen, equal_ranges};
 
 /// Draws all zones, and on them the cards.
 pub(super) fn draw(pen: &mut Pen<'_>) {
     let mut is_in_stopped_zone = vec![false; pen.panel.columns.len()];
     let shows_zones = pen.layout.zone_padding > 0.0;
     if shows_zones {
-        for (first, last) in runs(&pen.panel.columns, |column| column.zone.clone()) {
+        for (first, last) in equal_ranges(&pen.panel.columns, |column| column.zone.clone()) {
             let is_stopped = draw_zone(pen, first, last);
             is_in_stopped_zone[first..=last].fill(is_stopped);
         }
@@ -42,7 +42,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
 
 /// The ID in the keys of a card's items. A merged card has that of its first store, so that the
 /// store's own card is animated into it.
-fn id(column: &Column) -> u64 {
+fn card_id(column: &Column) -> u64 {
     column.stores[0].0
 }
 
@@ -59,8 +59,8 @@ fn draw_zone(pen: &mut Pen<'_>, first: usize, last: usize) -> bool {
     let padding = layout.zone_padding;
     let span = Span { left: cards.left - padding, width: cards.width + 2.0 * padding };
     // In the close view of a Region, the zone extends upwards to contain the arcs between replicas.
-    let top = if pen.panel.opened.is_some() && !pen.is_contrast() {
-        layout.lane.top + 0.4 * em
+    let top = if pen.panel.region_detail.is_some() && !pen.is_contrast() {
+        layout.pd_gap.top + 0.4 * em
     } else {
         layout.body.top - padding.min(0.3 * em)
     };
@@ -68,22 +68,27 @@ fn draw_zone(pen: &mut Pen<'_>, first: usize, last: usize) -> bool {
     let is_stopped = columns.iter().all(|column| !column.is_running);
     let (background, text_color) =
         if is_stopped { (Color::Dark, Color::OnDark) } else { (Color::Sunk, Color::Soft) };
-    let zone_id = id(&columns[0]);
-    pen.rect(("zone", zone_id, 0), Depth::Zone, area, 0.9, Paint::fill(background));
+    let zone_id = card_id(&columns[0]);
+    pen.draw_rect(("zone", zone_id, 0), Depth::Zone, area, 0.9, Paint::fill(background));
 
     // A real cluster's "zone-a" is not turned into "Zone zone-a".
     let name = &columns[0].zone;
-    let has_prefix = pen.picture.is_of_files && name.to_lowercase().starts_with("zone");
+    let has_prefix = pen.picture.is_from_files && name.to_lowercase().starts_with("zone");
     let full_name = if has_prefix { name.clone() } else { text!(pen.lang, "picture-zone", name) };
-    let font = Font::small(text_color).bold().at_start();
-    let wordings = [full_name.clone(), pen.clipped(name, font, cards.width)];
+    let font = Font::small(text_color).bold().align_left();
+    let wordings = [full_name.clone(), pen.ellipsized(name, font, cards.width)];
     let position = (cards.left + (0.35 * em).min(0.03 * cards.width), layout.zones.middle());
-    pen.write_fitting(("zone-name", zone_id, 0), &wordings, position, font, cards.width);
+    pen.draw_first_fitting(("zone-name", zone_id, 0), &wordings, position, font, cards.width);
 
     // If the zone is one merged card, that card already has a control for these stores.
     let stores: Vec<_> = columns.iter().flat_map(|column| column.stores.clone()).collect();
     if columns.len() > 1 || stores.len() == 1 {
-        pen.control(Role::Button, Target::Stores(stores), full_name, Area::new(span, layout.zones));
+        pen.add_control(
+            ControlRole::Button,
+            ClickTarget::Stores(stores),
+            full_name,
+            Area::new(span, layout.zones),
+        );
     }
     is_stopped
 }
@@ -93,48 +98,53 @@ fn draw_card(pen: &mut Pen<'_>, column: &Column, card: Span, is_in_stopped_zone:
     let is_in_focus = !pen.picture.scene.stores.is_empty() && !column.is_dimmed;
     let has_dimmed = pen.panel.columns.iter().any(|other| other.is_dimmed && other.is_running);
     let paint = if is_in_stopped_zone {
-        Paint::line(Color::Dim, Stroke::Dashed).over(Color::Dark)
+        Paint::outline(Color::Dim, Stroke::Dashed).with_fill(Color::Dark)
     } else if !column.is_running {
         Paint::fill(Color::Dark)
-    } else if column.signs.contains(&Sign::CutOff) {
-        Paint::line(Color::Broken, Stroke::Thick).over(Color::Paper)
+    } else if column.badges.contains(&FaultBadge::CutOff) {
+        Paint::outline(Color::Broken, Stroke::Thick).with_fill(Color::Paper)
     } else if is_in_focus && has_dimmed {
-        Paint::line(Color::Ink, Stroke::Thick).over(Color::Paper)
+        Paint::outline(Color::Ink, Stroke::Thick).with_fill(Color::Paper)
     } else {
-        Paint::line(Color::Line, Stroke::Thin).over(Color::Paper)
+        Paint::outline(Color::Line, Stroke::Thin).with_fill(Color::Paper)
     };
     let area = Area::new(card, pen.layout.card_band());
-    pen.rect(("card", id(column), 0), Depth::Card, area, BOX_ROUNDING, paint);
+    pen.draw_rect(("card", card_id(column), 0), Depth::Card, area, BOX_ROUNDING, paint);
 }
 
 /// Draws the name of a lost zone into its card, and one switch for all its stores.
 fn draw_lost_zone(pen: &mut Pen<'_>, column: &Column, card: Span) {
     let Pen { em, layout, .. } = *pen;
     let font = Font::small(Color::OnDark).bold();
-    let name = pen.clipped(&column.zone, font, card.width - 0.2 * em);
-    let name_item = ("zone-name", id(column), 0);
+    let name = pen.ellipsized(&column.zone, font, card.width - 0.2 * em);
+    let name_item = ("zone-name", card_id(column), 0);
     let x = card.middle();
     let switch_y = layout.names.bottom() - (0.5 * layout.names.height).min(1.2 * em);
 
     // If no rows of Regions cross the card, its middle is free for the name and the state.
     if pen.panel.blocks.is_empty() {
-        let key = if words::can_return(column) { "picture-zone-off" } else { "picture-zone-lost" };
+        let key = if labels::can_return(column) { "picture-zone-off" } else { "picture-zone-lost" };
         let y = layout.body.through(layout.caches).middle();
-        pen.write(name_item, &name, (x, y - 0.6 * em), font);
-        pen.write(("zone-state", id(column), 0), pen.lang.text(key), (x, y + 0.6 * em), font);
+        pen.draw_text(name_item, &name, (x, y - 0.6 * em), font);
+        pen.draw_text(
+            ("zone-state", card_id(column), 0),
+            pen.lang.text(key),
+            (x, y + 0.6 * em),
+            font,
+        );
         draw_switch(pen, column, (x, switch_y), card);
     } else if layout.name_layout != NameLayout::Beside {
         let y = layout.names.bottom() - 0.85 * em;
-        pen.write(name_item, &name, (x, y - 1.2 * em), font);
+        pen.draw_text(name_item, &name, (x, y - 1.2 * em), font);
         draw_switch(pen, column, (x, y), card);
-    } else if pen.width(&name, font) <= 0.45 * card.width {
+    } else if pen.text_width(&name, font) <= 0.45 * card.width {
         // The name takes the left half of the line, and the switch the right.
         let right_half = Span { left: x, width: card.width / 2.0 };
-        pen.write(name_item, &name, (card.left + 0.28 * card.width, switch_y), font);
+        pen.draw_text(name_item, &name, (card.left + 0.28 * card.width, switch_y), font);
         draw_switch(pen, column, (card.left + 0.72 * card.width, switch_y), right_half);
     } else {
         // The name is too long to share the line, so it goes just above.
-        pen.write(name_item, &name, (x, layout.names.top), font);
+        pen.draw_text(name_item, &name, (x, layout.names.top), font);
         draw_switch(pen, column, (x, switch_y + 0.1 * em), card);
     }
 }
@@ -144,11 +154,11 @@ fn draw_name_and_switch(pen: &mut Pen<'_>, column_index: usize, card: Span) {
     let column = &pen.panel.columns[column_index];
 
     // A real cluster's cards can be taller than the window, so the name is repeated on top.
-    if pen.picture.is_of_files {
-        let wordings = [column.name(), column.number()];
+    if pen.picture.is_from_files {
+        let wordings = [column.name(), column.id_label()];
         let position = (card.middle(), pen.layout.body.top - 0.9 * pen.em);
         let font = Font::small(Color::Ink).bold();
-        pen.write_fitting(("name", id(column), 1), &wordings, position, font, card.width);
+        pen.draw_first_fitting(("name", card_id(column), 1), &wordings, position, font, card.width);
     }
 
     let color = text_color(pen, column_index);
@@ -162,7 +172,7 @@ fn draw_name_and_switch(pen: &mut Pen<'_>, column_index: usize, card: Span) {
 /// The color of ordinary text on a card.
 fn text_color(pen: &Pen<'_>, column_index: usize) -> Color {
     let is_dimmed = pen.panel.columns[column_index].is_dimmed;
-    pen.on_card(column_index, if is_dimmed { Color::Soft } else { Color::Ink })
+    pen.color_on_card(column_index, if is_dimmed { Color::Soft } else { Color::Ink })
 }
 
 /// Draws one line in a wide card: the name on the left, and the switch on the right.
@@ -171,11 +181,16 @@ fn draw_name_beside_switch(pen: &mut Pen<'_>, column: &Column, card: Span, color
     let band = pen.layout.names;
     let font = Font::normal(color).bold();
     let name = column.name();
-    let margin = ((card.width - pen.width(&name, font) - 2.3 * em) / 2.0).min(0.7 * em);
+    let margin = ((card.width - pen.text_width(&name, font) - 2.3 * em) / 2.0).min(0.7 * em);
     let switch_span = Span { left: card.right() - margin - 2.2 * em, width: 2.2 * em + margin };
     let name_span = Span { left: card.left, width: switch_span.left - card.left };
 
-    pen.write(("name", id(column), 0), &name, (card.left + margin, band.middle()), font.at_start());
+    pen.draw_text(
+        ("name", card_id(column), 0),
+        &name,
+        (card.left + margin, band.middle()),
+        font.align_left(),
+    );
     add_store_button(pen, column, Area::new(name_span, band));
     draw_switch(pen, column, (switch_span.left + 1.15 * em, band.middle()), switch_span);
 }
@@ -188,20 +203,26 @@ fn draw_name_above_switch(pen: &mut Pen<'_>, column: &Column, card: Span, color:
     let switch_y = band.bottom() - 0.85 * em;
     let y = switch_y - 1.2 * em;
     let max_width = card.width - 0.1 * em;
-    let name_item = ("name", id(column), 0);
+    let name_item = ("name", card_id(column), 0);
     let normal = Font::normal(color).bold();
     let small = Font::small(color).bold();
-    let number = pen.clipped(&column.number(), small, max_width);
+    let number = pen.ellipsized(&column.id_label(), small, max_width);
 
     if pen.layout.name_layout == NameLayout::Stacked {
         // The engine and the store's number get a line each.
         let engine = [column.engine.map_or("", |engine| engine.name())];
         let above = (x, y - 1.1 * em);
-        pen.write_fitting(("engine", id(column), 0), &engine, above, Font::small(color), max_width);
-        pen.write(name_item, &number, (x, y), small);
-    } else if !pen.write_fitting(name_item, &[column.name()], (x, y), normal, max_width) {
+        pen.draw_first_fitting(
+            ("engine", card_id(column), 0),
+            &engine,
+            above,
+            Font::small(color),
+            max_width,
+        );
+        pen.draw_text(name_item, &number, (x, y), small);
+    } else if !pen.draw_first_fitting(name_item, &[column.name()], (x, y), normal, max_width) {
         let wordings = [column.name(), number];
-        pen.write_fitting(name_item, &wordings, (x, y), small, max_width.max(1.5 * em));
+        pen.draw_first_fitting(name_item, &wordings, (x, y), small, max_width.max(1.5 * em));
     }
 
     let name_band = Band { top: band.top, height: y + 0.55 * em - band.top };
@@ -212,16 +233,16 @@ fn draw_name_above_switch(pen: &mut Pen<'_>, column: &Column, card: Span, color:
 /// Makes a click on `area` select the card's store or stores.
 fn add_store_button(pen: &mut Pen<'_>, column: &Column, area: Area) {
     let target = match column.stores[..] {
-        [store] => Target::Entity(EntityRef::Store(store)),
-        _ => Target::Stores(column.stores.clone()),
+        [store] => ClickTarget::Entity(EntityRef::Store(store)),
+        _ => ClickTarget::Stores(column.stores.clone()),
     };
-    pen.control(Role::Button, target, words::store_in_full(column, pen.lang), area);
+    pen.add_control(ControlRole::Button, target, labels::describe_store(column, pen.lang), area);
 }
 
 /// Draws a card's power switch. All of `click_span` is clickable, so that a finger can hit it.
 fn draw_switch(pen: &mut Pen<'_>, column: &Column, (x, y): Point, click_span: Span) {
     // A store that a real cluster has removed cannot be switched on again.
-    if pen.picture.is_of_files && !words::can_return(column) {
+    if pen.picture.is_from_files && !labels::can_return(column) {
         return;
     }
 
@@ -229,15 +250,25 @@ fn draw_switch(pen: &mut Pen<'_>, column: &Column, (x, y): Point, click_span: Sp
     let width = (2.1 * em).min(0.86 * click_span.width);
     let height = 1.1 * em;
     let travel = (width - height) / 2.0;
-    let (track_paint, knob_color, knob_x) = if column.is_running {
+    let (track_paint, behavior_color, behavior_x) = if column.is_running {
         (Paint::fill(Color::Soft), Color::Paper, x + travel)
     } else {
-        (Paint::line(Color::OnDark, Stroke::Thin).over(Color::Dark), Color::OnDark, x - travel)
+        (
+            Paint::outline(Color::OnDark, Stroke::Thin).with_fill(Color::Dark),
+            Color::OnDark,
+            x - travel,
+        )
     };
-    let track = Area::around((x, y), width, height);
-    pen.rect(("switch", id(column), 0), Depth::Line, track, 1.0, track_paint);
-    let knob_paint = Paint::fill(knob_color);
-    pen.glyph(("knob", id(column), 0), Glyph::Circle, (knob_x, y), 0.38 * height, knob_paint);
+    let track = Area::centered_at((x, y), width, height);
+    pen.draw_rect(("switch", card_id(column), 0), Depth::Line, track, 1.0, track_paint);
+    let behavior_paint = Paint::fill(behavior_color);
+    pen.draw_glyph(
+        ("knob", card_id(column), 0),
+        Glyph::Circle,
+        (behavior_x, y),
+        0.38 * height,
+        behavior_paint,
+    );
 
     let label = if column.is_lost_zone {
         text!(pen.lang, "picture-zone", name = column.zone)
@@ -245,14 +276,19 @@ fn draw_switch(pen: &mut Pen<'_>, column: &Column, (x, y): Point, click_span: Sp
         column.name()
     };
     let band = Band { top: y - 0.65 * em, height: (1.5 * em).max(MIN_CONTROL_PX) };
-    let target = Target::Switch(column.stores.clone());
-    pen.control(Role::Switch(column.is_running), target, label, Area::new(click_span, band));
+    let target = ClickTarget::Switch(column.stores.clone());
+    pen.add_control(
+        ControlRole::Switch(column.is_running),
+        target,
+        label,
+        Area::new(click_span, band),
+    );
 }
 
 /// Draws a badge with a store's worst fault, followed by "+2" if it has two more.
 fn draw_fault_badge(pen: &mut Pen<'_>, column: &Column, card: Span) {
-    let Some((worst, others)) = column.signs.split_first() else { return };
-    let mut wordings = words::sign(*worst, pen.lang);
+    let Some((worst, others)) = column.badges.split_first() else { return };
+    let mut wordings = labels::fault_badge(*worst, pen.lang);
     if !others.is_empty() {
         // The count is the last thing to be dropped for lack of room.
         let with_count = wordings.iter().map(|text| format!("{text} +{}", others.len()));
@@ -262,46 +298,57 @@ fn draw_fault_badge(pen: &mut Pen<'_>, column: &Column, card: Span) {
     let em = pen.em;
     let color = Color::from(worst.grade());
     let font = Font::small(color).bold();
-    let text = pen.fitting(&wordings, font, card.width - 0.35 * em).unwrap_or("!");
-    let center = (card.middle(), pen.layout.signs.middle());
-    let width = (pen.width(text, font) + 0.9 * em).min(card.width - 0.2 * em);
-    let area = Area::around(center, width, 1.25 * em);
-    pen.rect(("sign", id(column), 0), Depth::Mark, area, 0.35, Paint::fill(color.tint()));
-    pen.write(("sign", id(column), 1), text, center, font);
+    let text = pen.first_fitting(&wordings, font, card.width - 0.35 * em).unwrap_or("!");
+    let center = (card.middle(), pen.layout.badges.middle());
+    let width = (pen.text_width(text, font) + 0.9 * em).min(card.width - 0.2 * em);
+    let area = Area::centered_at(center, width, 1.25 * em);
+    pen.draw_rect(("sign", card_id(column), 0), Depth::Mark, area, 0.35, Paint::fill(color.tint()));
+    pen.draw_text(("sign", card_id(column), 1), text, center, font);
 
     // The badge of a single store's bad links can be clicked.
-    if let ([store], Sign::SlowLink(_) | Sign::Unreliable) = (&column.stores[..], worst) {
-        pen.control(Role::Button, Target::Link(*store), wordings[0].clone(), area);
+    if let ([store], FaultBadge::SlowLink(_) | FaultBadge::Unreliable) = (&column.stores[..], worst)
+    {
+        pen.add_control(ControlRole::Button, ClickTarget::Link(*store), wordings[0].clone(), area);
     }
 }
 
 /// Draws a gauge of how full a store's disk is, with the percentage below it.
 fn draw_disk(pen: &mut Pen<'_>, column_index: usize, card: Span) {
     let column = &pen.panel.columns[column_index];
-    if !pen.picture.scene.layers.has(Layer::Disks) || column.signs.contains(&Sign::DiskLost) {
+    if !pen.picture.scene.layers.has(Layer::Disks) || column.badges.contains(&FaultBadge::DiskLost)
+    {
         return;
     }
-    let color = match column.space {
-        Space::Enough => Color::Soft,
-        Space::Low => Color::Warn,
-        Space::Full => Color::Broken,
+    let color = match column.disk_space {
+        SpaceState::Enough => Color::Soft,
+        SpaceState::Low => Color::Warn,
+        SpaceState::Full => Color::Broken,
     };
-    let color = pen.on_card(column_index, color);
+    let color = pen.color_on_card(column_index, color);
 
     let em = pen.em;
     let band = pen.layout.disks;
     let percent = column.disk_percent;
-    let track = Area::around((card.middle(), band.top + 0.3 * em), 0.8 * card.width, 0.4 * em);
+    let track = Area::centered_at((card.middle(), band.top + 0.3 * em), 0.8 * card.width, 0.4 * em);
     let used_width = track.span.width * percent.min(100) as f64 / 100.0;
     let used = Area::new(Span { width: used_width, ..track.span }, track.band);
-    pen.rect(("disk", id(column), 0), Depth::Line, track, 0.2, Paint::fill(Color::Line));
-    pen.rect(("disk", id(column), 1), Depth::Mark, used, 0.2, Paint::fill(color));
+    pen.draw_rect(("disk", card_id(column), 0), Depth::Line, track, 0.2, Paint::fill(Color::Line));
+    pen.draw_rect(("disk", card_id(column), 1), Depth::Mark, used, 0.2, Paint::fill(color));
 
     let wordings = [text!(pen.lang, "picture-disk", percent), format!("{percent}%")];
-    let font =
-        if column.space == Space::Enough { Font::small(color) } else { Font::small(color).bold() };
+    let font = if column.disk_space == SpaceState::Enough {
+        Font::small(color)
+    } else {
+        Font::small(color).bold()
+    };
     let below = (card.middle(), f64::midpoint(track.band.bottom(), band.bottom()));
-    pen.write_fitting(("disk", id(column), 2), &wordings, below, font, card.width + 0.2 * em);
+    pen.draw_first_fitting(
+        ("disk", card_id(column), 2),
+        &wordings,
+        below,
+        font,
+        card.width + 0.2 * em,
+    );
 }
 
 /// Draws a card's numbers of replicas and leaders. Narrow cards have bare numbers, which a heading
@@ -317,23 +364,29 @@ fn draw_counts(pen: &mut Pen<'_>, column_index: usize, card: Span) {
         (leaders, text!(lang, "picture-leaders", count = leaders), "picture-all-leaders"),
     ];
 
-    let card_id = id(&pen.panel.columns[column_index]);
+    let card_id = card_id(&pen.panel.columns[column_index]);
     let font = Font::small(text_color(pen, column_index));
     let are_cards_wide = layout.cards.iter().all(|card| card.width > 6.2 * em);
     // The first card that has counts draws the headings.
     let is_first = pen.panel.columns[..column_index].iter().all(|column| column.is_lost_zone);
     for (line, (count, with_unit, heading_key)) in lines.into_iter().enumerate() {
-        let y = layout.counts.middle() + (line as f64 - 0.5) * Layout::LINE * em;
+        let y = layout.counts.middle() + (line as f64 - 0.5) * PanelLayout::LINE_HEIGHT * em;
         let wordings = [with_unit, count.to_string(), format!("{}k", count / 1_000)];
         let wordings = if are_cards_wide { &wordings[..] } else { &wordings[1..] };
         let name = ("count", card_id, line as u64);
-        pen.write_fitting(name, wordings, (card.middle(), y), font, card.width);
+        pen.draw_first_fitting(name, wordings, (card.middle(), y), font, card.width);
 
         if !are_cards_wide && is_first {
             let name = ("counts", 0, line as u64);
             let heading = [lang.text(heading_key)];
-            let font = Font::small(Color::Soft).at_start();
-            pen.write_fitting(name, &heading, (layout.gutter.left, y), font, layout.gutter.width);
+            let font = Font::small(Color::Soft).align_left();
+            pen.draw_first_fitting(
+                name,
+                &heading,
+                (layout.gutter.left, y),
+                font,
+                layout.gutter.width,
+            );
         }
     }
 }
@@ -346,9 +399,14 @@ fn draw_partitions(pen: &mut Pen<'_>) {
         if columns[index - 1].is_cut_from(&columns[index]) {
             let x = f64::midpoint(layout.cards[index - 1].right(), layout.cards[index].left);
             let band = layout.card_band();
-            let area = Area::around((x, band.middle()), 0.5 * pen.em, band.height);
-            let paint = Paint::line(Color::Broken, Stroke::Thick);
-            pen.add(("tear", id(&columns[index]), 0), Depth::Mark, Shape::Tear(area), paint);
+            let area = Area::centered_at((x, band.middle()), 0.5 * pen.em, band.height);
+            let paint = Paint::outline(Color::Broken, Stroke::Thick);
+            pen.add_shape(
+                ("tear", card_id(&columns[index]), 0),
+                Depth::Mark,
+                Shape::Tear(area),
+                paint,
+            );
         }
     }
 }

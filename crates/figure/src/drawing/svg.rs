@@ -9,18 +9,18 @@ use yew::virtual_dom::VNode;
 use yew::{Component, Context, Html, Properties, classes, html};
 
 use super::Drawing;
-use super::item::{Anchor, Area, Control, Glyph, Item, Point, Role, Shape, Stroke};
+use super::item::{Anchor, Area, Control, ControlRole, DrawingItem, Glyph, Point, Shape, Stroke};
 
 #[derive(Clone, Properties)]
-pub struct Props {
+pub struct SceneViewProps {
     pub drawing: Rc<Drawing>,
     /// Whether the drawing's controls are rendered. Otherwise it is a single image.
     #[prop_or_default]
     pub interactive: bool,
 }
 
-impl PartialEq for Props {
-    fn eq(&self, other: &Props) -> bool {
+impl PartialEq for SceneViewProps {
+    fn eq(&self, other: &SceneViewProps) -> bool {
         Rc::ptr_eq(&self.drawing, &other.drawing) && self.interactive == other.interactive
     }
 }
@@ -30,19 +30,19 @@ pub struct SceneView;
 
 impl Component for SceneView {
     type Message = ();
-    type Properties = Props;
+    type Properties = SceneViewProps;
 
     fn create(_: &Context<Self>) -> Self {
         SceneView
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { drawing, interactive } = ctx.props();
+        let SceneViewProps { drawing, interactive } = ctx.props();
         html! {
             <svg class="picture" viewBox={drawing.view_box()}
                 font-size={px(drawing.em)} aria-label={drawing.summary.clone()}
                 role={if *interactive { "group" } else { "img" }}>
-                <g class="p-shapes" aria-hidden="true">{ for keyed(&drawing.items) }</g>
+                <g class="p-shapes" aria-hidden="true">{ for keyed_elements(&drawing.items) }</g>
                 if *interactive {
                     <Controls controls={drawing.controls.clone()} />
                 }
@@ -53,11 +53,11 @@ impl Component for SceneView {
 
 /// The items' elements, each with a unique Yew key, so that adding or removing one does not rebuild
 /// the others.
-fn keyed(items: &[Item]) -> impl Iterator<Item = Html> {
+fn keyed_elements(items: &[DrawingItem]) -> impl Iterator<Item = Html> {
     let mut used_keys = SortedSet::new();
     items.iter().map(move |item| {
         // During an animation, items can share a key, such as the shards of a replica.
-        let mut key = item.key.number() ^ (u32::from(item.is_leaving) << 31);
+        let mut key = item.key.hash_u32() ^ (u32::from(item.is_leaving) << 31);
         while !used_keys.insert(key) {
             key = key.wrapping_add(1);
         }
@@ -80,18 +80,18 @@ struct ControlsProps {
 fn Controls(props: &ControlsProps) -> Html {
     let cluster_group = |controls: &[Control]| {
         let cluster = controls[0].cluster;
-        let controls = controls.iter().map(control);
+        let controls = controls.iter().map(control_element);
         html! { <g key={cluster} data-world={cluster.to_string()}>{ for controls }</g> }
     };
     props.controls.chunk_by(|a, b| a.cluster == b.cluster).map(cluster_group).collect()
 }
 
 /// A focusable rectangle with a tooltip. The page finds out what was clicked from `data-target`.
-fn control(control: &Control) -> Html {
+fn control_element(control: &Control) -> Html {
     let (role, checked, replica_state) = match control.role {
-        Role::Button => ("button", None, None),
-        Role::Replica(replica_state) => ("button", None, Some(replica_state.name())),
-        Role::Switch(is_on) => ("switch", Some(is_on.to_string()), None),
+        ControlRole::Button => ("button", None, None),
+        ControlRole::Replica(replica_state) => ("button", None, Some(replica_state.name())),
+        ControlRole::Switch(is_on) => ("switch", Some(is_on.to_string()), None),
     };
     let target = control.target.to_string();
     let Area { span, band } = control.area;
@@ -109,7 +109,7 @@ fn control(control: &Control) -> Html {
 
 /// The SVG element of an item. Every shape but text is a `<path>`, so that an animation frame
 /// rarely has to replace an element.
-pub fn element(item: &Item) -> Html {
+pub fn element(item: &DrawingItem) -> Html {
     // The paint becomes CSS classes: `f-` for the fill's color, and `s-` for the stroke's.
     let mut classes = ["f-", item.paint.fill.map_or("none", |color| color.name())].concat();
     if let Some((color, stroke)) = item.paint.stroke {
@@ -123,7 +123,7 @@ pub fn element(item: &Item) -> Html {
     }
     let opacity = (item.opacity < 0.995).then(|| format!("0.{:02}", (item.opacity * 100.0) as u32));
     let Shape::Text(text) = &item.shape else {
-        return html! { <path class={classes} d={outline(&item.shape)} {opacity} /> };
+        return html! { <path class={classes} d={path_data(&item.shape)} {opacity} /> };
     };
 
     let anchor = match text.anchor {
@@ -131,18 +131,18 @@ pub fn element(item: &Item) -> Html {
         Anchor::Middle => Some("middle"),
         Anchor::End => Some("end"),
     };
-    let (x, middle_y) = text.at;
+    let (x, middle_y) = text.position;
     let baseline = middle_y + 0.35 * text.size;
     html! {
         <text class={classes} x={px(x)} y={px(baseline)} {opacity}
             font-size={px(text.size)} font-weight={text.is_bold.then_some("600")}
-            text-anchor={anchor}>{ text.words.clone() }</text>
+            text-anchor={anchor}>{ text.content.clone() }</text>
     }
 }
 
 /// The `d` attribute of a shape's `<path>`.
-fn outline(shape: &Shape) -> String {
-    let mut path = Path(String::with_capacity(128));
+fn path_data(shape: &Shape) -> String {
+    let mut path = PathData(String::with_capacity(128));
     match *shape {
         Shape::Box(Area { span, band }, radius) => {
             // Clockwise from the top left: each straight side, then its rounded corner.
@@ -173,11 +173,11 @@ fn outline(shape: &Shape) -> String {
 }
 
 /// Builds the `d` attribute of a `<path>`.
-struct Path(String);
+struct PathData(String);
 
-impl Path {
+impl PathData {
     /// Appends an SVG path command, such as `M`, with its arguments.
-    fn add(&mut self, command: char, numbers: &[f64]) -> &mut Path {
+    fn add(&mut self, command: char, numbers: &[f64]) -> &mut PathData {
         self.0.push(command);
         for (index, number) in numbers.iter().enumerate() {
             if index > 0 {
@@ -189,7 +189,7 @@ impl Path {
     }
 
     /// A clockwise arc of at most half a circle.
-    fn arc(&mut self, radius: f64, (right, down): Point) -> &mut Path {
+    fn arc(&mut self, radius: f64, (right, down): Point) -> &mut PathData {
         self.add('a', &[radius, radius, 0.0, 0.0, 1.0, right, down])
     }
 

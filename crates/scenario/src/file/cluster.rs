@@ -26,102 +26,111 @@ use sim::setup::{RegionSetup, StoreSetup, TableSetup};
 use sim::store::{Engine, StoreMeta, StoreState};
 use sim::{PeerId, RegionId, Setup, SetupError, StoreId, TableId};
 
-use super::layout::{lay_out, size_at};
-use super::reader::twice;
+use super::layout::{generate_regions, region_size_mib};
+use super::reader::duplicate_error;
 use commands::words::{self, Word, Words, number, table_name};
 use commands::{ParseError, Problem};
 
 /// The setup parsed so far. The `…_at` fields remember where each item was defined, for errors.
 #[derive(Default)]
-pub(super) struct Cluster {
+pub(super) struct SetupParser {
     setup: Setup,
     /// The `regions COUNT` of each table that has one.
     region_counts: SortedMap<TableId, u64>,
-    region_counts_at: Option<Place>,
+    region_counts_at: Option<Position>,
     /// The size of each Region in MiB, for the tables that have `size MIB`.
     region_sizes: SortedMap<TableId, u64>,
-    max_replicas_at: Option<Place>,
-    cores_at: Option<Place>,
-    raft_log_gc_count_limit_at: Option<Place>,
-    stores_at: SortedMap<StoreId, Place>,
-    tables_at: SortedMap<TableId, Place>,
-    regions_at: SortedMap<RegionId, Place>,
-    peers_at: SortedMap<PeerId, Place>,
+    max_replicas_at: Option<Position>,
+    cores_at: Option<Position>,
+    raft_log_gc_count_limit_at: Option<Position>,
+    stores_at: SortedMap<StoreId, Position>,
+    tables_at: SortedMap<TableId, Position>,
+    regions_at: SortedMap<RegionId, Position>,
+    peers_at: SortedMap<PeerId, Position>,
 }
 
 /// A line and a column in the file.
-type Place = (usize, usize);
+type Position = (usize, usize);
 
-fn place(word: Word<'_>) -> Place {
+fn position_of(word: Word<'_>) -> Position {
     (word.line, word.column)
 }
 
 /// Parses the number of a setting that may appear only once, and records the position of its
 /// `keyword` in `defined_at`. `expected` is the text key of the error for an invalid number.
-fn once(
-    defined_at: &mut Option<Place>,
+fn parse_single_setting(
+    defined_at: &mut Option<Position>,
     keyword: Word<'_>,
     mut words: Words<'_>,
     expected: &'static str,
 ) -> Result<u64, ParseError> {
-    if defined_at.replace(place(keyword)).is_some() {
-        return Err(twice(keyword));
+    if defined_at.replace(position_of(keyword)).is_some() {
+        return Err(duplicate_error(keyword));
     }
     let number = words.quantity(expected)?;
-    words.finish()?;
+    words.expect_end()?;
     Ok(number)
 }
 
-impl Cluster {
+impl SetupParser {
     /// Parses the rest of `max-replicas COUNT`.
-    pub(super) fn max_replicas(
+    pub(super) fn parse_max_replicas(
         &mut self,
         keyword: Word<'_>,
         words: Words<'_>,
     ) -> Result<(), ParseError> {
         self.setup.max_replicas =
-            once(&mut self.max_replicas_at, keyword, words, "expect-replicas")?;
+            parse_single_setting(&mut self.max_replicas_at, keyword, words, "expect-replicas")?;
         Ok(())
     }
 
     /// Parses the rest of `cores COUNT`: the CPU cores of each TiKV machine. The default is so low
     /// that TiKV opens a single connection.
-    pub(super) fn cores(&mut self, keyword: Word<'_>, words: Words<'_>) -> Result<(), ParseError> {
-        self.setup.cores = once(&mut self.cores_at, keyword, words, "expect-cores")?;
+    pub(super) fn parse_cores(
+        &mut self,
+        keyword: Word<'_>,
+        words: Words<'_>,
+    ) -> Result<(), ParseError> {
+        self.setup.cores =
+            parse_single_setting(&mut self.cores_at, keyword, words, "expect-cores")?;
         Ok(())
     }
 
     /// Parses the rest of `raft-log-gc-count-limit COUNT`: the number of entries at which a leader
     /// truncates its Raft log even though a follower still lacks them.
-    pub(super) fn raft_log_gc_count_limit(
+    pub(super) fn parse_raft_log_gc_count_limit(
         &mut self,
         keyword: Word<'_>,
         words: Words<'_>,
     ) -> Result<(), ParseError> {
         let defined_at = &mut self.raft_log_gc_count_limit_at;
         self.setup.raft_log_gc_count_limit =
-            Some(once(defined_at, keyword, words, "expect-entries")?);
+            Some(parse_single_setting(defined_at, keyword, words, "expect-entries")?);
         Ok(())
     }
 
     /// Parses the rest of `pd MEMBER,… zone Z`.
-    pub(super) fn pd(&mut self, keyword: Word<'_>, mut words: Words<'_>) -> Result<(), ParseError> {
+    pub(super) fn parse_pd(
+        &mut self,
+        keyword: Word<'_>,
+        mut words: Words<'_>,
+    ) -> Result<(), ParseError> {
         let members = words.pd_members()?;
-        words.keyword("zone", "pd 1 zone z1")?;
-        let zone = name(&mut words, "expect-zone")?;
+        words.expect_keywords("zone", "pd 1 zone z1")?;
+        let zone = parse_name(&mut words, "expect-zone")?;
         for member in members {
             if self.setup.pd_zones.insert(member, zone.text.to_owned()).is_some() {
                 return Err(keyword.error(Problem::Twice(format!("pd {member}"))));
             }
         }
-        words.finish()
+        words.expect_end()
     }
 
     /// Parses the rest of `store ID,… tikv|tiflash [PROPERTY]…`, and adds one store for each ID.
-    pub(super) fn store(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
-        let first_word = words.clone().word("expect-store")?;
+    pub(super) fn parse_store(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
+        let first_word = words.clone().next_word("expect-store")?;
         let ids = words.stores()?;
-        let engine_word = words.word("expect-engine")?;
+        let engine_word = words.next_word("expect-engine")?;
         let engine = match engine_word.text {
             "tikv" => Engine::TiKv,
             "tiflash" => Engine::TiFlash,
@@ -138,35 +147,37 @@ impl Cluster {
                 let mib = words.size()?;
                 self.setup.capacities_mib.extend(ids.iter().map(|id| (*id, mib)));
             } else {
-                store_property(&mut template, word, &mut words)?;
+                parse_store_property(&mut template, word, &mut words)?;
             }
         }
 
         for id in ids {
-            self.stores_at.insert(id, place(first_word));
+            self.stores_at.insert(id, position_of(first_word));
             let mut store = template.clone();
             store.meta.id = id;
             if store.meta.address.is_empty() {
-                store.meta.address = StoreMeta::usual_address(id, engine);
+                store.meta.address = StoreMeta::default_address(id, engine);
             }
             self.setup.stores.push(store);
         }
-        limit(self.setup.stores.len(), Limit::Stores, first_word)?;
+        check_limit(self.setup.stores.len(), Limit::Stores, first_word)?;
         Ok(())
     }
 
     /// Parses the rest of `table [ID] DB.NAME,… [PROPERTY]…`. The tables get consecutive IDs.
-    pub(super) fn table(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
-        let first_word = words.clone().word("expect-table")?;
+    pub(super) fn parse_table(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
+        let first_word = words.clone().next_word("expect-table")?;
         let has_id = first_word.text.bytes().all(|byte| byte.is_ascii_digit());
         let first_id = match (has_id, self.setup.tables.last()) {
-            (true, _) => {
-                TableId(words::id(words.word("expect-table")?, first_word.text, "expect-table")?)
-            }
-            (false, Some(table)) => next(table.id),
+            (true, _) => TableId(words::id(
+                words.next_word("expect-table")?,
+                first_word.text,
+                "expect-table",
+            )?),
+            (false, Some(table)) => next_table_id(table.id),
             (false, None) => FIRST_TABLE,
         };
-        let list = words.word("expect-table")?;
+        let list = words.next_word("expect-table")?;
         let names = list.text.split(',').map(|text| table_name(Word { text, ..list }));
         let names: Vec<String> = names.collect::<Result<_, _>>()?;
         let ids = || (first_id.0..).map(TableId).take(names.len());
@@ -180,7 +191,7 @@ impl Cluster {
                 "regions" => {
                     let count = words.quantity("expect-region-count")?;
                     self.region_counts.extend(ids().map(|id| (id, count)));
-                    self.region_counts_at = Some(place(word));
+                    self.region_counts_at = Some(position_of(word));
                 }
                 "size" => {
                     let mib = words.quantity("expect-region-mib")?;
@@ -190,22 +201,22 @@ impl Cluster {
             }
         }
 
-        limit(self.setup.tables.len() + names.len(), Limit::Tables, first_word)?;
+        check_limit(self.setup.tables.len() + names.len(), Limit::Tables, first_word)?;
         for (id, name) in ids().zip(names) {
-            self.tables_at.insert(id, place(first_word));
+            self.tables_at.insert(id, position_of(first_word));
             self.setup.tables.push(TableSetup { id, name, tiflash_replicas, available });
         }
         Ok(())
     }
 
     /// Parses the rest of `region ID RANGE [PROPERTY]…`, and adds the Region.
-    pub(super) fn region(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
-        let id_word = words.clone().word("expect-region")?;
+    pub(super) fn parse_region(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
+        let id_word = words.clone().next_word("expect-region")?;
         let id = words.region()?;
-        self.regions_at.insert(id, place(id_word));
-        let (start, end) = self.range(&mut words)?;
+        self.regions_at.insert(id, position_of(id_word));
+        let (start, end) = self.parse_range(&mut words)?;
 
-        let size_mib = size_at(&start, &self.region_sizes);
+        let size_mib = region_size_mib(&start, &self.region_sizes);
         let epoch = RegionEpoch { version: 1, conf_ver: 1 };
         let region = Region { id, start, end, epoch, peers: Vec::new() };
         let mut setup = RegionSetup {
@@ -218,46 +229,49 @@ impl Cluster {
         };
 
         while let Some(word) = words.next() {
-            self.region_property(&mut setup, word, &mut words)?;
+            self.parse_region_property(&mut setup, word, &mut words)?;
         }
         if setup.region.peers.is_empty() {
             return Err(words.expected("expect-voters"));
         }
         self.setup.regions.push(setup);
-        limit(self.setup.regions.len(), Limit::Regions, id_word)?;
+        check_limit(self.setup.regions.len(), Limit::Regions, id_word)?;
         Ok(())
     }
 
     /// Parses a Region's RANGE into its start key and end key. An empty key means unbounded.
-    fn range(&self, words: &mut Words<'_>) -> Result<(Key, Key), ParseError> {
+    fn parse_range(&self, words: &mut Words<'_>) -> Result<(Key, Key), ParseError> {
         let expected = "expect-range";
-        let word = words.word(expected)?;
+        let word = words.next_word(expected)?;
         match word.text {
             "table" => {
-                let table = self.known_table(words)?;
+                let table = self.parse_known_table(words)?;
                 if words.skip("index") {
                     return Ok((Key::table_prefix(table), Key::record_prefix(table)));
                 }
-                words.demand("rows", "expect-rows-or-index")?;
-                rows(table, words)
+                words.expect_word("rows", "expect-rows-or-index")?;
+                parse_row_range(table, words)
             }
-            "before" => Ok((Key::default(), Key::table_prefix(self.known_table(words)?))),
-            "after" => Ok((Key::table_prefix(next(self.known_table(words)?)), Key::default())),
+            "before" => Ok((Key::default(), Key::table_prefix(self.parse_known_table(words)?))),
+            "after" => Ok((
+                Key::table_prefix(next_table_id(self.parse_known_table(words)?)),
+                Key::default(),
+            )),
             "keys" => words.keys(),
             _ => Err(word.expected(expected)),
         }
     }
 
     /// Parses the name of a table that an earlier line has defined.
-    fn known_table(&self, words: &mut Words<'_>) -> Result<TableId, ParseError> {
-        let word = words.word("expect-table")?;
+    fn parse_known_table(&self, words: &mut Words<'_>) -> Result<TableId, ParseError> {
+        let word = words.next_word("expect-table")?;
         let name = table_name(word)?;
         let table = self.setup.tables.iter().find(|table| table.name == name);
         table.map(|table| table.id).ok_or_else(|| word.error(Problem::UnknownTable(name)))
     }
 
     /// Parses the value of the Region property that `word` names, and stores it in `setup`.
-    fn region_property(
+    fn parse_region_property(
         &mut self,
         setup: &mut RegionSetup,
         word: Word<'_>,
@@ -268,20 +282,20 @@ impl Cluster {
             "version" => setup.region.epoch.version = words.quantity("expect-version")?,
             "conf_ver" => setup.region.epoch.conf_ver = words.quantity("expect-conf-ver")?,
             "size" => setup.size_mib = words.quantity("expect-region-mib")?,
-            "voters" => self.peers(&mut setup.region, PeerRole::Voter, words)?,
-            "learners" => self.peers(&mut setup.region, PeerRole::Learner, words)?,
+            "voters" => self.parse_peers(&mut setup.region, PeerRole::Voter, words)?,
+            "learners" => self.parse_peers(&mut setup.region, PeerRole::Learner, words)?,
             "missing" => setup.missing = words.stores()?.into_iter().collect(),
             "destroyed" => {
-                let word = words.word(PEER)?;
-                let (id, store) = peer(word)?;
+                let word = words.next_word(EXPECT_PEER)?;
+                let (id, store) = parse_peer(word)?;
                 let id = id.ok_or_else(|| word.expected("expect-destroyed"))?;
                 if setup.tombstones.insert(store, id).is_some() {
                     return Err(word.error(Problem::Twice(format!("store {store}"))));
                 }
             }
             "ahead" => {
-                let word = words.word("expect-ahead")?;
-                let (writes, store) = writes_on(word)?;
+                let word = words.next_word("expect-ahead")?;
+                let (writes, store) = parse_writes_ahead(word)?;
                 if setup.ahead.insert(store, writes).is_some() {
                     return Err(word.error(Problem::Twice(format!("store {store}"))));
                 }
@@ -293,20 +307,20 @@ impl Cluster {
 
     /// Parses one or more peers, up to the first word that does not start with a digit, and adds
     /// them to `region`.
-    fn peers(
+    fn parse_peers(
         &mut self,
         region: &mut Region,
         role: PeerRole,
         words: &mut Words<'_>,
     ) -> Result<(), ParseError> {
-        let mut word = words.word(PEER)?;
+        let mut word = words.next_word(EXPECT_PEER)?;
         loop {
-            let (id, store) = peer(word)?;
+            let (id, store) = parse_peer(word)?;
             let previous_id = region.peers.last().map_or(region.id.0, |peer| peer.id.0);
             let id = id.unwrap_or(PeerId(previous_id.saturating_add(1)));
-            self.peers_at.insert(id, place(word));
+            self.peers_at.insert(id, position_of(word));
             region.peers.push(Peer { id, store, role });
-            limit(region.peers.len(), Limit::Replicas, word)?;
+            check_limit(region.peers.len(), Limit::Replicas, word)?;
 
             let has_next_peer = words
                 .peek()
@@ -314,13 +328,13 @@ impl Cluster {
             if !has_next_peer {
                 return Ok(());
             }
-            word = words.word(PEER)?;
+            word = words.next_word(EXPECT_PEER)?;
         }
     }
 
     /// Applies the defaults, generates Regions if the file lists none, and validates the setup.
     /// An error that no single line causes is reported at `end_of_file`.
-    pub(super) fn finish(mut self, end_of_file: Place) -> Result<Setup, ParseError> {
+    pub(super) fn finish(mut self, end_of_file: Position) -> Result<Setup, ParseError> {
         if self.max_replicas_at.is_none() {
             self.setup.max_replicas = DEFAULT_MAX_REPLICAS;
         }
@@ -329,7 +343,8 @@ impl Cluster {
         let (line, column) = self.region_counts_at.or(self.max_replicas_at).unwrap_or(end_of_file);
         let too_large = |limit| ParseError { line, column, problem: Problem::ClusterLimit(limit) };
         if self.setup.regions.is_empty() {
-            lay_out(&mut self.setup, &self.region_counts, &self.region_sizes).map_err(too_large)?;
+            generate_regions(&mut self.setup, &self.region_counts, &self.region_sizes)
+                .map_err(too_large)?;
         } else if let Some((line, column)) = self.region_counts_at {
             // `regions COUNT` conflicts with Regions that are listed one by one.
             let what = "expect-no-region-count".into();
@@ -341,14 +356,14 @@ impl Cluster {
         match self.setup.check() {
             Ok(()) => Ok(self.setup),
             Err(error) => {
-                let (line, column) = self.place_of(&error).unwrap_or(end_of_file);
+                let (line, column) = self.error_position(&error).unwrap_or(end_of_file);
                 Err(ParseError { line, column, problem: Problem::Setup(error) })
             }
         }
     }
 
     /// The position of the definition that `error` is about; the later one if two conflict.
-    fn place_of(&self, error: &SetupError) -> Option<Place> {
+    fn error_position(&self, error: &SetupError) -> Option<Position> {
         match error {
             SetupError::DuplicateStore(store) | SetupError::HeartbeatPhase(store) => {
                 self.stores_at.get(store)
@@ -376,40 +391,40 @@ const FIRST_TABLE: TableId = TableId(101);
 /// PD's default.
 const DEFAULT_MAX_REPLICAS: u64 = 3;
 
-const LONGEST_NAME: usize = 120;
+const MAX_NAME_CHARS: usize = 120;
 
 /// Parses a free-form name, such as a zone or an address, and limits its length. `expected` is the
 /// text key of the error for a missing name.
-fn name<'a>(words: &mut Words<'a>, expected: &'static str) -> Result<Word<'a>, ParseError> {
-    let word = words.word(expected)?;
-    if word.text.chars().count() > LONGEST_NAME {
-        return Err(word.error(Problem::Limit { what: "limit-name", most: LONGEST_NAME }));
+fn parse_name<'a>(words: &mut Words<'a>, expected: &'static str) -> Result<Word<'a>, ParseError> {
+    let word = words.next_word(expected)?;
+    if word.text.chars().count() > MAX_NAME_CHARS {
+        return Err(word.error(Problem::Limit { what: "limit-name", most: MAX_NAME_CHARS }));
     }
     Ok(word)
 }
 
-fn limit(count: usize, limit: Limit, word: Word<'_>) -> Result<(), ParseError> {
+fn check_limit(count: usize, limit: Limit, word: Word<'_>) -> Result<(), ParseError> {
     limit.check(count as u64).map_err(|limit| word.error(Problem::ClusterLimit(limit)))
 }
 
 /// Parses the value of the store property that `word` names, and stores it in `store`.
-fn store_property(
+fn parse_store_property(
     store: &mut StoreSetup,
     word: Word<'_>,
     words: &mut Words<'_>,
 ) -> Result<(), ParseError> {
     match word.text {
         "zone" => {
-            let zone = name(words, "expect-zone")?;
+            let zone = parse_name(words, "expect-zone")?;
             store.meta.labels.insert("zone".to_owned(), zone.text.to_owned());
         }
         "label" => {
-            let key = name(words, "expect-label-pair")?;
-            let value = name(words, "expect-label-value")?;
+            let key = parse_name(words, "expect-label-pair")?;
+            let value = parse_name(words, "expect-label-value")?;
             store.meta.labels.insert(key.text.to_owned(), value.text.to_owned());
         }
         "address" => {
-            name(words, "expect-file-address")?.text.clone_into(&mut store.meta.address);
+            parse_name(words, "expect-file-address")?.text.clone_into(&mut store.meta.address);
         }
         "heartbeat" => store.heartbeat_phase_ms = Some(words.span()?),
         "offline" => store.state = StoreState::Offline,
@@ -421,39 +436,39 @@ fn store_property(
 }
 
 /// The text key of the error for an invalid peer.
-const PEER: &str = "expect-file-peer";
+const EXPECT_PEER: &str = "expect-file-peer";
 
 /// Parses `PEER@STORE`, such as `52974@1`, or a store ID alone.
-fn peer(word: Word<'_>) -> Result<(Option<PeerId>, StoreId), ParseError> {
+fn parse_peer(word: Word<'_>) -> Result<(Option<PeerId>, StoreId), ParseError> {
     match word.text.split_once('@') {
         Some((id, store)) => {
-            let peer = PeerId(words::id(word, id, PEER)?);
-            Ok((Some(peer), StoreId(words::id(word, store, PEER)?)))
+            let peer = PeerId(words::id(word, id, EXPECT_PEER)?);
+            Ok((Some(peer), StoreId(words::id(word, store, EXPECT_PEER)?)))
         }
-        None => Ok((None, StoreId(words::id(word, word.text, PEER)?))),
+        None => Ok((None, StoreId(words::id(word, word.text, EXPECT_PEER)?))),
     }
 }
 
 /// Parses `WRITES@STORE`, such as `2@503`: by how many writes that store's Raft log is ahead.
-fn writes_on(word: Word<'_>) -> Result<(u64, StoreId), ParseError> {
+fn parse_writes_ahead(word: Word<'_>) -> Result<(u64, StoreId), ParseError> {
     let expected = "expect-ahead";
     let (writes, store) = word.text.split_once('@').ok_or_else(|| word.expected(expected))?;
     let writes = number(word, writes, expected)?;
-    if MAX_WRITES_AHEAD < writes {
+    if writes > MAX_WRITES_AHEAD {
         let problem = Problem::Limit { what: "limit-writes", most: MAX_WRITES_AHEAD as usize };
         return Err(word.error(problem));
     }
     Ok((writes, StoreId(words::id(word, store, expected)?)))
 }
 
-fn next(table: TableId) -> TableId {
+fn next_table_id(table: TableId) -> TableId {
     TableId(table.0.saturating_add(1))
 }
 
 /// Parses `A..B`, in row numbers, into a key range. An omitted bound is the table's own.
-fn rows(table: TableId, words: &mut Words<'_>) -> Result<(Key, Key), ParseError> {
+fn parse_row_range(table: TableId, words: &mut Words<'_>) -> Result<(Key, Key), ParseError> {
     let expected = "expect-rows";
-    let word = words.word(expected)?;
+    let word = words.next_word(expected)?;
     let Some((from, to)) = word.text.split_once("..") else {
         return Err(word.expected(expected));
     };
@@ -462,7 +477,7 @@ fn rows(table: TableId, words: &mut Words<'_>) -> Result<(Key, Key), ParseError>
         row => Key::record(table, number(word, row, expected)?),
     };
     let end = match to {
-        "" => Key::table_prefix(next(table)),
+        "" => Key::table_prefix(next_table_id(table)),
         row => Key::record(table, number(word, row, expected)?),
     };
     Ok((start, end))

@@ -12,21 +12,21 @@ use sim::setup::{RegionSetup, StoreSetup, TableSetup};
 use sim::store::{Engine, StoreState};
 use sim::{PeerId, RegionId, Setup, StoreId, TableId};
 
-const ROWS: u64 = 1_000;
+const ROWS_PER_REGION: u64 = 1_000;
 
 /// TiKV's usual Region size.
 const DEFAULT_REGION_MIB: u64 = 96;
 
 /// Adds Regions that cover the whole key space to `setup`. `counts` has the number of Regions of
 /// each table (one by default), and `sizes` their size in MiB. Fails if a size limit is exceeded.
-pub(super) fn lay_out(
+pub(super) fn generate_regions(
     setup: &mut Setup,
     counts: &SortedMap<TableId, u64>,
     sizes: &SortedMap<TableId, u64>,
 ) -> Result<(), Limit> {
     Limit::Regions.check(counts.values().sum())?;
-    let tikv_stores = stores(setup, Engine::TiKv);
-    let tiflash_stores = stores(setup, Engine::TiFlash);
+    let tikv_stores = usable_stores(setup, Engine::TiKv);
+    let tiflash_stores = usable_stores(setup, Engine::TiFlash);
     if tikv_stores.is_empty() {
         return Ok(());
     }
@@ -45,19 +45,22 @@ pub(super) fn lay_out(
         Some(_) | None => 0,
     };
     // Four short lines can ask for millions of peers, so count them before creating them.
-    RegionTotals::of(starts.clone().map(|start| voter_count + learner_count(&start))).check()?;
+    RegionTotals::from_replica_counts(
+        starts.clone().map(|start| voter_count + learner_count(&start)),
+    )
+    .check()?;
 
     // IDs start at the next round thousand, for readability, and are consecutive like PD's.
     let max_store_id = setup.stores.iter().map(|store| store.meta.id.0).max().unwrap_or(0);
     let mut next_id = (max_store_id / 1_000 + 1) * 1_000;
     for (index, (start, end)) in starts.zip(ends).enumerate() {
-        let voters = spread(&tikv_stores, index, voter_count);
-        let learners = spread(&tiflash_stores, index, learner_count(&start));
+        let voters = spread_over_zones(&tikv_stores, index, voter_count);
+        let learners = spread_over_zones(&tiflash_stores, index, learner_count(&start));
         let id = RegionId(next_id);
         let peers = numbered_peers(next_id + 1, &voters, &learners);
         next_id += 1 + peers.len() as u64;
 
-        let size_mib = size_at(&start, sizes);
+        let size_mib = region_size_mib(&start, sizes);
         let epoch = RegionEpoch { version: 1, conf_ver: 1 };
         setup.regions.push(RegionSetup {
             region: Region { id, start, end, epoch, peers },
@@ -87,7 +90,7 @@ fn split_keys(tables: &[TableSetup], region_counts: &SortedMap<TableId, u64>) ->
             keys.insert(Key::record_prefix(table.id));
         }
         let count = region_counts.get(&table.id).copied().unwrap_or(1);
-        keys.extend((1..count).map(|index| Key::record(table.id, index * ROWS)));
+        keys.extend((1..count).map(|index| Key::record(table.id, index * ROWS_PER_REGION)));
     }
     keys
 }
@@ -101,7 +104,7 @@ fn numbered_peers(first_id: u64, voters: &[StoreId], learners: &[StoreId]) -> Ve
 }
 
 /// The size of the Region that begins at `start`: its table's `size`, or the default.
-pub(super) fn size_at(start: &Key, sizes: &SortedMap<TableId, u64>) -> u64 {
+pub(super) fn region_size_mib(start: &Key, sizes: &SortedMap<TableId, u64>) -> u64 {
     start.table().and_then(|table| sizes.get(&table).copied()).unwrap_or(DEFAULT_REGION_MIB)
 }
 
@@ -111,7 +114,7 @@ fn holds_rows(table: &TableSetup, start: &Key) -> bool {
 }
 
 /// The stores of an engine that can take replicas, with their zones.
-fn stores(setup: &Setup, engine: Engine) -> Vec<(StoreId, Option<String>)> {
+fn usable_stores(setup: &Setup, engine: Engine) -> Vec<(StoreId, Option<String>)> {
     let is_usable = |store: &&StoreSetup| {
         store.meta.engine == engine && store.running && store.state == StoreState::Up
     };
@@ -121,7 +124,11 @@ fn stores(setup: &Setup, engine: Engine) -> Vec<(StoreId, Option<String>)> {
 
 /// Chooses up to `count` of the stores, each from the zone with the fewest chosen so far. The
 /// candidates are rotated by `region_index`, so that Regions begin with different stores.
-fn spread(stores: &[(StoreId, Option<String>)], region_index: usize, count: u64) -> Vec<StoreId> {
+fn spread_over_zones(
+    stores: &[(StoreId, Option<String>)],
+    region_index: usize,
+    count: u64,
+) -> Vec<StoreId> {
     struct Candidate<'a> {
         store: StoreId,
         zone: &'a Option<String>,

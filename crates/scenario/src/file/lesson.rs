@@ -20,9 +20,9 @@ use std::fmt;
 use commands::words::{Word, Words};
 use commands::{ParseError, Request};
 
-use super::reader::{append, check};
+use super::reader::{append_text, parse_condition_check};
 use super::writer::write_text;
-use super::{Check, Health, Step, Text};
+use super::{ConditionCheck, StatedHealth, Step, Text};
 
 /// How a lesson expects the learner to act.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -36,7 +36,7 @@ pub enum InputMode {
 
 /// The kind of a step, given by the keyword that begins it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Role {
+pub enum StepRole {
     /// `step` or `optional step`.
     #[default]
     Plain,
@@ -50,14 +50,14 @@ pub enum Role {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Prediction {
     /// The number of its first `ask` line in the file, from 1.
-    pub number: usize,
+    pub line_number: usize,
     pub question: Text,
-    pub choices: Vec<Choice>,
+    pub choices: Vec<PredictionChoice>,
 }
 
 /// One of the answers that a prediction offers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Choice {
+pub struct PredictionChoice {
     pub text: Text,
     /// The answer is correct if it has criteria, and all of them hold at the end of the step.
     pub criteria: Vec<Criterion>,
@@ -67,7 +67,7 @@ pub struct Choice {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Criterion {
     /// The state of the cluster.
-    State(Check),
+    State(ConditionCheck),
     /// Tests whether a command was refused: the step's first command, or the learner's latest.
     Refused {
         /// `false` after `not`.
@@ -85,7 +85,7 @@ pub enum Criterion {
 
 impl Criterion {
     /// Parses the words after `if` or `when`.
-    pub(super) fn read(
+    pub(super) fn parse(
         line_number: usize,
         line: &str,
         words: Words<'_>,
@@ -93,20 +93,20 @@ impl Criterion {
         let mut lookahead = words.clone();
         let holds = !lookahead.skip("not");
         if lookahead.skip("refused") {
-            let text = lookahead.peek().map(|from| rest(line, from)).unwrap_or_default();
+            let text = lookahead.peek().map(|from| rest_of_line(line, from)).unwrap_or_default();
             return Ok(Criterion::Refused { holds, text });
         }
         if lookahead.skip("tried") {
-            let words = rest(line, lookahead.word("expect-command")?);
+            let words = rest_of_line(line, lookahead.next_word("expect-command")?);
             return Ok(Criterion::Tried { holds, words });
         }
         // A condition parses its own `not`, so start again from the first word.
-        check(line_number, words).map(Criterion::State)
+        parse_condition_check(line_number, words).map(Criterion::State)
     }
 }
 
 /// The rest of `line`, starting at the word `from`, with each run of white space as one space.
-pub(crate) fn rest(line: &str, from: Word<'_>) -> String {
+pub(crate) fn rest_of_line(line: &str, from: Word<'_>) -> String {
     let rest: String = line.chars().skip(from.column - 1).collect();
     rest.split_whitespace().collect::<Vec<_>>().join(" ")
 }
@@ -127,7 +127,7 @@ impl fmt::Display for Criterion {
 pub(super) const KEYWORDS: [&str; 6] = ["term", "ask", "choice", "if", "act", "result"];
 
 /// Parses a line that begins with one of [`KEYWORDS`] into `step`. `words` follow the `keyword`.
-pub(super) fn read(
+pub(super) fn parse_lesson_line(
     step: &mut Step,
     keyword: Word<'_>,
     line: &str,
@@ -135,24 +135,30 @@ pub(super) fn read(
 ) -> Result<(), ParseError> {
     match keyword.text {
         "term" => {
-            let terms = rest(line, words.word("expect-term")?);
+            let terms = rest_of_line(line, words.next_word("expect-term")?);
             let terms = terms.split([' ', ',']).filter(|term| !term.is_empty());
             step.terms.extend(terms.map(str::to_owned));
             Ok(())
         }
         "ask" => {
-            let new_prediction = || Prediction { number: keyword.line, ..Prediction::default() };
-            append(&mut step.prediction.get_or_insert_with(new_prediction).question, line, words)
+            let new_prediction =
+                || Prediction { line_number: keyword.line, ..Prediction::default() };
+            append_text(
+                &mut step.prediction.get_or_insert_with(new_prediction).question,
+                line,
+                words,
+            )
         }
         "choice" => {
             let prediction =
                 step.prediction.as_mut().ok_or_else(|| keyword.expected("expect-ask"))?;
-            let text = Text::read(line, words)?;
+            let text = Text::parse(line, words)?;
             // Until an `if` closes a choice, a line in the other language is its translation.
             let open_choice = prediction.choices.last_mut().filter(|last| last.criteria.is_empty());
-            let is_translation = open_choice.is_some_and(|choice| choice.text.translate(&text));
+            let is_translation =
+                open_choice.is_some_and(|choice| choice.text.add_translation(&text));
             if !is_translation {
-                prediction.choices.push(Choice { text, criteria: Vec::new() });
+                prediction.choices.push(PredictionChoice { text, criteria: Vec::new() });
             }
             Ok(())
         }
@@ -160,16 +166,16 @@ pub(super) fn read(
             let choice =
                 step.prediction.as_mut().and_then(|prediction| prediction.choices.last_mut());
             let choice = choice.ok_or_else(|| keyword.expected("expect-choice"))?;
-            choice.criteria.push(Criterion::read(keyword.line, line, words)?);
+            choice.criteria.push(Criterion::parse(keyword.line, line, words)?);
             Ok(())
         }
-        "act" => append(step.act.get_or_insert_default(), line, words),
-        _ => append(&mut step.result, line, words),
+        "act" => append_text(step.instruction.get_or_insert_default(), line, words),
+        _ => append_text(&mut step.result, line, words),
     }
 }
 
 /// Prints the step's lesson lines: those that begin with one of [`KEYWORDS`].
-pub(super) fn write(f: &mut fmt::Formatter<'_>, step: &Step) -> fmt::Result {
+pub(super) fn write_lesson_lines(f: &mut fmt::Formatter<'_>, step: &Step) -> fmt::Result {
     if !step.terms.is_empty() {
         writeln!(f, "term {}", step.terms.join(" "))?;
     }
@@ -180,7 +186,7 @@ pub(super) fn write(f: &mut fmt::Formatter<'_>, step: &Step) -> fmt::Result {
             choice.criteria.iter().try_for_each(|criterion| writeln!(f, "    if {criterion}"))?;
         }
     }
-    if let Some(instruction) = &step.act {
+    if let Some(instruction) = &step.instruction {
         write_text(f, "act", instruction)?;
     }
     write_text(f, "result", &step.result)
@@ -196,30 +202,32 @@ impl Step {
 
     /// The command or query that the learner has to issue to start the step: its first line, if
     /// the step has an `act` instruction.
-    pub fn action(&self) -> Option<&Request> {
+    pub fn learner_request(&self) -> Option<&Request> {
         let request = &self.lines.first()?.request;
         let is_wait = matches!(request, Request::Wait(_));
-        (self.act.is_some() && !is_wait).then_some(request)
+        (self.instruction.is_some() && !is_wait).then_some(request)
     }
 
     /// The first outcome (`broken` or `whole`) that the step's scenes state.
-    pub fn outcome(&self) -> Option<&(Health, Text)> {
-        self.looks.iter().find_map(|look| look.outcome.as_ref())
+    pub fn outcome(&self) -> Option<&(StatedHealth, Text)> {
+        self.scenes.iter().find_map(|look| look.outcome.as_ref())
     }
 
     /// Whether the step is a `solution`, or a cure that helps.
     pub fn is_solution(&self) -> bool {
-        self.role == Role::Solution || self.is_cure(Health::Whole)
+        self.role == StepRole::Solution || self.is_cure(StatedHealth::Whole)
     }
 
     /// Whether the step is a `mistake`, or a cure that does not help.
     pub fn is_mistake(&self) -> bool {
-        self.role == Role::Mistake || self.is_cure(Health::Broken)
+        self.role == StepRole::Mistake || self.is_cure(StatedHealth::Broken)
     }
 
     /// Whether this is an `optional step` with a scene that states `outcome`.
-    fn is_cure(&self, outcome: Health) -> bool {
-        let mut outcomes = self.looks.iter().filter_map(|look| look.outcome.as_ref());
-        self.optional && self.role == Role::Plain && outcomes.any(|(health, _)| *health == outcome)
+    fn is_cure(&self, outcome: StatedHealth) -> bool {
+        let mut outcomes = self.scenes.iter().filter_map(|look| look.outcome.as_ref());
+        self.optional
+            && self.role == StepRole::Plain
+            && outcomes.any(|(health, _)| *health == outcome)
     }
 }

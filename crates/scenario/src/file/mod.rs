@@ -50,7 +50,7 @@
 //! and `variant` those of a lesson. Commands are those of [`parse`](crate::parse), one per line.
 //! A file with any error is rejected as a whole.
 
-mod check;
+mod line_check;
 mod cluster;
 mod exercise;
 mod layout;
@@ -71,12 +71,12 @@ use commands::words::Words;
 use commands::{Condition, Request};
 
 use crate::migration;
-pub use check::{Claim, LineCheck};
-pub use exercise::{Ban, Exercise, Response, Rules};
-pub use lesson::{Choice, Criterion, InputMode, Prediction, Role};
+pub use exercise::{Ban, ConditionalHint, Exercise, ExerciseRules};
+pub use lesson::{Criterion, InputMode, Prediction, PredictionChoice, StepRole};
+pub use line_check::{Claim, LineCheck};
 pub use reader::MAX_FILE_BYTES;
 pub use releases::Releases;
-pub use story::{Cause, Health, Look, Subject};
+pub use story::{IncidentCause, SceneSpec, SceneSubject, StatedHealth};
 
 /// A parsed scenario file: an initial cluster and the steps that act on it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -93,7 +93,7 @@ pub struct Scenario {
     /// The estimated time that a learner needs.
     pub minutes: Option<u64>,
     /// How a learner is expected to act.
-    pub input: InputMode,
+    pub input_mode: InputMode,
     /// The cluster name in the file's TiUP commands, if the author chose one.
     pub cluster_name: Option<String>,
     /// Release names in the file that the simulator does not know, each with its line number.
@@ -102,7 +102,7 @@ pub struct Scenario {
     pub setup: Setup,
     pub steps: Vec<Step>,
     /// The explanations of the story's outcome.
-    pub causes: Vec<Cause>,
+    pub causes: Vec<IncidentCause>,
     /// The learner's task.
     pub exercise: Option<Exercise>,
     /// The default end of a run.
@@ -118,42 +118,42 @@ pub const FIRST_ELECTIONS: Millis = Millis(10_000);
 
 impl Scenario {
     /// A scenario without steps, and with the file format's defaults.
-    pub fn of_setup(id: &str, setup: Setup, releases: Releases) -> Scenario {
+    pub fn from_setup(id: &str, setup: Setup, releases: Releases) -> Scenario {
         Scenario {
             id: id.to_owned(),
-            title: Text::default().or(|| id.to_owned()),
+            title: Text::default().or_english(|| id.to_owned()),
             opening: Text::default(),
-            seed: reader::SEED,
+            seed: reader::DEFAULT_SEED,
             variant: 0,
             minutes: None,
-            input: InputMode::default(),
+            input_mode: InputMode::default(),
             cluster_name: None,
             unknown_releases: Vec::new(),
             setup,
             steps: Vec::new(),
             causes: Vec::new(),
             exercise: None,
-            end: reader::END,
+            end: reader::DEFAULT_END,
             releases,
             expectations: Vec::new(),
         }
     }
 
     /// Whether there is a story to play: non-optional steps that are more than a warm-up.
-    pub fn has_steps(&self) -> bool {
-        self.warm_up().is_none() && self.steps.iter().any(|step| !step.optional)
+    pub fn has_story(&self) -> bool {
+        self.warm_up_end().is_none() && self.steps.iter().any(|step| !step.optional)
     }
 
     /// The moment that is shown first. A story opens at its start. A cluster without a story is
     /// there to be experimented with, so it opens once its Regions have leaders.
     pub fn opens_at(&self) -> Millis {
-        if self.has_steps() { Millis::ZERO } else { self.warm_up().unwrap_or(FIRST_ELECTIONS) }
+        if self.has_story() { Millis::ZERO } else { self.warm_up_end().unwrap_or(FIRST_ELECTIONS) }
     }
 
     /// The index of the step before which the exercise begins and optional steps can be tried.
     /// It is `steps.len()` if the whole story plays first.
     pub fn exercise_step(&self) -> usize {
-        let before = self.exercise.as_ref().and_then(|exercise| exercise.before);
+        let before = self.exercise.as_ref().and_then(|exercise| exercise.before_step);
         before.unwrap_or(self.steps.len())
     }
 
@@ -161,13 +161,13 @@ impl Scenario {
     /// the file's first one does.
     pub fn other_cluster_names(&self) -> Vec<(usize, &str)> {
         let lines = self.steps.iter().flat_map(|step| &step.lines);
-        let names =
-            lines.filter_map(|line| Some((line.number, commands::cluster_name(&line.written)?)));
+        let names = lines
+            .filter_map(|line| Some((line.line_number, commands::cluster_name(&line.written)?)));
         names.filter(|(_, name)| Some(*name) != self.cluster_name.as_deref()).collect()
     }
 
     /// Prints `commands`, with the author's cluster name in the TiUP commands.
-    pub fn named(&self, commands: impl ToString) -> String {
+    pub fn with_cluster_name(&self, commands: impl ToString) -> String {
         match &self.cluster_name {
             Some(name) => commands::with_cluster_name(&commands.to_string(), name),
             None => commands.to_string(),
@@ -175,26 +175,27 @@ impl Scenario {
     }
 
     /// The index of the first step that solves the exercise.
-    pub fn solution(&self) -> Option<usize> {
+    pub fn solution_step(&self) -> Option<usize> {
         self.steps.iter().position(Step::is_solution)
     }
 
     /// Strips titles, explanations and checks, and keeps what affects a run or its judging.
     pub(crate) fn without_prose(self) -> Scenario {
         let strip_step = |Step { optional, role, lines, .. }| {
-            let lines = lines.into_iter().map(|line| Line {
+            let lines = lines.into_iter().map(|line| StepLine {
                 written: String::new(),
                 checks: Vec::new(),
                 ..line
             });
             Step { optional, role, lines: lines.collect(), ..Step::default() }
         };
-        let exercise = self.exercise.map(|Exercise { before, goals, rules, .. }| Exercise {
-            before,
-            goals,
-            rules,
-            ..Exercise::default()
-        });
+        let exercise =
+            self.exercise.map(|Exercise { before_step: before, goals, rules, .. }| Exercise {
+                before_step: before,
+                goals,
+                rules,
+                ..Exercise::default()
+            });
 
         Scenario {
             title: Text::default(),
@@ -202,7 +203,7 @@ impl Scenario {
             minutes: None,
             cluster_name: None,
             unknown_releases: Vec::new(),
-            input: InputMode::default(),
+            input_mode: InputMode::default(),
             steps: self.steps.into_iter().map(strip_step).collect(),
             causes: Vec::new(),
             exercise,
@@ -218,21 +219,21 @@ pub struct Expectation {
     pub release: Release,
     pub text: Text,
     /// Checked when all non-optional steps are done and the run has reached its end.
-    pub checks: Vec<Check>,
+    pub checks: Vec<ConditionCheck>,
 }
 
 /// A condition on the cluster, or its negation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Check {
+pub struct ConditionCheck {
     /// The line number in the file, from 1.
-    pub number: usize,
+    pub line_number: usize,
     /// Whether the condition should hold; `false` after `not`.
     pub holds: bool,
     pub condition: Condition,
 }
 
 /// Prints the check as a line of a scenario file, without indentation.
-impl fmt::Display for Check {
+impl fmt::Display for ConditionCheck {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}{}", if self.holds { "" } else { "not " }, self.condition)
     }
@@ -246,19 +247,19 @@ pub struct Step {
     pub text: Text,
     /// Whether the step is only offered, such as a cure to try, and is not part of the story.
     pub optional: bool,
-    pub lines: Vec<Line>,
+    pub lines: Vec<StepLine>,
     /// Commands that are shown but not simulated, each with the index in `lines` that it precedes.
-    pub manual: Vec<(usize, String)>,
+    pub manual_commands: Vec<(usize, String)>,
     /// The scenes that the figure shows after the step: one for both releases, or one for each.
-    pub looks: Vec<Look>,
+    pub scenes: Vec<SceneSpec>,
     /// Whether the step is a solution or a mistake of the exercise. Both kinds are optional steps.
-    pub role: Role,
+    pub role: StepRole,
     /// The IDs of the glossary's terms that it introduces.
     pub terms: Vec<String>,
     /// The question that is asked before it plays.
     pub prediction: Option<Prediction>,
     /// Set if the learner has to issue the step's first command: the text that asks for it.
-    pub act: Option<Text>,
+    pub instruction: Option<Text>,
     /// The explanation after it has played.
     pub result: Text,
 }
@@ -266,7 +267,7 @@ pub struct Step {
 impl Step {
     /// The `manual` commands right before a line. Those after the last line are at `lines.len()`.
     pub fn manual_before(&self, line_index: usize) -> impl Iterator<Item = &str> {
-        let preceding = self.manual.iter().filter(move |(index, _)| *index == line_index);
+        let preceding = self.manual_commands.iter().filter(move |(index, _)| *index == line_index);
         preceding.map(|(_, command)| command.as_str())
     }
 }
@@ -276,9 +277,9 @@ const NO_TITLE: &str = "…";
 
 /// A command, query or wait of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Line {
+pub struct StepLine {
     /// The line number in the file, from 1.
-    pub number: usize,
+    pub line_number: usize,
     /// The text in the file, including flags and names that `request` drops.
     pub written: String,
     pub request: Request,
@@ -295,7 +296,7 @@ pub struct Text {
 
 impl Text {
     /// Builds a text by calling `text_in` for each language.
-    pub fn of(text_in: impl Fn(Lang) -> String) -> Text {
+    pub fn from_fn(text_in: impl Fn(Lang) -> String) -> Text {
         Text { en: text_in(Lang::En), zh: text_in(Lang::Zh) }
     }
 
@@ -313,15 +314,15 @@ impl Text {
     }
 
     /// Parses `en …` or `zh …`.
-    fn read(line: &str, words: Words<'_>) -> Result<Text, ParseError> {
+    fn parse(line: &str, words: Words<'_>) -> Result<Text, ParseError> {
         let mut text = Text::default();
-        reader::append(&mut text, line, words)?;
+        reader::append_text(&mut text, line, words)?;
         Ok(text)
     }
 
     /// Copies `other`, a text in one language, if that language is still missing here. Returns
     /// whether it was copied.
-    fn translate(&mut self, other: &Text) -> bool {
+    fn add_translation(&mut self, other: &Text) -> bool {
         let (target, translation) =
             if other.en.is_empty() { (&mut self.zh, &other.zh) } else { (&mut self.en, &other.en) };
         let is_missing = target.is_empty();
@@ -332,7 +333,7 @@ impl Text {
     }
 
     /// This text, or `otherwise()` as an English text if this one is empty.
-    fn or(self, otherwise: impl FnOnce() -> String) -> Text {
+    fn or_english(self, otherwise: impl FnOnce() -> String) -> Text {
         if self.is_empty() { Text { en: otherwise(), ..self } } else { self }
     }
 }
@@ -359,6 +360,7 @@ impl Scenario {
     /// # Errors
     /// The first error in the file, with its line and column.
     pub fn parse(file: &str, text: &str) -> Result<Scenario, FileError> {
-        migration::read(file, text, reader::read).map(|(scenario, _)| scenario)
+        migration::parse_with_migration(file, text, reader::parse_scenario)
+            .map(|(scenario, _)| scenario)
     }
 }

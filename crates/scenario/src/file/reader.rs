@@ -5,15 +5,15 @@
 //! `line` for free text. Strings such as `"expect-seed"` are the text keys of error messages.
 
 use sim::ids::HOUR;
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 use sim::{Millis, Release};
 
-use super::cluster::Cluster;
-use super::releases::{RELEASE, Releases};
-use super::story::{self, Cause, Look};
-use super::{Check, Expectation, Line, Scenario, Step, Text};
-use super::{InputMode, Role, exercise, lesson, variant};
-use commands::condition;
+use super::cluster::SetupParser;
+use super::releases::{EXPECT_RELEASE, Releases};
+use super::story::{self, IncidentCause, SceneSpec};
+use super::{ConditionCheck, Expectation, Scenario, Step, StepLine, Text};
+use super::{InputMode, StepRole, exercise, lesson, variant};
+use commands::parse_condition;
 use commands::parse_line;
 use commands::words::{Word, Words, number};
 use commands::{ParseError, Problem};
@@ -23,8 +23,8 @@ pub const MAX_FILE_BYTES: usize = 8 << 20;
 
 /// Rejects a scenario file or run file that is too large, or whose lines end in a bare CR and so
 /// would be read as a single line.
-pub(crate) fn check_whole(text: &str) -> Result<(), ParseError> {
-    if MAX_FILE_BYTES < text.len() {
+pub(crate) fn check_file_text(text: &str) -> Result<(), ParseError> {
+    if text.len() > MAX_FILE_BYTES {
         let problem = Problem::Limit { what: "limit-file", most: MAX_FILE_BYTES };
         return Err(ParseError { line: 1, column: 1, problem });
     }
@@ -35,15 +35,15 @@ pub(crate) fn check_whole(text: &str) -> Result<(), ParseError> {
 }
 
 /// Parses a whole file of the current format.
-pub(crate) fn read(text: &str) -> Result<Scenario, ParseError> {
-    check_whole(text)?;
+pub(crate) fn parse_scenario(text: &str) -> Result<Scenario, ParseError> {
+    check_file_text(text)?;
     let (expanded, variant) = variant::expand(text)?;
 
-    let mut parser = Reader { variant, ..Reader::default() };
-    let mut lines = content(&expanded).peekable();
+    let mut parser = ScenarioParser { variant, ..ScenarioParser::default() };
+    let mut lines = content_lines(&expanded).peekable();
     while let Some((number, line)) = lines.next() {
-        check_line(number, line)?;
-        let mut words = Words::of(number, line);
+        check_characters(number, line)?;
+        let mut words = Words::new(number, line);
         // A definition continues on the indented lines after it.
         while is_definition(line) {
             let Some((number, continuation)) =
@@ -51,11 +51,11 @@ pub(crate) fn read(text: &str) -> Result<Scenario, ParseError> {
             else {
                 break;
             };
-            Words::check(number, continuation)?;
+            Words::check_line(number, continuation)?;
             words.extend(number, continuation);
         }
-        parser.line(number, line, words)?;
-        parser.note_names(number, line);
+        parser.parse_line(number, line, words)?;
+        parser.record_written_names(number, line);
     }
 
     let end_of_file = (text.lines().count().max(1), 1);
@@ -64,15 +64,17 @@ pub(crate) fn read(text: &str) -> Result<Scenario, ParseError> {
 
 /// Rejects invisible characters. Prose may contain the zero-width joiner and non-joiner, which
 /// emoji and some scripts need.
-pub(super) fn check_line(number: usize, line: &str) -> Result<(), ParseError> {
+pub(super) fn check_characters(number: usize, line: &str) -> Result<(), ParseError> {
     match line.split_whitespace().nth(1) {
-        Some("en" | "zh") => Words::check(number, &line.replace(['\u{200c}', '\u{200d}'], " ")),
-        Some(_) | None => Words::check(number, line),
+        Some("en" | "zh") => {
+            Words::check_line(number, &line.replace(['\u{200c}', '\u{200d}'], " "))
+        }
+        Some(_) | None => Words::check_line(number, line),
     }
 }
 
 /// The lines that are neither empty nor comments, with their numbers.
-fn content(text: &str) -> impl Iterator<Item = (usize, &str)> {
+fn content_lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let numbered = text.lines().enumerate().map(|(index, line)| (index + 1, line));
     numbered.filter(|(_, line)| {
@@ -87,7 +89,7 @@ fn is_definition(line: &str) -> bool {
 
 /// The parts of a scenario that have been parsed so far.
 #[derive(Default)]
-struct Reader {
+struct ScenarioParser {
     id: Option<String>,
     title: Text,
     opening: Text,
@@ -98,72 +100,77 @@ struct Reader {
     cluster_name: Option<String>,
     unknown_releases: Vec<(usize, String)>,
     input: Option<InputMode>,
-    cluster: Cluster,
+    cluster: SetupParser,
     releases: Option<Releases>,
     /// Each step with the number of the line on which it begins.
     steps: Vec<(usize, Step)>,
-    causes: Vec<Cause>,
-    exercise: Option<exercise::Reader>,
+    causes: Vec<IncidentCause>,
+    exercise: Option<exercise::ExerciseParser>,
     /// Each expectation with the number of its `expect` line.
     expectations: Vec<(usize, Expectation)>,
 }
 
 /// The end of a run if the file has no `end` line.
-pub(super) const END: Millis = Millis(HOUR);
+pub(super) const DEFAULT_END: Millis = Millis(HOUR);
 
 /// The seed of a run if the file has no `seed` line.
-pub(super) const SEED: u64 = 1;
+pub(super) const DEFAULT_SEED: u64 = 1;
 
-const HEADER: &str = "expect-header";
+const EXPECT_HEADER: &str = "expect-header";
 
-impl Reader {
+impl ScenarioParser {
     /// Parses one non-empty line, whose meaning depends on the section that has been reached.
-    fn line(&mut self, number: usize, line: &str, mut words: Words<'_>) -> Result<(), ParseError> {
+    fn parse_line(
+        &mut self,
+        number: usize,
+        line: &str,
+        mut words: Words<'_>,
+    ) -> Result<(), ParseError> {
         let keyword = words.next().expect("a line with content has a first word");
         let is_after_steps =
             !self.causes.is_empty() || self.exercise.is_some() || !self.expectations.is_empty();
         if is_after_steps {
-            return self.ending(number, keyword, line, words);
+            return self.parse_line_after_steps(number, keyword, line, words);
         }
 
         match keyword.text {
             "step" => {
-                words.finish()?;
+                words.expect_end()?;
                 self.begin_step(number, false);
                 Ok(())
             }
             "optional" => {
-                words.keyword("step", "optional step")?;
-                words.finish()?;
+                words.expect_keywords("step", "optional step")?;
+                words.expect_end()?;
                 self.begin_step(number, true);
                 Ok(())
             }
-            "expect" => self.expect(number, words),
-            "title" | "text" | "opening" => self.text(keyword, line, words),
+            "expect" => self.begin_expectation(number, words),
+            "title" | "text" | "opening" => self.parse_text_line(keyword, line, words),
             _ => match (keyword.text, self.steps.last_mut()) {
                 ("exercise", _) => self.begin_exercise(keyword, words),
                 // The header lasts until the first step.
-                (_, None) => self.header(keyword, words),
-                ("cause", _) => self.cause(words),
+                (_, None) => self.parse_header_line(keyword, words),
+                ("cause", _) => self.parse_cause(words),
                 ("solution" | "mistake", _) => Err(keyword.expected("expect-exercise-first")),
-                (_, Some((_, step))) => line_of_step(step, keyword, line, words),
+                (_, Some((_, step))) => parse_step_line(step, keyword, line, words),
             },
         }
     }
 
     /// Parses the rest of `cause STEP`.
-    fn cause(&mut self, words: Words<'_>) -> Result<(), ParseError> {
-        let step = self.step_number(words)?;
-        self.causes.push(Cause { text: Text::default(), step });
+    fn parse_cause(&mut self, words: Words<'_>) -> Result<(), ParseError> {
+        let step = self.parse_step_index(words)?;
+        self.causes.push(IncidentCause { text: Text::default(), step });
         Ok(())
     }
 
     /// Parses the number of an existing step, which must end the line, into the step's index.
-    fn step_number(&self, mut words: Words<'_>) -> Result<usize, ParseError> {
+    fn parse_step_index(&self, mut words: Words<'_>) -> Result<usize, ParseError> {
         let expected = "expect-step-number";
-        let word = words.word(expected)?;
+        let word = words.next_word(expected)?;
         let number = number(word, word.text, expected)?;
-        words.finish()?;
+        words.expect_end()?;
         match usize::try_from(number) {
             Ok(number) if (1..=self.steps.len()).contains(&number) => Ok(number - 1),
             Ok(_) | Err(_) => Err(word.expected(expected)),
@@ -171,12 +178,12 @@ impl Reader {
     }
 
     /// Parses the rest of `expect RELEASE`, and begins that release's expectation.
-    fn expect(&mut self, number: usize, mut words: Words<'_>) -> Result<(), ParseError> {
-        let word = words.word(RELEASE)?;
-        let release = Release::from_name(word.text).ok_or_else(|| word.expected(RELEASE))?;
-        words.finish()?;
+    fn begin_expectation(&mut self, number: usize, mut words: Words<'_>) -> Result<(), ParseError> {
+        let word = words.next_word(EXPECT_RELEASE)?;
+        let release = Release::from_name(word.text).ok_or_else(|| word.expected(EXPECT_RELEASE))?;
+        words.expect_end()?;
         if self.expectations.iter().any(|(_, earlier)| earlier.release == release) {
-            return Err(twice(word));
+            return Err(duplicate_error(word));
         }
         let expectation = Expectation { release, text: Text::default(), checks: Vec::new() };
         self.expectations.push((number, expectation));
@@ -185,7 +192,7 @@ impl Reader {
 
     /// Parses a line after the story's steps. It belongs to the latest expectation, solution or
     /// mistake, exercise, or cause, whichever is the first of these to exist.
-    fn ending(
+    fn parse_line_after_steps(
         &mut self,
         number: usize,
         keyword: Word<'_>,
@@ -193,7 +200,7 @@ impl Reader {
         words: Words<'_>,
     ) -> Result<(), ParseError> {
         if keyword.text == "expect" {
-            return self.expect(number, words);
+            return self.begin_expectation(number, words);
         }
 
         if let Some((_, expectation)) = self.expectations.last_mut() {
@@ -202,43 +209,44 @@ impl Reader {
 
         let Some(exercise) = &mut self.exercise else {
             return match keyword.text {
-                "cause" => self.cause(words),
+                "cause" => self.parse_cause(words),
                 "exercise" => self.begin_exercise(keyword, words),
                 "text" => {
                     let cause =
                         self.causes.last_mut().expect("only a cause can have ended the steps");
-                    append(&mut cause.text, line, words)
+                    append_text(&mut cause.text, line, words)
                 }
                 _ => Err(keyword.expected("expect-after-steps")),
             };
         };
 
         let last_step = self.steps.last_mut().map(|(_, step)| step);
-        let solution_or_mistake = last_step.filter(|step| step.role != Role::Plain);
+        let solution_or_mistake = last_step.filter(|step| step.role != StepRole::Plain);
         match (keyword.text, solution_or_mistake) {
             ("solution" | "mistake", _) => {
-                words.finish()?;
-                let role = if keyword.text == "solution" { Role::Solution } else { Role::Mistake };
+                words.expect_end()?;
+                let role =
+                    if keyword.text == "solution" { StepRole::Solution } else { StepRole::Mistake };
                 self.steps.push((number, Step { optional: true, role, ..Step::default() }));
                 Ok(())
             }
             ("step" | "optional" | "opening" | "cause" | "exercise", _) => {
                 Err(keyword.expected("expect-after-steps"))
             }
-            ("title", Some(step)) => append(&mut step.title, line, words),
-            ("text", Some(step)) => append(&mut step.text, line, words),
-            (_, Some(step)) => line_of_step(step, keyword, line, words),
-            (_, None) => exercise.line(keyword, line, words),
+            ("title", Some(step)) => append_text(&mut step.title, line, words),
+            ("text", Some(step)) => append_text(&mut step.text, line, words),
+            (_, Some(step)) => parse_step_line(step, keyword, line, words),
+            (_, None) => exercise.parse_line(keyword, line, words),
         }
     }
 
     /// Records the names that parsing drops from a line: the cluster name of a TiUP command, and
     /// unknown releases, which are replaced by known ones.
-    fn note_names(&mut self, number: usize, line: &str) {
+    fn record_written_names(&mut self, number: usize, line: &str) {
         if self.cluster_name.is_none() {
             self.cluster_name = commands::cluster_name(line).map(str::to_owned);
         }
-        let words = Vec::from_iter(line.split_whitespace());
+        let words: Vec<_> = line.split_whitespace().collect();
         if let ["releases", names @ ..] | ["tiup", "cluster", "upgrade", _, names @ ..] = &words[..]
         {
             let unknown = names.iter().filter(|name| crate::is_unknown_release(name));
@@ -248,9 +256,10 @@ impl Reader {
 
     /// Parses the rest of `exercise [STEP]`.
     fn begin_exercise(&mut self, keyword: Word<'_>, words: Words<'_>) -> Result<(), ParseError> {
-        let before = if words.peek().is_some() { Some(self.step_number(words)?) } else { None };
-        match self.exercise.replace(exercise::Reader::new(before)) {
-            Some(_) => Err(twice(keyword)),
+        let before =
+            if words.peek().is_some() { Some(self.parse_step_index(words)?) } else { None };
+        match self.exercise.replace(exercise::ExerciseParser::new(before)) {
+            Some(_) => Err(duplicate_error(keyword)),
             None => Ok(()),
         }
     }
@@ -261,32 +270,41 @@ impl Reader {
 
     /// Parses a line before the first step: a setting, which may appear once, or a part of the
     /// cluster.
-    fn header(&mut self, keyword: Word<'_>, mut words: Words<'_>) -> Result<(), ParseError> {
+    fn parse_header_line(
+        &mut self,
+        keyword: Word<'_>,
+        mut words: Words<'_>,
+    ) -> Result<(), ParseError> {
         let is_new = match keyword.text {
-            "scenario" => self.id.replace(id(&mut words)?).is_none(),
+            "scenario" => self.id.replace(parse_scenario_id(&mut words)?).is_none(),
             "seed" => self.seed.replace(words.count("expect-seed")?).is_none(),
             "end" => self.end.replace(Millis(words.span()?)).is_none(),
             "minutes" => self.minutes.replace(words.quantity("expect-number")?).is_none(),
-            "input" => self.input.replace(input_mode(&mut words)?).is_none(),
-            "releases" => self.releases.replace(Releases::read(&mut words)?).is_none(),
-            "max-replicas" => return self.cluster.max_replicas(keyword, words),
-            "cores" => return self.cluster.cores(keyword, words),
+            "input" => self.input.replace(parse_input_mode(&mut words)?).is_none(),
+            "releases" => self.releases.replace(Releases::parse(&mut words)?).is_none(),
+            "max-replicas" => return self.cluster.parse_max_replicas(keyword, words),
+            "cores" => return self.cluster.parse_cores(keyword, words),
             "raft-log-gc-count-limit" => {
-                return self.cluster.raft_log_gc_count_limit(keyword, words);
+                return self.cluster.parse_raft_log_gc_count_limit(keyword, words);
             }
-            "pd" => return self.cluster.pd(keyword, words),
-            "store" => return self.cluster.store(words),
-            "table" => return self.cluster.table(words),
-            "region" => return self.cluster.region(words),
-            _ => return Err(keyword.expected(HEADER)),
+            "pd" => return self.cluster.parse_pd(keyword, words),
+            "store" => return self.cluster.parse_store(words),
+            "table" => return self.cluster.parse_table(words),
+            "region" => return self.cluster.parse_region(words),
+            _ => return Err(keyword.expected(EXPECT_HEADER)),
         };
-        words.finish()?;
-        if is_new { Ok(()) } else { Err(twice(keyword)) }
+        words.expect_end()?;
+        if is_new { Ok(()) } else { Err(duplicate_error(keyword)) }
     }
 
     /// Parses a `title`, `text` or `opening` line into the current step, or into the scenario if
     /// there is no step yet. A repeated line continues the text.
-    fn text(&mut self, keyword: Word<'_>, line: &str, words: Words<'_>) -> Result<(), ParseError> {
+    fn parse_text_line(
+        &mut self,
+        keyword: Word<'_>,
+        line: &str,
+        words: Words<'_>,
+    ) -> Result<(), ParseError> {
         let step = self.steps.last_mut().map(|(_, step)| step);
         let text = match (keyword.text, step) {
             ("title", Some(step)) => &mut step.title,
@@ -296,7 +314,7 @@ impl Reader {
             ("text", None) => return Err(keyword.expected("expect-step-first")),
             _ => return Err(keyword.expected("expect-opening")),
         };
-        append(text, line, words)
+        append_text(text, line, words)
     }
 
     /// Checks that the file is complete, and builds the scenario with defaults for omitted lines.
@@ -314,22 +332,22 @@ impl Reader {
         }
 
         // Mistakes come last, so that adding one changes the number of no other step.
-        self.steps.order_by_key(|(_, step)| step.role);
+        self.steps.stable_sort_by_key(|(_, step)| step.role);
         Ok(Scenario {
             variant: self.variant,
             minutes: self.minutes,
             cluster_name: self.cluster_name,
             unknown_releases: self.unknown_releases,
-            input: self.input.unwrap_or_default(),
-            title: self.title.or(|| id.clone()),
+            input_mode: self.input.unwrap_or_default(),
+            title: self.title.or_english(|| id.clone()),
             id,
             opening: self.opening,
-            seed: self.seed.unwrap_or(SEED),
-            end: self.end.unwrap_or(END),
+            seed: self.seed.unwrap_or(DEFAULT_SEED),
+            end: self.end.unwrap_or(DEFAULT_END),
             setup: self.cluster.finish(end_of_file)?,
-            steps: self.steps.into_iter().map(|(_, step)| named(step)).collect(),
+            steps: self.steps.into_iter().map(|(_, step)| with_default_title(step)).collect(),
             causes: self.causes,
-            exercise: self.exercise.map(exercise::Reader::finish).transpose()?,
+            exercise: self.exercise.map(exercise::ExerciseParser::finish).transpose()?,
             releases: self.releases.unwrap_or_default(),
             expectations: self.expectations.into_iter().map(|(_, expected)| expected).collect(),
         })
@@ -344,12 +362,14 @@ fn parse_expectation_line(
     words: Words<'_>,
 ) -> Result<(), ParseError> {
     match keyword.text {
-        "text" => append(&mut expectation.text, line, words),
+        "text" => append_text(&mut expectation.text, line, words),
         "step" | "optional" | "opening" | "cause" | "exercise" | "title" | "hint" => {
             Err(keyword.expected("expect-after-steps"))
         }
         _ => {
-            expectation.checks.push(check(keyword.line, Words::of(keyword.line, line))?);
+            expectation
+                .checks
+                .push(parse_condition_check(keyword.line, Words::new(keyword.line, line))?);
             Ok(())
         }
     }
@@ -357,7 +377,7 @@ fn parse_expectation_line(
 
 /// Parses a line of a step other than its title and text. A line without a known keyword is a
 /// command, query or wait.
-fn line_of_step(
+fn parse_step_line(
     step: &mut Step,
     keyword: Word<'_>,
     line: &str,
@@ -365,26 +385,33 @@ fn line_of_step(
 ) -> Result<(), ParseError> {
     match keyword.text {
         "manual" => {
-            let start = words.word("expect-command")?.column - 1;
+            let start = words.next_word("expect-command")?.column - 1;
             let command = line.trim_end().chars().skip(start).collect();
-            step.manual.push((step.lines.len(), command));
+            step.manual_commands.push((step.lines.len(), command));
         }
-        "look" => step.looks.push(Look { line: keyword.line, ..Look::read(words)? }),
-        "say" | "broken" | "whole" => story::text_of_look(step, keyword, line, words)?,
-        "check" => super::check::read(step, keyword, line, words)?,
-        word if lesson::KEYWORDS.contains(&word) => lesson::read(step, keyword, line, words)?,
+        "look" => step.scenes.push(SceneSpec { line: keyword.line, ..SceneSpec::parse(words)? }),
+        "say" | "broken" | "whole" => story::parse_scene_text(step, keyword, line, words)?,
+        "check" => super::line_check::parse_line_check(step, keyword, line, words)?,
+        word if lesson::KEYWORDS.contains(&word) => {
+            lesson::parse_lesson_line(step, keyword, line, words)?
+        }
         _ => {
             let request = parse_line(keyword.line, line)?;
             let written = line.trim().to_owned();
-            step.lines.push(Line { number: keyword.line, written, request, checks: Vec::new() });
+            step.lines.push(StepLine {
+                line_number: keyword.line,
+                written,
+                request,
+                checks: Vec::new(),
+            });
         }
     }
     Ok(())
 }
 
-fn input_mode(words: &mut Words<'_>) -> Result<InputMode, ParseError> {
+fn parse_input_mode(words: &mut Words<'_>) -> Result<InputMode, ParseError> {
     let expected = "expect-input-mode";
-    let word = words.word(expected)?;
+    let word = words.next_word(expected)?;
     match word.text {
         "clicks" => Ok(InputMode::Clicks),
         "commands" => Ok(InputMode::Commands),
@@ -393,23 +420,30 @@ fn input_mode(words: &mut Words<'_>) -> Result<InputMode, ParseError> {
 }
 
 /// Parses `[not] CONDITION` up to the end of the line.
-pub(super) fn check(number: usize, mut words: Words<'_>) -> Result<Check, ParseError> {
+pub(super) fn parse_condition_check(
+    number: usize,
+    mut words: Words<'_>,
+) -> Result<ConditionCheck, ParseError> {
     let holds = !words.skip("not");
-    let condition = condition(&mut words)?;
-    words.finish()?;
-    Ok(Check { number, holds, condition })
+    let condition = parse_condition(&mut words)?;
+    words.expect_end()?;
+    Ok(ConditionCheck { line_number: number, holds, condition })
 }
 
 /// Parses `en …` or `zh …`, and appends the rest of the line to that language of `text`.
-pub(super) fn append(text: &mut Text, line: &str, mut words: Words<'_>) -> Result<(), ParseError> {
+pub(super) fn append_text(
+    text: &mut Text,
+    line: &str,
+    mut words: Words<'_>,
+) -> Result<(), ParseError> {
     let expected = "expect-language";
-    let language = words.word(expected)?;
+    let language = words.next_word(expected)?;
     let target = match language.text {
         "en" => &mut text.en,
         "zh" => &mut text.zh,
         _ => return Err(language.expected(expected)),
     };
-    let first_word = words.word("expect-text")?;
+    let first_word = words.next_word("expect-text")?;
 
     // English lines are joined with a space. Chinese lines get one only next to a Latin word or a
     // number, and never next to Chinese punctuation.
@@ -426,16 +460,16 @@ pub(super) fn append(text: &mut Text, line: &str, mut words: Words<'_>) -> Resul
 }
 
 /// Gives a step without a title its first command as the title.
-fn named(step: Step) -> Step {
+fn with_default_title(step: Step) -> Step {
     let default_title =
         step.lines.first().map_or(super::NO_TITLE.to_owned(), |line| line.request.to_string());
-    Step { title: step.title.or(|| default_title), ..step }
+    Step { title: step.title.or_english(|| default_title), ..step }
 }
 
 /// Parses a scenario ID: lowercase letters, digits and `-`.
-fn id(words: &mut Words<'_>) -> Result<String, ParseError> {
+fn parse_scenario_id(words: &mut Words<'_>) -> Result<String, ParseError> {
     let expected = "expect-scenario-id";
-    let word = words.word(expected)?;
+    let word = words.next_word(expected)?;
     let is_allowed = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
     if word.text.chars().all(is_allowed) {
         Ok(word.text.to_owned())
@@ -445,6 +479,6 @@ fn id(words: &mut Words<'_>) -> Result<String, ParseError> {
 }
 
 /// The error for a word that may appear only once.
-pub(crate) fn twice(word: Word<'_>) -> ParseError {
+pub(crate) fn duplicate_error(word: Word<'_>) -> ParseError {
     word.error(Problem::Twice(format!("`{}`", word.text)))
 }

@@ -8,7 +8,7 @@ use commands::words::Words;
 use sim::Release;
 
 /// The text key of the error for an unknown release.
-pub(super) const RELEASE: &str = "expect-listed-release";
+pub(super) const EXPECT_RELEASE: &str = "expect-listed-release";
 
 /// One release, or the release with a bug and the release with its fix. A single release is stored
 /// twice. Dereferences to a slice of one or two releases.
@@ -33,7 +33,7 @@ impl Releases {
 
     /// Two releases for a user who asks for a comparison. A single release comes first, and is
     /// compared with the newest default release other than itself.
-    pub fn compared(self) -> [Release; 2] {
+    pub fn comparison_pair(self) -> [Release; 2] {
         let Releases([first, _]) = self;
         let Releases([older, newer]) = Releases::default();
         self.pair().unwrap_or([first, if first == newer { older } else { newer }])
@@ -44,10 +44,10 @@ impl Releases {
     }
 
     /// Parses `RELEASE [RELEASE]`.
-    pub(super) fn read(words: &mut Words<'_>) -> Result<Releases, ParseError> {
+    pub(super) fn parse(words: &mut Words<'_>) -> Result<Releases, ParseError> {
         let parse_release = |words: &mut Words<'_>| {
-            let word = words.word(RELEASE)?;
-            Release::from_name(word.text).ok_or_else(|| word.expected(RELEASE))
+            let word = words.next_word(EXPECT_RELEASE)?;
+            Release::from_name(word.text).ok_or_else(|| word.expected(EXPECT_RELEASE))
         };
         let first = parse_release(words)?;
         let second = if words.peek().is_some() { parse_release(words)? } else { first };

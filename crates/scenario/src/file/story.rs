@@ -23,59 +23,59 @@ use std::fmt;
 
 use sim::{RegionId, Release, StoreId};
 
-use super::reader::append;
+use super::reader::append_text;
 use super::{Step, Text};
 use commands::ParseError;
-pub use commands::look::Subject;
-use commands::look::{Layer, Layers, Measure};
+pub use commands::look::SceneSubject;
+use commands::look::{ContrastMeasure, Layer, Layers};
 use commands::words::{List, Word, Words, table_name};
 
 /// A parsed `look` line: the scene that the figure shows after a step, for one release or both.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Look {
+pub struct SceneSpec {
     /// The line number in the file, from 1.
     pub line: usize,
     /// The release that the scene is about; `None` while both releases behave alike.
     pub release: Option<Release>,
     /// Whether the picture leaves the other release out, so that a later step can reveal it.
     pub is_only: bool,
-    pub subject: Subject,
+    pub subject: SceneSubject,
     /// The stores on which the subject is highlighted.
     pub stores: Vec<StoreId>,
     /// The Region that is shown enlarged.
-    pub open: Option<RegionId>,
+    pub open_region: Option<RegionId>,
     /// Layers to show in addition to the zoom level's defaults.
-    pub with: Layers,
+    pub added_layers: Layers,
     /// Default layers of the zoom level to hide.
-    pub without: Layers,
+    pub hidden_layers: Layers,
     /// The headline figure that contrasts the releases; `None` lets the picture choose.
-    pub measure: Option<Measure>,
+    pub measure: Option<ContrastMeasure>,
     /// Whether the cluster is healthy under this release, and a few words on its state.
-    pub outcome: Option<(Health, Text)>,
+    pub outcome: Option<(StatedHealth, Text)>,
     /// The caption.
     pub sentence: Text,
 }
 
 /// The cluster's health as the author states it, with the keyword `broken` or `whole`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Health {
+pub enum StatedHealth {
     Broken,
     Whole,
 }
 
 /// One of the causes of the story's outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Cause {
+pub struct IncidentCause {
     /// The reason, in one sentence.
     pub text: Text,
     /// The index of the step after which the cause is visible.
     pub step: usize,
 }
 
-impl Look {
+impl SceneSpec {
     /// Parses the rest of `look [[only] RELEASE] TABLES on STORES [open REGION] [with LAYERS]
     /// [without LAYERS] [by MEASURE]`. Another [`Subject`] may replace the tables.
-    pub(super) fn read(mut words: Words<'_>) -> Result<Look, ParseError> {
+    pub(super) fn parse(mut words: Words<'_>) -> Result<SceneSpec, ParseError> {
         let expected = "expect-look";
         let is_only = words.skip("only");
         let release = words.peek().and_then(|word| Release::from_name(word.text));
@@ -85,41 +85,49 @@ impl Look {
             return Err(words.expected(expected));
         }
 
-        let word = words.word(expected)?;
+        let word = words.next_word(expected)?;
         let subject = match word.text {
-            "all" => Subject::Tables(Vec::new()),
-            "states" => Subject::States,
-            "routes" => Subject::Routes,
-            "lookups" => Subject::Lookups,
+            "all" => SceneSubject::Tables(Vec::new()),
+            "states" => SceneSubject::States,
+            "routes" => SceneSubject::Routes,
+            "lookups" => SceneSubject::Lookups,
             names => {
                 let names = names.split(',').map(|text| table_name(Word { text, ..word }));
-                Subject::Tables(names.collect::<Result<_, _>>()?)
+                SceneSubject::Tables(names.collect::<Result<_, _>>()?)
             }
         };
-        words.demand("on", expected)?;
+        words.expect_word("on", expected)?;
         let stores = words.stores()?;
 
         let open = if words.skip("open") { Some(words.region()?) } else { None };
-        let mut look = Look { release, is_only, subject, stores, open, ..Look::default() };
+        let mut look = SceneSpec {
+            release,
+            is_only,
+            subject,
+            stores,
+            open_region: open,
+            ..SceneSpec::default()
+        };
         if words.skip("with") {
-            look.with = read_layers(&mut words)?;
+            look.added_layers = parse_layers(&mut words)?;
         }
         if words.skip("without") {
-            look.without = read_layers(&mut words)?;
+            look.hidden_layers = parse_layers(&mut words)?;
         }
         if words.skip("by") {
-            let word = words.word("expect-measure")?;
-            let measure = Measure::ALL.into_iter().find(|measure| measure.name() == word.text);
+            let word = words.next_word("expect-measure")?;
+            let measure =
+                ContrastMeasure::ALL.into_iter().find(|measure| measure.name() == word.text);
             look.measure = Some(measure.ok_or_else(|| word.expected("expect-measure"))?);
         }
-        words.finish()?;
+        words.expect_end()?;
         Ok(look)
     }
 }
 
 /// Parses a comma-separated list of layer names.
-fn read_layers(words: &mut Words<'_>) -> Result<Layers, ParseError> {
-    let word = words.word("expect-layers")?;
+fn parse_layers(words: &mut Words<'_>) -> Result<Layers, ParseError> {
+    let word = words.next_word("expect-layers")?;
     let mut layers = Layers::default();
     for name in word.text.split(',') {
         let layer = Layer::ALL.into_iter().find(|layer| layer.name() == name);
@@ -129,44 +137,44 @@ fn read_layers(words: &mut Words<'_>) -> Result<Layers, ParseError> {
 }
 
 /// Parses a `say`, `broken` or `whole` line into the scene of the preceding `look` line.
-pub(super) fn text_of_look(
+pub(super) fn parse_scene_text(
     step: &mut Step,
     keyword: Word<'_>,
     line: &str,
     words: Words<'_>,
 ) -> Result<(), ParseError> {
-    let Some(scene) = step.looks.last_mut() else {
+    let Some(scene) = step.scenes.last_mut() else {
         return Err(keyword.expected("expect-look-first"));
     };
     let outcome = match keyword.text {
-        "broken" => Health::Broken,
-        "whole" => Health::Whole,
-        _ => return append(&mut scene.sentence, line, words),
+        "broken" => StatedHealth::Broken,
+        "whole" => StatedHealth::Whole,
+        _ => return append_text(&mut scene.sentence, line, words),
     };
     let (_, text) = scene.outcome.get_or_insert((outcome, Text::default()));
-    append(text, line, words)
+    append_text(text, line, words)
 }
 
 /// Prints the `look` line.
-impl fmt::Display for Look {
+impl fmt::Display for SceneSpec {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(if self.is_only { "look only " } else { "look " })?;
         if let Some(release) = self.release {
             write!(f, "{} ", release.name())?;
         }
         match &self.subject {
-            Subject::Tables(names) if names.is_empty() => f.write_str("all")?,
-            Subject::Tables(names) => write!(f, "{}", List(names))?,
-            Subject::States => f.write_str("states")?,
-            Subject::Routes => f.write_str("routes")?,
-            Subject::Lookups => f.write_str("lookups")?,
+            SceneSubject::Tables(names) if names.is_empty() => f.write_str("all")?,
+            SceneSubject::Tables(names) => write!(f, "{}", List(names))?,
+            SceneSubject::States => f.write_str("states")?,
+            SceneSubject::Routes => f.write_str("routes")?,
+            SceneSubject::Lookups => f.write_str("lookups")?,
         }
         write!(f, " on {}", List(&self.stores))?;
 
-        if let Some(region) = self.open {
+        if let Some(region) = self.open_region {
             write!(f, " open {region}")?;
         }
-        for (word, layers) in [("with", self.with), ("without", self.without)] {
+        for (word, layers) in [("with", self.added_layers), ("without", self.hidden_layers)] {
             let names: Vec<&str> = layers.iter().map(Layer::name).collect();
             if !names.is_empty() {
                 write!(f, " {word} {}", List(&names))?;

@@ -13,20 +13,20 @@ use std::borrow::Cow;
 
 use commands::words::{Word, Words, number};
 use commands::{ParseError, Problem};
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 
-use super::reader::{check_line, check_whole, twice};
+use super::reader::{check_characters, check_file_text, duplicate_error};
 
 /// The maximum number of values on one `vary` line.
-const MOST_VALUES: usize = 10_000;
+const MAX_VALUES: usize = 10_000;
 /// The maximum number of names in a file.
-const MOST_NAMES: usize = 200;
+const MAX_NAMES: usize = 200;
 /// Values can contain earlier ones, so without a limit they could grow exponentially.
-const LONGEST_VALUE: usize = 120;
+const MAX_VALUE_BYTES: usize = 120;
 
 /// Returns the text of a scenario file with a `variant` line that selects `variant`.
 pub fn with_variant(text: &str, variant: u32) -> String {
-    if variant == 0 && !text.lines().any(|line| is_line_of("variant", line)) {
+    if variant == 0 && !text.lines().any(|line| starts_with_keyword("variant", line)) {
         return text.to_owned();
     }
     // The last `variant` line wins, and appending it keeps all line numbers.
@@ -34,11 +34,11 @@ pub fn with_variant(text: &str, variant: u32) -> String {
 }
 
 /// Whether a scenario file has variants.
-pub fn varies(text: &str) -> bool {
-    text.lines().any(|line| is_line_of("vary", line))
+pub fn has_variants(text: &str) -> bool {
+    text.lines().any(|line| starts_with_keyword("vary", line))
 }
 
-fn is_line_of(keyword: &str, line: &str) -> bool {
+fn starts_with_keyword(keyword: &str, line: &str) -> bool {
     line.split_whitespace().next() == Some(keyword)
 }
 
@@ -47,30 +47,33 @@ fn is_line_of(keyword: &str, line: &str) -> bool {
 pub(super) fn expand(text: &str) -> Result<(Cow<'_, str>, u32), ParseError> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let mut variant = None;
-    for (line, number) in text.lines().zip(1..).filter(|(line, _)| is_line_of("variant", line)) {
-        let mut words = Words::of(number, line);
+    for (line, number) in
+        text.lines().zip(1..).filter(|(line, _)| starts_with_keyword("variant", line))
+    {
+        let mut words = Words::new(number, line);
         words.next();
-        variant = Some(read_number(&mut words)?);
-        words.finish()?;
+        variant = Some(parse_variant_number(&mut words)?);
+        words.expect_end()?;
     }
-    if variant.is_none() && !varies(text) {
+    if variant.is_none() && !has_variants(text) {
         return Ok((text.into(), 0));
     }
 
     let variant = variant.unwrap_or(0);
-    let mut bindings = Values { variant, draws: u64::from(variant) << 32, named: Vec::new() };
+    let mut bindings =
+        VariantBindings { variant, draw_counter: u64::from(variant) << 32, bindings: Vec::new() };
     let mut expanded = String::new();
     for (line, number) in text.lines().zip(1..) {
         if !is_comment(line) {
-            check_line(number, line)?;
+            check_characters(number, line)?;
         }
-        if is_line_of("vary", line) {
-            bindings.declare(Words::of(number, &bindings.fill(line)))?;
-        } else if !is_line_of("variant", line) && !is_comment(line) {
-            expanded.push_str(&bindings.fill(line));
+        if starts_with_keyword("vary", line) {
+            bindings.declare(Words::new(number, &bindings.substitute(line)))?;
+        } else if !starts_with_keyword("variant", line) && !is_comment(line) {
+            expanded.push_str(&bindings.substitute(line));
         }
         expanded.push('\n');
-        check_whole(&expanded)?;
+        check_file_text(&expanded)?;
     }
     Ok((expanded.into(), variant))
 }
@@ -80,52 +83,52 @@ fn is_comment(line: &str) -> bool {
 }
 
 /// Parses a variant number.
-pub(crate) fn read_number(words: &mut Words<'_>) -> Result<u32, ParseError> {
+pub(crate) fn parse_variant_number(words: &mut Words<'_>) -> Result<u32, ParseError> {
     let expected = "expect-variant";
-    let word = words.word(expected)?;
+    let word = words.next_word(expected)?;
     u32::try_from(number(word, word.text, expected)?).map_err(|_| word.expected(expected))
 }
 
 /// The names that have been declared so far, with their values in one variant.
-struct Values {
+struct VariantBindings {
     variant: u32,
     /// The input of the latest pseudo-random draw. Its high 32 bits start as the variant number.
-    draws: u64,
+    draw_counter: u64,
     /// Each name with its value.
-    named: Vec<(String, String)>,
+    bindings: Vec<(String, String)>,
 }
 
-impl Values {
+impl VariantBindings {
     /// Parses `vary NAMES from VALUES [in order|in a row]`, and binds each name to a different one
     /// of the values. `in order` keeps the order of VALUES; `in a row` takes adjacent ones.
     fn declare(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
         words.next();
-        let names_word = words.word("expect-vary-names")?;
+        let names_word = words.next_word("expect-vary-names")?;
         let names: Vec<&str> = names_word.text.split(',').collect();
-        words.keyword("from", "vary A,B from 1..9")?;
-        let values_word = words.word("expect-vary-values")?;
-        let candidates = values(values_word)?;
+        words.expect_keywords("from", "vary A,B from 1..9")?;
+        let values_word = words.next_word("expect-vary-values")?;
+        let candidates = parse_values(values_word)?;
         let is_ordered = words.skip("in");
         let is_adjacent = is_ordered && words.skip("a");
         if is_ordered {
-            words.keyword(
+            words.expect_keywords(
                 if is_adjacent { "row" } else { "order" },
                 "vary A,B from 1..9 in order",
             )?;
         }
-        words.finish()?;
+        words.expect_end()?;
         if candidates.len() < names.len() {
             return Err(values_word.expected("expect-vary-enough"));
         }
 
         let mut indices = if is_adjacent {
-            let first = self.choose(1, candidates.len() - names.len() + 1)[0];
+            let first = self.choose_indices(1, candidates.len() - names.len() + 1)[0];
             (first..first + names.len()).collect()
         } else {
-            self.choose(names.len(), candidates.len())
+            self.choose_indices(names.len(), candidates.len())
         };
         if is_ordered {
-            indices.order();
+            indices.stable_sort();
         }
 
         for (name, index) in names.into_iter().zip(indices) {
@@ -136,26 +139,26 @@ impl Values {
                 return Err(names_word.expected("expect-vary-names"));
             }
             if self.get(name).is_some() {
-                return Err(twice(Word { text: name, ..names_word }));
+                return Err(duplicate_error(Word { text: name, ..names_word }));
             }
-            if self.named.len() == MOST_NAMES {
+            if self.bindings.len() == MAX_NAMES {
                 return Err(
-                    names_word.error(Problem::Limit { what: "limit-vary", most: MOST_NAMES })
+                    names_word.error(Problem::Limit { what: "limit-vary", most: MAX_NAMES })
                 );
             }
-            self.named.push((name.to_owned(), candidates[index].clone()));
+            self.bindings.push((name.to_owned(), candidates[index].clone()));
         }
         Ok(())
     }
 
     /// Chooses `count` distinct indices below `len`. Variant 0 takes the first ones; any other
     /// variant takes the start of a Fisher-Yates shuffle.
-    fn choose(&mut self, count: usize, len: usize) -> Vec<usize> {
+    fn choose_indices(&mut self, count: usize, len: usize) -> Vec<usize> {
         let mut indices: Vec<usize> = (0..len).collect();
         if self.variant != 0 {
             for index in 0..count {
-                self.draws += 1;
-                let offset = mix(self.draws) % (len - index) as u64;
+                self.draw_counter += 1;
+                let offset = split_mix64(self.draw_counter) % (len - index) as u64;
                 indices.swap(index, index + offset as usize);
             }
         }
@@ -164,11 +167,11 @@ impl Values {
     }
 
     fn get(&self, name: &str) -> Option<&str> {
-        self.named.iter().find(|(known, _)| known == name).map(|(_, value)| value.as_str())
+        self.bindings.iter().find(|(known, _)| known == name).map(|(_, value)| value.as_str())
     }
 
     /// Replaces each declared `{NAME}`. Other braces stay, since commands can contain JSON.
-    fn fill(&self, line: &str) -> String {
+    fn substitute(&self, line: &str) -> String {
         let mut parts = line.split('{');
         let mut result = parts.next().unwrap_or_default().to_owned();
         for part in parts {
@@ -182,27 +185,27 @@ impl Values {
 }
 
 /// Parses a comma-separated list of words and inclusive ranges, such as `1..9`, into its values.
-fn values(word: Word<'_>) -> Result<Vec<String>, ParseError> {
+fn parse_values(word: Word<'_>) -> Result<Vec<String>, ParseError> {
     let expected = "expect-vary-values";
     let mut values = Vec::new();
     for part in word.text.split(',') {
         match part.split_once("..") {
             Some((first, last)) => {
                 let range = number(word, first, expected)?..=number(word, last, expected)?;
-                values.extend(range.take(MOST_VALUES + 1).map(|value| value.to_string()));
+                values.extend(range.take(MAX_VALUES + 1).map(|value| value.to_string()));
             }
-            None if (1..=LONGEST_VALUE).contains(&part.len()) => values.push(part.to_owned()),
+            None if (1..=MAX_VALUE_BYTES).contains(&part.len()) => values.push(part.to_owned()),
             None => return Err(word.expected(expected)),
         }
-        if MOST_VALUES < values.len() {
-            return Err(word.error(Problem::Limit { what: "limit-vary-values", most: MOST_VALUES }));
+        if values.len() > MAX_VALUES {
+            return Err(word.error(Problem::Limit { what: "limit-vary-values", most: MAX_VALUES }));
         }
     }
     Ok(values)
 }
 
 /// The output function of SplitMix64, which spreads neighboring numbers over all 64 bits.
-pub fn mix(number: u64) -> u64 {
+pub fn split_mix64(number: u64) -> u64 {
     let mut bits = number.wrapping_add(0x9e37_79b9_7f4a_7c15);
     bits = (bits ^ bits >> 30).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     bits = (bits ^ bits >> 27).wrapping_mul(0x94d0_49bb_1331_11eb);

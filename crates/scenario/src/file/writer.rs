@@ -8,7 +8,7 @@ use sim::setup::{RegionSetup, StoreSetup, TableSetup};
 use sim::store::{Engine, StoreState};
 use sim::{Setup, StoreId, TableId};
 
-use super::{Health, InputMode, Role, Scenario, Step, Text, lesson};
+use super::{InputMode, Scenario, StatedHealth, Step, StepRole, Text, lesson};
 use commands::words::{List, Span};
 
 impl fmt::Display for Scenario {
@@ -25,14 +25,14 @@ impl fmt::Display for Scenario {
         if let Some(minutes) = self.minutes {
             writeln!(f, "minutes {minutes}")?;
         }
-        if self.input == InputMode::Commands {
+        if self.input_mode == InputMode::Commands {
             writeln!(f, "input commands")?;
         }
 
         writeln!(f)?;
         write_setup(f, &self.setup)?;
 
-        for step in self.steps.iter().filter(|step| step.role == Role::Plain) {
+        for step in self.steps.iter().filter(|step| step.role == StepRole::Plain) {
             writeln!(f)?;
             write_step(f, step, self)?;
         }
@@ -45,7 +45,7 @@ impl fmt::Display for Scenario {
             write!(f, "\n{exercise}")?;
         }
         // Solutions and mistakes follow the exercise that they belong to.
-        for step in self.steps.iter().filter(|step| step.role != Role::Plain) {
+        for step in self.steps.iter().filter(|step| step.role != StepRole::Plain) {
             writeln!(f)?;
             write_step(f, step, self)?;
         }
@@ -73,19 +73,19 @@ pub(super) fn write_text(f: &mut fmt::Formatter<'_>, keyword: &str, text: &Text)
 
 fn write_step(f: &mut fmt::Formatter<'_>, step: &Step, scenario: &Scenario) -> fmt::Result {
     f.write_str(match step.role {
-        Role::Plain if step.optional => "optional step\n",
-        Role::Plain => "step\n",
-        Role::Solution => "solution\n",
-        Role::Mistake => "mistake\n",
+        StepRole::Plain if step.optional => "optional step\n",
+        StepRole::Plain => "step\n",
+        StepRole::Solution => "solution\n",
+        StepRole::Mistake => "mistake\n",
     })?;
     write_text(f, "title", &step.title)?;
     write_text(f, "text", &step.text)?;
-    lesson::write(f, step)?;
-    for scene in &step.looks {
+    lesson::write_lesson_lines(f, step)?;
+    for scene in &step.scenes {
         writeln!(f, "{scene}")?;
         match &scene.outcome {
-            Some((Health::Broken, text)) => write_text(f, "broken", text)?,
-            Some((Health::Whole, text)) => write_text(f, "whole", text)?,
+            Some((StatedHealth::Broken, text)) => write_text(f, "broken", text)?,
+            Some((StatedHealth::Whole, text)) => write_text(f, "whole", text)?,
             None => {}
         }
         write_text(f, "say", &scene.sentence)?;
@@ -95,7 +95,7 @@ fn write_step(f: &mut fmt::Formatter<'_>, step: &Step, scenario: &Scenario) -> f
     for index in 0..=step.lines.len() {
         step.manual_before(index).try_for_each(|command| writeln!(f, "    manual {command}"))?;
         let Some(line) = step.lines.get(index) else { break };
-        writeln!(f, "    {}", scenario.named(&line.request))?;
+        writeln!(f, "    {}", scenario.with_cluster_name(&line.request))?;
         line.checks.iter().try_for_each(|check| writeln!(f, "    {check}"))?;
     }
     Ok(())
@@ -146,7 +146,7 @@ fn write_store(f: &mut fmt::Formatter<'_>, setup: &Setup, store: &StoreSetup) ->
 
 fn write_table(f: &mut fmt::Formatter<'_>, table: &TableSetup) -> fmt::Result {
     write!(f, "table {} {}", table.id, table.name)?;
-    if 0 < table.tiflash_replicas {
+    if table.tiflash_replicas > 0 {
         write!(f, " tiflash {}", table.tiflash_replicas)?;
     }
     writeln!(f, "{}", if table.available { " available" } else { "" })
@@ -154,7 +154,7 @@ fn write_table(f: &mut fmt::Formatter<'_>, table: &TableSetup) -> fmt::Result {
 
 fn write_region(f: &mut fmt::Formatter<'_>, setup: &Setup, region: &RegionSetup) -> fmt::Result {
     let RegionSetup { region, leader, missing, tombstones, ahead, size_mib } = region;
-    write!(f, "region {} {}", region.id, range(setup, &region.start, &region.end))?;
+    write!(f, "region {} {}", region.id, format_range(setup, &region.start, &region.end))?;
     if let Some(leader) = leader {
         write!(f, " leader {leader}")?;
     }
@@ -165,7 +165,7 @@ fn write_region(f: &mut fmt::Formatter<'_>, setup: &Setup, region: &RegionSetup)
     write!(f, "   ")?;
     let mut previous_keyword = None;
     for peer in &region.peers {
-        let keyword = members(peer);
+        let keyword = role_keyword(peer);
         if previous_keyword != Some(keyword) {
             write!(f, " {keyword}")?;
             previous_keyword = Some(keyword);
@@ -187,7 +187,7 @@ fn write_region(f: &mut fmt::Formatter<'_>, setup: &Setup, region: &RegionSetup)
 }
 
 /// The file format has no joint consensus, so a peer in a joint state gets its final role.
-fn members(peer: &Peer) -> &'static str {
+fn role_keyword(peer: &Peer) -> &'static str {
     match peer.role {
         PeerRole::Voter | PeerRole::IncomingVoter => "voters",
         PeerRole::Learner | PeerRole::DemotingVoter => "learners",
@@ -195,7 +195,7 @@ fn members(peer: &Peer) -> &'static str {
 }
 
 /// Formats a key range as a table's index or rows if possible, otherwise as raw keys.
-fn range(setup: &Setup, start: &Key, end: &Key) -> String {
+fn format_range(setup: &Setup, start: &Key, end: &Key) -> String {
     for TableSetup { id, name, .. } in &setup.tables {
         let index_start = Key::table_prefix(*id);
         let rows_start = Key::record_prefix(*id);
@@ -205,8 +205,8 @@ fn range(setup: &Setup, start: &Key, end: &Key) -> String {
         }
 
         // A bound that is the table's own is omitted.
-        let from = if *start == rows_start { Some(String::new()) } else { row(*id, start) };
-        let to = if *end == table_end { Some(String::new()) } else { row(*id, end) };
+        let from = if *start == rows_start { Some(String::new()) } else { row_number(*id, start) };
+        let to = if *end == table_end { Some(String::new()) } else { row_number(*id, end) };
         if let (Some(from), Some(to)) = (from, to) {
             return format!("table {name} rows {from}..{to}");
         }
@@ -215,7 +215,7 @@ fn range(setup: &Setup, start: &Key, end: &Key) -> String {
 }
 
 /// The row number in `key`, if it is the key of a row of `table`.
-fn row(table: TableId, key: &Key) -> Option<String> {
+fn row_number(table: TableId, key: &Key) -> Option<String> {
     // An encoded key has a marker byte after every eight bytes. Without the markers it is `t`, the
     // table ID, `_r`, and the row number in big-endian order with its sign bit flipped.
     const PREFIX_LEN: usize = "t".len() + 8 + "_r".len();

@@ -8,8 +8,8 @@ const PUNCTUATION: &str = ".,;:!?=*'\"`()[]{}<>。，、；：！？（）【】
 
 /// Finds the link in `text`. Returns its version and its encoded payload: `2` and `eNp…` for
 /// `https://…#v2.eNp…`.
-pub(super) fn link(text: &str) -> Option<(u64, String)> {
-    let text = unescape(&unwrap(text));
+pub(super) fn find_link(text: &str) -> Option<(u64, String)> {
+    let text = unescape(&join_wrapped_lines(text));
     let fragment = text.split_once('#').map_or(text.as_str(), |(_, fragment)| fragment);
     let after_v = fragment.trim_start_matches(is_punctuation).strip_prefix('v')?;
     let (version, rest) = after_v.split_once('.')?;
@@ -24,7 +24,7 @@ pub(super) fn link(text: &str) -> Option<(u64, String)> {
 
 /// The parameters in a query string or a whole URL, as pairs of lowercase name and value.
 pub(super) fn parameters(text: &str) -> Vec<(String, String)> {
-    let text = unwrap(text);
+    let text = join_wrapped_lines(text);
     let query = text.split('#').next().unwrap_or_default();
     // Decode escapes after splitting: another site's parameter may contain an escaped `&at=`.
     let parse_parameter = |part: &str| {
@@ -37,7 +37,7 @@ pub(super) fn parameters(text: &str) -> Vec<(String, String)> {
 }
 
 /// Joins wrapped lines, without the `>` of a quoted mail.
-fn unwrap(text: &str) -> String {
+fn join_wrapped_lines(text: &str) -> String {
     text.lines().map(|line| line.trim_start_matches(['>', ' ']).trim_end()).collect()
 }
 

@@ -32,7 +32,7 @@ impl LinkError {
     pub fn text(&self) -> Text {
         let characters = MAX_LINK_CHARS;
         let mib = MAX_LINK_TEXT_BYTES >> 20;
-        Text::of(|lang| match self {
+        Text::from_fn(|lang| match self {
             Self::NotALink => lang.text("link-not-a-link").to_owned(),
             Self::Newer(version) => text!(lang, "link-newer", version),
             Self::Course => lang.text("link-course").to_owned(),
@@ -53,19 +53,19 @@ impl fmt::Display for LinkError {
 impl std::error::Error for LinkError {}
 
 /// How much of an invalid value an error message repeats.
-const QUOTED: usize = 60;
+const MAX_QUOTED_CHARS: usize = 60;
 
 /// Puts `text` in backquotes for an error message, shortened and with invisible characters escaped.
 pub(super) fn quoted(text: &str) -> String {
     let mut out = String::from("`");
-    for c in text.chars().take(QUOTED) {
+    for c in text.chars().take(MAX_QUOTED_CHARS) {
         if is_invisible(c) {
             out.push_str(&format!("\\u{{{:x}}}", u32::from(c)));
         } else {
             out.push(c);
         }
     }
-    if text.chars().nth(QUOTED).is_some() {
+    if text.chars().nth(MAX_QUOTED_CHARS).is_some() {
         out.push('…');
     }
     out + "`"

@@ -24,11 +24,11 @@
 use sim::limits::MAX_RUN_MS;
 use sim::{Millis, Release};
 
-use super::world::{Difference, difference, knob_named, world};
-use super::{HandIn, MOST_WORLDS, Opened, Saved, learner_name};
+use super::cluster_spec::{ClusterSpec, behavior_named, describe_cluster, resolve_cluster};
+use super::{HandIn, MAX_CLUSTERS, OpenedRun, SavedRun, normalize_learner_name};
 use crate::file::{FileError, Scenario, lesson, reader, variant};
-use crate::run::Target;
-use crate::run::record::{ClusterConfig, Input, Record, RunInput, check};
+use crate::run::ClusterTarget;
+use crate::run::record::{ClusterConfig, RecordedInput, RunInput, RunRecord, validate_record};
 use crate::{library, migration, revision};
 use commands::parse_line;
 use commands::words::Span;
@@ -42,29 +42,29 @@ const RUN: &str = "run";
 const CAUSE: &str = "cause";
 
 /// The names of a run's clusters: the letters on the screen, in lowercase.
-const WORLDS: [&str; MOST_WORLDS] = ["a", "b", "c", "d"];
+const CLUSTER_LETTERS: [&str; MAX_CLUSTERS] = ["a", "b", "c", "d"];
 
 // Text keys of parse errors.
-const RELEASE: &str = "expect-release";
-const WORLD: &str = "expect-world";
+const EXPECT_RELEASE: &str = "expect-release";
+const EXPECT_CLUSTER: &str = "expect-world";
 
-impl Saved {
+impl SavedRun {
     /// The run file with the whole scenario. A library scenario is copied from its source file;
     /// any other is printed.
-    pub fn file(&self) -> String {
-        let scenario_text = match library::text(&self.scenario.id) {
-            Some(source) if library::has(&self.scenario) => {
+    pub fn to_file(&self) -> String {
+        let scenario_text = match library::source_text(&self.scenario.id) {
+            Some(source) if library::contains(&self.scenario) => {
                 variant::with_variant(source, self.scenario.variant)
             }
             Some(_) | None => self.scenario.to_string(),
         };
-        self.below(scenario_text)
+        self.append_run_section(scenario_text)
     }
 
     /// The run file in which a library scenario is given only by its ID, revision and variant.
-    pub fn short_file(&self) -> String {
+    pub fn to_short_file(&self) -> String {
         let Scenario { id, variant, .. } = &self.scenario;
-        self.below(match revision::of(&self.scenario) {
+        self.append_run_section(match revision::number_of(&self.scenario) {
             Some(revision) if *variant == 0 => format!("scenario {id} revision {revision}\n"),
             Some(revision) => format!("scenario {id} revision {revision} variant {variant}\n"),
             None => self.scenario.to_string(),
@@ -72,31 +72,34 @@ impl Saved {
     }
 
     /// Appends the `run` section to `out`, the text of the scenario.
-    fn below(&self, mut out: String) -> String {
-        let Saved { scenario, record, looked_at: viewed_at } = self;
+    fn append_run_section(&self, mut out: String) -> String {
+        let SavedRun { scenario, record, viewed_at } = self;
         out.push_str("\nrun\n");
         if record.seed != scenario.seed {
             out.push_str(&format!("    seed {}\n", record.seed));
         }
-        for config in &record.worlds {
-            out.push_str(&format!("    cluster {}\n", world_words(config)));
+        for config in &record.clusters {
+            out.push_str(&format!("    cluster {}\n", format_cluster(config)));
         }
 
-        for Input { at, action } in &record.inputs {
+        for RecordedInput { at, action } in &record.inputs {
             out.push_str(&format!("    at {} ", Span(at.0)));
             match action {
                 RunInput::StartStep(step) => out.push_str(&format!("step {}\n", step + 1)),
-                RunInput::Issue { request, target: Target::All } => {
+                RunInput::Issue { request, target: ClusterTarget::All } => {
                     out.push_str(&format!("{request}\n"));
                 }
-                RunInput::Issue { request, target: Target::One(cluster_index) } => {
-                    out.push_str(&format!("in {} {request}\n", WORLDS[*cluster_index]));
+                RunInput::Issue { request, target: ClusterTarget::One(cluster_index) } => {
+                    out.push_str(&format!("in {} {request}\n", CLUSTER_LETTERS[*cluster_index]));
                 }
                 RunInput::NameCause(cause) => out.push_str(&format!("{CAUSE} {cause}\n")),
-                RunInput::SetKnobs { world: cluster_index, release, knobs } => {
+                RunInput::SetBehaviors { cluster_index, release, behaviors } => {
                     let config =
-                        world_words(&ClusterConfig { release: *release, behaviors: *knobs });
-                    out.push_str(&format!("knobs of {} {config}\n", WORLDS[*cluster_index]));
+                        format_cluster(&ClusterConfig { release: *release, behaviors: *behaviors });
+                    out.push_str(&format!(
+                        "knobs of {} {config}\n",
+                        CLUSTER_LETTERS[*cluster_index]
+                    ));
                 }
             }
         }
@@ -112,19 +115,19 @@ impl Saved {
     ///
     /// # Errors
     /// The first error in the file, with its line and column.
-    pub fn from_file(file: &str, text: &str) -> Result<Saved, FileError> {
-        Opened::from_file(file, text).map(|opened| opened.saved)
+    pub fn from_file(file: &str, text: &str) -> Result<SavedRun, FileError> {
+        OpenedRun::from_file(file, text).map(|opened| opened.saved)
     }
 }
 
-impl Opened {
+impl OpenedRun {
     /// Parses a run file or a scenario file of any version. `file` is its name, for errors.
     ///
     /// # Errors
     /// The first error in the file, with its line and column.
-    pub fn from_file(file: &str, text: &str) -> Result<Opened, FileError> {
-        let (opened, notices) = migration::read(file, text, read)?;
-        Ok(Opened { notices: [notices, opened.notices].concat(), ..opened })
+    pub fn from_file(file: &str, text: &str) -> Result<OpenedRun, FileError> {
+        let (opened, notices) = migration::parse_with_migration(file, text, parse_run_file)?;
+        Ok(OpenedRun { notices: [notices, opened.notices].concat(), ..opened })
     }
 }
 
@@ -132,56 +135,57 @@ impl Opened {
 pub(super) fn names_cause(text: &str) -> bool {
     let mut run_section = text.lines().skip_while(|line| line.trim_end() != RUN);
     run_section
-        .any(|line| matches!(Vec::from_iter(line.split_whitespace())[..], ["at", _, CAUSE, _]))
+        .any(|line| matches!(line.split_whitespace().collect::<Vec<_>>()[..], ["at", _, CAUSE, _]))
 }
 
 /// Parses a run file or a scenario file of the current format.
-fn read(text: &str) -> Result<Opened, ParseError> {
-    reader::check_whole(text)?;
+fn parse_run_file(text: &str) -> Result<OpenedRun, ParseError> {
+    reader::check_file_text(text)?;
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let lines = || text.split_inclusive('\n').enumerate();
     let Some((run_index, _)) = lines().find(|(_, line)| line.trim_end() == RUN) else {
-        return read_scenario(text, None);
+        return parse_scenario_part(text, None);
     };
 
     // Recorded inputs depend on the steps, so a run without a revision gets a fixed one.
     let scenario_len: usize = lines().take(run_index).map(|(_, line)| line.len()).sum();
-    let mut opened = read_scenario(&text[..scenario_len], Some(revision::UNMARKED))?;
-    Section::default().read(&mut opened, run_index + 1, lines().skip(run_index + 1))?;
+    let mut opened = parse_scenario_part(&text[..scenario_len], Some(revision::DEFAULT_REVISION))?;
+    RunSectionParser::default().parse(&mut opened, run_index + 1, lines().skip(run_index + 1))?;
     Ok(opened)
 }
 
 /// Parses a whole scenario, or the single line `scenario ID [revision N] [variant N]` that refers
 /// to the library. An omitted revision is `default_revision`, or else the current one.
-fn read_scenario(text: &str, default_revision: Option<u64>) -> Result<Opened, ParseError> {
+fn parse_scenario_part(text: &str, default_revision: Option<u64>) -> Result<OpenedRun, ParseError> {
     let line = text.trim();
     if !line.starts_with("scenario ") || line.contains('\n') {
-        return Ok(Saved::opening(reader::read(text)?).into());
+        return Ok(SavedRun::at_start(reader::parse_scenario(text)?).into());
     }
 
-    let mut words = Words::of(1, line);
+    let mut words = Words::new(1, line);
     words.skip("scenario");
-    let id = words.word("expect-incident")?;
+    let id = words.next_word("expect-incident")?;
     let mut revision_number = default_revision.unwrap_or_else(|| revision::current(id.text));
     if words.skip("revision") {
-        let word = words.clone().word("expect-revision")?;
+        let word = words.clone().next_word("expect-revision")?;
         revision_number = words.count("expect-revision")?;
         if !(1..=revision::current(id.text)).contains(&revision_number) {
             return Err(word.expected("expect-revision"));
         }
     }
-    let variant = if words.skip("variant") { variant::read_number(&mut words)? } else { 0 };
-    words.finish()?;
+    let variant =
+        if words.skip("variant") { variant::parse_variant_number(&mut words)? } else { 0 };
+    words.expect_end()?;
 
     let scenario = revision::load_variant(id.text, revision_number, variant);
     let scenario = scenario.ok_or_else(|| id.expected("expect-incident"))?;
     let notices = revision::notice(id.text, revision_number).into_iter().collect();
-    Ok(Opened { notices, ..Saved::opening(scenario).into() })
+    Ok(OpenedRun { notices, ..SavedRun::at_start(scenario).into() })
 }
 
 /// Formats a cluster's release and differing behaviors: `8.5.2`, or `like 8.5.2 not_found 3`.
-fn world_words(config: &ClusterConfig) -> String {
-    let Difference { is_release, of: base, knobs: overrides } = difference(config);
+fn format_cluster(config: &ClusterConfig) -> String {
+    let ClusterSpec { is_release, base, overrides } = describe_cluster(config);
     let prefix = if is_release { "" } else { "like " };
     let overrides: String = overrides
         .iter()
@@ -192,51 +196,51 @@ fn world_words(config: &ClusterConfig) -> String {
 
 /// The parts of the `run` section that have been parsed so far.
 #[derive(Default)]
-struct Section {
+struct RunSectionParser {
     seed: Option<u64>,
-    worlds: Vec<ClusterConfig>,
-    inputs: Vec<Input>,
+    clusters: Vec<ClusterConfig>,
+    inputs: Vec<RecordedInput>,
     until: Option<Millis>,
-    looked_at: Option<Millis>,
+    viewed_at: Option<Millis>,
     hand_in: HandIn,
 }
 
-impl Section {
+impl RunSectionParser {
     /// Parses the `lines` below `run`, each with its index in the file, and stores the validated
     /// result in `opened`. An error in the section as a whole is reported at its last line.
-    fn read<'a>(
+    fn parse<'a>(
         mut self,
-        opened: &mut Opened,
+        opened: &mut OpenedRun,
         run_line_number: usize,
         lines: impl Iterator<Item = (usize, &'a str)>,
     ) -> Result<(), ParseError> {
         let mut line_number = run_line_number;
         for (index, line) in lines {
             line_number = index + 1;
-            let words = Words::of(line_number, line);
+            let words = Words::new(line_number, line);
             if words.peek().is_some_and(|word| !word.text.starts_with('#')) {
-                self.line(line_number, line, words)?;
+                self.parse_line(line_number, line, words)?;
             }
         }
 
         let missing =
             |what| ParseError { line: line_number, column: 1, problem: Problem::Missing(what) };
-        if self.worlds.is_empty() {
+        if self.clusters.is_empty() {
             return Err(missing("`cluster RELEASE`"));
         }
         let until = self.until.ok_or_else(|| missing("`until SPAN`"))?;
 
         let saved = &mut opened.saved;
         opened.hand_in = self.hand_in;
-        saved.record = Record {
-            scenario: saved.scenario.id.clone(),
+        saved.record = RunRecord {
+            scenario_id: saved.scenario.id.clone(),
             seed: self.seed.unwrap_or(saved.scenario.seed),
-            worlds: self.worlds,
+            clusters: self.clusters,
             inputs: self.inputs,
             until,
         };
-        saved.looked_at = self.looked_at.filter(|at| *at < until);
-        check(&saved.scenario, &saved.record).map_err(|problem| ParseError {
+        saved.viewed_at = self.viewed_at.filter(|at| *at < until);
+        validate_record(&saved.scenario, &saved.record).map_err(|problem| ParseError {
             line: line_number,
             column: 1,
             problem,
@@ -244,22 +248,29 @@ impl Section {
     }
 
     /// Parses one line of the section that is neither empty nor a comment.
-    fn line(&mut self, number: usize, line: &str, mut words: Words<'_>) -> Result<(), ParseError> {
+    fn parse_line(
+        &mut self,
+        number: usize,
+        line: &str,
+        mut words: Words<'_>,
+    ) -> Result<(), ParseError> {
         let expected = "expect-run-part";
-        let keyword = words.word(expected)?;
+        let keyword = words.next_word(expected)?;
         let is_new = match keyword.text {
             "seed" => self.seed.replace(words.count("expect-run-seed")?).is_none(),
             "cluster" => {
-                if self.worlds.len() == MOST_WORLDS {
+                if self.clusters.len() == MAX_CLUSTERS {
                     return Err(keyword.expected("expect-worlds"));
                 }
-                self.worlds.push(read_world(&mut words)?);
+                self.clusters.push(parse_cluster(&mut words)?);
                 true
             }
-            "at" => return self.action(number, line, words),
+            "at" => return self.parse_input(number, line, words),
             "learner" => {
-                self.hand_in.learner =
-                    learner_name(&lesson::rest(line, words.word("expect-text")?));
+                self.hand_in.learner = normalize_learner_name(&lesson::rest_of_line(
+                    line,
+                    words.next_word("expect-text")?,
+                ));
                 return Ok(());
             }
             "hints" => {
@@ -267,112 +278,122 @@ impl Section {
                 true
             }
             "solution" => {
-                words.keyword("shown", "solution shown")?;
+                words.expect_keywords("shown", "solution shown")?;
                 !std::mem::replace(&mut self.hand_in.saw_solution, true)
             }
-            "until" => self.until.replace(next_moment(&mut words)?).is_none(),
+            "until" => self.until.replace(parse_next_moment(&mut words)?).is_none(),
             "look" => {
-                words.keyword("at", "look at 75s")?;
-                self.looked_at.replace(next_moment(&mut words)?).is_none()
+                words.expect_keywords("at", "look at 75s")?;
+                self.viewed_at.replace(parse_next_moment(&mut words)?).is_none()
             }
             _ => return Err(keyword.expected(expected)),
         };
-        words.finish()?;
-        if is_new { Ok(()) } else { Err(reader::twice(keyword)) }
+        words.expect_end()?;
+        if is_new { Ok(()) } else { Err(reader::duplicate_error(keyword)) }
     }
 
     /// Parses the rest of an input line: `at SPAN step N`, `at SPAN cause ID`,
     /// `at SPAN knobs of CLUSTER …`, or `at SPAN [in CLUSTER] COMMAND`.
-    fn action(
+    fn parse_input(
         &mut self,
         number: usize,
         line: &str,
         mut words: Words<'_>,
     ) -> Result<(), ParseError> {
-        let at = next_moment(&mut words)?;
-        let word = words.word("expect-input")?;
+        let at = parse_next_moment(&mut words)?;
+        let word = words.next_word("expect-input")?;
         let action = match word.text {
             "step" => {
                 let expected = "expect-step-number";
-                let number_word = words.clone().word(expected)?;
+                let number_word = words.clone().next_word(expected)?;
                 let step_number = words.count(expected)?;
                 let index =
                     step_number.checked_sub(1).ok_or_else(|| number_word.expected(expected))?;
-                words.finish()?;
+                words.expect_end()?;
                 // An index that is out of range is rejected later, with the whole record.
                 RunInput::StartStep(usize::try_from(index).unwrap_or(usize::MAX - 1))
             }
             CAUSE => {
-                let cause = words.word("expect-incident")?.text.to_owned();
-                words.finish()?;
+                let cause = words.next_word("expect-incident")?.text.to_owned();
+                words.expect_end()?;
                 RunInput::NameCause(cause)
             }
             "knobs" => {
-                words.keyword("of", "knobs of a 8.5.5")?;
-                let cluster_index = read_letter(&mut words)?;
-                let ClusterConfig { release, behaviors } = read_world(&mut words)?;
-                words.finish()?;
-                RunInput::SetKnobs { world: cluster_index, release, knobs: behaviors }
+                words.expect_keywords("of", "knobs of a 8.5.5")?;
+                let cluster_index = parse_cluster_letter(&mut words)?;
+                let ClusterConfig { release, behaviors } = parse_cluster(&mut words)?;
+                words.expect_end()?;
+                RunInput::SetBehaviors { cluster_index, release, behaviors }
             }
             "in" => {
-                let target = Target::One(read_letter(&mut words)?);
-                let first = words.word("expect-command")?;
-                RunInput::Issue { request: command(number, line, first)?, target }
+                let target = ClusterTarget::One(parse_cluster_letter(&mut words)?);
+                let first = words.next_word("expect-command")?;
+                RunInput::Issue { request: parse_request_from(number, line, first)?, target }
             }
-            _ => RunInput::Issue { request: command(number, line, word)?, target: Target::All },
+            _ => RunInput::Issue {
+                request: parse_request_from(number, line, word)?,
+                target: ClusterTarget::All,
+            },
         };
-        self.inputs.push(Input { at, action });
+        self.inputs.push(RecordedInput { at, action });
         Ok(())
     }
 }
 
 /// Parses the request that begins at the word `first`. The text before it is replaced by spaces, so
 /// that errors keep their columns.
-fn command(number: usize, line: &str, first: Word<'_>) -> Result<commands::Request, ParseError> {
+fn parse_request_from(
+    number: usize,
+    line: &str,
+    first: Word<'_>,
+) -> Result<commands::Request, ParseError> {
     let indent = first.column - 1;
     let rest: String = line.trim_end().chars().skip(indent).collect();
     parse_line(number, &(" ".repeat(indent) + &rest))
 }
 
 /// Parses a cluster's letter into its index.
-fn read_letter(words: &mut Words<'_>) -> Result<usize, ParseError> {
-    let word = words.word(WORLD)?;
-    WORLDS.iter().position(|name| *name == word.text).ok_or_else(|| word.expected(WORLD))
+fn parse_cluster_letter(words: &mut Words<'_>) -> Result<usize, ParseError> {
+    let word = words.next_word(EXPECT_CLUSTER)?;
+    CLUSTER_LETTERS
+        .iter()
+        .position(|name| *name == word.text)
+        .ok_or_else(|| word.expected(EXPECT_CLUSTER))
 }
 
 /// Parses `[like] RELEASE [BEHAVIOR VALUE]…` up to the end of the line.
-fn read_world(words: &mut Words<'_>) -> Result<ClusterConfig, ParseError> {
+fn parse_cluster(words: &mut Words<'_>) -> Result<ClusterConfig, ParseError> {
     let is_release = !words.skip("like");
-    let release_word = words.word(RELEASE)?;
-    let base =
-        Release::from_name(release_word.text).ok_or_else(|| release_word.expected(RELEASE))?;
+    let release_word = words.next_word(EXPECT_RELEASE)?;
+    let base = Release::from_name(release_word.text)
+        .ok_or_else(|| release_word.expected(EXPECT_RELEASE))?;
 
     let mut overrides = Vec::new();
     while let Some(name) = words.next() {
-        let behavior = knob_named(name.text).ok_or_else(|| name.expected("expect-knob"))?;
+        let behavior = behavior_named(name.text).ok_or_else(|| name.expected("expect-knob"))?;
         let expected = "expect-knob-value";
-        let value_word = words.clone().word(expected)?;
+        let value_word = words.clone().next_word(expected)?;
         match usize::try_from(words.count(expected)?) {
             Ok(value) if value < behavior.values() => overrides.push((behavior, value)),
             Ok(_) | Err(_) => return Err(value_word.expected(expected)),
         }
     }
-    Ok(world(&Difference { is_release, of: base, knobs: overrides }))
+    Ok(resolve_cluster(&ClusterSpec { is_release, base, overrides }))
 }
 
 /// Parses a moment of a run, such as `90s` or `1h30m`.
 ///
 /// # Errors
 /// If the text is not a time span, or exceeds the 31 days that a run can last.
-pub fn moment(text: &str) -> Result<Millis, ParseError> {
-    let mut words = Words::of(1, text);
-    let moment = next_moment(&mut words)?;
-    words.finish()?;
+pub fn parse_moment(text: &str) -> Result<Millis, ParseError> {
+    let mut words = Words::new(1, text);
+    let moment = parse_next_moment(&mut words)?;
+    words.expect_end()?;
     Ok(moment)
 }
 
-fn next_moment(words: &mut Words<'_>) -> Result<Millis, ParseError> {
-    let word = words.clone().word("expect-moment")?;
+fn parse_next_moment(words: &mut Words<'_>) -> Result<Millis, ParseError> {
+    let word = words.clone().next_word("expect-moment")?;
     let ms = words.span()?;
     if ms <= MAX_RUN_MS { Ok(Millis(ms)) } else { Err(word.expected("expect-days")) }
 }

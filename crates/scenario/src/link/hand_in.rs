@@ -13,10 +13,10 @@ use std::fmt;
 
 use commands::words::is_invisible;
 
-use super::{LinkError, Opened, Saved, encode};
+use super::{LinkError, OpenedRun, SavedRun, encode_run_link};
 use crate::{Scenario, revision};
 
-const LONGEST_NAME: usize = 80;
+const MAX_NAME_CHARS: usize = 80;
 
 /// The learner's own statement about a run. It is not verified, and anybody can edit it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -31,21 +31,21 @@ pub struct HandIn {
 }
 
 /// Normalizes a typed name for saving: one line of visible characters, with single spaces.
-pub fn learner_name(typed: &str) -> String {
+pub fn normalize_learner_name(typed: &str) -> String {
     let is_kept = |c: &char| c.is_whitespace() || !c.is_control() && !is_invisible(*c);
     let visible: String = typed.chars().filter(is_kept).collect();
     let name = visible.split_whitespace().collect::<Vec<_>>().join(" ");
-    name.chars().take(LONGEST_NAME).collect::<String>().trim_end().to_owned()
+    name.chars().take(MAX_NAME_CHARS).collect::<String>().trim_end().to_owned()
 }
 
 /// Prints the lines that are appended to the run file.
 impl fmt::Display for HandIn {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let learner = learner_name(&self.learner);
+        let learner = normalize_learner_name(&self.learner);
         if !learner.is_empty() {
             writeln!(f, "    learner {learner}")?;
         }
-        if 0 < self.hints {
+        if self.hints > 0 {
             writeln!(f, "    hints {}", self.hints)?;
         }
         if self.saw_solution {
@@ -57,8 +57,8 @@ impl fmt::Display for HandIn {
 
 impl HandIn {
     /// The answer as a run file.
-    pub fn file(&self, saved: &Saved) -> String {
-        format!("{}{self}", saved.file())
+    pub fn to_file(&self, saved: &SavedRun) -> String {
+        format!("{}{self}", saved.to_file())
     }
 
     /// The answer as a link. Chat programs truncate long links, so the scenario is referenced in
@@ -66,9 +66,9 @@ impl HandIn {
     ///
     /// # Errors
     /// If the link could not be opened again.
-    pub fn link(&self, saved: &Saved) -> Result<String, LinkError> {
+    pub fn to_link(&self, saved: &SavedRun) -> Result<String, LinkError> {
         let mut saved = saved.clone();
-        if revision::of(&saved.scenario).is_none() {
+        if revision::number_of(&saved.scenario).is_none() {
             // A stored run has the wording of the version that saved it, so it may be a library
             // scenario that only differs in its prose.
             let original =
@@ -77,6 +77,6 @@ impl HandIn {
             saved.scenario =
                 original.unwrap_or_else(|| Scenario { title, ..saved.scenario.without_prose() });
         }
-        Opened::checked(encode(&format!("{}{self}", saved.short_file())))
+        OpenedRun::validate_link(encode_run_link(&format!("{}{self}", saved.to_short_file())))
     }
 }

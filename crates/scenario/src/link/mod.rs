@@ -15,7 +15,7 @@ mod file;
 mod hand_in;
 mod outcome;
 mod query;
-mod world;
+mod cluster_spec;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -26,10 +26,10 @@ use sim::Millis;
 use crate::file::{Scenario, Text};
 use crate::migration;
 use crate::run::Run;
-use crate::run::record::{ClusterConfig, Input, Record, RunInput};
+use crate::run::record::{ClusterConfig, RecordedInput, RunInput, RunRecord};
 pub use error::LinkError;
-pub use file::moment;
-pub use hand_in::{HandIn, learner_name};
+pub use file::parse_moment;
+pub use hand_in::{HandIn, normalize_learner_name};
 pub use outcome::RecordedOutcome;
 pub use query::QueryError;
 
@@ -45,47 +45,47 @@ pub const MAX_LINK_CHARS: usize = 131_072;
 /// The maximum size of a link's decompressed text. A few kilobytes could expand to gigabytes.
 pub const MAX_LINK_TEXT_BYTES: usize = 1 << 20;
 /// On miniz's scale of 0 to 10.
-const LEVEL: u8 = 9;
+const COMPRESSION_LEVEL: u8 = 9;
 /// The maximum number of clusters that a run compares.
-pub const MOST_WORLDS: usize = 4;
+pub const MAX_CLUSTERS: usize = 4;
 
 /// A run in the form in which it is stored and shared.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Saved {
+pub struct SavedRun {
     pub scenario: Scenario,
-    pub record: Record,
+    pub record: RunRecord,
     /// The moment that was on the screen; `None` for the end of the run.
-    pub looked_at: Option<Millis>,
+    pub viewed_at: Option<Millis>,
 }
 
-impl Saved {
+impl SavedRun {
     /// A new run at the scenario's opening moment, with one cluster for each of its releases.
-    pub fn opening(scenario: Scenario) -> Saved {
+    pub fn at_start(scenario: Scenario) -> SavedRun {
         let mut inputs = Vec::new();
-        if scenario.warm_up().is_some() {
+        if scenario.warm_up_end().is_some() {
             // The warm-up is the first step, and plays without being asked for.
-            inputs.push(Input { at: Millis::ZERO, action: RunInput::StartStep(0) });
+            inputs.push(RecordedInput { at: Millis::ZERO, action: RunInput::StartStep(0) });
         }
-        let record = Record {
-            scenario: scenario.id.clone(),
+        let record = RunRecord {
+            scenario_id: scenario.id.clone(),
             seed: scenario.seed,
-            worlds: scenario.releases.into_iter().map(ClusterConfig::from_release).collect(),
+            clusters: scenario.releases.into_iter().map(ClusterConfig::from_release).collect(),
             inputs,
             until: scenario.opens_at(),
         };
-        Saved { scenario, record, looked_at: None }
+        SavedRun { scenario, record, viewed_at: None }
     }
 
     /// A run at the start of the scenario's exercise, in the exercise's release.
-    pub fn task(scenario: Scenario) -> Saved {
-        let run = Run::at_task(scenario.clone());
-        Saved { scenario, record: run.record().clone(), looked_at: None }
+    pub fn at_exercise_start(scenario: Scenario) -> SavedRun {
+        let run = Run::at_exercise_start(scenario.clone());
+        SavedRun { scenario, record: run.record().clone(), viewed_at: None }
     }
 
     /// The link without an outcome, starting at `v2.`: the fragment of a URL. It may be too long
     /// to open, so users get [`SavedRun::share_link`].
-    pub fn link(&self) -> String {
-        encode(&self.short_file())
+    pub fn to_link(&self) -> String {
+        encode_run_link(&self.to_short_file())
     }
 
     /// The link to hand out. It includes the outcome if `run` has reached the end of this record.
@@ -93,28 +93,30 @@ impl Saved {
     /// # Errors
     /// If the link could not be opened again.
     pub fn share_link(&self, run: &Run) -> Result<String, LinkError> {
-        Opened::checked(encode(&(self.short_file() + &outcome::write(run, &self.record))))
+        OpenedRun::validate_link(encode_run_link(
+            &(self.to_short_file() + &outcome::format_outcome(run, &self.record)),
+        ))
     }
 
     /// Whether `text` looks like a link of any version, valid or not. A URL's fragment can also be
     /// something else.
     pub fn is_link(text: &str) -> bool {
-        address::link(text).is_some()
+        address::find_link(text).is_some()
     }
 
     /// Like [`OpenedRun::from_link`], but returns only the run.
     ///
     /// # Errors
     /// The first error in the link.
-    pub fn from_link(text: &str) -> Result<Saved, LinkError> {
-        Opened::from_link(text).map(|opened| opened.saved)
+    pub fn from_link(text: &str) -> Result<SavedRun, LinkError> {
+        OpenedRun::from_link(text).map(|opened| opened.saved)
     }
 }
 
 /// A run that was read from a link, an address or a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Opened {
-    pub saved: Saved,
+pub struct OpenedRun {
+    pub saved: SavedRun,
     /// Sentences to show to the user: an old format, a replaced release, an earlier revision.
     pub notices: Vec<Text>,
     /// The outcome to compare with once the run is replayed.
@@ -123,16 +125,16 @@ pub struct Opened {
     pub hand_in: HandIn,
 }
 
-impl From<Saved> for Opened {
-    fn from(saved: Saved) -> Opened {
-        Opened { saved, notices: Vec::new(), outcome: None, hand_in: HandIn::default() }
+impl From<SavedRun> for OpenedRun {
+    fn from(saved: SavedRun) -> OpenedRun {
+        OpenedRun { saved, notices: Vec::new(), outcome: None, hand_in: HandIn::default() }
     }
 }
 
-impl Opened {
+impl OpenedRun {
     /// Returns a newly encoded link if it can be opened again.
-    fn checked(link: String) -> Result<String, LinkError> {
-        match Opened::from_link(&link) {
+    fn validate_link(link: String) -> Result<String, LinkError> {
+        match OpenedRun::from_link(&link) {
             Ok(_) => Ok(link),
             Err(LinkError::TooLong) => Err(LinkError::TooLargeToShare),
             Err(error) => Err(error),
@@ -143,15 +145,15 @@ impl Opened {
     ///
     /// # Errors
     /// The first error in the link.
-    pub fn from_link(text: &str) -> Result<Opened, LinkError> {
-        let text = decode(text)?;
+    pub fn from_link(text: &str) -> Result<OpenedRun, LinkError> {
+        let text = decode_run_link(text)?;
         let (file, outcome) = match text.rsplit_once(outcome::SEPARATOR) {
             Some((file, outcome)) => (file, Some(outcome)),
             None => (text.as_str(), None),
         };
-        let mut opened = Opened::from_file("link", file).map_err(LinkError::File)?;
+        let mut opened = OpenedRun::from_file("link", file).map_err(LinkError::File)?;
         if let Some(outcome) = outcome {
-            let outcome = RecordedOutcome::read(outcome, &opened.saved.record);
+            let outcome = RecordedOutcome::parse(outcome, &opened.saved.record);
             opened.outcome = Some(outcome.ok_or(LinkError::Damaged)?);
         }
         Ok(opened)
@@ -159,18 +161,18 @@ impl Opened {
 
     /// Opens pasted text that is a link or a short address. `None` if it is neither; an error is
     /// the message for the user.
-    pub fn from_address(text: &str) -> Option<Result<Opened, Text>> {
+    pub fn from_address(text: &str) -> Option<Result<OpenedRun, Text>> {
         // A scenario file is not an address, although it may mention one in a comment or a text.
         let mut lines = text.trim_start_matches('\u{feff}').lines();
         if lines.any(|line| line.split_whitespace().next() == Some("scenario")) {
             return None;
         }
 
-        if Saved::is_link(text) {
-            return Some(Opened::from_link(text).map_err(|error| error.text()));
+        if SavedRun::is_link(text) {
+            return Some(OpenedRun::from_link(text).map_err(|error| error.text()));
         }
         let (_, query) = text.split_once('?')?;
-        Opened::from_query(query).map_err(|error| error.text()).transpose()
+        OpenedRun::from_query(query).map_err(|error| error.text()).transpose()
     }
 }
 
@@ -178,54 +180,54 @@ impl Opened {
 ///
 /// # Errors
 /// If the link could not be opened again.
-pub fn link_of_file(text: &str) -> Result<String, LinkError> {
-    Opened::checked(encode(text))
+pub fn file_to_link(text: &str) -> Result<String, LinkError> {
+    OpenedRun::validate_link(encode_run_link(text))
 }
 
 /// The text of the file in a link.
 ///
 /// # Errors
 /// If the link is damaged, too long or of a later version.
-pub fn file_in_link(link: &str) -> Result<String, LinkError> {
-    decode(link)
+pub fn file_from_link(link: &str) -> Result<String, LinkError> {
+    decode_run_link(link)
 }
 
 /// Encodes a course file as a link; `None` if it is too large.
-pub fn link_of_course(text: &str) -> Option<String> {
-    let link = pack(COURSE_VERSION, text);
+pub fn course_to_link(text: &str) -> Option<String> {
+    let link = compress_to_link(COURSE_VERSION, text);
     (link.len() <= MAX_LINK_CHARS && text.len() <= MAX_LINK_TEXT_BYTES).then_some(link)
 }
 
 /// Decodes the course file in a link. `None` if `link` is not a link to a course.
-pub fn course_in_link(link: &str) -> Option<Result<String, LinkError>> {
-    let (version, code) = address::link(link)?;
-    (version == COURSE_VERSION).then(|| unpack(version, &code))
+pub fn course_from_link(link: &str) -> Option<Result<String, LinkError>> {
+    let (version, code) = address::find_link(link)?;
+    (version == COURSE_VERSION).then(|| decompress_link(version, &code))
 }
 
 /// Encodes a run file as a link, with the oldest version that can hold it.
-fn encode(text: &str) -> String {
-    pack(if file::names_cause(text) { CAUSE_VERSION } else { VERSION }, text)
+fn encode_run_link(text: &str) -> String {
+    compress_to_link(if file::names_cause(text) { CAUSE_VERSION } else { VERSION }, text)
 }
 
 /// Compresses and encodes `text`, and prefixes the version.
-fn pack(version: u64, text: &str) -> String {
-    let packed = compress_to_vec_zlib(text.as_bytes(), LEVEL);
+fn compress_to_link(version: u64, text: &str) -> String {
+    let packed = compress_to_vec_zlib(text.as_bytes(), COMPRESSION_LEVEL);
     format!("v{version}.{}", URL_SAFE_NO_PAD.encode(packed))
 }
 
 /// Checks that the link's version is one of a run, and decodes its text.
-fn decode(link: &str) -> Result<String, LinkError> {
-    let (version, code) = address::link(link).ok_or(LinkError::NotALink)?;
+fn decode_run_link(link: &str) -> Result<String, LinkError> {
+    let (version, code) = address::find_link(link).ok_or(LinkError::NotALink)?;
     match version {
         0 => Err(LinkError::NotALink),
-        1..=VERSION | CAUSE_VERSION => unpack(version, &code),
+        1..=VERSION | CAUSE_VERSION => decompress_link(version, &code),
         COURSE_VERSION => Err(LinkError::Course),
         _ => Err(LinkError::Newer(version)),
     }
 }
 
 /// Decodes and decompresses `code`, the part of a link after its version, within the size limits.
-fn unpack(version: u64, code: &str) -> Result<String, LinkError> {
+fn decompress_link(version: u64, code: &str) -> Result<String, LinkError> {
     if "v2.".len() + code.len() > MAX_LINK_CHARS {
         return Err(LinkError::TooLong);
     }
@@ -234,7 +236,7 @@ fn unpack(version: u64, code: &str) -> Result<String, LinkError> {
         Ok(text) => String::from_utf8(text).map_err(|_| LinkError::Damaged),
         Err(error) if error.status == TINFLStatus::HasMoreOutput => Err(LinkError::TooLong),
         // Two formats use `v1.`, and the other one is not zlib. Their checksums tell them apart.
-        Err(_) if version == 1 => migration::unpack(&packed).ok_or(LinkError::Damaged),
+        Err(_) if version == 1 => migration::decode_packed_link(&packed).ok_or(LinkError::Damaged),
         Err(_) => Err(LinkError::Damaged),
     }
 }

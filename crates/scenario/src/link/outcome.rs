@@ -18,8 +18,8 @@ use sim::store::StoreState;
 use text::{Lang, text};
 
 use crate::file::Text;
-use crate::run::record::Record;
-use crate::run::{Outcome, Run};
+use crate::run::record::RunRecord;
+use crate::run::{ConsoleOutcome, Run};
 
 /// The line between the run file and the outcome.
 pub(super) const SEPARATOR: &str = "\noutcome\n";
@@ -31,7 +31,7 @@ const TIMESTAMPS: &str = "timestamps";
 /// How a run ended when its link was made.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecordedOutcome {
-    record: Record,
+    record: RunRecord,
     /// For each cluster, the value of each measure by name.
     clusters: Vec<SortedMap<String, u64>>,
 }
@@ -39,7 +39,7 @@ pub struct RecordedOutcome {
 impl RecordedOutcome {
     /// Parses the lines after [`SEPARATOR`]. `None` if they are malformed, or are not one for each
     /// cluster of `record`.
-    pub(super) fn read(text: &str, record: &Record) -> Option<RecordedOutcome> {
+    pub(super) fn parse(text: &str, record: &RunRecord) -> Option<RecordedOutcome> {
         let mut clusters = Vec::new();
         for line in text.lines() {
             let mut measures = SortedMap::new();
@@ -50,7 +50,7 @@ impl RecordedOutcome {
             measures.entry(TIMESTAMPS.to_owned()).or_insert(1);
             clusters.push(measures);
         }
-        (clusters.len() == record.worlds.len())
+        (clusters.len() == record.clusters.len())
             .then(|| RecordedOutcome { record: record.clone(), clusters })
     }
 
@@ -63,7 +63,7 @@ impl RecordedOutcome {
 
         let mut changes = Vec::new();
         for ((cluster_index, recorded), letter) in self.clusters.iter().enumerate().zip('A'..) {
-            for measure in measures(run, cluster_index) {
+            for measure in measure_cluster(run, cluster_index) {
                 if let Some(&before) = recorded.get(measure.name)
                     && before != measure.value
                 {
@@ -75,11 +75,12 @@ impl RecordedOutcome {
             return None;
         }
 
-        Some(Text::of(|lang| {
+        Some(Text::from_fn(|lang| {
             let mut sentences = vec![lang.text("outcome-differs").to_owned()];
             for (cluster, measure, before) in &changes {
-                let what = lang.text(measure.label);
-                let [before, now] = [*before, measure.value].map(|value| measure.show(value, lang));
+                let what = lang.text(measure.label_key);
+                let [before, now] =
+                    [*before, measure.value].map(|value| measure.format_value(value, lang));
                 sentences.push(text!(lang, "outcome-change", cluster, what, before, now));
             }
             sentences.join(if lang == Lang::Zh { "" } else { " " })
@@ -88,35 +89,35 @@ impl RecordedOutcome {
 }
 
 /// Formats the outcome that follows the run file. Empty unless `run` is at the end of `record`.
-pub(super) fn write(run: &Run, record: &Record) -> String {
+pub(super) fn format_outcome(run: &Run, record: &RunRecord) -> String {
     if !is_at_end(run, record) {
         return String::new();
     }
-    let format_measure = |Measure { name, value, .. }| format!("{name} {value}");
+    let format_measure = |OutcomeMeasure { name, value, .. }| format!("{name} {value}");
     let format_line = |cluster_index| {
-        let measures = measures(run, cluster_index).into_iter();
+        let measures = measure_cluster(run, cluster_index).into_iter();
         measures.map(format_measure).collect::<Vec<_>>().join(" ")
     };
-    let lines: Vec<String> = (0..run.worlds().len()).map(format_line).collect();
+    let lines: Vec<String> = (0..run.clusters().len()).map(format_line).collect();
     SEPARATOR.to_owned() + &lines.join("\n")
 }
 
-fn is_at_end(run: &Run, record: &Record) -> bool {
-    run.record() == record && !run.is_under_way()
+fn is_at_end(run: &Run, record: &RunRecord) -> bool {
+    run.record() == record && !run.is_mid_moment()
 }
 
 /// One result of a cluster: a count, or a flag as 0 or 1.
-struct Measure {
+struct OutcomeMeasure {
     /// The name in links.
     name: &'static str,
     /// The text key of the name on the screen.
-    label: &'static str,
+    label_key: &'static str,
     value: u64,
     is_flag: bool,
 }
 
-impl Measure {
-    fn show(&self, value: u64, lang: Lang) -> String {
+impl OutcomeMeasure {
+    fn format_value(&self, value: u64, lang: Lang) -> String {
         match (self.is_flag, value) {
             (true, 0) => lang.text("outcome-no").to_owned(),
             (true, _) => lang.text("outcome-yes").to_owned(),
@@ -126,11 +127,21 @@ impl Measure {
 }
 
 /// The current value of every measure in one cluster of the run.
-fn measures(run: &Run, cluster_index: usize) -> Vec<Measure> {
-    let flag = |name, label, on: bool| Measure { name, label, value: on.into(), is_flag: true };
-    let count = |name, label, n: usize| Measure { name, label, value: n as u64, is_flag: false };
+fn measure_cluster(run: &Run, cluster_index: usize) -> Vec<OutcomeMeasure> {
+    let flag = |name, label, on: bool| OutcomeMeasure {
+        name,
+        label_key: label,
+        value: on.into(),
+        is_flag: true,
+    };
+    let count = |name, label, n: usize| OutcomeMeasure {
+        name,
+        label_key: label,
+        value: n as u64,
+        is_flag: false,
+    };
 
-    let cluster = &run.worlds()[cluster_index].cluster;
+    let cluster = &run.clusters()[cluster_index].cluster;
     let stage = cluster.pd().recovery().stage();
     let stats = cluster.client_stats();
     let is_solved = run.attempt(cluster_index).is_some_and(|attempt| attempt.is_met());
@@ -138,14 +149,18 @@ fn measures(run: &Run, cluster_index: usize) -> Vec<Measure> {
     let stores =
         |state| cluster.pd().stores().values().filter(|store| store.state == state).count();
     let answers = run.issued().iter().map(|issued| &issued.outcomes[cluster_index]);
-    let refused = answers.filter(|answer| matches!(answer, Some(Outcome::Refused(_))));
+    let refused = answers.filter(|answer| matches!(answer, Some(ConsoleOutcome::Refused(_))));
 
     vec![
         flag("solved", "outcome-solved", is_solved),
         flag("recovered", "outcome-recovered", stage == RecoveryStage::Finished),
         flag("failed", "outcome-recovery-failed", stage == RecoveryStage::Failed),
         count("leaderless", "outcome-leaderless", cluster.leaderless().count()),
-        count("lost", "outcome-lost", tables().filter(|table| stats.lost_in(table.id) > 0).count()),
+        count(
+            "lost",
+            "outcome-lost",
+            tables().filter(|table| stats.lost_in_table(table.id) > 0).count(),
+        ),
         count(
             "empty",
             "outcome-empty",
@@ -178,11 +193,11 @@ mod tests {
     #[test]
     fn a_link_from_when_clients_needed_no_pd_gets_a_notice_if_pd_is_stopped() {
         for (id, is_wrong) in [("what-pd-knows", true), ("majority", false)] {
-            let run = Run::at_task(library::load(id).expect("it is a lesson"));
-            let written = write(&run, run.record());
+            let run = Run::at_exercise_start(library::load(id).expect("it is a lesson"));
+            let written = format_outcome(&run, run.record());
             let today = written.strip_prefix(SEPARATOR).expect("the run is at its end");
             let earlier = today.split_once(" timestamps ").expect("it is the last measure").0;
-            let notice = |text| RecordedOutcome::read(text, run.record())?.notice(&run);
+            let notice = |text| RecordedOutcome::parse(text, run.record())?.notice(&run);
             assert_eq!(notice(today), None);
             assert_eq!(notice(earlier).is_some(), is_wrong, "{id}");
         }

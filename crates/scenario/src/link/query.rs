@@ -18,60 +18,60 @@ use sim::{Millis, Release};
 use text::text;
 
 use super::error::quoted;
-use super::{MOST_WORLDS, Opened, Saved, address};
+use super::{MAX_CLUSTERS, OpenedRun, SavedRun, address};
 use crate::file::{Scenario, Text};
 use crate::release_note::{release_named, release_note};
-use crate::run::record::{ClusterConfig, Input, RunInput};
+use crate::run::record::{ClusterConfig, RecordedInput, RunInput};
 use crate::{library, revision};
 
 /// The parameters that give the clusters' releases.
-const WORLDS: [&str; MOST_WORLDS] = ["a", "b", "c", "d"];
+const CLUSTER_PARAMETERS: [&str; MAX_CLUSTERS] = ["a", "b", "c", "d"];
 
 /// Why a short address cannot be opened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum QueryError {
     /// This version does not have that revision of the incident.
-    NoRevision(u64),
-    Twice(String),
+    UnknownRevision(u64),
+    DuplicateParameter(String),
     /// The `incident` parameter is missing.
-    NoneNamed,
-    NoIncident(String),
+    MissingIncident,
+    UnknownIncident(String),
     /// There is no such release.
-    NoRelease {
+    UnknownRelease {
         /// The parameter, `a` to `d`.
-        world: &'static str,
+        parameter: &'static str,
         found: String,
     },
     /// This cluster has a release, but the one before it has none.
     Gap(&'static str),
     /// A value is not a number, or is out of range.
-    NoNumber {
+    InvalidNumber {
         /// The parameter.
         name: &'static str,
         found: String,
         /// The largest valid value.
-        most: u64,
+        max: u64,
     },
 }
 
 impl QueryError {
     /// The message for the user.
     pub fn text(&self) -> Text {
-        let incidents = || library::ids().collect::<Vec<_>>().join(", ");
+        let incidents = || library::incident_ids().collect::<Vec<_>>().join(", ");
         let releases = || Release::ALL.map(Release::name).join(", ");
-        Text::of(|lang| match self {
-            Self::NoRevision(revision) => text!(lang, "query-unknown-revision", revision),
-            Self::Twice(name) => text!(lang, "query-twice", name = quoted(name)),
-            Self::NoneNamed => text!(lang, "query-no-incident", incidents = incidents()),
-            Self::NoIncident(id) => {
+        Text::from_fn(|lang| match self {
+            Self::UnknownRevision(revision) => text!(lang, "query-unknown-revision", revision),
+            Self::DuplicateParameter(name) => text!(lang, "query-twice", name = quoted(name)),
+            Self::MissingIncident => text!(lang, "query-no-incident", incidents = incidents()),
+            Self::UnknownIncident(id) => {
                 text!(lang, "query-unknown-incident", id = quoted(id), incidents = incidents())
             }
-            Self::NoRelease { world, found } => {
+            Self::UnknownRelease { parameter: world, found } => {
                 let found = quoted(found);
                 text!(lang, "query-unknown-release", world, found, releases = releases())
             }
             Self::Gap(world) => text!(lang, "query-gap", world),
-            Self::NoNumber { name, found, most } => {
+            Self::InvalidNumber { name, found, max: most } => {
                 text!(lang, "query-not-a-number", name, found = quoted(found), most)
             }
         })
@@ -86,58 +86,59 @@ impl fmt::Display for QueryError {
 
 impl std::error::Error for QueryError {}
 
-impl Opened {
+impl OpenedRun {
     /// Parses the part of a URL from its `?` on; `None` if it has none of our parameters.
     ///
     /// # Errors
     /// The first invalid parameter.
-    pub fn from_query(query: &str) -> Result<Option<Opened>, QueryError> {
+    pub fn from_query(query: &str) -> Result<Option<OpenedRun>, QueryError> {
         let all_parameters = address::parameters(query);
-        let parameters = Given::read(&all_parameters)?;
-        if parameters == Given::default() {
+        let parameters = QueryParameters::parse(&all_parameters)?;
+        if parameters == QueryParameters::default() {
             return Ok(None);
         }
 
-        let id = parameters.incident.ok_or(QueryError::NoneNamed)?;
+        let id = parameters.incident.ok_or(QueryError::MissingIncident)?;
         let revision = match parameters.revision {
-            Some(revision) => number("rev", revision, u64::MAX)?,
+            Some(revision) => parse_number("rev", revision, u64::MAX)?,
             None => default_revision(id, parameters.at.is_some() || parameters.cure.is_some()),
         };
-        let scenario = revision::load(id, revision).ok_or_else(|| match library::text(id) {
-            Some(_) => QueryError::NoRevision(revision),
-            None => QueryError::NoIncident(id.to_owned()),
-        })?;
+        let scenario =
+            revision::load(id, revision).ok_or_else(|| match library::source_text(id) {
+                Some(_) => QueryError::UnknownRevision(revision),
+                None => QueryError::UnknownIncident(id.to_owned()),
+            })?;
 
-        let mut saved = Saved::opening(scenario);
+        let mut saved = SavedRun::at_start(scenario);
         let releases = parameters.releases()?;
         if !releases.is_empty() {
-            saved.record.worlds = releases.into_iter().map(ClusterConfig::from_release).collect();
+            saved.record.clusters = releases.into_iter().map(ClusterConfig::from_release).collect();
         }
         if let Some(seed) = parameters.seed {
-            saved.record.seed = number("seed", seed, u64::MAX)?;
+            saved.record.seed = parse_number("seed", seed, u64::MAX)?;
         }
         if let Some(at) = parameters.at {
-            saved.record.until = Millis(number("at", at, MAX_RUN_MS)?);
-            saved.record.inputs = every_step(&saved.scenario);
+            saved.record.until = Millis(parse_number("at", at, MAX_RUN_MS)?);
+            saved.record.inputs = inputs_for_all_steps(&saved.scenario);
         }
         if let Some(cure) = parameters.cure {
             let step = parse_cure_step(&saved.scenario, cure)?;
-            saved.record.inputs = with_cure(&saved.scenario, step);
+            saved.record.inputs = inputs_for_cure(&saved.scenario, step);
         }
 
-        let notices = parameters.worlds.into_iter().flatten().filter_map(release_note);
+        let notices = parameters.release_names.into_iter().flatten().filter_map(release_note);
         let notices = notices.chain(revision::notice(id, revision)).collect();
-        Ok(Some(Opened { notices, ..saved.into() }))
+        Ok(Some(OpenedRun { notices, ..saved.into() }))
     }
 }
 
-impl Saved {
+impl SavedRun {
     /// Like [`OpenedRun::from_query`], but returns only the run.
     ///
     /// # Errors
     /// The first invalid parameter.
-    pub fn from_query(query: &str) -> Result<Option<Saved>, QueryError> {
-        Ok(Opened::from_query(query)?.map(|opened| opened.saved))
+    pub fn from_query(query: &str) -> Result<Option<SavedRun>, QueryError> {
+        Ok(OpenedRun::from_query(query)?.map(|opened| opened.saved))
     }
 
     /// Whether the last input starts a cure.
@@ -148,22 +149,24 @@ impl Saved {
 
     /// The run as a short address. `None` unless it is a library incident in unmodified releases,
     /// which is either untouched or has played its story, or a cure, from the start.
-    pub fn query(&self) -> Option<String> {
-        let Saved { scenario, record, looked_at: viewed_at } = self;
-        let cure = cures(scenario).position(|step| record.inputs == with_cure(scenario, step));
-        let is_played = record.inputs == every_step(scenario) || cure.is_some();
+    pub fn to_query(&self) -> Option<String> {
+        let SavedRun { scenario, record, viewed_at } = self;
+        let cure =
+            cure_steps(scenario).position(|step| record.inputs == inputs_for_cure(scenario, step));
+        let is_played = record.inputs == inputs_for_all_steps(scenario) || cure.is_some();
         let is_untouched = record.inputs.is_empty() && record.until == Millis::ZERO;
-        let revision = revision::of(scenario)?;
+        let revision = revision::number_of(scenario)?;
         if scenario.variant != 0
-            || record.worlds.len() > MOST_WORLDS
+            || record.clusters.len() > MAX_CLUSTERS
             || !(is_played || is_untouched)
         {
             return None;
         }
 
         let mut query = format!("?incident={}", scenario.id);
-        for (name, config) in WORLDS.iter().zip(&record.worlds) {
-            let release = config.release.filter(|release| release.knobs() == config.behaviors)?;
+        for (name, config) in CLUSTER_PARAMETERS.iter().zip(&record.clusters) {
+            let release =
+                config.release.filter(|release| release.behaviors() == config.behaviors)?;
             query.push_str(&format!("&{name}={release}"));
         }
         if record.seed != scenario.seed {
@@ -186,56 +189,56 @@ impl Saved {
 /// The revision of an address without `rev`. Times and cures belong to the steps that they were
 /// written for; an address that only opens an incident follows the library.
 fn default_revision(id: &str, is_played: bool) -> u64 {
-    if is_played { revision::UNMARKED } else { revision::current(id) }
+    if is_played { revision::DEFAULT_REVISION } else { revision::current(id) }
 }
 
 /// The inputs for `at`: all non-optional steps are queued at time zero, and play one after another.
-fn every_step(scenario: &Scenario) -> Vec<Input> {
+fn inputs_for_all_steps(scenario: &Scenario) -> Vec<RecordedInput> {
     let steps = scenario.steps.iter().enumerate().filter(|(_, step)| !step.optional);
-    let start = |(index, _)| Input { at: Millis::ZERO, action: RunInput::StartStep(index) };
+    let start = |(index, _)| RecordedInput { at: Millis::ZERO, action: RunInput::StartStep(index) };
     steps.map(start).collect()
 }
 
 /// The indices of the steps that are offered as cures.
-fn cures(scenario: &Scenario) -> impl Iterator<Item = usize> {
+fn cure_steps(scenario: &Scenario) -> impl Iterator<Item = usize> {
     (0..scenario.steps.len()).filter(|step| scenario.steps[*step].optional)
 }
 
 /// Parses the value of `cure`, which counts the cures from 1, into the index of that cure's step.
 fn parse_cure_step(scenario: &Scenario, value: &str) -> Result<usize, QueryError> {
-    let steps: Vec<usize> = cures(scenario).collect();
+    let steps: Vec<usize> = cure_steps(scenario).collect();
     let max = steps.len() as u64;
-    match number("cure", value, max)? {
-        0 => Err(QueryError::NoNumber { name: "cure", found: value.to_owned(), most: max }),
+    match parse_number("cure", value, max)? {
+        0 => Err(QueryError::InvalidNumber { name: "cure", found: value.to_owned(), max }),
         cure_number => Ok(steps[cure_number as usize - 1]),
     }
 }
 
 /// The inputs for `cure`: the story up to the exercise, then the step with the index `cure`.
-fn with_cure(scenario: &Scenario, cure: usize) -> Vec<Input> {
+fn inputs_for_cure(scenario: &Scenario, cure: usize) -> Vec<RecordedInput> {
     let exercise_step = scenario.exercise_step();
-    let mut inputs = every_step(scenario);
+    let mut inputs = inputs_for_all_steps(scenario);
     inputs
         .retain(|input| matches!(input.action, RunInput::StartStep(step) if step < exercise_step));
-    inputs.push(Input { at: Millis::ZERO, action: RunInput::StartStep(cure) });
+    inputs.push(RecordedInput { at: Millis::ZERO, action: RunInput::StartStep(cure) });
     inputs
 }
 
 /// The unparsed values of our parameters in an address.
 #[derive(Default, PartialEq)]
-struct Given<'a> {
+struct QueryParameters<'a> {
     incident: Option<&'a str>,
-    worlds: [Option<&'a str>; MOST_WORLDS],
+    release_names: [Option<&'a str>; MAX_CLUSTERS],
     at: Option<&'a str>,
     cure: Option<&'a str>,
     seed: Option<&'a str>,
     revision: Option<&'a str>,
 }
 
-impl<'a> Given<'a> {
+impl<'a> QueryParameters<'a> {
     /// Picks our parameters from all pairs of name and value, and rejects repeated ones.
-    fn read(pairs: &'a [(String, String)]) -> Result<Given<'a>, QueryError> {
-        let mut parameters = Given::default();
+    fn parse(pairs: &'a [(String, String)]) -> Result<QueryParameters<'a>, QueryError> {
+        let mut parameters = QueryParameters::default();
         for (name, value) in pairs {
             let slot = match name.as_str() {
                 "incident" => &mut parameters.incident,
@@ -243,13 +246,13 @@ impl<'a> Given<'a> {
                 "cure" => &mut parameters.cure,
                 "seed" => &mut parameters.seed,
                 "rev" => &mut parameters.revision,
-                other => match WORLDS.iter().position(|letter| *letter == other) {
-                    Some(cluster_index) => &mut parameters.worlds[cluster_index],
+                other => match CLUSTER_PARAMETERS.iter().position(|letter| *letter == other) {
+                    Some(cluster_index) => &mut parameters.release_names[cluster_index],
                     None => continue,
                 },
             };
             if slot.replace(value).is_some() {
-                return Err(QueryError::Twice(name.clone()));
+                return Err(QueryError::DuplicateParameter(name.clone()));
             }
         }
         Ok(parameters)
@@ -258,12 +261,14 @@ impl<'a> Given<'a> {
     /// Parses the releases in `a` to `d`, which must be given without a gap.
     fn releases(&self) -> Result<Vec<Release>, QueryError> {
         let mut releases = Vec::new();
-        for (index, (parameter, name)) in WORLDS.iter().zip(self.worlds).enumerate() {
+        for (index, (parameter, name)) in
+            CLUSTER_PARAMETERS.iter().zip(self.release_names).enumerate()
+        {
             let Some(name) = name else { continue };
             if index > releases.len() {
                 return Err(QueryError::Gap(parameter));
             }
-            let unknown = || QueryError::NoRelease { world: parameter, found: name.to_owned() };
+            let unknown = || QueryError::UnknownRelease { parameter, found: name.to_owned() };
             releases.push(release_named(name).ok_or_else(unknown)?);
         }
         Ok(releases)
@@ -271,11 +276,11 @@ impl<'a> Given<'a> {
 }
 
 /// Parses the `value` of the parameter `name` as a number of digits only, up to `max`.
-fn number(name: &'static str, value: &str, max: u64) -> Result<u64, QueryError> {
+fn parse_number(name: &'static str, value: &str, max: u64) -> Result<u64, QueryError> {
     let is_digits = value.bytes().all(|byte| byte.is_ascii_digit());
     match value.parse() {
         Ok(number) if is_digits && number <= max => Ok(number),
-        Ok(_) | Err(_) => Err(QueryError::NoNumber { name, found: value.to_owned(), most: max }),
+        Ok(_) | Err(_) => Err(QueryError::InvalidNumber { name, found: value.to_owned(), max }),
     }
 }
 
@@ -286,11 +291,11 @@ mod tests {
     #[test]
     fn an_address_says_incident_releases_and_moment() {
         let query = "?incident=tikv-18440&a=8.5.2&b=8.5.8&at=221500";
-        let saved = Saved::from_query(query).expect("it is right").expect("it says something");
+        let saved = SavedRun::from_query(query).expect("it is right").expect("it says something");
         assert_eq!(saved.scenario.id, "tikv-18440");
         assert_eq!(saved.record.until, Millis(221_500));
-        assert_eq!(saved.record.worlds[1].release, Some(Release::V8_5_8));
-        assert_eq!(saved.query().as_deref(), Some(query));
+        assert_eq!(saved.record.clusters[1].release, Some(Release::V8_5_8));
+        assert_eq!(saved.to_query().as_deref(), Some(query));
         let steps = saved.scenario.steps.iter().filter(|step| !step.optional).count();
         assert_eq!(saved.record.inputs.len(), steps);
     }
@@ -298,39 +303,42 @@ mod tests {
     #[test]
     fn any_patch_release_may_be_named() {
         let query = "?incident=tikv-18440&a=8.5.3&b=8.5.8";
-        let saved = Saved::from_query(query).expect("it is right").expect("it says something");
-        assert_eq!(saved.record.worlds[0].release, Some(Release::V8_5_2));
-        let notes = Opened::from_query(query).ok().flatten().expect("it opens").notices;
+        let saved = SavedRun::from_query(query).expect("it is right").expect("it says something");
+        assert_eq!(saved.record.clusters[0].release, Some(Release::V8_5_2));
+        let notes = OpenedRun::from_query(query).ok().flatten().expect("it opens").notices;
         assert_eq!(notes.len(), 1);
         assert_eq!(notes[0].en, "8.5.3 behaves like 8.5.2.");
     }
 
     #[test]
     fn the_releases_and_the_moment_may_be_left_out() {
-        assert_eq!(Saved::from_query("?"), Ok(None));
-        let saved = Saved::from_query("?incident=pd-9624").expect("it is right");
-        let query = saved.and_then(|saved| saved.query()).expect("nothing was done");
-        let [a, b] = library::load("pd-9624").expect("it is in the library").releases.compared();
+        assert_eq!(SavedRun::from_query("?"), Ok(None));
+        let saved = SavedRun::from_query("?incident=pd-9624").expect("it is right");
+        let query = saved.and_then(|saved| saved.to_query()).expect("nothing was done");
+        let [a, b] =
+            library::load("pd-9624").expect("it is in the library").releases.comparison_pair();
         assert_eq!(query, format!("?incident=pd-9624&a={a}&b={b}"));
         let four = "?incident=pd-9624&a=8.5.2&b=8.5.4&c=8.5.5&d=master&seed=9&at=1";
-        let saved = Saved::from_query(four).expect("it is right").expect("it says something");
-        assert_eq!(saved.record.worlds.len(), 4);
-        assert_eq!(saved.query().as_deref(), Some(four));
+        let saved = SavedRun::from_query(four).expect("it is right").expect("it says something");
+        assert_eq!(saved.record.clusters.len(), 4);
+        assert_eq!(saved.to_query().as_deref(), Some(four));
     }
 
     #[test]
     fn a_run_with_inputs_of_its_own_has_no_such_address() {
         let query = "?incident=tikv-18440&at=5000";
-        let mut saved = Saved::from_query(query).expect("it is right").expect("it says something");
+        let mut saved =
+            SavedRun::from_query(query).expect("it is right").expect("it says something");
         saved.record.inputs.pop();
-        assert_eq!(saved.query(), None);
+        assert_eq!(saved.to_query(), None);
     }
 
     #[test]
     fn an_address_may_begin_a_cure() {
         let query = "?incident=tikv-18440&a=8.5.2&at=2175100&cure=2";
-        let saved = Saved::from_query(query).expect("it is right").expect("it says something");
-        let Some(Input { action: RunInput::StartStep(step), .. }) = saved.record.inputs.last()
+        let saved = SavedRun::from_query(query).expect("it is right").expect("it says something");
+        let Some(RecordedInput { action: RunInput::StartStep(step), .. }) =
+            saved.record.inputs.last()
         else {
             panic!("the last input starts a step");
         };
@@ -338,7 +346,7 @@ mod tests {
             saved.scenario.steps[*step].title.en,
             "Set 0 TiFlash replicas, wait, then set 1"
         );
-        assert_eq!(saved.query().as_deref(), Some(query));
+        assert_eq!(saved.to_query().as_deref(), Some(query));
     }
 
     #[test]
@@ -360,7 +368,7 @@ mod tests {
             ("incident=\u{202e}x", "Unknown incident `\\u{202e}x`"),
         ];
         for (query, printed) in wrong {
-            let error = Saved::from_query(query).expect_err(query);
+            let error = SavedRun::from_query(query).expect_err(query);
             assert!(error.to_string().starts_with(printed), "{query}: {error}");
             assert!(!error.text().zh.is_empty());
         }

@@ -6,99 +6,113 @@ use sim::{Millis, Release};
 use super::*;
 use crate::file::FileError;
 use crate::library;
-use crate::run::record::{Input, RunInput};
-use crate::run::{Run, Target};
+use crate::run::record::{RecordedInput, RunInput};
+use crate::run::{ClusterTarget, Run};
 
-fn incident() -> Saved {
-    Saved::opening(library::load("tikv-18440").expect("it is in the library"))
+fn incident() -> SavedRun {
+    SavedRun::at_start(library::load("tikv-18440").expect("it is in the library"))
 }
 
-fn action(saved: &mut Saved, at: u64, line: &str, target: Target) {
+fn action(saved: &mut SavedRun, at: u64, line: &str, target: ClusterTarget) {
     let request = parse(line).expect(line);
-    saved.record.inputs.push(Input { at: Millis(at), action: RunInput::Issue { request, target } });
+    saved
+        .record
+        .inputs
+        .push(RecordedInput { at: Millis(at), action: RunInput::Issue { request, target } });
     saved.record.until = Millis(at);
 }
 
 /// A run with one of each kind of action.
-fn busy() -> Saved {
+fn busy() -> SavedRun {
     let mut saved = incident();
     saved.record.seed = 7;
-    let start = Input { at: Millis(0), action: RunInput::StartStep(0) };
+    let start = RecordedInput { at: Millis(0), action: RunInput::StartStep(0) };
     saved.record.inputs.push(start);
-    action(&mut saved, 61_500, "stop store 6", Target::All);
-    action(&mut saved, 61_500, "pd-ctl operator add transfer-leader 52973 5", Target::One(1));
-    let (release, knobs) = (None, Release::V8_5_8.knobs());
-    let set = RunInput::SetKnobs { world: 0, release, knobs };
-    saved.record.inputs.push(Input { at: Millis(70_000), action: set });
-    action(&mut saved, 70_001, "wait until store 502 is Tombstone for at most 90s", Target::All);
+    action(&mut saved, 61_500, "stop store 6", ClusterTarget::All);
+    action(
+        &mut saved,
+        61_500,
+        "pd-ctl operator add transfer-leader 52973 5",
+        ClusterTarget::One(1),
+    );
+    let (release, behaviors) = (None, Release::V8_5_8.behaviors());
+    let set = RunInput::SetBehaviors { cluster_index: 0, release, behaviors };
+    saved.record.inputs.push(RecordedInput { at: Millis(70_000), action: set });
+    action(
+        &mut saved,
+        70_001,
+        "wait until store 502 is Tombstone for at most 90s",
+        ClusterTarget::All,
+    );
     saved.record.until = Millis(221_500);
-    saved.looked_at = Some(Millis(90_000));
+    saved.viewed_at = Some(Millis(90_000));
     saved
 }
 
 /// A scenario that is not in the library.
-fn own() -> Saved {
+fn own() -> SavedRun {
     let text = include_str!("../../tests/small.scn");
-    let mut saved = Saved::opening(Scenario::parse("small.scn", text).expect("it is right"));
-    action(&mut saved, 5, "start store 1", Target::All);
+    let mut saved = SavedRun::at_start(Scenario::parse("small.scn", text).expect("it is right"));
+    action(&mut saved, 5, "start store 1", ClusterTarget::All);
     saved
 }
 
 /// The same run, but for the numbers of the scenario's lines.
-fn assert_same(a: &Saved, b: &Saved) {
+fn assert_same(a: &SavedRun, b: &SavedRun) {
     assert_eq!(a.scenario.to_string(), b.scenario.to_string());
-    assert_eq!((&a.record, a.looked_at), (&b.record, b.looked_at));
+    assert_eq!((&a.record, a.viewed_at), (&b.record, b.viewed_at));
 }
 
 #[test]
 fn links_and_files_are_read_as_they_were_written() {
     for saved in [incident(), busy(), own()] {
-        let link = saved.link();
-        let read = Saved::from_link(&link).expect("it was just written");
+        let link = saved.to_link();
+        let read = SavedRun::from_link(&link).expect("it was just written");
         assert_same(&read, &saved);
-        assert_eq!(read.link(), link);
-        assert_eq!(Saved::from_link(&format!("https://x.y/z/?a#{link}\n")), Ok(read));
-        let file = saved.file();
-        let read = Saved::from_file("run.scn", &file).unwrap_or_else(|error| panic!("{error}"));
+        assert_eq!(read.to_link(), link);
+        assert_eq!(SavedRun::from_link(&format!("https://x.y/z/?a#{link}\n")), Ok(read));
+        let file = saved.to_file();
+        let read = SavedRun::from_file("run.scn", &file).unwrap_or_else(|error| panic!("{error}"));
         assert_same(&read, &saved);
         // The incident's own file has comments; written again it is the same run.
-        assert_same(&Saved::from_file("run.scn", &read.file()).expect("it is right"), &saved);
+        assert_same(&SavedRun::from_file("run.scn", &read.to_file()).expect("it is right"), &saved);
     }
 }
 
 #[test]
 fn a_link_brings_back_the_very_state() {
     let saved = busy();
-    let read = Saved::from_link(&saved.link()).expect("it was just written");
-    let prints = |saved: Saved| {
+    let read = SavedRun::from_link(&saved.to_link()).expect("it was just written");
+    let prints = |saved: SavedRun| {
         let run = Run::replay(saved.scenario, &saved.record).expect("it fits");
-        run.worlds().iter().map(|world| world.cluster.fingerprint()).collect::<Vec<_>>()
+        run.clusters().iter().map(|world| world.cluster.fingerprint()).collect::<Vec<_>>()
     };
     assert_eq!(prints(read), prints(saved));
 }
 
 #[test]
 fn damaged_links_are_refused() {
-    let link = busy().link();
+    let link = busy().to_link();
     assert!(link.len() < 400, "{} characters", link.len());
     for at in "v2.".len()..link.len() {
-        assert!(Saved::from_link(&link[..at]).is_err(), "cut at {at}");
+        assert!(SavedRun::from_link(&link[..at]).is_err(), "cut at {at}");
         let other = if link[at..].starts_with('A') { "B" } else { "A" };
         let changed = format!("{}{other}{}", &link[..at], &link[at + 1..]);
-        assert_eq!(Saved::from_link(&changed), Err(LinkError::Damaged), "changed at {at}");
+        assert_eq!(SavedRun::from_link(&changed), Err(LinkError::Damaged), "changed at {at}");
     }
-    assert_eq!(Saved::from_link(&link.replacen("v2", "v3", 1)), Err(LinkError::Course));
-    assert_eq!(Saved::from_link(&link.replacen("v2", "v5", 1)), Err(LinkError::Newer(5)));
+    assert_eq!(SavedRun::from_link(&link.replacen("v2", "v3", 1)), Err(LinkError::Course));
+    assert_eq!(SavedRun::from_link(&link.replacen("v2", "v5", 1)), Err(LinkError::Newer(5)));
     for other in ["", "#", "v.", "vx.AAAA", "top", "v1", "-v1.AAA"] {
-        assert_eq!(Saved::from_link(other), Err(LinkError::NotALink), "{other}");
+        assert_eq!(SavedRun::from_link(other), Err(LinkError::NotALink), "{other}");
     }
     let long = format!("v1.{}", "A".repeat(MAX_LINK_CHARS));
-    assert_eq!(Saved::from_link(&long), Err(LinkError::TooLong));
+    assert_eq!(SavedRun::from_link(&long), Err(LinkError::TooLong));
 }
 
 #[test]
 fn links_of_a_wrong_text_are_refused() {
-    let refused = |text: &str| Saved::from_link(&encode(text)).expect_err("it is wrong");
+    let refused =
+        |text: &str| SavedRun::from_link(&encode_run_link(text)).expect_err("it is wrong");
     let message = |text: &str| refused(text).to_string();
     assert_eq!(refused(&"#\n".repeat(MAX_LINK_TEXT_BYTES)), LinkError::TooLong);
     let other = message("scenario tikv-1\nrun\ncluster 8.5.2\nuntil 1s");
@@ -113,9 +127,10 @@ fn links_of_a_wrong_text_are_refused() {
 fn a_run_that_does_not_fit_its_scenario_is_refused() {
     let mut saved = busy();
     saved.record.inputs[0].action = RunInput::StartStep(99);
-    let refused = Saved::from_link(&saved.link()).expect_err("there is no such step");
+    let refused = SavedRun::from_link(&saved.to_link()).expect_err("there is no such step");
     assert!(refused.to_string().ends_with("the scenario has no step 100"), "{refused}");
-    let refused = Saved::from_file("x.scn", &saved.file()).expect_err("there is no such step");
+    let refused =
+        SavedRun::from_file("x.scn", &saved.to_file()).expect_err("there is no such step");
     assert!(refused.to_string().ends_with("the scenario has no step 100"), "{refused}");
 }
 
@@ -142,7 +157,7 @@ fn mistakes_in_the_run_of_a_file_are_reported_with_their_place() {
     ];
     for (section, column, message) in wrong {
         let file = format!("{head}\nrun\n# A comment.\n{section}\n");
-        let FileError { error, .. } = Saved::from_file("x.scn", &file).expect_err(section);
+        let FileError { error, .. } = SavedRun::from_file("x.scn", &file).expect_err(section);
         assert!(error.to_string().starts_with(message), "{section}: {error}");
         let line = lines + 3 + section.lines().count();
         assert_eq!((error.line, error.column), (line, column), "{section}: {error}");
@@ -152,7 +167,7 @@ fn mistakes_in_the_run_of_a_file_are_reported_with_their_place() {
 #[test]
 fn names_that_cannot_be_seen_and_too_much_of_anything_are_refused() {
     let head = include_str!("../../tests/small.scn");
-    let message = |text: &str| match Saved::from_file("x.scn", text) {
+    let message = |text: &str| match SavedRun::from_file("x.scn", text) {
         Ok(_) => panic!("it is read: {text}"),
         Err(error) => error.to_string(),
     };

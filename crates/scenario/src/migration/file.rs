@@ -7,13 +7,13 @@
 use commands::{Problem, parse};
 use text::text;
 
-use super::{knobs, retired_release};
+use super::{behaviors, retired_release};
 use crate::file::{MAX_FILE_BYTES, Text};
 
 /// Converts a file to the current format, and returns it with the notices to show. `None` if it has
 /// no old word to replace.
-pub(super) fn update(text: &str) -> Option<(String, Vec<Text>)> {
-    if MAX_FILE_BYTES < text.len() {
+pub(super) fn convert_to_current_format(text: &str) -> Option<(String, Vec<Text>)> {
+    if text.len() > MAX_FILE_BYTES {
         return None;
     }
 
@@ -21,13 +21,13 @@ pub(super) fn update(text: &str) -> Option<(String, Vec<Text>)> {
     let mut run_section = text.lines().skip_while(|line| line.trim_end() != "run");
     let is_old_run = run_section.any(|line| line.split_whitespace().next() == Some("world"));
 
-    let mut updater = Updater { is_old_run, release_notice: None };
+    let mut updater = WordUpdater { is_old_run, release_notice: None };
     let mut updated = String::new();
     let mut is_changed = false;
     let mut dropped_commands = Vec::new();
     for line in text.lines() {
         let mut words: Vec<&str> = line.split_whitespace().collect();
-        updater.line(&mut words);
+        updater.update_line(&mut words);
         if is_old_run && let Some(command) = command_with_id_zero(&words) {
             dropped_commands.push(command);
         } else if words.iter().copied().eq(line.split_whitespace()) {
@@ -41,11 +41,11 @@ pub(super) fn update(text: &str) -> Option<(String, Vec<Text>)> {
         updated.push('\n');
     }
 
-    let mut notices = vec![Text::of(|lang| lang.text("migration-format").to_owned())];
+    let mut notices = vec![Text::from_fn(|lang| lang.text("migration-format").to_owned())];
     notices.extend(updater.release_notice);
     if !dropped_commands.is_empty() {
         let commands = dropped_commands.join("; ");
-        notices.push(Text::of(|lang| text!(lang, "migration-id-zero", commands)));
+        notices.push(Text::from_fn(|lang| text!(lang, "migration-id-zero", commands)));
     }
     is_changed.then_some((updated, notices))
 }
@@ -60,42 +60,44 @@ fn command_with_id_zero(words: &[&str]) -> Option<String> {
 }
 
 /// Replaces old words, line by line.
-struct Updater {
+struct WordUpdater {
     /// Whether the file has a run section in the old format.
     is_old_run: bool,
     /// Set once a retired release has been replaced.
     release_notice: Option<Text>,
 }
 
-impl Updater {
+impl WordUpdater {
     /// Replaces the old words of one line in place.
-    fn line(&mut self, words: &mut [&str]) {
+    fn update_line(&mut self, words: &mut [&str]) {
         match words {
             ["releases" | "expect", names @ ..] => {
-                names.iter_mut().for_each(|name| self.release(name))
+                names.iter_mut().for_each(|name| self.update_release(name))
             }
             [keyword @ "world", cluster @ ..] if self.is_old_run => {
                 *keyword = "cluster";
-                self.cluster(cluster);
+                self.update_cluster(cluster);
             }
-            ["at", _, "knobs", "of", _, cluster @ ..] if self.is_old_run => self.cluster(cluster),
+            ["at", _, "knobs", "of", _, cluster @ ..] if self.is_old_run => {
+                self.update_cluster(cluster)
+            }
             // Anything else may be a command or a condition, possibly after `at TIME [in CLUSTER]`.
-            ["at", _, "in", _, rest @ ..] | ["at", _, rest @ ..] | rest => command(rest),
+            ["at", _, "in", _, rest @ ..] | ["at", _, rest @ ..] | rest => update_condition(rest),
         }
     }
 
     /// Updates the words `[like] RELEASE [BEHAVIOR VALUE]…`.
-    fn cluster(&mut self, words: &mut [&str]) {
+    fn update_cluster(&mut self, words: &mut [&str]) {
         let (["like", release, settings @ ..] | [release, settings @ ..]) = words else { return };
-        self.release(release);
+        self.update_release(release);
         let (pairs, _) = settings.as_chunks_mut();
         for [behavior, value] in pairs {
-            *value = knobs::current_value(behavior, value);
+            *value = behaviors::current_value(behavior, value);
         }
     }
 
     /// Replaces the name of a retired release.
-    fn release(&mut self, name: &mut &str) {
+    fn update_release(&mut self, name: &mut &str) {
         if let Some((release, notice)) = retired_release(name) {
             *name = release.name();
             self.release_notice = Some(notice);
@@ -104,7 +106,7 @@ impl Updater {
 }
 
 /// Replaces the old name of a condition, which stands alone or follows `wait until` or `not`.
-fn command(words: &mut [&str]) {
+fn update_condition(words: &mut [&str]) {
     let (["wait", "until", condition @ ..] | ["not", condition @ ..] | condition) = words;
     match condition {
         [word @ "ghosts", "at", "least", ..] => *word = "dead peers",

@@ -7,7 +7,7 @@
 //! still hold, and must never change.
 
 mod file;
-mod knobs;
+mod behaviors;
 mod packed_link;
 mod phrases;
 mod releases;
@@ -18,9 +18,9 @@ use sim::Release;
 use text::{Lang, text};
 
 use crate::file::{FileError, Text};
-pub(crate) use packed_link::unpack;
+pub(crate) use packed_link::decode_packed_link;
 pub use releases::with_former_releases;
-pub use storage::journal;
+pub use storage::convert_to_journal;
 
 /// The release that is no longer simulated, and its replacement.
 const RETIRED_RELEASE: (&str, Release) = ("4.0.16", Release::V5_0_0Rc);
@@ -32,12 +32,12 @@ pub(crate) fn retired_release(name: &str) -> Option<(Release, Text)> {
         return None;
     }
     let notice = |lang: Lang| text!(lang, "migration-release", given, known = release.name());
-    Some((release, Text::of(notice)))
+    Some((release, Text::from_fn(notice)))
 }
 
 /// Parses the file `name` with `parse`. If that fails, tries again after converting the text from
 /// the old format. Also returns the notices to show, which are empty without a conversion.
-pub(crate) fn read<T>(
+pub(crate) fn parse_with_migration<T>(
     name: &str,
     text: &str,
     parse: impl Fn(&str) -> Result<T, ParseError>,
@@ -49,13 +49,13 @@ pub(crate) fn read<T>(
         Err(error) => error,
     };
     // If there is nothing to convert, the first error stands.
-    let (updated, notices) = file::update(text).ok_or(error)?;
+    let (updated, notices) = file::convert_to_current_format(text).ok_or(error)?;
     Ok((parse(&updated)?, notices))
 }
 
 /// The first line of a run file for a library scenario. The old formats had no revisions, so they
 /// always mean the first.
-fn library_scenario(id: &str) -> String {
+fn library_scenario_line(id: &str) -> String {
     format!("scenario {id} revision 1\n")
 }
 

@@ -13,7 +13,7 @@
 //! ```
 
 use super::phrases::{PHRASES, arity};
-use super::{cluster_letter, knobs, library_scenario};
+use super::{behaviors, cluster_letter, library_scenario_line};
 
 /// The number of recent words that a text can refer back to.
 const RECENT_WORDS: usize = 64;
@@ -23,16 +23,16 @@ const MAX_RECENT_WORD_BYTES: usize = 40;
 const SHORT_PHRASES: usize = 157;
 
 /// The run file in a link's bytes. `None` if they are damaged or of another format.
-pub(crate) fn unpack(bytes: &[u8]) -> Option<String> {
-    let mut reader = Reader { bytes, recent: Vec::new(), remembered: 0 };
-    let length = reader.index()?;
+pub(crate) fn decode_packed_link(bytes: &[u8]) -> Option<String> {
+    let mut reader = PackedLinkReader { bytes, recent_words: Vec::new(), remembered_count: 0 };
+    let length = reader.read_usize()?;
     let (body, stored_checksum) = reader.bytes.split_last_chunk()?;
     if length != reader.bytes.len() || *stored_checksum != checksum(body) {
         return None;
     }
 
     reader.bytes = body;
-    let run_file = reader.run_file()?;
+    let run_file = reader.read_run_file()?;
     // Left-over bytes mean that the link is damaged.
     reader.bytes.is_empty().then_some(run_file)
 }
@@ -48,63 +48,63 @@ fn checksum(body: &[u8]) -> [u8; 3] {
 
 /// A cursor over a link's bytes. Its methods return `None` if the data is truncated or invalid.
 /// Every item takes at least one byte, so the link's length bounds each loop.
-struct Reader<'a> {
+struct PackedLinkReader<'a> {
     bytes: &'a [u8],
     /// A ring buffer of the latest literal words and large numbers.
-    recent: Vec<String>,
+    recent_words: Vec<String>,
     /// The number of words that have ever been added to `recent_words`.
-    remembered: usize,
+    remembered_count: usize,
 }
 
-impl Reader<'_> {
+impl PackedLinkReader<'_> {
     /// Decodes the whole body into the text of an old run file.
-    fn run_file(&mut self) -> Option<String> {
+    fn read_run_file(&mut self) -> Option<String> {
         // The lowest bit tells an ID from a scenario's text; the other bits count its pieces.
-        let header = self.varint()?;
+        let header = self.read_varint()?;
         let is_library_id = header & 1 == 0;
-        let text = self.text(header >> 1)?;
-        let mut file = if is_library_id { library_scenario(&text) } else { text };
+        let text = self.read_text(header >> 1)?;
+        let mut file = if is_library_id { library_scenario_line(&text) } else { text };
 
         file += "\nrun\n";
-        let has_seed = self.varint()? != 0;
+        let has_seed = self.read_varint()? != 0;
         if has_seed {
-            file += &format!("seed {}\n", self.varint()?);
+            file += &format!("seed {}\n", self.read_varint()?);
         }
-        let cluster_count = self.varint()?;
+        let cluster_count = self.read_varint()?;
         for _ in 0..cluster_count {
-            file += &format!("world {}\n", self.cluster()?);
+            file += &format!("world {}\n", self.read_cluster()?);
         }
 
         // Each time is stored as the distance from the previous input.
         let mut at = 0_u64;
-        let input_count = self.varint()?;
+        let input_count = self.read_varint()?;
         for _ in 0..input_count {
-            at = at.checked_add(self.wide_number()?)?;
-            file += &format!("at {at}ms {}\n", self.input()?);
+            at = at.checked_add(self.read_wide_number()?)?;
+            file += &format!("at {at}ms {}\n", self.read_input()?);
         }
-        file += &format!("until {}ms\n", at.checked_add(self.wide_number()?)?);
+        file += &format!("until {}ms\n", at.checked_add(self.read_wide_number()?)?);
 
         // The viewed moment is stored plus one, so that zero means none.
-        if let Some(viewed_at) = self.varint()?.checked_sub(1) {
+        if let Some(viewed_at) = self.read_varint()?.checked_sub(1) {
             file += &format!("look at {viewed_at}ms\n");
         }
         Some(file)
     }
 
     /// Decodes a cluster into `[like] RELEASE [BEHAVIOR VALUE]…`.
-    fn cluster(&mut self) -> Option<String> {
+    fn read_cluster(&mut self) -> Option<String> {
         // Two flag bits, and the release's number above them.
-        let header = self.index()?;
+        let header = self.read_usize()?;
         let is_mixture = header & 1 != 0;
         let has_overrides = header & 2 != 0;
-        let (release, _) = knobs::RELEASES.get(header >> 2)?;
+        let (release, _) = behaviors::RELEASES.get(header >> 2)?;
 
         let mut words = format!("{}{release}", if is_mixture { "like " } else { "" });
         if has_overrides {
-            let override_count = self.varint()?;
+            let override_count = self.read_varint()?;
             for _ in 0..override_count {
-                let behavior = knobs::NAMES.get(self.index()?)?;
-                let value = self.varint()?;
+                let behavior = behaviors::NAMES.get(self.read_usize()?)?;
+                let value = self.read_varint()?;
                 words += &format!(" {behavior} {value}");
             }
         }
@@ -112,33 +112,37 @@ impl Reader<'_> {
     }
 
     /// Decodes a user input into the words after `at TIME`. A tag byte gives its kind.
-    fn input(&mut self) -> Option<String> {
-        Some(match usize::from(self.byte()?) {
-            0 => format!("step {}", self.varint()?.checked_add(1)?),
-            1 => format!("knobs of {} {}", cluster_letter(self.index()?)?, self.cluster()?),
+    fn read_input(&mut self) -> Option<String> {
+        Some(match usize::from(self.read_byte()?) {
+            0 => format!("step {}", self.read_varint()?.checked_add(1)?),
+            1 => {
+                format!("knobs of {} {}", cluster_letter(self.read_usize()?)?, self.read_cluster()?)
+            }
             // A command for all clusters, or for one.
-            2 => self.counted_text()?,
-            tag @ 3..128 => format!("in {} {}", cluster_letter(tag - 3)?, self.counted_text()?),
+            2 => self.read_counted_text()?,
+            tag @ 3..128 => {
+                format!("in {} {}", cluster_letter(tag - 3)?, self.read_counted_text()?)
+            }
             // The short form of a command for all clusters: a verb with its usual arguments.
             tag => {
                 let verb = PHRASES.get(tag - 128)?;
-                format!("{verb}{}", self.text(arity(verb))?)
+                format!("{verb}{}", self.read_text(arity(verb))?)
             }
         })
     }
 
     /// Decodes a number of pieces, and then a text of that many.
-    fn counted_text(&mut self) -> Option<String> {
-        let pieces = self.varint()?;
-        self.text(pieces)
+    fn read_counted_text(&mut self) -> Option<String> {
+        let pieces = self.read_varint()?;
+        self.read_text(pieces)
     }
 
     /// Decodes `piece_count` pieces and joins them. Only adjacent numbers get a space between them.
-    fn text(&mut self, piece_count: u64) -> Option<String> {
+    fn read_text(&mut self, piece_count: u64) -> Option<String> {
         let mut text = String::new();
         let mut follows_number = false;
         for _ in 0..piece_count {
-            let (piece, is_number) = self.piece()?;
+            let (piece, is_number) = self.read_piece()?;
             if follows_number && is_number {
                 text.push(' ');
             }
@@ -149,59 +153,61 @@ impl Reader<'_> {
     }
 
     /// Decodes one piece by its tag byte. Returns its text, and whether it is a number.
-    fn piece(&mut self) -> Option<(String, bool)> {
+    fn read_piece(&mut self) -> Option<(String, bool)> {
         let phrase = |index: usize| Some(((*PHRASES.get(index)?).to_owned(), false));
-        match usize::from(self.byte()?) {
+        match usize::from(self.read_byte()?) {
             // A literal word, after its length.
             0 => {
-                let length = self.index()?;
+                let length = self.read_usize()?;
                 let word = str::from_utf8(self.bytes.split_off(..length)?).ok()?;
-                Some((self.remember(word.to_owned()), false))
+                Some((self.remember_word(word.to_owned()), false))
             }
             // Any number.
-            1 => self.wide_number().map(|number| (self.remember(number.to_string()), true)),
+            1 => {
+                self.read_wide_number().map(|number| (self.remember_word(number.to_string()), true))
+            }
             // The numbers 0 to 31.
             tag @ 2..34 => Some(((tag - 2).to_string(), true)),
             // A recent word.
             tag @ 34..98 => {
-                let word = self.recent.get(tag - 34)?;
+                let word = self.recent_words.get(tag - 34)?;
                 Some((word.clone(), word.bytes().all(|byte| byte.is_ascii_digit())))
             }
             // A phrase with its index in the tag, or in the bytes that follow.
             tag @ 98..255 => phrase(tag - 98),
-            _ => phrase(self.index()?.checked_add(SHORT_PHRASES)?),
+            _ => phrase(self.read_usize()?.checked_add(SHORT_PHRASES)?),
         }
     }
 
     /// Adds `word` to the recent words unless it is too long, as the encoder did, and returns it.
-    fn remember(&mut self, word: String) -> String {
+    fn remember_word(&mut self, word: String) -> String {
         if word.len() <= MAX_RECENT_WORD_BYTES {
-            match self.recent.get_mut(self.remembered % RECENT_WORDS) {
+            match self.recent_words.get_mut(self.remembered_count % RECENT_WORDS) {
                 Some(oldest) => oldest.clone_from(&word),
-                None => self.recent.push(word.clone()),
+                None => self.recent_words.push(word.clone()),
             }
-            self.remembered += 1;
+            self.remembered_count += 1;
         }
         word
     }
 
     /// Decodes a number that takes one byte below 16, two bytes below 57,360, and otherwise the
     /// byte 240 and a varint.
-    fn wide_number(&mut self) -> Option<u64> {
-        match u64::from(self.byte()?) {
+    fn read_wide_number(&mut self) -> Option<u64> {
+        match u64::from(self.read_byte()?) {
             small @ 0..16 => Some(small),
-            high @ 16..240 => Some(16 + ((high - 16) << 8) + u64::from(self.byte()?)),
-            240 => self.varint()?.checked_add(57_360),
+            high @ 16..240 => Some(16 + ((high - 16) << 8) + u64::from(self.read_byte()?)),
+            240 => self.read_varint()?.checked_add(57_360),
             _ => None,
         }
     }
 
     /// Decodes an unsigned LEB128 number: seven bits per byte, lowest first, with the top bit set
     /// in all bytes but the last.
-    fn varint(&mut self) -> Option<u64> {
+    fn read_varint(&mut self) -> Option<u64> {
         let mut number = 0;
         for shift in (0..64).step_by(7) {
-            let byte = self.byte()?;
+            let byte = self.read_byte()?;
             number |= u64::from(byte & 0x7f).checked_mul(1 << shift)?;
             if byte & 0x80 == 0 {
                 return Some(number);
@@ -210,11 +216,11 @@ impl Reader<'_> {
         None
     }
 
-    fn index(&mut self) -> Option<usize> {
-        self.varint()?.try_into().ok()
+    fn read_usize(&mut self) -> Option<usize> {
+        self.read_varint()?.try_into().ok()
     }
 
-    fn byte(&mut self) -> Option<u8> {
+    fn read_byte(&mut self) -> Option<u8> {
         self.bytes.split_off_first().copied()
     }
 }

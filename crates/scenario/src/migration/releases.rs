@@ -6,7 +6,7 @@
 use sim::Release;
 
 /// Each release that is simulated in its own right now, with its stand-in in version 0.1.0.
-const FORMER: [(Release, Release); 16] = [
+const FORMER_STAND_INS: [(Release, Release); 16] = [
     (Release::V5_2_4, Release::V5_4_3),
     (Release::V6_0_0, Release::V5_4_3),
     (Release::V6_2_0, Release::V6_1_0),
@@ -33,7 +33,7 @@ pub fn with_former_releases(file: &str) -> Option<String> {
     for piece in file.split_inclusive(is_separator) {
         let word = piece.trim_end_matches(is_separator);
         let release = Release::from_name(word);
-        match FORMER.iter().find(|(current, _)| Some(*current) == release) {
+        match FORMER_STAND_INS.iter().find(|(current, _)| Some(*current) == release) {
             Some((_, stand_in)) => replaced += &piece.replacen(word, stand_in.name(), 1),
             None => replaced += piece,
         }

@@ -12,21 +12,21 @@
 //! bookmark 62000 before the recovery
 //! ```
 
-use super::{cluster_letter, knobs, library_scenario};
+use super::{behaviors, cluster_letter, library_scenario_line};
 
 /// Converts stored runs to the lab's journal: for each run a line `== run NUMBER`, a line
 /// `== bookmark MS NAME` per bookmark, and its run file.
 ///
 /// Returns `None` for any other text, including damaged text of this format.
-pub fn journal(stored: &str) -> Option<String> {
+pub fn convert_to_journal(stored: &str) -> Option<String> {
     let mut scenario = String::new();
     let runs = stored.strip_prefix("regionscope 1 ")?.split("\nregionscope 1 ");
-    runs.map(|stored| run(stored, &mut scenario)).collect()
+    runs.map(|stored| convert_run(stored, &mut scenario)).collect()
 }
 
 /// Converts one stored run to its journal entry. `scenario` carries the scenario's text from one
 /// run to the next, for `same`.
-fn run(stored: &str, scenario: &mut String) -> Option<String> {
+fn convert_run(stored: &str, scenario: &mut String) -> Option<String> {
     let mut lines = stored.lines().peekable();
     let header: Vec<&str> = lines.next()?.split(' ').collect();
     let [id, seed, until, number] = header[..] else { return None };
@@ -38,7 +38,7 @@ fn run(stored: &str, scenario: &mut String) -> Option<String> {
             scenario.extend([&line["text ".len()..], "\n"]);
         }
         if scenario.is_empty() {
-            *scenario = library_scenario(id);
+            *scenario = library_scenario_line(id);
         }
     }
 
@@ -46,13 +46,13 @@ fn run(stored: &str, scenario: &mut String) -> Option<String> {
     let mut body = format!("seed {seed}\n");
     for line in lines {
         match line.split_once(' ')? {
-            ("world", rest) => body += &format!("world {}\n", cluster(rest)?),
+            ("world", rest) => body += &format!("world {}\n", convert_cluster(rest)?),
             ("bookmark", _) => bookmarks += &format!("== {line}\n"),
             ("at", rest) => {
                 let (at, rest) = rest.split_once(' ')?;
                 // An input was stored before it was performed, so it can lie after the end.
                 until = until.max(at.parse().ok()?);
-                body += &format!("at {at}ms {}\n", input(rest)?);
+                body += &format!("at {at}ms {}\n", convert_input(rest)?);
             }
             _ => return None,
         }
@@ -61,7 +61,7 @@ fn run(stored: &str, scenario: &mut String) -> Option<String> {
 }
 
 /// Converts a stored input, without its time, to the words of a run file.
-fn input(stored: &str) -> Option<String> {
+fn convert_input(stored: &str) -> Option<String> {
     let (kind, rest) = stored.split_once(' ')?;
     let split_cluster = || {
         let (index, rest) = rest.split_once(' ')?;
@@ -74,7 +74,7 @@ fn input(stored: &str) -> Option<String> {
         "one" => split_cluster().map(|(letter, command)| format!("in {letter} {command}")),
         "knobs" => {
             let (letter, rest) = split_cluster()?;
-            Some(format!("knobs of {letter} {}", cluster(rest)?))
+            Some(format!("knobs of {letter} {}", convert_cluster(rest)?))
         }
         _ => None,
     }
@@ -83,17 +83,19 @@ fn input(stored: &str) -> Option<String> {
 /// Converts a stored cluster to the words of a run file: its release, or the closest one, and the
 /// behaviors that differ. That way, later corrections of a release's behaviors apply to stored runs
 /// as they do to links.
-fn cluster(stored: &str) -> Option<String> {
+fn convert_cluster(stored: &str) -> Option<String> {
     let (name, values) = stored.split_once(' ')?;
     let values: Vec<char> =
         values.split(',').map(|digit| digit.parse().ok()).collect::<Option<_>>()?;
-    if values.len() != knobs::NAMES.len() {
+    if values.len() != behaviors::NAMES.len() {
         return None;
     }
 
     let overrides_of = |defaults: &str| -> Vec<String> {
         let mut overrides = Vec::new();
-        for ((behavior, value), default) in knobs::NAMES.iter().zip(&values).zip(defaults.chars()) {
+        for ((behavior, value), default) in
+            behaviors::NAMES.iter().zip(&values).zip(defaults.chars())
+        {
             if *value != default {
                 overrides.push(format!(" {behavior} {value}"));
             }
@@ -101,7 +103,7 @@ fn cluster(stored: &str) -> Option<String> {
         overrides
     };
     let is_mixture = name == "custom";
-    let (release, overrides) = knobs::RELEASES
+    let (release, overrides) = behaviors::RELEASES
         .iter()
         .filter(|(release, _)| is_mixture || *release == name)
         .map(|(release, defaults)| (release, overrides_of(defaults)))

@@ -3,40 +3,41 @@
 
 use commands::{Request, Wait};
 
-use super::record::{Input, RunInput};
-use super::{Origin, Outcome, Run, Target};
+use super::record::{RecordedInput, RunInput};
+use super::{ClusterTarget, ConsoleOutcome, RequestOrigin, Run};
 
 impl Run {
     /// Ends the active wait, and drops the lines queued behind it. An input cannot start half a
     /// step, so the step's executed lines are recorded as if the user had typed them.
     pub fn interrupt(&mut self) {
-        self.settle();
-        let Some(active) = self.waiting.take() else { return };
+        self.finish_partial_moment();
+        let Some(active) = self.active_wait.take() else { return };
         let now = self.now();
 
         // Shorten the wait to a plain `wait` that ends now.
-        let wait = &mut self.issued[active.issued];
+        let wait = &mut self.issued[active.request_index];
         wait.request = Request::Wait(Wait::For(now.since(active.since)));
-        wait.outcomes.fill(Some(Outcome::Reached(now)));
+        wait.outcomes.fill(Some(ConsoleOutcome::Reached(now)));
         let step = wait.origin.step();
 
         let (position, executed_count) = self.remove_unfinished_inputs();
-        let newest_first = self.issued[..=active.issued].iter_mut().rev();
+        let newest_first = self.issued[..=active.request_index].iter_mut().rev();
         for line in newest_first.filter(|line| line.origin.step() == step).take(executed_count) {
-            line.origin = Origin::Console;
-            let action = RunInput::Issue { request: line.request.clone(), target: Target::All };
+            line.origin = RequestOrigin::Console;
+            let action =
+                RunInput::Issue { request: line.request.clone(), target: ClusterTarget::All };
             // A line that is due comes before a command that is typed at the same moment.
             let offset = self.record.inputs[position..].partition_point(|input| input.at < line.at);
-            self.record.inputs.insert(position + offset, Input { at: line.at, action });
+            self.record.inputs.insert(position + offset, RecordedInput { at: line.at, action });
         }
 
         // The removed steps no longer count as started.
         let steps = self.record.inputs.iter().filter_map(|input| match input.action {
             RunInput::StartStep(step) => Some(step),
-            RunInput::Issue { .. } | RunInput::SetKnobs { .. } | RunInput::NameCause(_) => None,
+            RunInput::Issue { .. } | RunInput::SetBehaviors { .. } | RunInput::NameCause(_) => None,
         });
-        self.started = steps.collect();
-        self.unfinished.clear();
+        self.started_steps = steps.collect();
+        self.unfinished_steps.clear();
     }
 
     /// Empties the queue, and removes from the record the input (a step or a typed wait) that is
@@ -49,7 +50,7 @@ impl Run {
             let line_count = match self.record.inputs[position].action {
                 RunInput::StartStep(step) => self.scenario.steps[step].lines.len(),
                 RunInput::Issue { request: Request::Wait(_), .. } => 1,
-                RunInput::Issue { .. } | RunInput::SetKnobs { .. } | RunInput::NameCause(_) => {
+                RunInput::Issue { .. } | RunInput::SetBehaviors { .. } | RunInput::NameCause(_) => {
                     continue;
                 }
             };

@@ -20,7 +20,7 @@ impl RunLimit {
     pub fn text(self, lang: Lang) -> String {
         match self {
             RunLimit::Time => text!(lang, "run-limit-time", days = MAX_RUN_MS / DAY),
-            RunLimit::History => text!(lang, "run-limit-history", mib = Limit::History.most()),
+            RunLimit::History => text!(lang, "run-limit-history", mib = Limit::History.maximum()),
         }
     }
 }
@@ -32,8 +32,8 @@ impl Run {
         if self.now().0 >= MAX_RUN_MS {
             return Some(RunLimit::Time);
         }
-        let is_full = self.worlds.iter().any(|simulated| simulated.cluster.is_history_full());
+        let is_full = self.clusters.iter().any(|simulated| simulated.cluster.is_history_full());
         // A partly simulated moment has to be finished before the clock can stop.
-        (is_full && !self.is_under_way()).then_some(RunLimit::History)
+        (is_full && !self.is_mid_moment()).then_some(RunLimit::History)
     }
 }

@@ -22,45 +22,45 @@ use std::collections::VecDeque;
 use sim::limits::MAX_RUN_MS;
 use sim::{Cluster, Command, Millis, Release};
 
-use crate::divergence::{Comparison, Divergence};
-use crate::file::{Check, Expectation, Line, Scenario, Step};
-use commands::{ConditionStatus, status};
-pub use commands::{Outcome, holds, measured};
+use crate::divergence::{Divergence, DivergenceFinder};
+use crate::file::{ConditionCheck, Expectation, Scenario, Step, StepLine};
+use commands::{ConditionStatus, wait_status};
+pub use commands::{ConsoleOutcome, holds, measure_value};
 use commands::{Problem, Request, Wait};
-use judge::Watch;
-pub use judge::{Attempt, Blame, Foul, Harm, Settling, is_change};
+use judge::JudgeState;
+pub use judge::{Attempt, AttemptSettler, Blame, Harm, StartMismatch, changes_cluster};
 pub use limit::RunLimit;
-use record::{ClusterConfig, Input, Record, RunInput};
+use record::{ClusterConfig, RecordedInput, RunInput, RunRecord};
 
 /// How often the condition of a `wait until` is polled, in simulated milliseconds.
-const LOOK_EVERY_MS: u64 = 100;
+const POLL_INTERVAL_MS: u64 = 100;
 
 /// A scenario that is being played on one or more simulated clusters.
 pub struct Run {
     scenario: Scenario,
-    record: Record,
-    worlds: Vec<World>,
+    record: RunRecord,
+    clusters: Vec<SimulatedCluster>,
     /// The lines that have not been executed yet, in order.
-    queue: VecDeque<(Origin, Request)>,
-    waiting: Option<Waiting>,
-    issued: Vec<Issued>,
-    started: SortedSet<usize>,
+    queue: VecDeque<(RequestOrigin, Request)>,
+    active_wait: Option<ActiveWait>,
+    issued: Vec<IssuedRequest>,
+    started_steps: SortedSet<usize>,
     /// Each step that is started but not done, with the value that `dequeued_lines` will have
     /// after its last line.
-    unfinished: VecDeque<(usize, usize)>,
+    unfinished_steps: VecDeque<(usize, usize)>,
     /// The number of lines that have left the queue.
-    dequeued: usize,
+    dequeued_lines: usize,
     /// By step: see [`Run::right_choices`].
     right_choices: SortedMap<usize, Vec<usize>>,
     /// `None` until the exercise begins.
-    watch: Option<Watch>,
+    judge: Option<JudgeState>,
     /// See [`Run::named_cause`].
     named_cause: Option<String>,
     /// Compares the first cluster with each other one. If any two diverge, one of them also
     /// diverges from the first.
-    comparisons: Vec<Comparison>,
+    comparisons: Vec<DivergenceFinder>,
     /// The moment of which [`Run::advance_bounded`] has processed only some events.
-    under_way: Option<Millis>,
+    partial_moment: Option<Millis>,
     observer: Option<Observer>,
     /// See [`Run::work`].
     work: u64,
@@ -68,38 +68,38 @@ pub struct Run {
 
 /// A callback for each finished request. It gets the clusters in their state at that moment,
 /// because the output of a tool such as pd-ctl depends on that state.
-pub type Observer = Box<dyn FnMut(&Issued, &[World])>;
+pub type Observer = Box<dyn FnMut(&IssuedRequest, &[SimulatedCluster])>;
 
 /// One of the clusters that a run compares.
-pub struct World {
+pub struct SimulatedCluster {
     /// The release that it simulates; `None` if the user has mixed behaviors of several releases.
     pub release: Option<Release>,
     pub cluster: Cluster,
 }
 
-impl World {
+impl SimulatedCluster {
     /// Applies a command. An accepted upgrade also changes the release.
-    fn apply(&mut self, command: &Command) -> Outcome {
+    fn apply(&mut self, command: &Command) -> ConsoleOutcome {
         match self.cluster.apply(command) {
             Ok(_) => {
                 self.release = command.upgraded_to().or(self.release);
-                Outcome::Done
+                ConsoleOutcome::Done
             }
-            Err(refusal) => Outcome::Refused(refusal),
+            Err(refusal) => ConsoleOutcome::Refused(refusal),
         }
     }
 }
 
 /// The clusters that a request is sent to: all, or the one with this index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Target {
+pub enum ClusterTarget {
     All,
     One(usize),
 }
 
 /// Where a request comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Origin {
+pub enum RequestOrigin {
     /// A line of the scenario.
     Step {
         /// The index of the step.
@@ -111,62 +111,63 @@ pub enum Origin {
     Console,
 }
 
-impl Origin {
+impl RequestOrigin {
     /// The step that the request is part of.
     pub fn step(self) -> Option<usize> {
         match self {
-            Origin::Step { step, .. } => Some(step),
-            Origin::Console => None,
+            RequestOrigin::Step { step, .. } => Some(step),
+            RequestOrigin::Console => None,
         }
     }
 }
 
 /// A request that was sent to the clusters, with its outcomes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Issued {
+pub struct IssuedRequest {
     pub at: Millis,
-    pub origin: Origin,
+    pub origin: RequestOrigin,
     pub request: Request,
     /// By cluster index; `None` for a cluster that was not targeted, and during a wait.
-    pub outcomes: Vec<Option<Outcome>>,
+    pub outcomes: Vec<Option<ConsoleOutcome>>,
 }
 
-impl Issued {
+impl IssuedRequest {
     /// When the request finished. Only a wait finishes later than it was issued.
-    fn end(&self) -> Millis {
+    fn finished_at(&self) -> Millis {
         match self.outcomes.iter().flatten().next() {
-            Some(Outcome::Reached(at) | Outcome::NotReached(at)) => *at,
-            Some(Outcome::Done | Outcome::Refused(_) | Outcome::Asked) | None => self.at,
+            Some(ConsoleOutcome::Reached(at) | ConsoleOutcome::NotReached(at)) => *at,
+            Some(ConsoleOutcome::Done | ConsoleOutcome::Refused(_) | ConsoleOutcome::Asked)
+            | None => self.at,
         }
     }
 }
 
 /// A wait that has begun and not yet ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Waiting {
+pub struct ActiveWait {
     pub wait: Wait,
     pub since: Millis,
     /// When it times out.
     pub deadline: Millis,
     /// Its index in [`Run::issued`].
-    pub issued: usize,
+    pub request_index: usize,
 }
 
-impl Waiting {
+impl ActiveWait {
     /// The first moment after `now` at which the wait may end.
-    fn next_look(&self, now: Millis) -> Millis {
+    fn next_poll(&self, now: Millis) -> Millis {
         match self.wait {
             Wait::For(_) => self.deadline,
             Wait::Until { .. } => {
-                let polls = now.since(self.since) / LOOK_EVERY_MS + 1;
-                self.since.after(polls * LOOK_EVERY_MS).min(self.deadline)
+                let polls = now.since(self.since) / POLL_INTERVAL_MS + 1;
+                self.since.after(polls * POLL_INTERVAL_MS).min(self.deadline)
             }
         }
     }
 
     /// Whether the wait may end at `now`.
-    fn is_look(&self, now: Millis) -> bool {
-        let on_grid = now.since(self.since).is_multiple_of(LOOK_EVERY_MS);
+    fn is_poll_due(&self, now: Millis) -> bool {
+        let on_grid = now.since(self.since).is_multiple_of(POLL_INTERVAL_MS);
         match self.wait {
             Wait::For(_) => now == self.deadline,
             Wait::Until { .. } => on_grid || now == self.deadline,
@@ -186,41 +187,42 @@ impl Run {
         seed: Option<u64>,
     ) -> Result<Run, Problem> {
         let seed = seed.unwrap_or(scenario.seed);
-        let record = Record {
-            scenario: scenario.id.clone(),
+        let record = RunRecord {
+            scenario_id: scenario.id.clone(),
             seed,
-            worlds: clusters.to_vec(),
+            clusters: clusters.to_vec(),
             inputs: Vec::new(),
             until: Millis::ZERO,
         };
 
         let build = |&ClusterConfig { release, behaviors }: &ClusterConfig| {
             Cluster::new(&scenario.setup, behaviors, seed)
-                .map(|cluster| World { release, cluster })
+                .map(|cluster| SimulatedCluster { release, cluster })
                 .map_err(Problem::Setup)
         };
-        let clusters = clusters.iter().map(build).collect::<Result<Vec<World>, Problem>>()?;
-        let comparisons = clusters.iter().skip(1).map(|_| Comparison::default()).collect();
+        let clusters =
+            clusters.iter().map(build).collect::<Result<Vec<SimulatedCluster>, Problem>>()?;
+        let comparisons = clusters.iter().skip(1).map(|_| DivergenceFinder::default()).collect();
 
         let mut run = Run {
             scenario,
             record,
-            worlds: clusters,
+            clusters,
             queue: VecDeque::new(),
-            waiting: None,
+            active_wait: None,
             issued: Vec::new(),
-            started: SortedSet::new(),
-            unfinished: VecDeque::new(),
-            dequeued: 0,
+            started_steps: SortedSet::new(),
+            unfinished_steps: VecDeque::new(),
+            dequeued_lines: 0,
             right_choices: SortedMap::new(),
-            watch: None,
+            judge: None,
             named_cause: None,
             comparisons,
-            under_way: None,
+            partial_moment: None,
             observer: None,
             work: 0,
         };
-        run.watch_if_begun();
+        run.start_judge_if_due();
         Ok(run)
     }
 
@@ -228,7 +230,7 @@ impl Run {
     ///
     /// # Errors
     /// If the scenario's cluster cannot be built.
-    pub fn of_releases(
+    pub fn from_releases(
         scenario: Scenario,
         releases: &[Release],
         seed: Option<u64>,
@@ -242,8 +244,8 @@ impl Run {
     ///
     /// # Panics
     /// If the scenario's cluster cannot be built. That of a parsed scenario can.
-    pub fn at_task(scenario: Scenario) -> Run {
-        let mut run = Run::towards_task(scenario);
+    pub fn at_exercise_start(scenario: Scenario) -> Run {
+        let mut run = Run::with_story_queued(scenario);
         run.finish_script();
         run
     }
@@ -253,9 +255,10 @@ impl Run {
     ///
     /// # Panics
     /// As [`Run::at_exercise_start`].
-    pub fn towards_task(scenario: Scenario) -> Run {
+    pub fn with_story_queued(scenario: Scenario) -> Run {
         let release = scenario.releases[0];
-        let mut run = Run::of_releases(scenario, &[release], None).expect("the reader checked it");
+        let mut run =
+            Run::from_releases(scenario, &[release], None).expect("the reader checked it");
         while run.next_step().is_some_and(|step| step < run.scenario.exercise_step()) {
             run.start_next_step();
         }
@@ -263,7 +266,7 @@ impl Run {
     }
 
     /// Calls `observer` for each request that finishes from now on.
-    pub fn observe(&mut self, observer: Observer) {
+    pub fn set_observer(&mut self, observer: Observer) {
         self.observer = Some(observer);
     }
 
@@ -274,10 +277,10 @@ impl Run {
     /// The scenario's `expect` block for this cluster's release, and for each of its checks whether
     /// it passes now. `None` if the scenario has no block for that release.
     pub fn expectation(&self, cluster_index: usize) -> Option<(&Expectation, Vec<bool>)> {
-        let World { release, cluster } = &self.worlds[cluster_index];
+        let SimulatedCluster { release, cluster } = &self.clusters[cluster_index];
         let mut expectations = self.scenario.expectations.iter();
         let expected = expectations.find(|expected| Some(expected.release) == *release)?;
-        Some((expected, met(&expected.checks, cluster)))
+        Some((expected, evaluate_checks(&expected.checks, cluster)))
     }
 
     /// The choices of a step's prediction that were right in the first cluster when the step ended.
@@ -292,22 +295,22 @@ impl Run {
 
     /// When the last non-optional step finished; `None` if it has not.
     pub fn story_end(&self) -> Option<Millis> {
-        self.done_before(self.scenario.steps.len())
+        self.story_done_before(self.scenario.steps.len())
     }
 
     /// When the exercise began; `None` while the steps before it are not done.
     pub fn exercise_start(&self) -> Option<Millis> {
-        self.done_before(self.scenario.exercise_step())
+        self.story_done_before(self.scenario.exercise_step())
     }
 
     /// When the non-optional steps before index `step` finished; `None` if they have not.
-    fn done_before(&self, step: usize) -> Option<Millis> {
+    fn story_done_before(&self, step: usize) -> Option<Millis> {
         let steps = &self.scenario.steps;
         let Some(last_step) = steps[..step].iter().rposition(|step| !step.optional) else {
             return Some(Millis::ZERO);
         };
         let are_all_started = self.next_step().is_none_or(|next| next > last_step);
-        if !are_all_started || !self.is_done(last_step) {
+        if !are_all_started || !self.is_step_done(last_step) {
             return None;
         }
 
@@ -316,15 +319,15 @@ impl Run {
         let Some(timed_step) = steps[..=last_step].iter().rposition(has_lines) else {
             return Some(Millis::ZERO);
         };
-        Some(self.last_request_of_step(timed_step).map_or(Millis::ZERO, Issued::end))
+        Some(self.last_request_of_step(timed_step).map_or(Millis::ZERO, IssuedRequest::finished_at))
     }
 
     /// The last moment that belongs to a step; `None` until the step is done.
-    pub fn last_moment(&self, step: usize) -> Option<Millis> {
-        if !self.is_done(step) {
+    pub fn last_moment_of_step(&self, step: usize) -> Option<Millis> {
+        if !self.is_step_done(step) {
             return None;
         }
-        let end = self.last_request_of_step(step)?.end();
+        let end = self.last_request_of_step(step)?.finished_at();
         // If the next step begins in the same millisecond, that millisecond belongs to it.
         if self.step_at(end) == Some(step) {
             Some(end)
@@ -333,13 +336,13 @@ impl Run {
         }
     }
 
-    fn last_request_of_step(&self, step: usize) -> Option<&Issued> {
+    fn last_request_of_step(&self, step: usize) -> Option<&IssuedRequest> {
         self.issued.iter().rfind(|issued| issued.origin.step() == Some(step))
     }
 
     /// The clusters, in the order in which they were given to [`Run::new`].
-    pub fn worlds(&self) -> &[World] {
-        &self.worlds
+    pub fn clusters(&self) -> &[SimulatedCluster] {
+        &self.clusters
     }
 
     pub fn now(&self) -> Millis {
@@ -357,21 +360,21 @@ impl Run {
     }
 
     /// All requests so far, in order.
-    pub fn issued(&self) -> &[Issued] {
+    pub fn issued(&self) -> &[IssuedRequest] {
         &self.issued
     }
 
-    pub fn waiting(&self) -> Option<&Waiting> {
-        self.waiting.as_ref()
+    pub fn active_wait(&self) -> Option<&ActiveWait> {
+        self.active_wait.as_ref()
     }
 
     /// Whether the script is done: no wait is active and no line is queued.
     pub fn is_idle(&self) -> bool {
-        self.waiting.is_none() && self.queue.is_empty()
+        self.active_wait.is_none() && self.queue.is_empty()
     }
 
-    pub fn is_started(&self, step: usize) -> bool {
-        self.started.contains(&step)
+    pub fn is_step_started(&self, step: usize) -> bool {
+        self.started_steps.contains(&step)
     }
 
     /// The step of the last line that was executed at or before `moment`.
@@ -382,25 +385,25 @@ impl Run {
 
     /// When an input took effect. For a step this can be later than the input, because its first
     /// line is queued behind those of earlier steps.
-    pub fn begun_at(&self, input: &Input) -> Millis {
+    pub fn begun_at(&self, input: &RecordedInput) -> Millis {
         let RunInput::StartStep(step) = input.action else { return input.at };
-        let first_line = self.scenario.steps[step].lines.first().map(|line| line.number);
-        let is_first_line = |issued: &&Issued| match issued.origin {
-            Origin::Step { step: other, line } => other == step && Some(line) == first_line,
-            Origin::Console => false,
+        let first_line = self.scenario.steps[step].lines.first().map(|line| line.line_number);
+        let is_first_line = |issued: &&IssuedRequest| match issued.origin {
+            RequestOrigin::Step { step: other, line } => other == step && Some(line) == first_line,
+            RequestOrigin::Console => false,
         };
         self.issued.iter().rfind(is_first_line).map_or(input.at, |issued| issued.at)
     }
 
     /// Whether the step was started and its last line is done.
-    pub fn is_done(&self, step: usize) -> bool {
-        self.is_started(step) && self.unfinished.iter().all(|(other, _)| *other != step)
+    pub fn is_step_done(&self, step: usize) -> bool {
+        self.is_step_started(step) && self.unfinished_steps.iter().all(|(other, _)| *other != step)
     }
 
     /// The first non-optional step that has not been started.
     pub fn next_step(&self) -> Option<usize> {
         let mut steps = self.scenario.steps.iter().enumerate();
-        steps.position(|(index, step)| !step.optional && !self.is_started(index))
+        steps.position(|(index, step)| !step.optional && !self.is_step_started(index))
     }
 
     /// Records and applies a user input, and executes the lines that are then due. Users change a
@@ -412,28 +415,30 @@ impl Run {
     /// # Panics
     /// If the scenario has no such step, or the run no such cluster.
     pub fn perform(&mut self, action: RunInput) -> Option<usize> {
-        self.settle();
-        self.record.inputs.push(Input { at: self.now(), action: action.clone() });
+        self.finish_partial_moment();
+        self.record.inputs.push(RecordedInput { at: self.now(), action: action.clone() });
 
         let request_index = match action {
             RunInput::StartStep(step) => {
-                self.started.insert(step);
-                for Line { number, request, .. } in &self.scenario.steps[step].lines {
-                    let origin = Origin::Step { step, line: *number };
+                self.started_steps.insert(step);
+                for StepLine { line_number: number, request, .. } in
+                    &self.scenario.steps[step].lines
+                {
+                    let origin = RequestOrigin::Step { step, line: *number };
                     self.queue.push_back((origin, request.clone()));
                 }
-                self.unfinished.push_back((step, self.dequeued + self.queue.len()));
+                self.unfinished_steps.push_back((step, self.dequeued_lines + self.queue.len()));
                 None
             }
             RunInput::Issue { request: request @ Request::Wait(_), .. } => {
-                self.queue.push_back((Origin::Console, request));
+                self.queue.push_back((RequestOrigin::Console, request));
                 None
             }
             RunInput::Issue { request, target } => {
-                if let Target::One(index) = target {
-                    assert!(index < self.worlds.len(), "there is no world {index} in this run");
+                if let ClusterTarget::One(index) = target {
+                    assert!(index < self.clusters.len(), "there is no world {index} in this run");
                 }
-                self.carry_out(Origin::Console, request, target);
+                self.execute_request(RequestOrigin::Console, request, target);
                 Some(self.issued.len() - 1)
             }
             RunInput::NameCause(cause) => {
@@ -443,15 +448,16 @@ impl Run {
                 }
                 None
             }
-            RunInput::SetKnobs { world: cluster_index, release, knobs } => {
-                self.worlds[cluster_index].release = release;
-                let changed = self.worlds[cluster_index].cluster.apply(&Command::SetKnobs(knobs));
+            RunInput::SetBehaviors { cluster_index, release, behaviors } => {
+                self.clusters[cluster_index].release = release;
+                let changed =
+                    self.clusters[cluster_index].cluster.apply(&Command::SetBehaviors(behaviors));
                 changed.expect("a change of knobs is never refused");
                 None
             }
         };
 
-        self.run_due();
+        self.execute_due_lines();
         request_index
     }
 
@@ -461,7 +467,7 @@ impl Run {
     }
 
     /// Issues a request of the user: see [`Run::perform`].
-    pub fn issue(&mut self, request: Request, target: Target) -> Option<usize> {
+    pub fn issue(&mut self, request: Request, target: ClusterTarget) -> Option<usize> {
         self.perform(RunInput::Issue { request, target })
     }
 
@@ -473,7 +479,7 @@ impl Run {
     }
 
     /// Queues all remaining non-optional steps, in order.
-    pub fn start_all(&mut self) {
+    pub fn start_all_steps(&mut self) {
         while self.start_next_step().is_some() {}
     }
 
@@ -483,23 +489,23 @@ impl Run {
     /// # Panics
     /// If `until` is in the past.
     pub fn advance(&mut self, until: Millis) {
-        self.settle();
+        self.finish_partial_moment();
         assert!(self.now() <= until, "a run cannot go back from {:?} to {until:?}", self.now());
-        self.run_due();
-        while self.can_go_towards(until) {
-            self.advance_to_next_look(until);
+        self.execute_due_lines();
+        while self.can_advance_towards(until) {
+            self.advance_to_next_poll(until);
         }
-        self.compare();
+        self.compare_clusters();
     }
 
     /// Like [`Run::advance`], but stops as soon as the script is done.
     pub fn advance_script(&mut self, until: Millis) {
-        self.settle();
-        self.run_due();
-        while self.can_go_towards(until) && !self.is_idle() {
-            self.advance_to_next_look(until);
+        self.finish_partial_moment();
+        self.execute_due_lines();
+        while self.can_advance_towards(until) && !self.is_idle() {
+            self.advance_to_next_poll(until);
         }
-        self.compare();
+        self.compare_clusters();
     }
 
     /// Advances until the script is done.
@@ -516,22 +522,22 @@ impl Run {
     }
 
     /// Advances to the next poll of the active wait, or to `until` if that is earlier.
-    fn advance_to_next_look(&mut self, until: Millis) {
+    fn advance_to_next_poll(&mut self, until: Millis) {
         let now = self.now();
-        let next = self.waiting.as_ref().map_or(until, |waiting| waiting.next_look(now));
-        self.advance_worlds(next.min(until));
-        self.run_due();
+        let next = self.active_wait.as_ref().map_or(until, |waiting| waiting.next_poll(now));
+        self.advance_clusters(next.min(until));
+        self.execute_due_lines();
     }
 
     /// Advances until some cluster emits an event, the script finishes, or `limit` is reached.
     /// Returns whether there was an event.
     pub fn advance_to_event(&mut self, limit: Millis) -> bool {
-        self.settle();
+        self.finish_partial_moment();
         let events_before = self.event_count();
         let was_idle = self.is_idle();
 
         let mut budget = usize::MAX;
-        while self.can_go_towards(limit)
+        while self.can_advance_towards(limit)
             && self.event_count() == events_before
             && self.is_idle() == was_idle
         {
@@ -541,7 +547,7 @@ impl Run {
     }
 
     fn event_count(&self) -> usize {
-        self.worlds.iter().map(|simulated| simulated.cluster.events().len()).sum()
+        self.clusters.iter().map(|simulated| simulated.cluster.events().len()).sum()
     }
 
     /// Advances to the next moment at which something is due, or to `limit`. Processes at most
@@ -554,41 +560,41 @@ impl Run {
             return;
         }
         // The judge samples a moment just before the clock leaves it.
-        if self.under_way.is_none() && self.now() < limit {
-            self.sample();
+        if self.partial_moment.is_none() && self.now() < limit {
+            self.sample_for_judge();
         }
 
-        let moment = self.under_way.take().unwrap_or_else(|| self.next_moment(limit));
-        for simulated in &mut self.worlds {
+        let moment = self.partial_moment.take().unwrap_or_else(|| self.next_moment(limit));
+        for simulated in &mut self.clusters {
             let is_complete = simulated.cluster.advance_bounded(moment, budget);
             if !is_complete {
-                self.under_way = Some(moment);
+                self.partial_moment = Some(moment);
                 return;
             }
         }
         self.record.until = moment;
-        self.run_due();
+        self.execute_due_lines();
     }
 
     /// Whether [`Run::advance_bounded`] has left a moment partly simulated.
-    pub fn is_under_way(&self) -> bool {
-        self.under_way.is_some()
+    pub fn is_mid_moment(&self) -> bool {
+        self.partial_moment.is_some()
     }
 
     /// Finishes a partly simulated moment, so that no request lands inside one.
-    pub fn settle(&mut self) {
-        if let Some(moment) = self.under_way.take() {
+    pub fn finish_partial_moment(&mut self) {
+        if let Some(moment) = self.partial_moment.take() {
             self.finish_moment(moment);
-            self.run_due();
+            self.execute_due_lines();
         }
     }
 
     /// The next moment at which a cluster has an event due, the active wait is polled or the judge
     /// takes a sample; `limit` if that is earlier.
     fn next_moment(&self, limit: Millis) -> Millis {
-        let event = self.worlds.iter().filter_map(|simulated| simulated.cluster.next_due()).min();
-        let poll = self.waiting.as_ref().map(|wait| wait.next_look(self.now()));
-        let sample = self.watch.as_ref().map(|judge| judge.next);
+        let event = self.clusters.iter().filter_map(|simulated| simulated.cluster.next_due()).min();
+        let poll = self.active_wait.as_ref().map(|wait| wait.next_poll(self.now()));
+        let sample = self.judge.as_ref().map(|judge| judge.next_sample_at);
         let earliest = event.into_iter().chain(poll).chain(sample).min().unwrap_or(limit);
         earliest.max(self.now().after(1)).min(limit).min(Millis(MAX_RUN_MS))
     }
@@ -596,7 +602,7 @@ impl Run {
     /// Plays the remaining steps, and advances to the scenario's `end`, or beyond it if the waits
     /// take longer.
     pub fn run_to_end(&mut self) {
-        self.start_all();
+        self.start_all_steps();
         self.advance(self.scenario.end.max(self.now()));
         self.finish_script();
     }
@@ -616,27 +622,27 @@ impl Run {
     }
 
     /// All that is needed to replay the run: see [`Run::replay`].
-    pub fn record(&self) -> &Record {
+    pub fn record(&self) -> &RunRecord {
         &self.record
     }
 
     /// Searches the clusters' new events for a divergence.
-    fn compare(&mut self) {
-        if let [first, others @ ..] = self.worlds.as_slice() {
+    fn compare_clusters(&mut self) {
+        if let [first, others @ ..] = self.clusters.as_slice() {
             for (finder, other) in self.comparisons.iter_mut().zip(others) {
-                finder.look(first.cluster.events(), other.cluster.events());
+                finder.compare(first.cluster.events(), other.cluster.events());
             }
         }
     }
 
     /// Advances moment by moment, so that all clusters stop together if one reaches a limit.
-    fn advance_worlds(&mut self, until: Millis) {
-        while self.can_go_towards(until) {
-            self.sample();
+    fn advance_clusters(&mut self, until: Millis) {
+        while self.can_advance_towards(until) {
+            self.sample_for_judge();
             let moment = self.next_moment(until);
             // The budget is unlimited, and only serves to count the events.
             let mut budget = usize::MAX;
-            for simulated in &mut self.worlds {
+            for simulated in &mut self.clusters {
                 simulated.cluster.dispatch_due(moment, &mut budget);
             }
             let event_count = usize::MAX - budget;
@@ -648,7 +654,7 @@ impl Run {
 
     /// Processes all remaining events up to `moment`, and sets all clocks to it.
     fn finish_moment(&mut self, moment: Millis) {
-        for World { cluster, .. } in &mut self.worlds {
+        for SimulatedCluster { cluster, .. } in &mut self.clusters {
             cluster.advance(moment);
             let now = cluster.now();
             assert!(now == moment, "a world stopped at {now:?} on its way to {moment:?}");
@@ -656,19 +662,22 @@ impl Run {
         self.record.until = moment;
     }
 
-    fn can_go_towards(&self, goal: Millis) -> bool {
+    fn can_advance_towards(&self, goal: Millis) -> bool {
         self.now() < goal && self.limit().is_none()
     }
 
     /// Ends the active wait if it is over, and executes the queued lines up to the next wait.
-    fn run_due(&mut self) {
+    fn execute_due_lines(&mut self) {
         loop {
-            if self.waiting.is_some() && !self.end_wait() {
+            if self.active_wait.is_some() && !self.poll_wait() {
                 // At a limit the clock stands still, so the wait would never end.
                 if self.limit().is_some() {
                     self.queue.clear();
-                    self.close_wait(vec![Some(Outcome::NotReached(self.now())); self.worlds.len()]);
-                    self.unfinished.clear();
+                    self.close_wait(vec![
+                        Some(ConsoleOutcome::NotReached(self.now()));
+                        self.clusters.len()
+                    ]);
+                    self.unfinished_steps.clear();
                 }
                 return;
             }
@@ -677,31 +686,34 @@ impl Run {
             let Some((origin, request)) = self.queue.pop_front() else {
                 break;
             };
-            self.dequeued += 1;
-            self.carry_out(origin, request, Target::All);
+            self.dequeued_lines += 1;
+            self.execute_request(origin, request, ClusterTarget::All);
         }
-        self.compare();
+        self.compare_clusters();
     }
 
     /// Marks the steps whose last line is done as finished, and decides their predictions.
     fn finish_steps(&mut self) {
-        while let Some((step, _)) = self.unfinished.pop_front_if(|(_, end)| *end <= self.dequeued) {
+        while let Some((step, _)) =
+            self.unfinished_steps.pop_front_if(|(_, end)| *end <= self.dequeued_lines)
+        {
             self.right_choices.insert(step, self.right_choices_now(step));
-            self.watch_if_begun();
+            self.start_judge_if_due();
         }
     }
 
     /// Applies a command, notes a query or begins a wait, and appends it to [`Run::issued`].
-    fn carry_out(&mut self, origin: Origin, request: Request, target: Target) {
+    fn execute_request(&mut self, origin: RequestOrigin, request: Request, target: ClusterTarget) {
         let at = self.now();
         let request_index = self.issued.len();
-        let is_targeted = |index| target == Target::All || target == Target::One(index);
-        let mut outcomes: Vec<Option<Outcome>> = vec![None; self.worlds.len()];
+        let is_targeted =
+            |index| target == ClusterTarget::All || target == ClusterTarget::One(index);
+        let mut outcomes: Vec<Option<ConsoleOutcome>> = vec![None; self.clusters.len()];
 
         match &request {
             Request::Command(command) => {
-                self.watch_command(origin);
-                for (index, simulated) in self.worlds.iter_mut().enumerate() {
+                self.notify_judge_of_command(origin);
+                for (index, simulated) in self.clusters.iter_mut().enumerate() {
                     if is_targeted(index) {
                         outcomes[index] = Some(simulated.apply(command));
                     }
@@ -711,55 +723,54 @@ impl Run {
             Request::Query(_) => {
                 for (index, outcome) in outcomes.iter_mut().enumerate() {
                     if is_targeted(index) {
-                        *outcome = Some(Outcome::Asked);
+                        *outcome = Some(ConsoleOutcome::Asked);
                     }
                 }
             }
             Request::Wait(wait) => {
                 let (Wait::For(ms) | Wait::Until { at_most_ms: ms, .. }) = wait;
                 let deadline = at.after(*ms);
-                self.waiting = Some(Waiting {
-                    wait: wait.clone(),
-                    since: at,
-                    deadline,
-                    issued: request_index,
-                });
+                self.active_wait =
+                    Some(ActiveWait { wait: wait.clone(), since: at, deadline, request_index });
             }
         }
 
         let is_done = !matches!(request, Request::Wait(_));
-        self.issued.push(Issued { at, origin, request, outcomes });
+        self.issued.push(IssuedRequest { at, origin, request, outcomes });
         if is_done {
-            self.show(request_index);
+            self.notify_observer(request_index);
         }
-        self.compare();
+        self.compare_clusters();
     }
 
-    fn show(&mut self, request_index: usize) {
+    fn notify_observer(&mut self, request_index: usize) {
         if let Some(observer) = &mut self.observer {
-            observer(&self.issued[request_index], &self.worlds);
+            observer(&self.issued[request_index], &self.clusters);
         }
     }
 
     /// Ends the active wait if it is over, and returns whether it did. A wait is over when it times
     /// out, or when in every cluster its condition either holds or can no longer hold.
-    fn end_wait(&mut self) -> bool {
+    fn poll_wait(&mut self) -> bool {
         let now = self.now();
-        let Some(active) = &self.waiting else { return false };
-        if !active.is_look(now) {
+        let Some(active) = &self.active_wait else { return false };
+        if !active.is_poll_due(now) {
             return false;
         }
 
-        let statuses: Vec<ConditionStatus> =
-            self.worlds.iter().map(|simulated| status(&active.wait, &simulated.cluster)).collect();
+        let statuses: Vec<ConditionStatus> = self
+            .clusters
+            .iter()
+            .map(|simulated| wait_status(&active.wait, &simulated.cluster))
+            .collect();
         if now < active.deadline && statuses.contains(&ConditionStatus::NotYet) {
             return false;
         }
 
         let outcomes = statuses.into_iter().map(|status| {
             Some(match status {
-                ConditionStatus::Holds => Outcome::Reached(now),
-                ConditionStatus::NotYet | ConditionStatus::Never => Outcome::NotReached(now),
+                ConditionStatus::Holds => ConsoleOutcome::Reached(now),
+                ConditionStatus::NotYet | ConditionStatus::Never => ConsoleOutcome::NotReached(now),
             })
         });
         self.close_wait(outcomes.collect());
@@ -767,15 +778,15 @@ impl Run {
     }
 
     /// Ends the active wait with these outcomes, one per cluster.
-    fn close_wait(&mut self, outcomes: Vec<Option<Outcome>>) {
-        if let Some(Waiting { issued: request_index, .. }) = self.waiting.take() {
+    fn close_wait(&mut self, outcomes: Vec<Option<ConsoleOutcome>>) {
+        if let Some(ActiveWait { request_index, .. }) = self.active_wait.take() {
             self.issued[request_index].outcomes = outcomes;
-            self.show(request_index);
+            self.notify_observer(request_index);
         }
     }
 }
 
 /// For each check, whether it passes in the cluster's current state.
-fn met(checks: &[Check], cluster: &Cluster) -> Vec<bool> {
+fn evaluate_checks(checks: &[ConditionCheck], cluster: &Cluster) -> Vec<bool> {
     checks.iter().map(|check| holds(&check.condition, cluster) == check.holds).collect()
 }

@@ -3,21 +3,21 @@
 
 use std::collections::VecDeque;
 
-use sim::{Knobs, Millis, Release};
+use sim::{Millis, Release, ReleaseBehaviors};
 
-use super::{Run, Target};
+use super::{ClusterTarget, Run};
 use crate::file::Scenario;
 use commands::{Problem, Request};
 
 /// Everything that is needed to replay a run of a scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Record {
-    pub scenario: String,
+pub struct RunRecord {
+    pub scenario_id: String,
     pub seed: u64,
     /// The release and the behaviors with which each cluster began.
-    pub worlds: Vec<ClusterConfig>,
+    pub clusters: Vec<ClusterConfig>,
     /// The user's inputs, in order.
-    pub inputs: Vec<Input>,
+    pub inputs: Vec<RecordedInput>,
     /// How far the run went.
     pub until: Millis,
 }
@@ -27,24 +27,24 @@ pub struct Record {
 pub struct ClusterConfig {
     /// `None` if the behaviors are a mixture that is not named after a release.
     pub release: Option<Release>,
-    pub behaviors: Knobs,
+    pub behaviors: ReleaseBehaviors,
 }
 
 impl ClusterConfig {
     /// A release with its own behaviors.
     pub fn from_release(release: Release) -> ClusterConfig {
-        ClusterConfig { release: Some(release), behaviors: release.knobs() }
+        ClusterConfig { release: Some(release), behaviors: release.behaviors() }
     }
 
     /// Behaviors that are not named after a release.
-    pub fn from_behaviors(behaviors: Knobs) -> ClusterConfig {
+    pub fn from_behaviors(behaviors: ReleaseBehaviors) -> ClusterConfig {
         ClusterConfig { release: None, behaviors }
     }
 }
 
 /// A user input, with its simulated time.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Input {
+pub struct RecordedInput {
     pub at: Millis,
     pub action: RunInput,
 }
@@ -55,22 +55,22 @@ pub enum RunInput {
     /// Starts the scenario's step with this index.
     StartStep(usize),
     /// Issues a command, query or wait that is not part of the scenario.
-    Issue { request: Request, target: Target },
+    Issue { request: Request, target: ClusterTarget },
     /// Names the cause of a drill's fault, by the ID of the drill that has it.
     NameCause(String),
     /// Switches a running cluster to other behaviors.
-    SetKnobs {
-        world: usize,
+    SetBehaviors {
+        cluster_index: usize,
         /// The release that has these behaviors; `None` for a mixture.
         release: Option<Release>,
-        knobs: Knobs,
+        behaviors: ReleaseBehaviors,
     },
 }
 
-impl Record {
+impl RunRecord {
     /// A copy that ends at `until`, including the inputs at that moment. A branch starts from it.
     #[must_use]
-    pub fn cut(&self, until: Millis) -> Record {
+    pub fn truncated(&self, until: Millis) -> RunRecord {
         let mut truncated = self.clone();
         truncated.inputs.retain(|input| input.at <= until);
         truncated.until = truncated.until.min(until);
@@ -79,12 +79,13 @@ impl Record {
 
     /// If the record is still empty, makes it play all non-optional steps up to the scenario's
     /// `end`. Returns whether it was empty.
-    pub fn begin_all(&mut self, scenario: &Scenario) -> bool {
+    pub fn start_all_steps(&mut self, scenario: &Scenario) -> bool {
         if !self.inputs.is_empty() || self.until > Millis::ZERO {
             return false;
         }
         let steps = scenario.steps.iter().enumerate().filter(|(_, step)| !step.optional);
-        let start = |(index, _)| Input { at: Millis::ZERO, action: RunInput::StartStep(index) };
+        let start =
+            |(index, _)| RecordedInput { at: Millis::ZERO, action: RunInput::StartStep(index) };
         self.inputs = steps.map(start).collect();
         self.until = scenario.end;
         true
@@ -92,11 +93,11 @@ impl Record {
 
     /// Drops all but the first `count` clusters, with the inputs that were only for them.
     pub fn keep_clusters(&mut self, count: usize) {
-        self.worlds.truncate(count);
+        self.clusters.truncate(count);
         self.inputs.retain(|input| match input.action {
-            RunInput::Issue { target: Target::One(cluster_index), .. }
-            | RunInput::SetKnobs { world: cluster_index, .. } => cluster_index < count,
-            RunInput::Issue { target: Target::All, .. }
+            RunInput::Issue { target: ClusterTarget::One(cluster_index), .. }
+            | RunInput::SetBehaviors { cluster_index, .. } => cluster_index < count,
+            RunInput::Issue { target: ClusterTarget::All, .. }
             | RunInput::StartStep(_)
             | RunInput::NameCause(_) => true,
         });
@@ -104,27 +105,27 @@ impl Record {
 
     /// Whether it can be replayed with this scenario.
     pub fn fits(&self, scenario: &Scenario) -> bool {
-        check(scenario, self).is_ok()
+        validate_record(scenario, self).is_ok()
     }
 
     /// Whether `other` continues this run: it starts alike, has the same inputs at the same times,
     /// and gets as far as this one before its next input.
-    pub fn is_within(&self, other: &Record) -> bool {
+    pub fn is_prefix_of(&self, other: &RunRecord) -> bool {
         let same_until = other.inputs.get(self.inputs.len()).map_or(other.until, |next| next.at);
-        self.scenario == other.scenario
+        self.scenario_id == other.scenario_id
             && self.seed == other.seed
-            && self.worlds == other.worlds
+            && self.clusters == other.clusters
             && other.inputs.starts_with(&self.inputs)
             && self.until <= same_until
     }
 
     /// This record's first input after those that it has in common with `other`.
-    pub fn first_other(&self, other: &Record) -> Option<&Input> {
-        self.inputs.get(self.shared(other))
+    pub fn first_differing_input(&self, other: &RunRecord) -> Option<&RecordedInput> {
+        self.inputs.get(self.common_input_count(other))
     }
 
     /// The length of the common prefix of the two records' inputs.
-    pub fn shared(&self, other: &Record) -> usize {
+    pub fn common_input_count(&self, other: &RunRecord) -> usize {
         self.inputs.iter().zip(&other.inputs).take_while(|(a, b)| a == b).count()
     }
 }
@@ -132,7 +133,7 @@ impl Record {
 /// The remaining inputs of a record that is being replayed.
 #[derive(Clone, Debug)]
 pub struct Replay {
-    inputs: VecDeque<Input>,
+    inputs: VecDeque<RecordedInput>,
     until: Millis,
 }
 
@@ -142,16 +143,16 @@ impl Replay {
     ///
     /// # Errors
     /// If the record does not fit the scenario, or its cluster cannot be built.
-    pub fn begin(scenario: Scenario, record: Record) -> Result<(Run, Replay), Problem> {
-        check(&scenario, &record)?;
-        let run = Run::new(scenario, &record.worlds, Some(record.seed))?;
+    pub fn begin(scenario: Scenario, record: RunRecord) -> Result<(Run, Replay), Problem> {
+        validate_record(&scenario, &record)?;
+        let run = Run::new(scenario, &record.clusters, Some(record.seed))?;
         let replay = Replay { inputs: record.inputs.into(), until: record.until };
         Ok((run, replay))
     }
 
     /// Performs the inputs that are due now. Returns the moment to which the caller has to advance
     /// the run, in slices of any length, before calling again; `None` once the replay is over.
-    pub fn next(&mut self, run: &mut Run) -> Option<Millis> {
+    pub fn perform_due_inputs(&mut self, run: &mut Run) -> Option<Millis> {
         while let Some(input) = self.inputs.pop_front_if(|input| input.at <= run.now()) {
             run.perform(input.action);
         }
@@ -160,7 +161,7 @@ impl Replay {
     }
 
     /// The inputs that are still to be performed.
-    pub fn inputs(&self) -> impl Iterator<Item = &Input> {
+    pub fn inputs(&self) -> impl Iterator<Item = &RecordedInput> {
         self.inputs.iter()
     }
 
@@ -175,9 +176,9 @@ impl Run {
     ///
     /// # Errors
     /// If the record does not fit the scenario. Nothing is run then.
-    pub fn replay(scenario: Scenario, record: &Record) -> Result<Run, Problem> {
+    pub fn replay(scenario: Scenario, record: &RunRecord) -> Result<Run, Problem> {
         let (mut run, mut replay) = Replay::begin(scenario, record.clone())?;
-        while let Some(until) = replay.next(&mut run) {
+        while let Some(until) = replay.perform_due_inputs(&mut run) {
             run.advance(until);
         }
         Ok(run)
@@ -186,16 +187,16 @@ impl Run {
 
 /// Checks that the record belongs to the scenario, that its inputs are in order of time, and that
 /// they refer to existing steps and clusters.
-pub(crate) fn check(scenario: &Scenario, record: &Record) -> Result<(), Problem> {
-    if scenario.id != record.scenario {
+pub(crate) fn validate_record(scenario: &Scenario, record: &RunRecord) -> Result<(), Problem> {
+    if scenario.id != record.scenario_id {
         return Err(Problem::OtherScenario {
-            recorded: record.scenario.clone(),
+            recorded: record.scenario_id.clone(),
             given: scenario.id.clone(),
         });
     }
 
     let mut previous_at = Millis::ZERO;
-    for Input { at, action } in &record.inputs {
+    for RecordedInput { at, action } in &record.inputs {
         if *at < previous_at || *at > record.until {
             return Err(Problem::OutOfOrder(*at));
         }
@@ -204,15 +205,15 @@ pub(crate) fn check(scenario: &Scenario, record: &Record) -> Result<(), Problem>
             RunInput::StartStep(step) if step >= scenario.steps.len() => {
                 return Err(Problem::NoSuchStep(step));
             }
-            RunInput::Issue { target: Target::One(cluster_index), .. }
-            | RunInput::SetKnobs { world: cluster_index, .. }
-                if cluster_index >= record.worlds.len() =>
+            RunInput::Issue { target: ClusterTarget::One(cluster_index), .. }
+            | RunInput::SetBehaviors { cluster_index, .. }
+                if cluster_index >= record.clusters.len() =>
             {
                 return Err(Problem::NoSuchCluster(cluster_index));
             }
             RunInput::StartStep(_)
             | RunInput::Issue { .. }
-            | RunInput::SetKnobs { .. }
+            | RunInput::SetBehaviors { .. }
             | RunInput::NameCause(_) => {}
         }
     }
@@ -223,15 +224,15 @@ pub(crate) fn check(scenario: &Scenario, record: &Record) -> Result<(), Problem>
 mod tests {
     use super::*;
 
-    fn record(steps: &[(u64, usize)], until: u64) -> Record {
-        let input = |&(at, step): &(u64, usize)| Input {
+    fn record(steps: &[(u64, usize)], until: u64) -> RunRecord {
+        let input = |&(at, step): &(u64, usize)| RecordedInput {
             at: Millis(at),
             action: RunInput::StartStep(step),
         };
-        Record {
-            scenario: "tikv-18440".to_owned(),
+        RunRecord {
+            scenario_id: "tikv-18440".to_owned(),
             seed: 1,
-            worlds: Vec::new(),
+            clusters: Vec::new(),
             inputs: steps.iter().map(input).collect(),
             until: Millis(until),
         }
@@ -240,21 +241,24 @@ mod tests {
     #[test]
     fn a_run_is_within_another_that_only_did_more_later() {
         let whole = record(&[(1, 0), (5, 1)], 9);
-        assert!(record(&[(1, 0)], 5).is_within(&whole));
-        assert!(whole.is_within(&whole));
+        assert!(record(&[(1, 0)], 5).is_prefix_of(&whole));
+        assert!(whole.is_prefix_of(&whole));
         assert!(
-            !record(&[(1, 0)], 6).is_within(&whole),
+            !record(&[(1, 0)], 6).is_prefix_of(&whole),
             "it went on where the other did something"
         );
-        assert!(!record(&[(2, 0)], 3).is_within(&whole));
-        assert!(!record(&[(1, 0), (5, 1)], 10).is_within(&whole));
+        assert!(!record(&[(2, 0)], 3).is_prefix_of(&whole));
+        assert!(!record(&[(1, 0), (5, 1)], 10).is_prefix_of(&whole));
     }
 
     #[test]
     fn branches_differ_by_their_first_other_input() {
         let (old, new) = (record(&[(1, 0), (5, 1)], 9), record(&[(1, 0), (5, 2), (6, 1)], 9));
-        assert_eq!(new.shared(&old), 1);
-        assert_eq!(new.first_other(&old).map(|input| &input.action), Some(&RunInput::StartStep(2)));
-        assert_eq!(record(&[(1, 0)], 3).first_other(&old), None);
+        assert_eq!(new.common_input_count(&old), 1);
+        assert_eq!(
+            new.first_differing_input(&old).map(|input| &input.action),
+            Some(&RunInput::StartStep(2))
+        );
+        assert_eq!(record(&[(1, 0)], 3).first_differing_input(&old), None);
     }
 }

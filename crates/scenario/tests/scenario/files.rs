@@ -1,6 +1,6 @@
 //! Scenario files and links: what they hold, and what is answered to mistakes.
 
-use scenario::{Input, RunInput, Saved, Scenario, Target, Text};
+use scenario::{ClusterTarget, RecordedInput, RunInput, SavedRun, Scenario, Text};
 use sim::{Millis, Release};
 use text::Lang;
 
@@ -9,16 +9,16 @@ use crate::requests::requests;
 #[test]
 fn every_request_travels_in_a_link_and_in_a_file() {
     let scenario = scenario::library::load("tikv-18440").expect("it is in the library");
-    let mut saved = Saved::opening(scenario);
+    let mut saved = SavedRun::at_start(scenario);
     let actions = requests().into_iter().enumerate().map(|(at, request)| {
-        let target = if at % 5 == 4 { Target::One(at % 2) } else { Target::All };
-        Input { at: Millis(at as u64 * 100), action: RunInput::Issue { request, target } }
+        let target = if at % 5 == 4 { ClusterTarget::One(at % 2) } else { ClusterTarget::All };
+        RecordedInput { at: Millis(at as u64 * 100), action: RunInput::Issue { request, target } }
     });
     saved.record.inputs = actions.collect();
     saved.record.until = Millis(60_000);
-    let link = saved.link();
-    assert_eq!(Saved::from_link(&link).as_ref(), Ok(&saved));
-    assert_eq!(Saved::from_file("run.scn", &saved.file()).as_ref(), Ok(&saved));
+    let link = saved.to_link();
+    assert_eq!(SavedRun::from_link(&link).as_ref(), Ok(&saved));
+    assert_eq!(SavedRun::from_file("run.scn", &saved.to_file()).as_ref(), Ok(&saved));
 }
 
 /// The same for scenario files, parted by lines of `====`.
@@ -69,11 +69,11 @@ fn a_scenario_has_one_release_or_two() {
         ("", &[older, newer], [older, newer]),
     ] {
         let text = format!("scenario own\n{line}\nstore 1,2,3 tikv\ntable t.a\n");
-        let saved = Saved::opening(Scenario::parse("own.scn", &text).expect(line));
-        let Saved { scenario, record, .. } = Saved::from_link(&saved.link()).expect(line);
+        let saved = SavedRun::at_start(Scenario::parse("own.scn", &text).expect(line));
+        let SavedRun { scenario, record, .. } = SavedRun::from_link(&saved.to_link()).expect(line);
         assert_eq!(&*scenario.releases, releases, "{line}");
-        assert_eq!(scenario.releases.compared(), compared, "{line}");
-        assert_eq!(record.worlds.len(), releases.len(), "{line}");
+        assert_eq!(scenario.releases.comparison_pair(), compared, "{line}");
+        assert_eq!(record.clusters.len(), releases.len(), "{line}");
     }
 }
 

@@ -71,15 +71,15 @@ pub(super) fn plans(
     expected: &[(RecoveryStage, Plans)],
     got: &[(RecoveryStage, Plans)],
 ) -> Vec<Difference> {
-    let (expected, got) = (by_stage(expected), by_stage(got));
-    let unexpected = got.iter().filter(|(round, _)| find(&expected, *round).is_none());
+    let (expected, got) = (plans_by_round(expected), plans_by_round(got));
+    let unexpected = got.iter().filter(|(round, _)| plans_of_round(&expected, *round).is_none());
     let rounds = expected.iter().chain(unexpected).map(|(round, _)| *round);
 
     let no_plans = Plans::new();
     let mut differences = Vec::new();
     for round in rounds {
-        let expected = find(&expected, round).unwrap_or(&no_plans);
-        let got = find(&got, round).unwrap_or(&no_plans);
+        let expected = plans_of_round(&expected, round).unwrap_or(&no_plans);
+        let got = plans_of_round(&got, round).unwrap_or(&no_plans);
         let stores: SortedSet<StoreId> = expected.keys().chain(got.keys()).copied().collect();
         for store in stores {
             let text = |plans: &Plans| plans.get(&store).map(format::plan).unwrap_or_default();
@@ -108,12 +108,12 @@ impl fmt::Display for Round {
     }
 }
 
-type ByStage = Vec<(Round, Plans)>;
+type RoundPlans = Vec<(Round, Plans)>;
 
 /// Normalizes a run's plans for comparison: numbers repeated stages, drops empty plans, and sorts
 /// the failed stores, which PD lists in the order of a Go map.
-fn by_stage(entered: &[(RecoveryStage, Plans)]) -> ByStage {
-    let mut rounds: ByStage = Vec::new();
+fn plans_by_round(entered: &[(RecoveryStage, Plans)]) -> RoundPlans {
+    let mut rounds: RoundPlans = Vec::new();
     for (stage, plans) in entered {
         let repeats = rounds.iter().filter(|(earlier, _)| earlier.stage == *stage).count();
         let non_empty = plans.iter().filter(|(_, plan)| !format::plan(plan).is_empty());
@@ -131,7 +131,7 @@ fn with_sorted_stores(plan: &RecoveryPlan) -> RecoveryPlan {
     plan
 }
 
-fn find(rounds: &ByStage, wanted: Round) -> Option<&Plans> {
+fn plans_of_round(rounds: &RoundPlans, wanted: Round) -> Option<&Plans> {
     rounds.iter().find(|(round, _)| *round == wanted).map(|(_, plans)| plans)
 }
 

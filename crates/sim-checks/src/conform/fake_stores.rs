@@ -75,15 +75,15 @@ impl FakeStores {
         let peers = self.reports.values_mut().flat_map(|report| &mut report.peer_reports);
         for peer in peers.filter(|peer| peer.region.id == demote.region) {
             let region = Arc::make_mut(&mut peer.region);
-            settle(region, executing);
-            leave(region, demote, learners);
+            leave_joint_and_promote(region, executing);
+            demote_failed(region, demote, learners);
             region.epoch.conf_ver += 1;
         }
     }
 }
 
 /// Leaves a joint state, and promotes the executing store's peer if it is a learner.
-fn settle(region: &mut Region, executing: StoreId) {
+fn leave_joint_and_promote(region: &mut Region, executing: StoreId) {
     for peer in &mut region.peers {
         peer.role = match peer.role {
             PeerRole::Learner if peer.store == executing => PeerRole::Voter,
@@ -94,7 +94,7 @@ fn settle(region: &mut Region, executing: StoreId) {
 }
 
 /// Demotes the listed voters to learners. Listed learners are removed, except by older TiKVs.
-fn leave(region: &mut Region, demote: &DemotePlan, learners: LearnersOnDemotion) {
+fn demote_failed(region: &mut Region, demote: &DemotePlan, learners: LearnersOnDemotion) {
     let listed = |id| demote.failed_voters.iter().any(|peer| peer.id == id);
     region.peers.retain(|peer| match (peer.role, learners) {
         (PeerRole::Learner, LearnersOnDemotion::Remove) => !listed(peer.id),

@@ -6,7 +6,7 @@ use sim::region::{Key, Peer, Region};
 
 /// Stages by name, `CollectReport, ForceLeader, …`.
 pub(super) fn stages(stages: &[RecoveryStage]) -> String {
-    listed(stages.iter().map(|stage| stage.name()))
+    comma_separated(stages.iter().map(|stage| stage.name()))
 }
 
 /// One line for each order in a plan.
@@ -16,10 +16,13 @@ pub(super) fn plan(plan: &RecoveryPlan) -> Vec<String> {
         if plan.enter_force_leaders.is_empty() {
             lines.push("stay force leader where you are".to_owned());
         } else {
-            lines.push(format!("force leader on regions: {}", listed(&plan.enter_force_leaders)));
+            lines.push(format!(
+                "force leader on regions: {}",
+                comma_separated(&plan.enter_force_leaders)
+            ));
         }
         if !plan.failed_stores.is_empty() {
-            lines.push(format!("failed stores {}", listed(&plan.failed_stores)));
+            lines.push(format!("failed stores {}", comma_separated(&plan.failed_stores)));
         }
     }
     lines.extend(plan.demotes.iter().map(demote));
@@ -39,7 +42,7 @@ pub(super) fn peers(peers: &[Peer]) -> String {
     if peers.is_empty() {
         return "(none)".to_owned();
     }
-    listed(peers.iter().map(|peer| format!("{{ {peer} }}")))
+    comma_separated(peers.iter().map(|peer| format!("{{ {peer} }}")))
 }
 
 pub(super) fn report(report: &PeerReport) -> String {
@@ -66,6 +69,6 @@ pub(super) fn key(key: &Key) -> String {
     }
 }
 
-fn listed<T: ToString>(items: impl IntoIterator<Item = T>) -> String {
+fn comma_separated<T: ToString>(items: impl IntoIterator<Item = T>) -> String {
     items.into_iter().map(|item| item.to_string()).collect::<Vec<_>>().join(", ")
 }

@@ -92,7 +92,7 @@ fn outcomes(case: &Case) -> Vec<CaseResult> {
 /// The result for a case that is not replayed: it says where the case is tested, or why it is not.
 fn ported_test(name: &str, kind: impl Display) -> CaseResult {
     let reason = ported::NOT_EXPRESSED.iter().find(|(left_out, _)| *left_out == name);
-    let skipped = match (ported::place_of(name), reason) {
+    let skipped = match (ported::file_of_test(name), reason) {
         (Some(file), _) => format!("{kind}: described in text, tested in {file}"),
         (None, Some((_, reason))) => format!("{kind}: {reason}"),
         (None, None) => format!("{kind}: described in text, tested nowhere"),

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use serde::Deserialize;
 use sim::ids::{HOUR, MINUTE};
-use sim::pd::decision::Situation;
+use sim::pd::decision::CheckerInput;
 use sim::pd::region_tree::RegionInfo;
 use sim::pd::stores::StoreRecord;
 use sim::placement::{LabelConstraint, LabelOp, Rule, RuleGroup, RuleRole};
@@ -147,14 +147,14 @@ impl Case {
         let mut rules = self.rules.iter().map(CaseRule::rule).collect::<Result<Vec<_>, _>>()?;
         // PD's default rule exists whatever other rules were written.
         if !rules.iter().any(|rule| rule.name() == ("pd", "default")) {
-            rules.push(Rule::default_of(3));
+            rules.push(Rule::pd_default(3));
         }
 
         let records = self.stores.iter().map(|store| (StoreId(store.id), store.record()));
         let sizes = self.stores.iter().map(|store| (StoreId(store.id), store.region_size_mb));
-        let input = Situation {
+        let input = CheckerInput {
             now: NOW,
-            knobs: Release::V8_5_7.knobs(),
+            behaviors: Release::V8_5_7.behaviors(),
             stores: records.collect(),
             held_mib: sizes.collect(),
             rules,
@@ -258,7 +258,7 @@ impl CaseRule {
             constraints: self.label_constraints.iter().map(constraint).collect::<Result<_, _>>()?,
             location_labels: self.location_labels.clone(),
             isolation_level: self.isolation_level.clone(),
-            ..Rule::default_of(self.count)
+            ..Rule::pd_default(self.count)
         })
     }
 }

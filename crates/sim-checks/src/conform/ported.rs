@@ -86,7 +86,7 @@ pub const NOT_EXPRESSED: [(&str, &str); 4] = [
 ];
 
 /// The file, from the root of the repository, that has the test of this name; `None` if none has.
-pub fn place_of(name: &str) -> Option<&'static str> {
+pub fn file_of_test(name: &str) -> Option<&'static str> {
     let has_test = |(_, names): &&(&str, &[&str])| names.contains(&name);
     PORTED.iter().find(has_test).map(|(file, _)| *file)
 }

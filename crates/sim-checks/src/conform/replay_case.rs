@@ -9,7 +9,7 @@ use sim::pd::stores::{IdAllocator, StoreRecord, StoreTable};
 use sim::pd::unsafe_recovery::{RecoveryEnv, RecoveryRequest, UnsafeRecovery};
 use sim::release::{LearnersOnDemotion, OrphanedPeers};
 use sim::store::StoreMeta;
-use sim::{EventKind, Knobs, Millis, RecoveryOptions, StoreId};
+use sim::{EventKind, Millis, RecoveryOptions, ReleaseBehaviors, StoreId};
 
 use super::case::{Case, CaseReport, ScriptStep, Variant};
 use super::difference::{self, Difference, Plans};
@@ -21,14 +21,14 @@ const HEARTBEATS_MAX: usize = 1_000;
 
 /// A fault to inject into a replay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Fault {
+enum InjectedFault {
     None,
     /// The first time it is asked, the store does not become force leader.
     NoForceLeaderAtFirst(StoreId),
 }
 
 /// The course of one replay.
-struct Run {
+struct CaseReplay {
     stages: Vec<RecoveryStage>,
     /// The plans of each stage, by store.
     plans: Vec<(RecoveryStage, Plans)>,
@@ -40,9 +40,9 @@ struct Run {
 pub(super) fn all_runs(case: &Case) -> Vec<(String, CaseStatus)> {
     // The stores of a case carry out whatever PD lists.
     let learners_on_demotion = LearnersOnDemotion::Remove;
-    let knobs = Knobs { learners_on_demotion, ..case.release.0.knobs() };
+    let behaviors = ReleaseBehaviors { learners_on_demotion, ..case.release.0.behaviors() };
     let failed = failed_stores(case);
-    let idle = UnsafeRecovery::new(sim::KnobReader::new(knobs));
+    let idle = UnsafeRecovery::new(sim::BehaviorReader::new(behaviors));
     if let Err(refusal) = idle.check_start(Millis::ZERO, &store_table(case), request(case, &failed))
     {
         let got = vec![format!("refused: {refusal}")];
@@ -51,13 +51,13 @@ pub(super) fn all_runs(case: &Case) -> Vec<(String, CaseStatus)> {
         return vec![(case.name.clone(), CaseStatus::Failed(vec![difference]))];
     }
 
-    let plain = run(case, knobs, Fault::None);
+    let plain = run(case, behaviors, InjectedFault::None);
     let mut runs = vec![(case.name.clone(), status(differences(case, &plain)))];
-    if let Some(status) = faulty_run(case, knobs) {
+    if let Some(status) = faulty_run(case, behaviors) {
         runs.push((format!("{}/script", case.name), status));
     }
     for variant in &case.variants_derived_not_in_test {
-        let run = run(case, knobs_of(variant, knobs), Fault::None);
+        let run = run(case, variant_behaviors(variant, behaviors), InjectedFault::None);
         let name = format!("{}/{}", case.name, variant.variant);
         runs.push((name, status(variant_differences(variant, &run))));
     }
@@ -70,7 +70,7 @@ fn status(differences: Vec<Difference>) -> CaseStatus {
 
 /// Replays the case with one store that does not become force leader when first asked. `None` if
 /// the case describes no such run, by a script or by the stages that must then follow.
-fn faulty_run(case: &Case, knobs: Knobs) -> Option<CaseStatus> {
+fn faulty_run(case: &Case, behaviors: ReleaseBehaviors) -> Option<CaseStatus> {
     let stages = case.expected.stages_with_fault();
     if stages.is_none() && case.script.is_empty() {
         return None;
@@ -88,7 +88,7 @@ fn faulty_run(case: &Case, knobs: Knobs) -> Option<CaseStatus> {
         ));
     };
 
-    let got = run(case, knobs, Fault::NoForceLeaderAtFirst(store)).stages;
+    let got = run(case, behaviors, InjectedFault::NoForceLeaderAtFirst(store)).stages;
     let scripted = || {
         let steps = case.script.iter().filter_map(|step| step.expect_stage.map(|stage| stage.0));
         std::iter::once(RecoveryStage::CollectReport).chain(steps).collect()
@@ -101,21 +101,21 @@ fn faulty_run(case: &Case, knobs: Knobs) -> Option<CaseStatus> {
 }
 
 /// The behaviors of a variant. Its name lists its fixes by pull request, or starts with "both".
-fn knobs_of(variant: &Variant, fixed: Knobs) -> Knobs {
+fn variant_behaviors(variant: &Variant, fixed: ReleaseBehaviors) -> ReleaseBehaviors {
     let has = |fix: &str| variant.variant.contains(fix) || variant.variant.starts_with("both");
     let learners_on_demotion =
         if has("#18760") { LearnersOnDemotion::Remove } else { LearnersOnDemotion::Keep };
     let orphaned_peers = if has("#9554") { OrphanedPeers::List } else { OrphanedPeers::Ignore };
-    Knobs { learners_on_demotion, orphaned_peers, ..fixed }
+    ReleaseBehaviors { learners_on_demotion, orphaned_peers, ..fixed }
 }
 
 /// Runs the case's recovery to its end, and records its stages and plans.
-fn run(case: &Case, knobs: Knobs, mut fault: Fault) -> Run {
+fn run(case: &Case, behaviors: ReleaseBehaviors, mut fault: InjectedFault) -> CaseReplay {
     let mut stores = store_table(case);
     let mut ids = IdAllocator::starting_at(1);
     let mut events = EventLog::default();
-    let mut recovery = start(case, knobs, &mut stores, &mut events);
-    let learners = knobs.learners_on_demotion;
+    let mut recovery = start(case, behaviors, &mut stores, &mut events);
+    let learners = behaviors.learners_on_demotion;
     let mut fake_stores = FakeStores::new(initial_reports(case), recovery.step(), learners);
     let mut plans = Vec::new();
 
@@ -135,23 +135,23 @@ fn run(case: &Case, knobs: Knobs, mut fault: Fault) -> Run {
 
         let Some(plan) = plan else { continue };
         fake_stores.carry_out(store, &plan);
-        if fault == Fault::NoForceLeaderAtFirst(store) && plan.force_leader.is_some() {
+        if fault == InjectedFault::NoForceLeaderAtFirst(store) && plan.force_leader.is_some() {
             fake_stores.exit_force_leader(store);
-            fault = Fault::None;
+            fault = InjectedFault::None;
         }
     }
-    Run { stages: stages(&events), plans, fake_stores }
+    CaseReplay { stages: stages(&events), plans, fake_stores }
 }
 
 /// A controller on which the case's command has been started.
 fn start(
     case: &Case,
-    knobs: Knobs,
+    behaviors: ReleaseBehaviors,
     stores: &mut StoreTable,
     events: &mut EventLog,
 ) -> UnsafeRecovery {
     let failed = failed_stores(case);
-    let mut recovery = UnsafeRecovery::new(sim::KnobReader::new(knobs));
+    let mut recovery = UnsafeRecovery::new(sim::BehaviorReader::new(behaviors));
     recovery.start(Millis::ZERO, stores, request(case, &failed), None, events);
     recovery
 }
@@ -212,7 +212,7 @@ fn stages(events: &EventLog) -> Vec<RecoveryStage> {
 }
 
 /// Compares a replay with the case's expected stages, plans and final reports.
-fn differences(case: &Case, run: &Run) -> Vec<Difference> {
+fn differences(case: &Case, run: &CaseReplay) -> Vec<Difference> {
     let mut differences: Vec<Difference> = Vec::new();
     differences.extend(difference::stages("stages", &case.expected.stages(), &run.stages));
     differences.extend(difference::plans(&case.expected.plans(), &run.plans));
@@ -225,7 +225,7 @@ fn differences(case: &Case, run: &Run) -> Vec<Difference> {
 }
 
 /// Compares a replay with a variant's expected stages, demotions and final members.
-fn variant_differences(variant: &Variant, run: &Run) -> Vec<Difference> {
+fn variant_differences(variant: &Variant, run: &CaseReplay) -> Vec<Difference> {
     let mut differences: Vec<Difference> = Vec::new();
     differences.extend(difference::stages("stages", &variant.stages(), &run.stages));
 

@@ -9,7 +9,7 @@ use sim::sorted::{SortedMap, SortedSet};
 use std::fmt;
 
 use sim::event::{DestroyReason, EventKind, RecoveryStage, ResolveVerdict};
-use sim::invariants::{self, Broken, Invariant};
+use sim::invariants::{self, Invariant, Violation};
 use sim::message::GetStoreError;
 use sim::pd::stores::StoreRecord;
 use sim::raftstore::{PD_HEARTBEAT_MS, STALE_CHECK_MS, Store};
@@ -17,7 +17,7 @@ use sim::region::{Peer, PeerRole};
 use sim::store::{Engine, StoreState, StoreStatus};
 use sim::{Cluster, DeadReason, RegionId, StoreId};
 
-use super::detection::misled;
+use super::detection::auto_detect_mistake;
 
 /// A kind of failure at the end of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -129,13 +129,13 @@ impl Anomaly {
 
 /// An anomaly, and where it occurred.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Found {
+pub struct SweepFinding {
     pub anomaly: Anomaly,
     /// The details, e.g. `region 10 keeps 13 on store 4, which is a Tombstone`.
     pub details: String,
 }
 
-impl fmt::Display for Found {
+impl fmt::Display for SweepFinding {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}: {}", self.anomaly.name(), self.details)
     }
@@ -147,42 +147,44 @@ const REFILL_MS: u64 = STALE_CHECK_MS + PD_HEARTBEAT_MS;
 
 /// The anomalies of a cluster that has had time to converge. A violation that only follows from
 /// another one is left out.
-pub(super) fn judge(cluster: &Cluster) -> Vec<Found> {
+pub(super) fn find_anomalies(cluster: &Cluster) -> Vec<SweepFinding> {
     let mut findings = Vec::new();
-    for violation in cluster.broken_invariants() {
+    for violation in cluster.violations() {
         let anomaly = Anomaly::BrokenInvariant(violation.invariant);
-        findings.push(Found { anomaly, details: violation.to_string() });
+        findings.push(SweepFinding { anomaly, details: violation.to_string() });
     }
     findings.extend(panics(cluster));
 
-    let liveness_violations = invariants::unmet(cluster);
-    let root_causes = Roots::of(cluster, &liveness_violations);
+    let liveness_violations = invariants::liveness_violations(cluster);
+    let root_causes = RootCauses::new(cluster, &liveness_violations);
     for violation in &liveness_violations {
         let anomaly = match root_causes.explain(cluster, violation) {
             Some(Explained::By(anomaly)) => anomaly,
             Some(Explained::ByAnother) => continue,
-            None => finding_of(violation, cluster),
+            None => classify_violation(violation, cluster),
         };
-        findings.push(Found { anomaly, details: violation.to_string() });
+        findings.push(SweepFinding { anomaly, details: violation.to_string() });
     }
 
     findings.extend(tombstone_while_drained(cluster));
-    findings.extend(loops_for_erased(cluster));
+    findings.extend(resolve_loops_for_erased_stores(cluster));
     for [a, b] in invariants::replaced_while_moved(cluster) {
         let anomaly = if cluster.is_edited(a) || cluster.is_edited(b) {
             Anomaly::TikvCtlMisused
-        } else if root_causes.outlived.contains(&a) || root_causes.outlived.contains(&b) {
+        } else if root_causes.replaced_while_led.contains(&a)
+            || root_causes.replaced_while_led.contains(&b)
+        {
             Anomaly::BuriedStoreReturned
         } else {
             Anomaly::MovedDuringRecovery
         };
-        findings.push(Found { anomaly, details: format!("regions {a} and {b} share keys") });
+        findings.push(SweepFinding { anomaly, details: format!("regions {a} and {b} share keys") });
     }
     findings
 }
 
 /// Whether the Region's running operator is one that PD did not send.
-fn is_removal_unsent(cluster: &Cluster, violation: &Broken) -> bool {
+fn is_removal_unsent(cluster: &Cluster, violation: &Violation) -> bool {
     let operator = violation.region.and_then(|region| cluster.pd().operator(region));
     operator.is_some_and(|operator| {
         cluster.events().iter().any(|event| {
@@ -194,7 +196,7 @@ fn is_removal_unsent(cluster: &Cluster, violation: &Broken) -> bool {
 
 /// The anomaly for a violation that no root cause explains. For a dead peer it names the reason
 /// why PD has not removed it.
-fn finding_of(violation: &Broken, cluster: &Cluster) -> Anomaly {
+fn classify_violation(violation: &Violation, cluster: &Cluster) -> Anomaly {
     match violation.invariant {
         Invariant::NoDeadPeers if was_repaired_by_operator(cluster, violation.region) => {
             Anomaly::OperatorDuringRecovery
@@ -203,9 +205,11 @@ fn finding_of(violation: &Broken, cluster: &Cluster) -> Anomaly {
         Invariant::NoDeadPeers if has_dead_surplus_voter(cluster, violation.region) => {
             Anomaly::DeadSurplusVoter
         }
-        Invariant::NoDeadPeers if is_kept_away(cluster, violation) => Anomaly::LeftoverUntold,
+        Invariant::NoDeadPeers if is_blocked_by_stale_peer(cluster, violation) => {
+            Anomaly::LeftoverUntold
+        }
         Invariant::NoDeadPeers if is_tiflash(cluster, violation.store) => {
-            if a_recovery_failed(cluster) {
+            if has_any_recovery_failed(cluster) {
                 Anomaly::DeadAfterFailedRecovery
             } else {
                 Anomaly::DeadLearner
@@ -216,10 +220,10 @@ fn finding_of(violation: &Broken, cluster: &Cluster) -> Anomaly {
         }
         Invariant::NoDeadPeers => Anomaly::DeadPeer,
         Invariant::TablesAvailable => Anomaly::TableUnavailable,
-        Invariant::EveryKeyLed => why_unled(cluster, violation.region),
+        Invariant::EveryKeyLed => classify_leaderless(cluster, violation.region),
         Invariant::KnownStoresResolve => Anomaly::KnownStoreUnresolved,
         Invariant::NoLiveStoreBlacklisted => match violation.store {
-            Some(store) => not_dialled(cluster, store),
+            Some(store) => classify_blacklisted(cluster, store),
             None => Anomaly::BuriedStoreReturned,
         },
         Invariant::OperatorsEnd => Anomaly::OperatorStuck,
@@ -241,14 +245,14 @@ fn finding_of(violation: &Broken, cluster: &Cluster) -> Anomaly {
 }
 
 /// The reason why a region has no leader.
-fn why_unled(cluster: &Cluster, region: Option<RegionId>) -> Anomaly {
+fn classify_leaderless(cluster: &Cluster, region: Option<RegionId>) -> Anomaly {
     if is_judged_by_learner(cluster, region) {
         return Anomaly::JudgedByLearner;
     }
     if counts_on_destroyed(cluster, region) {
         return Anomaly::CountsOnDestroyed;
     }
-    region.and_then(|id| misled(cluster, id)).unwrap_or(Anomaly::KeysWithoutLeader)
+    region.and_then(|id| auto_detect_mistake(cluster, id)).unwrap_or(Anomaly::KeysWithoutLeader)
 }
 
 fn is_tiflash(cluster: &Cluster, store: Option<StoreId>) -> bool {
@@ -256,7 +260,7 @@ fn is_tiflash(cluster: &Cluster, store: Option<StoreId>) -> bool {
     store.is_some_and(|store| store.meta().engine == Engine::TiFlash)
 }
 
-fn a_recovery_failed(cluster: &Cluster) -> bool {
+fn has_any_recovery_failed(cluster: &Cluster) -> bool {
     let failed = RecoveryStage::Failed;
     cluster.events().iter().any(
         |event| matches!(&event.kind, EventKind::RecoveryStage { stage, .. } if *stage == failed),
@@ -292,19 +296,19 @@ fn was_repaired_by_operator(cluster: &Cluster, region: Option<RegionId>) -> bool
 
     let later_events = || events[destruction..].iter().map(|event| &event.kind);
     let mut during_recovery = later_events().take_while(|kind| !ends_recovery(kind));
-    during_recovery.any(|kind| changes(kind, region.id))
-        && !later_events().any(|kind| demotes(kind, region.id))
+    during_recovery.any(|kind| is_member_change_of(kind, region.id))
+        && !later_events().any(|kind| is_demotion_of(kind, region.id))
 }
 
 fn ends_recovery(kind: &EventKind) -> bool {
     matches!(kind, EventKind::RecoveryStage { stage, .. } if !stage.is_running())
 }
 
-fn demotes(kind: &EventKind, id: RegionId) -> bool {
+fn is_demotion_of(kind: &EventKind, id: RegionId) -> bool {
     matches!(kind, EventKind::DemotionProposed { region, .. } if *region == id)
 }
 
-fn changes(kind: &EventKind, id: RegionId) -> bool {
+fn is_member_change_of(kind: &EventKind, id: RegionId) -> bool {
     matches!(kind, EventKind::MembershipChanged { region, .. } if region.id == id)
 }
 
@@ -321,7 +325,7 @@ fn is_judged_by_learner(cluster: &Cluster, region: Option<RegionId>) -> bool {
 
 /// Whether a stale peer of another region keeps the dead peer from being created on its store: it
 /// has overlapping keys, no leader, and no way to learn of its removal.
-fn is_kept_away(cluster: &Cluster, dead: &Broken) -> bool {
+fn is_blocked_by_stale_peer(cluster: &Cluster, dead: &Violation) -> bool {
     let region = dead.region.and_then(|id| cluster.newest_region(id));
     let store = dead.store.and_then(|id| cluster.store(id)).filter(|store| store.is_running());
     let (Some(region), Some(store)) = (region, store) else { return false };
@@ -382,7 +386,7 @@ fn was_unknown(cluster: &Cluster, store: StoreId) -> bool {
 }
 
 /// The reason why a running store is on a blacklist.
-fn not_dialled(cluster: &Cluster, store: StoreId) -> Anomaly {
+fn classify_blacklisted(cluster: &Cluster, store: StoreId) -> Anomaly {
     if was_unknown(cluster, store) {
         Anomaly::BlacklistedLiveStore
     } else {
@@ -391,7 +395,7 @@ fn not_dialled(cluster: &Cluster, store: StoreId) -> Anomaly {
 }
 
 /// The running Offline stores that a store in service has blacklisted.
-fn fading(cluster: &Cluster) -> SortedSet<StoreId> {
+fn blacklisted_offline_stores(cluster: &Cluster) -> SortedSet<StoreId> {
     let state = |store: StoreId| cluster.pd().stores().get(&store).map(|record| record.state);
     let is_in_service = |store: &&Store| {
         store.is_running() && state(store.id()).is_some_and(|state| state != StoreState::Tombstone)
@@ -403,25 +407,25 @@ fn fading(cluster: &Cluster) -> SortedSet<StoreId> {
 }
 
 /// The conditions in a cluster from which other violations follow.
-struct Roots {
+struct RootCauses {
     /// Running stores that another store has blacklisted.
-    unheard: SortedSet<StoreId>,
+    blacklisted: SortedSet<StoreId>,
     /// Running Offline stores that another store has blacklisted.
-    fading: SortedSet<StoreId>,
+    blacklisted_offline: SortedSet<StoreId>,
     /// Given-up stores that run again, or that PD has admitted again.
     returned: SortedSet<StoreId>,
     /// Whether the last recovery has failed and counted on one of these.
     failed_with_returned: bool,
     /// Regions that PD rejects as stale, and the replaced ones that it keeps instead.
-    ignored: SortedSet<RegionId>,
+    rejected_by_pd: SortedSet<RegionId>,
     /// Regions that keep a dead peer.
     with_dead_peers: SortedSet<RegionId>,
     /// Those of them with a dead peer on TiFlash.
-    learners: SortedSet<RegionId>,
+    with_dead_learners: SortedSet<RegionId>,
     /// Regions without a leader.
-    unled: SortedSet<RegionId>,
+    leaderless: SortedSet<RegionId>,
     /// Regions that a recovery has replaced, although they had a leader on a Tombstone store.
-    outlived: SortedSet<RegionId>,
+    replaced_while_led: SortedSet<RegionId>,
 }
 
 /// How a root cause accounts for a violation.
@@ -432,9 +436,9 @@ enum Explained {
     ByAnother,
 }
 
-impl Roots {
+impl RootCauses {
     /// Finds the root causes, given the violated liveness invariants.
-    fn of(cluster: &Cluster, violations: &[Broken]) -> Roots {
+    fn new(cluster: &Cluster, violations: &[Violation]) -> RootCauses {
         let violations_of =
             |invariant| violations.iter().filter(move |violation| violation.invariant == invariant);
         let regions_violating =
@@ -443,21 +447,21 @@ impl Roots {
         let dead_on_tiflash = violations_of(Invariant::NoDeadPeers)
             .filter(|violation| is_tiflash(cluster, violation.store));
         let has_recovery_failed = cluster.pd().recovery().stage() == RecoveryStage::Failed;
-        Roots {
-            unheard: blacklisted.filter_map(|violation| violation.store).collect(),
-            fading: fading(cluster),
-            returned: returned(cluster),
-            failed_with_returned: has_recovery_failed && recovery_counts_on_the_past(cluster),
-            ignored: ignored(cluster),
+        RootCauses {
+            blacklisted: blacklisted.filter_map(|violation| violation.store).collect(),
+            blacklisted_offline: blacklisted_offline_stores(cluster),
+            returned: returned_stores(cluster),
+            failed_with_returned: has_recovery_failed && recovery_hears_replaced_peers(cluster),
+            rejected_by_pd: regions_rejected_by_pd(cluster),
             with_dead_peers: regions_violating(Invariant::NoDeadPeers),
-            learners: dead_on_tiflash.filter_map(|violation| violation.region).collect(),
-            unled: regions_violating(Invariant::EveryKeyLed),
-            outlived: outlived(cluster),
+            with_dead_learners: dead_on_tiflash.filter_map(|violation| violation.region).collect(),
+            leaderless: regions_violating(Invariant::EveryKeyLed),
+            replaced_while_led: regions_replaced_while_led(cluster),
         }
     }
 
     /// How a root cause accounts for a liveness violation; `None` if none does.
-    fn explain(&self, cluster: &Cluster, violation: &Broken) -> Option<Explained> {
+    fn explain(&self, cluster: &Cluster, violation: &Violation) -> Option<Explained> {
         let Some(region) = violation.region else {
             return self.explain_without_region(cluster, violation.invariant);
         };
@@ -475,22 +479,27 @@ impl Roots {
         let members = cluster.newest_region(region).map_or(&[][..], |region| &region.peers);
         let has_member_on =
             |stores: &SortedSet<StoreId>| members.iter().any(|peer| stores.contains(&peer.store));
-        if has_member_on(&self.unheard) {
+        if has_member_on(&self.blacklisted) {
             return Some(Explained::ByAnother);
         }
-        if let Some(member) = members.iter().find(|member| self.fading.contains(&member.store)) {
-            return Some(Explained::By(not_dialled(cluster, member.store)));
+        if let Some(member) =
+            members.iter().find(|member| self.blacklisted_offline.contains(&member.store))
+        {
+            return Some(Explained::By(classify_blacklisted(cluster, member.store)));
         }
         let is_brought_back = !self.returned.is_empty() && cluster.may_have_two_leaders(region);
-        if has_member_on(&self.returned) || is_brought_back || is_contested(cluster, region) {
+        if has_member_on(&self.returned)
+            || is_brought_back
+            || overlaps_replaced_region(cluster, region)
+        {
             return Some(Explained::By(Anomaly::BuriedStoreReturned));
         }
 
         // The region competes with one from before or after a recovery.
-        if self.ignored.contains(&region) {
+        if self.rejected_by_pd.contains(&region) {
             return Some(Explained::By(Anomaly::RecreatedRegionIgnored));
         }
-        if self.outlived.contains(&region) {
+        if self.replaced_while_led.contains(&region) {
             return Some(Explained::By(Anomaly::BuriedStoreReturned));
         }
 
@@ -500,7 +509,8 @@ impl Roots {
         {
             return Some(Explained::ByAnother);
         }
-        let is_reported = self.with_dead_peers.contains(&region) || self.unled.contains(&region);
+        let is_reported =
+            self.with_dead_peers.contains(&region) || self.leaderless.contains(&region);
         if is_about_table && (is_reported || self.is_outdated(cluster, region)) {
             return Some(Explained::ByAnother);
         }
@@ -511,10 +521,10 @@ impl Roots {
     /// recovery has left keys without one.
     fn explain_without_region(&self, cluster: &Cluster, invariant: Invariant) -> Option<Explained> {
         if invariant == Invariant::TablesAvailable {
-            if let Some(anomaly) = self.drives_out(cluster) {
+            if let Some(anomaly) = self.why_missing_from_pd(cluster) {
                 return Some(Explained::By(anomaly));
             }
-            return (!self.unled.is_empty()).then_some(Explained::ByAnother);
+            return (!self.leaderless.is_empty()).then_some(Explained::ByAnother);
         }
         let has_recovery_failed = cluster.pd().recovery().stage() == RecoveryStage::Failed;
         (invariant == Invariant::EveryKeyLed && has_recovery_failed).then_some(Explained::ByAnother)
@@ -524,20 +534,20 @@ impl Roots {
     /// report it.
     fn is_outdated(&self, cluster: &Cluster, id: RegionId) -> bool {
         let Some(old) = cluster.pd().region(id) else { return false };
-        let mut leaderless = self.unled.iter().filter_map(|id| cluster.newest_region(*id));
+        let mut leaderless = self.leaderless.iter().filter_map(|id| cluster.newest_region(*id));
         cluster.leader_of(id).is_none() && leaderless.any(|new| new.overlaps(&old.region))
     }
 
     /// Why PD's cache lacks a region that has a leader: PD prefers other regions with the same
     /// keys, which a returned store has brought back, or which PD kept in its storage.
-    fn drives_out(&self, cluster: &Cluster) -> Option<Anomaly> {
+    fn why_missing_from_pd(&self, cluster: &Cluster) -> Option<Anomaly> {
         let with_leader = cluster.region_ids().filter(|id| cluster.leader_of(*id).is_some());
         for id in with_leader.filter(|id| cluster.pd().region(*id).is_none()) {
-            let is_rejected = self.ignored.contains(&id);
+            let is_rejected = self.rejected_by_pd.contains(&id);
             if is_rejected && self.returned.is_empty() {
                 return Some(Anomaly::RecreatedRegionIgnored);
             }
-            if is_rejected || is_contested(cluster, id) {
+            if is_rejected || overlaps_replaced_region(cluster, id) {
                 return Some(Anomaly::BuriedStoreReturned);
             }
         }
@@ -547,31 +557,32 @@ impl Roots {
     /// Whether a member on TiKV is one too many, and stays since a TiFlash learner of the region is
     /// a dead peer too: PD keeps the last surplus member until all others are healthy.
     /// PD: `rule_checker.go:fixOrphanPeers`.
-    fn waits_for_learner(&self, cluster: &Cluster, dead: &Broken) -> bool {
-        let has_dead_learner = dead.region.is_some_and(|region| self.learners.contains(&region));
+    fn waits_for_learner(&self, cluster: &Cluster, dead: &Violation) -> bool {
+        let has_dead_learner =
+            dead.region.is_some_and(|region| self.with_dead_learners.contains(&region));
         has_dead_learner && !is_tiflash(cluster, dead.store)
     }
 }
 
 /// Given-up stores that were started again, or that PD has a live record of again.
-pub(super) fn returned(cluster: &Cluster) -> SortedSet<StoreId> {
+pub(super) fn returned_stores(cluster: &Cluster) -> SortedSet<StoreId> {
     let records = cluster.pd().stores();
     let is_tombstone = |record: &StoreRecord| record.state == StoreState::Tombstone;
     let is_admitted =
         |store: &StoreId| records.get(store).is_some_and(|record| !is_tombstone(record));
-    cluster.given_up().filter(is_admitted).chain(cluster.returned()).collect()
+    cluster.given_up_stores().filter(is_admitted).chain(cluster.returned_stores()).collect()
 }
 
 /// Whether the recovery takes reports from a store with peers that an earlier one has replaced.
-pub(super) fn recovery_counts_on_the_past(cluster: &Cluster) -> bool {
-    let stale_stores = witnesses_of_the_past(cluster);
+pub(super) fn recovery_hears_replaced_peers(cluster: &Cluster) -> bool {
+    let stale_stores = stores_with_replaced_peers(cluster);
     cluster.pd().recovery().progress().any(|(store, _)| stale_stores.contains(&store))
 }
 
 /// The stores with peers that a recovery has replaced: those that returned, and all that have
 /// received peers of their regions since.
-fn witnesses_of_the_past(cluster: &Cluster) -> SortedSet<StoreId> {
-    let mut stores = returned(cluster);
+fn stores_with_replaced_peers(cluster: &Cluster) -> SortedSet<StoreId> {
+    let mut stores = returned_stores(cluster);
     if !stores.is_empty() {
         let has_replaced_peer = |store: &&Store| {
             store.peers().any(|peer| cluster.may_have_two_leaders(peer.region_id()))
@@ -582,7 +593,7 @@ fn witnesses_of_the_past(cluster: &Cluster) -> SortedSet<StoreId> {
 }
 
 /// Whether a region that a recovery has replaced is back on some store, and overlaps this one.
-fn is_contested(cluster: &Cluster, region: RegionId) -> bool {
+fn overlaps_replaced_region(cluster: &Cluster, region: RegionId) -> bool {
     let Some(newest) = cluster.newest_region(region) else { return false };
     let mut peers = cluster.stores().flat_map(|store| store.peers());
     peers.any(|peer| {
@@ -595,7 +606,7 @@ fn is_contested(cluster: &Cluster, region: RegionId) -> bool {
 /// same region, or overlapping ones without a leader, with a greater version from before a
 /// recovery.
 /// PD: `PreCheckPutRegion`.
-fn ignored(cluster: &Cluster) -> SortedSet<RegionId> {
+fn regions_rejected_by_pd(cluster: &Cluster) -> SortedSet<RegionId> {
     // An empty region counts too: PD may have lost its leader before the recovery's cache reset.
     let replaces_regions = |kind: &EventKind| {
         matches!(kind, EventKind::RegionCacheReset | EventKind::EmptyRegionCreated(_))
@@ -620,7 +631,7 @@ fn ignored(cluster: &Cluster) -> SortedSet<RegionId> {
 
 /// One finding for each store panic. These are expected where a recovery has replaced members that
 /// still run: the region then has two logs, which may contradict each other.
-fn panics(cluster: &Cluster) -> Vec<Found> {
+fn panics(cluster: &Cluster) -> Vec<SweepFinding> {
     let mut findings = Vec::new();
     for event in cluster.events() {
         if let EventKind::StorePanicked { store, region, .. } = &event.kind {
@@ -632,7 +643,7 @@ fn panics(cluster: &Cluster) -> Vec<Found> {
                 Anomaly::ReturnedStorePanicked
             };
             let details = format!("store {store} ended on the log of region {region}");
-            findings.push(Found { anomaly, details });
+            findings.push(SweepFinding { anomaly, details });
         }
     }
     findings
@@ -640,7 +651,7 @@ fn panics(cluster: &Cluster) -> Vec<Found> {
 
 /// One finding for each Offline store that became a Tombstone soon after a reset of PD's region
 /// cache, when it only looked empty.
-fn tombstone_while_drained(cluster: &Cluster) -> Vec<Found> {
+fn tombstone_while_drained(cluster: &Cluster) -> Vec<SweepFinding> {
     let mut findings = Vec::new();
     let mut last_reset = None;
     for event in cluster.events() {
@@ -653,7 +664,7 @@ fn tombstone_while_drained(cluster: &Cluster) -> Vec<Found> {
                 to: StoreStatus::Tombstone,
             } if last_reset.is_some_and(|reset| event.at.since(reset) < REFILL_MS) => {
                 let details = format!("store {store} became a Tombstone before it was empty");
-                findings.push(Found { anomaly: Anomaly::DrainedStoreBuried, details });
+                findings.push(SweepFinding { anomaly: Anomaly::DrainedStoreBuried, details });
             }
             _ => {}
         }
@@ -665,7 +676,7 @@ fn tombstone_while_drained(cluster: &Cluster) -> Vec<Found> {
 /// although they had a leader on a Tombstone store. That leader keeps running, and PD accepts its
 /// heartbeats and moves the region off its store: `grpc_service.go:RegionHeartbeat` does not check
 /// the store's state.
-fn outlived(cluster: &Cluster) -> SortedSet<RegionId> {
+fn regions_replaced_while_led(cluster: &Cluster) -> SortedSet<RegionId> {
     let mut leader_stores = SortedMap::new();
     let mut tombstones = SortedSet::new();
     let mut outlived = SortedSet::new();
@@ -701,14 +712,14 @@ fn outlived(cluster: &Cluster) -> SortedSet<RegionId> {
 }
 
 /// One finding for each connection that keeps resolving a store which PD has no record of.
-fn loops_for_erased(cluster: &Cluster) -> Vec<Found> {
+fn resolve_loops_for_erased_stores(cluster: &Cluster) -> Vec<SweepFinding> {
     let mut findings = Vec::new();
     for store in cluster.stores().filter(|store| store.is_running()) {
         for (id, connection) in store.client().connections() {
             let target = id.target;
-            if 0 < connection.failures && !cluster.pd().stores().contains_key(&target) {
+            if connection.failures > 0 && !cluster.pd().stores().contains_key(&target) {
                 let details = format!("store {} goes on to resolve {target}", store.id());
-                findings.push(Found { anomaly: Anomaly::LoopForErasedStore, details });
+                findings.push(SweepFinding { anomaly: Anomaly::LoopForErasedStore, details });
             }
         }
     }

@@ -8,20 +8,20 @@ use sim::sorted::SortedSet;
 
 use sim::event::RecoveryStage;
 use sim::ids::{MINUTE, SECOND};
-use sim::invariants::{self, Broken, Invariant};
+use sim::invariants::{self, Invariant, Violation};
 use sim::pd::identity::CLUSTER_ID;
 use sim::pd::unsafe_recovery::{DEFAULT_TIMEOUT_S, StoreProgress};
 use sim::placement::RuleChange;
 use sim::raftstore::{PD_HEARTBEAT_MS, PEER_DOWN_MS, STALE_CHECK_MS};
-use sim::refusal::PdFault;
+use sim::refusal::PdError;
 use sim::replication::{ReplicationMode, ReplicationOption};
 use sim::store::{DISCONNECTED_AFTER, DOWN_AFTER, Engine, StoreState};
 use sim::tidb::Table;
 use sim::{Cluster, Command, Halt, PdCommand, ScheduleConfig, Scheduler, Setting, StoreId};
 
-use super::anomaly::{Anomaly, Found, judge, recovery_counts_on_the_past};
-use super::detection::misled_recovery;
-use super::{Action, Plan, advance};
+use super::anomaly::{Anomaly, SweepFinding, find_anomalies, recovery_hears_replaced_peers};
+use super::detection::any_auto_detect_mistake;
+use super::{RandomPlan, ScriptAction, advance};
 
 /// How long a cluster may take to converge: PD waits half an hour for a store and ten minutes for a
 /// peer; a hibernated peer wakes at its second stale check; a leader reports each minute; and an
@@ -35,7 +35,7 @@ const RECOVERY_MS: u64 = DEFAULT_TIMEOUT_S * SECOND + 3 * MINUTE;
 /// How long regions may take to elect a leader: a hibernated peer wakes at its second stale check.
 const ELECTION_MS: u64 = 2 * STALE_CHECK_MS + 2 * MINUTE;
 /// How often the administrator checks the cluster.
-const LOOK_EVERY_MS: u64 = 10 * SECOND;
+const POLL_INTERVAL_MS: u64 = 10 * SECOND;
 /// How often the repair starts over when a restarted store crashes again, or a recovery fails.
 const ROUNDS: usize = 4;
 /// The `alloc_id` for `pd-recover`: above all ids that any plan uses.
@@ -45,16 +45,16 @@ const ALLOC_ID: u64 = 1_000_000_000_000;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SweepRun {
     /// The anomalies, safety violations first.
-    pub found: Vec<Found>,
+    pub findings: Vec<SweepFinding>,
     /// The plan's actions, followed by those of the repair.
-    pub actions: Vec<Action>,
+    pub actions: Vec<ScriptAction>,
     /// The digest of the whole run.
     pub fingerprint: u64,
 }
 
 impl SweepRun {
     /// Plays the plan, repairs the cluster, and classifies what is still wrong.
-    pub fn of(plan: &Plan) -> SweepRun {
+    pub fn from_plan(plan: &RandomPlan) -> SweepRun {
         let mut convergence = Convergence {
             cluster: plan.play_through(SECOND),
             actions: plan.actions.clone(),
@@ -63,10 +63,10 @@ impl SweepRun {
         };
         convergence.repair();
 
-        let mut found = judge(&convergence.cluster);
+        let mut found = find_anomalies(&convergence.cluster);
         found.extend(convergence.failures);
         SweepRun {
-            found,
+            findings: found,
             actions: convergence.actions,
             fingerprint: convergence.cluster.fingerprint(),
         }
@@ -76,30 +76,30 @@ impl SweepRun {
 /// A repair in progress.
 struct Convergence {
     cluster: Cluster,
-    actions: Vec<Action>,
+    actions: Vec<ScriptAction>,
     /// Stores that were started again; one that ends again is given up.
     started: SortedSet<StoreId>,
     /// The recoveries that have failed during the repair.
-    failures: Vec<Found>,
+    failures: Vec<SweepFinding>,
 }
 
 impl Convergence {
     /// Ends all faults, repairs PD, and then repairs stores and regions until the cluster
     /// converges.
     fn repair(&mut self) {
-        self.ask(Command::Heal(None));
+        self.apply_command(Command::Heal(None));
         self.wait_until(CONVERGENCE_MS, |cluster| !cluster.tiup().is_busy());
         self.repair_pd();
         self.reset_pd();
 
         for _ in 0..ROUNDS {
-            self.stop_strangers();
+            self.stop_unknown_and_removed_stores();
             self.start_stores();
             self.await_recovery();
-            self.give_up_the_lost();
-            self.reopen_regions();
-            self.adapt();
-            if self.converges() {
+            self.remove_lost_stores();
+            self.recover_leaderless_regions();
+            self.adapt_replica_counts();
+            if self.await_convergence() {
                 return;
             }
         }
@@ -108,20 +108,23 @@ impl Convergence {
     /// Gets PD serving again. A PD with empty disks, or another cluster's id, is rebuilt with
     /// `pd-recover`.
     fn repair_pd(&mut self) {
-        if self.ask_pd(PdCommand::StartPd) || !self.cluster.pd().is_serving() {
-            self.wait(LOOK_EVERY_MS);
+        if self.apply_pd_command(PdCommand::StartPd) || !self.cluster.pd().is_serving() {
+            self.wait(POLL_INTERVAL_MS);
         }
-        if self.cluster.pd().silence() == Some(PdFault::OtherCluster) {
-            self.ask_pd(PdCommand::StopPd);
-            self.ask_pd(PdCommand::LosePdDisks);
-            self.ask_pd(PdCommand::StartPd);
-            self.wait(LOOK_EVERY_MS);
+        if self.cluster.pd().unavailable_reason() == Some(PdError::OtherCluster) {
+            self.apply_pd_command(PdCommand::StopPd);
+            self.apply_pd_command(PdCommand::LosePdDisks);
+            self.apply_pd_command(PdCommand::StartPd);
+            self.wait(POLL_INTERVAL_MS);
         }
-        if self.cluster.pd().silence() == Some(PdFault::NotBootstrapped) {
-            self.ask_pd(PdCommand::RebuildPd { cluster_id: CLUSTER_ID, alloc_id: ALLOC_ID });
-            self.ask_pd(PdCommand::StopPd);
-            self.ask_pd(PdCommand::StartPd);
-            self.wait(LOOK_EVERY_MS);
+        if self.cluster.pd().unavailable_reason() == Some(PdError::NotBootstrapped) {
+            self.apply_pd_command(PdCommand::RebuildPd {
+                cluster_id: CLUSTER_ID,
+                alloc_id: ALLOC_ID,
+            });
+            self.apply_pd_command(PdCommand::StopPd);
+            self.apply_pd_command(PdCommand::StartPd);
+            self.wait(POLL_INTERVAL_MS);
         }
     }
 
@@ -129,18 +132,18 @@ impl Convergence {
     /// too: with one data centre lost for good, PD would keep stores from reaching each other.
     fn reset_pd(&mut self) {
         if self.cluster.pd().halt() == Halt::Halted {
-            self.ask_pd(PdCommand::SetHaltScheduling(Halt::Active));
+            self.apply_pd_command(PdCommand::SetHaltScheduling(Halt::Active));
         }
-        self.ask_pd(PdCommand::Set(Setting::MaxStoreDownTime(DOWN_AFTER)));
+        self.apply_pd_command(PdCommand::Set(Setting::MaxStoreDownTime(DOWN_AFTER)));
         let limit = ScheduleConfig::default().replica_schedule_limit;
         if self.cluster.pd().config().replica_schedule_limit != limit {
-            self.ask_pd(PdCommand::Set(Setting::ReplicaScheduleLimit(limit)));
+            self.apply_pd_command(PdCommand::Set(Setting::ReplicaScheduleLimit(limit)));
         }
 
         let custom = self.cluster.pd().rules().iter().filter(|rule| rule.is_custom());
         let custom: Vec<_> = custom.map(|rule| (rule.group.id.clone(), rule.id.clone())).collect();
         for (group, id) in custom {
-            self.ask_pd(PdCommand::Rules(RuleChange::Delete { group, id }));
+            self.apply_pd_command(PdCommand::Rules(RuleChange::Delete { group, id }));
         }
 
         // A new leader of PD cannot remove a scheduler before it has loaded it.
@@ -149,24 +152,24 @@ impl Convergence {
         }
         let stores: Vec<StoreId> = self.cluster.stores().map(|store| store.id()).collect();
         for store in stores {
-            self.ask_pd(PdCommand::RemoveScheduler(Scheduler::EvictLeader(store)));
+            self.apply_pd_command(PdCommand::RemoveScheduler(Scheduler::EvictLeader(store)));
         }
 
         if self.cluster.pd().replication().mode() == ReplicationMode::DrAutoSync {
             let majority = ReplicationOption::Mode(ReplicationMode::Majority);
-            self.ask_pd(PdCommand::SetReplication(majority));
+            self.apply_pd_command(PdCommand::SetReplication(majority));
         }
     }
 
-    fn ask_pd(&mut self, command: PdCommand) -> bool {
-        self.ask(Command::Pd(command))
+    fn apply_pd_command(&mut self, command: PdCommand) -> bool {
+        self.apply_command(Command::Pd(command))
     }
 
     /// Applies a command, and records it unless it is refused. Returns whether it was accepted.
-    fn ask(&mut self, command: Command) -> bool {
+    fn apply_command(&mut self, command: Command) -> bool {
         let is_accepted = self.cluster.apply(&command).is_ok();
         if is_accepted {
-            self.actions.push(Action::Command(command));
+            self.actions.push(ScriptAction::Command(command));
         }
         is_accepted
     }
@@ -175,9 +178,9 @@ impl Convergence {
     fn wait(&mut self, ms: u64) {
         advance(&mut self.cluster, ms, SECOND);
         match self.actions.last_mut() {
-            Some(Action::Wait(previous_ms)) => *previous_ms += ms,
-            Some(Action::Command(_) | Action::Upgrade(_)) | None => {
-                self.actions.push(Action::Wait(ms))
+            Some(ScriptAction::Wait(previous_ms)) => *previous_ms += ms,
+            Some(ScriptAction::Command(_) | ScriptAction::Upgrade(_)) | None => {
+                self.actions.push(ScriptAction::Wait(ms))
             }
         }
     }
@@ -189,13 +192,13 @@ impl Convergence {
             if self.cluster.now() >= until {
                 return false;
             }
-            self.wait(LOOK_EVERY_MS);
+            self.wait(POLL_INTERVAL_MS);
         }
         true
     }
 
     fn is_given_up(&self, store: StoreId) -> bool {
-        self.cluster.given_up().any(|id| id == store)
+        self.cluster.given_up_stores().any(|id| id == store)
     }
 
     /// Whether a store should run: it is no Tombstone or, without a record, was not given up.
@@ -207,14 +210,14 @@ impl Convergence {
     }
 
     /// The stores that should run, but do not.
-    fn silent(&self) -> Vec<StoreId> {
+    fn stopped_wanted_stores(&self) -> Vec<StoreId> {
         let stores = self.cluster.stores().filter(|store| !store.is_running());
         stores.map(|store| store.id()).filter(|store| self.is_wanted(*store)).collect()
     }
 
     /// Stops the running stores that are Tombstones or have no record in PD. One that PD has merely
     /// forgotten registers anew when it is started again.
-    fn stop_strangers(&mut self) {
+    fn stop_unknown_and_removed_stores(&mut self) {
         let has_record = |store: &StoreId| self.cluster.pd().stores().contains_key(store);
         let running = self.cluster.stores().filter(|store| store.is_running());
         let to_stop: Vec<StoreId> = running
@@ -222,15 +225,15 @@ impl Convergence {
             .filter(|store| !has_record(store) || !self.is_wanted(*store))
             .collect();
         if !to_stop.is_empty() {
-            self.ask(Command::StopStores(to_stop));
+            self.apply_command(Command::StopStores(to_stop));
         }
     }
 
     /// Starts each stopped store that should run, but only once: one that crashes again is lost.
     fn start_stores(&mut self) {
-        for store in self.silent() {
+        for store in self.stopped_wanted_stores() {
             let may_return = !self.started.contains(&store) && !self.is_given_up(store);
-            if may_return && self.ask(Command::StartStores(vec![store])) {
+            if may_return && self.apply_command(Command::StartStores(vec![store])) {
                 self.started.insert(store);
             }
         }
@@ -249,16 +252,16 @@ impl Convergence {
     /// lacked. It detects them only if some store cannot be named, since a peer waits for the votes
     /// of all stores that are not known to have failed.
     fn recover(&mut self, stores: &[StoreId], auto_detect: bool) {
-        if self.live(Engine::TiKv) == 0 {
+        if self.live_store_count(Engine::TiKv) == 0 {
             return;
         }
         for is_retry in [false, true] {
             let named = if stores.is_empty() { self.tombstones() } else { stores.to_vec() };
-            let cannot_name = named.is_empty() || self.has_forgotten_one();
+            let cannot_name = named.is_empty() || self.has_unnameable_store();
             let auto_detect = if is_retry { cannot_name } else { auto_detect };
             let stores = if auto_detect { Vec::new() } else { named };
             let command = explore::script::remove_failed_stores(stores, auto_detect, None);
-            if !self.ask(command) || self.await_recovery() != RecoveryStage::Failed {
+            if !self.apply_command(command) || self.await_recovery() != RecoveryStage::Failed {
                 return;
             }
             self.record_failed_recovery(is_retry);
@@ -268,10 +271,10 @@ impl Convergence {
 
     /// Adds a finding for the recovery that has just failed, with its cause if that is known.
     fn record_failed_recovery(&mut self, is_retry: bool) {
-        let anomaly = if recovery_counts_on_the_past(&self.cluster) {
+        let anomaly = if recovery_hears_replaced_peers(&self.cluster) {
             // A returned store has reported regions that an earlier recovery replaced.
             Anomaly::BuriedStoreReturned
-        } else if let Some(anomaly) = misled_recovery(&self.cluster) {
+        } else if let Some(anomaly) = any_auto_detect_mistake(&self.cluster) {
             anomaly
         } else if is_retry {
             Anomaly::RecoveryFailed
@@ -280,7 +283,7 @@ impl Convergence {
         };
         let error = self.cluster.pd().recovery().error();
         let details = error.map_or_else(String::new, ToString::to_string);
-        self.failures.push(Found { anomaly, details });
+        self.failures.push(SweepFinding { anomaly, details });
     }
 
     /// Restarts the stores that did not report in the recovery's last round.
@@ -288,8 +291,8 @@ impl Convergence {
         let progress = self.cluster.pd().recovery().progress();
         let unreported = progress.filter(|(_, progress)| *progress != StoreProgress::Reported);
         let stores: Vec<StoreId> = unreported.map(|(store, _)| store).collect();
-        self.ask(Command::StopStores(stores.clone()));
-        self.ask(Command::StartStores(stores));
+        self.apply_command(Command::StopStores(stores.clone()));
+        self.apply_command(Command::StartStores(stores));
     }
 
     /// Tombstone stores that PD still has a record of.
@@ -300,22 +303,22 @@ impl Convergence {
     }
 
     /// Whether a store that was given up has no record any more, by which it could be named.
-    fn has_forgotten_one(&self) -> bool {
+    fn has_unnameable_store(&self) -> bool {
         let records = self.cluster.pd().stores();
-        self.cluster.given_up().any(|store| !records.contains_key(&store))
+        self.cluster.given_up_stores().any(|store| !records.contains_key(&store))
     }
 
     /// Runs unsafe recovery for the stores that cannot come back. They are named together with the
     /// Tombstones. PD accepts no id without a record, so such stores get a second recovery with
     /// `--auto-detect`.
-    fn give_up_the_lost(&mut self) {
-        let stopped = self.silent();
+    fn remove_lost_stores(&mut self) {
+        let stopped = self.stopped_wanted_stores();
         if stopped.is_empty() {
             return;
         }
 
         // PD refuses to give up a store that it still sees as connected.
-        self.wait(DISCONNECTED_AFTER + LOOK_EVERY_MS);
+        self.wait(DISCONNECTED_AFTER + POLL_INTERVAL_MS);
         let records = self.cluster.pd().stores();
         let has_record = |store: &StoreId| records.contains_key(store);
         let (known, forgotten): (Vec<StoreId>, Vec<StoreId>) =
@@ -331,43 +334,45 @@ impl Convergence {
 
     /// Runs another recovery if some keys get no leader: their regions have lost their quorum to
     /// stores that were given up earlier.
-    fn reopen_regions(&mut self) {
-        if !self.wait_until(ELECTION_MS, |cluster| every_key_is_led(&invariants::unmet(cluster))) {
+    fn recover_leaderless_regions(&mut self) {
+        if !self.wait_until(ELECTION_MS, |cluster| {
+            every_key_is_led(&invariants::liveness_violations(cluster))
+        }) {
             self.recover(&[], true);
         }
     }
 
     /// Lowers the replica counts to the number of live stores, and sets the TiFlash replicas again
     /// whose rule was lost with PD's disks.
-    fn adapt(&mut self) {
-        let tikv = self.live(Engine::TiKv).max(1);
+    fn adapt_replica_counts(&mut self) {
+        let tikv = self.live_store_count(Engine::TiKv).max(1);
         if self.cluster.pd().max_replicas() > tikv {
-            self.ask(Command::Pd(PdCommand::SetMaxReplicas(tikv)));
+            self.apply_command(Command::Pd(PdCommand::SetMaxReplicas(tikv)));
         }
 
-        let count = self.live(Engine::TiFlash);
+        let count = self.live_store_count(Engine::TiFlash);
         let tables = self.cluster.tidb().tables().filter(|table| table.replica_count > count);
         let tables: Vec<String> = tables.map(|table| table.name.clone()).collect();
         for table in tables {
-            self.ask(Command::SetTiflashReplica { table, count });
+            self.apply_command(Command::SetTiflashReplica { table, count });
         }
 
         let pd = self.cluster.pd();
         let has_rule = |table: &Table| pd.tiflash_rule(table.id).is_some();
-        let with_replicas = self.cluster.tidb().tables().filter(|table| 0 < table.replica_count);
+        let with_replicas = self.cluster.tidb().tables().filter(|table| table.replica_count > 0);
         let forgotten: Vec<(String, u64)> = with_replicas
-            .filter(|table| !has_rule(table) && table.held.is_none())
+            .filter(|table| !has_rule(table) && table.held_replica_count.is_none())
             .map(|table| (table.name.clone(), table.replica_count))
             .collect();
         for (table, count) in forgotten {
             // TiDB ignores a statement that sets the same count.
-            self.ask(Command::SetTiflashReplica { table: table.clone(), count: 0 });
-            self.ask(Command::SetTiflashReplica { table, count });
+            self.apply_command(Command::SetTiflashReplica { table: table.clone(), count: 0 });
+            self.apply_command(Command::SetTiflashReplica { table, count });
         }
     }
 
     /// The number of running Up stores of an engine.
-    fn live(&self, engine: Engine) -> u64 {
+    fn live_store_count(&self, engine: Engine) -> u64 {
         let is_live = |store: &&sim::raftstore::Store| {
             let record = self.cluster.pd().stores().get(&store.id());
             let is_up = record.is_some_and(|record| record.state == StoreState::Up);
@@ -379,21 +384,21 @@ impl Convergence {
     /// Waits until every liveness invariant is met, or the time is up. Returns false if another
     /// round of repair is needed: a store has crashed meanwhile, or keys have had no leader for too
     /// long, as when a hibernated region notices the loss of its quorum.
-    fn converges(&mut self) -> bool {
-        let stopped_before = self.silent();
+    fn await_convergence(&mut self) -> bool {
+        let stopped_before = self.stopped_wanted_stores();
         let until = self.cluster.now().after(CONVERGENCE_MS);
         let mut last_fully_led = self.cluster.now();
         while self.cluster.now() < until {
-            let violations = invariants::unmet(&self.cluster);
+            let violations = invariants::liveness_violations(&self.cluster);
             if violations.is_empty() {
                 return true;
             }
             if every_key_is_led(&violations) {
                 last_fully_led = self.cluster.now();
             }
-            self.wait(LOOK_EVERY_MS);
+            self.wait(POLL_INTERVAL_MS);
             let leaderless_ms = self.cluster.now().since(last_fully_led);
-            if self.silent() != stopped_before || leaderless_ms > ELECTION_MS {
+            if self.stopped_wanted_stores() != stopped_before || leaderless_ms > ELECTION_MS {
                 return false;
             }
         }
@@ -401,6 +406,6 @@ impl Convergence {
     }
 }
 
-fn every_key_is_led(violations: &[Broken]) -> bool {
+fn every_key_is_led(violations: &[Violation]) -> bool {
     violations.iter().all(|violation| violation.invariant != Invariant::EveryKeyLed)
 }

@@ -8,12 +8,12 @@ use sim::{Cluster, DeadReason, RegionId};
 use super::anomaly::Anomaly;
 
 /// The first mistake of `--auto-detect` that explains a region without a leader.
-pub(super) fn misled_recovery(cluster: &Cluster) -> Option<Anomaly> {
-    unled_regions(cluster).find_map(|region| misled(cluster, region))
+pub(super) fn any_auto_detect_mistake(cluster: &Cluster) -> Option<Anomaly> {
+    leaderless_regions(cluster).find_map(|region| auto_detect_mistake(cluster, region))
 }
 
 /// The mistake of `--auto-detect` that has left this region without a leader, if any.
-pub(super) fn misled(cluster: &Cluster, region: RegionId) -> Option<Anomaly> {
+pub(super) fn auto_detect_mistake(cluster: &Cluster, region: RegionId) -> Option<Anomaly> {
     let was_named = cluster.pd().recovery().failed_stores().next().is_some();
     if was_named {
         return None;
@@ -22,10 +22,10 @@ pub(super) fn misled(cluster: &Cluster, region: RegionId) -> Option<Anomaly> {
     if has_only_to_leave_joint(cluster, region) {
         return Some(Anomaly::JointUndetected);
     }
-    is_heard_by_orphans(cluster, region).then_some(Anomaly::OrphanCountsAsFailed)
+    shares_store_with_orphan(cluster, region).then_some(Anomaly::OrphanCountsAsFailed)
 }
 
-fn unled_regions(cluster: &Cluster) -> impl Iterator<Item = RegionId> {
+fn leaderless_regions(cluster: &Cluster) -> impl Iterator<Item = RegionId> {
     cluster.region_ids().filter(|id| cluster.leader_of(*id).is_none())
 }
 
@@ -45,7 +45,7 @@ fn has_only_to_leave_joint(cluster: &Cluster, region: &Region) -> bool {
 /// Whether the region has several live voters, and one shares its store with an orphan: a member of
 /// another leaderless region whose peer does not exist there. PD then reports that store as failed.
 /// PD: `getFailedPeers`, orphaned peers.
-fn is_heard_by_orphans(cluster: &Cluster, region: &Region) -> bool {
+fn shares_store_with_orphan(cluster: &Cluster, region: &Region) -> bool {
     let is_live_voter = |peer: &&Peer| {
         peer.role != PeerRole::Learner && cluster.dead_reason(region.id, **peer).is_none()
     };
@@ -54,7 +54,7 @@ fn is_heard_by_orphans(cluster: &Cluster, region: &Region) -> bool {
         return false;
     }
 
-    let other_ids = unled_regions(cluster).filter(|id| *id != region.id);
+    let other_ids = leaderless_regions(cluster).filter(|id| *id != region.id);
     other_ids.filter_map(|id| cluster.newest_region(id)).any(|other| {
         other.peers.iter().any(|member| {
             cluster.dead_reason(other.id, *member) == Some(DeadReason::NoPeerOnStore)

@@ -2,7 +2,7 @@
 //! the issue that reports it, or the code that has it. A finding is recognised by its cause
 //! ([`super::anomaly`]), never by its seed.
 
-use sim::Knobs;
+use sim::ReleaseBehaviors;
 use sim::release::{
     FailedStoresFrom, ForcedCommit, LearnersOnDemotion, LostPeerRemoval, NotFound, OrphanedPeers,
 };
@@ -14,7 +14,7 @@ pub struct KnownLimit {
     /// The anomaly by which it shows.
     pub anomaly: Anomaly,
     /// Whether these behaviours have it.
-    pub applies: fn(&Knobs) -> bool,
+    pub applies: fn(&ReleaseBehaviors) -> bool,
     /// How sure it is that real clusters have it.
     pub evidence: Evidence,
     /// Where it is reported, described, or in the code.
@@ -65,7 +65,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
     },
     KnownLimit {
         anomaly: Anomaly::RemovalNotSent,
-        applies: |knobs| knobs.lost_peer_removal != LostPeerRemoval::AtOnce,
+        applies: |behaviors| behaviors.lost_peer_removal != LostPeerRemoval::AtOnce,
         evidence: Evidence::Reported,
         source: "pd#5279",
         sentence: "PD sends the removal of a peer on a store without a record only in answer to a \
@@ -139,7 +139,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
     },
     KnownLimit {
         anomaly: Anomaly::JointUndetected,
-        applies: |knobs| knobs.failed_stores_from != FailedStoresFrom::Command,
+        applies: |behaviors| behaviors.failed_stores_from != FailedStoresFrom::Command,
         evidence: Evidence::Predicted,
         source: "pd: unsafe_recovery_controller.go, getFailedPeers; tikv: fsm/peer.rs:\
                  on_enter_pre_force_leader",
@@ -150,7 +150,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
     },
     KnownLimit {
         anomaly: Anomaly::OrphanCountsAsFailed,
-        applies: |knobs| knobs.orphaned_peers == OrphanedPeers::List,
+        applies: |behaviors| behaviors.orphaned_peers == OrphanedPeers::List,
         evidence: Evidence::Predicted,
         source: "pd#9554; pd: unsafe_recovery_controller.go, getFailedPeers; tikv: fsm/peer.rs:\
                  check_force_leader",
@@ -191,9 +191,9 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
     },
     KnownLimit {
         anomaly: Anomaly::DeadLearner,
-        applies: |knobs| {
-            knobs.learners_on_demotion == LearnersOnDemotion::Keep
-                || knobs.orphaned_peers == OrphanedPeers::Ignore
+        applies: |behaviors| {
+            behaviors.learners_on_demotion == LearnersOnDemotion::Keep
+                || behaviors.orphaned_peers == OrphanedPeers::Ignore
         },
         evidence: Evidence::Reported,
         source: "tikv#18458, pd#9624, tikv#18440",
@@ -202,7 +202,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
     },
     KnownLimit {
         anomaly: Anomaly::BlacklistedLiveStore,
-        applies: |knobs| knobs.not_found == NotFound::Blacklist,
+        applies: |behaviors| behaviors.not_found == NotFound::Blacklist,
         evidence: Evidence::Reported,
         source: "tikv#19980",
         sentence: "A store that PD does not know yet, or no more, is blacklisted until restart, \
@@ -220,7 +220,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
     },
     KnownLimit {
         anomaly: Anomaly::RecoveryFailed,
-        applies: |knobs| knobs.forced_commit == ForcedCommit::AllPeers,
+        applies: |behaviors| behaviors.forced_commit == ForcedCommit::AllPeers,
         evidence: Evidence::Reported,
         source: "tikv#18197",
         sentence: "A destroyed TiFlash learner holds back what a force leader commits: its store \
@@ -228,7 +228,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
     },
     KnownLimit {
         anomaly: Anomaly::LoopForErasedStore,
-        applies: |knobs| knobs.not_found != NotFound::Blacklist,
+        applies: |behaviors| behaviors.not_found != NotFound::Blacklist,
         evidence: Evidence::Reported,
         source: "tikv#17875",
         sentence: "A resolve loop does not look at membership: for an erased store it runs until \
@@ -245,6 +245,6 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
 ];
 
 /// The known limit that explains an anomaly under these behaviors; `None` means a failure.
-pub fn known(anomaly: Anomaly, knobs: &Knobs) -> Option<&'static KnownLimit> {
-    KNOWN_LIMITS.iter().find(|limit| limit.anomaly == anomaly && (limit.applies)(knobs))
+pub fn known_limit(anomaly: Anomaly, behaviors: &ReleaseBehaviors) -> Option<&'static KnownLimit> {
+    KNOWN_LIMITS.iter().find(|limit| limit.anomaly == anomaly && (limit.applies)(behaviors))
 }

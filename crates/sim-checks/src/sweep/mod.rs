@@ -20,14 +20,14 @@ mod tests;
 
 use std::fmt;
 
-pub use explore::script::Action;
-use explore::script::Script;
+pub use explore::script::ScriptAction;
+use explore::script::ScriptGenerator;
 use sim::ids::SECOND;
-use sim::invariants::Broken;
+use sim::invariants::Violation;
 use sim::prng::Prng;
 use sim::{Cluster, Millis, Release, Setup};
 
-use setup_generator::{Beginning, SetupGenerator};
+use setup_generator::{InitialHealth, SetupGenerator};
 
 /// How a random run ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,13 +35,13 @@ pub struct RunResult {
     /// The digest of the whole run.
     pub fingerprint: u64,
     /// The invariants it broke: none, unless the simulation has a defect.
-    pub broken: Vec<Broken>,
+    pub violations: Vec<Violation>,
     pub events: usize,
 }
 
 /// Runs the plan of this seed. A few milliseconds of real time.
 pub fn random_run(seed: u64) -> RunResult {
-    Plan::of(seed).run(SECOND)
+    RandomPlan::from_seed(seed).run(SECOND)
 }
 
 /// One number for the fingerprints of all these seeds, for comparing many runs at once.
@@ -55,41 +55,41 @@ pub fn digest(seeds: std::ops::Range<u64>) -> u64 {
 
 /// A cluster, and the actions to apply to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Plan {
+pub struct RandomPlan {
     /// The seed it was drawn from, and that the cluster is given.
     pub seed: u64,
     pub setup: Setup,
     /// The release it begins with.
     pub release: Release,
     /// The waits, commands and upgrades, in order.
-    pub actions: Vec<Action>,
+    pub actions: Vec<ScriptAction>,
 }
 
 /// Writes the actions as lines of a scenario, where the grammar has them.
-impl fmt::Display for Plan {
+impl fmt::Display for RandomPlan {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "# seed {}, {}", self.seed, self.release)?;
         self.actions.iter().try_for_each(|action| writeln!(f, "{action}"))
     }
 }
 
-impl Plan {
+impl RandomPlan {
     /// The plan of a seed, with any initial state, a random release and upgrades on the way.
-    pub fn of(seed: u64) -> Plan {
+    pub fn from_seed(seed: u64) -> RandomPlan {
         let mut prng = Prng::new(seed);
         let release = prng.one_of(&Release::ALL);
-        let setup = SetupGenerator { prng: &mut prng, beginning: Beginning::Anything }.setup();
-        let actions = Script::draw(&mut prng, &setup, seed, true);
-        Plan { seed, setup, release, actions }
+        let setup = SetupGenerator { prng: &mut prng, health: InitialHealth::Anything }.setup();
+        let actions = ScriptGenerator::generate_actions(&mut prng, &setup, seed, true);
+        RandomPlan { seed, setup, release, actions }
     }
 
     /// The plan of a seed in the sweep: a cluster that is healthy at first and stays on one
     /// release. The same seed gives the same cluster and actions under every release.
-    pub fn under(seed: u64, release: Release) -> Plan {
+    pub fn for_release(seed: u64, release: Release) -> RandomPlan {
         let mut prng = Prng::new(seed);
-        let setup = SetupGenerator { prng: &mut prng, beginning: Beginning::Whole }.setup();
-        let actions = Script::draw(&mut prng, &setup, seed, false);
-        Plan { seed, setup, release, actions }
+        let setup = SetupGenerator { prng: &mut prng, health: InitialHealth::Healthy }.setup();
+        let actions = ScriptGenerator::generate_actions(&mut prng, &setup, seed, false);
+        RandomPlan { seed, setup, release, actions }
     }
 
     /// Runs the plan, checking every invariant after each `slice_ms` milliseconds.
@@ -100,21 +100,23 @@ impl Plan {
         let cluster = self.play_through(slice_ms);
         RunResult {
             fingerprint: cluster.fingerprint(),
-            broken: cluster.broken_invariants().to_vec(),
+            violations: cluster.violations().to_vec(),
             events: cluster.events().len(),
         }
     }
 
     /// Plays the plan in time slices of `slice_ms`, and returns the cluster at its end.
     fn play_through(&self, slice_ms: u64) -> Cluster {
-        assert!(0 < slice_ms, "time has to pass");
-        let cluster = Cluster::new(&self.setup, self.release.knobs(), self.seed);
+        assert!(slice_ms > 0, "time has to pass");
+        let cluster = Cluster::new(&self.setup, self.release.behaviors(), self.seed);
         let mut cluster = cluster.expect("a drawn setup keeps the rules of setups");
         for action in &self.actions {
             match action {
-                Action::Wait(ms) => advance(&mut cluster, *ms, slice_ms),
+                ScriptAction::Wait(ms) => advance(&mut cluster, *ms, slice_ms),
                 // A plan may contain commands that are refused; other tests cover refusals.
-                Action::Command(_) | Action::Upgrade(_) => _ = action.apply(&mut cluster),
+                ScriptAction::Command(_) | ScriptAction::Upgrade(_) => {
+                    _ = action.apply(&mut cluster)
+                }
             }
         }
         cluster

@@ -10,24 +10,24 @@ use sim::{PeerId, RegionId, Setup, StoreId, TableId};
 
 /// The initial health of a generated cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Beginning {
+pub(super) enum InitialHealth {
     /// Anything that a setup can express: stores that are Tombstones or stopped, members that are
     /// missing or destroyed, regions that cross the boundaries of tables.
     Anything,
     /// Healthy, so that every later problem is due to the run.
-    Whole,
+    Healthy,
 }
 
 pub(super) struct SetupGenerator<'a> {
     pub(super) prng: &'a mut Prng,
-    pub(super) beginning: Beginning,
+    pub(super) health: InitialHealth,
 }
 
 impl SetupGenerator<'_> {
     pub(super) fn setup(mut self) -> Setup {
         let stores = self.stores();
-        let tables = self.tables(count(&stores, Engine::TiFlash));
-        let max_replicas = self.prng.between(1, count(&stores, Engine::TiKv).min(5));
+        let tables = self.tables(count_stores(&stores, Engine::TiFlash));
+        let max_replicas = self.prng.between(1, count_stores(&stores, Engine::TiKv).min(5));
         let regions = self.regions(&stores, &tables, max_replicas);
         Setup { stores, regions, tables, max_replicas, ..Setup::default() }
     }
@@ -35,9 +35,9 @@ impl SetupGenerator<'_> {
     /// Two to six TiKV stores, and enough TiFlash stores for at least three stores in all.
     fn stores(&mut self) -> Vec<StoreSetup> {
         let tikv = self.prng.between(2, 6);
-        let max_tiflash = match self.beginning {
-            Beginning::Anything => 2,
-            Beginning::Whole => 3,
+        let max_tiflash = match self.health {
+            InitialHealth::Anything => 2,
+            InitialHealth::Healthy => 3,
         };
         let tiflash = self.prng.between(3_u64.saturating_sub(tikv), max_tiflash);
         let tikv = (1..=tikv).map(|id| (StoreId(id), Engine::TiKv));
@@ -49,9 +49,9 @@ impl SetupGenerator<'_> {
     /// Tombstone or stopped.
     fn store(&mut self, id: StoreId, engine: Engine) -> StoreSetup {
         let zone = self.prng.one_of(&["dc1", "dc2"]).to_string();
-        let (state, running) = match self.beginning {
-            Beginning::Whole => (StoreState::Up, true),
-            Beginning::Anything => {
+        let (state, running) = match self.health {
+            InitialHealth::Healthy => (StoreState::Up, true),
+            InitialHealth::Anything => {
                 let state = match self.prng.between(1, 40) {
                     1 => StoreState::Offline,
                     2 => StoreState::Tombstone,
@@ -72,9 +72,9 @@ impl SetupGenerator<'_> {
 
     /// A few tables, each with at most `tiflash` TiFlash replicas.
     fn tables(&mut self, tiflash: u64) -> Vec<TableSetup> {
-        let count = match self.beginning {
-            Beginning::Anything => self.prng.between(1, 4),
-            Beginning::Whole => self.prng.between(1, 3),
+        let count = match self.health {
+            InitialHealth::Anything => self.prng.between(1, 4),
+            InitialHealth::Healthy => self.prng.between(1, 3),
         };
         let table = |id| TableSetup {
             id: TableId(id),
@@ -87,14 +87,14 @@ impl SetupGenerator<'_> {
 
     /// The start keys of the regions. In a healthy cluster each table's rows have regions of their
     /// own, as TiDB splits them when it creates the table.
-    fn starts(&mut self, tables: &[TableSetup]) -> Vec<Key> {
+    fn start_keys(&mut self, tables: &[TableSetup]) -> Vec<Key> {
         let mut optional = SortedSet::new();
         let mut needed = SortedSet::from([Key::default()]);
         for table in tables {
             let bounds = [Key::table_prefix(table.id), Key::record_prefix(table.id)];
-            match self.beginning {
-                Beginning::Anything => optional.extend(bounds),
-                Beginning::Whole => {
+            match self.health {
+                InitialHealth::Anything => optional.extend(bounds),
+                InitialHealth::Healthy => {
                     needed.extend(bounds);
                     needed.insert(Key::table_prefix(TableId(table.id.0 + 1)));
                 }
@@ -103,9 +103,9 @@ impl SetupGenerator<'_> {
         }
 
         let optional: Vec<Key> = optional.into_iter().collect();
-        let max_optional = match self.beginning {
-            Beginning::Anything => 11,
-            Beginning::Whole => 4,
+        let max_optional = match self.health {
+            InitialHealth::Anything => 11,
+            InitialHealth::Healthy => 4,
         };
         let count = self.prng.between(0, max_optional) as usize;
         needed.extend(self.prng.some_of(&optional, count));
@@ -120,16 +120,16 @@ impl SetupGenerator<'_> {
         tables: &[TableSetup],
         max_replicas: u64,
     ) -> Vec<RegionSetup> {
-        let starts = self.starts(tables);
+        let starts = self.start_keys(tables);
         let ends: Vec<Key> = starts.iter().skip(1).cloned().chain([Key::default()]).collect();
         let mut regions = Vec::new();
         for ((start, end), number) in starts.into_iter().zip(ends).zip(1..) {
             // In a healthy cluster only the regions with a table's rows have TiFlash learners.
             let has_rows = |table: &&TableSetup| start >= Key::record_prefix(table.id);
             let table = tables.iter().find(|table| start.table() == Some(table.id));
-            let table = match self.beginning {
-                Beginning::Anything => table,
-                Beginning::Whole => table.filter(has_rows),
+            let table = match self.health {
+                InitialHealth::Anything => table,
+                InitialHealth::Healthy => table.filter(has_rows),
             };
             let learners = table.map_or(0, |table| table.tiflash_replicas);
 
@@ -185,7 +185,7 @@ impl SetupGenerator<'_> {
 
         let mut missing = SortedSet::new();
         let mut tombstones = SortedMap::new();
-        if self.beginning == Beginning::Anything {
+        if self.health == InitialHealth::Anything {
             for peer in region.peers.iter().filter(|peer| leader != Some(peer.store)) {
                 match self.prng.between(1, 30) {
                     1 => drop(missing.insert(peer.store)),
@@ -199,6 +199,6 @@ impl SetupGenerator<'_> {
     }
 }
 
-fn count(stores: &[StoreSetup], engine: Engine) -> u64 {
+fn count_stores(stores: &[StoreSetup], engine: Engine) -> u64 {
     stores.iter().filter(|store| store.meta.engine == engine).count() as u64
 }

@@ -1,22 +1,22 @@
 //! Shrinks a failing plan of a random run, while it keeps its anomaly: first to fewer actions, then
 //! to fewer stores, tables and regions.
 
-use explore::shrink::{leave_out, without};
-use scenario::{Line, Scenario, Step, Text};
+use explore::shrink::{minimize, without_store};
+use scenario::{Scenario, Step, StepLine, Text};
 use sim::region::Key;
 use sim::setup::RegionSetup;
 use sim::{Command, Millis, Release, Setup, TableId};
 
 use super::anomaly::Anomaly;
 use super::convergence::{CONVERGENCE_MS, SweepRun};
-use super::{Action, Plan};
+use super::{RandomPlan, ScriptAction};
 
 /// How many shorter plans are tried at most.
 const TRIES: usize = 600;
 
 /// The smallest plan found that still shows this anomaly. A plan that does not show it is returned
 /// unchanged.
-pub fn shrink(plan: &Plan, anomaly: Anomaly) -> Plan {
+pub fn shrink(plan: &RandomPlan, anomaly: Anomaly) -> RandomPlan {
     let mut shrinker = Shrinker { best: plan.clone(), anomaly, tries: 0 };
     shrinker.leave_out_actions();
     loop {
@@ -32,19 +32,19 @@ pub fn shrink(plan: &Plan, anomaly: Anomaly) -> Plan {
 }
 
 struct Shrinker {
-    best: Plan,
+    best: RandomPlan,
     anomaly: Anomaly,
     tries: usize,
 }
 
 impl Shrinker {
     /// Runs a smaller plan, and keeps it if it still shows the anomaly. Returns whether it does.
-    fn offer(&mut self, plan: Plan) -> bool {
+    fn try_plan(&mut self, plan: RandomPlan) -> bool {
         if self.tries >= TRIES || plan.setup.check().is_err() {
             return false;
         }
         self.tries += 1;
-        let findings = SweepRun::of(&plan).found;
+        let findings = SweepRun::from_plan(&plan).findings;
         let fails = findings.iter().any(|finding| finding.anomaly == self.anomaly);
         if fails {
             self.best = plan;
@@ -54,8 +54,8 @@ impl Shrinker {
 
     fn leave_out_actions(&mut self) {
         let plan = self.best.clone();
-        leave_out(&mut plan.actions.clone(), |rest| {
-            self.offer(Plan { actions: rest.to_vec(), ..plan.clone() })
+        minimize(&mut plan.actions.clone(), |rest| {
+            self.try_plan(RandomPlan { actions: rest.to_vec(), ..plan.clone() })
         });
     }
 
@@ -72,8 +72,8 @@ impl Shrinker {
                 region.tombstones.remove(&id);
             }
             plan.actions =
-                plan.actions.into_iter().filter_map(|action| without(action, id)).collect();
-            self.offer(plan);
+                plan.actions.into_iter().filter_map(|action| without_store(action, id)).collect();
+            self.try_plan(plan);
         }
     }
 
@@ -81,8 +81,8 @@ impl Shrinker {
         for table in self.best.setup.tables.clone() {
             let mut plan = self.best.clone();
             plan.setup.tables.retain(|other| other.id != table.id);
-            plan.actions.retain(|action| !names(action, &table.name));
-            self.offer(plan);
+            plan.actions.retain(|action| !mentions_table(action, &table.name));
+            self.try_plan(plan);
         }
     }
 
@@ -94,7 +94,7 @@ impl Shrinker {
             plan.setup.regions.sort_by(|a, b| a.region.start.cmp(&b.region.start));
             let second = plan.setup.regions.remove(index + 1);
             plan.setup.regions[index].region.end = second.region.end;
-            if !is_aligned(&plan.setup) || !self.offer(plan) {
+            if !is_aligned(&plan.setup) || !self.try_plan(plan) {
                 index += 1;
             }
         }
@@ -118,30 +118,30 @@ fn is_aligned(setup: &Setup) -> bool {
 }
 
 /// Whether an action refers to the table.
-fn names(action: &Action, table: &str) -> bool {
+fn mentions_table(action: &ScriptAction, table: &str) -> bool {
     match action {
-        Action::Command(Command::SetTiflashReplica { table: named, .. }) => named == table,
-        Action::Command(
+        ScriptAction::Command(Command::SetTiflashReplica { table: named, .. }) => named == table,
+        ScriptAction::Command(
             Command::SetLoad { tables, .. }
             | Command::SetReads { tables, .. }
             | Command::SetQueries { tables, .. },
         ) => tables.iter().any(|named| named == table),
-        Action::Command(_) | Action::Wait(_) | Action::Upgrade(_) => false,
+        ScriptAction::Command(_) | ScriptAction::Wait(_) | ScriptAction::Upgrade(_) => false,
     }
 }
 
 /// The plan and the repair after it, as a scenario with one step for each. Upgrades are left out,
 /// as a scenario cannot express them.
-pub fn as_scenario(plan: &Plan, anomaly: Anomaly) -> Scenario {
-    let sweep_run = SweepRun::of(plan);
+pub fn as_scenario(plan: &RandomPlan, anomaly: Anomaly) -> Scenario {
+    let sweep_run = SweepRun::from_plan(plan);
     let (plan_actions, repair_actions) =
         sweep_run.actions.split_at(plan.actions.len().min(sweep_run.actions.len()));
     let waits = sweep_run.actions.iter().map(|action| match action {
-        Action::Wait(ms) => *ms,
-        Action::Command(_) | Action::Upgrade(_) => 0,
+        ScriptAction::Wait(ms) => *ms,
+        ScriptAction::Command(_) | ScriptAction::Upgrade(_) => 0,
     });
     let name = anomaly.name();
-    let occurrence = sweep_run.found.iter().find(|occurrence| occurrence.anomaly == anomaly);
+    let occurrence = sweep_run.findings.iter().find(|occurrence| occurrence.anomaly == anomaly);
     let details = occurrence.map_or(name, |occurrence| occurrence.details.as_str());
     let other_release =
         if plan.release == Release::V8_5_8 { Release::V8_5_2 } else { Release::V8_5_8 };
@@ -156,7 +156,7 @@ pub fn as_scenario(plan: &Plan, anomaly: Anomaly) -> Scenario {
         minutes: None,
         cluster_name: None,
         unknown_releases: Vec::new(),
-        input: Default::default(),
+        input_mode: Default::default(),
         setup: plan.setup.clone(),
         steps: vec![
             scenario_step(
@@ -178,8 +178,9 @@ pub fn as_scenario(plan: &Plan, anomaly: Anomaly) -> Scenario {
     }
 }
 
-fn scenario_step(title: Text, text: Text, actions: &[Action]) -> Step {
-    let line = |request| Line { number: 0, written: String::new(), request, checks: Vec::new() };
-    let lines = actions.iter().filter_map(Action::request).map(line).collect();
+fn scenario_step(title: Text, text: Text, actions: &[ScriptAction]) -> Step {
+    let line =
+        |request| StepLine { line_number: 0, written: String::new(), request, checks: Vec::new() };
+    let lines = actions.iter().filter_map(ScriptAction::request).map(line).collect();
     Step { title, text, lines, ..Step::default() }
 }

@@ -3,10 +3,10 @@
 use sim::sorted::{SortedMap, SortedSet};
 use std::fmt;
 
-use sim::{Knobs, Release};
+use sim::{Release, ReleaseBehaviors};
 
-use super::anomaly::{Anomaly, Found};
-use super::limits::{KnownLimit, known};
+use super::anomaly::{Anomaly, SweepFinding};
+use super::limits::{KnownLimit, known_limit};
 
 /// The anomalies of all runs under one release.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -14,7 +14,7 @@ pub struct Summary {
     release: Release,
     runs: u64,
     /// The number of runs without an anomaly.
-    whole: u64,
+    clean_runs: u64,
     counts: SortedMap<Anomaly, FindingCount>,
 }
 
@@ -23,31 +23,31 @@ pub struct Summary {
 pub struct FindingCount {
     pub runs: u64,
     /// The lowest seed with this anomaly.
-    pub first: u64,
+    pub first_seed: u64,
     /// The details of that seed's finding.
     pub details: String,
 }
 
 impl Summary {
     pub fn new(release: Release) -> Summary {
-        Summary { release, runs: 0, whole: 0, counts: SortedMap::new() }
+        Summary { release, runs: 0, clean_runs: 0, counts: SortedMap::new() }
     }
 
     /// Counts one run, and each of its anomalies once. Seeds may come in any order.
-    pub fn count(&mut self, seed: u64, findings: &[Found]) {
+    pub fn count(&mut self, seed: u64, findings: &[SweepFinding]) {
         self.runs += 1;
-        self.whole += u64::from(findings.is_empty());
+        self.clean_runs += u64::from(findings.is_empty());
         let mut counted = Vec::new();
-        for Found { anomaly, details } in findings {
+        for SweepFinding { anomaly, details } in findings {
             if counted.contains(anomaly) {
                 continue;
             }
             counted.push(*anomaly);
-            let new = || FindingCount { runs: 0, first: seed, details: details.clone() };
+            let new = || FindingCount { runs: 0, first_seed: seed, details: details.clone() };
             let count = self.counts.entry(*anomaly).or_insert_with(new);
             count.runs += 1;
-            if seed < count.first {
-                count.first = seed;
+            if seed < count.first_seed {
+                count.first_seed = seed;
                 count.details.clone_from(details);
             }
         }
@@ -59,7 +59,7 @@ impl Summary {
     }
 
     /// The number of runs with this anomaly.
-    pub fn trials_with(&self, anomaly: Anomaly) -> u64 {
+    pub fn runs_with(&self, anomaly: Anomaly) -> u64 {
         self.counts.get(&anomaly).map_or(0, |count| count.runs)
     }
 
@@ -69,8 +69,8 @@ impl Summary {
     }
 
     fn limit(&self, anomaly: Anomaly) -> Option<&'static KnownLimit> {
-        let knobs: Knobs = self.release.knobs();
-        known(anomaly, &knobs)
+        let behaviors: ReleaseBehaviors = self.release.behaviors();
+        known_limit(anomaly, &behaviors)
     }
 }
 
@@ -85,14 +85,14 @@ pub fn table(summaries: &[Summary]) -> String {
     let head = summaries.iter().map(|summary| summary.release.to_string()).collect();
     let mut out = row(&format!("Of {seeds} seeds"), head);
     out += &row("---", summaries.iter().map(|_| "---".to_owned()).collect()).replace(' ', "");
-    let clean = summaries.iter().map(|summary| summary.whole.to_string()).collect();
+    let clean = summaries.iter().map(|summary| summary.clean_runs.to_string()).collect();
     out += &row("without a finding", clean);
 
     let findings: SortedSet<Anomaly> =
         summaries.iter().flat_map(|summary| summary.counts.keys().copied()).collect();
     for anomaly in findings {
         let cell = |summary: &Summary| {
-            let count = summary.trials_with(anomaly);
+            let count = summary.runs_with(anomaly);
             let is_failure = count > 0 && summary.limit(anomaly).is_none();
             if is_failure { format!("**{count}**") } else { count.to_string() }
         };
@@ -103,10 +103,10 @@ pub fn table(summaries: &[Summary]) -> String {
 
 impl fmt::Display for Summary {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (runs, clean) = (self.runs, self.whole);
+        let (runs, clean) = (self.runs, self.clean_runs);
         writeln!(f, "{runs} seeds under {}, {clean} of them without a finding", self.release)?;
         for (anomaly, count) in self.counts() {
-            let FindingCount { runs, first, details } = count;
+            let FindingCount { runs, first_seed: first, details } = count;
             let name = anomaly.name();
             match self.limit(anomaly) {
                 Some(limit) => {

@@ -10,18 +10,18 @@ impl Fingerprint {
     pub(crate) const EMPTY: Fingerprint = Fingerprint(0xCBF2_9CE4_8422_2325);
 
     /// Folds in one number. Whole words at a time: this runs for each message.
-    pub(crate) fn number(&mut self, value: u64) {
+    pub(crate) fn add_number(&mut self, value: u64) {
         self.0 = (self.0 ^ value).wrapping_mul(0x0000_0100_0000_01B3);
         self.0 ^= self.0 >> 29;
     }
 
     /// Folds in bytes, with their length.
-    pub(crate) fn bytes(&mut self, bytes: &[u8]) {
-        self.number(bytes.len() as u64);
+    pub(crate) fn add_bytes(&mut self, bytes: &[u8]) {
+        self.add_number(bytes.len() as u64);
         for chunk in bytes.chunks(8) {
             let mut word = [0; 8];
             word[..chunk.len()].copy_from_slice(chunk);
-            self.number(u64::from_le_bytes(word));
+            self.add_number(u64::from_le_bytes(word));
         }
     }
 

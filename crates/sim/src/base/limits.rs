@@ -59,7 +59,7 @@ pub enum Limit {
 }
 
 impl Limit {
-    pub fn most(self) -> u64 {
+    pub fn maximum(self) -> u64 {
         match self {
             Limit::Stores => MAX_STORES,
             Limit::Tables => MAX_TABLES,
@@ -78,7 +78,7 @@ impl Limit {
     /// # Errors
     /// This limit, if the amount is above it.
     pub fn check(self, amount: u64) -> Result<(), Limit> {
-        if amount <= self.most() { Ok(()) } else { Err(self) }
+        if amount <= self.maximum() { Ok(()) } else { Err(self) }
     }
 }
 
@@ -95,7 +95,7 @@ impl fmt::Display for Limit {
             Limit::RuleCount => "replicas in a placement rule",
             Limit::Ids => "IDs",
         };
-        write!(f, "more than {} {unit}", self.most())
+        write!(f, "more than {} {unit}", self.maximum())
     }
 }
 
@@ -103,17 +103,17 @@ impl fmt::Display for Limit {
 #[derive(Clone, Copy, Debug, Default)]
 pub struct RegionTotals {
     regions: u64,
-    replicas: u64,
+    max_replicas: u64,
     peers: u64,
     pairs: u64,
 }
 
 impl RegionTotals {
     /// The totals of Regions with these numbers of replicas.
-    pub fn of(replica_counts: impl Iterator<Item = u64>) -> RegionTotals {
+    pub fn from_replica_counts(replica_counts: impl Iterator<Item = u64>) -> RegionTotals {
         replica_counts.fold(RegionTotals::default(), |sum, replicas| RegionTotals {
             regions: sum.regions + 1,
-            replicas: sum.replicas.max(replicas),
+            max_replicas: sum.max_replicas.max(replicas),
             peers: sum.peers + replicas,
             pairs: sum.pairs + replicas * replicas,
         })
@@ -132,7 +132,7 @@ impl RegionTotals {
     pub(crate) fn check_growth(self, before: RegionTotals) -> Result<(), Limit> {
         let totals = [
             (Limit::Regions, before.regions, self.regions),
-            (Limit::Replicas, before.replicas, self.replicas),
+            (Limit::Replicas, before.max_replicas, self.max_replicas),
             (Limit::Peers, before.peers, self.peers),
             (Limit::PeerPairs, before.pairs, self.pairs),
         ];

@@ -14,7 +14,7 @@ impl Prng {
     }
 
     /// The next 64 bits.
-    fn roll(&mut self) -> u64 {
+    fn next_u64(&mut self) -> u64 {
         self.state = self.state.wrapping_add(0x9E37_79B9_7F4A_7C15);
         let mut z = self.state;
         z = (z ^ (z >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);
@@ -26,7 +26,7 @@ impl Prng {
     /// 2^40 for the ranges used here.
     pub fn between(&mut self, low: u64, high: u64) -> u64 {
         assert!(low <= high, "nothing lies between {low} and {high}");
-        low + self.roll() % (high - low + 1)
+        low + self.next_u64() % (high - low + 1)
     }
 
     /// A random index below `count`.
@@ -36,7 +36,7 @@ impl Prng {
 
     /// True once in `n` on average.
     pub fn once_in(&mut self, n: u64) -> bool {
-        self.roll().is_multiple_of(n)
+        self.next_u64().is_multiple_of(n)
     }
 
     pub fn one_of<T: Clone>(&mut self, choices: &[T]) -> T {
@@ -62,7 +62,7 @@ mod tests {
     fn the_same_seed_draws_the_same_numbers() {
         let draw = |seed| {
             let mut prng = Prng::new(seed);
-            [prng.roll(), prng.roll(), prng.between(10, 19)]
+            [prng.next_u64(), prng.next_u64(), prng.between(10, 19)]
         };
         assert_eq!(draw(7), draw(7));
         assert_ne!(draw(7), draw(8));

@@ -86,7 +86,7 @@ impl Key {
         {
             return Some(row_key);
         }
-        let midpoint = Key::half_way(start, end);
+        let midpoint = Key::midpoint(start, end);
         is_inside(&midpoint).then_some(midpoint)
     }
 
@@ -105,7 +105,7 @@ impl Key {
     }
 
     /// The mean of two keys, read as binary fractions.
-    fn half_way(start: &Key, end: &Key) -> Key {
+    fn midpoint(start: &Key, end: &Key) -> Key {
         let length = start.0.len().max(end.0.len()) + 1;
         // An empty end key stands for infinity, which is 0xFF in every byte.
         let end_padding = if end.is_empty() { 0xFF } else { 0 };
@@ -190,7 +190,7 @@ pub struct RegionEpoch {
 impl RegionEpoch {
     /// Whether `other` has seen a change of range or of members that this epoch has not.
     /// TiKV: `util.rs:is_epoch_stale`.
-    pub fn is_stale_beside(self, other: RegionEpoch) -> bool {
+    pub fn is_staler_than(self, other: RegionEpoch) -> bool {
         self.version < other.version || self.conf_ver < other.conf_ver
     }
 }
@@ -294,14 +294,14 @@ impl Region {
     }
 
     /// Whether one range ends where the other begins. TiKV: `util.rs:is_sibling_regions`.
-    pub fn is_next_to(&self, other: &Region) -> bool {
+    pub fn is_adjacent_to(&self, other: &Region) -> bool {
         let meet = |end: &Key, start: &Key| !end.is_empty() && end == start;
         meet(&self.end, &other.start) || meet(&other.end, &self.start)
     }
 
     /// Whether both have their members on the same stores, in the same roles.
     /// TiKV: `util.rs:region_on_same_stores`.
-    pub fn is_on_stores_of(&self, other: &Region) -> bool {
+    pub fn is_on_same_stores(&self, other: &Region) -> bool {
         let has_counterpart = |peer: &Peer| {
             other.peer_on(peer.store).is_some_and(|counterpart| counterpart.role == peer.role)
         };

@@ -11,15 +11,15 @@
 use std::fmt;
 
 /// The enum of one behavior's values.
-pub trait Behavior: Copy + PartialEq + 'static {
-    const KNOB: Knob;
+pub trait BehaviorValue: Copy + PartialEq + 'static {
+    const BEHAVIOR: ReleaseBehavior;
     /// Its values, oldest first.
     const ALL: &[Self];
 }
 
 /// Declares each behavior once: its field in [`ReleaseBehaviors`], its enum, and the variant of
 /// [`ReleaseBehavior`] by which it is listed, read and set without naming its type.
-macro_rules! knobs {
+macro_rules! behaviors {
     ($(
         $(#[$field_doc:meta])*
         $field:ident: $(#[$enum_doc:meta])* $name:ident {
@@ -33,48 +33,48 @@ macro_rules! knobs {
                 $($(#[$value_doc])* $value,)+
             }
 
-            impl Behavior for $name {
-                const KNOB: Knob = Knob::$name;
+            impl BehaviorValue for $name {
+                const BEHAVIOR: ReleaseBehavior = ReleaseBehavior::$name;
                 const ALL: &[$name] = &[$($name::$value),+];
             }
         )+
 
         /// Every behaviour that differs by release.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-        pub struct Knobs {
+        pub struct ReleaseBehaviors {
             $($(#[$field_doc])* pub $field: $name,)+
         }
 
-        /// One field of [`Knobs`], whatever its type.
+        /// One field of [`ReleaseBehaviors`], whatever its type.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-        pub enum Knob {
+        pub enum ReleaseBehavior {
             $($(#[$field_doc])* $name,)+
         }
 
-        impl Knob {
-            pub const ALL: &[Knob] = &[$(Knob::$name),+];
+        impl ReleaseBehavior {
+            pub const ALL: &[ReleaseBehavior] = &[$(ReleaseBehavior::$name),+];
 
             /// The name of its field.
             pub fn field(self) -> &'static str {
-                match self { $(Knob::$name => stringify!($field),)+ }
+                match self { $(ReleaseBehavior::$name => stringify!($field),)+ }
             }
 
             /// The number of its values.
             pub fn values(self) -> usize {
-                match self { $(Knob::$name => $name::ALL.len(),)+ }
+                match self { $(ReleaseBehavior::$name => $name::ALL.len(),)+ }
             }
 
             /// The index of this behavior's value in `knobs`, counted from the oldest value.
-            pub fn get(self, knobs: &Knobs) -> usize {
-                match self { $(Knob::$name => knobs.$field as usize,)+ }
+            pub fn get(self, behaviors: &ReleaseBehaviors) -> usize {
+                match self { $(ReleaseBehavior::$name => behaviors.$field as usize,)+ }
             }
 
             /// `knobs` with this behavior set to the value at `index`; unchanged if there is none.
-            pub fn set(self, knobs: Knobs, index: usize) -> Knobs {
-                let mut new = knobs;
+            pub fn set(self, behaviors: ReleaseBehaviors, index: usize) -> ReleaseBehaviors {
+                let mut new = behaviors;
                 match self {
-                    $(Knob::$name => {
-                        new.$field = $name::ALL.get(index).copied().unwrap_or(knobs.$field);
+                    $(ReleaseBehavior::$name => {
+                        new.$field = $name::ALL.get(index).copied().unwrap_or(behaviors.$field);
                     })+
                 }
                 new
@@ -83,7 +83,7 @@ macro_rules! knobs {
     };
 }
 
-knobs! {
+behaviors! {
     /// What TiKV does with a learner in PD's demotion list.
     learners_on_demotion:
     /// What TiKV does with a learner in PD's demotion list.
@@ -594,7 +594,7 @@ macro_rules! releases {
     ($(
         $(#[$doc:meta])*
         $release:ident: $name:literal $(to $last:literal)? $(, like $base:ident)? {
-            $($knob:ident: $value:expr,)*
+            $($behavior:ident: $value:expr,)*
         }
     )+) => {
         /// A release of TiKV and PD that the playground knows: one for each set of behaviours.
@@ -613,16 +613,16 @@ macro_rules! releases {
             }
 
             /// The last patch release that behaves like it, if there are others.
-            pub fn last_alike(self) -> Option<&'static str> {
+            pub fn last_equivalent_patch(self) -> Option<&'static str> {
                 let last: &[&str] = match self { $(Release::$release => &[$($last)?],)+ };
                 last.first().copied()
             }
 
-            pub fn knobs(self) -> Knobs {
+            pub fn behaviors(self) -> ReleaseBehaviors {
                 match self {
-                    $(Release::$release => Knobs {
-                        $($knob: $value,)*
-                        $(..Release::$base.knobs())?
+                    $(Release::$release => ReleaseBehaviors {
+                        $($behavior: $value,)*
+                        $(..Release::$base.behaviors())?
                     },)+
                 }
             }
@@ -957,7 +957,7 @@ releases! {
 
 /// How well a release of the table matches one that is not in the table itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Likeness {
+pub enum ReleaseMatch {
     /// Both behave the same.
     Same,
     /// The requested release is newer than the table, so its changes are unknown.
@@ -968,12 +968,12 @@ pub enum Likeness {
 
 /// Exceptions to the rule that a missing line is represented by the first release of the line
 /// before. Here PD's recovery or its rule checker is closer to another release.
-const STAND_INS: [(&str, Release, Likeness); 3] = [
+const SUBSTITUTES: [(&str, Release, ReleaseMatch); 3] = [
     // The cure of tikv-9590 upgrades to it, and saved answers have that line as 5.4.3.
-    ("5.0.0", Release::V5_4_3, Likeness::NotRecorded),
-    ("7.6.0", Release::V7_5_1, Likeness::NotRecorded),
+    ("5.0.0", Release::V5_4_3, ReleaseMatch::NotRecorded),
+    ("7.6.0", Release::V7_5_1, ReleaseMatch::NotRecorded),
     // It has no tag, but saved runs name it.
-    ("9.0.0-beta.2", Release::V9_0_0Beta1, Likeness::Same),
+    ("9.0.0-beta.2", Release::V9_0_0Beta1, ReleaseMatch::Same),
 ];
 
 impl Release {
@@ -983,31 +983,32 @@ impl Release {
     }
 
     /// The release that differs from `behaviors` in the fewest behaviors; the newest of several.
-    pub fn like(behaviors: &Knobs) -> Release {
+    pub fn closest_to_behaviors(behaviors: &ReleaseBehaviors) -> Release {
         let difference_count = |release: &Release| {
-            let in_release = release.knobs();
-            let differs = |behavior: &&Knob| behavior.get(&in_release) != behavior.get(behaviors);
-            Knob::ALL.iter().filter(differs).count()
+            let in_release = release.behaviors();
+            let differs =
+                |behavior: &&ReleaseBehavior| behavior.get(&in_release) != behavior.get(behaviors);
+            ReleaseBehavior::ALL.iter().filter(differs).count()
         };
         Release::ALL.into_iter().rev().min_by_key(difference_count).expect("there are releases")
     }
 
     /// The release of the table that represents the one of this name, and how well it matches.
     /// `None` if the name is no version, or one that is too old to simulate.
-    pub fn closest(name: &str) -> Option<(Release, Likeness)> {
+    pub fn closest(name: &str) -> Option<(Release, ReleaseMatch)> {
         let name = name.strip_prefix('v').unwrap_or(name);
         // Links from earlier editions use this name.
         let name = if name == "6.1.0-rc" { Release::Before6_1_0.name() } else { name };
         if let Some(exact) = Release::ALL.into_iter().find(|release| release.name() == name) {
-            return Some((exact, Likeness::Same));
+            return Some((exact, ReleaseMatch::Same));
         }
         if let Some((_, release, likeness)) =
-            STAND_INS.into_iter().find(|(other, ..)| *other == name)
+            SUBSTITUTES.into_iter().find(|(other, ..)| *other == name)
         {
             return Some((release, likeness));
         }
 
-        let (number, suffix) = split_build(name)?;
+        let (number, suffix) = split_suffix(name)?;
         let wanted = Version::parse(number)?;
         if wanted < Version::OLDEST {
             return None;
@@ -1019,33 +1020,36 @@ impl Release {
     /// The newest release of `wanted`'s line that is not newer than `wanted`. Lines are never
     /// compared by number alone: 7.5.7 has fixes that 8.5.1 lacks. A suffix, as in `9.0.0-beta.3`
     /// or `7.5.6-hotfix`, counts as changes that are not recorded.
-    fn closest_in_line(wanted: Version, has_suffix: bool) -> Option<(Release, Likeness)> {
+    fn closest_in_line(wanted: Version, has_suffix: bool) -> Option<(Release, ReleaseMatch)> {
         let (_, release) = Release::numbered()
             .rfind(|(version, _)| version.line == wanted.line && *version <= wanted)?;
         let is_in_table = Version::parse(release.last_patch()).is_some_and(|last| wanted <= last);
         let likeness = if !is_in_table {
-            Likeness::Newer
+            ReleaseMatch::Newer
         } else if has_suffix {
-            Likeness::NotRecorded
+            ReleaseMatch::NotRecorded
         } else {
-            Likeness::Same
+            ReleaseMatch::Same
         };
         Some((release, likeness))
     }
 
     /// The substitute for a version that has none in its own line: the first release of the line
     /// before.
-    fn closest_in_other_line(wanted: Version) -> Option<(Release, Likeness)> {
+    fn closest_in_other_line(wanted: Version) -> Option<(Release, ReleaseMatch)> {
         let first_of_previous_line =
             Release::numbered().rfind(|(version, _)| version.patch == 0 && *version <= wanted);
         if let Some((_, release)) = first_of_previous_line {
             let is_newer = Release::numbered().all(|(version, _)| version < wanted);
-            return Some((release, if is_newer { Likeness::Newer } else { Likeness::NotRecorded }));
+            return Some((
+                release,
+                if is_newer { ReleaseMatch::Newer } else { ReleaseMatch::NotRecorded },
+            ));
         }
 
         // Of 5.x, the table has only the last releases of two lines, so take the next newer one.
         let (_, next) = Release::numbered().find(|(version, _)| *version > wanted)?;
-        Some((next, Likeness::NotRecorded))
+        Some((next, ReleaseMatch::NotRecorded))
     }
 
     /// The releases that can substitute for a version number, with their own numbers, oldest first.
@@ -1053,7 +1057,7 @@ impl Release {
         // 5.0.0 has a fix that its release candidate lacks (tikv#9593).
         let releases = Release::ALL.into_iter().filter(|release| *release != Release::V5_0_0Rc);
         releases.filter_map(|release| {
-            let (number, _suffix) = split_build(release.name())?;
+            let (number, _suffix) = split_suffix(release.name())?;
             Some((Version::parse(number)?, release))
         })
     }
@@ -1074,7 +1078,7 @@ impl Release {
     /// The number of the last patch release that behaves like it. An upgrade goes to that one,
     /// which has fixes that the table does not record.
     pub fn last_patch(self) -> &'static str {
-        self.last_alike().unwrap_or(self.name())
+        self.last_equivalent_patch().unwrap_or(self.name())
     }
 
     /// The newest release of its line with long-term support. Only such a release is advised: an
@@ -1086,7 +1090,7 @@ impl Release {
 
     /// The range of patch releases that behave the same: `8.5.2–8.5.3`.
     pub fn range(self) -> String {
-        match self.last_alike() {
+        match self.last_equivalent_patch() {
             Some(last) => format!("{}–{last}", self.name()),
             None => self.name().to_owned(),
         }
@@ -1095,7 +1099,7 @@ impl Release {
 
 /// Splits a release's name into its number and its suffix, such as `beta.1`. `None` if the suffix
 /// is empty or has an invalid character.
-fn split_build(name: &str) -> Option<(&str, Option<&str>)> {
+fn split_suffix(name: &str) -> Option<(&str, Option<&str>)> {
     let Some((number, suffix)) = name.split_once('-') else { return Some((name, None)) };
     let is_allowed = |c: char| c.is_ascii_alphanumeric() || ".-_".contains(c);
     let is_valid = !suffix.is_empty() && suffix.chars().all(is_allowed);
@@ -1140,7 +1144,7 @@ mod tests {
     #[test]
     fn names_lead_back_to_their_release() {
         for release in Release::ALL {
-            assert_eq!(Release::closest(release.name()), Some((release, Likeness::Same)));
+            assert_eq!(Release::closest(release.name()), Some((release, ReleaseMatch::Same)));
         }
         assert_eq!(Release::from_name("v8.5.2"), Some(Release::V8_5_2));
     }
@@ -1149,27 +1153,27 @@ mod tests {
     #[test]
     fn every_patch_release_is_known() {
         let expected = [
-            ("5.1.4", Release::V5_2_4, Likeness::NotRecorded),
-            ("5.3.1", Release::V5_4_3, Likeness::NotRecorded),
-            ("6.1.5", Release::V6_1_4, Likeness::Same),
-            ("6.5.12", Release::V6_5_11, Likeness::Same),
-            ("7.1.5", Release::V7_1_4, Likeness::Same),
-            ("7.5.3", Release::V7_5_2, Likeness::Same),
-            ("7.5.8", Release::V7_5_7, Likeness::Same),
-            ("7.5.9", Release::V7_5_7, Likeness::Newer),
-            ("8.5.1", Release::V8_5_0, Likeness::Same),
-            ("v8.5.3", Release::V8_5_2, Likeness::Same),
-            ("8.5.6", Release::V8_5_5, Likeness::Same),
-            ("8.5.9", Release::V8_5_8, Likeness::Newer),
-            ("26.4.0", Release::V26_3_0, Likeness::Newer),
-            ("7.6.0", Release::V7_5_1, Likeness::NotRecorded),
-            ("8.4.0", Release::V8_3_0, Likeness::NotRecorded),
-            ("9.0.0-beta.2", Release::V9_0_0Beta1, Likeness::Same),
-            ("v9.0.0-beta.3", Release::V9_0_0Beta1, Likeness::Newer),
-            ("9.0.0", Release::V9_0_0Beta1, Likeness::Newer),
-            ("27.0.0-rc.1", Release::V26_3_0, Likeness::Newer),
-            ("8.5.0-alpha", Release::V8_5_0, Likeness::NotRecorded),
-            ("7.5.6-20250401-1a2b3c4", Release::V7_5_5, Likeness::NotRecorded),
+            ("5.1.4", Release::V5_2_4, ReleaseMatch::NotRecorded),
+            ("5.3.1", Release::V5_4_3, ReleaseMatch::NotRecorded),
+            ("6.1.5", Release::V6_1_4, ReleaseMatch::Same),
+            ("6.5.12", Release::V6_5_11, ReleaseMatch::Same),
+            ("7.1.5", Release::V7_1_4, ReleaseMatch::Same),
+            ("7.5.3", Release::V7_5_2, ReleaseMatch::Same),
+            ("7.5.8", Release::V7_5_7, ReleaseMatch::Same),
+            ("7.5.9", Release::V7_5_7, ReleaseMatch::Newer),
+            ("8.5.1", Release::V8_5_0, ReleaseMatch::Same),
+            ("v8.5.3", Release::V8_5_2, ReleaseMatch::Same),
+            ("8.5.6", Release::V8_5_5, ReleaseMatch::Same),
+            ("8.5.9", Release::V8_5_8, ReleaseMatch::Newer),
+            ("26.4.0", Release::V26_3_0, ReleaseMatch::Newer),
+            ("7.6.0", Release::V7_5_1, ReleaseMatch::NotRecorded),
+            ("8.4.0", Release::V8_3_0, ReleaseMatch::NotRecorded),
+            ("9.0.0-beta.2", Release::V9_0_0Beta1, ReleaseMatch::Same),
+            ("v9.0.0-beta.3", Release::V9_0_0Beta1, ReleaseMatch::Newer),
+            ("9.0.0", Release::V9_0_0Beta1, ReleaseMatch::Newer),
+            ("27.0.0-rc.1", Release::V26_3_0, ReleaseMatch::Newer),
+            ("8.5.0-alpha", Release::V8_5_0, ReleaseMatch::NotRecorded),
+            ("7.5.6-20250401-1a2b3c4", Release::V7_5_5, ReleaseMatch::NotRecorded),
         ];
         for (name, release, likeness) in expected {
             assert_eq!(Release::closest(name), Some((release, likeness)), "{name}");
@@ -1199,20 +1203,23 @@ mod tests {
             else {
                 continue;
             };
-            let last = pair[0].last_alike().and_then(Version::parse).unwrap_or(before);
+            let last = pair[0].last_equivalent_patch().and_then(Version::parse).unwrap_or(before);
             if before.line == next.line {
                 assert_eq!(last.patch + 1, next.patch, "{} and {}", pair[0], pair[1]);
-                assert_ne!(pair[0].knobs(), pair[1].knobs(), "{} and {}", pair[0], pair[1]);
+                assert_ne!(pair[0].behaviors(), pair[1].behaviors(), "{} and {}", pair[0], pair[1]);
             }
         }
     }
 
     /// Asserts the value of a behavior in the release before a change, and in the one that has it.
     #[track_caller]
-    fn assert_change<B: Behavior + PartialEq + fmt::Debug>(before: (&str, B), after: (&str, B)) {
+    fn assert_change<B: BehaviorValue + PartialEq + fmt::Debug>(
+        before: (&str, B),
+        after: (&str, B),
+    ) {
         for (name, expected) in [before, after] {
             let release = Release::from_name(name).expect("a release");
-            assert_eq!(B::ALL[B::KNOB.get(&release.knobs())], expected, "{name}");
+            assert_eq!(B::ALL[B::BEHAVIOR.get(&release.behaviors())], expected, "{name}");
         }
     }
 
@@ -1239,14 +1246,26 @@ mod tests {
         assert_change(("6.2.0", ShowWords::OneString), ("6.3.0", ShowWords::Details));
         assert_change(("7.1.6", ShowWords::Details), ("7.2.0", ShowWords::Capitals));
         // pd#5310
-        assert_change(("6.1.6", UnknownStoreReply::GrpcError), ("6.1.7", UnknownStoreReply::Header));
+        assert_change(
+            ("6.1.6", UnknownStoreReply::GrpcError),
+            ("6.1.7", UnknownStoreReply::Header),
+        );
         // tikv#13677
         assert_change(("6.1.6", Reconnect::Growing), ("6.1.7", Reconnect::FiveSeconds));
         assert_change(("6.3.0", Reconnect::Growing), ("6.4.0", Reconnect::FiveSeconds));
         // tikv#15578
-        assert_change(("6.5.4", ForcedProposals::MembershipOnly), ("6.5.5", ForcedProposals::RollbackMergeToo));
-        assert_change(("7.1.1", ForcedProposals::MembershipOnly), ("7.1.2", ForcedProposals::RollbackMergeToo));
-        assert_change(("7.3.0", ForcedProposals::MembershipOnly), ("7.4.0", ForcedProposals::RollbackMergeToo));
+        assert_change(
+            ("6.5.4", ForcedProposals::MembershipOnly),
+            ("6.5.5", ForcedProposals::RollbackMergeToo),
+        );
+        assert_change(
+            ("7.1.1", ForcedProposals::MembershipOnly),
+            ("7.1.2", ForcedProposals::RollbackMergeToo),
+        );
+        assert_change(
+            ("7.3.0", ForcedProposals::MembershipOnly),
+            ("7.4.0", ForcedProposals::RollbackMergeToo),
+        );
         // pd#6107
         assert_change(("6.1.3", RecoveryTimeout::Kept), ("6.1.4", RecoveryTimeout::Ignored));
         // pd#6108
@@ -1259,22 +1278,37 @@ mod tests {
         // tikv#19082
         assert_change(("8.5.4", DownMembers::KeepAwake), ("8.5.5", DownMembers::LeftOut));
         // PD: `checkReplicaBeforeOfflineStore`
-        assert_change(("5.4.3", StoreDeleteCheck::Unchecked), ("6.1.0", StoreDeleteCheck::AllStores));
+        assert_change(
+            ("5.4.3", StoreDeleteCheck::Unchecked),
+            ("6.1.0", StoreDeleteCheck::AllStores),
+        );
         // pd#10349
-        assert_change(("8.5.8", StoreDeleteCheck::AllStores), ("26.3.0", StoreDeleteCheck::TikvStores));
+        assert_change(
+            ("8.5.8", StoreDeleteCheck::AllStores),
+            ("26.3.0", StoreDeleteCheck::TikvStores),
+        );
         // pd#5045
         assert_change(("5.4.3", OnlineRecovery::Experiment), ("6.1.0", OnlineRecovery::Staged));
         // tikv#18760
         assert_change(("8.5.4", LearnersOnDemotion::Keep), ("8.5.5", LearnersOnDemotion::Remove));
         // pd#5652
-        assert_change(("6.1.7", StoreCounting::OnRegionHeartbeat), ("6.5.0", StoreCounting::Continuous));
+        assert_change(
+            ("6.1.7", StoreCounting::OnRegionHeartbeat),
+            ("6.5.0", StoreCounting::Continuous),
+        );
         // pd#5726
         assert_change(("6.1.7", OldTombstones::Kept), ("6.5.0", OldTombstones::Erased));
         // pd#6468
         assert_change(("6.5.2", RestartLabels::Replaced), ("6.5.3", RestartLabels::Merged));
         // pd#7249
-        assert_change(("6.5.5", DisconnectedPeers::Healthy), ("6.5.6", DisconnectedPeers::Unhealthy));
-        assert_change(("7.1.2", DisconnectedPeers::Healthy), ("7.1.3", DisconnectedPeers::Unhealthy));
+        assert_change(
+            ("6.5.5", DisconnectedPeers::Healthy),
+            ("6.5.6", DisconnectedPeers::Unhealthy),
+        );
+        assert_change(
+            ("7.1.2", DisconnectedPeers::Healthy),
+            ("7.1.3", DisconnectedPeers::Unhealthy),
+        );
         // pd#6574
         assert_change(("6.5.2", SecondOrphan::Kept), ("6.5.3", SecondOrphan::Removed));
         // pd#7581
@@ -1306,15 +1340,15 @@ mod tests {
     }
 
     #[test]
-    fn every_value_of_a_knob_can_be_set_and_some_release_has_it() {
-        let oldest = Release::V5_0_0Rc.knobs();
-        for knob in Knob::ALL {
-            for value in 0..knob.values() {
-                assert_eq!(knob.get(&knob.set(oldest, value)), value, "{knob:?}");
-                let has = |release: Release| knob.get(&release.knobs()) == value;
-                assert!(Release::ALL.into_iter().any(has), "{knob:?} {value}");
+    fn every_value_of_a_behavior_can_be_set_and_some_release_has_it() {
+        let oldest = Release::V5_0_0Rc.behaviors();
+        for behavior in ReleaseBehavior::ALL {
+            for value in 0..behavior.values() {
+                assert_eq!(behavior.get(&behavior.set(oldest, value)), value, "{behavior:?}");
+                let has = |release: Release| behavior.get(&release.behaviors()) == value;
+                assert!(Release::ALL.into_iter().any(has), "{behavior:?} {value}");
             }
-            assert_eq!(knob.set(oldest, 99), oldest);
+            assert_eq!(behavior.set(oldest, 99), oldest);
         }
     }
 }

@@ -11,7 +11,7 @@ use std::fmt;
 use std::ops::{Bound, Index, RangeBounds};
 use std::slice;
 
-pub use super::sorting::Order;
+pub use super::sorting::StableSort;
 
 /// A map in the order of its keys.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -118,7 +118,7 @@ impl<K: Ord, V> SortedMap<K, V> {
     }
 
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
-        match self.place(&key) {
+        match self.find_for_insert(&key) {
             Ok(index) => Some(std::mem::replace(&mut self.entries[index].1, value)),
             Err(index) => {
                 self.entries.insert(index, (key, value));
@@ -129,7 +129,7 @@ impl<K: Ord, V> SortedMap<K, V> {
 
     /// Like [`find`](SortedMap::find), with a fast path for a key after all others, as when a map
     /// is filled.
-    fn place(&self, key: &K) -> Result<usize, usize> {
+    fn find_for_insert(&self, key: &K) -> Result<usize, usize> {
         match self.entries.last() {
             Some((last, _)) if key <= last => self.find(key),
             _ => Err(self.entries.len()),
@@ -144,8 +144,8 @@ impl<K: Ord, V> SortedMap<K, V> {
     }
 
     pub fn entry(&mut self, key: K) -> Entry<'_, K, V> {
-        let position = self.place(&key);
-        Entry { map: self, key, place: position }
+        let position = self.find_for_insert(&key);
+        Entry { map: self, key, position }
     }
 
     /// The entries whose keys are in a range.
@@ -153,12 +153,12 @@ impl<K: Ord, V> SortedMap<K, V> {
     where
         K: Borrow<Q>,
     {
-        Iter(within(&self.entries, |(key, _)| key.borrow(), &range).iter())
+        Iter(slice_in_range(&self.entries, |(key, _)| key.borrow(), &range).iter())
     }
 }
 
 /// The part of a sorted slice whose keys are in a range.
-fn within<'a, T, Q: Ord + ?Sized>(
+fn slice_in_range<'a, T, Q: Ord + ?Sized>(
     items: &'a [T],
     key: impl Fn(&T) -> &Q,
     range: &impl RangeBounds<Q>,
@@ -182,12 +182,12 @@ fn within<'a, T, Q: Ord + ?Sized>(
 pub struct Entry<'a, K, V> {
     map: &'a mut SortedMap<K, V>,
     key: K,
-    place: Result<usize, usize>,
+    position: Result<usize, usize>,
 }
 
 impl<'a, K, V> Entry<'a, K, V> {
     pub fn or_insert_with(self, make: impl FnOnce() -> V) -> &'a mut V {
-        let index = self.place.unwrap_or_else(|index| {
+        let index = self.position.unwrap_or_else(|index| {
             self.map.entries.insert(index, (self.key, make()));
             index
         });
@@ -271,7 +271,7 @@ impl<T: Ord> SortedSet<T> {
     where
         T: Borrow<Q>,
     {
-        within(&self.items, |item| item.borrow(), &range).iter()
+        slice_in_range(&self.items, |item| item.borrow(), &range).iter()
     }
 
     /// Adds an item. Returns whether it is new.
@@ -406,7 +406,7 @@ impl<K: Ord, V> FromIterator<(K, V)> for SortedMap<K, V> {
 
 impl<K: Ord, V, const N: usize> From<[(K, V); N]> for SortedMap<K, V> {
     fn from(entries: [(K, V); N]) -> Self {
-        SortedMap::from_iter(entries)
+        entries.into_iter().collect()
     }
 }
 
@@ -428,7 +428,7 @@ impl<T: Ord> FromIterator<T> for SortedSet<T> {
 
 impl<T: Ord, const N: usize> From<[T; N]> for SortedSet<T> {
     fn from(items: [T; N]) -> Self {
-        SortedSet::from_iter(items)
+        items.into_iter().collect()
     }
 }
 

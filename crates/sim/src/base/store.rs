@@ -36,7 +36,7 @@ pub struct StoreMeta {
 
 impl StoreMeta {
     /// The address of a store that is given none. It is unique, and shows engine and ID.
-    pub fn usual_address(id: StoreId, engine: Engine) -> String {
+    pub fn default_address(id: StoreId, engine: Engine) -> String {
         match engine {
             Engine::TiKv => format!("tikv-{id}:20160"),
             Engine::TiFlash => format!("tiflash-{id}:{TIFLASH_PORT}"),

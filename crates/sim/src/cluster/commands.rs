@@ -5,17 +5,17 @@
 //! until the table passes a health check.
 
 use super::Cluster;
+use crate::base::behavior_reader::BehaviorReader;
+use crate::base::causes;
 use crate::base::ids::{EventId, StoreId, TableId};
 use crate::base::limits::MAX_PER_MINUTE;
-use crate::base::order;
-use crate::base::reading::KnobReader;
 use crate::base::release::ReplicaChange;
 use crate::base::store::{Engine, StoreState};
 use crate::proto::command::Command;
-use crate::proto::event::{EventKind, Subject};
+use crate::proto::event::{EventKind, EventSubject};
 use crate::proto::file::FileCommand;
-use crate::proto::health::{HealthIssue, Scope};
-use crate::proto::refusal::{PdFault, Refusal};
+use crate::proto::health::{HealthIssue, HealthScope};
+use crate::proto::refusal::{PdError, Refusal};
 use crate::proto::request::RequestKind;
 use crate::tidb::clients;
 use crate::tikv::raftstore::Store;
@@ -30,7 +30,7 @@ impl Cluster {
                 stores.iter().try_for_each(|meta| self.check_add_store(meta))
             }
             Command::LoseDisk(store) => {
-                if self.known(*store)?.has_process() {
+                if self.require_store(*store)?.has_process() {
                     return Err(Refusal::DiskInUse(*store));
                 }
                 Ok(())
@@ -39,23 +39,23 @@ impl Cluster {
             Command::SetMessageFaults { links, percent, .. } => {
                 self.check_message_faults(links, *percent)
             }
-            Command::Machine(command) => self.check_machine(command),
+            Command::Machine(command) => self.check_machine_command(command),
             Command::Heal(links) => links.iter().try_for_each(|links| self.check_links(links)),
             Command::SetLoad { tables, writes_per_minute } => {
-                self.check_clients("writes", tables, *writes_per_minute)
+                self.check_client_rate("writes", tables, *writes_per_minute)
             }
             Command::SetReads { tables, reads_per_minute } => {
-                self.check_clients("reads", tables, *reads_per_minute)
+                self.check_client_rate("reads", tables, *reads_per_minute)
             }
             Command::SetQueries { tables, queries_per_minute } => {
-                self.check_clients("queries", tables, *queries_per_minute)
+                self.check_client_rate("queries", tables, *queries_per_minute)
             }
             // TiDB asks PD how many TiFlash stores there are, as no two replicas share one. TiDB:
             // `pkg/ddl/executor.go:checkTiFlashReplicaCount`.
             Command::SetTiflashReplica { table, count } => {
-                self.table(table)?;
+                self.require_table(table)?;
                 self.check_pd_for_tidb()?;
-                let stores = self.tiflash_stores();
+                let stores = self.tiflash_store_count();
                 if *count > stores {
                     return Err(Refusal::TooManyTiflashReplicas { wanted: *count, stores });
                 }
@@ -64,16 +64,16 @@ impl Cluster {
             Command::Table(command) => self.check_table_command(command),
             Command::Pd(command) => self.pd.check(self.ctx.now, command),
             Command::Tiup(command) => self.plan_tiup(command).map(drop),
-            Command::File(_) | Command::SetKnobs(_) => Ok(()),
+            Command::File(_) | Command::SetBehaviors(_) => Ok(()),
             Command::TikvTest(action) => self.check_tikv_test(action),
         }
     }
 
-    pub(super) fn known(&self, store: StoreId) -> Result<&Store, Refusal> {
+    pub(super) fn require_store(&self, store: StoreId) -> Result<&Store, Refusal> {
         self.stores.get(&store).ok_or(Refusal::UnknownStore(store))
     }
 
-    pub(super) fn table(&self, name: &str) -> Result<TableId, Refusal> {
+    pub(super) fn require_table(&self, name: &str) -> Result<TableId, Refusal> {
         let table = self.tidb.table(name);
         table.map(|table| table.id).ok_or_else(|| Refusal::UnknownTable(name.to_string()))
     }
@@ -81,13 +81,13 @@ impl Cluster {
     /// Refuses a statement while PD is not serving, because TiDB needs PD for every change.
     pub(super) fn check_pd_for_tidb(&self) -> Result<(), Refusal> {
         if !self.pd.is_serving() {
-            return Err(Refusal::Pd(PdFault::UnreachableFromTidb));
+            return Err(Refusal::Pd(PdError::UnreachableFromTidb));
         }
         Ok(())
     }
 
     /// The number of TiFlash stores that PD knows, without Tombstones.
-    fn tiflash_stores(&self) -> u64 {
+    fn tiflash_store_count(&self) -> u64 {
         let is_tiflash_in_service = |record: &&crate::pd::stores::StoreRecord| {
             record.meta.engine == Engine::TiFlash && record.state != StoreState::Tombstone
         };
@@ -97,7 +97,7 @@ impl Cluster {
     /// Checks that each store exists, and has a process to stop.
     pub(super) fn check_stop(&self, stores: &[StoreId]) -> Result<(), Refusal> {
         for store in stores {
-            if !self.known(*store)?.has_process() {
+            if !self.require_store(*store)?.has_process() {
                 return Err(Refusal::StoreNotRunning(*store));
             }
         }
@@ -106,7 +106,7 @@ impl Cluster {
 
     /// Executes a command that has passed [`Cluster::check_command`]. `cause` is the command's
     /// event.
-    pub(super) fn carry_out(&mut self, command: &Command, cause: EventId) {
+    pub(super) fn execute(&mut self, command: &Command, cause: EventId) {
         match command {
             Command::StopStores(stores) => {
                 // A store named twice stops once.
@@ -121,33 +121,33 @@ impl Cluster {
             Command::LoseDisk(id) => {
                 let store = self.stores.get_mut(id).expect("the command was checked");
                 store.lose_disk();
-                self.ctx.checker.on_disk_lost(*id);
+                self.ctx.checker.record_disk_lost(*id);
                 self.ctx.emit(EventKind::DiskLost(*id), [cause]);
             }
-            Command::Cut(links) => self.cut(links),
+            Command::Cut(links) => self.cut_links(links),
             Command::Delay { links, by_ms } => self.ctx.network.delay(links, *by_ms),
             Command::SetMessageFaults { links, message_faults, percent } => {
                 self.ctx.network.set_message_faults(links, *message_faults, *percent);
             }
-            Command::Machine(command) => self.carry_out_machine(command, cause),
+            Command::Machine(command) => self.execute_machine_command(command, cause),
             Command::Heal(Some(links)) => self.ctx.network.heal(Some(links)),
             Command::Heal(None) => self.heal_all(cause),
             Command::SetLoad { tables, writes_per_minute } => {
-                self.set_clients(RequestKind::Write, tables, *writes_per_minute);
+                self.set_client_rate(RequestKind::Write, tables, *writes_per_minute);
             }
             Command::SetReads { tables, reads_per_minute } => {
-                self.set_clients(RequestKind::Read, tables, *reads_per_minute);
+                self.set_client_rate(RequestKind::Read, tables, *reads_per_minute);
             }
             Command::SetQueries { tables, queries_per_minute } => {
                 for table in self.tables_named(tables) {
-                    self.clients.set_queries(table, *queries_per_minute, &mut self.ctx);
+                    self.clients.set_query_rate(table, *queries_per_minute, &mut self.ctx);
                 }
             }
             Command::SetTiflashReplica { table, count } => {
-                let table = self.table(table).expect("the command was checked");
-                self.change_replicas(table, *count, cause);
+                let table = self.require_table(table).expect("the command was checked");
+                self.change_tiflash_replicas(table, *count, cause);
             }
-            Command::Table(command) => self.carry_out_table_command(command, cause),
+            Command::Table(command) => self.execute_table_command(command, cause),
             Command::Pd(command) => {
                 self.pd.carry_out(self.ctx.now, command, cause, &mut self.ctx.events);
             }
@@ -156,21 +156,23 @@ impl Cluster {
                 self.files.insert(name.clone(), *document.clone());
             }
             Command::File(FileCommand::Read(..)) => panic!("the command was resolved"),
-            Command::SetKnobs(knobs) => {
-                self.ctx.knobs = KnobReader::new(*knobs);
-                self.pd.set_knobs(self.ctx.knobs.clone());
+            Command::SetBehaviors(behaviors) => {
+                self.ctx.behaviors = BehaviorReader::new(*behaviors);
+                self.pd.set_behaviors(self.ctx.behaviors.clone());
             }
-            Command::TikvTest(action) => self.do_tikv_test(action, cause),
+            Command::TikvTest(action) => self.execute_tikv_test(action, cause),
         }
     }
 
     /// Changes the number of a table's TiFlash replicas, or holds the change back if the table is
     /// unhealthy.
-    fn change_replicas(&mut self, table: TableId, count: u64, cause: EventId) {
+    fn change_tiflash_replicas(&mut self, table: TableId, count: u64, cause: EventId) {
         // Asking for the same number again does nothing, even if PD has lost the rule.
         // TiDB: `executor.go:shouldModifyTiFlashReplica`.
         let is_unchanged = self.tidb.tables().any(|current| {
-            current.id == table && current.replica_count == count && current.held.is_none()
+            current.id == table
+                && current.replica_count == count
+                && current.held_replica_count.is_none()
         });
         if count > 0 && is_unchanged {
             return;
@@ -178,63 +180,67 @@ impl Cluster {
 
         let issues = self.reasons_to_hold(table, count);
         if issues.is_empty() {
-            return self.write_rule(table, count, cause);
+            return self.write_tiflash_rule(table, count, cause);
         }
 
-        self.tidb.hold(table, count);
+        self.tidb.hold_replica_change(table, count);
         let mut causes: Vec<EventId> =
             issues.iter().filter_map(|issue| issue.cause(&self.ctx.events)).collect();
         causes.push(cause);
-        let causes = order::nearest_first(causes);
+        let causes = causes::latest_first(causes);
         self.ctx.emit(EventKind::ReplicaChangeHeld { table, count, issues }, causes);
     }
 
     /// The health issues that hold a change of replicas back. A change to 0 never waits, because
     /// that is how a Region gets rid of dead learners.
     fn reasons_to_hold(&self, table: TableId, count: u64) -> Vec<HealthIssue> {
-        match self.ctx.knobs.read() {
-            ReplicaChange::WhenConverged if 0 < count => self.health_of(Scope::Table(table)),
+        match self.ctx.behaviors.read() {
+            ReplicaChange::WhenConverged if count > 0 => self.health_of(HealthScope::Table(table)),
             ReplicaChange::WhenConverged | ReplicaChange::AtOnce => Vec::new(),
         }
     }
 
     /// Executes the held changes of all tables that have become healthy.
     pub(super) fn release_held_changes(&mut self) {
-        for (table, count) in self.tidb.held() {
+        for (table, count) in self.tidb.held_replica_changes() {
             if self.reasons_to_hold(table, count).is_empty() {
-                let held_event = self.ctx.events.latest(Subject::Table(table));
-                self.write_rule(table, count, held_event.expect("that it was held is an event"));
-                self.arm_pd();
+                let held_event = self.ctx.events.latest(EventSubject::Table(table));
+                self.write_tiflash_rule(
+                    table,
+                    count,
+                    held_event.expect("that it was held is an event"),
+                );
+                self.schedule_pd_timer();
             }
         }
     }
 
     /// TiDB only writes a placement rule: PD adds the learners that it asks for.
     /// TiDB: `infosync.ConfigureTiFlashPDForTable`.
-    pub(super) fn write_rule(&mut self, table: TableId, count: u64, cause: EventId) {
-        self.tidb.set_replica(table, count);
+    pub(super) fn write_tiflash_rule(&mut self, table: TableId, count: u64, cause: EventId) {
+        self.tidb.set_replica_count(table, count);
         let cause = self.ctx.emit(EventKind::ReplicaRuleSet { table, count }, [cause]);
         self.pd.set_tiflash_rule(self.ctx.now, table, count, cause);
     }
 
     /// Checks the rate and the tables of a client load. `what` names its requests in the error.
-    fn check_clients(
+    fn check_client_rate(
         &self,
         what: &'static str,
         tables: &[String],
         per_minute: u64,
     ) -> Result<(), Refusal> {
-        if MAX_PER_MINUTE < per_minute {
+        if per_minute > MAX_PER_MINUTE {
             return Err(Refusal::LoadTooHigh { what, per_minute });
         }
-        tables.iter().try_for_each(|table| self.table(table).map(drop))
+        tables.iter().try_for_each(|table| self.require_table(table).map(drop))
     }
 
     /// Sets the rate of reads or writes on the named tables, or on all if none is named.
-    fn set_clients(&mut self, kind: RequestKind, tables: &[String], per_minute: u64) {
+    fn set_client_rate(&mut self, kind: RequestKind, tables: &[String], per_minute: u64) {
         let regions = clients::newest_regions(&self.stores);
         for table in self.tables_named(tables) {
-            self.clients.set(kind, table, per_minute, &regions, &mut self.ctx);
+            self.clients.set_rate(kind, table, per_minute, &regions, &mut self.ctx);
         }
     }
 
@@ -242,7 +248,7 @@ impl Cluster {
     fn tables_named(&self, names: &[String]) -> Vec<TableId> {
         match names {
             [] => self.tidb.tables().map(|table| table.id).collect(),
-            named => named.iter().filter_map(|name| self.table(name).ok()).collect(),
+            named => named.iter().filter_map(|name| self.require_table(name).ok()).collect(),
         }
     }
 }

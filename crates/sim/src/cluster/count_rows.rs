@@ -45,9 +45,9 @@ impl Cluster {
             leader.map(|peer| peer.rows_of(table)).ok_or(SqlError::RegionUnavailable)
         };
         match from {
-            ReadFrom::TiKv => match self.able_leader(region.id) {
+            ReadFrom::TiKv => match self.working_leader_store(region.id) {
                 Some(_) => rows_at_leader(region.id),
-                None if self.leader_stalls(region.id) => Err(SqlError::TikvServerTimeout),
+                None if self.is_leader_stalled(region.id) => Err(SqlError::TikvServerTimeout),
                 None => Err(SqlError::RegionUnavailable),
             },
             ReadFrom::TiFlash if tiflash::is_served(region, &self.stores, &self.ctx) => {
@@ -57,7 +57,7 @@ impl Cluster {
         }
     }
 
-    fn leader_stalls(&self, region: RegionId) -> bool {
+    fn is_leader_stalled(&self, region: RegionId) -> bool {
         let leader = self.leader_of(region);
         leader.is_some_and(|leader| self.ctx.machines.is_stalled(leader.store()))
     }

@@ -3,7 +3,7 @@
 use super::Cluster;
 use crate::base::disk::DiskSpace;
 use crate::base::ids::{EventId, RegionId, StoreId};
-use crate::proto::fault::FaultRefusal;
+use crate::proto::fault::FaultError;
 use crate::proto::refusal::Refusal;
 use crate::tikv::raftstore::{PeerFsm, has_quorum_without};
 
@@ -31,29 +31,29 @@ impl Cluster {
     }
 
     pub(super) fn check_fill_disk(&self, store: StoreId, percent: u64) -> Result<(), Refusal> {
-        self.known(store)?;
-        if percent <= 100 { Ok(()) } else { Err(FaultRefusal::DiskOverfull(store).into()) }
+        self.require_store(store)?;
+        if percent <= 100 { Ok(()) } else { Err(FaultError::DiskOverfull(store).into()) }
     }
 
     pub(super) fn check_resize_disk(&self, store: StoreId, mib: u64) -> Result<(), Refusal> {
         let space = self.disk(store).ok_or(Refusal::UnknownStore(store))?;
         let holds_current_data = space.capacity_mib - space.available_mib <= mib;
-        if holds_current_data { Ok(()) } else { Err(FaultRefusal::DiskOverfull(store).into()) }
+        if holds_current_data { Ok(()) } else { Err(FaultError::DiskOverfull(store).into()) }
     }
 
     pub(super) fn fill_disk(&mut self, store: StoreId, percent: u64, cause: EventId) {
         let space = self.disk(store).expect("the command was checked");
         self.ctx.disks.fill(store, space, percent);
-        self.notice_disk(store, cause);
+        self.recheck_disk(store, cause);
     }
 
     pub(super) fn resize_disk(&mut self, store: StoreId, mib: u64, cause: EventId) {
         self.ctx.disks.resize(store, mib);
-        self.notice_disk(store, cause);
+        self.recheck_disk(store, cause);
     }
 
     /// Lets a store notice at once that its disk has changed, unless it is stopped or stalled.
-    fn notice_disk(&mut self, id: StoreId, cause: EventId) {
+    fn recheck_disk(&mut self, id: StoreId, cause: EventId) {
         if self.is_paused(id) {
             return;
         }

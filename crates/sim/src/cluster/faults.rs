@@ -5,11 +5,11 @@ use super::Cluster;
 use crate::base::ids::{EventId, Millis, StoreId};
 use crate::proto::command::MachineCommand;
 use crate::proto::event::EventKind;
-use crate::proto::fault::{Fault, FaultRefusal, Links, Node};
+use crate::proto::fault::{Fault, FaultError, Links, Node};
 use crate::proto::refusal::Refusal;
+use crate::runtime::event_queue::Scheduled;
+use crate::runtime::network::KEEPALIVE_MS;
 use crate::tikv::raftstore::PeerFsm;
-use crate::world::event_queue::Scheduled;
-use crate::world::network::KEEPALIVE;
 
 /// A delay at which a probe of the disk times out in every release. TiKV:
 /// `raftstore.inspect-interval`, which later releases have lowered.
@@ -35,25 +35,25 @@ impl Cluster {
     /// while its probes of the disk time out, and lowers it afterwards; here it changes at once.
     /// TiKV: `worker/pd.rs:SlowScore`.
     pub fn slow_score(&self, store: StoreId) -> u64 {
-        if self.ctx.machines.disk_ms(store) < SLOW_DISK_MS { 1 } else { 100 }
+        if self.ctx.machines.disk_delay_ms(store) < SLOW_DISK_MS { 1 } else { 100 }
     }
 
     /// The offset of a store's wall clock at the time `at`, in milliseconds. TiKV measures every
     /// span (leases, missing leaders, down peers, cached addresses) on a monotonic clock, so only
     /// the times in its log show it. TiKV: `tikv_util/src/time.rs:Instant`.
-    pub fn clock_off(&self, store: StoreId, at: Millis) -> i64 {
-        self.ctx.machines.clock_off(store, at)
+    pub fn clock_offset_ms(&self, store: StoreId, at: Millis) -> i64 {
+        self.ctx.machines.clock_offset_ms(store, at)
     }
 
     /// Checks that all stores of the links exist, and that no node is on both sides.
     pub(super) fn check_links(&self, links: &Links) -> Result<(), Refusal> {
         for end in links.from.iter().chain(&links.to) {
             if let Node::Store(store) = end {
-                self.known(*store)?;
+                self.require_store(*store)?;
             }
         }
         match links.from.iter().find(|end| links.to.contains(end)) {
-            Some(end) => Err(FaultRefusal::SameNodeOnBothSides(*end).into()),
+            Some(end) => Err(FaultError::SameNodeOnBothSides(*end).into()),
             None => Ok(()),
         }
     }
@@ -61,37 +61,37 @@ impl Cluster {
     /// Checks a fault that affects `percent` of the Raft messages, which never go to or from PD.
     pub(super) fn check_message_faults(&self, links: &Links, percent: u64) -> Result<(), Refusal> {
         self.check_links(links)?;
-        if 100 < percent {
-            return Err(FaultRefusal::RateTooHigh { percent }.into());
+        if percent > 100 {
+            return Err(FaultError::RateTooHigh { percent }.into());
         }
         if links.from.contains(&Node::Pd) || links.to.contains(&Node::Pd) {
-            return Err(FaultRefusal::NoRaftWithPd.into());
+            return Err(FaultError::NoRaftWithPd.into());
         }
         Ok(())
     }
 
     /// Checks whether a command for the stores' machines can be executed now.
-    pub(super) fn check_machine(&self, command: &MachineCommand) -> Result<(), Refusal> {
+    pub(super) fn check_machine_command(&self, command: &MachineCommand) -> Result<(), Refusal> {
         match command {
             MachineCommand::Restart(stores) => self.check_stop(stores),
             MachineCommand::Pause(stores) => self.check_pause(stores, true),
             MachineCommand::Resume(stores) => self.check_pause(stores, false),
-            MachineCommand::PauseApply(store) => self.check_applier(*store, true),
-            MachineCommand::ResumeApply(store) => self.check_applier(*store, false),
+            MachineCommand::PauseApply(store) => self.check_pause_apply(*store, true),
+            MachineCommand::ResumeApply(store) => self.check_pause_apply(*store, false),
             MachineCommand::FillDisk { store, percent } => self.check_fill_disk(*store, *percent),
             MachineCommand::ResizeDisk { store, mib } => self.check_resize_disk(*store, *mib),
             MachineCommand::UnmountDisk(store) => self.check_unmount(*store),
             MachineCommand::MountDisks(stores) => {
-                stores.iter().try_for_each(|store| self.known(*store).map(drop))
+                stores.iter().try_for_each(|store| self.require_store(*store).map(drop))
             }
             MachineCommand::OnHost(hosts, action) => {
                 self.check_command(&self.resolve_on_hosts(hosts, action)?)
             }
             MachineCommand::SlowDisk { store, .. } | MachineCommand::SkewClock { store, .. } => {
-                self.known(*store).map(drop)
+                self.require_store(*store).map(drop)
             }
             MachineCommand::RemoveFailStores(request) => {
-                self.known(request.store)?.check_remove_fail_stores(request)
+                self.require_store(request.store)?.check_remove_fail_stores(request)
             }
             MachineCommand::RecreateRegion { store, region } => {
                 self.recreated_region(*store, *region).map(drop)
@@ -105,12 +105,12 @@ impl Cluster {
     /// Checks that the stores run, and can be paused (if `pause`) or resumed (if not).
     fn check_pause(&self, stores: &[StoreId], pause: bool) -> Result<(), Refusal> {
         for store in stores {
-            if !self.known(*store)?.is_running() {
+            if !self.require_store(*store)?.is_running() {
                 return Err(Refusal::StoreNotRunning(*store));
             }
             match (pause, self.is_paused(*store)) {
-                (true, true) => return Err(FaultRefusal::StorePaused(*store).into()),
-                (false, false) => return Err(FaultRefusal::StoreNotPaused(*store).into()),
+                (true, true) => return Err(FaultError::StorePaused(*store).into()),
+                (false, false) => return Err(FaultError::StoreNotPaused(*store).into()),
                 (true, false) | (false, true) => {}
             }
         }
@@ -119,19 +119,19 @@ impl Cluster {
 
     /// Checks that the store runs, and that applying can be paused (if `pause`) or resumed (if
     /// not).
-    fn check_applier(&self, store: StoreId, pause: bool) -> Result<(), Refusal> {
-        if !self.known(store)?.is_running() {
+    fn check_pause_apply(&self, store: StoreId, pause: bool) -> Result<(), Refusal> {
+        if !self.require_store(store)?.is_running() {
             return Err(Refusal::StoreNotRunning(store));
         }
-        match (pause, self.ctx.machines.is_applier_held(store)) {
-            (true, true) => Err(FaultRefusal::ApplyPaused(store).into()),
-            (false, false) => Err(FaultRefusal::ApplyNotPaused(store).into()),
+        match (pause, self.ctx.machines.is_apply_paused(store)) {
+            (true, true) => Err(FaultError::ApplyPaused(store).into()),
+            (false, false) => Err(FaultError::ApplyNotPaused(store).into()),
             (true, false) | (false, true) => Ok(()),
         }
     }
 
     /// Executes a machine command that has passed its check. `cause` is the command's event.
-    pub(super) fn carry_out_machine(&mut self, command: &MachineCommand, cause: EventId) {
+    pub(super) fn execute_machine_command(&mut self, command: &MachineCommand, cause: EventId) {
         match command {
             MachineCommand::Restart(stores) => self.restart_stores(stores, cause),
             MachineCommand::Pause(stores) => {
@@ -140,7 +140,7 @@ impl Cluster {
             MachineCommand::Resume(stores) => {
                 stores.iter().for_each(|store| self.resume_store(*store, cause));
             }
-            MachineCommand::PauseApply(store) => self.ctx.machines.hold_applier(*store, true),
+            MachineCommand::PauseApply(store) => self.ctx.machines.set_apply_paused(*store, true),
             MachineCommand::ResumeApply(store) => self.resume_apply(*store),
             MachineCommand::FillDisk { store, percent } => self.fill_disk(*store, *percent, cause),
             MachineCommand::ResizeDisk { store, mib } => self.resize_disk(*store, *mib, cause),
@@ -150,17 +150,17 @@ impl Cluster {
             }
             MachineCommand::OnHost(..) => panic!("the command was resolved"),
             MachineCommand::SlowDisk { store, by_ms } => {
-                self.ctx.machines.slow_disk(*store, *by_ms);
+                self.ctx.machines.set_disk_delay(*store, *by_ms);
             }
             MachineCommand::SkewClock { store, by_ms } => {
-                self.ctx.machines.set_clock(*store, *by_ms, self.ctx.now);
+                self.ctx.machines.set_clock_offset(*store, *by_ms, self.ctx.now);
             }
             MachineCommand::RemoveFailStores(request) => self.remove_fail_stores(request, cause),
             MachineCommand::RecreateRegion { store, region } => {
                 self.recreate_region(*store, *region, cause);
             }
             MachineCommand::Tombstone { store, regions, force } => {
-                self.tombstone(*store, regions, *force, cause);
+                self.tombstone_peers(*store, regions, *force, cause);
             }
         }
     }
@@ -168,37 +168,37 @@ impl Cluster {
     /// Ends all faults of the network and the machines. Stopped stores stay stopped.
     pub(super) fn heal_all(&mut self, cause: EventId) {
         self.ctx.network.heal(None);
-        self.ctx.machines.restore(self.ctx.now);
+        self.ctx.machines.reset_disks_and_clocks(self.ctx.now);
         self.stores.values_mut().for_each(|store| store.unmounted = false);
-        for store in self.ctx.machines.stalled() {
+        for store in self.ctx.machines.stalled_stores() {
             self.resume_store(store, cause);
         }
-        for store in self.ctx.disks.filled() {
+        for store in self.ctx.disks.filled_stores() {
             self.fill_disk(store, 0, cause);
         }
-        for store in self.ctx.machines.held_appliers() {
+        for store in self.ctx.machines.apply_paused_stores() {
             self.resume_apply(store);
         }
     }
 
     /// Cuts links. Even a one-way cut ends the connections in both directions, because it drops
     /// their acknowledgements.
-    pub(super) fn cut(&mut self, links: &Links) {
+    pub(super) fn cut_links(&mut self, links: &Links) {
         self.ctx.network.cut(links);
         let both_ways = Links { both_ways: true, ..links.clone() };
-        for link in both_ways.ways() {
+        for link in both_ways.directed_pairs() {
             if let (Node::Store(store), Node::Store(target)) = link {
-                self.watch_connection(store, target);
+                self.schedule_keepalive_checks(store, target);
             }
         }
     }
 
     /// Schedules a keepalive check of each connection from `store` to `target`, which ends the
     /// connection if the target is still unreachable by then.
-    fn watch_connection(&mut self, store: StoreId, target: StoreId) {
+    fn schedule_keepalive_checks(&mut self, store: StoreId, target: StoreId) {
         let timers = self.stores.get(&store).map(|sender| sender.client().established(target));
         for timer in timers.unwrap_or_default() {
-            self.ctx.schedule(KEEPALIVE, Scheduled::KeepaliveExpired(timer));
+            self.ctx.schedule(KEEPALIVE_MS, Scheduled::KeepaliveExpired(timer));
         }
     }
 
@@ -213,20 +213,20 @@ impl Cluster {
         let others: Vec<StoreId> =
             self.stores.keys().copied().filter(|other| *other != id).collect();
         for other in others {
-            self.watch_connection(other, id);
+            self.schedule_keepalive_checks(other, id);
         }
     }
 
     /// Resumes a stalled process. The items that waited for it are dispatched now, in order.
     fn resume_store(&mut self, id: StoreId, cause: EventId) {
-        let Some((stalled_since, held_items)) = self.ctx.machines.wake(id) else { return };
+        let Some((stalled_since, held_items)) = self.ctx.machines.end_stall(id) else { return };
         self.ctx.emit(EventKind::StoreResumed(id), [cause]);
         for item in held_items {
             self.ctx.schedule(0, item);
         }
 
         // After a stall longer than the keepalive, the other stores have closed their connections.
-        if self.ctx.now.since(stalled_since) < KEEPALIVE {
+        if self.ctx.now.since(stalled_since) < KEEPALIVE_MS {
             return;
         }
         let targets: Vec<StoreId> = self.stores.keys().copied().collect();
@@ -240,19 +240,19 @@ impl Cluster {
 
     /// Lets a store apply entries again, beginning with those that were committed meanwhile.
     fn resume_apply(&mut self, id: StoreId) {
-        self.ctx.machines.hold_applier(id, false);
+        self.ctx.machines.set_apply_paused(id, false);
         let Some(store) = self.stores.get_mut(&id).filter(|store| store.is_running()) else {
             return;
         };
         let regions: Vec<_> = store.peers().map(PeerFsm::region_id).collect();
         for region in regions {
-            store.with_peer(region, &mut self.ctx, PeerFsm::apply_what_waits);
+            store.with_peer(region, &mut self.ctx, PeerFsm::apply_delayed);
         }
     }
 
     /// Clears the faults that end with a store's process: a stall, and paused applying.
     pub(super) fn end_process_faults(&mut self, id: StoreId) {
-        self.ctx.machines.wake(id);
-        self.ctx.machines.hold_applier(id, false);
+        self.ctx.machines.end_stall(id);
+        self.ctx.machines.set_apply_paused(id, false);
     }
 }

@@ -12,7 +12,7 @@ use crate::base::ids::TableId;
 use crate::base::limits::{ENTRY_BYTES, Limit, RegionTotals};
 use crate::base::region::{Key, Region};
 use crate::base::store::Engine;
-use crate::pd::fit::MOST_FITTED;
+use crate::pd::fit::MAX_FITTED_MEMBERS;
 use crate::proto::command::{AddOperator, Command, PdCommand, TableCommand};
 use crate::proto::event::EventKind;
 use crate::proto::placement::Rule;
@@ -27,7 +27,7 @@ pub(super) struct RegionSizes {
 }
 
 impl RegionSizes {
-    pub(super) fn of(setup: &Setup) -> RegionSizes {
+    pub(super) fn from_setup(setup: &Setup) -> RegionSizes {
         let mut sizes = RegionSizes::default();
         setup.regions.iter().for_each(|setup| sizes.set(&setup.region));
         sizes
@@ -56,7 +56,7 @@ impl RegionSizes {
     }
 
     /// Updates the sizes after a change of members, a split or a merge.
-    pub(super) fn on_event(&mut self, kind: &EventKind) {
+    pub(super) fn record_event(&mut self, kind: &EventKind) {
         if let EventKind::MembershipChanged { region, .. } = kind {
             self.set(region);
         } else if let EventKind::RegionSplit { region, new, .. } = kind {
@@ -75,7 +75,7 @@ impl RegionSizes {
 
 /// The replicas that the placement rules ask for, and the stores that can hold them.
 #[derive(Default)]
-struct Demand {
+struct ReplicaDemand {
     tikv_stores: u64,
     tiflash_stores: u64,
     max_replicas: u64,
@@ -89,7 +89,7 @@ struct Demand {
     planned: RegionSizes,
 }
 
-impl Demand {
+impl ReplicaDemand {
     fn add_store(&mut self, engine: Engine) {
         match engine {
             Engine::TiKv => self.tikv_stores += 1,
@@ -111,7 +111,7 @@ impl Demand {
         let custom: u64 = self.custom.iter().filter(covers).map(|rule| rule.count).sum();
         let wanted = (tikv + tiflash + custom).min(self.stores());
         // Rules for more peers than PD fits never count as met, so it adds one on every store.
-        if wanted > MOST_FITTED as u64 { self.stores() } else { wanted }
+        if wanted > MAX_FITTED_MEMBERS as u64 { self.stores() } else { wanted }
     }
 
     /// The cluster's totals once PD has split the Regions in `sizes` and added all replicas.
@@ -119,7 +119,7 @@ impl Demand {
         // PD splits Regions where a rule begins and ends.
         let end = |table: &TableId| Key::table_prefix(TableId(table.0 + 1));
         let policies = self.policies.keys().flat_map(|id| [Key::table_prefix(*id), end(id)]);
-        let tiflash = self.tiflash.iter().filter(|(_, count)| 0 < **count);
+        let tiflash = self.tiflash.iter().filter(|(_, count)| **count > 0);
         let tiflash = tiflash.flat_map(|(id, _)| [Key::record_prefix(*id), end(id)]);
         let custom = self.custom.iter().flat_map(|rule| [rule.start.clone(), rule.end.clone()]);
         let boundaries: BTreeSet<Key> = policies.chain(tiflash).chain(custom).collect();
@@ -129,10 +129,12 @@ impl Demand {
         // The Regions that the command plans replace those with the same start.
         let regions = sizes.iter().chain(split_off);
         let unchanged = regions.filter(|(start, _)| !self.planned.has_region_starting_at(start));
-        RegionTotals::of(unchanged.chain(self.planned.iter()).map(|(start, peers)| {
-            let table = if boundaries.is_empty() { None } else { start.table() };
-            peers.max(self.replicas(table, start))
-        }))
+        RegionTotals::from_replica_counts(unchanged.chain(self.planned.iter()).map(
+            |(start, peers)| {
+                let table = if boundaries.is_empty() { None } else { start.table() };
+                peers.max(self.replicas(table, start))
+            },
+        ))
     }
 }
 
@@ -148,9 +150,10 @@ impl Setup {
         Limit::History.check((writes * ENTRY_BYTES).div_ceil(1 << 20))?;
 
         let tiflash = self.tables.iter().map(|table| (table.id, table.tiflash_replicas)).collect();
-        let mut demand = Demand { max_replicas: self.max_replicas, tiflash, ..Demand::default() };
+        let mut demand =
+            ReplicaDemand { max_replicas: self.max_replicas, tiflash, ..ReplicaDemand::default() };
         self.stores.iter().for_each(|store| demand.add_store(store.meta.engine));
-        demand.totals(&RegionSizes::of(self)).check()
+        demand.totals(&RegionSizes::from_setup(self)).check()
     }
 }
 
@@ -165,18 +168,18 @@ impl Cluster {
         let totals = demand.totals(&self.sizes);
         if totals.check().is_err() {
             // A cluster may be above a limit for a while. Refuse only what makes that worse.
-            totals.check_growth(self.demand().totals(&self.sizes))?;
+            totals.check_growth(self.current_demand().totals(&self.sizes))?;
         }
         Ok(demand.planned)
     }
 
-    fn demand(&self) -> Demand {
-        self.demand_of(self.pd.rules())
+    fn current_demand(&self) -> ReplicaDemand {
+        self.demand_of_rules(self.pd.rules())
     }
 
     /// The replicas that `rules` ask for, with the cluster's current stores.
-    fn demand_of(&self, rules: &[Arc<Rule>]) -> Demand {
-        let mut demand = Demand::default();
+    fn demand_of_rules(&self, rules: &[Arc<Rule>]) -> ReplicaDemand {
+        let mut demand = ReplicaDemand::default();
         self.stores.values().for_each(|store| demand.add_store(store.meta().engine));
 
         for rule in rules {
@@ -194,7 +197,7 @@ impl Cluster {
         }
 
         // A change of TiFlash replicas that is held back will be executed later.
-        for (table, held) in self.tidb.held() {
+        for (table, held) in self.tidb.held_replica_changes() {
             let count = demand.tiflash.entry(table).or_default();
             *count = held.max(*count);
         }
@@ -203,8 +206,8 @@ impl Cluster {
 
     /// The demand for replicas after `command`; `None` if the command cannot grow the cluster.
     #[expect(clippy::wildcard_enum_match_arm, reason = "few commands of many add anything")]
-    fn demand_after(&self, command: &Command) -> Result<Option<Demand>, Limit> {
-        let mut demand = self.demand();
+    fn demand_after(&self, command: &Command) -> Result<Option<ReplicaDemand>, Limit> {
+        let mut demand = self.current_demand();
         match command {
             Command::AddStores(stores) => {
                 stores.iter().for_each(|meta| demand.add_store(meta.engine));
@@ -216,14 +219,14 @@ impl Cluster {
                 empty.for_each(|store| demand.add_store(store.meta().engine));
             }
             Command::SetTiflashReplica { table, count } => {
-                if let Ok(table) = self.table(table) {
+                if let Ok(table) = self.require_table(table) {
                     demand.tiflash.insert(table, *count);
                 }
             }
-            Command::Table(command) => self.plan_statement(command, &mut demand)?,
+            Command::Table(command) => self.add_statement_demand(command, &mut demand)?,
             Command::Pd(PdCommand::SetMaxReplicas(count)) => demand.max_replicas = *count,
             Command::Pd(PdCommand::Rules(change)) => {
-                demand = self.demand_of(&self.pd.rules_after(change))
+                demand = self.demand_of_rules(&self.pd.rules_after(change))
             }
             Command::Pd(PdCommand::SplitRegion { region, keys, .. }) => {
                 // Without keys, the Region is split in the middle.
@@ -233,7 +236,7 @@ impl Cluster {
                     }
                     Some(_) | None => None,
                 };
-                demand.planned = self.split_at(keys.iter().cloned().chain(middle));
+                demand.planned = self.sizes_after_split(keys.iter().cloned().chain(middle));
             }
             Command::Pd(PdCommand::AddOperator(
                 AddOperator::AddPeer { region, .. } | AddOperator::AddLearner { region, .. },
@@ -249,27 +252,33 @@ impl Cluster {
     }
 
     /// Adds the Regions and replicas to `demand` that an SQL statement leads to.
-    fn plan_statement(&self, command: &TableCommand, demand: &mut Demand) -> Result<(), Limit> {
+    fn add_statement_demand(
+        &self,
+        command: &TableCommand,
+        demand: &mut ReplicaDemand,
+    ) -> Result<(), Limit> {
         match command {
             TableCommand::Create { table, .. } if self.tidb.table(table).is_none() => {
                 Limit::Tables.check(self.tidb.tables().count() as u64 + 1)?;
-                demand.planned = self.split_at([Key::table_prefix(self.tidb.next_table_id())]);
+                demand.planned =
+                    self.sizes_after_split([Key::table_prefix(self.tidb.next_table_id())]);
             }
             TableCommand::Split { table, at } => {
-                demand.planned =
-                    self.split_at(self.table(table).iter().flat_map(|id| at.keys(*id)));
+                demand.planned = self.sizes_after_split(
+                    self.require_table(table).iter().flat_map(|id| at.keys(*id)),
+                );
             }
             TableCommand::AlterPolicy { policy, .. } => {
                 for table in self.tidb.tables() {
                     if table.policy.as_ref() == Some(&policy.name) {
-                        demand.policies.insert(table.id, replicas_of(policy)?);
+                        demand.policies.insert(table.id, policy_replicas(policy)?);
                     }
                 }
             }
             TableCommand::Place { table, policy } => {
-                let Ok(table) = self.table(table) else { return Ok(()) };
+                let Ok(table) = self.require_table(table) else { return Ok(()) };
                 match policy.as_ref().and_then(|name| self.tidb.policy(name)) {
-                    Some(policy) => demand.policies.insert(table, replicas_of(policy)?),
+                    Some(policy) => demand.policies.insert(table, policy_replicas(policy)?),
                     None => demand.policies.remove(&table),
                 };
             }
@@ -284,14 +293,14 @@ impl Cluster {
     }
 
     /// The Regions that splits at `keys` create. Each has as many peers as its parent.
-    fn split_at(&self, keys: impl IntoIterator<Item = Key>) -> RegionSizes {
+    fn sizes_after_split(&self, keys: impl IntoIterator<Item = Key>) -> RegionSizes {
         let sizes = keys.into_iter().map(|key| (key.clone(), self.sizes.peers_at(&key)));
         RegionSizes { peers_by_start: sizes.collect() }
     }
 }
 
 /// The number of replicas that a placement policy asks for.
-fn replicas_of(policy: &PlacementPolicy) -> Result<u64, Limit> {
+fn policy_replicas(policy: &PlacementPolicy) -> Result<u64, Limit> {
     let rules = policy.rules(TableId(0), None).unwrap_or_default();
     rules.iter().map(|rule| Limit::RuleCount.check(rule.count).map(|()| rule.count)).sum()
 }

@@ -3,12 +3,12 @@
 
 use super::Cluster;
 use crate::base::limits::{ENTRY_BYTES, MAX_HISTORY_BYTES, MESSAGE_BYTES};
+use crate::runtime::event_queue::Scheduled;
+use crate::runtime::network::{Envelope, MessageBody};
 use crate::tikv::raftstore::Store;
-use crate::world::event_queue::Scheduled;
-use crate::world::network::{Body, Envelope};
 
 /// The least number of dispatched items between two measurements.
-const MEASURE_EVERY: usize = 16_384;
+const MIN_ITEMS_BETWEEN_MEASUREMENTS: usize = 16_384;
 
 /// Decides when the history is measured. It counts dispatched items, so that the result does not
 /// depend on the steps in which the caller advances time.
@@ -23,7 +23,7 @@ impl Cluster {
     /// The estimated size of the history, equal on all platforms. It visits every peer.
     pub fn history_bytes(&self) -> u64 {
         let entries: u64 = self.stores.values().map(Store::log_entries).sum();
-        let waiting = self.ctx.queue.items().chain(self.ctx.machines.held());
+        let waiting = self.ctx.queue.items().chain(self.ctx.machines.held_items());
         self.ctx.events.bytes() + entries * ENTRY_BYTES + waiting.map(message_bytes).sum::<u64>()
     }
 
@@ -38,7 +38,8 @@ impl Cluster {
             self.history.is_full |= self.history_bytes() > MAX_HISTORY_BYTES;
             // Measuring visits every peer, and each peer has timers in the queue. Waiting for as
             // many items as the queue holds keeps the cost per item constant.
-            self.history.due_in = MEASURE_EVERY.max(self.ctx.queue.items().count());
+            self.history.due_in =
+                MIN_ITEMS_BETWEEN_MEASUREMENTS.max(self.ctx.queue.items().count());
         }
         self.history.due_in -= 1;
     }
@@ -55,12 +56,13 @@ fn message_bytes(item: &Scheduled) -> u64 {
         Scheduled::RegionHeartbeat(_)
         | Scheduled::StoreHeartbeat(..)
         | Scheduled::StoreResponse(..)
-        | Scheduled::Schedule(_) => MESSAGE_BYTES,
+        | Scheduled::OperatorStep(_) => MESSAGE_BYTES,
         _ => 0,
     }
 }
 
 fn envelope_bytes(envelope: &Envelope) -> u64 {
-    let entries = if let Body::Raft(message) = &envelope.body { message.entries.len() } else { 0 };
+    let entries =
+        if let MessageBody::Raft(message) = &envelope.body { message.entries.len() } else { 0 };
     MESSAGE_BYTES + entries as u64 * ENTRY_BYTES
 }

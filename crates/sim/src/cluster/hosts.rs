@@ -5,9 +5,9 @@
 use super::Cluster;
 use crate::base::ids::StoreId;
 use crate::proto::command::{Command, MachineCommand};
-use crate::proto::host::{HostAction, HostFault, Hosts, ServiceVerb, data_dir};
-use crate::proto::refusal::{Refusal, StartFault};
-use crate::proto::tiup::{Nodes, Role, TIDB_ID, TiupAction, host_and_port, node_id};
+use crate::proto::host::{HostAction, HostError, HostSelector, ServiceVerb, data_dir};
+use crate::proto::refusal::{Refusal, StartError};
+use crate::proto::tiup::{NodeSelector, TIDB_ID, TiupAction, TiupRole, host_and_port, node_id};
 use crate::tikv::raftstore::Store;
 
 /// A machine with the nodes on it.
@@ -23,7 +23,7 @@ pub struct Host<'a> {
 struct Service<'a> {
     /// TiUP's ID of the node.
     id: String,
-    role: Role,
+    role: TiupRole,
     is_running: bool,
     /// `None` for PD and TiDB.
     store: Option<&'a Store>,
@@ -59,11 +59,11 @@ fn host_of(address: &str) -> &str {
 }
 
 impl Cluster {
-    /// The hosts that a shell command runs on; all of them for [`Hosts::Unnamed`].
+    /// The hosts that a shell command runs on; all of them for [`HostSelector::Unnamed`].
     ///
     /// # Errors
     /// A host is unknown, or SSH does not reach it.
-    pub fn hosts(&self, selected: &Hosts) -> Result<Vec<Host<'_>>, Refusal> {
+    pub fn hosts(&self, selected: &HostSelector) -> Result<Vec<Host<'_>>, Refusal> {
         // Group all nodes by host.
         let mut hosts: Vec<Host<'_>> = Vec::new();
         for service in self.services() {
@@ -76,14 +76,14 @@ impl Cluster {
 
         // Keep the selected hosts.
         let nodes = match selected {
-            Hosts::Unnamed => return Ok(hosts),
-            Hosts::Ssh(name) => &Nodes::At(vec![name.clone()]),
-            Hosts::Exec(nodes) => nodes,
+            HostSelector::Unnamed => return Ok(hosts),
+            HostSelector::Ssh(name) => &NodeSelector::At(vec![name.clone()]),
+            HostSelector::Exec(nodes) => nodes,
         };
         let (names, _roles) = nodes.filters();
         for name in names {
             if hosts.iter().all(|host| host.name != host_of(name)) {
-                return Err(HostFault::Unknown(name.clone()).into());
+                return Err(HostError::Unknown(name.clone()).into());
             }
         }
         hosts.retain(|host| {
@@ -94,9 +94,9 @@ impl Cluster {
         // `ssh` and TiUP report an unreachable host with different errors.
         for host in &hosts {
             let stores: Vec<StoreId> = host.disks().map(|(_, store)| store.id()).collect();
-            if let Err(tiup_error) = self.reach(&stores) {
-                if matches!(selected, Hosts::Ssh(_)) {
-                    return Err(HostFault::Unreachable(host.name.clone()).into());
+            if let Err(tiup_error) = self.check_ssh_reachable(&stores) {
+                if matches!(selected, HostSelector::Ssh(_)) {
+                    return Err(HostError::Unreachable(host.name.clone()).into());
                 }
                 return Err(tiup_error);
             }
@@ -107,11 +107,11 @@ impl Cluster {
     /// Every node of the topology: the stores, then PD's members and TiDB.
     fn services(&self) -> Vec<Service<'_>> {
         let mut services = Vec::new();
-        for node in self.tiup_nodes(&Nodes::All) {
+        for node in self.tiup_nodes(&NodeSelector::All) {
             let store = &self.stores[&node.id];
             services.push(Service {
                 id: node_id(node.engine, &node.address),
-                role: Role::of(node.engine),
+                role: TiupRole::from_engine(node.engine),
                 is_running: store.has_process(),
                 store: Some(store),
             });
@@ -120,21 +120,21 @@ impl Cluster {
             let is_running = self.pd.members().is_running(member);
             services.push(Service {
                 id: member.address(),
-                role: Role::Pd,
+                role: TiupRole::Pd,
                 is_running,
                 store: None,
             });
         }
         services.push(Service {
             id: TIDB_ID.to_owned(),
-            role: Role::Tidb,
+            role: TiupRole::Tidb,
             is_running: true,
             store: None,
         });
         services
     }
 
-    fn services_on(&self, hosts: &Hosts) -> Result<Vec<Service<'_>>, Refusal> {
+    fn services_on(&self, hosts: &HostSelector) -> Result<Vec<Service<'_>>, Refusal> {
         Ok(self.hosts(hosts)?.into_iter().flat_map(|host| host.services).collect())
     }
 
@@ -144,33 +144,33 @@ impl Cluster {
     ///
     /// # Errors
     /// No store or more than one fits.
-    pub fn store_in_directory(&self, hosts: &Hosts, path: &str) -> Result<StoreId, Refusal> {
+    pub fn store_in_directory(&self, hosts: &HostSelector, path: &str) -> Result<StoreId, Refusal> {
         let mut services = self.services_on(hosts)?;
-        services.retain(|service| service.role == Role::Tikv);
+        services.retain(|service| service.role == TiupRole::Tikv);
         let is_named = |service: &Service<'_>| path.split('/').any(|part| part == service.unit());
         if services.iter().any(is_named) {
             services.retain(is_named);
         }
 
         let mut stores: Vec<&Store> = services.iter().filter_map(|service| service.store).collect();
-        if 1 < stores.len() {
+        if stores.len() > 1 {
             stores.retain(|store| !store.has_process() && !store.finds_no_data());
         }
         match stores.as_slice() {
             [store] => Ok(store.id()),
-            _ => Err(HostFault::AmbiguousDirectory(path.to_owned()).into()),
+            _ => Err(HostError::AmbiguousDirectory(path.to_owned()).into()),
         }
     }
 
     /// Translates a shell command into the command for the stores that it affects.
     pub(super) fn resolve_on_hosts(
         &self,
-        hosts: &Hosts,
+        hosts: &HostSelector,
         action: &HostAction,
     ) -> Result<Command, Refusal> {
         match action {
             HostAction::Mount(names) => self.resolve_mount(hosts, names),
-            HostAction::Systemctl(verb, unit) => self.resolve_service(hosts, *verb, unit),
+            HostAction::Systemctl(verb, unit) => self.resolve_systemctl(hosts, *verb, unit),
             HostAction::TikvCtl(path, command) => {
                 let mut command = MachineCommand::clone(command);
                 let target = self.store_in_directory(hosts, path)?;
@@ -188,7 +188,7 @@ impl Cluster {
 
     /// Translates `mount` into the command that mounts the matching disks. `names` are its
     /// arguments, a device or a directory or both; without any, all disks match.
-    fn resolve_mount(&self, hosts: &Hosts, names: &[String]) -> Result<Command, Refusal> {
+    fn resolve_mount(&self, hosts: &HostSelector, names: &[String]) -> Result<Command, Refusal> {
         let mut disks = Vec::new();
         for host in self.hosts(hosts)? {
             for (disk, store) in host.disks() {
@@ -202,10 +202,10 @@ impl Cluster {
 
         check_one_host(hosts, disks.iter().map(|(host, ..)| host.as_str()).collect())?;
         match disks.as_slice() {
-            [] if !names.is_empty() => Err(HostFault::NotInFstab(names.join(" ")).into()),
+            [] if !names.is_empty() => Err(HostError::NotInFstab(names.join(" ")).into()),
             // Mounting a mounted disk by name is an error, but `mount -a` skips it.
             [(_, device, store)] if !names.is_empty() && !store.is_unmounted() => {
-                Err(HostFault::Mounted(device.clone(), data_dir(store.id())).into())
+                Err(HostError::Mounted(device.clone(), data_dir(store.id())).into())
             }
             _ => {
                 let stores = disks.iter().map(|(_, _, store)| store.id()).collect();
@@ -215,16 +215,16 @@ impl Cluster {
     }
 
     /// Translates `systemctl VERB UNIT` into the command that starts, stops or restarts the node.
-    fn resolve_service(
+    fn resolve_systemctl(
         &self,
-        hosts: &Hosts,
+        hosts: &HostSelector,
         verb: ServiceVerb,
         unit: &str,
     ) -> Result<Command, Refusal> {
         let mut services = self.services_on(hosts)?;
         services.retain(|service| service.unit() == unit);
         if services.is_empty() {
-            return Err(HostFault::NoUnit(unit.to_owned()).into());
+            return Err(HostError::NoUnit(unit.to_owned()).into());
         }
 
         // systemd starts only what is stopped, and stops only what runs.
@@ -238,8 +238,8 @@ impl Cluster {
         }
         check_one_host(hosts, services.iter().map(|service| host_of(&service.id)).collect())?;
 
-        let ids =
-            Vec::from_iter(services.iter().filter_map(|service| service.store).map(Store::id));
+        let ids: Vec<_> =
+            services.iter().filter_map(|service| service.store).map(Store::id).collect();
         // For PD and TiDB, TiUP does no more than to run the same `systemctl`.
         if ids.is_empty() {
             let action = match verb {
@@ -247,9 +247,8 @@ impl Cluster {
                 ServiceVerb::Stop => TiupAction::Stop,
                 ServiceVerb::Restart => TiupAction::Restart,
             };
-            return Ok(
-                action.on(Nodes::At(services.into_iter().map(|service| service.id).collect()))
-            );
+            return Ok(action
+                .on(NodeSelector::At(services.into_iter().map(|service| service.id).collect())));
         }
         let is_running = services.iter().any(|service| service.is_running);
         Ok(match verb {
@@ -261,11 +260,11 @@ impl Cluster {
 
     /// Checks that a store's disk can be unmounted: it is still its own, and no process uses it.
     pub(super) fn check_unmount(&self, id: StoreId) -> Result<(), Refusal> {
-        let store = self.known(id)?;
+        let store = self.require_store(id)?;
         if let Some(by) = store.replaced_by() {
-            return Err(StartFault::Replaced { store: id, by }.into());
+            return Err(StartError::Replaced { store: id, by }.into());
         }
-        if store.has_process() { Err(HostFault::Busy(id).into()) } else { Ok(()) }
+        if store.has_process() { Err(HostError::Busy(id).into()) } else { Ok(()) }
     }
 
     pub(super) fn set_mounted(&mut self, id: StoreId, is_mounted: bool) {
@@ -274,10 +273,10 @@ impl Cluster {
 }
 
 /// Refuses a command that was typed without a host, if it matches several hosts.
-fn check_one_host(hosts: &Hosts, mut matching: Vec<&str>) -> Result<(), Refusal> {
+fn check_one_host(hosts: &HostSelector, mut matching: Vec<&str>) -> Result<(), Refusal> {
     matching.dedup();
-    if *hosts == Hosts::Unnamed && 1 < matching.len() {
-        return Err(HostFault::Ambiguous(matching.into_iter().map(str::to_owned).collect()).into());
+    if *hosts == HostSelector::Unnamed && matching.len() > 1 {
+        return Err(HostError::Ambiguous(matching.into_iter().map(str::to_owned).collect()).into());
     }
     Ok(())
 }

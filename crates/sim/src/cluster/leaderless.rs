@@ -7,7 +7,7 @@ use super::Cluster;
 use super::invariants::holes;
 use crate::base::ids::RegionId;
 use crate::base::region::{Key, Region};
-use crate::base::sorted::{Order, SortedSet};
+use crate::base::sorted::{SortedSet, StableSort};
 use crate::pd::region_tree::RegionInfo;
 use crate::tidb::clients::newest_regions;
 use crate::tikv::raftstore::PeerFsm;
@@ -21,7 +21,8 @@ impl Cluster {
     /// The Regions whose keys neither PD nor a running store knows. Each is taken from the disk
     /// with the newest version, or from the setup if all its disks are lost.
     fn forgotten_regions(&self) -> Vec<Arc<Region>> {
-        let known = self.pd.regions().map(|info| &info.region).chain(self.held_regions());
+        let known =
+            self.pd.regions().map(|info| &info.region).chain(self.regions_on_running_stores());
         let mut gaps = holes(known.map(|region| (region.start.clone(), region.end.clone())));
         if gaps.is_empty() {
             return Vec::new();
@@ -29,7 +30,7 @@ impl Cluster {
 
         // Fill the gaps with the newest Regions first.
         let mut regions = newest_regions(&self.stores);
-        regions.order_by_key(|region| std::cmp::Reverse(region.epoch.version));
+        regions.stable_sort_by_key(|region| std::cmp::Reverse(region.epoch.version));
         regions.extend(
             self.origin.setup.regions.iter().map(|initial| Arc::new(initial.region.clone())),
         );
@@ -41,19 +42,21 @@ impl Cluster {
     /// Region have stopped, it counts until another Region has a leader for its keys.
     fn known_leaderless(&self) -> impl Iterator<Item = Arc<Region>> {
         let cached = self.pd.regions().map(RegionInfo::id);
-        let ids = SortedSet::from_iter(self.region_ids().chain(cached));
+        let ids: SortedSet<_> = self.region_ids().chain(cached).collect();
         let leaderless = ids.into_iter().filter(|id| self.leader_of(*id).is_none());
-        leaderless.filter_map(|id| self.any_region(id)).filter(|region| !self.is_replaced(region))
+        leaderless
+            .filter_map(|id| self.best_known_region(id))
+            .filter(|region| !self.is_replaced(region))
     }
 
     /// The Region of each initialized peer on a running store.
-    fn held_regions(&self) -> impl Iterator<Item = &Arc<Region>> {
+    fn regions_on_running_stores(&self) -> impl Iterator<Item = &Arc<Region>> {
         let peers = self.stores.values().flat_map(|store| store.peers());
         peers.filter(|peer| peer.is_initialized()).map(PeerFsm::region)
     }
 
     /// A region as its leader has it, or else its most advanced peer, or else PD.
-    fn any_region(&self, id: RegionId) -> Option<Arc<Region>> {
+    fn best_known_region(&self, id: RegionId) -> Option<Arc<Region>> {
         let cached = || self.pd.region(id).map(|info| &info.region);
         self.newest_region(id).or_else(cached).cloned()
     }

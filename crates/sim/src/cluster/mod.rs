@@ -11,7 +11,7 @@
 mod commands;
 mod count_rows;
 mod disks;
-mod exchange;
+mod pd_messages;
 mod faults;
 mod growth;
 mod history;
@@ -20,10 +20,10 @@ pub mod invariants;
 mod leaderless;
 pub mod monitor;
 mod names;
-mod observe;
+mod facts;
 mod replay;
 mod split_brain;
-mod store_life;
+mod store_start;
 mod tables;
 mod tikv_ctl;
 mod tikv_test;
@@ -33,7 +33,7 @@ pub use hosts::Host;
 pub use replay::Replay;
 pub use tiup::{Tiup, TiupJob};
 
-use crate::base::sorted::{Order, SortedMap, SortedSet};
+use crate::base::sorted::{SortedMap, SortedSet, StableSort};
 use std::sync::Arc;
 
 use growth::RegionSizes;
@@ -41,27 +41,27 @@ use history::HistoryMeter;
 use monitor::Monitor;
 use replay::Origin;
 
+use crate::base::behavior_reader::{BehaviorReader, EquivalentBehaviors};
 use crate::base::fingerprint::Fingerprint;
 use crate::base::ids::{EventId, Millis, RegionId, StoreId, TableId};
-use crate::base::reading::{AlikeKnobs, KnobReader};
 use crate::base::region::{Peer, Region};
-use crate::base::release::Knobs;
+use crate::base::release::ReleaseBehaviors;
 use crate::base::store::StoreState;
 use crate::pd::Pd;
 use crate::proto::command::{Command, Halt};
-use crate::proto::event::{Event, EventKind, Subject};
-use crate::proto::file::Document;
-use crate::proto::invariant::Broken;
+use crate::proto::event::{Event, EventKind, EventSubject};
+use crate::proto::file::FileContent;
+use crate::proto::invariant::Violation;
 use crate::proto::refusal::Refusal;
 use crate::proto::request::SqlError;
 use crate::proto::setup::{Setup, SetupError};
+use crate::runtime::client_stats::ClientStats;
+use crate::runtime::context::Context;
+use crate::runtime::event_queue::{ConnectionTimer, Incarnation, Scheduled};
+use crate::runtime::network::{Envelope, MessageBody};
 use crate::tidb::clients::{Clients, tiflash};
 use crate::tidb::{POLL_MS, Tidb};
 use crate::tikv::raftstore::{INIT_LOG_INDEX, INIT_LOG_TERM, PeerFsm, STORE_HEARTBEAT_MS, Store};
-use crate::world::client_stats::ClientStats;
-use crate::world::context::Context;
-use crate::world::event_queue::{ConnectionTimer, Incarnation, Scheduled};
-use crate::world::network::{Body, Envelope};
 
 /// How long TiKV's PD client waits before it tries again. TiKV: `REQUEST_RECONNECT_INTERVAL`.
 const PD_RETRY_MS: u64 = 1_000;
@@ -72,7 +72,7 @@ const GET_STORE_TRIES: u64 = 10;
 pub struct Cluster {
     origin: Origin,
     /// The release behaviors at the start. Those after an upgrade do not depend on them.
-    first_knobs: KnobReader,
+    initial_behaviors: BehaviorReader,
     pub(crate) ctx: Context,
     pub(crate) stores: SortedMap<StoreId, Store>,
     pub(crate) pd: Pd,
@@ -80,13 +80,13 @@ pub struct Cluster {
     pub(crate) clients: Clients,
     tiup: Tiup,
     /// The files that `echo` has written, by name.
-    files: SortedMap<String, Document>,
+    files: SortedMap<String, FileContent>,
     /// When PD's timer is scheduled to fire next.
     pd_due: Option<Millis>,
     /// How many Raft messages have arrived.
-    delivered: u64,
+    delivered_messages: u64,
     /// How many events the invariants have been checked against.
-    checked: usize,
+    checked_events: usize,
     /// Events that only log a refused start or heartbeat. The fingerprint leaves them out.
     logged_refusals: usize,
     sizes: RegionSizes,
@@ -111,24 +111,28 @@ impl Cluster {
     ///
     /// # Errors
     /// The first error in the setup, see [`Setup::check`].
-    pub fn new(setup: &Setup, behaviors: Knobs, seed: u64) -> Result<Cluster, SetupError> {
+    pub fn new(
+        setup: &Setup,
+        behaviors: ReleaseBehaviors,
+        seed: u64,
+    ) -> Result<Cluster, SetupError> {
         setup.check()?;
-        let reader = KnobReader::new(behaviors);
+        let reader = BehaviorReader::new(behaviors);
         let mut cluster = Cluster {
-            origin: Origin { setup: Arc::new(setup.clone()), knobs: behaviors, seed },
+            origin: Origin { setup: Arc::new(setup.clone()), behaviors, seed },
             ctx: Context::new(reader.clone(), setup, seed),
             stores: SortedMap::new(),
             pd: Pd::new(setup, reader.clone(), first_free_id(setup)),
-            first_knobs: reader,
+            initial_behaviors: reader,
             tidb: Tidb::new(&setup.tables),
             clients: Clients::default(),
             tiup: Tiup::default(),
             files: SortedMap::new(),
             pd_due: None,
-            delivered: 0,
-            checked: 0,
+            delivered_messages: 0,
+            checked_events: 0,
             logged_refusals: 0,
-            sizes: RegionSizes::of(setup),
+            sizes: RegionSizes::from_setup(setup),
             history: HistoryMeter::default(),
             monitor: Monitor::default(),
         };
@@ -137,7 +141,7 @@ impl Cluster {
         cluster.start_stores(setup);
         cluster.elect_named_leaders(setup);
         cluster.ctx.schedule(POLL_MS, Scheduled::TidbPoll);
-        cluster.arm_pd();
+        cluster.schedule_pd_timer();
         Ok(cluster)
     }
 
@@ -148,7 +152,7 @@ impl Cluster {
         }
 
         for region in &setup.regions {
-            self.ctx.checker.on_setup(&region.region);
+            self.ctx.checker.record_initial_region(&region.region);
             let committed = region.committed();
             let shared = Arc::new(region.region.clone());
             for peer in &region.region.peers {
@@ -164,18 +168,18 @@ impl Cluster {
             }
 
             // Tell the invariant checker about the writes that were committed before the run.
-            if 0 < committed {
+            if committed > 0 {
                 let last = INIT_LOG_INDEX + committed;
                 for index in INIT_LOG_INDEX..=last {
-                    self.ctx.checker.on_applied(shared.id, index, INIT_LOG_TERM);
+                    self.ctx.checker.check_applied(shared.id, index, INIT_LOG_TERM);
                 }
-                self.ctx.checker.on_acknowledged(shared.id, last, INIT_LOG_TERM);
+                self.ctx.checker.record_acknowledged(shared.id, last, INIT_LOG_TERM);
             }
 
             for (store, peer) in &region.tombstones {
                 if let Some(store) = self.stores.get_mut(store) {
                     store.place_tombstone(shared.clone(), *peer);
-                    self.ctx.checker.on_destroyed(shared.id, store.id(), *peer);
+                    self.ctx.checker.record_destroyed_peer(shared.id, store.id(), *peer);
                 }
             }
         }
@@ -210,13 +214,13 @@ impl Cluster {
         self.ctx.now
     }
 
-    pub fn knobs(&self) -> Knobs {
-        self.ctx.knobs.shown()
+    pub fn behaviors(&self) -> ReleaseBehaviors {
+        self.ctx.behaviors.for_display()
     }
 
     /// The release behaviors with which the run would have gone the same way so far.
-    pub fn alike_knobs(&self) -> AlikeKnobs {
-        self.first_knobs.alike()
+    pub fn equivalent_behaviors(&self) -> EquivalentBehaviors {
+        self.initial_behaviors.equivalent()
     }
 
     /// Everything that has happened; an event's id is its index.
@@ -225,8 +229,8 @@ impl Cluster {
     }
 
     /// The violations of safety invariants in this run: none, unless the simulation has a bug.
-    pub fn broken_invariants(&self) -> &[Broken] {
-        self.ctx.checker.broken()
+    pub fn violations(&self) -> &[Violation] {
+        self.ctx.checker.violations()
     }
 
     /// Every store, by ascending id: also those that PD has forgotten.
@@ -264,23 +268,23 @@ impl Cluster {
     }
 
     /// The content that `echo` has written to a simulated file.
-    pub fn file(&self, name: &str) -> Option<&Document> {
+    pub fn file(&self, name: &str) -> Option<&FileContent> {
         self.files.get(name)
     }
 
     /// The number of Raft messages that are in the network now.
-    pub fn in_flight(&self) -> usize {
+    pub fn messages_in_flight(&self) -> usize {
         self.ctx.queue.in_flight()
     }
 
     /// The most recent messages.
-    pub fn traffic(&self) -> &crate::world::traffic::TrafficLog {
+    pub fn traffic(&self) -> &crate::runtime::traffic::TrafficLog {
         &self.ctx.traffic
     }
 
     /// Raft messages that have arrived so far.
-    pub fn delivered(&self) -> u64 {
-        self.delivered
+    pub fn delivered_messages(&self) -> u64 {
+        self.delivered_messages
     }
 
     /// The number of failed address lookups, summed over all stores.
@@ -330,7 +334,7 @@ impl Cluster {
                 }
             }
         }
-        dead.order_by_key(|(region, peer, _)| (*region, peer.id));
+        dead.stable_sort_by_key(|(region, peer, _)| (*region, peer.id));
         dead
     }
 
@@ -341,17 +345,17 @@ impl Cluster {
 
     /// The stores that were ever marked as Tombstone, or left out of an unsafe recovery. Their
     /// peers may have been replaced, so they should not be started again.
-    pub fn given_up(&self) -> impl Iterator<Item = StoreId> {
+    pub fn given_up_stores(&self) -> impl Iterator<Item = StoreId> {
         self.ctx.checker.given_up().iter().copied()
     }
 
     /// The given-up stores whose peers an unsafe recovery has replaced.
-    pub fn replaced(&self) -> impl Iterator<Item = StoreId> {
+    pub fn replaced_stores(&self) -> impl Iterator<Item = StoreId> {
         self.ctx.checker.replaced().iter().copied()
     }
 
     /// The given-up stores that were started again nevertheless.
-    pub fn returned(&self) -> impl Iterator<Item = StoreId> {
+    pub fn returned_stores(&self) -> impl Iterator<Item = StoreId> {
         self.ctx.checker.returned().iter().copied()
     }
 
@@ -383,31 +387,31 @@ impl Cluster {
     /// Recorded runs depend on it, so the order and the packing of the values must not change.
     pub fn fingerprint(&self) -> u64 {
         let mut digest = self.ctx.trace;
-        digest.number(self.ctx.now.0);
-        digest.number((self.events().len() - self.logged_refusals) as u64);
+        digest.add_number(self.ctx.now.0);
+        digest.add_number((self.events().len() - self.logged_refusals) as u64);
         for store in self.stores.values() {
-            store.digest(&mut |number| digest.number(number));
+            store.digest(&mut |number| digest.add_number(number));
         }
-        fold_pd(&self.pd, &mut digest);
+        digest_pd(&self.pd, &mut digest);
 
         for table in self.tidb.tables() {
-            digest.number(table.id.0);
-            digest.number(table.replica_count);
-            digest.number(table.held.unwrap_or(u64::MAX));
-            digest.number(table.progress_bp << 1 | u64::from(table.available));
-            table.policy.iter().for_each(|policy| digest.bytes(policy.as_bytes()));
+            digest.add_number(table.id.0);
+            digest.add_number(table.replica_count);
+            digest.add_number(table.held_replica_count.unwrap_or(u64::MAX));
+            digest.add_number(table.progress_bp << 1 | u64::from(table.available));
+            table.policy.iter().for_each(|policy| digest.add_bytes(policy.as_bytes()));
         }
         for policy in self.tidb.policies() {
-            digest.bytes(policy.name.as_bytes());
-            policy.options.iter().for_each(|(_, value)| digest.bytes(value.as_bytes()));
+            digest.add_bytes(policy.name.as_bytes());
+            policy.options.iter().for_each(|(_, value)| digest.add_bytes(value.as_bytes()));
         }
         for dropped in self.tidb.dropped() {
-            digest.number(dropped.id.0 << 40 ^ dropped.at.0);
+            digest.add_number(dropped.id.0 << 40 ^ dropped.at.0);
         }
 
-        self.ctx.network.digest(&mut |number| digest.number(number));
-        self.ctx.machines.digest(&mut |number| digest.number(number));
-        self.clients.digest(&mut |number| digest.number(number));
+        self.ctx.network.digest(&mut |number| digest.add_number(number));
+        self.ctx.machines.digest(&mut |number| digest.add_number(number));
+        self.clients.digest(&mut |number| digest.add_number(number));
         digest.value()
     }
 
@@ -418,20 +422,20 @@ impl Cluster {
     /// Why the command is refused, with the real tool's message where there is one.
     pub fn apply(&mut self, command: &Command) -> Result<&[Event], Refusal> {
         let command = &*self.resolve(command)?;
-        self.admit(command)?;
+        self.admit_command(command)?;
 
         let first_new = self.ctx.events.all().len();
         let cause = self.ctx.emit(EventKind::Commanded(command.clone()), None);
-        self.carry_out(command, cause);
+        self.execute(command, cause);
         // The command may have made PD reachable, or given it work.
         self.start_waiting_stores();
-        self.arm_pd();
+        self.schedule_pd_timer();
         self.check_invariants();
         Ok(&self.ctx.events.all()[first_new..])
     }
 
     /// Checks a command, and reserves the room that it needs.
-    fn admit(&mut self, command: &Command) -> Result<(), Refusal> {
+    fn admit_command(&mut self, command: &Command) -> Result<(), Refusal> {
         self.check_command(command).inspect_err(|_| self.log_refused_start(command))?;
         let planned = self.check_growth(command).map_err(Refusal::Limit)?;
         self.sizes.extend(planned);
@@ -459,7 +463,7 @@ impl Cluster {
     /// [`Cluster::advance_bounded`] without the closing check of the invariants, which is costly.
     /// A caller that takes many short steps ends them with [`Cluster::advance`].
     pub fn dispatch_due(&mut self, until: Millis, budget: &mut usize) -> bool {
-        while 0 < *budget {
+        while *budget > 0 {
             let Some((due_at, item)) = self.ctx.queue.pop(until) else {
                 self.scrape_before(until);
                 self.ctx.now = self.ctx.now.max(until);
@@ -480,115 +484,125 @@ impl Cluster {
 
     /// When the next item is due. Nothing happens before then.
     pub fn next_due(&self) -> Option<Millis> {
-        self.ctx.queue.next_at()
+        self.ctx.queue.next_due_time()
     }
 
     /// Checks the invariants that the events since the last check could have violated, and emits an
     /// event for each new violation.
     fn check_invariants(&mut self) {
-        for event in &self.ctx.events.all()[self.checked..] {
-            self.ctx.checker.on_event(&event.kind);
-            self.sizes.on_event(&event.kind);
+        for event in &self.ctx.events.all()[self.checked_events..] {
+            self.ctx.checker.record_event(&event.kind);
+            self.sizes.record_event(&event.kind);
             if let EventKind::RecoveryStage { stage, .. } = event.kind
                 && stage.changes_peers()
             {
                 let reporting_stores: SortedSet<StoreId> =
                     self.pd.recovery().progress().map(|(store, _)| store).collect();
-                self.ctx.checker.on_recovery(self.stores.keys().copied(), &reporting_stores);
+                self.ctx.checker.record_recovery(self.stores.keys().copied(), &reporting_stores);
             }
         }
 
-        let violations = invariants::check(self, &self.events()[self.checked..]);
-        self.ctx.checker.record(violations);
-        for violation in self.ctx.checker.take_new() {
+        let violations = invariants::safety_violations(self, &self.events()[self.checked_events..]);
+        self.ctx.checker.report_all(violations);
+        for violation in self.ctx.checker.take_new_violations() {
             self.ctx.emit(EventKind::InvariantBroken(violation), None);
         }
-        self.checked = self.events().len();
+        self.checked_events = self.events().len();
     }
 
     /// Passes an item of the event queue to its handler. Items for a stopped store are dropped.
     fn dispatch(&mut self, item: Scheduled) {
         // Items for a stalled process wait until it resumes.
-        let Some(item) = self.ctx.machines.hold(item) else { return };
+        let Some(item) = self.ctx.machines.hold_if_stalled(item) else { return };
         match item {
-            Scheduled::Raft(envelope) => self.deliver(envelope),
+            Scheduled::Raft(envelope) => self.deliver_message(envelope),
             // Raft measures its timeouts in these ticks. TiKV: `fsm/peer.rs:on_raft_base_tick`.
             Scheduled::PeerTick(timer) => {
-                self.at_store(timer.store, |store, ctx| store.on_peer_tick(timer, ctx));
+                self.with_running_store(timer.store, |store, ctx| store.on_peer_tick(timer, ctx));
             }
             // Leaders also report what has not changed, since another PD leader may not know it.
             // TiKV: `fsm/peer.rs:on_pd_heartbeat_tick`.
             Scheduled::PdHeartbeatTick(timer) => {
-                self.at_store(timer.store, |store, ctx| store.on_pd_tick(timer, ctx));
+                self.with_running_store(timer.store, |store, ctx| store.on_pd_tick(timer, ctx));
             }
             // A peer that misses its leader asks whether it was removed. TiKV:
             // `fsm/peer.rs:on_check_peer_stale_state_tick`.
             Scheduled::StaleTick(timer) => {
-                self.at_store(timer.store, |store, ctx| store.on_stale_tick(timer, ctx));
+                self.with_running_store(timer.store, |store, ctx| store.on_stale_tick(timer, ctx));
             }
             // A merge source keeps asking its target to commit, since the request may be lost.
             // TiKV: `fsm/peer.rs:on_check_merge`.
             Scheduled::MergeCheck(timer) => {
-                self.at_store(timer.store, |store, ctx| store.on_merge_check(timer, ctx));
+                self.with_running_store(timer.store, |store, ctx| store.on_merge_check(timer, ctx));
             }
             // PD cannot call a store, so it sends its requests in the response to this heartbeat.
             // TiKV: `fsm/store.rs:on_pd_store_heartbeat_tick`.
             Scheduled::StoreTick(incarnation) => {
-                self.at_store(incarnation.store, |store, ctx| {
+                self.with_running_store(incarnation.store, |store, ctx| {
                     store.on_store_tick(incarnation, ctx)
                 });
             }
-            Scheduled::ConnectionDue(timer) => self.at_store(timer.store, |store, ctx| {
-                store.on_connection(ctx, |client, ctx, out| client.on_due(timer, ctx, out));
-            }),
+            Scheduled::ConnectionDue(timer) => {
+                self.with_running_store(timer.store, |store, ctx| {
+                    store.with_client(ctx, |client, ctx, out| client.on_timer(timer, ctx, out));
+                })
+            }
             Scheduled::ConnectionLost(timer) => self.lose_connection(timer),
             // A machine that is cut off closes no connection, so gRPC relies on keepalive pings.
             // TiKV: `raft_client.rs:connect`.
-            Scheduled::KeepaliveExpired(timer) => self.keepalive_expired(timer),
-            Scheduled::GetStore { timer, asked_at } => self.get_store(timer, asked_at),
+            Scheduled::KeepaliveExpired(timer) => self.handle_keepalive_expired(timer),
+            Scheduled::GetStore { timer, asked_at } => self.handle_get_store(timer, asked_at),
             Scheduled::StoreAnswer(timer, answer) => {
-                self.at_store(timer.store, |store, ctx| store.on_store_answer(timer, *answer, ctx));
+                self.with_running_store(timer.store, |store, ctx| {
+                    store.on_store_answer(timer, *answer, ctx)
+                });
             }
-            Scheduled::AskStores(incarnation) => self.ask_stores(incarnation),
+            Scheduled::AskStores(incarnation) => self.handle_ask_stores(incarnation),
             Scheduled::StoreList(incarnation, stores) => {
-                self.at_incarnation(incarnation, |store, ctx| {
+                self.with_incarnation(incarnation, |store, ctx| {
                     store.on_store_list(stores.into_vec(), ctx);
                 })
             }
-            Scheduled::AskMember(question) => self.ask_member(&question),
+            Scheduled::AskMember(question) => self.handle_member_question(&question),
             Scheduled::Written(timer, written) => {
-                self.at_store(timer.store, |store, ctx| store.on_written(timer, written, ctx));
+                self.with_running_store(timer.store, |store, ctx| {
+                    store.on_written(timer, written, ctx)
+                });
             }
             Scheduled::ApplyDue(timer) => {
-                self.at_store(timer.store, |store, ctx| store.on_apply_due(timer, ctx));
+                self.with_running_store(timer.store, |store, ctx| store.on_apply_due(timer, ctx));
             }
             // raft-rs sends a member no entries while a snapshot is in flight, so TiKV has to
             // report its result. TiKV: `raft_client.rs:send_snapshot_sock`.
             Scheduled::SnapshotSent { incarnation, region, to } => {
-                self.snapshot_sent(incarnation, region, to)
+                self.handle_snapshot_sent(incarnation, region, to)
             }
             Scheduled::StoreHeartbeat(heartbeat, incarnation) => {
-                self.store_heartbeat(*heartbeat, incarnation)
+                self.handle_store_heartbeat(*heartbeat, incarnation)
             }
             Scheduled::StoreResponse(response, incarnation) => {
-                self.at_incarnation(incarnation, |store, ctx| store.on_response(*response, ctx));
+                self.with_incarnation(incarnation, |store, ctx| {
+                    store.on_heartbeat_response(*response, ctx)
+                });
             }
-            Scheduled::RegionHeartbeat(heartbeat) => self.region_heartbeat(*heartbeat),
+            Scheduled::RegionHeartbeat(heartbeat) => self.handle_region_heartbeat(*heartbeat),
             // Only PD can give ids that no other region has. TiKV:
             // `worker/pd.rs:handle_ask_batch_split`.
-            Scheduled::AskSplit(request, incarnation) => self.ask_split(request, incarnation),
+            Scheduled::AskSplit(request, incarnation) => {
+                self.handle_ask_split(request, incarnation)
+            }
             Scheduled::SplitAnswer(request, ids, incarnation) => {
-                self.at_store(incarnation.store, |store, ctx| {
+                self.with_running_store(incarnation.store, |store, ctx| {
                     store.on_split_answer(*request, ids, incarnation, ctx);
                 })
             }
             // A step of a PD operator goes to the leader, as no other peer can propose it. TiKV:
             // `worker/pd.rs:schedule_heartbeat_receiver`.
-            Scheduled::Schedule(request) => {
+            Scheduled::OperatorStep(request) => {
                 let store = request.target.store;
-                self.at_store(store, |store, ctx| store.on_schedule(&request, ctx));
+                self.with_running_store(store, |store, ctx| store.on_schedule(&request, ctx));
             }
-            Scheduled::PdDue => self.pd_is_due(),
+            Scheduled::PdDue => self.handle_pd_timer(),
             // Every TiKV reports its regions to a new PD leader, which knows no region's leader
             // yet.
             Scheduled::PdReconnected => {
@@ -601,15 +615,21 @@ impl Cluster {
                 self.tidb.poll(&self.pd, &self.stores, &mut self.ctx);
                 self.ctx.schedule(POLL_MS, Scheduled::TidbPoll);
             }
-            Scheduled::SplitAgain { keys, cause, until } => {
-                self.ask_splits_again(keys, cause, until);
+            Scheduled::RetrySplits { keys, cause, until } => {
+                self.retry_splits(keys, cause, until);
             }
             Scheduled::TiupDue(cause) => self.resume_tiup(cause),
             Scheduled::TidbGc => self.collect_garbage(),
             Scheduled::Request(kind, region) => {
-                self.clients.on_due(kind, region, &self.pd, &mut self.stores, &mut self.ctx);
+                self.clients.handle_request_due(
+                    kind,
+                    region,
+                    &self.pd,
+                    &mut self.stores,
+                    &mut self.ctx,
+                );
             }
-            Scheduled::Query(table) => self.query_is_due(table),
+            Scheduled::Query(table) => self.handle_query_due(table),
         }
 
         // Clients write to whole tables, so they follow the splits and merges of regions.
@@ -629,34 +649,36 @@ impl Cluster {
     }
 
     /// Drops a connection if its keepalive ping gets no answer: the target is stalled or cut off.
-    fn keepalive_expired(&mut self, timer: ConnectionTimer) {
-        if self.is_paused(timer.target) || !self.ctx.network.carries(timer.store, timer.target) {
+    fn handle_keepalive_expired(&mut self, timer: ConnectionTimer) {
+        if self.is_paused(timer.target)
+            || !self.ctx.network.is_open_both_ways(timer.store, timer.target)
+        {
             self.lose_connection(timer);
         }
     }
 
     /// Runs a periodic TiFlash query and counts its result, unless the queries were turned off.
-    fn query_is_due(&mut self, table: TableId) {
-        if self.clients.next_query(table, &mut self.ctx) {
+    fn handle_query_due(&mut self, table: TableId) {
+        if self.clients.schedule_next_query(table, &mut self.ctx) {
             let result = self.query_tiflash(table);
             self.ctx.client_stats.count_query(table, result);
         }
     }
 
     /// Calls `f` with the store, if it runs.
-    fn at_store(&mut self, store: StoreId, f: impl FnOnce(&mut Store, &mut Context)) {
+    fn with_running_store(&mut self, store: StoreId, f: impl FnOnce(&mut Store, &mut Context)) {
         if let Some(store) = self.stores.get_mut(&store).filter(|store| store.is_running()) {
             f(store, &mut self.ctx);
         }
     }
 
     /// Calls `f` with the store, if the same process still runs: it has not restarted since.
-    fn at_incarnation(
+    fn with_incarnation(
         &mut self,
         incarnation: Incarnation,
         f: impl FnOnce(&mut Store, &mut Context),
     ) {
-        self.at_store(incarnation.store, |store, ctx| {
+        self.with_running_store(incarnation.store, |store, ctx| {
             if store.incarnation() == incarnation {
                 f(store, ctx);
             }
@@ -664,7 +686,7 @@ impl Cluster {
     }
 
     /// Passes an arriving Raft message to its store, unless it was lost on the way.
-    fn deliver(&mut self, envelope: Box<Envelope>) {
+    fn deliver_message(&mut self, envelope: Box<Envelope>) {
         let from = envelope.from.store;
         let to = envelope.to.store;
         let network = &self.ctx.network;
@@ -675,34 +697,34 @@ impl Cluster {
             return;
         }
 
-        self.delivered += 1;
-        self.trace(&envelope);
-        self.at_store(to, |store, ctx| store.on_envelope(envelope, ctx));
+        self.delivered_messages += 1;
+        self.trace_message(&envelope);
+        self.with_running_store(to, |store, ctx| store.on_envelope(envelope, ctx));
     }
 
     /// Adds a delivered message to the run's fingerprint.
-    fn trace(&mut self, envelope: &Envelope) {
+    fn trace_message(&mut self, envelope: &Envelope) {
         let trace = &mut self.ctx.trace;
-        trace.number(self.ctx.now.0);
-        trace.number(envelope.region.0 << 20 ^ envelope.from.id.0 << 10 ^ envelope.to.id.0);
-        if let Body::Raft(message) | Body::Snapshot(message, ..) = &envelope.body {
-            trace.number(message.get_msg_type() as u64);
-            trace.number(message.term << 32 ^ message.index);
+        trace.add_number(self.ctx.now.0);
+        trace.add_number(envelope.region.0 << 20 ^ envelope.from.id.0 << 10 ^ envelope.to.id.0);
+        if let MessageBody::Raft(message) | MessageBody::Snapshot(message, ..) = &envelope.body {
+            trace.add_number(message.get_msg_type() as u64);
+            trace.add_number(message.term << 32 ^ message.index);
         }
     }
 
     fn lose_connection(&mut self, timer: ConnectionTimer) {
-        self.at_store(timer.store, |store, ctx| {
-            store.on_connection(ctx, |client, ctx, out| client.on_lost(timer, ctx, out));
+        self.with_running_store(timer.store, |store, ctx| {
+            store.with_client(ctx, |client, ctx, out| client.on_connection_lost(timer, ctx, out));
         });
     }
 
     /// Tells the sender of a snapshot whether it has reached the peer `to`.
-    fn snapshot_sent(&mut self, incarnation: Incarnation, region: RegionId, to: Peer) {
+    fn handle_snapshot_sent(&mut self, incarnation: Incarnation, region: RegionId, to: Peer) {
         let delivered = self.stores.get(&to.store).is_some_and(Store::is_running)
             && self.ctx.network.is_open(incarnation.store, to.store)
             && !self.is_paused(to.store);
-        self.at_incarnation(incarnation, |store, ctx| {
+        self.with_incarnation(incarnation, |store, ctx| {
             store.on_snapshot_sent(region, to, delivered, ctx);
         });
     }
@@ -718,7 +740,7 @@ impl Cluster {
         };
         store.stop(&mut self.ctx);
         self.end_process_faults(id);
-        let cause = cause.or(self.ctx.events.latest(Subject::Process(id)));
+        let cause = cause.or(self.ctx.events.latest(EventSubject::Process(id)));
         self.ctx.emit(EventKind::StoreStopped(id), cause);
 
         // The machine is still up, so its kernel resets the connections at once.
@@ -732,36 +754,36 @@ impl Cluster {
 }
 
 /// Adds PD's state to a fingerprint: its configuration, recovery, stores, Regions and operators.
-fn fold_pd(pd: &Pd, digest: &mut Fingerprint) {
-    pd.digest_lost_stores(&mut |number| digest.number(number));
-    pd.replication().digest(&mut |number| digest.number(number));
-    digest.number(pd.max_replicas() << 1 | u64::from(pd.halt() == Halt::Halted));
+fn digest_pd(pd: &Pd, digest: &mut Fingerprint) {
+    pd.digest_lost_stores(&mut |number| digest.add_number(number));
+    pd.replication().digest(&mut |number| digest.add_number(number));
+    digest.add_number(pd.max_replicas() << 1 | u64::from(pd.halt() == Halt::Halted));
 
     for rule in pd.rules() {
         let labels = rule.location_labels.iter().chain([&rule.isolation_level]);
         for label in labels.filter(|label| !label.is_empty()) {
-            digest.bytes(label.as_bytes());
+            digest.add_bytes(label.as_bytes());
         }
     }
     for (store, plan) in pd.plans_waiting() {
-        digest.number(store.0 << 32 ^ plan.step);
+        digest.add_number(store.0 << 32 ^ plan.step);
     }
-    pd.digest_life(&mut |number| digest.number(number));
-    digest.number(pd.recovery().step() << 8 | pd.recovery().stage() as u64);
+    pd.digest_leadership(&mut |number| digest.add_number(number));
+    digest.add_number(pd.recovery().step() << 8 | pd.recovery().stage() as u64);
 
     for record in pd.stores().values() {
-        digest.number(record.meta.id.0 << 8 | record.state as u64);
-        digest.number(record.last_heartbeat.map_or(u64::MAX, |time| time.0));
+        digest.add_number(record.meta.id.0 << 8 | record.state as u64);
+        digest.add_number(record.last_heartbeat.map_or(u64::MAX, |time| time.0));
     }
     for info in pd.regions() {
-        digest.number(info.region.id.0);
-        digest.number(info.region.epoch.version << 32 ^ info.region.epoch.conf_ver);
-        digest.number(info.leader.map_or(0, |leader| leader.id.0));
-        digest.number((info.down_peers.len() << 8 | info.pending_peers.len()) as u64);
+        digest.add_number(info.region.id.0);
+        digest.add_number(info.region.epoch.version << 32 ^ info.region.epoch.conf_ver);
+        digest.add_number(info.leader.map_or(0, |leader| leader.id.0));
+        digest.add_number((info.down_peers.len() << 8 | info.pending_peers.len()) as u64);
     }
     for operator in pd.operators() {
-        digest.number(operator.region.0);
-        digest.bytes(operator.name.name().as_bytes());
+        digest.add_number(operator.region.0);
+        digest.add_bytes(operator.name.name().as_bytes());
     }
 }
 

@@ -36,7 +36,7 @@ impl Cluster {
             | TableCommand::Split { table, .. },
         ) = &mut command
         {
-            *table = self.tidb.qualified(table)?;
+            *table = self.tidb.qualified_name(table)?;
         }
         Ok(Cow::Owned(command))
     }

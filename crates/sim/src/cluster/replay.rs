@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use super::Cluster;
 use crate::base::ids::Millis;
-use crate::base::release::Knobs;
+use crate::base::release::ReleaseBehaviors;
 use crate::proto::command::Command;
 use crate::proto::event::EventKind;
 use crate::proto::setup::Setup;
@@ -15,7 +15,7 @@ use crate::proto::setup::Setup;
 #[derive(Clone)]
 pub(super) struct Origin {
     pub(super) setup: Arc<Setup>,
-    pub(super) knobs: Knobs,
+    pub(super) behaviors: ReleaseBehaviors,
     pub(super) seed: u64,
 }
 
@@ -24,14 +24,14 @@ pub(super) struct Origin {
 pub struct Replay {
     origin: Origin,
     /// The commands that remain to be replayed, grouped by their time.
-    past: VecDeque<(Millis, Vec<Command>)>,
+    remaining: VecDeque<(Millis, Vec<Command>)>,
     /// The original's fingerprint at the end of the replay.
     fingerprint: u64,
 }
 
 impl Replay {
     /// Records the commands that lead from the cluster's start to its current state.
-    pub fn of(cluster: &Cluster) -> Replay {
+    pub fn from_cluster(cluster: &Cluster) -> Replay {
         let mut remaining: VecDeque<(Millis, Vec<Command>)> = VecDeque::new();
         for event in cluster.events() {
             let EventKind::Commanded(command) = &event.kind else { continue };
@@ -44,23 +44,20 @@ impl Replay {
         if remaining.back().is_none_or(|(time, _)| *time < cluster.now()) {
             remaining.push_back((cluster.now(), Vec::new()));
         }
-        Replay {
-            origin: cluster.origin.clone(),
-            past: remaining,
-            fingerprint: cluster.fingerprint(),
-        }
+        Replay { origin: cluster.origin.clone(), remaining, fingerprint: cluster.fingerprint() }
     }
 
     /// A copy at the start, for [`Replay::catch_up`].
     pub fn start(&self) -> Cluster {
         let origin = &self.origin;
-        Cluster::new(&origin.setup, origin.knobs, origin.seed).expect("the original began with it")
+        Cluster::new(&origin.setup, origin.behaviors, origin.seed)
+            .expect("the original began with it")
     }
 
     /// Replays more of the run on `copy`, dispatching at most `budget` items of its event queue.
     /// Returns whether the copy has reached the original's state.
     pub fn catch_up(&mut self, copy: &mut Cluster, budget: &mut usize) -> bool {
-        while let Some((time, commands)) = self.past.front() {
+        while let Some((time, commands)) = self.remaining.front() {
             // Commands at time zero come before anything else that is due then.
             if *time > Millis::ZERO && !copy.advance_bounded(*time, budget) {
                 return false;
@@ -68,8 +65,8 @@ impl Replay {
             for command in commands {
                 copy.apply(command).expect("the original has carried it out");
             }
-            self.past.pop_front();
-            debug_assert!(!self.past.is_empty() || copy.fingerprint() == self.fingerprint);
+            self.remaining.pop_front();
+            debug_assert!(!self.remaining.is_empty() || copy.fingerprint() == self.fingerprint);
         }
         true
     }

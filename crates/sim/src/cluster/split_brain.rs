@@ -3,9 +3,9 @@
 //! the cluster, and not as a violated invariant.
 
 use super::Cluster;
+use crate::base::causes;
 use crate::base::ids::{RegionId, StoreId};
-use crate::base::order;
-use crate::proto::event::{EventKind, Subject};
+use crate::proto::event::{EventKind, EventSubject};
 use crate::tikv::raftstore::{PeerFsm, Store, has_quorum_without};
 
 impl Cluster {
@@ -29,9 +29,9 @@ impl Cluster {
 
         // The causes are the starts of both stores, and the forced change of members.
         let events = &self.ctx.events;
-        let forced = checker.edit_of(region).or(events.latest(Subject::Recovery));
-        let started = [store, other].map(|store| events.latest(Subject::Process(store)));
-        let causes = order::nearest_first(started.into_iter().flatten().chain(forced).collect());
+        let forced = checker.last_edit(region).or(events.latest(EventSubject::Recovery));
+        let started = [store, other].map(|store| events.latest(EventSubject::Process(store)));
+        let causes = causes::latest_first(started.into_iter().flatten().chain(forced).collect());
         self.ctx.emit(EventKind::SplitBrain { region, store, other }, causes);
     }
 
@@ -39,14 +39,14 @@ impl Cluster {
     /// in common.
     fn rival_leaders(&self, region: RegionId) -> Option<[&PeerFsm; 2]> {
         self.stores().filter_map(|store| store.peer(region)).find_map(|leader| {
-            let majority = self.majority_of(leader)?;
+            let majority = self.following_majority(leader)?;
             let is_disjoint =
                 |stores: Vec<StoreId>| stores.iter().all(|store| !majority.contains(store));
             let elsewhere = self.stores().filter(|store| !majority.contains(&store.id()));
             let rival = elsewhere.flat_map(Store::peers).find(|rival| {
                 rival.is_leader()
                     && rival.region().overlaps(leader.region())
-                    && self.majority_of(rival).is_some_and(is_disjoint)
+                    && self.following_majority(rival).is_some_and(is_disjoint)
             })?;
             Some([leader, rival])
         })
@@ -54,7 +54,7 @@ impl Cluster {
 
     /// The stores that follow `leader`. `None` unless it leads, and they are a majority of the
     /// members that it knows.
-    fn majority_of(&self, leader: &PeerFsm) -> Option<Vec<StoreId>> {
+    fn following_majority(&self, leader: &PeerFsm) -> Option<Vec<StoreId>> {
         let follows = |store: &StoreId| {
             let peer = self.store(*store).and_then(|store| store.peer(leader.region_id()));
             peer.is_some_and(|peer| {

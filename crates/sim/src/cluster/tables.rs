@@ -2,25 +2,25 @@
 //! deletes the data of dropped tables. TiDB: `pkg/ddl/table.go`, `split_region.go`,
 //! `pkg/executor/split.go`, `pkg/store/gcworker/gc_worker.go`.
 
-use crate::base::sorted::{Order, SortedMap};
+use crate::base::sorted::{SortedMap, StableSort};
 
 use super::Cluster;
 use crate::base::ids::{EventId, Millis, RegionId, SECOND, StoreId, TableId};
 use crate::base::region::Key;
 use crate::base::store::{Engine, StoreState};
 use crate::proto::command::TableCommand;
-use crate::proto::event::{EventKind, Subject};
+use crate::proto::event::{EventKind, EventSubject};
 use crate::proto::policy::PlacementPolicy;
-use crate::proto::refusal::{Refusal, TableFault};
+use crate::proto::refusal::{Refusal, TableError};
+use crate::runtime::event_queue::Scheduled;
 use crate::tidb::ddl::{GC_INTERVAL_MS, GC_LIFE_TIME_MS};
 use crate::tidb::{DroppedTable, SYSTEM_SCHEMAS};
 use crate::tikv::raftstore::{PeerFsm, Store, has_quorum_without};
-use crate::world::event_queue::Scheduled;
 
 /// How long TiDB keeps retrying a split. client-go: `splitRegionBackoff`.
-const SPLIT_PATIENCE_MS: u64 = 20 * SECOND;
+const SPLIT_TIMEOUT_MS: u64 = 20 * SECOND;
 /// The longest backoff between two of these retries. client-go: `BoRegionMiss`.
-const SPLIT_WAIT_MS: u64 = 500;
+const SPLIT_RETRY_MS: u64 = 500;
 
 impl Cluster {
     /// Checks whether TiDB would accept a statement. It looks names up in its schema
@@ -32,7 +32,7 @@ impl Cluster {
                 let is_known =
                     self.tidb.has_schema(name) || SYSTEM_SCHEMAS.contains(&name.as_str());
                 if !is_known {
-                    return Err(TableFault::UnknownSchema(name.clone()).into());
+                    return Err(TableError::UnknownSchema(name.clone()).into());
                 }
                 // `USE` changes nothing, so it works without PD.
                 return Ok(());
@@ -40,30 +40,30 @@ impl Cluster {
             TableCommand::Create { table, if_not_exists } => {
                 let schema = table.split('.').next().unwrap_or_default();
                 if !self.tidb.has_schema(schema) {
-                    return Err(TableFault::UnknownSchema(schema.to_owned()).into());
+                    return Err(TableError::UnknownSchema(schema.to_owned()).into());
                 }
                 if self.tidb.table(table).is_some() && !if_not_exists {
-                    return Err(TableFault::Exists(table.clone()).into());
+                    return Err(TableError::Exists(table.clone()).into());
                 }
             }
             TableCommand::Drop { table, if_exists } => {
                 if self.tidb.table(table).is_none() && !if_exists {
-                    return Err(TableFault::Unknown(table.clone()).into());
+                    return Err(TableError::Unknown(table.clone()).into());
                 }
             }
             TableCommand::Split { table, at } => {
-                self.table(table)?;
+                self.require_table(table)?;
                 at.check()?;
             }
             TableCommand::CreateDatabase { name, if_not_exists } => {
                 if self.tidb.has_schema(name) && !if_not_exists {
-                    return Err(TableFault::SchemaExists(name.clone()).into());
+                    return Err(TableError::SchemaExists(name.clone()).into());
                 }
             }
             TableCommand::CreatePolicy { policy, if_not_exists } => {
                 match self.tidb.policy(&policy.name) {
                     Some(_) if *if_not_exists => {}
-                    Some(_) => return Err(TableFault::PolicyExists(policy.name.clone()).into()),
+                    Some(_) => return Err(TableError::PolicyExists(policy.name.clone()).into()),
                     None => check_policy_options(policy)?,
                 }
             }
@@ -77,11 +77,11 @@ impl Cluster {
                     self.check_policy(name)?;
                 }
                 if self.tidb.tables().any(|table| table.policy.as_ref() == Some(name)) {
-                    return Err(TableFault::PolicyInUse(name.clone()).into());
+                    return Err(TableError::PolicyInUse(name.clone()).into());
                 }
             }
             TableCommand::Place { table, policy } => {
-                self.table(table)?;
+                self.require_table(table)?;
                 if let Some(policy) = policy {
                     self.check_policy(policy)?;
                 }
@@ -90,20 +90,20 @@ impl Cluster {
         self.check_pd_for_tidb()
     }
 
-    fn check_policy(&self, name: &str) -> Result<(), TableFault> {
-        let unknown = || TableFault::UnknownPolicy(name.to_owned());
+    fn check_policy(&self, name: &str) -> Result<(), TableError> {
+        let unknown = || TableError::UnknownPolicy(name.to_owned());
         self.tidb.policy(name).map(drop).ok_or_else(unknown)
     }
 
     /// Gives PD the rules of a table's placement policy. Without a policy, deletes them.
-    fn place(&mut self, table: TableId, policy: Option<&str>, cause: EventId) {
+    fn apply_policy(&mut self, table: TableId, policy: Option<&str>, cause: EventId) {
         let policy = policy.and_then(|name| self.tidb.policy(name));
         let rules = policy.map(|policy| policy.rules(table, Some(cause)).expect("it was checked"));
         self.pd.set_policy(self.ctx.now, table, rules.unwrap_or_default(), cause);
     }
 
     /// Executes a statement that has passed its check. `cause` is the statement's event.
-    pub(super) fn carry_out_table_command(&mut self, command: &TableCommand, cause: EventId) {
+    pub(super) fn execute_table_command(&mut self, command: &TableCommand, cause: EventId) {
         match command {
             TableCommand::Create { table, .. } => {
                 if self.tidb.table(table).is_none() {
@@ -111,13 +111,13 @@ impl Cluster {
                 }
             }
             TableCommand::Drop { table, .. } => {
-                if let Ok(table) = self.table(table) {
+                if let Ok(table) = self.require_table(table) {
                     self.drop_table(table, cause);
                 }
             }
             TableCommand::Split { table, at: points } => {
-                let table = self.table(table).expect("the command was checked");
-                let regions = self.ask_splits(points.keys(table), cause, self.split_until());
+                let table = self.require_table(table).expect("the command was checked");
+                let regions = self.request_splits(points.keys(table), cause, self.split_deadline());
                 self.ctx.emit(EventKind::TableSplit { table, regions }, [cause]);
             }
             TableCommand::Use(name) => self.tidb.select_schema(name),
@@ -131,14 +131,14 @@ impl Cluster {
             // TiDB: `pkg/ddl/placement_policy.go:updateExistPlacementPolicy`.
             TableCommand::AlterPolicy { policy, .. } => {
                 for table in self.tidb.set_policy(policy) {
-                    self.place(table, Some(&policy.name), cause);
+                    self.apply_policy(table, Some(&policy.name), cause);
                 }
             }
             TableCommand::DropPolicy { name, .. } => self.tidb.drop_policy(name),
             TableCommand::Place { table, policy } => {
-                let table = self.table(table).expect("the command was checked");
-                self.tidb.place(table, policy.clone());
-                self.place(table, policy.as_deref(), cause);
+                let table = self.require_table(table).expect("the command was checked");
+                self.tidb.set_table_policy(table, policy.clone());
+                self.apply_policy(table, policy.as_deref(), cause);
             }
         }
     }
@@ -146,14 +146,14 @@ impl Cluster {
     /// Creates a table, and tries to give it a Region of its own, since `split-table` is on.
     /// TiDB: `pkg/ddl/executor.go:preSplitAndScatter`.
     fn create_table(&mut self, name: &str, cause: EventId) {
-        let table = self.tidb.create(name);
+        let table = self.tidb.create_table(name);
         let name = name.to_owned();
         let created = self.ctx.emit(EventKind::TableCreated { table, name }, [cause]);
-        self.ask_splits(vec![Key::table_prefix(table)], created, self.split_until());
+        self.request_splits(vec![Key::table_prefix(table)], created, self.split_deadline());
     }
 
-    fn split_until(&self) -> Millis {
-        self.ctx.now.after(SPLIT_PATIENCE_MS)
+    fn split_deadline(&self) -> Millis {
+        self.ctx.now.after(SPLIT_TIMEOUT_MS)
     }
 
     /// Drops a table. Its keys and rules stay until the garbage collection.
@@ -163,7 +163,7 @@ impl Cluster {
         self.ctx.emit(EventKind::TableDropped { table, name }, [cause]);
         // If other dropped tables are waiting, the collection is already scheduled.
         if self.tidb.dropped().len() == 1 {
-            self.arm_gc();
+            self.schedule_gc();
         }
     }
 
@@ -171,7 +171,7 @@ impl Cluster {
     /// they accept. TiDB retries up to the time `until`, as long as no Region begins at a key: a
     /// leader may be missing, or answer EpochNotMatch because another split came first.
     /// client-go: `split_region.go:splitBatchRegionsReq`.
-    pub(super) fn ask_splits(&mut self, keys: Vec<Key>, cause: EventId, until: Millis) -> u64 {
+    pub(super) fn request_splits(&mut self, keys: Vec<Key>, cause: EventId, until: Millis) -> u64 {
         // Group the keys by Region, leaving out those at which a Region already begins.
         let mut by_region: SortedMap<RegionId, Vec<Key>> = SortedMap::new();
         let mut unfinished = Vec::new();
@@ -187,7 +187,7 @@ impl Cluster {
 
         let mut splits = 0;
         for (region, keys) in by_region {
-            if self.ask_split_of(region, &keys, cause) {
+            if self.request_split_of(region, &keys, cause) {
                 splits += keys.len() as u64;
             }
             // An accepted split can still fail, so its keys are checked again too.
@@ -195,28 +195,30 @@ impl Cluster {
         }
 
         if !unfinished.is_empty() && self.ctx.now < until {
-            unfinished.order();
-            self.ctx
-                .schedule(SPLIT_WAIT_MS, Scheduled::SplitAgain { keys: unfinished, cause, until });
+            unfinished.stable_sort();
+            self.ctx.schedule(
+                SPLIT_RETRY_MS,
+                Scheduled::RetrySplits { keys: unfinished, cause, until },
+            );
         }
         splits
     }
 
     /// Retries splits. While scheduling is halted it only waits, because PD would again refuse to
     /// allocate their IDs.
-    pub(super) fn ask_splits_again(&mut self, keys: Vec<Key>, cause: EventId, until: Millis) {
+    pub(super) fn retry_splits(&mut self, keys: Vec<Key>, cause: EventId, until: Millis) {
         if !self.pd.is_scheduling_halted() {
-            self.ask_splits(keys, cause, until);
+            self.request_splits(keys, cause, until);
         } else if self.ctx.now < until {
-            self.ctx.schedule(SPLIT_WAIT_MS, Scheduled::SplitAgain { keys, cause, until });
+            self.ctx.schedule(SPLIT_RETRY_MS, Scheduled::RetrySplits { keys, cause, until });
         }
     }
 
     /// Asks the leader of a Region to split it at `keys`. Returns whether the leader accepts.
-    fn ask_split_of(&mut self, region: RegionId, keys: &[Key], cause: EventId) -> bool {
-        let Some(leader) = self.able_leader(region) else { return false };
+    fn request_split_of(&mut self, region: RegionId, keys: &[Key], cause: EventId) -> bool {
+        let Some(leader) = self.working_leader_store(region) else { return false };
         let mut is_accepted = false;
-        self.at_store(leader, |store, ctx| {
+        self.with_running_store(leader, |store, ctx| {
             store.with_peer(region, ctx, |peer, ctx, out| {
                 is_accepted = peer.ask_split(keys.to_vec(), Some(cause), ctx, out);
             });
@@ -225,7 +227,7 @@ impl Cluster {
     }
 
     /// The store of a Region's leader, if that leader can commit: it runs and reaches a majority.
-    pub fn able_leader(&self, region: RegionId) -> Option<StoreId> {
+    pub fn working_leader_store(&self, region: RegionId) -> Option<StoreId> {
         let leader = self.leader_of(region)?;
         let silent = self.silent_members(leader);
         let can_commit =
@@ -238,14 +240,14 @@ impl Cluster {
         let store = leader.store();
         let is_silent = |other: &StoreId| {
             let is_running = self.stores.get(other).is_some_and(Store::is_running);
-            let is_connected = *other == store || self.ctx.network.carries(store, *other);
+            let is_connected = *other == store || self.ctx.network.is_open_both_ways(store, *other);
             !is_running || !is_connected || self.ctx.machines.is_stalled(*other)
         };
         leader.region().peers.iter().map(|peer| peer.store).filter(is_silent).collect()
     }
 
     /// Schedules the next garbage collection, at the next multiple of its interval.
-    fn arm_gc(&mut self) {
+    fn schedule_gc(&mut self) {
         let since_last_ms = self.ctx.now.0 % GC_INTERVAL_MS;
         self.ctx.schedule(GC_INTERVAL_MS - since_last_ms, Scheduled::TidbGc);
     }
@@ -258,10 +260,10 @@ impl Cluster {
             for dropped in self.tidb.take_dropped(safe_point) {
                 self.destroy_table(&dropped);
             }
-            self.arm_pd();
+            self.schedule_pd_timer();
         }
         if !self.tidb.dropped().is_empty() {
-            self.arm_gc();
+            self.schedule_gc();
         }
     }
 
@@ -286,15 +288,15 @@ impl Cluster {
             store.destroy_table(table);
         }
 
-        let dropped_at = self.ctx.events.latest(Subject::Table(table));
+        let dropped_at = self.ctx.events.latest(EventSubject::Table(table));
         let replicas = dropped.replica_count;
         let destroyed = self.ctx.emit(EventKind::TableDestroyed { table, replicas }, dropped_at);
         self.pd.set_tiflash_rule(self.ctx.now, table, 0, destroyed);
-        self.place(table, None, destroyed);
+        self.apply_policy(table, None, destroyed);
     }
 }
 
 /// Checks that a policy's options can be turned into placement rules, whatever the table.
-fn check_policy_options(policy: &PlacementPolicy) -> Result<(), TableFault> {
-    policy.rules(TableId(0), None).map(drop).map_err(TableFault::Policy)
+fn check_policy_options(policy: &PlacementPolicy) -> Result<(), TableError> {
+    policy.rules(TableId(0), None).map(drop).map_err(TableError::Policy)
 }

@@ -9,26 +9,26 @@ use crate::base::ids::{EventId, PeerId, RegionId, StoreId};
 use crate::base::region::{Peer, PeerRole, Region, RegionEpoch};
 use crate::proto::command::RemoveFailStores;
 use crate::proto::event::EventKind;
-use crate::proto::refusal::{DiskFault, Refusal, StartFault};
+use crate::proto::refusal::{Refusal, StartError, TikvCtlError};
 use crate::tikv::raftstore::Store;
 
 impl Cluster {
     /// Whether `tikv-ctl` has changed the Region, or created another one with its keys.
     pub fn is_edited(&self, region: RegionId) -> bool {
-        self.ctx.checker.edit_of(region).is_some()
+        self.ctx.checker.last_edit(region).is_some()
     }
 
     /// Executes `remove-fail-stores`: peers on a stopped store drop their members on failed stores.
     pub(super) fn remove_fail_stores(&mut self, request: &RemoveFailStores, cause: EventId) {
         let store = self.stores.get_mut(&request.store).expect("the command was checked");
         let changed = store.remove_fail_stores(request);
-        changed.iter().for_each(|region| self.ctx.checker.on_edited(*region, cause));
+        changed.iter().for_each(|region| self.ctx.checker.record_edit(*region, cause));
 
         // PD is not told. Mark the failed stores as replaced, so that no advice restarts them.
         let failed = request.failed.iter().filter_map(|id| self.stores.get(id));
         for store in failed.filter(|store| !store.is_running()) {
             if changed.iter().any(|region| store.has_peer_on_disk(*region)) {
-                self.ctx.checker.on_replaced(store.id());
+                self.ctx.checker.record_replaced(store.id());
             }
         }
     }
@@ -42,7 +42,8 @@ impl Cluster {
     ) -> Result<Region, Refusal> {
         let refused = |error| Refusal::Disk { store, fault: error };
         let disk = self.open_disk(store)?;
-        let lost = self.region_at_pd(lost)?.ok_or(refused(DiskFault::NothingToRecreate(lost)))?;
+        let lost =
+            self.region_at_pd(lost)?.ok_or(refused(TikvCtlError::NothingToRecreate(lost)))?;
         let id = self.pd.next_store_id().0;
         let new = Region {
             id: RegionId(id),
@@ -51,11 +52,11 @@ impl Cluster {
             ..Region::clone(lost)
         };
 
-        match disk.regions_here().find(|existing| existing.overlaps(&new)) {
+        match disk.local_regions().find(|existing| existing.overlaps(&new)) {
             Some(existing) if (&existing.start, &existing.end) == (&new.start, &new.end) => {
-                Err(refused(DiskFault::StillExists(new.id)))
+                Err(refused(TikvCtlError::StillExists(new.id)))
             }
-            Some(existing) => Err(refused(DiskFault::Overlap(existing.id))),
+            Some(existing) => Err(refused(TikvCtlError::Overlap(existing.id))),
             None => Ok(new),
         }
     }
@@ -68,15 +69,15 @@ impl Cluster {
         self.pd.reserve_id(peer.0);
         let disk = self.stores.get_mut(&store).expect("the command was checked");
         disk.place_peer(new.clone(), peer, 1);
-        self.ctx.checker.on_epoch(new.id, store, peer, new.epoch);
+        self.ctx.checker.check_epoch(new.id, store, peer, new.epoch);
 
         // tikv-ctl does not check whether other stores still have these keys, so Regions may now
         // overlap.
-        let everywhere = self.stores.values().flat_map(Store::regions_here);
+        let everywhere = self.stores.values().flat_map(Store::local_regions);
         for region in everywhere.filter(|old| !old.peers.is_empty() && old.overlaps(&new)) {
-            self.ctx.checker.on_edited(region.id, cause);
+            self.ctx.checker.record_edit(region.id, cause);
         }
-        self.ctx.client_stats.lose_range(&new);
+        self.ctx.client_stats.count_lost_in_range(&new);
         self.ctx.emit(EventKind::EmptyRegionCreated(new), [cause]);
     }
 
@@ -94,15 +95,15 @@ impl Cluster {
         for &region in regions {
             let at_pd = if force { None } else { self.region_at_pd(region)? };
             match (disk.region_on_disk(region), at_pd) {
-                (_, None) if !force => return refused(DiskFault::NotInPd(region)),
+                (_, None) if !force => return refused(TikvCtlError::NotInPd(region)),
                 (None, _) if disk.tombstone_of(region).is_none() => {
-                    return refused(DiskFault::NoLocalState { region, force });
+                    return refused(TikvCtlError::NoLocalState { region, force });
                 }
                 (Some(on_disk), Some(at_pd)) if at_pd.epoch.conf_ver <= on_disk.epoch.conf_ver => {
-                    return refused(DiskFault::SameMembers(region));
+                    return refused(TikvCtlError::SameMembers(region));
                 }
                 (Some(on_disk), Some(at_pd)) if local_peer(at_pd) == local_peer(on_disk) => {
-                    return refused(DiskFault::StillMember(region));
+                    return refused(TikvCtlError::StillMember(region));
                 }
                 _ => {}
             }
@@ -111,7 +112,7 @@ impl Cluster {
     }
 
     /// Executes `tikv-ctl tombstone`: marks the store's peers of `regions` as destroyed.
-    pub(super) fn tombstone(
+    pub(super) fn tombstone_peers(
         &mut self,
         store: StoreId,
         regions: &[RegionId],
@@ -123,20 +124,20 @@ impl Cluster {
             let at_pd = if force { None } else { self.pd.region(region) };
             disk.set_tombstone(region, at_pd.map(|info| info.region.clone()));
             if force {
-                self.ctx.checker.on_edited(region, cause);
+                self.ctx.checker.record_edit(region, cause);
             }
         }
     }
 
     /// The store whose disk `tikv-ctl` opens. It must be stopped, and have its data.
     fn open_disk(&self, id: StoreId) -> Result<&Store, Refusal> {
-        let store = self.known(id)?;
+        let store = self.require_store(id)?;
         if let Some(by) = store.replaced_by() {
-            Err(StartFault::Replaced { store: id, by }.into())
+            Err(StartError::Replaced { store: id, by }.into())
         } else if store.is_running() {
-            Err(Refusal::Disk { store: id, fault: DiskFault::InUse })
+            Err(Refusal::Disk { store: id, fault: TikvCtlError::InUse })
         } else if store.finds_no_data() {
-            Err(Refusal::Disk { store: id, fault: DiskFault::NoData })
+            Err(Refusal::Disk { store: id, fault: TikvCtlError::NoData })
         } else {
             Ok(store)
         }
@@ -144,7 +145,7 @@ impl Cluster {
 
     /// PD's copy of a Region, if it has one. Fails if PD does not answer.
     fn region_at_pd(&self, region: RegionId) -> Result<Option<&Arc<Region>>, Refusal> {
-        match self.pd.silence() {
+        match self.pd.unavailable_reason() {
             Some(fault) => Err(Refusal::Pd(fault)),
             None => Ok(self.pd.region(region).map(|info| &info.region)),
         }

@@ -4,19 +4,19 @@
 use super::Cluster;
 use crate::base::ids::{EventId, RegionId, StoreId};
 use crate::proto::command::{ClientRequest, TikvTest};
-use crate::proto::message::{PeerChange, Schedule, ScheduleStep};
+use crate::proto::message::{PeerChange, ScheduleRequest, ScheduleStep};
 use crate::proto::refusal::Refusal;
+use crate::runtime::event_queue::Scheduled;
+use crate::runtime::network::LATENCY_TO_PD;
 use crate::tikv::raftstore::PeerFsm;
-use crate::world::event_queue::Scheduled;
-use crate::world::network::LATENCY_TO_PD;
 
 impl Cluster {
     /// Checks that the stores and the leader that a test action needs are there.
     pub(super) fn check_tikv_test(&self, action: &TikvTest) -> Result<(), Refusal> {
         match action {
-            TikvTest::HandPlan { store, .. } => self.pd.check_hand_plan(*store),
-            TikvTest::ChangePeers { region, changes } => self.check_change(*region, changes),
-            TikvTest::ExitForceLeader { store, .. } => self.known(*store).map(drop),
+            TikvTest::HandPlan { store, .. } => self.pd.check_inject_plan(*store),
+            TikvTest::ChangePeers { region, changes } => self.check_peer_changes(*region, changes),
+            TikvTest::ExitForceLeader { store, .. } => self.require_store(*store).map(drop),
             TikvTest::Request { region, .. } => {
                 let leader = self.leader_of(*region).ok_or(Refusal::NoLeader(*region))?;
                 match leader.force_leader() {
@@ -31,20 +31,22 @@ impl Cluster {
     }
 
     /// Executes a test action that has passed its check. `cause` is the command's event.
-    pub(super) fn do_tikv_test(&mut self, action: &TikvTest, cause: EventId) {
+    pub(super) fn execute_tikv_test(&mut self, action: &TikvTest, cause: EventId) {
         match action {
             TikvTest::HandPlan { store, plan } => {
-                self.pd.hand_plan(*store, plan.clone(), cause);
+                self.pd.inject_plan(*store, plan.clone(), cause);
             }
             TikvTest::ChangePeers { region, changes } => {
                 self.change_peers(*region, changes, cause);
             }
             TikvTest::ExitForceLeader { region, store } => {
-                self.at_store(*store, |store, ctx| store.exit_force_leader(*region, ctx));
+                self.with_running_store(*store, |store, ctx| store.exit_force_leader(*region, ctx));
             }
             TikvTest::Request { region, request: ClientRequest::Put } => {
                 let store = self.leading_store(*region);
-                self.at_store(store, |store, ctx| store.with_peer(*region, ctx, PeerFsm::put));
+                self.with_running_store(store, |store, ctx| {
+                    store.with_peer(*region, ctx, PeerFsm::put)
+                });
             }
             // A read changes nothing.
             TikvTest::Request {
@@ -52,7 +54,7 @@ impl Cluster {
             } => {}
             TikvTest::CompactLog(region) => {
                 let store = self.leading_store(*region);
-                self.at_store(store, |store, ctx| {
+                self.with_running_store(store, |store, ctx| {
                     store.with_peer(*region, ctx, PeerFsm::compact_log);
                 });
             }
@@ -65,12 +67,12 @@ impl Cluster {
 
     /// Checks a change of members: the Region needs a leader, a store can have only one of its
     /// peers, and only an existing peer can be removed.
-    fn check_change(&self, region: RegionId, changes: &[PeerChange]) -> Result<(), Refusal> {
+    fn check_peer_changes(&self, region: RegionId, changes: &[PeerChange]) -> Result<(), Refusal> {
         let leader = self.leader_of(region).ok_or(Refusal::NoLeader(region))?;
         for change in changes {
             let peer = change.peer();
             let store = peer.store;
-            self.known(store)?;
+            self.require_store(store)?;
             match (leader.region().peer_on(store), change) {
                 (Some(other), _) if other.id != peer.id => {
                     return Err(Refusal::PeerOnStore { region, store });
@@ -93,7 +95,7 @@ impl Cluster {
             [] | [_, ..] => ScheduleStep::ChangePeerV2(changes.to_vec()),
         };
         let epoch = leader.region().epoch;
-        let request = Schedule { region, epoch, target: leader.me(), step, cause };
-        self.ctx.schedule(LATENCY_TO_PD, Scheduled::Schedule(Box::new(request)));
+        let request = ScheduleRequest { region, epoch, target: leader.as_member(), step, cause };
+        self.ctx.schedule(LATENCY_TO_PD, Scheduled::OperatorStep(Box::new(request)));
     }
 }

@@ -6,11 +6,11 @@
 
 use std::borrow::Cow;
 
-use super::log::Sighting;
+use super::log::LogMatch;
 use crate::base::disk::{DiskSpace, DiskUsage};
 use crate::base::ids::{MINUTE, PeerId, RegionId, StoreId, TableId};
 use crate::base::region::{Key, Peer, PeerRole, Region, RegionEpoch};
-use crate::base::release::Knobs;
+use crate::base::release::ReleaseBehaviors;
 use crate::base::sorted::{SortedMap, SortedSet};
 use crate::base::store::{Engine, StoreMeta, StoreStatus};
 use crate::pd::RuleSet;
@@ -21,7 +21,7 @@ use crate::proto::fault::Node;
 #[derive(Clone, Debug)]
 pub struct Facts<'a> {
     /// The behavior of the cluster's release.
-    pub knobs: Option<Knobs>,
+    pub behaviors: Option<ReleaseBehaviors>,
     /// The current time, in milliseconds since the Unix epoch. Only logs are compared with it.
     pub now_ms: Option<u64>,
     pub is_pd_serving: Option<bool>,
@@ -47,13 +47,13 @@ pub struct Facts<'a> {
     /// Whether the Region list is complete, and includes down and pending peers.
     pub knows_regions: bool,
     /// Whether PD's Region list was read completely, and yet does not cover all keys.
-    pub has_only_gaps: bool,
+    pub has_region_gaps: bool,
     /// The peers whose facts differ from the default.
     pub peers: SortedMap<PeerId, PeerFacts>,
     /// The tables and partitions in the order of their keys.
     pub tables: Vec<TableFacts>,
     /// The key ranges that hold the definitions of these tables, one for each keyspace.
-    pub definitions: Vec<(Key, Key)>,
+    pub metadata_ranges: Vec<(Key, Key)>,
     /// Whether a table without [`TableFacts::tiflash_replicas`] wants none.
     pub knows_tiflash: bool,
     /// PD's placement rules, or the likeliest ones.
@@ -64,14 +64,14 @@ pub struct Facts<'a> {
     /// Whether the setting `isolation-level` has a value, and the default rule has none.
     pub is_isolation_ignored: bool,
     /// The settings that can stop PD from scheduling.
-    pub scheduling: Scheduling,
+    pub scheduling: SchedulingFacts,
     pub recovery: Option<RecoveryFacts>,
     /// The links that are cut in at least one direction, each with its smaller end first.
-    pub cuts: SortedSet<(Node, Node)>,
+    pub cut_links: SortedSet<(Node, Node)>,
     /// The address lookups that are known to fail now.
-    pub lookups: Vec<Lookup>,
+    pub failed_lookups: Vec<FailedLookup>,
     /// Messages in logs and errors of tools; `None` if neither was read.
-    pub sightings: Option<&'a [Sighting]>,
+    pub log_matches: Option<&'a [LogMatch]>,
     /// Whether a log was read.
     pub knows_logs: bool,
 }
@@ -84,17 +84,17 @@ pub struct StoreFacts<'a> {
     pub version: Option<&'a str>,
     /// Whether no rule can place a peer there, as on a TiFlash compute node.
     pub is_compute: bool,
-    pub record: Record,
+    pub record: StoreRecordState,
     /// Whether PD has had a heartbeat within 20 s. An Offline store keeps its state when it dies.
-    pub is_heard: Option<bool>,
+    pub is_connected: Option<bool>,
     /// Milliseconds since its last heartbeat.
     pub silent_ms: Option<u64>,
     /// When its process started, in milliseconds since the Unix epoch.
     pub started_ms: Option<u64>,
     /// PD's `physically_destroyed`: it was deleted by force, which cannot be canceled.
     pub is_destroyed: bool,
-    pub process: Option<Process>,
-    pub space: Option<Space>,
+    pub process: Option<ProcessState>,
+    pub space: Option<SpaceState>,
     /// Whether its disk is past `low-space-ratio`. Its [`SpaceState`] can still be `Enough`,
     /// because PD makes an exception for a store with few Regions.
     pub is_past_space_ratio: bool,
@@ -106,7 +106,7 @@ pub struct StoreFacts<'a> {
 
 /// PD's record of a store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Record {
+pub enum StoreRecordState {
     /// The store's `state_name`.
     Status(StoreStatus),
     /// PD lists no record. Unless [`Facts::knows_tombstones`], the store may also be a Tombstone.
@@ -117,7 +117,7 @@ pub enum Record {
 
 /// The state of a store's process, which only the simulation knows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Process {
+pub enum ProcessState {
     Running,
     /// It replicates logs, and applies none.
     NotApplying,
@@ -131,7 +131,7 @@ pub enum Process {
 
 /// The free space on a store's disk, by its effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Space {
+pub enum SpaceState {
     /// Neither PD nor TiKV restricts the store for lack of space.
     Enough,
     /// The disk is past `low-space-ratio`, so PD places no replica there.
@@ -145,9 +145,9 @@ pub struct RegionFacts<'a> {
     /// Its newest known range and members.
     pub region: &'a Region,
     pub has_range: bool,
-    pub leader: Leader,
+    pub leader: LeaderState,
     /// How PD's copy differs from the leader's. Only the simulation knows both.
-    pub in_pd: Option<InPd<'a>>,
+    pub pd_mismatch: Option<PdMismatch<'a>>,
     pub has_operator: bool,
     /// That operator, if the simulation has it. A real PD has many more kinds.
     pub operator: Option<OperatorName>,
@@ -155,7 +155,7 @@ pub struct RegionFacts<'a> {
 
 /// The leader of a Region, as far as it is known.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Leader {
+pub enum LeaderState {
     Elected(StoreId),
     /// A force leader of unsafe recovery, which accepts no writes.
     Forced,
@@ -170,7 +170,7 @@ pub enum Leader {
 
 /// How PD's copy of a Region differs from the truth.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum InPd<'a> {
+pub enum PdMismatch<'a> {
     /// PD has had no heartbeat of it.
     Unreported,
     /// PD rejects its heartbeats as stale, because of this Region, which no store has any more.
@@ -202,7 +202,7 @@ pub struct TableFacts {
     pub id: TableId,
     pub start: Key,
     /// The first key of its rows, which follow its indexes.
-    pub rows: Key,
+    pub rows_start: Key,
     /// The first key after it.
     pub end: Key,
     pub tiflash_replicas: Option<u64>,
@@ -212,7 +212,7 @@ pub struct TableFacts {
 
 /// The settings that can stop PD from scheduling.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Scheduling {
+pub struct SchedulingFacts {
     /// `leader-schedule-limit`.
     pub leader_limit: Option<u64>,
     /// `region-schedule-limit`.
@@ -222,9 +222,9 @@ pub struct Scheduling {
     /// `halt-scheduling`.
     pub is_halted: Option<bool>,
     /// Whether there is an evict-leader scheduler.
-    pub evicts: Option<bool>,
+    pub has_evict_leader: Option<bool>,
     /// The stores whose leaders that scheduler is known to evict.
-    pub evicted: Vec<StoreId>,
+    pub evicted_stores: Vec<StoreId>,
 }
 
 /// An unsafe recovery, as PD shows it.
@@ -232,20 +232,20 @@ pub struct Scheduling {
 pub struct RecoveryFacts {
     pub stage: RecoveryStage,
     /// How long it has been running.
-    pub lasted_ms: Option<u64>,
+    pub elapsed_ms: Option<u64>,
     /// The stores that the command named; none with `--auto-detect`.
-    pub named: Vec<StoreId>,
+    pub named_stores: Vec<StoreId>,
     /// The stores whose reports PD waits for.
-    pub awaited: Vec<StoreId>,
+    pub awaited_stores: Vec<StoreId>,
     /// The Regions of which it has destroyed a TiFlash learner, ascending.
-    pub destroyed: Vec<RegionId>,
+    pub destroyed_learner_regions: Vec<RegionId>,
     /// The tables that PD names at its end: their Regions got a leader by force, or are empty now.
-    pub affected: Vec<TableId>,
+    pub affected_tables: Vec<TableId>,
 }
 
 /// A store's failing attempts to get the address of another store from PD.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Lookup {
+pub struct FailedLookup {
     /// The store that asks.
     pub by: StoreId,
     /// The store whose address it needs.
@@ -254,15 +254,15 @@ pub struct Lookup {
     pub is_blacklisted: bool,
 }
 
-impl Space {
+impl SpaceState {
     /// Classifies a disk. `is_low` is PD's verdict on it. A TiFlash store never counts as `Full`,
     /// because it keeps replicating on a full disk.
-    pub fn of(disk: DiskSpace, engine: Engine, is_low: bool) -> Space {
+    pub fn from_disk(disk: DiskSpace, engine: Engine, is_low: bool) -> SpaceState {
         let is_full = disk.usage() != DiskUsage::Normal;
         match engine {
-            Engine::TiKv if is_full => Space::Full,
-            Engine::TiKv | Engine::TiFlash if is_full || is_low => Space::Low,
-            Engine::TiKv | Engine::TiFlash => Space::Enough,
+            Engine::TiKv if is_full => SpaceState::Full,
+            Engine::TiKv | Engine::TiFlash if is_full || is_low => SpaceState::Low,
+            Engine::TiKv | Engine::TiFlash => SpaceState::Enough,
         }
     }
 }
@@ -271,28 +271,33 @@ impl StoreFacts<'_> {
     /// PD's `state_name`, if there is a record and it was given.
     pub fn status(&self) -> Option<StoreStatus> {
         match self.record {
-            Record::Status(status) => Some(status),
-            Record::Missing | Record::Unknown => None,
+            StoreRecordState::Status(status) => Some(status),
+            StoreRecordState::Missing | StoreRecordState::Unknown => None,
         }
     }
 
     /// Whether the store is a Tombstone, or PD has no record of it.
     pub fn is_removed(&self) -> bool {
-        matches!(self.record, Record::Missing | Record::Status(StoreStatus::Tombstone))
+        matches!(
+            self.record,
+            StoreRecordState::Missing | StoreRecordState::Status(StoreStatus::Tombstone)
+        )
     }
 
     /// Whether the store is still in service, but PD gets no heartbeats from it.
     pub fn is_silent(&self) -> bool {
-        !self.is_removed() && self.is_heard == Some(false)
+        !self.is_removed() && self.is_connected == Some(false)
     }
 
     /// Whether its peers run: by its process if that is known, else by PD's record.
-    pub fn runs(&self) -> Option<bool> {
+    pub fn is_running(&self) -> Option<bool> {
         match self.process {
-            Some(Process::Running | Process::NotApplying | Process::Paused) => Some(true),
-            Some(Process::WaitingForPd | Process::Stopped) => Some(false),
+            Some(ProcessState::Running | ProcessState::NotApplying | ProcessState::Paused) => {
+                Some(true)
+            }
+            Some(ProcessState::WaitingForPd | ProcessState::Stopped) => Some(false),
             None if self.is_removed() || self.is_destroyed => Some(false),
-            None => self.is_heard,
+            None => self.is_connected,
         }
     }
 
@@ -306,17 +311,17 @@ impl StoreFacts<'_> {
 
     /// Whether it runs, and PD shows it as Up.
     pub fn is_up(&self) -> bool {
-        self.status() == Some(StoreStatus::Up) && self.runs() == Some(true)
+        self.status() == Some(StoreStatus::Up) && self.is_running() == Some(true)
     }
 }
 
 impl TableFacts {
     /// A table outside any keyspace, of which only the ID is known.
-    pub fn of(id: TableId) -> TableFacts {
+    pub fn new(id: TableId) -> TableFacts {
         TableFacts {
             id,
             start: Key::table_prefix(id),
-            rows: Key::record_prefix(id),
+            rows_start: Key::record_prefix(id),
             end: Key::table_prefix(TableId(id.0.wrapping_add(1))),
             tiflash_replicas: None,
             is_tiflash_ready: None,
@@ -326,24 +331,24 @@ impl TableFacts {
     /// Whether a Region holds some of the table's rows. Indexes do not count: they have no TiFlash
     /// replica.
     pub fn has_rows_in(&self, region: &Region) -> bool {
-        region.start < self.end && (region.end.is_empty() || self.rows < region.end)
+        region.start < self.end && (region.end.is_empty() || self.rows_start < region.end)
     }
 }
 
 impl<'a> Facts<'a> {
     /// PD's record of a store. `Unknown` if the input lists no stores at all.
-    pub fn record(&self, store: StoreId) -> Record {
+    pub fn store_record(&self, store: StoreId) -> StoreRecordState {
         match self.stores.get(&store) {
             Some(store) => store.record,
-            None if self.stores.is_empty() => Record::Unknown,
-            None => Record::Missing,
+            None if self.stores.is_empty() => StoreRecordState::Unknown,
+            None => StoreRecordState::Missing,
         }
     }
 
     /// Whether a store runs. An unlisted store does not; `None` if that is not known.
-    pub fn runs(&self, store: StoreId) -> Option<bool> {
+    pub fn is_running(&self, store: StoreId) -> Option<bool> {
         match self.stores.get(&store) {
-            Some(store) => store.runs(),
+            Some(store) => store.is_running(),
             None if self.stores.is_empty() => None,
             None => Some(false),
         }
@@ -354,18 +359,18 @@ impl<'a> Facts<'a> {
         self.stores.get(&store).map(|store| store.meta.engine)
     }
 
-    pub fn peer(&self, peer: PeerId) -> PeerFacts {
+    pub fn peer_facts(&self, peer: PeerId) -> PeerFacts {
         self.peers.get(&peer).copied().unwrap_or_default()
     }
 
     /// Whether a peer may be able to answer its leader: no known fact rules that out.
     pub fn may_answer(&self, peer: Peer) -> bool {
-        let facts = self.peer(peer.id);
+        let facts = self.peer_facts(peer.id);
         // Files only have the leader's list of down peers. Where the process is known, as in the
         // simulation, it decides instead.
         let knows_process =
             || self.stores.get(&peer.store).is_some_and(|store| store.process.is_some());
-        self.runs(peer.store) != Some(false)
+        self.is_running(peer.store) != Some(false)
             && !facts.is_absent
             && !facts.is_destroyed
             && (facts.down_s.is_none() || knows_process())
@@ -373,7 +378,7 @@ impl<'a> Facts<'a> {
 
     /// Whether a peer is a TiFlash learner that can serve queries.
     pub fn serves_tiflash(&self, peer: Peer) -> bool {
-        let facts = self.peer(peer.id);
+        let facts = self.peer_facts(peer.id);
         peer.role == PeerRole::Learner
             && self.engine(peer.store) == Some(Engine::TiFlash)
             && self.may_answer(peer)
@@ -407,7 +412,7 @@ impl<'a> Facts<'a> {
     }
 
     /// The stores of an engine that PD may give new peers, if their disks have room.
-    pub fn in_service(&self, engine: Engine) -> impl Iterator<Item = &StoreFacts<'a>> {
+    pub fn up_stores(&self, engine: Engine) -> impl Iterator<Item = &StoreFacts<'a>> {
         let stores = self.stores.values();
         stores
             .filter(move |store| store.meta.engine == engine && !store.is_compute && store.is_up())
@@ -420,6 +425,6 @@ impl<'a> Facts<'a> {
 
     /// Whether the link between two stores is known to be cut.
     pub fn is_cut(&self, a: StoreId, b: StoreId) -> bool {
-        self.cuts.contains(&(Node::Store(a.min(b)), Node::Store(a.max(b))))
+        self.cut_links.contains(&(Node::Store(a.min(b)), Node::Store(a.max(b))))
     }
 }

@@ -175,7 +175,7 @@ pub enum Health {
 
 /// A part of the cluster that the rules can check only if it was given.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Subject {
+pub enum CheckSubject {
     Stores,
     Regions,
     /// The TiFlash replicas that tables want.
@@ -191,7 +191,7 @@ pub enum Subject {
 
 /// All cases with one code, and the stores, Regions and tables that they concern.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Observation {
+pub struct HealthFinding {
     pub code: Code,
     /// The stores at fault, ascending.
     pub stores: Vec<StoreId>,
@@ -203,7 +203,7 @@ pub struct Observation {
     /// [`Code::FewReplicas`].
     pub voters: Option<(u64, u64)>,
     /// The indices of its evidence in [`Facts::log_matches`].
-    pub sightings: Vec<usize>,
+    pub log_matches: Vec<usize>,
 }
 
 /// Everything that the rules find.
@@ -211,10 +211,10 @@ pub struct Observation {
 pub struct Diagnosis {
     pub health: Health,
     /// The findings in the order of their codes.
-    pub findings: Vec<Observation>,
+    pub findings: Vec<HealthFinding>,
     /// The subjects that could not be checked, each with whether it is essential: an unchecked
     /// essential subject rules out [`Health::Healthy`].
-    pub unchecked: Vec<(Subject, bool)>,
+    pub unchecked: Vec<(CheckSubject, bool)>,
 }
 
 impl Health {
@@ -240,33 +240,33 @@ impl Severity {
     }
 }
 
-impl Subject {
+impl CheckSubject {
     /// The name in JSON.
     pub fn name(self) -> &'static str {
         match self {
-            Subject::Stores => "stores",
-            Subject::Regions => "regions",
-            Subject::Tiflash => "tiflash",
-            Subject::Placement => "placement",
-            Subject::Disks => "disks",
-            Subject::Limits => "limits",
-            Subject::Schedulers => "schedulers",
-            Subject::PdMembers => "pd-members",
-            Subject::Logs => "logs",
+            CheckSubject::Stores => "stores",
+            CheckSubject::Regions => "regions",
+            CheckSubject::Tiflash => "tiflash",
+            CheckSubject::Placement => "placement",
+            CheckSubject::Disks => "disks",
+            CheckSubject::Limits => "limits",
+            CheckSubject::Schedulers => "schedulers",
+            CheckSubject::PdMembers => "pd-members",
+            CheckSubject::Logs => "logs",
         }
     }
 }
 
 impl Diagnosis {
     /// Applies all health rules, in time proportional to the number of peers.
-    pub fn of(cluster: &Facts<'_>) -> Diagnosis {
-        let mut builders: SortedMap<Code, Group> = SortedMap::new();
-        rules::check(cluster, &mut |case| {
-            builders.entry(case.code).or_default().add(cluster, &case);
+    pub fn from_facts(cluster: &Facts<'_>) -> Diagnosis {
+        let mut builders: SortedMap<Code, FindingBuilder> = SortedMap::new();
+        rules::check_all(cluster, &mut |case| {
+            builders.entry(case.code).or_default().add_case(cluster, &case);
         });
-        let findings: Vec<Observation> =
+        let findings: Vec<HealthFinding> =
             builders.into_iter().map(|(code, builder)| builder.finish(code)).collect();
-        let unchecked = unchecked(cluster);
+        let unchecked = unchecked_subjects(cluster);
 
         // Logs alone show the past, so they allow no verdict on the cluster's current state.
         let is_only_logs = cluster.is_pd_serving.is_none()
@@ -283,33 +283,33 @@ impl Diagnosis {
         Diagnosis { health, findings, unchecked }
     }
 
-    pub fn get(&self, code: Code) -> Option<&Observation> {
+    pub fn finding(&self, code: Code) -> Option<&HealthFinding> {
         self.findings.iter().find(|finding| finding.code == code)
     }
 }
 
 /// Collects the cases of one finding.
 #[derive(Default)]
-struct Group {
+struct FindingBuilder {
     stores: BTreeSet<StoreId>,
     regions: Vec<RegionId>,
     /// Regions that only a log names.
-    logged: BTreeSet<RegionId>,
+    logged_regions: BTreeSet<RegionId>,
     tables: BTreeSet<TableId>,
     voters: Option<(u64, u64)>,
-    sightings: Vec<usize>,
+    log_matches: Vec<usize>,
 }
 
-impl Group {
+impl FindingBuilder {
     /// Adds the store, table, log lines and Region of a case to the finding.
-    fn add(&mut self, cluster: &Facts<'_>, case: &Case<'_>) {
+    fn add_case(&mut self, cluster: &Facts<'_>, case: &Case<'_>) {
         self.stores.extend(case.store);
         self.tables.extend(case.table);
         // Keep the voter counts of the Region with the fewest working voters.
         self.voters = self.voters.into_iter().chain(case.voters).min();
-        if let Some((index, log_match)) = case.sighting {
-            self.sightings.push(index);
-            self.logged.extend(log_match.message.region());
+        if let Some((index, log_match)) = case.log_match {
+            self.log_matches.push(index);
+            self.logged_regions.extend(log_match.message.region());
         }
 
         // The cases of one Region are consecutive, so checking the last one avoids duplicates.
@@ -324,70 +324,70 @@ impl Group {
         }
     }
 
-    fn finish(mut self, code: Code) -> Observation {
+    fn finish(mut self, code: Code) -> HealthFinding {
         // Regions from log lines are listed only if the rules found none in PD's data.
         if self.regions.is_empty() {
-            self.regions.extend(self.logged);
+            self.regions.extend(self.logged_regions);
         }
-        Observation {
+        HealthFinding {
             code,
             stores: self.stores.into_iter().collect(),
             regions: self.regions,
             tables: self.tables.into_iter().collect(),
             voters: self.voters,
-            sightings: self.sightings,
+            log_matches: self.log_matches,
         }
     }
 }
 
 /// PD's default `max-replicas`. With fewer voters, a Region survives no failure.
-const USUAL_VOTERS: usize = 3;
+const DEFAULT_MAX_REPLICAS: usize = 3;
 
 /// The subjects that the facts do not cover, each with whether it is essential: without an
 /// essential subject, the cluster cannot be called healthy.
-fn unchecked(cluster: &Facts<'_>) -> Vec<(Subject, bool)> {
+fn unchecked_subjects(cluster: &Facts<'_>) -> Vec<(CheckSubject, bool)> {
     let stores = || cluster.stores.values().filter(|store| !store.is_removed());
     let mut unchecked = Vec::new();
 
-    if !cluster.knows_stores || stores().any(|store| store.runs().is_none()) {
-        unchecked.push((Subject::Stores, true));
+    if !cluster.knows_stores || stores().any(|store| store.is_running().is_none()) {
+        unchecked.push((CheckSubject::Stores, true));
     }
     if !cluster.knows_regions {
-        unchecked.push((Subject::Regions, true));
+        unchecked.push((CheckSubject::Regions, true));
     }
     if !cluster.knows_tiflash {
         let has_tiflash =
             stores().any(|store| store.meta.engine == Engine::TiFlash && !store.is_compute);
-        unchecked.push((Subject::Tiflash, has_tiflash));
+        unchecked.push((CheckSubject::Tiflash, has_tiflash));
     }
     if !cluster.knows_rules {
         // Without `max-replicas`, few voters may be intended, or the result of a loss.
         let has_few_voters = |facts: &RegionFacts<'_>| {
             let voters = facts.region.peers.iter().filter(|peer| peer.role != PeerRole::Learner);
-            voters.count() < USUAL_VOTERS
+            voters.count() < DEFAULT_MAX_REPLICAS
         };
         let may_lack_voters =
             cluster.max_replicas.is_none() && cluster.regions.iter().any(has_few_voters);
-        unchecked.push((Subject::Placement, may_lack_voters));
+        unchecked.push((CheckSubject::Placement, may_lack_voters));
     }
 
     // The remaining subjects are never essential.
     if cluster.stores.is_empty() || stores().any(|store| store.is_up() && store.space.is_none()) {
-        unchecked.push((Subject::Disks, false));
+        unchecked.push((CheckSubject::Disks, false));
     }
     let scheduling = &cluster.scheduling;
     let limits = [scheduling.leader_limit, scheduling.region_limit, scheduling.replica_limit];
     if limits.contains(&None) {
-        unchecked.push((Subject::Limits, false));
+        unchecked.push((CheckSubject::Limits, false));
     }
-    if scheduling.evicts.is_none() {
-        unchecked.push((Subject::Schedulers, false));
+    if scheduling.has_evict_leader.is_none() {
+        unchecked.push((CheckSubject::Schedulers, false));
     }
     if cluster.pd_members.is_none() {
-        unchecked.push((Subject::PdMembers, false));
+        unchecked.push((CheckSubject::PdMembers, false));
     }
     if !cluster.knows_logs {
-        unchecked.push((Subject::Logs, false));
+        unchecked.push((CheckSubject::Logs, false));
     }
     unchecked
 }

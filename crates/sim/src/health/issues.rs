@@ -7,31 +7,36 @@
 use super::facts::{Facts, RegionFacts};
 use super::rules::{self, Case};
 use crate::base::ids::{StoreId, TableId};
-use crate::base::sorted::Order;
-use crate::proto::health::{HealthIssue, Scope};
+use crate::base::sorted::StableSort;
+use crate::proto::health::{HealthIssue, HealthScope};
 
 impl Facts<'_> {
     /// The issues within `scope`: first those of the whole cluster, then Region by Region in key
     /// order. Empty if the scope is healthy.
-    pub fn issues(&self, scope: Scope) -> Vec<HealthIssue> {
-        self.issues_within(scope, &[])
+    pub fn issues(&self, scope: HealthScope) -> Vec<HealthIssue> {
+        self.issues_with_partitions(scope, &[])
     }
 
     /// Like [`Facts::issues`], but a table's scope includes its `partitions`, whose rows are stored
     /// under IDs of their own.
-    pub fn issues_within(&self, scope: Scope, partitions: &[TableId]) -> Vec<HealthIssue> {
+    pub fn issues_with_partitions(
+        &self,
+        scope: HealthScope,
+        partitions: &[TableId],
+    ) -> Vec<HealthIssue> {
         if self.is_pd_serving == Some(false) {
             return vec![HealthIssue::PdSilent];
         }
 
-        let is_table_in_scope = |id: TableId| scope == Scope::Table(id) || partitions.contains(&id);
+        let is_table_in_scope =
+            |id: TableId| scope == HealthScope::Table(id) || partitions.contains(&id);
         let is_region_in_scope = |facts: &RegionFacts<'_>| match scope {
-            Scope::Table(_) => self
+            HealthScope::Table(_) => self
                 .tables_of(facts)
                 .iter()
                 .any(|table| table.has_rows_in(facts.region) && is_table_in_scope(table.id)),
-            Scope::Region(region) => facts.region.id == region,
-            Scope::Store(store) => facts.region.peer_on(store).is_some(),
+            HealthScope::Region(region) => facts.region.id == region,
+            HealthScope::Store(store) => facts.region.peer_on(store).is_some(),
         };
         let has_members_in_scope = |store: StoreId| {
             let mut regions = self.regions.iter();
@@ -40,17 +45,17 @@ impl Facts<'_> {
 
         let mut issues = Vec::new();
         let mut first_failed_lookup = None;
-        rules::check(self, &mut |case| {
+        rules::check_all(self, &mut |case| {
             let Case { issue: Some(issue), region, table, .. } = case else { return };
             let is_in_scope = match (&issue, scope) {
                 (HealthIssue::LookedUpInVain { store, .. }, _) => {
-                    if scope == Scope::Store(*store) {
+                    if scope == HealthScope::Store(*store) {
                         first_failed_lookup.get_or_insert(issue);
                     }
                     return;
                 }
-                (_, Scope::Store(store)) if !issue.is_of(store) => false,
-                (HealthIssue::HeartbeatStale { .. }, Scope::Region(_)) => false,
+                (_, HealthScope::Store(store)) if !issue.is_caused_by(store) => false,
+                (HealthIssue::HeartbeatStale { .. }, HealthScope::Region(_)) => false,
                 (HealthIssue::RowsWithoutRegion, _) => table.is_some_and(is_table_in_scope),
                 (HealthIssue::DiskFull(store), _) => has_members_in_scope(*store),
                 _ => region.is_none_or(is_region_in_scope),
@@ -59,7 +64,7 @@ impl Facts<'_> {
                 issues.push(issue);
             }
         });
-        issues.order_by_key(rank);
+        issues.stable_sort_by_key(listing_rank);
         issues.dedup();
 
         // While a store has other issues, looking up its address is expected. The stores that ask
@@ -73,7 +78,7 @@ impl Facts<'_> {
 
 /// The sort key of an issue. The issues of single Regions share the last rank, so that they stay in
 /// key order.
-fn rank(issue: &HealthIssue) -> u8 {
+fn listing_rank(issue: &HealthIssue) -> u8 {
     match issue {
         HealthIssue::PdSilent | HealthIssue::RecoveryRuns(_) => 0,
         HealthIssue::HeartbeatStale { .. } | HealthIssue::LookedUpInVain { .. } => 1,

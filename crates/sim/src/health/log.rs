@@ -4,7 +4,7 @@ use crate::base::ids::{RegionId, StoreId, TableId};
 
 /// A kind of log line, with its subject.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Message {
+pub enum LogMessage {
     /// TiKV asked PD for a store's address, and PD has no record of that store.
     StoreNotFound(StoreId),
     /// TiKV asked PD for a store's address, and concluded that the store is a Tombstone.
@@ -65,8 +65,8 @@ pub enum Message {
 
 /// All lines of one file with one message. Times are milliseconds since the Unix epoch.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Sighting {
-    pub message: Message,
+pub struct LogMatch {
+    pub message: LogMessage,
     /// The file's name.
     pub file: String,
     /// How many lines have the message.
@@ -79,44 +79,44 @@ pub struct Sighting {
     pub details: Vec<String>,
 }
 
-impl Message {
+impl LogMessage {
     /// The store that the message names, if any.
     pub fn store(self) -> Option<StoreId> {
         match self {
-            Message::StoreNotFound(store)
-            | Message::StoreTombstone(store)
-            | Message::ResolveFailed(store)
-            | Message::ConnectFailed(store)
-            | Message::AddressHeld(store)
-            | Message::HeartbeatRefused(store)
-            | Message::WriteRefused(store)
-            | Message::TombstoneKept(store) => Some(store),
-            Message::DestroyedPeer(_)
-            | Message::SnapshotCanceled(_)
-            | Message::DiskFull
-            | Message::RefusedAsTombstone
-            | Message::DuplicateAddress
-            | Message::RefusedForLabels
-            | Message::RefusedForRelease
-            | Message::RefusedWithoutRules
-            | Message::ClusterIdMismatch
-            | Message::PdUnreachable
-            | Message::PdConnectFailed
-            | Message::Starting
-            | Message::DamagedFile
-            | Message::Panic
-            | Message::TiflashBehind
-            | Message::NotBootstrapped
-            | Message::CommonError(_)
-            | Message::OutOfScope(_)
-            | Message::OperatorTimeout(_)
-            | Message::TiflashNotReady(_) => None,
+            LogMessage::StoreNotFound(store)
+            | LogMessage::StoreTombstone(store)
+            | LogMessage::ResolveFailed(store)
+            | LogMessage::ConnectFailed(store)
+            | LogMessage::AddressHeld(store)
+            | LogMessage::HeartbeatRefused(store)
+            | LogMessage::WriteRefused(store)
+            | LogMessage::TombstoneKept(store) => Some(store),
+            LogMessage::DestroyedPeer(_)
+            | LogMessage::SnapshotCanceled(_)
+            | LogMessage::DiskFull
+            | LogMessage::RefusedAsTombstone
+            | LogMessage::DuplicateAddress
+            | LogMessage::RefusedForLabels
+            | LogMessage::RefusedForRelease
+            | LogMessage::RefusedWithoutRules
+            | LogMessage::ClusterIdMismatch
+            | LogMessage::PdUnreachable
+            | LogMessage::PdConnectFailed
+            | LogMessage::Starting
+            | LogMessage::DamagedFile
+            | LogMessage::Panic
+            | LogMessage::TiflashBehind
+            | LogMessage::NotBootstrapped
+            | LogMessage::CommonError(_)
+            | LogMessage::OutOfScope(_)
+            | LogMessage::OperatorTimeout(_)
+            | LogMessage::TiflashNotReady(_) => None,
         }
     }
 
     /// The Region that the message names, if any.
     pub fn region(self) -> Option<RegionId> {
-        use Message::{DestroyedPeer, OperatorTimeout, SnapshotCanceled};
+        use LogMessage::{DestroyedPeer, OperatorTimeout, SnapshotCanceled};
         let (DestroyedPeer(region) | SnapshotCanceled(region) | OperatorTimeout(region)) = self
         else {
             return None;

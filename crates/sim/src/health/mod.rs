@@ -19,9 +19,9 @@ pub mod recovery;
 mod rules;
 mod facts;
 
-pub use crate::proto::health::{HealthIssue, Scope};
+pub use crate::proto::health::{HealthIssue, HealthScope};
 pub use facts::{
-    Facts, InPd, Leader, Lookup, PeerFacts, Process, Record, RecoveryFacts, RegionFacts,
-    Scheduling, Space, StoreFacts, TableFacts,
+    Facts, FailedLookup, LeaderState, PdMismatch, PeerFacts, ProcessState, RecoveryFacts,
+    RegionFacts, SchedulingFacts, SpaceState, StoreFacts, StoreRecordState, TableFacts,
 };
-pub use finding::{Code, Diagnosis, Health, Observation, Severity, Subject};
+pub use finding::{CheckSubject, Code, Diagnosis, Health, HealthFinding, Severity};

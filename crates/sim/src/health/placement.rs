@@ -4,71 +4,75 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use super::facts::{Facts, RegionFacts, Space, StoreFacts};
+use super::facts::{Facts, RegionFacts, SpaceState, StoreFacts};
 use crate::base::disk::{DiskSpace, TIB};
 use crate::base::ids::{Millis, StoreId};
 use crate::base::region::{Key, Peer, PeerRole, Region};
-use crate::base::release::Knobs;
-use crate::base::sorted::Order;
+use crate::base::release::ReleaseBehaviors;
+use crate::base::sorted::StableSort;
 use crate::base::store::{DOWN_AFTER, Engine, StoreState, StoreStatus};
-pub use crate::pd::outlook::{Hindrance, Shortfall};
-use crate::pd::outlook::{NOW, Outlook};
+use crate::pd::forecast::{CheckerForecast, NOW};
+pub use crate::pd::forecast::{Hindrance, Shortfall};
 use crate::pd::stores::{StoreRecord, Weights};
 
 /// How many parts of a Region are checked at most, if it crosses the boundaries of rules.
-const MOST_PARTS: usize = 16;
+const MAX_PARTS: usize = 16;
 
 /// PD's rule checker for the facts of a cluster, or for a variation of them.
-pub struct Placement<'a> {
+pub struct RepairForecast<'a> {
     cluster: &'a Facts<'a>,
-    outlook: Outlook<'a>,
+    outlook: CheckerForecast<'a>,
     /// Regions with the same rules and members have the same outcome, and there may be a million.
-    known: BTreeMap<Shape, Rc<Ending>>,
+    cache: BTreeMap<CacheKey, Rc<RepairOutcome>>,
 }
 
 /// Where the Region's rules begin, and each member's store and role, and whether it is down.
-type Shape = (Key, Vec<(StoreId, PeerRole, bool)>);
+type CacheKey = (Key, Vec<(StoreId, PeerRole, bool)>);
 
 /// The state of a Region after PD has repaired all that it can.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Ending {
+pub struct RepairOutcome {
     /// The rules that it does not meet.
     pub shortfalls: Vec<Shortfall>,
     /// The stores on which it keeps a member that is dead, or should leave.
-    pub kept: Vec<StoreId>,
+    pub stuck_stores: Vec<StoreId>,
 }
 
-impl<'a> Placement<'a> {
-    pub fn new(cluster: &'a Facts<'a>, behaviors: Knobs) -> Placement<'a> {
-        let stores = cluster.stores.iter().filter_map(|(id, store)| Some((*id, record(store)?)));
-        let outlook = Outlook::new(behaviors, stores.collect(), &cluster.rules);
-        Placement { cluster, outlook, known: BTreeMap::new() }
+impl<'a> RepairForecast<'a> {
+    pub fn new(cluster: &'a Facts<'a>, behaviors: ReleaseBehaviors) -> RepairForecast<'a> {
+        let stores = cluster
+            .stores
+            .iter()
+            .filter_map(|(id, store)| Some((*id, store_record_for_checker(store)?)));
+        let outlook = CheckerForecast::new(behaviors, stores.collect(), &cluster.rules);
+        RepairForecast { cluster, outlook, cache: BTreeMap::new() }
     }
 
     /// Predicts the result of PD's repairs of a Region, provided that it has a leader. PD first
     /// splits a Region at the boundaries of rules, so there is one outcome for each part.
-    pub fn endings(&mut self, facts: &RegionFacts<'_>) -> Vec<Rc<Ending>> {
+    pub fn outcomes(&mut self, facts: &RegionFacts<'_>) -> Vec<Rc<RepairOutcome>> {
         let region = facts.region;
         let mut boundaries = vec![region.start.clone()];
-        boundaries.extend(self.cluster.rules.edges_inside(region));
+        boundaries.extend(self.cluster.rules.split_keys(region));
         boundaries.push(region.end.clone());
-        let max_parts = if facts.has_range { MOST_PARTS } else { 1 };
+        let max_parts = if facts.has_range { MAX_PARTS } else { 1 };
         boundaries
             .windows(2)
             .take(max_parts)
-            .map(|part| self.ending(region, &part[0], &part[1]))
+            .map(|part| self.part_outcome(region, &part[0], &part[1]))
             .collect()
     }
 
     /// The outcome of PD's repairs for the part of `region` from `start` to `end`. It is cached by
     /// the part's rules and members.
-    fn ending(&mut self, region: &Region, start: &Key, end: &Key) -> Rc<Ending> {
-        let Placement { cluster, outlook: checker, known: cache } = self;
-        let is_down =
-            |peer: &Peer| !cluster.may_answer(*peer) || cluster.peer(peer.id).down_s.is_some();
+    fn part_outcome(&mut self, region: &Region, start: &Key, end: &Key) -> Rc<RepairOutcome> {
+        let RepairForecast { cluster, outlook: checker, cache } = self;
+        let is_down = |peer: &Peer| {
+            !cluster.may_answer(*peer) || cluster.peer_facts(peer.id).down_s.is_some()
+        };
         let mut members: Vec<_> =
             region.peers.iter().map(|peer| (peer.store, peer.role, is_down(peer))).collect();
-        members.order();
+        members.stable_sort();
         let cache_key = (cluster.rules.start_at(start).clone(), members);
 
         let outcome = cache.entry(cache_key).or_insert_with(|| {
@@ -76,10 +80,11 @@ impl<'a> Placement<'a> {
             let part = Region { start: start.clone(), end: end.clone(), ..region.clone() };
             let repaired = checker.repaired(part, &down_peers);
             // A member is stuck if PD keeps it although it is down, or its store is leaving.
-            let is_stuck = |peer: &&Peer| repaired.is_down(peer.id) || !checker.stays(peer.store);
+            let is_stuck =
+                |peer: &&Peer| repaired.is_down(peer.id) || !checker.stays_in_service(peer.store);
             let stuck_peers = repaired.region.peers.iter().filter(is_stuck);
             let stuck_stores = stuck_peers.map(|peer| peer.store).collect();
-            Rc::new(Ending { shortfalls: checker.shortfalls(&repaired), kept: stuck_stores })
+            Rc::new(RepairOutcome { shortfalls: checker.shortfalls(&repaired), stuck_stores })
         });
         outcome.clone()
     }
@@ -96,7 +101,7 @@ pub fn crowded_stores<'a>(cluster: &'a Facts<'_>) -> Option<(&'a str, Vec<StoreI
     for (depth, label) in rule.location_labels.iter().enumerate() {
         // Group the stores, with their Region counts, by their location down to this label.
         let mut groups: BTreeMap<Vec<&str>, Vec<(StoreId, u64)>> = BTreeMap::new();
-        for store in cluster.in_service(Engine::TiKv) {
+        for store in cluster.up_stores(Engine::TiKv) {
             let location = rule.location_labels[..=depth].iter().map(|key| store.meta.label(key));
             groups
                 .entry(location.collect())
@@ -120,7 +125,7 @@ pub fn crowded_stores<'a>(cluster: &'a Facts<'_>) -> Option<(&'a str, Vec<StoreI
 
 /// Builds a store record from which PD's rule checker draws the same conclusions as from the real
 /// one. `None` for a store that the checker does not consider.
-fn record(store: &StoreFacts<'_>) -> Option<StoreRecord> {
+fn store_record_for_checker(store: &StoreFacts<'_>) -> Option<StoreRecord> {
     if store.is_compute {
         return None;
     }
@@ -130,7 +135,7 @@ fn record(store: &StoreFacts<'_>) -> Option<StoreRecord> {
         StoreStatus::Tombstone => StoreState::Tombstone,
     };
     // The checker only needs to know whether the disk is low on space, not its real size.
-    let is_low_space = matches!(store.space, Some(Space::Low | Space::Full));
+    let is_low_space = matches!(store.space, Some(SpaceState::Low | SpaceState::Full));
     let available_mib = if is_low_space { 0 } else { TIB };
     Some(StoreRecord {
         meta: store.meta.clone(),
@@ -139,7 +144,7 @@ fn record(store: &StoreFacts<'_>) -> Option<StoreRecord> {
         started: Millis::ZERO,
         physically_destroyed: store.is_destroyed,
         down_after_ms: DOWN_AFTER,
-        last_heartbeat: (store.runs() != Some(false)).then_some(NOW),
+        last_heartbeat: (store.is_running() != Some(false)).then_some(NOW),
         region_count: 0,
         space: DiskSpace { capacity_mib: TIB, used_mib: 0, available_mib },
         weights: Weights::default(),

@@ -3,11 +3,11 @@
 
 use crate::base::ids::StoreId;
 use crate::base::region::{Peer, PeerRole, Region};
-use crate::base::sorted::Order;
+use crate::base::sorted::StableSort;
 
 /// How badly dead stores affect a Region's majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Standing {
+pub enum QuorumState {
     /// It has no peer on a dead store.
     Untouched,
     /// It has a peer on a dead store, but a majority of its voters is alive.
@@ -20,7 +20,7 @@ pub enum Standing {
 
 /// A Raft configuration with too many dead voters to elect a leader.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Shortage {
+pub struct VoterShortage {
     /// The stores of the dead voters, ascending.
     pub dead: Vec<StoreId>,
     /// How many of them have to come back. More than there are if the Region has no voters at all.
@@ -28,38 +28,41 @@ pub struct Shortage {
 }
 
 /// Classifies `region` by its surviving voters, and lists the configurations without a majority.
-pub fn standing(region: &Region, is_dead: impl Fn(StoreId) -> bool) -> (Standing, Vec<Shortage>) {
-    let shortages = shortages(region, &is_dead);
+pub fn quorum_state(
+    region: &Region,
+    is_dead: impl Fn(StoreId) -> bool,
+) -> (QuorumState, Vec<VoterShortage>) {
+    let shortages = voter_shortages(region, &is_dead);
     let is_live_voter = |peer: &Peer| peer.role != PeerRole::Learner && !is_dead(peer.store);
     let state = if !region.peers.iter().any(is_live_voter) {
-        Standing::AllVotersLost
+        QuorumState::AllVotersLost
     } else if !shortages.is_empty() {
-        Standing::MajorityLost
+        QuorumState::MajorityLost
     } else if region.peers.iter().any(|peer| is_dead(peer.store)) {
-        Standing::Degraded
+        QuorumState::Degraded
     } else {
-        Standing::Untouched
+        QuorumState::Untouched
     };
     (state, shortages)
 }
 
 /// Whether the peers that answer are enough to elect a leader and to commit.
 pub fn has_majority(region: &Region, is_answering: impl Fn(Peer) -> bool) -> bool {
-    configurations(region).all(|voters| missing(voters, &is_answering) == 0)
+    voter_configurations(region).all(|voters| missing_votes(voters, &is_answering) == 0)
 }
 
 /// The configurations of `region` that lack a majority. Empty if it can elect a leader.
-fn shortages(region: &Region, is_dead: impl Fn(StoreId) -> bool) -> Vec<Shortage> {
+fn voter_shortages(region: &Region, is_dead: impl Fn(StoreId) -> bool) -> Vec<VoterShortage> {
     let mut shortages = Vec::new();
-    for voters in configurations(region) {
-        let missing = missing(voters.clone(), |peer| !is_dead(peer.store));
+    for voters in voter_configurations(region) {
+        let missing = missing_votes(voters.clone(), |peer| !is_dead(peer.store));
         if missing == 0 {
             continue;
         }
         let mut dead: Vec<StoreId> =
             voters.map(|peer| peer.store).filter(|store| is_dead(*store)).collect();
-        dead.order();
-        shortages.push(Shortage { dead, missing });
+        dead.stable_sort();
+        shortages.push(VoterShortage { dead, missing });
     }
     // Both halves of a joint state may lack the same voters.
     shortages.dedup();
@@ -68,7 +71,9 @@ fn shortages(region: &Region, is_dead: impl Fn(StoreId) -> bool) -> Vec<Shortage
 
 /// The voters of each configuration. In a joint state there are two, and each needs a majority.
 /// Learners never count. PD: `unsafe_recovery_controller.go:canElectLeader`.
-fn configurations(region: &Region) -> impl Iterator<Item = impl Iterator<Item = Peer> + Clone> {
+fn voter_configurations(
+    region: &Region,
+) -> impl Iterator<Item = impl Iterator<Item = Peer> + Clone> {
     // Besides the plain voters, the new configuration has the incoming voters, and the old one the
     // demoting voters.
     let joint_roles = [PeerRole::IncomingVoter, PeerRole::DemotingVoter];
@@ -80,7 +85,7 @@ fn configurations(region: &Region) -> impl Iterator<Item = impl Iterator<Item = 
 }
 
 /// How many more voters have to answer for a majority.
-fn missing(voters: impl Iterator<Item = Peer>, is_answering: impl Fn(Peer) -> bool) -> usize {
+fn missing_votes(voters: impl Iterator<Item = Peer>, is_answering: impl Fn(Peer) -> bool) -> usize {
     let mut total: usize = 0;
     let mut answering = 0;
     for voter in voters {

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeSet;
 
-use super::facts::{Facts, Leader, Process, Record, RecoveryFacts, StoreFacts};
+use super::facts::{Facts, LeaderState, ProcessState, RecoveryFacts, StoreFacts, StoreRecordState};
 use super::quorum::has_majority;
 use crate::base::ids::{RegionId, StoreId};
 use crate::base::region::{Peer, Region};
@@ -16,7 +16,7 @@ use crate::proto::event::RecoveryStage;
 
 /// The assessment of a recovery that gives up certain stores.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Recovery {
+pub struct RecoveryAssessment {
     /// The stores that count as failed, ascending.
     pub failed: Vec<StoreId>,
     /// Dead Tombstones and stores without a record on which Regions have members, ascending.
@@ -24,10 +24,10 @@ pub struct Recovery {
     /// The effect on each Region, in the order of [`Facts::regions`].
     pub actions: Vec<RecoveryAction>,
     /// The reasons not to begin it. Some are doubts that matter even if no majority is lost.
-    pub obstacles: Vec<Obstacle>,
+    pub obstacles: Vec<RecoveryObstacle>,
     /// The stores that its command names, ascending: the failed ones and the Tombstones among the
     /// gone. PD refuses a command that names a store without a record.
-    pub named: Vec<StoreId>,
+    pub named_stores: Vec<StoreId>,
     /// Its commands; none if no Region needs it, if one is running, or if there is an obstacle.
     pub steps: Vec<RecoveryStep>,
 }
@@ -48,7 +48,7 @@ pub enum RecoveryAction {
 
 /// A reason not to begin a recovery.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Obstacle {
+pub enum RecoveryObstacle {
     /// It is not known which stores are alive, or which of them vote.
     StoresInDoubt,
     /// These Offline stores do not count as failed, and nothing shows that they are alive.
@@ -90,7 +90,7 @@ pub enum RecoveryStep {
 
 impl RecoveryAction {
     /// Whether no data of the Region is left.
-    pub fn loses_all(self) -> bool {
+    pub fn loses_all_data(self) -> bool {
         match self {
             RecoveryAction::CreateEmpty | RecoveryAction::Fail => true,
             RecoveryAction::ForceLeader | RecoveryAction::None => false,
@@ -98,11 +98,11 @@ impl RecoveryAction {
     }
 }
 
-impl Obstacle {
+impl RecoveryObstacle {
     /// Whether the obstacle is a doubt about which stores are alive, which makes any forecast a
     /// guess.
     pub fn is_doubt(&self) -> bool {
-        use Obstacle::{OfflineInDoubt, StoresInDoubt, UnlistedLeaders};
+        use RecoveryObstacle::{OfflineInDoubt, StoresInDoubt, UnlistedLeaders};
         matches!(self, StoresInDoubt | OfflineInDoubt { .. } | UnlistedLeaders(_))
     }
 }
@@ -111,7 +111,8 @@ impl RecoveryFacts {
     /// Whether this recovery has given up a store that PD does not list. With `--auto-detect`, it
     /// gives up all of them.
     pub fn has_removed(&self, store: StoreId) -> bool {
-        self.stage != RecoveryStage::Idle && (self.named.is_empty() || self.named.contains(&store))
+        self.stage != RecoveryStage::Idle
+            && (self.named_stores.is_empty() || self.named_stores.contains(&store))
     }
 }
 
@@ -119,8 +120,8 @@ impl Facts<'_> {
     /// The stores in service that are stopped: the default choice of stores to give up.
     pub fn failed_stores(&self) -> BTreeSet<StoreId> {
         let has_failed = |store: &&StoreFacts<'_>| match store.process {
-            Some(process) => process == Process::Stopped,
-            None => store.runs() == Some(false),
+            Some(process) => process == ProcessState::Stopped,
+            None => store.is_running() == Some(false),
         };
         let in_service = self.stores.values().filter(|store| !store.is_removed());
         in_service.filter(has_failed).map(|store| store.meta.id).collect()
@@ -131,44 +132,51 @@ impl Facts<'_> {
         match self.stores.get(&id) {
             Some(store) => {
                 store.is_removed()
-                    && store.process.is_none_or(|process| process == Process::Stopped)
+                    && store.process.is_none_or(|process| process == ProcessState::Stopped)
             }
             None => !self.stores.is_empty(),
         }
     }
 }
 
-impl Recovery {
+impl RecoveryAssessment {
     /// Assesses the recovery that gives up exactly the stores in `failed`.
-    pub fn of(cluster: &Facts<'_>, failed: &BTreeSet<StoreId>) -> Recovery {
+    pub fn new(cluster: &Facts<'_>, failed: &BTreeSet<StoreId>) -> RecoveryAssessment {
         let members = cluster.regions.iter().flat_map(|facts| &facts.region.peers);
         let mut gone = BTreeSet::new();
         gone.extend(members.map(|peer| peer.store).filter(|store| cluster.is_gone(*store)));
-        let mut recovery = Recovery {
+        let mut recovery = RecoveryAssessment {
             failed: failed.iter().copied().collect(),
             gone: gone.into_iter().collect(),
             actions: Vec::new(),
             obstacles: Vec::new(),
-            named: Vec::new(),
+            named_stores: Vec::new(),
             steps: Vec::new(),
         };
 
         let regions = cluster.regions.iter();
-        recovery.actions = regions.map(|facts| recovery.action(cluster, facts.region)).collect();
+        recovery.actions =
+            regions.map(|facts| recovery.action_for(cluster, facts.region)).collect();
         recovery.obstacles = recovery.find_obstacles(cluster);
 
         // The command may only name stores that PD has a record of. `pd-ctl store` leaves out
         // Tombstones, but a store that an earlier recovery has named had a record too.
         let has_record = |id: &StoreId| {
-            let is_listed =
-                cluster.stores.get(id).is_some_and(|store| store.record != Record::Missing);
-            is_listed || cluster.recovery.as_ref().is_some_and(|earlier| earlier.named.contains(id))
+            let is_listed = cluster
+                .stores
+                .get(id)
+                .is_some_and(|store| store.record != StoreRecordState::Missing);
+            is_listed
+                || cluster
+                    .recovery
+                    .as_ref()
+                    .is_some_and(|earlier| earlier.named_stores.contains(id))
         };
         let given_up: BTreeSet<StoreId> = failed.iter().chain(&recovery.gone).copied().collect();
-        recovery.named = given_up.into_iter().filter(has_record).collect();
+        recovery.named_stores = given_up.into_iter().filter(has_record).collect();
 
         if recovery.is_needed() && recovery.obstacles.is_empty() && !cluster.is_recovering() {
-            recovery.steps = recovery.find_steps(cluster);
+            recovery.steps = recovery.plan_steps(cluster);
         }
         recovery
     }
@@ -189,7 +197,7 @@ impl Recovery {
     }
 
     /// The stores of an engine that are still in service after the recovery.
-    pub fn left<'s, 'a>(
+    pub fn remaining_stores<'s, 'a>(
         &'s self,
         cluster: &'s Facts<'a>,
         engine: Engine,
@@ -200,14 +208,14 @@ impl Recovery {
     }
 
     /// Predicts what the recovery does with a Region, from the peers that survive.
-    fn action(&self, cluster: &Facts<'_>, region: &Region) -> RecoveryAction {
+    fn action_for(&self, cluster: &Facts<'_>, region: &Region) -> RecoveryAction {
         if has_majority(region, |peer| self.is_alive(peer.store)) {
             return RecoveryAction::None;
         }
         let candidates = || region.peers.iter().filter(|peer| self.can_lead(cluster, **peer));
         if candidates().next().is_none() {
             RecoveryAction::CreateEmpty
-        } else if candidates().all(|peer| cluster.peer(peer.id).is_witness) {
+        } else if candidates().all(|peer| cluster.peer_facts(peer.id).is_witness) {
             RecoveryAction::Fail
         } else {
             RecoveryAction::ForceLeader
@@ -215,51 +223,52 @@ impl Recovery {
     }
 
     /// Lists the reasons not to run this recovery. `self.actions` must be filled in.
-    fn find_obstacles(&self, cluster: &Facts<'_>) -> Vec<Obstacle> {
+    fn find_obstacles(&self, cluster: &Facts<'_>) -> Vec<RecoveryObstacle> {
         let is_needed = self.is_needed();
         let suspect = self.suspect_stores(cluster);
         let mut obstacles = Vec::new();
 
         // Is it certain which stores are alive?
         if is_needed && !cluster.knows_stores {
-            obstacles.push(Obstacle::StoresInDoubt);
+            obstacles.push(RecoveryObstacle::StoresInDoubt);
         }
         if !suspect.offline_in_doubt.is_empty() {
             let stores = suspect.offline_in_doubt;
             let survives = |peer: Peer| self.is_alive(peer.store) && !stores.contains(&peer.store);
             let lost = cluster.regions.iter().filter(|facts| !has_majority(facts.region, survives));
-            obstacles.push(Obstacle::OfflineInDoubt { lost: lost.count(), stores });
+            obstacles.push(RecoveryObstacle::OfflineInDoubt { lost: lost.count(), stores });
         }
 
         // Can a recovery produce a working cluster?
-        let has_tikv = cluster.stores.is_empty() || self.left(cluster, Engine::TiKv).count() > 0;
+        let has_tikv =
+            cluster.stores.is_empty() || self.remaining_stores(cluster, Engine::TiKv).count() > 0;
         if is_needed && !has_tikv {
-            obstacles.push(Obstacle::NoTikvStore);
+            obstacles.push(RecoveryObstacle::NoTikvStore);
         }
         if self.loses_metadata(cluster) {
-            obstacles.push(Obstacle::MetadataLost);
+            obstacles.push(RecoveryObstacle::MetadataLost);
         }
         let is_supported = cluster
-            .knobs
+            .behaviors
             .is_none_or(|behaviors| behaviors.online_recovery == OnlineRecovery::Staged);
         if is_needed && !is_supported {
-            obstacles.push(Obstacle::NoRecovery);
+            obstacles.push(RecoveryObstacle::NoRecovery);
         }
         let only_witnesses = self.regions_with_only_witnesses(cluster);
         if !only_witnesses.is_empty() {
-            obstacles.push(Obstacle::OnlyWitnesses(only_witnesses));
+            obstacles.push(RecoveryObstacle::OnlyWitnesses(only_witnesses));
         }
 
         // Would the command give up a store that may be alive?
         if !suspect.still_up.is_empty() {
-            obstacles.push(Obstacle::StillUp(suspect.still_up));
+            obstacles.push(RecoveryObstacle::StillUp(suspect.still_up));
         }
         if !suspect.offline_named.is_empty() {
-            obstacles.push(Obstacle::OfflineNamed(suspect.offline_named));
+            obstacles.push(RecoveryObstacle::OfflineNamed(suspect.offline_named));
         }
         let unlisted_leaders = self.unlisted_leaders(cluster);
         if !unlisted_leaders.is_empty() {
-            obstacles.push(Obstacle::UnlistedLeaders(unlisted_leaders));
+            obstacles.push(RecoveryObstacle::UnlistedLeaders(unlisted_leaders));
         }
         obstacles
     }
@@ -272,14 +281,14 @@ impl Recovery {
             // An Offline store keeps its state when it dies, so only its heartbeats can tell.
             let is_offline = store.status() == Some(StoreStatus::Offline);
             if self.is_alive(id) {
-                let is_surely_alive = store.is_heard == Some(true) && !store.is_destroyed;
+                let is_surely_alive = store.is_connected == Some(true) && !store.is_destroyed;
                 if is_offline && !is_surely_alive {
                     suspect.offline_in_doubt.push(id);
                 }
             } else if store.status() == Some(StoreStatus::Up) {
                 suspect.still_up.push(id);
             } else {
-                let may_be_alive = store.is_heard.unwrap_or(!store.is_destroyed);
+                let may_be_alive = store.is_connected.unwrap_or(!store.is_destroyed);
                 if is_offline && may_be_alive {
                     suspect.offline_named.push(id);
                 }
@@ -291,12 +300,12 @@ impl Recovery {
     /// Whether a Region that holds table definitions would lose all its data.
     fn loses_metadata(&self, cluster: &Facts<'_>) -> bool {
         let holds_metadata = |region: &Region| {
-            cluster.definitions.iter().any(|(start, end)| {
+            cluster.metadata_ranges.iter().any(|(start, end)| {
                 region.start < *end && (region.end.is_empty() || *start < region.end)
             })
         };
         cluster.regions.iter().zip(&self.actions).any(|(facts, action)| {
-            facts.has_range && action.loses_all() && holds_metadata(facts.region)
+            facts.has_range && action.loses_all_data() && holds_metadata(facts.region)
         })
     }
 
@@ -315,13 +324,13 @@ impl Recovery {
             !cluster.knows_tombstones
                 && !cluster.stores.contains_key(store)
                 && !cluster.recovery.iter().any(|earlier| earlier.has_removed(*store))
-                && cluster.regions.iter().any(|facts| facts.leader == Leader::Reported(*store))
+                && cluster.regions.iter().any(|facts| facts.leader == LeaderState::Reported(*store))
         };
         self.gone.iter().copied().filter(is_unexplained).collect()
     }
 
     /// The commands of the recovery, in the order in which the operator has to run them.
-    fn find_steps(&self, cluster: &Facts<'_>) -> Vec<RecoveryStep> {
+    fn plan_steps(&self, cluster: &Facts<'_>) -> Vec<RecoveryStep> {
         let mut steps = Vec::new();
         // PD might mark a live Offline store as Tombstone when the recovery finishes.
         for store in cluster.stores.values() {
@@ -329,17 +338,17 @@ impl Recovery {
                 steps.push(RecoveryStep::CancelDelete(store.meta.id));
             }
         }
-        if !self.named.is_empty() {
-            steps.push(RecoveryStep::RemoveFailedStores(self.named.clone()));
+        if !self.named_stores.is_empty() {
+            steps.push(RecoveryStep::RemoveFailedStores(self.named_stores.clone()));
         }
 
         // Stores without a record cannot be named, and need `--auto-detect`. PD has it from 6.3
         // (pd#5403), and passes the detected stores to TiKV from 6.5.
-        let can_auto_detect = cluster.knobs.is_none_or(|behaviors| {
+        let can_auto_detect = cluster.behaviors.is_none_or(|behaviors| {
             behaviors.failed_stores_from != FailedStoresFrom::Command
                 && behaviors.detected_stores == DetectedStores::Sent
         });
-        if can_auto_detect && self.gone.iter().any(|store| !self.named.contains(store)) {
+        if can_auto_detect && self.gone.iter().any(|store| !self.named_stores.contains(store)) {
             steps.push(RecoveryStep::AutoDetect);
         }
         steps

@@ -6,21 +6,21 @@
 use std::cmp::Reverse;
 
 use super::operator::OperatorKind;
-use super::scheduling::Plan;
+use super::scheduling::OperatorPlan;
 use super::steps::OpStep;
 use super::{Pd, region_tree::RegionInfo};
 use crate::base::ids::{Millis, RegionId, SECOND, StoreId};
 use crate::base::region::{Peer, PeerRole};
-use crate::base::sorted::Order;
+use crate::base::sorted::StableSort;
 use crate::base::store::{Engine, StoreState};
-use crate::proto::event::{EventLog, OperatorName, Subject};
-use crate::proto::message::Schedule;
+use crate::proto::event::{EventLog, EventSubject, OperatorName};
+use crate::proto::message::ScheduleRequest;
 use crate::proto::setting::SchedulerKind;
 
 /// Milliseconds until a scheduler runs again after it made an operator. PD: `MinScheduleInterval`.
-const INTERVAL_MIN: u64 = 10;
+const MIN_INTERVAL_MS: u64 = 10;
 /// The longest pause of a scheduler that finds nothing to do. PD: `MaxScheduleInterval`.
-pub(super) const INTERVAL_MAX: u64 = 5 * SECOND;
+pub(super) const MAX_INTERVAL_MS: u64 = 5 * SECOND;
 /// Leaders that one store may have too many and the other too few before one is moved.
 /// PD: `leaderTolerantSizeRatio`, for the policy "count".
 const TOLERANCE: u64 = 5;
@@ -31,13 +31,17 @@ pub(super) struct BalanceLeader {
     pub(super) due: Millis,
     interval: u64,
     /// The region that was moved last; the next search starts after it.
-    last: RegionId,
+    last_region: RegionId,
 }
 
 impl BalanceLeader {
     /// A scheduler that begins now.
-    pub(super) fn from(now: Millis) -> BalanceLeader {
-        BalanceLeader { due: now.after(INTERVAL_MAX), interval: INTERVAL_MAX, last: RegionId(0) }
+    pub(super) fn new(now: Millis) -> BalanceLeader {
+        BalanceLeader {
+            due: now.after(MAX_INTERVAL_MS),
+            interval: MAX_INTERVAL_MS,
+            last_region: RegionId(0),
+        }
     }
 }
 
@@ -47,29 +51,34 @@ impl Pd {
         &mut self,
         now: Millis,
         events: &mut EventLog,
-        out: &mut Vec<Schedule>,
+        out: &mut Vec<ScheduleRequest>,
     ) {
-        if now < self.balance.due {
+        if now < self.balance_leader.due {
             return;
         }
         let is_active = self.is_active(now, SchedulerKind::BalanceLeader);
         let moved = is_active && self.move_leader(now, events, out);
-        self.balance.interval = next_interval(self.balance.interval, moved);
-        self.balance.due = now.after(self.balance.interval);
+        self.balance_leader.interval = next_interval(self.balance_leader.interval, moved);
+        self.balance_leader.due = now.after(self.balance_leader.interval);
     }
 
     /// Starts an operator that transfers one leader. Returns whether it did.
-    fn move_leader(&mut self, now: Millis, events: &mut EventLog, out: &mut Vec<Schedule>) -> bool {
-        if !self.is_below(OperatorKind::Leader, self.config.leader_schedule_limit) {
+    fn move_leader(
+        &mut self,
+        now: Millis,
+        events: &mut EventLog,
+        out: &mut Vec<ScheduleRequest>,
+    ) -> bool {
+        if !self.is_below_schedule_limit(OperatorKind::Leader, self.config.leader_schedule_limit) {
             return false;
         }
         let Some((region, from, to)) = self.leader_to_move(now) else { return false };
-        self.balance.last = region;
+        self.balance_leader.last_region = region;
 
-        let plan = Plan::for_leader_transfer(OperatorName::BalanceLeader, from, to);
-        let causes = events.latest(Subject::Leader(region)).into_iter().collect();
-        self.start(now, region, plan, causes, events);
-        out.extend(self.push(now, region, events));
+        let plan = OperatorPlan::for_leader_transfer(OperatorName::BalanceLeader, from, to);
+        let causes = events.latest(EventSubject::Leader(region)).into_iter().collect();
+        self.start_operator(now, region, plan, causes, events);
+        out.extend(self.push_operator(now, region, events));
         true
     }
 
@@ -88,12 +97,12 @@ impl Pd {
         let mut targets = Vec::new();
         for store in self.stores.values().filter(is_candidate) {
             let id = store.meta.id;
-            let leaders = self.leaders_soon_on(id);
+            let leaders = self.expected_leader_count(id);
             sources.push((store.leader_score(leaders.saturating_sub(TOLERANCE)), id));
             targets.push((store.leader_score(leaders + TOLERANCE), id));
         }
-        sources.order_by_key(|(score, store)| (Reverse(*score), *store));
-        targets.order_by_key(|target| *target);
+        sources.stable_sort_by_key(|(score, store)| (Reverse(*score), *store));
+        targets.stable_sort_by_key(|target| *target);
         targets.retain(|(_, store)| !self.schedulers.evicts(*store));
 
         for &(source_score, from) in &sources {
@@ -107,7 +116,7 @@ impl Pd {
     }
 
     /// The number of leaders on a store once the running leader transfers are done.
-    pub(super) fn leaders_soon_on(&self, store: StoreId) -> u64 {
+    pub(super) fn expected_leader_count(&self, store: StoreId) -> u64 {
         let mut count = self.regions.leaders_on(store).len() as u64;
         for operator in
             self.operators.iter().filter(|operator| operator.kind == OperatorKind::Leader)
@@ -125,8 +134,8 @@ impl Pd {
     /// The next region by id, wrapping around, whose leader can move from `from` to `to`.
     fn movable_region(&self, from: StoreId, to: StoreId) -> Option<RegionId> {
         let leaders = self.regions.leaders_on(from);
-        let after = leaders.range(RegionId(self.balance.last.0 + 1)..);
-        let before = leaders.range(..=self.balance.last);
+        let after = leaders.range(RegionId(self.balance_leader.last_region.0 + 1)..);
+        let before = leaders.range(..=self.balance_leader.last_region);
         after.chain(before).copied().find(|id| {
             let is_movable = |info| can_lead(info, to) && self.may_replace(info, from, to);
             self.operators.get(*id).is_none() && self.regions.get(*id).is_some_and(is_movable)
@@ -136,7 +145,7 @@ impl Pd {
 
 /// A scheduler's next pause: minimal after it made an operator, else 1.3 times the last one.
 pub(super) fn next_interval(last: u64, moved: bool) -> u64 {
-    if moved { INTERVAL_MIN } else { (last * 13 / 10 + 1).min(INTERVAL_MAX) }
+    if moved { MIN_INTERVAL_MS } else { (last * 13 / 10 + 1).min(MAX_INTERVAL_MS) }
 }
 
 /// Whether the region has a healthy voter on `store`, and is not in a joint state.

@@ -8,21 +8,21 @@
 use std::cmp::Reverse;
 
 use super::Pd;
-use super::balance_leader::{INTERVAL_MAX, next_interval};
+use super::balance_leader::{MAX_INTERVAL_MS, next_interval};
 use super::checker::Change;
 use super::fit::RegionFit;
 use super::operator::{Operator, OperatorKind};
 use super::region_tree::RegionInfo;
-use super::scheduling::Plan;
+use super::scheduling::OperatorPlan;
 use super::steps::OpStep;
 use super::store_load::Score;
 use crate::base::ids::{Millis, RegionId, SECOND, StoreId};
 use crate::base::region::{Peer, PeerRole};
-use crate::base::sorted::Order;
+use crate::base::sorted::StableSort;
 use crate::base::store::StoreState;
-use crate::proto::command::Load;
-use crate::proto::event::{EventLog, OperatorName, Subject};
-use crate::proto::message::Schedule;
+use crate::proto::command::StoreLimitType;
+use crate::proto::event::{EventLog, EventSubject, OperatorName};
+use crate::proto::message::ScheduleRequest;
 use crate::proto::setting::SchedulerKind;
 
 /// How many regions of a store one run considers. PD: `defaultMaxRetryLimit`.
@@ -41,33 +41,38 @@ pub(super) struct BalanceRegion {
     pub(super) due: Millis,
     interval: u64,
     /// The next search starts after this region.
-    last: RegionId,
+    last_region: RegionId,
     /// Operators that finished fast, each with the time until which it counts as running.
-    fast: Vec<(Millis, Operator)>,
+    fast_operators: Vec<(Millis, Operator)>,
 }
 
 impl BalanceRegion {
     /// A scheduler that begins now.
-    pub(super) fn from(now: Millis) -> BalanceRegion {
-        let interval = INTERVAL_MAX;
-        BalanceRegion { due: now.after(interval), interval, last: RegionId(0), fast: Vec::new() }
+    pub(super) fn new(now: Millis) -> BalanceRegion {
+        let interval = MAX_INTERVAL_MS;
+        BalanceRegion {
+            due: now.after(interval),
+            interval,
+            last_region: RegionId(0),
+            fast_operators: Vec::new(),
+        }
     }
 
     /// Records a successful operator, if it was fast.
-    pub(super) fn note(&mut self, now: Millis, operator: &Operator) {
-        self.fast.retain(|(until, _)| now < *until);
+    pub(super) fn record_success(&mut self, now: Millis, operator: &Operator) {
+        self.fast_operators.retain(|(until, _)| now < *until);
         if now.since(operator.created_at) < FAST_MS {
-            self.fast.push((now.after(FAST_MS), operator.clone()));
+            self.fast_operators.push((now.after(FAST_MS), operator.clone()));
         }
     }
 }
 
 /// The Region scores of a store.
 #[derive(Clone, Copy)]
-struct Held {
+struct StoreScores {
     store: StoreId,
     /// The score once the running operators are done.
-    soon: Score,
+    expected: Score,
     /// The score with a margin subtracted. PD: `sourceStoreScore`.
     as_source: Score,
     /// The score with a margin added. PD: `targetStoreScore`.
@@ -107,19 +112,20 @@ impl Pd {
         &mut self,
         now: Millis,
         events: &mut EventLog,
-        out: &mut Vec<Schedule>,
+        out: &mut Vec<ScheduleRequest>,
     ) {
         if now < self.balance_region.due {
             return;
         }
         let may_run = self.is_active(now, SchedulerKind::BalanceRegion)
-            && self.is_below(OperatorKind::Region, self.config.region_schedule_limit);
+            && self
+                .is_below_schedule_limit(OperatorKind::Region, self.config.region_schedule_limit);
         let moved = may_run && self.move_region(now, events, out).is_some();
         if may_run && !moved {
             // The next run starts after the regions that this one has considered.
             let ids = self.regions.iter().map(RegionInfo::id);
-            let mut later_ids = ids.filter(|id| *id > self.balance_region.last);
-            self.balance_region.last = later_ids.nth(TRIES).unwrap_or(RegionId(0));
+            let mut later_ids = ids.filter(|id| *id > self.balance_region.last_region);
+            self.balance_region.last_region = later_ids.nth(TRIES).unwrap_or(RegionId(0));
         }
         self.balance_region.interval = next_interval(self.balance_region.interval, moved);
         self.balance_region.due = now.after(self.balance_region.interval);
@@ -130,16 +136,16 @@ impl Pd {
         &mut self,
         now: Millis,
         events: &mut EventLog,
-        out: &mut Vec<Schedule>,
+        out: &mut Vec<ScheduleRequest>,
     ) -> Option<()> {
         let (region, old, to) = self.region_to_move(now)?;
-        self.balance_region.last = region;
+        self.balance_region.last_region = region;
         let change = Change::Replace { old, store: to, role: old.role };
         let steps = self.steps_for(now, region, change)?;
-        let plan = Plan::for_change(OperatorName::BalanceRegion, change, steps);
-        let causes = events.latest(Subject::Record(to)).into_iter().collect();
-        self.start(now, region, plan, causes, events);
-        out.extend(self.push(now, region, events));
+        let plan = OperatorPlan::for_change(OperatorName::BalanceRegion, change, steps);
+        let causes = events.latest(EventSubject::Record(to)).into_iter().collect();
+        self.start_operator(now, region, plan, causes, events);
+        out.extend(self.push_operator(now, region, events));
         Some(())
     }
 
@@ -148,25 +154,25 @@ impl Pd {
     /// suitable region. A store that became a Tombstone with peers may be a source, too.
     /// PD: `balanceRegionScheduler.Schedule`, `transferPeer`.
     fn region_to_move(&self, now: Millis) -> Option<(RegionId, Peer, StoreId)> {
-        let has_room = |scores: &Held, load: Load| {
+        let has_room = |scores: &StoreScores, load: StoreLimitType| {
             let engine = self.stores[&scores.store].meta.engine;
             self.limits.available_at(now, scores.store, engine, load, u64::MAX) <= now
         };
-        let can_receive = |scores: &&Held| {
+        let can_receive = |scores: &&StoreScores| {
             let record = &self.stores[&scores.store];
             let is_up = record.state == StoreState::Up && !record.is_disconnected(now);
-            is_up && has_room(scores, Load::Add)
+            is_up && has_room(scores, StoreLimitType::Add)
         };
 
         let tolerated = self.tolerated_mib();
-        let stores = self.stores.keys().map(|store| self.held_on(now, *store, tolerated));
-        let mut stores: Vec<Held> =
-            stores.filter(|scores| has_room(scores, Load::Remove)).collect();
-        stores.order_by_key(|scores| (Reverse(scores.soon), scores.store));
+        let stores = self.stores.keys().map(|store| self.store_scores(now, *store, tolerated));
+        let mut stores: Vec<StoreScores> =
+            stores.filter(|scores| has_room(scores, StoreLimitType::Remove)).collect();
+        stores.stable_sort_by_key(|scores| (Reverse(scores.expected), scores.store));
 
         stores.iter().enumerate().find_map(|(index, from)| {
             // The source has to hold more than the target afterwards, too.
-            let is_worthwhile = |to: &&Held| to.as_target < from.as_source;
+            let is_worthwhile = |to: &&StoreScores| to.as_target < from.as_source;
             let lowest_first = stores[index + 1..].iter().rev();
             let targets = lowest_first.filter(can_receive).filter(is_worthwhile);
             self.movable_peer(from.store, &targets.map(|to| to.store).collect::<Vec<_>>())
@@ -174,7 +180,7 @@ impl Pd {
     }
 
     /// A store's scores, allowing for the peers that are being moved to it or off it.
-    fn held_on(&self, now: Millis, store: StoreId, tolerated_mib: i64) -> Held {
+    fn store_scores(&self, now: Millis, store: StoreId, tolerated_mib: i64) -> StoreScores {
         let record = &self.stores[&store];
         let mib = self.regions.size_on(store);
         let score_with = |change_mib| {
@@ -183,9 +189,9 @@ impl Pd {
         // Moving data widens the margin of a source and a target alike, in whichever direction.
         let moving_mib = self.moving_mib(now, store);
         let margin = INFLUENCE * moving_mib.abs() + tolerated_mib;
-        Held {
+        StoreScores {
             store,
-            soon: score_with(moving_mib),
+            expected: score_with(moving_mib),
             as_source: score_with(-margin),
             as_target: score_with(margin),
         }
@@ -209,7 +215,7 @@ impl Pd {
                 }
             }
         }
-        for (until, operator) in &self.balance_region.fast {
+        for (until, operator) in &self.balance_region.fast_operators {
             if now < *until {
                 total += operator.steps.iter().map(|step| influence(operator, step)).sum::<i64>();
             }
@@ -245,7 +251,7 @@ impl Pd {
         if targets.is_empty() {
             return None;
         }
-        let last = self.balance_region.last;
+        let last = self.balance_region.last_region;
         let after = self.regions.iter().filter(move |info| info.id() > last);
         let before = self.regions.iter().filter(move |info| info.id() <= last);
         let peers = after.chain(before).filter_map(|info| Some((info, info.region.peer_on(from)?)));

@@ -7,23 +7,23 @@ use super::steps::OpStep;
 use super::strategy::ClusterInfo;
 use crate::base::ids::{PeerId, StoreId};
 use crate::base::region::{Peer, PeerRole};
-use crate::base::sorted::Order;
+use crate::base::sorted::StableSort;
 use crate::base::store::StoreState;
 
 /// The membership changes between two lists of peers, each list sorted by store.
 #[derive(Debug, Default)]
-struct Difference {
+struct MemberDiff {
     add: Vec<Peer>,
     remove: Vec<Peer>,
     promote: Vec<Peer>,
     demote: Vec<Peer>,
 }
 
-impl Difference {
-    fn between(members: &[Peer], target: &[Peer]) -> Difference {
+impl MemberDiff {
+    fn between(members: &[Peer], target: &[Peer]) -> MemberDiff {
         let find =
             |peers: &[Peer], peer: &Peer| peers.iter().copied().find(|other| other.id == peer.id);
-        let mut difference = Difference::default();
+        let mut difference = MemberDiff::default();
         for peer in target {
             match find(members, peer) {
                 None => difference.add.push(*peer),
@@ -36,10 +36,10 @@ impl Difference {
         let leaves = |peer: &&Peer| find(target, peer).is_none();
         difference.remove = members.iter().filter(leaves).copied().collect();
 
-        sort(&mut difference.add);
-        sort(&mut difference.remove);
-        sort(&mut difference.promote);
-        sort(&mut difference.demote);
+        sort_by_store(&mut difference.add);
+        sort_by_store(&mut difference.remove);
+        sort_by_store(&mut difference.promote);
+        sort_by_store(&mut difference.demote);
         difference
     }
 
@@ -52,13 +52,13 @@ impl Difference {
 }
 
 /// Sorts peers by store, the order in which PD handles them.
-fn sort(peers: &mut [Peer]) {
-    peers.order_by_key(|peer| peer.store);
+fn sort_by_store(peers: &mut [Peer]) {
+    peers.stable_sort_by_key(|peer| peer.store);
 }
 
 /// The steps for a change; `new_peer` is the id of a peer that is added. `None` if it cannot be
 /// done.
-pub(super) fn steps_of(
+pub(super) fn build_steps(
     cluster: &ClusterInfo<'_>,
     info: &RegionInfo,
     change: Change,
@@ -109,10 +109,10 @@ pub(super) fn steps_toward(
     if info.region.in_joint_state() || cluster.rules.for_region(&info.region).is_none() {
         return None;
     }
-    let difference = Difference::between(&info.region.peers, target);
-    let mut builder = Builder { cluster, info, target, leads, steps: Vec::new() };
+    let difference = MemberDiff::between(&info.region.peers, target);
+    let mut builder = Builder { cluster, info, target, leader_store: leads, steps: Vec::new() };
     if difference.is_simple(target.len()) {
-        builder.one_by_one(&difference)?;
+        builder.without_joint_consensus(&difference)?;
     } else {
         builder.with_joint_consensus(difference)?;
     }
@@ -124,22 +124,23 @@ struct Builder<'a> {
     info: &'a RegionInfo,
     target: &'a [Peer],
     /// The store that leads after the steps so far.
-    leads: StoreId,
+    leader_store: StoreId,
     steps: Vec<OpStep>,
 }
 
 impl Builder<'_> {
     fn transfer_leader(&mut self, to: StoreId) {
-        if self.leads != to {
-            self.steps.push(OpStep::TransferLeader { from: self.leads, to });
-            self.leads = to;
+        if self.leader_store != to {
+            self.steps.push(OpStep::TransferLeader { from: self.leader_store, to });
+            self.leader_store = to;
         }
     }
 
     /// Whether a voter leads already, or may receive the leadership. PD: `allowLeader`.
     fn may_lead(&self, peer: &Peer) -> bool {
         peer.role == PeerRole::Voter
-            && (peer.store == self.leads || self.cluster.allows_leader(self.info, peer.store))
+            && (peer.store == self.leader_store
+                || self.cluster.allows_leader(self.info, peer.store))
     }
 
     /// The store that leads afterwards. It prefers one that is not being drained, then the present
@@ -148,7 +149,7 @@ impl Builder<'_> {
         let candidates = self.target.iter().filter(|peer| self.may_lead(peer));
         let best = candidates.min_by_key(|peer| {
             let is_new = new.iter().any(|new| new.id == peer.id);
-            (!is_up(self.cluster, peer.store), peer.store != self.leads, is_new, peer.store)
+            (!is_up(self.cluster, peer.store), peer.store != self.leader_store, is_new, peer.store)
         });
         best.map(|peer| peer.store)
     }
@@ -157,14 +158,14 @@ impl Builder<'_> {
     /// leader hands over before it is removed, and before a snapshot would have to come from a
     /// store that is being drained.
     /// PD: `buildStepsWithoutJointConsensus`.
-    fn one_by_one(&mut self, difference: &Difference) -> Option<()> {
+    fn without_joint_consensus(&mut self, difference: &MemberDiff) -> Option<()> {
         let added = difference.add.first();
         if let Some(changed) = added.or(difference.remove.first()) {
             let members = self.info.region.peers.iter();
             let candidates = members.filter(|peer| peer.id != changed.id && self.may_lead(peer));
             let leader = candidates.min_by_key(|peer| {
                 let is_leaving = added.is_some() && !is_up(self.cluster, peer.store);
-                (is_leaving, peer.store != self.leads, peer.store)
+                (is_leaving, peer.store != self.leader_store, peer.store)
             });
             self.transfer_leader(leader?.store);
         }
@@ -188,8 +189,8 @@ impl Builder<'_> {
     /// Builds the steps for several changes: new members join as learners, all roles change in one
     /// joint configuration, and old members leave as learners. `None` if no peer can lead.
     /// PD: `buildStepsWithJointConsensus`.
-    fn with_joint_consensus(&mut self, difference: Difference) -> Option<()> {
-        let Difference { add, remove, mut promote, mut demote } = difference;
+    fn with_joint_consensus(&mut self, difference: MemberDiff) -> Option<()> {
+        let MemberDiff { add, remove, mut promote, mut demote } = difference;
         for peer in &add {
             let learner = Peer { role: PeerRole::Learner, ..*peer };
             self.steps.push(OpStep::AddLearner(learner));
@@ -198,8 +199,8 @@ impl Builder<'_> {
             }
         }
         demote.extend(remove.iter().filter(|peer| peer.role == PeerRole::Voter));
-        sort(&mut promote);
-        sort(&mut demote);
+        sort_by_store(&mut promote);
+        sort_by_store(&mut demote);
 
         let next_leader = self.next_leader(&promote)?;
         let has_voter = |peers: &[Peer], store: StoreId| {
@@ -211,7 +212,7 @@ impl Builder<'_> {
 
         // If the leader is replaced by a new peer, the joint state is the only one in which both
         // vote, so the transfer has to happen there.
-        let transfers_in_joint = !has_voter(self.target, self.leads);
+        let transfers_in_joint = !has_voter(self.target, self.leader_store);
         if !promote.is_empty() || !demote.is_empty() {
             // TiKV enters no joint state for a single change, so that there is none to leave.
             let is_joint = promote.len() + demote.len() > 1;
@@ -244,7 +245,7 @@ fn steps_out_of_joint(cluster: &ClusterInfo<'_>, info: &RegionInfo) -> Option<Ve
     let with_role = |role: PeerRole| -> Vec<Peer> {
         let mut peers = info.region.peers.clone();
         peers.retain(|peer| peer.role == role);
-        sort(&mut peers);
+        sort_by_store(&mut peers);
         peers
     };
     let leader = info.leader.and_then(|leader| info.region.peer(leader.id))?;
@@ -289,7 +290,7 @@ mod tests {
     }
 
     fn steps_among(stores: &StoreTable, info: &RegionInfo, target: &[Peer]) -> Option<Vec<String>> {
-        let rules = RuleSet::new(vec![Rule::default_of(3)]);
+        let rules = RuleSet::new(vec![Rule::pd_default(3)]);
         let steps = look_at(stores, &rules, |cluster| steps_toward(cluster, info, target))?;
         Some(steps.iter().map(OpStep::to_string).collect())
     }
@@ -317,7 +318,7 @@ mod tests {
         info.leader = Some(voter(13, 3));
         std::sync::Arc::make_mut(&mut info.region).peers[2].role = PeerRole::DemotingVoter;
         let to = |stores: &StoreTable| {
-            let rules = RuleSet::new(vec![Rule::default_of(3)]);
+            let rules = RuleSet::new(vec![Rule::pd_default(3)]);
             let steps = look_at(stores, &rules, |cluster| steps_out_of_joint(cluster, &info));
             steps.expect("a member stays")[0].to_string()
         };

@@ -7,18 +7,18 @@
 
 use std::cmp::Reverse;
 
-use super::builder::steps_of;
+use super::builder::build_steps;
 use super::fit::{RegionFit, RuleFit, fit};
 use super::region_tree::RegionInfo;
 use super::stores::StoreRecord;
-use super::strategy::{ClusterInfo, StoreChoice, distance_of};
+use super::strategy::{ClusterInfo, StoreChoice, distinct_score};
 use crate::base::ids::{EventId, Millis, PeerId, StoreId};
 use crate::base::region::{Key, Peer, PeerRole};
 use crate::base::release::{
     DisconnectedPeers, MissingLearner, OrphanRules, RuleSwap, SecondOrphan, SingleReplica,
 };
 use crate::base::store::{Engine, StoreMeta, StoreState, StoreStatus};
-use crate::proto::command::Load;
+use crate::proto::command::StoreLimitType;
 use crate::proto::event::{BlockedReason, OperatorName};
 use crate::proto::placement::RuleRole;
 
@@ -93,7 +93,7 @@ pub(super) struct Blockage {
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum CheckResult {
     /// Nothing to do, or no leader that could do it.
-    Leave,
+    NothingToDo,
     /// The region crosses the boundaries of rules, and has to be split at these keys.
     Split(Vec<Key>),
     Repair(Repair),
@@ -104,20 +104,20 @@ pub(super) enum CheckResult {
 }
 
 /// The state of checking one region.
-struct Check<'a> {
+struct RuleChecker<'a> {
     cluster: &'a ClusterInfo<'a>,
     info: &'a RegionInfo,
     fit: &'a RegionFit<'a>,
     blockages: Vec<Blockage>,
     /// The earliest time at which the store limits allow a repair that they delay now.
-    later: Option<Millis>,
+    deferred_until: Option<Millis>,
 }
 
 /// Checks a region against its rules. PD: `rule_checker.go:CheckWithFit`.
 pub(super) fn check(cluster: &ClusterInfo<'_>, info: &RegionInfo) -> CheckResult {
     // Only a leader can change its region's members.
     if info.leader.is_none() {
-        return CheckResult::Leave;
+        return CheckResult::NothingToDo;
     }
     // An operator ended between two steps. TiKV refuses any other change until the joint state is
     // left. PD: `joint_state_checker.go`.
@@ -130,15 +130,16 @@ pub(super) fn check(cluster: &ClusterInfo<'_>, info: &RegionInfo) -> CheckResult
     }
     // No single list of rules covers the region: it has keys on both sides of a rule's boundary.
     let Some(fit) = fit(cluster.rules, cluster.stores, info) else {
-        return CheckResult::Split(cluster.rules.edges_inside(&info.region));
+        return CheckResult::Split(cluster.rules.split_keys(&info.region));
     };
     // Custom rules may have left these keys to a placement policy that TiDB has since deleted.
     // Every voter would count as an orphan.
     if !fit.rule_fits.iter().any(|fit| fit.rule.role.allows_leader()) {
-        return CheckResult::Leave;
+        return CheckResult::NothingToDo;
     }
 
-    let mut check = Check { cluster, info, fit: &fit, blockages: Vec::new(), later: None };
+    let mut check =
+        RuleChecker { cluster, info, fit: &fit, blockages: Vec::new(), deferred_until: None };
     if let Some(repair) = check.fix_orphans() {
         return CheckResult::Repair(repair);
     }
@@ -147,9 +148,9 @@ pub(super) fn check(cluster: &ClusterInfo<'_>, info: &RegionInfo) -> CheckResult
             return CheckResult::Repair(repair);
         }
     }
-    match check.later {
+    match check.deferred_until {
         Some(until) => CheckResult::Deferred(until),
-        None if check.blockages.is_empty() => CheckResult::Leave,
+        None if check.blockages.is_empty() => CheckResult::NothingToDo,
         None => CheckResult::Blocked(check.blockages),
     }
 }
@@ -165,20 +166,20 @@ enum FitHealth {
     Unhealthy,
 }
 
-impl<'a> Check<'a> {
+impl<'a> RuleChecker<'a> {
     /// Removes an orphan, a member that no rule wants, once all other members are healthy. Until
     /// then the last one is kept, since it may be the only copy that is alive.
     /// PD: `fixOrphanPeers`.
     fn fix_orphans(&mut self) -> Option<Repair> {
         let first = *self.fit.orphans.first()?;
-        let knobs = self.cluster.knobs;
+        let behaviors = self.cluster.behaviors;
         match self.fit_health() {
-            FitHealth::Healthy => return self.remove(OperatorName::RemoveOrphanPeer, first),
+            FitHealth::Healthy => return self.remove_member(OperatorName::RemoveOrphanPeer, first),
             // A healthy orphan can save a copy: it takes the place of a member that is lost
             // (pd#6831).
             FitHealth::Pinned(lost) if self.is_lost(&lost) => {
                 if let Some(repair) = self.replace_with_orphan(lost)
-                    && knobs.is(OrphanRules::SurplusToo)
+                    && behaviors.is(OrphanRules::SurplusToo)
                 {
                     return Some(repair);
                 }
@@ -187,8 +188,8 @@ impl<'a> Check<'a> {
         }
 
         if self.fit.orphans.len() >= 2
-            && let Some(repair) = self.surplus_orphan()
-            && !knobs.is(OrphanRules::WhenHealthy)
+            && let Some(repair) = self.remove_surplus_orphan()
+            && !behaviors.is(OrphanRules::WhenHealthy)
         {
             return Some(repair);
         }
@@ -229,12 +230,15 @@ impl<'a> Check<'a> {
             }
             let takes_over = Change::TakeOver { orphan: *orphan, old: lost };
             return match (orphan.role, lost.role) {
-                (PeerRole::Learner, PeerRole::Voter) | (PeerRole::Voter, PeerRole::Learner) => {
-                    self.repair(OperatorName::ReplaceDownPeerWithOrphanPeer, takes_over, None)
-                }
+                (PeerRole::Learner, PeerRole::Voter) | (PeerRole::Voter, PeerRole::Learner) => self
+                    .buildable_repair(
+                        OperatorName::ReplaceDownPeerWithOrphanPeer,
+                        takes_over,
+                        None,
+                    ),
                 // The orphan has the right role already, so removing the lost member is enough.
                 _ if orphan.role == lost.role && self.sees_disconnected() => {
-                    self.remove(OperatorName::RemoveReplacedOrphanPeer, lost)
+                    self.remove_member(OperatorName::RemoveReplacedOrphanPeer, lost)
                 }
                 _ => continue,
             };
@@ -244,12 +248,12 @@ impl<'a> Check<'a> {
 
     /// Of two or more orphans, removes an unhealthy one even though the Region is not healthy.
     /// Later releases also remove a second healthy one.
-    fn surplus_orphan(&self) -> Option<Repair> {
-        let knobs = self.cluster.knobs;
-        let counts_surplus = || knobs.is(OrphanRules::SurplusToo);
+    fn remove_surplus_orphan(&self) -> Option<Repair> {
+        let behaviors = self.cluster.behaviors;
+        let counts_surplus = || behaviors.is(OrphanRules::SurplusToo);
         let removes_healthy = || {
-            let has_surplus = self.fit.extra(self.info.region.peers.len()) > 0;
-            (has_surplus && counts_surplus()) || knobs.is(SecondOrphan::Removed)
+            let has_surplus = self.fit.extra_count(self.info.region.peers.len()) > 0;
+            (has_surplus && counts_surplus()) || behaviors.is(SecondOrphan::Removed)
         };
 
         let mut has_healthy = false;
@@ -260,12 +264,13 @@ impl<'a> Check<'a> {
                 } else {
                     OperatorName::RemoveOrphanPeer
                 };
-                return self.remove(name, *orphan);
+                return self.remove_member(name, *orphan);
             }
             // One healthy orphan is kept: it can take the place of a lost member.
             if has_healthy && removes_healthy() {
                 let silent = self.fit.orphans.iter().find(|peer| self.is_on_silent_store(peer));
-                return self.remove(OperatorName::RemoveOrphanPeer, *silent.unwrap_or(orphan));
+                return self
+                    .remove_member(OperatorName::RemoveOrphanPeer, *silent.unwrap_or(orphan));
             }
             has_healthy = true;
         }
@@ -289,14 +294,14 @@ impl<'a> Check<'a> {
             // The leader does not hear from the peer, and PD has not heard from its store for 30
             // minutes. Either alone is not enough: the data would be copied for a short restart.
             if is_down && store.is_down(self.cluster.now) {
-                return self.replace(OperatorName::ReplaceRuleDownPeer, rule_fit, *peer);
+                return self.replace_member(OperatorName::ReplaceRuleDownPeer, rule_fit, *peer);
             }
             // The store is being drained or is given up: the member moves without waiting.
             if store.state != StoreState::Up {
                 if let Some(repair) = self.add_missing_learner() {
                     return Some(repair);
                 }
-                return self.replace(OperatorName::ReplaceRuleOfflinePeer, rule_fit, *peer);
+                return self.replace_member(OperatorName::ReplaceRuleOfflinePeer, rule_fit, *peer);
             }
             // The store is up, but has no such peer, as after unsafe recovery has destroyed a
             // TiFlash learner. PD waits for the store to go down, which it does not.
@@ -318,14 +323,14 @@ impl<'a> Check<'a> {
             fit.rule.engine() == Engine::TiFlash && (fit.peers.len() as u64) < fit.rule.count
         };
         let rule_fit = self.fit.rule_fits.iter().find(lacks_learner)?;
-        if self.cluster.knobs.is(MissingLearner::AfterOfflinePeer) {
+        if self.cluster.behaviors.is(MissingLearner::AfterOfflinePeer) {
             return None;
         }
         let rule = rule_fit.rule;
-        match self.cluster.target(self.info, rule, &rule_fit.stores) {
+        match self.cluster.select_store_to_add(self.info, rule, &rule_fit.stores) {
             StoreChoice::Store(store) => {
                 let change = Change::Add { store, role: rule.role.peer_role() };
-                self.repair(OperatorName::AddRulePeer, change, rule.set_by)
+                self.buildable_repair(OperatorName::AddRulePeer, change, rule.set_by)
             }
             StoreChoice::Deferred(_) | StoreChoice::Nowhere => None,
         }
@@ -335,15 +340,15 @@ impl<'a> Check<'a> {
     /// counts for another rule, waits for a store limit, or records a blockage. PD: `addRulePeer`.
     fn add_rule_peer(&mut self, rule_fit: &RuleFit<'_>) -> Option<Repair> {
         let rule = rule_fit.rule;
-        let target = self.cluster.target(self.info, rule, &rule_fit.stores);
+        let target = self.cluster.select_store_to_add(self.info, rule, &rule_fit.stores);
         if let StoreChoice::Store(store) = target {
             let change = Change::Add { store, role: rule.role.peer_role() };
-            return self.repair(OperatorName::AddRulePeer, change, rule.set_by);
+            return self.buildable_repair(OperatorName::AddRulePeer, change, rule.set_by);
         }
-        if let Some((other, peer)) = self.counts_elsewhere(rule_fit)
-            && self.cluster.knobs.is(RuleSwap::Swaps)
+        if let Some((other, peer)) = self.member_of_other_rule(rule_fit)
+            && self.cluster.behaviors.is(RuleSwap::Swaps)
         {
-            return self.replace(OperatorName::ReplaceRuleSwapFitPeer, other, peer);
+            return self.replace_member(OperatorName::ReplaceRuleSwapFitPeer, other, peer);
         }
         if let StoreChoice::Deferred(until) = target {
             return self.wait_until(until);
@@ -360,7 +365,7 @@ impl<'a> Check<'a> {
 
     /// A member that suits `rule_fit`'s rule but counts for another, satisfied rule, with that
     /// rule. Replacing it there may be possible where adding a member here is not (pd#7185).
-    fn counts_elsewhere(&self, rule_fit: &RuleFit<'_>) -> Option<(&'a RuleFit<'a>, Peer)> {
+    fn member_of_other_rule(&self, rule_fit: &RuleFit<'_>) -> Option<(&'a RuleFit<'a>, Peer)> {
         for peer in &self.info.region.peers {
             let suits = self.store(peer).is_some_and(|store| rule_fit.rule.admits(&store.meta));
             if suits
@@ -375,18 +380,23 @@ impl<'a> Check<'a> {
     }
 
     /// Moves the member `old` to another store, or records why that is not possible now.
-    fn replace(&mut self, name: OperatorName, rule_fit: &RuleFit<'_>, old: Peer) -> Option<Repair> {
+    fn replace_member(
+        &mut self,
+        name: OperatorName,
+        rule_fit: &RuleFit<'_>,
+        old: Peer,
+    ) -> Option<Repair> {
         let rule = rule_fit.rule;
         let mut other_stores = rule_fit.stores.clone();
         // The new store is compared with the rule's other stores, or with the old one if there is
         // no other. PD: `SelectStoreToFix`.
-        if other_stores.len() > 1 || self.cluster.knobs.is(SingleReplica::Stuck) {
+        if other_stores.len() > 1 || self.cluster.behaviors.is(SingleReplica::Stuck) {
             other_stores.retain(|store| store.id != old.store);
         }
-        match self.cluster.target(self.info, rule, &other_stores) {
+        match self.cluster.select_store_to_add(self.info, rule, &other_stores) {
             StoreChoice::Store(store) => {
                 let change = Change::Replace { old, store, role: rule.role.peer_role() };
-                self.repair(name, change, None)
+                self.buildable_repair(name, change, None)
             }
             StoreChoice::Deferred(until) => self.wait_until(until),
             StoreChoice::Nowhere => {
@@ -429,7 +439,7 @@ impl<'a> Check<'a> {
                 (OperatorName::FixFollowerRole, Change::TransferLeader(to))
             }
         };
-        self.repair(name, change, rule.set_by)
+        self.buildable_repair(name, change, rule.set_by)
     }
 
     /// Moves the least isolated member, by location labels, to a store that is farther from the
@@ -445,8 +455,9 @@ impl<'a> Check<'a> {
         let ClusterInfo { now, limits, stores, rules, .. } = *self.cluster;
         let size = self.info.approximate_size_mib;
         let nearest = rule_fit.stores.iter().min_by_key(|store| {
-            let room_at = limits.available_at(now, store.id, store.engine, Load::Remove, size);
-            let distance = distance_of(store, rule, &rule_fit.stores);
+            let room_at =
+                limits.available_at(now, store.id, store.engine, StoreLimitType::Remove, size);
+            let distance = distinct_score(store, rule, &rule_fit.stores);
             let score = self.cluster.region_score(&stores[&store.id]);
             (distance, now < room_at, Reverse(score), store.id)
         });
@@ -462,13 +473,13 @@ impl<'a> Check<'a> {
         };
         let members = self.info.region.peers.iter().filter_map(|peer| self.store(peer));
         let other_stores: Vec<_> = members.map(|store| &store.meta).filter(is_comparable).collect();
-        let min_distance = 1 + distance_of(nearest, rule, &other_stores);
+        let min_distance = 1 + distinct_score(nearest, rule, &other_stores);
 
-        match self.cluster.farther_target(self.info, rule, &other_stores, min_distance) {
+        match self.cluster.select_distant_store(self.info, rule, &other_stores, min_distance) {
             StoreChoice::Store(store) => {
                 let old = self.info.region.peer_on(nearest.id)?;
                 let change = Change::Replace { old, store, role: rule.role.peer_role() };
-                self.repair(OperatorName::MoveToBetterLocation, change, rule.set_by)
+                self.buildable_repair(OperatorName::MoveToBetterLocation, change, rule.set_by)
             }
             StoreChoice::Deferred(until) => self.wait_until(until),
             StoreChoice::Nowhere => None,
@@ -477,17 +488,22 @@ impl<'a> Check<'a> {
 
     /// Notes that a store limit delays a repair until `until`. There is no repair now.
     fn wait_until(&mut self, until: Millis) -> Option<Repair> {
-        self.later = Some(self.later.map_or(until, |earlier| earlier.min(until)));
+        self.deferred_until = Some(self.deferred_until.map_or(until, |earlier| earlier.min(until)));
         None
     }
 
-    fn remove(&self, name: OperatorName, peer: Peer) -> Option<Repair> {
-        self.repair(name, Change::Remove(peer), self.rule_that_left_out(peer))
+    fn remove_member(&self, name: OperatorName, peer: Peer) -> Option<Repair> {
+        self.buildable_repair(name, Change::Remove(peer), self.rule_that_left_out(peer))
     }
 
     /// The repair, if an operator can be built for it. Otherwise the checker tries the next thing.
-    fn repair(&self, name: OperatorName, change: Change, rule: Option<EventId>) -> Option<Repair> {
-        steps_of(self.cluster, self.info, change, PeerId(0))?;
+    fn buildable_repair(
+        &self,
+        name: OperatorName,
+        change: Change,
+        rule: Option<EventId>,
+    ) -> Option<Repair> {
+        build_steps(self.cluster, self.info, change, PeerId(0))?;
         Some(Repair { name, change, rule_set_by: rule })
     }
 
@@ -508,12 +524,12 @@ impl<'a> Check<'a> {
 
     /// Whether this release treats a peer on a disconnected store as unhealthy.
     fn sees_disconnected(&self) -> bool {
-        self.cluster.knobs.is(DisconnectedPeers::Unhealthy)
+        self.cluster.behaviors.is(DisconnectedPeers::Unhealthy)
     }
 
     /// Whether an orphan may take the place of this member.
     fn is_lost(&self, peer: &Peer) -> bool {
-        self.cluster.knobs.decide(|peers| match peers {
+        self.cluster.behaviors.decide(|peers| match peers {
             DisconnectedPeers::Unhealthy => self.is_disconnected(peer),
             DisconnectedPeers::Healthy => {
                 self.store(peer).is_some_and(|store| store.is_down(self.cluster.now))
@@ -560,16 +576,18 @@ mod tests {
         stores: &StoreTable,
         info: &RegionInfo,
     ) -> Option<(OperatorName, Change)> {
-        let rules = RuleSet::new(vec![Rule::default_of(3)]);
+        let rules = RuleSet::new(vec![Rule::pd_default(3)]);
         match look_at(stores, &rules, |cluster| {
-            let knobs = &crate::base::reading::KnobReader::new(crate::base::release::Knobs {
-                orphan_rules,
-                ..cluster.knobs.shown()
-            });
-            check(&ClusterInfo { knobs, ..*cluster }, info)
+            let behaviors = &crate::base::behavior_reader::BehaviorReader::new(
+                crate::base::release::ReleaseBehaviors {
+                    orphan_rules,
+                    ..cluster.behaviors.for_display()
+                },
+            );
+            check(&ClusterInfo { behaviors, ..*cluster }, info)
         }) {
             CheckResult::Repair(repair) => Some((repair.name, repair.change)),
-            CheckResult::Leave
+            CheckResult::NothingToDo
             | CheckResult::Split(_)
             | CheckResult::Deferred(_)
             | CheckResult::Blocked(_) => None,

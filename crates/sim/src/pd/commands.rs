@@ -3,13 +3,13 @@
 //! PD: `server/handler.go`, `server/cluster/cluster.go`.
 
 use super::Pd;
-use super::builder::steps_of;
+use super::builder::build_steps;
 use super::checker::Change;
 use super::identity::Identity;
 use super::leader::{LEASE_MS, PdState, RESIGN_MS};
 use super::operator::Priority;
 use super::region_tree::RegionInfo;
-use super::scheduling::Plan;
+use super::scheduling::OperatorPlan;
 use super::store_life::Deletion;
 use super::stores::{StoreRecord, Weights};
 use super::unsafe_recovery::RecoveryRequest;
@@ -17,10 +17,10 @@ use crate::base::ids::{EventId, Millis, PeerId, RegionId, StoreId};
 use crate::base::region::{Peer, PeerRole};
 use crate::base::release::PdCommands;
 use crate::base::store::{Engine, StoreState};
-use crate::proto::command::{AddOperator, Load, PdCommand, RecoveryOptions, Scheduler};
-use crate::proto::config_fault::ConfigFault;
+use crate::proto::command::{AddOperator, PdCommand, RecoveryOptions, Scheduler, StoreLimitType};
+use crate::proto::config_error::ConfigError;
 use crate::proto::event::{EventKind, EventLog, OperatorEnd, OperatorName};
-use crate::proto::refusal::{BuildFault, PdFault, Refusal};
+use crate::proto::refusal::{OperatorBuildError, PdError, Refusal};
 use crate::proto::setting::SchedulerKind;
 
 impl Pd {
@@ -29,7 +29,7 @@ impl Pd {
     /// # Errors
     /// What the real tool would answer.
     pub(crate) fn check(&self, now: Millis, command: &PdCommand) -> Result<(), Refusal> {
-        self.check_presence(command)?;
+        self.check_available(command)?;
         match command {
             PdCommand::StopMembers(members) => {
                 self.members.check(members, true).map_err(Refusal::Pd)
@@ -41,13 +41,13 @@ impl Pd {
                 self.members.to_delete(*key).map(drop).map_err(Refusal::Pd)
             }
             PdCommand::StartPd if self.members.startable().next().is_none() => {
-                Err(Refusal::Pd(PdFault::Running))
+                Err(Refusal::Pd(PdError::Running))
             }
-            PdCommand::ForceNewPdCluster if self.presence != PdState::Stopped => {
-                Err(Refusal::Pd(PdFault::Running))
+            PdCommand::ForceNewPdCluster if self.state != PdState::Stopped => {
+                Err(Refusal::Pd(PdError::Running))
             }
-            PdCommand::LosePdDisks if self.presence != PdState::Stopped => {
-                Err(Refusal::Pd(PdFault::DisksInUse))
+            PdCommand::LosePdDisks if self.state != PdState::Stopped => {
+                Err(Refusal::Pd(PdError::DisksInUse))
             }
             PdCommand::StopPd
             | PdCommand::StartPd
@@ -58,7 +58,7 @@ impl Pd {
             PdCommand::RecoverPd => self.check_recover(),
             PdCommand::RebuildPd { alloc_id, .. } => self.check_rebuild(*alloc_id),
             PdCommand::RemoveFailedStores { stores, auto_detect, timeout_s, options } => {
-                let request = request(stores, *auto_detect, *timeout_s, *options);
+                let request = recovery_request(stores, *auto_detect, *timeout_s, *options);
                 self.recovery.check_start(now, &self.stores, request)
             }
             PdCommand::AbortRecovery => self.recovery.check_abort(),
@@ -66,17 +66,19 @@ impl Pd {
             PdCommand::DeleteStore(store) => self.check_delete(*store, Deletion::Drain),
             PdCommand::DestroyStore(store) => self.check_delete(*store, Deletion::Force),
             PdCommand::CancelDeleteStore(store) => {
-                self.check_offered(PdCommands::CancelDelete, "store cancel-delete", "6.1.0")?;
+                self.check_in_release(PdCommands::CancelDelete, "store cancel-delete", "6.1.0")?;
                 self.check_cancel_delete(*store)
             }
             PdCommand::UpStore(store) => Ok(self.check_up_store(*store)?),
             PdCommand::SetStoreLabels { store, change } => {
                 Ok(self.labels_after(*store, change).map(drop)?)
             }
-            PdCommand::SetStoreWeight { store, .. } => self.record(*store).map(drop),
+            PdCommand::SetStoreWeight { store, .. } => self.store_record(*store).map(drop),
             PdCommand::Rules(change) => self.check_rules(change),
-            PdCommand::DeleteRegionStorage(_) if self.lacks(PdCommands::DeleteStoredRegion) => {
-                Err(ConfigFault::NoRoute.into())
+            PdCommand::DeleteRegionStorage(_)
+                if self.lacks_commands(PdCommands::DeleteStoredRegion) =>
+            {
+                Err(ConfigError::NoRoute.into())
             }
             // PD takes the region's record from its cache, and cannot delete one that is not there.
             // PD: `server/api/admin.go:DeleteRegionStorage`.
@@ -105,17 +107,17 @@ impl Pd {
             PdCommand::SetStoreLimit { .. } => Ok(()),
             PdCommand::AddScheduler(scheduler) => self.check_add_scheduler(*scheduler),
             PdCommand::RemoveScheduler(scheduler) => self.check_remove_scheduler(*scheduler),
-            PdCommand::RemoveEvictLeader => {
-                self.check_runs(SchedulerKind::EvictLeader).or(Err(Refusal::SchedulerNotFound))
-            }
-            PdCommand::PauseScheduler { kind, .. } => Ok(self.check_runs(*kind)?),
+            PdCommand::RemoveEvictLeader => self
+                .check_scheduler_runs(SchedulerKind::EvictLeader)
+                .or(Err(Refusal::SchedulerNotFound)),
+            PdCommand::PauseScheduler { kind, .. } => Ok(self.check_scheduler_runs(*kind)?),
             PdCommand::SetEvictBatch(batch) => Ok(self.check_evict_batch(*batch)?),
             PdCommand::AddOperator(operator) => self.check_operator(now, *operator),
             PdCommand::SplitRegion { region, .. } => self.check_split(*region),
             // With placement rules PD does not guess which of the peers shall vote. PD:
             // `handler.go:AddTransferRegionOperator`.
             PdCommand::TransferRegion { region, .. } => {
-                self.info(*region)?;
+                self.region_info(*region)?;
                 Err(Refusal::TransferRegionWithoutRoles)
             }
             PdCommand::RemoveOperator(region) => match self.operators.get(*region) {
@@ -138,36 +140,41 @@ impl Pd {
             PdCommand::StartMembers(members) => self.start_members(now, members, cause, events),
             PdCommand::DeleteMember(key) => self.delete_member(now, *key, cause, events),
             PdCommand::StopPd => {
-                self.stop_members(now, &Vec::from_iter(self.members.running()), cause, events);
+                self.stop_members(now, &self.members.running().collect::<Vec<_>>(), cause, events);
             }
             PdCommand::StartPd | PdCommand::ForceNewPdCluster => {
                 if *command == PdCommand::ForceNewPdCluster {
-                    self.members.leave_one();
+                    self.members.force_new_cluster();
                 }
-                self.start_members(now, &Vec::from_iter(self.members.startable()), cause, events);
+                self.start_members(
+                    now,
+                    &self.members.startable().collect::<Vec<_>>(),
+                    cause,
+                    events,
+                );
             }
             PdCommand::LosePdLeader => {
                 self.lose_leader(now, PdState::Electing(now.after(LEASE_MS)), cause, events);
-                self.members.pass_on();
+                self.members.choose_next_candidate();
             }
             // A leader that resigns gives up its lease, so the next one need not wait. PD:
             // `server/api/member.go:ResignLeader`.
             PdCommand::ResignPdLeader => {
                 self.lose_leader(now, PdState::Electing(now.after(RESIGN_MS)), cause, events);
                 self.is_handover = true;
-                self.members.pass_on();
+                self.members.choose_next_candidate();
             }
             PdCommand::RecoverPd => self.recover_from_old_member(cause),
             PdCommand::LosePdDisks => self.lose_disks(cause),
             // `pd-recover` only writes to PD's storage. PD reads it at its next start. PD:
             // `tools/pd-recover/main.go:recoverFromNewPDCluster`.
             PdCommand::RebuildPd { cluster_id, alloc_id } => {
-                self.disk.identity =
+                self.storage.identity =
                     Identity::Given { cluster_id: *cluster_id, alloc_id: *alloc_id };
             }
             // The answer "Success!" means that the recovery has begun, not that it has succeeded.
             PdCommand::RemoveFailedStores { stores, auto_detect, timeout_s, options } => {
-                let request = request(stores, *auto_detect, *timeout_s, *options);
+                let request = recovery_request(stores, *auto_detect, *timeout_s, *options);
                 self.start_recovery(now, request, cause, events);
             }
             PdCommand::AbortRecovery => self.recovery.abort(now, cause, events),
@@ -193,11 +200,11 @@ impl Pd {
             // The cache forgets it as well, so that the next heartbeat is that of a new region.
             // PD: `server/api/admin.go:DeleteRegionStorage`.
             PdCommand::DeleteRegionStorage(region) => {
-                self.disk.delete(*region);
+                self.storage.delete_region(*region);
                 self.forget_region(now, *region, cause);
             }
             PdCommand::DeleteRegionCache(region) => self.forget_region(now, *region, cause),
-            PdCommand::Set(setting) => self.set(now, *setting, cause, events),
+            PdCommand::Set(setting) => self.change_setting(now, *setting, cause, events),
             PdCommand::SetMaxReplicas(count) => {
                 let set = events.emit(now, EventKind::MaxReplicasSet(*count), [cause]);
                 self.set_replication_config(now, set, |rule| rule.count = *count);
@@ -228,7 +235,7 @@ impl Pd {
                 for (id, record) in &self.stores {
                     let is_selected = store.is_none_or(|store| store == *id)
                         && labels.iter().all(|(key, value)| record.meta.label(key) == value);
-                    for kind in Load::ALL {
+                    for kind in StoreLimitType::ALL {
                         if is_selected && load.is_none_or(|load| load == kind) {
                             self.limits.set(*id, kind, *per_minute);
                         }
@@ -266,23 +273,23 @@ impl Pd {
     /// Takes a region out of the cache. PD: `server/api/admin.go:DeleteRegionCache`.
     fn forget_region(&mut self, now: Millis, region: RegionId, cause: EventId) {
         self.regions.forget(region);
-        self.patrol.mark(now, region, Some(cause));
+        self.patrol.queue_check(now, region, Some(cause));
     }
 
     /// Whether this release is older than the one that introduced the commands `needed`.
-    fn lacks(&self, needed: PdCommands) -> bool {
-        self.knobs.decide(|offered: PdCommands| offered < needed)
+    fn lacks_commands(&self, needed: PdCommands) -> bool {
+        self.behaviors.decide(|offered: PdCommands| offered < needed)
     }
 
     /// Refuses a command that came with a later release.
-    pub(super) fn check_offered(
+    pub(super) fn check_in_release(
         &self,
         needed: PdCommands,
         what: &'static str,
         since: &'static str,
-    ) -> Result<(), ConfigFault> {
-        if self.lacks(needed) {
-            return Err(ConfigFault::NotInRelease { what, since });
+    ) -> Result<(), ConfigError> {
+        if self.lacks_commands(needed) {
+            return Err(ConfigError::NotInRelease { what, since });
         }
         Ok(())
     }
@@ -341,7 +348,7 @@ impl Pd {
                 return self.merge_regions(now, [source, target], cause, events);
             }
         };
-        self.admin(now, region, name, change, cause, events);
+        self.start_admin_operator(now, region, name, change, cause, events);
     }
 
     /// Checks `operator add remove-peer`.
@@ -351,10 +358,10 @@ impl Pd {
         region: RegionId,
         store: StoreId,
     ) -> Result<(), Refusal> {
-        let info = self.info(region)?;
+        let info = self.region_info(region)?;
         let peer = self.member(region, store)?;
         self.check_buildable(now, info, Change::Remove(peer))?;
-        self.check_admin(info)
+        self.check_replaceable(info)
     }
 
     /// Checks `operator add add-peer` and `add-learner`.
@@ -365,13 +372,13 @@ impl Pd {
         store: StoreId,
         role: PeerRole,
     ) -> Result<(), Refusal> {
-        let info = self.info(region)?;
+        let info = self.region_info(region)?;
         if info.region.peer_on(store).is_some() {
             return Err(Refusal::PeerOnStore { region, store });
         }
         self.check_target(now, store, role)?;
         self.check_buildable(now, info, Change::Add { store, role })?;
-        self.check_admin(info)
+        self.check_replaceable(info)
     }
 
     /// Checks `operator add transfer-peer`.
@@ -382,17 +389,17 @@ impl Pd {
         from: StoreId,
         to: StoreId,
     ) -> Result<(), Refusal> {
-        let info = self.info(region)?;
+        let info = self.region_info(region)?;
         let peer = self.member(region, from)?;
         self.check_target(now, to, peer.role)?;
         if to != from
             && let Some(there) = info.region.peer_on(to)
         {
-            let fault = BuildFault::AlreadyThere { role: peer.role, there };
+            let fault = OperatorBuildError::AlreadyThere { role: peer.role, there };
             return Err(Refusal::CannotBuild { region, fault });
         }
         self.check_buildable(now, info, Change::Replace { old: peer, store: to, role: peer.role })?;
-        self.check_admin(info)
+        self.check_replaceable(info)
     }
 
     /// Checks that an operator can be built for a change. PD: `builder.go:NewBuilder` and `Build`.
@@ -403,10 +410,10 @@ impl Pd {
         change: Change,
     ) -> Result<(), Refusal> {
         let fault = match info.leader {
-            None => BuildFault::NoLeader,
-            Some(_) if info.region.in_joint_state() => BuildFault::InJointState,
-            Some(_) => match steps_of(&self.cluster_info(now), info, change, PeerId(0)) {
-                None => BuildFault::NoVoterLeft,
+            None => OperatorBuildError::NoLeader,
+            Some(_) if info.region.in_joint_state() => OperatorBuildError::InJointState,
+            Some(_) => match build_steps(&self.cluster_info(now), info, change, PeerId(0)) {
+                None => OperatorBuildError::NoVoterLeft,
                 Some(_) => return Ok(()),
             },
         };
@@ -415,7 +422,7 @@ impl Pd {
 
     /// Checks that a user may add a peer on a store. PD: `handler.go:checkStoreState`.
     fn check_target(&self, now: Millis, store: StoreId, role: PeerRole) -> Result<(), Refusal> {
-        let record = self.record(store)?;
+        let record = self.store_record(store)?;
         if record.state == StoreState::Tombstone {
             return Err(Refusal::StoreAlreadyRemoved(store));
         }
@@ -430,23 +437,23 @@ impl Pd {
 
     /// Checks `operator add transfer-leader`.
     fn check_transfer_leader(&self, region: RegionId, store: StoreId) -> Result<(), Refusal> {
-        let info = self.info(region)?;
+        let info = self.region_info(region)?;
         let voter = info.region.peer_on(store).filter(|peer| peer.role != PeerRole::Learner);
         let voter = voter.ok_or(Refusal::NoVoterOnStore { region, store })?;
         let fault = match info.leader {
-            None => BuildFault::NoLeader,
+            None => OperatorBuildError::NoLeader,
             Some(_) if info.is_down(voter.id) || info.is_pending(voter.id) => {
-                BuildFault::Unhealthy(store)
+                OperatorBuildError::Unhealthy(store)
             }
-            Some(leader) if leader.store == store => BuildFault::NoStep,
-            Some(_) => return self.check_admin(info),
+            Some(leader) if leader.store == store => OperatorBuildError::NoStep,
+            Some(_) => return self.check_replaceable(info),
         };
         Err(Refusal::CannotBuild { region, fault })
     }
 
     /// Checks that a user's operator may replace the region's running one: it replaces any but an
     /// urgent one. Store limits do not apply to it. PD: `operator_controller.go:ExceedStoreLimit`.
-    pub(super) fn check_admin(&self, info: &RegionInfo) -> Result<(), Refusal> {
+    pub(super) fn check_replaceable(&self, info: &RegionInfo) -> Result<(), Refusal> {
         let running = self.operators.get(info.id());
         if running.is_some_and(|operator| operator.priority == Priority::Urgent) {
             return Err(Refusal::OperatorExists(info.id()));
@@ -455,7 +462,7 @@ impl Pd {
     }
 
     /// Starts a user's operator for a change of members, in place of the running one.
-    fn admin(
+    fn start_admin_operator(
         &mut self,
         now: Millis,
         region: RegionId,
@@ -466,8 +473,8 @@ impl Pd {
     ) {
         self.end_operator(now, region, OperatorEnd::Replaced, Some(cause), events);
         let steps = self.steps_for(now, region, change).expect("checked: a member can lead");
-        let plan = Plan::for_change(name, change, steps);
-        self.start(now, region, plan, vec![cause], events);
+        let plan = OperatorPlan::for_change(name, change, steps);
+        self.start_operator(now, region, plan, vec![cause], events);
     }
 
     /// Starts a user's operator for a leader transfer, in place of the running one.
@@ -482,25 +489,25 @@ impl Pd {
         self.end_operator(now, region, OperatorEnd::Replaced, Some(cause), events);
         let info = self.regions.get(region).expect("checked: the region is in the cache");
         let from = info.leader.expect("checked: it has a leader").store;
-        let plan = Plan::for_leader_transfer(OperatorName::AdminTransferLeader, from, to);
-        self.start(now, region, plan, vec![cause], events);
+        let plan = OperatorPlan::for_leader_transfer(OperatorName::AdminTransferLeader, from, to);
+        self.start_operator(now, region, plan, vec![cause], events);
     }
 
-    pub(super) fn record(&self, store: StoreId) -> Result<&StoreRecord, Refusal> {
+    pub(super) fn store_record(&self, store: StoreId) -> Result<&StoreRecord, Refusal> {
         self.stores.get(&store).ok_or(Refusal::StoreNotInPd(store))
     }
 
-    pub(super) fn info(&self, region: RegionId) -> Result<&RegionInfo, Refusal> {
+    pub(super) fn region_info(&self, region: RegionId) -> Result<&RegionInfo, Refusal> {
         self.regions.get(region).ok_or(Refusal::RegionNotInPd(region))
     }
 
     fn member(&self, region: RegionId, store: StoreId) -> Result<Peer, Refusal> {
         let no_peer = Refusal::NoPeerOnStore { region, store };
-        self.info(region)?.region.peer_on(store).ok_or(no_peer)
+        self.region_info(region)?.region.peer_on(store).ok_or(no_peer)
     }
 }
 
-fn request(
+fn recovery_request(
     failed: &[StoreId],
     auto_detect: bool,
     timeout_s: Option<u64>,

@@ -3,7 +3,7 @@
 use crate::base::sorted::SortedMap;
 use std::sync::Arc;
 
-use super::builder::steps_of;
+use super::builder::build_steps;
 use super::checker::{CheckResult, check};
 use super::limits::StoreLimits;
 use super::region_tree::{RegionInfo, RegionTree};
@@ -12,18 +12,18 @@ use super::schedulers::Schedulers;
 use super::steps::OpStep;
 use super::stores::StoreTable;
 use super::strategy::ClusterInfo;
+use crate::base::behavior_reader::BehaviorReader;
 use crate::base::ids::{Millis, PeerId, RegionId, StoreId};
-use crate::base::reading::KnobReader;
 use crate::base::region::{Key, Peer, PeerRole, Region, RegionEpoch};
-use crate::base::release::Knobs;
+use crate::base::release::ReleaseBehaviors;
 use crate::proto::event::OperatorName;
 use crate::proto::placement::Rule;
 use crate::proto::setting::ScheduleConfig;
 
 /// The state of PD that the rule checker decides by.
-pub struct Situation {
+pub struct CheckerInput {
     pub now: Millis,
-    pub knobs: Knobs,
+    pub behaviors: ReleaseBehaviors,
     pub stores: StoreTable,
     /// The size of each store's regions.
     pub held_mib: SortedMap<StoreId, u64>,
@@ -31,7 +31,7 @@ pub struct Situation {
     pub rules: Vec<Rule>,
 }
 
-impl Situation {
+impl CheckerInput {
     /// The operator that PD makes next for the region, if any; a new peer has the id 1.
     pub fn next_operator(&self, info: &RegionInfo) -> Option<(OperatorName, Vec<OpStep>)> {
         // Store sizes are read from the region cache, so give each store one region of its size.
@@ -55,15 +55,15 @@ impl Situation {
             regions: &regions,
             rules: &RuleSet::new(self.rules.clone()),
             limits: &StoreLimits::default(),
-            knobs: &KnobReader::new(self.knobs),
+            behaviors: &BehaviorReader::new(self.behaviors),
             schedulers: &Schedulers::default(),
             config: &ScheduleConfig::default(),
         };
         match check(&cluster, info) {
             CheckResult::Repair(repair) => {
-                Some((repair.name, steps_of(&cluster, info, repair.change, PeerId(1))?))
+                Some((repair.name, build_steps(&cluster, info, repair.change, PeerId(1))?))
             }
-            CheckResult::Leave
+            CheckResult::NothingToDo
             | CheckResult::Split(_)
             | CheckResult::Deferred(_)
             | CheckResult::Blocked(_) => None,

@@ -10,7 +10,7 @@ use super::rules::RuleSet;
 use super::stores::StoreTable;
 use crate::base::ids::StoreId;
 use crate::base::region::Peer;
-use crate::base::sorted::{Order, SortedMap};
+use crate::base::sorted::{SortedMap, StableSort};
 use crate::base::store::StoreMeta;
 use crate::proto::placement::Rule;
 
@@ -53,7 +53,7 @@ impl<'a> RegionFit<'a> {
     }
 
     /// The number of members beyond what the rules want.
-    pub fn extra(&self, members: usize) -> u64 {
+    pub fn extra_count(&self, members: usize) -> u64 {
         let wanted: u64 = self.rule_fits.iter().map(|fit| fit.rule.count).sum();
         (members as u64).saturating_sub(wanted)
     }
@@ -70,13 +70,13 @@ impl<'a> RegionFit<'a> {
         let labels = &fit.rule.location_labels;
         fit.rule.admits(new) && {
             let stores_after: Vec<&StoreMeta> = fit.stores.iter().map(replace).collect();
-            isolation(&stores_after, labels) >= isolation(&fit.stores, labels)
+            isolation_score(&stores_after, labels) >= isolation_score(&fit.stores, labels)
         }
     }
 }
 
 /// The sum of the distances, by location labels, between all pairs of stores. PD: `isolationScore`.
-fn isolation(stores: &[&StoreMeta], location_labels: &[String]) -> u64 {
+fn isolation_score(stores: &[&StoreMeta], location_labels: &[String]) -> u64 {
     if location_labels.is_empty() {
         return 0;
     }
@@ -90,7 +90,7 @@ fn isolation(stores: &[&StoreMeta], location_labels: &[String]) -> u64 {
 }
 
 /// Ranks a member by its leader's report: down, pending or healthy. PD: `fit.go:stateScore`.
-fn health(info: &RegionInfo, peer: &Peer) -> u8 {
+fn state_score(info: &RegionInfo, peer: &Peer) -> u8 {
     if info.is_down(peer.id) {
         0
     } else if info.is_pending(peer.id) {
@@ -111,34 +111,34 @@ pub(super) fn fit<'a>(
 ) -> Option<RegionFit<'a>> {
     let rules = rules.for_region(&info.region)?;
     let mut peers = info.region.peers.clone();
-    peers.order_by_key(|peer| (Reverse(health(info, peer)), peer.id));
+    peers.stable_sort_by_key(|peer| (Reverse(state_score(info, peer)), peer.id));
     let candidates = peers.iter().map(|peer| FitCandidate {
         peer: *peer,
         store: stores.get(&peer.store).map(|record| &record.meta),
         is_leader: info.is_leader(peer.id),
     });
-    let members = Members(candidates.collect());
+    let members = FitCandidates(candidates.collect());
 
-    let choices = members.divide(rules, members.all(), &mut Divisions::new());
+    let choices = members.best_choices(rules, members.all(), &mut BestChoices::new());
     let rule_fits = rules.iter().zip(&choices).map(|(rule, choice)| {
         let has_role = |peer: &Peer| rule.role.accepts(peer.role, info.is_leader(peer.id));
-        let peers: Vec<Peer> = members.of(choice.members).map(|member| member.peer).collect();
+        let peers: Vec<Peer> = members.in_set(choice.members).map(|member| member.peer).collect();
         RuleFit {
             rule,
             different_role: peers.iter().filter(|peer| !has_role(peer)).copied().collect(),
-            stores: members.of(choice.members).filter_map(|member| member.store).collect(),
+            stores: members.in_set(choice.members).filter_map(|member| member.store).collect(),
             peers,
         }
     });
     let rule_fits = rule_fits.collect();
 
     let taken = choices.iter().fold(0, |taken, choice| taken | choice.members);
-    let orphans = members.of(!taken).map(|member| member.peer).collect();
+    let orphans = members.in_set(!taken).map(|member| member.peer).collect();
     Some(RegionFit { rule_fits, orphans })
 }
 
 /// Members beyond this number count for no rule.
-pub(crate) const MOST_FITTED: usize = u64::BITS as usize;
+pub(crate) const MAX_FITTED_MEMBERS: usize = u64::BITS as usize;
 
 /// A member of the region that is being fitted.
 struct FitCandidate<'a> {
@@ -149,11 +149,11 @@ struct FitCandidate<'a> {
 }
 
 /// The members of a region in order of preference. A set of them is a bit mask by their indexes.
-struct Members<'a>(Vec<FitCandidate<'a>>);
+struct FitCandidates<'a>(Vec<FitCandidate<'a>>);
 
 /// The members that count for a rule, and how good a choice they are.
 #[derive(Clone, Copy)]
-struct Choice {
+struct RuleChoice {
     members: u64,
     /// Their number, the number with the right role, and their isolation; compared in this order.
     /// PD: `compareRuleFit`.
@@ -162,44 +162,49 @@ struct Choice {
 
 /// Memoized best choices, by the number of rules left and the set of free members. Without it, many
 /// rules for the same stores would be tried with every order of the members.
-type Divisions = SortedMap<(usize, u64), Vec<Choice>>;
+type BestChoices = SortedMap<(usize, u64), Vec<RuleChoice>>;
 
-impl<'a> Members<'a> {
+impl<'a> FitCandidates<'a> {
     /// The set of all members.
     fn all(&self) -> u64 {
-        self.0.iter().take(MOST_FITTED).fold(0, |all, _| all << 1 | 1)
+        self.0.iter().take(MAX_FITTED_MEMBERS).fold(0, |all, _| all << 1 | 1)
     }
 
     /// The members in a set.
-    fn of(&self, set: u64) -> impl Iterator<Item = &FitCandidate<'a>> {
-        let members = self.0.iter().take(MOST_FITTED).enumerate();
+    fn in_set(&self, set: u64) -> impl Iterator<Item = &FitCandidate<'a>> {
+        let members = self.0.iter().take(MAX_FITTED_MEMBERS).enumerate();
         members.filter(move |(index, _)| set >> index & 1 == 1).map(|(_, member)| member)
     }
 
     /// The best choice for each rule from the set `free`, by backtracking. An earlier rule's score
     /// outweighs all later ones; of equal choices, the first is taken.
     /// PD: `fitRule`, `compareBest`.
-    fn divide(&self, rules: &[Arc<Rule>], free: u64, solved: &mut Divisions) -> Vec<Choice> {
+    fn best_choices(
+        &self,
+        rules: &[Arc<Rule>],
+        free: u64,
+        solved: &mut BestChoices,
+    ) -> Vec<RuleChoice> {
         let Some((rule, later_rules)) = rules.split_first() else { return Vec::new() };
         if let Some(best) = solved.get(&(rules.len(), free)) {
             return best.clone();
         }
 
         let mut suitable = 0;
-        for (index, member) in self.0.iter().take(MOST_FITTED).enumerate() {
+        for (index, member) in self.0.iter().take(MAX_FITTED_MEMBERS).enumerate() {
             let is_free = free >> index & 1 == 1;
             if is_free && member.store.is_some_and(|store| rule.admits(store)) {
                 suitable |= 1 << index;
             }
         }
 
-        let mut best: Vec<Choice> = Vec::new();
+        let mut best: Vec<RuleChoice> = Vec::new();
         for members in combinations(suitable, rule.count) {
-            let choice = self.choice(rule, members);
+            let choice = self.score_choice(rule, members);
             if best.first().is_some_and(|best_first| choice.score < best_first.score) {
                 continue;
             }
-            let mut choices = self.divide(later_rules, free & !members, solved);
+            let mut choices = self.best_choices(later_rules, free & !members, solved);
             choices.insert(0, choice);
             if best.is_empty() || scores(&best).lt(scores(&choices)) {
                 best = choices;
@@ -212,26 +217,26 @@ impl<'a> Members<'a> {
     }
 
     /// Scores the set `members` for a rule.
-    fn choice(&self, rule: &Rule, members: u64) -> Choice {
+    fn score_choice(&self, rule: &Rule, members: u64) -> RuleChoice {
         let has_role =
             |member: &&FitCandidate| rule.role.accepts(member.peer.role, member.is_leader);
-        let with_role = self.of(members).filter(has_role).count() as u32;
+        let with_role = self.in_set(members).filter(has_role).count() as u32;
         let isolation = if rule.location_labels.is_empty() {
             0
         } else {
-            let stores: Vec<_> = self.of(members).filter_map(|member| member.store).collect();
-            isolation(&stores, &rule.location_labels)
+            let stores: Vec<_> = self.in_set(members).filter_map(|member| member.store).collect();
+            isolation_score(&stores, &rule.location_labels)
         };
-        Choice { members, score: (members.count_ones(), with_role, isolation) }
+        RuleChoice { members, score: (members.count_ones(), with_role, isolation) }
     }
 }
 
-fn scores(choices: &[Choice]) -> impl Iterator<Item = (u32, u32, u64)> {
+fn scores(choices: &[RuleChoice]) -> impl Iterator<Item = (u32, u32, u64)> {
     choices.iter().map(|choice| choice.score)
 }
 
 /// With more members PD's search would take too long here, so only the first combination is tried.
-const MOST_COMBINED: u32 = 12;
+const MAX_COMBINED_MEMBERS: u32 = 12;
 
 /// All subsets of the bit mask `members` with `count` bits, or with all if it has fewer. They
 /// ascend, so that those with the preferred members come first.
@@ -243,7 +248,7 @@ fn combinations(members: u64, count: u64) -> impl Iterator<Item = u64> {
         first &= !(1 << first.ilog2());
     }
 
-    let limit = if members.count_ones() <= MOST_COMBINED { usize::MAX } else { 1 };
+    let limit = if members.count_ones() <= MAX_COMBINED_MEMBERS { usize::MAX } else { 1 };
     // The next larger number whose bits are all in `members`; it wraps to 0 after the last.
     let next = move |set: &u64| Some(set.wrapping_sub(members) & members).filter(|set| *set != 0);
     let subsets = std::iter::successors(Some(first), next);
@@ -262,7 +267,7 @@ mod tests {
     }
 
     fn rules(voters: u64, learners: u64) -> RuleSet {
-        let mut rules = RuleSet::new(vec![Rule::default_of(voters)]);
+        let mut rules = RuleSet::new(vec![Rule::pd_default(voters)]);
         rules.set_tiflash(TableId(45), learners, None);
         rules
     }
@@ -299,7 +304,7 @@ mod tests {
         let fit_of = fit(&rules, &stores, &info).expect("covered");
         assert_eq!(ids(&fit_of.rule_fits[1].peers), [15]);
         assert_eq!(fit_of.orphans[0].id, PeerId(14));
-        assert_eq!(fit_of.extra(5), 0);
+        assert_eq!(fit_of.extra_count(5), 0);
     }
 
     #[test]

@@ -5,9 +5,9 @@
 //! PD: `tools/pd-recover/main.go:recoverFromNewPDCluster`.
 
 use super::Pd;
-use super::leader::{Disk, PdState};
+use super::leader::{PdState, PdStorage};
 use super::lost_stores::LostStores;
-use super::merge_checker::Merging;
+use super::merge_checker::MergeChecker;
 use super::replication::Replication;
 use super::rules::{DEFAULT_MAX_REPLICAS, RuleSet};
 use super::schedulers::Schedulers;
@@ -15,7 +15,7 @@ use crate::base::ids::{EventId, StoreId};
 use crate::base::limits::Limit;
 use crate::proto::command::{Halt, PdCommand};
 use crate::proto::placement::Rule;
-use crate::proto::refusal::{PdFault, Refusal, StartFault};
+use crate::proto::refusal::{PdError, Refusal, StartError};
 use crate::proto::setting::ScheduleConfig;
 
 /// The cluster's id, which every store has on its disk. PD derives it from the time of its first
@@ -50,14 +50,14 @@ impl Pd {
     }
 
     /// Why PD answers no request; `None` if it does.
-    pub fn silence(&self) -> Option<PdFault> {
-        match (self.presence, self.disk.identity) {
+    pub fn unavailable_reason(&self) -> Option<PdError> {
+        match (self.state, self.storage.identity) {
             (PdState::Serving, _) => None,
-            (PdState::Electing(_) | PdState::NoMajority, _) => Some(PdFault::NoLeader),
-            (PdState::Stopped, _) => Some(PdFault::Stopped),
-            (PdState::ClusterIdMismatch, Identity::New) => Some(PdFault::NotBootstrapped),
+            (PdState::Electing(_) | PdState::NoMajority, _) => Some(PdError::NoLeader),
+            (PdState::Stopped, _) => Some(PdError::Stopped),
+            (PdState::ClusterIdMismatch, Identity::New) => Some(PdError::NotBootstrapped),
             (PdState::ClusterIdMismatch, Identity::Own | Identity::Given { .. }) => {
-                Some(PdFault::OtherCluster)
+                Some(PdError::OtherCluster)
             }
         }
     }
@@ -65,10 +65,10 @@ impl Pd {
     /// Checks `pd-recover`: it needs an empty PD, and an `alloc_id` that covers all ids in use.
     pub(super) fn check_rebuild(&self, alloc_id: u64) -> Result<(), Refusal> {
         let least = self.ids.peek() - 1;
-        if self.disk.identity != Identity::New {
-            Err(Refusal::Pd(PdFault::AlreadyBootstrapped))
+        if self.storage.identity != Identity::New {
+            Err(Refusal::Pd(PdError::AlreadyBootstrapped))
         } else if alloc_id < least {
-            Err(Refusal::Pd(PdFault::AllocIdTooSmall { least }))
+            Err(Refusal::Pd(PdError::AllocIdTooSmall { least }))
         } else {
             Limit::Ids.check(alloc_id).map_err(Refusal::Limit)
         }
@@ -76,36 +76,36 @@ impl Pd {
 
     /// Checks `pd-recover --from-old-member`, which needs an old member's disk.
     pub(super) fn check_recover(&self) -> Result<(), Refusal> {
-        match self.disk.identity {
+        match self.storage.identity {
             Identity::Own => Ok(()),
             Identity::New | Identity::Given { .. } => {
-                Err(Refusal::Pd(PdFault::AlreadyBootstrapped))
+                Err(Refusal::Pd(PdError::AlreadyBootstrapped))
             }
         }
     }
 
     pub(super) fn lose_disks(&mut self, cause: EventId) {
-        self.disk = Disk::lost_by(cause);
+        self.storage = PdStorage::lost_by(cause);
         self.members.deploy();
     }
 
     /// Reads the cluster id from disk, as a new leader does. With another id than the stores', PD
     /// refuses all their requests.
     pub(super) fn load_identity(&mut self) {
-        match self.disk.identity {
+        match self.storage.identity {
             Identity::Own => {}
             Identity::New => {
                 self.forget_configuration();
                 self.cluster_id = NEW_CLUSTER_ID;
-                self.presence = PdState::ClusterIdMismatch;
+                self.state = PdState::ClusterIdMismatch;
             }
             Identity::Given { cluster_id, alloc_id } => {
                 self.cluster_id = cluster_id;
                 if cluster_id == CLUSTER_ID {
-                    self.disk.identity = Identity::Own;
-                    self.ids.leave_out(alloc_id);
+                    self.storage.identity = Identity::Own;
+                    self.ids.advance_past(alloc_id);
                 } else {
-                    self.presence = PdState::ClusterIdMismatch;
+                    self.state = PdState::ClusterIdMismatch;
                 }
             }
         }
@@ -113,13 +113,13 @@ impl Pd {
 
     /// Resets all settings to their defaults: they were lost with PD's disks.
     fn forget_configuration(&mut self) {
-        self.rules = RuleSet::new(vec![Rule::default_of(DEFAULT_MAX_REPLICAS)]);
+        self.rules = RuleSet::new(vec![Rule::pd_default(DEFAULT_MAX_REPLICAS)]);
         self.replication = Replication::default();
         self.lost_stores = LostStores::default();
         self.config = ScheduleConfig::default();
         self.halt = Halt::Active;
         self.schedulers = Schedulers::default();
-        self.merging = Merging::default();
+        self.merge_checker = MergeChecker::default();
     }
 
     /// Checks that a store can start against this PD, which may have another cluster's id. `empty`
@@ -127,17 +127,17 @@ impl Pd {
     ///
     /// # Errors
     /// The error with which tikv-server exits.
-    pub(crate) fn check_identity(&self, store: StoreId, empty: bool) -> Result<(), StartFault> {
+    pub(crate) fn check_identity(&self, store: StoreId, empty: bool) -> Result<(), StartError> {
         match self.cluster_id {
             CLUSTER_ID => Ok(()),
-            _ if empty => Err(StartFault::WouldBootstrap(store)),
-            remote => Err(StartFault::ClusterIdMismatch { local: CLUSTER_ID, remote }),
+            _ if empty => Err(StartError::WouldBootstrap(store)),
+            remote => Err(StartError::ClusterIdMismatch { local: CLUSTER_ID, remote }),
         }
     }
 
     /// Feeds the identity into the run's fingerprint, unless it is the cluster's own.
     pub(super) fn digest_identity(&self, fold: &mut impl FnMut(u64)) {
-        match self.disk.identity {
+        match self.storage.identity {
             Identity::Own => {}
             Identity::New => fold(1),
             Identity::Given { cluster_id, alloc_id } => fold(cluster_id ^ alloc_id),

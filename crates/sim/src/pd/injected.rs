@@ -38,7 +38,7 @@ impl InjectedPlans {
         (Some(plan), Some(sent))
     }
 
-    pub(super) fn note(&mut self, store: StoreId, report: Option<&StoreReport>) {
+    pub(super) fn record_report(&mut self, store: StoreId, report: Option<&StoreReport>) {
         if let Some(report) = report {
             self.reports.insert(store, report.clone());
         }
@@ -58,20 +58,20 @@ impl Pd {
     ///
     /// # Errors
     /// PD has no leader or runs a recovery of its own, or the store is unknown or a Tombstone.
-    pub(crate) fn check_hand_plan(&self, store: StoreId) -> Result<(), Refusal> {
+    pub(crate) fn check_inject_plan(&self, store: StoreId) -> Result<(), Refusal> {
         // Any command that needs a leader serves to check for one.
-        self.check_presence(&PdCommand::RemoveTombstone)?;
+        self.check_available(&PdCommand::RemoveTombstone)?;
         if self.recovery.stage().is_running() {
             return Err(Refusal::RecoveryRunning);
         }
-        match self.record(store)?.state {
+        match self.store_record(store)?.state {
             StoreState::Tombstone => Err(Refusal::StoreAlreadyRemoved(store)),
             StoreState::Up | StoreState::Offline => Ok(()),
         }
     }
 
     /// Queues a plan for the store's next heartbeat.
-    pub(crate) fn hand_plan(&mut self, store: StoreId, plan: RecoveryPlan, cause: EventId) {
+    pub(crate) fn inject_plan(&mut self, store: StoreId, plan: RecoveryPlan, cause: EventId) {
         self.injected.put(store, plan, cause);
     }
 

@@ -12,7 +12,7 @@ use super::Pd;
 use super::balance_leader::BalanceLeader;
 use super::balance_region::BalanceRegion;
 use super::identity::{CLUSTER_ID, Identity};
-use super::merge_checker::Merging;
+use super::merge_checker::MergeChecker;
 use super::operator::Operators;
 use super::region_tree::{RegionInfo, RegionTree};
 use super::stores::StoreTable;
@@ -63,7 +63,7 @@ pub enum PdState {
 /// PD's persistent storage. It keeps regions that the cache may have forgotten, and changes by
 /// `pd-recover` that the running leader has not read.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Disk {
+pub(super) struct PdStorage {
     regions: SortedMap<RegionId, Arc<Region>>,
     /// When stores were last heard from, up to five minutes behind.
     heartbeats: SortedMap<StoreId, Millis>,
@@ -80,22 +80,26 @@ pub(super) struct Collecting {
     pub(super) next_check: Millis,
 }
 
-impl Disk {
+impl PdStorage {
     /// The storage at the start of a run, which equals the cache.
-    pub(super) fn of(stores: &StoreTable, regions: &RegionTree) -> Disk {
-        let regions =
-            SortedMap::from_iter(regions.iter().map(|info| (info.id(), info.region.clone())));
+    pub(super) fn from_cache(stores: &StoreTable, regions: &RegionTree) -> PdStorage {
+        let regions: SortedMap<_, _> =
+            regions.iter().map(|info| (info.id(), info.region.clone())).collect();
         let heartbeats = stores.iter().filter_map(|(id, store)| Some((*id, store.last_heartbeat?)));
-        Disk { regions, heartbeats: SortedMap::from_iter(heartbeats), ..Disk::default() }
+        PdStorage { regions, heartbeats: heartbeats.collect(), ..PdStorage::default() }
     }
 
     /// The empty storage of a new PD, after `cause` has destroyed the old one's disks.
-    pub(super) fn lost_by(cause: EventId) -> Disk {
-        Disk { stores_deleted_by: Some(cause), identity: Identity::New, ..Disk::default() }
+    pub(super) fn lost_by(cause: EventId) -> PdStorage {
+        PdStorage {
+            stores_deleted_by: Some(cause),
+            identity: Identity::New,
+            ..PdStorage::default()
+        }
     }
 
     /// Persists the time of a store's heartbeat, at most every five minutes.
-    pub(super) fn note_heartbeat(&mut self, now: Millis, store: StoreId) {
+    pub(super) fn save_heartbeat(&mut self, now: Millis, store: StoreId) {
         let persisted = self.heartbeats.entry(store).or_insert(now);
         if now.since(*persisted) > PERSIST_INTERVAL_MS {
             *persisted = now;
@@ -103,26 +107,26 @@ impl Disk {
     }
 
     /// Saves a region as its leader reported it, and deletes those that it has replaced.
-    pub(super) fn keep(&mut self, region: Arc<Region>, evicted: &[RegionId]) {
+    pub(super) fn save_region(&mut self, region: Arc<Region>, evicted: &[RegionId]) {
         for id in evicted {
             self.regions.remove(id);
         }
         self.regions.insert(region.id, region);
     }
 
-    pub(super) fn delete(&mut self, region: RegionId) {
+    pub(super) fn delete_region(&mut self, region: RegionId) {
         self.regions.remove(&region);
     }
 }
 
 impl Pd {
-    pub fn presence(&self) -> PdState {
-        self.presence
+    pub fn state(&self) -> PdState {
+        self.state
     }
 
     /// Whether PD has a leader: without one it hears and answers nothing.
     pub fn is_serving(&self) -> bool {
-        self.presence == PdState::Serving
+        self.state == PdState::Serving
     }
 
     /// Whether TiDB gets the timestamps without which no transaction begins or commits. An orderly
@@ -133,7 +137,7 @@ impl Pd {
 
     /// Whether PD has a leader, even one with the ID of another cluster.
     pub(crate) fn has_leader(&self) -> bool {
-        matches!(self.presence, PdState::Serving | PdState::ClusterIdMismatch)
+        matches!(self.state, PdState::Serving | PdState::ClusterIdMismatch)
     }
 
     /// Whether the present leader has heard from enough regions to schedule.
@@ -154,8 +158,8 @@ impl Pd {
     }
 
     /// Checks that PD can take a command. Those about its processes and disks need no leader.
-    pub(super) fn check_presence(&self, command: &PdCommand) -> Result<(), Refusal> {
-        let Some(fault) = self.silence() else { return Ok(()) };
+    pub(super) fn check_available(&self, command: &PdCommand) -> Result<(), Refusal> {
+        let Some(fault) = self.unavailable_reason() else { return Ok(()) };
         let needs_no_leader = matches!(
             command,
             PdCommand::StartPd
@@ -165,7 +169,7 @@ impl Pd {
                 | PdCommand::LosePdDisks
         );
         let is_possible = needs_no_leader
-            || (*command == PdCommand::StopPd && self.presence != PdState::Stopped)
+            || (*command == PdCommand::StopPd && self.state != PdState::Stopped)
             || (command.is_recovery_tool() && self.has_leader());
         if is_possible { Ok(()) } else { Err(Refusal::Pd(fault)) }
     }
@@ -189,7 +193,7 @@ impl Pd {
         if self.is_serving() {
             self.election_cause = Some(events.emit(now, EventKind::PdLeaderLost, [cause]));
         }
-        self.presence = next;
+        self.state = next;
         self.is_synced = false;
         self.is_handover = false;
     }
@@ -198,19 +202,19 @@ impl Pd {
     /// fully synchronized. PD: `pkg/syncer`.
     pub(crate) fn sync_next_leader(&mut self) {
         (self.is_synced, self.is_handover) = (true, true);
-        self.members.pass_on();
+        self.members.choose_next_candidate();
     }
 
     /// `pd-recover --from-old-member` edits what is on disk; the running leader does not notice.
     /// PD: `tools/pd-recover/main.go:recoverFromOldMember`.
     pub(super) fn recover_from_old_member(&mut self, cause: EventId) {
-        self.disk.stores_deleted_by = Some(cause);
+        self.storage.stores_deleted_by = Some(cause);
         self.ids.skip(ALLOC_ID_SAFE_GUARD);
     }
 
     /// When the election ends, or a new leader next checks whether it is prepared.
-    pub(super) fn life_due(&self) -> Option<Millis> {
-        match self.presence {
+    pub(super) fn leadership_due(&self) -> Option<Millis> {
+        match self.state {
             PdState::Serving => self.collecting.map(|collecting| collecting.next_check),
             PdState::Electing(until) => Some(until),
             PdState::NoMajority | PdState::Stopped | PdState::ClusterIdMismatch => None,
@@ -218,12 +222,12 @@ impl Pd {
     }
 
     /// Completes an election that is due: the new leader starts from what is on disk.
-    pub(super) fn elect(&mut self, now: Millis, events: &mut EventLog) {
-        let PdState::Electing(until) = self.presence else { return };
+    pub(super) fn finish_election(&mut self, now: Millis, events: &mut EventLog) {
+        let PdState::Electing(until) = self.state else { return };
         if now < until {
             return;
         }
-        self.presence = PdState::Serving;
+        self.state = PdState::Serving;
         self.elected_at = Some(now);
         self.is_handover = false;
         let elected = events.emit(now, EventKind::PdLeaderElected, self.election_cause.take());
@@ -242,13 +246,13 @@ impl Pd {
             let idle = EventKind::RecoveryStage { stage, step: 0, output: None };
             events.emit(now, idle, [elected]);
         }
-        self.recovery = UnsafeRecovery::new(self.knobs.clone());
+        self.recovery = UnsafeRecovery::new(self.behaviors.clone());
         self.operators = Operators::default();
         self.limits = self.limits.restarted();
         self.schedulers.on_new_leader();
-        self.balance = BalanceLeader::from(now);
-        self.balance_region = BalanceRegion::from(now);
-        self.merging = Merging::of_new_leader(now);
+        self.balance_leader = BalanceLeader::new(now);
+        self.balance_region = BalanceRegion::new(now);
+        self.merge_checker = MergeChecker::for_new_leader(now);
         for region in self.patrol.clear() {
             events.emit(now, EventKind::RepairUnblocked(region), [elected]);
         }
@@ -257,25 +261,25 @@ impl Pd {
     /// Loads the store records for a new leader. They are gone if `pd-recover` has deleted them, or
     /// the disks were lost.
     fn load_stores(&mut self, now: Millis, events: &mut EventLog) {
-        if let Some(deleted_by) = self.disk.stores_deleted_by.take() {
+        if let Some(deleted_by) = self.storage.stores_deleted_by.take() {
             for (store, record) in std::mem::take(&mut self.stores) {
                 if record.state == StoreState::Tombstone {
                     self.once_tombstone.insert(store);
                 }
                 events.emit(now, EventKind::StoreForgotten(store), [deleted_by]);
             }
-            self.disk.heartbeats.clear();
+            self.storage.heartbeats.clear();
         }
 
-        self.shown.clear();
-        self.uncounted = match self.knobs.read() {
+        self.last_status.clear();
+        self.uncounted = match self.behaviors.read() {
             StoreCounting::OnRegionHeartbeat => self.stores.keys().copied().collect(),
             StoreCounting::Continuous => SortedSet::new(),
         };
         for (store, record) in &mut self.stores {
-            record.last_heartbeat = self.disk.heartbeats.get(store).copied();
+            record.last_heartbeat = self.storage.heartbeats.get(store).copied();
             record.region_count = 0;
-            self.shown.insert(*store, record.status(now));
+            self.last_status.insert(*store, record.status(now));
         }
     }
 
@@ -283,8 +287,8 @@ impl Pd {
     fn load_regions(&mut self) {
         let old_cache = std::mem::take(&mut self.regions);
         // Unsafe recovery clears the cache, not the storage: regions that it replaced come back.
-        let replaceable = self.knobs.is(StoredRegions::Replaceable);
-        for region in self.disk.regions.values() {
+        let replaceable = self.behaviors.is(StoredRegions::Replaceable);
+        for region in self.storage.regions.values() {
             let info = match old_cache.get(region.id) {
                 Some(synced) if self.is_synced => synced.clone(),
                 Some(_) | None => {
@@ -338,8 +342,8 @@ impl Pd {
     }
 
     /// Feeds PD's leadership, settings and storage into the run's fingerprint.
-    pub(crate) fn digest_life(&self, fold: &mut impl FnMut(u64)) {
-        fold(match self.presence {
+    pub(crate) fn digest_leadership(&self, fold: &mut impl FnMut(u64)) {
+        fold(match self.state {
             PdState::Serving => 0,
             PdState::Stopped => 1,
             PdState::Electing(until) => 2 + until.0,
@@ -347,22 +351,22 @@ impl Pd {
             PdState::ClusterIdMismatch => u64::MAX,
         });
         self.members.digest(fold);
-        fold(u64::from(self.disk.stores_deleted_by.is_some()));
+        fold(u64::from(self.storage.stores_deleted_by.is_some()));
         self.digest_identity(fold);
         self.schedulers.digest(fold);
         self.config.digest_limits(fold);
-        self.merging.digest(&self.config, fold);
+        self.merge_checker.digest(&self.config, fold);
         fold(self.collecting.map_or(0, |collecting| 1 + collecting.since.0));
 
-        fold(self.disk.regions.len() as u64);
-        for region in self.disk.regions.values() {
+        fold(self.storage.regions.len() as u64);
+        for region in self.storage.regions.values() {
             fold(region.epoch.version << 32 ^ region.epoch.conf_ver);
         }
         fold(self.config.max_store_down_ms);
         for record in self.stores.values() {
             fold(u64::from(record.physically_destroyed) << 1 | u64::from(record.preparing));
         }
-        for (store, time) in &self.disk.heartbeats {
+        for (store, time) in &self.storage.heartbeats {
             fold(store.0 << 40 ^ time.0);
         }
     }

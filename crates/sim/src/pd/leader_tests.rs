@@ -7,7 +7,7 @@ use crate::base::store::{Engine, StoreStatus};
 use crate::proto::command::{AddOperator, PdCommand, RecoveryOptions};
 use crate::proto::event::{EventKind, OperatorName, RecoveryStage};
 use crate::proto::message::GetStoreError;
-use crate::proto::refusal::{PdFault, Refusal};
+use crate::proto::refusal::{PdError, Refusal};
 
 /// Four stores, and two regions on the first three.
 fn cluster() -> TestCluster {
@@ -26,7 +26,7 @@ fn without_a_leader_pd_answers_nobody_and_with_a_new_one_it_has_heard_nothing() 
     cluster.command(&move_leader).expect("a voter is there");
     cluster.command(&PdCommand::LosePdLeader).expect("there is one");
     assert_eq!(cluster.pd.get_store(StoreId(1)), Err(GetStoreError::Unreachable));
-    assert_eq!(cluster.command(&move_leader), Err(Refusal::Pd(PdFault::NoLeader)));
+    assert_eq!(cluster.command(&move_leader), Err(Refusal::Pd(PdError::NoLeader)));
     cluster.region_heartbeat(R);
 
     cluster.run_for(LEASE_MS);
@@ -107,11 +107,11 @@ fn pd_recover_takes_the_stores_away_at_the_next_start_and_leaves_ids_out() {
     cluster.command(&PdCommand::RecoverPd).expect("PD serves");
     assert_eq!(cluster.pd.stores().len(), 4, "the running leader does not notice");
     cluster.command(&PdCommand::StopPd).expect("it runs");
-    assert_eq!(cluster.command(&PdCommand::RecoverPd), Err(Refusal::Pd(PdFault::Stopped)));
+    assert_eq!(cluster.command(&PdCommand::RecoverPd), Err(Refusal::Pd(PdError::Stopped)));
     assert_eq!(cluster.pd.next_due(), None, "a stopped PD does nothing");
     cluster.command(&PdCommand::ForceNewPdCluster).expect("it is stopped");
-    assert_eq!(cluster.command(&PdCommand::StartPd), Err(Refusal::Pd(PdFault::Running)));
-    assert_eq!(cluster.pd.presence(), PdState::Electing(cluster.now.after(LEASE_MS)));
+    assert_eq!(cluster.command(&PdCommand::StartPd), Err(Refusal::Pd(PdError::Running)));
+    assert_eq!(cluster.pd.state(), PdState::Electing(cluster.now.after(LEASE_MS)));
     cluster.run_for(LEASE_MS);
     assert!(cluster.pd.stores().is_empty());
     assert_eq!(cluster.pd.get_store(StoreId(1)), Err(GetStoreError::NotFound));
@@ -127,5 +127,5 @@ fn pd_recover_takes_the_stores_away_at_the_next_start_and_leaves_ids_out() {
     cluster.command(&PdCommand::SetMaxReplicas(4)).expect("PD serves");
     cluster.run_for(10 * SECOND);
     let added = cluster.peer_on(R, 4).expect("a rule was short").0;
-    assert!(ALLOC_ID_SAFE_GUARD < added, "{added} may have been handed out before");
+    assert!(added > ALLOC_ID_SAFE_GUARD, "{added} may have been handed out before");
 }

@@ -8,7 +8,7 @@ use crate::base::sorted::{SortedMap, SortedSet};
 
 use crate::base::ids::{Millis, StoreId};
 use crate::base::store::Engine;
-use crate::proto::command::Load;
+use crate::proto::command::StoreLimitType;
 
 /// The cost of a peer in units. PD: `storelimit.RegionInfluence`.
 const PEER_COST: u64 = 60_000;
@@ -20,7 +20,7 @@ const SMALL_REGION_MIB: u64 = 20;
 const EMPTY_REGION_MIB: u64 = 1;
 
 /// Peers a minute. PD: `default-store-limit`, `default-tiflash-store-limit`.
-fn peers_a_minute(engine: Engine) -> u64 {
+fn default_per_minute(engine: Engine) -> u64 {
     match engine {
         Engine::TiKv => 15,
         Engine::TiFlash => 30,
@@ -31,17 +31,17 @@ fn peers_a_minute(engine: Engine) -> u64 {
 #[derive(Clone, Copy, Debug)]
 struct Bucket {
     units: u64,
-    at: Millis,
+    updated_at: Millis,
 }
 
 /// The buckets of all stores. A bucket that is missing here is full.
 #[derive(Clone, Debug, Default)]
 pub(super) struct StoreLimits {
-    buckets: SortedMap<(StoreId, Load), Bucket>,
+    buckets: SortedMap<(StoreId, StoreLimitType), Bucket>,
     /// Stores that are being drained, and so have no limit on removals.
     unlimited: SortedSet<StoreId>,
     /// The limits that users have set, in peers a minute. Only these are persisted.
-    set: SortedMap<(StoreId, Load), u64>,
+    set: SortedMap<(StoreId, StoreLimitType), u64>,
 }
 
 impl StoreLimits {
@@ -51,13 +51,13 @@ impl StoreLimits {
     }
 
     /// `pd-ctl store limit`.
-    pub(super) fn set(&mut self, store: StoreId, load: Load, per_minute: u64) {
+    pub(super) fn set(&mut self, store: StoreId, load: StoreLimitType, per_minute: u64) {
         self.set.insert((store, load), per_minute);
     }
 
     /// How many peers a minute may be added to or removed from a store.
-    pub(super) fn per_minute(&self, store: StoreId, engine: Engine, load: Load) -> u64 {
-        self.set.get(&(store, load)).copied().unwrap_or_else(|| peers_a_minute(engine))
+    pub(super) fn per_minute(&self, store: StoreId, engine: Engine, load: StoreLimitType) -> u64 {
+        self.set.get(&(store, load)).copied().unwrap_or_else(|| default_per_minute(engine))
     }
 
     /// When a peer of a region of this size may be added to or removed from the store: `now` or
@@ -67,10 +67,10 @@ impl StoreLimits {
         now: Millis,
         store: StoreId,
         engine: Engine,
-        load: Load,
+        load: StoreLimitType,
         size_mib: u64,
     ) -> Millis {
-        if load == Load::Remove && self.unlimited.contains(&store) {
+        if load == StoreLimitType::Remove && self.unlimited.contains(&store) {
             return now;
         }
         let missing = cost(size_mib).saturating_sub(self.units(now, store, engine, load));
@@ -79,40 +79,40 @@ impl StoreLimits {
 
     /// Charges a store for one peer. If the bucket holds too little, nothing is charged: a user's
     /// operator is not held back. PD: `storelimit.StoreRateLimit.Take`.
-    pub(super) fn take(
+    pub(super) fn charge(
         &mut self,
         now: Millis,
         store: StoreId,
         engine: Engine,
-        load: Load,
+        load: StoreLimitType,
         size_mib: u64,
     ) {
         let has_room = self.available_at(now, store, engine, load, size_mib) <= now;
-        let is_free = load == Load::Remove && self.unlimited.contains(&store);
+        let is_free = load == StoreLimitType::Remove && self.unlimited.contains(&store);
         if !has_room || is_free || cost(size_mib) == 0 {
             return;
         }
         let units = self.units(now, store, engine, load) - cost(size_mib);
-        self.buckets.insert((store, load), Bucket { units, at: now });
+        self.buckets.insert((store, load), Bucket { units, updated_at: now });
     }
 
     /// Lifts the limit on removals, for a store that is being drained.
-    pub(super) fn lift_removal(&mut self, store: StoreId) {
+    pub(super) fn lift_removal_limit(&mut self, store: StoreId) {
         self.unlimited.insert(store);
     }
 
     /// Restores the limit on removals: the store is back in service, or its record is gone.
-    pub(super) fn restore(&mut self, store: StoreId) {
+    pub(super) fn restore_removal_limit(&mut self, store: StoreId) {
         self.unlimited.remove(&store);
     }
 
     /// The units in a store's bucket at `now`.
-    fn units(&self, now: Millis, store: StoreId, engine: Engine, load: Load) -> u64 {
+    fn units(&self, now: Millis, store: StoreId, engine: Engine, load: StoreLimitType) -> u64 {
         match self.buckets.get(&(store, load)) {
             None => PEER_COST,
             Some(bucket) => {
                 let rate = self.per_minute(store, engine, load);
-                let gained = now.since(bucket.at).saturating_mul(rate);
+                let gained = now.since(bucket.updated_at).saturating_mul(rate);
                 PEER_COST.min(bucket.units.saturating_add(gained))
             }
         }
@@ -142,12 +142,12 @@ mod tests {
         for (engine, store, wait) in [(Engine::TiKv, 1, 4_000), (Engine::TiFlash, 503, 2_000)] {
             let store = StoreId(store);
             let now = Millis(700);
-            assert_eq!(limits.available_at(now, store, engine, Load::Add, 96), now);
-            limits.take(now, store, engine, Load::Add, 96);
+            assert_eq!(limits.available_at(now, store, engine, StoreLimitType::Add, 96), now);
+            limits.charge(now, store, engine, StoreLimitType::Add, 96);
             let next = now.after(wait);
-            assert_eq!(limits.available_at(now, store, engine, Load::Add, 96), next);
-            assert_eq!(limits.available_at(next, store, engine, Load::Add, 96), next);
-            assert_eq!(limits.available_at(now, store, engine, Load::Remove, 96), now);
+            assert_eq!(limits.available_at(now, store, engine, StoreLimitType::Add, 96), next);
+            assert_eq!(limits.available_at(next, store, engine, StoreLimitType::Add, 96), next);
+            assert_eq!(limits.available_at(now, store, engine, StoreLimitType::Remove, 96), now);
         }
     }
 
@@ -156,19 +156,21 @@ mod tests {
         let mut limits = StoreLimits::default();
         let now = Millis(0);
         for _ in 0..5 {
-            limits.take(now, STORE, Engine::TiKv, Load::Add, 20);
+            limits.charge(now, STORE, Engine::TiKv, StoreLimitType::Add, 20);
         }
-        let wait = |size| limits.available_at(now, STORE, Engine::TiKv, Load::Add, size).0;
+        let wait =
+            |size| limits.available_at(now, STORE, Engine::TiKv, StoreLimitType::Add, size).0;
         assert_eq!([wait(1), wait(20), wait(96)], [0, 800, 4_000]);
     }
 
     #[test]
     fn a_store_that_is_drained_gives_up_its_peers_at_once() {
         let mut limits = StoreLimits::default();
-        limits.lift_removal(STORE);
+        limits.lift_removal_limit(STORE);
         for _ in 0..100 {
-            limits.take(Millis(0), STORE, Engine::TiKv, Load::Remove, 96);
-            let next = limits.available_at(Millis(0), STORE, Engine::TiKv, Load::Remove, 96);
+            limits.charge(Millis(0), STORE, Engine::TiKv, StoreLimitType::Remove, 96);
+            let next =
+                limits.available_at(Millis(0), STORE, Engine::TiKv, StoreLimitType::Remove, 96);
             assert_eq!(next, Millis(0));
         }
     }
@@ -177,9 +179,9 @@ mod tests {
     fn what_does_not_wait_for_room_takes_none_from_others() {
         let mut limits = StoreLimits::default();
         for _ in 0..9 {
-            limits.take(Millis(0), STORE, Engine::TiKv, Load::Remove, 96);
+            limits.charge(Millis(0), STORE, Engine::TiKv, StoreLimitType::Remove, 96);
         }
-        let next = limits.available_at(Millis(0), STORE, Engine::TiKv, Load::Remove, 96);
+        let next = limits.available_at(Millis(0), STORE, Engine::TiKv, StoreLimitType::Remove, 96);
         assert_eq!(next, Millis(4_000));
     }
 }

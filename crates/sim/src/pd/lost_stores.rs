@@ -7,7 +7,7 @@ use crate::base::sorted::{SortedMap, SortedSet};
 
 use super::Pd;
 use super::checker::Change;
-use super::scheduling::Plan;
+use super::scheduling::OperatorPlan;
 use crate::base::ids::{Millis, StoreId};
 use crate::base::store::{DOWN_AFTER, StoreState};
 use crate::proto::event::{EventLog, OperatorName};
@@ -19,7 +19,7 @@ pub(super) struct LostStores {
     /// Those whose record it erased itself.
     erased: SortedSet<StoreId>,
     /// When PD was first asked about each store without a record.
-    asked: SortedMap<StoreId, Millis>,
+    first_asked: SortedMap<StoreId, Millis>,
 }
 
 impl LostStores {
@@ -30,20 +30,20 @@ impl LostStores {
     /// The store has registered, perhaps anew.
     pub(super) fn register(&mut self, store: StoreId) {
         self.erased.remove(&store);
-        self.asked.remove(&store);
+        self.first_asked.remove(&store);
     }
 
     /// Whether a store without a record is given up: its record was erased, or it has not
     /// registered for as long as PD waits for any store that is down.
     fn gave_up(&mut self, store: StoreId, now: Millis) -> bool {
-        let since = *self.asked.entry(store).or_insert(now);
+        let since = *self.first_asked.entry(store).or_insert(now);
         self.erased.contains(&store) || now.since(since) >= DOWN_AFTER
     }
 
     /// Feeds this state into the run's fingerprint.
     pub(super) fn digest(&self, fold: &mut impl FnMut(u64)) {
         self.erased.iter().for_each(|store| fold(store.0));
-        self.asked.iter().for_each(|(store, time)| fold(store.0 << 32 ^ time.0));
+        self.first_asked.iter().for_each(|(store, time)| fold(store.0 << 32 ^ time.0));
     }
 }
 
@@ -76,8 +76,8 @@ impl Pd {
 
         let change = Change::Remove(member);
         if let Some(steps) = self.steps_for(now, region, change) {
-            let plan = Plan::for_change(OperatorName::RemoveLostPeer, change, steps);
-            self.start(now, region, plan, vec![cause], events);
+            let plan = OperatorPlan::for_change(OperatorName::RemoveLostPeer, change, steps);
+            self.start_operator(now, region, plan, vec![cause], events);
         }
     }
 }

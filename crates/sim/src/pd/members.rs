@@ -6,13 +6,13 @@
 use super::Pd;
 use super::leader::{FAILOVER_MS, LEASE_MS, PdState};
 use crate::base::ids::{EventId, Millis, PdMemberId};
-use crate::base::sorted::Order;
+use crate::base::sorted::StableSort;
 use crate::proto::command::MemberKey;
 use crate::proto::event::EventLog;
-use crate::proto::refusal::PdFault;
+use crate::proto::refusal::PdError;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Members {
+pub struct PdMembers {
     /// Those that count for the majority, ascending.
     all: Vec<PdMemberId>,
     /// Those in TiUP's topology, ascending. PD and TiUP can each lose a member without the other.
@@ -22,14 +22,14 @@ pub struct Members {
     candidate: PdMemberId,
 }
 
-impl Default for Members {
-    fn default() -> Members {
+impl Default for PdMembers {
+    fn default() -> PdMembers {
         let all = Vec::from(PdMemberId::ALL);
-        Members { deployed: all.clone(), all, stopped: Vec::new(), candidate: PdMemberId(1) }
+        PdMembers { deployed: all.clone(), all, stopped: Vec::new(), candidate: PdMemberId(1) }
     }
 }
 
-impl Members {
+impl PdMembers {
     /// Every member, by ascending ID.
     pub fn all(&self) -> impl Iterator<Item = PdMemberId> {
         self.all.iter().copied()
@@ -66,14 +66,14 @@ impl Members {
     }
 
     /// Checks that the members exist, and are all running (`must_run`) or all stopped.
-    pub(super) fn check(&self, members: &[PdMemberId], must_run: bool) -> Result<(), PdFault> {
+    pub(super) fn check(&self, members: &[PdMemberId], must_run: bool) -> Result<(), PdError> {
         for &member in members {
             if !self.all.contains(&member) || !self.deployed.contains(&member) {
-                return Err(PdFault::NoSuchMember(member));
+                return Err(PdError::NoSuchMember(member));
             }
             match (must_run, self.is_running(member)) {
-                (true, false) => return Err(PdFault::MemberStopped(member)),
-                (false, true) => return Err(PdFault::MemberRunning(member)),
+                (true, false) => return Err(PdError::MemberStopped(member)),
+                (false, true) => return Err(PdError::MemberRunning(member)),
                 (true, true) | (false, false) => {}
             }
         }
@@ -82,35 +82,35 @@ impl Members {
 
     /// The member that `member delete` would remove. etcd refuses if the others would have no
     /// running majority. etcd: `server.go:mayRemoveMember`.
-    pub(super) fn to_delete(&self, key: MemberKey) -> Result<PdMemberId, PdFault> {
+    pub(super) fn to_delete(&self, key: MemberKey) -> Result<PdMemberId, PdError> {
         let matches_key = |member: &PdMemberId| match key {
             MemberKey::Name(named) => *member == named,
             MemberKey::Id(id) => member.etcd_id() == id,
         };
-        let member = self.all().find(matches_key).ok_or(PdFault::NoMemberToDelete(key))?;
+        let member = self.all().find(matches_key).ok_or(PdError::NoMemberToDelete(key))?;
         let others_running = self.running().filter(|other| *other != member).count();
         if 2 * others_running < self.all.len() {
-            return Err(PdFault::MemberNeeded(key));
+            return Err(PdError::MemberNeeded(key));
         }
         Ok(member)
     }
 
     /// Lets the next running member stand for election. In etcd, chance decides which one does.
-    pub(super) fn pass_on(&mut self) {
+    pub(super) fn choose_next_candidate(&mut self) {
         let later = self.running().find(|member| *member > self.candidate);
         let first = self.running().next();
         self.candidate = later.or(first).unwrap_or(self.candidate);
     }
 
     /// The member that ran last becomes a cluster of its own. etcd: `force-new-cluster`.
-    pub(super) fn leave_one(&mut self) {
+    pub(super) fn force_new_cluster(&mut self) {
         self.all = vec![self.candidate];
         self.deployed = vec![self.candidate];
     }
 
     /// Resets to a newly deployed PD: it has all members again, and none runs yet.
     pub(super) fn deploy(&mut self) {
-        *self = Members { stopped: PdMemberId::ALL.into(), ..Members::default() };
+        *self = PdMembers { stopped: PdMemberId::ALL.into(), ..PdMembers::default() };
     }
 
     /// Feeds the members into the run's fingerprint, as far as PD's state does not imply them:
@@ -128,7 +128,7 @@ impl Members {
 }
 
 impl Pd {
-    pub fn members(&self) -> &Members {
+    pub fn members(&self) -> &PdMembers {
         &self.members
     }
 
@@ -138,10 +138,10 @@ impl Pd {
 
     /// Adds a running member, with a copy of the others' data. PD: `server/join/join.go`.
     pub(crate) fn add_member(&mut self, member: PdMemberId) {
-        let Members { all, deployed, stopped, .. } = &mut self.members;
+        let PdMembers { all, deployed, stopped, .. } = &mut self.members;
         for list in [all, deployed] {
             list.push(member);
-            list.order();
+            list.stable_sort();
             list.dedup();
         }
         stopped.retain(|other| *other != member);
@@ -176,7 +176,7 @@ impl Pd {
         self.members.stopped.extend(members);
         let is_leader_gone = members.contains(&self.members.candidate);
         if is_leader_gone {
-            self.members.pass_on();
+            self.members.choose_next_candidate();
         }
 
         let next = if self.members.running().next().is_none() {
@@ -206,7 +206,7 @@ impl Pd {
         }
 
         if !self.members.is_running(self.members.candidate) {
-            self.members.pass_on();
+            self.members.choose_next_candidate();
         }
         // The next leader can only begin when the lease of the last one is over. PD:
         // `server/server.go:campaignLeader`.

@@ -13,7 +13,7 @@ use crate::base::ids::{EventId, Millis, RegionId, SECOND};
 use crate::base::region::Region;
 use crate::base::store::StoreState;
 use crate::proto::event::{EventLog, OperatorName};
-use crate::proto::message::Schedule;
+use crate::proto::message::ScheduleRequest;
 use crate::proto::setting::ScheduleConfig;
 
 /// A region larger than this is no merge target. PD: `maxTargetRegionFactor` times TiKV's
@@ -29,17 +29,17 @@ const KEYS_PER_MIB: u64 = 10_000;
 
 /// The merge checker's state, from which it counts `split-merge-interval`.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Merging {
+pub(super) struct MergeChecker {
     /// When PD's leader was elected.
     since: Millis,
     /// When regions were split, or split off.
     split_at: SortedMap<RegionId, Millis>,
 }
 
-impl Merging {
+impl MergeChecker {
     /// The state of a PD leader that is elected at `now`.
-    pub(super) fn of_new_leader(now: Millis) -> Merging {
-        Merging { since: now, split_at: SortedMap::new() }
+    pub(super) fn for_new_leader(now: Millis) -> MergeChecker {
+        MergeChecker { since: now, split_at: SortedMap::new() }
     }
 
     /// Regions are about to be split. PD: `RecordRegionSplit`.
@@ -49,20 +49,20 @@ impl Merging {
 
     /// When the region may first be merged: `split-merge-interval` after its last split, and after
     /// PD's election.
-    fn rested_at(&self, region: RegionId, config: &ScheduleConfig) -> Millis {
+    fn mergeable_at(&self, region: RegionId, config: &ScheduleConfig) -> Millis {
         let split = self.split_at.get(&region).copied().unwrap_or_default();
         self.since.max(split).after(config.split_merge_interval_ms)
     }
 
     /// Feeds the merge settings and split times into the run's fingerprint, unless they are unused.
     pub(super) fn digest(&self, config: &ScheduleConfig, fold: &mut impl FnMut(u64)) {
-        if 0 < config.max_merge_region_keys {
+        if config.max_merge_region_keys > 0 {
             fold(config.max_merge_region_keys);
         }
         if config.merge_schedule_limit != ScheduleConfig::default().merge_schedule_limit {
             fold(config.merge_schedule_limit);
         }
-        if 0 < config.max_merge_region_mib {
+        if config.max_merge_region_mib > 0 {
             fold(config.max_merge_region_mib << 40 ^ config.split_merge_interval_ms);
             self.split_at.iter().for_each(|(region, time)| fold(region.0 << 40 ^ time.0));
         }
@@ -108,11 +108,16 @@ enum MergeTarget {
 
 impl Pd {
     /// Queues the neighbours of a changed region for a check: they may now be merged into it.
-    pub(super) fn mark_neighbours(&mut self, now: Millis, region: &Region, cause: Option<EventId>) {
-        if 0 < self.config.max_merge_region_mib {
+    pub(super) fn recheck_neighbours(
+        &mut self,
+        now: Millis,
+        region: &Region,
+        cause: Option<EventId>,
+    ) {
+        if self.config.max_merge_region_mib > 0 {
             let [before, after] = self.regions.neighbours(region);
             for neighbour in before.into_iter().chain(after) {
-                self.patrol.mark(now, neighbour.id(), cause);
+                self.patrol.queue_check(now, neighbour.id(), cause);
             }
         }
     }
@@ -124,35 +129,35 @@ impl Pd {
         now: Millis,
         region: RegionId,
         events: &mut EventLog,
-    ) -> Option<Schedule> {
+    ) -> Option<ScheduleRequest> {
         let info = self.regions.get(region)?;
         if self.config.max_merge_region_mib == 0 || !is_small(info, &self.config) {
             return None;
         }
 
         // A region that was just split is not merged for an hour (`split-merge-interval`).
-        let mergeable_at = self.merging.rested_at(region, &self.config);
+        let mergeable_at = self.merge_checker.mergeable_at(region, &self.config);
         if now < mergeable_at {
-            self.patrol.wait(region, mergeable_at);
+            self.patrol.recheck_at(region, mergeable_at);
             return None;
         }
         let target = match self.merge_target(now, info)? {
             MergeTarget::Now(target) => target,
             MergeTarget::Later(mergeable_at) => {
-                self.patrol.wait(region, mergeable_at);
+                self.patrol.recheck_at(region, mergeable_at);
                 return None;
             }
         };
 
         // Both operators of a merge count. PD: `checker_controller.go:CheckRegion`.
-        if !self.is_below(OperatorKind::Merge, self.config.merge_schedule_limit) {
-            self.patrol.wait(region, now.after(SECOND));
+        if !self.is_below_schedule_limit(OperatorKind::Merge, self.config.merge_schedule_limit) {
+            self.patrol.recheck_at(region, now.after(SECOND));
             return None;
         }
 
-        let causes: Vec<EventId> = self.occasion(region, events).into_iter().collect();
+        let causes: Vec<EventId> = self.check_cause(region, events).into_iter().collect();
         self.start_merge(now, [region, target], OperatorName::MergeRegion, &causes, events);
-        self.push(now, region, events)
+        self.push_operator(now, region, events)
     }
 
     /// The smaller of the neighbours that `source` may merge into; of two equal ones, the next. A
@@ -161,7 +166,8 @@ impl Pd {
         let [before, after] = self.regions.neighbours(&source.region);
         let allowed = |target: &&RegionInfo| self.may_merge(now, source, target);
         let candidates = || after.filter(allowed).into_iter().chain(before.filter(allowed));
-        let mergeable_at = |target: &RegionInfo| self.merging.rested_at(target.id(), &self.config);
+        let mergeable_at =
+            |target: &RegionInfo| self.merge_checker.mergeable_at(target.id(), &self.config);
 
         let ready = candidates().filter(|target| mergeable_at(target) <= now);
         let Some(target) = ready.min_by_key(|target| target.approximate_size_mib) else {
@@ -187,7 +193,7 @@ impl Pd {
             is_up || source.region.peer_on(peer.store).is_some()
         });
         self.operators.get(target.id()).is_none()
-            && self.rules.edges_inside(&merged).is_empty()
+            && self.rules.split_keys(&merged).is_empty()
             && can_move_peers
             && self.check_merge(now, source.id(), target.id()).is_ok()
     }

@@ -30,7 +30,7 @@ mod lost_stores;
 pub mod members;
 mod merge_checker;
 pub mod operator;
-pub(crate) mod outlook;
+pub(crate) mod forecast;
 mod patrol;
 mod ranges;
 pub mod region_check;
@@ -58,18 +58,18 @@ pub mod unsafe_recovery;
 use std::borrow::Cow;
 use std::sync::Arc;
 
+use crate::base::behavior_reader::BehaviorReader;
+use crate::base::causes;
 use crate::base::disk::DiskSpace;
 use crate::base::ids::{EventId, Millis, RegionId, StoreId, TableId};
-use crate::base::order;
-use crate::base::reading::KnobReader;
 use crate::base::region::{Key, Peer, Region};
 use crate::base::release::TombstoneHeartbeats;
 use crate::base::sorted::{SortedMap, SortedSet};
 use crate::base::store::{DOWN_AFTER, StoreState, StoreStatus};
-use crate::proto::command::{Halt, Load};
-use crate::proto::event::{BlockedReason, EventKind, EventLog, OperatorEnd, Subject};
+use crate::proto::command::{Halt, StoreLimitType};
+use crate::proto::event::{BlockedReason, EventKind, EventLog, EventSubject, OperatorEnd};
 use crate::proto::message::{
-    GetStoreError, RegionHeartbeat, Schedule, StoreHeartbeat, StoreHeartbeatResponse,
+    GetStoreError, RegionHeartbeat, ScheduleRequest, StoreHeartbeat, StoreHeartbeatResponse,
 };
 use crate::proto::placement::Rule;
 use crate::proto::setting::ScheduleConfig;
@@ -78,12 +78,12 @@ use balance_leader::BalanceLeader;
 use balance_region::BalanceRegion;
 use fit::RegionFit;
 use injected::InjectedPlans;
-use leader::{Collecting, Disk, PdState};
+use leader::{Collecting, PdState, PdStorage};
 use limits::StoreLimits;
 use lost_stores::LostStores;
-use members::Members;
-use merge_checker::Merging;
-use operator::{Occasion, Operator, Operators};
+use members::PdMembers;
+use merge_checker::MergeChecker;
+use operator::{DispatchSource, Operator, Operators};
 use patrol::Patrol;
 use region_tree::{RegionInfo, RegionTree};
 use replication::Replication;
@@ -94,12 +94,12 @@ use stores::{IdAllocator, StoreRecord, StoreTable};
 use unsafe_recovery::{RecoveryEnv, RecoveryRequest, UnsafeRecovery};
 
 pub struct Pd {
-    knobs: KnobReader,
+    behaviors: BehaviorReader,
     config: ScheduleConfig,
-    presence: PdState,
-    members: Members,
+    state: PdState,
+    members: PdMembers,
     cluster_id: u64,
-    disk: Disk,
+    storage: PdStorage,
     /// Whether the next leader inherits this one's Region cache.
     is_synced: bool,
     /// Whether the last leader has handed over gracefully, which clients hardly notice.
@@ -118,7 +118,7 @@ pub struct Pd {
     ids: IdAllocator,
     stores: StoreTable,
     /// Each store's status as last announced, so that a change is emitted once.
-    shown: SortedMap<StoreId, StoreStatus>,
+    last_status: SortedMap<StoreId, StoreStatus>,
     /// Stores whose counts are 0 until a Region heartbeat names them (pd#4953).
     uncounted: SortedSet<StoreId>,
     next_store_check: Millis,
@@ -132,10 +132,10 @@ pub struct Pd {
     patrol: Patrol,
     limits: StoreLimits,
     operators: Operators,
-    balance: BalanceLeader,
+    balance_leader: BalanceLeader,
     balance_region: BalanceRegion,
     schedulers: Schedulers,
-    merging: Merging,
+    merge_checker: MergeChecker,
     halt: Halt,
     injected: InjectedPlans,
 }
@@ -144,15 +144,17 @@ pub struct Pd {
 impl Pd {
     /// PD at the start of a run: it knows all stores and all regions, but no region's leader yet.
     /// It allocates ids from `next_id` on.
-    pub(crate) fn new(setup: &Setup, knobs: KnobReader, next_id: u64) -> Pd {
-        let mut stores: StoreTable = SortedMap::from_iter(
-            setup.stores.iter().map(|store| (store.meta.id, record_of(store))),
-        );
+    pub(crate) fn new(setup: &Setup, behaviors: BehaviorReader, next_id: u64) -> Pd {
+        let mut stores: StoreTable = setup
+            .stores
+            .iter()
+            .map(|store| (store.meta.id, initial_record(store)))
+            .collect::<SortedMap<_, _>>();
 
-        let with_tiflash = setup.tables.iter().filter(|table| 0 < table.tiflash_replicas);
+        let with_tiflash = setup.tables.iter().filter(|table| table.tiflash_replicas > 0);
         let tiflash =
             with_tiflash.map(|table| Rule::tiflash(table.id, table.tiflash_replicas, None));
-        let rules = std::iter::once(Rule::default_of(setup.max_replicas)).chain(tiflash);
+        let rules = std::iter::once(Rule::pd_default(setup.max_replicas)).chain(tiflash);
         let rules = RuleSet::new(rules.collect());
 
         let mut regions = RegionTree::default();
@@ -168,16 +170,16 @@ impl Pd {
             record.space = DiskSpace::new(capacity_mib, regions.size_on(*id), 0);
         }
 
-        let disk = Disk::of(&stores, &regions);
+        let disk = PdStorage::from_cache(&stores, &regions);
         let shown = stores.iter().map(|(id, store)| (*id, store.status(Millis::ZERO)));
-        let shown = SortedMap::from_iter(shown);
+        let shown: SortedMap<_, _> = shown.collect();
         Pd {
-            knobs: knobs.clone(),
+            behaviors: behaviors.clone(),
             config: ScheduleConfig::default(),
-            presence: PdState::Serving,
-            members: Members::default(),
+            state: PdState::Serving,
+            members: PdMembers::default(),
             cluster_id: identity::CLUSTER_ID,
-            disk,
+            storage: disk,
             is_synced: false,
             is_handover: false,
             elected_at: None,
@@ -187,29 +189,29 @@ impl Pd {
             once_tombstone: SortedSet::new(),
             ids: IdAllocator::starting_at(next_id),
             stores,
-            shown,
+            last_status: shown,
             uncounted: SortedSet::new(),
             next_store_check: Millis::ZERO.after(STORE_CHECK_MS),
             lost_stores: LostStores::default(),
             replication: Replication::default(),
             regions,
             rules,
-            recovery: UnsafeRecovery::new(knobs),
+            recovery: UnsafeRecovery::new(behaviors),
             patrol: Patrol::default(),
             limits: StoreLimits::default(),
             operators: Operators::default(),
-            balance: BalanceLeader::from(Millis::ZERO),
-            balance_region: BalanceRegion::from(Millis::ZERO),
+            balance_leader: BalanceLeader::new(Millis::ZERO),
+            balance_region: BalanceRegion::new(Millis::ZERO),
             schedulers: Schedulers::default(),
-            merging: Merging::default(),
+            merge_checker: MergeChecker::default(),
             halt: Halt::Active,
             injected: InjectedPlans::default(),
         }
     }
 
-    pub(crate) fn set_knobs(&mut self, knobs: KnobReader) {
-        self.knobs = knobs.clone();
-        self.recovery.set_knobs(knobs);
+    pub(crate) fn set_behaviors(&mut self, behaviors: BehaviorReader) {
+        self.behaviors = behaviors.clone();
+        self.recovery.set_behaviors(behaviors);
     }
 
     /// The address at which a store takes Raft messages. An Offline store still has one.
@@ -242,7 +244,7 @@ impl Pd {
         let start = Key::table_prefix(table);
         let end = Key::table_prefix(TableId(table.0 + 1));
         for info in self.regions.in_range(&start, &end) {
-            self.patrol.mark(now, info.id(), Some(cause));
+            self.patrol.queue_check(now, info.id(), Some(cause));
         }
     }
 
@@ -256,7 +258,7 @@ impl Pd {
     ) {
         let (start, end) = self.rules.set_tiflash(table, count, Some(cause));
         for info in self.regions.in_range(&start, &end) {
-            self.patrol.mark(now, info.id(), Some(cause));
+            self.patrol.queue_check(now, info.id(), Some(cause));
         }
     }
 }
@@ -286,12 +288,12 @@ impl Pd {
         if heartbeat.report.is_none() {
             record.last_heartbeat = Some(now);
             record.region_count = heartbeat.region_count;
-            self.note_space(now, store, heartbeat.space);
-            self.disk.note_heartbeat(now, store);
-            self.notice_status(now, store, None, events);
+            self.update_space(now, store, heartbeat.space);
+            self.storage.save_heartbeat(now, store);
+            self.update_status(now, store, None, events);
         }
         self.replication.acknowledge(store, heartbeat.replication);
-        self.injected.note(store, heartbeat.report.as_ref());
+        self.injected.record_report(store, heartbeat.report.as_ref());
 
         // PD cannot call a store. A recovery plan has to wait for the store's next heartbeat, and
         // travels with the response. PD: `HandleStoreHeartbeat`.
@@ -315,14 +317,14 @@ impl Pd {
         now: Millis,
         heartbeat: RegionHeartbeat,
         events: &mut EventLog,
-    ) -> Option<Schedule> {
+    ) -> Option<ScheduleRequest> {
         let leader = heartbeat.leader;
         if !self.is_serving() {
             return None;
         }
         // PD closes the stream of a leader whose store it does not know.
         let store = self.stores.get(&leader.store)?;
-        if store.state == StoreState::Tombstone && self.knobs.is(TombstoneHeartbeats::Skipped) {
+        if store.state == StoreState::Tombstone && self.behaviors.is(TombstoneHeartbeats::Skipped) {
             return None;
         }
 
@@ -334,7 +336,7 @@ impl Pd {
         // the epoch and the term, and keeps what is newer. PD: `region.go:PreCheckPutRegion`.
         let Some(change) = self.regions.put(RegionInfo::reported(heartbeat, now)) else {
             if let Some(by) = self.regions.first_refusal(&reported) {
-                let election = events.latest(Subject::PdLeader);
+                let election = events.latest(EventSubject::PdLeader);
                 events.emit(now, EventKind::HeartbeatRefused { region, by }, election);
             }
             return None;
@@ -342,49 +344,49 @@ impl Pd {
 
         self.uncounted.retain(|store| reported.peer_on(*store).is_none());
         if change.meta {
-            self.disk.keep(reported.clone(), &change.evicted);
+            self.storage.save_region(reported.clone(), &change.evicted);
         }
 
-        if change.matters() {
+        if change.needs_check() {
             let mut last_event = cause;
             if change.leader {
                 let from = previous_leader.map(|peer| peer.store);
                 let kind = EventKind::LeaderKnown { region, from, leader };
-                let election = cause.or(events.latest(Subject::Leader(region)));
+                let election = cause.or(events.latest(EventSubject::Leader(region)));
                 last_event = Some(events.emit(now, kind, election));
             }
             for peer in change.newly_down {
-                let mut causes = scheduling::history_of(events, region, peer);
-                causes.extend(events.latest(Subject::Leader(region)));
-                let causes = order::nearest_first(causes);
+                let mut causes = scheduling::member_history(events, region, peer);
+                causes.extend(events.latest(EventSubject::Leader(region)));
+                let causes = causes::latest_first(causes);
                 last_event = Some(events.emit(now, EventKind::PeerDown { region, peer }, causes));
             }
             // A region that has changed may need a repair, or fit a neighbour that is to be merged.
-            self.patrol.mark(now, region, last_event);
-            self.mark_neighbours(now, &reported, last_event);
+            self.patrol.queue_check(now, region, last_event);
+            self.recheck_neighbours(now, &reported, last_event);
         }
 
         for evicted in change.evicted {
-            self.patrol.mark(now, evicted, cause);
+            self.patrol.queue_check(now, evicted, cause);
         }
-        self.dispatch(now, region, Occasion::Heartbeat, cause, events)
+        self.dispatch(now, region, DispatchSource::Heartbeat, cause, events)
     }
 
     /// The next time at which [`Pd::advance`] has work to do.
     pub(crate) fn next_due(&self) -> Option<Millis> {
         if !self.is_serving() {
-            return self.life_due();
+            return self.leadership_due();
         }
         let always = [
             Some(self.next_store_check),
             self.replication.next_due(),
-            self.life_due(),
+            self.leadership_due(),
             self.operators.next_push(),
         ];
         let scheduling = if self.may_patrol() {
             [
                 self.patrol.next_due(self.may_schedule()),
-                self.schedulers.balances_leaders().then_some(self.balance.due),
+                self.schedulers.balances_leaders().then_some(self.balance_leader.due),
                 self.schedulers.balances_regions().then_some(self.balance_region.due),
                 self.schedulers.due(),
             ]
@@ -396,9 +398,9 @@ impl Pd {
 
     /// Runs PD's periodic work that is due at `now`: its election, the store check, operator
     /// pushes, the patrol and the schedulers. Returns the steps to send to region leaders.
-    pub(crate) fn advance(&mut self, now: Millis, events: &mut EventLog) -> Vec<Schedule> {
+    pub(crate) fn advance(&mut self, now: Millis, events: &mut EventLog) -> Vec<ScheduleRequest> {
         let mut out = Vec::new();
-        self.elect(now, events);
+        self.finish_election(now, events);
         if !self.is_serving() {
             return out;
         }
@@ -443,12 +445,12 @@ impl Pd {
     ) {
         let tombstones = self.recovery.start(now, &mut self.stores, request, Some(cause), events);
         for (store, event) in tombstones {
-            self.shown.insert(store, StoreStatus::Tombstone);
-            self.mark_store(now, store, event);
+            self.last_status.insert(store, StoreStatus::Tombstone);
+            self.recheck_store_regions(now, store, event);
         }
         self.after_recovery(now, events);
         for store in request.failed {
-            self.notice_status(now, *store, Some(cause), events);
+            self.update_status(now, *store, Some(cause), events);
         }
     }
 
@@ -467,7 +469,7 @@ impl Pd {
     /// fills again from region heartbeats within a minute; until then PD takes every store for
     /// empty. PD: `ResetRegionCache`.
     fn reset_region_cache(&mut self, now: Millis, events: &mut EventLog) {
-        let cause = events.latest(Subject::Recovery);
+        let cause = events.latest(EventSubject::Recovery);
         let reset = events.emit(now, EventKind::RegionCacheReset, cause);
         self.regions.clear();
         for region in self.patrol.clear() {
@@ -566,7 +568,7 @@ impl Pd {
     }
 
     /// How many peers a minute PD adds to or removes from a store.
-    pub fn store_limit(&self, record: &StoreRecord, load: Load) -> u64 {
+    pub fn store_limit(&self, record: &StoreRecord, load: StoreLimitType) -> u64 {
         self.limits.per_minute(record.meta.id, record.meta.engine, load)
     }
 
@@ -602,7 +604,7 @@ impl Pd {
 
 /// PD's record of a store at the start of a run. A running store has just sent a heartbeat; a
 /// stopped one has none, and so counts as down.
-fn record_of(setup: &StoreSetup) -> StoreRecord {
+fn initial_record(setup: &StoreSetup) -> StoreRecord {
     StoreRecord {
         meta: setup.meta.clone(),
         state: setup.state,

@@ -11,7 +11,7 @@ use crate::base::ids::{EventId, MINUTE, Millis, RegionId, SECOND};
 use crate::base::region::RegionEpoch;
 use crate::base::release::LostPeerRemoval;
 use crate::proto::event::{OperatorEnd, OperatorName};
-use crate::proto::message::Schedule;
+use crate::proto::message::ScheduleRequest;
 
 /// How important an operator is; a more important one takes the place of another.
 /// PD: `constant.PriorityLevel`.
@@ -126,15 +126,15 @@ pub struct Operator {
 }
 
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Progress {
+pub(super) enum OperatorProgress {
     /// It goes on; this is to be sent to the leader, unless only waiting helps.
-    Running(Option<Schedule>),
+    Running(Option<ScheduleRequest>),
     Ended(OperatorEnd),
 }
 
 /// Why PD dispatches an operator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Occasion {
+pub(super) enum DispatchSource {
     /// A region heartbeat. Only then is the operator checked for staleness.
     Heartbeat,
     /// Its creation, or the passing of time.
@@ -227,7 +227,7 @@ impl Operator {
             self.current_step,
             self.size_mib,
             steps.join(", "),
-            duration(self.timeout_ms()),
+            format_go_duration(self.timeout_ms()),
         )
     }
 
@@ -238,8 +238,8 @@ impl Operator {
         now: Millis,
         info: &RegionInfo,
         stores: &StoreTable,
-        occasion: Occasion,
-    ) -> Progress {
+        occasion: DispatchSource,
+    ) -> OperatorProgress {
         // Nobody reports that a step is done: PD sees it in the region's members. Several steps may
         // be done at once.
         while self.step().is_some_and(|step| step.is_finished(info)) {
@@ -247,26 +247,26 @@ impl Operator {
         }
 
         let Some(step) = self.step() else {
-            return Progress::Ended(OperatorEnd::Success);
+            return OperatorProgress::Ended(OperatorEnd::Success);
         };
         if now.since(self.created_at) >= self.timeout_ms() {
-            return Progress::Ended(OperatorEnd::Timeout);
+            return OperatorProgress::Ended(OperatorEnd::Timeout);
         }
         // After another change the steps may no longer lead to the goal. The region is
         // checked anew.
-        let is_stale = !step.can_go_on(info, stores, now) || self.is_overtaken(info);
-        if occasion == Occasion::Heartbeat && is_stale {
-            return Progress::Ended(OperatorEnd::Canceled);
+        let is_stale = !step.can_go_on(info, stores, now) || self.has_foreign_conf_change(info);
+        if occasion == DispatchSource::Heartbeat && is_stale {
+            return OperatorProgress::Ended(OperatorEnd::Canceled);
         }
 
-        let schedule = step.command(info).zip(info.leader).map(|(step, target)| Schedule {
+        let schedule = step.command(info).zip(info.leader).map(|(step, target)| ScheduleRequest {
             region: self.region,
             epoch: info.epoch(),
             target,
             step,
             cause: self.created_by,
         });
-        Progress::Running(schedule)
+        OperatorProgress::Running(schedule)
     }
 
     fn step(&self) -> Option<&OpStep> {
@@ -274,7 +274,7 @@ impl Operator {
     }
 
     /// Whether members changed in a way that is not this operator's doing.
-    fn is_overtaken(&self, info: &RegionInfo) -> bool {
+    fn has_foreign_conf_change(&self, info: &RegionInfo) -> bool {
         let steps = &self.steps[..self.steps.len().min(self.current_step + 1)];
         // `conf_ver` grows by one for each member that changes. More than its own steps explain
         // means that another change came between.
@@ -285,7 +285,7 @@ impl Operator {
 }
 
 /// Whole seconds as Go prints a duration, e.g. `10m0s`.
-pub(super) fn duration(ms: u64) -> String {
+pub(super) fn format_go_duration(ms: u64) -> String {
     let seconds = ms / SECOND;
     let (hours, minutes, seconds) = (seconds / 3_600, seconds / 60 % 60, seconds % 60);
     match (hours, minutes) {
@@ -307,7 +307,7 @@ pub(super) struct Operators {
     /// The time of each operator's next push, earliest first.
     pushes: SortedSet<(Millis, RegionId)>,
     /// The number of running operators of the kind `Replica`.
-    replica: usize,
+    replica_count: usize,
 }
 
 impl Operators {
@@ -333,7 +333,7 @@ impl Operators {
 
     /// How many of the kind `replica` run.
     pub(super) fn replica_count(&self) -> usize {
-        self.replica
+        self.replica_count
     }
 
     /// The time of the earliest push.
@@ -350,7 +350,7 @@ impl Operators {
         if operator.delivery == LostPeerRemoval::AtOnce {
             self.pushes.insert((operator.push_at, operator.region));
         }
-        self.replica += usize::from(operator.kind == OperatorKind::Replica);
+        self.replica_count += usize::from(operator.kind == OperatorKind::Replica);
         let region = operator.region;
         let displaced = self.running.insert(region, operator);
         assert!(displaced.is_none(), "region {region} has an operator already");
@@ -359,7 +359,7 @@ impl Operators {
     pub(super) fn remove(&mut self, region: RegionId) -> Option<Operator> {
         let operator = self.running.remove(&region)?;
         self.pushes.remove(&(operator.push_at, region));
-        self.replica -= usize::from(operator.kind == OperatorKind::Replica);
+        self.replica_count -= usize::from(operator.kind == OperatorKind::Replica);
         Some(operator)
     }
 
@@ -370,15 +370,15 @@ impl Operators {
         now: Millis,
         info: &RegionInfo,
         stores: &StoreTable,
-        occasion: Occasion,
-    ) -> Option<Progress> {
+        occasion: DispatchSource,
+    ) -> Option<OperatorProgress> {
         let operator = self.running.get_mut(&info.id())?;
-        if occasion == Occasion::Push && operator.delivery != LostPeerRemoval::AtOnce {
+        if occasion == DispatchSource::Push && operator.delivery != LostPeerRemoval::AtOnce {
             return None;
         }
         let progress = operator.advance(now, info, stores, occasion);
         if let Some(step) = operator.step()
-            && occasion == Occasion::Push
+            && occasion == DispatchSource::Push
         {
             self.pushes.remove(&(operator.push_at, operator.region));
             operator.push_at = now.after(step.push_interval_ms());
@@ -423,8 +423,8 @@ mod tests {
         let mut operators = Operators::default();
         operators.add(add_learner(&info));
         assert_eq!(operators.due(Millis(0)), Some(info.id()));
-        let progress = operators.advance(Millis(0), &info, &stores, Occasion::Push);
-        let Some(Progress::Running(Some(schedule))) = progress else {
+        let progress = operators.advance(Millis(0), &info, &stores, DispatchSource::Push);
+        let Some(OperatorProgress::Running(Some(schedule))) = progress else {
             panic!("{progress:?}");
         };
         assert_eq!(schedule.step, ScheduleStep::ChangePeer(PeerChange::AddLearner(LEARNER)));
@@ -433,8 +433,8 @@ mod tests {
         let region = Arc::make_mut(&mut info.region);
         region.peers.push(LEARNER);
         region.epoch.conf_ver += 1;
-        let progress = operators.advance(Millis(900), &info, &stores, Occasion::Heartbeat);
-        assert_eq!(progress, Some(Progress::Ended(OperatorEnd::Success)));
+        let progress = operators.advance(Millis(900), &info, &stores, DispatchSource::Heartbeat);
+        assert_eq!(progress, Some(OperatorProgress::Ended(OperatorEnd::Success)));
     }
 
     #[test]
@@ -446,8 +446,8 @@ mod tests {
         region.peers.pop();
         region.epoch.conf_ver += 1;
         assert_eq!(
-            operator.advance(Millis(1), &info, &stores, Occasion::Heartbeat),
-            Progress::Ended(OperatorEnd::Canceled)
+            operator.advance(Millis(1), &info, &stores, DispatchSource::Heartbeat),
+            OperatorProgress::Ended(OperatorEnd::Canceled)
         );
     }
 
@@ -459,8 +459,8 @@ mod tests {
         }
         let info = info(&[(11, 1)]);
         let mut operator = add_learner(&info);
-        let mut at = |ms| operator.advance(Millis(ms), &info, &stores, Occasion::Push);
-        assert!(matches!(at(10 * MINUTE - 1), Progress::Running(Some(_))));
-        assert_eq!(at(10 * MINUTE), Progress::Ended(OperatorEnd::Timeout));
+        let mut at = |ms| operator.advance(Millis(ms), &info, &stores, DispatchSource::Push);
+        assert!(matches!(at(10 * MINUTE - 1), OperatorProgress::Running(Some(_))));
+        assert_eq!(at(10 * MINUTE), OperatorProgress::Ended(OperatorEnd::Timeout));
     }
 }

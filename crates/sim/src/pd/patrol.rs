@@ -26,7 +26,7 @@ pub(super) struct Patrol {
     parked: SortedSet<RegionId>,
     /// The last change that concerns each queued region. A region that needs nothing stays here
     /// with `None`: removing it would shift the thousands of entries behind it.
-    why: SortedMap<RegionId, Option<EventId>>,
+    last_cause: SortedMap<RegionId, Option<EventId>>,
     blocked: SortedMap<RegionId, Vec<Blockage>>,
     /// The blockage reported last, of each region that is blocked.
     reported: SortedMap<RegionId, Blockage>,
@@ -38,25 +38,25 @@ pub(super) struct Patrol {
 
 impl Patrol {
     /// Queues a region for a check, because the event `cause` concerns it.
-    pub(super) fn mark(&mut self, now: Millis, region: RegionId, cause: Option<EventId>) {
+    pub(super) fn queue_check(&mut self, now: Millis, region: RegionId, cause: Option<EventId>) {
         self.dirty.insert(region);
         if let Some(cause) = cause {
-            self.why.insert(region, Some(cause));
+            self.last_cause.insert(region, Some(cause));
         }
         self.due.get_or_insert(now.after(PATROL_MS));
         self.resume(now);
     }
 
     /// Queues every blocked region for another check.
-    pub(super) fn mark_blocked(&mut self, now: Millis, cause: EventId) {
+    pub(super) fn recheck_blocked(&mut self, now: Millis, cause: EventId) {
         let blocked: Vec<RegionId> = self.blocked.keys().copied().collect();
         for region in blocked {
-            self.mark(now, region, Some(cause));
+            self.queue_check(now, region, Some(cause));
         }
     }
 
     /// Schedules the region's next check for the time `until`.
-    pub(super) fn wait(&mut self, region: RegionId, until: Millis) {
+    pub(super) fn recheck_at(&mut self, region: RegionId, until: Millis) {
         if let Some(previous) = self.waits_until.insert(region, until) {
             self.waiting.remove(&(previous, region));
         }
@@ -70,15 +70,15 @@ impl Patrol {
 
     /// Forgets the last change of a region that needs nothing, so that no later operator names it
     /// as its cause.
-    pub(super) fn settle(&mut self, region: RegionId) {
-        if let Some(cause) = self.why.get_mut(&region) {
+    pub(super) fn clear_cause(&mut self, region: RegionId) {
+        if let Some(cause) = self.last_cause.get_mut(&region) {
             *cause = None;
         }
     }
 
     /// The last change that queued the region for a check.
-    pub(super) fn why(&self, region: RegionId) -> Option<EventId> {
-        self.why.get(&region).copied().flatten()
+    pub(super) fn last_cause(&self, region: RegionId) -> Option<EventId> {
+        self.last_cause.get(&region).copied().flatten()
     }
 
     /// The time of the next patrol; `may_schedule` tells whether another operator may run.
@@ -144,12 +144,12 @@ impl Patrol {
         before.unwrap_or_default()
     }
 
-    pub(super) fn report(&mut self, region: RegionId, blockage: Blockage) {
+    pub(super) fn set_reported(&mut self, region: RegionId, blockage: Blockage) {
         self.reported.insert(region, blockage);
     }
 
     /// A current blockage of the region to report, if the one reported last no longer holds.
-    pub(super) fn outdated(&self, region: RegionId) -> Option<Blockage> {
+    pub(super) fn blockage_to_report(&self, region: RegionId) -> Option<Blockage> {
         let last = self.reported.get(&region)?;
         let current = self.blockages(region);
         let holds =
@@ -176,19 +176,19 @@ mod tests {
     fn a_patrol_comes_ten_milliseconds_after_the_first_change() {
         let mut patrol = Patrol::default();
         assert_eq!(patrol.next_due(true), None);
-        patrol.mark(Millis(100), RegionId(2), None);
-        patrol.mark(Millis(105), RegionId(1), Some(EventId(7)));
+        patrol.queue_check(Millis(100), RegionId(2), None);
+        patrol.queue_check(Millis(105), RegionId(1), Some(EventId(7)));
         assert_eq!(patrol.next_due(true), Some(Millis(110)));
         assert_eq!(patrol.take_batch(Millis(110), true), [RegionId(1), RegionId(2)].into());
         assert_eq!(patrol.next_due(true), None);
-        assert_eq!(patrol.why(RegionId(1)), Some(EventId(7)));
+        assert_eq!(patrol.last_cause(RegionId(1)), Some(EventId(7)));
     }
 
     #[test]
     fn many_changes_are_visited_in_batches() {
         let mut patrol = Patrol::default();
         for region in 0..300 {
-            patrol.mark(Millis(0), RegionId(region), None);
+            patrol.queue_check(Millis(0), RegionId(region), None);
         }
         assert_eq!(patrol.take_batch(Millis(10), true).len(), 128);
         assert_eq!(patrol.next_due(true), Some(Millis(20)));
@@ -197,7 +197,7 @@ mod tests {
     #[test]
     fn a_region_that_waits_for_a_store_is_visited_then_and_not_before() {
         let mut patrol = Patrol::default();
-        patrol.wait(RegionId(1), Millis(4_000));
+        patrol.recheck_at(RegionId(1), Millis(4_000));
         assert_eq!(patrol.next_due(true), Some(Millis(4_000)));
         assert!(patrol.take_batch(Millis(3_999), true).is_empty());
         assert_eq!(patrol.take_batch(Millis(4_000), true), [RegionId(1)].into());

@@ -4,13 +4,13 @@
 use super::Pd;
 use super::builder::steps_toward;
 use super::region_tree::RegionInfo;
-use super::scheduling::Plan;
+use super::scheduling::OperatorPlan;
 use super::steps::OpStep;
 use crate::base::ids::{EventId, Millis, PeerId, RegionId};
 use crate::base::region::{Key, Peer};
 use crate::proto::command::SplitPolicy;
 use crate::proto::event::{EventLog, OperatorEnd, OperatorName};
-use crate::proto::message::{AskSplit, Schedule, SplitId};
+use crate::proto::message::{AskSplit, ScheduleRequest, SplitId};
 use crate::proto::refusal::Refusal;
 
 impl Pd {
@@ -28,16 +28,16 @@ impl Pd {
         };
         let parts: Vec<SplitId> = request.keys.iter().map(|_| allocate_part()).collect();
         let new = parts.iter().map(|part| part.region);
-        self.merging.note_split(now, new.chain([request.region.id]));
+        self.merge_checker.note_split(now, new.chain([request.region.id]));
         Some(parts)
     }
 
     pub(super) fn check_split(&self, region: RegionId) -> Result<(), Refusal> {
-        let info = self.info(region)?;
+        let info = self.region_info(region)?;
         if info.region.in_joint_state() {
             return Err(Refusal::SplitInJointState);
         }
-        self.check_admin(info)
+        self.check_replaceable(info)
     }
 
     /// `operator add split-region`.
@@ -53,7 +53,7 @@ impl Pd {
         self.end_operator(now, region, OperatorEnd::Replaced, Some(cause), events);
         let info = self.regions.get(region).expect("checked: the region is in the cache");
         let plan = split_plan(info, OperatorName::AdminSplitRegion, policy, keys.to_vec());
-        self.start(now, region, plan, vec![cause], events);
+        self.start_operator(now, region, plan, vec![cause], events);
     }
 
     /// Checks that two regions may be merged. Both have to be complete and healthy, since every
@@ -64,14 +64,14 @@ impl Pd {
         source: RegionId,
         target: RegionId,
     ) -> Result<(), Refusal> {
-        let (source, target) = (self.info(source)?, self.info(target)?);
+        let (source, target) = (self.region_info(source)?, self.region_info(target)?);
         for info in [source, target] {
             let is_healthy = info.down_peers.is_empty() && info.pending_peers.is_empty();
             if !is_healthy || self.fit(info).is_none_or(|fit| !fit.is_satisfied()) {
                 return Err(Refusal::AbnormalPeer(info.id()));
             }
         }
-        if !source.region.is_next_to(&target.region) {
+        if !source.region.is_adjacent_to(&target.region) {
             return Err(Refusal::NotAdjacent);
         }
         if source.region.in_joint_state() || target.region.in_joint_state() {
@@ -89,8 +89,8 @@ impl Pd {
         {
             return Err(Refusal::OperatorExists(source.id()));
         }
-        self.check_admin(source)?;
-        self.check_admin(target)
+        self.check_replaceable(source)?;
+        self.check_replaceable(target)
     }
 
     /// `operator add merge-region`.
@@ -139,8 +139,8 @@ impl Pd {
         let plans = [(source, steps), (target, vec![merge(true)])];
         for (region, steps) in plans {
             let brief = format!("merge: region {source} to {target}");
-            let plan = Plan { name, brief, steps, change: None };
-            self.start(now, region, plan, causes.to_vec(), events);
+            let plan = OperatorPlan { name, brief, steps, change: None };
+            self.start_operator(now, region, plan, causes.to_vec(), events);
         }
     }
 
@@ -152,12 +152,12 @@ impl Pd {
         region: RegionId,
         keys: Vec<Key>,
         events: &mut EventLog,
-    ) -> Option<Schedule> {
+    ) -> Option<ScheduleRequest> {
         let info = self.regions.get(region)?;
         let plan = split_plan(info, OperatorName::RuleSplitRegion, SplitPolicy::UseKey, keys);
-        let causes = self.occasion(region, events).into_iter().collect();
-        self.start(now, region, plan, causes, events);
-        self.push(now, region, events)
+        let causes = self.check_cause(region, events).into_iter().collect();
+        self.start_operator(now, region, plan, causes, events);
+        self.push_operator(now, region, events)
     }
 }
 
@@ -168,7 +168,7 @@ fn matched_members(
     target: &RegionInfo,
     mut allocate_id: impl FnMut() -> PeerId,
 ) -> Option<Vec<Peer>> {
-    if source.region.is_on_stores_of(&target.region) {
+    if source.region.is_on_same_stores(&target.region) {
         return None;
     }
     let matched = target.region.peers.iter().map(|peer| {
@@ -179,7 +179,12 @@ fn matched_members(
 }
 
 /// The plan of a split operator. PD: `create_operator.go:CreateSplitRegionOperator`.
-fn split_plan(info: &RegionInfo, name: OperatorName, policy: SplitPolicy, keys: Vec<Key>) -> Plan {
+fn split_plan(
+    info: &RegionInfo,
+    name: OperatorName,
+    policy: SplitPolicy,
+    keys: Vec<Key>,
+) -> OperatorPlan {
     let mut brief = format!("split: region {} use policy {policy}", info.id());
     if !keys.is_empty() {
         let shown: Vec<String> = keys.iter().map(Key::to_string).collect();
@@ -187,5 +192,5 @@ fn split_plan(info: &RegionInfo, name: OperatorName, policy: SplitPolicy, keys: 
     }
     let (start, end) = (info.region.start.clone(), info.region.end.clone());
     let steps = vec![OpStep::SplitRegion { start, end, policy, keys }];
-    Plan { name, brief, steps, change: None }
+    OperatorPlan { name, brief, steps, change: None }
 }

@@ -81,7 +81,7 @@ impl Pd {
     /// The regions of its cache that a check lists, by ascending id.
     pub fn regions_with(&self, check: RegionCheck) -> impl Iterator<Item = &RegionInfo> {
         self.regions().filter(move |info| {
-            self.wanted_members(info).is_some_and(|wanted| self.shows(info, wanted, check))
+            self.wanted_members(info).is_some_and(|wanted| self.matches_check(info, wanted, check))
         })
     }
 
@@ -94,7 +94,8 @@ impl Pd {
             for check in RegionCheck::ALL {
                 // Only this check looks up the store of each member, which takes most of the time.
                 let may_match = has_offline || check != RegionCheck::OfflinePeer;
-                counts.0[check as usize] += u64::from(may_match && self.shows(info, wanted, check));
+                counts.0[check as usize] +=
+                    u64::from(may_match && self.matches_check(info, wanted, check));
             }
         }
         counts
@@ -109,7 +110,7 @@ impl Pd {
     }
 
     /// Whether `check` lists a region whose rules ask for `wanted` members.
-    fn shows(&self, info: &RegionInfo, wanted: u64, check: RegionCheck) -> bool {
+    fn matches_check(&self, info: &RegionInfo, wanted: u64, check: RegionCheck) -> bool {
         let members = &info.region.peers;
         match check {
             RegionCheck::MissPeer => (members.len() as u64) < wanted,

@@ -118,14 +118,14 @@ pub(super) struct RegionChange {
 
 impl RegionChange {
     /// Whether the region should be checked against its rules again.
-    pub(super) fn matters(&self) -> bool {
+    pub(super) fn needs_check(&self) -> bool {
         self.meta || self.leader || self.health
     }
 }
 
 /// The number and size of the regions that list a member on a store.
 #[derive(Clone, Copy, Debug, Default)]
-struct Held {
+struct StoreTotals {
     regions: u64,
     mib: u64,
 }
@@ -135,7 +135,7 @@ struct Held {
 pub(super) struct RegionTree {
     by_id: SortedMap<RegionId, RegionInfo>,
     by_start: SortedMap<Key, RegionId>,
-    held_by: SortedMap<StoreId, Held>,
+    totals: SortedMap<StoreId, StoreTotals>,
     leaders_on: SortedMap<StoreId, SortedSet<RegionId>>,
 }
 
@@ -165,12 +165,12 @@ impl RegionTree {
 
     /// The number of regions that list a member on `store`. PD: `GetStoreRegionCount`.
     pub(super) fn count_on(&self, store: StoreId) -> u64 {
-        self.held_by.get(&store).map_or(0, |held| held.regions)
+        self.totals.get(&store).map_or(0, |held| held.regions)
     }
 
     /// Their size in MiB. PD: `GetStoreRegionSize`.
     pub(super) fn size_on(&self, store: StoreId) -> u64 {
-        self.held_by.get(&store).map_or(0, |held| held.mib)
+        self.totals.get(&store).map_or(0, |held| held.mib)
     }
 
     pub(super) fn leaders_on(&self, store: StoreId) -> &SortedSet<RegionId> {
@@ -221,7 +221,7 @@ impl RegionTree {
             self.forget(*id);
         }
         change.evicted = overlapped;
-        self.note_leader(&info);
+        self.update_leader_index(&info);
 
         // The index by range and the stores' totals change only with the metadata or the size.
         let is_resized = |old: &RegionInfo| old.approximate_size_mib != info.approximate_size_mib;
@@ -304,7 +304,7 @@ impl RegionTree {
     }
 
     /// Updates the index of leaders by store.
-    fn note_leader(&mut self, info: &RegionInfo) {
+    fn update_leader_index(&mut self, info: &RegionInfo) {
         let id = info.id();
         if let Some(old) = self.by_id.get(&id).and_then(|cached| cached.leader) {
             self.leaders_on.entry(old.store).or_default().remove(&id);
@@ -317,7 +317,7 @@ impl RegionTree {
     /// Adds a region to the indexes by id and range, and to its stores' totals.
     fn insert(&mut self, info: RegionInfo) {
         for peer in &info.region.peers {
-            let held = self.held_by.entry(peer.store).or_default();
+            let held = self.totals.entry(peer.store).or_default();
             held.regions += 1;
             held.mib += info.approximate_size_mib;
         }
@@ -333,8 +333,8 @@ impl RegionTree {
         };
         self.by_start.remove(&info.region.start);
         for peer in &info.region.peers {
-            let held = self.held_by.get_mut(&peer.store).expect("counted when it was inserted");
-            assert!(0 < held.regions, "store {} holds no region", peer.store);
+            let held = self.totals.get_mut(&peer.store).expect("counted when it was inserted");
+            assert!(held.regions > 0, "store {} holds no region", peer.store);
             held.regions -= 1;
             held.mib -= info.approximate_size_mib;
         }
@@ -392,7 +392,7 @@ mod tests {
             assert_eq!(tree.put(reported(older, 9)), None, "{epoch:?}");
         }
         assert_eq!(tree.put(reported(newer.clone(), 6)), None);
-        assert!(!tree.put(reported(newer, 8)).expect("a newer term").matters());
+        assert!(!tree.put(reported(newer, 8)).expect("a newer term").needs_check());
     }
 
     #[test]

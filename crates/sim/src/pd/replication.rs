@@ -13,7 +13,7 @@ use super::stores::{IdAllocator, StoreRecord, StoreTable};
 use crate::base::ids::{EventId, MINUTE, Millis, StoreId};
 use crate::base::region::Key;
 use crate::base::store::{Engine, StoreState};
-use crate::proto::event::{EventKind, EventLog, Subject};
+use crate::proto::event::{EventKind, EventLog, EventSubject};
 use crate::proto::message::{Integrity, RegionReplication};
 use crate::proto::replication::{DrState, DrStatus, ReplicationMode, ReplicationOption};
 
@@ -60,7 +60,7 @@ impl Default for Replication {
 
 /// The stores with voters in each data centre, by whether they are up or down.
 #[derive(Debug, Default)]
-struct Census {
+struct DrStoreCounts {
     primary_up: Vec<StoreId>,
     primary_down: u64,
     dr_up: u64,
@@ -153,7 +153,7 @@ impl Replication {
         let Some(status) = self.status.clone() else { return };
         self.next_tick = now.after(TICK_MS);
 
-        let census = self.census(now, stores, regions);
+        let census = self.count_stores(now, stores, regions);
         let can_sync = self.can_sync(&census);
         let up = census.primary_up.clone();
         let is_centre_lost = !can_sync && self.has_majority(&census);
@@ -163,9 +163,13 @@ impl Replication {
             DrState::Sync if is_centre_lost => Some((DrState::AsyncWait, up)),
             DrState::AsyncWait if can_sync => Some((DrState::Sync, Vec::new())),
             DrState::AsyncWait if status.available_stores != up => Some((DrState::AsyncWait, up)),
-            DrState::AsyncWait if self.all_know(&up, &status) => Some((DrState::Async, up)),
+            DrState::AsyncWait if self.have_all_confirmed(&up, &status) => {
+                Some((DrState::Async, up))
+            }
             DrState::Async if can_sync => Some((DrState::SyncRecover, Vec::new())),
-            DrState::Async if status.available_stores != up && self.all_know(&up, &status) => {
+            DrState::Async
+                if status.available_stores != up && self.have_all_confirmed(&up, &status) =>
+            {
                 Some((DrState::Async, up))
             }
             DrState::SyncRecover if is_centre_lost => Some((DrState::Async, up)),
@@ -178,7 +182,8 @@ impl Replication {
         };
 
         if let Some((state, available)) = next {
-            let records = stores.keys().filter_map(|store| events.latest(Subject::Record(*store)));
+            let records =
+                stores.keys().filter_map(|store| events.latest(EventSubject::Record(*store)));
             let causes: Vec<EventId> = records.max().into_iter().chain([status.cause]).collect();
             self.switch(now, state, available, causes, ids, events);
         }
@@ -205,12 +210,17 @@ impl Replication {
 
     /// Counts the stores of each data centre. Those without a voter do not count: empty ones, and
     /// TiFlash. PD: `checkStoreStatus`.
-    fn census(&self, now: Millis, stores: &StoreTable, regions: &RegionTree) -> Census {
-        let mut census = Census::default();
+    fn count_stores(
+        &self,
+        now: Millis,
+        stores: &StoreTable,
+        regions: &RegionTree,
+    ) -> DrStoreCounts {
+        let mut census = DrStoreCounts::default();
         let counts = |store: &&StoreRecord| {
             store.state != StoreState::Tombstone
                 && store.meta.engine == Engine::TiKv
-                && 0 < regions.count_on(store.meta.id)
+                && regions.count_on(store.meta.id) > 0
         };
         for store in stores.values().filter(counts) {
             let is_down = store.silence_ms(now) >= self.wait_store_ms;
@@ -227,22 +237,22 @@ impl Replication {
     }
 
     /// Whether every region has a voter in each data centre.
-    fn can_sync(&self, census: &Census) -> bool {
+    fn can_sync(&self, census: &DrStoreCounts) -> bool {
         census.primary_down < self.primary_replicas
             && census.dr_down < self.dr_replicas
             && !census.primary_up.is_empty()
-            && 0 < census.dr_up
+            && census.dr_up > 0
     }
 
     /// Whether every region has a majority of its voters. If not, nothing PD says would help.
-    fn has_majority(&self, census: &Census) -> bool {
+    fn has_majority(&self, census: &DrStoreCounts) -> bool {
         let up = self.primary_replicas.saturating_sub(census.primary_down)
             + self.dr_replicas.saturating_sub(census.dr_down);
         2 * up > self.primary_replicas + self.dr_replicas
     }
 
     /// Whether all these stores have confirmed the state. PD: `drCheckStoreStateUpdated`.
-    fn all_know(&self, stores: &[StoreId], status: &DrStatus) -> bool {
+    fn have_all_confirmed(&self, stores: &[StoreId], status: &DrStatus) -> bool {
         let knows = |store: &StoreId| self.acknowledged.get(store) == Some(&status.state_id);
         stores.iter().all(knows)
     }

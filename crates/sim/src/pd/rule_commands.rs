@@ -6,8 +6,8 @@ use std::sync::Arc;
 use super::Pd;
 use crate::base::ids::{EventId, Millis};
 use crate::base::limits::Limit;
-use crate::base::sorted::Order;
-use crate::proto::config_fault::{ConfigFault, Unsupported};
+use crate::base::sorted::StableSort;
+use crate::proto::config_error::{ConfigError, Unsupported};
 use crate::proto::placement::{Rule, RuleChange, RuleGroup, RuleRole};
 use crate::proto::refusal::Refusal;
 
@@ -15,12 +15,12 @@ impl Pd {
     /// All rule groups, in the order in which they are applied.
     pub fn rule_groups(&self) -> Vec<RuleGroup> {
         let mut groups: Vec<RuleGroup> = self.rules.groups().into_values().collect();
-        groups.order_by_key(|group| group.index);
+        groups.stable_sort_by_key(|group| group.index);
         groups
     }
 
     pub(crate) fn rules_after(&self, change: &RuleChange) -> Vec<Arc<Rule>> {
-        self.rules.changed(change, None).all().to_vec()
+        self.rules.with_change(change, None).all().to_vec()
     }
 
     /// Checks each rule that a change writes, and then the whole list of rules that would result.
@@ -33,7 +33,7 @@ impl Pd {
                 self.check_rule(&rule.group.id, rule)?;
             }
             RuleChange::Batch(rules) => {
-                let mut written = rules.iter().filter(|rule| 0 < rule.count);
+                let mut written = rules.iter().filter(|rule| rule.count > 0);
                 written.try_for_each(|rule| self.check_rule(&rule.group.id, rule))?;
             }
             RuleChange::SetBundles { bundles, .. } => {
@@ -47,7 +47,7 @@ impl Pd {
             | RuleChange::DeleteGroup(_)
             | RuleChange::DeleteBundle(_) => {}
         }
-        Ok(self.rules.changed(change, None).check()?)
+        Ok(self.rules.with_change(change, None).check()?)
     }
 
     /// Checks one rule by itself. PD: `RuleManager.AdjustRule`.
@@ -73,16 +73,16 @@ impl Pd {
         } else if !has_store && !self.stores.is_empty() {
             format!("rule '{id}' from rule group '{group}' can not match any store")
         } else if rule.role != RuleRole::Learner && rule.allows_tiflash() {
-            return Err(ConfigFault::NotSimulated(Unsupported::TiflashVoters).into());
+            return Err(ConfigError::NotSimulated(Unsupported::TiflashVoters).into());
         } else {
             return Limit::RuleCount.check(*count).map_err(Refusal::Limit);
         };
-        Err(ConfigFault::RuleContent(fault).into())
+        Err(ConfigError::RuleContent(fault).into())
     }
 
     pub(super) fn change_rules(&mut self, now: Millis, change: &RuleChange, cause: EventId) {
-        self.rules = self.rules.changed(change, Some(cause));
-        self.mark_all(now, Some(cause));
+        self.rules = self.rules.with_change(change, Some(cause));
+        self.recheck_all_regions(now, Some(cause));
     }
 
     /// Checks a change of `max-replicas`, `location-labels` or `isolation-level`. PD copies them
@@ -100,8 +100,8 @@ impl Pd {
         let covers_all = |rule: &&Rule| rule.start.is_empty() && rule.end.is_empty();
         match self.rules.default_rule().filter(covers_all) {
             _ if new == *old => Ok(()),
-            None => Err(ConfigFault::NoDefaultRule.into()),
-            Some(rule) if !agrees(rule, old) => Err(ConfigFault::DefaultRuleDiffers.into()),
+            None => Err(ConfigError::NoDefaultRule.into()),
+            Some(rule) if !matches_config(rule, old) => Err(ConfigError::DefaultRuleDiffers.into()),
             Some(_) => Ok(()),
         }
     }
@@ -115,19 +115,19 @@ impl Pd {
         change: impl Fn(&mut Rule),
     ) {
         if let Some(rule) = self.rules.default_rule()
-            && agrees(rule, &self.rules.config)
+            && matches_config(rule, &self.rules.config)
         {
             let mut rule = Rule { set_by: Some(cause), ..rule.clone() };
             change(&mut rule);
             self.rules.set(rule);
         }
         change(&mut self.rules.config);
-        self.mark_all(now, Some(cause));
+        self.recheck_all_regions(now, Some(cause));
     }
 }
 
 /// Whether a rule has the count, location labels and isolation level of the configuration.
-fn agrees(rule: &Rule, config: &Rule) -> bool {
+fn matches_config(rule: &Rule, config: &Rule) -> bool {
     rule.count == config.count
         && rule.location_labels == config.location_labels
         && rule.isolation_level == config.isolation_level

@@ -6,8 +6,8 @@ use std::sync::Arc;
 use crate::base::ids::{EventId, TableId};
 use crate::base::limits::MAX_CUSTOM_RULES;
 use crate::base::region::{Key, Region};
-use crate::base::sorted::{Order, SortedMap};
-use crate::proto::config_fault::ConfigFault;
+use crate::base::sorted::{SortedMap, StableSort};
+use crate::proto::config_error::ConfigError;
 use crate::proto::placement::{Rule, RuleChange, RuleGroup, RuleRole};
 
 /// How many replicas a new PD wants. PD: `defaultMaxReplicas`.
@@ -40,12 +40,12 @@ impl RuleSet {
         // TiDB configures this group when it starts, before it has any rule.
         let tiflash = Rule::tiflash(TableId(0), 0, None).group;
         let mut set = RuleSet {
-            config: config.unwrap_or_else(|| Rule::default_of(DEFAULT_MAX_REPLICAS)),
+            config: config.unwrap_or_else(|| Rule::pd_default(DEFAULT_MAX_REPLICAS)),
             rules: rules.into_iter().map(Arc::new).collect(),
             ranges: Vec::new(),
             groups: [(tiflash.id.clone(), tiflash)].into(),
         };
-        set.arrange();
+        set.rebuild_ranges();
         set
     }
 
@@ -69,13 +69,13 @@ impl RuleSet {
     }
 
     /// The rules after a change, unchecked. PD: `ruleConfigPatch`.
-    pub(super) fn changed(&self, change: &RuleChange, cause: Option<EventId>) -> RuleSet {
+    pub(super) fn with_change(&self, change: &RuleChange, cause: Option<EventId>) -> RuleSet {
         let mut new = RuleSet { groups: self.groups(), ..self.clone() };
         // Replaces the rule of the same name; a count of 0 only deletes it.
         let write = |new: &mut RuleSet, group: &str, rule: &Rule| {
             let rule = Rule { group: RuleGroup::named(group), set_by: cause, ..rule.clone() };
             new.rules.retain(|existing| existing.name() != rule.name());
-            if 0 < rule.count {
+            if rule.count > 0 {
                 new.rules.push(Arc::new(Rule { table: self.table_of(&rule), ..rule }));
             }
         };
@@ -118,7 +118,7 @@ impl RuleSet {
             let group = new.groups.get(&rule.group.id).cloned();
             Arc::make_mut(rule).group = group.unwrap_or_else(|| RuleGroup::named(&rule.group.id));
         }
-        new.arrange();
+        new.rebuild_ranges();
         new
     }
 
@@ -137,17 +137,17 @@ impl RuleSet {
     }
 
     /// Checks that every key can have one leader. PD: `buildRuleList`, `checkApplyRules`.
-    pub(super) fn check(&self) -> Result<(), ConfigFault> {
+    pub(super) fn check(&self) -> Result<(), ConfigError> {
         if self.rules.is_empty() {
-            return Err(ConfigFault::RuleList("no rule left".to_owned()));
+            return Err(ConfigError::RuleList("no rule left".to_owned()));
         }
-        if MAX_CUSTOM_RULES < self.rules.iter().filter(|rule| rule.is_custom()).count() {
-            return Err(ConfigFault::TooManyRules);
+        if self.rules.iter().filter(|rule| rule.is_custom()).count() > MAX_CUSTOM_RULES {
+            return Err(ConfigError::TooManyRules);
         }
         for (index, RuleRange { start, rules }) in self.ranges.iter().enumerate() {
             let fault = if rules.is_empty() {
                 "no rule"
-            } else if 1 < rules.iter().filter(|rule| rule.role == RuleRole::Leader).count() {
+            } else if rules.iter().filter(|rule| rule.role == RuleRole::Leader).count() > 1 {
                 "multiple leader replicas"
             } else if !rules.iter().any(|rule| rule.role.allows_leader()) {
                 "needs at least one leader or voter"
@@ -155,7 +155,7 @@ impl RuleSet {
                 continue;
             };
             let end = self.ranges.get(index + 1).map(|next| next.start.clone()).unwrap_or_default();
-            return Err(ConfigFault::RuleList(format!("{fault} for range {{{start}, {end}}}")));
+            return Err(ConfigError::RuleList(format!("{fault} for range {{{start}, {end}}}")));
         }
         Ok(())
     }
@@ -170,7 +170,7 @@ impl RuleSet {
             Arc::make_mut(existing).group = rule.group.clone();
         }
         self.rules.push(Arc::new(rule));
-        self.arrange();
+        self.rebuild_ranges();
     }
 
     /// Replaces the rules of a table's placement policy; an empty list removes the policy. Returns
@@ -182,7 +182,7 @@ impl RuleSet {
         }
         self.delete_groups(|id| id == group);
         self.rules.extend(rules.into_iter().map(Arc::new));
-        self.arrange();
+        self.rebuild_ranges();
         true
     }
 
@@ -195,11 +195,11 @@ impl RuleSet {
     ) -> (Key, Key) {
         let rule = Rule::tiflash(table, count, cause);
         let range = (rule.start.clone(), rule.end.clone());
-        if 0 < count {
+        if count > 0 {
             self.set(rule);
         } else {
             self.rules.retain(|existing| existing.name() != rule.name());
-            self.arrange();
+            self.rebuild_ranges();
         }
         range
     }
@@ -215,23 +215,23 @@ impl RuleSet {
 
     /// The rules for a key, in order.
     pub fn at(&self, key: &Key) -> &[Arc<Rule>] {
-        &self.ranges[self.place_of(key)].rules
+        &self.ranges[self.range_index(key)].rules
     }
 
     /// The start of the range of equal rules that contains `key`.
     pub(crate) fn start_at(&self, key: &Key) -> &Key {
-        &self.ranges[self.place_of(key)].start
+        &self.ranges[self.range_index(key)].start
     }
 
     /// The index of the range that contains `key`. There is one: the first begins at the first key.
-    fn place_of(&self, key: &Key) -> usize {
+    fn range_index(&self, key: &Key) -> usize {
         self.ranges.partition_point(|range| range.start <= *key) - 1
     }
 
     /// Where rules begin or end inside a region. PD: `RuleManager.GetSplitKeys`.
-    pub(crate) fn edges_inside(&self, region: &Region) -> Vec<Key> {
+    pub(crate) fn split_keys(&self, region: &Region) -> Vec<Key> {
         let edges =
-            self.ranges[self.place_of(&region.start) + 1..].iter().map(|range| &range.start);
+            self.ranges[self.range_index(&region.start) + 1..].iter().map(|range| &range.start);
         edges.take_while(|edge| region.contains(edge)).cloned().collect()
     }
 
@@ -242,20 +242,20 @@ impl RuleSet {
 
     /// Sorts the rules and finds the ranges in which the same ones hold.
     /// PD: `compareRule`, `buildRuleList`.
-    fn arrange(&mut self) {
-        self.rules.order_by(|a, b| place(a).cmp(&place(b)));
+    fn rebuild_ranges(&mut self) {
+        self.rules.stable_sort_by(|a, b| sort_key(a).cmp(&sort_key(b)));
         let rules = &self.rules;
 
         // The rules in force change only where one starts or ends.
         let first = Key::default();
         let edges = rules.iter().flat_map(|rule| [&rule.start, &rule.end]);
         let mut edges: Vec<&Key> = edges.chain([&first]).collect();
-        edges.order();
+        edges.stable_sort();
         edges.dedup();
 
         // Sweep over these keys, keeping the indexes of the active rules in order.
         let mut by_start: Vec<usize> = (0..rules.len()).collect();
-        by_start.order_by_key(|index| &rules[*index].start);
+        by_start.stable_sort_by_key(|index| &rules[*index].start);
         let mut by_start = by_start.into_iter().peekable();
         let mut active: Vec<usize> = Vec::new();
         let mut ranges = Vec::new();
@@ -264,7 +264,7 @@ impl RuleSet {
             while let Some(index) = by_start.next_if(|index| rules[*index].start <= *edge) {
                 active.insert(active.partition_point(|other| *other < index), index);
             }
-            let rules = applied(active.iter().map(|index| &rules[*index]));
+            let rules = without_overridden(active.iter().map(|index| &rules[*index]));
             ranges.push(RuleRange { start: edge.clone(), rules });
         }
         self.ranges = ranges;
@@ -272,14 +272,14 @@ impl RuleSet {
 }
 
 /// The key by which rules are sorted.
-fn place(rule: &Rule) -> (u64, &str, u64, &str) {
+fn sort_key(rule: &Rule) -> (u64, &str, u64, &str) {
     (rule.group.index, &rule.group.id, rule.index, &rule.id)
 }
 
 /// Drops the overridden ones from the sorted rules of a range. An overriding group replaces all
 /// earlier groups, and an overriding rule the earlier ones of its group.
 /// PD: `prepareRulesForApply`.
-fn applied<'a>(rules: impl Iterator<Item = &'a Arc<Rule>>) -> Vec<Arc<Rule>> {
+fn without_overridden<'a>(rules: impl Iterator<Item = &'a Arc<Rule>>) -> Vec<Arc<Rule>> {
     let mut applied: Vec<Arc<Rule>> = Vec::new();
     let mut group = None;
     let mut group_start = 0;
@@ -309,7 +309,7 @@ mod tests {
     }
 
     fn with_tables(tables: &[(u64, u64)]) -> RuleSet {
-        let mut rules = RuleSet::new(vec![Rule::default_of(3)]);
+        let mut rules = RuleSet::new(vec![Rule::pd_default(3)]);
         for (table, count) in tables {
             rules.set_tiflash(TableId(*table), *count, None);
         }
@@ -341,7 +341,7 @@ mod tests {
         assert_eq!(counts(Key::default(), Key::default()), None);
         assert_eq!(counts(Key::default(), row(44, 1)), Some(vec![3]));
         let whole = table_region(row(45, 1), row(47, 9));
-        assert_eq!(rules.edges_inside(&whole).len(), 2, "the end of 45, the rows of 47");
+        assert_eq!(rules.split_keys(&whole).len(), 2, "the end of 45, the rows of 47");
     }
 
     #[test]
@@ -358,7 +358,7 @@ mod tests {
             id: "table_rule_45_0".to_owned(),
             start: Key::table_prefix(TableId(45)),
             end: Key::table_prefix(TableId(46)),
-            ..Rule::default_of(5)
+            ..Rule::pd_default(5)
         };
         rules.set(policy.clone());
         let ids = |rules: &RuleSet| -> Vec<String> {

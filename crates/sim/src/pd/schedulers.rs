@@ -11,16 +11,16 @@ use super::Pd;
 use super::balance_leader::next_interval;
 use super::operator::OperatorKind;
 use super::region_tree::RegionInfo;
-use super::scheduling::Plan;
+use super::scheduling::OperatorPlan;
 use crate::base::ids::{EventId, Millis, RegionId, SECOND, StoreId};
 use crate::base::limits::MAX_SPAN_MS;
 use crate::base::region::PeerRole;
 use crate::base::release::{DefaultSchedulers, PdCommands};
 use crate::base::store::{Engine, StoreState};
 use crate::proto::command::Scheduler;
-use crate::proto::config_fault::ConfigFault;
+use crate::proto::config_error::ConfigError;
 use crate::proto::event::{EventLog, OperatorName};
-use crate::proto::message::Schedule;
+use crate::proto::message::ScheduleRequest;
 use crate::proto::refusal::Refusal;
 use crate::proto::setting::SchedulerKind;
 
@@ -112,7 +112,7 @@ impl Pd {
             names.push("balance-leader-scheduler");
         }
         names.push("balance-hot-region-scheduler");
-        let by_release: &[&str] = match self.knobs.shown().default_schedulers {
+        let by_release: &[&str] = match self.behaviors.for_display().default_schedulers {
             DefaultSchedulers::Balance => &[],
             DefaultSchedulers::SplitBucket => &["split-bucket-scheduler"],
             DefaultSchedulers::Witness => {
@@ -159,11 +159,11 @@ impl Pd {
 
     /// Whether a scheduler may create operators now.
     pub(super) fn is_active(&self, now: Millis, kind: SchedulerKind) -> bool {
-        self.may_patrol() && self.check_runs(kind).is_ok() && !self.is_paused(now, kind)
+        self.may_patrol() && self.check_scheduler_runs(kind).is_ok() && !self.is_paused(now, kind)
     }
 
     /// Checks that a scheduler has been added, and is loaded.
-    pub(super) fn check_runs(&self, kind: SchedulerKind) -> Result<(), ConfigFault> {
+    pub(super) fn check_scheduler_runs(&self, kind: SchedulerKind) -> Result<(), ConfigError> {
         let runs = match kind {
             SchedulerKind::BalanceLeader => self.schedulers.balances_leaders(),
             SchedulerKind::BalanceRegion => self.schedulers.balances_regions(),
@@ -172,14 +172,14 @@ impl Pd {
         if runs && self.is_loaded(kind.name()) {
             Ok(())
         } else {
-            Err(ConfigFault::SchedulerNotFound)
+            Err(ConfigError::SchedulerNotFound)
         }
     }
 
-    pub(super) fn check_evict_batch(&self, batch: u64) -> Result<(), ConfigFault> {
-        self.check_offered(PdCommands::EvictBatch, "evict-leader-scheduler set batch", "8.3.0")?;
-        self.check_runs(SchedulerKind::EvictLeader)?;
-        if (1..=10).contains(&batch) { Ok(()) } else { Err(ConfigFault::EvictBatch) }
+    pub(super) fn check_evict_batch(&self, batch: u64) -> Result<(), ConfigError> {
+        self.check_in_release(PdCommands::EvictBatch, "evict-leader-scheduler set batch", "8.3.0")?;
+        self.check_scheduler_runs(SchedulerKind::EvictLeader)?;
+        if (1..=10).contains(&batch) { Ok(()) } else { Err(ConfigError::EvictBatch) }
     }
 
     /// Checks `scheduler add`. Adding evict-leader twice for the same store is allowed.
@@ -192,7 +192,7 @@ impl Pd {
                 Err(Refusal::SchedulerExists)
             }
             Scheduler::BalanceLeader | Scheduler::BalanceRegion => Ok(()),
-            Scheduler::EvictLeader(store) => self.record(store).map(drop),
+            Scheduler::EvictLeader(store) => self.store_record(store).map(drop),
         }
     }
 
@@ -204,7 +204,7 @@ impl Pd {
             Scheduler::EvictLeader(id) if self.schedulers.evicts(id) => SchedulerKind::EvictLeader,
             Scheduler::EvictLeader(_) => return Err(Refusal::SchedulerNotFound),
         };
-        self.check_runs(kind).or(Err(Refusal::SchedulerNotFound))
+        self.check_scheduler_runs(kind).or(Err(Refusal::SchedulerNotFound))
     }
 
     pub(super) fn add_scheduler(&mut self, now: Millis, scheduler: Scheduler, cause: EventId) {
@@ -221,7 +221,7 @@ impl Pd {
 
     /// A repair may have waited for a store that can lead, so all Regions are checked again.
     pub(super) fn on_eviction_ended(&mut self, now: Millis, cause: EventId) {
-        self.mark_all(now, Some(cause));
+        self.recheck_all_regions(now, Some(cause));
     }
 
     /// Removes a scheduler, or one store from evict-leader, which ends with its last store.
@@ -243,7 +243,7 @@ impl Pd {
         &mut self,
         now: Millis,
         events: &mut EventLog,
-        out: &mut Vec<Schedule>,
+        out: &mut Vec<ScheduleRequest>,
     ) {
         if self.schedulers.due().is_none_or(|due| now < due) {
             return;
@@ -255,17 +255,25 @@ impl Pd {
     }
 
     /// Starts a batch of leader transfers off each evicted store. Returns whether it started any.
-    fn evict_round(&mut self, now: Millis, events: &mut EventLog, out: &mut Vec<Schedule>) -> bool {
+    fn evict_round(
+        &mut self,
+        now: Millis,
+        events: &mut EventLog,
+        out: &mut Vec<ScheduleRequest>,
+    ) -> bool {
         let mut moved = false;
         for _ in 0..self.evict_batch() {
             for (from, cause) in self.schedulers.evicting.clone() {
-                if !self.is_below(OperatorKind::Leader, self.config.leader_schedule_limit) {
+                if !self.is_below_schedule_limit(
+                    OperatorKind::Leader,
+                    self.config.leader_schedule_limit,
+                ) {
                     return moved;
                 }
                 let Some((region, to)) = self.evictable(now, from) else { continue };
-                let plan = Plan::for_leader_transfer(OperatorName::EvictLeader, from, to);
-                self.start(now, region, plan, vec![cause], events);
-                out.extend(self.push(now, region, events));
+                let plan = OperatorPlan::for_leader_transfer(OperatorName::EvictLeader, from, to);
+                self.start_operator(now, region, plan, vec![cause], events);
+                out.extend(self.push_operator(now, region, events));
                 moved = true;
             }
         }
@@ -302,6 +310,6 @@ impl Pd {
         let stores = voters.map(|peer| peer.store);
         let stores =
             stores.filter(|store| can_lead(*store) && self.may_replace(info, from, *store));
-        stores.min_by_key(|store| (self.leaders_soon_on(*store), *store))
+        stores.min_by_key(|store| (self.expected_leader_count(*store), *store))
     }
 }

@@ -2,20 +2,22 @@
 //! ends the operators that repair them. A blockage is a reason why PD cannot repair a region.
 
 use super::Pd;
-use super::builder::steps_of;
+use super::builder::build_steps;
 use super::checker::{Blockage, Change, CheckResult, Repair, check};
-use super::operator::{Occasion, Operator, OperatorKind, Progress};
+use super::operator::{DispatchSource, Operator, OperatorKind, OperatorProgress};
 use super::region_tree::RegionInfo;
 use super::steps::OpStep;
 use super::strategy::ClusterInfo;
+use crate::base::causes;
 use crate::base::ids::{EventId, Millis, PeerId, RegionId, StoreId};
-use crate::base::order;
 use crate::base::region::{Peer, PeerRole};
 use crate::base::release::LostPeerRemoval;
-use crate::base::sorted::Order;
-use crate::proto::command::Load;
-use crate::proto::event::{BlockedReason, EventKind, EventLog, OperatorEnd, OperatorName, Subject};
-use crate::proto::message::Schedule;
+use crate::base::sorted::StableSort;
+use crate::proto::command::StoreLimitType;
+use crate::proto::event::{
+    BlockedReason, EventKind, EventLog, EventSubject, OperatorEnd, OperatorName,
+};
+use crate::proto::message::ScheduleRequest;
 
 /// The most MiB that a peer on a down store counts for in the store limit.
 /// PD: `storelimit.SmallRegionThreshold`.
@@ -30,7 +32,7 @@ impl Pd {
             regions: &self.regions,
             rules: &self.rules,
             limits: &self.limits,
-            knobs: &self.knobs,
+            behaviors: &self.behaviors,
             schedulers: &self.schedulers,
             config: &self.config,
         }
@@ -49,14 +51,14 @@ impl Pd {
     }
 
     /// Whether fewer operators of a kind run than its schedule limit allows.
-    pub(super) fn is_below(&self, kind: OperatorKind, limit: u64) -> bool {
+    pub(super) fn is_below_schedule_limit(&self, kind: OperatorKind, limit: u64) -> bool {
         (self.operators.iter().filter(|operator| operator.kind == kind).count() as u64) < limit
     }
 
     /// Queues every Region for a check.
-    pub(super) fn mark_all(&mut self, now: Millis, cause: Option<EventId>) {
+    pub(super) fn recheck_all_regions(&mut self, now: Millis, cause: Option<EventId>) {
         for info in self.regions.iter() {
-            self.patrol.mark(now, info.id(), cause);
+            self.patrol.queue_check(now, info.id(), cause);
         }
     }
 
@@ -65,7 +67,7 @@ impl Pd {
         &mut self,
         now: Millis,
         events: &mut EventLog,
-        out: &mut Vec<Schedule>,
+        out: &mut Vec<ScheduleRequest>,
     ) {
         let may_schedule = self.may_schedule();
         let due = self.patrol.next_due(may_schedule);
@@ -83,10 +85,10 @@ impl Pd {
         &mut self,
         now: Millis,
         events: &mut EventLog,
-        out: &mut Vec<Schedule>,
+        out: &mut Vec<ScheduleRequest>,
     ) {
         while let Some(region) = self.operators.due(now) {
-            out.extend(self.dispatch(now, region, Occasion::Push, None, events));
+            out.extend(self.dispatch(now, region, DispatchSource::Push, None, events));
         }
     }
 
@@ -96,17 +98,17 @@ impl Pd {
         &mut self,
         now: Millis,
         region: RegionId,
-        occasion: Occasion,
+        occasion: DispatchSource,
         cause: Option<EventId>,
         events: &mut EventLog,
-    ) -> Option<Schedule> {
+    ) -> Option<ScheduleRequest> {
         let progress = match self.regions.get(region) {
             Some(info) => self.operators.advance(now, info, &self.stores, occasion)?,
-            None => Progress::Ended(OperatorEnd::Canceled),
+            None => OperatorProgress::Ended(OperatorEnd::Canceled),
         };
         match progress {
-            Progress::Running(schedule) => schedule,
-            Progress::Ended(status) => {
+            OperatorProgress::Running(schedule) => schedule,
+            OperatorProgress::Ended(status) => {
                 self.end_operator(now, region, status, cause, events);
                 None
             }
@@ -114,13 +116,13 @@ impl Pd {
     }
 
     /// Sends an operator's next step to the region's leader at once.
-    pub(super) fn push(
+    pub(super) fn push_operator(
         &mut self,
         now: Millis,
         region: RegionId,
         events: &mut EventLog,
-    ) -> Option<Schedule> {
-        self.dispatch(now, region, Occasion::Push, None, events)
+    ) -> Option<ScheduleRequest> {
+        self.dispatch(now, region, DispatchSource::Push, None, events)
     }
 
     /// Ends the region's operator, if it has one, and queues the region for another check.
@@ -138,10 +140,10 @@ impl Pd {
         let kind = EventKind::OperatorEnded { region, name: operator.name, status };
         let causes = cause.into_iter().chain([operator.created_by]);
         let ended = events.emit(now, kind, causes);
-        self.patrol.mark(now, region, Some(ended));
+        self.patrol.queue_check(now, region, Some(ended));
         let merges_with = operator.merges_with();
         if status == OperatorEnd::Success {
-            self.balance_region.note(now, &operator);
+            self.balance_region.record_success(now, &operator);
         }
         self.operators.remember(now, status, operator);
 
@@ -163,7 +165,7 @@ impl Pd {
         now: Millis,
         region: RegionId,
         events: &mut EventLog,
-    ) -> Option<Schedule> {
+    ) -> Option<ScheduleRequest> {
         // One operator at a time: the region is checked again when this one has ended.
         if self.operators.get(region).is_some() {
             return None;
@@ -177,53 +179,58 @@ impl Pd {
         // other change.
         let is_limited = !self.may_schedule() && !info.region.in_joint_state();
         // Under a limit of 0 the Region's turn never comes, and splits and merges must go on.
-        if is_limited && 0 < self.config.replica_schedule_limit {
+        if is_limited && self.config.replica_schedule_limit > 0 {
             self.patrol.park(region);
             return None;
         }
 
         match check(&self.cluster_info(now), info) {
-            CheckResult::Leave => {
+            CheckResult::NothingToDo => {
                 self.emit_blockages(now, region, Vec::new(), events);
-                self.patrol.settle(region);
+                self.patrol.clear_cause(region);
                 return self.merge_if_small(now, region, events);
             }
             CheckResult::Split(keys) => return self.split_at_rules(now, region, keys, events),
-            CheckResult::Deferred(until) => self.patrol.wait(region, until),
+            CheckResult::Deferred(until) => self.patrol.recheck_at(region, until),
             CheckResult::Blocked(blockages) => self.emit_blockages(now, region, blockages, events),
             CheckResult::Repair(_) if is_limited => self.patrol.park(region),
-            CheckResult::Repair(repair) => return self.repair(now, region, repair, events),
+            CheckResult::Repair(repair) => return self.start_repair(now, region, repair, events),
         }
         None
     }
 
     /// Starts the operator for a repair, or postpones it while a store limit is used up.
     /// PD: `ExceedStoreLimit`.
-    fn repair(
+    fn start_repair(
         &mut self,
         now: Millis,
         region: RegionId,
         repair: Repair,
         events: &mut EventLog,
-    ) -> Option<Schedule> {
+    ) -> Option<ScheduleRequest> {
         let info = self.regions.get(region)?;
-        let room_at = self.room_at(now, info, repair.change);
+        let room_at = self.store_limits_allow_at(now, info, repair.change);
         if now < room_at {
-            self.patrol.wait(region, room_at);
+            self.patrol.recheck_at(region, room_at);
             return None;
         }
 
-        let causes = self.reasons(info, &repair, events);
+        let causes = self.repair_causes(info, &repair, events);
         let steps = self.steps_for(now, region, repair.change)?;
         self.emit_blockages(now, region, Vec::new(), events);
-        let plan = Plan::for_change(repair.name, repair.change, steps);
-        self.start(now, region, plan, causes, events);
-        self.push(now, region, events)
+        let plan = OperatorPlan::for_change(repair.name, repair.change, steps);
+        self.start_operator(now, region, plan, causes, events);
+        self.push_operator(now, region, events)
     }
 
     /// The earliest time at which the store limits allow the change.
-    pub(super) fn room_at(&self, now: Millis, info: &RegionInfo, change: Change) -> Millis {
-        let loads = self.loads(now, info, change);
+    pub(super) fn store_limits_allow_at(
+        &self,
+        now: Millis,
+        info: &RegionInfo,
+        change: Change,
+    ) -> Millis {
+        let loads = self.store_charges(now, info, change);
         let times = loads.map(|(store, load, size)| {
             let engine = self.stores[&store].meta.engine;
             self.limits.available_at(now, store, engine, load, size)
@@ -234,18 +241,18 @@ impl Pd {
     /// The store limits that a change is charged to, each with a size in MiB. A peer on a down
     /// store counts as small, and one on an unknown store not at all.
     /// PD: `step.go:RemovePeer.Influence`.
-    fn loads(
+    fn store_charges(
         &self,
         now: Millis,
         info: &RegionInfo,
         change: Change,
-    ) -> impl Iterator<Item = (StoreId, Load, u64)> + use<> {
+    ) -> impl Iterator<Item = (StoreId, StoreLimitType, u64)> + use<> {
         let size = info.approximate_size_mib;
-        let added = change.adds_on().map(|store| (store, Load::Add, size));
+        let added = change.adds_on().map(|store| (store, StoreLimitType::Add, size));
         let removed = change.removes().and_then(|peer| {
             let record = self.stores.get(&peer.store)?;
             let size = if record.is_down(now) { size.min(DOWN_PEER_MIB) } else { size };
-            Some((peer.store, Load::Remove, size))
+            Some((peer.store, StoreLimitType::Remove, size))
         });
         added.into_iter().chain(removed)
     }
@@ -258,15 +265,15 @@ impl Pd {
         change: Change,
     ) -> Option<Vec<OpStep>> {
         let new_peer = PeerId(if change.adds_on().is_some() { self.ids.allocate() } else { 0 });
-        steps_of(&self.cluster_info(now), self.regions.get(region)?, change, new_peer)
+        build_steps(&self.cluster_info(now), self.regions.get(region)?, change, new_peer)
     }
 
     /// Creates an operator from a plan, charges the store limits, and makes it due for a push.
-    pub(super) fn start(
+    pub(super) fn start_operator(
         &mut self,
         now: Millis,
         region: RegionId,
-        plan: Plan,
+        plan: OperatorPlan,
         causes: Vec<EventId>,
         events: &mut EventLog,
     ) {
@@ -275,8 +282,8 @@ impl Pd {
         let kind = EventKind::OperatorCreated { region, name: plan.name, steps };
         let created = events.emit(now, kind, causes);
         if let Some(change) = plan.change {
-            for (store, load, size) in self.loads(now, info, change) {
-                self.limits.take(now, store, self.stores[&store].meta.engine, load, size);
+            for (store, load, size) in self.store_charges(now, info, change) {
+                self.limits.charge(now, store, self.stores[&store].meta.engine, load, size);
             }
         }
 
@@ -284,41 +291,41 @@ impl Pd {
         // Old releases stop halfway when they charge a store without a record (pd#5279).
         if let Some(Change::Remove(Peer { store, .. })) = plan.change
             && !self.stores.contains_key(&store)
-            && !self.knobs.is(LostPeerRemoval::AtOnce)
+            && !self.behaviors.is(LostPeerRemoval::AtOnce)
         {
-            operator.delivery = self.knobs.read();
+            operator.delivery = self.behaviors.read();
             events.emit(now, EventKind::OperatorNotSent { region, store }, [created]);
         }
         self.operators.add(operator);
     }
 
     /// The events that made the region need this repair, nearest first.
-    fn reasons(&self, info: &RegionInfo, repair: &Repair, events: &EventLog) -> Vec<EventId> {
+    fn repair_causes(&self, info: &RegionInfo, repair: &Repair, events: &EventLog) -> Vec<EventId> {
         let mut reasons: Vec<EventId> = repair.rule_set_by.into_iter().collect();
         match repair.change {
             Change::Remove(peer)
             | Change::SetRole(peer, _)
             | Change::Replace { old: peer, .. }
             | Change::TakeOver { old: peer, .. } => {
-                reasons.extend(history_of(events, info.id(), peer));
+                reasons.extend(member_history(events, info.id(), peer));
             }
             Change::Add { .. } | Change::TransferLeader(_) | Change::LeaveJoint => {
-                reasons.extend(events.latest(Subject::Members(info.id())));
+                reasons.extend(events.latest(EventSubject::Members(info.id())));
             }
         }
         // Members on erased stores count for no rule, which may be why one is short.
         let lost = info.region.peers.iter().filter(|peer| !self.stores.contains_key(&peer.store));
-        reasons.extend(lost.filter_map(|peer| events.latest(Subject::Record(peer.store))));
-        reasons.extend(self.occasion(info.id(), events));
-        order::nearest_first(reasons)
+        reasons.extend(lost.filter_map(|peer| events.latest(EventSubject::Record(peer.store))));
+        reasons.extend(self.check_cause(info.id(), events));
+        causes::latest_first(reasons)
     }
 
     /// The event that made PD check the region: the last change that queued it, or else its last
     /// change of members or leader.
-    pub(super) fn occasion(&self, region: RegionId, events: &EventLog) -> Option<EventId> {
-        let subjects = [Subject::Members(region), Subject::Leader(region)];
+    pub(super) fn check_cause(&self, region: RegionId, events: &EventLog) -> Option<EventId> {
+        let subjects = [EventSubject::Members(region), EventSubject::Leader(region)];
         let last_change = subjects.into_iter().filter_map(|subject| events.latest(subject)).max();
-        self.patrol.why(region).or(last_change)
+        self.patrol.last_cause(region).or(last_change)
     }
 
     /// Records the region's blockages. Emits the new ones, or that the last one has gone.
@@ -330,12 +337,13 @@ impl Pd {
         events: &mut EventLog,
     ) {
         // Kept orphans come last, so that their events can name the other blockages as causes.
-        blockages.order_by_key(|blockage| blockage.why == BlockedReason::OrphanKeptWhileUnhealthy);
+        blockages
+            .stable_sort_by_key(|blockage| blockage.why == BlockedReason::OrphanKeptWhileUnhealthy);
         let before = self.patrol.set_blockages(region, blockages.clone());
         if blockages.is_empty() {
             if !before.is_empty() {
                 let kind = EventKind::RepairUnblocked(region);
-                events.emit(now, kind, self.occasion(region, events));
+                events.emit(now, kind, self.check_cause(region, events));
             }
             return;
         }
@@ -346,31 +354,31 @@ impl Pd {
             if before.iter().any(|old| old.peer.id == peer.id && old.why == why) {
                 continue;
             }
-            let mut causes = history_of(events, region, peer);
+            let mut causes = member_history(events, region, peer);
             causes.extend(rule_set_by);
             if why == BlockedReason::OrphanKeptWhileUnhealthy {
                 causes.extend(reported.iter().copied());
             }
             let kind = EventKind::RepairBlocked { region, peer, why };
-            reported.push(events.emit(now, kind, order::nearest_first(causes)));
-            self.patrol.report(region, blockage);
+            reported.push(events.emit(now, kind, causes::latest_first(causes)));
+            self.patrol.set_reported(region, blockage);
         }
 
         // The region's latest repair event has to name a blockage that still holds.
         if reported.is_empty()
-            && let Some(blockage) = self.patrol.outdated(region)
+            && let Some(blockage) = self.patrol.blockage_to_report(region)
         {
             let Blockage { peer, why, .. } = blockage;
-            let causes = history_of(events, region, peer);
+            let causes = member_history(events, region, peer);
             let kind = EventKind::RepairBlocked { region, peer, why };
-            events.emit(now, kind, order::nearest_first(causes));
-            self.patrol.report(region, blockage);
+            events.emit(now, kind, causes::latest_first(causes));
+            self.patrol.set_reported(region, blockage);
         }
     }
 }
 
 /// The contents of an operator that is about to be created.
-pub(super) struct Plan {
+pub(super) struct OperatorPlan {
     pub(super) name: OperatorName,
     pub(super) brief: String,
     pub(super) steps: Vec<OpStep>,
@@ -378,13 +386,21 @@ pub(super) struct Plan {
     pub(super) change: Option<Change>,
 }
 
-impl Plan {
-    pub(super) fn for_change(name: OperatorName, change: Change, steps: Vec<OpStep>) -> Plan {
-        Plan { name, brief: brief(change), steps, change: Some(change) }
+impl OperatorPlan {
+    pub(super) fn for_change(
+        name: OperatorName,
+        change: Change,
+        steps: Vec<OpStep>,
+    ) -> OperatorPlan {
+        OperatorPlan { name, brief: brief(change), steps, change: Some(change) }
     }
 
-    pub(super) fn for_leader_transfer(name: OperatorName, from: StoreId, to: StoreId) -> Plan {
-        Plan {
+    pub(super) fn for_leader_transfer(
+        name: OperatorName,
+        from: StoreId,
+        to: StoreId,
+    ) -> OperatorPlan {
+        OperatorPlan {
             name,
             brief: format!("transfer leader: store {from} to {to}"),
             steps: vec![OpStep::TransferLeader { from, to }],
@@ -394,12 +410,12 @@ impl Plan {
 }
 
 /// The latest events about a member, its store and its region's membership.
-pub(super) fn history_of(events: &EventLog, region: RegionId, peer: Peer) -> Vec<EventId> {
+pub(super) fn member_history(events: &EventLog, region: RegionId, peer: Peer) -> Vec<EventId> {
     let subjects = [
-        Subject::Peer(region, peer.id),
-        Subject::Record(peer.store),
-        Subject::Process(peer.store),
-        Subject::Members(region),
+        EventSubject::Peer(region, peer.id),
+        EventSubject::Record(peer.store),
+        EventSubject::Process(peer.store),
+        EventSubject::Members(region),
     ];
     subjects.into_iter().filter_map(|subject| events.latest(subject)).collect()
 }

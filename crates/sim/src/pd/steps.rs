@@ -112,11 +112,12 @@ impl OpStep {
                 info.leader.is_some_and(|leader| leader.store == *to)
             }
             OpStep::EnterJoint { promote, demote } => {
-                all_in(info, promote, VOTES) && all_in(info, demote, VOTES_NO_MORE)
+                all_have_role(info, promote, VOTER_ROLES)
+                    && all_have_role(info, demote, DEMOTED_ROLES)
             }
             OpStep::LeaveJoint { promote, demote } => {
-                all_in(info, promote, &[PeerRole::Voter])
-                    && all_in(info, demote, &[PeerRole::Learner])
+                all_have_role(info, promote, &[PeerRole::Voter])
+                    && all_have_role(info, demote, &[PeerRole::Learner])
                     && !info.region.in_joint_state()
             }
             OpStep::MergeRegion { to, is_passive, .. } => {
@@ -143,12 +144,13 @@ impl OpStep {
             | OpStep::SplitRegion { .. }
             | OpStep::MergeRegion { .. } => 0,
             OpStep::EnterJoint { promote, demote } => count_if(
-                all_in(info, promote, VOTES) && gone_or_in(info, demote, VOTES_NO_MORE),
+                all_have_role(info, promote, VOTER_ROLES)
+                    && all_gone_or_have_role(info, demote, DEMOTED_ROLES),
                 promote.len() + demote.len(),
             ),
             OpStep::LeaveJoint { promote, demote } => count_if(
-                all_in(info, promote, &[PeerRole::Voter])
-                    && gone_or_in(info, demote, &[PeerRole::Learner]),
+                all_have_role(info, promote, &[PeerRole::Voter])
+                    && all_gone_or_have_role(info, demote, &[PeerRole::Learner]),
                 promote.len() + demote.len(),
             ),
         }
@@ -176,16 +178,18 @@ impl OpStep {
                 is_reachable(to) && existing.is_some_and(|peer| peer.role != PeerRole::Learner)
             }
             OpStep::EnterJoint { promote, demote } => {
-                let Some(entered) = joint_sides(info, promote, demote) else { return false };
+                let Some(entered) = count_entered_joint(info, promote, demote) else {
+                    return false;
+                };
                 // Either none of them has changed yet, or all: a joint state is entered as a whole.
                 let is_whole = entered == 0 || entered == promote.len() + demote.len();
-                is_whole && joint_members(info) == entered
+                is_whole && count_joint_members(info) == entered
             }
             OpStep::LeaveJoint { promote, demote } => {
                 // No other peer may be in a joint role, and the leader must not be demoted.
-                let entered = joint_sides(info, promote, demote);
+                let entered = count_entered_joint(info, promote, demote);
                 let leads = |peer: &Peer| info.is_leader(peer.id);
-                entered == Some(joint_members(info)) && !demote.iter().any(leads)
+                entered == Some(count_joint_members(info)) && !demote.iter().any(leads)
             }
             OpStep::SplitRegion { .. } | OpStep::MergeRegion { .. } => true,
         }
@@ -287,20 +291,20 @@ impl OpStep {
     }
 }
 
-const VOTES: &[PeerRole] = &[PeerRole::Voter, PeerRole::IncomingVoter];
-const VOTES_NO_MORE: &[PeerRole] = &[PeerRole::Learner, PeerRole::DemotingVoter];
+const VOTER_ROLES: &[PeerRole] = &[PeerRole::Voter, PeerRole::IncomingVoter];
+const DEMOTED_ROLES: &[PeerRole] = &[PeerRole::Learner, PeerRole::DemotingVoter];
 
 /// The role of this very peer, if it is a member.
 fn role_of(info: &RegionInfo, peer: Peer) -> Option<PeerRole> {
     info.region.peer_on(peer.store).filter(|member| member.id == peer.id).map(|member| member.role)
 }
 
-fn all_in(info: &RegionInfo, peers: &[Peer], roles: &[PeerRole]) -> bool {
+fn all_have_role(info: &RegionInfo, peers: &[Peer], roles: &[PeerRole]) -> bool {
     peers.iter().all(|peer| role_of(info, *peer).is_some_and(|role| roles.contains(&role)))
 }
 
 /// Whether each of the peers has one of the roles, or its store has no member any more.
-fn gone_or_in(info: &RegionInfo, peers: &[Peer], roles: &[PeerRole]) -> bool {
+fn all_gone_or_have_role(info: &RegionInfo, peers: &[Peer], roles: &[PeerRole]) -> bool {
     peers.iter().all(|peer| {
         info.region.peer_on(peer.store).is_none()
             || role_of(info, *peer).is_some_and(|role| roles.contains(&role))
@@ -309,7 +313,7 @@ fn gone_or_in(info: &RegionInfo, peers: &[Peer], roles: &[PeerRole]) -> bool {
 
 /// How many of the peers to change are in a joint role of the right kind; `None` if one is missing
 /// or in the joint role of the opposite change.
-fn joint_sides(info: &RegionInfo, promote: &[Peer], demote: &[Peer]) -> Option<usize> {
+fn count_entered_joint(info: &RegionInfo, promote: &[Peer], demote: &[Peer]) -> Option<usize> {
     let mut joint = 0;
     for (peers, wanted, opposite) in [
         (promote, PeerRole::IncomingVoter, PeerRole::DemotingVoter),
@@ -323,7 +327,7 @@ fn joint_sides(info: &RegionInfo, promote: &[Peer], demote: &[Peer]) -> Option<u
     Some(joint)
 }
 
-fn joint_members(info: &RegionInfo) -> usize {
+fn count_joint_members(info: &RegionInfo) -> usize {
     let is_joint =
         |peer: &&Peer| matches!(peer.role, PeerRole::IncomingVoter | PeerRole::DemotingVoter);
     info.region.peers.iter().filter(is_joint).count()

@@ -3,11 +3,11 @@
 //! PD: `server/cluster/cluster.go:checkStores`.
 
 use super::Pd;
+use crate::base::causes;
 use crate::base::ids::{EventId, HOUR, Millis, StoreId};
-use crate::base::order;
 use crate::base::release::{EmptyStore, OldTombstones};
 use crate::base::store::StoreState;
-use crate::proto::event::{EventKind, EventLog, Subject};
+use crate::proto::event::{EventKind, EventLog, EventSubject};
 
 /// How often PD checks all stores. PD: `storeCheckInterval`.
 pub(super) const STORE_CHECK_MS: u64 = 10_000;
@@ -20,20 +20,20 @@ impl Pd {
     pub(super) fn check_stores(&mut self, now: Millis, events: &mut EventLog) {
         let ids: Vec<StoreId> = self.stores.keys().copied().collect();
         for store in ids {
-            self.notice_status(now, store, None, events);
+            self.update_status(now, store, None, events);
             let record = &self.stores[&store];
             let silence = record.silence_ms(now);
             match record.state {
                 StoreState::Up => self.check_preparing(now, store, events),
-                StoreState::Offline if self.is_empty(store) => {
+                StoreState::Offline if self.is_store_empty(store) => {
                     self.make_tombstone(now, store, events)
                 }
                 StoreState::Offline => {}
                 StoreState::Tombstone if silence <= TOMBSTONE_GC_MS => {}
-                StoreState::Tombstone if self.knobs.is(OldTombstones::Kept) => {}
+                StoreState::Tombstone if self.behaviors.is(OldTombstones::Kept) => {}
                 StoreState::Tombstone => {
-                    let cause = events.latest(Subject::Record(store));
-                    self.erase(now, store, cause, events);
+                    let cause = events.latest(EventSubject::Record(store));
+                    self.erase_store(now, store, cause, events);
                 }
             }
         }
@@ -41,9 +41,9 @@ impl Pd {
 
     /// Whether PD takes a store for empty: its region cache has no region there. Right after a
     /// recovery it has none at all. PD: `cluster.go:checkStores`.
-    fn is_empty(&self, store: StoreId) -> bool {
+    fn is_store_empty(&self, store: StoreId) -> bool {
         self.regions.count_on(store) == 0
-            && self.knobs.decide(|empty| match empty {
+            && self.behaviors.decide(|empty| match empty {
                 EmptyStore::ByCache => true,
                 EmptyStore::ByCompleteCache => !self.regions.has_hole(),
             })
@@ -54,11 +54,11 @@ impl Pd {
         let record = self.stores.get_mut(&store).expect("the caller holds its id");
         assert!(record.state == StoreState::Offline, "store {store} is not being drained");
         record.state = StoreState::Tombstone;
-        self.notice_status(now, store, None, events);
+        self.update_status(now, store, None, events);
     }
 
     /// Erases a Tombstone's record, after which PD does not know the store's id any more.
-    pub(super) fn erase(
+    pub(super) fn erase_store(
         &mut self,
         now: Millis,
         store: StoreId,
@@ -70,17 +70,17 @@ impl Pd {
             erased.is_some_and(|record| record.state == StoreState::Tombstone),
             "store {store} is no Tombstone"
         );
-        self.shown.remove(&store);
+        self.last_status.remove(&store);
         self.once_tombstone.insert(store);
         self.lost_stores.erase(store);
-        self.limits.restore(store);
+        self.limits.restore_removal_limit(store);
         let event = events.emit(now, EventKind::StoreErased(store), cause);
-        self.mark_store(now, store, event);
+        self.recheck_store_regions(now, store, event);
     }
 
     /// Emits an event if the status that PD shows for a store has changed. Without a `cause`, the
     /// latest events about the store's record and process are its causes.
-    pub(super) fn notice_status(
+    pub(super) fn update_status(
         &mut self,
         now: Millis,
         store: StoreId,
@@ -89,7 +89,7 @@ impl Pd {
     ) {
         let record = self.stores.get_mut(&store).expect("its name is asked for");
         let to = record.status(now);
-        let Some(from) = self.shown.insert(store, to) else { return };
+        let Some(from) = self.last_status.insert(store, to) else { return };
         if from == to {
             return;
         }
@@ -97,27 +97,27 @@ impl Pd {
         let causes = match cause {
             Some(cause) => vec![cause],
             None => {
-                let subjects = [Subject::Record(store), Subject::Process(store)];
+                let subjects = [EventSubject::Record(store), EventSubject::Process(store)];
                 let latest = subjects.iter().filter_map(|subject| events.latest(*subject));
-                order::nearest_first(latest.collect())
+                causes::latest_first(latest.collect())
             }
         };
         let event = events.emit(now, EventKind::StoreStatusChanged { store, from, to }, causes);
         record.last_event = Some(event);
-        self.mark_store(now, store, event);
+        self.recheck_store_regions(now, store, event);
     }
 
     /// Queues the regions that a change of a store concerns: those on it, and the blocked ones.
     /// With location labels it concerns all, since the store may now be a better location.
-    pub(super) fn mark_store(&mut self, now: Millis, store: StoreId, cause: EventId) {
-        self.patrol.mark_blocked(now, cause);
+    pub(super) fn recheck_store_regions(&mut self, now: Millis, store: StoreId, cause: EventId) {
+        self.patrol.recheck_blocked(now, cause);
         let concerns_all = self.rules.has_location_labels();
         if self.regions.count_on(store) == 0 && !concerns_all {
             return;
         }
         for info in self.regions.iter() {
             if concerns_all || info.region.peer_on(store).is_some() {
-                self.patrol.mark(now, info.id(), Some(cause));
+                self.patrol.queue_check(now, info.id(), Some(cause));
             }
         }
     }

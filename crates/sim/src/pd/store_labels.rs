@@ -6,7 +6,7 @@ use crate::base::ids::{EventId, Millis, StoreId};
 use crate::base::release::{EngineLabel, PdCommands, RestartLabels};
 use crate::base::sorted::SortedMap;
 use crate::base::store::{Engine, StoreMeta};
-use crate::proto::config_fault::{ConfigFault, Unsupported};
+use crate::proto::config_error::{ConfigError, Unsupported};
 use crate::proto::setting::LabelChange;
 
 type Labels = SortedMap<String, String>;
@@ -17,10 +17,10 @@ impl Pd {
         &self,
         store: StoreId,
         change: &LabelChange,
-    ) -> Result<Labels, ConfigFault> {
-        let meta = &self.stores.get(&store).ok_or(ConfigFault::InvalidStore(store))?.meta;
+    ) -> Result<Labels, ConfigError> {
+        let meta = &self.stores.get(&store).ok_or(ConfigError::InvalidStore(store))?.meta;
         let mut labels = meta.labels.clone();
-        merge(&mut labels, "engine", meta.label("engine"));
+        merge_label(&mut labels, "engine", meta.label("engine"));
         match change {
             LabelChange::Merge(new) | LabelChange::Rewrite(new) => {
                 if matches!(change, LabelChange::Rewrite(_)) {
@@ -28,18 +28,18 @@ impl Pd {
                 }
                 for (key, value) in new {
                     check_label(key, value)?;
-                    merge(&mut labels, key, value);
+                    merge_label(&mut labels, key, value);
                 }
             }
             LabelChange::Delete(key) => {
-                self.check_offered(PdCommands::DeleteLabel, "store label --delete", "6.3.0")?;
-                labels.remove(key).ok_or_else(|| ConfigFault::NoSuchLabel(key.clone()))?;
+                self.check_in_release(PdCommands::DeleteLabel, "store label --delete", "6.3.0")?;
+                labels.remove(key).ok_or_else(|| ConfigError::NoSuchLabel(key.clone()))?;
             }
         }
 
         // `StoreMeta` keeps the engine apart from the other labels.
         if labels.remove("engine").unwrap_or_default() != meta.label("engine") {
-            return Err(ConfigFault::NotSimulated(Unsupported::EngineLabel));
+            return Err(ConfigError::NotSimulated(Unsupported::EngineLabel));
         }
         self.check_location_labels(&StoreMeta { labels: labels.clone(), ..meta.clone() })?;
         Ok(labels)
@@ -48,20 +48,20 @@ impl Pd {
     /// With `strictly-match-label`, a store has each location label and no other. PD checks that
     /// only when it writes the labels, so stores that run are not affected by the setting.
     /// PD: `cluster.go:checkStoreLabels`.
-    pub(super) fn check_location_labels(&self, store: &StoreMeta) -> Result<(), ConfigFault> {
+    pub(super) fn check_location_labels(&self, store: &StoreMeta) -> Result<(), ConfigError> {
         if !self.config.strictly_match_label {
             return Ok(());
         }
         let wanted = &self.default_rule().location_labels;
         if let Some(key) = wanted.iter().find(|key| store.label(key).is_empty()) {
-            return Err(ConfigFault::MissingLocationLabel(key.clone()));
+            return Err(ConfigError::MissingLocationLabel(key.clone()));
         }
         let mut keys: Vec<&str> = store.labels.keys().map(String::as_str).collect();
-        if store.engine == Engine::TiFlash && self.knobs.is(EngineLabel::Checked) {
+        if store.engine == Engine::TiFlash && self.behaviors.is(EngineLabel::Checked) {
             keys.push("engine");
         }
         match keys.into_iter().find(|key| !wanted.iter().any(|label| label == key)) {
-            Some(key) => Err(ConfigFault::ForeignLabel(key.to_owned())),
+            Some(key) => Err(ConfigError::ForeignLabel(key.to_owned())),
             None => Ok(()),
         }
     }
@@ -70,11 +70,11 @@ impl Pd {
     /// recorded ones or are merged into them, depending on the release.
     pub(super) fn labels_after_restart(&self, meta: &StoreMeta) -> Labels {
         let mut labels = self.stores[&meta.id].meta.labels.clone();
-        if labels == meta.labels || self.knobs.is(RestartLabels::Replaced) {
+        if labels == meta.labels || self.behaviors.is(RestartLabels::Replaced) {
             return meta.labels.clone();
         }
         for (key, value) in &meta.labels {
-            merge(&mut labels, key, value);
+            merge_label(&mut labels, key, value);
         }
         labels
     }
@@ -90,14 +90,14 @@ impl Pd {
         let record = self.stores.get_mut(&store).expect("its labels were just read");
         if record.meta.labels != labels {
             record.meta.labels = labels;
-            self.mark_all(now, cause);
+            self.recheck_all_regions(now, cause);
         }
     }
 }
 
 /// Sets one label. Keys are compared without case, and an empty value deletes the label.
 /// PD: `MergeLabels`.
-fn merge(labels: &mut Labels, key: &str, value: &str) {
+fn merge_label(labels: &mut Labels, key: &str, value: &str) {
     let existing = labels.keys().find(|existing| existing.eq_ignore_ascii_case(key));
     let key = existing.map_or(key, String::as_str).to_owned();
     if value.is_empty() {
@@ -108,7 +108,7 @@ fn merge(labels: &mut Labels, key: &str, value: &str) {
 }
 
 /// Checks the characters of a label's key and value. PD: `ValidateLabels`.
-fn check_label(key: &str, value: &str) -> Result<(), ConfigFault> {
+fn check_label(key: &str, value: &str) -> Result<(), ConfigError> {
     let is_alphanumeric = |c: char| c.is_ascii_alphanumeric();
     let has_valid_chars =
         |text: &str| text.chars().all(|c| is_alphanumeric(c) || "-_./".contains(c));
@@ -117,7 +117,7 @@ fn check_label(key: &str, value: &str) -> Result<(), ConfigFault> {
         && name.starts_with(is_alphanumeric)
         && name.ends_with(is_alphanumeric))
     {
-        return Err(ConfigFault::LabelKey(key.to_owned()));
+        return Err(ConfigError::LabelKey(key.to_owned()));
     }
-    if has_valid_chars(value) { Ok(()) } else { Err(ConfigFault::LabelValue(value.to_owned())) }
+    if has_valid_chars(value) { Ok(()) } else { Err(ConfigError::LabelValue(value.to_owned())) }
 }

@@ -8,9 +8,9 @@ use super::stores::StoreRecord;
 use crate::base::ids::{EventId, HOUR, Millis, StoreId};
 use crate::base::release::StoreDeleteCheck;
 use crate::base::store::{Engine, StoreMeta, StoreState};
-use crate::proto::config_fault::ConfigFault;
+use crate::proto::config_error::ConfigError;
 use crate::proto::event::{EventKind, EventLog};
-use crate::proto::refusal::{Refusal, StartFault, StoreFault};
+use crate::proto::refusal::{Refusal, StartError, StoreStateError};
 use crate::proto::setting::Setting;
 
 /// How `store delete` takes a store out.
@@ -42,7 +42,7 @@ impl Pd {
                 && !other.physically_destroyed
         };
         if let Some(other) = self.stores.values().find(has_address) {
-            return Err(Refusal::Start(StartFault::DuplicatedAddress {
+            return Err(Refusal::Start(StartError::DuplicatedAddress {
                 store: meta.id,
                 address: meta.address.clone(),
                 by: other.meta.id,
@@ -54,7 +54,7 @@ impl Pd {
         if record.is_some() {
             written.labels = self.labels_after_restart(meta);
         }
-        self.check_location_labels(&written).map_err(|fault| StartFault::Labels(fault).into())
+        self.check_location_labels(&written).map_err(|fault| StartError::Labels(fault).into())
     }
 
     /// Registers a store that starts, or updates its record. An erased record is created anew: PD
@@ -78,7 +78,7 @@ impl Pd {
         }
 
         let registered = events.emit(now, EventKind::StoreRegistered(meta.id), cause);
-        self.ids.leave_out(meta.id.0);
+        self.ids.advance_past(meta.id.0);
         let record = StoreRecord {
             meta: meta.clone(),
             state: StoreState::Up,
@@ -92,16 +92,16 @@ impl Pd {
             weights: Default::default(),
             last_event: Some(registered),
         };
-        self.shown.insert(meta.id, record.status(now));
+        self.last_status.insert(meta.id, record.status(now));
         self.stores.insert(meta.id, record);
         self.lost_stores.register(meta.id);
-        self.mark_store(now, meta.id, registered);
+        self.recheck_store_regions(now, meta.id, registered);
         Ok(())
     }
 
     /// Keeps an ID that a command has chosen from being allocated.
     pub(crate) fn reserve_id(&mut self, id: u64) {
-        self.ids.leave_out(id);
+        self.ids.advance_past(id);
     }
 
     /// The id that a store without one would get.
@@ -126,14 +126,14 @@ impl Pd {
             events.emit(now, EventKind::TombstoneKept(store), [cause]);
         }
         for store in free {
-            self.erase(now, store, Some(cause), events);
+            self.erase_store(now, store, Some(cause), events);
         }
     }
 
     /// All Tombstones: those on which the region cache shows a region, and the others.
     fn tombstones(&self) -> (Vec<StoreId>, Vec<StoreId>) {
         let records = self.stores.values().filter(|record| record.state == StoreState::Tombstone);
-        records.map(|record| record.meta.id).partition(|store| 0 < self.regions.count_on(*store))
+        records.map(|record| record.meta.id).partition(|store| self.regions.count_on(*store) > 0)
     }
 
     /// Whether a store may be deleted. PD drains it, so enough others have to be left for its
@@ -141,12 +141,12 @@ impl Pd {
     pub(super) fn check_delete(&self, store: StoreId, deletion: Deletion) -> Result<(), Refusal> {
         let refused = |fault| Err(Refusal::StoreDelete { store, fault });
         let Some(record) = self.stores.get(&store) else {
-            return refused(StoreFault::NotFound);
+            return refused(StoreStateError::NotFound);
         };
         match record.state {
-            StoreState::Tombstone => refused(StoreFault::Removed),
+            StoreState::Tombstone => refused(StoreStateError::Removed),
             StoreState::Offline if record.physically_destroyed && deletion == Deletion::Drain => {
-                refused(StoreFault::Destroyed)
+                refused(StoreStateError::Destroyed)
             }
             StoreState::Offline => Ok(()),
             StoreState::Up if deletion == Deletion::Force => Ok(()),
@@ -161,9 +161,9 @@ impl Pd {
     /// that may lead.
     /// Up is the record's state: a store that has died counts until it is deleted.
     /// PD: `cluster.go:checkReplicaBeforeOfflineStore`.
-    fn check_replicas(&self, record: &StoreRecord) -> Option<StoreFault> {
+    fn check_replicas(&self, record: &StoreRecord) -> Option<StoreStateError> {
         let counts = |engine| {
-            self.knobs.decide(|check| match check {
+            self.behaviors.decide(|check| match check {
                 StoreDeleteCheck::Unchecked => false,
                 StoreDeleteCheck::AllStores => true,
                 StoreDeleteCheck::TikvStores => engine == Engine::TiKv,
@@ -182,32 +182,32 @@ impl Pd {
         let up = remaining.clone().count() as u64;
         let need = self.max_replicas();
         if up < need {
-            return Some(StoreFault::NotEnough { up, need });
+            return Some(StoreStateError::NotEnough { up, need });
         }
         let are_all_evicted = remaining.all(|other| self.schedulers.evicts(other.meta.id));
-        are_all_evicted.then_some(StoreFault::NoLeaderStore)
+        are_all_evicted.then_some(StoreStateError::NoLeaderStore)
     }
 
     /// Whether a deletion may be cancelled: not once the store is a Tombstone or physically
     /// destroyed. pd-ctl looks first whether it is Offline: `cancelDeleteStoreCommandFuncByID`.
     pub(super) fn check_cancel_delete(&self, store: StoreId) -> Result<(), Refusal> {
         let fault = match self.stores.get(&store) {
-            None => StoreFault::NotFound,
-            Some(record) if record.state != StoreState::Offline => StoreFault::NotOffline,
-            Some(record) if record.physically_destroyed => StoreFault::Destroyed,
+            None => StoreStateError::NotFound,
+            Some(record) if record.state != StoreState::Offline => StoreStateError::NotOffline,
+            Some(record) if record.physically_destroyed => StoreStateError::Destroyed,
             Some(_) => return Ok(()),
         };
         Err(Refusal::StoreCancelDelete { store, fault })
     }
 
     /// Whether the HTTP API sets a store Up. Unlike pd-ctl, it accepts one that is Up already.
-    pub(super) fn check_up_store(&self, store: StoreId) -> Result<(), ConfigFault> {
+    pub(super) fn check_up_store(&self, store: StoreId) -> Result<(), ConfigError> {
         match self.stores.get(&store) {
-            None => Err(ConfigFault::StoreNotFound(store)),
+            None => Err(ConfigError::StoreNotFound(store)),
             Some(record) if record.state == StoreState::Tombstone => {
-                Err(ConfigFault::StoreRemoved(store))
+                Err(ConfigError::StoreRemoved(store))
             }
-            Some(record) if record.physically_destroyed => Err(ConfigFault::StoreDestroyed(store)),
+            Some(record) if record.physically_destroyed => Err(ConfigError::StoreDestroyed(store)),
             Some(_) => Ok(()),
         }
     }
@@ -221,11 +221,11 @@ impl Pd {
         cause: EventId,
         events: &mut EventLog,
     ) {
-        self.limits.lift_removal(store);
+        self.limits.lift_removal_limit(store);
         let record = self.stores.get_mut(&store).expect("checked: PD has its record");
         record.physically_destroyed |= deletion == Deletion::Force;
         record.state = StoreState::Offline;
-        self.notice_status(now, store, Some(cause), events);
+        self.update_status(now, store, Some(cause), events);
     }
 
     /// `store cancel-delete`: sets the store Up again.
@@ -236,14 +236,14 @@ impl Pd {
         cause: EventId,
         events: &mut EventLog,
     ) {
-        self.limits.restore(store);
+        self.limits.restore_removal_limit(store);
         self.stores.get_mut(&store).expect("checked: PD has its record").state = StoreState::Up;
-        self.notice_status(now, store, Some(cause), events);
+        self.update_status(now, store, Some(cause), events);
     }
 
     /// Changes a setting, and rechecks all regions. `max-store-down-time` may also change the
     /// status of stores.
-    pub(super) fn set(
+    pub(super) fn change_setting(
         &mut self,
         now: Millis,
         setting: Setting,
@@ -255,10 +255,10 @@ impl Pd {
             let ids: Vec<StoreId> = self.stores.keys().copied().collect();
             for store in ids {
                 self.stores.get_mut(&store).expect("it was just listed").down_after_ms = ms;
-                self.notice_status(now, store, Some(cause), events);
+                self.update_status(now, store, Some(cause), events);
             }
         }
-        self.mark_all(now, Some(cause));
+        self.recheck_all_regions(now, Some(cause));
     }
 
     /// Moves a new store from Preparing to Serving once it has its share of peers, or after two

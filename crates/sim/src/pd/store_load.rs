@@ -5,7 +5,7 @@ use super::Pd;
 use super::stores::StoreRecord;
 use crate::base::disk::{DiskSpace, GIB};
 use crate::base::ids::{Millis, StoreId};
-use crate::proto::setting::{ONE, ScheduleConfig};
+use crate::proto::setting::{RATIO_ONE, ScheduleConfig};
 
 /// A store with fewer Regions is not low on space while more than [`INITIAL_MIN_MIB`] are
 /// available. PD: `InitClusterRegionThreshold`.
@@ -39,7 +39,7 @@ pub(super) struct Score(u64);
 impl Score {
     fn weighted(score: f64, weight: u64) -> Score {
         // PD: `minWeight`.
-        Score((score / (weight as f64 / ONE as f64).max(1e-6)).to_bits())
+        Score((score / (weight as f64 / RATIO_ONE as f64).max(1e-6)).to_bits())
     }
 }
 
@@ -47,8 +47,9 @@ impl Score {
 /// `regions` counts the store's Regions. PD: `IsLowSpace`.
 pub fn is_low_space(space: DiskSpace, ratio: u64, regions: impl FnOnce() -> u64) -> bool {
     let DiskSpace { capacity_mib, available_mib, .. } = space;
-    available_mib.saturating_mul(ONE) < capacity_mib.saturating_mul(ONE.saturating_sub(ratio))
-        && (available_mib <= INITIAL_MIN_MIB || FEW_REGIONS <= regions())
+    available_mib.saturating_mul(RATIO_ONE)
+        < capacity_mib.saturating_mul(RATIO_ONE.saturating_sub(ratio))
+        && (available_mib <= INITIAL_MIN_MIB || regions() >= FEW_REGIONS)
 }
 
 impl StoreRecord {
@@ -77,7 +78,7 @@ impl StoreRecord {
         let capacity = gib(capacity_mib);
         let available =
             gib((available_mib + used_mib).min(capacity_mib).saturating_sub(region_mib));
-        let spare = capacity * (ONE - config.low_space_ratio) as f64 / ONE as f64;
+        let spare = capacity * (RATIO_ONE - config.low_space_ratio) as f64 / RATIO_ONE as f64;
         let spare = spare.max(STEEP_BELOW_GIB);
 
         let score = if available >= capacity || capacity < 1.0 {
@@ -141,12 +142,12 @@ impl Pd {
 
     /// Records the space in a store heartbeat. When a store is no longer low on space, all Regions
     /// are rechecked, since repairs may have waited for it.
-    pub(super) fn note_space(&mut self, now: Millis, store: StoreId, space: DiskSpace) {
+    pub(super) fn update_space(&mut self, now: Millis, store: StoreId, space: DiskSpace) {
         let record = self.stores.get_mut(&store).expect("its heartbeat was accepted");
         let was_low = record.space != space && record.is_low_space(|| FEW_REGIONS, &self.config);
         record.space = space;
         if was_low && !self.is_low_space(store) {
-            self.mark_all(now, None);
+            self.recheck_all_regions(now, None);
         }
     }
 }

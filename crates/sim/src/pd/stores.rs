@@ -5,7 +5,7 @@ use crate::base::sorted::SortedMap;
 use crate::base::disk::DiskSpace;
 use crate::base::ids::{EventId, MINUTE, Millis, StoreId};
 use crate::base::store::{DISCONNECTED_AFTER, StoreMeta, StoreState, StoreStatus};
-use crate::proto::setting::ONE;
+use crate::proto::setting::RATIO_ONE;
 
 /// All stores PD knows. An erased one is not among them.
 pub type StoreTable = SortedMap<StoreId, StoreRecord>;
@@ -44,7 +44,7 @@ pub struct Weights {
 
 impl Default for Weights {
     fn default() -> Weights {
-        Weights { leader: ONE, region: ONE }
+        Weights { leader: RATIO_ONE, region: RATIO_ONE }
     }
 }
 
@@ -99,7 +99,7 @@ impl IdAllocator {
     }
 
     /// Does not allocate `id`, which a command has chosen.
-    pub(super) fn leave_out(&mut self, id: u64) {
+    pub(super) fn advance_past(&mut self, id: u64) {
         self.next = self.next.max(id.saturating_add(1));
     }
 

@@ -9,10 +9,10 @@ use super::rules::RuleSet;
 use super::schedulers::Schedulers;
 use super::store_load::Score;
 use super::stores::{StoreRecord, StoreTable};
+use crate::base::behavior_reader::BehaviorReader;
 use crate::base::ids::{Millis, StoreId};
-use crate::base::reading::KnobReader;
 use crate::base::store::{StoreMeta, StoreState};
-use crate::proto::command::Load;
+use crate::proto::command::StoreLimitType;
 use crate::proto::placement::Rule;
 use crate::proto::setting::ScheduleConfig;
 
@@ -32,7 +32,7 @@ pub(super) struct ClusterInfo<'a> {
     pub(super) regions: &'a RegionTree,
     pub(super) rules: &'a RuleSet,
     pub(super) limits: &'a StoreLimits,
-    pub(super) knobs: &'a KnobReader,
+    pub(super) behaviors: &'a BehaviorReader,
     pub(super) schedulers: &'a Schedulers,
     pub(super) config: &'a ScheduleConfig,
 }
@@ -45,19 +45,19 @@ impl ClusterInfo<'_> {
     /// farthest from the others are candidates. Only then does it count whether they are connected
     /// and have room now: PD would rather wait than place a peer badly. Of several, the one with
     /// the lowest score is taken. PD: `SelectStoreToAdd`.
-    pub(super) fn target(
+    pub(super) fn select_store_to_add(
         &self,
         info: &RegionInfo,
         rule: &Rule,
         others: &[&StoreMeta],
     ) -> StoreChoice {
-        self.farther_target(info, rule, others, 0)
+        self.select_distant_store(info, rule, others, 0)
     }
 
     /// Like `select_store_to_add`, but only among stores at least `min_distance` from the `others`:
     /// for a peer that moves to a better location.
     /// PD: `SelectStoreToImprove`.
-    pub(super) fn farther_target(
+    pub(super) fn select_distant_store(
         &self,
         info: &RegionInfo,
         rule: &Rule,
@@ -74,7 +74,7 @@ impl ClusterInfo<'_> {
                 && rule.admits(&store.meta)
                 && !store.is_low_space(|| self.regions.count_on(*id), self.config)
                 && is_isolated(&store.meta, rule, others);
-            let distance = distance_of(&store.meta, rule, others);
+            let distance = distinct_score(&store.meta, rule, others);
             if !is_candidate || distance < farthest {
                 continue;
             }
@@ -89,7 +89,8 @@ impl ClusterInfo<'_> {
                 continue;
             }
             let (engine, size) = (store.meta.engine, info.approximate_size_mib);
-            let room_at = self.limits.available_at(self.now, *id, engine, Load::Add, size);
+            let room_at =
+                self.limits.available_at(self.now, *id, engine, StoreLimitType::Add, size);
             if self.now < room_at {
                 earliest_room = Some(earliest_room.map_or(room_at, |time| time.min(room_at)));
                 continue;
@@ -122,7 +123,7 @@ impl ClusterInfo<'_> {
 }
 
 /// The sum of the store's distances from the `others`. PD: `DistinctScore`.
-pub(super) fn distance_of(store: &StoreMeta, rule: &Rule, others: &[&StoreMeta]) -> u64 {
+pub(super) fn distinct_score(store: &StoreMeta, rule: &Rule, others: &[&StoreMeta]) -> u64 {
     let others = others.iter().filter(|other| other.id != store.id);
     others.map(|other| store.distance(other, &rule.location_labels)).sum()
 }
@@ -154,8 +155,8 @@ mod tests {
         regions.put(RegionInfo::reported(heartbeat(&other, 5), Millis(0))).expect("new");
         let rules = RuleSet::new(vec![rule.clone()]);
         let (now, regions, rules) = (Millis(0), &regions, &rules);
-        let (knobs, config) = (
-            &KnobReader::new(crate::base::release::Release::Master.knobs()),
+        let (behaviors, config) = (
+            &BehaviorReader::new(crate::base::release::Release::Master.behaviors()),
             &ScheduleConfig::default(),
         );
         let cluster = ClusterInfo {
@@ -164,25 +165,25 @@ mod tests {
             regions,
             rules,
             limits,
-            knobs,
+            behaviors,
             config,
             schedulers: &Default::default(),
         };
         let beside = [1, 2].map(|id| &stores[&StoreId(id)].meta);
-        cluster.target(&info(&[(11, 1), (12, 2)]), rule, &beside)
+        cluster.select_store_to_add(&info(&[(11, 1), (12, 2)]), rule, &beside)
     }
 
     #[test]
     fn the_emptiest_store_in_service_without_a_peer_is_chosen() {
         let mut stores = store_table(&[1, 2, 3, 4, 5], &[503]);
         let mut limits = StoreLimits::default();
-        let rule = Rule::default_of(3);
+        let rule = Rule::pd_default(3);
         assert_eq!(find(&stores, &limits, &rule), StoreChoice::Store(StoreId(3)));
         stores.get_mut(&StoreId(3)).expect("known").state = StoreState::Offline;
         assert_eq!(find(&stores, &limits, &rule), StoreChoice::Store(StoreId(5)));
-        limits.take(Millis(0), StoreId(5), Engine::TiKv, Load::Add, 96);
+        limits.charge(Millis(0), StoreId(5), Engine::TiKv, StoreLimitType::Add, 96);
         assert_eq!(find(&stores, &limits, &rule), StoreChoice::Store(StoreId(4)));
-        limits.take(Millis(0), StoreId(4), Engine::TiKv, Load::Add, 96);
+        limits.charge(Millis(0), StoreId(4), Engine::TiKv, StoreLimitType::Add, 96);
         assert_eq!(find(&stores, &limits, &rule), StoreChoice::Deferred(Millis(4_000)));
         stores.get_mut(&StoreId(4)).expect("known").last_heartbeat = None;
         stores.get_mut(&StoreId(5)).expect("known").state = StoreState::Tombstone;
@@ -198,9 +199,9 @@ mod tests {
         }
         let mut limits = StoreLimits::default();
         let zones = vec!["zone".to_owned()];
-        let mut rule = Rule { location_labels: zones, ..Rule::default_of(3) };
+        let mut rule = Rule { location_labels: zones, ..Rule::pd_default(3) };
         assert_eq!(find(&stores, &limits, &rule), StoreChoice::Store(StoreId(4)));
-        limits.take(Millis(0), StoreId(4), Engine::TiKv, Load::Add, 96);
+        limits.charge(Millis(0), StoreId(4), Engine::TiKv, StoreLimitType::Add, 96);
         assert_eq!(find(&stores, &limits, &rule), StoreChoice::Deferred(Millis(4_000)));
         stores.remove(&StoreId(4));
         assert_eq!(find(&stores, &limits, &rule), StoreChoice::Store(StoreId(3)));

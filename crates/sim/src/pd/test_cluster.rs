@@ -65,7 +65,7 @@ impl TestCluster {
         TestCluster {
             pd: Pd::new(
                 &setup,
-                crate::base::reading::KnobReader::new(Release::V8_5_2.knobs()),
+                crate::base::behavior_reader::BehaviorReader::new(Release::V8_5_2.behaviors()),
                 60_001,
             ),
             events: EventLog::default(),
@@ -127,7 +127,7 @@ impl TestCluster {
         let record = self.pd.stores.get_mut(&StoreId(store)).expect("known");
         record.state = StoreState::Tombstone;
         self.silent.insert(StoreId(store));
-        self.pd.notice_status(self.now, StoreId(store), None, &mut self.events);
+        self.pd.update_status(self.now, StoreId(store), None, &mut self.events);
     }
 
     pub(super) fn add_store(&mut self, id: u64, engine: Engine) {
@@ -219,7 +219,7 @@ impl TestCluster {
     }
 
     /// The leader carries out the step and reports at once.
-    pub(super) fn obey(&mut self, schedule: Schedule) {
+    pub(super) fn obey(&mut self, schedule: ScheduleRequest) {
         if self.deaf {
             return;
         }
@@ -249,7 +249,7 @@ impl TestCluster {
             }
             ScheduleStep::ChangePeerV2(changes) => {
                 let region = Arc::make_mut(&mut heartbeat.region);
-                let joint = 1 < changes.len();
+                let joint = changes.len() > 1;
                 changes.into_iter().for_each(|change| change_member(region, change, joint));
             }
             ScheduleStep::Split(_) | ScheduleStep::Merge(_) => {

@@ -97,8 +97,8 @@ pub(super) fn look_at<T>(
 ) -> T {
     let (regions, limits) = (RegionTree::default(), StoreLimits::default());
     let (now, regions, limits) = (Millis(0), &regions, &limits);
-    let (knobs, config) = (
-        &crate::base::reading::KnobReader::new(Release::Master.knobs()),
+    let (behaviors, config) = (
+        &crate::base::behavior_reader::BehaviorReader::new(Release::Master.behaviors()),
         &ScheduleConfig::default(),
     );
     look(&ClusterInfo {
@@ -107,7 +107,7 @@ pub(super) fn look_at<T>(
         regions,
         rules,
         limits,
-        knobs,
+        behaviors,
         config,
         schedulers: &Default::default(),
     })

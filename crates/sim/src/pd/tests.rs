@@ -13,7 +13,7 @@ use crate::base::store::Engine;
 use crate::proto::command::{AddOperator, PdCommand, RecoveryOptions};
 use crate::proto::event::{Event, OperatorEnd, OperatorName, RecoveryStage};
 use crate::proto::message::{PeerReport, StoreReport};
-use crate::proto::refusal::{Refusal, StoreFault};
+use crate::proto::refusal::{Refusal, StoreStateError};
 
 use BlockedReason::{NoStoreToAdd, NoStoreToReplace, OrphanKeptWhileUnhealthy, PeerDownStoreUp};
 
@@ -192,7 +192,7 @@ fn a_deleted_store_is_drained_and_becomes_a_tombstone_when_it_is_empty() {
         cluster.command(&PdCommand::DeleteStore(StoreId(2))),
         Err(Refusal::StoreDelete {
             store: StoreId(2),
-            fault: StoreFault::NotEnough { up: 2, need: 3 }
+            fault: StoreStateError::NotEnough { up: 2, need: 3 }
         })
     );
 }
@@ -289,11 +289,11 @@ fn commands_about_what_is_not_there_are_refused() {
     let refusals = [
         (
             PdCommand::DeleteStore(store),
-            Refusal::StoreDelete { store, fault: StoreFault::NotFound },
+            Refusal::StoreDelete { store, fault: StoreStateError::NotFound },
         ),
         (
             PdCommand::CancelDeleteStore(store),
-            Refusal::StoreCancelDelete { store, fault: StoreFault::NotFound },
+            Refusal::StoreCancelDelete { store, fault: StoreStateError::NotFound },
         ),
         (
             PdCommand::from(AddOperator::AddPeer { region: R, store: StoreId(503) }),
@@ -348,9 +348,9 @@ fn heartbeats_of_tombstone_stores_and_stale_leaders_are_ignored() {
 
     cluster.make_tombstone(2);
     let tombstone_heartbeats = TombstoneHeartbeats::Skipped;
-    cluster.pd.set_knobs(KnobReader::new(crate::base::release::Knobs {
+    cluster.pd.set_behaviors(BehaviorReader::new(crate::base::release::ReleaseBehaviors {
         tombstone_heartbeats,
-        ..Release::V8_5_2.knobs()
+        ..Release::V8_5_2.behaviors()
     }));
     let newer = RegionHeartbeat { term: 99, ..second };
     assert_eq!(cluster.pd.on_region_heartbeat(cluster.now, newer, &mut cluster.events), None);
@@ -413,7 +413,7 @@ fn recovery_halts_scheduling_and_its_end_empties_the_cache() {
             }
         }
         if cluster.pd.recovery().stage() == RecoveryStage::Finished {
-            assert!(0 < round, "more than one round");
+            assert!(round > 0, "more than one round");
             break;
         }
     }

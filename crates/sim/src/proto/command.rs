@@ -8,16 +8,16 @@ use std::fmt;
 
 use crate::base::ids::{PdMemberId, RegionId, StoreId};
 use crate::base::region::Key;
-use crate::base::release::Knobs;
+use crate::base::release::ReleaseBehaviors;
 use crate::base::store::StoreMeta;
 use crate::proto::file::FileCommand;
-use crate::proto::host::{HostAction, Hosts};
+use crate::proto::host::{HostAction, HostSelector};
 use crate::proto::message::{PeerChange, RecoveryPlan};
 use crate::proto::placement::RuleChange;
 use crate::proto::policy::PlacementPolicy;
 pub use crate::proto::replication::{ReplicationMode, ReplicationOption};
 use crate::proto::setting::{LabelChange, SchedulerKind, Setting};
-pub use crate::proto::tiup::{Nodes, TiupAction, TiupCommand};
+pub use crate::proto::tiup::{NodeSelector, TiupAction, TiupCommand};
 
 /// A request to change the cluster. It may be refused; see [`Refusal`](crate::Refusal).
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -93,7 +93,7 @@ pub enum Command {
     File(FileCommand),
     /// Changes the release behaviors of every process from now on. It stands for an upgrade, but
     /// nothing restarts. It has no text form.
-    SetKnobs(Knobs),
+    SetBehaviors(ReleaseBehaviors),
     /// `tikv-test …`: an action of TiKV's own tests, which is not available to operators.
     TikvTest(TikvTest),
 }
@@ -159,19 +159,19 @@ impl From<PdCommand> for Command {
 
 /// The two kinds of store limit: on adding peers to a store, and on removing peers from it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Load {
+pub enum StoreLimitType {
     Add,
     Remove,
 }
 
-impl Load {
-    pub const ALL: [Load; 2] = [Load::Add, Load::Remove];
+impl StoreLimitType {
+    pub const ALL: [StoreLimitType; 2] = [StoreLimitType::Add, StoreLimitType::Remove];
 
     /// PD's name.
     pub fn name(self) -> &'static str {
         match self {
-            Load::Add => "add-peer",
-            Load::Remove => "remove-peer",
+            StoreLimitType::Add => "add-peer",
+            StoreLimitType::Remove => "remove-peer",
         }
     }
 }
@@ -279,7 +279,7 @@ pub enum PdCommand {
         /// Peers per minute.
         per_minute: u64,
         /// The kind of limit; `None` for both kinds.
-        load: Option<Load>,
+        load: Option<StoreLimitType>,
     },
     /// `pd-ctl scheduler add …`.
     AddScheduler(Scheduler),
@@ -473,7 +473,7 @@ pub enum MachineCommand {
     /// `mount disk of …`: the stores find their data again.
     MountDisks(Vec<StoreId>),
     /// A shell command, which stands for one of the other commands once it is resolved.
-    OnHost(Hosts, HostAction),
+    OnHost(HostSelector, HostAction),
     /// `skew clock of … by 30s`: the store's wall clock is off.
     SkewClock {
         store: StoreId,

@@ -51,7 +51,7 @@ impl Links {
     }
 
     /// Every (sender, receiver) pair that the links cover.
-    pub(crate) fn ways(&self) -> impl Iterator<Item = (Node, Node)> {
+    pub(crate) fn directed_pairs(&self) -> impl Iterator<Item = (Node, Node)> {
         let pairs = self.from.iter().flat_map(|from| self.to.iter().map(move |to| (*from, *to)));
         pairs.flat_map(|(from, to)| {
             let reverse = self.both_ways.then_some((to, from));
@@ -64,11 +64,11 @@ impl Links {
 impl fmt::Display for Links {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let arrow = if self.both_ways { "<->" } else { "->" };
-        write!(f, "{} {arrow} {}", list(&self.from), list(&self.to))
+        write!(f, "{} {arrow} {}", comma_separated(&self.from), comma_separated(&self.to))
     }
 }
 
-fn list(nodes: &[Node]) -> String {
+fn comma_separated(nodes: &[Node]) -> String {
     let nodes: Vec<String> = nodes.iter().map(Node::to_string).collect();
     nodes.join(",")
 }
@@ -156,7 +156,7 @@ pub struct MessageFaults {
 
 impl MessageFaults {
     /// The text of the command, without the links: `drop 10% MsgAppend region 7`.
-    pub fn text(self, percent: u64) -> String {
+    pub fn command_text(self, percent: u64) -> String {
         let kind = self.kind.map_or(String::new(), |kind| format!(" {}", kind.name()));
         let region = self.region.map_or(String::new(), |region| format!(" region {region}"));
         format!("{} {percent}%{kind}{region}", self.message_fault.verb())
@@ -214,7 +214,7 @@ impl fmt::Display for Fault {
             Fault::Cut(links) => write!(f, "cut {links}"),
             Fault::Delay(links, ms) => write!(f, "delay {links} {ms}ms"),
             Fault::MessageFaults(links, message_faults, percent) => {
-                write!(f, "{} {links}", message_faults.text(*percent))
+                write!(f, "{} {links}", message_faults.command_text(*percent))
             }
             Fault::Stall(store) => write!(f, "pause store {store}"),
             Fault::HeldApplier(store) => write!(f, "pause apply of {store}"),
@@ -228,7 +228,7 @@ impl fmt::Display for Fault {
 
 /// Why a fault cannot be injected or removed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum FaultRefusal {
+pub enum FaultError {
     /// The two groups share a store or PD.
     SameNodeOnBothSides(Node),
     /// Raft messages pass only between stores.
@@ -247,7 +247,7 @@ pub enum FaultRefusal {
     ApplyNotPaused(StoreId),
 }
 
-impl fmt::Display for FaultRefusal {
+impl fmt::Display for FaultError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::SameNodeOnBothSides(Node::Store(store)) => {
@@ -269,8 +269,8 @@ impl fmt::Display for FaultRefusal {
     }
 }
 
-impl From<FaultRefusal> for Refusal {
-    fn from(refusal: FaultRefusal) -> Refusal {
+impl From<FaultError> for Refusal {
+    fn from(refusal: FaultError) -> Refusal {
         Refusal::Fault(refusal)
     }
 }

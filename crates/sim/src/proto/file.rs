@@ -2,11 +2,11 @@
 
 use crate::proto::command::{Command, PdCommand};
 use crate::proto::placement::{Rule, RuleBundle, RuleChange};
-use crate::proto::tiup::{NewNode, Nodes, TiupAction};
+use crate::proto::tiup::{NewNode, NodeSelector, TiupAction};
 
 /// The content of a file, already parsed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Document {
+pub enum FileContent {
     /// Nodes to add.
     Topology(Vec<NewNode>),
     /// The hosts of the members to add to PD.
@@ -36,19 +36,19 @@ pub enum FileReader {
 
 impl FileReader {
     /// The command to run for a file's content; `None` if this reader needs another kind of file.
-    pub fn command(self, content: Document) -> Option<Command> {
+    pub fn command(self, content: FileContent) -> Option<Command> {
         let change = match (self, content) {
-            (Self::ScaleOut, Document::Topology(nodes)) => {
-                return Some(TiupAction::ScaleOut(nodes).on(Nodes::All));
+            (Self::ScaleOut, FileContent::Topology(nodes)) => {
+                return Some(TiupAction::ScaleOut(nodes).on(NodeSelector::All));
             }
-            (Self::ScaleOut, Document::PdTopology(hosts)) => {
-                return Some(TiupAction::ScaleOutPd(hosts).on(Nodes::All));
+            (Self::ScaleOut, FileContent::PdTopology(hosts)) => {
+                return Some(TiupAction::ScaleOutPd(hosts).on(NodeSelector::All));
             }
-            (Self::SaveRules, Document::Rules(rules)) => RuleChange::Batch(rules),
-            (Self::SetBundle, Document::Bundle(bundle)) => {
+            (Self::SaveRules, FileContent::Rules(rules)) => RuleChange::Batch(rules),
+            (Self::SetBundle, FileContent::Bundle(bundle)) => {
                 RuleChange::SetBundles { bundles: vec![bundle], partial: true }
             }
-            (Self::SaveBundles { partial }, Document::Bundles(bundles)) => {
+            (Self::SaveBundles { partial }, FileContent::Bundles(bundles)) => {
                 RuleChange::SetBundles { bundles, partial }
             }
             _ => return None,
@@ -61,7 +61,7 @@ impl FileReader {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FileCommand {
     /// `echo '…' > FILE`.
-    Write(String, Box<Document>),
+    Write(String, Box<FileContent>),
     /// A command that reads the file.
     Read(String, FileReader),
 }

@@ -3,11 +3,11 @@
 use crate::base::ids::{EventId, RegionId, StoreId, TableId};
 use crate::base::region::{Peer, RegionEpoch};
 use crate::base::store::StoreStatus;
-use crate::proto::event::{EventLog, OperatorName, RecoveryStage, Subject};
+use crate::proto::event::{EventLog, EventSubject, OperatorName, RecoveryStage};
 
 /// The part of the cluster that a health check covers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Scope {
+pub enum HealthScope {
     /// A table's regions, and the issues that affect the whole cluster.
     Table(TableId),
     Region(RegionId),
@@ -108,7 +108,7 @@ impl HealthIssue {
     }
 
     /// Whether the store is a cause of the issue. A silent PD counts for every store.
-    pub fn is_of(&self, store: StoreId) -> bool {
+    pub fn is_caused_by(&self, store: StoreId) -> bool {
         if let HealthIssue::NoLeader { stopped, .. } = self {
             return stopped.contains(&store);
         }
@@ -140,28 +140,34 @@ impl HealthIssue {
     /// The latest event that explains the issue.
     pub(crate) fn cause(&self, events: &EventLog) -> Option<EventId> {
         match self {
-            HealthIssue::PdSilent => events.latest(Subject::PdLeader),
+            HealthIssue::PdSilent => events.latest(EventSubject::PdLeader),
             HealthIssue::NoLeader { region, .. } | HealthIssue::CannotCommit(region) => {
-                events.latest(Subject::Leader(*region))
+                events.latest(EventSubject::Leader(*region))
             }
             HealthIssue::UnknownToPd(_)
             | HealthIssue::RowsWithoutRegion
-            | HealthIssue::RecoveryRuns(_) => events.latest(Subject::Recovery),
-            HealthIssue::RefusedByPd { .. } => events.latest(Subject::PdLeader),
+            | HealthIssue::RecoveryRuns(_) => events.latest(EventSubject::Recovery),
+            HealthIssue::RefusedByPd { .. } => events.latest(EventSubject::PdLeader),
             HealthIssue::LookedUpInVain { store, .. } | HealthIssue::OfflineStoreAtRisk(store) => {
-                events.latest(Subject::Record(*store))
+                events.latest(EventSubject::Record(*store))
             }
-            HealthIssue::Disagreement { region, .. } => events.latest(Subject::Members(*region)),
+            HealthIssue::Disagreement { region, .. } => {
+                events.latest(EventSubject::Members(*region))
+            }
             HealthIssue::StoreNotUp { peer, .. } => events
-                .latest(Subject::Record(peer.store))
-                .or(events.latest(Subject::Process(peer.store))),
+                .latest(EventSubject::Record(peer.store))
+                .or(events.latest(EventSubject::Process(peer.store))),
             HealthIssue::PeerDown { region, peer, .. }
             | HealthIssue::PeerPending { region, peer } => events
-                .latest(Subject::Peer(*region, peer.id))
-                .or(events.latest(Subject::Members(*region))),
+                .latest(EventSubject::Peer(*region, peer.id))
+                .or(events.latest(EventSubject::Members(*region))),
             HealthIssue::DiskFull(_) => None,
-            HealthIssue::HeartbeatStale { store, .. } => events.latest(Subject::Process(*store)),
-            HealthIssue::OperatorUnderWay { region, .. } => events.latest(Subject::Repair(*region)),
+            HealthIssue::HeartbeatStale { store, .. } => {
+                events.latest(EventSubject::Process(*store))
+            }
+            HealthIssue::OperatorUnderWay { region, .. } => {
+                events.latest(EventSubject::Repair(*region))
+            }
         }
     }
 }

@@ -6,17 +6,17 @@ use std::fmt;
 use crate::base::ids::StoreId;
 use crate::proto::command::{Command, MachineCommand};
 use crate::proto::refusal::Refusal;
-use crate::proto::tiup::Nodes;
+use crate::proto::tiup::NodeSelector;
 
 /// Where a shell command runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Hosts {
+pub enum HostSelector {
     /// The command was typed without a host, which is enough if it fits only one.
     Unnamed,
     /// `ssh HOST …`.
     Ssh(String),
     /// `tiup cluster exec`: the hosts of these nodes. Its `-N` names hosts.
-    Exec(Nodes),
+    Exec(NodeSelector),
 }
 
 /// A shell command that changes something.
@@ -36,7 +36,7 @@ pub const ANY_STORE: StoreId = StoreId(0);
 
 impl HostAction {
     /// The command that runs this action on `hosts`.
-    pub fn on(self, hosts: Hosts) -> Command {
+    pub fn on(self, hosts: HostSelector) -> Command {
         Command::Machine(MachineCommand::OnHost(hosts, self))
     }
 }
@@ -71,7 +71,7 @@ pub fn data_dir(store: StoreId) -> String {
 
 /// Why a shell command fails.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum HostFault {
+pub enum HostError {
     /// No node of the cluster is on this host.
     Unknown(String),
     /// SSH does not reach this host.
@@ -90,13 +90,13 @@ pub enum HostFault {
     Busy(StoreId),
 }
 
-impl From<HostFault> for Refusal {
-    fn from(error: HostFault) -> Refusal {
+impl From<HostError> for Refusal {
+    fn from(error: HostError) -> Refusal {
         Refusal::Host(error)
     }
 }
 
-impl fmt::Display for HostFault {
+impl fmt::Display for HostError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Unknown(host) => write!(f, "no node is on a host {host}"),

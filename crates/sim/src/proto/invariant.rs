@@ -11,7 +11,7 @@ use crate::base::ids::{RegionId, StoreId};
 
 /// Whether an invariant holds at all times or only eventually.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Kind {
+pub enum InvariantKind {
     /// Something bad never happens.
     Safety,
     /// Something good happens in the end.
@@ -34,8 +34,8 @@ macro_rules! invariants {
                 match self { $(Invariant::$invariant => $name,)+ }
             }
 
-            pub fn kind(self) -> Kind {
-                match self { $(Invariant::$invariant => Kind::$kind,)+ }
+            pub fn kind(self) -> InvariantKind {
+                match self { $(Invariant::$invariant => InvariantKind::$kind,)+ }
             }
 
             /// The paper, source file or issue that states the invariant.
@@ -95,7 +95,7 @@ invariants! {
 
 /// A violation of an invariant, with the region and the store where it was found.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Broken {
+pub struct Violation {
     pub invariant: Invariant,
     pub region: Option<RegionId>,
     pub store: Option<StoreId>,
@@ -103,28 +103,28 @@ pub struct Broken {
     pub what: String,
 }
 
-impl Broken {
-    pub(crate) fn region(invariant: Invariant, region: RegionId, what: String) -> Broken {
-        Broken { invariant, region: Some(region), store: None, what }
+impl Violation {
+    pub(crate) fn in_region(invariant: Invariant, region: RegionId, what: String) -> Violation {
+        Violation { invariant, region: Some(region), store: None, what }
     }
 
-    pub(crate) fn on(self, store: StoreId) -> Broken {
-        Broken { store: Some(store), ..self }
+    pub(crate) fn on_store(self, store: StoreId) -> Violation {
+        Violation { store: Some(store), ..self }
     }
 
-    pub(crate) fn keys(invariant: Invariant, what: String) -> Broken {
-        Broken { invariant, region: None, store: None, what }
+    pub(crate) fn new(invariant: Invariant, what: String) -> Violation {
+        Violation { invariant, region: None, store: None, what }
     }
 }
 
-impl fmt::Display for Broken {
+impl fmt::Display for Violation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.what)
     }
 }
 
 /// Lets tests compare a violation with its description.
-impl PartialEq<&str> for Broken {
+impl PartialEq<&str> for Violation {
     fn eq(&self, what: &&str) -> bool {
         self.what == *what
     }

@@ -60,7 +60,7 @@ impl Integrity {
 /// PD's request to a region leader: the current step of the region's operator.
 /// kvproto: `pdpb.RegionHeartbeatResponse`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Schedule {
+pub struct ScheduleRequest {
     pub region: RegionId,
     /// The epoch PD knows; a leader of another epoch refuses.
     pub epoch: RegionEpoch,

@@ -11,7 +11,7 @@ pub mod placement;
 pub mod policy;
 pub mod replication;
 pub mod setting;
-pub mod config_fault;
+pub mod config_error;
 pub(crate) mod request;
 pub mod file;
 pub mod host;

@@ -186,7 +186,7 @@ pub struct Rule {
 
 impl Rule {
     /// The rule `pd/default`: `max_replicas` voters for all keys. PD: `RuleManager.Initialize`.
-    pub fn default_of(max_replicas: u64) -> Rule {
+    pub fn pd_default(max_replicas: u64) -> Rule {
         Rule {
             group: RuleGroup::named("pd"),
             id: "default".to_owned(),
@@ -217,7 +217,7 @@ impl Rule {
             constraints: vec![LabelConstraint::tiflash()],
             table: Some(table),
             set_by,
-            ..Rule::default_of(count)
+            ..Rule::pd_default(count)
         }
     }
 

@@ -93,16 +93,16 @@ impl fmt::Display for PlacementPolicy {
 /// TiDB's error text for invalid options, without the details. TiDB: `errors.go`.
 pub type PolicyError = &'static str;
 
-const FORMAT: PolicyError = "invalid label constraints format";
-const REPLICAS: PolicyError = "label constraints with invalid REPLICAS";
-const MIXED: PolicyError = "invalid placement option";
+const INVALID_FORMAT: PolicyError = "invalid label constraints format";
+const INVALID_REPLICAS: PolicyError = "label constraints with invalid REPLICAS";
+const INVALID_OPTION: PolicyError = "invalid placement option";
 /// The most followers that a policy can ask for. TiDB: `newBundleFromOptions`.
-const FOLLOWERS_MAX: u64 = 8;
+const MAX_FOLLOWERS: u64 = 8;
 const DEFAULT_FOLLOWERS: u64 = 2;
 
 /// The role, count and constraints of one placement rule that a policy yields.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Part {
+struct RuleSpec {
     role: RuleRole,
     count: u64,
     constraints: Vec<LabelConstraint>,
@@ -116,7 +116,7 @@ impl PlacementPolicy {
     /// TiDB's error text, if the options are invalid.
     pub fn rules(&self, table: TableId, set_by: Option<EventId>) -> Result<Vec<Rule>, PolicyError> {
         use PolicyOption as O;
-        if FOLLOWERS_MAX < self.count(O::Followers) {
+        if self.option_count(O::Followers) > MAX_FOLLOWERS {
             return Err("invalid placement option: followers should be less than or equal to 8");
         }
 
@@ -127,15 +127,20 @@ impl PlacementPolicy {
             O::LearnerConstraints,
             O::Learners,
         ];
-        let has_constraints = constraint_options.iter().any(|option| !self.get(*option).is_empty());
-        let specs = if has_constraints { self.by_constraints()? } else { self.by_region()? };
-        let labels = match self.get(O::SurvivalPreferences) {
+        let has_constraints =
+            constraint_options.iter().any(|option| !self.option_text(*option).is_empty());
+        let specs = if has_constraints {
+            self.specs_from_constraints()?
+        } else {
+            self.specs_from_regions()?
+        };
+        let labels = match self.option_text(O::SurvivalPreferences) {
             "" => Vec::new(),
-            labels => list(labels)
+            labels => parse_list(labels)
                 .map_err(|_| "survival preference format should be in format [xxx=yyy, ...]")?,
         };
 
-        let to_rule = |(index, spec): (usize, Part)| Rule {
+        let to_rule = |(index, spec): (usize, RuleSpec)| Rule {
             group: RuleGroup { id: format!("TiDB_DDL_{table}"), index: 40, overrides: true },
             id: format!("table_rule_{table}_{index}"),
             index: 40,
@@ -146,29 +151,29 @@ impl PlacementPolicy {
             location_labels: labels.iter().map(|label| (*label).to_owned()).collect(),
             table: Some(table),
             set_by,
-            ..Rule::default_of(spec.count)
+            ..Rule::pd_default(spec.count)
         };
-        Ok(tidy(specs).into_iter().enumerate().map(to_rule).collect())
+        Ok(tidy_specs(specs).into_iter().enumerate().map(to_rule).collect())
     }
 
     /// The last value given for the option; empty if it is absent.
-    fn get(&self, option: PolicyOption) -> &str {
+    fn option_text(&self, option: PolicyOption) -> &str {
         let mut options = self.options.iter().rev();
         options.find(|(given, _)| *given == option).map_or("", |(_, value)| value.trim())
     }
 
     /// The value of a numeric option; 0 if it is absent.
-    fn count(&self, option: PolicyOption) -> u64 {
-        self.get(option).parse().unwrap_or(0)
+    fn option_count(&self, option: PolicyOption) -> u64 {
+        self.option_text(option).parse().unwrap_or(0)
     }
 
     /// The rules for a policy with `PRIMARY_REGION`, `REGIONS` and `SCHEDULE`, where a "region" is
     /// a store label. TiDB: `NewBundleFromSugarOptions`.
-    fn by_region(&self) -> Result<Vec<Part>, PolicyError> {
-        let primary = self.get(PolicyOption::PrimaryRegion);
-        let regions = self.get(PolicyOption::Regions).split(',').map(str::trim);
+    fn specs_from_regions(&self) -> Result<Vec<RuleSpec>, PolicyError> {
+        let primary = self.option_text(PolicyOption::PrimaryRegion);
+        let regions = self.option_text(PolicyOption::Regions).split(',').map(str::trim);
         let mut regions: Vec<&str> = regions.filter(|region| !region.is_empty()).collect();
-        let replicas = 1 + match self.count(PolicyOption::Followers) {
+        let replicas = 1 + match self.option_count(PolicyOption::Followers) {
             0 => DEFAULT_FOLLOWERS,
             followers => followers,
         };
@@ -176,7 +181,7 @@ impl PlacementPolicy {
             let values: Vec<String> = regions.iter().map(|region| (*region).to_owned()).collect();
             let constraint = LabelConstraint { key: "region".to_owned(), op: LabelOp::In, values };
             let constraints = if regions.is_empty() { vec![] } else { vec![constraint] };
-            Part { role, count, constraints }
+            RuleSpec { role, count, constraints }
         };
 
         if primary.is_empty() && regions.is_empty() {
@@ -186,7 +191,7 @@ impl PlacementPolicy {
             return Err("invalid placement option: primary region must be included in regions");
         }
 
-        let schedule = self.get(PolicyOption::Schedule).to_ascii_lowercase();
+        let schedule = self.option_text(PolicyOption::Schedule).to_ascii_lowercase();
         let in_primary = match schedule.as_str() {
             "" | "even" => replicas.div_ceil(regions.len() as u64),
             "majority_in_primary" => replicas / 2 + 1,
@@ -202,44 +207,52 @@ impl PlacementPolicy {
 
     /// The rules for a policy with `CONSTRAINTS`, or with constraints for leader, followers or
     /// learners. TiDB: `NewBundleFromConstraintsOptions`.
-    fn by_constraints(&self) -> Result<Vec<Part>, PolicyError> {
+    fn specs_from_constraints(&self) -> Result<Vec<RuleSpec>, PolicyError> {
         use PolicyOption as O;
         let region_options = [O::PrimaryRegion, O::Regions, O::Schedule];
-        if region_options.iter().any(|option| !self.get(*option).is_empty()) {
-            return Err(MIXED);
+        if region_options.iter().any(|option| !self.option_text(*option).is_empty()) {
+            return Err(INVALID_OPTION);
         }
 
         // As a map, `CONSTRAINTS` says by itself how many voters there are, and where. As a list,
         // it applies to every replica.
-        let (mut specs, common_constraints) = match self.get(O::Constraints) {
-            map if map.starts_with('{') => (with_role(map, RuleRole::Voter, 0)?, Vec::new()),
-            text => (Vec::new(), constraints(text)?),
+        let (mut specs, common_constraints) = match self.option_text(O::Constraints) {
+            map if map.starts_with('{') => (parse_rule_specs(map, RuleRole::Voter, 0)?, Vec::new()),
+            text => (Vec::new(), parse_constraint_list(text)?),
         };
         let has_voter_map = !specs.is_empty();
 
-        let leader_constraints = constraints(self.get(O::LeaderConstraints))?;
+        let leader_constraints = parse_constraint_list(self.option_text(O::LeaderConstraints))?;
         if !has_voter_map || !leader_constraints.is_empty() {
-            specs.push(Part { role: RuleRole::Leader, count: 1, constraints: leader_constraints });
+            specs.push(RuleSpec {
+                role: RuleRole::Leader,
+                count: 1,
+                constraints: leader_constraints,
+            });
         }
 
-        let mut followers = self.count(O::Followers);
-        let follower_constraints = self.get(O::FollowerConstraints);
+        let mut followers = self.option_count(O::Followers);
+        let follower_constraints = self.option_text(O::FollowerConstraints);
         if !has_voter_map || !follower_constraints.is_empty() {
             let is_counted_by_map = !has_voter_map && follower_constraints.starts_with('{');
             if followers == 0 && !is_counted_by_map {
                 followers = DEFAULT_FOLLOWERS;
             }
-            specs.extend(with_role(follower_constraints, RuleRole::Voter, followers)?);
+            specs.extend(parse_rule_specs(follower_constraints, RuleRole::Voter, followers)?);
         } else if followers > 0 {
-            return Err(MIXED);
+            return Err(INVALID_OPTION);
         }
 
-        let learners = self.count(O::Learners);
-        specs.extend(with_role(self.get(O::LearnerConstraints), RuleRole::Learner, learners)?);
+        let learners = self.option_count(O::Learners);
+        specs.extend(parse_rule_specs(
+            self.option_text(O::LearnerConstraints),
+            RuleRole::Learner,
+            learners,
+        )?);
 
         for spec in &mut specs {
             for constraint in &common_constraints {
-                add(&mut spec.constraints, constraint.clone())?;
+                add_constraint(&mut spec.constraints, constraint.clone())?;
             }
         }
         Ok(specs)
@@ -248,12 +261,12 @@ impl PlacementPolicy {
 
 /// Parses a list of constraints for `count` replicas, or a map from such lists to counts. With a
 /// map, `count` must be 0 or their sum. TiDB: `NewRules`.
-fn with_role(text: &str, role: RuleRole, count: u64) -> Result<Vec<Part>, PolicyError> {
+fn parse_rule_specs(text: &str, role: RuleRole, count: u64) -> Result<Vec<RuleSpec>, PolicyError> {
     let Some(map) = text.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')) else {
         if count == 0 && !text.is_empty() {
-            return Err(REPLICAS);
+            return Err(INVALID_REPLICAS);
         }
-        return Ok(vec![Part { role, count, constraints: constraints(text)? }]);
+        return Ok(vec![RuleSpec { role, count, constraints: parse_constraint_list(text)? }]);
     };
 
     // Each entry of the map is `constraints: count`.
@@ -263,44 +276,50 @@ fn with_role(text: &str, role: RuleRole, count: u64) -> Result<Vec<Part>, Policy
         // A key with a comma in it is in quotation marks.
         let quote = rest.chars().next().filter(|first| ['"', '\''].contains(first));
         let (key, after_key) = match quote {
-            Some(quote) => rest[1..].split_once(quote).ok_or(FORMAT)?,
-            None => rest.split_at(rest.find(':').ok_or(FORMAT)?),
+            Some(quote) => rest[1..].split_once(quote).ok_or(INVALID_FORMAT)?,
+            None => rest.split_at(rest.find(':').ok_or(INVALID_FORMAT)?),
         };
-        let after_colon = after_key.trim_start().strip_prefix(':').ok_or(FORMAT)?;
+        let after_colon = after_key.trim_start().strip_prefix(':').ok_or(INVALID_FORMAT)?;
         let (value, next_entries) = after_colon.split_once(',').unwrap_or((after_colon, ""));
-        let entry_count: u32 = value.trim().parse().map_err(|_| FORMAT)?;
+        let entry_count: u32 = value.trim().parse().map_err(|_| INVALID_FORMAT)?;
         if entry_count == 0 {
-            return Err(FORMAT);
+            return Err(INVALID_FORMAT);
         }
-        specs.push(Part { role, count: entry_count.into(), constraints: all_of(key.split(','))? });
+        specs.push(RuleSpec {
+            role,
+            count: entry_count.into(),
+            constraints: parse_constraints(key.split(','))?,
+        });
         rest = next_entries.trim_start();
     }
 
     let sum: u64 = specs.iter().map(|spec| spec.count).sum();
     if count != 0 && count != sum {
-        return Err(REPLICAS);
+        return Err(INVALID_REPLICAS);
     }
     Ok(specs)
 }
 
 /// Parses `[+zone=z1, -disk=hdd]`. An empty text has no constraints.
-fn constraints(text: &str) -> Result<Vec<LabelConstraint>, PolicyError> {
+fn parse_constraint_list(text: &str) -> Result<Vec<LabelConstraint>, PolicyError> {
     match text {
         "" => Ok(Vec::new()),
-        text => all_of(list(text)?.into_iter()),
+        text => parse_constraints(parse_list(text)?.into_iter()),
     }
 }
 
-fn all_of<'a>(texts: impl Iterator<Item = &'a str>) -> Result<Vec<LabelConstraint>, PolicyError> {
+fn parse_constraints<'a>(
+    texts: impl Iterator<Item = &'a str>,
+) -> Result<Vec<LabelConstraint>, PolicyError> {
     let mut all = Vec::new();
     for text in texts {
-        add(&mut all, constraint(text)?)?;
+        add_constraint(&mut all, parse_constraint(text)?)?;
     }
     Ok(all)
 }
 
 /// Adds a constraint, unless no store could then meet all of them. TiDB: `Constraints.Add`.
-fn add(all: &mut Vec<LabelConstraint>, new: LabelConstraint) -> Result<(), PolicyError> {
+fn add_constraint(all: &mut Vec<LabelConstraint>, new: LabelConstraint) -> Result<(), PolicyError> {
     let conflicts = |existing: &LabelConstraint| {
         if existing.op == new.op {
             // A label cannot have two values.
@@ -320,14 +339,15 @@ fn add(all: &mut Vec<LabelConstraint>, new: LabelConstraint) -> Result<(), Polic
 }
 
 /// Splits `[a, "b"]` into its entries, without quotation marks.
-fn list(text: &str) -> Result<Vec<&str>, PolicyError> {
-    let inside = text.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')).ok_or(FORMAT)?;
+fn parse_list(text: &str) -> Result<Vec<&str>, PolicyError> {
+    let inside =
+        text.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')).ok_or(INVALID_FORMAT)?;
     let entries = inside.split(',').map(|entry| entry.trim().trim_matches(['"', '\'']));
     Ok(entries.filter(|entry| !entry.is_empty()).collect())
 }
 
 /// Parses `+zone=z1` or `-disk=hdd`. A constraint that requires TiFlash stores is not supported.
-fn constraint(text: &str) -> Result<LabelConstraint, PolicyError> {
+fn parse_constraint(text: &str) -> Result<LabelConstraint, PolicyError> {
     let text = text.trim();
     let ops = [('+', LabelOp::In), ('-', LabelOp::NotIn)];
     let parsed = ops.into_iter().find_map(|(sign, op)| {
@@ -347,12 +367,12 @@ fn constraint(text: &str) -> Result<LabelConstraint, PolicyError> {
 /// Merges the specs with the same role and constraints. If only stores with the leader's
 /// constraints can lead, it does not matter which of them does, so the leader and those voters
 /// become one rule. TiDB: `Bundle.Tidy`.
-fn tidy(specs: Vec<Part>) -> Vec<Part> {
-    let mut specs = joined(specs);
+fn tidy_specs(specs: Vec<RuleSpec>) -> Vec<RuleSpec> {
+    let mut specs = merge_equal_specs(specs);
     let Some(leader) = specs.iter().find(|spec| spec.role == RuleRole::Leader).cloned() else {
         return specs;
     };
-    let is_with_leader = |spec: &Part| spec.constraints == leader.constraints;
+    let is_with_leader = |spec: &RuleSpec| spec.constraints == leader.constraints;
     if specs.iter().any(|spec| spec.role.allows_leader() && !is_with_leader(spec)) {
         return specs;
     }
@@ -362,15 +382,16 @@ fn tidy(specs: Vec<Part>) -> Vec<Part> {
             spec.role = RuleRole::Voter;
         }
     }
-    joined(specs)
+    merge_equal_specs(specs)
 }
 
 /// Merges the specs with the same role and constraints, and drops those without replicas.
-fn joined(specs: Vec<Part>) -> Vec<Part> {
-    let mut merged: Vec<Part> = Vec::new();
-    for spec in specs.into_iter().filter(|spec| 0 < spec.count) {
-        let is_equal =
-            |other: &&mut Part| other.role == spec.role && other.constraints == spec.constraints;
+fn merge_equal_specs(specs: Vec<RuleSpec>) -> Vec<RuleSpec> {
+    let mut merged: Vec<RuleSpec> = Vec::new();
+    for spec in specs.into_iter().filter(|spec| spec.count > 0) {
+        let is_equal = |other: &&mut RuleSpec| {
+            other.role == spec.role && other.constraints == spec.constraints
+        };
         match merged.iter_mut().find(is_equal) {
             Some(other) => other.count += spec.count,
             None => merged.push(spec),

@@ -8,12 +8,12 @@ use crate::base::limits::{Limit, MAX_PER_MINUTE};
 use crate::base::region::{Peer, PeerRole};
 use crate::base::release::AnswerWords;
 use crate::proto::command::MemberKey;
-use crate::proto::config_fault::ConfigFault;
-use crate::proto::fault::FaultRefusal;
-use crate::proto::host::HostFault;
+use crate::proto::config_error::ConfigError;
+use crate::proto::fault::FaultError;
+use crate::proto::host::HostError;
 use crate::proto::policy::PolicyError;
 use crate::proto::request::SqlError;
-use crate::proto::tiup::TiupFault;
+use crate::proto::tiup::TiupError;
 
 /// Why a command was not carried out. Nothing has changed. The text is what the real tool prints
 /// where it has one, and the page shows it unchanged.
@@ -30,17 +30,17 @@ pub enum Refusal {
     /// A disk can only be lost while its process is stopped.
     DiskInUse(StoreId),
     /// An invalid command to inject or remove a fault.
-    Fault(FaultRefusal),
+    Fault(FaultError),
     /// A store cannot be started or added.
-    Start(StartFault),
+    Start(StartError),
     /// PD is not in the state that the command needs.
-    Pd(PdFault),
+    Pd(PdError),
     /// PD does not accept a change of its configuration.
-    Config(ConfigFault),
+    Config(ConfigError),
     /// No such table.
     UnknownTable(String),
     /// TiDB refuses a statement on a table, a database or a placement policy.
-    Table(TableFault),
+    Table(TableError),
     /// More than one request per millisecond.
     LoadTooHigh {
         /// The kind of request: writes, reads or queries.
@@ -76,9 +76,9 @@ pub enum Refusal {
     /// PD: ErrStoreUnhealthy, a store that was not heard from for 10 minutes takes no peer.
     StoreUnhealthy(StoreId),
     /// PD's answer to `store delete`, as pd-ctl prints it.
-    StoreDelete { store: StoreId, fault: StoreFault },
+    StoreDelete { store: StoreId, fault: StoreStateError },
     /// PD's answer to `store cancel-delete`, as pd-ctl prints it.
-    StoreCancelDelete { store: StoreId, fault: StoreFault },
+    StoreCancelDelete { store: StoreId, fault: StoreStateError },
     /// `transfer-region` needs peer roles when placement rules are on, as they always are here.
     TransferRegionWithoutRoles,
     /// PD has no such region in its cache.
@@ -105,7 +105,7 @@ pub enum Refusal {
     /// PD: the region has no voter on the store that is to lead it.
     NoVoterOnStore { region: RegionId, store: StoreId },
     /// PD's operator builder rejects the requested change.
-    CannotBuild { region: RegionId, fault: BuildFault },
+    CannotBuild { region: RegionId, fault: OperatorBuildError },
     /// PD: ErrSchedulerExisted.
     SchedulerExists,
     /// PD: ErrSchedulerNotFound.
@@ -127,11 +127,11 @@ pub enum Refusal {
     /// PD would try to make a voter on TiFlash, which is not modelled.
     VoterOnTiflash(StoreId),
     /// `tikv-ctl` cannot change a store's disk.
-    Disk { store: StoreId, fault: DiskFault },
+    Disk { store: StoreId, fault: TikvCtlError },
     /// An error of TiUP.
-    Tiup(TiupFault),
+    Tiup(TiupError),
     /// A shell command fails on a host.
-    Host(HostFault),
+    Host(HostError),
     /// No file of this name was written.
     NoFile(String),
     /// The file has another kind of content than the command needs.
@@ -144,7 +144,7 @@ pub enum Refusal {
 
 /// Why `tikv-ctl` cannot change a store's disk. TiKV: `src/server/debug.rs`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum DiskFault {
+pub enum TikvCtlError {
     /// The store runs, and has locked its disk.
     InUse,
     /// The store's disk is empty.
@@ -172,7 +172,7 @@ pub enum DiskFault {
     StillMember(RegionId),
 }
 
-impl DiskFault {
+impl TikvCtlError {
     /// Writes the error as `tikv-ctl` prints it for the disk of `store`.
     fn write(self, f: &mut fmt::Formatter<'_>, store: StoreId) -> fmt::Result {
         match self {
@@ -184,8 +184,10 @@ impl DiskFault {
             Self::NoData => write!(f, "/tikv/{store}/data/db: No such file or directory"),
             Self::IsFailed => write!(f, "{REMOVE_FAIL_STORES} Store {store} in the failed list"),
             Self::NothingToRecreate(region) => write!(f, "no such region {region} on PD"),
-            Self::StillExists(id) => write!(f, "{RECREATE} \"region still exists id: {id}\""),
-            Self::Overlap(id) => write!(f, "{RECREATE} \"region overlap with id: {id}\""),
+            Self::StillExists(id) => {
+                write!(f, "{RECREATE_REGION} \"region still exists id: {id}\"")
+            }
+            Self::Overlap(id) => write!(f, "{RECREATE_REGION} \"region overlap with id: {id}\""),
             Self::NotInPd(region) => write!(f, "no such region in pd: {region}"),
             Self::NoLocalState { region, force: true } => {
                 write!(f, "region: {region}, error: \"{region} region local state not exists\"")
@@ -208,12 +210,12 @@ impl DiskFault {
     }
 }
 
-const RECREATE: &str = "Debugger::recreate_region:";
+const RECREATE_REGION: &str = "Debugger::recreate_region:";
 const REMOVE_FAIL_STORES: &str = "Debugger::remove_fail_stores:";
 
 /// Why PD cannot build an operator. PD: `pkg/schedule/operator/builder.go`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BuildFault {
+pub enum OperatorBuildError {
     /// PD knows no leader of the region.
     NoLeader,
     /// The region is in the middle of a change of membership.
@@ -232,7 +234,7 @@ pub enum BuildFault {
     NoStep,
 }
 
-impl fmt::Display for BuildFault {
+impl fmt::Display for OperatorBuildError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         /// The role as protobuf prints it. `Voter` is the default value, which protobuf omits.
         fn role_field(role: PeerRole) -> String {
@@ -264,7 +266,7 @@ impl Refusal {
         let text = self.to_string();
         let is_bare_in_old_releases = matches!(
             self,
-            Self::StoreCancelDelete { fault: StoreFault::NotFound, .. }
+            Self::StoreCancelDelete { fault: StoreStateError::NotFound, .. }
                 | Self::NoStoreToLimit(_)
                 | Self::RegionNotInPd(_)
                 | Self::OperatorExists(_)
@@ -272,7 +274,7 @@ impl Refusal {
                 | Self::NotAdjacent
         );
         match words {
-            AnswerWords::Bare if is_bare_in_old_releases => without_name(&text),
+            AnswerWords::Bare if is_bare_in_old_releases => without_error_name(&text),
             AnswerWords::Bare | AnswerWords::StrayQuote | AnswerWords::Full => text,
         }
     }
@@ -280,7 +282,7 @@ impl Refusal {
     /// The error of [`Refusal::RegionNotInPd`] as the answer to a query, which has the status 404.
     pub fn text_of_missing_region(region: RegionId, words: AnswerWords) -> String {
         let text = format!("[404] \"{}\"", region_not_found(region));
-        if words == AnswerWords::Bare { without_name(&text) } else { text }
+        if words == AnswerWords::Bare { without_error_name(&text) } else { text }
     }
 }
 
@@ -290,7 +292,7 @@ fn region_not_found(region: RegionId) -> String {
 
 /// Removes the name from an error of PD: `[PD:region:ErrRegionNotFound]region 7 not found` becomes
 /// `region 7 not found`.
-pub fn without_name(text: &str) -> String {
+pub fn without_error_name(text: &str) -> String {
     if let Some((before, rest)) = text.split_once("[PD:")
         && let Some((_name, after)) = rest.split_once(']')
     {
@@ -328,11 +330,11 @@ impl fmt::Display for Refusal {
             Self::Fault(refusal) => refusal.fmt(f),
             Self::Start(fault) => fault.fmt(f),
             Self::Pd(fault) => fault.fmt(f),
-            Self::UnknownTable(table) => unknown_table(f, table),
+            Self::UnknownTable(table) => write_unknown_table(f, table),
             Self::Table(fault) => fault.fmt(f),
-            Self::LoadTooHigh { what, per_minute } => too_often(f, what, *per_minute),
+            Self::LoadTooHigh { what, per_minute } => write_rate_too_high(f, what, *per_minute),
             Self::NoStoreSpecified => f.write_str("Failed store ids are not specified"),
-            Self::RecoveryRunning => failed(f, 500, format_args!("{RUNNING}")),
+            Self::RecoveryRunning => write_http_failure(f, 500, format_args!("{RECOVERY_RUNNING}")),
             Self::NoOnlineRecovery => f.write_str("unknown command \"unsafe\" for \"pd-ctl\""),
             Self::RecoveryNotModelled => f.write_str(
                 "`unsafe remove-failed-stores` is not modelled before 6.1: releases 5.3 to 6.0 \
@@ -340,47 +342,53 @@ impl fmt::Display for Refusal {
             ),
             Self::NoAbort => f.write_str("strconv.ParseUint: parsing \"abort\": invalid syntax"),
             Self::UnknownFlag(flag) => write!(f, "unknown flag: {flag}"),
-            Self::NoRecoveryRunning => {
-                failed(f, 400, format_args!("{INVALID_INPUT} no ongoing unsafe recovery"))
+            Self::NoRecoveryRunning => write_http_failure(
+                f,
+                400,
+                format_args!("{INVALID_INPUT} no ongoing unsafe recovery"),
+            ),
+            Self::FailedStoreUnknown(store) => write_invalid_input(f, *store, "doesn't exist"),
+            Self::FailedStoreConnected(store) => {
+                write_invalid_input(f, *store, "is up and connected")
             }
-            Self::FailedStoreUnknown(store) => invalid_input(f, *store, "doesn't exist"),
-            Self::FailedStoreConnected(store) => invalid_input(f, *store, "is up and connected"),
-            Self::TombstonesHoldRegions(stores) => tombstones_hold_regions(f, stores),
-            Self::StoreNotInPd(store) | Self::NoStoreToLimit(store) => {
-                failed(f, 500, format_args!("[PD:core:ErrStoreNotFound]store {store} not found"))
-            }
+            Self::TombstonesHoldRegions(stores) => write_tombstones_hold_regions(f, stores),
+            Self::StoreNotInPd(store) | Self::NoStoreToLimit(store) => write_http_failure(
+                f,
+                500,
+                format_args!("[PD:core:ErrStoreNotFound]store {store} not found"),
+            ),
             Self::StoreAlreadyRemoved(store) => {
                 let text = format_args!("[PD:core:ErrStoreRemoved]store {store} has been removed");
-                failed(f, 500, text)
+                write_http_failure(f, 500, text)
             }
-            Self::StoreUnhealthy(store) => failed(
+            Self::StoreUnhealthy(store) => write_http_failure(
                 f,
                 500,
                 format_args!("[PD:core:ErrStoreUnhealthy]store {store} is unhealthy"),
             ),
             Self::StoreDelete { store, fault } => fault.write(f, "delete", *store),
-            Self::StoreCancelDelete { store, fault: StoreFault::NotFound } => {
+            Self::StoreCancelDelete { store, fault: StoreStateError::NotFound } => {
                 write!(f, "Failed to get store: [404] ")?;
                 write!(f, "\"[PD:core:ErrStoreNotFound]store {store} not found\"")
             }
-            Self::StoreCancelDelete { store, fault: StoreFault::NotOffline } => {
+            Self::StoreCancelDelete { store, fault: StoreStateError::NotOffline } => {
                 write!(f, "store {store} is not offline")
             }
             Self::StoreCancelDelete { store, fault } => fault.write(f, "cancel delete", *store),
             Self::RegionNotInPd(region) => {
-                failed(f, 500, format_args!("{}", region_not_found(*region)))
+                write_http_failure(f, 500, format_args!("{}", region_not_found(*region)))
             }
             Self::NoPeerOnStore { store, .. } => {
-                failed(f, 500, format_args!("region has no peer in store {store}"))
+                write_http_failure(f, 500, format_args!("region has no peer in store {store}"))
             }
             Self::NoRegionToDelete(_) => f.write_str("\"failed to get target region from cache\""),
             Self::PeerOnStore { store, .. } => {
-                failed(f, 500, format_args!("region already has peer in store {store}"))
+                write_http_failure(f, 500, format_args!("region already has peer in store {store}"))
             }
             Self::NoVoterOnStore { store, .. } => {
-                failed(f, 500, format_args!("region has no voter in store {store}"))
+                write_http_failure(f, 500, format_args!("region has no voter in store {store}"))
             }
-            Self::CannotBuild { fault, .. } => failed(f, 500, format_args!("{fault}")),
+            Self::CannotBuild { fault, .. } => write_http_failure(f, 500, format_args!("{fault}")),
             Self::VoterOnTiflash(store) => write!(
                 f,
                 "store {store} is TiFlash, and PD would try to make a voter there: not modelled \
@@ -389,36 +397,44 @@ impl fmt::Display for Refusal {
             Self::Disk { store, fault } => fault.write(f, *store),
             Self::UnknownAddress(address) => write!(f, "no node {address} here"),
             Self::OperatorExists(_) => {
-                failed(f, 500, format_args!("{ADD_OPERATOR} maybe already have one"))
+                write_http_failure(f, 500, format_args!("{ADD_OPERATOR} maybe already have one"))
             }
             Self::NoOperator(_) => {
                 f.write_str("[500] \"[PD:operator:ErrOperatorNotFound]operator not found\"")
             }
-            Self::SplitInJointState => {
-                failed(f, 500, format_args!("cannot split region which is in joint state"))
-            }
-            Self::MergeInJointState => {
-                failed(f, 500, format_args!("cannot merge regions which are in joint state"))
-            }
-            Self::AbnormalPeer(region) => failed(
+            Self::SplitInJointState => write_http_failure(
+                f,
+                500,
+                format_args!("cannot split region which is in joint state"),
+            ),
+            Self::MergeInJointState => write_http_failure(
+                f,
+                500,
+                format_args!("cannot merge regions which are in joint state"),
+            ),
+            Self::AbnormalPeer(region) => write_http_failure(
                 f,
                 500,
                 format_args!("[PD:region:ErrRegionAbnormalPeer]region {region} has abnormal peer"),
             ),
-            Self::NotAdjacent => failed(
+            Self::NotAdjacent => write_http_failure(
                 f,
                 500,
                 format_args!("[PD:region:ErrRegionNotAdjacent]two regions are not adjacent"),
             ),
-            Self::TransferRegionWithoutRoles => failed(f, 500, format_args!("{NO_ROLES}")),
-            Self::SchedulerExists => {
-                failed(f, 500, format_args!("[PD:scheduler:ErrSchedulerExisted]scheduler existed"))
+            Self::TransferRegionWithoutRoles => {
+                write_http_failure(f, 500, format_args!("{NO_ROLES}"))
             }
+            Self::SchedulerExists => write_http_failure(
+                f,
+                500,
+                format_args!("[PD:scheduler:ErrSchedulerExisted]scheduler existed"),
+            ),
             Self::SchedulerNotFound => {
                 f.write_str("[404] \"[PD:scheduler:ErrSchedulerNotFound]scheduler not found\"")
             }
             Self::NoLeader(region) => write!(f, "region {region} has no leader"),
-            Self::RecoveryInProgress(region) => recovery_in_progress(f, *region),
+            Self::RecoveryInProgress(region) => write_recovery_in_progress(f, *region),
             Self::Config(fault) => write!(f, "{fault}"),
             Self::IsolationLevel => f.write_str(
                 "Failed to set config: [400] \"isolation-level must be one of location-labels or \
@@ -428,45 +444,56 @@ impl fmt::Display for Refusal {
                 "Failed to set config: [400] \"[PD:placement:ErrRuleContent]invalid rule content, \
                  invalid count 0\"",
             ),
-            Self::TooManyTiflashReplicas { wanted, stores } => too_many(f, *wanted, *stores),
+            Self::TooManyTiflashReplicas { wanted, stores } => {
+                write_too_many_replicas(f, *wanted, *stores)
+            }
         }
     }
 }
 
 const ADD_OPERATOR: &str = "[PD:operator:ErrAddOperator]failed to add operator,";
-const RUNNING: &str = "[PD:unsaferecovery:ErrUnsafeRecoveryIsRunning]unsafe recovery is running";
+const RECOVERY_RUNNING: &str =
+    "[PD:unsaferecovery:ErrUnsafeRecoveryIsRunning]unsafe recovery is running";
 const NO_ROLES: &str =
     "transfer region without peer role is not supported when placement rules enabled";
 const INVALID_INPUT: &str = "[PD:unsaferecovery:ErrUnsafeRecoveryInvalidInput]invalid input";
 
 /// Writes an HTTP error response of PD as pd-ctl prints it.
-fn failed(f: &mut fmt::Formatter<'_>, status: u16, body: fmt::Arguments<'_>) -> fmt::Result {
+fn write_http_failure(
+    f: &mut fmt::Formatter<'_>,
+    status: u16,
+    body: fmt::Arguments<'_>,
+) -> fmt::Result {
     write!(f, "Failed! [{status}] \"{body}\"")
 }
 
-fn recovery_in_progress(f: &mut fmt::Formatter<'_>, region: RegionId) -> fmt::Result {
+fn write_recovery_in_progress(f: &mut fmt::Formatter<'_>, region: RegionId) -> fmt::Result {
     write!(f, "region {region} is in the recovery progress")
 }
 
-fn too_often(f: &mut fmt::Formatter<'_>, request_kind: &str, per_minute: u64) -> fmt::Result {
+fn write_rate_too_high(
+    f: &mut fmt::Formatter<'_>,
+    request_kind: &str,
+    per_minute: u64,
+) -> fmt::Result {
     write!(
         f,
         "{per_minute} {request_kind} a minute and region are too many; at most {MAX_PER_MINUTE}"
     )
 }
 
-fn invalid_input(f: &mut fmt::Formatter<'_>, store: StoreId, reason: &str) -> fmt::Result {
-    failed(f, 500, format_args!("{INVALID_INPUT} store {store} {reason}"))
+fn write_invalid_input(f: &mut fmt::Formatter<'_>, store: StoreId, reason: &str) -> fmt::Result {
+    write_http_failure(f, 500, format_args!("{INVALID_INPUT} store {store} {reason}"))
 }
 
-fn tombstones_hold_regions(f: &mut fmt::Formatter<'_>, stores: &[StoreId]) -> fmt::Result {
+fn write_tombstones_hold_regions(f: &mut fmt::Formatter<'_>, stores: &[StoreId]) -> fmt::Result {
     let stores: Vec<String> = stores.iter().map(StoreId::to_string).collect();
     write!(f, "Failed to remove tombstone store [500] \"failed stores: {}\"", stores.join(", "))
 }
 
 /// Why a request to PD fails, or why PD cannot be started, stopped or recovered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PdFault {
+pub enum PdError {
     /// PD has no leader, and answers 503.
     NoLeader,
     /// PD's processes are stopped, so pd-ctl cannot connect.
@@ -500,7 +527,11 @@ pub enum PdFault {
 }
 
 /// Writes an error of etcd as `member delete` prints it. PD: `etcdutil.go:RemoveEtcdMember`.
-fn not_deleted(f: &mut fmt::Formatter<'_>, key: MemberKey, error: &str) -> fmt::Result {
+fn write_member_not_deleted(
+    f: &mut fmt::Formatter<'_>,
+    key: MemberKey,
+    error: &str,
+) -> fmt::Result {
     let member = match key {
         MemberKey::Name(id) => id.name(),
         MemberKey::Id(id) => id.to_string(),
@@ -512,7 +543,7 @@ fn not_deleted(f: &mut fmt::Formatter<'_>, key: MemberKey, error: &str) -> fmt::
     )
 }
 
-impl fmt::Display for PdFault {
+impl fmt::Display for PdError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::DisksInUse => "PD is running; only a stopped PD can lose its disks",
@@ -536,8 +567,12 @@ impl fmt::Display for PdFault {
                 let error = format!("[404] \"not found, pd: {name}\"");
                 return write!(f, "Failed to delete member {name}: {error}");
             }
-            Self::NoMemberToDelete(key) => return not_deleted(f, *key, "member not found"),
-            Self::MemberNeeded(key) => return not_deleted(f, *key, "unhealthy cluster"),
+            Self::NoMemberToDelete(key) => {
+                return write_member_not_deleted(f, *key, "member not found");
+            }
+            Self::MemberNeeded(key) => {
+                return write_member_not_deleted(f, *key, "unhealthy cluster");
+            }
             Self::UnreachableFromTidb => return SqlError::PdServerTimeout.fmt(f),
         })
     }
@@ -549,7 +584,7 @@ const OTHER_CLUSTER: &str = "PD has another cluster's id, so that no store speak
 
 /// Why a store cannot be started or added.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum StartFault {
+pub enum StartError {
     /// Its disk has a Region whose voters were all removed.
     NoVoter {
         store: StoreId,
@@ -565,7 +600,7 @@ pub enum StartFault {
         is_offline: bool,
     },
     /// PD: the labels do not pass `strictly-match-label`.
-    Labels(ConfigFault),
+    Labels(ConfigError),
     /// Another store's process already listens on the address.
     AddressInUse { address: String, by: StoreId },
     /// A store with this ID exists, or existed.
@@ -588,13 +623,13 @@ pub enum StartFault {
     },
 }
 
-impl From<StartFault> for Refusal {
-    fn from(error: StartFault) -> Refusal {
+impl From<StartError> for Refusal {
+    fn from(error: StartError) -> Refusal {
         Refusal::Start(error)
     }
 }
 
-impl fmt::Display for StartFault {
+impl fmt::Display for StartError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::NoVoter { store, region } => {
@@ -627,13 +662,13 @@ impl fmt::Display for StartFault {
 }
 
 /// The minimum number of rows per region in `SPLIT TABLE … BETWEEN`. TiDB: `minRegionStepValue`.
-pub(crate) const LEAST_STEP: u64 = 1_000;
+pub(crate) const MIN_SPLIT_STEP: u64 = 1_000;
 /// The maximum number of regions in `SPLIT TABLE … BETWEEN`. TiDB: `split-region-max-num`.
-pub(crate) const MOST_REGIONS: u64 = 1_000;
+pub(crate) const MAX_SPLIT_REGIONS: u64 = 1_000;
 
 /// Why TiDB refuses a statement on a table, a database or a placement policy. The text is TiDB's.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum TableFault {
+pub enum TableError {
     /// A table of this name already exists.
     Exists(String),
     /// A table is named without its database, before any `USE`.
@@ -669,13 +704,13 @@ pub enum TableFault {
     Policy(PolicyError),
 }
 
-impl From<TableFault> for Refusal {
-    fn from(error: TableFault) -> Refusal {
+impl From<TableError> for Refusal {
+    fn from(error: TableError) -> Refusal {
         Refusal::Table(error)
     }
 }
 
-impl fmt::Display for TableFault {
+impl fmt::Display for TableError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         const RANGES: &str = "ERROR 8212 (HY000): Failed to split region ranges:";
         match self {
@@ -693,12 +728,12 @@ impl fmt::Display for TableFault {
             }
             Self::TooNarrow { step } => write!(
                 f,
-                "{RANGES} the region size is too small, expected at least {LEAST_STEP}, but got \
+                "{RANGES} the region size is too small, expected at least {MIN_SPLIT_STEP}, but got \
                  {step}"
             ),
             Self::TooManyRegions => write!(
                 f,
-                "ERROR 1105 (HY000): Split table region num exceeded the limit {MOST_REGIONS}"
+                "ERROR 1105 (HY000): Split table region num exceeded the limit {MAX_SPLIT_REGIONS}"
             ),
             Self::NoRegions => {
                 f.write_str("ERROR 1105 (HY000): Split table region num should more than 0")
@@ -719,7 +754,7 @@ impl fmt::Display for TableFault {
 
 /// Why PD refuses `store delete` or `store cancel-delete`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum StoreFault {
+pub enum StoreStateError {
     /// PD: ErrStoreNotFound.
     NotFound,
     /// PD: ErrStoreRemoved, it is a Tombstone.
@@ -739,28 +774,28 @@ pub enum StoreFault {
     NoLeaderStore,
 }
 
-impl StoreFault {
+impl StoreStateError {
     /// Writes pd-ctl's message for a failed `action`, with the status and body of PD's answer.
     /// PD: `server/api/store.go:responseStoreErr`.
     fn write(self, f: &mut fmt::Formatter<'_>, action: &str, store: StoreId) -> fmt::Result {
         write!(f, "Failed to {action} store {store}: ")?;
         match self {
-            StoreFault::NotFound => {
+            StoreStateError::NotFound => {
                 write!(f, "[404] \"[PD:core:ErrStoreNotFound]store {store} not found\"")
             }
-            StoreFault::Removed => {
+            StoreStateError::Removed => {
                 write!(f, "[410] \"[PD:core:ErrStoreRemoved]store {store} has been removed\"")
             }
-            StoreFault::Destroyed => {
+            StoreStateError::Destroyed => {
                 write!(f, "[400] \"[PD:core:ErrStoreDestroyed]store {store} has been ")?;
                 write!(f, "physically destroyed\"")
             }
-            StoreFault::NotOffline => write!(f, "it is not offline"),
-            StoreFault::NotEnough { up, need } => {
+            StoreStateError::NotOffline => write!(f, "it is not offline"),
+            StoreStateError::NotEnough { up, need } => {
                 write!(f, "[400] \"[PD:core:ErrStoresNotEnough]can not remove store {store} ")?;
                 write!(f, "since the number of up stores would be {up} while need {need}\"")
             }
-            StoreFault::NoLeaderStore => {
+            StoreStateError::NoLeaderStore => {
                 write!(f, "[400] \"[PD:core:ErrNoStoreForRegionLeader]can not remove store ")?;
                 write!(f, "{store} since there are no extra up store to store the leader\"")
             }
@@ -768,12 +803,12 @@ impl StoreFault {
     }
 }
 
-fn unknown_table(f: &mut fmt::Formatter<'_>, table: &str) -> fmt::Result {
+fn write_unknown_table(f: &mut fmt::Formatter<'_>, table: &str) -> fmt::Result {
     let (schema, name) = table.split_once('.').unwrap_or(("test", table));
     write!(f, "ERROR 1146 (42S02): Table '{schema}.{name}' doesn't exist")
 }
 
-fn too_many(f: &mut fmt::Formatter<'_>, wanted: u64, stores: u64) -> fmt::Result {
+fn write_too_many_replicas(f: &mut fmt::Formatter<'_>, wanted: u64, stores: u64) -> fmt::Result {
     write!(f, "ERROR 1105 (HY000): the tiflash replica count: {wanted} should be less than the ")?;
     write!(f, "total tiflash server count: {stores}")
 }

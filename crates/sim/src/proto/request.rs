@@ -6,7 +6,7 @@ use crate::base::ids::SECOND;
 use crate::base::region::Peer;
 
 /// How long a client waits for an answer. client-go: `ReadTimeoutShort`.
-pub(crate) const PATIENCE_MS: u64 = 30 * SECOND;
+pub(crate) const REQUEST_TIMEOUT_MS: u64 = 30 * SECOND;
 
 /// The kind of a client's request to a region.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -106,7 +106,7 @@ impl RequestError {
 
     /// TiDB's error for a statement whose last attempt fails with this error. client-go stops
     /// asking a store that refuses connections, and then runs out of retries for the Region.
-    pub(crate) fn in_sql(self) -> SqlError {
+    pub(crate) fn to_sql_error(self) -> SqlError {
         match self {
             RequestError::RegionNotFound
             | RequestError::NotLeader(_)

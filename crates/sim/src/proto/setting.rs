@@ -2,10 +2,10 @@
 
 use crate::base::ids::HOUR;
 use crate::base::store::DOWN_AFTER;
-use crate::proto::config_fault::ConfigFault;
+use crate::proto::config_error::ConfigError;
 
 /// A ratio or a weight of 1. Both are kept in thousandths.
-pub const ONE: u64 = 1_000;
+pub const RATIO_ONE: u64 = 1_000;
 
 /// A setting and its new value: `pd-ctl config set …`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -93,14 +93,14 @@ impl Default for ScheduleConfig {
 
 impl ScheduleConfig {
     /// Checks the configuration that a setting leads to. PD: `ScheduleConfig.Validate`.
-    pub(crate) fn check(mut self, setting: Setting) -> Result<(), ConfigFault> {
+    pub(crate) fn check(mut self, setting: Setting) -> Result<(), ConfigError> {
         self.set(setting);
-        if ONE < self.low_space_ratio {
-            Err(ConfigFault::RatioOutOfRange("low-space-ratio"))
-        } else if ONE < self.high_space_ratio {
-            Err(ConfigFault::RatioOutOfRange("high-space-ratio"))
+        if self.low_space_ratio > RATIO_ONE {
+            Err(ConfigError::RatioOutOfRange("low-space-ratio"))
+        } else if self.high_space_ratio > RATIO_ONE {
+            Err(ConfigError::RatioOutOfRange("high-space-ratio"))
         } else if self.low_space_ratio <= self.high_space_ratio {
-            Err(ConfigFault::RatioOrder)
+            Err(ConfigError::RatioOrder)
         } else {
             Ok(())
         }

@@ -1,7 +1,7 @@
 //! The initial state of a simulated cluster. It need not be a fresh cluster: a setup can describe
 //! any stores, regions, epochs, peers and tombstones.
 
-use crate::base::sorted::{Order, SortedMap, SortedSet};
+use crate::base::sorted::{SortedMap, SortedSet, StableSort};
 
 use crate::base::disk::TIB;
 use crate::base::ids::{PdMemberId, PeerId, RegionId, StoreId, TableId};
@@ -109,7 +109,7 @@ impl RegionSetup {
             let writes = voters.map(|voter| self.ahead.get(&voter.store).copied().unwrap_or(0));
             let mut writes: Vec<u64> = writes.collect();
             // In descending order, a majority has at least as many writes as the middle voter.
-            writes.order_by(|a, b| b.cmp(a));
+            writes.stable_sort_by(|a, b| b.cmp(a));
             writes.get(writes.len() / 2).copied().unwrap_or(0)
         };
         committed_without(PeerRole::DemotingVoter).min(committed_without(PeerRole::IncomingVoter))
@@ -225,7 +225,7 @@ impl Setup {
     /// Checks that no two regions overlap.
     fn check_ranges(&self) -> Result<(), SetupError> {
         let mut regions: Vec<&Region> = self.regions.iter().map(|setup| &setup.region).collect();
-        regions.order_by(|a, b| a.start.cmp(&b.start).then(a.id.cmp(&b.id)));
+        regions.stable_sort_by(|a, b| a.start.cmp(&b.start).then(a.id.cmp(&b.id)));
         match regions.windows(2).find(|pair| pair[0].overlaps(pair[1])) {
             Some(pair) => Err(SetupError::Overlap(pair[0].id, pair[1].id)),
             None => Ok(()),

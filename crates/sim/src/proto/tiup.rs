@@ -13,7 +13,7 @@ use crate::proto::refusal::Refusal;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TiupCommand {
     pub action: TiupAction,
-    pub nodes: Nodes,
+    pub nodes: NodeSelector,
 }
 
 impl From<TiupCommand> for Command {
@@ -25,7 +25,7 @@ impl From<TiupCommand> for Command {
 impl Command {
     /// `tiup cluster upgrade`, without flags.
     pub fn upgrade(release: Release) -> Command {
-        TiupAction::Upgrade(release, Rolling::default()).on(Nodes::All)
+        TiupAction::Upgrade(release, Rolling::default()).on(NodeSelector::All)
     }
 
     /// The target release, if this is `tiup cluster upgrade`.
@@ -68,7 +68,7 @@ pub enum TiupAction {
 
 impl TiupAction {
     /// The command that applies this action to `nodes`.
-    pub fn on(self, nodes: Nodes) -> Command {
+    pub fn on(self, nodes: NodeSelector) -> Command {
         TiupCommand { action: self, nodes }.into()
     }
 
@@ -127,59 +127,60 @@ pub struct NewNode {
 
 /// A component that TiUP manages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Role {
+pub enum TiupRole {
     Pd,
     Tidb,
     Tiflash,
     Tikv,
 }
 
-impl Role {
-    pub const ALL: [Role; 4] = [Role::Pd, Role::Tidb, Role::Tiflash, Role::Tikv];
+impl TiupRole {
+    pub const ALL: [TiupRole; 4] =
+        [TiupRole::Pd, TiupRole::Tidb, TiupRole::Tiflash, TiupRole::Tikv];
 
-    pub fn of(engine: Engine) -> Role {
+    pub fn from_engine(engine: Engine) -> TiupRole {
         match engine {
-            Engine::TiKv => Role::Tikv,
-            Engine::TiFlash => Role::Tiflash,
+            Engine::TiKv => TiupRole::Tikv,
+            Engine::TiFlash => TiupRole::Tiflash,
         }
     }
 
     /// TiUP's name.
     pub fn name(self) -> &'static str {
         match self {
-            Role::Pd => "pd",
-            Role::Tidb => "tidb",
-            Role::Tiflash => "tiflash",
-            Role::Tikv => "tikv",
+            TiupRole::Pd => "pd",
+            TiupRole::Tidb => "tidb",
+            TiupRole::Tiflash => "tiflash",
+            TiupRole::Tikv => "tikv",
         }
     }
 }
 
 /// The nodes that a TiUP command selects with `-N` (node IDs) and `-R` (roles).
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Nodes {
+pub enum NodeSelector {
     All,
     /// `-N 10.0.1.5:20160,…`.
     At(Vec<String>),
     /// `-R tikv,…`.
-    Roles(Vec<Role>),
+    Roles(Vec<TiupRole>),
     /// Both flags: the nodes that match both.
-    Both(Vec<String>, Vec<Role>),
+    Both(Vec<String>, Vec<TiupRole>),
 }
 
-impl Nodes {
+impl NodeSelector {
     /// The values of `-N` and `-R`. An empty list selects everything.
-    pub fn filters(&self) -> (&[String], &[Role]) {
+    pub fn filters(&self) -> (&[String], &[TiupRole]) {
         match self {
-            Nodes::All => (&[], &[]),
-            Nodes::At(ids) => (ids, &[]),
-            Nodes::Roles(roles) => (&[], roles),
-            Nodes::Both(ids, roles) => (ids, roles),
+            NodeSelector::All => (&[], &[]),
+            NodeSelector::At(ids) => (ids, &[]),
+            NodeSelector::Roles(roles) => (&[], roles),
+            NodeSelector::Both(ids, roles) => (ids, roles),
         }
     }
 
     /// Whether a node of this role is selected, where `has_id` recognizes its ID.
-    pub fn includes(&self, role: Role, has_id: impl Fn(&str) -> bool) -> bool {
+    pub fn includes(&self, role: TiupRole, has_id: impl Fn(&str) -> bool) -> bool {
         let (ids, roles) = self.filters();
         (roles.is_empty() || roles.contains(&role))
             && (ids.is_empty() || ids.iter().any(|id| has_id(id)))
@@ -187,18 +188,18 @@ impl Nodes {
 
     /// Whether any member of PD is selected.
     pub fn includes_pd(&self) -> bool {
-        self.includes(Role::Pd, is_pd)
+        self.includes(TiupRole::Pd, is_pd_node_id)
     }
 
     /// Whether this member of the simulated PD is selected.
     pub fn includes_member(&self, member: PdMemberId) -> bool {
-        self.includes(Role::Pd, |id| id == member.address() || is_whole_pd(id))
+        self.includes(TiupRole::Pd, |id| id == member.address() || is_whole_pd(id))
     }
 
     /// Whether TiDB is asked for by its role or its ID, and not just as a part of the cluster.
     pub fn names_tidb(&self) -> bool {
         let (ids, roles) = self.filters();
-        roles.contains(&Role::Tidb) || ids.iter().any(|id| id == TIDB_ID)
+        roles.contains(&TiupRole::Tidb) || ids.iter().any(|id| id == TIDB_ID)
     }
 }
 
@@ -206,13 +207,13 @@ impl Nodes {
 pub const TIDB_ID: &str = "tidb-1:4000";
 
 /// Whether a node ID names a member of some PD, going by its port.
-pub fn is_pd(id: &str) -> bool {
+pub fn is_pd_node_id(id: &str) -> bool {
     id.ends_with(":2379")
 }
 
 /// Whether a node ID stands for all members of the simulated PD. Saved runs name PD by any host.
 pub fn is_whole_pd(id: &str) -> bool {
-    is_pd(id) && !id.starts_with("pd-")
+    is_pd_node_id(id) && !id.starts_with("pd-")
 }
 
 /// Splits `host:port`. The port is empty if the address has none.
@@ -233,7 +234,7 @@ pub fn node_id(engine: Engine, address: &str) -> String {
 
 /// An error that TiUP itself reports.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum TiupFault {
+pub enum TiupError {
     /// SSH does not reach this host.
     Unreachable(String),
     /// `scale-in` does not know this node ID.
@@ -243,7 +244,7 @@ pub enum TiupFault {
     /// `scale-in` would leave no member of PD.
     LastPd,
     /// `scale-out` names an address that another node already has.
-    PortConflict(Role, String),
+    PortConflict(TiupRole, String),
     /// The TiKV on this host serves no metrics, from which TiUP counts its leaders.
     NoLeaderCount(String),
     /// PD has no store at this address.
@@ -256,13 +257,13 @@ pub enum TiupFault {
     Busy,
 }
 
-impl From<TiupFault> for Refusal {
-    fn from(error: TiupFault) -> Refusal {
+impl From<TiupError> for Refusal {
+    fn from(error: TiupError) -> Refusal {
         Refusal::Tiup(error)
     }
 }
 
-impl fmt::Display for TiupFault {
+impl fmt::Display for TiupError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let error = match self {
             Self::Unreachable(host) => {
@@ -276,9 +277,9 @@ impl fmt::Display for TiupFault {
             Self::PortConflict(role, address) => {
                 let (host, port) = host_and_port(address);
                 let field = match role {
-                    Role::Pd => "client_port",
-                    Role::Tiflash => "flash_service_port",
-                    Role::Tidb | Role::Tikv => "port",
+                    TiupRole::Pd => "client_port",
+                    TiupRole::Tiflash => "flash_service_port",
+                    TiupRole::Tidb | TiupRole::Tikv => "port",
                 };
                 let setting = format!("{}_servers:{host}.{field}", role.name());
                 format!("port conflict for '{port}' between '{setting}' and '{setting}'")

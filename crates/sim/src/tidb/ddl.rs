@@ -7,7 +7,7 @@ use crate::base::sorted::SortedSet;
 use crate::base::ids::{MINUTE, TableId};
 use crate::base::region::Key;
 use crate::proto::command::SplitPoints;
-use crate::proto::refusal::{LEAST_STEP, MOST_REGIONS, TableFault};
+use crate::proto::refusal::{MAX_SPLIT_REGIONS, MIN_SPLIT_STEP, TableError};
 
 /// How often TiDB collects garbage. TiDB: `tidb_gc_run_interval`.
 pub const GC_INTERVAL_MS: u64 = 10 * MINUTE;
@@ -19,20 +19,20 @@ impl SplitPoints {
     ///
     /// # Errors
     /// TiDB's error, if the range of `BETWEEN` cannot be divided into that many Regions.
-    pub(crate) fn check(&self) -> Result<(), TableFault> {
+    pub(crate) fn check(&self) -> Result<(), TableError> {
         let SplitPoints::Between { lower, upper, regions } = *self else { return Ok(()) };
-        if regions > MOST_REGIONS {
-            return Err(TableFault::TooManyRegions);
+        if regions > MAX_SPLIT_REGIONS {
+            return Err(TableError::TooManyRegions);
         }
         if regions == 0 {
-            return Err(TableFault::NoRegions);
+            return Err(TableError::NoRegions);
         }
         if upper <= lower {
-            return Err(TableFault::NotAscending { lower, upper });
+            return Err(TableError::NotAscending { lower, upper });
         }
         let step = upper.abs_diff(lower) / regions;
-        if step < LEAST_STEP {
-            return Err(TableFault::TooNarrow { step });
+        if step < MIN_SPLIT_STEP {
+            return Err(TableError::TooNarrow { step });
         }
         Ok(())
     }
@@ -47,7 +47,8 @@ impl SplitPoints {
                 (1..*regions).map(|part| lower.wrapping_add_unsigned(part * step)).collect()
             }
         };
-        SortedSet::from_iter(rows)
+        rows.into_iter()
+            .collect::<SortedSet<_>>()
             .into_iter()
             .map(|row| Key::record(table, row.cast_unsigned()))
             .collect()

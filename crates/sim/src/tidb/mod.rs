@@ -11,18 +11,18 @@ pub mod infoschema;
 
 use crate::base::sorted::{SortedMap, SortedSet};
 
+use crate::base::causes;
 use crate::base::ids::{EventId, Millis, RegionId, SECOND, StoreId, TableId};
-use crate::base::order;
 use crate::base::region::{Key, PeerRole, Region};
 use crate::base::release::{AvailableWhen, DownTiflash};
 use crate::base::store::{Engine, StoreStatus};
 use crate::pd::Pd;
-use crate::proto::event::{EventKind, Subject};
+use crate::proto::event::{EventKind, EventSubject};
 use crate::proto::policy::PlacementPolicy;
-use crate::proto::refusal::TableFault;
+use crate::proto::refusal::TableError;
 use crate::proto::setup::TableSetup;
+use crate::runtime::context::Context;
 use crate::tikv::raftstore::Store;
-use crate::world::context::Context;
 
 /// Interval of the poll. TiDB: `PollTiFlashInterval`.
 pub const POLL_MS: u64 = 2 * SECOND;
@@ -31,7 +31,7 @@ const STORE_LIST_TICKS: u64 = 5;
 /// A table's poll backs off from 1 to this many ticks. TiDB: `PollTiFlashBackoffMaxTick`.
 const BACKOFF_MAX_TICKS: u64 = 10;
 /// The id of a new cluster's first table, as of 8.5: system tables come before it.
-const FIRST_TABLE: u64 = 104;
+const FIRST_TABLE_ID: u64 = 104;
 /// PROGRESS is counted in 1/10000.
 pub const PROGRESS_FULL: u64 = 10_000;
 /// The databases that every TiDB has.
@@ -44,14 +44,14 @@ pub struct Tidb {
     tables: Vec<Table>,
     schemas: SortedSet<String>,
     /// The database that `USE` has selected.
-    selected: Option<String>,
+    selected_schema: Option<String>,
     /// The last ID that was given to a table or to the DDL job that created it.
     last_id: u64,
     dropped: Vec<DroppedTable>,
     policies: Vec<PlacementPolicy>,
     ticks: u64,
     /// The TiFlash stores as of the last refresh from PD.
-    tiflash: Vec<(StoreId, StoreStatus)>,
+    tiflash_stores: Vec<(StoreId, StoreStatus)>,
 }
 
 /// A table, as `information_schema.tiflash_replica` shows it.
@@ -67,11 +67,11 @@ pub struct Table {
     /// PROGRESS in 1/10000: replicas found, of regions times REPLICA_COUNT.
     pub progress_bp: u64,
     /// A new replica count that is held back until the table passes its health check.
-    pub held: Option<u64>,
+    pub held_replica_count: Option<u64>,
     /// The regions short of a replica at the last poll.
-    pub missing: Vec<RegionId>,
+    pub missing_regions: Vec<RegionId>,
     pub policy: Option<String>,
-    backoff: Backoff,
+    backoff: PollBackoff,
 }
 
 impl Table {
@@ -79,7 +79,7 @@ impl Table {
     /// is below 1, or the change is held back.
     pub fn awaits_tiflash(&self) -> bool {
         let is_ready = self.available && self.progress_bp >= PROGRESS_FULL;
-        self.held.is_some() || (self.replica_count > 0 && !is_ready)
+        self.held_replica_count.is_some() || (self.replica_count > 0 && !is_ready)
     }
 }
 
@@ -96,18 +96,18 @@ pub struct DroppedTable {
 
 /// How many ticks a table waits between polls: 1 at first, then ×1.5 up to 10.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Backoff {
+struct PollBackoff {
     /// Counted in half ticks, so that the first factor of 1.5 is not lost to rounding.
     threshold_halves: u64,
     /// The ticks since the last poll.
     counter: u64,
 }
 
-impl Backoff {
-    const START: Backoff = Backoff { threshold_halves: 2, counter: 0 };
+impl PollBackoff {
+    const START: PollBackoff = PollBackoff { threshold_halves: 2, counter: 0 };
 
     /// Counts a tick, and returns whether the table is polled at it. Each poll lengthens the wait.
-    fn is_due(&mut self) -> bool {
+    fn tick(&mut self) -> bool {
         self.counter += 1;
         if 2 * self.counter < self.threshold_halves {
             return false;
@@ -123,14 +123,14 @@ impl Tidb {
     pub(crate) fn new(tables: &[TableSetup]) -> Tidb {
         let schema = |setup: &TableSetup| setup.name.split('.').next().map(str::to_owned);
         Tidb {
-            tables: tables.iter().map(Table::of).collect(),
+            tables: tables.iter().map(Table::from_setup).collect(),
             schemas: tables.iter().filter_map(schema).chain(["test".to_owned()]).collect(),
-            last_id: tables.iter().map(|table| table.id.0).max().unwrap_or(FIRST_TABLE - 2),
-            selected: None,
+            last_id: tables.iter().map(|table| table.id.0).max().unwrap_or(FIRST_TABLE_ID - 2),
+            selected_schema: None,
             dropped: Vec::new(),
             policies: Vec::new(),
             ticks: 0,
-            tiflash: Vec::new(),
+            tiflash_stores: Vec::new(),
         }
     }
 
@@ -151,18 +151,18 @@ impl Tidb {
 
     /// `USE`.
     pub(crate) fn select_schema(&mut self, name: &str) {
-        self.selected = Some(name.to_owned());
+        self.selected_schema = Some(name.to_owned());
     }
 
     /// A table's name with its database.
     ///
     /// # Errors
     /// The name has no database, and none is selected.
-    pub fn qualified(&self, table: &str) -> Result<String, TableFault> {
+    pub fn qualified_name(&self, table: &str) -> Result<String, TableError> {
         if table.contains('.') {
             return Ok(table.to_owned());
         }
-        let schema = self.selected.as_ref().ok_or(TableFault::NoDatabase)?;
+        let schema = self.selected_schema.as_ref().ok_or(TableError::NoDatabase)?;
         Ok(format!("{schema}.{table}"))
     }
 
@@ -198,7 +198,7 @@ impl Tidb {
     }
 
     /// `ALTER TABLE … PLACEMENT POLICY`, for a table that exists.
-    pub(crate) fn place(&mut self, table: TableId, policy: Option<String>) {
+    pub(crate) fn set_table_policy(&mut self, table: TableId, policy: Option<String>) {
         self.table_mut(table).policy = policy;
     }
 
@@ -213,12 +213,12 @@ impl Tidb {
     }
 
     /// `CREATE TABLE`, for a name that is free.
-    pub(crate) fn create(&mut self, name: &str) -> TableId {
+    pub(crate) fn create_table(&mut self, name: &str) -> TableId {
         let id = self.next_table_id();
         self.last_id = id.0;
         let name = name.to_owned();
         let setup = TableSetup { id, name, tiflash_replicas: 0, available: false };
-        self.tables.push(Table::of(&setup));
+        self.tables.push(Table::from_setup(&setup));
         id
     }
 
@@ -246,27 +246,27 @@ impl Tidb {
 
     /// `ALTER TABLE … SET TIFLASH REPLICA count`, for a table that exists. A change from or to 0
     /// resets AVAILABLE and PROGRESS; any other keeps them (tidb#63293).
-    pub(crate) fn set_replica(&mut self, table: TableId, count: u64) {
+    pub(crate) fn set_replica_count(&mut self, table: TableId, count: u64) {
         let table = self.table_mut(table);
         if table.replica_count == 0 || count == 0 {
             table.available = false;
             table.progress_bp = 0;
         }
         table.replica_count = count;
-        table.held = None;
-        table.missing.clear();
-        table.backoff = Backoff::START;
+        table.held_replica_count = None;
+        table.missing_regions.clear();
+        table.backoff = PollBackoff::START;
     }
 
     /// Holds a change of the replica count back. It replaces an earlier held change, whose result
     /// it would overwrite anyway.
-    pub(crate) fn hold(&mut self, table: TableId, count: u64) {
-        self.table_mut(table).held = Some(count);
+    pub(crate) fn hold_replica_change(&mut self, table: TableId, count: u64) {
+        self.table_mut(table).held_replica_count = Some(count);
     }
 
     /// Each table with a change that is held back, and its new replica count.
-    pub(crate) fn held(&self) -> Vec<(TableId, u64)> {
-        let held = |table: &Table| table.held.map(|count| (table.id, count));
+    pub(crate) fn held_replica_changes(&self) -> Vec<(TableId, u64)> {
+        let held = |table: &Table| table.held_replica_count.map(|count| (table.id, count));
         self.tables.iter().filter_map(held).collect()
     }
 
@@ -278,7 +278,7 @@ impl Tidb {
             return;
         }
         if self.ticks.is_multiple_of(STORE_LIST_TICKS) {
-            self.tiflash = pd
+            self.tiflash_stores = pd
                 .stores()
                 .values()
                 .filter(|record| record.meta.engine == Engine::TiFlash)
@@ -287,14 +287,14 @@ impl Tidb {
         }
         self.ticks += 1;
 
-        for table in self.tables.iter_mut().filter(|table| 0 < table.replica_count) {
-            if !table.available && !table.backoff.is_due() {
+        for table in self.tables.iter_mut().filter(|table| table.replica_count > 0) {
+            if !table.available && !table.backoff.tick() {
                 continue;
             }
             // Releases differ in how many replicas of each Region make a table available.
-            let count = |rule| count_replicas(table, rule, &self.tiflash, pd, stores, ctx);
-            if let Some(progress) = ctx.knobs.decide(count) {
-                table.take(progress, pd, ctx);
+            let count = |rule| count_replicas(table, rule, &self.tiflash_stores, pd, stores, ctx);
+            if let Some(progress) = ctx.behaviors.decide(count) {
+                table.update_progress(progress, pd, ctx);
             }
         }
     }
@@ -302,45 +302,45 @@ impl Tidb {
 
 /// The result of one poll of a table's replicas.
 #[derive(PartialEq)]
-struct Found {
+struct ReplicaProgress {
     progress_bp: u64,
     missing: Vec<RegionId>,
 }
 
 impl Table {
     /// The table as it is before the first poll.
-    fn of(setup: &TableSetup) -> Table {
+    fn from_setup(setup: &TableSetup) -> Table {
         Table {
             id: setup.id,
             name: setup.name.clone(),
             replica_count: setup.tiflash_replicas,
-            available: setup.available && 0 < setup.tiflash_replicas,
+            available: setup.available && setup.tiflash_replicas > 0,
             progress_bp: if setup.available { PROGRESS_FULL } else { 0 },
-            held: None,
-            missing: Vec::new(),
+            held_replica_count: None,
+            missing_regions: Vec::new(),
             policy: None,
-            backoff: Backoff::START,
+            backoff: PollBackoff::START,
         }
     }
 
     /// Stores the result of a poll. Emits an event if the table has become available, or if other
     /// Regions lack a replica than before.
-    fn take(&mut self, progress: Found, pd: &Pd, ctx: &mut Context) {
+    fn update_progress(&mut self, progress: ReplicaProgress, pd: &Pd, ctx: &mut Context) {
         self.progress_bp = progress.progress_bp;
         if !self.available && progress.progress_bp == PROGRESS_FULL {
             self.available = true;
-            self.missing.clear();
-            let cause = ctx.events.latest(Subject::Table(self.id));
+            self.missing_regions.clear();
+            let cause = ctx.events.latest(EventSubject::Table(self.id));
             ctx.emit(EventKind::TableAvailable(self.id), cause);
-        } else if progress.missing != self.missing {
-            self.missing = progress.missing;
-            if !self.missing.is_empty() {
-                let causes = self.reasons(pd, ctx);
+        } else if progress.missing != self.missing_regions {
+            self.missing_regions = progress.missing;
+            if !self.missing_regions.is_empty() {
+                let causes = self.missing_replica_causes(pd, ctx);
                 let event = EventKind::TableNotReady {
                     table: self.id,
                     available: self.available,
                     progress_bp: self.progress_bp,
-                    missing: self.missing.clone(),
+                    missing: self.missing_regions.clone(),
                 };
                 ctx.emit(event, causes);
             }
@@ -349,19 +349,19 @@ impl Table {
 
     /// The events that explain why replicas are missing: the latest ones about the learners and
     /// PD's repairs of the first few Regions, and finally the latest one about the table.
-    fn reasons(&self, pd: &Pd, ctx: &Context) -> Vec<EventId> {
+    fn missing_replica_causes(&self, pd: &Pd, ctx: &Context) -> Vec<EventId> {
         const MAX_REGIONS: usize = 3;
         let events = &ctx.events;
         let mut causes = Vec::new();
-        for &region in self.missing.iter().take(MAX_REGIONS) {
+        for &region in self.missing_regions.iter().take(MAX_REGIONS) {
             let members = pd.region(region).into_iter().flat_map(|info| &info.region.peers);
             for learner in members.filter(|peer| peer.role == PeerRole::Learner) {
-                causes.extend(events.latest(Subject::Peer(region, learner.id)));
+                causes.extend(events.latest(EventSubject::Peer(region, learner.id)));
             }
-            causes.extend(events.latest(Subject::Repair(region)));
+            causes.extend(events.latest(EventSubject::Repair(region)));
         }
-        let mut causes = order::nearest_first(causes);
-        causes.extend(events.latest(Subject::Table(self.id)));
+        let mut causes = causes::latest_first(causes);
+        causes.extend(events.latest(EventSubject::Table(self.id)));
         causes
     }
 }
@@ -376,11 +376,11 @@ fn count_replicas(
     pd: &Pd,
     stores: &SortedMap<StoreId, Store>,
     ctx: &Context,
-) -> Option<Found> {
+) -> Option<ReplicaProgress> {
     let start = Key::record_prefix(table.id);
     let end = Key::table_prefix(TableId(table.id.0 + 1));
     let mut replicas: SortedMap<RegionId, u64> =
-        SortedMap::from_iter(pd.regions_in(&start, &end).map(|info| (info.region.id, 0)));
+        pd.regions_in(&start, &end).map(|info| (info.region.id, 0)).collect::<SortedMap<_, _>>();
     let per_region = match rule {
         AvailableWhen::OneReplica => 1,
         AvailableWhen::AllReplicas => table.replica_count,
@@ -394,7 +394,7 @@ fn count_replicas(
     for (store, status) in tiflash {
         match status {
             StoreStatus::Up | StoreStatus::Disconnected => {}
-            StoreStatus::Down if ctx.knobs.is(DownTiflash::Blocks) => {}
+            StoreStatus::Down if ctx.behaviors.is(DownTiflash::Blocks) => {}
             StoreStatus::Down | StoreStatus::Offline | StoreStatus::Tombstone => continue,
         }
         let answers = |store: &&Store| store.is_running() && !ctx.machines.is_stalled(store.id());
@@ -421,7 +421,7 @@ fn count_replicas(
     }
 
     let lacking = replicas.iter().filter(|(_, count)| **count < per_region);
-    Some(Found {
+    Some(ReplicaProgress {
         progress_bp: (found * PROGRESS_FULL / wanted).min(PROGRESS_FULL),
         missing: lacking.map(|(region, _)| *region).collect(),
     })
@@ -433,8 +433,8 @@ mod tests {
 
     #[test]
     fn a_table_is_polled_ever_more_rarely() {
-        let mut backoff = Backoff::START;
-        let due: Vec<u64> = (1..=40).filter(|_| backoff.is_due()).collect();
+        let mut backoff = PollBackoff::START;
+        let due: Vec<u64> = (1..=40).filter(|_| backoff.tick()).collect();
         assert_eq!(due, [1, 3, 5, 8, 13, 20, 30, 40]);
     }
 
@@ -447,10 +447,10 @@ mod tests {
             available: true,
         };
         let mut tidb = Tidb::new(&[setup]);
-        tidb.set_replica(TableId(45), 1);
+        tidb.set_replica_count(TableId(45), 1);
         assert!(tidb.tables[0].available);
-        tidb.set_replica(TableId(45), 0);
-        tidb.set_replica(TableId(45), 1);
+        tidb.set_replica_count(TableId(45), 0);
+        tidb.set_replica_count(TableId(45), 1);
         assert!(!tidb.tables[0].available);
     }
 }

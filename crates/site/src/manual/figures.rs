@@ -10,7 +10,7 @@ use scenario::library;
 use view::picture::Size;
 use yew::{Html, html};
 
-use crate::pages::Place;
+use crate::pages::PageContext;
 
 /// The scenes in `docs/pictures`: the name of the file, a scenario of the library, and the index of
 /// its step.
@@ -38,14 +38,14 @@ impl Figures {
     pub(super) fn simulate() -> Figures {
         let mut stories = BTreeMap::new();
         for (_, id, _) in scenes() {
-            let play = || Story::tell(&library::load(id).expect("it is in the library"));
+            let play = || Story::from_scenario(&library::load(id).expect("it is in the library"));
             stories.entry(id).or_insert_with(play);
         }
         Figures { stories }
     }
 
     /// The figure that replaces the picture at `link`; `None` if that is not one of the scenes.
-    pub(super) fn html(&self, link: &str, place: Place<'_>) -> Option<Html> {
+    pub(super) fn html(&self, link: &str, place: PageContext<'_>) -> Option<Html> {
         let file = link.rsplit('/').next()?;
         let (_, id, step) = scenes().find(|(name, ..)| *name == file)?;
         let lang = place.lang;
@@ -62,7 +62,7 @@ impl Figures {
                 </figcaption>
                 <div class="manual-wide">{ scene(WIDE) }</div>
                 <div class="manual-narrow">{ scene(NARROW) }</div>
-                <a href={place.lab_at(&story.addresses[step])}
+                <a href={place.lab_link(&story.addresses[step])}
                     data-title={lang.text("figure-live-cluster")}
                     data-back={lang.text("manual-back-to-picture")}>
                     { lang.text("figure-live") }

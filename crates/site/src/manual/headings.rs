@@ -20,7 +20,7 @@ pub fn headings(markdown: &str) -> Vec<Heading> {
     let mut events = parse(markdown);
     while let Some(event) = events.next() {
         let Event::Start(Tag::Heading { level, .. }) = event else { continue };
-        let text = words_until(TagEnd::Heading(level), &mut events);
+        let text = take_text_until(TagEnd::Heading(level), &mut events);
         let slug = slug(&text);
         // GitHub numbers the anchors of repeated headings.
         let repeats = headings.iter().filter(|earlier| self::slug(&earlier.text) == slug).count();
@@ -31,7 +31,10 @@ pub fn headings(markdown: &str) -> Vec<Heading> {
 }
 
 /// Consumes the events up to and including the tag `end`, and returns their text without markup.
-pub(super) fn words_until<'a>(end: TagEnd, events: &mut impl Iterator<Item = Event<'a>>) -> String {
+pub(super) fn take_text_until<'a>(
+    end: TagEnd,
+    events: &mut impl Iterator<Item = Event<'a>>,
+) -> String {
     let mut words = String::new();
     for event in events.take_while(|event| *event != Event::End(end)) {
         if let Event::Text(text) | Event::Code(text) = &event {

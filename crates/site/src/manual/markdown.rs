@@ -7,9 +7,9 @@ use text::Lang;
 use yew::{Html, html};
 
 use super::figures::Figures;
-use super::headings::words_until;
-use super::sources::{Sources, locate, page_name, parse, translation};
-use crate::pages::{Place, rendered};
+use super::headings::take_text_until;
+use super::sources::{ManualSources, page_name, parse, resolve_link, translation_path};
+use crate::pages::{PageContext, render_html};
 
 /// A Markdown file, with everything needed to render it for the site.
 pub(super) struct Article<'a> {
@@ -18,9 +18,9 @@ pub(super) struct Article<'a> {
     pub(super) text: &'a str,
     /// The IDs of its headings.
     pub(super) ids: &'a [String],
-    pub(super) sources: &'a Sources,
+    pub(super) sources: &'a ManualSources,
     pub(super) figures: &'a Figures,
-    pub(super) place: Place<'a>,
+    pub(super) place: PageContext<'a>,
 }
 
 impl<'a> Article<'a> {
@@ -40,20 +40,22 @@ impl<'a> Article<'a> {
                     if let Some(Event::Start(Tag::Image { dest_url, .. })) = events.peek()
                         && let Some(figure) = self.figures.html(dest_url, self.place)
                     {
-                        out.push(Event::Html(rendered(figure).into()));
+                        out.push(Event::Html(render_html(figure).into()));
                         // Skip the picture that the figure replaces.
-                        words_until(TagEnd::Image, &mut events);
+                        take_text_until(TagEnd::Image, &mut events);
                     }
                 }
                 Event::Start(Tag::Image { dest_url, .. }) => self.inline_picture(dest_url),
                 Event::Start(Tag::Link { dest_url, .. }) => {
-                    if let Some((target, anchor)) = locate(self.path, dest_url) {
+                    if let Some((target, anchor)) = resolve_link(self.path, dest_url) {
                         if let Some(address) = self.address(&target, anchor) {
                             *dest_url = address.into();
                         } else {
                             // The target is not on the site, so the link becomes plain text.
-                            let words = words_until(TagEnd::Link, &mut events);
-                            event = Event::Html(rendered(source_file(&words, &target)).into());
+                            let words = take_text_until(TagEnd::Link, &mut events);
+                            event = Event::Html(
+                                render_html(source_file_mention(&words, &target)).into(),
+                            );
                         }
                     }
                 }
@@ -66,7 +68,7 @@ impl<'a> Article<'a> {
 
         let mut text = String::new();
         pulldown_cmark::html::push_html(&mut text, out.into_iter());
-        Html::from_html_unchecked(accessible(&text).into())
+        Html::from_html_unchecked(improve_accessibility(&text).into())
     }
 
     /// The link on the site for `target`, a path in the repository, and an anchor in it. `None` if
@@ -76,14 +78,14 @@ impl<'a> Article<'a> {
         let is_link_to_translation = target != original;
         let lang = if is_link_to_translation {
             Lang::Zh
-        } else if translation(original) == self.path {
+        } else if translation_path(original) == self.path {
             // A translation links to its own original only to offer the other language.
             Lang::En
         } else {
             self.place.lang
         };
-        let page = self.place.to(lang, &page_name(original));
-        Some(match self.sources.id_of(target, anchor) {
+        let page = self.place.link_to(lang, &page_name(original));
+        Some(match self.sources.heading_id(target, anchor) {
             Some(id) => format!("{page}#{id}"),
             None => page,
         })
@@ -91,7 +93,7 @@ impl<'a> Article<'a> {
 
     /// Replaces the link to an SVG picture by a `data:` URL, so that the page shows it offline.
     fn inline_picture(&self, link: &mut CowStr<'a>) {
-        if let Some((path, _)) = locate(self.path, link)
+        if let Some((path, _)) = resolve_link(self.path, link)
             && let Some(svg) = self.sources.get(&path)
         {
             *link = format!("data:image/svg+xml;base64,{}", STANDARD.encode(svg)).into();
@@ -101,7 +103,7 @@ impl<'a> Article<'a> {
 
 /// The replacement for a link to a source file: its text and its path. The site has no source
 /// files, and does not know the repository's URL.
-fn source_file(words: &str, path: &str) -> Html {
+fn source_file_mention(words: &str, path: &str) -> Html {
     if path.ends_with(words) {
         return html! { <code>{ path }</code> };
     }
@@ -110,7 +112,7 @@ fn source_file(words: &str, path: &str) -> Html {
 
 /// Makes wide tables and code blocks scrollable by keyboard, and turns empty header cells into
 /// plain cells for screen readers.
-fn accessible(html: &str) -> String {
+fn improve_accessibility(html: &str) -> String {
     html.replace("<pre>", "<pre tabindex=\"0\">")
         .replace("<table>", "<div class=\"manual-table\" tabindex=\"0\"><table>")
         .replace("</table>", "</table></div>")

@@ -1,19 +1,19 @@
 //! Lays out a page of the manual: the article, the table of contents, the page's own outline, and
 //! the links to the previous and next page.
 
-use figure::header::Section;
+use figure::header::SiteSection;
 use pulldown_cmark::{Event, Tag, TagEnd};
 use text::Lang;
 use view::words::glossary::GLOSSARY;
 use yew::{Html, html};
 
 use super::INDEX;
-use super::contents::{Entry, Group};
+use super::contents::{ContentsEntry, ContentsGroup};
 use super::figures::Figures;
-use super::headings::{Heading, headings, words_until};
+use super::headings::{Heading, headings, take_text_until};
 use super::markdown::Article;
-use super::sources::{Sources, page_name, parse};
-use crate::pages::{self, Place};
+use super::sources::{ManualSources, page_name, parse};
+use crate::pages::{self, PageContext};
 use crate::{glossary, layout};
 
 /// The ID of the table of contents, which is a popover in a narrow window.
@@ -21,19 +21,19 @@ const CONTENTS: &str = "manual-contents";
 
 /// The complete page for the English file `original`, in the language of `place`. Without a
 /// translation, it shows the English text with a notice.
-pub(super) fn whole(
+pub(super) fn manual_page(
     original: &str,
-    sources: &Sources,
-    groups: &[Group],
+    sources: &ManualSources,
+    groups: &[ContentsGroup],
     figures: &Figures,
-    place: Place<'_>,
+    place: PageContext<'_>,
 ) -> String {
     let lang = place.lang;
     let name = page_name(original);
     let (path, text) = sources.in_language(original, lang);
     let text_lang = if path == original { Lang::En } else { lang };
     let headings = headings(text);
-    let ids = sources.ids(original);
+    let ids = sources.heading_ids(original);
     let article = Article { path: &path, text, ids: &ids, sources, figures, place };
 
     // The article comes before the navigation, so that Tab reaches it first.
@@ -56,15 +56,15 @@ pub(super) fn whole(
 
     let title = match headings.first() {
         Some(heading) if name != INDEX => heading.text.as_str(),
-        Some(_) | None => Section::Manual.name(lang),
+        Some(_) | None => SiteSection::Manual.name(lang),
     };
     document(main, [title, &first_paragraph(text)], &name, place)
 }
 
 /// The placeholder page for a bundle without a manual, to which the header and the stories still
 /// link.
-pub(super) fn absent(name: &str, place: Place<'_>) -> String {
-    let title = Section::Manual.name(place.lang);
+pub(super) fn placeholder_page(name: &str, place: PageContext<'_>) -> String {
+    let title = SiteSection::Manual.name(place.lang);
     let notice = place.lang.text("manual-absent");
     let main = html! {
         <main class="manual">
@@ -83,26 +83,26 @@ fn terms(name: &str, lang: Lang) -> Html {
 
 /// Wraps `main` in the header, the footer and the HTML document. `about` is the page's title and
 /// description, and `name` its path.
-fn document(main: Html, about: [&str; 2], name: &str, place: Place<'_>) -> String {
+fn document(main: Html, about: [&str; 2], name: &str, place: PageContext<'_>) -> String {
     let body = html! {
         <>
-            { layout::header(Section::Manual, name, place) }
+            { layout::header(SiteSection::Manual, name, place) }
             { main }
             <footer>{ layout::offline_button(place) }</footer>
             <script type="module" src={place.asset("manual.js")}></script>
         </>
     };
-    pages::page(place, about, name, None, body)
+    pages::html_document(place, about, name, None, body)
 }
 
 /// The table of contents of the whole manual, with the `current` page marked.
-fn contents(groups: &[Group], current: &str, place: Place<'_>) -> Html {
+fn contents(groups: &[ContentsGroup], current: &str, place: PageContext<'_>) -> Html {
     let lang = place.lang;
     let link = |name: &str, title: &str| {
         let is_current = (name == current).then_some("page");
-        html! { <a href={place.to(lang, name)} aria-current={is_current}>{ title }</a> }
+        html! { <a href={place.link_to(lang, name)} aria-current={is_current}>{ title }</a> }
     };
-    let group = |group: &Group| {
+    let group = |group: &ContentsGroup| {
         html! {
             <>
                 <h2>{ &group.name }</h2>
@@ -145,17 +145,18 @@ fn outline(headings: &[Heading], ids: &[String], text_lang: Lang, lang: Lang) ->
 }
 
 /// The links to the pages before and after the current one.
-fn neighbors(groups: &[Group], current: &str, place: Place<'_>) -> Html {
+fn neighbors(groups: &[ContentsGroup], current: &str, place: PageContext<'_>) -> Html {
     let lang = place.lang;
-    let first = Entry { title: lang.text("manual-overview").to_owned(), name: INDEX.to_owned() };
+    let first =
+        ContentsEntry { title: lang.text("manual-overview").to_owned(), name: INDEX.to_owned() };
     let mut entries = vec![&first];
     entries.extend(groups.iter().flat_map(|group| &group.entries));
     let Some(index) = entries.iter().position(|entry| entry.name == current) else {
         return Html::default();
     };
-    let link = |entry: &Entry, rel: &'static str, label: &'static str| {
+    let link = |entry: &ContentsEntry, rel: &'static str, label: &'static str| {
         html! {
-            <a href={place.to(lang, &entry.name)} {rel}><small>{ label }</small>{ &entry.title }</a>
+            <a href={place.link_to(lang, &entry.name)} {rel}><small>{ label }</small>{ &entry.title }</a>
         }
     };
     html! {
@@ -177,7 +178,7 @@ fn first_paragraph(markdown: &str) -> String {
         if event == Event::Start(Tag::Paragraph)
             && matches!(events.peek(), Some(Event::Text(_) | Event::Code(_)))
         {
-            return words_until(TagEnd::Paragraph, &mut events);
+            return take_text_until(TagEnd::Paragraph, &mut events);
         }
     }
     String::new()

@@ -22,16 +22,16 @@ const README: &str = "README.md";
 const TRANSLATIONS: &str = "docs/zh/";
 
 /// The Markdown files and their SVG pictures.
-pub(super) struct Sources {
+pub(super) struct ManualSources {
     by_path: BTreeMap<String, String>,
 }
 
-impl Sources {
+impl ManualSources {
     /// Reads the manual from a bundle. `None` for a bundle that was recovered from a site of
     /// version 0.1.0, which had no manual.
-    pub(super) fn of(bundle: &Bundle) -> Result<Option<Sources>> {
+    pub(super) fn from_bundle(bundle: &Bundle) -> Result<Option<ManualSources>> {
         let Some(json) = bundle.0.get(FILE) else { return Ok(None) };
-        let sources = Sources { by_path: serde_json::from_slice(json)? };
+        let sources = ManualSources { by_path: serde_json::from_slice(json)? };
         ensure!(sources.get(sources.first_page()).is_some(), "{FILE} has no {FIRST_PAGE}");
         Ok(Some(sources))
     }
@@ -52,35 +52,35 @@ impl Sources {
 
     /// The English page that is at `path`, or that `path` translates. `None` for other files.
     pub(super) fn original_of(&self, path: &str) -> Option<&str> {
-        self.originals().find(|original| *original == path || translation(original) == path)
+        self.originals().find(|original| *original == path || translation_path(original) == path)
     }
 
     /// The path and text of an English page's translation into `lang`, or else of the page itself.
     pub(super) fn in_language(&self, original: &str, lang: Lang) -> (String, &str) {
         if lang == Lang::Zh
-            && let Some(text) = self.get(&translation(original))
+            && let Some(text) = self.get(&translation_path(original))
         {
-            return (translation(original), text);
+            return (translation_path(original), text);
         }
         (original.to_owned(), &self.by_path[original])
     }
 
     /// The IDs that the headings of a page have on the site. A translation takes those of its
     /// original, so that a link to a section works in both languages.
-    pub(super) fn ids(&self, original: &str) -> Vec<String> {
+    pub(super) fn heading_ids(&self, original: &str) -> Vec<String> {
         headings(&self.by_path[original]).into_iter().map(|heading| heading.anchor).collect()
     }
 
     /// The ID on the site of the heading that has `anchor` in the Markdown at `path`.
-    pub(super) fn id_of(&self, path: &str, anchor: &str) -> Option<String> {
+    pub(super) fn heading_id(&self, path: &str, anchor: &str) -> Option<String> {
         let index =
             headings(self.get(path)?).iter().position(|heading| heading.anchor == anchor)?;
-        self.ids(self.original_of(path)?).into_iter().nth(index)
+        self.heading_ids(self.original_of(path)?).into_iter().nth(index)
     }
 }
 
 /// The path of the Chinese translation of an English page.
-pub fn translation(original: &str) -> String {
+pub fn translation_path(original: &str) -> String {
     format!("{TRANSLATIONS}{}", original.trim_start_matches("docs/"))
 }
 
@@ -111,7 +111,7 @@ pub fn links(text: &str) -> Vec<String> {
 
 /// Resolves a relative link in the file `from` to a path in the repository and an anchor, which may
 /// be empty. `None` for an absolute URL.
-pub fn locate<'a>(from: &str, link: &'a str) -> Option<(String, &'a str)> {
+pub fn resolve_link<'a>(from: &str, link: &'a str) -> Option<(String, &'a str)> {
     if link.contains(':') {
         return None;
     }

@@ -3,21 +3,21 @@
 use std::rc::Rc;
 
 use figure::drawing::SceneView;
-use figure::story::Task;
-use figure::{Cure, Story, moment};
-use scenario::story::Health;
+use figure::story::StoryTask;
+use figure::{Story, TriedCure, moment};
+use scenario::story::StatedHealth;
 use sim::ids::{MINUTE, SECOND};
 use text::text;
 use yew::{Html, html};
 
-use crate::pages::Place;
+use crate::pages::PageContext;
 
 /// The lab's query for a healthy cluster to experiment with.
 const OWN_CLUSTER: &str = "?incident=own-cluster&a=8.5.8";
 
 /// The sections after a story's steps: its causes, its exercise, and its cures (the repairs that
 /// were tried). An embedded story has no exercise.
-pub(super) fn ending(story: &Story, place: Place<'_>) -> Html {
+pub(super) fn ending(story: &Story, place: PageContext<'_>) -> Html {
     let is_prevention = story.task.as_ref().is_some_and(|task| task.is_early);
     let task = if place.is_embedded { None } else { story.task.as_ref() };
     html! {
@@ -30,7 +30,7 @@ pub(super) fn ending(story: &Story, place: Place<'_>) -> Html {
 }
 
 /// The list of causes, each with a link to the step that shows it.
-fn causes(story: &Story, place: Place<'_>) -> Html {
+fn causes(story: &Story, place: PageContext<'_>) -> Html {
     let lang = place.lang;
     let glossary = place.glossary();
     let thumbnail = |step: usize| Rc::new(moment::thumbnail(&story.moments[step], lang));
@@ -42,7 +42,7 @@ fn causes(story: &Story, place: Place<'_>) -> Html {
                 if !place.is_embedded && is_new_step {
                     <SceneView drawing={thumbnail(cause.step)} />
                 }
-                <p>{ glossary.linked(cause.text.get(lang)) }</p>
+                <p>{ glossary.link_sentence(cause.text.get(lang)) }</p>
                 <a href={format!("#step-{}", cause.step + 1)}>{ lang.text("site-show-moment") }</a>
             </li>
         }
@@ -57,31 +57,31 @@ fn causes(story: &Story, place: Place<'_>) -> Html {
 
 /// The exercise: a picture of its start, and a link to the lab, where the reader repairs the
 /// cluster or prevents the damage.
-fn exercise(task: &Task, place: Place<'_>) -> Html {
+fn exercise(task: &StoryTask, place: PageContext<'_>) -> Html {
     let lang = place.lang;
     html! {
         <section class="exercise" id="exercise">
             <h2>{ lang.text("site-exercise") }</h2>
-            { moment::moment(&task.start, "goal", Html::default(), false, &place.glossary()) }
-            <a class="go" href={place.lab_at(&task.address)}>
+            { moment::moment_section(&task.start, "goal", Html::default(), false, &place.glossary()) }
+            <a class="go" href={place.lab_link(&task.address)}>
                 { lang.text(if task.is_early { "site-prevent" } else { "site-repair" }) }
             </a>
-            <p><a href={place.lab_at(OWN_CLUSTER)}>{ lang.text("site-own-cluster") }</a></p>
+            <p><a href={place.lab_link(OWN_CLUSTER)}>{ lang.text("site-own-cluster") }</a></p>
         </section>
     }
 }
 
 /// The list of cures. They give away the exercise's solution, so a page with an exercise collapses
 /// them. `is_prevention` is set if they are applied before the damage.
-fn cures(story: &Story, is_prevention: bool, place: Place<'_>) -> Html {
+fn cures(story: &Story, is_prevention: bool, place: PageContext<'_>) -> Html {
     let lang = place.lang;
-    let release = figure::release(story.releases[0], lang);
+    let release = figure::release_label(story.releases[0], lang);
     let heading = if is_prevention {
         text!(lang, "site-prevention", release)
     } else {
         text!(lang, "site-cures", release)
     };
-    let list = html! { <ol>{ for story.cures.iter().map(|tried| cure(tried, place)) }</ol> };
+    let list = html! { <ol>{ for story.cures.iter().map(|tried| cure_item(tried, place)) }</ol> };
     html! {
         <section id="cures">
             <h2>{ heading }</h2>
@@ -98,13 +98,13 @@ fn cures(story: &Story, is_prevention: bool, place: Place<'_>) -> Html {
 }
 
 /// One cure: whether it worked and how long it took, a link to watch it, and its commands.
-fn cure(cure: &Cure, place: Place<'_>) -> Html {
+fn cure_item(cure: &TriedCure, place: PageContext<'_>) -> Html {
     let lang = place.lang;
     let class = if cure.is_repaired() { "whole" } else { "broken" };
-    let result = match cure.half.outcome() {
-        Some((Health::Whole, text)) => {
+    let result = match cure.panel.stated_outcome() {
+        Some((StatedHealth::Whole, text)) => {
             let result = text.get(lang);
-            let took_ms = cure.took.0;
+            let took_ms = cure.duration.0;
             if took_ms < SECOND {
                 result.to_owned()
             } else if took_ms < 2 * MINUTE {
@@ -113,18 +113,18 @@ fn cure(cure: &Cure, place: Place<'_>) -> Html {
                 text!(lang, "cure-minutes", result, count = took_ms.div_ceil(MINUTE))
             }
         }
-        Some((Health::Broken, text)) => text.get(lang).to_owned(),
+        Some((StatedHealth::Broken, text)) => text.get(lang).to_owned(),
         None => lang.text(if cure.is_repaired() { "cure-works" } else { "cure-fails" }).to_owned(),
     };
     html! {
         <li>
             <h3>{ cure.title.get(lang) }</h3>
             <p><b {class}>{ result }</b></p>
-            <p>{ place.glossary().linked_with_code(cure.text.get(lang)) }</p>
-            <a href={place.lab_at(&cure.address)}>{ lang.text("cure-watch") }</a>
+            <p>{ place.glossary().link_text_with_code(cure.text.get(lang)) }</p>
+            <a href={place.lab_link(&cure.address)}>{ lang.text("cure-watch") }</a>
             <details>
                 <summary>{ lang.text("cure-commands") }</summary>
-                { super::steps::commands(cure.commands.get(lang), lang) }
+                { super::steps::command_block(cure.commands.get(lang), lang) }
             </details>
         </li>
     }

@@ -6,23 +6,29 @@
 use explore::Comparison;
 use figure::story::Moment;
 use figure::{Story, moment};
-use scenario::{Saved, Text};
+use scenario::{SavedRun, Text};
 use text::{Lang, text};
 use yew::{Html, classes, html};
 
-use crate::pages::{Place, rendered};
+use crate::pages::{PageContext, render_html};
 
 /// Renders the moments of a story. Their pictures take most of a site's rendering time, so a
 /// story's page and its page for iframes share the result.
-pub(crate) fn moments(story: &Story, place: Place<'_>) -> Vec<Html> {
+pub(crate) fn render_moments(story: &Story, place: PageContext<'_>) -> Vec<Html> {
     let lang = place.lang;
     let glossary = place.glossary();
     let render = |(moment, step): (&Moment, usize)| {
         // In a runbook, a step without commands still reserves their space, so that the scene stays
         // in place.
         let commands =
-            html! { if story.is_runbook() { { commands(moment.commands.get(lang), lang) } } };
-        rendered(moment::moment(moment, &format!("step-{step}"), commands, true, &glossary))
+            html! { if story.is_runbook() { { command_block(moment.commands.get(lang), lang) } } };
+        render_html(moment::moment_section(
+            moment,
+            &format!("step-{step}"),
+            commands,
+            true,
+            &glossary,
+        ))
     };
     let texts = story.moments.iter().zip(1..).map(render);
     texts.map(|text| Html::from_html_unchecked(text.into())).collect()
@@ -33,7 +39,7 @@ pub(super) fn steps(
     story: &Story,
     moments: &[Html],
     comparison: &Comparison,
-    place: Place<'_>,
+    place: PageContext<'_>,
 ) -> Html {
     let lang = place.lang;
     let count = story.moments.len();
@@ -42,11 +48,11 @@ pub(super) fn steps(
     let title = story.title.get(lang);
     let opening = story.opening.get(lang);
     let sides: Vec<String> =
-        story.releases.iter().map(|release| figure::release(*release, lang)).collect();
-    let issue = figure::issue(&story.id).map(|(name, _)| name);
+        story.releases.iter().map(|release| figure::release_label(*release, lang)).collect();
+    let issue = figure::issue_link(&story.id).map(|(name, _)| name);
     html! {
         <article class={classes!("story", story.is_runbook().then_some("runbook"))}
-            data-story={story.id.clone()} data-first={first_step} data-search={search(story, place)}
+            data-story={story.id.clone()} data-first={first_step} data-search={search_link(story, place)}
             data-releases={story.releases.names().join(" ")} data-sides={sides.join("|")}>
             <p class="story-name">
                 if let Some(issue) = &issue { <b>{ issue }</b>{ " · " } }
@@ -64,11 +70,11 @@ pub(super) fn steps(
                 { for moments.iter().zip(1..).map(|(moment, step)| html! {
                     <div class={classes!("step", (step == shown_moment).then_some("now"))}>
                         { moment.clone() }
-                        { doors(story, step - 1, place) }
+                        { step_links(story, step - 1, place) }
                     </div>
                 }) }
             </div>
-            { last_words(story, issue, comparison, lang) }
+            { last_slide(story, issue, comparison, lang) }
             <div class="detour" hidden=true data-title={lang.text("figure-live-cluster")}
                 data-loading={lang.text("figure-live-loading")}>
                 <button type="button" class="go">{ lang.text("figure-live-return") }</button>
@@ -85,7 +91,7 @@ pub(super) fn steps(
 
 /// The last slide, with the issue and the first release that has its fix. The script puts the
 /// causes and cures before these.
-fn last_words(story: &Story, issue: Option<String>, comparison: &Comparison, lang: Lang) -> Html {
+fn last_slide(story: &Story, issue: Option<String>, comparison: &Comparison, lang: Lang) -> Html {
     let fix = comparison.first_fixed(&story.scenario);
     html! {
         <div class="ending" tabindex="0">
@@ -103,11 +109,11 @@ fn last_words(story: &Story, issue: Option<String>, comparison: &Comparison, lan
 
 /// The link that opens the story's cluster in the lab for "Find a difference". `None` unless the
 /// story compares two releases.
-fn search(story: &Story, place: Place<'_>) -> Option<String> {
+fn search_link(story: &Story, place: PageContext<'_>) -> Option<String> {
     story.releases.pair()?;
-    let saved = Saved::opening(story.scenario.clone());
-    let run = saved.query().unwrap_or_else(|| format!("#{}", saved.link()));
-    Some(place.lab_at(&run))
+    let saved = SavedRun::at_start(story.scenario.clone());
+    let run = saved.to_query().unwrap_or_else(|| format!("#{}", saved.to_link()));
+    Some(place.lab_link(&run))
 }
 
 /// The navigation of the slide show: back, a link per step, next, and full screen.
@@ -140,17 +146,17 @@ fn controls(story: &Story, lang: Lang) -> Html {
 
 /// The row below a step: an expandable explanation, and links to the same moment live or in the
 /// lab.
-fn doors(story: &Story, step: usize, place: Place<'_>) -> Html {
+fn step_links(story: &Story, step: usize, place: PageContext<'_>) -> Html {
     let lang = place.lang;
     let moment = &story.moments[step];
-    let lab = place.lab_at(&story.addresses[step]);
+    let lab = place.lab_link(&story.addresses[step]);
     let expectation_key = moment.is_as_expected.map(|is_as_expected| {
         if is_as_expected { "notes-as-expected" } else { "notes-not-as-expected" }
     });
-    let explanation = moment.more.get(lang);
+    let explanation = moment.explanation.get(lang);
     // A runbook already shows the commands with the step itself.
     let command_lines = if story.is_runbook() { "" } else { moment.commands.get(lang) };
-    let causes = moment.halves.iter().map(|panel| &panel.why).find(|why| !why.is_empty());
+    let causes = moment.panels.iter().map(|panel| &panel.cause_chain).find(|why| !why.is_empty());
     // While no time has passed since the first step, there is nothing to ask "Why?" about.
     let has_reasons = causes.is_some() || story.moments[0].at < moment.at;
     let cause = |cause: &Text| html! { <li>{ cause.get(lang) }</li> };
@@ -162,8 +168,8 @@ fn doors(story: &Story, step: usize, place: Place<'_>) -> Html {
                         { lang.text(if has_reasons { "figure-why" } else { "figure-more" }) }
                     </summary>
                     <div tabindex="0">
-                        <p>{ place.glossary().linked_with_code(explanation) }</p>
-                        if !command_lines.is_empty() { { commands(command_lines, lang) } }
+                        <p>{ place.glossary().link_text_with_code(explanation) }</p>
+                        if !command_lines.is_empty() { { command_block(command_lines, lang) } }
                         if let Some(causes) = causes {
                             <h3>{ lang.text("figure-what-happened") }</h3>
                             <ol>
@@ -185,7 +191,7 @@ fn doors(story: &Story, step: usize, place: Place<'_>) -> Html {
 }
 
 /// A block of commands with a copy button for `copy.js`. Without lines, an empty container.
-pub(super) fn commands(lines: &str, lang: Lang) -> Html {
+pub(super) fn command_block(lines: &str, lang: Lang) -> Html {
     html! {
         <div class="commands">
             if !lines.is_empty() {

@@ -5,7 +5,7 @@ use diagnosis::simulated::Advice;
 use serde::Serialize;
 use sim::ids::MINUTE;
 use text::Lang;
-use text::{roughly, text};
+use text::{rough_duration, text};
 
 /// Advice as an operator reads it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -21,7 +21,7 @@ pub struct AdviceText {
 }
 
 impl AdviceText {
-    pub fn of(advice: &Advice) -> AdviceText {
+    pub fn from_advice(advice: &Advice) -> AdviceText {
         AdviceText {
             lines: advice.steps.iter().map(ToString::to_string).collect(),
             gives_up: advice.gives_up.iter().map(|store| store.0).collect(),
@@ -33,7 +33,7 @@ impl AdviceText {
     /// The sentence above the commands: how long the repair takes, and what it gives up.
     fn heading(&self, lang: Lang) -> String {
         // From a minute on, round up to whole minutes.
-        let time = roughly(match self.takes_ms {
+        let time = rough_duration(match self.takes_ms {
             0..MINUTE => self.takes_ms,
             _ => self.takes_ms.next_multiple_of(MINUTE),
         });

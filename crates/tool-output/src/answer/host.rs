@@ -4,51 +4,52 @@
 
 use commands::HostQuery;
 use sim::disk::{DiskSpace, GIB, TIB};
-use sim::host::{HostFault, Hosts, data_dir};
+use sim::host::{HostError, HostSelector, data_dir};
 use sim::{Cluster, Host, Refusal};
 
 /// The root disk, which is the same on all hosts.
-const ROOT: DiskSpace = DiskSpace { capacity_mib: 40 * GIB, used_mib: 0, available_mib: 34 * GIB };
+const ROOT_DISK: DiskSpace =
+    DiskSpace { capacity_mib: 40 * GIB, used_mib: 0, available_mib: 34 * GIB };
 
 /// A made-up size for the files of a store without replicas. Only a lost disk is empty.
-const OWN_FILES_MIB: u64 = 12;
+const EMPTY_STORE_MIB: u64 = 12;
 
 /// Runs a query on the selected hosts. Only `tiup cluster exec` can select more than one; it puts a
 /// heading above the output of each.
 /// TiUP: `pkg/cluster/manager/exec.go`.
 pub(super) fn answer(
     cluster: &Cluster,
-    selected: &Hosts,
+    selected: &HostSelector,
     query: &HostQuery,
 ) -> Result<String, Refusal> {
     let mut hosts = cluster.hosts(selected)?;
     if let HostQuery::Status(unit) = query {
         hosts.retain(|host| host.is_active(unit).is_some());
         if hosts.is_empty() {
-            return Err(HostFault::NoUnit(unit.clone()).into());
+            return Err(HostError::NoUnit(unit.clone()).into());
         }
     }
 
-    if let Hosts::Exec(_) = selected {
+    if let HostSelector::Exec(_) = selected {
         let sections = hosts.iter().map(|host| {
-            let output = output(cluster, host, query);
+            let output = host_output(cluster, host, query);
             format!("Outputs of {} on {}:\nstdout:\n{output}", query.text(), host.name)
         });
         return Ok(sections.collect::<Vec<_>>().join("\n\n"));
     }
     match hosts.as_slice() {
-        [host] => Ok(output(cluster, host, query)),
-        _ => Err(HostFault::Ambiguous(hosts.iter().map(|host| host.name.clone()).collect()).into()),
+        [host] => Ok(host_output(cluster, host, query)),
+        _ => Err(HostError::Ambiguous(hosts.iter().map(|host| host.name.clone()).collect()).into()),
     }
 }
 
 /// The output of a query on one host.
-fn output(cluster: &Cluster, host: &Host<'_>, query: &HostQuery) -> String {
+fn host_output(cluster: &Cluster, host: &Host<'_>, query: &HostQuery) -> String {
     let lines = match query {
         HostQuery::Df(path) => df(cluster, host, path.as_deref()),
         HostQuery::Lsblk => lsblk(cluster, host),
         HostQuery::Fstab => fstab(host),
-        HostQuery::Status(unit) => status(host, unit),
+        HostQuery::Status(unit) => systemctl_status(host, unit),
     };
     lines.join("\n")
 }
@@ -56,12 +57,12 @@ fn output(cluster: &Cluster, host: &Host<'_>, query: &HostQuery) -> String {
 /// The output of `df -h`: all mounted file systems, or only the one that holds `path`.
 fn df(cluster: &Cluster, host: &Host<'_>, path: Option<&str>) -> Vec<String> {
     // The device, space and mount point of each file system.
-    let mut mounted = vec![("sda".to_owned(), ROOT, "/".to_owned())];
+    let mut mounted = vec![("sda".to_owned(), ROOT_DISK, "/".to_owned())];
     for (disk, store) in host.disks().filter(|(_, store)| !store.is_unmounted()) {
         let mut space = cluster.disk(store.id()).expect("the store is the cluster's");
         // Even a store without replicas has some files on its disk.
         if !store.has_lost_disk() {
-            let max_available_mib = space.capacity_mib.saturating_sub(OWN_FILES_MIB);
+            let max_available_mib = space.capacity_mib.saturating_sub(EMPTY_STORE_MIB);
             space.available_mib = space.available_mib.min(max_available_mib);
         }
         mounted.push((disk, space, data_dir(store.id())));
@@ -77,7 +78,7 @@ fn df(cluster: &Cluster, host: &Host<'_>, path: Option<&str>) -> Vec<String> {
     let mut lines = vec!["Filesystem      Size  Used Avail Use% Mounted on".to_owned()];
     for (disk, DiskSpace { capacity_mib, available_mib, .. }, directory) in mounted {
         let used_mib = capacity_mib - available_mib;
-        let [size, used, free] = [capacity_mib, used_mib, available_mib].map(human);
+        let [size, used, free] = [capacity_mib, used_mib, available_mib].map(human_size);
         let percent = (used_mib * 100).div_ceil(capacity_mib.max(1));
         lines.push(format!(
             "/dev/{disk:<9} {size:>5} {used:>5} {free:>5} {percent:>3}% {directory}"
@@ -89,11 +90,11 @@ fn df(cluster: &Cluster, host: &Host<'_>, path: Option<&str>) -> Vec<String> {
 /// The output of `lsblk`: the root disk, then each store's data disk, mounted or not.
 fn lsblk(cluster: &Cluster, host: &Host<'_>) -> Vec<String> {
     let row = |name: &str, major_minor: &str, mib: u64, directory: &str| {
-        let size = human(mib).replace(".0", "");
+        let size = human_size(mib).replace(".0", "");
         format!("{name:<7} {major_minor:<7}  0 {size:>5}  0 disk {directory}").trim_end().to_owned()
     };
     let heading = "NAME    MAJ:MIN RM  SIZE RO TYPE MOUNTPOINT".to_owned();
-    let mut lines = vec![heading, row("sda", "  8:0", ROOT.capacity_mib, "/")];
+    let mut lines = vec![heading, row("sda", "  8:0", ROOT_DISK.capacity_mib, "/")];
     for (index, (disk, store)) in host.disks().enumerate() {
         let space = cluster.disk(store.id()).expect("the store is the cluster's");
         let directory = if store.is_unmounted() { String::new() } else { data_dir(store.id()) };
@@ -114,7 +115,7 @@ fn fstab(host: &Host<'_>) -> Vec<String> {
 }
 
 /// The first lines of `systemctl status`.
-fn status(host: &Host<'_>, unit: &str) -> Vec<String> {
+fn systemctl_status(host: &Host<'_>, unit: &str) -> Vec<String> {
     let is_running = host.is_active(unit) == Some(true);
     let state = if is_running { "active (running)" } else { "inactive (dead)" };
     let component = unit.split('-').next().unwrap_or_default();
@@ -122,7 +123,7 @@ fn status(host: &Host<'_>, unit: &str) -> Vec<String> {
 }
 
 /// A size as `df -h` prints it: rounded up, with a decimal place below 10.
-fn human(mib: u64) -> String {
+fn human_size(mib: u64) -> String {
     let units = [("T", TIB), ("G", GIB), ("M", 1)];
     let Some((name, unit)) = units.into_iter().find(|(_, unit)| mib >= *unit) else {
         return "0".to_owned();

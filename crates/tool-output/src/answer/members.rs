@@ -4,19 +4,22 @@ use commands::MemberQuery;
 use serde_json::{Value, json};
 use sim::{Cluster, PdMemberId, Release};
 
-use super::{pretty, without_pd};
+use super::{pd_unavailable_error, pretty_json};
 
 /// The output of `pd-ctl member`, `member leader show` or `health`. These need a PD leader, but
 /// unlike other queries they also work if PD has the ID of another cluster.
 pub(super) fn answer(cluster: &Cluster, query: MemberQuery) -> Result<String, String> {
     let pd = cluster.pd();
     let members = pd.members();
-    let Some(leader) = pd.leader() else { return Err(without_pd(cluster).unwrap_or_default()) };
+    let Some(leader) = pd.leader() else {
+        return Err(pd_unavailable_error(cluster).unwrap_or_default());
+    };
 
     let deployed = |member: PdMemberId| {
         let mut fields = member_json(member);
         fields["deploy_path"] = json!(format!("{}/bin", deploy_dir(member)));
-        fields["binary_version"] = json!(format!("v{}", Release::like(&cluster.knobs()).name()));
+        fields["binary_version"] =
+            json!(format!("v{}", Release::closest_to_behaviors(&cluster.behaviors()).name()));
         fields
     };
     let health = |member: PdMemberId| {
@@ -28,10 +31,10 @@ pub(super) fn answer(cluster: &Cluster, query: MemberQuery) -> Result<String, St
         })
     };
 
-    Ok(pretty(&match query {
+    Ok(pretty_json(&match query {
         MemberQuery::All => json!({
             "header": {"cluster_id": pd.cluster_id()},
-            "members": Vec::from_iter(members.all().map(deployed)),
+            "members": members.all().map(deployed).collect::<Vec<_>>(),
             "leader": deployed(leader),
             "etcd_leader": deployed(leader),
         }),

@@ -38,8 +38,8 @@ pub use diagnosis::simulated::Advisor;
 pub use faults::faults;
 pub(crate) use pd::stage_json;
 pub use pd::{
-    metrics, operator, operators, placement_rules, recovery, recovery_json, replication,
-    replication_status, rule_groups, rules_of_region, schedulers, without_pd,
+    metrics, operator, operators, pd_unavailable_error, placement_rules, recovery, recovery_json,
+    replication, replication_status, rule_groups, rules_of_region, schedulers,
 };
 
 pub use precheck::{IssueText, Precheck, precheck};
@@ -48,19 +48,19 @@ pub use region::{
     region, region_of_key, regions, regions_by_key, regions_on, regions_with, siblings, top_regions,
 };
 pub use sql::{count_rows, select, table_regions};
-pub use store::{store, store_limits, stores, stores_shown};
+pub use store::{store, store_limits, stores, stores_with_status};
 pub use tikv_ctl::raft_region;
 
 /// The real tool's output for `command`, which `cluster` has just carried out.
 ///
 /// # Errors
 /// The command succeeded only in part, or a store that it restarted has failed to start.
-pub fn accepted(cluster: &Cluster, command: &Command, lang: Lang) -> Result<String, Refusal> {
+pub fn command_output(cluster: &Cluster, command: &Command, lang: Lang) -> Result<String, Refusal> {
     // Do not resolve a shell command again: running it has changed the state that it refers to.
     if let Command::Machine(MachineCommand::OnHost(_, action)) = command {
         return match action {
             HostAction::TikvCtl(_, edit) => {
-                accepted(cluster, &Command::Machine(*edit.clone()), lang)
+                command_output(cluster, &Command::Machine(*edit.clone()), lang)
             }
             HostAction::Mount(_) | HostAction::Systemctl(..) => Ok("ok".to_owned()),
         };
@@ -85,10 +85,10 @@ pub fn accepted(cluster: &Cluster, command: &Command, lang: Lang) -> Result<Stri
         return Ok(format!("Success! \"The label {key} is deleted for store {store}.\""));
     }
     if let Command::Table(command) = command {
-        return Ok(sql::table_command(cluster, command));
+        return Ok(sql::table_command_reply(cluster, command));
     }
     if let Command::SetTiflashReplica { table, .. } = command {
-        return Ok(sql::replicas_altered(cluster, table, lang));
+        return Ok(sql::set_replica_reply(cluster, table, lang));
     }
     if *command == Command::Pd(PdCommand::RemoveTombstone) {
         return store::remove_tombstone(cluster);
@@ -101,7 +101,7 @@ pub fn accepted(cluster: &Cluster, command: &Command, lang: Lang) -> Result<Stri
         commands::reply(command)
     };
     let has_message = reply.starts_with("Success! ");
-    Ok(match cluster.knobs().answer_words {
+    Ok(match cluster.behaviors().answer_words {
         AnswerWords::Bare if has_message => "Success!".to_owned(),
         AnswerWords::StrayQuote if has_message => format!("{reply}\""),
         AnswerWords::Bare | AnswerWords::StrayQuote | AnswerWords::Full => reply.to_owned(),
@@ -140,15 +140,15 @@ fn is_second_eviction(cluster: &Cluster, command: &Command) -> bool {
 /// The real tool's error, for example where PD does not answer.
 pub fn query(cluster: &Cluster, request: &Query, lang: Lang) -> Result<String, String> {
     if request.asks_pd()
-        && let Some(error) = without_pd(cluster)
+        && let Some(error) = pd_unavailable_error(cluster)
     {
         return Err(error);
     }
 
-    let qualified = |table| cluster.tidb().qualified(table).map_err(|error| error.to_string());
+    let qualified = |table| cluster.tidb().qualified_name(table).map_err(|error| error.to_string());
     Ok(match request {
         Query::Stores(states) => stores(cluster, states),
-        Query::StoresShown(status) => stores_shown(cluster, status)?,
+        Query::StoresShown(status) => stores_with_status(cluster, status)?,
         Query::Store(id) => store(cluster, *id)?,
         Query::StoreLimits => store_limits(cluster),
         Query::Regions => regions(cluster),
@@ -194,7 +194,7 @@ pub fn query(cluster: &Cluster, request: &Query, lang: Lang) -> Result<String, S
         Query::Precheck(table) => precheck(cluster, table, lang)?,
         Query::Alerts => {
             let last = cluster.monitor().samples().next_back();
-            Alerts::of(last.map(|sample| sample.alerts.as_slice()), lang).text()
+            Alerts::new(last.map(|sample| sample.alerts.as_slice()), lang).text()
         }
         Query::PdMetrics => metrics(cluster),
         Query::ReplicationStatus => replication_status(cluster),
@@ -205,6 +205,6 @@ pub fn query(cluster: &Cluster, request: &Query, lang: Lang) -> Result<String, S
 }
 
 /// JSON indented by two spaces, as pd-ctl prints it.
-fn pretty(value: &serde_json::Value) -> String {
+fn pretty_json(value: &serde_json::Value) -> String {
     format!("{value:#}")
 }

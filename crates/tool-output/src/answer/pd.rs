@@ -13,23 +13,23 @@ use sim::sorted::SortedMap;
 use sim::store::StoreStatus;
 use sim::{Cluster, EventKind, Refusal, RegionId};
 
-use super::pretty;
+use super::pretty_json;
 use crate::WallClock;
 
-const SHOWN: [&str; 3] = OperatorKind::SHOWN;
+const SHOWN_KINDS: [&str; 3] = OperatorKind::SHOWN;
 
 /// `pd-ctl operator show [kind]`. With a kind, PD creates the list only for a match, so an empty
 /// result is `null`.
 pub fn operators(cluster: &Cluster, kind: Option<&str>) -> String {
     let is_shown = |operator: &&Operator| {
-        kind.is_none_or(|kind| SHOWN.contains(&kind) && operator.flags().contains(&kind))
+        kind.is_none_or(|kind| SHOWN_KINDS.contains(&kind) && operator.flags().contains(&kind))
     };
     let shown = cluster.pd().operators().filter(is_shown);
-    let shown: Vec<Value> = shown.map(|operator| json!(show(operator))).collect();
+    let shown: Vec<Value> = shown.map(|operator| json!(describe_operator(operator))).collect();
     if kind.is_some() && shown.is_empty() {
         return Value::Null.to_string();
     }
-    pretty(&shown.into())
+    pretty_json(&shown.into())
 }
 
 /// `pd-ctl operator check 52973`: a Region's running operator, or else its most recent one.
@@ -38,13 +38,14 @@ pub fn operators(cluster: &Cluster, kind: Option<&str>) -> String {
 /// PD knows of no operator for the Region.
 pub fn operator(cluster: &Cluster, region: RegionId) -> Result<String, String> {
     let format_status = |status, operator: &Operator, suffix| {
-        json!(format!("status: {status}, operator: {}{suffix}", show(operator))).to_string()
+        json!(format!("status: {status}, operator: {}{suffix}", describe_operator(operator)))
+            .to_string()
     };
     if let Some(operator) = cluster.pd().operator(region) {
         return Ok(format_status("RUNNING", operator, ""));
     }
 
-    let no_operator = || Refusal::NoOperator(region).text(cluster.knobs().answer_words);
+    let no_operator = || Refusal::NoOperator(region).text(cluster.behaviors().answer_words);
     let (end, operator) =
         cluster.pd().last_operator(cluster.now(), region).ok_or_else(no_operator)?;
     Ok(match end {
@@ -56,8 +57,8 @@ pub fn operator(cluster: &Cluster, region: RegionId) -> Result<String, String> {
     })
 }
 
-fn show(operator: &Operator) -> String {
-    operator.show(|at| WallClock::at(at).in_go(at))
+fn describe_operator(operator: &Operator) -> String {
+    operator.show(|at| WallClock::at(at).go_format(at))
 }
 
 /// `curl …/pd/api/v1/replication_mode/status`. PD: `GetReplicationStatusHTTP`.
@@ -74,12 +75,12 @@ pub fn replication_status(cluster: &Cluster) -> String {
     }
     let is_consistent = status.is_some_and(|status| status.state != DrState::SyncRecover);
     fields["acid_consistent"] = json!(is_consistent);
-    pretty(&json!({"mode": replication.mode().name(), "dr-auto-sync": fields}))
+    pretty_json(&json!({"mode": replication.mode().name(), "dr-auto-sync": fields}))
 }
 
 /// pd-ctl's error message while PD is unavailable; `None` if PD answers.
-pub fn without_pd(cluster: &Cluster) -> Option<String> {
-    cluster.pd().silence().map(|fault| fault.to_string())
+pub fn pd_unavailable_error(cluster: &Cluster) -> Option<String> {
+    cluster.pd().unavailable_reason().map(|fault| fault.to_string())
 }
 
 /// `pd-ctl unsafe remove-failed-stores show`.
@@ -88,7 +89,7 @@ pub fn without_pd(cluster: &Cluster) -> Option<String> {
 /// The release has no online unsafe recovery.
 pub fn recovery(cluster: &Cluster) -> Result<String, String> {
     cluster.pd().recovery().check_online().map_err(|refusal| refusal.to_string())?;
-    Ok(pretty(&recovery_json(cluster)))
+    Ok(pretty_json(&recovery_json(cluster)))
 }
 
 /// The array that `unsafe remove-failed-stores show` prints.
@@ -102,7 +103,7 @@ pub fn recovery_json(cluster: &Cluster) -> Value {
 pub(crate) fn stage_json(stage: &StageOutput) -> Value {
     let mut fields = json!({"info": stage.info});
     if let Some(at) = stage.time {
-        fields["time"] = json!(WallClock::at(at).in_recovery_output());
+        fields["time"] = json!(WallClock::at(at).recovery_format());
     }
     if !stage.actions.is_empty() {
         // Go sorts the keys as strings: `store 503` comes before `store 6`.
@@ -118,7 +119,7 @@ pub(crate) fn stage_json(stage: &StageOutput) -> Value {
 
 /// `pd-ctl config show replication`. PD: `ReplicationConfig`.
 pub fn replication(cluster: &Cluster) -> String {
-    pretty(&replication_json(cluster))
+    pretty_json(&replication_json(cluster))
 }
 
 /// The `replication` section of the configuration, most of which comes from the default rule.
@@ -143,7 +144,7 @@ pub fn placement_rules(cluster: &Cluster, group: Option<&str>) -> String {
     if group.is_some() && shown.is_empty() {
         return Value::Null.to_string();
     }
-    pretty(&shown.into())
+    pretty_json(&shown.into())
 }
 
 /// `pd-ctl config placement-rules show --region=52973`. PD: `GetRulesByRegion`.
@@ -152,17 +153,17 @@ pub fn placement_rules(cluster: &Cluster, group: Option<&str>) -> String {
 /// PD has no such Region.
 pub fn rules_of_region(cluster: &Cluster, region: RegionId) -> Result<String, String> {
     let Some(info) = cluster.pd().region(region) else {
-        return Err(Refusal::text_of_missing_region(region, cluster.knobs().answer_words));
+        return Err(Refusal::text_of_missing_region(region, cluster.behaviors().answer_words));
     };
     Ok(match cluster.pd().rules_for(&info.region) {
-        Some(rules) => pretty(&rules.iter().map(|rule| rule_json(rule)).collect()),
+        Some(rules) => pretty_json(&rules.iter().map(|rule| rule_json(rule)).collect()),
         None => Value::Null.to_string(),
     })
 }
 
 /// `pd-ctl config placement-rules rule-group show`.
 pub fn rule_groups(cluster: &Cluster) -> String {
-    pretty(&cluster.pd().rule_groups().iter().map(group_json).collect())
+    pretty_json(&cluster.pd().rule_groups().iter().map(group_json).collect())
 }
 
 /// A placement rule group. Like PD, this omits fields that have their default value.
@@ -179,7 +180,7 @@ pub(super) fn group_json(group: &RuleGroup) -> Value {
 
 /// `pd-ctl scheduler show`. Lists only the schedulers that are simulated.
 pub fn schedulers(cluster: &Cluster) -> String {
-    pretty(&cluster.pd().schedulers().collect())
+    pretty_json(&cluster.pd().schedulers().collect())
 }
 
 /// `metrics pd`: PD's gauges in Prometheus's text format. PD: `pkg/statistics`.
@@ -200,7 +201,7 @@ pub fn metrics(cluster: &Cluster) -> String {
         let records = cluster.pd().stores().values();
         records.filter(|record| record.status(cluster.now()) == status).count() as u64
     };
-    let stores = StoreStatus::ALL.map(|status| (store_metric(status), store_count(status)));
+    let stores = StoreStatus::ALL.map(|status| (store_status_label(status), store_count(status)));
     write_gauge("pd_cluster_status", "Status of the cluster.", &stores);
 
     out + &operator_metrics(cluster)
@@ -214,7 +215,9 @@ fn operator_metrics(cluster: &Cluster) -> String {
     for event in cluster.events() {
         let key = match &event.kind {
             EventKind::OperatorCreated { name, .. } => ("create", name.name()),
-            EventKind::OperatorEnded { name, status, .. } => (end_metric(*status), name.name()),
+            EventKind::OperatorEnded { name, status, .. } => {
+                (operator_event_label(*status), name.name())
+            }
             _ => continue,
         };
         counts.insert(key, counts.get(&key).map_or(1, |count| count + 1));
@@ -235,7 +238,7 @@ fn operator_metrics(cluster: &Cluster) -> String {
 }
 
 /// The label `event` of the counter `pd_schedule_operators_count`.
-fn end_metric(end: OperatorEnd) -> &'static str {
+fn operator_event_label(end: OperatorEnd) -> &'static str {
     match end {
         OperatorEnd::Success => "finish",
         OperatorEnd::Canceled => "cancel",
@@ -246,7 +249,7 @@ fn end_metric(end: OperatorEnd) -> &'static str {
 }
 
 /// The label `type` of the gauge `pd_cluster_status`.
-fn store_metric(status: StoreStatus) -> &'static str {
+fn store_status_label(status: StoreStatus) -> &'static str {
     match status {
         StoreStatus::Up => "store_up_count",
         StoreStatus::Disconnected => "store_disconnected_count",
@@ -265,7 +268,7 @@ mod tests {
     fn rules_are_shown_all_or_by_group() {
         let cluster = test_clusters::healthy();
         let all = placement_rules(&cluster, None);
-        test_clusters::compare("rules.json", &all);
+        test_clusters::assert_golden("rules.json", &all);
         assert!(!placement_rules(&cluster, Some("pd")).contains("table-45-r"));
         assert!(!placement_rules(&cluster, Some("tiflash")).contains("default"));
         assert_eq!(placement_rules(&cluster, Some("none")), "null");
@@ -305,7 +308,7 @@ mod tests {
     #[test]
     fn metrics_count_regions_stores_and_operators() {
         let text = metrics(&test_clusters::learner_lost());
-        test_clusters::compare("metrics.txt", &text);
+        test_clusters::assert_golden("metrics.txt", &text);
         let text = metrics(&test_clusters::removal_asked());
         assert!(text.contains("\nregionscope_running_operators 1\n"), "{text}");
         // Prometheus sorts labels. PD: `pkg/schedule/operator/operator_controller.go`.

@@ -2,10 +2,10 @@
 //! and gives advice on repairs. Advice is first tried on copies of the simulated cluster.
 
 use diagnosis::simulated::Advisor;
-use diagnosis::words::{self, issue_words};
+use diagnosis::words::{self, issue_text};
 use serde::Serialize;
-use sim::health::recovery::Obstacle;
-use sim::health::{HealthIssue, Scope};
+use sim::health::recovery::RecoveryObstacle;
+use sim::health::{HealthIssue, HealthScope};
 use sim::{Cluster, Refusal};
 use text::{Lang, text};
 
@@ -49,7 +49,7 @@ pub struct IssueText {
 /// # Errors
 /// TiDB's error message if there is no such table.
 pub fn precheck(cluster: &Cluster, table: &str, lang: Lang) -> Result<String, String> {
-    Precheck::of(cluster, table, lang).map(|precheck| precheck.text(lang))
+    Precheck::new(cluster, table, lang).map(|precheck| precheck.text(lang))
 }
 
 impl Precheck {
@@ -57,14 +57,14 @@ impl Precheck {
     ///
     /// # Errors
     /// TiDB's error message if there is no such table.
-    pub fn of(cluster: &Cluster, table: &str, lang: Lang) -> Result<Precheck, String> {
+    pub fn new(cluster: &Cluster, table: &str, lang: Lang) -> Result<Precheck, String> {
         let issues = cluster.health(table);
         let issues = issues.ok_or_else(|| Refusal::UnknownTable(table.to_owned()).to_string())?;
         let finding = |issue: &HealthIssue| IssueText {
-            kind: kind(issue),
+            kind: issue_kind(issue),
             region: issue.region().map(|region| region.0),
             store: issue.store().map(|store| store.0),
-            what: issue_words(issue, lang),
+            what: issue_text(issue, lang),
             mend: String::new(),
         };
         let findings = issues.iter().map(finding).collect();
@@ -75,17 +75,18 @@ impl Precheck {
 
     /// Adds advice for an unhealthy table. Trying it on copies of the cluster may take seconds, so
     /// `on_progress` is called regularly.
-    pub fn advise(&mut self, cluster: &Cluster, mut on_progress: impl FnMut()) {
+    pub fn add_advice(&mut self, cluster: &Cluster, mut on_progress: impl FnMut()) {
         if self.healthy {
             return;
         }
         let Some(table) = cluster.tidb().table(&self.table) else { return };
-        let mut advisor = Advisor::new(cluster, Scope::Table(table.id));
+        let mut advisor = Advisor::new(cluster, HealthScope::Table(table.id));
         while advisor.work(SLICE_ITEMS) {
             on_progress();
         }
 
-        let advice: Vec<AdviceText> = advisor.found().iter().map(AdviceText::of).collect();
+        let advice: Vec<AdviceText> =
+            advisor.advice().iter().map(AdviceText::from_advice).collect();
         // The deprecated field `mend` repeats the advice in every finding.
         let advice_text = advice::text(&advice, Lang::En);
         for finding in &mut self.findings {
@@ -123,15 +124,15 @@ fn lasting_recovery_obstacles(cluster: &Cluster, lang: Lang) -> Vec<String> {
         return Vec::new();
     }
     // PD notices within 20 s that a store has stopped, and the advice waits for that.
-    let is_lasting = |obstacle: &&Obstacle| {
-        !matches!(obstacle, Obstacle::StillUp(_) | Obstacle::OfflineNamed(_))
+    let is_lasting = |obstacle: &&RecoveryObstacle| {
+        !matches!(obstacle, RecoveryObstacle::StillUp(_) | RecoveryObstacle::OfflineNamed(_))
     };
     let obstacles = recovery.obstacles.iter().filter(is_lasting);
-    obstacles.map(|obstacle| words::obstacle(obstacle, lang)).collect()
+    obstacles.map(|obstacle| words::obstacle_text(obstacle, lang)).collect()
 }
 
 /// The name of an issue's kind in the JSON output.
-fn kind(issue: &HealthIssue) -> &'static str {
+fn issue_kind(issue: &HealthIssue) -> &'static str {
     match issue {
         HealthIssue::PdSilent => "pd_silent",
         HealthIssue::NoLeader { .. } => "no_leader",
@@ -168,8 +169,8 @@ mod tests {
     #[test]
     fn a_lost_learner_is_reported_with_its_store_and_what_helps() {
         let cluster = test_clusters::learner_lost();
-        let mut found = Precheck::of(&cluster, "test.t", Lang::En).expect("there is such a table");
-        found.advise(&cluster, || {});
+        let mut found = Precheck::new(&cluster, "test.t", Lang::En).expect("there is such a table");
+        found.add_advice(&cluster, || {});
         let printed = found.text(Lang::En);
         let printed: Vec<&str> = printed.lines().collect();
         assert_eq!(

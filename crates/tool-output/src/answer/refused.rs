@@ -2,11 +2,11 @@
 //! English. Refusals that exist only in the simulation are translated into the reader's language.
 
 use commands::Problem;
-use sim::config_fault::{ConfigFault, Unsupported};
-use sim::fault::{FaultRefusal, Node};
-use sim::host::HostFault;
-use sim::refusal::{PdFault, StartFault};
-use sim::tiup::TiupFault;
+use sim::config_error::{ConfigError, Unsupported};
+use sim::fault::{FaultError, Node};
+use sim::host::HostError;
+use sim::refusal::{PdError, StartError};
+use sim::tiup::TiupError;
 use sim::{Cluster, Refusal};
 use text::{Lang, text};
 
@@ -15,14 +15,15 @@ pub fn refused(cluster: &Cluster, refusal: &Refusal, lang: Lang) -> String {
     if let Refusal::Config(error) = refusal
         && error.is_from_pd()
     {
-        return of_config(error);
+        return config_error_text(error);
     }
-    own_words(refusal, lang).unwrap_or_else(|| refusal.text(cluster.knobs().answer_words))
+    simulation_refusal_text(refusal, lang)
+        .unwrap_or_else(|| refusal.text(cluster.behaviors().answer_words))
 }
 
 /// A configuration error of PD, with the prefix that pd-ctl adds for the command in question.
-fn of_config(error: &ConfigFault) -> String {
-    use ConfigFault as F;
+fn config_error_text(error: &ConfigError) -> String {
+    use ConfigError as F;
     let status = error.status();
     let body = serde_json::Value::from(error.to_string());
     match error {
@@ -48,7 +49,7 @@ fn of_config(error: &ConfigFault) -> String {
 
 /// The translated message of a refusal that only the simulation makes. `None` if a real tool has a
 /// message for it.
-fn own_words(refusal: &Refusal, lang: Lang) -> Option<String> {
+fn simulation_refusal_text(refusal: &Refusal, lang: Lang) -> Option<String> {
     use Refusal as R;
     Some(match refusal {
         R::UnknownStore(store) => text!(lang, "refused-unknown-store", store),
@@ -62,66 +63,66 @@ fn own_words(refusal: &Refusal, lang: Lang) -> Option<String> {
         R::Limit(limit) => {
             text!(lang, "refused-limit", excess = Problem::ClusterLimit(*limit).text(lang))
         }
-        R::Tiup(TiupFault::Busy) => lang.text("refused-tiup-busy").to_owned(),
-        R::Host(HostFault::Unknown(host)) => text!(lang, "refused-unknown-host", host),
-        R::Host(HostFault::Ambiguous(hosts)) => {
+        R::Tiup(TiupError::Busy) => lang.text("refused-tiup-busy").to_owned(),
+        R::Host(HostError::Unknown(host)) => text!(lang, "refused-unknown-host", host),
+        R::Host(HostError::Ambiguous(hosts)) => {
             text!(lang, "refused-which-host", hosts = lang.list(hosts))
         }
-        R::Host(HostFault::AmbiguousDirectory(path)) => text!(lang, "refused-which-store", path),
+        R::Host(HostError::AmbiguousDirectory(path)) => text!(lang, "refused-which-store", path),
         R::WrongFile(file) => text!(lang, "refused-wrong-file", file),
-        R::Config(ConfigFault::NotInRelease { what, since }) => {
+        R::Config(ConfigError::NotInRelease { what, since }) => {
             text!(lang, "refused-not-in-release", what, since)
         }
-        R::Config(ConfigFault::NotSimulated(what)) => match what {
+        R::Config(ConfigError::NotSimulated(what)) => match what {
             Unsupported::PdMember => lang.text("refused-pd-member").to_owned(),
             Unsupported::TidbProcess => lang.text("refused-tidb-process").to_owned(),
             Unsupported::TiflashVoters => lang.text("refused-tiflash-voters").to_owned(),
             Unsupported::EngineLabel => lang.text("refused-engine-label").to_owned(),
         },
-        R::Config(ConfigFault::TooManyRules) => {
+        R::Config(ConfigError::TooManyRules) => {
             text!(lang, "refused-too-many-rules", most = sim::limits::MAX_CUSTOM_RULES)
         }
-        R::Fault(error) => of_fault(error, lang),
-        R::Start(error) => return of_start(error, lang),
-        R::Pd(PdFault::Running) => lang.text("refused-pd-running").to_owned(),
-        R::Pd(PdFault::MemberRunning(member)) => text!(lang, "refused-member-running", member),
-        R::Pd(PdFault::MemberStopped(member)) => text!(lang, "refused-member-stopped", member),
-        R::Pd(PdFault::NoSuchMember(member)) => text!(lang, "refused-no-member", member),
-        R::Pd(PdFault::DisksInUse) => lang.text("refused-pd-disks").to_owned(),
-        R::Pd(PdFault::OtherCluster) => lang.text("refused-other-cluster").to_owned(),
-        R::Pd(PdFault::AllocIdTooSmall { least }) => text!(lang, "refused-alloc-id", least),
+        R::Fault(error) => fault_error_text(error, lang),
+        R::Start(error) => return start_error_text(error, lang),
+        R::Pd(PdError::Running) => lang.text("refused-pd-running").to_owned(),
+        R::Pd(PdError::MemberRunning(member)) => text!(lang, "refused-member-running", member),
+        R::Pd(PdError::MemberStopped(member)) => text!(lang, "refused-member-stopped", member),
+        R::Pd(PdError::NoSuchMember(member)) => text!(lang, "refused-no-member", member),
+        R::Pd(PdError::DisksInUse) => lang.text("refused-pd-disks").to_owned(),
+        R::Pd(PdError::OtherCluster) => lang.text("refused-other-cluster").to_owned(),
+        R::Pd(PdError::AllocIdTooSmall { least }) => text!(lang, "refused-alloc-id", least),
         _ => return None,
     })
 }
 
 /// Explains why a fault cannot be injected or removed.
-fn of_fault(error: &FaultRefusal, lang: Lang) -> String {
+fn fault_error_text(error: &FaultError, lang: Lang) -> String {
     match error {
-        FaultRefusal::SameNodeOnBothSides(Node::Store(store)) => {
+        FaultError::SameNodeOnBothSides(Node::Store(store)) => {
             text!(lang, "refused-both-sides", store)
         }
-        FaultRefusal::SameNodeOnBothSides(Node::Pd) => lang.text("refused-pd-twice").to_owned(),
-        FaultRefusal::NoRaftWithPd => lang.text("refused-raft-with-pd").to_owned(),
-        FaultRefusal::RateTooHigh { percent } => text!(lang, "refused-rate", percent),
-        FaultRefusal::DiskOverfull(store) => text!(lang, "refused-overfull", store),
-        FaultRefusal::StorePaused(store) => text!(lang, "refused-paused", store),
-        FaultRefusal::StoreNotPaused(store) => text!(lang, "refused-not-paused", store),
-        FaultRefusal::ApplyPaused(store) => text!(lang, "refused-apply-paused", store),
-        FaultRefusal::ApplyNotPaused(store) => text!(lang, "refused-apply-runs", store),
+        FaultError::SameNodeOnBothSides(Node::Pd) => lang.text("refused-pd-twice").to_owned(),
+        FaultError::NoRaftWithPd => lang.text("refused-raft-with-pd").to_owned(),
+        FaultError::RateTooHigh { percent } => text!(lang, "refused-rate", percent),
+        FaultError::DiskOverfull(store) => text!(lang, "refused-overfull", store),
+        FaultError::StorePaused(store) => text!(lang, "refused-paused", store),
+        FaultError::StoreNotPaused(store) => text!(lang, "refused-not-paused", store),
+        FaultError::ApplyPaused(store) => text!(lang, "refused-apply-paused", store),
+        FaultError::ApplyNotPaused(store) => text!(lang, "refused-apply-runs", store),
     }
 }
 
 /// Explains why the simulation does not start a store. `None` for tikv-server's own errors.
-fn of_start(error: &StartFault, lang: Lang) -> Option<String> {
+fn start_error_text(error: &StartError, lang: Lang) -> Option<String> {
     Some(match error {
-        StartFault::NoVoter { store, region } => text!(lang, "refused-no-voter", store, region),
-        StartFault::WouldBootstrap(store) => text!(lang, "refused-bootstrap", store),
-        StartFault::AddressInUse { address, by } => text!(lang, "refused-address", address, by),
-        StartFault::Exists(store) => text!(lang, "refused-exists", store),
-        StartFault::Replaced { store, by } => text!(lang, "refused-replaced", store, by),
-        StartFault::DuplicatedAddress { .. }
-        | StartFault::Labels(_)
-        | StartFault::ClusterIdMismatch { .. } => return None,
+        StartError::NoVoter { store, region } => text!(lang, "refused-no-voter", store, region),
+        StartError::WouldBootstrap(store) => text!(lang, "refused-bootstrap", store),
+        StartError::AddressInUse { address, by } => text!(lang, "refused-address", address, by),
+        StartError::Exists(store) => text!(lang, "refused-exists", store),
+        StartError::Replaced { store, by } => text!(lang, "refused-replaced", store, by),
+        StartError::DuplicatedAddress { .. }
+        | StartError::Labels(_)
+        | StartError::ClusterIdMismatch { .. } => return None,
     })
 }
 
@@ -143,31 +144,31 @@ mod tests {
             Refusal::StoreRunning(store),
             Refusal::StoreBuried(store),
             Refusal::DiskInUse(store),
-            HostFault::Unknown("tikv-9".to_owned()).into(),
-            HostFault::Ambiguous(vec!["tikv-1".to_owned(), "tikv-2".to_owned()]).into(),
-            HostFault::AmbiguousDirectory("/data".to_owned()).into(),
+            HostError::Unknown("tikv-9".to_owned()).into(),
+            HostError::Ambiguous(vec!["tikv-1".to_owned(), "tikv-2".to_owned()]).into(),
+            HostError::AmbiguousDirectory("/data".to_owned()).into(),
             Refusal::RecoveryNotModelled,
             Refusal::VoterOnTiflash(store),
-            FaultRefusal::SameNodeOnBothSides(store.into()).into(),
-            FaultRefusal::SameNodeOnBothSides(Node::Pd).into(),
-            FaultRefusal::NoRaftWithPd.into(),
-            FaultRefusal::RateTooHigh { percent: 101 }.into(),
-            FaultRefusal::StorePaused(store).into(),
-            FaultRefusal::StoreNotPaused(store).into(),
-            FaultRefusal::ApplyPaused(store).into(),
-            FaultRefusal::ApplyNotPaused(store).into(),
-            StartFault::WouldBootstrap(store).into(),
-            StartFault::AddressInUse { address: address(), by }.into(),
-            StartFault::Exists(store).into(),
-            StartFault::NoVoter { store, region: sim::RegionId(7) }.into(),
-            StartFault::Replaced { store, by }.into(),
-            Refusal::Pd(PdFault::Running),
-            Refusal::Pd(PdFault::MemberRunning(sim::PdMemberId(2))),
-            Refusal::Pd(PdFault::MemberStopped(sim::PdMemberId(2))),
-            Refusal::Pd(PdFault::NoSuchMember(sim::PdMemberId(2))),
-            Refusal::Pd(PdFault::DisksInUse),
-            Refusal::Pd(PdFault::OtherCluster),
-            Refusal::Pd(PdFault::AllocIdTooSmall { least: 7 }),
+            FaultError::SameNodeOnBothSides(store.into()).into(),
+            FaultError::SameNodeOnBothSides(Node::Pd).into(),
+            FaultError::NoRaftWithPd.into(),
+            FaultError::RateTooHigh { percent: 101 }.into(),
+            FaultError::StorePaused(store).into(),
+            FaultError::StoreNotPaused(store).into(),
+            FaultError::ApplyPaused(store).into(),
+            FaultError::ApplyNotPaused(store).into(),
+            StartError::WouldBootstrap(store).into(),
+            StartError::AddressInUse { address: address(), by }.into(),
+            StartError::Exists(store).into(),
+            StartError::NoVoter { store, region: sim::RegionId(7) }.into(),
+            StartError::Replaced { store, by }.into(),
+            Refusal::Pd(PdError::Running),
+            Refusal::Pd(PdError::MemberRunning(sim::PdMemberId(2))),
+            Refusal::Pd(PdError::MemberStopped(sim::PdMemberId(2))),
+            Refusal::Pd(PdError::NoSuchMember(sim::PdMemberId(2))),
+            Refusal::Pd(PdError::DisksInUse),
+            Refusal::Pd(PdError::OtherCluster),
+            Refusal::Pd(PdError::AllocIdTooSmall { least: 7 }),
         ];
         let limits = [
             Limit::Stores,
@@ -181,12 +182,13 @@ mod tests {
             Limit::Ids,
         ];
         for refusal in own.into_iter().chain(limits.map(Refusal::Limit)) {
-            assert_eq!(own_words(&refusal, Lang::En), Some(refusal.to_string()));
-            let chinese = own_words(&refusal, Lang::Zh).expect("it has words in both languages");
+            assert_eq!(simulation_refusal_text(&refusal, Lang::En), Some(refusal.to_string()));
+            let chinese = simulation_refusal_text(&refusal, Lang::Zh)
+                .expect("it has words in both languages");
             assert!(!chinese.is_ascii(), "{chinese}");
         }
-        for of_a_tool in [Refusal::StoreNotInPd(store), Refusal::Pd(PdFault::NoLeader)] {
-            assert_eq!(own_words(&of_a_tool, Lang::Zh), None);
+        for of_a_tool in [Refusal::StoreNotInPd(store), Refusal::Pd(PdError::NoLeader)] {
+            assert_eq!(simulation_refusal_text(&of_a_tool, Lang::Zh), None);
         }
     }
 }

@@ -5,39 +5,42 @@
 
 use std::cmp::Reverse;
 
-use commands::Top;
+use commands::TopRegionsBy;
 use serde_json::{Value, json};
 use sim::pd::region_check::RegionCheck;
 use sim::pd::region_tree::RegionInfo;
 use sim::region::{Key, Peer, PeerRole};
 use sim::release::AnswerWords;
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 use sim::{Cluster, Refusal, RegionId, StoreId};
 
 /// `pd-ctl region`: every region in PD's cache.
 pub fn regions(cluster: &Cluster) -> String {
-    list(cluster, cluster.pd().regions())
+    region_list_json(cluster, cluster.pd().regions())
 }
 
 /// `pd-ctl region store 502`: the Regions with a peer on a store, even if PD does not know the
 /// store.
 pub fn regions_on(cluster: &Cluster, store: StoreId) -> String {
-    list(cluster, cluster.pd().regions().filter(|info| info.region.peer_on(store).is_some()))
+    region_list_json(
+        cluster,
+        cluster.pd().regions().filter(|info| info.region.peer_on(store).is_some()),
+    )
 }
 
 /// `pd-ctl region check miss-peer`: the Regions that have the given problem.
 pub fn regions_with(cluster: &Cluster, check: RegionCheck) -> String {
-    list(cluster, cluster.pd().regions_with(check))
+    region_list_json(cluster, cluster.pd().regions_with(check))
 }
 
 /// `pd-ctl region scan`: every Region in PD's cache, in key order.
 pub fn regions_by_key(cluster: &Cluster) -> String {
-    list(cluster, in_order(cluster).into_iter())
+    region_list_json(cluster, regions_in_key_order(cluster).into_iter())
 }
 
-fn in_order(cluster: &Cluster) -> Vec<&RegionInfo> {
+fn regions_in_key_order(cluster: &Cluster) -> Vec<&RegionInfo> {
     let mut regions: Vec<&RegionInfo> = cluster.pd().regions().collect();
-    regions.order_by(|a, b| a.region.start.cmp(&b.region.start));
+    regions.stable_sort_by(|a, b| a.region.start.cmp(&b.region.start));
     regions
 }
 
@@ -50,44 +53,50 @@ pub fn siblings(cluster: &Cluster, id: RegionId) -> Result<String, String> {
         let answer = Refusal::text_of_missing_region(id, AnswerWords::Full);
         return Err(format!("Failed to get region sibling: {answer}"));
     };
-    let is_adjacent = |other: &&RegionInfo| other.region.is_next_to(&info.region);
-    Ok(list(cluster, in_order(cluster).into_iter().filter(is_adjacent)))
+    let is_adjacent = |other: &&RegionInfo| other.region.is_adjacent_to(&info.region);
+    Ok(region_list_json(cluster, regions_in_key_order(cluster).into_iter().filter(is_adjacent)))
 }
 
 /// `pd-ctl region topsize 10` and the like: the `count` Regions with the largest value of `top`.
-pub fn top_regions(cluster: &Cluster, top: Top, count: u64) -> String {
+pub fn top_regions(cluster: &Cluster, top: TopRegionsBy, count: u64) -> String {
     let ranked_value = |info: &RegionInfo| match top {
-        Top::Size => info.approximate_size_mib,
-        Top::Keys => info.approximate_keys,
-        Top::ConfVer => info.epoch().conf_ver,
-        Top::Version => info.epoch().version,
+        TopRegionsBy::Size => info.approximate_size_mib,
+        TopRegionsBy::Keys => info.approximate_keys,
+        TopRegionsBy::ConfVer => info.epoch().conf_ver,
+        TopRegionsBy::Version => info.epoch().version,
     };
     let mut regions: Vec<&RegionInfo> = cluster.pd().regions().collect();
-    regions.order_by_key(|info| Reverse(ranked_value(info)));
-    list(cluster, regions.into_iter().take(usize::try_from(count).unwrap_or(usize::MAX)))
+    regions.stable_sort_by_key(|info| Reverse(ranked_value(info)));
+    region_list_json(
+        cluster,
+        regions.into_iter().take(usize::try_from(count).unwrap_or(usize::MAX)),
+    )
 }
 
-fn list<'a>(cluster: &Cluster, regions: impl Iterator<Item = &'a RegionInfo>) -> String {
+fn region_list_json<'a>(
+    cluster: &Cluster,
+    regions: impl Iterator<Item = &'a RegionInfo>,
+) -> String {
     // One Region at a time: a `Value` of them all would take many times the memory of its text.
-    let regions: Vec<String> = regions.map(|info| region_or_none(cluster, Some(info))).collect();
+    let regions: Vec<String> = regions.map(|info| region_json(cluster, Some(info))).collect();
     format!(r#"{{"count":{},"regions":[{}]}}"#, regions.len(), regions.join(","))
 }
 
 /// `pd-ctl region 52973`.
 pub fn region(cluster: &Cluster, id: RegionId) -> String {
-    region_or_none(cluster, cluster.pd().region(id))
+    region_json(cluster, cluster.pd().region(id))
 }
 
 /// `pd-ctl region key 7480…`: the region that holds the key.
 pub fn region_of_key(cluster: &Cluster, key: &Key) -> String {
-    region_or_none(cluster, cluster.pd().regions().find(|info| info.region.contains(key)))
+    region_json(cluster, cluster.pd().regions().find(|info| info.region.contains(key)))
 }
 
 /// A Region as one line of JSON. For a Region that is not in its cache (`None`), PD sends an object
 /// with empty values.
-fn region_or_none(cluster: &Cluster, info: Option<&RegionInfo>) -> String {
+fn region_json(cluster: &Cluster, info: Option<&RegionInfo>) -> String {
     let mut fields = match info {
-        Some(info) => identity(info, cluster.pd().shown_leader(info)),
+        Some(info) => region_meta_json(info, cluster.pd().shown_leader(info)),
         None => json!({"id": 0, "start_key": "", "end_key": "", "leader": {"role_name": ""}}),
     };
     // Load is not simulated.
@@ -105,7 +114,7 @@ fn region_or_none(cluster: &Cluster, info: Option<&RegionInfo>) -> String {
 
 /// A Region's fields other than statistics: its range, epoch and peers, and which peers its leader
 /// reports as down or pending. Like PD, this omits zeros in the epoch, and empty lists of peers.
-fn identity(info: &RegionInfo, leader: Option<Peer>) -> Value {
+fn region_meta_json(info: &RegionInfo, leader: Option<Peer>) -> Value {
     let region = &info.region;
     let mut fields = json!({
         "id": region.id.0,
@@ -158,7 +167,7 @@ mod tests {
     fn a_region_names_members_leader_and_what_its_leader_misses() {
         let cluster = test_clusters::learner_lost();
         let answer = region(&cluster, RegionId(20));
-        test_clusters::compare("region_20.json", &answer);
+        test_clusters::assert_golden("region_20.json", &answer);
         assert_eq!(answer, region_of_key(&cluster, &Key::record(TableId(45), 7)));
     }
 

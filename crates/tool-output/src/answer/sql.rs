@@ -4,10 +4,10 @@
 //! TiDB: `pkg/executor/infoschema_reader.go`, `pkg/executor/show.go`.
 
 use serde_json::json;
-use sim::sorted::{Order, SortedSet};
+use sim::sorted::{SortedSet, StableSort};
 use std::cmp::Ordering;
 
-use commands::{Comparison, Select};
+use commands::{Select, SqlComparison};
 use sim::clients::ReadFrom;
 use sim::pd::region_tree::RegionInfo;
 use sim::region::{Key, PeerRole};
@@ -17,9 +17,9 @@ use sim::tidb::infoschema::{Column, InfoTable};
 use sim::{Cluster, Event, EventKind, Millis, Refusal, TableCommand, TableId};
 use text::Lang;
 
-use super::pd::without_pd;
+use super::pd::pd_unavailable_error;
 use super::precheck::precheck;
-use super::store::{Figures, bytes, labels, scores};
+use super::store::{AllStoreStatistics, balance_fields, format_size, labels};
 use crate::WallClock;
 
 type SqlRow = Vec<String>;
@@ -52,12 +52,12 @@ pub fn select(cluster: &Cluster, select: &Select) -> Result<String, String> {
 
     // WHERE and ORDER BY may use any column of the table.
     for (column, comparison, value) in &select.conditions {
-        rows.retain(|row| holds(&row[*column], *comparison, value));
+        rows.retain(|row| satisfies(&row[*column], *comparison, value));
     }
     if let Some((column, is_descending)) = select.order {
         let (_, is_numeric) = table_columns[column];
-        rows.order_by(|a, b| {
-            let ordering = compare(&a[column], &b[column], is_numeric);
+        rows.stable_sort_by(|a, b| {
+            let ordering = compare_cells(&a[column], &b[column], is_numeric);
             if is_descending { ordering.reverse() } else { ordering }
         });
     }
@@ -73,14 +73,18 @@ pub fn select(cluster: &Cluster, select: &Select) -> Result<String, String> {
     // COUNT(*) groups by the other selected columns, if there are any.
     if select.count {
         columns.push(("COUNT(*)", true));
-        rows = if selected.is_empty() { vec![vec![rows.len().to_string()]] } else { counted(rows) };
+        rows = if selected.is_empty() {
+            vec![vec![rows.len().to_string()]]
+        } else {
+            group_and_count(rows)
+        };
     }
     if select.distinct {
         let mut seen = SortedSet::new();
         rows.retain(|row| seen.insert(row.clone()));
     }
     rows.truncate(select.limit.and_then(|limit| limit.try_into().ok()).unwrap_or(usize::MAX));
-    Ok(draw(&columns, &rows, select.vertical))
+    Ok(format_result_set(&columns, &rows, select.vertical))
 }
 
 /// All rows of a table, or TiDB's error if they come from PD and PD is unavailable.
@@ -88,7 +92,7 @@ fn all_rows(cluster: &Cluster, table: InfoTable) -> Result<Vec<SqlRow>, String> 
     match table {
         InfoTable::TiflashReplica => {}
         InfoTable::TikvRegionPeers | InfoTable::TikvRegionStatus | InfoTable::TikvStoreStatus => {
-            pd_answers(cluster)?;
+            require_pd(cluster)?;
         }
     }
     Ok(match table {
@@ -100,7 +104,7 @@ fn all_rows(cluster: &Cluster, table: InfoTable) -> Result<Vec<SqlRow>, String> 
 }
 
 /// Merges equal rows into one, and appends their count as a last cell.
-fn counted(rows: Vec<SqlRow>) -> Vec<SqlRow> {
+fn group_and_count(rows: Vec<SqlRow>) -> Vec<SqlRow> {
     let mut groups: Vec<(SqlRow, u64)> = Vec::new();
     for row in rows {
         match groups.iter_mut().find(|(group, _)| *group == row) {
@@ -116,28 +120,30 @@ fn counted(rows: Vec<SqlRow>) -> Vec<SqlRow> {
 }
 
 /// Whether a cell satisfies a `WHERE` condition. As in SQL, NULL satisfies none.
-fn holds(cell: &str, comparison: Comparison, value: &str) -> bool {
+fn satisfies(cell: &str, comparison: SqlComparison, value: &str) -> bool {
     if cell == NULL {
         return false;
     }
-    let order = || compare(cell, value, number(cell).is_some());
+    let order = || compare_cells(cell, value, parse_decimal(cell).is_some());
     match comparison {
-        Comparison::Equal => order().is_eq(),
-        Comparison::NotEqual => order().is_ne(),
-        Comparison::Less => order().is_lt(),
-        Comparison::AtMost => order().is_le(),
-        Comparison::Greater => order().is_gt(),
-        Comparison::AtLeast => order().is_ge(),
-        Comparison::In => value.split(',').any(|value| holds(cell, Comparison::Equal, value)),
-        Comparison::Like => is_like(&cell.to_ascii_lowercase(), &value.to_ascii_lowercase()),
+        SqlComparison::Equal => order().is_eq(),
+        SqlComparison::NotEqual => order().is_ne(),
+        SqlComparison::Less => order().is_lt(),
+        SqlComparison::AtMost => order().is_le(),
+        SqlComparison::Greater => order().is_gt(),
+        SqlComparison::AtLeast => order().is_ge(),
+        SqlComparison::In => {
+            value.split(',').any(|value| satisfies(cell, SqlComparison::Equal, value))
+        }
+        SqlComparison::Like => is_like(&cell.to_ascii_lowercase(), &value.to_ascii_lowercase()),
     }
 }
 
 /// Compares as numbers if `is_numeric` and both cells are numbers, or else as caseless strings.
-fn compare(a: &str, b: &str, is_numeric: bool) -> Ordering {
+fn compare_cells(a: &str, b: &str, is_numeric: bool) -> Ordering {
     if is_numeric
-        && let Some(a) = number(a)
-        && let Some(b) = number(b)
+        && let Some(a) = parse_decimal(a)
+        && let Some(b) = parse_decimal(b)
     {
         return a.cmp(&b);
     }
@@ -146,7 +152,7 @@ fn compare(a: &str, b: &str, is_numeric: bool) -> Ordering {
 
 /// Splits an unsigned decimal number into its whole part and its decimals. The pair sorts like the
 /// number, which keeps a float parser out of the wasm download.
-fn number(text: &str) -> Option<(u64, &str)> {
+fn parse_decimal(text: &str) -> Option<(u64, &str)> {
     let (whole, decimals) = text.split_once('.').unwrap_or((text, ""));
     if !decimals.bytes().all(|digit| digit.is_ascii_digit()) {
         return None;
@@ -163,8 +169,8 @@ fn is_like(text: &str, pattern: &str) -> bool {
     positions.any(|position| is_like(&rest[position..], rest_of_pattern))
 }
 
-fn pd_answers(cluster: &Cluster) -> Result<(), String> {
-    match without_pd(cluster) {
+fn require_pd(cluster: &Cluster) -> Result<(), String> {
+    match pd_unavailable_error(cluster) {
         None => Ok(()),
         Some(_) => Err("ERROR 9001 (HY000): PD server timeout".to_owned()),
     }
@@ -172,9 +178,9 @@ fn pd_answers(cluster: &Cluster) -> Result<(), String> {
 
 /// TiDB's reply to an `ALTER TABLE … SET TIFLASH REPLICA` that it has just accepted. If the change
 /// is held back until the table is healthy, the reply includes the table's health check.
-pub(super) fn replicas_altered(cluster: &Cluster, name: &str, lang: Lang) -> String {
-    match cluster.tidb().table(name).and_then(|table| table.held) {
-        None => DONE.to_owned(),
+pub(super) fn set_replica_reply(cluster: &Cluster, name: &str, lang: Lang) -> String {
+    match cluster.tidb().table(name).and_then(|table| table.held_replica_count) {
+        None => QUERY_OK.to_owned(),
         Some(_) => {
             let note = "Note 1105: the change is deferred until the table is healthy";
             let health = precheck(cluster, name, lang).unwrap_or_else(|error| error);
@@ -184,30 +190,36 @@ pub(super) fn replicas_altered(cluster: &Cluster, name: &str, lang: Lang) -> Str
 }
 
 /// The columns in the result of `SPLIT TABLE`.
-const SPLIT: [Column; 2] = [("TOTAL_SPLIT_REGION", true), ("SCATTER_FINISH_RATIO", true)];
+const SPLIT_COLUMNS: [Column; 2] = [("TOTAL_SPLIT_REGION", true), ("SCATTER_FINISH_RATIO", true)];
 
 /// TiDB's reply to a statement about a table that has just been carried out. The reply depends on
 /// the statement's effect, which the newest events show.
-pub(super) fn table_command(cluster: &Cluster, command: &TableCommand) -> String {
+pub(super) fn table_command_reply(cluster: &Cluster, command: &TableCommand) -> String {
     let reply_for = |event: &Event| match &event.kind {
         EventKind::TableSplit { regions, .. } => {
             let scatter_ratio = u64::from(*regions > 0);
-            Some(draw(&SPLIT, &[vec![regions.to_string(), scatter_ratio.to_string()]], false))
+            Some(format_result_set(
+                &SPLIT_COLUMNS,
+                &[vec![regions.to_string(), scatter_ratio.to_string()]],
+                false,
+            ))
         }
-        EventKind::TableCreated { .. } | EventKind::TableDropped { .. } => Some(DONE.to_owned()),
+        EventKind::TableCreated { .. } | EventKind::TableDropped { .. } => {
+            Some(QUERY_OK.to_owned())
+        }
         // Back at the statement itself: it has not created, dropped or split a table.
-        EventKind::Commanded(_) => Some(note(command)),
+        EventKind::Commanded(_) => Some(plain_reply(command)),
         _ => None,
     };
     let reply = cluster.events().iter().rev().find_map(reply_for);
     reply.expect("every command leaves an event")
 }
 
-const DONE: &str = "Query OK, 0 rows affected";
+const QUERY_OK: &str = "Query OK, 0 rows affected";
 
 /// The reply to a statement that has not created, dropped or split a table. For `CREATE TABLE` and
 /// `DROP TABLE` this means that `IF [NOT] EXISTS` applied, which TiDB notes in a warning.
-fn note(command: &TableCommand) -> String {
+fn plain_reply(command: &TableCommand) -> String {
     let note = match command {
         TableCommand::Use(_) => return "Database changed".to_owned(),
         TableCommand::Create { table, .. } => format!("1050: Table '{table}' already exists"),
@@ -217,9 +229,9 @@ fn note(command: &TableCommand) -> String {
         | TableCommand::CreatePolicy { .. }
         | TableCommand::AlterPolicy { .. }
         | TableCommand::DropPolicy { .. }
-        | TableCommand::Place { .. } => return DONE.to_owned(),
+        | TableCommand::Place { .. } => return QUERY_OK.to_owned(),
     };
-    format!("{DONE}, 1 warning\nNote {note}")
+    format!("{QUERY_OK}, 1 warning\nNote {note}")
 }
 
 /// `SHOW TABLE tpcc.stock REGIONS`: the Regions that overlap the table, in key order.
@@ -229,11 +241,11 @@ fn note(command: &TableCommand) -> String {
 pub fn table_regions(cluster: &Cluster, name: &str, vertical: bool) -> Result<String, String> {
     let table = cluster.tidb().table(name);
     let table = table.ok_or_else(|| Refusal::UnknownTable(name.to_owned()).to_string())?;
-    pd_answers(cluster)?;
+    require_pd(cluster)?;
     let start = Key::table_prefix(table.id);
     let end = Key::table_prefix(TableId(table.id.0 + 1));
-    let rows: Vec<SqlRow> = cluster.pd().regions_in(&start, &end).map(table_region).collect();
-    Ok(draw(&TABLE_REGIONS, &rows, vertical))
+    let rows: Vec<SqlRow> = cluster.pd().regions_in(&start, &end).map(table_region_row).collect();
+    Ok(format_result_set(&TABLE_REGIONS, &rows, vertical))
 }
 
 /// `SELECT COUNT(*) FROM tpcc.stock`: the rows that clients have inserted since the run began.
@@ -243,7 +255,9 @@ pub fn table_regions(cluster: &Cluster, name: &str, vertical: bool) -> Result<St
 pub fn count_rows(cluster: &Cluster, name: &str, from: ReadFrom) -> Result<String, String> {
     let count_from = |from| match cluster.count_rows(name, from) {
         None => Err(Refusal::UnknownTable(name.to_owned()).to_string()),
-        Some(Ok(rows)) => Ok(draw(&[("COUNT(*)", true)], &[vec![rows.to_string()]], false)),
+        Some(Ok(rows)) => {
+            Ok(format_result_set(&[("COUNT(*)", true)], &[vec![rows.to_string()]], false))
+        }
         Some(Err(error)) => Err(error.to_string()),
     };
     let is_available = cluster.tidb().table(name).is_none_or(|table| table.available);
@@ -263,7 +277,7 @@ pub fn count_rows(cluster: &Cluster, name: &str, from: ReadFrom) -> Result<Strin
 }
 
 /// One row of `SHOW TABLE … REGIONS`, with the columns of [`TABLE_REGIONS`].
-fn table_region(info: &RegionInfo) -> SqlRow {
+fn table_region_row(info: &RegionInfo) -> SqlRow {
     let region = &info.region;
     let peers: Vec<String> = region.peers.iter().map(|peer| peer.id.to_string()).collect();
     let leader = info.leader.map(|leader| (leader.id.to_string(), leader.store.to_string()));
@@ -271,8 +285,8 @@ fn table_region(info: &RegionInfo) -> SqlRow {
     let (leader, leader_store) = leader.unwrap_or_else(|| ("0".into(), "0".into()));
     vec![
         region.id.to_string(),
-        readable(&region.start),
-        readable(&region.end),
+        readable_key(&region.start),
+        readable_key(&region.end),
         leader,
         leader_store,
         peers.join(", "),
@@ -288,7 +302,7 @@ fn table_region(info: &RegionInfo) -> SqlRow {
 
 /// A key as TiDB shows it: `t_45_r_7` for a row, `t_45_r` and `t_45_` for the prefixes of a table's
 /// keys, and hexadecimal for a key outside any table.
-fn readable(key: &Key) -> String {
+fn readable_key(key: &Key) -> String {
     // The encoding follows each group of 8 bytes with a marker byte.
     const GROUP_LEN: usize = 9;
     const SIGN_BIT: u64 = 1 << 63;
@@ -310,9 +324,9 @@ fn readable(key: &Key) -> String {
 
 /// The rows of `TIFLASH_REPLICA`: one per table that has TiFlash replicas.
 fn tiflash_replicas(cluster: &Cluster) -> Vec<SqlRow> {
-    let tables = cluster.tidb().tables().filter(|table| 0 < table.replica_count);
+    let tables = cluster.tidb().tables().filter(|table| table.replica_count > 0);
     let row = |table: &Table| {
-        let (schema, name) = split(&table.name);
+        let (schema, name) = split_schema_and_table(&table.name);
         // From basis points to a fraction, which TiDB truncates to two decimals.
         let progress = (table.progress_bp / 100) as f64 / 100.0;
         vec![
@@ -328,7 +342,7 @@ fn tiflash_replicas(cluster: &Cluster) -> Vec<SqlRow> {
     tables.map(row).collect()
 }
 
-fn split(name: &str) -> (&str, &str) {
+fn split_schema_and_table(name: &str) -> (&str, &str) {
     name.split_once('.').unwrap_or(("", name))
 }
 
@@ -371,19 +385,19 @@ fn region_status(cluster: &Cluster) -> Vec<SqlRow> {
         };
         let tables: Vec<&Table> = cluster.tidb().tables().filter(overlaps).collect();
         match tables.as_slice() {
-            [] => rows.push(region_row(info, None)),
-            tables => rows.extend(tables.iter().map(|table| region_row(info, Some(table)))),
+            [] => rows.push(region_status_row(info, None)),
+            tables => rows.extend(tables.iter().map(|table| region_status_row(info, Some(table)))),
         }
     }
     rows
 }
 
 /// One row of `TIKV_REGION_STATUS`. Indexes, partitions and flows are not simulated.
-fn region_row(info: &RegionInfo, table: Option<&Table>) -> SqlRow {
+fn region_status_row(info: &RegionInfo, table: Option<&Table>) -> SqlRow {
     let region = &info.region;
     let null = || NULL.to_owned();
     let replication = info.replication;
-    let names = table.map(|table| split(&table.name));
+    let names = table.map(|table| split_schema_and_table(&table.name));
     vec![
         region.id.to_string(),
         region.start.to_string(),
@@ -410,10 +424,10 @@ fn region_row(info: &RegionInfo, table: Option<&Table>) -> SqlRow {
 
 /// The rows of `TIKV_STORE_STATUS`. Like PD's default list of stores, it omits Tombstone stores.
 fn store_status(cluster: &Cluster) -> Vec<SqlRow> {
-    let all_stores = Figures::of(cluster);
+    let all_stores = AllStoreStatistics::new(cluster);
     let records = cluster.pd().stores().values();
     let listed = records.filter(|record| record.state != StoreState::Tombstone);
-    let date = |at: Millis| WallClock::at(at).in_sql();
+    let date = |at: Millis| WallClock::at(at).sql_format();
     listed
         .map(|record| {
             let id = record.meta.id;
@@ -424,10 +438,13 @@ fn store_status(cluster: &Cluster) -> Vec<SqlRow> {
                 record.status(all_stores.now).name().to_owned(),
                 label_column(labels(record)),
                 String::new(), // VERSION
-                bytes(all_stores.space(record).capacity_mib),
-                bytes(all_stores.space(record).available_mib),
+                format_size(all_stores.space(record).capacity_mib),
+                format_size(all_stores.space(record).available_mib),
             ];
-            row.extend(scores(record, all_stores.load(id)).map(|(_, value)| value.to_string()));
+            row.extend(
+                balance_fields(record, all_stores.for_store(id))
+                    .map(|(_, value)| value.to_string()),
+            );
             row.extend([
                 date(all_stores.started(id)),
                 record.last_heartbeat.map_or(NULL.to_owned(), date),
@@ -450,7 +467,7 @@ fn label_column<'a>(labels: impl Iterator<Item = (&'a str, &'a str)>) -> String 
 }
 
 /// A result set as the mysql client prints it: as a table, or with `vertical` as for `\G`.
-fn draw(columns: &[Column], rows: &[SqlRow], vertical: bool) -> String {
+fn format_result_set(columns: &[Column], rows: &[SqlRow], vertical: bool) -> String {
     if rows.is_empty() {
         return "Empty set".to_owned();
     }
@@ -512,9 +529,9 @@ mod tests {
     fn keys_are_read_as_tidb_reads_them() {
         let table = TableId(45);
         let keys = [Key::table_prefix(table), Key::record_prefix(table), Key::record(table, 7)];
-        assert_eq!(keys.map(|key| readable(&key)), ["t_45_", "t_45_r", "t_45_r_7"]);
-        assert_eq!(readable(&Key::new(b"z")), "7A");
-        assert_eq!(readable(&Key::default()), "");
+        assert_eq!(keys.map(|key| readable_key(&key)), ["t_45_", "t_45_r", "t_45_r_7"]);
+        assert_eq!(readable_key(&Key::new(b"z")), "7A");
+        assert_eq!(readable_key(&Key::default()), "");
     }
 
     #[test]
@@ -524,15 +541,15 @@ mod tests {
             .map(|table| select(&cluster, &Select::all(table)).expect("PD is there"))
             .into();
         printed.push(table_regions(&cluster, "test.t", false).expect("there is such a table"));
-        test_clusters::compare("tables.txt", &printed.join("\n\n"));
+        test_clusters::assert_golden("tables.txt", &printed.join("\n\n"));
     }
 
     #[test]
     fn numbers_sort_as_numbers() {
         let sorted = ["0", "0.3333", "0.5", "2", "10", "10.25"];
-        assert!(sorted.iter().map(|text| number(text).expect("a number")).is_sorted());
-        assert_eq!(number("2.50"), number("2.5"));
-        assert_eq!(number("2.x").or(number("Up")), None);
+        assert!(sorted.iter().map(|text| parse_decimal(text).expect("a number")).is_sorted());
+        assert_eq!(parse_decimal("2.50"), parse_decimal("2.5"));
+        assert_eq!(parse_decimal("2.x").or(parse_decimal("Up")), None);
     }
 
     #[test]

@@ -8,15 +8,15 @@ use sim::disk::DiskSpace;
 use sim::ids::{HOUR, MINUTE, SECOND, WALL_CLOCK_START_MS};
 use sim::pd::store_load::StoreCounts;
 use sim::pd::stores::StoreRecord;
-use sim::refusal::StoreFault;
+use sim::refusal::StoreStateError;
 use sim::region::PeerRole;
 use sim::release::{AnswerWords, StoreFields};
-use sim::setting::ONE;
+use sim::setting::RATIO_ONE;
 use sim::store::{Engine, StoreMeta, StoreState, StoreStatus};
 use sim::{Cluster, EventKind, Millis, Refusal, StoreId};
 
-use super::config::ratio;
-use super::pretty;
+use super::config::thousandths_json;
+use super::pretty_json;
 use crate::WallClock;
 
 /// `pd-ctl store [--state=…]`: the stores in these states; Up and Offline if none is given.
@@ -25,23 +25,25 @@ pub fn stores(cluster: &Cluster, states: &[StoreState]) -> String {
         [] => &[StoreState::Up, StoreState::Offline],
         states => states,
     };
-    list(cluster, States::Name, |record| states.contains(&record.state))
+    store_list_json(cluster, StateFields::NameOnly, |record| states.contains(&record.state))
 }
 
 /// `pd-ctl store check disconnected`: the stores whose status has this name, ignoring case.
 ///
 /// # Errors
 /// The release's pd-ctl knows no such status.
-pub fn stores_shown(cluster: &Cluster, name: &str) -> Result<String, String> {
+pub fn stores_with_status(cluster: &Cluster, name: &str) -> Result<String, String> {
     // The pd-ctl of older releases knows only the states that PD records, not the derived ones.
-    let is_old_pd_ctl = cluster.knobs().answer_words == AnswerWords::Bare;
+    let is_old_pd_ctl = cluster.behaviors().answer_words == AnswerWords::Bare;
     let is_supported = |status: &StoreStatus| {
         !is_old_pd_ctl || !matches!(status, StoreStatus::Disconnected | StoreStatus::Down)
     };
     let status =
         StoreStatus::ALL.into_iter().find(|status| status.name().eq_ignore_ascii_case(name));
     if let Some(status) = status.filter(is_supported) {
-        return Ok(list(cluster, States::All, |record| record.status(cluster.now()) == status));
+        return Ok(store_list_json(cluster, StateFields::All, |record| {
+            record.status(cluster.now()) == status
+        }));
     }
 
     let (first_letter, rest) = name.split_at(name.chars().next().map_or(0, char::len_utf8));
@@ -56,20 +58,24 @@ pub fn stores_shown(cluster: &Cluster, name: &str) -> Result<String, String> {
 /// Which of the fields `state`, `node_state` and `state_name` pd-ctl prints.
 /// pd-ctl: `store_command.go:showStoresCommandFunc`.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum States {
+enum StateFields {
     /// Only `state_name`, as in a list of stores.
-    Name,
+    NameOnly,
     /// `node_state` and `state_name`, as for a single store.
-    Node,
+    WithNodeState,
     /// All three: `store check` prints PD's answer unchanged.
     All,
 }
 
-fn list(cluster: &Cluster, states: States, is_shown: impl Fn(&StoreRecord) -> bool) -> String {
-    let all_stores = Figures::of(cluster);
+fn store_list_json(
+    cluster: &Cluster,
+    states: StateFields,
+    is_shown: impl Fn(&StoreRecord) -> bool,
+) -> String {
+    let all_stores = AllStoreStatistics::new(cluster);
     let records = cluster.pd().stores().values().filter(|record| is_shown(record));
     let shown: Vec<Value> = records.map(|record| store_json(record, &all_stores, states)).collect();
-    pretty(&json!({"count": shown.len(), "stores": shown}))
+    pretty_json(&json!({"count": shown.len(), "stores": shown}))
 }
 
 /// `pd-ctl store 502`.
@@ -78,10 +84,15 @@ fn list(cluster: &Cluster, states: States, is_shown: impl Fn(&StoreRecord) -> bo
 /// PD has no such store.
 pub fn store(cluster: &Cluster, id: StoreId) -> Result<String, String> {
     match cluster.pd().stores().get(&id) {
-        Some(record) => Ok(pretty(&store_json(record, &Figures::of(cluster), States::Node))),
+        Some(record) => Ok(pretty_json(&store_json(
+            record,
+            &AllStoreStatistics::new(cluster),
+            StateFields::WithNodeState,
+        ))),
         None => {
-            let unknown = Refusal::StoreCancelDelete { store: id, fault: StoreFault::NotFound };
-            Err(unknown.text(cluster.knobs().answer_words))
+            let unknown =
+                Refusal::StoreCancelDelete { store: id, fault: StoreStateError::NotFound };
+            Err(unknown.text(cluster.behaviors().answer_words))
         }
     }
 }
@@ -90,16 +101,16 @@ pub fn store(cluster: &Cluster, id: StoreId) -> Result<String, String> {
 pub fn store_limits(cluster: &Cluster) -> String {
     let pd = cluster.pd();
     let limits = |record: &StoreRecord| {
-        let limit = |load: command::Load| (load.name(), pd.store_limit(record, load));
-        Value::from_iter(command::Load::ALL.map(limit))
+        let limit = |load: command::StoreLimitType| (load.name(), pd.store_limit(record, load));
+        Value::from_iter(command::StoreLimitType::ALL.map(limit))
     };
     let serving = pd.stores().values().filter(|record| record.state != StoreState::Tombstone);
-    pretty(&serving.map(|record| (record.meta.id.to_string(), limits(record))).collect())
+    pretty_json(&serving.map(|record| (record.meta.id.to_string(), limits(record))).collect())
 }
 
 /// PD's statistics of one store, mostly counted from its Region cache.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Load {
+pub(super) struct StoreStatistics {
     pub(super) counts: StoreCounts,
     pub(super) region_score: u64,
     pub(super) learners: u64,
@@ -108,22 +119,22 @@ pub(super) struct Load {
 }
 
 /// The statistics and other facts needed to print stores, collected once for all stores.
-pub(super) struct Figures {
+pub(super) struct AllStoreStatistics {
     pub(super) now: Millis,
     /// The release that the stores run.
     version: &'static str,
     fields: StoreFields,
-    loads: SortedMap<StoreId, Load>,
+    by_store: SortedMap<StoreId, StoreStatistics>,
     /// When each store last started, if it did so during the run.
     started: SortedMap<StoreId, Millis>,
     /// The stores that have not sent a heartbeat to the current PD leader.
-    unheard: Vec<StoreId>,
+    without_heartbeat: Vec<StoreId>,
 }
 
-impl Figures {
+impl AllStoreStatistics {
     /// Collects the statistics of every store, from PD and from the run's events.
-    pub(super) fn of(cluster: &Cluster) -> Figures {
-        let mut by_store: SortedMap<StoreId, Load> = SortedMap::new();
+    pub(super) fn new(cluster: &Cluster) -> AllStoreStatistics {
+        let mut by_store: SortedMap<StoreId, StoreStatistics> = SortedMap::new();
         for info in cluster.pd().regions() {
             for peer in &info.region.peers {
                 let statistics = by_store.entry(peer.store).or_default();
@@ -144,24 +155,28 @@ impl Figures {
             Some((store, event.at))
         });
         let stores = cluster.pd().stores().keys().copied();
-        Figures {
+        AllStoreStatistics {
             now: cluster.now(),
-            version: sim::Release::like(&cluster.knobs()).name(),
-            fields: cluster.knobs().store_fields,
-            loads: by_store,
+            version: sim::Release::closest_to_behaviors(&cluster.behaviors()).name(),
+            fields: cluster.behaviors().store_fields,
+            by_store,
             started: starts.collect(),
-            unheard: stores.filter(|store| !cluster.pd().has_heard(*store)).collect(),
+            without_heartbeat: stores.filter(|store| !cluster.pd().has_heard(*store)).collect(),
         }
     }
 
     /// A store's disk as PD shows it. Sizes are not persisted, so a new PD leader shows zeros until
     /// the store's next heartbeat.
     pub(super) fn space(&self, record: &StoreRecord) -> DiskSpace {
-        if self.unheard.contains(&record.meta.id) { DiskSpace::default() } else { record.space }
+        if self.without_heartbeat.contains(&record.meta.id) {
+            DiskSpace::default()
+        } else {
+            record.space
+        }
     }
 
-    pub(super) fn load(&self, store: StoreId) -> Load {
-        self.loads.get(&store).copied().unwrap_or_default()
+    pub(super) fn for_store(&self, store: StoreId) -> StoreStatistics {
+        self.by_store.get(&store).copied().unwrap_or_default()
     }
 
     /// When the store's process last started; 0 if it has run since the simulation began.
@@ -179,7 +194,7 @@ impl Figures {
 }
 
 /// One store as pd-ctl prints it: its metadata under `store`, and its statistics under `status`.
-fn store_json(record: &StoreRecord, all_stores: &Figures, states: States) -> Value {
+fn store_json(record: &StoreRecord, all_stores: &AllStoreStatistics, states: StateFields) -> Value {
     let meta = &record.meta;
     let mut store = json!({"id": meta.id.0, "address": meta.address});
 
@@ -192,7 +207,7 @@ fn store_json(record: &StoreRecord, all_stores: &Figures, states: States) -> Val
     // 5.x has no `node_state`, and its pd-ctl always shows `state`.
     let is_5x = all_stores.fields == StoreFields::State;
     if let Some(state) = state
-        && (is_5x || states == States::All)
+        && (is_5x || states == StateFields::All)
     {
         store["state"] = json!(state);
     }
@@ -222,12 +237,12 @@ fn store_json(record: &StoreRecord, all_stores: &Figures, states: States) -> Val
     }
     if let Some(state) = node_state(record)
         && !is_5x
-        && states != States::Name
+        && states != StateFields::NameOnly
     {
         store["node_state"] = json!(state);
     }
     store["state_name"] = json!(record.status(all_stores.now).name());
-    json!({"store": store, "status": status(record, all_stores)})
+    json!({"store": store, "status": status_json(record, all_stores)})
 }
 
 /// The store's labels. For TiFlash, `engine=tiflash` comes first.
@@ -261,30 +276,30 @@ pub(super) fn status_address(meta: &StoreMeta) -> String {
 }
 
 /// The `status` object of a store: disk space, counts and scores, and times.
-fn status(record: &StoreRecord, all_stores: &Figures) -> Value {
-    let statistics = all_stores.load(record.meta.id);
+fn status_json(record: &StoreRecord, all_stores: &AllStoreStatistics) -> Value {
+    let statistics = all_stores.for_store(record.meta.id);
     let space = all_stores.space(record);
     let mut fields = json!({
-        "capacity": bytes(space.capacity_mib),
-        "available": bytes(space.available_mib),
-        "used_size": bytes(space.used_mib),
+        "capacity": format_size(space.capacity_mib),
+        "available": format_size(space.available_mib),
+        "used_size": format_size(space.used_mib),
     });
-    for (name, value) in scores(record, statistics) {
+    for (name, value) in balance_fields(record, statistics) {
         fields[name] = value;
     }
 
     // These counts are omitted if they are 0, and 5.x has no `learner_count`.
     let learners = if all_stores.fields == StoreFields::State { 0 } else { statistics.learners };
     let counts = [("learner_count", learners), ("pending_peer_count", statistics.pending)];
-    for (name, count) in counts.into_iter().filter(|(_, count)| 0 < *count) {
+    for (name, count) in counts.into_iter().filter(|(_, count)| *count > 0) {
         fields[name] = json!(count);
     }
     fields["slow_score"] = json!(statistics.slow_score);
 
-    let started = WallClock::at(all_stores.started(record.meta.id)).in_json();
+    let started = WallClock::at(all_stores.started(record.meta.id)).json_format();
     fields["start_ts"] = json!(started);
     if let Some(heartbeat) = record.last_heartbeat {
-        fields["last_heartbeat_ts"] = json!(WallClock::at(heartbeat).in_json());
+        fields["last_heartbeat_ts"] = json!(WallClock::at(heartbeat).json_format());
     }
     if let Some(uptime) = all_stores.uptime(record) {
         fields["uptime"] = json!(uptime);
@@ -294,20 +309,23 @@ fn status(record: &StoreRecord, all_stores: &Figures) -> Value {
 
 /// The values by which PD balances leaders and Regions, in the order of pd-ctl's fields and TiDB's
 /// columns.
-pub(super) fn scores(record: &StoreRecord, statistics: Load) -> [(&'static str, Value); 8] {
+pub(super) fn balance_fields(
+    record: &StoreRecord,
+    statistics: StoreStatistics,
+) -> [(&'static str, Value); 8] {
     let counts = statistics.counts;
     let weights = &record.weights;
-    // The score is leaders / weight, and both weight and score are in thousandths (`ONE` is 1000).
+    // The score is leaders / weight, and both weight and score are in thousandths (`RATIO_ONE` is 1000).
     // PD divides by a millionth where the weight is 0. PD: `pkg/core/store.go:LeaderScore`.
-    let scaled = counts.leaders * ONE * ONE;
-    let leader_score = scaled.checked_div(weights.leader).unwrap_or(scaled * ONE);
+    let scaled = counts.leaders * RATIO_ONE * RATIO_ONE;
+    let leader_score = scaled.checked_div(weights.leader).unwrap_or(scaled * RATIO_ONE);
     [
         ("leader_count", json!(counts.leaders)),
-        ("leader_weight", ratio(weights.leader)),
-        ("leader_score", ratio(leader_score)),
+        ("leader_weight", thousandths_json(weights.leader)),
+        ("leader_score", thousandths_json(leader_score)),
         ("leader_size", json!(counts.leader_mib)),
         ("region_count", json!(counts.regions)),
-        ("region_weight", ratio(weights.region)),
+        ("region_weight", thousandths_json(weights.region)),
         ("region_score", json!(statistics.region_score)),
         ("region_size", json!(counts.region_mib)),
     ]
@@ -316,7 +334,7 @@ pub(super) fn scores(record: &StoreRecord, statistics: Load) -> [(&'static str, 
 /// Formats mebibytes as PD prints sizes: in the largest fitting unit, with up to four significant
 /// digits, e.g. `1.5GiB`.
 /// go-units: `BytesSize`.
-pub(super) fn bytes(mib: u64) -> String {
+pub(super) fn format_size(mib: u64) -> String {
     const UNITS: [&str; 3] = ["MiB", "GiB", "TiB"];
     const SIGNIFICANT_DIGITS: u32 = 4;
     if mib == 0 {
@@ -385,7 +403,7 @@ mod tests {
     #[test]
     fn sizes_have_four_digits_that_count() {
         let printed: Vec<String> =
-            [0, 96, 1_000, 1_024, 1_536, 95_616, 1_048_576].map(bytes).into();
+            [0, 96, 1_000, 1_024, 1_536, 95_616, 1_048_576].map(format_size).into();
         assert_eq!(printed, ["0B", "96MiB", "1000MiB", "1GiB", "1.5GiB", "93.38GiB", "1TiB"]);
     }
 
@@ -399,7 +417,7 @@ mod tests {
     fn a_store_alone_has_its_node_state_and_never_its_state() {
         let cluster = test_clusters::healthy();
         let answer = store(&cluster, StoreId(4)).expect("PD has it");
-        test_clusters::compare("store_4.json", &answer);
+        test_clusters::assert_golden("store_4.json", &answer);
     }
 
     #[test]
@@ -409,10 +427,10 @@ mod tests {
         let answer = stores(&cluster, &[StoreState::Tombstone]);
         assert!(answer.contains("\"count\": 1") && answer.contains("\"id\": 4"), "{answer}");
         // Only `store check` prints PD's answer with all three states.
-        let shown = stores_shown(&cluster, "tombstone").expect("it is a state");
+        let shown = stores_with_status(&cluster, "tombstone").expect("it is a state");
         assert!(shown.contains("\"state\": 2") && shown.contains("\"node_state\": 3"), "{shown}");
         assert!(!answer.contains("\"state\"") && !answer.contains("node_state"), "{answer}");
-        let up = stores_shown(&cluster, "up").expect("it is a state");
+        let up = stores_with_status(&cluster, "up").expect("it is a state");
         assert!(up.contains("\"count\": 3"));
     }
 

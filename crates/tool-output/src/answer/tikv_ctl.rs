@@ -2,14 +2,14 @@
 
 use sim::sorted::SortedMap;
 
-use commands::Place;
+use commands::TikvCtlTarget;
 use serde_json::{Value, json};
 use sim::command::MachineCommand;
 use sim::raftstore::PeerOnDisk;
 use sim::{Cluster, EventKind, Refusal, RegionId};
 use text::Lang;
 
-use super::pretty;
+use super::pretty_json;
 use super::refused;
 
 /// The output of `tombstone` or `recreate-region`, which has just run; `None` for other commands.
@@ -34,16 +34,16 @@ pub(super) fn accepted(cluster: &Cluster, command: &MachineCommand) -> Option<St
 /// There is no such store, or a running one lacks the Region.
 pub fn raft_region(
     cluster: &Cluster,
-    target: &Place,
+    target: &TikvCtlTarget,
     region: Option<RegionId>,
     lang: Lang,
 ) -> Result<String, String> {
     let store = match target {
-        Place::Store(id) => cluster.store(*id).ok_or(Refusal::UnknownStore(*id)),
-        Place::Directory(hosts, path) => cluster
+        TikvCtlTarget::Store(id) => cluster.store(*id).ok_or(Refusal::UnknownStore(*id)),
+        TikvCtlTarget::Directory(hosts, path) => cluster
             .store_in_directory(hosts, path)
             .and_then(|id| cluster.store(id).ok_or(Refusal::UnknownStore(id))),
-        Place::Host(address) => {
+        TikvCtlTarget::Host(address) => {
             let store = cluster.stores().find(|store| store.meta().listens_at(address));
             store.ok_or_else(|| Refusal::UnknownAddress(address.clone()))
         }
@@ -53,7 +53,7 @@ pub fn raft_region(
 
     // Only a running store, reached with `--host`, reports a missing Region as an error.
     // TiKV: `src/server/debug.rs:region_info`.
-    if let (Place::Host(_), Some(region)) = (target, region)
+    if let (TikvCtlTarget::Host(_), Some(region)) = (target, region)
         && !peers.contains_key(&region)
     {
         let error = format!("RpcFailure: 5-NOT_FOUND info for region {region}");
@@ -64,7 +64,7 @@ pub fn raft_region(
     let selected = peers.iter().filter(|(id, _)| region.is_none_or(|region| region == **id));
     let infos: SortedMap<String, Value> =
         selected.map(|(id, peer)| (id.to_string(), region_info(peer))).collect();
-    Ok(pretty(&Value::from_iter([("region_infos", Value::from_iter(infos))])))
+    Ok(pretty_json(&Value::from_iter([("region_infos", Value::from_iter(infos))])))
 }
 
 /// One Region's entry in `raft region`: the three states that TiKV persists for a peer.

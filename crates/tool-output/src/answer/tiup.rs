@@ -1,9 +1,9 @@
 //! The output of `tiup cluster`: the table of `display`, and the main lines of its other commands.
 
 use commands::words::List;
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 use sim::store::{Engine, StoreMeta, StoreStatus};
-use sim::tiup::{Nodes, Role, TIDB_ID, TiupAction, host_and_port, node_id};
+use sim::tiup::{NodeSelector, TIDB_ID, TiupAction, TiupRole, host_and_port, node_id};
 use sim::{Cluster, PdMemberId, Refusal};
 use text::{Lang, text};
 
@@ -14,7 +14,7 @@ use super::store::status_address;
 /// The output so far of the TiUP command that has just begun, or its error if it has already
 /// failed.
 pub(super) fn accepted(cluster: &Cluster, lang: Lang) -> Result<String, Refusal> {
-    if let Some(job) = cluster.tiup().latest()
+    if let Some(job) = cluster.tiup().latest_job()
         && let Some(Err(error)) = &job.result
     {
         return Err(error.clone());
@@ -24,7 +24,7 @@ pub(super) fn accepted(cluster: &Cluster, lang: Lang) -> Result<String, Refusal>
 
 /// `tiup cluster audit`: what the latest command has printed so far.
 pub(super) fn output(cluster: &Cluster, lang: Lang) -> String {
-    let Some(job) = cluster.tiup().latest() else { return lang.text("tiup-unused").to_owned() };
+    let Some(job) = cluster.tiup().latest_job() else { return lang.text("tiup-unused").to_owned() };
     let mut lines = job.output.clone();
     if !job.skipped.is_empty() {
         lines.insert(0, text!(lang, "tiup-skipped", stores = List(&job.skipped)));
@@ -36,26 +36,28 @@ pub(super) fn output(cluster: &Cluster, lang: Lang) -> String {
         (Some(Ok(())), TiupAction::Prune { .. }) if job.output.is_empty() => {
             lang.text("tiup-nothing-to-prune").to_owned()
         }
-        (Some(Ok(())), action) => commands::reply(&action.clone().on(Nodes::All)).to_owned(),
+        (Some(Ok(())), action) => commands::reply(&action.clone().on(NodeSelector::All)).to_owned(),
     });
     lines.join("\n")
 }
 
 /// `tiup cluster display`. TiUP: `pkg/cluster/manager/display.go`.
-pub(super) fn display(cluster: &Cluster, selected: &Nodes) -> String {
+pub(super) fn display(cluster: &Cluster, selected: &NodeSelector) -> String {
     let heading = ["ID", "Role", "Host", "Ports", "Status", "Data Dir", "Deploy Dir"];
     let mut rows = vec![heading.map(str::to_owned)];
     let members =
         cluster.pd().members().deployed().filter(|member| selected.includes_member(*member));
     rows.extend(members.map(|member| member_row(cluster, member)));
-    if selected.includes(Role::Tidb, |id| id == TIDB_ID) {
+    if selected.includes(TiupRole::Tidb, |id| id == TIDB_ID) {
         let (host, _) = host_and_port(TIDB_ID);
         rows.push([TIDB_ID, "tidb", host, "4000/10080", "Up", "-", "/tidb/1"].map(str::to_owned));
     }
     let mut nodes = cluster.tiup_nodes(selected);
-    nodes.order_by_key(|node| (Role::of(node.engine), host_and_port(&node.address)));
-    rows.extend(nodes.iter().map(|node| row(cluster, node)));
-    let mut text = draw(&rows);
+    nodes.stable_sort_by_key(|node| {
+        (TiupRole::from_engine(node.engine), host_and_port(&node.address))
+    });
+    rows.extend(nodes.iter().map(|node| store_row(cluster, node)));
+    let mut text = format_node_table(&rows);
 
     // TiUP offers to prune the nodes that were scaled in and have become Tombstone.
     let is_tombstone = |node: &StoreMeta| {
@@ -90,7 +92,7 @@ fn member_row(cluster: &Cluster, member: PdMemberId) -> [String; 7] {
 }
 
 /// The row of a TiKV or TiFlash node in `display`.
-fn row(cluster: &Cluster, node: &StoreMeta) -> [String; 7] {
+fn store_row(cluster: &Cluster, node: &StoreMeta) -> [String; 7] {
     let id = node_id(node.engine, &node.address);
     let addresses: &[&str] = match node.engine {
         Engine::TiKv => &[&id, &status_address(node)],
@@ -98,7 +100,7 @@ fn row(cluster: &Cluster, node: &StoreMeta) -> [String; 7] {
     };
     let ports: Vec<&str> =
         addresses.iter().map(|address| host_and_port(address)).map(|(_, port)| port).collect();
-    let role = Role::of(node.engine).name();
+    let role = TiupRole::from_engine(node.engine).name();
     let (host, _) = host_and_port(&id);
     let deploy = format!("/tikv/{}", node.id);
     [
@@ -106,7 +108,7 @@ fn row(cluster: &Cluster, node: &StoreMeta) -> [String; 7] {
         role,
         host,
         &ports.join("/"),
-        status(cluster, node),
+        store_status(cluster, node),
         &format!("{deploy}/data"),
         &deploy,
     ]
@@ -115,7 +117,7 @@ fn row(cluster: &Cluster, node: &StoreMeta) -> [String; 7] {
 
 /// A store's status in `display`. TiUP asks only PD, never the store itself.
 /// TiUP: `pkg/cluster/spec/tikv.go:checkStoreStatus`.
-fn status(cluster: &Cluster, node: &StoreMeta) -> &'static str {
+fn store_status(cluster: &Cluster, node: &StoreMeta) -> &'static str {
     let Ok(record) = cluster.record_of_node(node) else { return "Down" };
     match record.map(|record| record.status(cluster.now())) {
         None => "N/A",
@@ -125,7 +127,7 @@ fn status(cluster: &Cluster, node: &StoreMeta) -> &'static str {
 }
 
 /// Aligns the rows of `display` in columns. The first row has the headings, which are underlined.
-fn draw(rows: &[[String; 7]]) -> String {
+fn format_node_table(rows: &[[String; 7]]) -> String {
     let width = |column: usize| rows.iter().map(|row| row[column].len()).max().unwrap_or_default();
     let widths: [usize; 7] = std::array::from_fn(width);
     let line = |cells: &[String; 7]| {

@@ -5,9 +5,9 @@
 use sim::event::ResolveVerdict;
 use sim::message::GetStoreError;
 use sim::release::{ConnectTimeoutLog, NotFoundLine, TombstoneAnswer, UnknownStoreReply};
-use sim::{Event, EventKind, Knobs, StoreId};
+use sim::{Event, EventKind, ReleaseBehaviors, StoreId};
 
-use super::{Fields, Level, LogLine, Printer};
+use super::{Fields, Level, LineBuilder, LogLine};
 
 /// The error message of a failed lookup. Operators search their logs for it.
 pub const LOOKUP_ERROR: &str = "resolve store address failed";
@@ -16,7 +16,7 @@ pub const LOOKUP_ERROR: &str = "resolve store address failed";
 pub const LOOKUP_WARNING: &str = "store is not found in PD, retrying resolve";
 
 /// The level at which this release logs failed connections.
-pub(super) fn level(behaviors: &Knobs) -> Level {
+pub(super) fn connection_failure_level(behaviors: &ReleaseBehaviors) -> Level {
     match behaviors.connect_timeout_log {
         ConnectTimeoutLog::Error => Level::Error,
         ConnectTimeoutLog::Warn => Level::Warn,
@@ -24,15 +24,15 @@ pub(super) fn level(behaviors: &Knobs) -> Level {
 }
 
 /// The lines of one failed resolve. `verdict` is how the Raft client reacts to `error`.
-pub(super) fn failed_resolve(
-    printer: Printer,
+pub(super) fn failed_resolve_lines(
+    printer: LineBuilder,
     target: StoreId,
     error: GetStoreError,
     verdict: ResolveVerdict,
-    behaviors: &Knobs,
+    behaviors: &ReleaseBehaviors,
 ) -> Vec<LogLine> {
     let mut lines = Vec::new();
-    if prints_hint(error, behaviors) {
+    if resolver_logs_not_found(error, behaviors) {
         lines.push(printer.info(
             "resolve.rs:121",
             "resolve store not found",
@@ -57,12 +57,15 @@ pub(super) fn failed_resolve(
 }
 
 /// Whether the resolver itself logs that PD does not know the store, as from 7.5.0 to 8.5.7.
-fn prints_hint(error: GetStoreError, behaviors: &Knobs) -> bool {
+fn resolver_logs_not_found(error: GetStoreError, behaviors: &ReleaseBehaviors) -> bool {
     error == GetStoreError::NotFound && behaviors.not_found_line == NotFoundLine::Info
 }
 
 /// How many lines a failed resolve leaves; `None` for other events.
-pub(super) fn resolve_lines(event: &Event, behaviors: &Knobs) -> Option<u64> {
+pub(super) fn failed_resolve_line_count(
+    event: &Event,
+    behaviors: &ReleaseBehaviors,
+) -> Option<u64> {
     let EventKind::ResolveFailed { error, verdict, .. } = &event.kind else {
         return None;
     };
@@ -70,7 +73,7 @@ pub(super) fn resolve_lines(event: &Event, behaviors: &Knobs) -> Option<u64> {
         ResolveVerdict::RetryQuiet => 0,
         ResolveVerdict::RetryLoud | ResolveVerdict::RetryWarned | ResolveVerdict::Blacklisted => 1,
     };
-    let resolver_lines = u64::from(prints_hint(*error, behaviors));
+    let resolver_lines = u64::from(resolver_logs_not_found(*error, behaviors));
     Some(client_lines + resolver_lines)
 }
 
@@ -78,7 +81,7 @@ pub(super) fn resolve_lines(event: &Event, behaviors: &Knobs) -> Option<u64> {
 fn resolve_error(
     target: StoreId,
     error: GetStoreError,
-    behaviors: &Knobs,
+    behaviors: &ReleaseBehaviors,
     verdict: ResolveVerdict,
 ) -> String {
     let other_error = |text: String| format!("Other({text:?})");
@@ -97,7 +100,8 @@ fn resolve_error(
             format!("StoreTombstone({target})")
         }
         GetStoreError::NotFound if behaviors.unknown_store_reply == UnknownStoreReply::Header => {
-            let pd_error = format!("[components/pd_client/src/util.rs:953]: {}", not_found(target));
+            let pd_error =
+                format!("[components/pd_client/src/util.rs:953]: {}", not_found_message(target));
             other_error(format!("[src/server/resolve.rs:124]: unknown error {pd_error:?}"))
         }
         GetStoreError::NotFound | GetStoreError::Unreachable => other_error(format!(
@@ -107,14 +111,16 @@ fn resolve_error(
     }
 }
 
-fn not_found(target: StoreId) -> String {
+fn not_found_message(target: StoreId) -> String {
     format!("invalid store ID {target}, not found")
 }
 
 /// A failed `GetStore` call to PD, as TiKV's `pd_client` prints the gRPC error.
 pub(super) fn grpc_error(target: StoreId, error: GetStoreError) -> String {
     let (code, message) = match error {
-        GetStoreError::NotFound | GetStoreError::Tombstone => ("2-UNKNOWN", not_found(target)),
+        GetStoreError::NotFound | GetStoreError::Tombstone => {
+            ("2-UNKNOWN", not_found_message(target))
+        }
         GetStoreError::Unreachable => {
             ("14-UNAVAILABLE", "failed to connect to all addresses".to_owned())
         }
@@ -144,7 +150,7 @@ mod tests {
     #[test]
     fn the_line_of_the_report_is_printed_to_the_letter() {
         let event = failed(ResolveVerdict::RetryLoud, GetStoreError::NotFound);
-        let printed = lines(&event, &Release::V8_5_2.knobs());
+        let printed = lines(&event, &Release::V8_5_2.behaviors());
         let last = printed.last().expect("a loud retry prints a line").to_string();
         assert_eq!(
             last,
@@ -158,7 +164,7 @@ mod tests {
     #[test]
     fn each_release_says_not_found_in_its_own_way() {
         let event = failed(ResolveVerdict::RetryWarned, GetStoreError::NotFound);
-        let printed = lines(&event, &Release::V8_5_8.knobs());
+        let printed = lines(&event, &Release::V8_5_8.behaviors());
         assert_eq!(printed.len(), 1);
         assert_eq!(
             printed[0].without_time(),
@@ -166,7 +172,7 @@ mod tests {
              [retry_interval=5s] [store_id=502]"
         );
         let event = failed(ResolveVerdict::Blacklisted, GetStoreError::Tombstone);
-        let printed = lines(&event, &Release::V8_5_8.knobs());
+        let printed = lines(&event, &Release::V8_5_8.behaviors());
         assert_eq!(
             printed[0].without_time(),
             "[ERROR] [raft_client.rs:851] [\"resolve store address failed\"] \
@@ -180,7 +186,7 @@ mod tests {
         let message = "to_commit 9 is out of range [last_index 7], raft_id: 8, region_id: 7".into();
         let kind = EventKind::StorePanicked { store, region, message };
         let event = Event::new(Millis(281_004), kind, Vec::new());
-        let printed = lines(&event, &Release::V8_5_2.knobs());
+        let printed = lines(&event, &Release::V8_5_2.behaviors());
         assert_eq!(
             printed[0].without_time(),
             "[FATAL] [lib.rs:553] [\"to_commit 9 is out of range [last_index 7], raft_id: 8, \
@@ -198,13 +204,16 @@ mod tests {
         ];
         for (release, verdict) in Release::ALL.into_iter().zip(verdicts.into_iter().cycle()) {
             let event = failed(verdict, GetStoreError::NotFound);
-            let knobs = release.knobs();
-            assert_eq!(crate::log::count(&event, &knobs), lines(&event, &knobs).len() as u64);
+            let behaviors = release.behaviors();
+            assert_eq!(
+                crate::log::line_count(&event, &behaviors),
+                lines(&event, &behaviors).len() as u64
+            );
         }
     }
 
     fn error_field(release: Release, verdict: ResolveVerdict, error: GetStoreError) -> String {
-        let printed = lines(&failed(verdict, error), &release.knobs());
+        let printed = lines(&failed(verdict, error), &release.behaviors());
         let last = printed.last().expect("an error prints a line");
         let field = last.fields.iter().find(|(name, _)| *name == "err");
         field.expect("it has an error").1.clone()

@@ -3,17 +3,17 @@
 //! Events are identified by their index in the run's list of events. A query with `event_count`
 //! sees the log as it was after that many events, so the timeline can go back.
 
-use sim::sorted::{Order, SortedMap};
+use sim::sorted::{SortedMap, StableSort};
 
 use sim::event::ResolveVerdict;
 use sim::message::GetStoreError;
-use sim::{Event, EventKind as E, Knobs, Millis, StoreId};
+use sim::{Event, EventKind as E, Millis, ReleaseBehaviors, StoreId};
 
 use super::{Level, LogFile, LogLine, lines};
 
 /// A log line, together with its repetitions, if any.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Repeats {
+pub struct RepeatedLine {
     /// The first event, as an index into the run's events.
     pub first: usize,
     /// The index of the newest event.
@@ -26,7 +26,7 @@ pub struct Repeats {
     pub level: Level,
 }
 
-impl Repeats {
+impl RepeatedLine {
     /// Milliseconds between two repeats, on average; `None` without a repeat.
     pub fn interval_ms(&self) -> Option<u64> {
         if self.count <= 1 {
@@ -40,9 +40,9 @@ impl Repeats {
 /// earlier event.
 #[derive(Clone, Debug, Default)]
 pub struct FoldedLog {
-    entries: Vec<Entry>,
+    entries: Vec<FoldedEntry>,
     /// For each event that can repeat, the position of its entry in `entries`.
-    folded: SortedMap<FoldKey, usize>,
+    entry_by_key: SortedMap<FoldKey, usize>,
     /// The indices of the events that have log lines.
     printed: Vec<usize>,
     /// How many events have been read.
@@ -50,7 +50,7 @@ pub struct FoldedLog {
 }
 
 #[derive(Clone, Debug)]
-struct Entry {
+struct FoldedEntry {
     /// The index and time of the first event.
     first: (usize, Millis),
     /// The later events that print the same line, in order.
@@ -59,14 +59,14 @@ struct Entry {
     level: Level,
 }
 
-impl Entry {
+impl FoldedEntry {
     /// The entry as it was after `event_count` events, which must include its first event.
-    fn after(&self, event_count: usize) -> Repeats {
+    fn as_of(&self, event_count: usize) -> RepeatedLine {
         let repeat_count = self.repeats.partition_point(|(index, _)| *index < event_count);
         let repeats = &self.repeats[..repeat_count];
         let (first, first_at) = self.first;
         let (last, last_at) = *repeats.last().unwrap_or(&self.first);
-        Repeats {
+        RepeatedLine {
             first,
             last,
             count: 1 + repeats.len() as u64,
@@ -80,17 +80,17 @@ impl Entry {
 
 impl FoldedLog {
     /// Adds the events that are new since the last call. `events` is the run's whole list.
-    pub fn read(&mut self, events: &[Event], behaviors: &Knobs) {
+    pub fn read(&mut self, events: &[Event], behaviors: &ReleaseBehaviors) {
         for (index, event) in events.iter().enumerate().skip(self.read) {
-            self.enter(index, event, behaviors);
+            self.add_event(index, event, behaviors);
         }
         self.read = events.len();
     }
 
     /// Counts the event as a repetition of an existing entry, or starts a new entry for it.
-    fn enter(&mut self, index: usize, event: &Event, behaviors: &Knobs) {
-        let key = FoldKey::of(&event.kind);
-        if let Some(position) = key.as_ref().and_then(|key| self.folded.get(key)) {
+    fn add_event(&mut self, index: usize, event: &Event, behaviors: &ReleaseBehaviors) {
+        let key = FoldKey::from_event(&event.kind);
+        if let Some(position) = key.as_ref().and_then(|key| self.entry_by_key.get(key)) {
             self.entries[*position].repeats.push((index, event.at));
             self.printed.push(index);
             return;
@@ -101,11 +101,16 @@ impl FoldedLog {
             return;
         };
         if let Some(key) = key {
-            self.folded.insert(key, self.entries.len());
+            self.entry_by_key.insert(key, self.entries.len());
         }
         self.printed.push(index);
         let LogLine { file, level, .. } = line;
-        self.entries.push(Entry { first: (index, event.at), repeats: Vec::new(), file, level });
+        self.entries.push(FoldedEntry {
+            first: (index, event.at),
+            repeats: Vec::new(),
+            file,
+            level,
+        });
     }
 
     /// How many of the first `event_count` events have log lines. While this number stays the same,
@@ -116,15 +121,16 @@ impl FoldedLog {
 
     /// The newest `limit` entries that pass `is_wanted`, in the order they began. An entry is as
     /// new as its last repetition.
-    pub fn newest(
+    pub fn newest_entries(
         &self,
         event_count: usize,
         limit: usize,
-        is_wanted: impl Fn(&Repeats) -> bool,
-    ) -> Vec<Repeats> {
-        let begun_count =
-            self.entries.partition_point(|Entry { first: (index, _), .. }| *index < event_count);
-        let mut candidates: Vec<Repeats> = Vec::new();
+        is_wanted: impl Fn(&RepeatedLine) -> bool,
+    ) -> Vec<RepeatedLine> {
+        let begun_count = self
+            .entries
+            .partition_point(|FoldedEntry { first: (index, _), .. }| *index < event_count);
+        let mut candidates: Vec<RepeatedLine> = Vec::new();
         let mut single_count = 0;
         for entry in self.entries[..begun_count].iter().rev() {
             // After `limit` single lines, older ones are out. An older entry that repeats may still
@@ -133,16 +139,16 @@ impl FoldedLog {
             if is_single && single_count == limit {
                 continue;
             }
-            let group = entry.after(event_count);
+            let group = entry.as_of(event_count);
             if is_wanted(&group) {
                 single_count += usize::from(is_single);
                 candidates.push(group);
             }
         }
 
-        candidates.order_by_key(|group| std::cmp::Reverse(group.last));
+        candidates.stable_sort_by_key(|group| std::cmp::Reverse(group.last));
         candidates.truncate(limit);
-        candidates.order_by_key(|group| group.first);
+        candidates.stable_sort_by_key(|group| group.first);
         candidates
     }
 }
@@ -161,7 +167,7 @@ enum FoldKey {
 
 impl FoldKey {
     /// The key of an event, or `None` if it is never folded.
-    fn of(kind: &E) -> Option<FoldKey> {
+    fn from_event(kind: &E) -> Option<FoldKey> {
         Some(match kind {
             // A quiet retry prints nothing, so it is no repeat of the warning.
             E::ResolveFailed { verdict: ResolveVerdict::RetryQuiet, .. } => return None,
@@ -213,8 +219,8 @@ mod tests {
         let events = [(0, 5), (1, 6), (5_000, 5), (5_001, 6), (10_000, 5)];
         let events = events.map(|(at, store)| failure(at, store));
         let mut book = FoldedLog::default();
-        book.read(&events, &Release::V8_5_2.knobs());
-        let groups = book.newest(5, 10, |_| true);
+        book.read(&events, &Release::V8_5_2.behaviors());
+        let groups = book.newest_entries(5, 10, |_| true);
         assert_eq!(groups.len(), 2);
         assert_eq!((groups[0].count, groups[0].interval_ms()), (3, Some(5_000)));
         assert_eq!(book.printed(5), 5);
@@ -223,11 +229,11 @@ mod tests {
     #[test]
     fn the_log_of_then_is_what_a_book_read_then_would_show() {
         let events: Vec<Event> = (0..8).map(|n| failure(n * 5_000, 5 + n % 2)).collect();
-        let knobs = Release::V8_5_2.knobs();
+        let behaviors = Release::V8_5_2.behaviors();
         let (mut whole, mut then) = (FoldedLog::default(), FoldedLog::default());
-        whole.read(&events, &knobs);
-        then.read(&events[..3], &knobs);
-        assert_eq!(whole.newest(3, 9, |_| true), then.newest(3, 9, |_| true));
+        whole.read(&events, &behaviors);
+        then.read(&events[..3], &behaviors);
+        assert_eq!(whole.newest_entries(3, 9, |_| true), then.newest_entries(3, 9, |_| true));
         assert_eq!(whole.printed(3), then.printed(3));
     }
 }

@@ -3,22 +3,22 @@
 //! [`lines`] routes an event to the function for its subject. Each line cites the file and line of
 //! the real program that prints it. `behaviors` are the ways in which releases differ.
 
-use sim::event::{ForceLeaderRefusal, OperatorEnd, VoteFault};
+use sim::event::{ForceLeaderRefusal, OperatorEnd, VoteError};
 use sim::message::PeerChange;
-use sim::refusal::{Refusal, StartFault};
+use sim::refusal::{Refusal, StartError};
 use sim::region::{Peer, PeerRole, Region};
 use sim::release::{Reconnect, UnknownStoreReply};
 use sim::replication::DrState;
 use sim::store::StoreStatus;
-use sim::{Command, Event, EventKind as E, Knobs, PeerId, StoreId, TableId};
+use sim::{Command, Event, EventKind as E, PeerId, ReleaseBehaviors, StoreId, TableId};
 
-use super::{Fields, Level, LogFile, LogLine, Printer, connections};
+use super::{Fields, Level, LineBuilder, LogFile, LogLine, connections};
 use crate::answer::stage_json;
 
 const BYTES_PER_MIB: u128 = 1 << 20;
 
 /// The log lines of an event: usually one, but two or none where the real program prints that many.
-pub fn lines(event: &Event, behaviors: &Knobs) -> Vec<LogLine> {
+pub fn lines(event: &Event, behaviors: &ReleaseBehaviors) -> Vec<LogLine> {
     // No wildcard here, so that every new kind of event needs a decision.
     match &event.kind {
         E::StoreStarted(_)
@@ -110,8 +110,8 @@ pub fn lines(event: &Event, behaviors: &Knobs) -> Vec<LogLine> {
 }
 
 /// TiKV's lines about the store as a whole: its start, heartbeats, disk and replication mode.
-fn tikv_server_lines(event: &Event, behaviors: &Knobs) -> Vec<LogLine> {
-    let tikv = |store: &StoreId| Printer::new(event, LogFile::Store(*store));
+fn tikv_server_lines(event: &Event, behaviors: &ReleaseBehaviors) -> Vec<LogLine> {
+    let tikv = |store: &StoreId| LineBuilder::new(event, LogFile::Store(*store));
     let line = match &event.kind {
         E::StoreStarted(store) => tikv(store).info("server.rs:1052", "TiKV is ready to serve", &[]),
         E::StoreWaitsForPd(store) => {
@@ -121,7 +121,7 @@ fn tikv_server_lines(event: &Event, behaviors: &Knobs) -> Vec<LogLine> {
             tikv(store).line(Level::Warn, "client.rs:168", message, &[("err", &error)])
         }
         E::StoreStartFailed { store, error } => {
-            return start_failure(tikv(store), error).into_iter().collect();
+            return start_failure_line(tikv(store), error).into_iter().collect();
         }
         E::StoreHeartbeatRefused { store, is_tombstone } => {
             let error = heartbeat_error(*store, *is_tombstone, behaviors);
@@ -159,7 +159,7 @@ fn tikv_server_lines(event: &Event, behaviors: &Knobs) -> Vec<LogLine> {
 
 /// TiKV's lines about the life of a peer: its creation, Raft role, snapshots and destruction.
 fn tikv_peer_lines(event: &Event) -> Vec<LogLine> {
-    let tikv = |store: &StoreId| Printer::new(event, LogFile::Store(*store));
+    let tikv = |store: &StoreId| LineBuilder::new(event, LogFile::Store(*store));
     let line = match &event.kind {
         E::BecameLeader { region, peer, term } => {
             let fields: Fields<'_> =
@@ -198,7 +198,7 @@ fn tikv_peer_lines(event: &Event) -> Vec<LogLine> {
 
 /// TiKV's lines about Regions that split or merge.
 fn tikv_split_and_merge_lines(event: &Event) -> Vec<LogLine> {
-    let tikv = |store: &StoreId| Printer::new(event, LogFile::Store(*store));
+    let tikv = |store: &StoreId| LineBuilder::new(event, LogFile::Store(*store));
     let line = match &event.kind {
         E::RegionSplit { region, new, store } => {
             // TiKV counts the original Region, too.
@@ -232,7 +232,7 @@ fn tikv_split_and_merge_lines(event: &Event) -> Vec<LogLine> {
 
 /// TiKV's lines during an unsafe recovery: forcing a leader, and demoting the failed voters.
 fn tikv_unsafe_recovery_lines(event: &Event) -> Vec<LogLine> {
-    let tikv = |store: &StoreId| Printer::new(event, LogFile::Store(*store));
+    let tikv = |store: &StoreId| LineBuilder::new(event, LogFile::Store(*store));
     let line = match &event.kind {
         E::ForceLeaderRefused { region, peer, store, why } => {
             force_leader_refusal_line(tikv(store), why, &[("peer_id", peer), ("region_id", region)])
@@ -245,7 +245,7 @@ fn tikv_unsafe_recovery_lines(event: &Event) -> Vec<LogLine> {
             tikv(store).info("peer.rs:1672", "exit force leader state", &[("region_id", region)])
         }
         E::DemotionProposed { region, store, changes } => {
-            let request = format!("admin_request {{ {} }}", change_request(changes));
+            let request = format!("admin_request {{ {} }}", change_peer_request(changes));
             let fields: Fields<'_> = &[("req", &request), ("region_id", region)];
             tikv(store).info("peer.rs:935", "Unsafe recovery, demoting failed voters", fields)
         }
@@ -256,7 +256,7 @@ fn tikv_unsafe_recovery_lines(event: &Event) -> Vec<LogLine> {
 
 /// TiKV's warning that a peer did not become force leader. `peer_fields` identify the peer.
 fn force_leader_refusal_line(
-    tikv: Printer,
+    tikv: LineBuilder,
     refusal: &ForceLeaderRefusal,
     peer_fields: Fields<'_>,
 ) -> LogLine {
@@ -275,7 +275,7 @@ fn force_leader_refusal_line(
             let message = "Unsafe recovery, pre force leader check failed";
             let alive: Vec<String> = alive.iter().map(PeerId::to_string).collect();
             let alive = format!("{{{}}}", alive.join(", "));
-            let reason = vote_fault(*why);
+            let reason = vote_error_text(*why);
             let vote_fields: Fields<'_> = &[("reason", &reason), ("alive_voter", &alive)];
             let fields = [vote_fields, peer_fields].concat();
             return tikv.line(Level::Warn, "peer.rs:1798", message, &fields);
@@ -285,8 +285,8 @@ fn force_leader_refusal_line(
 }
 
 /// TiKV's lines about resolving the address of another store, `target`, and connecting to it.
-fn tikv_connection_lines(event: &Event, behaviors: &Knobs) -> Vec<LogLine> {
-    let tikv = |store: &StoreId| Printer::new(event, LogFile::Store(*store));
+fn tikv_connection_lines(event: &Event, behaviors: &ReleaseBehaviors) -> Vec<LogLine> {
+    let tikv = |store: &StoreId| LineBuilder::new(event, LogFile::Store(*store));
     let line = match &event.kind {
         E::Resolved { store, target, address, .. } => {
             let fields: Fields<'_> = &[("addr", address), ("store_id", target)];
@@ -298,7 +298,13 @@ fn tikv_connection_lines(event: &Event, behaviors: &Knobs) -> Vec<LogLine> {
             tikv(store).line(Level::Error, "util.rs:460", "request failed", fields)
         }
         E::ResolveFailed { store, target, error, verdict, .. } => {
-            return connections::failed_resolve(tikv(store), *target, *error, *verdict, behaviors);
+            return connections::failed_resolve_lines(
+                tikv(store),
+                *target,
+                *error,
+                *verdict,
+                behaviors,
+            );
         }
         E::Connected { store, target, address } => {
             let message = "server: new connection with tikv endpoint";
@@ -318,10 +324,15 @@ fn tikv_connection_lines(event: &Event, behaviors: &Knobs) -> Vec<LogLine> {
                 Reconnect::FiveSeconds => "wait connect timeout",
             };
             let fields: Fields<'_> = &[("addr", address), ("store_id", target)];
-            tikv(store).line(connections::level(behaviors), "raft_client.rs:865", message, fields)
+            tikv(store).line(
+                connections::connection_failure_level(behaviors),
+                "raft_client.rs:865",
+                message,
+                fields,
+            )
         }
         E::ConnectionAborted { store, target, address } => {
-            let level = connections::level(behaviors);
+            let level = connections::connection_failure_level(behaviors);
             let fields: Fields<'_> = &[("addr", address), ("store_id", target)];
             return vec![
                 tikv(store).line(level, "raft_client.rs:908", "connection aborted", fields),
@@ -339,7 +350,7 @@ fn tikv_connection_lines(event: &Event, behaviors: &Knobs) -> Vec<LogLine> {
 
 /// PD's lines about a Region: changes that its heartbeats report, and its operators.
 fn pd_region_lines(event: &Event) -> Vec<LogLine> {
-    let pd = Printer::new(event, LogFile::Pd);
+    let pd = LineBuilder::new(event, LogFile::Pd);
     let line = match &event.kind {
         E::MembershipChanged { region, before, .. } => pd.info(
             "region.go:751",
@@ -386,7 +397,7 @@ fn pd_region_lines(event: &Event) -> Vec<LogLine> {
 
 /// PD's lines about the state of its store records.
 fn pd_store_lines(event: &Event) -> Vec<LogLine> {
-    let pd = Printer::new(event, LogFile::Pd);
+    let pd = LineBuilder::new(event, LogFile::Pd);
     let line = match &event.kind {
         E::StoreStatusChanged { store, to, .. } => {
             let (source, message) = match to {
@@ -415,7 +426,7 @@ fn pd_store_lines(event: &Event) -> Vec<LogLine> {
 
 /// PD's lines about its own leadership, its replication settings, and unsafe recovery.
 fn pd_server_lines(event: &Event) -> Vec<LogLine> {
-    let pd = Printer::new(event, LogFile::Pd);
+    let pd = LineBuilder::new(event, LogFile::Pd);
     let line = match &event.kind {
         E::PdLeaderElected => {
             pd.info("server.go:1776", "PD leader is ready to serve", &[("leader-name", &"pd")])
@@ -444,14 +455,14 @@ fn pd_server_lines(event: &Event) -> Vec<LogLine> {
 
 /// TiDB's lines about DDL jobs and the TiFlash replicas of tables.
 fn tidb_lines(event: &Event) -> Vec<LogLine> {
-    let tidb = Printer::new(event, LogFile::TiDb);
+    let tidb = LineBuilder::new(event, LogFile::TiDb);
     let line = match &event.kind {
         E::Commanded(Command::SetTiflashReplica { table, count }) => {
             let sql = format!("ALTER TABLE {table} SET TIFLASH REPLICA {count}");
             tidb.info("session.go:4544", "CRUCIAL OPERATION", &[("sql", &sql)])
         }
-        E::TableCreated { table, .. } => ddl_finished(tidb, "create table", "public", *table),
-        E::TableDropped { table, .. } => ddl_finished(tidb, "drop table", "none", *table),
+        E::TableCreated { table, .. } => ddl_finished_line(tidb, "create table", "public", *table),
+        E::TableDropped { table, .. } => ddl_finished_line(tidb, "drop table", "none", *table),
         E::TableSplit { regions, .. } => {
             let fields: Fields<'_> = &[("split key count", regions)];
             tidb.info("split_region.go:78", "split batch regions request", fields)
@@ -484,7 +495,7 @@ fn tidb_lines(event: &Event) -> Vec<LogLine> {
 }
 
 /// PD's refusal of a store heartbeat, as TiKV prints it. PD: `grpc_service.go:StoreHeartbeat`.
-fn heartbeat_error(store: StoreId, is_tombstone: bool, behaviors: &Knobs) -> String {
+fn heartbeat_error(store: StoreId, is_tombstone: bool, behaviors: &ReleaseBehaviors) -> String {
     if is_tombstone {
         return "StoreTombstone(\"store is tombstone\")".to_owned();
     }
@@ -501,17 +512,17 @@ fn heartbeat_error(store: StoreId, is_tombstone: bool, behaviors: &Knobs) -> Str
 
 /// The fatal line of a TiKV that fails to start; `None` for errors that leave no line.
 /// TiKV: `components/server/src/server.rs:init_servers`.
-fn start_failure(tikv: Printer, error: &Refusal) -> Option<LogLine> {
+fn start_failure_line(tikv: LineBuilder, error: &Refusal) -> Option<LogLine> {
     let (source, message) = match error {
         Refusal::StoreBuried(_) => {
             let error = "StoreTombstone(\"store is tombstone\")";
             ("server.rs:975", format!("failed to start node: {error}"))
         }
-        Refusal::Start(StartFault::DuplicatedAddress { .. } | StartFault::Labels(_)) => {
+        Refusal::Start(StartError::DuplicatedAddress { .. } | StartError::Labels(_)) => {
             let error = format!("[components/pd_client/src/util.rs:953]: {error}");
             ("server.rs:975", format!("failed to start node: Other({error:?})"))
         }
-        Refusal::Start(StartFault::ClusterIdMismatch { .. }) => {
+        Refusal::Start(StartError::ClusterIdMismatch { .. }) => {
             let error = format!("[src/server/node.rs:259]: {error}");
             ("server.rs:791", format!("failed to bootstrap node id: {error:?}"))
         }
@@ -521,11 +532,11 @@ fn start_failure(tikv: Printer, error: &Refusal) -> Option<LogLine> {
 }
 
 /// TiKV's reason for abandoning a forced election. TiKV: `fsm/peer.rs:check_force_leader`.
-fn vote_fault(fault: VoteFault) -> String {
+fn vote_error_text(fault: VoteError) -> String {
     match fault {
-        VoteFault::NotCandidate => "unexpected role Follower".to_owned(),
-        VoteFault::Rejected(from) => format!("receive reject response from {from}"),
-        VoteFault::Unexpected { from, granted } => {
+        VoteError::NotCandidate => "unexpected role Follower".to_owned(),
+        VoteError::Rejected(from) => format!("receive reject response from {from}"),
+        VoteError::Unexpected { from, granted } => {
             format!("receive unexpected vote from {from} vote {granted}")
         }
     }
@@ -533,7 +544,7 @@ fn vote_fault(fault: VoteFault) -> String {
 
 /// A membership change request in protobuf text format, as TiKV logs it. The format omits fields
 /// with default values. TiKV: `util.rs:new_change_peer_v2_request`.
-fn change_request(changes: &[PeerChange]) -> String {
+fn change_peer_request(changes: &[PeerChange]) -> String {
     let changes: String = changes
         .iter()
         .map(|change| {
@@ -564,7 +575,7 @@ fn members_diff(before: &Region, after: &Region) -> String {
     removed.chain(added).collect::<Vec<String>>().join(",")
 }
 
-fn ddl_finished(tidb: Printer, job: &str, state: &str, table: TableId) -> LogLine {
+fn ddl_finished_line(tidb: LineBuilder, job: &str, state: &str, table: TableId) -> LogLine {
     let job = format!("Type:{job}, State:synced, SchemaState:{state}, TableID:{table}");
     tidb.info("job_worker.go:580", "finish DDL job", &[("job", &job)])
 }
@@ -578,7 +589,7 @@ mod tests {
     #[test]
     fn a_failed_vote_says_who_should_have_voted_and_what_was_wrong() {
         let alive = vec![PeerId(11), PeerId(12)];
-        let why = VoteFault::Unexpected { from: PeerId(13), granted: true };
+        let why = VoteError::Unexpected { from: PeerId(13), granted: true };
         let kind = E::ForceLeaderRefused {
             region: RegionId(1),
             peer: PeerId(11),
@@ -586,7 +597,7 @@ mod tests {
             why: ForceLeaderRefusal::VoteFailed { alive, why },
         };
         let event = Event::new(Millis::ZERO, kind, Vec::new());
-        let printed = lines(&event, &Release::V8_5_7.knobs());
+        let printed = lines(&event, &Release::V8_5_7.behaviors());
         // TiKV: `fsm/peer.rs:check_force_leader`. It prints the last field first.
         let expected = "[2025/05/06 10:00:00.000 +08:00] [WARN] [peer.rs:1798] [\"Unsafe recovery, \
                         pre force leader check failed\"] [reason=\"receive unexpected vote from 13 \

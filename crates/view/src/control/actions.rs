@@ -1,49 +1,61 @@
 //! The full context menu of each part of the cluster (an entity). The crate `commands` defines the
 //! menu items and when each is disabled; this module gives it the facts that it needs from a view.
 
-use commands::menu::{self, Facts, Menu, MenuContext, RegionFacts, StoreFacts, TableFacts};
-use sim::sorted::Order;
+use commands::menu::{
+    self, ClusterFacts, MenuContext, MenuKind, RegionFacts, StoreFacts, TableFacts,
+};
+use sim::sorted::StableSort;
 use sim::{RegionId, StoreId};
 
 use crate::Lang;
-use crate::state::cluster_view::{ClusterView, Lane, Process, RegionRow, Standing, TableRow};
+use crate::state::cluster_view::{
+    ClusterView, ProcessState, RegionRow, StatusInPd, StoreView, TableView,
+};
 use crate::state::entity::EntityRef;
-pub use menu::{Action, Care, Group};
+pub use menu::{Care, MenuAction, MenuGroup};
 
 /// The most stores on which a Region's menu offers a new peer. For other stores, the user opens the
 /// menu of the Region's cell on that store.
-const NEW_PEERS: usize = 6;
+const MAX_NEW_PEER_STORES: usize = 6;
 
 /// The menu items of `entity`, or of the whole cluster if it is `None`, sorted by group. Empty if
 /// the cluster has no such entity.
-pub fn actions(view: &ClusterView, entity: Option<EntityRef>, lang: Lang) -> Vec<Action> {
-    let facts = facts(view);
+pub fn actions(view: &ClusterView, entity: Option<EntityRef>, lang: Lang) -> Vec<MenuAction> {
+    let facts = cluster_facts(view);
     let ctx =
         MenuContext { cluster: &facts, store: None, region: None, neighbour: None, table: None };
     let actions = match entity {
-        None => Some(menu::actions(Menu::Cluster, &ctx, lang)),
-        Some(EntityRef::Pd) => Some(menu::actions(Menu::Pd, &ctx, lang)),
+        None => Some(menu::actions(MenuKind::Cluster, &ctx, lang)),
+        Some(EntityRef::Pd) => Some(menu::actions(MenuKind::Pd, &ctx, lang)),
         Some(EntityRef::Store(id)) => {
             let store = facts.stores.iter().find(|store| store.id == id);
-            store.is_some().then(|| menu::actions(Menu::Store, &MenuContext { store, ..ctx }, lang))
+            store
+                .is_some()
+                .then(|| menu::actions(MenuKind::Store, &MenuContext { store, ..ctx }, lang))
         }
         Some(EntityRef::Table(id)) => {
             let table = view.tables.iter().find(|table| table.id == id).map(table_facts);
-            table.is_some().then(|| menu::actions(Menu::Table, &MenuContext { table, ..ctx }, lang))
+            table
+                .is_some()
+                .then(|| menu::actions(MenuKind::Table, &MenuContext { table, ..ctx }, lang))
         }
-        Some(EntityRef::Region(region)) => of_region(view, &ctx, region, lang),
-        Some(EntityRef::Peer(region, store)) => of_peer(view, &ctx, region, store, lang),
+        Some(EntityRef::Region(region)) => region_actions(view, &ctx, region, lang),
+        Some(EntityRef::Peer(region, store)) => peer_actions(view, &ctx, region, store, lang),
     };
 
     let mut actions = actions.unwrap_or_default();
-    actions.order_by_key(|action| action.group);
+    actions.stable_sort_by_key(|action| action.group);
     actions
 }
 
 /// The menu items of `entity` in several compared clusters, merged. An item is enabled if it is
 /// enabled in any cluster, and then has the command of the first such cluster.
-pub fn actions_in(views: &[&ClusterView], entity: Option<EntityRef>, lang: Lang) -> Vec<Action> {
-    let mut merged: Vec<Action> = Vec::new();
+pub fn merged_actions(
+    views: &[&ClusterView],
+    entity: Option<EntityRef>,
+    lang: Lang,
+) -> Vec<MenuAction> {
+    let mut merged: Vec<MenuAction> = Vec::new();
     for view in views {
         for action in actions(view, entity, lang) {
             // Match items by label, because their commands may differ between clusters, for example
@@ -52,19 +64,19 @@ pub fn actions_in(views: &[&ClusterView], entity: Option<EntityRef>, lang: Lang)
                 .iter_mut()
                 .find(|other| other.group == action.group && other.label == action.label);
             match existing {
-                Some(disabled) if disabled.idle.is_some() => *disabled = action,
+                Some(disabled) if disabled.disabled_reason.is_some() => *disabled = action,
                 Some(_) => {}
                 None => merged.push(action),
             }
         }
     }
-    merged.order_by_key(|action| action.group);
+    merged.stable_sort_by_key(|action| action.group);
     merged
 }
 
 /// The name of `entity`, such as `store 5` or `Region 52894 · store 5`. `None` is the whole
 /// cluster.
-pub fn name_of(view: &ClusterView, entity: Option<EntityRef>, lang: Lang) -> String {
+pub fn entity_name(view: &ClusterView, entity: Option<EntityRef>, lang: Lang) -> String {
     match entity {
         None => lang.text("menu-cluster").to_owned(),
         Some(EntityRef::Pd) => "PD".to_owned(),
@@ -80,25 +92,25 @@ pub fn name_of(view: &ClusterView, entity: Option<EntityRef>, lang: Lang) -> Str
 
 /// The menu items of a Region: its own, those for its neighbors, and those for its replicas. `None`
 /// if the cluster has no such Region.
-fn of_region(
+fn region_actions(
     view: &ClusterView,
     ctx: &MenuContext<'_>,
     region: RegionId,
     lang: Lang,
-) -> Option<Vec<Action>> {
+) -> Option<Vec<MenuAction>> {
     let rows = &view.matrix.rows;
     let index = rows.iter().position(|row| row.region == region)?;
     let row = &rows[index];
     let facts = region_facts(view, row);
     let ctx = MenuContext { region: Some(&facts), ..*ctx };
-    let mut actions = menu::actions(Menu::Region, &ctx, lang);
+    let mut actions = menu::actions(MenuKind::Region, &ctx, lang);
 
     // Add the items for the adjacent Regions of the same table.
     let previous = index.checked_sub(1).and_then(|previous| rows.get(previous));
     for neighbor in [previous, rows.get(index + 1)].into_iter().flatten() {
         if neighbor.table == row.table {
             let ctx = MenuContext { neighbour: Some(neighbor.region), ..ctx };
-            actions.extend(menu::actions(Menu::Neighbour, &ctx, lang));
+            actions.extend(menu::actions(MenuKind::Neighbour, &ctx, lang));
         }
     }
 
@@ -109,52 +121,54 @@ fn of_region(
         if !has_peer {
             stores_without_peer += 1;
         }
-        if has_peer || stores_without_peer <= NEW_PEERS {
+        if has_peer || stores_without_peer <= MAX_NEW_PEER_STORES {
             let replica_actions =
-                menu::actions(Menu::Replica, &MenuContext { store: Some(store), ..ctx }, lang);
+                menu::actions(MenuKind::Replica, &MenuContext { store: Some(store), ..ctx }, lang);
             // Disabled items appear, with their reason, only in the menu of the store's cell.
-            actions.extend(replica_actions.into_iter().filter(|action| action.idle.is_none()));
+            actions.extend(
+                replica_actions.into_iter().filter(|action| action.disabled_reason.is_none()),
+            );
         }
     }
     Some(actions)
 }
 
 /// The menu items of a Region's cell on a store. `None` if the cluster lacks either of them.
-fn of_peer(
+fn peer_actions(
     view: &ClusterView,
     ctx: &MenuContext<'_>,
     region_id: RegionId,
     store_id: StoreId,
     lang: Lang,
-) -> Option<Vec<Action>> {
+) -> Option<Vec<MenuAction>> {
     let region = region_facts(view, view.matrix.row(region_id)?);
     let store = ctx.cluster.stores.iter().find(|store| store.id == store_id)?;
     let ctx = MenuContext { region: Some(&region), store: Some(store), ..*ctx };
 
-    let mut actions = menu::actions(Menu::Replica, &ctx, lang);
-    actions.extend(menu::actions(Menu::Peer, &ctx, lang));
+    let mut actions = menu::actions(MenuKind::Replica, &ctx, lang);
+    actions.extend(menu::actions(MenuKind::Peer, &ctx, lang));
     Some(actions)
 }
 
 /// The facts about the whole cluster that menus need.
-pub(crate) fn facts(view: &ClusterView) -> Facts<'_> {
-    Facts {
-        stores: view.matrix.lanes.iter().map(store_facts).collect(),
+pub(crate) fn cluster_facts(view: &ClusterView) -> ClusterFacts<'_> {
+    ClusterFacts {
+        stores: view.matrix.stores.iter().map(store_facts).collect(),
         tables: view.tables.iter().map(|table| &*table.name).collect(),
         is_recovering: view.pd.recovery.stage.is_running(),
     }
 }
 
-fn store_facts(store: &Lane) -> StoreFacts<'_> {
+fn store_facts(store: &StoreView) -> StoreFacts<'_> {
     StoreFacts {
-        id: store.store,
+        id: store.id,
         engine: store.engine,
         zone: &store.zone,
         address: &store.address,
-        is_running: store.process == Process::Running,
-        status: match store.standing {
-            Standing::Known(status) => Some(status),
-            Standing::Unknown => None,
+        is_running: store.process == ProcessState::Running,
+        status: match store.pd_status {
+            StatusInPd::Known(status) => Some(status),
+            StatusInPd::Unknown => None,
         },
     }
 }
@@ -168,10 +182,10 @@ fn region_facts(view: &ClusterView, row: &RegionRow) -> RegionFacts {
     }
 }
 
-fn table_facts(table: &TableRow) -> TableFacts<'_> {
+fn table_facts(table: &TableView) -> TableFacts<'_> {
     TableFacts {
         id: table.id,
         name: &table.name,
-        replicas: table.held.unwrap_or(table.replica_count),
+        replicas: table.held_replica_count.unwrap_or(table.replica_count),
     }
 }

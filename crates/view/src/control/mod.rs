@@ -3,5 +3,5 @@
 //! Each only builds a request, which the caller runs.
 
 pub mod actions;
-pub mod build;
+pub mod forms;
 pub mod zones;

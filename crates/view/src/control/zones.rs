@@ -7,19 +7,28 @@ use sim::setting::LabelChange;
 use sim::{Command, PdCommand, TableCommand};
 use text::text;
 
-use crate::guide::{Choice, Kind};
+use crate::guide::{ActionKind, QuickAction};
 use crate::{ClusterView, Lang};
 
 pub fn names_zone(request: &Request) -> bool {
-    in_zone(request, "").is_some()
+    with_zone(request, "").is_some()
 }
 
 /// A copy of `request` for each zone of the cluster, and one for a new zone. `None` if the request
 /// names no zone.
-pub fn choices(view: &ClusterView, request: &Request, lang: Lang) -> Option<Vec<Choice>> {
-    let kind = Kind::of(request)?;
+pub fn actions_by_zone(
+    view: &ClusterView,
+    request: &Request,
+    lang: Lang,
+) -> Option<Vec<QuickAction>> {
+    let kind = ActionKind::from_request(request)?;
     let action_for = |zone: &str, label: String| {
-        Some(Choice { label, kind, requests: vec![in_zone(request, zone)?], only: None })
+        Some(QuickAction {
+            label,
+            kind,
+            requests: vec![with_zone(request, zone)?],
+            only_cluster: None,
+        })
     };
     let zones = view.matrix.zones().into_iter().map(|(zone, _)| zone);
     let zones: Vec<_> = zones.filter(|zone| !zone.is_empty()).collect();
@@ -28,13 +37,13 @@ pub fn choices(view: &ClusterView, request: &Request, lang: Lang) -> Option<Vec<
     for zone in &zones {
         actions.push(action_for(zone, text!(lang, "zone-known", zone))?);
     }
-    let unused_name = new_zone(&zones);
+    let unused_name = unused_zone_name(&zones);
     actions.push(action_for(&unused_name, text!(lang, "zone-new", zone = unused_name))?);
     Some(actions)
 }
 
 /// A name that no zone has, in the style of the last one: `dc3` after `dc2`.
-fn new_zone(zones: &[&str]) -> String {
+fn unused_zone_name(zones: &[&str]) -> String {
     let is_digit = |c: char| c.is_ascii_digit();
     let stem = match zones.last() {
         Some(last) if last.ends_with(is_digit) => last.trim_end_matches(is_digit),
@@ -45,7 +54,7 @@ fn new_zone(zones: &[&str]) -> String {
 }
 
 /// A copy of `request` with its zone replaced by `zone`. `None` if the request names no zone.
-fn in_zone(request: &Request, zone: &str) -> Option<Request> {
+fn with_zone(request: &Request, zone: &str) -> Option<Request> {
     let Request::Command(mut command) = request.clone() else { return None };
     match &mut command {
         Command::AddStores(stores) => {
@@ -81,7 +90,7 @@ mod tests {
             (&["fra", "ams"], "zone-3"),
             (&[], "zone-1"),
         ] {
-            assert_eq!(new_zone(zones), new);
+            assert_eq!(unused_zone_name(zones), new);
         }
     }
 }

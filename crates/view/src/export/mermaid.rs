@@ -1,22 +1,28 @@
 //! A part of a run as a Mermaid sequence diagram of its notable events. For the syntax see
 //! Mermaid's documentation.
 
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 use sim::{Event, Millis};
 use text::text;
 
-use super::participants::{Interaction, Leaders, Participant};
+use super::participants::{Interaction, LeaderTracker, Participant};
 use super::sanitize_sentence;
 use crate::Lang;
 use crate::words::clock::Elapsed;
-use crate::words::narration::{Importance, Names, describe, significance};
+use crate::words::narration::{Importance, TableNames, describe, significance};
 
 /// The most events in a diagram. Mermaid cannot draw many more.
-const MOST: usize = 150;
+const MAX_EVENTS: usize = 150;
 
 /// The Mermaid source of a diagram of the notable events between the times `from` and `to`.
-pub fn mermaid(events: &[Event], from: Millis, to: Millis, names: &Names, lang: Lang) -> String {
-    let mut leaders = Leaders::default();
+pub fn mermaid(
+    events: &[Event],
+    from: Millis,
+    to: Millis,
+    names: &TableNames,
+    lang: Lang,
+) -> String {
+    let mut leaders = LeaderTracker::default();
     let mut participants: Vec<Participant> = Vec::new();
     let mut lines = String::new();
     let mut event_count: usize = 0;
@@ -34,7 +40,7 @@ pub fn mermaid(events: &[Event], from: Millis, to: Millis, names: &Names, lang: 
         }
         // Events beyond the limit are only counted, for the closing note.
         event_count += 1;
-        if event_count > MOST {
+        if event_count > MAX_EVENTS {
             continue;
         }
 
@@ -47,19 +53,19 @@ pub fn mermaid(events: &[Event], from: Millis, to: Millis, names: &Names, lang: 
         previous_text = text;
     }
 
-    participants.order();
-    assemble_diagram(&participants, &lines, event_count.saturating_sub(MOST), lang)
+    participants.stable_sort();
+    assemble_diagram(&participants, &lines, event_count.saturating_sub(MAX_EVENTS), lang)
 }
 
 /// The diagram's line for one event: an arrow for a message, an arrow that ends in a cross for a
 /// failed one, and otherwise a note over the only participant.
 fn event_line(interaction: Interaction, text: &str) -> String {
-    let from = id(interaction.from);
+    let from = participant_id(interaction.from);
     let text = escaped(text);
     match interaction.to {
         None => format!("    Note over {from}: {text}\n"),
-        Some(to) if interaction.failed => format!("    {from}-x{}: {text}\n", id(to)),
-        Some(to) => format!("    {from}->>{}: {text}\n", id(to)),
+        Some(to) if interaction.failed => format!("    {from}-x{}: {text}\n", participant_id(to)),
+        Some(to) => format!("    {from}->>{}: {text}\n", participant_id(to)),
     }
 }
 
@@ -73,20 +79,23 @@ fn assemble_diagram(
 ) -> String {
     let mut out = String::from("sequenceDiagram\n");
     for participant in participants {
-        out.push_str(&format!("    participant {} as {participant}\n", id(*participant)));
+        out.push_str(&format!(
+            "    participant {} as {participant}\n",
+            participant_id(*participant)
+        ));
     }
     out.push_str(lines);
     if omitted > 0
         && let Some(first) = participants.first()
     {
         let note = text!(lang, "diagram-more", count = omitted);
-        out.push_str(&format!("    Note over {}: {note}\n", id(*first)));
+        out.push_str(&format!("    Note over {}: {note}\n", participant_id(*first)));
     }
     out
 }
 
 /// The time of the last event that a diagram would show.
-pub fn last_drawn(events: &[Event]) -> Option<Millis> {
+pub fn last_drawn_time(events: &[Event]) -> Option<Millis> {
     events.iter().rfind(|event| is_drawn(event)).map(|event| event.at)
 }
 
@@ -95,7 +104,7 @@ fn is_drawn(event: &Event) -> bool {
 }
 
 /// The identifier by which the diagram's source refers to a participant.
-fn id(participant: Participant) -> String {
+fn participant_id(participant: Participant) -> String {
     match participant {
         Participant::Operator => "operator".to_owned(),
         Participant::Pd => "pd".to_owned(),

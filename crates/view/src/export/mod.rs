@@ -14,19 +14,19 @@ pub mod participants;
 pub mod shiviz;
 
 /// The most characters of a name that are exported.
-const LONGEST_NAME: usize = 120;
+const MAX_NAME_CHARS: usize = 120;
 
 /// Makes a name safe to export: puts it on one line, removes invisible characters, and truncates it
 /// with `…` if it is too long.
-pub fn plain(name: &str) -> String {
+pub fn sanitize_name(name: &str) -> String {
     let mut sanitized: String = name
         .chars()
         .map(|c| if c == '\n' || c == '\t' { ' ' } else { c })
         .filter(|c| !is_invisible(*c))
         // One character more than the limit shows whether the name is too long.
-        .take(LONGEST_NAME + 1)
+        .take(MAX_NAME_CHARS + 1)
         .collect();
-    if let Some((end, _)) = sanitized.char_indices().nth(LONGEST_NAME) {
+    if let Some((end, _)) = sanitized.char_indices().nth(MAX_NAME_CHARS) {
         sanitized.truncate(end);
         sanitized.push('…');
     }
@@ -44,7 +44,7 @@ fn is_invisible(c: char) -> bool {
 
 /// Sanitizes a sentence word by word, so that the length limit of names does not truncate it.
 fn sanitize_sentence(text: &str) -> String {
-    text.split_whitespace().map(plain).collect::<Vec<_>>().join(" ")
+    text.split_whitespace().map(sanitize_name).collect::<Vec<_>>().join(" ")
 }
 
 #[cfg(test)]
@@ -53,10 +53,10 @@ mod tests {
 
     #[test]
     fn names_keep_what_can_be_seen_and_nothing_else() {
-        assert_eq!(plain("dc1 <b> 停"), "dc1 <b> 停");
-        assert_eq!(plain("a\u{202e}b\nc\0\u{7}\u{200b}\u{feff}"), "ab c");
-        let long = plain(&"停".repeat(500));
-        assert_eq!(long.chars().count(), LONGEST_NAME + 1);
+        assert_eq!(sanitize_name("dc1 <b> 停"), "dc1 <b> 停");
+        assert_eq!(sanitize_name("a\u{202e}b\nc\0\u{7}\u{200b}\u{feff}"), "ab c");
+        let long = sanitize_name(&"停".repeat(500));
+        assert_eq!(long.chars().count(), MAX_NAME_CHARS + 1);
         assert!(long.ends_with('…'));
     }
 }

@@ -40,11 +40,11 @@ pub struct Interaction {
 
 /// Tracks each Region's leader while events are read, because some events name only the Region.
 #[derive(Clone, Debug, Default)]
-pub struct Leaders {
+pub struct LeaderTracker {
     by_region: SortedMap<RegionId, StoreId>,
 }
 
-impl Leaders {
+impl LeaderTracker {
     /// The participants of an event. Call this for all events in order, to keep the leaders
     /// current.
     pub fn interaction(&mut self, event: &Event) -> Interaction {

@@ -8,7 +8,7 @@ use crate::Lang;
 pub const LINK_LIMIT: usize = 2_000;
 
 /// Tells the user a link's length, and what to do if the link is too long.
-pub fn link_length(characters: usize, lang: Lang) -> String {
+pub fn describe_link_length(characters: usize, lang: Lang) -> String {
     if characters > LINK_LIMIT {
         text!(lang, "share-link-too-long", characters, limit = LINK_LIMIT)
     } else {

@@ -8,23 +8,23 @@
 use serde_json::Value;
 use sim::{Event, Millis};
 
-use super::participants::{Leaders, Participant};
+use super::participants::{LeaderTracker, Participant};
 use super::sanitize_sentence;
-use crate::words::narration::{Importance, Names, describe, significance};
+use crate::words::narration::{Importance, TableNames, describe, significance};
 
 /// The regular expression with which ShiViz parses the log.
-const EXPRESSION: &str = r"(?<date>\d+) ms (?<event>.*)\n(?<host>\S*) (?<clock>\{.*\})";
+const PARSER_REGEX: &str = r"(?<date>\d+) ms (?<event>.*)\n(?<host>\S*) (?<clock>\{.*\})";
 
 /// The most events in a log, because ShiViz draws each as a circle.
-const MOST: usize = 2_000;
+const MAX_EVENTS: usize = 2_000;
 
 /// A vector clock: a counter for each host, by the host's index. Missing entries are 0.
 type VectorClock = Vec<u32>;
 
 /// The ShiViz log of the notable events up to the time `to`.
-pub fn shiviz(events: &[Event], to: Millis, names: &Names) -> String {
-    let mut out = format!("{EXPRESSION}\n\n");
-    let mut leaders = Leaders::default();
+pub fn shiviz(events: &[Event], to: Millis, names: &TableNames) -> String {
+    let mut out = format!("{PARSER_REGEX}\n\n");
+    let mut leaders = LeaderTracker::default();
     let mut hosts = HostClocks::default();
     // The clock of each event so far, by event ID.
     let mut event_clocks: Vec<VectorClock> = Vec::new();
@@ -39,12 +39,12 @@ pub fn shiviz(events: &[Event], to: Millis, names: &Names) -> String {
             if let Ok(index) = usize::try_from(cause.0)
                 && let Some(cause_clock) = event_clocks.get(index)
             {
-                merge(&mut clock, cause_clock);
+                merge_clocks(&mut clock, cause_clock);
             }
         }
 
         // Only exported events tick a host's counter. The others just pass their causes' clocks on.
-        if significance(&event.kind).importance >= Importance::Notable && exported < MOST {
+        if significance(&event.kind).importance >= Importance::Notable && exported < MAX_EVENTS {
             hosts.tick(host, &mut clock);
             exported += 1;
             let ms = event.at.0;
@@ -73,7 +73,7 @@ impl HostClocks {
             self.latest.push(VectorClock::new());
             self.hosts.len() - 1
         });
-        merge(clock, &self.latest[index]);
+        merge_clocks(clock, &self.latest[index]);
         clock.resize(clock.len().max(index + 1), 0);
         clock[index] += 1;
         self.latest[index].clone_from(clock);
@@ -87,7 +87,7 @@ impl HostClocks {
 }
 
 /// Raises each counter of `clock` to at least that of `other`.
-fn merge(clock: &mut VectorClock, other: &[u32]) {
+fn merge_clocks(clock: &mut VectorClock, other: &[u32]) {
     clock.resize(clock.len().max(other.len()), 0);
     for (count, other_count) in clock.iter_mut().zip(other) {
         *count = (*count).max(*other_count);

@@ -13,16 +13,17 @@ use tool_output::log;
 
 use crate::Lang;
 use crate::state::affected::AffectedTable;
-use crate::words::knob::{self, Knob};
+use crate::words::behavior::{self, ReleaseBehavior};
 use crate::words::phrases;
 
 /// The state of one cluster at the end of a run.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-pub struct WorldSummary {
+pub struct ClusterSummary {
     /// The release whose behaviors the cluster has; `None` for a mixture of releases.
     pub release: Option<&'static str>,
     /// The value of each behavior, by its name.
-    pub knobs: BTreeMap<&'static str, KnobSummary>,
+    #[serde(rename = "knobs")]
+    pub behaviors: BTreeMap<&'static str, BehaviorSummary>,
     /// The digest of all that has happened, in hexadecimal.
     pub fingerprint: String,
     /// The simulated moment, in milliseconds since the start.
@@ -84,7 +85,7 @@ pub struct ResolveSummary {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct KnobSummary {
+pub struct BehaviorSummary {
     /// The behavior's value, in words.
     pub value: &'static str,
     /// The issue or pull request the value comes from.
@@ -144,49 +145,55 @@ pub struct InvariantSummary {
     pub broken: Vec<String>,
 }
 
-impl WorldSummary {
+impl ClusterSummary {
     /// Summarizes a cluster's current state. `release` is `None` if its behaviors are a mixture.
-    pub fn of(cluster: &Cluster, release: Option<Release>) -> WorldSummary {
-        let behaviors = cluster.knobs();
-        let violations: Vec<_> =
-            cluster.broken_invariants().iter().map(ToString::to_string).collect();
+    pub fn new(cluster: &Cluster, release: Option<Release>) -> ClusterSummary {
+        let behaviors = cluster.behaviors();
+        let violations: Vec<_> = cluster.violations().iter().map(ToString::to_string).collect();
         let dead_peers = dead_peers(cluster);
-        WorldSummary {
+        ClusterSummary {
             release: release.map(Release::name),
-            knobs: Knob::ALL.iter().map(|behavior| knob_summary(*behavior, cluster)).collect(),
+            behaviors: ReleaseBehavior::ALL
+                .iter()
+                .map(|behavior| behavior_summary(*behavior, cluster))
+                .collect(),
             fingerprint: format!("{:016x}", cluster.fingerprint()),
             now_ms: cluster.now().0,
             affected_tables: AffectedTable::all(cluster),
-            leaderless: leaderless(cluster),
-            unwritable: unwritable(cluster),
+            leaderless: leaderless_by_table(cluster),
+            unwritable: unwritable_tables(cluster),
             split_brain: cluster.split_brain().map(|region| region.0).collect(),
             pd: PdSummary {
                 leader: cluster.pd().leader().map(sim::PdMemberId::name),
                 stopped: cluster.pd().members().stopped().map(sim::PdMemberId::name).collect(),
                 gives_timestamps: cluster.pd().gives_timestamps(),
             },
-            recovery: recovery(cluster),
-            tables: tables(cluster),
+            recovery: recovery_summary(cluster),
+            tables: table_summaries(cluster),
             ghost_peers: dead_peers.clone(),
             dead_peers,
             failed_resolves: cluster.failed_resolves(),
             regions: region_counts(cluster),
-            resolves: resolves(cluster),
-            clients: phrases::clients(cluster.client_stats(), Lang::En),
-            log_lines: cluster.events().iter().map(|event| log::count(event, &behaviors)).sum(),
+            resolves: resolve_summaries(cluster),
+            clients: phrases::describe_client_stats(cluster.client_stats(), Lang::En),
+            log_lines: cluster
+                .events()
+                .iter()
+                .map(|event| log::line_count(event, &behaviors))
+                .sum(),
             invariants: InvariantSummary { held: violations.is_empty(), broken: violations },
         }
     }
 }
 
-fn unwritable(cluster: &Cluster) -> Vec<String> {
+fn unwritable_tables(cluster: &Cluster) -> Vec<String> {
     let names = cluster.tidb().tables().map(|table| table.name.clone());
     names.filter(|name| !holds(&Condition::Writable(name.clone()), cluster)).collect()
 }
 
 /// Counts the Regions without a leader by the name of their table. Regions that begin outside any
 /// table are not counted.
-fn leaderless(cluster: &Cluster) -> BTreeMap<String, usize> {
+fn leaderless_by_table(cluster: &Cluster) -> BTreeMap<String, usize> {
     let mut counts = BTreeMap::new();
     for region in cluster.leaderless() {
         let table_id = region.start.table();
@@ -203,17 +210,20 @@ fn region_counts(cluster: &Cluster) -> BTreeMap<&'static str, u64> {
 }
 
 /// A behavior's name, and its value in the cluster.
-fn knob_summary(behavior: Knob, cluster: &Cluster) -> (&'static str, KnobSummary) {
-    let value = knob::values(behavior, crate::Lang::En)[behavior.get(&cluster.knobs())];
-    (behavior.field(), KnobSummary { value: value.label, source: value.source })
+fn behavior_summary(
+    behavior: ReleaseBehavior,
+    cluster: &Cluster,
+) -> (&'static str, BehaviorSummary) {
+    let value = behavior::values(behavior, crate::Lang::En)[behavior.get(&cluster.behaviors())];
+    (behavior.field(), BehaviorSummary { value: value.label, source: value.source })
 }
 
 /// The stage of unsafe recovery, and the entries that pd-ctl's `show` command prints for it.
-fn recovery(cluster: &Cluster) -> RecoverySummary {
+fn recovery_summary(cluster: &Cluster) -> RecoverySummary {
     let recovery = cluster.pd().recovery();
     let output = recovery.show(cluster.now()).into_iter().map(|stage| StageSummary {
         info: stage.info,
-        time: stage.time.map(|time| WallClock::at(time).in_recovery_output()),
+        time: stage.time.map(|time| WallClock::at(time).recovery_format()),
         actions: stage
             .actions
             .into_iter()
@@ -225,14 +235,15 @@ fn recovery(cluster: &Cluster) -> RecoverySummary {
 }
 
 /// Summarizes the tables that have TiFlash replicas, or a held-back change of their count.
-fn tables(cluster: &Cluster) -> Vec<TableSummary> {
-    let wants_tiflash = |table: &&Table| table.replica_count > 0 || table.held.is_some();
+fn table_summaries(cluster: &Cluster) -> Vec<TableSummary> {
+    let wants_tiflash =
+        |table: &&Table| table.replica_count > 0 || table.held_replica_count.is_some();
     let tables = cluster.tidb().tables().filter(wants_tiflash);
     tables
         .map(|table| TableSummary {
             name: table.name.clone(),
             replica_count: table.replica_count,
-            held: table.held,
+            held: table.held_replica_count,
             available: !table.awaits_tiflash(),
             available_in_tidb: table.available,
             progress: table.progress_bp as f64 / 10_000.0,
@@ -241,7 +252,7 @@ fn tables(cluster: &Cluster) -> Vec<TableSummary> {
 }
 
 /// The address lookup counters of each running store, by store ID.
-fn resolves(cluster: &Cluster) -> BTreeMap<u64, ResolveSummary> {
+fn resolve_summaries(cluster: &Cluster) -> BTreeMap<u64, ResolveSummary> {
     let running = cluster.stores().filter(|store| store.is_running());
     let summary = |store: &sim::raftstore::Store| {
         let counts = store.client().metrics().resolves;

@@ -9,7 +9,7 @@ use sim::{Command, PdCommand};
 
 /// A category of actions that the author of an embedded cluster can allow or forbid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum ActionKind {
     /// Stop, start or restart a store.
     Switch,
     /// Fail zones, links and disks.
@@ -28,56 +28,56 @@ pub enum Kind {
     Region,
 }
 
-impl Kind {
-    const ALL: [Kind; 8] = [
-        Kind::Switch,
-        Kind::Fail,
-        Kind::Recovery,
-        Kind::Tiflash,
-        Kind::Scale,
-        Kind::Write,
-        Kind::Pd,
-        Kind::Region,
+impl ActionKind {
+    const ALL: [ActionKind; 8] = [
+        ActionKind::Switch,
+        ActionKind::Fail,
+        ActionKind::Recovery,
+        ActionKind::Tiflash,
+        ActionKind::Scale,
+        ActionKind::Write,
+        ActionKind::Pd,
+        ActionKind::Region,
     ];
 
     /// The kind's name in the URL parameter `actions`.
     pub fn name(self) -> &'static str {
         match self {
-            Kind::Switch => "switch",
-            Kind::Fail => "fail",
-            Kind::Recovery => "recovery",
-            Kind::Tiflash => "tiflash",
-            Kind::Scale => "scale",
-            Kind::Write => "write",
-            Kind::Pd => "pd",
-            Kind::Region => "region",
+            ActionKind::Switch => "switch",
+            ActionKind::Fail => "fail",
+            ActionKind::Recovery => "recovery",
+            ActionKind::Tiflash => "tiflash",
+            ActionKind::Scale => "scale",
+            ActionKind::Write => "write",
+            ActionKind::Pd => "pd",
+            ActionKind::Region => "region",
         }
     }
 
-    pub fn from_name(name: &str) -> Option<Kind> {
-        Kind::ALL.into_iter().find(|kind| kind.name() == name)
+    pub fn from_name(name: &str) -> Option<ActionKind> {
+        ActionKind::ALL.into_iter().find(|kind| kind.name() == name)
     }
 
     /// The kind of a command; `None` for queries and waits.
-    pub fn of(request: &Request) -> Option<Kind> {
+    pub fn from_request(request: &Request) -> Option<ActionKind> {
         let Request::Command(command) = request else { return None };
         Some(match command {
             Command::StopStores(_)
             | Command::StartStores(_)
             | Command::Machine(
                 MachineCommand::Restart(_) | MachineCommand::OnHost(_, HostAction::Systemctl(..)),
-            ) => Kind::Switch,
+            ) => ActionKind::Switch,
             Command::Machine(MachineCommand::RemoveFailStores(_))
             | Command::Pd(PdCommand::RemoveFailedStores { .. } | PdCommand::AbortRecovery) => {
-                Kind::Recovery
+                ActionKind::Recovery
             }
             Command::Machine(_)
             | Command::LoseDisk(_)
             | Command::Cut(_)
             | Command::Delay { .. }
             | Command::SetMessageFaults { .. }
-            | Command::Heal(_) => Kind::Fail,
-            Command::SetTiflashReplica { .. } => Kind::Tiflash,
+            | Command::Heal(_) => ActionKind::Fail,
+            Command::SetTiflashReplica { .. } => ActionKind::Tiflash,
             Command::AddStores(_)
             | Command::Tiup(_)
             | Command::Pd(
@@ -85,47 +85,47 @@ impl Kind {
                 | PdCommand::CancelDeleteStore(_)
                 | PdCommand::DestroyStore(_)
                 | PdCommand::RemoveTombstone,
-            ) => Kind::Scale,
+            ) => ActionKind::Scale,
             Command::SetLoad { .. }
             | Command::SetReads { .. }
             | Command::SetQueries { .. }
-            | Command::TikvTest(_) => Kind::Write,
+            | Command::TikvTest(_) => ActionKind::Write,
             Command::Table(_)
             | Command::Pd(
                 PdCommand::AddOperator(_)
                 | PdCommand::SplitRegion { .. }
                 | PdCommand::RemoveOperator(_),
-            ) => Kind::Region,
-            Command::Pd(_) | Command::File(_) | Command::SetKnobs(_) => Kind::Pd,
+            ) => ActionKind::Region,
+            Command::Pd(_) | Command::File(_) | Command::SetBehaviors(_) => ActionKind::Pd,
         })
     }
 }
 
 /// A bit set of the action kinds that switches, menus and the action bar offer. By default, all.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Allowed(u8);
+pub struct AllowedActions(u8);
 
-impl Default for Allowed {
-    fn default() -> Allowed {
-        Allowed::ALL
+impl Default for AllowedActions {
+    fn default() -> AllowedActions {
+        AllowedActions::ALL
     }
 }
 
-impl Allowed {
-    pub const ALL: Allowed = Allowed(u8::MAX);
+impl AllowedActions {
+    pub const ALL: AllowedActions = AllowedActions(u8::MAX);
 
     /// Parses a list such as `switch,write`. Unknown names are ignored.
-    pub fn parse(names: &str) -> Allowed {
-        let kinds = names.split(',').filter_map(|name| Kind::from_name(name.trim()));
-        Allowed::of(&Vec::from_iter(kinds))
+    pub fn parse(names: &str) -> AllowedActions {
+        let kinds = names.split(',').filter_map(|name| ActionKind::from_name(name.trim()));
+        AllowedActions::from_kinds(&kinds.collect::<Vec<_>>())
     }
 
     /// Allows only the given kinds.
-    pub fn of(kinds: &[Kind]) -> Allowed {
-        Allowed(kinds.iter().fold(0, |bits, kind| bits | 1 << *kind as u8))
+    pub fn from_kinds(kinds: &[ActionKind]) -> AllowedActions {
+        AllowedActions(kinds.iter().fold(0, |bits, kind| bits | 1 << *kind as u8))
     }
 
-    pub fn has(self, kind: Kind) -> bool {
+    pub fn contains(self, kind: ActionKind) -> bool {
         self.0 >> kind as u8 & 1 == 1
     }
 }

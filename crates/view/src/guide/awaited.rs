@@ -9,11 +9,11 @@ use sim::store::{DISCONNECTED_AFTER, Engine, StoreStatus};
 use sim::{Cluster, EventKind, Millis, StoreId};
 use text::text;
 
-use super::choice::usable;
-use super::verdict::{Health, Trouble, Verdict};
-use crate::state::cluster_view::{Lane, Standing, TableRow};
+use super::quick_action::usable_store_count;
+use super::verdict::{Health, LeadingFinding, Verdict};
+use crate::state::cluster_view::{StatusInPd, StoreView, TableView};
+use crate::state::flags::StoreFault;
 use crate::state::links::LinkFault;
-use crate::state::marks::StoreMark;
 use crate::{ClusterView, Lang};
 
 /// A change that will happen without any user action.
@@ -45,7 +45,7 @@ impl Awaited {
         if verdict.is_electing() {
             awaited.push(Awaited::Election);
         }
-        if let PdState::Electing(elected_at) = cluster.pd().presence() {
+        if let PdState::Electing(elected_at) = cluster.pd().state() {
             awaited.push(Awaited::PdLeader(elected_at));
         }
         // Everything below needs PD.
@@ -57,7 +57,8 @@ impl Awaited {
         }
 
         // Stores that fail together share one countdown: to the last Disconnected, the first Down.
-        let timeouts = view.matrix.lanes.iter().filter_map(|store| timeout(cluster, view, store));
+        let timeouts =
+            view.matrix.stores.iter().filter_map(|store| next_store_timeout(cluster, view, store));
         let last_disconnected = timeouts.clone().filter(|timeout| !timeout.is_long()).max();
         let first_down = timeouts.filter(|timeout| timeout.is_long()).min();
         awaited.extend(last_disconnected);
@@ -70,7 +71,7 @@ impl Awaited {
         if has_unreported_region || !cluster.pd().is_prepared() {
             awaited.push(Awaited::Reports);
         }
-        if is_placing(view, verdict) {
+        if is_placing_replicas(view, verdict) {
             awaited.push(Awaited::Replicas);
         }
         awaited
@@ -91,7 +92,8 @@ impl Awaited {
 
     /// A short description, with a countdown from `now` if a timer determines the change.
     pub fn text(self, now: Millis, lang: Lang) -> String {
-        let time_until = |due: Millis| crate::words::clock::minutes(due.0.saturating_sub(now.0));
+        let time_until =
+            |due: Millis| crate::words::clock::format_minutes(due.0.saturating_sub(now.0));
         match self {
             Awaited::PdLeader(due) => text!(lang, "awaited-pd", time = time_until(due)),
             Awaited::Recovery => text!(lang, "awaited-recovery"),
@@ -108,30 +110,30 @@ impl Awaited {
 
 /// The next status change that PD will make for a store whose heartbeats do not arrive: from Up to
 /// Disconnected, or from Disconnected to Down. `None` if no such change lies in the future.
-fn timeout(cluster: &Cluster, view: &ClusterView, store: &Lane) -> Option<Awaited> {
-    let id = store.store;
+fn next_store_timeout(cluster: &Cluster, view: &ClusterView, store: &StoreView) -> Option<Awaited> {
+    let id = store.id;
     let misses_heartbeats = store.is_stopped()
-        || store.marks.contains(&StoreMark::Paused)
-        || view.matrix.link(id, Node::Pd) == Some(LinkFault::Cut);
+        || store.faults.contains(&StoreFault::Paused)
+        || view.matrix.link_fault(id, Node::Pd) == Some(LinkFault::Cut);
     if !misses_heartbeats {
         return None;
     }
 
     let last_heartbeat = cluster.pd().stores().get(&id)?.last_heartbeat?;
-    let awaited = match store.standing {
-        Standing::Known(StoreStatus::Up) => {
+    let awaited = match store.pd_status {
+        StatusInPd::Known(StoreStatus::Up) => {
             Awaited::Disconnected(last_heartbeat.after(DISCONNECTED_AFTER + 1), id)
         }
-        Standing::Known(StoreStatus::Disconnected) => {
+        StatusInPd::Known(StoreStatus::Disconnected) => {
             Awaited::Down(last_heartbeat.after(cluster.pd().config().max_store_down_ms + 1), id)
         }
-        Standing::Known(_) | Standing::Unknown => return None,
+        StatusInPd::Known(_) | StatusInPd::Unknown => return None,
     };
     (awaited.due()? > cluster.now()).then_some(awaited)
 }
 
 /// Whether PD is changing the members of a Region, or has enough stores to add missing replicas.
-fn is_placing(view: &ClusterView, verdict: &Verdict) -> bool {
+fn is_placing_replicas(view: &ClusterView, verdict: &Verdict) -> bool {
     let operators = &view.pd.operators;
     operators.iter().any(|operator| operator.name != OperatorName::BalanceLeader)
         || can_add_tiflash_replica(view, verdict)
@@ -141,26 +143,26 @@ fn is_placing(view: &ClusterView, verdict: &Verdict) -> bool {
 /// Whether a table lacks a TiFlash replica that PD can add: there are enough TiFlash stores, and no
 /// dead learner is in the way.
 fn can_add_tiflash_replica(view: &ClusterView, verdict: &Verdict) -> bool {
-    let is_blocked = |table: &TableRow| {
-        let Trouble::DeadLearners { tables, .. } = &verdict.leading else { return false };
+    let is_blocked = |table: &TableView| {
+        let LeadingFinding::DeadLearners { tables, .. } = &verdict.leading else { return false };
         tables.contains(&table.name)
     };
-    let tiflash_stores = usable(view, Engine::TiFlash);
+    let tiflash_stores = usable_store_count(view, Engine::TiFlash);
     view.tables.iter().any(|table| {
         let has_enough_stores = (1..=tiflash_stores).contains(&table.replica_count);
-        has_enough_stores && !table.is_ready() && !is_blocked(table)
+        has_enough_stores && !table.is_tiflash_ready() && !is_blocked(table)
     })
 }
 
 /// Whether a Region has a member on a lost TiKV store, and enough stores remain to replace it.
 fn can_replace_tikv_replica(view: &ClusterView) -> bool {
-    if usable(view, Engine::TiKv) < view.matrix.max_replicas {
+    if usable_store_count(view, Engine::TiKv) < view.matrix.max_replicas {
         return false;
     }
     let mut members = view.matrix.rows.iter().flat_map(|row| view.matrix.members(row));
     members.any(|(_, store)| {
         let is_leaving =
-            matches!(store.standing, Standing::Known(StoreStatus::Down | StoreStatus::Offline));
+            matches!(store.pd_status, StatusInPd::Known(StoreStatus::Down | StoreStatus::Offline));
         store.engine == Engine::TiKv && (store.is_gone() || is_leaving)
     })
 }
@@ -178,34 +180,38 @@ pub enum Highlight {
     /// Unsafe recovery entered this stage.
     Stage(RecoveryStage),
     /// Unsafe recovery destroyed a learner.
-    Destroyed,
+    LearnerDestroyed,
     /// PD did not find the store of an address lookup.
-    NotFound,
+    StoreNotFound,
 }
 
 impl Highlight {
     /// Whether the event changes the picture enough to pause a step of the guided tour, which
     /// otherwise plays in a few seconds.
-    pub fn is_movement(self) -> bool {
+    pub fn is_major_change(self) -> bool {
         use RecoveryStage::{CreateEmptyRegion, DemoteFailedVoter, TombstoneTiFlashLearner};
         match self {
             Highlight::Stage(stage) => {
                 matches!(stage, TombstoneTiFlashLearner | DemoteFailedVoter | CreateEmptyRegion)
             }
-            Highlight::Destroyed | Highlight::Snapshot | Highlight::NotFound => true,
+            Highlight::LearnerDestroyed | Highlight::Snapshot | Highlight::StoreNotFound => true,
             Highlight::Election | Highlight::NewReplica => false,
         }
     }
 
     /// The highlight for an event, or `None` if the event deserves no pause.
-    pub fn of(event: &EventKind) -> Option<Highlight> {
+    pub fn from_event(event: &EventKind) -> Option<Highlight> {
         Some(match event {
             EventKind::BecameLeader { .. } => Highlight::Election,
             EventKind::PeerCreated { .. } => Highlight::NewReplica,
             EventKind::SnapshotApplied { .. } => Highlight::Snapshot,
             EventKind::RecoveryStage { stage, .. } => Highlight::Stage(*stage),
-            EventKind::PeerDestroyed { why: DestroyReason::Recovery, .. } => Highlight::Destroyed,
-            EventKind::ResolveFailed { error: GetStoreError::NotFound, .. } => Highlight::NotFound,
+            EventKind::PeerDestroyed { why: DestroyReason::Recovery, .. } => {
+                Highlight::LearnerDestroyed
+            }
+            EventKind::ResolveFailed { error: GetStoreError::NotFound, .. } => {
+                Highlight::StoreNotFound
+            }
             _ => return None,
         })
     }

@@ -6,28 +6,28 @@ use std::rc::Rc;
 
 use commands::Request;
 use diagnosis::cure::commands::PlannedCommand;
-use diagnosis::cure::deploy::Task;
-use diagnosis::simulated::{PlayableCure, Stopped, playable_cures};
+use diagnosis::cure::deploy::DeployTask;
+use diagnosis::simulated::{PlayableCure, StoppedStores, playable_cures};
 use sim::command::MachineCommand;
 use sim::health::Code;
 use sim::{Cluster, Command, Millis, PdCommand};
 use text::text;
 
-use super::allowed::Kind;
-use super::choice::{self, Choice, stores_name};
+use super::allowed::ActionKind;
+use super::quick_action::{self, QuickAction, stores_name};
 use crate::state::findings::Findings;
 use crate::{ClusterView, Lang};
 
 /// How long cached cures stay valid. They expire because cures also depend on facts that no finding
 /// shows, such as a heartbeat that PD has just received.
-const KEPT_MS: u64 = 10_000;
+const CACHE_LIFETIME_MS: u64 = 10_000;
 
 /// The cures for one cluster, cached between frames because a diagnosis looks at every Region.
 #[derive(Default)]
-pub struct Cures {
+pub struct CureCache {
     /// `None` before the first update.
-    made_for: Option<CureInputs>,
-    all: Vec<PlayableCure>,
+    inputs: Option<CureInputs>,
+    cures: Vec<PlayableCure>,
 }
 
 /// The state for which the cached cures were computed.
@@ -37,10 +37,10 @@ struct CureInputs {
     computed_at: Millis,
 }
 
-impl Cures {
+impl CureCache {
     /// Computes the cures once, for a caller that keeps no cache.
-    pub fn of(cluster: &Cluster, view: &ClusterView) -> Cures {
-        let mut cures = Cures::default();
+    pub fn from_cluster(cluster: &Cluster, view: &ClusterView) -> CureCache {
+        let mut cures = CureCache::default();
         cures.update(cluster, view);
         cures
     }
@@ -49,41 +49,41 @@ impl Cures {
     pub fn update(&mut self, cluster: &Cluster, view: &ClusterView) {
         let now = cluster.now();
         let is_tiup_busy = cluster.tiup().is_busy();
-        if let Some(cached) = &self.made_for
+        if let Some(cached) = &self.inputs
             && cached.findings == view.findings
             && cached.is_tiup_busy == is_tiup_busy
-            && (cached.computed_at..cached.computed_at.after(KEPT_MS)).contains(&now)
+            && (cached.computed_at..cached.computed_at.after(CACHE_LIFETIME_MS)).contains(&now)
         {
             return;
         }
 
         let findings = Rc::clone(&view.findings);
-        self.made_for = Some(CureInputs { findings, is_tiup_busy, computed_at: now });
-        self.all.clear();
+        self.inputs = Some(CureInputs { findings, is_tiup_busy, computed_at: now });
+        self.cures.clear();
         if !view.findings.faults.is_empty() {
-            self.all = playable_cures(cluster, Stopped::Return);
+            self.cures = playable_cures(cluster, StoppedStores::Return);
         }
     }
 
     /// Whether TiUP is carrying out a command.
-    pub(super) fn is_under_way(&self) -> bool {
-        self.made_for.as_ref().is_some_and(|inputs| inputs.is_tiup_busy)
+    pub(super) fn is_tiup_busy(&self) -> bool {
+        self.inputs.as_ref().is_some_and(|inputs| inputs.is_tiup_busy)
     }
 
     /// The actions for the cures that satisfy `predicate`, the most urgent first.
-    pub(super) fn choices(
+    pub(super) fn actions(
         &self,
         view: &ClusterView,
         predicate: fn(&PlayableCure) -> bool,
         lang: Lang,
-    ) -> Vec<Choice> {
-        let matching = self.all.iter().filter(|cure| predicate(cure));
+    ) -> Vec<QuickAction> {
+        let matching = self.cures.iter().filter(|cure| predicate(cure));
         matching.map(|cure| action_for_cure(cure, view, lang)).collect()
     }
 }
 
 /// The one-click action that carries out a cure.
-fn action_for_cure(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> Choice {
+fn action_for_cure(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> QuickAction {
     // Drop the final waits: the picture shows the progress, and they would delay the next action.
     let mut requests = cure.requests.clone();
     while let Some(Request::Wait(_)) = requests.last() {
@@ -93,23 +93,23 @@ fn action_for_cure(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> Choic
     // If the cure begins with a scale-out, only add the stores, which needs no host names in the
     // simulation. The next diagnosis offers the rest of the cure.
     let mut steps =
-        cure.steps.iter().filter(|step| !matches!(step.task(), Some(Task::Remove { .. })));
+        cure.steps.iter().filter(|step| !matches!(step.task(), Some(DeployTask::Remove { .. })));
     if let Some(PlannedCommand::DescribeStores(stores)) = steps.next() {
         let engine = stores[0].engine;
         let count = stores.iter().filter(|store| store.engine == engine).count();
-        return choice::add_stores(view, engine, count as u64, lang);
+        return quick_action::add_stores(view, engine, count as u64, lang);
     }
 
-    let (label, kind) = label(cure, view, lang);
-    Choice::new(label, kind, requests)
+    let (label, kind) = label_and_kind(cure, view, lang);
+    QuickAction::new(label, kind, requests)
 }
 
 /// The button label and the action kind for a cure, chosen by the cure's first command.
 #[expect(clippy::wildcard_enum_match_arm, reason = "rare cures share a label")]
-fn label(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (String, Kind) {
+fn label_and_kind(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (String, ActionKind) {
     let name = |ids: &[_]| stores_name(view, ids, lang);
-    if cure.steps.iter().any(|step| matches!(step.task(), Some(Task::Reload(..)))) {
-        return (text!(lang, "choice-reload"), Kind::Switch);
+    if cure.steps.iter().any(|step| matches!(step.task(), Some(DeployTask::Reload(..)))) {
+        return (text!(lang, "choice-reload"), ActionKind::Switch);
     }
 
     let mut commands = cure.requests.iter().filter_map(|request| match request {
@@ -118,44 +118,44 @@ fn label(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (String, Kind) 
     });
     let first = commands.next().expect("a cure has a command");
     match first {
-        Command::Pd(PdCommand::StartPd) => (text!(lang, "choice-start-pd"), Kind::Pd),
+        Command::Pd(PdCommand::StartPd) => (text!(lang, "choice-start-pd"), ActionKind::Pd),
         Command::StartStores(ids) => {
-            (text!(lang, "choice-start", stores = name(ids)), Kind::Switch)
+            (text!(lang, "choice-start", stores = name(ids)), ActionKind::Switch)
         }
         Command::Machine(MachineCommand::Restart(ids)) => {
-            (text!(lang, "choice-restart", stores = name(ids)), Kind::Switch)
+            (text!(lang, "choice-restart", stores = name(ids)), ActionKind::Switch)
         }
         Command::Machine(MachineCommand::Resume(_) | MachineCommand::ResumeApply(_)) => {
-            (text!(lang, "choice-resume", stores = name(&cure.stores)), Kind::Fail)
+            (text!(lang, "choice-resume", stores = name(&cure.stores)), ActionKind::Fail)
         }
         Command::Machine(MachineCommand::MountDisks(_)) => {
-            (text!(lang, "choice-mount-disk"), Kind::Fail)
+            (text!(lang, "choice-mount-disk"), ActionKind::Fail)
         }
         Command::Machine(MachineCommand::FillDisk { .. }) => {
-            (text!(lang, "choice-free-disk"), Kind::Fail)
+            (text!(lang, "choice-free-disk"), ActionKind::Fail)
         }
-        Command::Heal(_) => (text!(lang, "choice-reconnect"), Kind::Fail),
+        Command::Heal(_) => (text!(lang, "choice-reconnect"), ActionKind::Fail),
         Command::SetTiflashReplica { count: 0, .. } if cure.requests.len() > 1 => {
-            (text!(lang, "choice-reset-tiflash"), Kind::Tiflash)
+            (text!(lang, "choice-reset-tiflash"), ActionKind::Tiflash)
         }
         Command::SetTiflashReplica { count, .. } => {
-            (text!(lang, "choice-tiflash", count), Kind::Tiflash)
+            (text!(lang, "choice-tiflash", count), ActionKind::Tiflash)
         }
         Command::Pd(PdCommand::AddOperator(_)) if cure.code == Code::DeadLearner => {
-            (text!(lang, "choice-remove-learners"), Kind::Region)
+            (text!(lang, "choice-remove-learners"), ActionKind::Region)
         }
         Command::Pd(PdCommand::CancelDeleteStore(_)) => {
-            (text!(lang, "choice-cancel-scale-in"), Kind::Scale)
+            (text!(lang, "choice-cancel-scale-in"), ActionKind::Scale)
         }
         Command::Pd(PdCommand::DeleteStore(_)) => {
-            (text!(lang, "choice-give-up", stores = name(&cure.gives_up)), Kind::Scale)
+            (text!(lang, "choice-give-up", stores = name(&cure.gives_up)), ActionKind::Scale)
         }
         Command::Pd(PdCommand::RemoveFailedStores { .. }) => {
-            (text!(lang, "choice-recover"), Kind::Recovery)
+            (text!(lang, "choice-recover"), ActionKind::Recovery)
         }
         _ => {
-            let finding = diagnosis::words::name(cure.code, lang);
-            (text!(lang, "choice-cure", finding), Kind::Scale)
+            let finding = diagnosis::words::code_name(cure.code, lang);
+            (text!(lang, "choice-cure", finding), ActionKind::Scale)
         }
     }
 }

@@ -4,7 +4,7 @@ use sim::command::MachineCommand;
 use sim::{AddOperator, ClientRequest, Command, PdCommand, StoreId, TikvTest};
 use text::text;
 
-use super::choice::stores_name;
+use super::quick_action::stores_name;
 use crate::{ClusterView, Lang};
 
 /// A short label for the action that consists of `commands`, such as `TiKV 1 stopped`. The last
@@ -48,9 +48,11 @@ pub fn action_label(commands: &[&Command], view: &ClusterView, lang: Lang) -> Op
         }
         Command::Pd(PdCommand::StopPd) => text!(lang, "did-stop", stores = "PD"),
         Command::Pd(PdCommand::StartPd) => text!(lang, "did-start", stores = "PD"),
-        Command::Pd(PdCommand::StopMembers(ids)) => text!(lang, "did-stop", stores = members(ids)),
+        Command::Pd(PdCommand::StopMembers(ids)) => {
+            text!(lang, "did-stop", stores = pd_members_name(ids))
+        }
         Command::Pd(PdCommand::StartMembers(ids)) => {
-            text!(lang, "did-start", stores = members(ids))
+            text!(lang, "did-start", stores = pd_members_name(ids))
         }
         Command::Pd(PdCommand::LosePdLeader) => text!(lang, "did-lose-pd-leader"),
         Command::Pd(PdCommand::RemoveFailedStores { .. }) => text!(lang, "bar-recovery"),
@@ -67,6 +69,6 @@ pub fn action_label(commands: &[&Command], view: &ClusterView, lang: Lang) -> Op
 }
 
 /// Names PD members by their IDs.
-fn members(ids: &[sim::PdMemberId]) -> String {
+fn pd_members_name(ids: &[sim::PdMemberId]) -> String {
     format!("PD {}", commands::words::List(ids))
 }

@@ -9,9 +9,9 @@
 mod allowed;
 mod awaited;
 mod bar;
-mod choice;
+mod quick_action;
 mod cures;
-mod fitting;
+mod context_menu;
 mod label;
 mod narrator;
 mod sentence;
@@ -19,15 +19,17 @@ mod suggestion;
 mod verdict;
 mod write;
 
-pub use allowed::{Allowed, Kind};
+pub use allowed::{ActionKind, AllowedActions};
 pub use awaited::{Awaited, Highlight};
-pub use bar::{Bar, Button};
-pub use choice::{Choice, continues, restore_links, stores_name, switch, written_region};
-pub use cures::Cures;
-pub use fitting::{fitting, fitting_group};
+pub use bar::{ActionBar, BarButton};
+pub use context_menu::{store_group_actions, top_actions};
+pub use cures::CureCache;
 pub use label::action_label;
-pub use narrator::{Action, Narrated, Narration};
-pub use sentence::Sentence;
+pub use narrator::{LastAction, NarratedCluster, Narration};
+pub use quick_action::{
+    QuickAction, continues_action, restore_links, stores_name, toggle_stores, written_region,
+};
+pub use sentence::NarratorSentence;
 pub use suggestion::Suggestion;
 pub use verdict::{Health, Verdict, health_text};
-pub use write::Write;
+pub use write::TrackedWrite;

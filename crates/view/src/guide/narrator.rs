@@ -8,15 +8,15 @@ use sim::store::Engine;
 use sim::{Event, EventId, EventKind, Millis, RegionId};
 use text::text;
 
-use super::sentence::{Sentence, awaits_replica, leaderless};
-use super::verdict::{Health, Trouble, Verdict, table_names};
-use crate::state::cluster_view::{AskState, Lane, Standing};
+use super::sentence::{NarratorSentence, blocks_new_tiflash_replica, leaderless_region_to_name};
+use super::verdict::{Health, LeadingFinding, Verdict, table_names};
+use crate::state::cluster_view::{LookupState, StatusInPd, StoreView};
 use crate::why::Question;
 use crate::{ClusterView, Lang};
 
 /// The narrator's input for one of the clusters on screen.
 #[derive(Clone, Copy, Debug)]
-pub struct Narrated<'a> {
+pub struct NarratedCluster<'a> {
     pub view: &'a ClusterView,
     pub verdict: &'a Verdict,
     /// The cluster's events. Those after the time of `view` are ignored.
@@ -24,12 +24,12 @@ pub struct Narrated<'a> {
     /// The name of the cluster's release.
     pub release: &'a str,
     /// The Region that the picture shows enlarged, if any. The narrator then names no other Region.
-    pub shown: Option<RegionId>,
+    pub open_region: Option<RegionId>,
 }
 
 /// The user's last action, which the headline may name as the cause of the cluster's condition.
 #[derive(Clone, Copy, Debug)]
-pub struct Action<'a> {
+pub struct LastAction<'a> {
     /// The action's name, such as `TiKV 1 stopped`.
     pub label: &'a str,
     pub at: Millis,
@@ -42,16 +42,16 @@ pub struct Action<'a> {
 pub struct Narration {
     /// The cluster's condition, in a short sentence.
     pub headline: String,
-    pub sentence: Sentence,
+    pub sentence: NarratorSentence,
     /// The index of the cluster that the headline and the sentence describe.
-    pub cluster: usize,
+    pub cluster_index: usize,
     /// If the headline names the action: the event of its command, and the event that it caused.
     pub cause: Option<(EventId, EventId)>,
 }
 
 /// How serious a cluster's condition is, the most serious first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Rank {
+enum ConditionRank {
     Hopeless,
     Recovering,
     NoMajority,
@@ -65,8 +65,8 @@ enum Rank {
 }
 
 /// A cluster's condition, as the headline states it.
-struct State {
-    rank: Rank,
+struct ClusterCondition {
+    rank: ConditionRank,
     /// The condition as a clause, without a capital letter or a full stop.
     clause: String,
     /// The *Why?* questions whose answers are the events that directly caused the condition.
@@ -76,19 +76,26 @@ struct State {
 impl Narration {
     /// Describes the cluster that is worst off among those on screen. The headline names that
     /// cluster's release if the other clusters are in a different condition.
-    pub fn of(clusters: &[Narrated<'_>], action: Option<Action<'_>>, lang: Lang) -> Narration {
-        let conditions: Vec<State> = clusters.iter().map(|cluster| state(cluster, lang)).collect();
+    pub fn new(
+        clusters: &[NarratedCluster<'_>],
+        action: Option<LastAction<'_>>,
+        lang: Lang,
+    ) -> Narration {
+        let conditions: Vec<ClusterCondition> =
+            clusters.iter().map(|cluster| headline_condition(cluster, lang)).collect();
         let (cluster_index, worst) = conditions
             .iter()
             .enumerate()
             .min_by_key(|(_, condition)| condition.rank)
             .expect("the screen shows a cluster");
-        let Narrated { view, verdict, events, release, shown } = clusters[cluster_index];
-        let events = &events[..view.events];
+        let NarratedCluster { view, verdict, events, release, open_region: shown } =
+            clusters[cluster_index];
+        let events = &events[..view.event_count];
 
         // Which cluster ends an election or a recovery first is chance, so the release is not
         // named.
-        let is_transient = matches!(worst.rank, Rank::Recovering | Rank::Electing);
+        let is_transient =
+            matches!(worst.rank, ConditionRank::Recovering | ConditionRank::Electing);
         let is_same_everywhere = conditions.iter().all(|other| other.clause == worst.clause);
         let clause = &worst.clause;
         let (headline, cause) = if !is_same_everywhere && !is_transient {
@@ -102,31 +109,32 @@ impl Narration {
         };
 
         // If all clusters have lost equally many writes, say so: the release made no difference.
-        let mut sentence = Sentence::of(view, verdict, events, shown, lang);
-        let lost_writes = view.headline.lost;
+        let mut sentence = NarratorSentence::new(view, verdict, events, shown, lang);
+        let lost_writes = view.totals.lost_writes;
         let all_lost_the_same =
-            clusters.iter().all(|other| other.view.headline.lost == lost_writes);
+            clusters.iter().all(|other| other.view.totals.lost_writes == lost_writes);
         if clusters.len() > 1 && lost_writes > 0 && all_lost_the_same {
             sentence.text =
                 text!(lang, "now-all-lost", sentence = sentence.text, count = lost_writes);
         }
-        Narration { headline, sentence, cluster: cluster_index, cause }
+        Narration { headline, sentence, cluster_index, cause }
     }
 }
 
-impl Action<'_> {
+impl LastAction<'_> {
     /// Checks whether this action caused a cluster's `condition`. If so, returns the event of the
     /// responsible command, and the event that brought the condition about.
     fn link_to(
         &self,
-        condition: &State,
+        condition: &ClusterCondition,
         cluster_index: usize,
         events: &[Event],
     ) -> Option<(EventId, EventId)> {
-        let action_start = first_command(events, self.at, self.commands_before[cluster_index])?;
+        let action_start =
+            first_command_of_action(events, self.at, self.commands_before[cluster_index])?;
         for question in &condition.causes {
             if let Some(effect) = question.answer(events)
-                && let Some(command) = command_behind(events, effect, action_start)
+                && let Some(command) = find_causing_command(events, effect, action_start)
             {
                 return Some((command, effect));
             }
@@ -153,7 +161,11 @@ fn capitalized(clause: &str, view: &ClusterView) -> String {
 
 /// The event of the first command of an action taken at `time`. It skips the `commands_before`
 /// commands that earlier actions issued at the same time.
-fn first_command(events: &[Event], time: Millis, commands_before: usize) -> Option<EventId> {
+fn first_command_of_action(
+    events: &[Event],
+    time: Millis,
+    commands_before: usize,
+) -> Option<EventId> {
     let start = events.partition_point(|event| event.at < time);
     let later = events.iter().enumerate().skip(start);
     let mut commands = later.filter(|(_, event)| matches!(event.kind, EventKind::Commanded(_)));
@@ -162,7 +174,7 @@ fn first_command(events: &[Event], time: Millis, commands_before: usize) -> Opti
 
 /// Searches the direct and indirect causes of `effect` for a command that is no older than the
 /// event `earliest`. Causes precede their effects, so older events need not be followed.
-fn command_behind(events: &[Event], effect: EventId, earliest: EventId) -> Option<EventId> {
+fn find_causing_command(events: &[Event], effect: EventId, earliest: EventId) -> Option<EventId> {
     let mut to_visit = vec![effect];
     let mut visited = SortedSet::new();
     while let Some(id) = to_visit.pop() {
@@ -179,21 +191,24 @@ fn command_behind(events: &[Event], effect: EventId, earliest: EventId) -> Optio
 }
 
 /// The question "Why is this store stopped?" for each stopped store that satisfies `predicate`.
-fn stopped(view: &ClusterView, predicate: impl Fn(&Lane) -> bool) -> Vec<Question> {
-    let stores = view.matrix.lanes.iter().filter(|store| store.is_stopped() && predicate(store));
-    stores.map(|store| Question::Process(store.store)).collect()
+fn stopped_store_questions(
+    view: &ClusterView,
+    predicate: impl Fn(&StoreView) -> bool,
+) -> Vec<Question> {
+    let stores = view.matrix.stores.iter().filter(|store| store.is_stopped() && predicate(store));
+    stores.map(|store| Question::Process(store.id)).collect()
 }
 
 /// The question "Why is this store stopped?" for each stopped TiKV store with a member of `region`.
 /// TiFlash stores are left out, because their learners have no vote.
-pub(super) fn stopped_voters(view: &ClusterView, region: RegionId) -> Vec<Question> {
-    stopped(view, |store| {
-        store.engine == Engine::TiKv && view.matrix.has_member(region, store.store)
+pub(super) fn stopped_voter_questions(view: &ClusterView, region: RegionId) -> Vec<Question> {
+    stopped_store_questions(view, |store| {
+        store.engine == Engine::TiKv && view.matrix.has_member(region, store.id)
     })
 }
 
 /// The condition that the headline states for a cluster: the most serious one that applies.
-fn state(cluster: &Narrated<'_>, lang: Lang) -> State {
+fn headline_condition(cluster: &NarratedCluster<'_>, lang: Lang) -> ClusterCondition {
     serious_condition(cluster, lang)
         .or_else(|| endless_lookup_condition(cluster.view, lang))
         .unwrap_or_else(|| mild_condition(cluster, lang))
@@ -201,77 +216,90 @@ fn state(cluster: &Narrated<'_>, lang: Lang) -> State {
 
 /// The cluster's condition if its leading finding is an outage, a recovery or a blocked TiFlash
 /// replica. `None` for milder findings.
-fn serious_condition(cluster: &Narrated<'_>, lang: Lang) -> Option<State> {
-    let Narrated { view, verdict, shown, .. } = *cluster;
-    let verdict_clause = || verdict.finding(lang);
+fn serious_condition(cluster: &NarratedCluster<'_>, lang: Lang) -> Option<ClusterCondition> {
+    let NarratedCluster { view, verdict, open_region: shown, .. } = *cluster;
+    let verdict_clause = || verdict.finding_text(lang);
     let (rank, clause, causes) = match verdict.leading {
-        Trouble::Hopeless => (Rank::Hopeless, verdict_clause(), Vec::new()),
+        LeadingFinding::Hopeless => (ConditionRank::Hopeless, verdict_clause(), Vec::new()),
         // No causes: the user's action is the recovery itself, so the headline need not name it.
-        Trouble::Recovering => (Rank::Recovering, verdict_clause(), Vec::new()),
-        Trouble::NoMajority { .. } if view.pd.recovery.stage == RecoveryStage::Failed => {
-            (Rank::NoMajority, text!(lang, "state-recovery-failed"), Vec::new())
+        LeadingFinding::Recovering => (ConditionRank::Recovering, verdict_clause(), Vec::new()),
+        LeadingFinding::NoMajority { .. } if view.pd.recovery.stage == RecoveryStage::Failed => {
+            (ConditionRank::NoMajority, text!(lang, "state-recovery-failed"), Vec::new())
         }
-        Trouble::NoMajority { count, region } => (
-            Rank::NoMajority,
+        LeadingFinding::NoMajority { count, region } => (
+            ConditionRank::NoMajority,
             text!(lang, "state-no-majority", count),
-            stopped_voters(view, region),
+            stopped_voter_questions(view, region),
         ),
-        Trouble::NoLeader { count, region } => {
-            let named_region = leaderless(view, region, shown);
+        LeadingFinding::NoLeader { count, region } => {
+            let named_region = leaderless_region_to_name(view, region, shown);
             let clause = match named_region {
                 Some(region) => text!(lang, "state-no-leader", count, region),
                 None => text!(lang, "state-no-leader-elsewhere", count),
             };
-            (Rank::Electing, clause, vec![Question::Leader(named_region.unwrap_or(region))])
+            (
+                ConditionRank::Electing,
+                clause,
+                vec![Question::Leader(named_region.unwrap_or(region))],
+            )
         }
-        Trouble::PdSilent => (Rank::Outage, text!(lang, "state-pd-silent"), vec![Question::Pd]),
-        Trouble::Unregistered(store) => {
-            (Rank::Outage, verdict_clause(), vec![Question::Record(store)])
+        LeadingFinding::PdUnavailable => {
+            (ConditionRank::Outage, text!(lang, "state-pd-silent"), vec![Question::Pd])
         }
-        Trouble::NoSpace { .. } | Trouble::Gap => (Rank::Outage, verdict_clause(), Vec::new()),
-        Trouble::DeadLearners { ref tables, .. } if awaits_replica(view, &verdict.leading) => {
+        LeadingFinding::Unregistered(store) => {
+            (ConditionRank::Outage, verdict_clause(), vec![Question::Record(store)])
+        }
+        LeadingFinding::NoSpace { .. } | LeadingFinding::RowsWithoutRegion => {
+            (ConditionRank::Outage, verdict_clause(), Vec::new())
+        }
+        LeadingFinding::DeadLearners { ref tables, .. }
+            if blocks_new_tiflash_replica(view, &verdict.leading) =>
+        {
             let count = tables.len();
             let tables = table_names(tables, lang);
-            (Rank::Blocked, text!(lang, "state-blocked", tables, count), Vec::new())
+            (ConditionRank::Blocked, text!(lang, "state-blocked", tables, count), Vec::new())
         }
-        _ if verdict.health == Health::Unavailable => (Rank::Outage, verdict_clause(), Vec::new()),
+        _ if verdict.health == Health::Unavailable => {
+            (ConditionRank::Outage, verdict_clause(), Vec::new())
+        }
         _ => return None,
     };
-    Some(State { rank, clause, causes })
+    Some(ClusterCondition { rank, clause, causes })
 }
 
 /// The cluster's condition if a store keeps asking PD for the address of a store that PD has no
 /// record of.
-fn endless_lookup_condition(view: &ClusterView, lang: Lang) -> Option<State> {
-    let lookup = view.matrix.failing_lookup()?;
-    let target = view.matrix.lane(lookup.to);
-    let is_target_unknown = target.is_none_or(|store| store.standing == Standing::Unknown);
-    if lookup.state != AskState::Asking || !is_target_unknown {
+fn endless_lookup_condition(view: &ClusterView, lang: Lang) -> Option<ClusterCondition> {
+    let lookup = view.matrix.main_failing_lookup()?;
+    let target = view.matrix.store(lookup.to);
+    let is_target_unknown = target.is_none_or(|store| store.pd_status == StatusInPd::Unknown);
+    if lookup.state != LookupState::Retrying || !is_target_unknown {
         return None;
     }
     let clause = text!(lang, "state-lookups", from = lookup.from, to = lookup.to);
-    Some(State { rank: Rank::Lookups, clause, causes: Vec::new() })
+    Some(ClusterCondition { rank: ConditionRank::Lookups, clause, causes: Vec::new() })
 }
 
 /// The condition of a cluster that is healthy, or degraded but still serving.
-fn mild_condition(cluster: &Narrated<'_>, lang: Lang) -> State {
-    let Narrated { view, verdict, .. } = *cluster;
+fn mild_condition(cluster: &NarratedCluster<'_>, lang: Lang) -> ClusterCondition {
+    let NarratedCluster { view, verdict, .. } = *cluster;
     let (rank, clause, causes) = match verdict.leading {
-        Trouble::DeadLearners { region, store, .. } => {
+        LeadingFinding::DeadLearners { region, store, .. } => {
             let causes = vec![Question::Member(region, store)];
-            (Rank::DeadLearners, text!(lang, "state-dead-learners"), causes)
+            (ConditionRank::DeadLearners, text!(lang, "state-dead-learners"), causes)
         }
-        Trouble::FewReplicas { count, wanted, region } => {
-            let causes = region.map(|region| stopped_voters(view, region)).unwrap_or_default();
-            (Rank::Degraded, text!(lang, "state-few-replicas", count, wanted), causes)
+        LeadingFinding::FewReplicas { count, wanted, region } => {
+            let causes =
+                region.map(|region| stopped_voter_questions(view, region)).unwrap_or_default();
+            (ConditionRank::Degraded, text!(lang, "state-few-replicas", count, wanted), causes)
         }
-        Trouble::StoppedMembers { count } => {
-            let causes = stopped(view, |store| !store.is_gone());
-            (Rank::Degraded, text!(lang, "state-stopped-members", count), causes)
+        LeadingFinding::StoppedMembers { count } => {
+            let causes = stopped_store_questions(view, |store| !store.is_gone());
+            (ConditionRank::Degraded, text!(lang, "state-stopped-members", count), causes)
         }
-        Trouble::Cut => (Rank::Degraded, text!(lang, "state-cut"), Vec::new()),
-        Trouble::None => (Rank::Healthy, text!(lang, "state-healthy"), Vec::new()),
-        _ => (Rank::Degraded, verdict.finding(lang), Vec::new()),
+        LeadingFinding::Cut => (ConditionRank::Degraded, text!(lang, "state-cut"), Vec::new()),
+        LeadingFinding::None => (ConditionRank::Healthy, text!(lang, "state-healthy"), Vec::new()),
+        _ => (ConditionRank::Degraded, verdict.finding_text(lang), Vec::new()),
     };
-    State { rank, clause, causes }
+    ClusterCondition { rank, clause, causes }
 }

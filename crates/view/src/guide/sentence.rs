@@ -9,58 +9,62 @@ use sim::store::{Engine, StoreStatus};
 use sim::{Event, EventId, EventKind as E, RegionId, TableId};
 use text::text;
 
-use super::choice::usable;
-use super::narrator::stopped_voters;
-use super::verdict::{Health, Trouble, Verdict, short_name, table_names};
-use crate::state::cluster_view::{AskState, FailedResolves, PlanProgress, Standing};
+use super::narrator::stopped_voter_questions;
+use super::quick_action::usable_store_count;
+use super::verdict::{Health, LeadingFinding, Verdict, short_table_name, table_names};
+use crate::state::cluster_view::{FailedLookups, LookupState, PlanProgress, StatusInPd};
 use crate::state::links::LinkFault;
 use crate::why::Question;
-use crate::words::narration::{Names, describe};
+use crate::words::narration::{TableNames, describe};
 use crate::{ClusterView, Lang};
 
 /// How long an event counts as recent. A failed address lookup repeats within this time.
 const RECENT_MS: u64 = 6 * SECOND;
 /// The most events that are searched for a recent one to report.
-const MOST_SEARCHED: usize = 500;
+const MAX_SEARCHED_EVENTS: usize = 500;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Sentence {
+pub struct NarratorSentence {
     pub text: String,
     /// The question that the *Why?* button next to the sentence asks.
     pub why: Option<Question>,
 }
 
-impl Sentence {
+impl NarratorSentence {
     /// The sentence for a cluster. Events after the time of `view` are ignored. If the picture
     /// shows one Region enlarged (`shown`), the sentence names no other Region.
-    pub fn of(
+    pub fn new(
         view: &ClusterView,
         verdict: &Verdict,
         events: &[Event],
         shown: Option<RegionId>,
         lang: Lang,
-    ) -> Sentence {
-        let events = &events[..view.events];
+    ) -> NarratorSentence {
+        let events = &events[..view.event_count];
         let finding = &verdict.leading;
 
-        let newest_first = events.iter().enumerate().rev().take(MOST_SEARCHED);
+        let newest_first = events.iter().enumerate().rev().take(MAX_SEARCHED_EVENTS);
         let mut recent = newest_first.take_while(|(_, event)| view.at <= event.at.after(RECENT_MS));
         let about_recent_event =
-            if verdict.health == Health::Unavailable || awaits_replica(view, finding) {
+            if verdict.health == Health::Unavailable || blocks_new_tiflash_replica(view, finding) {
                 // A serious finding matters more than any event.
                 None
-            } else if *finding == Trouble::None {
+            } else if *finding == LeadingFinding::None {
                 // Routine events are reported only in a healthy cluster.
                 recent.find_map(|(index, event)| {
-                    let text = news(view, event, shown, lang)?;
+                    let text = describe_routine_event(view, event, shown, lang)?;
                     let question = Question::Event(EventId(index as u64));
-                    Some(if event.causes.is_empty() { plain(text) } else { asking(text, question) })
+                    Some(if event.causes.is_empty() {
+                        without_question(text)
+                    } else {
+                        with_question(text, question)
+                    })
                 })
             } else {
-                recent.find_map(|(_, event)| lookup(view, event, lang))
+                recent.find_map(|(_, event)| describe_failed_lookup(view, event, lang))
             };
-        let mut sentence =
-            about_recent_event.unwrap_or_else(|| explain(view, finding, events, shown, lang));
+        let mut sentence = about_recent_event
+            .unwrap_or_else(|| explain_finding(view, finding, events, shown, lang));
 
         // A Region that has just been split off never had a leader, so *Why?* would find no answer.
         if let Some(question @ Question::Leader(_)) = sentence.why
@@ -72,17 +76,17 @@ impl Sentence {
     }
 }
 
-fn asking(text: String, why: Question) -> Sentence {
-    Sentence { text, why: Some(why) }
+fn with_question(text: String, why: Question) -> NarratorSentence {
+    NarratorSentence { text, why: Some(why) }
 }
 
-fn plain(text: String) -> Sentence {
-    Sentence { text, why: None }
+fn without_question(text: String) -> NarratorSentence {
+    NarratorSentence { text, why: None }
 }
 
 /// The leaderless Region that the narrator may name. If the picture shows all Regions, that is
 /// `first`. If it shows one Region enlarged (`shown`), it is that one, provided it has no leader.
-pub(super) fn leaderless(
+pub(super) fn leaderless_region_to_name(
     view: &ClusterView,
     first: RegionId,
     shown: Option<RegionId>,
@@ -93,7 +97,12 @@ pub(super) fn leaderless(
 
 /// Describes a routine event, such as an election or a new replica. `None` if the event is not
 /// worth a sentence, or concerns another Region than the one that is `shown` enlarged.
-fn news(view: &ClusterView, event: &Event, shown: Option<RegionId>, lang: Lang) -> Option<String> {
+fn describe_routine_event(
+    view: &ClusterView,
+    event: &Event,
+    shown: Option<RegionId>,
+    lang: Lang,
+) -> Option<String> {
     let is_shown = |region: &RegionId| shown.is_none_or(|shown| shown == *region);
     Some(match &event.kind {
         E::BecameLeader { region, peer, .. } if is_shown(region) => {
@@ -110,7 +119,11 @@ fn news(view: &ClusterView, event: &Event, shown: Option<RegionId>, lang: Lang) 
             text!(lang, "now-tombstone", store)
         }
         E::RegionSplit { .. } | E::RegionsMerged { .. } if shown.is_none() => {
-            text!(lang, "now-event", event = describe(event, &Names::of(&view.tables), lang).text)
+            text!(
+                lang,
+                "now-event",
+                event = describe(event, &TableNames::from_tables(&view.tables), lang).text
+            )
         }
         _ => return None,
     })
@@ -118,7 +131,11 @@ fn news(view: &ClusterView, event: &Event, shown: Option<RegionId>, lang: Lang) 
 
 /// Describes an address lookup that PD answered with "not found", and how the release reacts to it.
 /// `None` for any other event.
-fn lookup(view: &ClusterView, event: &Event, lang: Lang) -> Option<Sentence> {
+fn describe_failed_lookup(
+    view: &ClusterView,
+    event: &Event,
+    lang: Lang,
+) -> Option<NarratorSentence> {
     let E::ResolveFailed { store, target, error: GetStoreError::NotFound, verdict, .. } =
         event.kind
     else {
@@ -126,12 +143,12 @@ fn lookup(view: &ClusterView, event: &Event, lang: Lang) -> Option<Sentence> {
     };
 
     // Describe only the lookup that the picture shows, and only while it is still going on.
-    let is_this_lookup = |lookup: &FailedResolves| lookup.from == store && lookup.to == target;
-    if view.matrix.failing_lookup().is_some_and(|shown| !is_this_lookup(shown)) {
+    let is_this_lookup = |lookup: &FailedLookups| lookup.from == store && lookup.to == target;
+    if view.matrix.main_failing_lookup().is_some_and(|shown| !is_this_lookup(shown)) {
         return None;
     }
-    let mut lookups = view.matrix.arcs.iter();
-    if !lookups.any(|lookup| is_this_lookup(lookup) && lookup.state != AskState::Over) {
+    let mut lookups = view.matrix.failed_lookups.iter();
+    if !lookups.any(|lookup| is_this_lookup(lookup) && lookup.state != LookupState::Ended) {
         return None;
     }
 
@@ -140,82 +157,99 @@ fn lookup(view: &ClusterView, event: &Event, lang: Lang) -> Option<Sentence> {
         ResolveVerdict::RetryWarned | ResolveVerdict::RetryQuiet => {
             text!(lang, "now-lookup-quiet", store, target)
         }
-        ResolveVerdict::RetryLoud if view.headline.dead_peers == 0 => {
+        ResolveVerdict::RetryLoud if view.totals.dead_peers == 0 => {
             text!(lang, "now-lookup-orphaned", store, target)
         }
         ResolveVerdict::RetryLoud => text!(lang, "now-lookup-loud", store, target),
     };
-    Some(asking(text, Question::Resolve(store, target)))
+    Some(with_question(text, Question::Resolve(store, target)))
 }
 
 /// The sentence that explains the verdict's leading `finding`, with the *Why?* question that leads
 /// to its cause. `shown` is the Region that the picture shows enlarged, if any.
-fn explain(
+fn explain_finding(
     view: &ClusterView,
-    finding: &Trouble,
+    finding: &LeadingFinding,
     events: &[Event],
     shown: Option<RegionId>,
     lang: Lang,
-) -> Sentence {
+) -> NarratorSentence {
     match finding {
-        Trouble::Hopeless => plain(text!(lang, "now-hopeless")),
-        Trouble::Recovering => asking(stage(view, lang), Question::Recovery),
-        Trouble::NoMajority { .. } if view.pd.recovery.stage == RecoveryStage::Failed => {
-            asking(text!(lang, "now-recovery-failed"), Question::Recovery)
+        LeadingFinding::Hopeless => without_question(text!(lang, "now-hopeless")),
+        LeadingFinding::Recovering => {
+            with_question(describe_recovery_stage(view, lang), Question::Recovery)
         }
-        Trouble::NoMajority { region, .. } => no_majority(view, *region, events, lang),
-        Trouble::NoLeader { region, .. } => match leaderless(view, *region, shown) {
-            Some(region) => asking(text!(lang, "now-no-leader", region), Question::Leader(region)),
-            None => asking(text!(lang, "now-election"), Question::Leader(*region)),
-        },
-        Trouble::NoSpace { .. } => plain(text!(lang, "now-no-space")),
-        Trouble::DiskFull(store) => plain(text!(lang, "now-disk-full", store)),
-        Trouble::LowSpace(store) => plain(text!(lang, "now-low-space", store)),
-        Trouble::Gap => plain(text!(lang, "now-gap")),
-        Trouble::PdSilent => asking(text!(lang, "now-pd-silent"), Question::Pd),
-        Trouble::DeadLearners { tables, region, store } => {
+        LeadingFinding::NoMajority { .. } if view.pd.recovery.stage == RecoveryStage::Failed => {
+            with_question(text!(lang, "now-recovery-failed"), Question::Recovery)
+        }
+        LeadingFinding::NoMajority { region, .. } => {
+            explain_no_majority(view, *region, events, lang)
+        }
+        LeadingFinding::NoLeader { region, .. } => {
+            match leaderless_region_to_name(view, *region, shown) {
+                Some(region) => {
+                    with_question(text!(lang, "now-no-leader", region), Question::Leader(region))
+                }
+                None => with_question(text!(lang, "now-election"), Question::Leader(*region)),
+            }
+        }
+        LeadingFinding::NoSpace { .. } => without_question(text!(lang, "now-no-space")),
+        LeadingFinding::DiskFull(store) => without_question(text!(lang, "now-disk-full", store)),
+        LeadingFinding::LowSpace(store) => without_question(text!(lang, "now-low-space", store)),
+        LeadingFinding::RowsWithoutRegion => without_question(text!(lang, "now-gap")),
+        LeadingFinding::PdUnavailable => with_question(text!(lang, "now-pd-silent"), Question::Pd),
+        LeadingFinding::DeadLearners { tables, region, store } => {
             let are_left_by_recovery =
-                has_destroyed_learners(view) && !awaits_replica(view, finding);
+                has_destroyed_learners(view) && !blocks_new_tiflash_replica(view, finding);
             let tables = table_names(tables, lang);
             let text = if are_left_by_recovery {
                 text!(lang, "now-learners-left", tables, store)
             } else {
                 text!(lang, "now-learners-block", tables, store)
             };
-            asking(text, Question::Member(*region, *store))
+            with_question(text, Question::Member(*region, *store))
         }
-        Trouble::TiflashMissing { first, .. } => {
-            asking(missing_tiflash(view, *first, lang), Question::Table(*first))
+        LeadingFinding::TiflashMissing { first, .. } => {
+            with_question(explain_missing_tiflash(view, *first, lang), Question::Table(*first))
         }
-        Trouble::FewReplicas { .. }
-        | Trouble::DeadMembers { .. }
-        | Trouble::StoppedMembers { .. } => lost_members(view, lang),
-        Trouble::Offline(store) => {
-            asking(text!(lang, "now-offline", store), Question::Record(*store))
+        LeadingFinding::FewReplicas { .. }
+        | LeadingFinding::DeadMembers { .. }
+        | LeadingFinding::StoppedMembers { .. } => explain_lost_members(view, lang),
+        LeadingFinding::Offline(store) => {
+            with_question(text!(lang, "now-offline", store), Question::Record(*store))
         }
-        Trouble::Unregistered(store) => {
-            asking(text!(lang, "now-unregistered", store), Question::Record(*store))
+        LeadingFinding::Unregistered(store) => {
+            with_question(text!(lang, "now-unregistered", store), Question::Record(*store))
         }
-        Trouble::OutOfService(store) => plain(text!(lang, "now-store-out", store)),
-        Trouble::Cut => plain(text!(lang, "now-cut")),
-        Trouble::Behind { .. } => plain(text!(lang, "now-behind")),
-        Trouble::Lookups { from, to } => {
-            asking(text!(lang, "now-no-address", from, to), Question::Resolve(*from, *to))
+        LeadingFinding::OutOfService(store) => {
+            without_question(text!(lang, "now-store-out", store))
         }
-        Trouble::Unreported { .. } => plain(text!(lang, "now-unreported")),
-        Trouble::Other(code) => plain(diagnosis::words::meaning(*code, lang).to_owned()),
-        Trouble::None if view.matrix.lanes.iter().any(|store| store.is_gone()) => {
-            plain(text!(lang, "now-repaired"))
+        LeadingFinding::Cut => without_question(text!(lang, "now-cut")),
+        LeadingFinding::Behind { .. } => without_question(text!(lang, "now-behind")),
+        LeadingFinding::FailingLookups { from, to } => {
+            with_question(text!(lang, "now-no-address", from, to), Question::Resolve(*from, *to))
         }
-        Trouble::None => plain(text!(lang, "now-healthy")),
+        LeadingFinding::Unreported { .. } => without_question(text!(lang, "now-unreported")),
+        LeadingFinding::Other(code) => {
+            without_question(diagnosis::words::code_meaning(*code, lang).to_owned())
+        }
+        LeadingFinding::None if view.matrix.stores.iter().any(|store| store.is_gone()) => {
+            without_question(text!(lang, "now-repaired"))
+        }
+        LeadingFinding::None => without_question(text!(lang, "now-healthy")),
     }
 }
 
 /// Explains how a Region can regain its majority, which depends on what happened to its voters.
-fn no_majority(view: &ClusterView, region: RegionId, events: &[Event], lang: Lang) -> Sentence {
-    let voter_questions = stopped_voters(view, region);
-    let can_start_voter = view.matrix.lanes.iter().any(|store| {
-        let is_stopped_voter = voter_questions.contains(&Question::Process(store.store));
+fn explain_no_majority(
+    view: &ClusterView,
+    region: RegionId,
+    events: &[Event],
+    lang: Lang,
+) -> NarratorSentence {
+    let voter_questions = stopped_voter_questions(view, region);
+    let can_start_voter = view.matrix.stores.iter().any(|store| {
+        let is_stopped_voter = voter_questions.contains(&Question::Process(store.id));
         is_stopped_voter && store.can_return() && !store.has_lost_disk
     });
     let text = if can_start_voter {
@@ -230,13 +264,13 @@ fn no_majority(view: &ClusterView, region: RegionId, events: &[Event], lang: Lan
 
     // Ask about the voter that stopped last: it took the majority with it.
     let why = voter_questions.into_iter().max_by_key(|question| question.answer(events));
-    Sentence { text, why: why.or(Some(Question::Leader(region))) }
+    NarratorSentence { text, why: why.or(Some(Question::Leader(region))) }
 }
 
 /// Whether dead learners block a TiFlash replica that was requested after they died. The table's
 /// AVAILABLE flag shows this, because it never returns to 0 unless the replica is set anew.
-pub(super) fn awaits_replica(view: &ClusterView, finding: &Trouble) -> bool {
-    let Trouble::DeadLearners { tables, .. } = finding else { return false };
+pub(super) fn blocks_new_tiflash_replica(view: &ClusterView, finding: &LeadingFinding) -> bool {
+    let LeadingFinding::DeadLearners { tables, .. } = finding else { return false };
     view.tables.iter().any(|table| !table.available && tables.contains(&table.name))
 }
 
@@ -248,10 +282,10 @@ fn has_destroyed_learners(view: &ClusterView) -> bool {
 }
 
 /// Describes what the running unsafe recovery is doing, or which stopped store it is waiting for.
-fn stage(view: &ClusterView, lang: Lang) -> String {
+fn describe_recovery_stage(view: &ClusterView, lang: Lang) -> String {
     for participant in view.pd.recovery.stores.iter() {
         if participant.progress != PlanProgress::Reported
-            && view.matrix.lane(participant.store).is_some_and(|store| store.is_stopped())
+            && view.matrix.store(participant.store).is_some_and(|store| store.is_stopped())
         {
             return text!(lang, "now-report-missing", store = participant.store);
         }
@@ -272,12 +306,12 @@ fn stage(view: &ClusterView, lang: Lang) -> String {
 
 /// Explains why a table lacks TiFlash replicas: the change is held back, the replicas are still
 /// being built, or too few TiFlash stores are left.
-fn missing_tiflash(view: &ClusterView, id: TableId, lang: Lang) -> String {
+fn explain_missing_tiflash(view: &ClusterView, id: TableId, lang: Lang) -> String {
     let row = view.tables.iter().find(|table| table.id == id).expect("a finding names a table");
-    let table = short_name(&row.name);
-    if row.held.is_some() {
+    let table = short_table_name(&row.name);
+    if row.held_replica_count.is_some() {
         text!(lang, "now-tiflash-held", table)
-    } else if row.replica_count <= usable(view, Engine::TiFlash) {
+    } else if row.replica_count <= usable_store_count(view, Engine::TiFlash) {
         text!(lang, "now-tiflash-coming", table)
     } else if has_destroyed_learners(view) {
         text!(lang, "now-learners-removed", table)
@@ -287,34 +321,34 @@ fn missing_tiflash(view: &ClusterView, id: TableId, lang: Lang) -> String {
 }
 
 /// Explains a cluster whose Regions have lost members but still have their majorities.
-fn lost_members(view: &ClusterView, lang: Lang) -> Sentence {
+fn explain_lost_members(view: &ClusterView, lang: Lang) -> NarratorSentence {
     // A stopped store that is still part of the cluster is the first explanation; TiKV goes first.
-    let stopped = view.matrix.lanes.iter().filter(|store| store.is_stopped() && !store.is_gone());
+    let stopped = view.matrix.stores.iter().filter(|store| store.is_stopped() && !store.is_gone());
     if let Some(stopped_store) = stopped.min_by_key(|store| store.engine) {
-        let store = stopped_store.store;
-        let text = if stopped_store.standing == Standing::Known(StoreStatus::Down) {
+        let store = stopped_store.id;
+        let text = if stopped_store.pd_status == StatusInPd::Known(StoreStatus::Down) {
             text!(lang, "now-down", store)
         } else if stopped_store.engine == Engine::TiFlash {
             text!(lang, "now-learners-out", store)
         } else {
             text!(lang, "now-store-out", store)
         };
-        return asking(text, Question::Process(store));
+        return with_question(text, Question::Process(store));
     }
 
     // The stores are gone for good. PD replaces their members if enough stores remain.
-    if usable(view, Engine::TiKv) >= view.matrix.max_replicas {
-        return plain(text!(lang, "now-replacing"));
+    if usable_store_count(view, Engine::TiKv) >= view.matrix.max_replicas {
+        return without_question(text!(lang, "now-replacing"));
     }
-    let tiflash_stores = usable(view, Engine::TiFlash);
-    let tiflash_tables = || view.tables.iter().filter(|table| table.is_wanted());
+    let tiflash_stores = usable_store_count(view, Engine::TiFlash);
+    let tiflash_tables = || view.tables.iter().filter(|table| table.wants_tiflash());
     if let Some(table) = tiflash_tables().find(|table| table.replica_count > tiflash_stores) {
-        return asking(missing_tiflash(view, table.id, lang), Question::FewStores);
+        return with_question(explain_missing_tiflash(view, table.id, lang), Question::FewStores);
     }
     if has_destroyed_learners(view)
         && let Some(table) = tiflash_tables().next_back()
     {
-        return asking(text!(lang, "now-tiflash-back"), Question::Table(table.id));
+        return with_question(text!(lang, "now-tiflash-back"), Question::Table(table.id));
     }
-    asking(text!(lang, "now-few-stores"), Question::FewStores)
+    with_question(text!(lang, "now-few-stores"), Question::FewStores)
 }

@@ -7,16 +7,16 @@ use diagnosis::simulated::PlayableCure;
 use sim::health::Code;
 use sim::store::Engine;
 
-use super::allowed::Allowed;
-use super::choice::{self, Choice, stores, usable};
-use super::cures::Cures;
+use super::allowed::AllowedActions;
+use super::cures::CureCache;
+use super::quick_action::{self, QuickAction, matching_stores, usable_store_count};
 use super::verdict::Verdict;
-use crate::state::cluster_view::Lane;
+use crate::state::cluster_view::StoreView;
 use crate::{ClusterView, Lang};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Suggestion {
-    Do(Choice),
+    Do(QuickAction),
     /// Nothing yet: the last action is still taking effect.
     Watch,
     /// Nothing is left to show, so the user may reset the cluster.
@@ -24,24 +24,24 @@ pub enum Suggestion {
 }
 
 /// Builds one step towards the bug, or returns `None` if the cluster is not ready for that step.
-type Rule = fn(&ClusterView, Lang) -> Option<Choice>;
+type StepBuilder = fn(&ClusterView, Lang) -> Option<QuickAction>;
 
 impl Suggestion {
     /// The suggestion for clusters that receive the same commands. `cures` has an entry for each
     /// view. While the clusters are busy with elections or new replicas (`is_busy`), only urgent
     /// actions are suggested. Requests that were just `refused` are not suggested again.
-    pub fn of(
+    pub fn new(
         views: &[&ClusterView],
-        cures: &[Cures],
-        allowed: Allowed,
+        cures: &[CureCache],
+        allowed: AllowedActions,
         is_busy: bool,
         refused: &[&Request],
         lang: Lang,
     ) -> Suggestion {
-        if views.iter().all(|view| Verdict::of(view).is_hopeless()) {
+        if views.iter().all(|view| Verdict::from_view(view).is_hopeless()) {
             return Suggestion::StartOver;
         }
-        if cures.iter().any(Cures::is_under_way) {
+        if cures.iter().any(CureCache::is_tiup_busy) {
             return Suggestion::Watch;
         }
         let candidates = Candidates { views, cures, allowed, refused, lang };
@@ -56,9 +56,9 @@ impl Suggestion {
         }
 
         let next_action = candidates
-            .first_step(&[recover, fail_zone, stop_store])
+            .first_step(&[recovery_step, fail_zone_step, stop_store_step])
             .or_else(|| candidates.first_cure(PlayableCure::restores))
-            .or_else(|| candidates.first_step(&[set_tiflash]));
+            .or_else(|| candidates.first_step(&[reset_tiflash_step]));
         if let Some(action) = next_action {
             return Suggestion::Do(action);
         }
@@ -79,8 +79,8 @@ impl Suggestion {
 struct Candidates<'a> {
     views: &'a [&'a ClusterView],
     /// One entry for each view.
-    cures: &'a [Cures],
-    allowed: Allowed,
+    cures: &'a [CureCache],
+    allowed: AllowedActions,
     /// Requests that a cluster has just refused.
     refused: &'a [&'a Request],
     lang: Lang,
@@ -88,22 +88,22 @@ struct Candidates<'a> {
 
 impl Candidates<'_> {
     /// Whether the action is allowed, and contains no request that was just refused.
-    fn is_possible(&self, action: &Choice) -> bool {
-        self.allowed.has(action.kind)
+    fn is_possible(&self, action: &QuickAction) -> bool {
+        self.allowed.contains(action.kind)
             && !action.requests.iter().any(|request| self.refused.contains(&request))
     }
 
     /// The first of the `steps` towards the bug that applies to some cluster and is possible.
-    fn first_step(&self, steps: &[Rule]) -> Option<Choice> {
-        let build = |step: &Rule| self.views.iter().find_map(|view| step(view, self.lang));
+    fn first_step(&self, steps: &[StepBuilder]) -> Option<QuickAction> {
+        let build = |step: &StepBuilder| self.views.iter().find_map(|view| step(view, self.lang));
         steps.iter().filter_map(build).find(|action| self.is_possible(action))
     }
 
     /// The first possible cure that satisfies `predicate`, in any cluster.
-    fn first_cure(&self, predicate: fn(&PlayableCure) -> bool) -> Option<Choice> {
+    fn first_cure(&self, predicate: fn(&PlayableCure) -> bool) -> Option<QuickAction> {
         let clusters = self.views.iter().zip(self.cures);
-        let actions_by_cluster: Vec<Vec<Choice>> =
-            clusters.map(|(view, cures)| cures.choices(view, predicate, self.lang)).collect();
+        let actions_by_cluster: Vec<Vec<QuickAction>> =
+            clusters.map(|(view, cures)| cures.actions(view, predicate, self.lang)).collect();
 
         for (cluster_index, actions) in actions_by_cluster.iter().enumerate() {
             let Some(action) = actions.iter().find(|action| self.is_possible(action)) else {
@@ -113,7 +113,7 @@ impl Candidates<'_> {
             // same commands could remove working replicas.
             let is_needed_by_all = actions_by_cluster.iter().all(|others| others.contains(action));
             let only = if is_needed_by_all { None } else { Some(cluster_index) };
-            return Some(Choice { only, ..action.clone() });
+            return Some(QuickAction { only_cluster: only, ..action.clone() });
         }
         None
     }
@@ -123,7 +123,7 @@ impl Candidates<'_> {
 /// refuse a new one because the Region's leader has not reported since the recovery.
 fn must_wait_to_remove_learners(view: &ClusterView) -> bool {
     !view.pd.operators.is_empty()
-        || view.matrix.rows.iter().any(|row| row.dead > 0 && row.pd_leader.is_none())
+        || view.matrix.rows.iter().any(|row| row.dead_peers > 0 && row.pd_leader.is_none())
 }
 
 /// Whether a cure would bring stopped stores back.
@@ -138,48 +138,52 @@ fn has_majorities(view: &ClusterView) -> bool {
 
 /// Whether no store is gone for good, and no Region has lost its majority.
 fn is_intact(view: &ClusterView) -> bool {
-    !view.matrix.lanes.iter().any(Lane::is_gone) && has_majorities(view)
+    !view.matrix.stores.iter().any(StoreView::is_gone) && has_majorities(view)
 }
 
 /// Unsafe recovery, if a Region has lost its majority and a TiKV store survives.
-fn recover(view: &ClusterView, lang: Lang) -> Option<Choice> {
-    if has_majorities(view) || usable(view, Engine::TiKv) == 0 {
+fn recovery_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
+    if has_majorities(view) || usable_store_count(view, Engine::TiKv) == 0 {
         return None;
     }
-    choice::recover(view, lang)
+    quick_action::unsafe_recovery(view, lang)
 }
 
 /// Fails the first zone of an intact cluster with two zones, if all other stores are running.
-fn fail_zone(view: &ClusterView, lang: Lang) -> Option<Choice> {
+fn fail_zone_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
     let [(first_zone, _), _] = view.matrix.zones()[..] else { return None };
     let has_stopped_store_elsewhere =
-        view.matrix.lanes.iter().any(|store| store.zone != first_zone && store.is_stopped());
+        view.matrix.stores.iter().any(|store| store.zone != first_zone && store.is_stopped());
     if has_stopped_store_elsewhere || !is_intact(view) {
         return None;
     }
-    choice::fail_zone(view, first_zone, lang)
+    quick_action::fail_zone(view, first_zone, lang)
 }
 
 /// Stops the next TiKV store, as long as no majority is lost and another TiKV store keeps running.
-fn stop_store(view: &ClusterView, lang: Lang) -> Option<Choice> {
+fn stop_store_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
     // The second of two zones must survive the failure of the first, so its stopped stores have to
     // be started before any more are stopped.
     if let [_, (second_zone, _)] = view.matrix.zones()[..]
-        && view.matrix.lanes.iter().any(|store| store.zone == second_zone && store.is_stopped())
+        && view.matrix.stores.iter().any(|store| store.zone == second_zone && store.is_stopped())
     {
         return None;
     }
-    let running = stores(view, |store| store.engine == Engine::TiKv && !store.is_stopped())?;
-    (running.len() > 1 && is_intact(view)).then(|| choice::stop(view, vec![running[0]], lang))
+    let running =
+        matching_stores(view, |store| store.engine == Engine::TiKv && !store.is_stopped())?;
+    (running.len() > 1 && is_intact(view))
+        .then(|| quick_action::stop_stores(view, vec![running[0]], lang))
 }
 
 /// Resets the TiFlash replicas if a table wants more than the remaining TiFlash stores can hold.
 /// With this step the operator in tikv#18440 ran into the bug.
-fn set_tiflash(view: &ClusterView, lang: Lang) -> Option<Choice> {
-    let remaining = stores(view, |store| store.engine == Engine::TiFlash && !store.is_gone())?;
-    let mut counts = view.tables.iter().map(|table| table.held.unwrap_or(table.replica_count));
+fn reset_tiflash_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
+    let remaining =
+        matching_stores(view, |store| store.engine == Engine::TiFlash && !store.is_gone())?;
+    let mut counts =
+        view.tables.iter().map(|table| table.held_replica_count.unwrap_or(table.replica_count));
     if !counts.any(|count| count > remaining.len() as u64) {
         return None;
     }
-    choice::reset_tiflash(view, lang)
+    quick_action::reset_tiflash(view, lang)
 }

@@ -10,9 +10,9 @@ use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 use text::text;
 
-use super::choice::usable;
-use crate::state::cluster_view::{Condition, RegionRow, TableRow};
-use crate::state::findings::{FindingRow, Findings};
+use super::quick_action::usable_store_count;
+use crate::state::cluster_view::{PeerCondition, RegionRow, TableView};
+use crate::state::findings::{FindingSummary, Findings};
 use crate::{ClusterView, Lang};
 
 /// The word that the screen shows for a cluster's health.
@@ -33,13 +33,13 @@ pub struct Verdict {
     pub lost_writes: u64,
     /// Regions of tables that unsafe recovery has created empty.
     pub emptied_regions: usize,
-    pub(super) leading: Trouble,
+    pub(super) leading: LeadingFinding,
 }
 
 /// The leading finding, with the details that its text needs. If the finding concerns several
 /// Regions or stores, `region` and `store` name the first.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Trouble {
+pub(super) enum LeadingFinding {
     /// No TiKV store can bring its data back.
     Hopeless,
     Recovering,
@@ -57,8 +57,8 @@ pub(super) enum Trouble {
     DiskFull(StoreId),
     LowSpace(StoreId),
     /// Some rows belong to no Region.
-    Gap,
-    PdSilent,
+    RowsWithoutRegion,
+    PdUnavailable,
     Unregistered(StoreId),
     DeadLearners {
         tables: Vec<Rc<str>>,
@@ -68,7 +68,7 @@ pub(super) enum Trouble {
     TiflashMissing {
         tables: Vec<Rc<str>>,
         first: TableId,
-        shortage: Shortage,
+        shortage: TiflashShortage,
     },
     FewReplicas {
         count: u64,
@@ -87,7 +87,7 @@ pub(super) enum Trouble {
     Behind {
         count: usize,
     },
-    Lookups {
+    FailingLookups {
         from: StoreId,
         to: StoreId,
     },
@@ -101,7 +101,7 @@ pub(super) enum Trouble {
 
 /// Why, or how far, the TiFlash replicas of some tables are not ready.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Shortage {
+pub(super) enum TiflashShortage {
     /// Only `count` TiFlash stores are usable for `wanted` replicas.
     FewStores {
         count: u64,
@@ -115,84 +115,88 @@ pub(super) enum Shortage {
 }
 
 impl Verdict {
-    pub fn of(view: &ClusterView) -> Verdict {
+    pub fn from_view(view: &ClusterView) -> Verdict {
         let leading = if is_hopeless(view) {
-            Trouble::Hopeless
+            LeadingFinding::Hopeless
         } else if let Some(finding) = most_important_finding(&view.findings) {
-            told(view, finding).unwrap_or(Trouble::Other(finding.code))
+            with_details(view, finding).unwrap_or(LeadingFinding::Other(finding.code))
         } else {
-            Trouble::None
+            LeadingFinding::None
         };
         Verdict {
             health: view.findings.health,
-            lost_writes: view.headline.lost,
-            emptied_regions: view.affected.iter().map(|table| table.empty_regions).sum(),
+            lost_writes: view.totals.lost_writes,
+            emptied_regions: view.affected_tables.iter().map(|table| table.empty_regions).sum(),
             leading,
         }
     }
 
     /// The leading finding, as a clause without a full stop.
-    pub fn finding(&self, lang: Lang) -> String {
+    pub fn finding_text(&self, lang: Lang) -> String {
         match &self.leading {
-            Trouble::Hopeless => text!(lang, "verdict-hopeless"),
-            Trouble::Recovering => text!(lang, "verdict-recovering"),
-            Trouble::NoMajority { count, .. } => text!(lang, "verdict-no-majority", count),
-            Trouble::NoLeader { count, .. } => text!(lang, "verdict-no-leader", count),
-            Trouble::NoSpace { count } => text!(lang, "verdict-no-space", count),
-            Trouble::DiskFull(store) => text!(lang, "verdict-disk-full", store),
-            Trouble::LowSpace(store) => text!(lang, "verdict-low-space", store),
-            Trouble::Gap => text!(lang, "verdict-gap"),
-            Trouble::PdSilent => text!(lang, "verdict-pd-silent"),
-            Trouble::DeadLearners { tables, .. } => {
+            LeadingFinding::Hopeless => text!(lang, "verdict-hopeless"),
+            LeadingFinding::Recovering => text!(lang, "verdict-recovering"),
+            LeadingFinding::NoMajority { count, .. } => text!(lang, "verdict-no-majority", count),
+            LeadingFinding::NoLeader { count, .. } => text!(lang, "verdict-no-leader", count),
+            LeadingFinding::NoSpace { count } => text!(lang, "verdict-no-space", count),
+            LeadingFinding::DiskFull(store) => text!(lang, "verdict-disk-full", store),
+            LeadingFinding::LowSpace(store) => text!(lang, "verdict-low-space", store),
+            LeadingFinding::RowsWithoutRegion => text!(lang, "verdict-gap"),
+            LeadingFinding::PdUnavailable => text!(lang, "verdict-pd-silent"),
+            LeadingFinding::DeadLearners { tables, .. } => {
                 text!(lang, "verdict-dead-learners", tables = table_names(tables, lang))
             }
-            Trouble::TiflashMissing { tables, shortage, .. } => {
+            LeadingFinding::TiflashMissing { tables, shortage, .. } => {
                 let tables = table_names(tables, lang);
                 match shortage {
-                    Shortage::FewStores { count: 0, .. } => text!(lang, "verdict-tiflash-no-store"),
-                    Shortage::FewStores { count, wanted } => {
+                    TiflashShortage::FewStores { count: 0, .. } => {
+                        text!(lang, "verdict-tiflash-no-store")
+                    }
+                    TiflashShortage::FewStores { count, wanted } => {
                         text!(lang, "verdict-tiflash-few-stores", count, wanted)
                     }
-                    Shortage::Coming => text!(lang, "verdict-tiflash-coming", tables),
-                    Shortage::Partial => text!(lang, "verdict-tiflash-partial", tables),
-                    Shortage::Missing => text!(lang, "verdict-tiflash", tables),
+                    TiflashShortage::Coming => text!(lang, "verdict-tiflash-coming", tables),
+                    TiflashShortage::Partial => text!(lang, "verdict-tiflash-partial", tables),
+                    TiflashShortage::Missing => text!(lang, "verdict-tiflash", tables),
                 }
             }
-            Trouble::FewReplicas { count, wanted, .. } => {
+            LeadingFinding::FewReplicas { count, wanted, .. } => {
                 text!(lang, "verdict-few-replicas", count, wanted)
             }
-            Trouble::DeadMembers { count } => text!(lang, "verdict-dead-members", count),
-            Trouble::StoppedMembers { count } => text!(lang, "verdict-stopped-members", count),
-            Trouble::OutOfService(store) => text!(lang, "verdict-store", store),
-            Trouble::Offline(store) => text!(lang, "verdict-offline", store),
-            Trouble::Unregistered(store) => text!(lang, "verdict-unregistered", store),
-            Trouble::Cut => text!(lang, "verdict-cut"),
-            Trouble::Behind { count } => text!(lang, "verdict-behind", count),
-            Trouble::Lookups { from, to } => text!(lang, "verdict-lookups", from, to),
-            Trouble::Unreported { count } => text!(lang, "verdict-unreported", count),
-            Trouble::Other(code) => diagnosis::words::name(*code, lang).to_owned(),
-            Trouble::None => text!(lang, "verdict-no-findings"),
+            LeadingFinding::DeadMembers { count } => text!(lang, "verdict-dead-members", count),
+            LeadingFinding::StoppedMembers { count } => {
+                text!(lang, "verdict-stopped-members", count)
+            }
+            LeadingFinding::OutOfService(store) => text!(lang, "verdict-store", store),
+            LeadingFinding::Offline(store) => text!(lang, "verdict-offline", store),
+            LeadingFinding::Unregistered(store) => text!(lang, "verdict-unregistered", store),
+            LeadingFinding::Cut => text!(lang, "verdict-cut"),
+            LeadingFinding::Behind { count } => text!(lang, "verdict-behind", count),
+            LeadingFinding::FailingLookups { from, to } => text!(lang, "verdict-lookups", from, to),
+            LeadingFinding::Unreported { count } => text!(lang, "verdict-unreported", count),
+            LeadingFinding::Other(code) => diagnosis::words::code_name(*code, lang).to_owned(),
+            LeadingFinding::None => text!(lang, "verdict-no-findings"),
         }
     }
 
     /// Whether another verdict leads with the same kind of finding.
-    pub fn is_like(&self, other: &Verdict) -> bool {
+    pub fn has_same_kind_of_finding(&self, other: &Verdict) -> bool {
         std::mem::discriminant(&self.leading) == std::mem::discriminant(&other.leading)
     }
 
     /// Whether no action can bring the data back.
     pub fn is_hopeless(&self) -> bool {
-        self.leading == Trouble::Hopeless
+        self.leading == LeadingFinding::Hopeless
     }
 
     /// Whether Regions have a majority, and have yet to elect a leader.
     pub fn is_electing(&self) -> bool {
-        matches!(self.leading, Trouble::NoLeader { .. })
+        matches!(self.leading, LeadingFinding::NoLeader { .. })
     }
 
     /// Describes the lost writes and the Regions that were recreated empty. `None` if no data is
     /// lost.
-    pub fn losses(&self, lang: Lang) -> Option<String> {
+    pub fn losses_text(&self, lang: Lang) -> Option<String> {
         let mut losses = Vec::new();
         if self.lost_writes > 0 {
             losses.push(text!(lang, "verdict-lost", count = self.lost_writes));
@@ -206,7 +210,7 @@ impl Verdict {
 
 /// The finding to report. That is the diagnosis's first one, except that a Region with only one
 /// voter left takes precedence over minor findings.
-fn most_important_finding(findings: &Findings) -> Option<&FindingRow> {
+fn most_important_finding(findings: &Findings) -> Option<&FindingSummary> {
     let first = findings.faults.first();
     if first.is_some_and(|finding| outranks_last_replica(finding.code)) {
         return first;
@@ -235,69 +239,76 @@ fn outranks_last_replica(code: Code) -> bool {
 
 /// Whether every TiKV store has lost its disk, or is stopped and removed from the cluster for good.
 fn is_hopeless(view: &ClusterView) -> bool {
-    let mut stores = view.matrix.lanes.iter().filter(|store| store.engine == Engine::TiKv);
+    let mut stores = view.matrix.stores.iter().filter(|store| store.engine == Engine::TiKv);
     stores.all(|store| store.is_stopped() && (store.has_lost_disk || !store.can_return()))
 }
 
 /// A table's name without its database, as the picture shows it.
-pub(super) fn short_name(table: &str) -> &str {
+pub(super) fn short_table_name(table: &str) -> &str {
     table.split_once('.').map_or(table, |(_, name)| name)
 }
 
 /// Lists one or two tables by name. More tables are only counted.
 pub(super) fn table_names(tables: &[Rc<str>], lang: Lang) -> String {
     match tables.len() {
-        ..=2 => lang.list(&Vec::from_iter(tables.iter().map(|name| short_name(name).to_owned()))),
+        ..=2 => lang
+            .list(&tables.iter().map(|name| short_table_name(name).to_owned()).collect::<Vec<_>>()),
         count => text!(lang, "verdict-tables", count),
     }
 }
 
 /// Adds the details that a finding's text needs, such as a count or the first store. `None` if the
 /// finding has no text of its own or the details are missing; it is then reported by its name.
-fn told(view: &ClusterView, row: &FindingRow) -> Option<Trouble> {
-    let count = row.regions;
+fn with_details(view: &ClusterView, row: &FindingSummary) -> Option<LeadingFinding> {
+    let count = row.region_count;
     let store = row.stores.first().copied();
     let tables = || view.tables.iter().filter(|table| row.tables.contains(&table.id));
     let names = || tables().map(|table| table.name.clone()).collect();
 
     Some(match row.code {
-        Code::RecoveryHangs | Code::RecoveryRunning => Trouble::Recovering,
-        Code::NoMajority => Trouble::NoMajority { count, region: row.region? },
-        Code::WritesRefused => Trouble::NoSpace { count },
-        Code::NoLeader => Trouble::NoLeader { count, region: row.region? },
-        Code::RowsWithoutRegion => Trouble::Gap,
-        Code::PdNoMajority if view.pd.running().next().is_none() => Trouble::PdSilent,
-        Code::PdUnavailable => Trouble::PdSilent,
-        Code::StoreUnregistered => Trouble::Unregistered(store?),
-        Code::DeadLearner => {
-            Trouble::DeadLearners { tables: names(), region: row.region?, store: store? }
+        Code::RecoveryHangs | Code::RecoveryRunning => LeadingFinding::Recovering,
+        Code::NoMajority => LeadingFinding::NoMajority { count, region: row.first_region? },
+        Code::WritesRefused => LeadingFinding::NoSpace { count },
+        Code::NoLeader => LeadingFinding::NoLeader { count, region: row.first_region? },
+        Code::RowsWithoutRegion => LeadingFinding::RowsWithoutRegion,
+        Code::PdNoMajority if view.pd.running_members().next().is_none() => {
+            LeadingFinding::PdUnavailable
         }
-        Code::TiflashMissing => Trouble::TiflashMissing {
+        Code::PdUnavailable => LeadingFinding::PdUnavailable,
+        Code::StoreUnregistered => LeadingFinding::Unregistered(store?),
+        Code::DeadLearner => LeadingFinding::DeadLearners {
+            tables: names(),
+            region: row.first_region?,
+            store: store?,
+        },
+        Code::TiflashMissing => LeadingFinding::TiflashMissing {
             tables: names(),
             first: tables().next()?.id,
-            shortage: shortage(view, tables())?,
+            shortage: tiflash_shortage(view, tables())?,
         },
-        Code::RegionUnreported => Trouble::Unreported { count },
-        Code::DiskFull => Trouble::DiskFull(store?),
-        Code::LowSpace => Trouble::LowSpace(store?),
+        Code::RegionUnreported => LeadingFinding::Unreported { count },
+        Code::DiskFull => LeadingFinding::DiskFull(store?),
+        Code::LowSpace => LeadingFinding::LowSpace(store?),
         Code::FewReplicas => {
             let (count, wanted) = row.voters?;
-            Trouble::FewReplicas { count, wanted, region: row.region }
+            LeadingFinding::FewReplicas { count, wanted, region: row.first_region }
         }
-        Code::StoreDown | Code::DeadPeer if view.headline.dead_peers > 0 => {
-            let count = view.headline.dead_peers;
+        Code::StoreDown | Code::DeadPeer if view.totals.dead_peers > 0 => {
+            let count = view.totals.dead_peers;
             match view.findings.get(Code::DeadPeer) {
-                Some(_) => Trouble::DeadMembers { count },
-                None => Trouble::StoppedMembers { count },
+                Some(_) => LeadingFinding::DeadMembers { count },
+                None => LeadingFinding::StoppedMembers { count },
             }
         }
-        Code::StoreDown => Trouble::OutOfService(store?),
-        Code::DownPeer | Code::SnapshotCanceled | Code::PendingPeer => Trouble::Behind { count },
-        Code::OfflineAtRisk | Code::StoreOffline => Trouble::Offline(store?),
-        Code::NetworkFault => Trouble::Cut,
+        Code::StoreDown => LeadingFinding::OutOfService(store?),
+        Code::DownPeer | Code::SnapshotCanceled | Code::PendingPeer => {
+            LeadingFinding::Behind { count }
+        }
+        Code::OfflineAtRisk | Code::StoreOffline => LeadingFinding::Offline(store?),
+        Code::NetworkFault => LeadingFinding::Cut,
         Code::StoreBlacklisted | Code::AddressLookup => {
-            let lookup = view.matrix.failing_lookup()?;
-            Trouble::Lookups { from: lookup.from, to: lookup.to }
+            let lookup = view.matrix.main_failing_lookup()?;
+            LeadingFinding::FailingLookups { from: lookup.from, to: lookup.to }
         }
         _ => return None,
     })
@@ -309,40 +320,43 @@ pub(super) fn dead_learners(view: &ClusterView) -> impl Iterator<Item = (&Region
         let dead = view.matrix.members(row).filter(|(cell, store)| {
             store.engine == Engine::TiFlash && !store.is_stopped() && cell.is_destroyed()
         });
-        dead.map(move |(_, store)| (&**row, store.store))
+        dead.map(move |(_, store)| (&**row, store.id))
     })
 }
 
 /// Classifies the state of `tables`, whose TiFlash replicas are not ready. `None` without tables.
-fn shortage<'a>(
+fn tiflash_shortage<'a>(
     view: &ClusterView,
-    mut tables: impl Iterator<Item = &'a TableRow> + Clone,
-) -> Option<Shortage> {
-    let tiflash_stores = usable(view, Engine::TiFlash);
+    mut tables: impl Iterator<Item = &'a TableView> + Clone,
+) -> Option<TiflashShortage> {
+    let tiflash_stores = usable_store_count(view, Engine::TiFlash);
     let fewest_wanted = tables.clone().map(|table| table.replica_count).min()?;
     Some(if tiflash_stores < fewest_wanted {
-        Shortage::FewStores { count: tiflash_stores, wanted: fewest_wanted }
-    } else if tables.clone().all(|table| is_coming(view, table)) {
-        Shortage::Coming
+        TiflashShortage::FewStores { count: tiflash_stores, wanted: fewest_wanted }
+    } else if tables.clone().all(|table| are_replicas_coming(view, table)) {
+        TiflashShortage::Coming
     } else if tables.all(|table| table.progress_bp > 0) {
-        Shortage::Partial
+        TiflashShortage::Partial
     } else {
-        Shortage::Missing
+        TiflashShortage::Missing
     })
 }
 
 /// Whether all of a table's missing TiFlash replicas are on their way: each Region that lacks one
 /// already has enough learners on running TiFlash stores, healthy or being set up by an operator.
-fn is_coming(view: &ClusterView, table: &TableRow) -> bool {
+fn are_replicas_coming(view: &ClusterView, table: &TableView) -> bool {
     let has_enough_learners = |row: &Rc<RegionRow>| {
         let has_operator = view.pd.operators.iter().any(|operator| operator.region == row.region);
         let learners = view.matrix.members(row).filter(|(cell, store)| {
-            let is_working = has_operator || cell.condition == Condition::Well;
+            let is_working = has_operator || cell.condition == PeerCondition::Well;
             store.engine == Engine::TiFlash && !store.is_stopped() && is_working
         });
         learners.count() as u64 >= table.replica_count
     };
-    let mut lacking_regions =
-        view.matrix.rows.iter().filter(|row| row.short && row.table_id == Some(table.id));
-    table.held.is_none() && lacking_regions.all(has_enough_learners)
+    let mut lacking_regions = view
+        .matrix
+        .rows
+        .iter()
+        .filter(|row| row.lacks_tiflash_replica && row.table_id == Some(table.id));
+    table.held_replica_count.is_none() && lacking_regions.all(has_enough_learners)
 }

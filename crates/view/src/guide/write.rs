@@ -4,12 +4,12 @@ use sim::region::PeerRole;
 use sim::{Cluster, Millis, RegionId};
 use text::text;
 
-use super::sentence::Sentence;
+use super::sentence::NarratorSentence;
 use crate::Lang;
 
 /// A write that a leader has appended to its log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Write {
+pub struct TrackedWrite {
     /// When the leader appended the entry.
     pub at: Millis,
     region: RegionId,
@@ -17,16 +17,21 @@ pub struct Write {
     index: u64,
 }
 
-impl Write {
+impl TrackedWrite {
     /// Tracks the last log entry of a Region's leader. Call this right after a write.
-    pub fn last(cluster: &Cluster, region: RegionId) -> Option<Write> {
+    pub fn from_last_entry(cluster: &Cluster, region: RegionId) -> Option<TrackedWrite> {
         let leader = cluster.leader_of(region)?;
-        Some(Write { at: cluster.now(), region, term: leader.term(), index: leader.last_index() })
+        Some(TrackedWrite {
+            at: cluster.now(),
+            region,
+            term: leader.term(),
+            index: leader.last_index(),
+        })
     }
 
     /// Says whether the write is only appended or already committed. `None` once the Region has no
     /// leader in the write's term, because a new leader may have replaced the entry.
-    pub fn sentence(&self, cluster: &Cluster, lang: Lang) -> Option<Sentence> {
+    pub fn sentence(&self, cluster: &Cluster, lang: Lang) -> Option<NarratorSentence> {
         let leader = cluster.leader_of(self.region).filter(|leader| leader.term() == self.term)?;
         let index = self.index;
         let text = if leader.commit_index() >= index {
@@ -36,6 +41,6 @@ impl Write {
         } else {
             text!(lang, "now-appended", index, store = leader.store())
         };
-        Some(Sentence { text, why: None })
+        Some(NarratorSentence { text, why: None })
     }
 }

@@ -1,63 +1,69 @@
 //! The Invariants tab: whether each invariant holds and, if not, where it is violated.
 
 use sim::Cluster;
-use sim::invariants::{self, Broken, Invariant, Kind};
+use sim::invariants::{self, Invariant, InvariantKind, Violation};
 
-use super::{Block, Tone, plain, toned};
+use super::{InspectorBlock, Tone, plain_cell, toned_cell};
 use crate::Lang;
 use crate::state::entity::EntityRef;
 use crate::why::Question;
 
-pub(super) fn blocks(cluster: &Cluster, lang: Lang) -> Vec<Block> {
-    let unmet = invariants::unmet(cluster);
-    let safety = of_kind(Kind::Safety, "inspect-safety", cluster.broken_invariants(), lang);
-    vec![safety, of_kind(Kind::Liveness, "inspect-liveness", &unmet, lang)]
+pub(super) fn blocks(cluster: &Cluster, lang: Lang) -> Vec<InspectorBlock> {
+    let unmet = invariants::liveness_violations(cluster);
+    let safety =
+        invariants_block(InvariantKind::Safety, "inspect-safety", cluster.violations(), lang);
+    vec![safety, invariants_block(InvariantKind::Liveness, "inspect-liveness", &unmet, lang)]
 }
 
 /// The block with a row for each invariant of one `kind`. A violated invariant shows its first
 /// violation, and the number of further ones.
-fn of_kind(kind: Kind, heading_key: &'static str, violations: &[Broken], lang: Lang) -> Block {
-    let mut block = Block::new(lang.text(heading_key));
+fn invariants_block(
+    kind: InvariantKind,
+    heading_key: &'static str,
+    violations: &[Violation],
+    lang: Lang,
+) -> InspectorBlock {
+    let mut block = InspectorBlock::new(lang.text(heading_key));
     // A safety violation is final, but a liveness condition may still come true.
     let (violated_key, violated_tone) = match kind {
-        Kind::Safety => ("inspect-broken", Tone::Bad),
-        Kind::Liveness => ("inspect-not-now", Tone::Busy),
+        InvariantKind::Safety => ("inspect-broken", Tone::Bad),
+        InvariantKind::Liveness => ("inspect-not-now", Tone::Busy),
     };
 
     for invariant in invariants::ALL.into_iter().filter(|invariant| invariant.kind() == kind) {
-        let label = lang.text(name(invariant));
+        let label = lang.text(name_key(invariant));
         let source = invariant.source();
         let mut matching = violations.iter().filter(|violation| violation.invariant == invariant);
         let Some(first) = matching.next() else {
             let text = format!("{} · {source}", lang.text("inspect-holds"));
-            block.fact(label, toned(text, Tone::Good));
+            block.add_fact(label, toned_cell(text, Tone::Good));
             continue;
         };
 
-        let mut text = format!("{}{}", lang.text(violated_key), place(first));
+        let mut text = format!("{}{}", lang.text(violated_key), location_suffix(first));
         let more = matching.count();
         if more > 0 {
             text.push_str(&format!(" (+{more})"));
         }
-        let row = block.fact(label, toned(format!("{text} · {source}"), violated_tone));
-        row.thing = witness(first);
+        let row = block.add_fact(label, toned_cell(format!("{text} · {source}"), violated_tone));
+        row.entity = violation_subject(first);
         row.why = question(first);
     }
     if block.rows.is_empty() {
-        block.fact("–", plain("–"));
+        block.add_fact("–", plain_cell("–"));
     }
     block
 }
 
 /// The Region and the store of a violation, as far as it names them: ` · Region 4 · store 1`.
-fn place(violation: &Broken) -> String {
+fn location_suffix(violation: &Violation) -> String {
     let region = violation.region.map(|region| format!(" · Region {region}"));
     let store = violation.store.map(|store| format!(" · store {store}"));
     [region, store].into_iter().flatten().collect()
 }
 
 /// The part of the cluster in which the violation occurred.
-fn witness(violation: &Broken) -> Option<EntityRef> {
+fn violation_subject(violation: &Violation) -> Option<EntityRef> {
     match (violation.region, violation.store) {
         (Some(region), Some(store)) => Some(EntityRef::Peer(region, store)),
         (Some(region), None) => Some(EntityRef::Region(region)),
@@ -68,10 +74,10 @@ fn witness(violation: &Broken) -> Option<EntityRef> {
 
 /// The *Why?* question for a violation. Only safety violations are recorded as events, so for a
 /// liveness violation the question is about the affected peer, Region or store.
-fn question(violation: &Broken) -> Option<Question> {
+fn question(violation: &Violation) -> Option<Question> {
     match violation.invariant.kind() {
-        Kind::Safety => Some(Question::Invariant(violation.invariant)),
-        Kind::Liveness => match (violation.region, violation.store) {
+        InvariantKind::Safety => Some(Question::Invariant(violation.invariant)),
+        InvariantKind::Liveness => match (violation.region, violation.store) {
             (Some(region), Some(store)) => Some(Question::Member(region, store)),
             (Some(region), None) => Some(Question::Repair(region)),
             (None, Some(store)) => Some(Question::Record(store)),
@@ -81,7 +87,7 @@ fn question(violation: &Broken) -> Option<Question> {
 }
 
 /// The text key of the invariant's name.
-fn name(invariant: Invariant) -> &'static str {
+fn name_key(invariant: Invariant) -> &'static str {
     match invariant {
         Invariant::OneLeaderPerTerm => "invariant-one-leader-per-term",
         Invariant::LeaderCompleteness => "invariant-leader-completeness",

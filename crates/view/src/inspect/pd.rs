@@ -5,67 +5,72 @@ use sim::pd::leader::PdState;
 use sim::region::{Peer, Region};
 use sim::{Cluster, RegionId};
 
-use super::store::{heartbeat, status};
-use super::{Block, Tone, list, plain, seconds, toned};
+use super::store::{heartbeat_cell, status_cell};
+use super::{InspectorBlock, Tone, comma_list, format_seconds, plain_cell, toned_cell};
 use crate::Lang;
-use crate::inspect::beliefs::letter;
+use crate::inspect::members_by_source::role_letter;
 use crate::state::entity::EntityRef;
 use crate::why::Question;
 use crate::words::phrases;
 
-pub(super) fn blocks(cluster: &Cluster, lang: Lang) -> Vec<Block> {
+pub(super) fn blocks(cluster: &Cluster, lang: Lang) -> Vec<InspectorBlock> {
     vec![
-        service(cluster, lang),
-        repairs(cluster, lang),
-        operators(cluster, lang),
-        cache(cluster, lang),
-        rules(cluster, lang),
-        stores(cluster, lang),
+        service_block(cluster, lang),
+        repairs_block(cluster, lang),
+        operators_block(cluster, lang),
+        cache_block(cluster, lang),
+        rules_block(cluster, lang),
+        stores_block(cluster, lang),
     ]
 }
 
 /// The block on PD itself: whether it serves, each member's state, and the main settings.
-fn service(cluster: &Cluster, lang: Lang) -> Block {
+fn service_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
     let pd = cluster.pd();
-    let mut block = Block::new(lang.text("inspect-service"));
-    let (state_key, tone) = match pd.presence() {
+    let mut block = InspectorBlock::new(lang.text("inspect-service"));
+    let (state_key, tone) = match pd.state() {
         PdState::Serving => ("inspect-serving", Tone::Good),
         PdState::Electing(_) | PdState::NoMajority => ("inspect-electing", Tone::Bad),
         PdState::Stopped => ("inspect-stopped", Tone::Bad),
         PdState::ClusterIdMismatch => ("inspect-cluster-id-mismatch", Tone::Bad),
     };
-    block.fact(lang.text("inspect-state"), toned(lang.text(state_key), tone)).ask(Question::Pd);
+    block
+        .add_fact(lang.text("inspect-state"), toned_cell(lang.text(state_key), tone))
+        .add_question(Question::Pd);
 
     for member in pd.members().all() {
         let state = if !pd.members().is_running(member) {
-            toned(lang.text("inspect-stopped"), Tone::Bad)
+            toned_cell(lang.text("inspect-stopped"), Tone::Bad)
         } else if pd.leader() == Some(member) {
-            toned("leader", Tone::Good)
+            toned_cell("leader", Tone::Good)
         } else {
-            plain("follower")
+            plain_cell("follower")
         };
-        block.fact(member.name(), state);
+        block.add_fact(member.name(), state);
     }
 
     let checkers = if pd.is_scheduling_halted() {
-        toned(lang.text("inspect-halted"), Tone::Busy)
+        toned_cell(lang.text("inspect-halted"), Tone::Busy)
     } else {
-        plain(lang.text("inspect-scheduling"))
+        plain_cell(lang.text("inspect-scheduling"))
     };
-    block.fact("checkers", checkers);
-    block.fact("max-replicas", plain(pd.max_replicas()));
-    block.fact("max-store-down-time", plain(text::roughly(pd.config().max_store_down_ms)));
+    block.add_fact("checkers", checkers);
+    block.add_fact("max-replicas", plain_cell(pd.max_replicas()));
+    block.add_fact(
+        "max-store-down-time",
+        plain_cell(text::rough_duration(pd.config().max_store_down_ms)),
+    );
     block
 }
 
 /// The block that lists the Regions on which PD's cache and the Region's leader disagree. The
 /// Regions on which they agree are only counted.
-fn cache(cluster: &Cluster, lang: Lang) -> Block {
+fn cache_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
     let columns = [lang.text("inspect-pd-has"), lang.text("inspect-leader-has")];
-    let mut block = Block::with_columns(lang.text("inspect-cache"), &columns);
+    let mut block = InspectorBlock::with_columns(lang.text("inspect-cache"), &columns);
     let cell = |region: Option<&std::sync::Arc<Region>>, leader_store| match region {
-        Some(region) => plain(members(region, leader_store)),
-        None => plain("–"),
+        Some(region) => plain_cell(region_summary(region, leader_store)),
+        None => plain_cell("–"),
     };
 
     let mut agreeing = 0;
@@ -82,11 +87,11 @@ fn cache(cluster: &Cluster, lang: Lang) -> Block {
         } else {
             let cells =
                 vec![cell(cached_region, cached_leader), cell(actual_region, actual_leader)];
-            block.row(id.to_string(), cells).of(EntityRef::Region(id));
+            block.add_row(id.to_string(), cells).link_to(EntityRef::Region(id));
         }
     }
 
-    let mut block = block.cut(lang);
+    let mut block = block.truncated(lang);
     let agreement = format!("{agreeing}: {}", lang.text("inspect-all-agree"));
     block.note = Some(match block.note {
         Some(omitted_rows) => format!("{omitted_rows} · {agreement}"),
@@ -97,17 +102,17 @@ fn cache(cluster: &Cluster, lang: Lang) -> Block {
 
 /// A Region in short, such as `3·12: 5V* 6V 502L`: its epoch, then each member's store and role,
 /// with a star for the leader.
-fn members(region: &Region, leader: Option<sim::StoreId>) -> String {
+fn region_summary(region: &Region, leader: Option<sim::StoreId>) -> String {
     let member = |peer: &Peer| {
         let star = if leader == Some(peer.store) { "*" } else { "" };
-        format!("{}{}{star}", peer.store, letter(peer.role))
+        format!("{}{}{star}", peer.store, role_letter(peer.role))
     };
     let members: Vec<String> = region.peers.iter().map(member).collect();
     format!("{}·{}: {}", region.epoch.version, region.epoch.conf_ver, members.join(" "))
 }
 
 /// The block of placement rules: what each requires, and how many of its Regions satisfy it.
-fn rules(cluster: &Cluster, lang: Lang) -> Block {
+fn rules_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
     let pd = cluster.pd();
     let rules = pd.rules();
 
@@ -124,23 +129,23 @@ fn rules(cluster: &Cluster, lang: Lang) -> Block {
     }
 
     let columns = [lang.text("inspect-wants"), lang.text("inspect-fits")];
-    let mut block = Block::with_columns(lang.text("inspect-rules"), &columns);
+    let mut block = InspectorBlock::with_columns(lang.text("inspect-rules"), &columns);
     for (rule, (satisfied, total)) in rules.iter().zip(counts) {
         let requirement = format!("{} {} · {}", rule.count, rule.role.name(), rule.engine().name());
         let tone = if satisfied == total { Tone::Good } else { Tone::Bad };
-        let cells = vec![plain(requirement), toned(format!("{satisfied}/{total}"), tone)];
-        let row = block.row(rule.id.clone(), cells);
+        let cells = vec![plain_cell(requirement), toned_cell(format!("{satisfied}/{total}"), tone)];
+        let row = block.add_row(rule.id.clone(), cells);
         if let Some(table) = rule.table {
-            row.of(EntityRef::Table(table)).ask(Question::Table(table));
+            row.link_to(EntityRef::Table(table)).add_question(Question::Table(table));
         }
     }
     block
 }
 
 /// The block of running operators: each one's current step, and its age against its timeout.
-fn operators(cluster: &Cluster, lang: Lang) -> Block {
+fn operators_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
     let columns = [lang.text("inspect-step"), lang.text("inspect-state")];
-    let mut block = Block::with_columns(lang.text("inspect-operators"), &columns);
+    let mut block = InspectorBlock::with_columns(lang.text("inspect-operators"), &columns);
     for operator in cluster.pd().operators() {
         let step_count = operator.steps.len();
         let step_number = step_count.min(operator.current_step + 1);
@@ -148,46 +153,51 @@ fn operators(cluster: &Cluster, lang: Lang) -> Block {
         let step = step.map_or_else(String::new, ToString::to_string);
         let progress = format!("{} {step_number}/{step_count}: {step}", operator.name.name());
 
-        let age = seconds(cluster.now().since(operator.created_at));
-        let timeout = seconds(operator.timeout_ms());
+        let age = format_seconds(cluster.now().since(operator.created_at));
+        let timeout = format_seconds(operator.timeout_ms());
         let region: RegionId = operator.region;
-        let cells = vec![plain(progress), plain(format!("{age} / {timeout}"))];
-        let row = block.row(region.to_string(), cells);
-        row.of(EntityRef::Region(region)).ask(Question::Operator(region));
+        let cells = vec![plain_cell(progress), plain_cell(format!("{age} / {timeout}"))];
+        let row = block.add_row(region.to_string(), cells);
+        row.link_to(EntityRef::Region(region)).add_question(Question::Operator(region));
     }
-    or_nothing(block.cut(lang), lang)
+    with_note_if_empty(block.truncated(lang), lang)
 }
 
 /// The block of peers that need a repair which PD cannot make, each with the reason.
-fn repairs(cluster: &Cluster, lang: Lang) -> Block {
-    let mut block =
-        Block::with_columns(lang.text("inspect-repairs"), &["peer", lang.text("inspect-reason")]);
+fn repairs_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
+    let mut block = InspectorBlock::with_columns(
+        lang.text("inspect-repairs"),
+        &["peer", lang.text("inspect-reason")],
+    );
     for region in cluster.region_ids() {
         for (peer, reason) in cluster.pd().blockages(region) {
-            let member = format!("{}{}", peer.store, letter(peer.role));
-            let cells = vec![plain(peer.id), toned(phrases::blocked(reason, lang), Tone::Bad)];
-            let row = block.row(format!("{region} · {member}"), cells);
-            row.of(EntityRef::Peer(region, peer.store)).ask(Question::Repair(region));
+            let member = format!("{}{}", peer.store, role_letter(peer.role));
+            let cells = vec![
+                plain_cell(peer.id),
+                toned_cell(phrases::describe_blocked_reason(reason, lang), Tone::Bad),
+            ];
+            let row = block.add_row(format!("{region} · {member}"), cells);
+            row.link_to(EntityRef::Peer(region, peer.store)).add_question(Question::Repair(region));
         }
     }
-    or_nothing(block.cut(lang), lang)
+    with_note_if_empty(block.truncated(lang), lang)
 }
 
 /// The block of PD's store records. A note lists the stores that PD has no record of.
-fn stores(cluster: &Cluster, lang: Lang) -> Block {
+fn stores_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
     let column_keys = ["inspect-state", "inspect-last-heartbeat", "inspect-regions"];
     let columns = column_keys.map(|key| lang.text(key));
-    let mut block = Block::with_columns(lang.text("inspect-stores"), &columns);
+    let mut block = InspectorBlock::with_columns(lang.text("inspect-stores"), &columns);
     for (id, record) in cluster.pd().stores() {
         let cells = vec![
-            status(record, cluster.now()),
-            heartbeat(record, cluster.now(), lang),
-            plain(cluster.pd().region_count_on(*id)),
+            status_cell(record, cluster.now()),
+            heartbeat_cell(record, cluster.now(), lang),
+            plain_cell(cluster.pd().region_count_on(*id)),
         ];
-        let row = block.row(format!("store {id}"), cells);
-        row.of(EntityRef::Store(*id)).ask(Question::Record(*id));
+        let row = block.add_row(format!("store {id}"), cells);
+        row.link_to(EntityRef::Store(*id)).add_question(Question::Record(*id));
     }
-    let mut block = block.cut(lang);
+    let mut block = block.truncated(lang);
 
     let unknown_to_pd: Vec<String> = cluster
         .stores()
@@ -196,13 +206,14 @@ fn stores(cluster: &Cluster, lang: Lang) -> Block {
         .map(|id| id.to_string())
         .collect();
     if !unknown_to_pd.is_empty() {
-        block.note = Some(format!("{}: {}", lang.text("inspect-no-record"), list(unknown_to_pd)));
+        block.note =
+            Some(format!("{}: {}", lang.text("inspect-no-record"), comma_list(unknown_to_pd)));
     }
     block
 }
 
 /// Gives a block without rows or a note the note that there is nothing to show.
-pub(super) fn or_nothing(mut block: Block, lang: Lang) -> Block {
+pub(super) fn with_note_if_empty(mut block: InspectorBlock, lang: Lang) -> InspectorBlock {
     if block.rows.is_empty() && block.note.is_none() {
         block.note = Some(lang.text("inspect-nothing").to_owned());
     }

@@ -8,63 +8,65 @@ use sim::pd::unsafe_recovery::StoreProgress;
 use tool_output::WallClock;
 use tool_output::answer;
 
-use super::{Block, Tone, list, plain, toned};
+use super::{InspectorBlock, Tone, comma_list, plain_cell, toned_cell};
 use crate::Lang;
 use crate::state::entity::EntityRef;
 use crate::why::Question;
 use crate::words::clock::Elapsed;
 use crate::words::phrases;
 
-pub(super) fn blocks(cluster: &Cluster, lang: Lang) -> Vec<Block> {
-    vec![stages(cluster, lang), plans(cluster, lang), shown(cluster)]
+pub(super) fn blocks(cluster: &Cluster, lang: Lang) -> Vec<InspectorBlock> {
+    vec![stages_block(cluster, lang), plans_block(cluster, lang), show_output_block(cluster)]
 }
 
 /// The block with the recovery's current stage, its history, the failed stores, and its error or
 /// deadline.
-fn stages(cluster: &Cluster, lang: Lang) -> Block {
+fn stages_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
     let recovery = cluster.pd().recovery();
     let stage = recovery.stage();
-    let mut block = Block::new(lang.text("inspect-stages"));
-    let row = block.fact(lang.text("inspect-state"), stage_cell(stage, lang));
+    let mut block = InspectorBlock::new(lang.text("inspect-stages"));
+    let row = block.add_fact(lang.text("inspect-state"), stage_cell(stage, lang));
     if stage != RecoveryStage::Idle {
-        row.ask(Question::Recovery);
+        row.add_question(Question::Recovery);
     }
 
     // The history has one row per displayed time, because the labels of a block must be unique.
     for output in recovery.show(cluster.now()) {
         let Some(time) = output.time else { continue };
-        let label = WallClock::at(time).time();
+        let label = WallClock::at(time).time_of_day();
         match block.rows.last_mut() {
             Some(row) if row.label == label => row.cells[0].text += &format!(" · {}", output.info),
             _ => {
-                block.fact(label, plain(output.info)).ask(Question::RecoveryAt(time));
+                block
+                    .add_fact(label, plain_cell(output.info))
+                    .add_question(Question::RecoveryAt(time));
             }
         }
     }
 
     let failed: Vec<String> = recovery.failed_stores().map(|id| id.to_string()).collect();
     if !failed.is_empty() {
-        block.fact("failed stores", plain(list(failed)));
+        block.add_fact("failed stores", plain_cell(comma_list(failed)));
     }
     if let Some(error) = recovery.error() {
-        block.fact(lang.text("inspect-error"), toned(error, Tone::Bad));
+        block.add_fact(lang.text("inspect-error"), toned_cell(error, Tone::Bad));
     }
     if stage.is_running() {
-        block.fact(lang.text("inspect-deadline"), plain(Elapsed(recovery.deadline())));
+        block.add_fact(lang.text("inspect-deadline"), plain_cell(Elapsed(recovery.deadline())));
     }
     block
 }
 
 /// The cell for a recovery stage. In English it has PD's name for the stage, and a description if
 /// that adds anything.
-fn stage_cell(stage: RecoveryStage, lang: Lang) -> super::Value {
+fn stage_cell(stage: RecoveryStage, lang: Lang) -> super::InspectorCell {
     let tone = match stage {
         RecoveryStage::Idle => Tone::Plain,
         RecoveryStage::Finished => Tone::Good,
         RecoveryStage::Failed => Tone::Bad,
         _ => Tone::Busy,
     };
-    let description = phrases::stage(stage, lang);
+    let description = phrases::stage_text(stage, lang);
     let text = if description.eq_ignore_ascii_case(stage.name()) {
         stage.name().to_owned()
     } else if lang == Lang::En {
@@ -72,14 +74,14 @@ fn stage_cell(stage: RecoveryStage, lang: Lang) -> super::Value {
     } else {
         description.to_owned()
     };
-    toned(text, tone)
+    toned_cell(text, tone)
 }
 
 /// The block with each store's plan in the current stage, and whether the store has reported back.
-fn plans(cluster: &Cluster, lang: Lang) -> Block {
+fn plans_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
     let recovery = cluster.pd().recovery();
     let columns = [lang.text("inspect-plan"), lang.text("inspect-report")];
-    let mut block = Block::with_columns(lang.text("inspect-plans"), &columns);
+    let mut block = InspectorBlock::with_columns(lang.text("inspect-plans"), &columns);
     if recovery.stage().is_running() {
         for (id, progress) in recovery.progress() {
             let (progress_key, tone) = match progress {
@@ -87,17 +89,17 @@ fn plans(cluster: &Cluster, lang: Lang) -> Block {
                 StoreProgress::Dispatched => ("inspect-sent", Tone::Busy),
                 StoreProgress::Reported => ("inspect-reported", Tone::Good),
             };
-            let plan = printed(recovery.plans().get(&id), lang);
-            let cells = vec![plain(plan), toned(lang.text(progress_key), tone)];
-            block.row(format!("store {id}"), cells).of(EntityRef::Store(id));
+            let plan = plan_summary(recovery.plans().get(&id), lang);
+            let cells = vec![plain_cell(plan), toned_cell(lang.text(progress_key), tone)];
+            block.add_row(format!("store {id}"), cells).link_to(EntityRef::Store(id));
         }
     }
-    super::pd::or_nothing(block, lang)
+    super::pd::with_note_if_empty(block, lang)
 }
 
 /// Summarizes a store's plan as each operation with the number and the IDs of its Regions, such as
 /// `force leader 3: 10, 20, 30`. Without a plan, the store only has to report.
-fn printed(plan: Option<&RecoveryPlan>, lang: Lang) -> String {
+fn plan_summary(plan: Option<&RecoveryPlan>, lang: Lang) -> String {
     let Some(plan) = plan else { return lang.text("inspect-only-report").to_owned() };
     let mut parts = Vec::new();
     let mut add_part = |operation_key: &'static str, regions: Vec<String>| {
@@ -106,7 +108,7 @@ fn printed(plan: Option<&RecoveryPlan>, lang: Lang) -> String {
                 "{} {}: {}",
                 lang.text(operation_key),
                 regions.len(),
-                list(regions)
+                comma_list(regions)
             ));
         }
     };
@@ -124,11 +126,11 @@ fn printed(plan: Option<&RecoveryPlan>, lang: Lang) -> String {
 }
 
 /// The block with the output of pd-ctl's `show` command, or with its error.
-fn shown(cluster: &Cluster) -> Block {
+fn show_output_block(cluster: &Cluster) -> InspectorBlock {
     let code = match answer::recovery(cluster) {
         Ok(json) => json,
         Err(refusal) => refusal,
     };
     let heading = "pd-ctl unsafe remove-failed-stores show";
-    Block { code: Some(code), ..Block::new(heading) }
+    InspectorBlock { tool_output: Some(code), ..InspectorBlock::new(heading) }
 }

@@ -34,7 +34,7 @@ impl Tab {
     ];
 
     /// The text key of the tab's title.
-    pub fn key(self) -> &'static str {
+    pub fn title_key(self) -> &'static str {
         match self {
             Tab::Story => "tab-story",
             Tab::Region => "tab-region",
@@ -49,7 +49,7 @@ impl Tab {
     }
 
     /// The tab that shows a part of the cluster.
-    pub fn of(entity: EntityRef) -> Tab {
+    pub fn for_entity(entity: EntityRef) -> Tab {
         match entity {
             EntityRef::Region(_) | EntityRef::Peer(..) => Tab::Region,
             EntityRef::Store(_) => Tab::Store,

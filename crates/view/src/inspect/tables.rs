@@ -1,7 +1,7 @@
 //! The Tables tab: the TiFlash replicas of all tables as TiDB shows them, and for one table its
 //! replicas by Region and by store, its placement rule, and its health.
 
-use diagnosis::words::issue_words;
+use diagnosis::words::issue_text;
 use sim::sorted::SortedMap;
 
 use sim::region::{Key, PeerRole};
@@ -10,7 +10,7 @@ use sim::tidb::Table;
 use sim::{Cluster, RegionId, StoreId, TableId};
 use text::text;
 
-use super::{Block, Tone, list, plain, toned};
+use super::{InspectorBlock, Tone, comma_list, plain_cell, toned_cell};
 use crate::Lang;
 use crate::state::entity::EntityRef;
 use crate::why::Question;
@@ -19,37 +19,39 @@ use crate::why::Question;
 const FULL_PROGRESS_BP: u64 = 10_000;
 
 /// The tab's blocks: the overview, then the details of the `focus` table or else of the first one.
-pub(super) fn blocks(cluster: &Cluster, focus: Option<TableId>, lang: Lang) -> Vec<Block> {
-    let mut blocks = vec![overview(cluster, lang)];
+pub(super) fn blocks(cluster: &Cluster, focus: Option<TableId>, lang: Lang) -> Vec<InspectorBlock> {
+    let mut blocks = vec![overview_block(cluster, lang)];
     let table = cluster.tidb().tables().find(|table| focus == Some(table.id));
     let Some(table) = table.or_else(|| cluster.tidb().tables().next()) else { return blocks };
 
-    let learners = by_region(cluster, table);
-    blocks.push(regions(table, &learners, lang));
-    blocks.push(stores(cluster, table, &learners, lang));
-    blocks.push(rule(cluster, table, lang));
-    blocks.push(health(cluster, table, lang));
+    let learners = learners_by_region(cluster, table);
+    blocks.push(regions_block(table, &learners, lang));
+    blocks.push(stores_block(cluster, table, &learners, lang));
+    blocks.push(rule_block(cluster, table, lang));
+    blocks.push(health_block(cluster, table, lang));
     blocks
 }
 
 /// The block that mirrors `information_schema.tiflash_replica`, with an extra column for the number
 /// of Regions that lack a replica.
-fn overview(cluster: &Cluster, lang: Lang) -> Block {
+fn overview_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
     // The zero-width space lets the long title wrap.
     let columns = ["REPLICA_\u{200b}COUNT", "AVAILABLE", "PROGRESS", lang.text("inspect-missing")];
-    let mut block = Block::with_columns("information_schema.tiflash_replica", &columns);
+    let mut block = InspectorBlock::with_columns("information_schema.tiflash_replica", &columns);
     for table in cluster.tidb().tables() {
         // `held` is a new replica count that waits for the table's health check to pass.
         let progress_bp = table.progress_bp;
-        let is_ready = table.available && progress_bp >= FULL_PROGRESS_BP && table.held.is_none();
-        let wants_replicas = table.replica_count > 0 || table.held.is_some();
+        let is_ready = table.available
+            && progress_bp >= FULL_PROGRESS_BP
+            && table.held_replica_count.is_none();
+        let wants_replicas = table.replica_count > 0 || table.held_replica_count.is_some();
         let tone = match (wants_replicas, is_ready) {
             (false, _) => Tone::Plain,
             (true, true) => Tone::Good,
             (true, false) => Tone::Bad,
         };
 
-        let count = match table.held {
+        let count = match table.held_replica_count {
             Some(held) => {
                 format!("{} → {held} {}", table.replica_count, lang.text("inspect-held-back"))
             }
@@ -58,14 +60,14 @@ fn overview(cluster: &Cluster, lang: Lang) -> Block {
         let hundredths = progress_bp % FULL_PROGRESS_BP / 100;
         let progress = format!("{}.{hundredths:02}", progress_bp / FULL_PROGRESS_BP);
         let cells = vec![
-            plain(count),
-            toned(u8::from(table.available), tone),
-            plain(progress),
-            plain(table.missing.len()),
+            plain_cell(count),
+            toned_cell(u8::from(table.available), tone),
+            plain_cell(progress),
+            plain_cell(table.missing_regions.len()),
         ];
-        let row = block.row(&table.name, cells).of(EntityRef::Table(table.id));
+        let row = block.add_row(&table.name, cells).link_to(EntityRef::Table(table.id));
         if tone == Tone::Bad {
-            row.ask(Question::Table(table.id));
+            row.add_question(Question::Table(table.id));
         }
     }
     block
@@ -82,7 +84,7 @@ struct ListedLearner {
 type LearnersByRegion = SortedMap<RegionId, Vec<ListedLearner>>;
 
 /// The learners of each Region that overlaps the table's rows.
-fn by_region(cluster: &Cluster, table: &Table) -> LearnersByRegion {
+fn learners_by_region(cluster: &Cluster, table: &Table) -> LearnersByRegion {
     let start = Key::record_prefix(table.id);
     let end = Key::table_prefix(TableId(table.id.0 + 1));
     let mut by_region = SortedMap::new();
@@ -104,9 +106,9 @@ fn by_region(cluster: &Cluster, table: &Table) -> LearnersByRegion {
 
 /// The block with a row for each of a table's Regions: the stores of its learners, and whether TiDB
 /// counts it as lacking a TiFlash replica.
-fn regions(table: &Table, by_region: &LearnersByRegion, lang: Lang) -> Block {
+fn regions_block(table: &Table, by_region: &LearnersByRegion, lang: Lang) -> InspectorBlock {
     let heading = format!("{} · {}", lang.text("inspect-by-region"), table.name);
-    let mut block = Block::with_columns(heading, &[lang.text("inspect-on"), "TiDB"]);
+    let mut block = InspectorBlock::with_columns(heading, &[lang.text("inspect-on"), "TiDB"]);
     for (id, learners) in by_region {
         let first_dead = learners.iter().find(|learner| learner.is_dead);
         let stores = learners.iter().map(|ListedLearner { store, is_dead }| {
@@ -114,31 +116,36 @@ fn regions(table: &Table, by_region: &LearnersByRegion, lang: Lang) -> Block {
         });
         let stores_tone = if first_dead.is_some() { Tone::Bad } else { Tone::Plain };
 
-        let lacks_replica = table.missing.contains(id);
+        let lacks_replica = table.missing_regions.contains(id);
         let in_tidb = if lacks_replica {
-            toned(lang.text("inspect-missing"), Tone::Bad)
+            toned_cell(lang.text("inspect-missing"), Tone::Bad)
         } else if table.replica_count > 0 {
-            toned("", Tone::Good)
+            toned_cell("", Tone::Good)
         } else {
-            plain("–")
+            plain_cell("–")
         };
 
-        let cells = vec![toned(list(stores), stores_tone), in_tidb];
-        let row = block.row(id.to_string(), cells).of(EntityRef::Region(*id));
+        let cells = vec![toned_cell(comma_list(stores), stores_tone), in_tidb];
+        let row = block.add_row(id.to_string(), cells).link_to(EntityRef::Region(*id));
         if let Some(dead) = first_dead {
-            row.ask(Question::Member(*id, dead.store));
+            row.add_question(Question::Member(*id, dead.store));
         } else if lacks_replica {
-            row.ask(Question::Repair(*id));
+            row.add_question(Question::Repair(*id));
         }
     }
-    super::pd::or_nothing(block.cut(lang), lang)
+    super::pd::with_note_if_empty(block.truncated(lang), lang)
 }
 
 /// The block with a row for each TiFlash store: how many of the table's Regions have a live learner
 /// there, and how many a dead one.
-fn stores(cluster: &Cluster, table: &Table, by_region: &LearnersByRegion, lang: Lang) -> Block {
+fn stores_block(
+    cluster: &Cluster,
+    table: &Table,
+    by_region: &LearnersByRegion,
+    lang: Lang,
+) -> InspectorBlock {
     let heading = format!("{} · {}", lang.text("inspect-by-store"), table.name);
-    let mut block = Block::new(heading);
+    let mut block = InspectorBlock::new(heading);
     let tiflash_stores = cluster.stores().filter(|store| store.meta().engine == Engine::TiFlash);
     for id in tiflash_stores.map(|store| store.id()) {
         let regions_with = |learner: ListedLearner| {
@@ -149,28 +156,28 @@ fn stores(cluster: &Cluster, table: &Table, by_region: &LearnersByRegion, lang: 
 
         let share = format!("{live}/{}", by_region.len());
         let value = if dead == 0 {
-            plain(share)
+            plain_cell(share)
         } else {
             let dead_peers = text!(lang, "headline-dead-peers", count = dead);
-            toned(format!("{share} · {dead_peers}"), Tone::Bad)
+            toned_cell(format!("{share} · {dead_peers}"), Tone::Bad)
         };
-        block.fact(format!("store {id}"), value).of(EntityRef::Store(id));
+        block.add_fact(format!("store {id}"), value).link_to(EntityRef::Store(id));
     }
-    super::pd::or_nothing(block, lang)
+    super::pd::with_note_if_empty(block, lang)
 }
 
 /// The block with PD's placement rule for the table's TiFlash replicas.
-fn rule(cluster: &Cluster, table: &Table, lang: Lang) -> Block {
-    let mut block = Block::new(lang.text("inspect-rule"));
+fn rule_block(cluster: &Cluster, table: &Table, lang: Lang) -> InspectorBlock {
+    let mut block = InspectorBlock::new(lang.text("inspect-rule"));
     match cluster.pd().tiflash_rule(table.id) {
         Some(rule) => {
             let id = format!("{}/{}", rule.group.id, rule.id);
-            block.fact("id", plain(id)).ask(Question::Rule(table.id));
+            block.add_fact("id", plain_cell(id)).add_question(Question::Rule(table.id));
             let requirement = format!("{} {}", rule.count, rule.role.name());
-            block.fact(lang.text("inspect-wants"), plain(requirement));
-            block.fact("engine", plain(rule.engine().name()));
-            block.fact(lang.text("inspect-start-key"), plain(&rule.start));
-            block.fact(lang.text("inspect-end-key"), plain(&rule.end));
+            block.add_fact(lang.text("inspect-wants"), plain_cell(requirement));
+            block.add_fact("engine", plain_cell(rule.engine().name()));
+            block.add_fact(lang.text("inspect-start-key"), plain_cell(&rule.start));
+            block.add_fact(lang.text("inspect-end-key"), plain_cell(&rule.end));
         }
         None => block.note = Some(lang.text("inspect-no-rule").to_owned()),
     }
@@ -178,17 +185,17 @@ fn rule(cluster: &Cluster, table: &Table, lang: Lang) -> Block {
 }
 
 /// The block with a numbered row for each health issue of the table.
-fn health(cluster: &Cluster, table: &Table, lang: Lang) -> Block {
-    let mut block = Block::new(lang.text("inspect-precheck"));
+fn health_block(cluster: &Cluster, table: &Table, lang: Lang) -> InspectorBlock {
+    let mut block = InspectorBlock::new(lang.text("inspect-precheck"));
     for issue in cluster.health(&table.name).unwrap_or_default() {
         let label = format!("{}", block.rows.len() + 1);
-        let row = block.fact(label, toned(issue_words(&issue, lang), Tone::Bad));
+        let row = block.add_fact(label, toned_cell(issue_text(&issue, lang), Tone::Bad));
         match (issue.region(), issue.store()) {
-            (Some(region), Some(store)) => row.of(EntityRef::Peer(region, store)),
-            (Some(region), None) => row.of(EntityRef::Region(region)),
-            (None, Some(store)) => row.of(EntityRef::Store(store)),
+            (Some(region), Some(store)) => row.link_to(EntityRef::Peer(region, store)),
+            (Some(region), None) => row.link_to(EntityRef::Region(region)),
+            (None, Some(store)) => row.link_to(EntityRef::Store(store)),
             (None, None) => row,
         };
     }
-    super::pd::or_nothing(block.cut(lang), lang)
+    super::pd::with_note_if_empty(block.truncated(lang), lang)
 }

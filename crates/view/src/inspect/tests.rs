@@ -5,8 +5,8 @@ use tool_output::test_clusters;
 
 use super::*;
 
-fn focus() -> Focus {
-    Focus { region: Some(RegionId(20)), store: Some(StoreId(4)), table: Some(TableId(45)) }
+fn focus() -> InspectorFocus {
+    InspectorFocus { region: Some(RegionId(20)), store: Some(StoreId(4)), table: Some(TableId(45)) }
 }
 
 /// Store 4 stopped an hour ago.
@@ -17,17 +17,17 @@ fn hour_later() -> Cluster {
 }
 
 /// The cells of a row, as text; the label's block is looked for in all blocks.
-fn printed(blocks: &[Block], heading: &str, label: &str) -> String {
+fn printed(blocks: &[InspectorBlock], heading: &str, label: &str) -> String {
     let block = blocks.iter().find(|block| block.heading.starts_with(heading));
     let block = block.unwrap_or_else(|| panic!("no block {heading}"));
     let row = block.rows.iter().find(|row| row.label == label);
     let row = row.unwrap_or_else(|| panic!("no row {label} in {:?}", block.rows));
     let cells: Vec<String> =
-        row.cells.iter().map(|cell| format!("{}{}", cell.tone.sign(), cell.text)).collect();
+        row.cells.iter().map(|cell| format!("{}{}", cell.tone.symbol(), cell.text)).collect();
     cells.join(" | ")
 }
 
-fn of(tab: Tab, cluster: &Cluster) -> Vec<Block> {
+fn of(tab: Tab, cluster: &Cluster) -> Vec<InspectorBlock> {
     inspect(tab, cluster, focus(), Lang::En)
 }
 
@@ -101,7 +101,8 @@ fn a_lost_learner_shows_wherever_it_is_missed() {
 fn what_is_asked_about_a_row_is_answered_by_what_happened() {
     let cluster = hour_later();
     for tab in [Tab::Region, Tab::Store, Tab::Pd, Tab::Tables] {
-        let rows: Vec<Row> = of(tab, &cluster).into_iter().flat_map(|block| block.rows).collect();
+        let rows: Vec<InspectorRow> =
+            of(tab, &cluster).into_iter().flat_map(|block| block.rows).collect();
         let asked: Vec<Question> = rows
             .iter()
             .filter(|row| row.cells.iter().any(|cell| cell.tone == Tone::Bad))
@@ -119,7 +120,7 @@ fn a_recovery_is_shown_stage_by_stage_with_each_stores_plan() {
     let blocks = of(Tab::Recovery, &test_clusters::tombstones());
     assert!(printed(&blocks, "Stages", "state").starts_with("…CollectReport"));
     assert_eq!(printed(&blocks, "Plans", "store 1"), "report only | not sent");
-    let shown = blocks.last().and_then(|block| block.code.as_deref()).unwrap_or_default();
+    let shown = blocks.last().and_then(|block| block.tool_output.as_deref()).unwrap_or_default();
     assert!(shown.contains("Unsafe recovery enters collect report stage"), "{shown}");
     let blocks = of(Tab::Recovery, &test_clusters::healthy());
     assert!(printed(&blocks, "Stages", "state").starts_with("Idle"));

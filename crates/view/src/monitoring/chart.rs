@@ -3,10 +3,10 @@
 use std::cmp::Reverse;
 use std::fmt::Write as _;
 
-use sim::monitor::Reading;
-use sim::sorted::Order;
+use sim::monitor::AlertValue;
+use sim::sorted::StableSort;
 use text::text;
-use tool_output::alerts::with_unit;
+use tool_output::alerts::format_alert_value;
 
 use super::Window;
 use crate::Lang;
@@ -16,7 +16,7 @@ pub const WIDTH: u64 = 480;
 /// The height of a chart's drawing.
 pub const HEIGHT: u64 = 100;
 /// The number of line styles, and so the most lines in a chart: no two lines may look alike.
-const STYLES: usize = 8;
+const MAX_LINES: usize = 8;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Chart {
@@ -27,18 +27,18 @@ pub struct Chart {
     /// The value at its upper edge. The lower edge is 0.
     pub top: String,
     /// Its lines, in the order of the legend.
-    pub lines: Vec<Line>,
+    pub lines: Vec<ChartLine>,
     /// An addition to the legend: that there are no data, or how many lines are left out.
     pub note: Option<String>,
     /// The text alternative, for screen readers.
-    pub alternative: String,
+    pub alt_text: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Line {
+pub struct ChartLine {
     pub label: String,
     /// The line's last value, or a dash if the last sample has none.
-    pub now: String,
+    pub last_value: String,
     /// An SVG path within [`WIDTH`] and [`HEIGHT`], with gaps where samples have no value.
     pub path: String,
     /// The index of the line's color and dash pattern, below `MAX_LINES`.
@@ -71,25 +71,26 @@ impl Series {
     }
 
     fn is_shown(&self) -> bool {
-        self.highest().is_some_and(|highest| 0 < highest || !self.hides_zero)
+        self.highest().is_some_and(|highest| highest > 0 || !self.hides_zero)
     }
 }
 
 /// A chart's data, before its layout.
-pub(super) struct Panel {
+pub(super) struct ChartData {
     pub(super) title: &'static str,
     /// The key of [`Chart::meaning`].
     pub(super) meaning: &'static str,
-    pub(super) unit: fn(u64) -> Reading,
+    pub(super) unit: fn(u64) -> AlertValue,
     pub(super) series: Vec<Series>,
 }
 
-impl Panel {
+impl ChartData {
     /// Lays out the chart: scales its lines, and writes its legend and its text alternative.
-    pub(super) fn draw(self, window: &Window, lang: Lang) -> Chart {
-        let format_value =
-            |value: Option<u64>| value.map_or("–".into(), |value| with_unit((self.unit)(value)));
-        let (shown, left_out) = self.shown();
+    pub(super) fn lay_out(self, window: &Window, lang: Lang) -> Chart {
+        let format_value = |value: Option<u64>| {
+            value.map_or("–".into(), |value| format_alert_value((self.unit)(value)))
+        };
+        let (shown, left_out) = self.select_series();
         let highest_value = shown.iter().filter_map(|(_, series)| series.highest()).max();
         let top = round_up(highest_value.unwrap_or(0));
 
@@ -101,7 +102,12 @@ impl Panel {
             let lowest = format_value(series.lowest());
             let highest = format_value(series.highest());
             sentences.push(text!(lang, "chart-line", label, now, lowest, highest));
-            lines.push(Line { label, now, path: path(window, series, top), style });
+            lines.push(ChartLine {
+                label,
+                last_value: now,
+                path: svg_path(window, series, top),
+                style,
+            });
         }
 
         // A metric that nobody exports must not look like a count of 0.
@@ -109,7 +115,7 @@ impl Panel {
             Some(lang.text("chart-no-data").to_owned())
         } else if lines.is_empty() {
             Some(lang.text("chart-all-zero").to_owned())
-        } else if 0 < left_out {
+        } else if left_out > 0 {
             Some(text!(lang, "monitoring-more", more = left_out))
         } else {
             None
@@ -122,16 +128,16 @@ impl Panel {
             top: format_value(Some(top)),
             lines,
             note,
-            alternative: format!("{}: {}", self.title, sentences.join("; ")),
+            alt_text: format!("{}: {}", self.title, sentences.join("; ")),
         }
     }
 
     /// Selects the series that get a line. Returns each with the index of its style, and the number
     /// of series that were left out for lack of styles.
-    fn shown(&self) -> (Vec<(usize, &Series)>, usize) {
+    fn select_series(&self) -> (Vec<(usize, &Series)>, usize) {
         let mut shown: Vec<(usize, &Series)> =
             self.series.iter().enumerate().filter(|(_, series)| series.is_shown()).collect();
-        if self.series.len() <= STYLES {
+        if self.series.len() <= MAX_LINES {
             return (shown, 0);
         }
 
@@ -141,10 +147,10 @@ impl Panel {
         let largest_deviation = |series: &Series| {
             series.values.iter().flatten().map(|value| value.abs_diff(average)).max()
         };
-        shown.order_by_cached_key(|(_, series)| Reverse(largest_deviation(series)));
+        shown.stable_sort_by_cached_key(|(_, series)| Reverse(largest_deviation(series)));
 
-        let left_out = shown.len().saturating_sub(STYLES);
-        let selected = shown.into_iter().map(|(_, series)| series).take(STYLES);
+        let left_out = shown.len().saturating_sub(MAX_LINES);
+        let selected = shown.into_iter().map(|(_, series)| series).take(MAX_LINES);
         (selected.enumerate().collect(), left_out)
     }
 }
@@ -158,7 +164,7 @@ fn round_up(highest: u64) -> u64 {
 
 /// The SVG path through a series' values, in a chart whose upper edge has the value `top`. A single
 /// value between two gaps is drawn as a dot.
-fn path(window: &Window, series: &Series, top: u64) -> String {
+fn svg_path(window: &Window, series: &Series, top: u64) -> String {
     let (from, to) = window.span();
     let mut path = String::new();
     let mut is_in_gap = true;

@@ -9,7 +9,7 @@ mod chart;
 use std::sync::Arc;
 
 use sim::ids::{HOUR, MINUTE};
-use sim::monitor::{Abnormal, Reading, Sample, Timing};
+use sim::monitor::{AbnormalStore, AlertValue, DurationMetric, Sample};
 use sim::pd::region_check::RegionCheck;
 use sim::sorted::SortedSet;
 use sim::{Cluster, Millis, StoreId};
@@ -17,12 +17,12 @@ use tool_output::WallClock;
 use tool_output::alerts::Alerts;
 
 use crate::Lang;
-pub use chart::{Chart, HEIGHT, Line, WIDTH};
-use chart::{Panel, Series};
+pub use chart::{Chart, ChartLine, HEIGHT, WIDTH};
+use chart::{ChartData, Series};
 
 /// The time span of the charts starts at this minimum, and grows with the run up to the maximum.
-const SHORTEST_MS: u64 = 5 * MINUTE;
-const LONGEST_MS: u64 = HOUR;
+const MIN_SPAN_MS: u64 = 5 * MINUTE;
+const MAX_SPAN_MS: u64 = HOUR;
 
 /// The checks of "Region health" that indicate a problem. Learners and empty Regions are normal.
 const REGION_CHECKS: [RegionCheck; 5] = [
@@ -46,20 +46,20 @@ pub struct Dashboard {
     /// The alerts at the last sample.
     pub alerts: Alerts,
     /// Store states, Region health and leaders, from PD.
-    pub of_pd: [Chart; 3],
+    pub pd_charts: [Chart; 3],
     /// The latency of writes on each store.
     pub latency: Chart,
     /// The errors that clients get, which are drawn below the latency.
     pub errors: Chart,
     /// The wall clock at the left and at the right edge of each chart.
-    pub edges: [String; 2],
+    pub edge_times: [String; 2],
 }
 
 impl Window {
     /// The samples of the hour before `moment`, which may be the present or lie in the past.
     pub fn until(cluster: &Cluster, moment: Millis) -> Window {
         let earlier = cluster.monitor().samples().rev().skip_while(|sample| sample.at >= moment);
-        let recent = earlier.take_while(|sample| moment.since(sample.at) <= LONGEST_MS);
+        let recent = earlier.take_while(|sample| moment.since(sample.at) <= MAX_SPAN_MS);
         let mut samples: Vec<Arc<Sample>> = recent.cloned().collect();
         samples.reverse();
         Window { samples }
@@ -68,27 +68,34 @@ impl Window {
     /// Builds the alerts and lays out the charts for the window's samples.
     pub fn dashboard(&self, lang: Lang) -> Dashboard {
         // A chart has Grafana's title, the text key of its explanation, a unit, and its series.
-        let draw =
-            |title, meaning, unit, series| Panel { title, meaning, unit, series }.draw(self, lang);
+        let draw = |title, meaning, unit, series| {
+            ChartData { title, meaning, unit, series }.lay_out(self, lang)
+        };
         let (from, to) = self.span();
         let stores = self.stores();
         let last_sample = self.samples.last();
 
         Dashboard {
-            alerts: Alerts::of(last_sample.map(|sample| sample.alerts.as_slice()), lang),
-            of_pd: [
-                draw("Abnormal stores", "chart-stores", Reading::Count, self.abnormal_stores()),
-                draw("Region health", "chart-regions", Reading::Count, self.region_health()),
-                draw("Store leader count", "chart-leaders", Reading::Count, self.leaders(&stores)),
+            alerts: Alerts::new(last_sample.map(|sample| sample.alerts.as_slice()), lang),
+            pd_charts: [
+                draw("Abnormal stores", "chart-stores", AlertValue::Count, self.abnormal_stores()),
+                draw("Region health", "chart-regions", AlertValue::Count, self.region_health()),
+                draw(
+                    "Store leader count",
+                    "chart-leaders",
+                    AlertValue::Count,
+                    self.leaders(&stores),
+                ),
             ],
             latency: draw(
                 "Storage async write duration",
                 "chart-latency",
-                Reading::Duration,
+                AlertValue::Duration,
                 self.latencies(&stores),
             ),
-            errors: draw("Failed Query OPM", "chart-errors", Reading::Count, self.errors()),
-            edges: [from, to].map(|edge| WallClock::at(edge).time()[.."hh:mm".len()].to_owned()),
+            errors: draw("Failed Query OPM", "chart-errors", AlertValue::Count, self.errors()),
+            edge_times: [from, to]
+                .map(|edge| WallClock::at(edge).time_of_day()[.."hh:mm".len()].to_owned()),
         }
     }
 
@@ -96,7 +103,7 @@ impl Window {
     fn span(&self) -> (Millis, Millis) {
         let from = self.samples.first().map_or(Millis::ZERO, |sample| sample.at);
         let last = self.samples.last().map_or(from, |sample| sample.at);
-        (from, last.max(from.after(SHORTEST_MS)))
+        (from, last.max(from.after(MIN_SPAN_MS)))
     }
 
     /// A series with the `value` of each sample. `None` leaves a gap in the line.
@@ -113,7 +120,7 @@ impl Window {
             stores.extend(pd_gauges.leaders.keys().copied());
         }
         for timing in self.samples.iter().flat_map(|sample| sample.percentiles.keys()) {
-            if let Timing::Write(store) = timing {
+            if let DurationMetric::Write(store) = timing {
                 stores.insert(*store);
             }
         }
@@ -125,17 +132,17 @@ impl Window {
         let series_for = |kind| {
             // The spelling is that of Grafana's legend.
             let label = match kind {
-                Abnormal::Disconnected => "Disconnect",
-                Abnormal::Unhealthy => "Unhealth",
-                Abnormal::Down => "Down",
-                Abnormal::LowSpace => "LowSpace",
-                Abnormal::Slow => "Slow",
-                Abnormal::Offline => "Offline",
-                Abnormal::Tombstone => "Tombstone",
+                AbnormalStore::Disconnected => "Disconnect",
+                AbnormalStore::Unhealthy => "Unhealth",
+                AbnormalStore::Down => "Down",
+                AbnormalStore::LowSpace => "LowSpace",
+                AbnormalStore::Slow => "Slow",
+                AbnormalStore::Offline => "Offline",
+                AbnormalStore::Tombstone => "Tombstone",
             };
             self.series(label.to_owned(), |sample| Some(sample.pd.as_ref()?.stores(kind)))
         };
-        Abnormal::ALL.into_iter().map(series_for).map(Series::hiding_zero).collect()
+        AbnormalStore::ALL.into_iter().map(series_for).map(Series::hiding_zero).collect()
     }
 
     /// A series for each of PD's Region checks, with the number of Regions that it finds.
@@ -159,7 +166,8 @@ impl Window {
     /// A series for each store, with its write latency.
     fn latencies(&self, stores: &SortedSet<StoreId>) -> Vec<Series> {
         let series_for = |store: &StoreId| {
-            let ms = |sample: &Sample| sample.percentiles.get(&Timing::Write(*store)).copied();
+            let ms =
+                |sample: &Sample| sample.percentiles.get(&DurationMetric::Write(*store)).copied();
             self.series(format!("store {store}"), ms)
         };
         stores.iter().map(series_for).collect()

@@ -6,15 +6,17 @@ use std::cmp::Reverse;
 use sim::StoreId;
 use sim::ids::SECOND;
 use sim::message::GetStoreError;
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 use sim::store::StoreStatus;
 use tool_output::log::{LOOKUP_ERROR, LOOKUP_WARNING, Level};
 
 use super::Column;
-use super::columns::running;
+use super::columns::running_store_column;
 use crate::ClusterView;
-use crate::scene::{Layer, Scene, Subject};
-use crate::state::cluster_view::{AskState, FailedResolves, Link, ResolverLine, Standing};
+use crate::scene::{Layer, Scene, SceneSubject};
+use crate::state::cluster_view::{
+    ConnectionState, FailedLookups, LookupState, ResolverTarget, StatusInPd,
+};
 
 /// A successful lookup is shown for this many simulated milliseconds.
 const ANSWER_SHOWN_MS: u64 = 45 * SECOND;
@@ -49,40 +51,47 @@ pub enum CacheState {
     /// The other store has a new address by now, or is gone.
     Stale,
     /// The connection is up, or none is needed. An expired address is not looked up then.
-    Settled,
+    Healthy,
 }
 
 impl CacheEntry {
     /// The entries on the card of `stores`, one for each target, problems first. A card of several
     /// stores omits the healthy entries.
-    pub(super) fn all(view: &ClusterView, stores: &[StoreId]) -> Vec<CacheEntry> {
+    pub(super) fn for_stores(view: &ClusterView, stores: &[StoreId]) -> Vec<CacheEntry> {
         let mut entries: Vec<CacheEntry> = Vec::new();
         for resolver in view.resolvers.iter().filter(|resolver| stores.contains(&resolver.store)) {
-            let is_shown = |target: &&ResolverLine| {
-                stores.len() == 1 || state(resolver.store, target, view) != CacheState::Settled
+            let is_shown = |target: &&ResolverTarget| {
+                stores.len() == 1
+                    || cache_state(resolver.store, target, view) != CacheState::Healthy
             };
-            for target in resolver.lines.iter().filter(is_shown) {
+            for target in resolver.targets.iter().filter(is_shown) {
                 if entries.iter().all(|entry| entry.target != target.target) {
-                    entries.push(CacheEntry::of(resolver.store, target, view));
+                    entries.push(CacheEntry::new(resolver.store, target, view));
                 }
             }
         }
 
         // Among entries of equal rank, those for stopped stores come first: they are likely stale.
-        entries.order_by_key(|entry| (entry.state.rank(), entry.is_target_running, entry.target));
+        entries.stable_sort_by_key(|entry| {
+            (entry.state.rank(), entry.is_target_running, entry.target)
+        });
         entries
     }
 
-    fn of(owner: StoreId, cached: &ResolverLine, view: &ClusterView) -> CacheEntry {
+    fn new(owner: StoreId, cached: &ResolverTarget, view: &ClusterView) -> CacheEntry {
         CacheEntry {
             owner,
             target: cached.target,
-            host: cached.entry.as_ref().map_or("", |(address, _)| host(address)).to_owned(),
+            host: cached
+                .cached_address
+                .as_ref()
+                .map_or("", |(address, _)| host(address))
+                .to_owned(),
             is_target_running: view
                 .matrix
-                .lane(cached.target)
+                .store(cached.target)
                 .is_some_and(|store| !store.is_stopped()),
-            state: state(owner, cached, view),
+            state: cache_state(owner, cached, view),
         }
     }
 }
@@ -95,7 +104,7 @@ impl CacheState {
             CacheState::Retrying(_) | CacheState::Asking => 0,
             CacheState::Blacklisted | CacheState::GivenUp => 1,
             CacheState::Dialing | CacheState::Stale => 2,
-            CacheState::Settled => 3,
+            CacheState::Healthy => 3,
         }
     }
 }
@@ -106,112 +115,130 @@ fn host(address: &str) -> &str {
 }
 
 /// Classifies one entry of `owner`'s cache, by its connection and the target's real state.
-fn state(owner: StoreId, cached: &ResolverLine, view: &ClusterView) -> CacheState {
-    let target = view.matrix.lane(cached.target);
+fn cache_state(owner: StoreId, cached: &ResolverTarget, view: &ClusterView) -> CacheState {
+    let target = view.matrix.store(cached.target);
     let is_gone = target.is_some_and(|store| store.is_gone() && store.is_stopped());
     // A TiFlash store has one port for its peers, and another in PD's list.
-    let has_moved = match (&cached.entry, target) {
+    let has_moved = match (&cached.cached_address, target) {
         (Some((address, _)), Some(store)) => host(address) != host(&store.address),
         _ => false,
     };
-    let has_failed_lookup =
-        view.matrix.arcs.iter().any(|lookup| (lookup.from, lookup.to) == (owner, cached.target));
+    let has_failed_lookup = view
+        .matrix
+        .failed_lookups
+        .iter()
+        .any(|lookup| (lookup.from, lookup.to) == (owner, cached.target));
 
-    match cached.link {
-        Link::BackingOff { until, error: Some(_), .. } => {
+    match cached.connection {
+        ConnectionState::BackingOff { until, error: Some(_), .. } => {
             CacheState::Retrying(until.0.saturating_sub(view.at.0).div_ceil(SECOND))
         }
-        Link::Resolving => CacheState::Asking,
-        Link::Blacklisted => CacheState::Blacklisted,
-        Link::BackingOff { .. } | Link::Connecting => CacheState::Dialing,
-        Link::Idle if is_gone && has_failed_lookup => CacheState::GivenUp,
-        Link::Idle | Link::Established if is_gone || has_moved => CacheState::Stale,
-        Link::Idle | Link::Established => CacheState::Settled,
+        ConnectionState::Resolving => CacheState::Asking,
+        ConnectionState::Blacklisted => CacheState::Blacklisted,
+        ConnectionState::BackingOff { .. } | ConnectionState::Connecting => CacheState::Dialing,
+        ConnectionState::Idle if is_gone && has_failed_lookup => CacheState::GivenUp,
+        ConnectionState::Idle | ConnectionState::Established if is_gone || has_moved => {
+            CacheState::Stale
+        }
+        ConnectionState::Idle | ConnectionState::Established => CacheState::Healthy,
     }
 }
 
 /// A store's request for an address, with PD's answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Lookup {
+pub struct ShownLookup {
     /// The column of the store that asks.
     pub column: usize,
     /// The store whose address is requested.
     pub target: StoreId,
     /// The column above which the request meets PD's bar: the target's, if the bar lists stores.
-    pub asked_at: usize,
+    pub pd_column: usize,
     /// The address, or the error.
     pub answer: Result<String, GetStoreError>,
     pub failures: u64,
     /// Why the store asks no more: `Blacklisted` or `GivenUp`.
-    pub end: Option<CacheState>,
-    pub log: Option<LookupLine>,
+    pub final_state: Option<CacheState>,
+    pub log: Option<LookupLogLine>,
 }
 
 /// The most severe line that failed lookups have left in a store's log, and its count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct LookupLine {
+pub struct LookupLogLine {
     pub level: Level,
     pub message: &'static str,
     pub count: u64,
 }
 
-impl Lookup {
+impl ShownLookup {
     /// The lookup that a scene draws in full, which is normally a failing one. A scene about
     /// lookups can also show one that was given up, or else one that has just succeeded.
-    pub(super) fn of(view: &ClusterView, columns: &[Column], scene: &Scene) -> Option<Lookup> {
+    pub(super) fn for_scene(
+        view: &ClusterView,
+        columns: &[Column],
+        scene: &Scene,
+    ) -> Option<ShownLookup> {
         if scene.region().is_some() || !scene.layers.has(Layer::Caches) {
             return None;
         }
         if let Some(failed) = most_relevant_failure(view, columns, scene) {
-            return Lookup::from_failure(failed, view, columns, scene);
+            return ShownLookup::from_failure(failed, view, columns, scene);
         }
-        if scene.subject == Subject::Lookups {
-            return Lookup::recent_success(view, columns, scene);
+        if scene.subject == SceneSubject::Lookups {
+            return ShownLookup::recent_success(view, columns, scene);
         }
         None
     }
 
     /// A failed lookup with PD's error; `None` if the store that asked no longer runs.
     fn from_failure(
-        failed: &FailedResolves,
+        failed: &FailedLookups,
         view: &ClusterView,
         columns: &[Column],
         scene: &Scene,
-    ) -> Option<Lookup> {
-        let column = running(columns, failed.from)?;
+    ) -> Option<ShownLookup> {
+        let column = running_store_column(columns, failed.from)?;
 
         // The connection has the error only while it backs off. Otherwise infer it from PD's
         // record.
-        let inferred_error = match view.matrix.lane(failed.to).map(|store| store.standing) {
-            Some(Standing::Known(StoreStatus::Tombstone)) => GetStoreError::Tombstone,
-            Some(Standing::Known(_)) if failed.state == AskState::Asking => {
+        let inferred_error = match view.matrix.store(failed.to).map(|store| store.pd_status) {
+            Some(StatusInPd::Known(StoreStatus::Tombstone)) => GetStoreError::Tombstone,
+            Some(StatusInPd::Known(_)) if failed.state == LookupState::Retrying => {
                 GetStoreError::Unreachable
             }
-            Some(Standing::Known(_) | Standing::Unknown) | None => GetStoreError::NotFound,
+            Some(StatusInPd::Known(_) | StatusInPd::Unknown) | None => GetStoreError::NotFound,
         };
         let error = last_error(view, failed.from, failed.to).unwrap_or(inferred_error);
 
         let final_state = final_state(failed, columns);
-        Some(Lookup {
+        Some(ShownLookup {
             column,
             target: failed.to,
-            asked_at: pd_column(column, failed.to, columns, scene),
+            pd_column: pd_column(column, failed.to, columns, scene),
             answer: Err(error),
             failures: failed.count,
-            end: final_state,
+            final_state,
             // The warning announces a retry, which is untrue once the store has given up.
-            log: if final_state == Some(CacheState::GivenUp) { None } else { log_line(failed) },
+            log: if final_state == Some(CacheState::GivenUp) {
+                None
+            } else {
+                worst_log_line(failed)
+            },
         })
     }
 
     /// The latest successful lookup by one of the scene's stores, if it is recent.
-    fn recent_success(view: &ClusterView, columns: &[Column], scene: &Scene) -> Option<Lookup> {
+    fn recent_success(
+        view: &ClusterView,
+        columns: &[Column],
+        scene: &Scene,
+    ) -> Option<ShownLookup> {
         let resolvers =
             view.resolvers.iter().filter(|resolver| scene.stores.contains(&resolver.store));
         let answers = resolvers.flat_map(|resolver| {
-            let targets = resolver.lines.iter();
-            targets
-                .filter_map(|cached| Some((resolver.store, cached.target, cached.entry.as_ref()?)))
+            let targets = resolver.targets.iter();
+            targets.filter_map(|cached| {
+                Some((resolver.store, cached.target, cached.cached_address.as_ref()?))
+            })
         });
         let (store, target, (address, resolved_at)) =
             answers.max_by_key(|(.., (_, resolved_at))| *resolved_at)?;
@@ -220,20 +247,20 @@ impl Lookup {
         }
 
         // A success would distract from another entry that is wrong.
-        let column = running(columns, store)?;
+        let column = running_store_column(columns, store)?;
         let is_wrong =
             |entry: &CacheEntry| matches!(entry.state, CacheState::Dialing | CacheState::Stale);
         if columns[column].cache.iter().any(|entry| is_wrong(entry) && entry.target != target) {
             return None;
         }
 
-        Some(Lookup {
+        Some(ShownLookup {
             column,
             target,
-            asked_at: pd_column(column, target, columns, scene),
+            pd_column: pd_column(column, target, columns, scene),
             answer: Ok(address.clone()),
             failures: 0,
-            end: None,
+            final_state: None,
             log: None,
         })
     }
@@ -245,22 +272,22 @@ fn most_relevant_failure<'a>(
     view: &'a ClusterView,
     columns: &[Column],
     scene: &Scene,
-) -> Option<&'a FailedResolves> {
-    let is_candidate = |lookup: &&FailedResolves| {
+) -> Option<&'a FailedLookups> {
+    let is_candidate = |lookup: &&FailedLookups| {
         let is_retried_or_given_up =
-            lookup.state == AskState::Asking || final_state(lookup, columns).is_some();
+            lookup.state == LookupState::Retrying || final_state(lookup, columns).is_some();
         let is_fault = || view.matrix.failing_lookups().any(|failing| failing == *lookup);
-        is_retried_or_given_up && (scene.subject == Subject::Lookups || is_fault())
+        is_retried_or_given_up && (scene.subject == SceneSubject::Lookups || is_fault())
     };
-    view.matrix.arcs.iter().filter(is_candidate).max_by_key(|lookup| {
+    view.matrix.failed_lookups.iter().filter(is_candidate).max_by_key(|lookup| {
         let is_named = scene.stores.contains(&lookup.from);
-        (lookup.state == AskState::Asking, is_named, Reverse(lookup.from), lookup.to)
+        (lookup.state == LookupState::Retrying, is_named, Reverse(lookup.from), lookup.to)
     })
 }
 
 /// `Blacklisted` or `GivenUp`, if the store has stopped asking for one of these reasons.
-fn final_state(lookup: &FailedResolves, columns: &[Column]) -> Option<CacheState> {
-    if lookup.state == AskState::Blacklisted {
+fn final_state(lookup: &FailedLookups, columns: &[Column]) -> Option<CacheState> {
+    if lookup.state == LookupState::Blacklisted {
         return Some(CacheState::Blacklisted);
     }
     let mut entries = columns.iter().flat_map(|column| &column.cache);
@@ -275,23 +302,23 @@ fn final_state(lookup: &FailedResolves, columns: &[Column]) -> Option<CacheState
 /// The column above which a request from `column` meets PD's bar. In a scene about lookups, the
 /// request points at PD's record of the target. Otherwise it goes straight up.
 fn pd_column(column: usize, target: StoreId, columns: &[Column], scene: &Scene) -> usize {
-    if scene.subject != Subject::Lookups {
+    if scene.subject != SceneSubject::Lookups {
         return column;
     }
     columns.iter().position(|column| column.stores.contains(&target)).unwrap_or(column)
 }
 
-fn log_line(arc: &FailedResolves) -> Option<LookupLine> {
+fn worst_log_line(arc: &FailedLookups) -> Option<LookupLogLine> {
     match (arc.errors, arc.warnings) {
         (0, 0) => None,
-        (0, count) => Some(LookupLine { level: Level::Warn, message: LOOKUP_WARNING, count }),
-        (count, _) => Some(LookupLine { level: Level::Error, message: LOOKUP_ERROR, count }),
+        (0, count) => Some(LookupLogLine { level: Level::Warn, message: LOOKUP_WARNING, count }),
+        (count, _) => Some(LookupLogLine { level: Level::Error, message: LOOKUP_ERROR, count }),
     }
 }
 
 /// The error after which a store waits to ask again.
 fn last_error(view: &ClusterView, store: StoreId, target: StoreId) -> Option<GetStoreError> {
     let resolver = view.resolvers.iter().find(|resolver| resolver.store == store)?;
-    let cached = resolver.lines.iter().find(|cached| cached.target == target)?;
-    if let Link::BackingOff { error, .. } = cached.link { error } else { None }
+    let cached = resolver.targets.iter().find(|cached| cached.target == target)?;
+    if let ConnectionState::BackingOff { error, .. } = cached.connection { error } else { None }
 }

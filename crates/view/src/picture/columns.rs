@@ -8,22 +8,22 @@
 use commands::words::List;
 use sim::StoreId;
 use sim::fault::Node;
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 use sim::store::Engine;
 
-use super::signs::{self, Sign, StoreFaults};
-use super::{CacheEntry, Focus, Grid, Mark, Size};
-use crate::scene::{Scene, Subject};
-use crate::state::cluster_view::{Lane, PlanProgress, Space, Standing};
+use super::badges::{self, FaultBadge, StoreFaults};
+use super::{CacheEntry, Grid, PictureFocus, ReplicaState, Size};
+use crate::scene::{Scene, SceneSubject};
+use crate::state::cluster_view::{PlanProgress, SpaceState, StatusInPd, StoreView};
 use crate::state::links::LinkFault;
 use crate::{ClusterView, EntityRef};
 
 /// More cards than this are hard to tell apart, however wide the picture is.
-const MOST_CARDS: usize = 16;
+const MAX_CARDS: usize = 16;
 
 /// The most cards for which the text shrinks, in a close-up and in a view of the whole cluster.
 const MAX_SIZED_CARDS_CLOSE_UP: usize = 8;
-const MAX_SIZED_CARDS: usize = MOST_CARDS - 4;
+const MAX_SIZED_CARDS: usize = MAX_CARDS - 4;
 
 /// The comfortable widths, in ems: of a card in a close-up, of any other card, and of the gutter.
 const CLOSE_UP_CARD_WIDTH: f64 = 5.6;
@@ -51,20 +51,20 @@ pub struct Column {
     /// Whether the card is a whole zone of stopped stores.
     pub is_lost_zone: bool,
     /// Their state in PD, if they have the same.
-    pub standing: Option<Standing>,
+    pub pd_status: Option<StatusInPd>,
     /// The room on the fullest disk.
-    pub space: Space,
+    pub disk_space: SpaceState,
     /// The used share of the fullest disk.
     pub disk_percent: u64,
     /// The faults of their machines and links, the worst first.
-    pub signs: Vec<Sign>,
+    pub badges: Vec<FaultBadge>,
     /// The group of stores that can talk to each other. The largest group is 0, and so are stopped
     /// stores.
     pub partition: usize,
     /// Whether the link of one of them to PD is cut.
-    pub is_unheard: bool,
+    pub is_cut_from_pd: bool,
     /// Whether unsafe recovery has waited unusually long for a report from here.
-    pub owes_report: bool,
+    pub is_report_overdue: bool,
     /// The address cache, failing entries first. A merged card has only those.
     pub cache: Vec<CacheEntry>,
     /// Whether the scene is about other stores.
@@ -79,14 +79,14 @@ impl Column {
     /// `TiKV 5` for one store, and `TiKV 1,2`, `TiKV ×4` or `×4` for several.
     pub fn name(&self) -> String {
         match self.engine {
-            Some(engine) => format!("{} {}", engine.name(), self.number()),
-            None => self.number(),
+            Some(engine) => format!("{} {}", engine.name(), self.id_label()),
+            None => self.id_label(),
         }
     }
 
     /// The IDs of its stores if they are short. Otherwise their count, which is easily misread as
     /// an ID.
-    pub fn number(&self) -> String {
+    pub fn id_label(&self) -> String {
         let ids = List(&self.stores[..self.stores.len().min(4)]).to_string();
         if self.stores.len() == 1 || ids.len() <= "5,6,8".len() {
             ids
@@ -101,11 +101,14 @@ impl Column {
     }
 
     /// The narrowest that the card may be, in ems.
-    pub(super) fn least_width(&self, scene: &Scene) -> f64 {
+    pub(super) fn min_width(&self, scene: &Scene) -> f64 {
         match scene.subject {
             _ if self.is_lost_zone => 2.7,
-            Subject::Lookups if self.is_running && !self.is_dimmed => 4.2,
-            Subject::Tables(_) | Subject::States | Subject::Routes | Subject::Lookups => 2.25,
+            SceneSubject::Lookups if self.is_running && !self.is_dimmed => 4.2,
+            SceneSubject::Tables(_)
+            | SceneSubject::States
+            | SceneSubject::Routes
+            | SceneSubject::Lookups => 2.25,
         }
     }
 
@@ -113,26 +116,29 @@ impl Column {
     pub(super) fn weight(&self, scene: &Scene) -> f64 {
         match scene.subject {
             _ if self.is_lost_zone => 0.45,
-            Subject::Lookups if self.is_dimmed || !self.is_running => 0.35,
-            _ if scene.is_staged && self.is_bystander => 0.25,
+            SceneSubject::Lookups if self.is_dimmed || !self.is_running => 0.35,
+            _ if scene.is_authored && self.is_bystander => 0.25,
             _ if scene.region().is_some() && self.is_dimmed => 0.6,
-            Subject::States if self.is_dimmed => 0.6,
-            Subject::Tables(_) | Subject::States | Subject::Routes | Subject::Lookups => 1.0,
+            SceneSubject::States if self.is_dimmed => 0.6,
+            SceneSubject::Tables(_)
+            | SceneSubject::States
+            | SceneSubject::Routes
+            | SceneSubject::Lookups => 1.0,
         }
     }
 }
 
 /// The cards of a cluster.
-pub(super) struct Columns {
+pub(super) struct PanelColumns {
     pub(super) list: Vec<Column>,
     /// The index in `list` of each store's card, by store index.
-    pub(super) of_lane: Vec<usize>,
+    pub(super) column_of_store: Vec<usize>,
 }
 
 /// How far stores are merged into shared cards. Each level includes those before it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Folding {
-    Nothing,
+enum MergeLevel {
+    None,
     /// A zone whose stores are all stopped is one card.
     LostZones,
     /// Bystanders of one zone share a card if they are in the same state.
@@ -149,24 +155,25 @@ enum Folding {
 
 /// Chooses the grid, and each cluster's cards. The text first shrinks as far as `size` allows, and
 /// then stores are merged until they fit.
-pub(super) fn fit(
+pub(super) fn fit_columns(
     views: &[&ClusterView],
     scene: &Scene,
-    focus: &Focus,
+    focus: &PictureFocus,
     size: Size,
-) -> (Grid, Vec<Columns>) {
+) -> (Grid, Vec<PanelColumns>) {
     let is_side_by_side = views.len() > 1;
-    let mergers: Vec<Folder<'_>> =
-        views.iter().map(|view| Folder::new(view, scene, focus, is_side_by_side)).collect();
+    let mergers: Vec<ColumnMerger<'_>> =
+        views.iter().map(|view| ColumnMerger::new(view, scene, focus, is_side_by_side)).collect();
 
     // A comparison or a close-up that names its stores needs no card for each of the others.
     let min_level = if (is_side_by_side || scene.region().is_some()) && !scene.stores.is_empty() {
-        Folding::AlikeBystanders
+        MergeLevel::AlikeBystanders
     } else {
-        Folding::Nothing
+        MergeLevel::None
     };
 
-    let card_count = mergers.iter().map(|merger| merger.cards(min_level).len()).max().unwrap_or(1);
+    let card_count =
+        mergers.iter().map(|merger| merger.group_stores(min_level).len()).max().unwrap_or(1);
     let wanted_ems = match scene.region() {
         Some(_) => CLOSE_UP_CARD_WIDTH * card_count.min(MAX_SIZED_CARDS_CLOSE_UP) as f64,
         None => GUTTER_WIDTH + CARD_WIDTH * card_count.min(MAX_SIZED_CARDS) as f64,
@@ -174,19 +181,19 @@ pub(super) fn fit(
     let grid = Grid::new(size, views.len(), wanted_ems);
 
     let width = grid.room_for_cards(scene);
-    (grid, mergers.iter().map(|merger| merger.fold_into(width, min_level)).collect())
+    (grid, mergers.iter().map(|merger| merger.merge_to_fit(width, min_level)).collect())
 }
 
 /// Decides which stores of a cluster share a card. Its lists are by store index in the matrix.
-struct Folder<'a> {
+struct ColumnMerger<'a> {
     view: &'a ClusterView,
     scene: &'a Scene,
-    signs: Vec<StoreFaults>,
+    faults: Vec<StoreFaults>,
     /// Whether each store is a subject, and not a bystander.
     is_subject: Vec<bool>,
     counts: Vec<PeerCounts>,
     /// The zones whose stores are all stopped, each with the level from which it is one card.
-    lost_zones: Vec<(&'a str, Folding)>,
+    lost_zones: Vec<(&'a str, MergeLevel)>,
 }
 
 /// The numbers of members and leaders on one store.
@@ -197,114 +204,121 @@ struct PeerCounts {
 }
 
 /// Whether the user has selected a store, or points among its neighbors, so that it keeps its card.
-fn is_pinned(store: &Lane, focus: &Focus) -> bool {
-    focus.selected.and_then(EntityRef::store) == Some(store.store)
-        || focus.unfolded.contains(&store.store)
+fn is_pinned(store: &StoreView, focus: &PictureFocus) -> bool {
+    focus.selected.and_then(EntityRef::store) == Some(store.id)
+        || focus.unmerged_stores.contains(&store.id)
 }
 
 /// The zones whose stores are all stopped, each with the merge level from which it is one card.
 fn lost_zones<'a>(
-    stores: &'a [Lane],
+    stores: &'a [StoreView],
     scene: &Scene,
-    focus: &Focus,
+    focus: &PictureFocus,
     is_side_by_side: bool,
-) -> Vec<(&'a str, Folding)> {
+) -> Vec<(&'a str, MergeLevel)> {
     let mut lost_zones = Vec::new();
     for zone in stores.chunk_by(|a, b| a.zone == b.zone) {
-        if zone.len() < 2 || zone[0].zone.is_empty() || !zone.iter().all(Lane::is_stopped) {
+        if zone.len() < 2 || zone[0].zone.is_empty() || !zone.iter().all(StoreView::is_stopped) {
             continue;
         }
 
-        let is_named = zone.iter().any(|store| scene.stores.contains(&store.store));
-        let is_removed = zone.iter().all(Lane::is_gone) && !is_named;
+        let is_named = zone.iter().any(|store| scene.stores.contains(&store.id));
+        let is_removed = zone.iter().all(StoreView::is_gone) && !is_named;
         let is_needed = zone.iter().any(|store| is_pinned(store, focus))
-            || scene.subject == Subject::States && is_named;
+            || scene.subject == SceneSubject::States && is_named;
         let level = if is_needed {
             // The user or the scene points at these very stores, so merge them late.
-            Folding::BystandersByZone
+            MergeLevel::BystandersByZone
         } else if is_side_by_side || is_removed {
             // A comparison needs its width for what differs, and a removed zone no longer matters.
-            Folding::Nothing
+            MergeLevel::None
         } else if scene.region().is_some() {
             // A close-up shows each store going dark, as long as there is room.
-            Folding::BystandersByZone
+            MergeLevel::BystandersByZone
         } else {
-            Folding::LostZones
+            MergeLevel::LostZones
         };
         lost_zones.push((zone[0].zone.as_str(), level));
     }
     lost_zones
 }
 
-impl<'a> Folder<'a> {
+impl<'a> ColumnMerger<'a> {
     /// Collects the facts about each store that are the same at every merge level.
-    fn new(view: &'a ClusterView, scene: &'a Scene, focus: &Focus, is_side_by_side: bool) -> Self {
+    fn new(
+        view: &'a ClusterView,
+        scene: &'a Scene,
+        focus: &PictureFocus,
+        is_side_by_side: bool,
+    ) -> Self {
         let matrix = &view.matrix;
         let close_up_row = scene.region().and_then(|region| matrix.row(region));
-        let is_subject = |(index, store): (usize, &Lane)| {
+        let is_subject = |(index, store): (usize, &StoreView)| {
             is_pinned(store, focus)
-                || scene.stores.contains(&store.store)
-                || close_up_row.is_some_and(|row| row.occupied.contains(&index))
+                || scene.stores.contains(&store.id)
+                || close_up_row.is_some_and(|row| row.occupied_cells.contains(&index))
         };
 
-        let mut counts = vec![PeerCounts::default(); matrix.lanes.len()];
-        for (index, state) in matrix.rows.iter().flat_map(|row| Mark::all(row, matrix)) {
-            counts[index].members += usize::from(state != Mark::Stray);
-            counts[index].leaders += usize::from(state == Mark::Leader);
+        let mut counts = vec![PeerCounts::default(); matrix.stores.len()];
+        for (index, state) in
+            matrix.rows.iter().flat_map(|row| ReplicaState::all_in_row(row, matrix))
+        {
+            counts[index].members += usize::from(state != ReplicaState::Stray);
+            counts[index].leaders += usize::from(state == ReplicaState::Leader);
         }
 
-        Folder {
+        ColumnMerger {
             view,
             counts,
             scene,
-            signs: signs::of_lanes(view, scene),
-            is_subject: matrix.lanes.iter().enumerate().map(is_subject).collect(),
-            lost_zones: lost_zones(&matrix.lanes, scene, focus, is_side_by_side),
+            faults: badges::store_faults(view, scene),
+            is_subject: matrix.stores.iter().enumerate().map(is_subject).collect(),
+            lost_zones: lost_zones(&matrix.stores, scene, focus, is_side_by_side),
         }
     }
 
     /// The cards of the lowest merge level, from `min_level` on, that fit into `max_width` ems.
-    fn fold_into(&self, max_width: f64, min_level: Folding) -> Columns {
+    fn merge_to_fit(&self, max_width: f64, min_level: MergeLevel) -> PanelColumns {
         let levels = [
-            Folding::Nothing,
-            Folding::LostZones,
-            Folding::AlikeBystanders,
-            Folding::BystandersByZone,
-            Folding::AllBystanders,
-            Folding::AlikeSubjects,
+            MergeLevel::None,
+            MergeLevel::LostZones,
+            MergeLevel::AlikeBystanders,
+            MergeLevel::BystandersByZone,
+            MergeLevel::AllBystanders,
+            MergeLevel::AlikeSubjects,
         ];
         for level in levels.into_iter().filter(|level| *level >= min_level) {
-            let cards = self.cards(level);
-            if cards.len() > MOST_CARDS {
+            let cards = self.group_stores(level);
+            if cards.len() > MAX_CARDS {
                 continue;
             }
-            let columns = self.columns(&cards, level);
+            let columns = self.build_columns(&cards, level);
             let width: f64 =
-                columns.list.iter().map(|column| column.least_width(self.scene) + CARD_GAP).sum();
+                columns.list.iter().map(|column| column.min_width(self.scene) + CARD_GAP).sum();
             if width <= max_width {
                 return columns;
             }
         }
-        self.columns(&self.cards(Folding::Engines), Folding::Engines)
+        self.build_columns(&self.group_stores(MergeLevel::Engines), MergeLevel::Engines)
     }
 
     /// Whether the store's whole zone is one card at this level.
-    fn is_in_lost_zone(&self, store: &Lane, level: Folding) -> bool {
+    fn is_in_lost_zone(&self, store: &StoreView, level: MergeLevel) -> bool {
         let is_merged =
-            |(zone, from_level): &(&str, Folding)| *zone == store.zone && level >= *from_level;
-        level < Folding::Engines && self.lost_zones.iter().any(is_merged)
+            |(zone, from_level): &(&str, MergeLevel)| *zone == store.zone && level >= *from_level;
+        level < MergeLevel::Engines && self.lost_zones.iter().any(is_merged)
     }
 
     /// The store indexes of each card at a merge level.
-    fn cards(&self, level: Folding) -> Vec<Vec<usize>> {
+    fn group_stores(&self, level: MergeLevel) -> Vec<Vec<usize>> {
         let mut cards: Vec<Vec<usize>> = Vec::new();
-        for index in 0..self.view.matrix.lanes.len() {
+        for index in 0..self.view.matrix.stores.len() {
             // Try only the last cards, or a thousand stores would be compared with each other.
             // A level with more cards than this is rejected anyway.
-            let first_candidate = cards.len().saturating_sub(MOST_CARDS + 1);
+            let first_candidate = cards.len().saturating_sub(MAX_CARDS + 1);
             match cards[first_candidate..]
                 .iter_mut()
-                .find(|card| self.can_share(card[0], index, level))
+                .find(|card| self.can_share_card(card[0], index, level))
             {
                 Some(card) => card.push(index),
                 None => cards.push(vec![index]),
@@ -314,8 +328,8 @@ impl<'a> Folder<'a> {
     }
 
     /// Whether the stores with these two indexes share a card at a merge level.
-    fn can_share(&self, first: usize, second: usize, level: Folding) -> bool {
-        let stores = &self.view.matrix.lanes;
+    fn can_share_card(&self, first: usize, second: usize, level: MergeLevel) -> bool {
+        let stores = &self.view.matrix.stores;
         let (a, b) = (&stores[first], &stores[second]);
         if self.is_in_lost_zone(a, level) || self.is_in_lost_zone(b, level) {
             return a.zone == b.zone;
@@ -325,68 +339,74 @@ impl<'a> Folder<'a> {
         }
 
         let badge_kinds =
-            |index: usize| self.signs[index].badges.iter().map(std::mem::discriminant);
+            |index: usize| self.faults[index].badges.iter().map(std::mem::discriminant);
         let is_alike = a.zone == b.zone
-            && (a.engine, a.standing) == (b.engine, b.standing)
-            && self.signs[first].partition == self.signs[second].partition
+            && (a.engine, a.pd_status) == (b.engine, b.pd_status)
+            && self.faults[first].partition == self.faults[second].partition
             && badge_kinds(first).eq(badge_kinds(second));
         let are_bystanders = !self.is_subject[first] && !self.is_subject[second];
         let are_subjects = self.is_subject[first] && self.is_subject[second];
         match level {
-            Folding::Nothing | Folding::LostZones => false,
-            Folding::AlikeBystanders => are_bystanders && is_alike,
-            Folding::BystandersByZone => are_bystanders && a.zone == b.zone,
-            Folding::AllBystanders => are_bystanders,
-            Folding::AlikeSubjects => are_bystanders || are_subjects && is_alike,
-            Folding::Engines => a.is_stopped() || a.engine == b.engine,
+            MergeLevel::None | MergeLevel::LostZones => false,
+            MergeLevel::AlikeBystanders => are_bystanders && is_alike,
+            MergeLevel::BystandersByZone => are_bystanders && a.zone == b.zone,
+            MergeLevel::AllBystanders => are_bystanders,
+            MergeLevel::AlikeSubjects => are_bystanders || are_subjects && is_alike,
+            MergeLevel::Engines => a.is_stopped() || a.engine == b.engine,
         }
     }
 
     /// Builds a column for each card, which is given as a list of store indexes.
-    fn columns(&self, cards: &[Vec<usize>], level: Folding) -> Columns {
-        let mut column_of_store = vec![0; self.view.matrix.lanes.len()];
+    fn build_columns(&self, cards: &[Vec<usize>], level: MergeLevel) -> PanelColumns {
+        let mut column_of_store = vec![0; self.view.matrix.stores.len()];
         for (column, card) in cards.iter().enumerate() {
             for store_index in card {
                 column_of_store[*store_index] = column;
             }
         }
-        Columns {
-            list: cards.iter().map(|card| self.column(card, level)).collect(),
-            of_lane: column_of_store,
+        PanelColumns {
+            list: cards.iter().map(|card| self.build_column(card, level)).collect(),
+            column_of_store,
         }
     }
 
     /// Summarizes the stores with the indexes in `card` as one column.
-    fn column(&self, card: &[usize], level: Folding) -> Column {
+    fn build_column(&self, card: &[usize], level: MergeLevel) -> Column {
         let view = self.view;
-        let stores: Vec<&Lane> = card.iter().map(|&index| &view.matrix.lanes[index]).collect();
-        let ids: Vec<StoreId> = stores.iter().map(|store| store.store).collect();
-        let pd_status = shared(stores.iter().map(|store| store.standing));
+        let stores: Vec<&StoreView> =
+            card.iter().map(|&index| &view.matrix.stores[index]).collect();
+        let ids: Vec<StoreId> = stores.iter().map(|store| store.id).collect();
+        let pd_status = common_value(stores.iter().map(|store| store.pd_status));
 
         let recovery = &view.pd.recovery;
         let is_overdue = view.is_recovering() && view.at.since(recovery.since) > REPORT_OVERDUE_MS;
         let mut reports = recovery.stores.iter().filter(|report| ids.contains(&report.store));
         let named = &self.scene.stores;
         Column {
-            engine: shared(stores.iter().map(|store| store.engine)),
-            zone: shared(stores.iter().map(|store| &store.zone)).cloned().unwrap_or_default(),
+            engine: common_value(stores.iter().map(|store| store.engine)),
+            zone: common_value(stores.iter().map(|store| &store.zone)).cloned().unwrap_or_default(),
             is_running: !stores[0].is_stopped(),
             is_lost_zone: self.is_in_lost_zone(stores[0], level),
-            standing: pd_status,
-            space: stores.iter().map(|store| store.space).max().unwrap_or(Space::Enough),
+            pd_status,
+            disk_space: stores
+                .iter()
+                .map(|store| store.disk_space)
+                .max()
+                .unwrap_or(SpaceState::Enough),
             disk_percent: card
                 .iter()
                 .map(|&index| view.matrix.disk_percent[index])
                 .max()
                 .unwrap_or(0),
-            signs: self.card_badges(card, &stores, pd_status),
-            partition: shared(card.iter().map(|&index| self.signs[index].partition)).unwrap_or(0),
-            is_unheard: ids
+            badges: self.card_badges(card, &stores, pd_status),
+            partition: common_value(card.iter().map(|&index| self.faults[index].partition))
+                .unwrap_or(0),
+            is_cut_from_pd: ids
                 .iter()
-                .any(|id| view.matrix.link(*id, Node::Pd) == Some(LinkFault::Cut)),
-            owes_report: is_overdue
+                .any(|id| view.matrix.link_fault(*id, Node::Pd) == Some(LinkFault::Cut)),
+            is_report_overdue: is_overdue
                 && reports.any(|report| report.progress != PlanProgress::Reported),
-            cache: CacheEntry::all(view, &ids),
+            cache: CacheEntry::for_stores(view, &ids),
             is_dimmed: !named.is_empty() && !ids.iter().any(|id| named.contains(id)),
             is_bystander: self.scene.region().is_some()
                 && !card.iter().any(|&index| self.is_subject[index]),
@@ -401,23 +421,23 @@ impl<'a> Folder<'a> {
     fn card_badges(
         &self,
         card: &[usize],
-        stores: &[&Lane],
-        common_status: Option<Standing>,
-    ) -> Vec<Sign> {
-        let mut badges: Vec<Sign> =
-            card.iter().flat_map(|&index| self.signs[index].badges.clone()).collect();
+        stores: &[&StoreView],
+        common_status: Option<StatusInPd>,
+    ) -> Vec<FaultBadge> {
+        let mut badges: Vec<FaultBadge> =
+            card.iter().flat_map(|&index| self.faults[index].badges.clone()).collect();
         if common_status.is_none() && !stores[0].is_stopped() {
             // PD's bar can show only one status for a card, so badges show those that are not Up.
             let not_up = stores.iter().filter(|store| !store.is_up());
-            badges.extend(not_up.map(|store| Sign::Record(store.standing)));
+            badges.extend(not_up.map(|store| FaultBadge::PdStatus(store.pd_status)));
         }
-        badges.order();
+        badges.stable_sort();
         badges.dedup();
 
         // Of several failing lookups, show only the last.
         badges.dedup_by(|later, earlier| {
             let are_lookups =
-                matches!((*later, *earlier), (Sign::NoAddress(_), Sign::NoAddress(_)));
+                matches!((*later, *earlier), (FaultBadge::NoAddress(_), FaultBadge::NoAddress(_)));
             if are_lookups {
                 *earlier = *later;
             }
@@ -428,12 +448,12 @@ impl<'a> Folder<'a> {
 }
 
 /// The value that all items have, if they agree.
-fn shared<T: PartialEq>(mut items: impl Iterator<Item = T>) -> Option<T> {
+fn common_value<T: PartialEq>(mut items: impl Iterator<Item = T>) -> Option<T> {
     let first = items.next()?;
     items.all(|item| item == first).then_some(first)
 }
 
 /// The card of a store, if the store runs.
-pub(super) fn running(columns: &[Column], store: StoreId) -> Option<usize> {
+pub(super) fn running_store_column(columns: &[Column], store: StoreId) -> Option<usize> {
     columns.iter().position(|column| column.is_running && column.stores.contains(&store))
 }

@@ -17,7 +17,7 @@ pub struct Components {
 
 impl Components {
     /// Derives the SQL error that clients get from the findings, and lists PD's members.
-    pub(super) fn of(view: &ClusterView) -> Components {
+    pub(super) fn from_view(view: &ClusterView) -> Components {
         // A Region that is only electing gets its leader before a client gives up.
         let error = if !view.pd.gives_timestamps {
             Some(SqlError::PdServerTimeout)

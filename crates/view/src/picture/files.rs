@@ -6,19 +6,20 @@ use sim::store::Engine;
 use sim::{RegionId, StoreId};
 
 use super::{
-    Block, Column, Condition, Grid, Layout, Mark, Member, Panel, Picture, Row, Sign, Size,
+    Column, FaultBadge, Grid, Panel, PanelLayout, Picture, RegionHealth, ReplicaState, Row,
+    RowMember, Size, TableBlock,
 };
 use crate::scene::{Grade, Scene};
-use crate::state::cluster_view::{Space, Standing};
+use crate::state::cluster_view::{SpaceState, StatusInPd};
 
 /// The height of everything but the rows, the height of a row, and the least width of a card with
 /// its gap, in ems.
-const FRAME: f64 = 11.0;
-const ROW: f64 = 2.9;
-const CARD: f64 = 2.7;
+const FRAME_HEIGHT: f64 = 11.0;
+const ROW_HEIGHT: f64 = 2.9;
+const MIN_CARD_WIDTH: f64 = 2.7;
 
 /// The width left of the cards in a narrow picture, in ems.
-const GUTTER: f64 = 7.0;
+const GUTTER_WIDTH: f64 = 7.0;
 
 /// A card: one store of the files, or several that are alike.
 #[derive(Clone, Debug)]
@@ -30,7 +31,7 @@ pub struct FileStores {
     pub zone: String,
     pub is_failed: bool,
     /// Their state in PD, if the files tell it and they agree.
-    pub standing: Option<Standing>,
+    pub pd_status: Option<StatusInPd>,
     /// Whether their return would give Regions their majority back.
     pub would_help: bool,
 }
@@ -41,7 +42,7 @@ pub struct FileTables {
     /// The words left of the row.
     pub caption: Caption,
     /// The state of their worst member on each card.
-    pub marks: Vec<Option<Mark>>,
+    pub replica_states: Vec<Option<ReplicaState>>,
     /// Whether some of their Regions have no majority.
     pub is_unavailable: bool,
 }
@@ -57,52 +58,57 @@ pub struct Caption {
 
 /// Lays out the cards and rows. The picture is as high as its rows need, and wider than `width`
 /// only if the cards do not fit.
-pub fn of_files(cards: &[FileStores], rows: &[FileTables], width: u32, font: u32) -> Picture {
+pub fn compose_from_files(
+    cards: &[FileStores],
+    rows: &[FileTables],
+    width: u32,
+    font: u32,
+) -> Picture {
     let scene = Scene::default();
-    let em = f64::from(font) / Grid::SMALL;
-    let width = width.max(((GUTTER + CARD * cards.len() as f64) * em) as u32);
-    let height = ((FRAME + ROW * rows.len() as f64) * em) as u32;
+    let em = f64::from(font) / Grid::SMALL_TEXT;
+    let width = width.max(((GUTTER_WIDTH + MIN_CARD_WIDTH * cards.len() as f64) * em) as u32);
+    let height = ((FRAME_HEIGHT + ROW_HEIGHT * rows.len() as f64) * em) as u32;
     let grid = Grid::new(Size { width, height, font }, 1, f64::MAX);
 
-    let columns: Vec<Column> = cards.iter().map(column).collect();
+    let columns: Vec<Column> = cards.iter().map(card_column).collect();
     let panel = Panel {
         cluster: 0,
         heading: None,
-        value: None,
+        measurement: None,
         verdict: None,
-        layout: Layout::all(&grid, &scene, &[&columns], false).remove(0),
+        layout: PanelLayout::for_panels(&grid, &scene, &[&columns], false).remove(0),
         components: None,
         has_timestamps: true,
-        pd: None,
+        pd_activity: None,
         columns,
         lookup: None,
-        opened: None,
+        region_detail: None,
         blocks: rows
             .iter()
             .enumerate()
-            .map(|(index, tables)| block(index, tables, cards))
+            .map(|(index, tables)| table_block(index, tables, cards))
             .collect(),
-        rest: None,
+        hidden_regions: None,
         messages: Vec::new(),
     };
-    Picture { scene, grid, panels: vec![panel], selected: None, is_of_files: true }
+    Picture { scene, grid, panels: vec![panel], selected: None, is_from_files: true }
 }
 
 /// The column of a card. Whatever the files do not contain gets a neutral value.
-fn column(card: &FileStores) -> Column {
+fn card_column(card: &FileStores) -> Column {
     Column {
         stores: card.stores.clone(),
         engine: card.engine,
         zone: card.zone.clone(),
         is_running: !card.is_failed,
         is_lost_zone: false,
-        standing: card.standing,
-        space: Space::Enough,
+        pd_status: card.pd_status,
+        disk_space: SpaceState::Enough,
         disk_percent: 0,
-        signs: if card.would_help { vec![Sign::WouldHelp] } else { Vec::new() },
+        badges: if card.would_help { vec![FaultBadge::WouldHelp] } else { Vec::new() },
         partition: 0,
-        is_unheard: false,
-        owes_report: false,
+        is_cut_from_pd: false,
+        is_report_overdue: false,
         cache: Vec::new(),
         is_dimmed: false,
         is_bystander: false,
@@ -112,23 +118,23 @@ fn column(card: &FileStores) -> Column {
 }
 
 /// The block with the single row for `tables`. `index` is the row's position in the picture.
-fn block(index: usize, tables: &FileTables, cards: &[FileStores]) -> Block {
+fn table_block(index: usize, tables: &FileTables, cards: &[FileStores]) -> TableBlock {
     let mut members = Vec::new();
-    for (column, (card, state)) in cards.iter().zip(&tables.marks).enumerate() {
+    for (column, (card, state)) in cards.iter().zip(&tables.replica_states).enumerate() {
         let Some(state) = *state else { continue };
         let engine = card.engine.unwrap_or(Engine::TiKv);
         let costs_majority = tables.is_unavailable && card.is_failed && engine == Engine::TiKv;
-        members.push(Member {
+        members.push(RowMember {
             column,
             store: card.stores[0],
             engine,
-            mark: state,
+            state,
             is_learner: engine == Engine::TiFlash,
             is_destroyed: false,
-            leads: 0,
+            leader_count: 0,
             is_candidate: false,
-            link: None,
-            is_harmful: costs_majority || state == Mark::Dead && !card.is_failed,
+            link_fault: None,
+            is_harmful: costs_majority || state == ReplicaState::Dead && !card.is_failed,
             log: None,
         });
     }
@@ -139,14 +145,14 @@ fn block(index: usize, tables: &FileTables, cards: &[FileStores]) -> Block {
         regions: vec![RegionId(index as u64)],
         members,
         is_index: false,
-        condition: match grade {
-            Some(Grade::Broken) => Condition::Broken,
-            Some(Grade::AtRisk) => Condition::AtRisk,
-            Some(Grade::Good) | None => Condition::Healthy,
+        health: match grade {
+            Some(Grade::Broken) => RegionHealth::Broken,
+            Some(Grade::AtRisk) => RegionHealth::AtRisk,
+            Some(Grade::Good) | None => RegionHealth::Healthy,
         },
         accepts_writes: !tables.is_unavailable,
         is_quiet: grade.is_none(),
-        wanted: Vec::new(),
+        columns_to_fix: Vec::new(),
     };
-    Block { caption: Some(tables.caption.clone()), rows: vec![row], ..Block::default() }
+    TableBlock { caption: Some(tables.caption.clone()), rows: vec![row], ..TableBlock::default() }
 }

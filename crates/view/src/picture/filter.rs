@@ -7,32 +7,32 @@
 use sim::StoreId;
 use text::text;
 
-use crate::state::marks::State;
+use crate::state::flags::RegionFlag;
 
 use crate::Lang;
-use crate::state::cluster_view::{Lane, RegionRow, Shape};
+use crate::state::cluster_view::{CellRole, RegionRow, StoreView};
 
 /// A parsed filter. The default matches every Region.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Filter {
-    words: Vec<Wanted>,
+    terms: Vec<FilterTerm>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Wanted {
-    what: What,
+struct FilterTerm {
+    criterion: Criterion,
     is_excluded: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum What {
+enum Criterion {
     /// Region ids, both ends included.
     Regions(u64, u64),
     /// Regions with a peer on this store.
     Store(StoreId),
     /// Tables whose name contains this.
     Table(String),
-    State(State),
+    Flag(RegionFlag),
     /// Regions in which the compared clusters differ.
     Differs,
 }
@@ -40,12 +40,12 @@ enum What {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FilterError {
     pub word: String,
-    pub wanted: WantedWord,
+    pub expected: ExpectedWord,
 }
 
 /// The kind of word that the parser expected.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum WantedWord {
+pub enum ExpectedWord {
     /// A store's number.
     Store,
     /// A region's number, or two with a dash between.
@@ -69,73 +69,73 @@ pub fn parse(text: &str, tables: &[&str]) -> Result<Filter, FilterError> {
             Some(rest) => (true, rest),
             None => (false, word),
         };
-        match read(rest, tables) {
-            Ok(criterion) => Ok(Wanted { what: criterion, is_excluded }),
-            Err(expected) => Err(FilterError { word: word.to_owned(), wanted: expected }),
+        match parse_criterion(rest, tables) {
+            Ok(criterion) => Ok(FilterTerm { criterion, is_excluded }),
+            Err(expected) => Err(FilterError { word: word.to_owned(), expected }),
         }
     });
-    Ok(Filter { words: terms.collect::<Result<_, _>>()? })
+    Ok(Filter { terms: terms.collect::<Result<_, _>>()? })
 }
 
 /// Parses `kind:value`, Region IDs, the short forms `s5` and `r12`, a flag, or a table's name.
-fn read(word: &str, tables: &[&str]) -> Result<What, WantedWord> {
+fn parse_criterion(word: &str, tables: &[&str]) -> Result<Criterion, ExpectedWord> {
     let word = word.to_ascii_lowercase();
     if let Some((kind, value)) = word.split_once(':') {
         return match kind {
-            "store" | "s" | "on" => store(value),
-            "region" | "r" => regions(value),
-            "table" | "t" => table(value, tables),
-            "state" | "is" => state(value).ok_or_else(|| near(value, &[])),
-            _ => Err(near(value, tables)),
+            "store" | "s" | "on" => parse_store(value),
+            "region" | "r" => parse_regions(value),
+            "table" | "t" => parse_table(value, tables),
+            "state" | "is" => parse_flag(value).ok_or_else(|| suggestions(value, &[])),
+            _ => Err(suggestions(value, tables)),
         };
     }
 
     if word.starts_with(|first: char| first.is_ascii_digit()) {
-        return regions(&word);
+        return parse_regions(&word);
     }
     let number_after = |prefix: char| word.strip_prefix(prefix).filter(|rest| is_number(rest));
     if let Some(id) = number_after('s') {
-        return store(id);
+        return parse_store(id);
     }
     if let Some(id) = number_after('r') {
-        return regions(id);
+        return parse_regions(id);
     }
-    state(&word).map_or_else(|| table(&word, tables), Ok)
+    parse_flag(&word).map_or_else(|| parse_table(&word, tables), Ok)
 }
 
 fn is_number(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-fn store(text: &str) -> Result<What, WantedWord> {
-    text.parse().map(|id| What::Store(StoreId(id))).map_err(|_| WantedWord::Store)
+fn parse_store(text: &str) -> Result<Criterion, ExpectedWord> {
+    text.parse().map(|id| Criterion::Store(StoreId(id))).map_err(|_| ExpectedWord::Store)
 }
 
 /// Parses one Region ID, or a range such as `10-20` or `10..20`.
-fn regions(text: &str) -> Result<What, WantedWord> {
-    let id = |text: &str| text.parse::<u64>().map_err(|_| WantedWord::Regions);
+fn parse_regions(text: &str) -> Result<Criterion, ExpectedWord> {
+    let id = |text: &str| text.parse::<u64>().map_err(|_| ExpectedWord::Regions);
     let (first, last) = match text.split_once("..").or_else(|| text.split_once('-')) {
         Some((first, last)) => (id(first)?, id(last)?),
         None => (id(text)?, id(text)?),
     };
-    if last < first { Err(WantedWord::Ascending) } else { Ok(What::Regions(first, last)) }
+    if last < first { Err(ExpectedWord::Ascending) } else { Ok(Criterion::Regions(first, last)) }
 }
 
-fn state(word: &str) -> Option<What> {
+fn parse_flag(word: &str) -> Option<Criterion> {
     if word == DIFFERS {
-        return Some(What::Differs);
+        return Some(Criterion::Differs);
     }
-    State::ALL.into_iter().find(|state| state.name() == word).map(What::State)
+    RegionFlag::ALL.into_iter().find(|state| state.name() == word).map(Criterion::Flag)
 }
 
-fn table(word: &str, tables: &[&str]) -> Result<What, WantedWord> {
+fn parse_table(word: &str, tables: &[&str]) -> Result<Criterion, ExpectedWord> {
     let exists = !word.is_empty() && tables.iter().any(|name| name.contains(word));
-    if exists { Ok(What::Table(word.to_owned())) } else { Err(near(word, tables)) }
+    if exists { Ok(Criterion::Table(word.to_owned())) } else { Err(suggestions(word, tables)) }
 }
 
 /// The flags and tables that share their first two characters with `word`, or else all of them.
-fn near(word: &str, tables: &[&str]) -> WantedWord {
-    let flags = State::ALL.iter().map(|flag| flag.name()).chain([DIFFERS]);
+fn suggestions(word: &str, tables: &[&str]) -> ExpectedWord {
+    let flags = RegionFlag::ALL.iter().map(|flag| flag.name()).chain([DIFFERS]);
     let known: Vec<&str> = flags.chain(tables.iter().copied()).collect();
     let begins_alike = |name: &&str| {
         let common_prefix = word.chars().zip(name.chars()).take_while(|(a, b)| a == b).count();
@@ -145,24 +145,24 @@ fn near(word: &str, tables: &[&str]) -> WantedWord {
     if similar.is_empty() {
         similar = known;
     }
-    WantedWord::StateOrTable(similar.into_iter().map(str::to_owned).collect())
+    ExpectedWord::StateOrTable(similar.into_iter().map(str::to_owned).collect())
 }
 
 impl Filter {
     /// Whether it has no terms, and so matches every Region.
     pub fn is_empty(&self) -> bool {
-        self.words.is_empty()
+        self.terms.is_empty()
     }
 
     /// Whether a Region passes the filter. `differs` says whether the compared clusters differ in
     /// that Region.
-    pub fn admits(&self, row: &RegionRow, stores: &[Lane], differs: bool) -> bool {
+    pub fn matches(&self, row: &RegionRow, stores: &[StoreView], differs: bool) -> bool {
         // For each kind of alternatives: whether any term matched; `None` if the filter has none.
         let mut any_region = None;
         let mut any_store = None;
         let mut any_table = None;
-        for Wanted { what: criterion, is_excluded } in &self.words {
-            let is_match = criterion.finds(row, stores, differs);
+        for FilterTerm { criterion, is_excluded } in &self.terms {
+            let is_match = criterion.matches(row, stores, differs);
             if *is_excluded {
                 if is_match {
                     return false;
@@ -170,11 +170,11 @@ impl Filter {
                 continue;
             }
             let any_of_kind = match criterion {
-                What::Regions(..) => &mut any_region,
-                What::Store(_) => &mut any_store,
-                What::Table(_) => &mut any_table,
-                What::State(_) | What::Differs if is_match => continue,
-                What::State(_) | What::Differs => return false,
+                Criterion::Regions(..) => &mut any_region,
+                Criterion::Store(_) => &mut any_store,
+                Criterion::Table(_) => &mut any_table,
+                Criterion::Flag(_) | Criterion::Differs if is_match => continue,
+                Criterion::Flag(_) | Criterion::Differs => return false,
             };
             *any_of_kind = Some(is_match || *any_of_kind == Some(true));
         }
@@ -182,28 +182,28 @@ impl Filter {
     }
 }
 
-impl What {
+impl Criterion {
     /// Whether a Region meets this criterion. `differs` says whether the clusters differ in it.
-    fn finds(&self, row: &RegionRow, stores: &[Lane], differs: bool) -> bool {
+    fn matches(&self, row: &RegionRow, stores: &[StoreView], differs: bool) -> bool {
         match self {
-            What::Regions(first, last) => (*first..=*last).contains(&row.region.0),
-            What::Store(id) => {
-                let index = stores.iter().position(|store| store.store == *id);
+            Criterion::Regions(first, last) => (*first..=*last).contains(&row.region.0),
+            Criterion::Store(id) => {
+                let index = stores.iter().position(|store| store.id == *id);
                 let cell = index.and_then(|index| row.cells.get(index));
-                cell.is_some_and(|cell| !matches!(cell.shape, Shape::Empty | Shape::Tombstone))
+                cell.is_some_and(|cell| !matches!(cell.role, CellRole::Empty | CellRole::Tombstone))
             }
-            What::Table(part) => row
+            Criterion::Table(part) => row
                 .table
                 .as_ref()
                 .is_some_and(|name| name.to_ascii_lowercase().contains(part.as_str())),
-            What::State(flag) => row.states.has(*flag),
-            What::Differs => differs,
+            Criterion::Flag(flag) => row.flags.has(*flag),
+            Criterion::Differs => differs,
         }
     }
 }
 
 /// Adds a word to the filter's text, or removes it if it is there. A click on a chip does this.
-pub fn toggled(text: &str, word: &str) -> String {
+pub fn toggle_word(text: &str, word: &str) -> String {
     let mut words: Vec<&str> = text.split_whitespace().collect();
     match words.iter().position(|other| *other == word) {
         Some(index) => {
@@ -222,11 +222,11 @@ impl FilterError {
     /// The error message, which says what was expected.
     pub fn text(&self, lang: Lang) -> String {
         let word = &self.word;
-        match &self.wanted {
-            WantedWord::Store => text!(lang, "filter-store-wanted", word),
-            WantedWord::Regions => text!(lang, "filter-regions-wanted", word),
-            WantedWord::Ascending => text!(lang, "filter-order-wanted", word),
-            WantedWord::StateOrTable(known) => {
+        match &self.expected {
+            ExpectedWord::Store => text!(lang, "filter-store-wanted", word),
+            ExpectedWord::Regions => text!(lang, "filter-regions-wanted", word),
+            ExpectedWord::Ascending => text!(lang, "filter-order-wanted", word),
+            ExpectedWord::StateOrTable(known) => {
                 text!(lang, "filter-word-unknown", word, known = known.join(", "))
             }
         }
@@ -242,25 +242,25 @@ mod tests {
 
     use super::*;
     use crate::Projector;
-    use crate::state::cluster_view::Matrix;
+    use crate::state::cluster_view::ReplicaMatrix;
     use crate::state::project::testing::two_tables;
 
     const TABLES: [&str; 2] = ["shop.orders", "shop.items"];
 
     /// Store 1 is stopped: the regions 10 and 20 have a dead peer, 30 has none.
-    fn matrix() -> Rc<Matrix> {
-        let mut cluster =
-            Cluster::new(&two_tables(), Release::V8_5_2.knobs(), 1).expect("the setup is sound");
+    fn matrix() -> Rc<ReplicaMatrix> {
+        let mut cluster = Cluster::new(&two_tables(), Release::V8_5_2.behaviors(), 1)
+            .expect("the setup is sound");
         cluster.advance(Millis(30_000));
         cluster.apply(&Command::StopStores(vec![StoreId(1)])).expect("it runs");
         Projector::default().project(&cluster).matrix
     }
 
-    fn found(matrix: &Matrix, text: &str) -> Vec<u64> {
+    fn found(matrix: &ReplicaMatrix, text: &str) -> Vec<u64> {
         let filter = parse(text, &TABLES).unwrap_or_else(|error| panic!("{error:?}"));
         let differs = |row: &RegionRow| row.region.0 == 20;
         let rows = matrix.rows.iter();
-        let rows = rows.filter(|row| filter.admits(row, &matrix.lanes, differs(row)));
+        let rows = rows.filter(|row| filter.matches(row, &matrix.stores, differs(row)));
         rows.map(|row| row.region.0).collect()
     }
 
@@ -309,8 +309,8 @@ mod tests {
 
     #[test]
     fn a_chip_adds_its_word_and_takes_it_away() {
-        assert_eq!(toggled("orders", "dead"), "orders dead");
-        assert_eq!(toggled("dead orders ", "dead"), "orders");
+        assert_eq!(toggle_word("orders", "dead"), "orders dead");
+        assert_eq!(toggle_word("dead orders ", "dead"), "orders");
         assert!(has_word("a dead", "dead") && !has_word("deadly", "dead"));
     }
 }

@@ -6,17 +6,17 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 use sim::{RegionId, TableId};
 
-use super::columns::Columns;
-use super::{Condition, Focus, Mark, condition};
-use crate::scene::{Scene, Subject};
+use super::columns::PanelColumns;
+use super::{PictureFocus, RegionHealth, ReplicaState, region_health};
+use crate::scene::{Scene, SceneSubject};
 use crate::state::cluster_view::RegionRow;
 use crate::{ClusterView, EntityRef};
 
 /// More rows than this are hard to read, however high the picture is.
-const MOST_ROWS: usize = 20;
+const MAX_ROWS: usize = 20;
 
 /// A cluster with no more Regions than this shows all of them.
 const FEW_REGIONS: usize = 8;
@@ -33,133 +33,143 @@ const BLOCK_GAP: f64 = 0.25;
 
 /// Regions of one table that have the same replica states in the same columns, in every panel.
 #[derive(Clone)]
-pub(super) struct Group<'a> {
+pub(super) struct RegionGroup<'a> {
     /// The Regions, by panel. A panel's cluster may lack them.
     pub(super) regions: Vec<Vec<&'a RegionRow>>,
     /// The worst health in any panel.
-    pub(super) condition: Condition,
+    pub(super) health: RegionHealth,
     /// Whether their replicas differ between the panels.
     pub(super) differs: bool,
     /// Equal for groups that look alike.
-    look: usize,
+    appearance_id: usize,
     table: Option<TableId>,
     /// Whether they hold rows of a table, and not only indexes or TiDB's own data.
-    has_rows: bool,
+    has_table_data: bool,
     /// Whether the user has selected one of them, or an exercise points at it.
-    is_held: bool,
+    is_pinned: bool,
     /// Whether the scene names their table.
     is_named: bool,
 }
 
-impl Group<'_> {
+impl RegionGroup<'_> {
     /// A sort key: the greater it is, the more the group deserves a row.
-    fn urgency(&self) -> (bool, bool, bool, Condition) {
-        (self.is_held, self.condition == Condition::Broken, self.differs, self.condition)
+    fn urgency(&self) -> (bool, bool, bool, RegionHealth) {
+        (self.is_pinned, self.health == RegionHealth::Broken, self.differs, self.health)
     }
 }
 
 /// The rows of all panels.
 #[derive(Default)]
-pub(super) struct Plan<'a> {
+pub(super) struct RowPlan<'a> {
     /// The rows of each block.
-    pub(super) blocks: Vec<Vec<Group<'a>>>,
+    pub(super) blocks: Vec<Vec<RegionGroup<'a>>>,
     /// The groups that are only counted.
-    pub(super) rest: Vec<Group<'a>>,
+    pub(super) hidden: Vec<RegionGroup<'a>>,
 }
 
 /// A Region's appearance in one panel.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
-struct Look {
+struct Appearance {
     /// The column and state of each replica.
-    marks: Vec<(usize, Mark)>,
-    condition: Condition,
+    replicas: Vec<(usize, ReplicaState)>,
+    health: RegionHealth,
 }
 
 /// Chooses the most detailed rows that fit into `height` ems.
-pub(super) fn plan<'a>(
+pub(super) fn plan_rows<'a>(
     views: &[&'a ClusterView],
-    columns: &[Columns],
+    columns: &[PanelColumns],
     scene: &Scene,
-    focus: &Focus,
+    focus: &PictureFocus,
     height: f64,
-) -> Plan<'a> {
-    let regions = aligned(views, scene, focus);
-    let grouped = |one_per_region| groups(&regions, views, columns, scene, focus, one_per_region);
+) -> RowPlan<'a> {
+    let regions = align_regions(views, scene, focus);
+    let grouped =
+        |one_per_region| group_regions(&regions, views, columns, scene, focus, one_per_region);
     // These scenes have no rows, and only count the Regions.
-    if scene.region().is_some() || scene.subject == Subject::Lookups {
-        return Plan { blocks: Vec::new(), rest: grouped(false) };
+    if scene.region().is_some() || scene.subject == SceneSubject::Lookups {
+        return RowPlan { blocks: Vec::new(), hidden: grouped(false) };
     }
 
-    let shows_all = focus.shows_all_regions || focus.only.is_some();
-    let has_few = regions.len() <= FEW_REGIONS && scene.subject == Subject::default();
-    let select = |groups| if shows_all || has_few { (groups, Vec::new()) } else { split(groups) };
+    let shows_all = focus.shows_all_regions || focus.filtered_regions.is_some();
+    let has_few = regions.len() <= FEW_REGIONS && scene.subject == SceneSubject::default();
+    let select = |groups| {
+        if shows_all || has_few { (groups, Vec::new()) } else { split_shown_and_hidden(groups) }
+    };
 
     // First choice: a row for each Region.
-    if regions.len() <= 3 * MOST_ROWS {
+    if regions.len() <= 3 * MAX_ROWS {
         let (shown, hidden) = select(grouped(true));
-        let blocks = by_table(&shown, |_| true);
+        let blocks = blocks_by_table(&shown, |_| true);
         if blocks_fit(&blocks, REGION_ROW_HEIGHT, TABLE_LABEL_HEIGHT, height) {
-            return Plan { blocks, rest: hidden };
+            return RowPlan { blocks, hidden };
         }
     }
 
     // Second choice: a row for each group, with fewer and fewer tables keeping their own block.
     let (shown, mut hidden) = select(grouped(false));
-    let block_criteria: [fn(&Group) -> bool; 4] = [
+    let block_criteria: [fn(&RegionGroup) -> bool; 4] = [
         |_| true,
-        |group| group.is_held || group.differs || group.condition > Condition::Healthy,
-        |group| group.is_held || group.differs || group.condition == Condition::Broken,
-        |group| group.is_held,
+        |group| group.is_pinned || group.differs || group.health > RegionHealth::Healthy,
+        |group| group.is_pinned || group.differs || group.health == RegionHealth::Broken,
+        |group| group.is_pinned,
     ];
     for keeps_block in block_criteria {
-        let blocks = by_table(&shown, keeps_block);
+        let blocks = blocks_by_table(&shown, keeps_block);
         if blocks_fit(&blocks, GROUP_ROW_HEIGHT, 0.0, height) {
-            return Plan { blocks, rest: hidden };
+            return RowPlan { blocks, hidden };
         }
     }
 
     // Last resort: one block with the most urgent groups.
-    let mut rows = across_tables(shown.iter());
-    let max_rows = (((height - BLOCK_GAP) / GROUP_ROW_HEIGHT) as usize).clamp(1, MOST_ROWS);
+    let mut rows = join_across_tables(shown.iter());
+    let max_rows = (((height - BLOCK_GAP) / GROUP_ROW_HEIGHT) as usize).clamp(1, MAX_ROWS);
     hidden.extend(rows.drain(max_rows.min(rows.len())..));
-    Plan { blocks: vec![rows], rest: hidden }
+    RowPlan { blocks: vec![rows], hidden }
 }
 
 /// Whether the blocks have few enough rows, and fit into `height`.
-fn blocks_fit(blocks: &[Vec<Group>], row_height: f64, min_block_height: f64, height: f64) -> bool {
+fn blocks_fit(
+    blocks: &[Vec<RegionGroup>],
+    row_height: f64,
+    min_block_height: f64,
+    height: f64,
+) -> bool {
     let row_count: usize = blocks.iter().map(Vec::len).sum();
     let heights = blocks
         .iter()
         .map(|rows| (rows.len() as f64 * row_height).max(min_block_height) + BLOCK_GAP);
-    row_count <= MOST_ROWS && heights.sum::<f64>() <= height
+    row_count <= MAX_ROWS && heights.sum::<f64>() <= height
 }
 
 /// Splits the groups into those that get a row, and those that are hidden. If the scene names
 /// tables, only those get rows. Indexes and TiDB's own Regions get one only if they are in a worse
 /// state than all table data. Pinned groups always get one.
-fn split(groups: Vec<Group<'_>>) -> (Vec<Group<'_>>, Vec<Group<'_>>) {
+fn split_shown_and_hidden(
+    groups: Vec<RegionGroup<'_>>,
+) -> (Vec<RegionGroup<'_>>, Vec<RegionGroup<'_>>) {
     let has_named = groups.iter().any(|group| group.is_named);
-    let is_in_scene = |group: &Group| !has_named || group.is_named;
-    let table_data = groups.iter().filter(|group| group.has_rows && is_in_scene(group));
-    let worst_table_data = table_data.map(|group| (group.condition, group.differs)).max();
+    let is_in_scene = |group: &RegionGroup| !has_named || group.is_named;
+    let table_data = groups.iter().filter(|group| group.has_table_data && is_in_scene(group));
+    let worst_table_data = table_data.map(|group| (group.health, group.differs)).max();
     groups.into_iter().partition(|group| {
-        let is_worse = Some((group.condition, group.differs)) > worst_table_data;
-        group.is_held || is_in_scene(group) && (group.has_rows || is_worse)
+        let is_worse = Some((group.health, group.differs)) > worst_table_data;
+        group.is_pinned || is_in_scene(group) && (group.has_table_data || is_worse)
     })
 }
 
 /// For each Region, its row in each panel's cluster; `None` where the cluster lacks it. Regions are
 /// in the order of their first appearance. Filtered Regions and that of a close-up are left out.
-fn aligned<'a>(
+fn align_regions<'a>(
     views: &[&'a ClusterView],
     scene: &Scene,
-    focus: &Focus,
+    focus: &PictureFocus,
 ) -> Vec<Vec<Option<&'a RegionRow>>> {
     let mut indexes: BTreeMap<RegionId, usize> = BTreeMap::new();
     let mut regions = Vec::new();
     let is_shown = |region| {
         scene.region() != Some(region)
-            && focus.only.as_ref().is_none_or(|matches| matches.contains(&region))
+            && focus.filtered_regions.as_ref().is_none_or(|matches| matches.contains(&region))
     };
 
     for (panel, view) in views.iter().enumerate() {
@@ -176,27 +186,27 @@ fn aligned<'a>(
 
 /// Groups the Regions of a table that look alike in every panel. `regions` has each Region's row in
 /// each panel. With `one_per_region`, every Region is a group of its own.
-fn groups<'a>(
+fn group_regions<'a>(
     regions: &[Vec<Option<&'a RegionRow>>],
     views: &[&ClusterView],
-    columns: &[Columns],
+    columns: &[PanelColumns],
     scene: &Scene,
-    focus: &Focus,
+    focus: &PictureFocus,
     one_per_region: bool,
-) -> Vec<Group<'a>> {
+) -> Vec<RegionGroup<'a>> {
     let mut appearance_ids = BTreeMap::new();
     let mut group_indexes = BTreeMap::new();
-    let mut groups: Vec<Group> = Vec::new();
+    let mut groups: Vec<RegionGroup> = Vec::new();
     let selected = focus.selected.and_then(EntityRef::region);
     for rows in regions {
         let Some(first) = rows.iter().flatten().next() else { continue };
         let appearance_in =
-            |panel: usize| rows[panel].map(|row| look(row, views[panel], &columns[panel]));
-        let appearances: Vec<Look> =
+            |panel: usize| rows[panel].map(|row| appearance(row, views[panel], &columns[panel]));
+        let appearances: Vec<Appearance> =
             (0..views.len()).map(|panel| appearance_in(panel).unwrap_or_default()).collect();
-        let differs = appearances.iter().any(|other| other.marks != appearances[0].marks);
+        let differs = appearances.iter().any(|other| other.replicas != appearances[0].replicas);
         let health =
-            appearances.iter().map(|appearance| appearance.condition).max().unwrap_or_default();
+            appearances.iter().map(|appearance| appearance.health).max().unwrap_or_default();
 
         // Number the distinct appearances, so that groups can be joined across tables later.
         let next_id = appearance_ids.len();
@@ -208,20 +218,20 @@ fn groups<'a>(
         let index =
             *group_indexes.entry((table, has_table_data, appearance_id)).or_insert(groups.len());
         if index == groups.len() {
-            groups.push(Group {
+            groups.push(RegionGroup {
                 regions: vec![Vec::new(); views.len()],
-                condition: health,
+                health,
                 differs,
-                look: appearance_id,
+                appearance_id,
                 table,
-                has_rows: has_table_data,
-                is_held: false,
+                has_table_data,
+                is_pinned: false,
                 is_named: scene.names_table(first.table.as_deref()),
             });
         }
 
-        let needs_fix = focus.wanted.iter().any(|(region, _)| *region == first.region);
-        groups[index].is_held |= needs_fix || selected == Some(first.region);
+        let needs_fix = focus.replicas_to_fix.iter().any(|(region, _)| *region == first.region);
+        groups[index].is_pinned |= needs_fix || selected == Some(first.region);
         for (panel_regions, row) in groups[index].regions.iter_mut().zip(rows) {
             panel_regions.extend(row);
         }
@@ -230,18 +240,21 @@ fn groups<'a>(
 }
 
 /// A Region's replicas by column, and its health. Which voter leads is ignored.
-fn look(row: &RegionRow, view: &ClusterView, columns: &Columns) -> Look {
-    let mut replicas: Vec<(usize, Mark)> = Mark::all(row, &view.matrix)
-        .map(|(store_index, state)| (columns.of_lane[store_index], state.without_leader()))
+fn appearance(row: &RegionRow, view: &ClusterView, columns: &PanelColumns) -> Appearance {
+    let mut replicas: Vec<(usize, ReplicaState)> = ReplicaState::all_in_row(row, &view.matrix)
+        .map(|(store_index, state)| (columns.column_of_store[store_index], state.without_leader()))
         .collect();
-    replicas.order();
-    Look { marks: replicas, condition: condition(row, &view.matrix) }
+    replicas.stable_sort();
+    Appearance { replicas, health: region_health(row, &view.matrix) }
 }
 
 /// A block for each table with a group that satisfies `keeps_block`, and one for all other Regions.
-fn by_table<'a>(groups: &[Group<'a>], keeps_block: fn(&Group) -> bool) -> Vec<Vec<Group<'a>>> {
+fn blocks_by_table<'a>(
+    groups: &[RegionGroup<'a>],
+    keeps_block: fn(&RegionGroup) -> bool,
+) -> Vec<Vec<RegionGroup<'a>>> {
     let qualifying = groups.iter().filter(|group| keeps_block(group));
-    let mut tables: BTreeMap<TableId, Vec<Group>> =
+    let mut tables: BTreeMap<TableId, Vec<RegionGroup>> =
         qualifying.filter_map(|group| Some((group.table?, Vec::new()))).collect();
     let mut others = Vec::new();
     for group in groups {
@@ -251,27 +264,29 @@ fn by_table<'a>(groups: &[Group<'a>], keeps_block: fn(&Group) -> bool) -> Vec<Ve
         }
     }
 
-    let mut blocks: Vec<Vec<Group>> = tables.into_values().collect();
+    let mut blocks: Vec<Vec<RegionGroup>> = tables.into_values().collect();
     if !others.is_empty() {
-        blocks.push(across_tables(others.into_iter()));
+        blocks.push(join_across_tables(others.into_iter()));
     }
     blocks
 }
 
 /// Joins the groups that look alike. The most urgent come first, and of those the largest.
-fn across_tables<'a: 'b, 'b>(groups: impl Iterator<Item = &'b Group<'a>>) -> Vec<Group<'a>> {
-    let mut joined: BTreeMap<usize, Group> = BTreeMap::new();
+fn join_across_tables<'a: 'b, 'b>(
+    groups: impl Iterator<Item = &'b RegionGroup<'a>>,
+) -> Vec<RegionGroup<'a>> {
+    let mut joined: BTreeMap<usize, RegionGroup> = BTreeMap::new();
     for group in groups {
-        let join = |target: &mut Group<'a>| {
-            target.is_held |= group.is_held;
+        let join = |target: &mut RegionGroup<'a>| {
+            target.is_pinned |= group.is_pinned;
             for (regions, more_regions) in target.regions.iter_mut().zip(&group.regions) {
                 regions.extend(more_regions);
             }
         };
-        joined.entry(group.look).and_modify(join).or_insert_with(|| group.clone());
+        joined.entry(group.appearance_id).and_modify(join).or_insert_with(|| group.clone());
     }
 
-    let mut joined: Vec<Group> = joined.into_values().collect();
-    joined.order_by_key(|group| Reverse((group.urgency(), group.regions[0].len())));
+    let mut joined: Vec<RegionGroup> = joined.into_values().collect();
+    joined.stable_sort_by_key(|group| Reverse((group.urgency(), group.regions[0].len())));
     joined
 }

@@ -8,11 +8,11 @@ use sim::RegionId;
 
 use crate::Lang;
 use crate::state::cluster_view::RegionRow;
-use crate::state::marks::State;
-use crate::words::marks as words;
+use crate::state::flags::RegionFlag;
+use crate::words::flags as words;
 
 /// More cells than this are never drawn.
-pub const MOST_CELLS: usize = 1_200;
+pub const MAX_CELLS: usize = 1_200;
 /// The limits of a cell's width and height, in pixels.
 const MIN_SIDE: f64 = 9.0;
 const MAX_SIDE: f64 = 92.0;
@@ -26,9 +26,9 @@ pub struct HeatCell {
     pub first: usize,
     pub count: usize,
     /// The table's position, for its colour.
-    pub hue: usize,
+    pub table_index: usize,
     /// The worst flag of any of its Regions.
-    pub worst: Option<State>,
+    pub worst: Option<RegionFlag>,
     /// How many of its Regions have that flag as their worst.
     pub affected: usize,
     /// Whether the compared clusters differ in any of its Regions.
@@ -37,24 +37,24 @@ pub struct HeatCell {
 
 /// Divides the Regions into cells of equal size. Only the last cell of a table may be smaller.
 pub fn cells(rows: &[Rc<RegionRow>], differing: &SortedSet<RegionId>) -> Vec<HeatCell> {
-    let regions_per_cell = rows.len().div_ceil(MOST_CELLS).max(1);
+    let regions_per_cell = rows.len().div_ceil(MAX_CELLS).max(1);
     let mut cells: Vec<HeatCell> = Vec::new();
     for (index, row) in rows.iter().enumerate() {
         match cells.last_mut() {
-            Some(cell) if cell.hue == row.hue && cell.count < regions_per_cell => {
+            Some(cell) if cell.table_index == row.table_index && cell.count < regions_per_cell => {
                 cell.count += 1;
-                cell.take_in(row, differing);
+                cell.add_region(row, differing);
             }
             Some(_) | None => {
                 let mut cell = HeatCell {
                     first: index,
                     count: 1,
-                    hue: row.hue,
+                    table_index: row.table_index,
                     worst: None,
                     affected: 0,
                     differs: false,
                 };
-                cell.take_in(row, differing);
+                cell.add_region(row, differing);
                 cells.push(cell);
             }
         }
@@ -64,8 +64,8 @@ pub fn cells(rows: &[Rc<RegionRow>], differing: &SortedSet<RegionId>) -> Vec<Hea
 
 impl HeatCell {
     /// Updates the worst flag and its count for one more Region.
-    fn take_in(&mut self, row: &RegionRow, differing: &SortedSet<RegionId>) {
-        if let Some(flag) = row.states.worst() {
+    fn add_region(&mut self, row: &RegionRow, differing: &SortedSet<RegionId>) {
+        if let Some(flag) = row.flags.worst() {
             if self.worst == Some(flag) {
                 self.affected += 1;
             } else if self.worst.is_none_or(|worst| flag < worst) {
@@ -104,7 +104,7 @@ impl HeatCell {
             text += &format!(" · {table}");
         }
         if let Some(flag) = self.worst {
-            text += &format!(" · {}", words::state(flag, lang));
+            text += &format!(" · {}", words::region_flag_name(flag, lang));
             if self.count != 1 {
                 text += &format!(" ×{}", self.affected);
             }
@@ -125,7 +125,7 @@ pub struct HeatLayout {
 
 impl HeatLayout {
     /// The layout with the largest square cells that fit into a box.
-    pub fn of(width: f64, height: f64, cells: usize) -> HeatLayout {
+    pub fn new(width: f64, height: f64, cells: usize) -> HeatLayout {
         let area = width * height / cells.max(1) as f64;
         let mut side = area.sqrt().floor().clamp(MIN_SIDE, MAX_SIDE);
         let columns = |side: f64| ((width / side).floor() as usize).max(1);
@@ -159,11 +159,16 @@ impl HeatLayout {
 }
 
 /// A range of rows: the index of the first, and the index after the last.
-pub type Range = (usize, usize);
+pub type RowRange = (usize, usize);
 
 /// Scales the visible range by `factor` around the row `anchor`. `None` stands for all `total`
 /// rows, both as argument and as result.
-pub fn zoomed(range: Option<Range>, total: usize, anchor: usize, factor: f64) -> Option<Range> {
+pub fn zoomed(
+    range: Option<RowRange>,
+    total: usize,
+    anchor: usize,
+    factor: f64,
+) -> Option<RowRange> {
     let (start, end) = range.unwrap_or((0, total));
     let length = ((end - start) as f64 * factor).round().max(MIN_ZOOMED_ROWS) as usize;
     if length >= total {
@@ -177,7 +182,7 @@ pub fn zoomed(range: Option<Range>, total: usize, anchor: usize, factor: f64) ->
 }
 
 /// Moves the visible range by `offset` rows, within `total` rows.
-pub fn panned((start, end): Range, total: usize, offset: i64) -> Range {
+pub fn panned((start, end): RowRange, total: usize, offset: i64) -> RowRange {
     let max_start = total.saturating_sub(end - start) as i64;
     let new_start = (start as i64 + offset).clamp(0, max_start) as usize;
     (new_start, new_start + (end - start))
@@ -192,19 +197,19 @@ mod tests {
     use crate::state::project::testing::two_tables;
 
     fn many(count: usize) -> Vec<Rc<RegionRow>> {
-        let mut cluster =
-            Cluster::new(&two_tables(), Release::V8_5_2.knobs(), 1).expect("the setup is sound");
+        let mut cluster = Cluster::new(&two_tables(), Release::V8_5_2.behaviors(), 1)
+            .expect("the setup is sound");
         cluster.advance(Millis(30_000));
         let row = Projector::default().project(&cluster).matrix.rows[0].clone();
         let row = |n: usize| {
             let mut row = (*row).clone();
             row.region = RegionId(n as u64);
-            row.hue = usize::from(6_001 <= n);
+            row.table_index = usize::from(n >= 6_001);
             if n == 5_000 || n == 5_001 {
-                row.states = row.states.with(State::Dead, true);
+                row.flags = row.flags.with(RegionFlag::DeadPeer, true);
             }
             if n == 5_002 {
-                row.states = row.states.with(State::Pending, true);
+                row.flags = row.flags.with(RegionFlag::PendingPeer, true);
             }
             Rc::new(row)
         };
@@ -215,13 +220,14 @@ mod tests {
     fn ten_thousand_regions_are_few_cells_and_none_is_lost() {
         let rows = many(10_000);
         let cells = cells(&rows, &SortedSet::from([RegionId(9_999)]));
-        assert!(cells.len() <= MOST_CELLS + 1, "{}", cells.len());
+        assert!(cells.len() <= MAX_CELLS + 1, "{}", cells.len());
         assert_eq!(cells.iter().map(|cell| cell.count).sum::<usize>(), 10_000);
         let ill: Vec<&HeatCell> = cells.iter().filter(|cell| cell.worst.is_some()).collect();
         let affected: usize = ill.iter().map(|cell| cell.affected).sum();
-        assert!(ill.iter().any(|cell| cell.worst == Some(State::Dead)) && 2 <= affected);
+        assert!(ill.iter().any(|cell| cell.worst == Some(RegionFlag::DeadPeer)) && affected >= 2);
         assert_eq!(cells.iter().filter(|cell| cell.differs).count(), 1);
-        let first_of_second = cells.iter().find(|cell| cell.hue == 1).expect("it has regions");
+        let first_of_second =
+            cells.iter().find(|cell| cell.table_index == 1).expect("it has regions");
         assert_eq!(first_of_second.first, 6_001, "no cell holds regions of two tables");
     }
 
@@ -238,8 +244,8 @@ mod tests {
         let mut both = cells[5].clone();
         both.count = 3;
         assert_eq!(both.name(&rows[4_995..]), None, "three regions have no one name");
-        both.take_in(&rows[5_001], &SortedSet::new());
-        both.take_in(&rows[5_002], &SortedSet::new());
+        both.add_region(&rows[5_001], &SortedSet::new());
+        both.add_region(&rows[5_002], &SortedSet::new());
         assert!(both.text(&rows[4_995..], Lang::En).ends_with("(3) · shop.orders · dead peer ×2"));
     }
 
@@ -248,7 +254,7 @@ mod tests {
         for (width, height, count) in
             [(540.0, 560.0, 1_112), (360.0, 600.0, 40), (300.0, 90.0, 900)]
         {
-            let layout = HeatLayout::of(width, height, count);
+            let layout = HeatLayout::new(width, height, count);
             for cell in 0..count {
                 let (x, y) = layout.corner(cell);
                 assert_eq!(layout.cell_at(x + 1.0, y + 1.0), Some(cell));

@@ -6,7 +6,7 @@
 //! are drawn as *cards*, and the *gutter* to their left holds the tables' names or the application.
 
 use super::Column;
-use crate::scene::{Layer, Scene, Subject};
+use crate::scene::{Layer, Scene, SceneSubject};
 
 /// The room for a picture, in CSS pixels.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,7 +24,7 @@ impl Size {
     }
 
     /// Whether this many panels fit without text below the size's font.
-    pub fn holds(self, panels: usize) -> bool {
+    pub fn fits_panels(self, panels: usize) -> bool {
         let grid = Grid::new(self, panels, 0.0);
         grid.width <= f64::from(self.width) + 1.0 && grid.height <= f64::from(self.height) + 1.0
     }
@@ -47,14 +47,14 @@ pub struct Grid {
     /// The size of ordinary text.
     pub em: f64,
     /// The width and height of each panel.
-    pub panel: (f64, f64),
+    pub panel_size: (f64, f64),
     /// The upper left corner of each panel.
     pub corners: Vec<(f64, f64)>,
 }
 
 impl Grid {
     /// The size of small text, in ems.
-    pub const SMALL: f64 = 0.9;
+    pub const SMALL_TEXT: f64 = 0.9;
 
     /// Divides a box among panels. The text shrinks, down to the size's font, until a panel is
     /// `wanted_ems` wide.
@@ -63,7 +63,7 @@ impl Grid {
         let (roomy_width, roomy_height) = ROOMY_PANEL;
         let (width, height) = (f64::from(size.width), f64::from(size.height));
         // Even small text must not fall below the size's font. Round up to a tenth of a pixel.
-        let min_em = (f64::from(size.font) / Grid::SMALL * 10.0).ceil() / 10.0;
+        let min_em = (f64::from(size.font) / Grid::SMALL_TEXT * 10.0).ceil() / 10.0;
 
         // Panels stand in two columns, except that two panels are stacked in a narrow box.
         let is_narrow = width < 2.0 * min_width * min_em || width < height;
@@ -86,30 +86,30 @@ impl Grid {
             width: columns as f64 * (panel_width + gap) - gap,
             height: rows as f64 * (panel_height + gap) - gap,
             em: em.max(min_em),
-            panel: (panel_width, panel_height),
+            panel_size: (panel_width, panel_height),
             corners: (0..panels).map(corner).collect(),
         }
     }
 
     /// Whether there are several panels, which compare clusters.
-    pub fn is_contrast(&self) -> bool {
+    pub fn is_side_by_side(&self) -> bool {
         self.corners.len() > 1
     }
 
     fn panel_width(&self) -> f64 {
-        let (width, _) = self.panel;
+        let (width, _) = self.panel_size;
         width
     }
 
     fn panel_height(&self) -> f64 {
-        let (_, height) = self.panel;
+        let (_, height) = self.panel_size;
         height
     }
 
     /// The space between a panel's edge and its content. Only panels side by side have a border.
     fn padding(&self) -> f64 {
         match self.panel_width() / self.em {
-            _ if !self.is_contrast() => 1.0,
+            _ if !self.is_side_by_side() => 1.0,
             ..26.0 => 0.55 * self.em,
             _ => 0.95 * self.em,
         }
@@ -117,14 +117,14 @@ impl Grid {
 
     /// The width left of the stores, for the application or the names of the tables. A narrow panel
     /// has a narrower gutter, or none if it has no rows to label.
-    fn gutter(&self, scene: &Scene) -> f64 {
+    fn gutter_width(&self, scene: &Scene) -> f64 {
         let panel_ems = self.panel_width() / self.em;
-        let has_rows = scene.region().is_none() && scene.subject != Subject::Lookups;
+        let has_rows = scene.region().is_none() && scene.subject != SceneSubject::Lookups;
         let ems = match panel_ems {
-            40.0.. if has_rows || scene.region().is_none() && !self.is_contrast() => 9.4,
-            40.0.. if !self.is_contrast() => 8.2,
+            40.0.. if has_rows || scene.region().is_none() && !self.is_side_by_side() => 9.4,
+            40.0.. if !self.is_side_by_side() => 8.2,
             24.0.. if has_rows => 6.6,
-            _ if has_rows && !self.is_contrast() => 6.4,
+            _ if has_rows && !self.is_side_by_side() => 6.4,
             _ if has_rows => 5.2,
             _ => 0.0,
         };
@@ -133,7 +133,7 @@ impl Grid {
 
     /// The width that the stores share, in ems.
     pub(super) fn room_for_cards(&self, scene: &Scene) -> f64 {
-        (self.panel_width() - 2.0 * self.padding() - self.gutter(scene)) / self.em
+        (self.panel_width() - 2.0 * self.padding() - self.gutter_width(scene)) / self.em
     }
 }
 
@@ -155,7 +155,7 @@ impl Band {
     }
 
     /// The stripe of this height directly below.
-    pub fn then(self, height: f64) -> Band {
+    pub fn next_below(self, height: f64) -> Band {
         Band { top: self.bottom(), height }
     }
 
@@ -200,7 +200,7 @@ pub enum NameLayout {
 
 /// The bands of a panel from top to bottom, and its cards.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Layout {
+pub struct PanelLayout {
     /// The panel without its padding.
     pub content: Span,
     /// The margin left of the stores; may have no width.
@@ -219,7 +219,7 @@ pub struct Layout {
     /// PD's bar.
     pub pd: Band,
     /// The space between PD and the stores, for arcs and PD's remarks.
-    pub lane: Band,
+    pub pd_gap: Band,
     /// The replicas.
     pub body: Band,
     /// The address caches.
@@ -229,7 +229,7 @@ pub struct Layout {
     /// The numbers of replicas and leaders.
     pub counts: Band,
     /// The stores' faults.
-    pub signs: Band,
+    pub badges: Band,
     /// The stores' names and switches.
     pub names: Band,
     /// The zones' names.
@@ -240,13 +240,18 @@ pub struct Layout {
     pub footer: Band,
 }
 
-impl Layout {
+impl PanelLayout {
     /// The height of a line of text, in ems.
-    pub const LINE: f64 = 1.22;
+    pub const LINE_HEIGHT: f64 = 1.22;
 
     /// The layout of each panel, given its columns. All panels have the same bands, so that they
     /// line up. `has_lookup` reserves room for an address lookup below PD's bar.
-    pub fn all(grid: &Grid, scene: &Scene, panels: &[&[Column]], has_lookup: bool) -> Vec<Layout> {
+    pub fn for_panels(
+        grid: &Grid,
+        scene: &Scene,
+        panels: &[&[Column]],
+        has_lookup: bool,
+    ) -> Vec<PanelLayout> {
         let em = grid.em;
         let padding = grid.padding();
         let height = (grid.panel_height() - 2.0 * padding) / em;
@@ -255,41 +260,42 @@ impl Layout {
         let if_needed = |is_needed: bool, ems: f64| if is_needed { ems } else { 0.0 };
 
         // A low scene about lookups needs the room of zones and footer for its address caches.
-        let is_about_lookups = scene.subject == Subject::Lookups;
+        let is_about_lookups = scene.subject == SceneSubject::Lookups;
         let is_tight = is_about_lookups && is_low;
         let has_zones = !is_tight && panels.iter().any(|columns| shows_zones(columns, grid));
 
         // From left to right: the gutter and the cards, in pixels.
         let content = Span { left: padding, width: grid.panel_width() - 2.0 * padding };
-        let gutter = Span { left: padding, width: grid.gutter(scene) };
+        let gutter = Span { left: padding, width: grid.gutter_width(scene) };
         let stores = Span { left: gutter.right(), width: content.width - gutter.width };
         let max_cards = panels.iter().map(|columns| columns.len()).max().unwrap_or(1) as f64;
         let spacing = (0.07 * stores.width / max_cards).clamp(0.14 * em, 0.7 * em);
         let zone_padding = if_needed(has_zones, spacing);
         let cards: Vec<Vec<Span>> = panels
             .iter()
-            .map(|columns| cards(columns, scene, stores, spacing, zone_padding, em))
+            .map(|columns| card_spans(columns, scene, stores, spacing, zone_padding, em))
             .collect();
         let name_layout = name_layout(panels, &cards, em, is_low);
 
         // The heights of the bands above the replicas, in ems.
         let has_components = scene.layers.has(Layer::Components);
         let has_one_pd_list =
-            is_about_lookups || scene.region().is_some() && !scene.has_two_lists();
-        let head = if grid.is_contrast() {
+            is_about_lookups || scene.region().is_some() && !scene.shows_both_pd_lists();
+        let head = if grid.is_side_by_side() {
             by_height(3.4, 4.9)
         } else {
             if_needed(has_one_pd_list && gutter.width == 0.0 && !is_low && !has_components, 1.35)
         };
         let components = if_needed(has_components, by_height(2.1, 3.1));
-        let pd = if scene.has_two_lists() { by_height(3.5, 6.0) } else { by_height(1.9, 2.5) };
+        let pd =
+            if scene.shows_both_pd_lists() { by_height(3.5, 6.0) } else { by_height(1.9, 2.5) };
         let pd_gap = if is_about_lookups && !is_low {
-            if grid.is_contrast() { 4.2 } else { 5.0 }
-        } else if scene.has_two_lists() {
-            by_height(1.5, if grid.is_contrast() { 2.4 } else { 3.1 })
+            if grid.is_side_by_side() { 4.2 } else { 5.0 }
+        } else if scene.shows_both_pd_lists() {
+            by_height(1.5, if grid.is_side_by_side() { 2.4 } else { 3.1 })
         } else if has_lookup {
             by_height(3.1, 4.4)
-        } else if scene.region().is_some() && !grid.is_contrast() {
+        } else if scene.region().is_some() && !grid.is_side_by_side() {
             by_height(2.0, 3.9)
         } else {
             by_height(1.5, 2.1)
@@ -302,13 +308,14 @@ impl Layout {
             NameLayout::Stacked => 4.1,
         };
         let mut columns = panels.iter().flat_map(|columns| columns.iter());
-        let badges = if_needed(columns.any(|column| !column.signs.is_empty()), 1.45);
+        let badges = if_needed(columns.any(|column| !column.badges.is_empty()), 1.45);
         let disks = if_needed(scene.layers.has(Layer::Disks), by_height(1.5, 2.0));
-        let counts = if_needed(scene.layers.has(Layer::Counts), 2.0 * Layout::LINE + 0.3);
+        let counts =
+            if_needed(scene.layers.has(Layer::Counts), 2.0 * PanelLayout::LINE_HEIGHT + 0.3);
         let zones = if_needed(has_zones, by_height(1.3, 1.65));
         let log = if_needed(is_about_lookups, by_height(1.5, 2.2));
         let has_footer =
-            if grid.is_contrast() { !is_about_lookups } else { gutter.width < 8.0 * em };
+            if grid.is_side_by_side() { !is_about_lookups } else { gutter.width < 8.0 * em };
         let footer = if_needed(has_footer && !is_tight, 1.35);
 
         // The replicas and the address caches share the remaining height.
@@ -318,25 +325,25 @@ impl Layout {
         let caches = if is_about_lookups {
             free
         } else {
-            let lines = ((0.4 * free - 0.3) / Layout::LINE).floor().clamp(1.0, 3.0);
-            if_needed(scene.layers.has(Layer::Caches), lines * Layout::LINE + 0.3)
+            let lines = ((0.4 * free - 0.3) / PanelLayout::LINE_HEIGHT).floor().clamp(1.0, 3.0);
+            if_needed(scene.layers.has(Layer::Caches), lines * PanelLayout::LINE_HEIGHT + 0.3)
         };
 
         // Stack the bands from the top, in pixels.
         let head = Band { top: padding, height: head * em };
-        let components = head.then(components * em);
-        let pd = components.then(pd * em);
-        let pd_gap = pd.then(pd_gap * em);
-        let body = pd_gap.then((free - caches).max(0.0) * em);
-        let caches = body.then(caches * em);
-        let disks = caches.then(disks * em);
-        let counts = disks.then(counts * em);
-        let badges = counts.then(badges * em);
-        let names = badges.then(names * em);
-        let zones = names.then(zones * em);
-        let log = zones.then(log * em);
-        let footer = log.then(footer * em);
-        let layout = |cards| Layout {
+        let components = head.next_below(components * em);
+        let pd = components.next_below(pd * em);
+        let pd_gap = pd.next_below(pd_gap * em);
+        let body = pd_gap.next_below((free - caches).max(0.0) * em);
+        let caches = body.next_below(caches * em);
+        let disks = caches.next_below(disks * em);
+        let counts = disks.next_below(counts * em);
+        let badges = counts.next_below(badges * em);
+        let names = badges.next_below(names * em);
+        let zones = names.next_below(zones * em);
+        let log = zones.next_below(log * em);
+        let footer = log.next_below(footer * em);
+        let layout = |cards| PanelLayout {
             content,
             gutter,
             cards,
@@ -345,12 +352,12 @@ impl Layout {
             head,
             components,
             pd,
-            lane: pd_gap,
+            pd_gap,
             body,
             caches,
             disks,
             counts,
-            signs: badges,
+            badges,
             names,
             zones,
             log,
@@ -371,12 +378,12 @@ fn shows_zones(columns: &[Column], grid: &Grid) -> bool {
     let in_zones = columns.iter().filter(|column| !column.zone.is_empty() && !column.is_lost_zone);
     let mut zones = in_zones.map(|column| &column.zone);
     let Some(first) = zones.next() else { return false };
-    !grid.is_contrast() || zones.any(|zone| zone != first)
+    !grid.is_side_by_side() || zones.any(|zone| zone != first)
 }
 
 /// Divides `room` among the cards. Each gets its minimum width, and a share of the spare width by
 /// its weight. The gap between two cards is wider at the border of a zone or a network partition.
-fn cards(
+fn card_spans(
     columns: &[Column],
     scene: &Scene,
     room: Span,
@@ -396,13 +403,13 @@ fn cards(
     };
     let gaps: Vec<f64> = columns.windows(2).map(gap_between).chain([0.0]).collect();
     let free = room.width - 2.0 * zone_padding - gaps.iter().sum::<f64>();
-    let total_min_width: f64 = columns.iter().map(|column| column.least_width(scene) * em).sum();
+    let total_min_width: f64 = columns.iter().map(|column| column.min_width(scene) * em).sum();
     let total_weight: f64 = columns.iter().map(|column| column.weight(scene)).sum();
 
     let mut left = room.left + zone_padding;
     let mut cards = Vec::new();
     for (column, gap) in columns.iter().zip(gaps) {
-        let min_width = column.least_width(scene) * em;
+        let min_width = column.min_width(scene) * em;
         let width = if free < total_min_width {
             // Not even the minimum widths fit, so shrink all cards alike.
             min_width * free / total_min_width

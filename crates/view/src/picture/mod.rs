@@ -14,11 +14,11 @@ pub mod filter;
 mod groups;
 pub mod heat;
 mod layout;
-mod mark;
-mod opened;
+mod replica_state;
+mod region_detail;
 mod pd;
 mod rows;
-mod signs;
+mod badges;
 mod target;
 #[cfg(test)]
 mod tests;
@@ -27,32 +27,34 @@ mod traffic;
 use std::rc::Rc;
 
 use sim::sorted::{SortedMap, SortedSet};
-use sim::traffic::Message;
+use sim::traffic::TrafficMessage;
 use sim::{Cluster, Millis, RegionId, StoreId};
 
 use crate::guide::{Health, Verdict};
-use crate::scene::{Distance, Layer, Measure, Scene, Subject, Value, differing_measure};
+use crate::scene::{
+    ContrastMeasure, Layer, Measurement, Scene, SceneSubject, ZoomLevel, differing_measure,
+};
 use crate::{ClusterView, EntityRef};
-pub use caches::{CacheEntry, CacheState, Lookup, LookupLine};
+pub use badges::FaultBadge;
+pub use caches::{CacheEntry, CacheState, LookupLogLine, ShownLookup};
 pub use columns::Column;
 pub use components::Components;
-pub use layout::{Band, Grid, Layout, NameLayout, Size, Span};
-pub use mark::{Condition, Mark, condition};
-pub use opened::{Listed, Listing, Opened, ReplicaLog};
+pub use layout::{Band, Grid, NameLayout, PanelLayout, Size, Span};
 pub use pd::PdActivity;
-pub use rows::{Block, Member, Rest, Row};
-pub use signs::Sign;
-pub use target::Target;
-pub use traffic::{Dot, Leg, Route, Traffic};
+pub use region_detail::{PdEntry, PdEntryStatus, RegionDetail, ReplicaLog};
+pub use replica_state::{RegionHealth, ReplicaState, region_health};
+pub use rows::{HiddenRegions, Row, RowMember, TableBlock};
+pub use target::ClickTarget;
+pub use traffic::{Dot, DotMotion, DotRoute, Traffic};
 
 /// A cluster with more Regions shows Raft logs only in a close-up.
-const MOST_REGIONS_WITH_LOGS: usize = 64;
+const MAX_REGIONS_WITH_LOGS: usize = 64;
 
 /// The minimum height of the band with the replicas, in ems.
-const LOWEST_BODY: f64 = 2.4;
+const MIN_BODY_HEIGHT: f64 = 2.4;
 
 /// The layers that are dropped, in this order, if a panel is too low.
-const SPARE_LAYERS: [Layer; 4] = [Layer::Counts, Layer::Caches, Layer::Disks, Layer::Components];
+const OPTIONAL_LAYERS: [Layer; 4] = [Layer::Counts, Layer::Caches, Layer::Disks, Layer::Components];
 
 /// A scene at one moment, laid out.
 #[derive(Clone, Debug, PartialEq)]
@@ -64,7 +66,7 @@ pub struct Picture {
     pub panels: Vec<Panel>,
     pub selected: Option<EntityRef>,
     /// Whether it shows the files of a real cluster. It then has no leaders or single Regions.
-    pub is_of_files: bool,
+    pub is_from_files: bool,
 }
 
 /// The part of a picture that shows one cluster.
@@ -75,27 +77,27 @@ pub struct Panel {
     /// Its release, unless the panel stands for all clusters.
     pub heading: Option<Heading>,
     /// The value by which it is compared, if panels stand side by side.
-    pub value: Option<Value>,
+    pub measurement: Option<Measurement>,
     /// The verdict on the whole cluster, where the scene has one.
     pub verdict: Option<Verdict>,
     /// The positions of its parts, relative to the panel's corner.
-    pub layout: Layout,
+    pub layout: PanelLayout,
     /// TiDB and PD's members, if the scene has them.
     pub components: Option<Components>,
     /// Whether clients get timestamps. Without them, they cannot write to a healthy Region either.
     pub has_timestamps: bool,
     /// PD's current work, if that is worth showing.
-    pub pd: Option<PdActivity>,
+    pub pd_activity: Option<PdActivity>,
     /// The stores, from left to right.
     pub columns: Vec<Column>,
     /// The address lookup that is drawn with its request and answer.
-    pub lookup: Option<Lookup>,
+    pub lookup: Option<ShownLookup>,
     /// The Region of a close-up.
-    pub opened: Option<Opened>,
+    pub region_detail: Option<RegionDetail>,
     /// The rows of the whole cluster, by table.
-    pub blocks: Vec<Block>,
+    pub blocks: Vec<TableBlock>,
     /// The count of the Regions that have no row.
-    pub rest: Option<Rest>,
+    pub hidden_regions: Option<HiddenRegions>,
     /// The last messages, for a picture that does not move.
     pub messages: Vec<Dot>,
 }
@@ -111,68 +113,70 @@ pub struct Heading {
 
 /// The data from which one panel is laid out.
 #[derive(Clone, Debug)]
-pub struct Side<'a> {
+pub struct PanelInput<'a> {
     /// The cluster's index in the run.
     pub cluster: usize,
     pub view: &'a ClusterView,
     /// Its Raft logs and messages.
-    pub detail: &'a Detail,
+    pub detail: &'a RaftDetail,
     /// Its release, unless it stands for all clusters.
     pub heading: Option<Heading>,
 }
 
 /// The user's selection, filter and other highlights in a scene. The default has none.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Focus {
+pub struct PictureFocus {
     /// The part that is outlined, and never hidden.
     pub selected: Option<EntityRef>,
     /// The Regions that a filter has found.
-    pub only: Option<Rc<SortedSet<RegionId>>>,
+    pub filtered_regions: Option<Rc<SortedSet<RegionId>>>,
     /// The replicas that an exercise wants changed, in the first cluster.
-    pub wanted: Vec<(RegionId, StoreId)>,
+    pub replicas_to_fix: Vec<(RegionId, StoreId)>,
     /// Stores that keep their own cards, because the pointer is among them.
-    pub unfolded: Vec<StoreId>,
+    pub unmerged_stores: Vec<StoreId>,
     /// Whether quiet Regions get rows too.
     pub shows_all_regions: bool,
 }
 
 /// The Raft logs and messages of a cluster. They change too often to be part of a [`ClusterView`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Detail {
+pub struct RaftDetail {
     logs: SortedMap<RegionId, Vec<ReplicaLog>>,
     /// The acknowledged writes that the Region of a close view has lost.
     lost_writes: u64,
-    messages: Vec<Message>,
+    messages: Vec<TrafficMessage>,
     /// The time at which the messages were read. A live cluster is a little ahead of its last view.
     at: Millis,
 }
 
-impl Detail {
+impl RaftDetail {
     /// Reads the Raft logs and messages that `scene` shows. `view` must be the cluster's view.
-    pub fn of(cluster: &Cluster, view: &ClusterView, scene: &Scene) -> Detail {
+    pub fn from_cluster(cluster: &Cluster, view: &ClusterView, scene: &Scene) -> RaftDetail {
         let rows = &view.matrix.rows;
         let regions = match scene.region() {
             Some(region) => vec![region],
-            None if rows.len() > MOST_REGIONS_WITH_LOGS => Vec::new(),
+            None if rows.len() > MAX_REGIONS_WITH_LOGS => Vec::new(),
             None => rows.iter().map(|row| row.region).collect(),
         };
-        Detail {
+        RaftDetail {
             logs: regions
                 .into_iter()
-                .map(|region| (region, ReplicaLog::all(cluster, region)))
+                .map(|region| (region, ReplicaLog::for_region(cluster, region)))
                 .collect(),
-            lost_writes: scene.region().map_or(0, |region| cluster.client_stats().lost_of(region)),
-            messages: traffic::latest(cluster),
+            lost_writes: scene
+                .region()
+                .map_or(0, |region| cluster.client_stats().lost_in_region(region)),
+            messages: traffic::messages_for_still(cluster),
             at: cluster.now(),
         }
     }
 
     /// Hides log entries whose messages are still drawn in flight, so that an entry does not appear
     /// before its dot arrives. `in_flight` has the receiving store and the index of each entry.
-    pub fn hold_back(&mut self, region: RegionId, in_flight: &[(StoreId, u64)]) {
+    pub fn hide_entries_in_flight(&mut self, region: RegionId, in_flight: &[(StoreId, u64)]) {
         for log in self.logs.get_mut(&region).into_iter().flatten() {
             for (_, index) in in_flight.iter().filter(|(store, _)| *store == log.store) {
-                log.landed = log.landed.min(index.saturating_sub(1));
+                log.drawn_index = log.drawn_index.min(index.saturating_sub(1));
             }
         }
     }
@@ -181,42 +185,52 @@ impl Detail {
 impl Panel {
     /// All rows from top to bottom. A close-up has only the row of its Region.
     pub fn rows(&self) -> impl Iterator<Item = &Row> {
-        let close_up = self.opened.iter().map(|detail| &detail.row);
+        let close_up = self.region_detail.iter().map(|detail| &detail.row);
         close_up.chain(self.blocks.iter().flat_map(|block| &block.rows))
     }
 }
 
 /// Lays out a scene with one panel for each input. A Region has the same row in every panel.
-pub fn compose(inputs: &[Side<'_>], scene: &Scene, focus: &Focus, size: Size) -> Picture {
+pub fn compose(
+    inputs: &[PanelInput<'_>],
+    scene: &Scene,
+    focus: &PictureFocus,
+    size: Size,
+) -> Picture {
     let views: Vec<&ClusterView> = inputs.iter().map(|input| input.view).collect();
-    compose_fitting(inputs, possible(scene, &views), focus, size)
+    compose_fitting(inputs, adapt_scene(scene, &views), focus, size)
 }
 
 /// Lays out a scene that fits the clusters' state. Layers for which there is no room are dropped.
-fn compose_fitting(inputs: &[Side<'_>], scene: Scene, focus: &Focus, size: Size) -> Picture {
+fn compose_fitting(
+    inputs: &[PanelInput<'_>],
+    scene: Scene,
+    focus: &PictureFocus,
+    size: Size,
+) -> Picture {
     let views: Vec<&ClusterView> = inputs.iter().map(|input| input.view).collect();
 
     // The stores decide the size of the text, and that decides how many Regions get a row.
-    let (grid, columns) = columns::fit(&views, &scene, focus, size);
+    let (grid, columns) = columns::fit_columns(&views, &scene, focus, size);
     let column_lists: Vec<&[Column]> = columns.iter().map(|columns| &columns.list[..]).collect();
-    let mut lookups: Vec<Option<Lookup>> = views
+    let mut lookups: Vec<Option<ShownLookup>> = views
         .iter()
         .zip(&column_lists)
-        .map(|(view, columns)| Lookup::of(view, columns, &scene))
+        .map(|(view, columns)| ShownLookup::for_scene(view, columns, &scene))
         .collect();
     let mut layouts =
-        Layout::all(&grid, &scene, &column_lists, lookups.iter().any(Option::is_some));
+        PanelLayout::for_panels(&grid, &scene, &column_lists, lookups.iter().any(Option::is_some));
 
     // If the replicas have too little height, drop the lookup, and then one layer at a time. The
     // faults of a dropped layer are shown as badges instead.
-    let is_too_low = |layouts: &[Layout]| {
-        scene.subject != Subject::Lookups && layouts[0].body.height < LOWEST_BODY * grid.em
+    let is_too_low = |layouts: &[PanelLayout]| {
+        scene.subject != SceneSubject::Lookups && layouts[0].body.height < MIN_BODY_HEIGHT * grid.em
     };
     if is_too_low(&layouts) {
         lookups.fill(None);
-        layouts = Layout::all(&grid, &scene, &column_lists, false);
+        layouts = PanelLayout::for_panels(&grid, &scene, &column_lists, false);
     }
-    let optional_layer = SPARE_LAYERS.into_iter().find(|layer| scene.layers.has(*layer));
+    let optional_layer = OPTIONAL_LAYERS.into_iter().find(|layer| scene.layers.has(*layer));
     if let Some(layer) = optional_layer
         && is_too_low(&layouts)
     {
@@ -224,74 +238,85 @@ fn compose_fitting(inputs: &[Side<'_>], scene: Scene, focus: &Focus, size: Size)
         return compose_fitting(inputs, Scene { layers, ..scene }, focus, size);
     }
 
-    let plan = groups::plan(&views, &columns, &scene, focus, layouts[0].body.height / grid.em);
+    let plan = groups::plan_rows(&views, &columns, &scene, focus, layouts[0].body.height / grid.em);
     let measurements = measurements(&views, &scene);
     let mut panels = Vec::new();
     for (index, ((input, layout), lookup)) in inputs.iter().zip(layouts).zip(lookups).enumerate() {
-        let Side { cluster, view, detail, .. } = *input;
-        let source = rows::Source { view, detail, side: index, columns: &columns[index], focus };
-        let region_detail = scene.region().and_then(|region| Opened::of(&source, region, &views));
+        let PanelInput { cluster, view, detail, .. } = *input;
+        let source =
+            rows::RowSource { view, detail, panel_index: index, columns: &columns[index], focus };
+        let region_detail =
+            scene.region().and_then(|region| RegionDetail::new(&source, region, &views));
         let mut panel = Panel {
             cluster,
             heading: input.heading.clone(),
-            value: measurements.get(index).copied(),
-            verdict: verdict(view, &scene, grid.is_contrast()),
+            measurement: measurements.get(index).copied(),
+            verdict: panel_verdict(view, &scene, grid.is_side_by_side()),
             layout,
-            components: scene.layers.has(Layer::Components).then(|| Components::of(view)),
+            components: scene.layers.has(Layer::Components).then(|| Components::from_view(view)),
             has_timestamps: view.pd.gives_timestamps,
-            pd: PdActivity::of(view, &scene, region_detail.as_ref(), grid.is_contrast()),
+            pd_activity: PdActivity::for_scene(
+                view,
+                &scene,
+                region_detail.as_ref(),
+                grid.is_side_by_side(),
+            ),
             columns: columns[index].list.clone(),
             lookup,
             blocks: plan.blocks.iter().map(|groups| source.block(groups)).collect(),
-            rest: if scene.counts_rest { source.rest(&plan.rest) } else { None },
-            opened: region_detail,
+            hidden_regions: if scene.counts_hidden_regions {
+                source.count_hidden(&plan.hidden)
+            } else {
+                None
+            },
+            region_detail,
             messages: Vec::new(),
         };
-        panel.messages = traffic::still(&detail.messages, detail.at, &panel, scene.layers);
+        panel.messages = traffic::still_dots(&detail.messages, detail.at, &panel, scene.layers);
         panels.push(panel);
     }
-    Picture { scene, grid, panels, selected: focus.selected, is_of_files: false }
+    Picture { scene, grid, panels, selected: focus.selected, is_from_files: false }
 }
 
 /// The value by which each cluster is compared with the others; empty for a single cluster.
-fn measurements(views: &[&ClusterView], scene: &Scene) -> Vec<Value> {
+fn measurements(views: &[&ClusterView], scene: &Scene) -> Vec<Measurement> {
     if views.len() <= 1 {
         return Vec::new();
     }
     let measure = scene.measure.or_else(|| differing_measure(views, scene));
-    Value::of_all(measure.unwrap_or(Measure::Verdict), views, scene)
+    Measurement::for_each_cluster(measure.unwrap_or(ContrastMeasure::Verdict), views, scene)
 }
 
 /// The verdict, which is shown only with the rows of the whole cluster. An authored comparison is
 /// about one fault, so it omits "degraded", which may have another cause such as a lost zone.
-fn verdict(view: &ClusterView, scene: &Scene, is_side_by_side: bool) -> Option<Verdict> {
-    let has_rows = scene.region().is_none() && scene.subject != Subject::Lookups;
+fn panel_verdict(view: &ClusterView, scene: &Scene, is_side_by_side: bool) -> Option<Verdict> {
+    let has_rows = scene.region().is_none() && scene.subject != SceneSubject::Lookups;
     let is_off_topic =
-        is_side_by_side && scene.is_staged && view.findings.health == Health::Degraded;
-    (has_rows && !is_off_topic).then(|| Verdict::of(view))
+        is_side_by_side && scene.is_authored && view.findings.health == Health::Degraded;
+    (has_rows && !is_off_topic).then(|| Verdict::from_view(view))
 }
 
 /// Adapts a scene to the clusters' state, which its author may not have foreseen.
-fn possible(scene: &Scene, views: &[&ClusterView]) -> Scene {
+fn adapt_scene(scene: &Scene, views: &[&ClusterView]) -> Scene {
     let mut scene = scene.clone();
     let rows = || views.iter().flat_map(|view| view.matrix.rows.iter());
 
     // The Region of a close-up may have been merged away.
     if scene.region().is_some_and(|region| rows().all(|row| row.region != region)) {
-        scene.distance = Distance::Cluster;
+        scene.zoom = ZoomLevel::Cluster;
         scene.layers = scene.layers.with(Layer::Logs, false);
     }
     // A scene about PD's Region cache zooms in on a Region that is stale there.
-    if scene.subject == Subject::Routes && scene.region().is_none() {
-        let stale = rows().find(|row| row.cells.iter().any(|cell| cell.is_misbelieved()));
-        scene.distance = stale.map_or(Distance::Cluster, |row| Distance::Region(row.region));
+    if scene.subject == SceneSubject::Routes && scene.region().is_none() {
+        let stale = rows().find(|row| row.cells.iter().any(|cell| cell.is_stale_in_pd()));
+        scene.zoom = stale.map_or(ZoomLevel::Cluster, |row| ZoomLevel::Region(row.region));
     }
     // Trouble with PD's members is always shown.
-    if scene.is_staged && views.iter().any(|view| view.pd.is_troubled()) {
+    if scene.is_authored && views.iter().any(|view| view.pd.is_troubled()) {
         scene.layers = scene.layers.with(Layer::Components, true);
     }
-    if scene.subject == Subject::Lookups {
-        scene.distance = Distance::Cluster;
+    if scene.subject == SceneSubject::Lookups {
+        scene.zoom = ZoomLevel::Cluster;
         scene.layers = scene.layers.with(Layer::Caches, true);
     }
     scene
@@ -301,14 +326,17 @@ fn possible(scene: &Scene, views: &[&ClusterView]) -> Scene {
 /// failing lookups. Which voter leads is chance, and does not count.
 pub fn look_alike(a: &ClusterView, b: &ClusterView) -> bool {
     let tables = |view: &ClusterView| -> Vec<_> {
-        view.tables.iter().map(|table| (table.id, table.is_wanted(), table.is_ready())).collect()
+        view.tables
+            .iter()
+            .map(|table| (table.id, table.wants_tiflash(), table.is_tiflash_ready()))
+            .collect()
     };
     let lookups = |view: &ClusterView| -> Vec<_> {
-        view.matrix.arcs.iter().map(|arc| (arc.from, arc.to, arc.state)).collect()
+        view.matrix.failed_lookups.iter().map(|arc| (arc.from, arc.to, arc.state)).collect()
     };
 
     let (left, right) = (&*a.matrix, &*b.matrix);
-    left.lanes == right.lanes
+    left.stores == right.stores
         && a.findings.health == b.findings.health
         && a.pd.recovery.stage == b.pd.recovery.stage
         && a.pd.is_troubled() == b.pd.is_troubled()
@@ -316,7 +344,10 @@ pub fn look_alike(a: &ClusterView, b: &ClusterView) -> bool {
         && lookups(a) == lookups(b)
         && left.rows.len() == right.rows.len()
         && left.rows.iter().zip(right.rows.iter()).all(|(a, b)| {
-            let ignore_leader = |(index, state): (usize, Mark)| (index, state.without_leader());
-            Mark::all(a, left).map(ignore_leader).eq(Mark::all(b, right).map(ignore_leader))
+            let ignore_leader =
+                |(index, state): (usize, ReplicaState)| (index, state.without_leader());
+            ReplicaState::all_in_row(a, left)
+                .map(ignore_leader)
+                .eq(ReplicaState::all_in_row(b, right).map(ignore_leader))
         })
 }

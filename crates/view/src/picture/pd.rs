@@ -4,16 +4,16 @@ use sim::StoreId;
 use sim::event::{BlockedReason, OperatorName, RecoveryStage};
 use sim::store::Engine;
 
-use super::{Mark, Opened};
+use super::{RegionDetail, ReplicaState};
 use crate::ClusterView;
-use crate::scene::{Scene, Subject};
-use crate::state::cluster_view::{BlockedRepair, RegionRow, Standing};
+use crate::scene::{Scene, SceneSubject};
+use crate::state::cluster_view::{BlockedRepair, RegionRow, StatusInPd};
 
 /// PD's work, or the reason why it cannot do it. Of several, the first in this order is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PdActivity {
     /// It does not answer.
-    Silent,
+    Unavailable,
     Recovery(RecoveryStage),
     /// Unsafe recovery has failed, and Regions are not repaired yet.
     RecoveryFailed,
@@ -32,15 +32,15 @@ pub enum PdActivity {
 
 impl PdActivity {
     /// The most important remark on the Regions that a scene is about, if there is any.
-    pub(super) fn of(
+    pub(super) fn for_scene(
         view: &ClusterView,
         scene: &Scene,
-        close_up: Option<&Opened>,
+        close_up: Option<&RegionDetail>,
         is_side_by_side: bool,
     ) -> Option<PdActivity> {
         let pd = &view.pd;
         if !pd.is_serving {
-            return Some(PdActivity::Silent);
+            return Some(PdActivity::Unavailable);
         }
         if view.is_recovering() {
             return Some(PdActivity::Recovery(pd.recovery.stage));
@@ -54,25 +54,25 @@ impl PdActivity {
             .iter()
             .filter(|operator| is_shown(operator.region) && has_leader(operator.region))
             .collect();
-        let is_unrepaired =
-            view.headline.leaderless > 0 || view.headline.dead_peers > 0 && operators.is_empty();
+        let is_unrepaired = view.totals.leaderless_regions > 0
+            || view.totals.dead_peers > 0 && operators.is_empty();
         if pd.recovery.stage == RecoveryStage::Failed && is_unrepaired {
             return Some(PdActivity::RecoveryFailed);
         }
 
-        if view.tables.iter().any(|table| table.held.is_some()) {
+        if view.tables.iter().any(|table| table.held_replica_count.is_some()) {
             // Name a member's store of which PD has no record, preferably a TiFlash store.
-            let entries = close_up.iter().flat_map(|detail| &detail.list);
-            let unknown = entries.filter(|entry| entry.standing == Standing::Unknown);
+            let entries = close_up.iter().flat_map(|detail| &detail.pd_entries);
+            let unknown = entries.filter(|entry| entry.store_status == StatusInPd::Unknown);
             let store = unknown.max_by_key(|entry| entry.engine).map(|entry| entry.store);
             return Some(PdActivity::ChangeHeld(store));
         }
-        if scene.has_two_lists() {
+        if scene.shows_both_pd_lists() {
             return None;
         }
 
         let mut rows = view.matrix.rows.iter().filter(|row| scene.is_about(row));
-        if matches!(scene.subject, Subject::Tables(_))
+        if matches!(scene.subject, SceneSubject::Tables(_))
             && let Some((row, store)) =
                 rows.find_map(|row| Some((row, learner_in_the_way(row, view)?)))
         {
@@ -83,28 +83,28 @@ impl PdActivity {
             let is_relevant = is_in_scene && (is_waiting || is_side_by_side);
             return is_relevant.then_some(PdActivity::LearnerInTheWay(store));
         }
-        if let Some(store) = close_up.and_then(|detail| detail.replaced) {
+        if let Some(store) = close_up.and_then(|detail| detail.replaced_on) {
             return Some(PdActivity::LearnerAdded(store));
         }
         if let Some(first) = operators.first() {
             return Some(PdActivity::Operators(first.name, operators.len()));
         }
         let blocked = pd
-            .blocked
+            .blocked_repairs
             .iter()
-            .find(|repair| is_shown(repair.region) && still_holds(repair, view))?;
-        Some(PdActivity::Blocked(blocked.why))
+            .find(|repair| is_shown(repair.region) && is_reason_current(repair, view))?;
+        Some(PdActivity::Blocked(blocked.reason))
     }
 }
 
 /// Whether PD's reason for a blocked repair still matches the cluster. PD keeps an outdated reason
 /// until its next patrol, or until the Region's next report.
-fn still_holds(blocked: &BlockedRepair, view: &ClusterView) -> bool {
-    match blocked.why {
+fn is_reason_current(blocked: &BlockedRepair, view: &ClusterView) -> bool {
+    match blocked.reason {
         BlockedReason::NoStoreToReplace | BlockedReason::NoStoreToAdd => !blocked.has_new_store,
         BlockedReason::PeerDownStoreUp => view.matrix.row(blocked.region).is_some_and(|row| {
             view.matrix.members(row).any(|(cell, store)| {
-                store.store == blocked.peer.store && !(cell.runs_on(store) && store.is_up())
+                store.id == blocked.peer.store && !(cell.runs_on(store) && store.is_up())
             })
         }),
         BlockedReason::OrphanKeptWhileUnhealthy => true,
@@ -115,13 +115,14 @@ fn still_holds(blocked: &BlockedRepair, view: &ClusterView) -> bool {
 /// `None` also if the Region has not reported to PD, or already has an operator.
 fn learner_in_the_way(row: &RegionRow, view: &ClusterView) -> Option<StoreId> {
     let is_unreported = row.pd_leader.is_none();
-    if !row.short
+    if !row.lacks_tiflash_replica
         || is_unreported
         || view.pd.operators.iter().any(|operator| operator.region == row.region)
     {
         return None;
     }
-    let dead = Mark::all(row, &view.matrix).filter(|(_, state)| *state == Mark::Dead);
-    let mut stores = dead.map(|(index, _)| &view.matrix.lanes[index]);
-    stores.find(|store| store.engine == Engine::TiFlash && store.is_up()).map(|store| store.store)
+    let dead = ReplicaState::all_in_row(row, &view.matrix)
+        .filter(|(_, state)| *state == ReplicaState::Dead);
+    let mut stores = dead.map(|(index, _)| &view.matrix.stores[index]);
+    stores.find(|store| store.engine == Engine::TiFlash && store.is_up()).map(|store| store.id)
 }

@@ -5,22 +5,22 @@
 use std::rc::Rc;
 
 use sim::region::PeerRole;
-use sim::sorted::{Order, SortedSet};
+use sim::sorted::{SortedSet, StableSort};
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 
-use super::columns::Columns;
+use super::columns::PanelColumns;
 use super::files::Caption;
-use super::groups::Group;
-use super::mark::is_tiflash_silent;
-use super::{Condition, Detail, Focus, Mark, ReplicaLog, condition};
+use super::groups::RegionGroup;
+use super::replica_state::is_tiflash_unresponsive;
+use super::{PictureFocus, RaftDetail, RegionHealth, ReplicaLog, ReplicaState, region_health};
 use crate::state::cluster_view::RegionRow;
 use crate::state::links::LinkFault;
 use crate::{ClusterView, EntityRef};
 
 /// The rows of a table, of several tables, or of the Regions outside all tables.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Block {
+pub struct TableBlock {
     /// The tables, each with its `db.name`.
     pub tables: Vec<(TableId, Rc<str>)>,
     /// Whether clients can write to all their Regions, including those without a row here.
@@ -30,7 +30,7 @@ pub struct Block {
     /// The lowest TiFlash progress in percent, and whether all replicas are available.
     pub tiflash: Option<(u64, bool)>,
     /// Whether a Region has TiFlash learners, none of which answers. The progress can stay at 100%.
-    pub is_tiflash_silent: bool,
+    pub is_tiflash_unresponsive: bool,
     pub lost_writes: u64,
     /// For a real cluster, the text that replaces all of the above.
     pub caption: Option<Caption>,
@@ -44,35 +44,35 @@ pub struct Row {
     /// cluster lacks them.
     pub regions: Vec<RegionId>,
     /// The members, from left to right.
-    pub members: Vec<Member>,
+    pub members: Vec<RowMember>,
     /// Whether the Regions hold only indexes, which have no TiFlash replica.
     pub is_index: bool,
     /// Their health in this panel.
-    pub condition: Condition,
+    pub health: RegionHealth,
     pub accepts_writes: bool,
     /// Whether they are neither broken in any panel nor differ between the panels.
     pub is_quiet: bool,
     /// The columns in which an exercise wants a change.
-    pub wanted: Vec<usize>,
+    pub columns_to_fix: Vec<usize>,
 }
 
 /// A replica in a row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Member {
+pub struct RowMember {
     pub column: usize,
     /// Its store, in the row's first Region.
     pub store: StoreId,
     pub engine: Engine,
     /// In a group, it is `Leader` only if it leads all Regions.
-    pub mark: Mark,
+    pub state: ReplicaState,
     pub is_learner: bool,
     pub is_destroyed: bool,
     /// How many of the row's Regions are led from here.
-    pub leads: usize,
+    pub leader_count: usize,
     /// Whether it asks for votes, and can get enough of them.
     pub is_candidate: bool,
     /// The fault of the link from the leader.
-    pub link: Option<LinkFault>,
+    pub link_fault: Option<LinkFault>,
     /// Whether it does not answer, and that costs the Region its majority or a replica.
     pub is_harmful: bool,
     /// Its Raft log, if the row is one Region and the log is known.
@@ -81,7 +81,7 @@ pub struct Member {
 
 /// The Regions that have no row.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Rest {
+pub struct HiddenRegions {
     /// How many there are.
     pub regions: usize,
     /// How many of them are broken.
@@ -91,45 +91,47 @@ pub struct Rest {
 }
 
 /// The inputs for the rows of one panel.
-pub(super) struct Source<'a> {
+pub(super) struct RowSource<'a> {
     pub(super) view: &'a ClusterView,
-    pub(super) detail: &'a Detail,
-    pub(super) side: usize,
-    pub(super) columns: &'a Columns,
-    pub(super) focus: &'a Focus,
+    pub(super) detail: &'a RaftDetail,
+    pub(super) panel_index: usize,
+    pub(super) columns: &'a PanelColumns,
+    pub(super) focus: &'a PictureFocus,
 }
 
-impl Source<'_> {
+impl RowSource<'_> {
     /// A block with a row for each group, and the status of the groups' tables.
-    pub(super) fn block(&self, groups: &[Group<'_>]) -> Block {
+    pub(super) fn block(&self, groups: &[RegionGroup<'_>]) -> TableBlock {
         let regions = groups.iter().flat_map(|group| group.regions.iter().flatten());
         let mut tables = SortedSet::new();
         tables.extend(regions.map(|row| row.table_id));
-        let row = |group: &Group<'_>| {
-            let is_quiet = !group.differs && group.condition < Condition::Broken;
-            Row { is_quiet, ..self.row(&group.regions[self.side]) }
+        let row = |group: &RegionGroup<'_>| {
+            let is_quiet = !group.differs && group.health < RegionHealth::Broken;
+            Row { is_quiet, ..self.row(&group.regions[self.panel_index]) }
         };
-        Block { rows: groups.iter().map(row).collect(), ..self.status(&tables) }
+        TableBlock { rows: groups.iter().map(row).collect(), ..self.table_status(&tables) }
     }
 
     /// The status of some tables, as a block without rows. `None` stands for TiDB's own Regions.
-    pub(super) fn status(&self, ids: &SortedSet<Option<TableId>>) -> Block {
+    pub(super) fn table_status(&self, ids: &SortedSet<Option<TableId>>) -> TableBlock {
         let (view, matrix) = (self.view, &self.view.matrix);
         let tables = || view.tables.iter().filter(|table| ids.contains(&Some(table.id)));
         let regions = || matrix.rows.iter().filter(|row| ids.contains(&row.table_id));
-        let with_losses = view.affected.iter().filter(|affected| affected.lost_writes > 0);
+        let with_losses = view.affected_tables.iter().filter(|affected| affected.lost_writes > 0);
         let with_losses =
             with_losses.filter(|affected| tables().any(|table| *table.name == affected.name));
-        let tiflash_tables = tables().filter(|table| table.is_wanted());
+        let tiflash_tables = tables().filter(|table| table.wants_tiflash());
         let accepts_some_writes =
             view.pd.gives_timestamps && regions().any(|row| matrix.accepts_writes(row));
 
-        Block {
+        TableBlock {
             tables: tables().map(|table| (table.id, table.name.clone())).collect(),
-            is_tiflash_silent: regions().any(|row| is_tiflash_silent(row, matrix)),
+            is_tiflash_unresponsive: regions().any(|row| is_tiflash_unresponsive(row, matrix)),
             accepts_some_writes,
             accepts_writes: accepts_some_writes && regions().all(|row| matrix.accepts_writes(row)),
-            tiflash: tiflash_tables.map(|table| (table.progress_bp / 100, table.is_ready())).min(),
+            tiflash: tiflash_tables
+                .map(|table| (table.progress_bp / 100, table.is_tiflash_ready()))
+                .min(),
             lost_writes: with_losses.map(|affected| affected.lost_writes).sum(),
             caption: None,
             rows: Vec::new(),
@@ -150,40 +152,43 @@ impl Source<'_> {
 
         // An exercise applies to the first panel only.
         let mut columns_to_fix = Vec::new();
-        for (region, store) in &self.focus.wanted {
-            if self.side == 0 && ids.contains(region) {
+        for (region, store) in &self.focus.replicas_to_fix {
+            if self.panel_index == 0 && ids.contains(region) {
                 columns_to_fix.extend(
                     self.columns.list.iter().position(|column| column.stores.contains(store)),
                 );
             }
         }
-        columns_to_fix.order();
+        columns_to_fix.stable_sort();
         columns_to_fix.dedup();
 
         let first = regions.first();
         Row {
             members: first.map(|first| self.members(first, &regions)).unwrap_or_default(),
             is_index: regions.iter().all(|row| row.is_index),
-            condition: first.map(|row| condition(row, matrix)).unwrap_or_default(),
+            health: first.map(|row| region_health(row, matrix)).unwrap_or_default(),
             accepts_writes: first.is_some_and(|row| matrix.accepts_writes(row)),
             is_quiet: false,
-            wanted: columns_to_fix,
+            columns_to_fix,
             regions: ids,
         }
     }
 
     /// The replicas of a row, from left to right. The Regions look alike, so `first` supplies the
     /// replicas, and the others only add their leaders and link faults.
-    fn members(&self, first: &RegionRow, regions: &[&RegionRow]) -> Vec<Member> {
+    fn members(&self, first: &RegionRow, regions: &[&RegionRow]) -> Vec<RowMember> {
         let matrix = &self.view.matrix;
         let mut leaders_by_column = vec![0; self.columns.list.len()];
-        for (index, state) in regions.iter().flat_map(|row| Mark::all(row, matrix)) {
-            leaders_by_column[self.columns.of_lane[index]] += usize::from(state == Mark::Leader);
+        for (index, state) in regions.iter().flat_map(|row| ReplicaState::all_in_row(row, matrix)) {
+            leaders_by_column[self.columns.column_of_store[index]] +=
+                usize::from(state == ReplicaState::Leader);
         }
 
-        let mut replicas: Vec<(usize, Mark)> = Mark::all(first, matrix).collect();
-        replicas.order_by_key(|(index, state)| (self.columns.of_lane[*index], *state));
-        let is_broken = condition(first, matrix) == Condition::Broken;
+        let mut replicas: Vec<(usize, ReplicaState)> =
+            ReplicaState::all_in_row(first, matrix).collect();
+        replicas
+            .stable_sort_by_key(|(index, state)| (self.columns.column_of_store[*index], *state));
+        let is_broken = region_health(first, matrix) == RegionHealth::Broken;
         let accepts_writes = matrix.accepts_writes(first);
         // Only the row of a single Region shows Raft logs.
         let logs = match regions {
@@ -193,32 +198,32 @@ impl Source<'_> {
 
         let mut members = Vec::new();
         for (index, state) in replicas {
-            let column = self.columns.of_lane[index];
-            let store = &matrix.lanes[index];
+            let column = self.columns.column_of_store[index];
+            let store = &matrix.stores[index];
             let cell = &first.cells[index];
             let state = state.without_leader();
             // On a merged card, the first voter gets the leader count of all its stores.
-            let leader_count = if state == Mark::Follower {
+            let leader_count = if state == ReplicaState::Follower {
                 std::mem::take(&mut leaders_by_column[column])
             } else {
                 0
             };
             let is_tolerated = accepts_writes && store.is_stopped() && store.engine == Engine::TiKv;
-            let log = logs.iter().find(|log| log.store == store.store).copied();
-            let fault_from_leader = |row: &RegionRow| matrix.link(row.leader?, store.store);
-            members.push(Member {
+            let log = logs.iter().find(|log| log.store == store.id).copied();
+            let fault_from_leader = |row: &RegionRow| matrix.link_fault(row.leader?, store.id);
+            members.push(RowMember {
                 column,
-                store: store.store,
+                store: store.id,
                 engine: store.engine,
-                mark: if leader_count == regions.len() { Mark::Leader } else { state },
+                state: if leader_count == regions.len() { ReplicaState::Leader } else { state },
                 is_learner: cell.member.is_some_and(|peer| peer.role == PeerRole::Learner),
                 is_destroyed: cell.is_destroyed(),
-                leads: leader_count,
+                leader_count,
                 is_candidate: log.is_some_and(|log| log.is_candidate)
                     && !accepts_writes
                     && matrix.can_elect(first),
-                link: regions.iter().map(|row| fault_from_leader(row)).min().flatten(),
-                is_harmful: state.is_silent() && is_broken && !is_tolerated,
+                link_fault: regions.iter().map(|row| fault_from_leader(row)).min().flatten(),
+                is_harmful: state.is_unresponsive() && is_broken && !is_tolerated,
                 log,
             });
         }
@@ -226,15 +231,15 @@ impl Source<'_> {
     }
 
     /// Counts the Regions of the groups that have no row; `None` if there are none.
-    pub(super) fn rest(&self, groups: &[Group<'_>]) -> Option<Rest> {
-        let mut hidden = Rest::default();
-        for regions in groups.iter().map(|group| &group.regions[self.side]) {
+    pub(super) fn count_hidden(&self, groups: &[RegionGroup<'_>]) -> Option<HiddenRegions> {
+        let mut hidden = HiddenRegions::default();
+        for regions in groups.iter().map(|group| &group.regions[self.panel_index]) {
             let Some(first) = regions.first() else { continue };
             hidden.regions += regions.len();
-            match condition(first, &self.view.matrix) {
-                Condition::Healthy => {}
-                Condition::AtRisk => hidden.at_risk += regions.len(),
-                Condition::Broken => hidden.broken += regions.len(),
+            match region_health(first, &self.view.matrix) {
+                RegionHealth::Healthy => {}
+                RegionHealth::AtRisk => hidden.at_risk += regions.len(),
+                RegionHealth::Broken => hidden.broken += regions.len(),
             }
         }
         (hidden.regions > 0).then_some(hidden)

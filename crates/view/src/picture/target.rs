@@ -8,7 +8,7 @@ use sim::{RegionId, StoreId, TableId};
 use crate::EntityRef;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Target {
+pub enum ClickTarget {
     /// The power switch of a store, or of all stores on a merged card.
     Switch(Vec<StoreId>),
     /// A store, Region, peer or table, or PD.
@@ -23,41 +23,43 @@ pub enum Target {
     MoreRegions,
 }
 
-impl Target {
+impl ClickTarget {
     /// Parses the text that `Display` writes, such as `switch:1,2` or `peer:10:3`.
-    pub fn parse(text: &str) -> Option<Target> {
+    pub fn parse(text: &str) -> Option<ClickTarget> {
         let store = |id: &str| id.parse().ok().map(StoreId);
         let stores = |ids: &str| ids.split(',').map(store).collect::<Option<_>>();
         let region = |id: &str| id.parse().ok().map(RegionId);
         Some(match text.split(':').collect::<Vec<_>>()[..] {
-            ["switch", ids] => Target::Switch(stores(ids)?),
-            ["stores", ids] => Target::Stores(stores(ids)?),
-            ["link", id] => Target::Link(store(id)?),
-            ["more"] => Target::MoreRegions,
-            ["cache", id, other] => Target::Cache(store(id)?, store(other)?),
-            ["pd"] => Target::Entity(EntityRef::Pd),
-            ["store", id] => Target::Entity(EntityRef::Store(store(id)?)),
-            ["table", id] => Target::Entity(EntityRef::Table(TableId(id.parse().ok()?))),
-            ["region", id] => Target::Entity(EntityRef::Region(region(id)?)),
-            ["peer", id, on] => Target::Entity(EntityRef::Peer(region(id)?, store(on)?)),
+            ["switch", ids] => ClickTarget::Switch(stores(ids)?),
+            ["stores", ids] => ClickTarget::Stores(stores(ids)?),
+            ["link", id] => ClickTarget::Link(store(id)?),
+            ["more"] => ClickTarget::MoreRegions,
+            ["cache", id, other] => ClickTarget::Cache(store(id)?, store(other)?),
+            ["pd"] => ClickTarget::Entity(EntityRef::Pd),
+            ["store", id] => ClickTarget::Entity(EntityRef::Store(store(id)?)),
+            ["table", id] => ClickTarget::Entity(EntityRef::Table(TableId(id.parse().ok()?))),
+            ["region", id] => ClickTarget::Entity(EntityRef::Region(region(id)?)),
+            ["peer", id, on] => ClickTarget::Entity(EntityRef::Peer(region(id)?, store(on)?)),
             _ => return None,
         })
     }
 }
 
-impl fmt::Display for Target {
+impl fmt::Display for ClickTarget {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Target::Switch(stores) => write!(f, "switch:{}", List(stores)),
-            Target::Stores(stores) => write!(f, "stores:{}", List(stores)),
-            Target::Link(store) => write!(f, "link:{store}"),
-            Target::MoreRegions => f.write_str("more"),
-            Target::Cache(store, other) => write!(f, "cache:{store}:{other}"),
-            Target::Entity(EntityRef::Pd) => f.write_str("pd"),
-            Target::Entity(EntityRef::Store(store)) => write!(f, "store:{store}"),
-            Target::Entity(EntityRef::Table(table)) => write!(f, "table:{table}"),
-            Target::Entity(EntityRef::Region(region)) => write!(f, "region:{region}"),
-            Target::Entity(EntityRef::Peer(region, store)) => write!(f, "peer:{region}:{store}"),
+            ClickTarget::Switch(stores) => write!(f, "switch:{}", List(stores)),
+            ClickTarget::Stores(stores) => write!(f, "stores:{}", List(stores)),
+            ClickTarget::Link(store) => write!(f, "link:{store}"),
+            ClickTarget::MoreRegions => f.write_str("more"),
+            ClickTarget::Cache(store, other) => write!(f, "cache:{store}:{other}"),
+            ClickTarget::Entity(EntityRef::Pd) => f.write_str("pd"),
+            ClickTarget::Entity(EntityRef::Store(store)) => write!(f, "store:{store}"),
+            ClickTarget::Entity(EntityRef::Table(table)) => write!(f, "table:{table}"),
+            ClickTarget::Entity(EntityRef::Region(region)) => write!(f, "region:{region}"),
+            ClickTarget::Entity(EntityRef::Peer(region, store)) => {
+                write!(f, "peer:{region}:{store}")
+            }
         }
     }
 }

@@ -2,19 +2,20 @@
 
 use sim::command::MachineCommand;
 use sim::region::Key;
-use sim::traffic::Content;
+use sim::traffic::TrafficContent;
 use sim::{Cluster, Command, Millis, RegionId, Release, Setup, StoreId, TableId};
 
 use super::*;
 use crate::Projector;
-use crate::scene::{Amount, Choice, Grade};
+use crate::scene::{Amount, Grade, SceneOverrides};
 use crate::state::project::testing::{region, two_tables};
 
 const PAGE: Size = Size::new(1_000, 480);
 const FRAME: Size = Size::new(320, 240);
 
 fn started(setup: &Setup) -> Cluster {
-    let mut cluster = Cluster::new(setup, Release::V8_5_8.knobs(), 1).expect("the setup is sound");
+    let mut cluster =
+        Cluster::new(setup, Release::V8_5_8.behaviors(), 1).expect("the setup is sound");
     cluster.advance(Millis(5_000));
     cluster
 }
@@ -44,9 +45,13 @@ fn stop(cluster: &mut Cluster, stores: &[u64]) {
 
 fn panel(cluster: &Cluster, scene: &Scene, size: Size) -> Panel {
     let view = Projector::default().project(cluster);
-    let side =
-        Side { cluster: 0, view: &view, detail: &Detail::of(cluster, &view, scene), heading: None };
-    compose(&[side], scene, &Focus::default(), size).panels.remove(0)
+    let side = PanelInput {
+        cluster: 0,
+        view: &view,
+        detail: &RaftDetail::from_cluster(cluster, &view, scene),
+        heading: None,
+    };
+    compose(&[side], scene, &PictureFocus::default(), size).panels.remove(0)
 }
 
 /// Keys without a Region would make the cluster unavailable by themselves.
@@ -59,11 +64,11 @@ fn without_gaps() -> Setup {
 }
 
 fn close_to(region: u64) -> Scene {
-    Scene::at(Distance::Region(RegionId(region)))
+    Scene::with_zoom(ZoomLevel::Region(RegionId(region)))
 }
 
 fn cut(cluster: &mut Cluster, from: &[u64], to: &[u64]) {
-    let ids = |ids: &[u64]| Vec::from_iter(ids.iter().copied().map(StoreId));
+    let ids = |ids: &[u64]| ids.iter().copied().map(StoreId).collect::<Vec<_>>();
     let links = sim::fault::Links::between(&ids(from), &ids(to));
     cluster.apply(&Command::Cut(links)).expect("the stores exist");
 }
@@ -75,8 +80,9 @@ fn a_leader_without_a_majority_is_stranded_and_takes_no_writes() {
     let panel = panel(&cluster, &Scene::default(), PAGE);
     let writes: Vec<bool> = panel.blocks.iter().map(|block| block.accepts_writes).collect();
     assert_eq!(writes, [true, false]);
-    let marks: Vec<Mark> = panel.blocks[1].rows[0].members.iter().map(|one| one.mark).collect();
-    assert_eq!(marks, [Mark::StrandedLeader, Mark::Stopped, Mark::Stopped]);
+    let marks: Vec<ReplicaState> =
+        panel.blocks[1].rows[0].members.iter().map(|one| one.state).collect();
+    assert_eq!(marks, [ReplicaState::StrandedLeader, ReplicaState::Stopped, ReplicaState::Stopped]);
 }
 
 #[test]
@@ -85,18 +91,20 @@ fn each_side_of_a_partition_is_a_group_and_a_single_cut_link_is_named() {
     cut(&mut cluster, &[1], &[2]);
     let columns = panel(&cluster, &Scene::default(), PAGE).columns;
     assert!(columns.iter().all(|column| column.partition == 0));
-    assert_eq!(columns[1].signs, [Sign::NoLink(StoreId(1))]);
+    assert_eq!(columns[1].badges, [FaultBadge::NoLink(StoreId(1))]);
 
     cut(&mut cluster, &[1], &[3, 4]);
     cut(&mut cluster, &[4], &[2, 3]);
     let panel = panel(&cluster, &Scene::default(), PAGE);
     let groups: Vec<usize> = panel.columns.iter().map(|column| column.partition).collect();
     assert_eq!(groups, [1, 0, 0, 2]);
-    let is_cut_off = |at: usize| panel.columns[at].signs == [Sign::CutOff];
+    let is_cut_off = |at: usize| panel.columns[at].badges == [FaultBadge::CutOff];
     assert_eq!([0, 1, 2, 3].map(is_cut_off), [true, false, false, true]);
     let on_first = panel.rows().flat_map(|row| &row.members).filter(|it| it.column == 0);
-    let marks = Vec::from_iter(on_first.map(|member| member.mark));
-    assert!(marks.contains(&Mark::StrandedLeader) && !marks.contains(&Mark::Leader));
+    let marks: Vec<_> = on_first.map(|member| member.state).collect();
+    assert!(
+        marks.contains(&ReplicaState::StrandedLeader) && !marks.contains(&ReplicaState::Leader)
+    );
 }
 
 #[test]
@@ -105,16 +113,17 @@ fn a_large_cluster_is_folded_without_losing_or_mixing_regions() {
     stop(&mut cluster, &[1, 14]);
     let view = Projector::default().project(&cluster);
     let rows = view.matrix.rows.iter();
-    let broken = rows.filter(|row| condition(row, &view.matrix) == Condition::Broken).count();
+    let broken =
+        rows.filter(|row| region_health(row, &view.matrix) == RegionHealth::Broken).count();
     assert!(broken > 0);
     for size in [PAGE, FRAME, Size::new(0, 0)] {
         let panel = panel(&cluster, &Scene::default(), size);
         assert!(panel.columns.len() <= 16);
         assert_eq!(panel.columns.iter().map(|one| one.stores.len()).sum::<usize>(), 40);
-        let rest = panel.rest.unwrap_or_default();
+        let rest = panel.hidden_regions.unwrap_or_default();
         let shown: usize = panel.rows().map(|row| row.regions.len()).sum();
         assert_eq!(shown + rest.regions, 300);
-        let shown_broken = panel.rows().filter(|row| row.condition == Condition::Broken);
+        let shown_broken = panel.rows().filter(|row| row.health == RegionHealth::Broken);
         let shown_broken: usize = shown_broken.map(|row| row.regions.len()).sum();
         assert!(shown_broken > 0, "broken Regions come forward");
         assert_eq!(shown_broken + rest.broken, broken);
@@ -137,16 +146,20 @@ fn a_contrast_compares_row_by_row_and_by_the_value_that_differs() {
     stop(&mut broken, &[1, 14]);
     let views = [&healthy, &broken].map(|cluster| Projector::default().project(cluster));
     assert!(look_alike(&views[0], &views[0]) && !look_alike(&views[0], &views[1]));
-    let detail = Detail::default();
-    let sides =
-        [0, 1].map(|at| Side { cluster: at, view: &views[at], detail: &detail, heading: None });
-    let panels = compose(&sides, &Scene::default(), &Focus::default(), PAGE).panels;
-    let rows = |at: usize| Vec::from_iter(panels[at].rows().map(|row| &row.regions));
+    let detail = RaftDetail::default();
+    let sides = [0, 1].map(|at| PanelInput {
+        cluster: at,
+        view: &views[at],
+        detail: &detail,
+        heading: None,
+    });
+    let panels = compose(&sides, &Scene::default(), &PictureFocus::default(), PAGE).panels;
+    let rows = |at: usize| panels[at].rows().map(|row| &row.regions).collect::<Vec<_>>();
     assert_eq!(rows(0), rows(1));
-    let [good, bad] = [0, 1].map(|at| panels[at].value.expect("it is a contrast"));
+    let [good, bad] = [0, 1].map(|at| panels[at].measurement.expect("it is a contrast"));
     assert_eq!(
         (good.measure, good.amount, good.grade),
-        (Measure::Unavailable, Amount::Count(0), Grade::Good)
+        (ContrastMeasure::Unavailable, Amount::Count(0), Grade::Good)
     );
     assert_eq!(bad.grade, Grade::Broken);
 }
@@ -164,17 +177,21 @@ fn an_election_can_be_followed_and_watching_it_changes_nothing() {
         traffic.advance(&watched, 200.0, &panel, scene.layers);
         let dots = traffic.dots(&panel, scene.layers);
         let on_arcs =
-            dots.iter().filter(|dot| !dot.is_waiting() && matches!(dot.route, Route::Arc(..)));
+            dots.iter().filter(|dot| !dot.is_waiting() && matches!(dot.route, DotRoute::Arc(..)));
         seen.extend(on_arcs.map(|dot| dot.content));
-        let members = panel.opened.expect("the Region exists").row.members;
+        let members = panel.region_detail.expect("the Region exists").row.members;
         let logs: Vec<ReplicaLog> = members.iter().filter_map(|member| member.log).collect();
         assert_eq!(logs.len(), 3, "a stopped store keeps its log");
         longest_wait =
-            logs.iter().filter_map(|log| log.timer).fold(longest_wait, |a, b| a.max(b.0));
+            logs.iter().filter_map(|log| log.election_timer).fold(longest_wait, |a, b| a.max(b.0));
     }
     seen.dedup();
-    let election =
-        [Content::RequestPreVote, Content::Granted, Content::RequestVote, Content::Granted];
+    let election = [
+        TrafficContent::RequestPreVote,
+        TrafficContent::Granted,
+        TrafficContent::RequestVote,
+        TrafficContent::Granted,
+    ];
     assert!(seen.windows(4).any(|four| four == election), "{seen:?}");
     assert!(longest_wait >= 9);
     unwatched.advance(watched.now());
@@ -196,16 +213,16 @@ fn a_write_travels_from_the_application_and_lands_when_its_block_arrives() {
         traffic.advance(&cluster, 100.0, &shown, scene.layers);
         let dots = traffic.dots(&shown, scene.layers);
         for dot in &dots {
-            let leg = dot.leg.expect("it flies");
-            let end = (leg.to, (100.0 * f64::from(step) + leg.waits_ms + leg.lasts_ms).round());
+            let leg = dot.motion.expect("it flies");
+            let end = (leg.to, (100.0 * f64::from(step) + leg.delay_ms + leg.duration_ms).round());
             assert_eq!(*ends.entry(dot.id).or_insert(end), end, "a flight is handed over once");
         }
-        let routes = Vec::from_iter(dots.iter().filter(|it| !it.is_waiting()).map(|it| it.route));
+        let routes: Vec<_> = dots.iter().filter(|it| !it.is_waiting()).map(|it| it.route).collect();
         stages.push((routes, traffic.entries_in_flight().len()));
     }
     stages.dedup();
-    let to_followers = vec![Route::Arc(0, 1), Route::Arc(0, 2)];
-    assert_eq!(stages, [(vec![Route::FromApp(0)], 3), (to_followers, 2), (Vec::new(), 0)]);
+    let to_followers = vec![DotRoute::Arc(0, 1), DotRoute::Arc(0, 2)];
+    assert_eq!(stages, [(vec![DotRoute::FromApp(0)], 3), (to_followers, 2), (Vec::new(), 0)]);
 }
 
 #[test]
@@ -224,8 +241,8 @@ fn a_dot_on_a_slow_link_changes_its_pace_only_with_the_clock() {
             cluster.advance(cluster.now().after(100 * speed));
             traffic.advance(&cluster, 100.0, &shown, scene.layers);
         }
-        let leg = traffic.dots(&shown, scene.layers).iter().find(|dot| dot.is_slow)?.leg?;
-        Some((leg.changes, (leg.lasts_ms / 100.0).round()))
+        let leg = traffic.dots(&shown, scene.layers).iter().find(|dot| dot.is_slow)?.motion?;
+        Some((leg.pace_changes, (leg.duration_ms / 100.0).round()))
     };
     assert_eq!([watch(1), watch(1)], [Some((0, 35.0)), Some((0, 30.0))]);
     assert_eq!(watch(0), Some((1, 0.0)));
@@ -238,7 +255,8 @@ fn a_scene_about_lookups_spells_out_the_newest_one() {
     stop(&mut cluster, &[3]);
     cluster.advance(Millis(80_000));
     assert_eq!(panel(&cluster, &Scene::default(), PAGE).lookup, None);
-    let scene = Scene { subject: Subject::Lookups, stores: vec![StoreId(1)], ..Scene::default() };
+    let scene =
+        Scene { subject: SceneSubject::Lookups, stores: vec![StoreId(1)], ..Scene::default() };
     let panel = panel(&cluster, &scene, PAGE);
     let lookup = panel.lookup.expect("the address of store 3 has expired");
     assert_eq!((lookup.target, lookup.answer), (StoreId(3), Ok("10.0.0.3:20160".to_owned())));
@@ -247,15 +265,15 @@ fn a_scene_about_lookups_spells_out_the_newest_one() {
 
 #[test]
 fn the_visitors_distance_and_layers_hold_in_every_scene() {
-    let mut choice = Choice::default();
-    assert_eq!(choice.applied_to(close_to(10)), close_to(10));
+    let mut choice = SceneOverrides::default();
+    assert_eq!(choice.apply_to(close_to(10)), close_to(10));
     choice.set_layer(Layer::Disks, true);
     choice.set_layer(Layer::Messages, false);
-    choice.distance = Some(Distance::Cluster);
+    choice.zoom = Some(ZoomLevel::Cluster);
     for scene in [close_to(10), Scene::default()] {
-        let chosen = choice.applied_to(scene);
-        assert_eq!(chosen.distance, Distance::Cluster);
-        assert_eq!(Vec::from_iter(chosen.layers.iter()), [Layer::Disks]);
+        let chosen = choice.apply_to(scene);
+        assert_eq!(chosen.zoom, ZoomLevel::Cluster);
+        assert_eq!(chosen.layers.iter().collect::<Vec<_>>(), [Layer::Disks]);
     }
 }
 
@@ -264,10 +282,13 @@ fn targets_are_read_as_they_are_written() {
     let all =
         "switch:5 switch:1,2 store:5 stores:1,2 pd table:1 region:3 peer:3:5 cache:5:2 link:5 more";
     for text in all.split(' ') {
-        assert_eq!(Target::parse(text).map(|target| target.to_string()).as_deref(), Some(text));
+        assert_eq!(
+            ClickTarget::parse(text).map(|target| target.to_string()).as_deref(),
+            Some(text)
+        );
     }
     for text in ["", "stores:", "switch:-1", "peer:3", "pd:1"] {
-        assert_eq!(Target::parse(text), None);
+        assert_eq!(ClickTarget::parse(text), None);
     }
 }
 
@@ -278,16 +299,20 @@ fn full_disks_are_shown_and_stop_writes_once_they_are_a_majority() {
         let fill = MachineCommand::FillDisk { store: StoreId(store), percent: 100 };
         cluster.apply(&Command::Machine(fill)).expect("the store exists");
         let picture = panel(&cluster, &Scene::default(), PAGE);
-        assert_eq!(picture.columns[0].signs, [Sign::DiskFull], "without the layer, a sign says it");
+        assert_eq!(
+            picture.columns[0].badges,
+            [FaultBadge::DiskFull],
+            "without the layer, a sign says it"
+        );
         let view = Projector::default().project(&cluster);
-        assert!(Scene::following(&[&view], Distance::Cluster).layers.has(Layer::Disks));
+        assert!(Scene::for_free_play(&[&view], ZoomLevel::Cluster).layers.has(Layer::Disks));
         let percents = picture.columns.iter().map(|column| column.disk_percent);
         assert_eq!(percents.sum::<u64>(), 100 * store);
         assert_ne!(
             picture.blocks[0].accepts_writes,
             cluster.refuses_writes_for_space(RegionId(10))
         );
-        assert_eq!(Verdict::of(&view).health, health);
+        assert_eq!(Verdict::from_view(&view).health, health);
     }
 }
 
@@ -295,7 +320,7 @@ fn full_disks_are_shown_and_stop_writes_once_they_are_a_majority() {
 fn a_stopped_member_of_pd_is_shown_and_writes_stop_with_its_majority() {
     use crate::state::cluster_view::MemberRole::{Follower, Leader, Leaderless, Stopped};
     let mut cluster = started(&without_gaps());
-    let staged = Scene { is_staged: true, ..Scene::default() };
+    let staged = Scene { is_authored: true, ..Scene::default() };
     assert_eq!(panel(&cluster, &staged, PAGE).components, None);
     for (member, roles, code, health) in [
         (3, [Leader, Follower, Stopped], None, Health::Degraded),
@@ -304,12 +329,12 @@ fn a_stopped_member_of_pd_is_shown_and_writes_stop_with_its_majority() {
         let stop = sim::PdCommand::StopMembers(vec![sim::PdMemberId(member)]);
         cluster.apply(&stop.into()).expect("the member runs");
         let view = Projector::default().project(&cluster);
-        assert_eq!(Verdict::of(&view).health, health);
-        for scene in [&staged, &Scene::following(&[&view], Distance::Cluster)] {
+        assert_eq!(Verdict::from_view(&view).health, health);
+        for scene in [&staged, &Scene::for_free_play(&[&view], ZoomLevel::Cluster)] {
             let picture = panel(&cluster, scene, PAGE);
             assert_eq!(picture.blocks[0].accepts_writes, code.is_none());
             let shown = picture.components.expect("it appears by itself");
-            assert_eq!(Vec::from_iter(shown.members.iter().map(|it| it.role)), roles);
+            assert_eq!(shown.members.iter().map(|it| it.role).collect::<Vec<_>>(), roles);
             assert_eq!(shown.error.map(|error| error.code()), code);
         }
     }

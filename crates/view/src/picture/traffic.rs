@@ -8,10 +8,10 @@
 //! link, follows the simulated clock. A *close-up* shows a single Region.
 
 use sim::fault::Node;
-use sim::traffic::{Content, Message};
+use sim::traffic::{TrafficContent, TrafficMessage};
 use sim::{Cluster, Millis, StoreId};
 
-use super::columns::running;
+use super::columns::running_store_column;
 use super::{Panel, PdActivity};
 use crate::scene::{Layer, Layers};
 use crate::state::links::LinkFault;
@@ -34,7 +34,7 @@ const SLOW_MS: u64 = 100;
 const DRIFT: f64 = 0.15;
 const DRIFT_MS: f64 = 30.0;
 
-const MOST_DOTS: usize = 36;
+const MAX_DOTS: usize = 36;
 
 /// The most messages on one edge of a close-up: an election has four.
 const LONGEST_EXCHANGE: usize = 4;
@@ -52,39 +52,39 @@ const STILL_PROGRESS_SPAN: f64 = 0.55;
 pub struct Dot {
     /// Unique among the dots of its panel, for as long as it flies.
     pub id: u64,
-    pub route: Route,
+    pub route: DotRoute,
     /// Its kind, and the index that it is about.
-    pub content: Content,
+    pub content: TrafficContent,
     /// How far it is, from 0 to 1.
     pub progress: f64,
     /// Whether a slow link holds it up.
     pub is_slow: bool,
     /// `None` in a still picture.
-    pub leg: Option<Leg>,
+    pub motion: Option<DotMotion>,
 }
 
 /// How a dot moves on from its current position, as far as that is known.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Leg {
+pub struct DotMotion {
     /// The progress that it reaches. Below 1, it stays there until the simulation has caught up.
     pub to: f64,
     /// The wall time until it sets out, during which it is hidden.
-    pub waits_ms: f64,
-    pub lasts_ms: f64,
+    pub delay_ms: f64,
+    pub duration_ms: f64,
     /// How often the dot has changed its pace.
-    pub changes: u32,
+    pub pace_changes: u32,
 }
 
 impl Dot {
     /// Whether it has yet to set out.
     pub fn is_waiting(&self) -> bool {
-        self.leg.is_some_and(|leg| 0.0 < leg.waits_ms)
+        self.motion.is_some_and(|leg| leg.delay_ms > 0.0)
     }
 }
 
 /// The path of a dot. Stores are given as column indexes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Route {
+pub enum DotRoute {
     /// From the application to the leader in a close-up.
     FromApp(usize),
     /// From a store to PD.
@@ -100,13 +100,13 @@ pub enum Route {
 /// The moving messages of one panel.
 #[derive(Clone, Debug, Default)]
 pub struct Traffic {
-    seen: u64,
+    messages_seen: u64,
     at: Millis,
     flights: Vec<Flight>,
     /// The log index of the newest write that has left the application.
-    written: u64,
+    last_write_index: u64,
     /// The number of flights so far.
-    begun: u64,
+    flights_started: u64,
     /// Simulated milliseconds per millisecond of wall time, in the last step.
     speed: f64,
 }
@@ -114,19 +114,19 @@ pub struct Traffic {
 #[derive(Clone, Copy, Debug)]
 struct Flight {
     id: u64,
-    message: Message,
+    message: TrafficMessage,
     /// Whether it is the application's request that led to `message`.
     is_from_app: bool,
     /// The wall time since the dot set out; negative while it waits.
     age_ms: f64,
     duration_ms: f64,
     /// `Some` on a slow link.
-    pace: Option<Pace>,
+    pace: Option<SlowDotPace>,
 }
 
 /// The movement of a slow dot. It stays valid while the simulated clock keeps its speed.
 #[derive(Clone, Copy, Debug)]
-struct Pace {
+struct SlowDotPace {
     progress: f64,
     /// The wall time until it arrives; `None` while the simulation is paused.
     left_ms: Option<f64>,
@@ -139,32 +139,32 @@ impl Traffic {
         let log = cluster.traffic();
         let now = cluster.now();
         // Start over if the run has gone back in time. The IDs of dots stay unique.
-        if now < self.at || log.total() < self.seen {
-            *self = Traffic { begun: self.begun, ..Traffic::default() };
+        if now < self.at || log.total() < self.messages_seen {
+            *self = Traffic { flights_started: self.flights_started, ..Traffic::default() };
         }
-        if 0.0 < wall_ms && 0 < self.seen {
+        if wall_ms > 0.0 && self.messages_seen > 0 {
             self.speed = now.since(self.at) as f64 / wall_ms;
         }
 
         self.flights.retain_mut(|flight| {
-            flight.pass(wall_ms);
+            flight.advance(wall_ms);
             flight.progress(now) < 1.0
         });
 
-        for message in log.since(self.seen).filter(|message| is_recent(message, now)) {
+        for message in log.since(self.messages_seen).filter(|message| is_recent(message, now)) {
             let Some(route) = route(message, panel, layers) else { continue };
-            let is_close_up = matches!(route, Route::Arc(..));
-            if is_close_up && self.is_new_write(message, cluster) {
+            let is_close_up = matches!(route, DotRoute::Arc(..));
+            if is_close_up && self.claim_new_write(message, cluster) {
                 let flight = self.new_flight(message, APP_FLIGHT_MS);
                 self.flights.push(Flight { is_from_app: true, ..flight });
             }
-            self.admit(message, is_close_up, layers);
+            self.launch_if_room(message, is_close_up, layers);
         }
 
         for flight in self.flights.iter_mut().filter(|flight| flight.is_slow()) {
-            flight.keep_pace(now, self.speed);
+            flight.adjust_pace(now, self.speed);
         }
-        self.seen = log.total();
+        self.messages_seen = log.total();
         self.at = now;
     }
 
@@ -174,26 +174,26 @@ impl Traffic {
             let mut route = route(&flight.message, panel, layers)?;
             if flight.is_from_app {
                 // The application's request goes to the sender of the message, which is the leader.
-                let Route::Arc(leader, _) = route else { return None };
-                route = Route::FromApp(leader);
+                let DotRoute::Arc(leader, _) = route else { return None };
+                route = DotRoute::FromApp(leader);
             }
-            let (progress, motion) = flight.leg(self.at);
+            let (progress, motion) = flight.motion(self.at);
             Some(Dot {
                 id: flight.id,
                 route,
                 content: flight.message.content,
                 progress,
                 is_slow: flight.is_slow(),
-                leg: Some(motion),
+                motion: Some(motion),
             })
         };
         self.flights.iter().filter_map(dot).collect()
     }
 
-    fn new_flight(&mut self, message: &Message, duration_ms: f64) -> Flight {
-        self.begun += 1;
+    fn new_flight(&mut self, message: &TrafficMessage, duration_ms: f64) -> Flight {
+        self.flights_started += 1;
         Flight {
-            id: self.begun,
+            id: self.flights_started,
             message: *message,
             is_from_app: false,
             age_ms: 0.0,
@@ -205,11 +205,11 @@ impl Traffic {
     /// The log entries whose dots have not arrived, each as the receiving store and the log index.
     pub fn entries_in_flight(&self) -> Vec<(StoreId, u64)> {
         let entry = |flight: &Flight| {
-            let Message { from, to, content, .. } = flight.message;
+            let TrafficMessage { from, to, content, .. } = flight.message;
             // The application's request goes to the leader, which is the sender of the message.
             let receiver = if flight.is_from_app { from } else { to };
             match (receiver, content) {
-                (Node::Store(store), Content::Entries(index)) => Some((store, index)),
+                (Node::Store(store), TrafficContent::Entries(index)) => Some((store, index)),
                 _ => None,
             }
         };
@@ -218,20 +218,22 @@ impl Traffic {
 
     /// Whether to draw a dot from the application for this message: it is the first to carry the
     /// newest client write, and no other such dot is under way. Records the write as seen.
-    fn is_new_write(&mut self, message: &Message, cluster: &Cluster) -> bool {
-        let (Content::Entries(index), Some(region)) = (message.content, message.region) else {
+    fn claim_new_write(&mut self, message: &TrafficMessage, cluster: &Cluster) -> bool {
+        let (TrafficContent::Entries(index), Some(region)) = (message.content, message.region)
+        else {
             return false;
         };
         let Some(leader) = cluster.leader_of(region) else { return false };
-        if !leader.is_write(index) || leader.last_index() != index || self.written == index {
+        if !leader.is_write(index) || leader.last_index() != index || self.last_write_index == index
+        {
             return false;
         }
-        self.written = index;
+        self.last_write_index = index;
         !self.flights.iter().any(|flight| flight.is_from_app)
     }
 
     /// Starts a flight for a message, unless its edge is busy or the picture is crowded.
-    fn admit(&mut self, message: &Message, is_close_up: bool, layers: Layers) {
+    fn launch_if_room(&mut self, message: &TrafficMessage, is_close_up: bool, layers: Layers) {
         let is_on_edge =
             |flight: &Flight| !flight.is_from_app && edge(&flight.message) == edge(message);
         let importance = importance(message.content);
@@ -264,7 +266,7 @@ impl Traffic {
             Some(_) => return,
             // The request of this answer was not drawn.
             None if is_answer(message.content) && !flight.is_slow() => return,
-            None if !is_control && self.flights.len() >= MOST_DOTS => return,
+            None if !is_control && self.flights.len() >= MAX_DOTS => return,
             None => {}
         }
 
@@ -290,10 +292,10 @@ impl Flight {
 
     /// Lets `wall_ms` of wall time pass. A slow dot covers the same share of its remaining path as
     /// of its remaining time.
-    fn pass(&mut self, wall_ms: f64) {
+    fn advance(&mut self, wall_ms: f64) {
         self.age_ms += wall_ms;
         let flown_ms = self.age_ms.clamp(0.0, wall_ms);
-        if let Some(Pace { progress, left_ms: Some(left_ms), .. }) = &mut self.pace {
+        if let Some(SlowDotPace { progress, left_ms: Some(left_ms), .. }) = &mut self.pace {
             let share = if flown_ms < *left_ms { flown_ms / *left_ms } else { 1.0 };
             *progress += (1.0 - *progress) * share;
             *left_ms *= 1.0 - share;
@@ -301,12 +303,12 @@ impl Flight {
     }
 
     /// Aims a slow dot at the moment when its message arrives, if the clock goes on at `speed`.
-    fn keep_pace(&mut self, now: Millis, speed: f64) {
+    fn adjust_pace(&mut self, now: Millis, speed: f64) {
         let min_left_ms = self.duration_ms - self.age_ms.max(0.0);
         // The wall time in which the dot should arrive; unknown while the simulation is paused.
         let due_ms = if now >= self.message.arrives_at {
             Some(min_left_ms)
-        } else if 0.0 < speed {
+        } else if speed > 0.0 {
             let delay_ms = (-self.age_ms).max(0.0);
             Some(min_left_ms.max(self.message.arrives_at.since(now) as f64 / speed - delay_ms))
         } else {
@@ -314,9 +316,9 @@ impl Flight {
         };
 
         // After a pause, a new dot's message is already some way along.
-        let is_under_way = 0.0 <= self.age_ms && now < self.message.arrives_at;
+        let is_under_way = self.age_ms >= 0.0 && now < self.message.arrives_at;
         let progress = if is_under_way { simulated_progress(&self.message, now) } else { 0.0 };
-        let pace = self.pace.get_or_insert(Pace { progress, left_ms: due_ms, changes: 0 });
+        let pace = self.pace.get_or_insert(SlowDotPace { progress, left_ms: due_ms, changes: 0 });
 
         // Tolerate a small drift, so that the pace does not change in every frame.
         let is_on_time = match (pace.left_ms, due_ms) {
@@ -330,23 +332,39 @@ impl Flight {
     }
 
     /// The dot's current progress, and how it moves on from there.
-    fn leg(&self, now: Millis) -> (f64, Leg) {
+    fn motion(&self, now: Millis) -> (f64, DotMotion) {
         let waits_ms = (-self.age_ms).max(0.0);
-        if let Some(Pace { progress, left_ms, changes }) = self.pace {
+        if let Some(SlowDotPace { progress, left_ms, changes }) = self.pace {
             let to = if left_ms.is_some() { 1.0 } else { progress };
-            return (progress, Leg { to, waits_ms, lasts_ms: left_ms.unwrap_or(0.0), changes });
+            return (
+                progress,
+                DotMotion {
+                    to,
+                    delay_ms: waits_ms,
+                    duration_ms: left_ms.unwrap_or(0.0),
+                    pace_changes: changes,
+                },
+            );
         }
         let progress = self.progress(now).max(0.0);
-        let to = self.limit(now);
-        (progress, Leg { to, waits_ms, lasts_ms: (to - progress) * self.duration_ms, changes: 0 })
+        let to = self.max_progress(now);
+        (
+            progress,
+            DotMotion {
+                to,
+                delay_ms: waits_ms,
+                duration_ms: (to - progress) * self.duration_ms,
+                pace_changes: 0,
+            },
+        )
     }
 
     fn progress(&self, now: Millis) -> f64 {
-        (self.age_ms / self.duration_ms).min(self.limit(now))
+        (self.age_ms / self.duration_ms).min(self.max_progress(now))
     }
 
     /// The furthest that the dot may be: it never arrives before its message.
-    fn limit(&self, now: Millis) -> f64 {
+    fn max_progress(&self, now: Millis) -> f64 {
         if self.is_from_app || now >= self.message.arrives_at {
             1.0
         } else if self.is_slow() {
@@ -357,24 +375,24 @@ impl Flight {
     }
 }
 
-fn is_slow(message: &Message) -> bool {
+fn is_slow(message: &TrafficMessage) -> bool {
     message.arrives_at.since(message.sent_at) >= SLOW_MS
 }
 
-fn simulated_progress(message: &Message, now: Millis) -> f64 {
+fn simulated_progress(message: &TrafficMessage, now: Millis) -> f64 {
     now.since(message.sent_at) as f64 / message.arrives_at.since(message.sent_at) as f64
 }
 
-fn edge(message: &Message) -> (Option<sim::RegionId>, Node, Node) {
+fn edge(message: &TrafficMessage) -> (Option<sim::RegionId>, Node, Node) {
     (message.region, message.from.min(message.to), message.from.max(message.to))
 }
 
-fn is_recent(message: &Message, now: Millis) -> bool {
+fn is_recent(message: &TrafficMessage, now: Millis) -> bool {
     now <= message.arrives_at.after(RECENT_MS)
 }
 
-fn is_answer(content: Content) -> bool {
-    use Content::{Address, Granted, Has, HeartbeatResponse, NoAddress, Rejected};
+fn is_answer(content: TrafficContent) -> bool {
+    use TrafficContent::{Address, Granted, Has, HeartbeatResponse, NoAddress, Rejected};
     matches!(content, Has(_) | Granted | Rejected | HeartbeatResponse | Address | NoAddress)
 }
 
@@ -388,31 +406,31 @@ enum Importance {
     Snapshot,
 }
 
-fn importance(content: Content) -> Importance {
+fn importance(content: TrafficContent) -> Importance {
     match content {
-        Content::Heartbeat | Content::HeartbeatResponse | Content::Commit(_) => {
-            Importance::Heartbeat
-        }
-        Content::Entries(_) | Content::Has(_) => Importance::Replication,
-        Content::Snapshot => Importance::Snapshot,
+        TrafficContent::Heartbeat
+        | TrafficContent::HeartbeatResponse
+        | TrafficContent::Commit(_) => Importance::Heartbeat,
+        TrafficContent::Entries(_) | TrafficContent::Has(_) => Importance::Replication,
+        TrafficContent::Snapshot => Importance::Snapshot,
         _ => Importance::Control,
     }
 }
 
 /// The path of a message's dot; `None` if the message cannot arrive, or the scene does not show it.
-fn route(message: &Message, panel: &Panel, layers: Layers) -> Option<Route> {
+fn route(message: &TrafficMessage, panel: &Panel, layers: Layers) -> Option<DotRoute> {
     let is_routine = importance(message.content) == Importance::Heartbeat
-        || matches!(message.content, Content::Has(_));
+        || matches!(message.content, TrafficContent::Has(_));
     if !layers.has(Layer::Messages) || is_routine && !layers.has(Layer::Raft) {
         return None;
     }
 
-    let column = |store| running(&panel.columns, store);
+    let column = |store| running_store_column(&panel.columns, store);
     let (from, to) = match (message.from, message.to) {
         (Node::Store(from), Node::Store(to)) => (from, to),
-        _ if panel.pd == Some(PdActivity::Silent) => return None,
-        (Node::Store(from), Node::Pd) => return column(from).map(Route::ToPd),
-        (Node::Pd, Node::Store(to)) => return column(to).map(Route::FromPd),
+        _ if panel.pd_activity == Some(PdActivity::Unavailable) => return None,
+        (Node::Store(from), Node::Pd) => return column(from).map(DotRoute::ToPd),
+        (Node::Pd, Node::Store(to)) => return column(to).map(DotRoute::FromPd),
         (Node::Pd, Node::Pd) => return None,
     };
 
@@ -427,31 +445,31 @@ fn route(message: &Message, panel: &Panel, layers: Layers) -> Option<Route> {
     let is_cut_from_leader = |store| {
         row.members
             .iter()
-            .any(|member| member.store == store && member.link == Some(LinkFault::Cut))
+            .any(|member| member.store == store && member.link_fault == Some(LinkFault::Cut))
     };
     let is_leader =
-        |store| row.members.iter().any(|member| member.store == store && member.mark.leads());
+        |store| row.members.iter().any(|member| member.store == store && member.state.leads());
     if is_leader(from) && is_cut_from_leader(to) || is_leader(to) && is_cut_from_leader(from) {
         return None;
     }
-    Some(if panel.opened.is_some() {
-        Route::Arc(start, end)
+    Some(if panel.region_detail.is_some() {
+        DotRoute::Arc(start, end)
     } else {
-        Route::Row(start, end, row_index)
+        DotRoute::Row(start, end, row_index)
     })
 }
 
 /// The requests for a still picture: all entries on slow links, and on each other edge the most
 /// important recent one.
-pub(super) fn latest(cluster: &Cluster) -> Vec<Message> {
+pub(super) fn messages_for_still(cluster: &Cluster) -> Vec<TrafficMessage> {
     let now = cluster.now();
     let mut by_edge = sim::sorted::SortedMap::new();
     let mut slow = Vec::new();
     let recent = cluster.traffic().since(0).filter(|message| is_recent(message, now));
     for message in recent.filter(|message| !is_answer(message.content)) {
         let has_arrived = now >= message.arrives_at;
-        let is_entries = matches!(message.content, Content::Entries(_));
-        if has_arrived && (is_entries || message.content == Content::Snapshot) {
+        let is_entries = matches!(message.content, TrafficContent::Entries(_));
+        if has_arrived && (is_entries || message.content == TrafficContent::Snapshot) {
             // These are on the replica's log by now.
             continue;
         }
@@ -468,10 +486,15 @@ pub(super) fn latest(cluster: &Cluster) -> Vec<Message> {
 }
 
 /// The dots of a picture without animation. Only a close-up has room for them.
-pub(super) fn still(messages: &[Message], now: Millis, panel: &Panel, layers: Layers) -> Vec<Dot> {
+pub(super) fn still_dots(
+    messages: &[TrafficMessage],
+    now: Millis,
+    panel: &Panel,
+    layers: Layers,
+) -> Vec<Dot> {
     let mut dots: Vec<Dot> = Vec::new();
     for message in messages {
-        let Some(route @ Route::Arc(..)) = route(message, panel, layers) else { continue };
+        let Some(route @ DotRoute::Arc(..)) = route(message, panel, layers) else { continue };
         if dots.iter().filter(|dot| dot.route == route).count() < LONGEST_EXCHANGE {
             let is_slow = is_slow(message) && now < message.arrives_at;
             let progress = if is_slow {
@@ -480,7 +503,7 @@ pub(super) fn still(messages: &[Message], now: Millis, panel: &Panel, layers: La
                 0.5
             };
             let id = dots.len() as u64;
-            dots.push(Dot { id, route, content: message.content, progress, is_slow, leg: None });
+            dots.push(Dot { id, route, content: message.content, progress, is_slow, motion: None });
         }
     }
     dots

@@ -9,13 +9,13 @@ mod value;
 
 use std::cmp::Reverse;
 
-pub use commands::look::{Layer, Layers, Measure, Subject};
+pub use commands::look::{ContrastMeasure, Layer, Layers, SceneSubject};
 use sim::{RegionId, StoreId};
 
 use crate::ClusterView;
-use crate::picture::{Condition, condition};
-use crate::state::cluster_view::{RegionRow, Space, differing_rows};
-pub use value::{Amount, Grade, Value, differing_measure};
+use crate::picture::{RegionHealth, region_health};
+use crate::state::cluster_view::{RegionRow, SpaceState, differing_rows};
+pub use value::{Amount, Grade, Measurement, differing_measure};
 
 /// With more Regions than this, a row stands for a group, so rows no longer show a store's load.
 const MANY_REGIONS: usize = 60;
@@ -24,23 +24,23 @@ const MANY_REGIONS: usize = 60;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scene {
     /// The part of the cluster that is emphasized.
-    pub subject: Subject,
+    pub subject: SceneSubject,
     /// The stores that the scene is about. Without any, all stores count alike.
     pub stores: Vec<StoreId>,
-    pub distance: Distance,
+    pub zoom: ZoomLevel,
     /// The optional parts of the picture that are shown.
     pub layers: Layers,
     /// The measure shown above each compared cluster. By default, the first in which they differ.
-    pub measure: Option<Measure>,
+    pub measure: Option<ContrastMeasure>,
     /// Whether a scenario's author chose the scene. It then hides more that is not its subject.
-    pub is_staged: bool,
+    pub is_authored: bool,
     /// Whether a count of the hidden Regions is shown. The tour is about one Region alone.
-    pub counts_rest: bool,
+    pub counts_hidden_regions: bool,
 }
 
 /// Whether a picture shows one Region or the whole cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Distance {
+pub enum ZoomLevel {
     /// One Region fills the stores' cards, and PD lists its members.
     Region(RegionId),
     /// Regions are rows. In a large cluster, those that look alike share a row.
@@ -49,63 +49,65 @@ pub enum Distance {
 
 impl Default for Scene {
     fn default() -> Scene {
-        Scene::at(Distance::Cluster)
+        Scene::with_zoom(ZoomLevel::Cluster)
     }
 }
 
 impl Scene {
     /// A scene of all stores at a zoom level, with that level's default layers.
-    pub fn at(zoom: Distance) -> Scene {
+    pub fn with_zoom(zoom: ZoomLevel) -> Scene {
         let layers = Layers::default()
             .with(Layer::Messages, true)
-            .with(Layer::Logs, zoom != Distance::Cluster);
+            .with(Layer::Logs, zoom != ZoomLevel::Cluster);
         Scene {
-            subject: Subject::default(),
+            subject: SceneSubject::default(),
             stores: Vec::new(),
-            distance: zoom,
+            zoom,
             layers,
             measure: None,
-            is_staged: false,
-            counts_rest: true,
+            is_authored: false,
+            counts_hidden_regions: true,
         }
     }
 
     /// The scene of free play, in which a layer appears while it explains a fault. A close-up moves
     /// on to another Region only if that one is in a worse state.
-    pub fn following(views: &[&ClusterView], zoom: Distance) -> Scene {
+    pub fn for_free_play(views: &[&ClusterView], zoom: ZoomLevel) -> Scene {
         let zoom = match zoom {
-            Distance::Region(shown) => {
-                worst_region(views, Some(shown)).map_or(Distance::Cluster, Distance::Region)
+            ZoomLevel::Region(shown) => {
+                worst_region(views, Some(shown)).map_or(ZoomLevel::Cluster, ZoomLevel::Region)
             }
-            Distance::Cluster => Distance::Cluster,
+            ZoomLevel::Cluster => ZoomLevel::Cluster,
         };
 
-        let has_failing_lookup = views.iter().any(|view| view.matrix.failing_lookup().is_some());
-        let mut stores = views.iter().flat_map(|view| view.matrix.lanes.iter());
-        let has_full_disk = stores.any(|store| store.space != Space::Enough && !store.is_stopped());
+        let has_failing_lookup =
+            views.iter().any(|view| view.matrix.main_failing_lookup().is_some());
+        let mut stores = views.iter().flat_map(|view| view.matrix.stores.iter());
+        let has_full_disk =
+            stores.any(|store| store.disk_space != SpaceState::Enough && !store.is_stopped());
         let has_groups = views.iter().any(|view| view.matrix.rows.len() > MANY_REGIONS);
 
-        let mut scene = Scene::at(zoom);
+        let mut scene = Scene::with_zoom(zoom);
         scene.layers = scene
             .layers
             .with(Layer::Caches, has_failing_lookup)
             .with(Layer::Disks, has_full_disk)
             .with(Layer::Components, views.iter().any(|view| view.pd.is_troubled()))
-            .with(Layer::Counts, has_groups && zoom == Distance::Cluster);
+            .with(Layer::Counts, has_groups && zoom == ZoomLevel::Cluster);
         scene
     }
 
     /// The Region of a close-up.
     pub fn region(&self) -> Option<RegionId> {
-        match self.distance {
-            Distance::Region(region) => Some(region),
-            Distance::Cluster => None,
+        match self.zoom {
+            ZoomLevel::Region(region) => Some(region),
+            ZoomLevel::Cluster => None,
         }
     }
 
     /// Whether PD's list of a Region's members stands above its list of the stores.
-    pub fn has_two_lists(&self) -> bool {
-        self.subject == Subject::States && self.region().is_some()
+    pub fn shows_both_pd_lists(&self) -> bool {
+        self.subject == SceneSubject::States && self.region().is_some()
     }
 
     /// Whether the scene includes a Region: that of a close-up, or else one of the scene's tables.
@@ -124,22 +126,22 @@ impl Scene {
     /// The tables that the scene names, each as `db.name`.
     pub fn tables(&self) -> &[String] {
         match &self.subject {
-            Subject::Tables(names) => names,
-            Subject::States | Subject::Routes | Subject::Lookups => &[],
+            SceneSubject::Tables(names) => names,
+            SceneSubject::States | SceneSubject::Routes | SceneSubject::Lookups => &[],
         }
     }
 }
 
 /// The zoom level and layers that the user has chosen. They persist from scene to scene.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Choice {
+pub struct SceneOverrides {
     /// `None` leaves the zoom level to the scene.
-    pub distance: Option<Distance>,
+    pub zoom: Option<ZoomLevel>,
     shown: Layers,
     hidden: Layers,
 }
 
-impl Choice {
+impl SceneOverrides {
     /// Switches a layer on or off in every scene from now on.
     pub fn set_layer(&mut self, layer: Layer, is_on: bool) {
         self.shown = self.shown.with(layer, is_on);
@@ -147,27 +149,27 @@ impl Choice {
     }
 
     /// Lets each scene decide again whether a layer is shown.
-    pub fn release_layer(&mut self, layer: Layer) {
+    pub fn reset_layer(&mut self, layer: Layer) {
         self.shown = self.shown.with(layer, false);
         self.hidden = self.hidden.with(layer, false);
     }
 
     /// Returns the scene with the user's zoom level and layers.
-    pub fn applied_to(self, mut scene: Scene) -> Scene {
-        if let Some(zoom) = self.distance
-            && zoom != scene.distance
+    pub fn apply_to(self, mut scene: Scene) -> Scene {
+        if let Some(zoom) = self.zoom
+            && zoom != scene.zoom
         {
-            scene.distance = zoom;
-            scene.layers = scene.layers.with(Layer::Logs, zoom != Distance::Cluster);
-            if zoom == Distance::Cluster {
+            scene.zoom = zoom;
+            scene.layers = scene.layers.with(Layer::Logs, zoom != ZoomLevel::Cluster);
+            if zoom == ZoomLevel::Cluster {
                 // Zooming out also shows the tables and stores that the author left out.
-                scene.subject = Subject::default();
+                scene.subject = SceneSubject::default();
                 scene.stores = Vec::new();
-                scene.is_staged = false;
-                scene.counts_rest = true;
-            } else if scene.subject == Subject::Lookups {
+                scene.is_authored = false;
+                scene.counts_hidden_regions = true;
+            } else if scene.subject == SceneSubject::Lookups {
                 // A scene about lookups has no close-up, so only its address caches remain.
-                scene.subject = Subject::default();
+                scene.subject = SceneSubject::default();
                 scene.layers = scene.layers.with(Layer::Caches, true);
             }
         }
@@ -187,10 +189,10 @@ pub fn worst_region(views: &[&ClusterView], preferred: Option<RegionId>) -> Opti
     let first = views.first()?;
     let differing = views.get(1).map(|other| differing_rows(&first.matrix, &other.matrix));
     let priority = |view: &ClusterView, row: &RegionRow| {
-        let health = condition(row, &view.matrix);
+        let health = region_health(row, &view.matrix);
         (
             !view.matrix.accepts_writes(row),
-            health == Condition::Broken,
+            health == RegionHealth::Broken,
             differing.as_ref().is_some_and(|differing| differing.contains(&row.region)),
             health,
             Some(row.region) == preferred,

@@ -26,10 +26,10 @@ impl AffectedTable {
     pub fn all(cluster: &Cluster) -> Vec<AffectedTable> {
         let stats = cluster.client_stats();
         let affected = |table: &Table| {
-            let lost_writes = stats.lost_in(table.id);
+            let lost_writes = stats.lost_in_table(table.id);
             let empty_regions = stats.created_empty_in(table.id);
             let waits_for_tiflash = table.awaits_tiflash();
-            let is_affected = 0 < lost_writes || 0 < empty_regions || waits_for_tiflash;
+            let is_affected = lost_writes > 0 || empty_regions > 0 || waits_for_tiflash;
             is_affected.then(|| AffectedTable {
                 name: table.name.clone(),
                 lost_writes,
@@ -43,7 +43,7 @@ impl AffectedTable {
 
 /// A label and a list of table names for each kind of harm that occurs, the worst first. A list
 /// names at most `max_names` tables, and counts the others.
-pub fn harms(
+pub fn describe_harms(
     tables: &[AffectedTable],
     max_names: usize,
     lang: Lang,
@@ -90,7 +90,7 @@ mod tests {
             table("shop.c", 3, 2, false),
         ];
         assert_eq!(
-            harms(&tables, 2, Lang::En),
+            describe_harms(&tables, 2, Lang::En),
             [
                 ("lost writes", "shop.b (12), shop.c (3)".to_owned()),
                 ("Regions created empty", "shop.c (2)".to_owned()),
@@ -98,7 +98,7 @@ mod tests {
             ]
         );
         let worst = ("lost writes", "shop.b (12) and 1 more".to_owned());
-        assert_eq!(harms(&tables, 1, Lang::En)[0], worst);
-        assert!(harms(&[], 9, Lang::En).is_empty());
+        assert_eq!(describe_harms(&tables, 1, Lang::En)[0], worst);
+        assert!(describe_harms(&[], 9, Lang::En).is_empty());
     }
 }

@@ -4,20 +4,25 @@
 use text::text;
 
 use crate::Lang;
-use crate::state::cluster_view::{ClusterView, TableRow};
+use crate::state::cluster_view::{ClusterView, TableView};
 use crate::state::timeline::Frame;
 
 /// One sentence for each cluster, on the differences that the database's users would notice.
-pub fn differences(there: &Frame, here: &Frame, lang: Lang) -> Vec<String> {
-    there.worlds.iter().zip(&here.worlds).map(|(a, b)| difference(a, b, lang)).collect()
+pub fn describe_differences(there: &Frame, here: &Frame, lang: Lang) -> Vec<String> {
+    there
+        .clusters
+        .iter()
+        .zip(&here.clusters)
+        .map(|(a, b)| describe_difference(a, b, lang))
+        .collect()
 }
 
 /// Lists the TiFlash replicas that only one branch has available, and the totals that differ.
-fn difference(there: &ClusterView, here: &ClusterView, lang: Lang) -> String {
+fn describe_difference(there: &ClusterView, here: &ClusterView, lang: Lang) -> String {
     let mut parts = Vec::new();
 
-    let missing_there = unavailable(there);
-    let missing_here = unavailable(here);
+    let missing_there = tables_awaiting_tiflash(there);
+    let missing_here = tables_awaiting_tiflash(here);
     let subtract = |names: &[&str], others: &[&str]| -> Vec<String> {
         names.iter().filter(|name| !others.contains(name)).map(|name| name.to_string()).collect()
     };
@@ -30,13 +35,13 @@ fn difference(there: &ClusterView, here: &ClusterView, lang: Lang) -> String {
         parts.push(text!(lang, "branch-replicas-available", tables = better.join(", ")));
     }
 
-    let (a, b) = (&there.headline, &here.headline);
+    let (a, b) = (&there.totals, &here.totals);
     let numbers = [
-        (a.leaderless as u64, b.leaderless as u64, "count-leaderless"),
+        (a.leaderless_regions as u64, b.leaderless_regions as u64, "count-leaderless"),
         (a.dead_peers as u64, b.dead_peers as u64, "count-dead-peers"),
         (a.failed_resolves, b.failed_resolves, "count-failed-resolves"),
-        (a.refused, b.refused, "count-failed-writes"),
-        (a.lost, b.lost, "count-lost"),
+        (a.failed_writes, b.failed_writes, "count-failed-writes"),
+        (a.lost_writes, b.lost_writes, "count-lost"),
     ];
     for (there, here, label_key) in numbers {
         if there != here {
@@ -50,7 +55,7 @@ fn difference(there: &ClusterView, here: &ClusterView, lang: Lang) -> String {
     parts.join(" · ")
 }
 
-fn unavailable(view: &ClusterView) -> Vec<&str> {
-    let is_missing = |table: &&TableRow| table.is_wanted() && !table.is_ready();
+fn tables_awaiting_tiflash(view: &ClusterView) -> Vec<&str> {
+    let is_missing = |table: &&TableView| table.wants_tiflash() && !table.is_tiflash_ready();
     view.tables.iter().filter(is_missing).map(|table| &*table.name).collect()
 }

@@ -14,7 +14,7 @@ use std::rc::Rc;
 
 use sim::event::{BlockedReason, OperatorName, RecoveryStage};
 use sim::health::Code;
-pub use sim::health::Space;
+pub use sim::health::SpaceState;
 use sim::message::GetStoreError;
 pub use sim::pd::unsafe_recovery::StoreProgress as PlanProgress;
 use sim::region::{Peer, PeerRole, RegionEpoch};
@@ -25,8 +25,8 @@ use crate::state::affected::AffectedTable;
 use crate::state::findings::Findings;
 use crate::state::requests::RequestCounts;
 
+use crate::state::flags::{RegionFlags, StoreFault};
 use crate::state::links::FaultyLink;
-use crate::state::marks::{States, StoreMark};
 
 /// One cluster at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,34 +35,34 @@ pub struct ClusterView {
     /// A digest of everything that has happened so far.
     pub fingerprint: u64,
     /// The number of events so far. The log and the narration at this moment cover only those.
-    pub events: usize,
+    pub event_count: usize,
     pub log_lines: u64,
     /// The tables that have lost something, or wait for TiFlash.
-    pub affected: Rc<[AffectedTable]>,
+    pub affected_tables: Rc<[AffectedTable]>,
     /// The result of the health rules.
     pub findings: Rc<Findings>,
-    pub headline: Headline,
+    pub totals: ClusterTotals,
     /// The outcomes of clients' requests so far.
     pub requests: RequestCounts,
     /// The stores, the Regions and their peers.
-    pub matrix: Rc<Matrix>,
+    pub matrix: Rc<ReplicaMatrix>,
     /// PD's recovery, operators and unsolved repairs.
-    pub pd: Rc<PdPanel>,
+    pub pd: Rc<PdView>,
     /// The address cache and connections of each running store, by ascending store ID.
-    pub resolvers: Rc<[Rc<ResolverPanel>]>,
+    pub resolvers: Rc<[Rc<ResolverView>]>,
     /// `information_schema.tiflash_replica`, and the tables without a replica.
-    pub tables: Rc<[TableRow]>,
+    pub tables: Rc<[TableView]>,
     /// Violated invariants. Each is a defect of this program.
-    pub broken: Rc<[String]>,
+    pub violations: Rc<[String]>,
 }
 
 /// Counts of the problems that the database's users would notice.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Headline {
+pub struct ClusterTotals {
     /// Tables with a TiFlash replica that is not available: AVAILABLE 0 or PROGRESS below 1.
     pub tables_unavailable: usize,
     /// Tables with a TiFlash replica.
-    pub tables: usize,
+    pub tiflash_tables: usize,
     /// Resolve attempts that gave no address, since the beginning.
     pub failed_resolves: u64,
     /// Resolve loops that still run although no Region of the store has a member on the target.
@@ -70,24 +70,24 @@ pub struct Headline {
     /// Members that will never answer.
     pub dead_peers: usize,
     /// Regions that no peer leads.
-    pub leaderless: usize,
+    pub leaderless_regions: usize,
     /// Write attempts that failed, since the beginning.
-    pub refused: u64,
+    pub failed_writes: u64,
     /// Acknowledged writes that were lost.
-    pub lost: u64,
+    pub lost_writes: u64,
 }
 
 /// The peers of a cluster as a table, with a column for each store and a row for each Region.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Matrix {
+pub struct ReplicaMatrix {
     /// The stores from left to right, grouped by zone. A "store index" is an index into this list.
-    pub lanes: Rc<[Lane]>,
+    pub stores: Rc<[StoreView]>,
     /// The rows from top to bottom: by table, then by key.
     pub rows: Rc<[Rc<RegionRow>]>,
     /// The failed address lookups of each pair of stores.
-    pub arcs: Rc<[FailedResolves]>,
+    pub failed_lookups: Rc<[FailedLookups]>,
     /// The links that are cut, slow or lossy.
-    pub links: Rc<[FaultyLink]>,
+    pub faulty_links: Rc<[FaultyLink]>,
     /// The disk usage by store index. It is not part of `stores`, because any change there
     /// rebuilds every row.
     pub disk_percent: Rc<[u64]>,
@@ -99,20 +99,20 @@ pub struct Matrix {
 
 /// The state of one store.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Lane {
-    pub store: StoreId,
+pub struct StoreView {
+    pub id: StoreId,
     pub engine: Engine,
     /// Its label `zone`, as PD has it; empty without one.
     pub zone: String,
     pub address: String,
-    pub process: Process,
+    pub process: ProcessState,
     pub has_lost_disk: bool,
-    pub space: Space,
+    pub disk_space: SpaceState,
     /// Whether the command `fill disk` has put other files on its disk.
     pub has_other_files: bool,
-    pub standing: Standing,
+    pub pd_status: StatusInPd,
     /// The faults that were injected into its machine and links.
-    pub marks: Rc<[StoreMark]>,
+    pub faults: Rc<[StoreFault]>,
 }
 
 impl ClusterView {
@@ -123,48 +123,48 @@ impl ClusterView {
     }
 }
 
-impl Lane {
+impl StoreView {
     /// Whether the store is a Tombstone in PD, or PD has no record of it.
     pub fn is_gone(&self) -> bool {
-        matches!(self.standing, Standing::Unknown | Standing::Known(StoreStatus::Tombstone))
+        matches!(self.pd_status, StatusInPd::Unknown | StatusInPd::Known(StoreStatus::Tombstone))
     }
 
     pub fn is_stopped(&self) -> bool {
-        self.process == Process::Stopped
+        self.process == ProcessState::Stopped
     }
 
     /// Whether it runs, and PD sees it as Up.
     pub fn is_up(&self) -> bool {
-        !self.is_stopped() && self.standing == Standing::Known(StoreStatus::Up)
+        !self.is_stopped() && self.pd_status == StatusInPd::Known(StoreStatus::Up)
     }
 
     /// Whether the store is stopped, and PD accepts it again: a Tombstone cannot rejoin.
     pub fn can_return(&self) -> bool {
-        self.is_stopped() && self.standing != Standing::Known(StoreStatus::Tombstone)
+        self.is_stopped() && self.pd_status != StatusInPd::Known(StoreStatus::Tombstone)
     }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Process {
+pub enum ProcessState {
     Running,
     Stopped,
 }
 
 /// A store's status in PD's list of stores.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Standing {
+pub enum StatusInPd {
     /// PD has a record with this status.
     Known(StoreStatus),
     /// PD has no record: erased, or never registered.
     Unknown,
 }
 
-impl Standing {
+impl StatusInPd {
     /// PD's `state_name`; a dash where there is no record.
     pub fn name(self) -> &'static str {
         match self {
-            Standing::Known(status) => status.name(),
-            Standing::Unknown => "–",
+            StatusInPd::Known(status) => status.name(),
+            StatusInPd::Unknown => "–",
         }
     }
 }
@@ -178,9 +178,9 @@ pub struct RegionRow {
     /// The ID of that table.
     pub table_id: Option<TableId>,
     /// The table's position among all tables, for its colour.
-    pub hue: usize,
+    pub table_index: usize,
     /// Its position among the table's Regions, from 0.
-    pub part: usize,
+    pub index_in_table: usize,
     /// Whether it has only indexes of the table. These have no TiFlash replica: TiDB's placement
     /// rule for one begins at the table's first row.
     pub is_index: bool,
@@ -195,13 +195,13 @@ pub struct RegionRow {
     /// One cell for each store, by store index.
     pub cells: Rc<[Cell]>,
     /// The indexes of the cells that are not empty. There are few, even with many stores.
-    pub occupied: Rc<[usize]>,
+    pub occupied_cells: Rc<[usize]>,
     /// Whether TiDB counts it as lacking a TiFlash replica.
-    pub short: bool,
+    pub lacks_tiflash_replica: bool,
     /// How many members will never answer.
-    pub dead: usize,
+    pub dead_peers: usize,
     pub merging_into: Option<RegionId>,
-    pub states: States,
+    pub flags: RegionFlags,
 }
 
 /// One Region on one store, according to the Region's configuration, PD and the store's disk.
@@ -210,32 +210,32 @@ pub struct Cell {
     /// The member, as the leader's (else the most advanced peer's) configuration has it.
     pub member: Option<Peer>,
     /// The member, as PD's region cache has it.
-    pub pd: Option<PdBelief>,
-    pub disk: Disk,
-    pub shape: Shape,
-    pub condition: Condition,
+    pub in_pd: Option<PeerInPd>,
+    pub disk: PeerOnDisk,
+    pub role: CellRole,
+    pub condition: PeerCondition,
 }
 
 impl Cell {
     /// Whether PD's cache has another member here than the Region, or the same in another role.
-    pub fn is_misbelieved(&self) -> bool {
-        self.member.map(|peer| (peer.id, peer.role)) != self.pd.map(|pd| (pd.id, pd.role))
+    pub fn is_stale_in_pd(&self) -> bool {
+        self.member.map(|peer| (peer.id, peer.role)) != self.in_pd.map(|pd| (pd.id, pd.role))
     }
 
     /// Whether the member is still listed although its store has destroyed it.
     pub fn is_destroyed(&self) -> bool {
-        self.member.is_some_and(|peer| self.disk == Disk::Tombstone(peer.id))
+        self.member.is_some_and(|peer| self.disk == PeerOnDisk::Tombstone(peer.id))
     }
 
     /// Whether the member's process runs and has the peer, whatever PD knows of its store.
-    pub fn runs_on(&self, store: &Lane) -> bool {
-        !store.is_stopped() && self.condition != Condition::Missing && !self.is_destroyed()
+    pub fn runs_on(&self, store: &StoreView) -> bool {
+        !store.is_stopped() && self.condition != PeerCondition::Missing && !self.is_destroyed()
     }
 }
 
 /// A member as PD's Region cache has it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct PdBelief {
+pub struct PeerInPd {
     pub id: PeerId,
     pub role: PeerRole,
     /// Whether the leader has not heard from it for ten minutes.
@@ -246,7 +246,7 @@ pub struct PdBelief {
 
 /// The state of a Region's peer on a store's disk.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Disk {
+pub enum PeerOnDisk {
     #[default]
     Nothing,
     /// A peer with data.
@@ -260,7 +260,7 @@ pub enum Disk {
 
 /// The role that a store has in a Region.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Shape {
+pub enum CellRole {
     /// The store has neither a peer nor a tombstone.
     #[default]
     Empty,
@@ -281,7 +281,7 @@ pub enum Shape {
 
 /// The health of a member.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Condition {
+pub enum PeerCondition {
     #[default]
     Well,
     /// It can only catch up through a snapshot.
@@ -298,24 +298,25 @@ pub enum Condition {
     Missing,
 }
 
-impl Condition {
+impl PeerCondition {
     /// Whether a member in this condition will never answer.
     pub fn is_dead(self) -> bool {
         match self {
-            Condition::Well | Condition::Pending | Condition::Down | Condition::Uninitialised => {
-                false
-            }
-            Condition::OnStoppedStore
-            | Condition::OnTombstone
-            | Condition::OnErasedStore
-            | Condition::Missing => true,
+            PeerCondition::Well
+            | PeerCondition::Pending
+            | PeerCondition::Down
+            | PeerCondition::Uninitialised => false,
+            PeerCondition::OnStoppedStore
+            | PeerCondition::OnTombstone
+            | PeerCondition::OnErasedStore
+            | PeerCondition::Missing => true,
         }
     }
 }
 
 /// The failed lookups by the store `from` of the address of the store `to`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct FailedResolves {
+pub struct FailedLookups {
     pub from: StoreId,
     pub to: StoreId,
     pub count: u64,
@@ -324,46 +325,46 @@ pub struct FailedResolves {
     /// How many of those are errors, and how many warnings.
     pub errors: u64,
     pub warnings: u64,
-    pub state: AskState,
+    pub state: LookupState,
 }
 
 /// Whether a store still retries a failed lookup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum AskState {
+pub enum LookupState {
     /// It retries every 5 s.
-    Asking,
+    Retrying,
     /// It has given up until it restarts.
     Blacklisted,
     /// The retries have ended for another reason: the store restarted, or it got the address.
-    Over,
+    Ended,
 }
 
 /// The state of PD.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct PdPanel {
+pub struct PdView {
     pub is_serving: bool,
     /// Whether TiDB gets timestamps, without which no client reads or writes.
     pub gives_timestamps: bool,
     /// The PD servers, by ascending ID.
     pub members: Rc<[PdMember]>,
-    pub recovery: Recovery,
+    pub recovery: RecoveryView,
     pub operators: Rc<[OperatorView]>,
     /// Regions that violate their placement rules, and for which PD can create no operator.
-    pub blocked: Rc<[BlockedRepair]>,
+    pub blocked_repairs: Rc<[BlockedRepair]>,
 }
 
-impl PdPanel {
-    pub fn running(&self) -> impl Iterator<Item = &PdMember> {
+impl PdView {
+    pub fn running_members(&self) -> impl Iterator<Item = &PdMember> {
         self.members.iter().filter(|member| member.role != MemberRole::Stopped)
     }
 
-    pub fn is_complete(&self) -> bool {
-        self.running().count() == self.members.len()
+    pub fn are_all_members_running(&self) -> bool {
+        self.running_members().count() == self.members.len()
     }
 
     /// Whether a member is down, or clients lack timestamps.
     pub fn is_troubled(&self) -> bool {
-        !self.is_complete() || !self.gives_timestamps
+        !self.are_all_members_running() || !self.gives_timestamps
     }
 }
 
@@ -389,7 +390,7 @@ pub enum MemberRole {
 
 /// Unsafe recovery, as PD sees it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Recovery {
+pub struct RecoveryView {
     pub stage: RecoveryStage,
     /// When the stage began.
     pub since: Millis,
@@ -420,7 +421,7 @@ pub struct OperatorView {
 pub struct BlockedRepair {
     pub region: RegionId,
     pub peer: Peer,
-    pub why: BlockedReason,
+    pub reason: BlockedReason,
     /// Whether a store without a peer of the Region has started since PD found this. PD keeps the
     /// finding while the Region waits for that store's limit.
     pub has_new_store: bool,
@@ -428,24 +429,24 @@ pub struct BlockedRepair {
 
 /// The address cache and the connections of one running store.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ResolverPanel {
+pub struct ResolverView {
     pub store: StoreId,
     /// One entry for each store that it has cached, connected to or blacklisted.
-    pub lines: Rc<[ResolverLine]>,
+    pub targets: Rc<[ResolverTarget]>,
 }
 
 /// One store's cached address of another store, and its connection to that store.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ResolverLine {
+pub struct ResolverTarget {
     pub target: StoreId,
     /// The cached address and when it was learnt.
-    pub entry: Option<(String, Millis)>,
-    pub link: Link,
+    pub cached_address: Option<(String, Millis)>,
+    pub connection: ConnectionState,
 }
 
 /// A connection from one store to another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Link {
+pub enum ConnectionState {
     /// None was needed yet.
     Idle,
     /// It is asking PD for the address.
@@ -467,40 +468,44 @@ pub enum Link {
 
 /// A table, with its row of `information_schema.tiflash_replica`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct TableRow {
+pub struct TableView {
     pub id: TableId,
     /// `db.name`.
     pub name: Rc<str>,
     pub replica_count: u64,
     /// The replica count of a change that is held back.
-    pub held: Option<u64>,
+    pub held_replica_count: Option<u64>,
     pub available: bool,
     /// PROGRESS in 1/10000.
     pub progress_bp: u64,
     /// The number of Regions that lack a TiFlash replica.
-    pub missing: usize,
+    pub regions_without_replica: usize,
 }
 
-impl TableRow {
+impl TableView {
     /// Whether the table should have a TiFlash replica, now or after a held change.
-    pub fn is_wanted(&self) -> bool {
-        0 < self.replica_count || self.held.is_some()
+    pub fn wants_tiflash(&self) -> bool {
+        self.replica_count > 0 || self.held_replica_count.is_some()
     }
 
     /// Whether queries can use the TiFlash replica: AVAILABLE 1 and PROGRESS 1.
-    pub fn is_ready(&self) -> bool {
-        self.available && self.progress_bp >= 10_000 && self.held.is_none()
+    pub fn is_tiflash_ready(&self) -> bool {
+        self.available && self.progress_bp >= 10_000 && self.held_replica_count.is_none()
     }
 }
 
-impl Matrix {
-    pub fn lane(&self, id: StoreId) -> Option<&Lane> {
-        self.lanes.iter().find(|store| store.store == id)
+impl ReplicaMatrix {
+    pub fn store(&self, id: StoreId) -> Option<&StoreView> {
+        self.stores.iter().find(|store| store.id == id)
     }
 
     /// The cells of a Region's members, each with its store.
-    pub fn members<'a>(&'a self, row: &'a RegionRow) -> impl Iterator<Item = (&'a Cell, &'a Lane)> {
-        let cells = row.occupied.iter().map(|&index| (&row.cells[index], &self.lanes[index]));
+    pub fn members<'a>(
+        &'a self,
+        row: &'a RegionRow,
+    ) -> impl Iterator<Item = (&'a Cell, &'a StoreView)> {
+        let cells =
+            row.occupied_cells.iter().map(|&index| (&row.cells[index], &self.stores[index]));
         cells.filter(|(cell, _)| cell.member.is_some())
     }
 
@@ -509,29 +514,29 @@ impl Matrix {
     }
 
     pub fn has_member(&self, region: RegionId, id: StoreId) -> bool {
-        self.row(region).is_some_and(|row| self.members(row).any(|(_, store)| store.store == id))
+        self.row(region).is_some_and(|row| self.members(row).any(|(_, store)| store.id == id))
     }
 
     /// The failed lookups that are still a fault: those that are being retried, and those that
     /// blacklisted a store which is Up.
-    pub fn failing_lookups(&self) -> impl Iterator<Item = &FailedResolves> {
-        self.arcs.iter().filter(|lookup| match lookup.state {
-            AskState::Asking => true,
-            AskState::Blacklisted => self.lane(lookup.to).is_some_and(Lane::is_up),
-            AskState::Over => false,
+    pub fn failing_lookups(&self) -> impl Iterator<Item = &FailedLookups> {
+        self.failed_lookups.iter().filter(|lookup| match lookup.state {
+            LookupState::Retrying => true,
+            LookupState::Blacklisted => self.store(lookup.to).is_some_and(StoreView::is_up),
+            LookupState::Ended => false,
         })
     }
 
     /// The failing lookup that the picture and the narrator show: that of the lowest store ID, for
     /// the highest target ID.
-    pub fn failing_lookup(&self) -> Option<&FailedResolves> {
+    pub fn main_failing_lookup(&self) -> Option<&FailedLookups> {
         self.failing_lookups().max_by_key(|lookup| (std::cmp::Reverse(lookup.from), lookup.to))
     }
 
     /// The zones from left to right, each with its number of stores.
     pub fn zones(&self) -> Vec<(&str, usize)> {
         let mut zones: Vec<(&str, usize)> = Vec::new();
-        for store in self.lanes.iter() {
+        for store in self.stores.iter() {
             match zones.last_mut() {
                 Some((name, count)) if *name == store.zone => *count += 1,
                 Some(_) | None => zones.push((&store.zone, 1)),
@@ -542,23 +547,24 @@ impl Matrix {
 }
 
 /// The Regions of cluster `a` that look different in cluster `b`, or do not exist there.
-pub fn differing_rows(a: &Matrix, b: &Matrix) -> SortedSet<RegionId> {
-    let others = BTreeMap::from_iter(b.rows.iter().map(|row| (row.region, row)));
-    let is_same =
-        |row: &Rc<RegionRow>| others.get(&row.region).is_some_and(|other| look_alike(row, other));
+pub fn differing_rows(a: &ReplicaMatrix, b: &ReplicaMatrix) -> SortedSet<RegionId> {
+    let others: BTreeMap<_, _> = b.rows.iter().map(|row| (row.region, row)).collect();
+    let is_same = |row: &Rc<RegionRow>| {
+        others.get(&row.region).is_some_and(|other| rows_look_alike(row, other))
+    };
     a.rows.iter().filter(|row| !is_same(row)).map(|row| row.region).collect()
 }
 
 /// Whether two rows have the same members in the same condition. Their leaders may differ.
-fn look_alike(a: &Rc<RegionRow>, b: &Rc<RegionRow>) -> bool {
+fn rows_look_alike(a: &Rc<RegionRow>, b: &Rc<RegionRow>) -> bool {
     if Rc::ptr_eq(a, b) {
         return true;
     }
     let appearance = |cell: &Cell| (cell.member.map(|peer| peer.role), cell.condition.is_dead());
-    a.short == b.short
+    a.lacks_tiflash_replica == b.lacks_tiflash_replica
         && a.cells.len() == b.cells.len()
-        && a.occupied
+        && a.occupied_cells
             .iter()
-            .chain(&*b.occupied)
+            .chain(&*b.occupied_cells)
             .all(|index| appearance(&a.cells[*index]) == appearance(&b.cells[*index]))
 }

@@ -2,23 +2,23 @@
 //! moment, so it cannot keep lists of ten thousand Regions.
 
 use sim::health::{Code, Diagnosis, Health, Severity};
-use sim::sorted::{Order, SortedMap};
+use sim::sorted::{SortedMap, StableSort};
 use sim::{RegionId, StoreId, TableId};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Findings {
     pub health: Health,
     /// The findings that are more severe than a note, the most important first.
-    pub faults: Vec<FindingRow>,
+    pub faults: Vec<FindingSummary>,
 }
 
 /// A finding without its list of Regions.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FindingRow {
+pub struct FindingSummary {
     pub code: Code,
     pub stores: Vec<StoreId>,
-    pub region: Option<RegionId>,
-    pub regions: usize,
+    pub first_region: Option<RegionId>,
+    pub region_count: usize,
     pub tables: Vec<TableId>,
     /// The working and the wanted voters of its worst Region.
     pub voters: Option<(u64, u64)>,
@@ -26,15 +26,15 @@ pub struct FindingRow {
 
 impl Findings {
     /// Drops the notes, and keeps only the first Region and the Region count of each finding.
-    pub(crate) fn of(diagnosis: Diagnosis) -> Findings {
+    pub(crate) fn from_diagnosis(diagnosis: Diagnosis) -> Findings {
         let faults = diagnosis
             .findings
             .into_iter()
             .filter(|finding| finding.code.severity() > Severity::Note);
-        let rows = faults.map(|finding| FindingRow {
+        let rows = faults.map(|finding| FindingSummary {
             code: finding.code,
-            region: finding.regions.first().copied(),
-            regions: finding.regions.len(),
+            first_region: finding.regions.first().copied(),
+            region_count: finding.regions.len(),
             stores: finding.stores,
             tables: finding.tables,
             voters: finding.voters,
@@ -42,7 +42,7 @@ impl Findings {
         Findings { health: diagnosis.health, faults: rows.collect() }
     }
 
-    pub fn get(&self, code: Code) -> Option<&FindingRow> {
+    pub fn get(&self, code: Code) -> Option<&FindingSummary> {
         self.faults.iter().find(|finding| finding.code == code)
     }
 }
@@ -57,7 +57,7 @@ pub(crate) fn outages(diagnosis: &Diagnosis) -> SortedMap<RegionId, Code> {
     }
 
     // Codes sort by importance, so each Region keeps its most important one.
-    outages.order();
+    outages.stable_sort();
     outages.dedup_by_key(|(region, _)| *region);
     outages.into_iter().collect()
 }

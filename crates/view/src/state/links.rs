@@ -2,9 +2,9 @@
 
 use sim::fault::{Fault, Node};
 use sim::health::Code;
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 
-use crate::state::cluster_view::{Matrix, RegionRow};
+use crate::state::cluster_view::{RegionRow, ReplicaMatrix};
 
 /// A link with a fault in at least one direction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -28,7 +28,7 @@ pub enum LinkFault {
 
 impl FaultyLink {
     /// The links that these faults affect, sorted by their ends.
-    pub(crate) fn all(faults: &[Fault]) -> Vec<FaultyLink> {
+    pub(crate) fn from_faults(faults: &[Fault]) -> Vec<FaultyLink> {
         let mut faulty = Vec::new();
         for fault in faults {
             let (links, fault) = match fault {
@@ -45,27 +45,30 @@ impl FaultyLink {
                 }
             };
             for from in &links.from {
-                faulty
-                    .extend(links.to.iter().map(|to| FaultyLink { ends: ends(*from, *to), fault }));
+                faulty.extend(
+                    links.to.iter().map(|to| FaultyLink { ends: sorted_ends(*from, *to), fault }),
+                );
             }
         }
 
         // The worst fault of a link sorts first, and is the one that stays.
-        faulty.order();
+        faulty.stable_sort();
         faulty.dedup_by_key(|link| link.ends);
         faulty
     }
 }
 
-fn ends(a: Node, b: Node) -> (Node, Node) {
+fn sorted_ends(a: Node, b: Node) -> (Node, Node) {
     (a.min(b), a.max(b))
 }
 
-impl Matrix {
+impl ReplicaMatrix {
     /// The worst fault between two nodes.
-    pub fn link(&self, a: impl Into<Node>, b: impl Into<Node>) -> Option<LinkFault> {
-        let index = self.links.binary_search_by_key(&ends(a.into(), b.into()), |link| link.ends);
-        index.ok().map(|index| self.links[index].fault)
+    pub fn link_fault(&self, a: impl Into<Node>, b: impl Into<Node>) -> Option<LinkFault> {
+        let index = self
+            .faulty_links
+            .binary_search_by_key(&sorted_ends(a.into(), b.into()), |link| link.ends);
+        index.ok().map(|index| self.faulty_links[index].fault)
     }
 
     /// Whether the Region has a leader, and the diagnosis finds nothing that keeps it from
@@ -82,10 +85,10 @@ impl Matrix {
     /// The faulty links that matter: those of which neither end is a stopped store.
     pub fn live_links(&self) -> impl Iterator<Item = &FaultyLink> {
         let is_running = |node| match node {
-            Node::Store(store) => self.lane(store).is_some_and(|store| !store.is_stopped()),
+            Node::Store(store) => self.store(store).is_some_and(|store| !store.is_stopped()),
             Node::Pd => true,
         };
-        self.links
+        self.faulty_links
             .iter()
             .filter(move |&&FaultyLink { ends: (a, b), .. }| is_running(a) && is_running(b))
     }

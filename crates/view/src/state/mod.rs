@@ -15,5 +15,5 @@ pub mod requests;
 pub mod project;
 pub mod replicas;
 pub mod timeline;
-pub mod marks;
+pub mod flags;
 pub mod links;

@@ -1,7 +1,7 @@
 //! Builds a [`ClusterView`] from a cluster. A [`Projector`] remembers the previous view and reuses
 //! each `Rc` whose content is unchanged, which saves memory and makes comparisons cheap.
 
-mod opening;
+mod startup;
 mod pd;
 mod resolvers;
 mod rows;
@@ -19,87 +19,102 @@ use sim::{Cluster, Event, EventKind, Millis, RegionId, StoreId, TableId};
 use tool_output::log;
 
 use crate::state::affected::AffectedTable;
-use crate::state::cluster_view::{ClusterView, Headline, Matrix, RegionRow, TableRow};
+use crate::state::cluster_view::{ClusterTotals, ClusterView, RegionRow, ReplicaMatrix, TableView};
 use crate::state::findings::{self, Findings};
-use crate::state::marks::State;
+use crate::state::flags::RegionFlag;
 use crate::state::requests::RequestCounts;
 
 /// Turns one cluster into views, moment by moment.
 #[derive(Clone, Debug, Default)]
 pub struct Projector {
-    tally: EventCounts,
-    rows: rows::Cache,
-    last: Option<ClusterView>,
+    counts: EventCounts,
+    row_cache: rows::RowCache,
+    previous: Option<ClusterView>,
 }
 
 impl Projector {
     /// The current view of the cluster. Each call must pass the same cluster, at the same or a
     /// later time, because the projector only reads the events that are new.
     pub fn project(&mut self, cluster: &Cluster) -> ClusterView {
-        self.tally.count(cluster);
-        let previous = self.last.take();
-        let tables = tables(cluster, previous.as_ref().map(|view| &view.tables));
+        self.counts.update(cluster);
+        let previous = self.previous.take();
+        let tables = table_views(cluster, previous.as_ref().map(|view| &view.tables));
         let previous_matrix = previous.as_ref().map(|view| &view.matrix);
-        let matrix = rows::matrix(cluster, &tables, &self.tally, &mut self.rows, previous_matrix);
-        let (matrix, findings) = judged(cluster, matrix, &tables, previous.as_ref());
+        let matrix = rows::build_matrix(
+            cluster,
+            &tables,
+            &self.counts,
+            &mut self.row_cache,
+            previous_matrix,
+        );
+        let (matrix, findings) = diagnose(cluster, matrix, &tables, previous.as_ref());
         let violations: Vec<String> =
-            cluster.broken_invariants().iter().map(ToString::to_string).collect();
-        let totals = headline(cluster, &tables, &matrix.rows);
+            cluster.violations().iter().map(ToString::to_string).collect();
+        let totals = totals(cluster, &tables, &matrix.rows);
 
         let view = ClusterView {
             at: cluster.now(),
             fingerprint: cluster.fingerprint(),
-            events: cluster.events().len(),
-            log_lines: self.tally.log_lines,
-            affected: kept(
-                previous.as_ref().map(|view| &view.affected),
+            event_count: cluster.events().len(),
+            log_lines: self.counts.log_lines,
+            affected_tables: reuse_slice_if_equal(
+                previous.as_ref().map(|view| &view.affected_tables),
                 &AffectedTable::all(cluster),
             ),
             findings,
-            headline: totals,
-            requests: RequestCounts::of(cluster.client_stats()),
-            pd: pd::panel(cluster, &self.tally, previous.as_ref().map(|view| &view.pd)),
-            resolvers: resolvers::panels(cluster, previous.as_ref().map(|view| &view.resolvers)),
-            broken: kept(previous.as_ref().map(|view| &view.broken), &violations),
+            totals,
+            requests: RequestCounts::from_stats(cluster.client_stats()),
+            pd: pd::pd_view(cluster, &self.counts, previous.as_ref().map(|view| &view.pd)),
+            resolvers: resolvers::resolver_views(
+                cluster,
+                previous.as_ref().map(|view| &view.resolvers),
+            ),
+            violations: reuse_slice_if_equal(
+                previous.as_ref().map(|view| &view.violations),
+                &violations,
+            ),
             tables,
             matrix,
         };
-        self.last = Some(view.clone());
+        self.previous = Some(view.clone());
         view
     }
 }
 
 /// Runs the health rules, and returns the matrix with its outages updated, and the findings. The
 /// rules visit every peer, so they run only if something has happened since the previous view.
-fn judged(
+fn diagnose(
     cluster: &Cluster,
-    mut matrix: Rc<Matrix>,
-    tables: &Rc<[TableRow]>,
+    mut matrix: Rc<ReplicaMatrix>,
+    tables: &Rc<[TableView]>,
     previous: Option<&ClusterView>,
-) -> (Rc<Matrix>, Rc<Findings>) {
+) -> (Rc<ReplicaMatrix>, Rc<Findings>) {
     if let Some(previous) = previous
-        && previous.events == cluster.events().len()
+        && previous.event_count == cluster.events().len()
         && Rc::ptr_eq(&previous.matrix, &matrix)
         && Rc::ptr_eq(&previous.tables, tables)
     {
         return (matrix, previous.findings.clone());
     }
 
-    let diagnosis = Diagnosis::of(&opening::facts(cluster));
+    let diagnosis = Diagnosis::from_facts(&startup::facts(cluster));
     let outages = findings::outages(&diagnosis);
     if *matrix.outages != outages {
         Rc::make_mut(&mut matrix).outages = Rc::new(outages);
     }
-    (matrix, kept_one(previous.map(|view| &view.findings), Findings::of(diagnosis)))
+    (
+        matrix,
+        reuse_if_equal(previous.map(|view| &view.findings), Findings::from_diagnosis(diagnosis)),
+    )
 }
 
 /// Running totals over the cluster's events, so that each event is read only once.
 #[derive(Clone, Debug, Default)]
 struct EventCounts {
-    read: usize,
+    events_read: usize,
     log_lines: u64,
     /// By the store that asked, and the store whose address it asked for.
-    failures: SortedMap<(StoreId, StoreId), LookupCounts>,
+    failed_lookups: SortedMap<(StoreId, StoreId), LookupCounts>,
     /// When each store last started.
     started_at: SortedMap<StoreId, Millis>,
     /// When PD last reported that it cannot repair each Region.
@@ -120,19 +135,19 @@ struct LookupCounts {
 
 impl EventCounts {
     /// Counts the events since the previous call.
-    fn count(&mut self, cluster: &Cluster) {
-        let knobs = cluster.knobs();
-        for event in &cluster.events()[self.read..] {
-            self.note(event, log::count(event, &knobs));
+    fn update(&mut self, cluster: &Cluster) {
+        let behaviors = cluster.behaviors();
+        for event in &cluster.events()[self.events_read..] {
+            self.count_event(event, log::line_count(event, &behaviors));
         }
-        self.read = cluster.events().len();
+        self.events_read = cluster.events().len();
     }
 
     /// Adds one event, which wrote `lines` log lines, to the totals.
-    fn note(&mut self, event: &Event, lines: u64) {
+    fn count_event(&mut self, event: &Event, lines: u64) {
         self.log_lines += lines;
         if let EventKind::ResolveFailed { store, target, verdict, .. } = &event.kind {
-            let counts = self.failures.entry((*store, *target)).or_default();
+            let counts = self.failed_lookups.entry((*store, *target)).or_default();
             counts.count += 1;
             counts.logged += lines;
             match verdict {
@@ -155,45 +170,48 @@ impl EventCounts {
     }
 }
 
-fn headline(cluster: &Cluster, tables: &[TableRow], rows: &[Rc<RegionRow>]) -> Headline {
-    let tiflash_tables = tables.iter().filter(|table| table.is_wanted());
-    Headline {
-        tables_unavailable: tiflash_tables.clone().filter(|table| !table.is_ready()).count(),
-        tables: tiflash_tables.count(),
+fn totals(cluster: &Cluster, tables: &[TableView], rows: &[Rc<RegionRow>]) -> ClusterTotals {
+    let tiflash_tables = tables.iter().filter(|table| table.wants_tiflash());
+    ClusterTotals {
+        tables_unavailable: tiflash_tables
+            .clone()
+            .filter(|table| !table.is_tiflash_ready())
+            .count(),
+        tiflash_tables: tiflash_tables.count(),
         failed_resolves: cluster.failed_resolves(),
         orphaned_resolve_loops: cluster.orphaned_resolve_loops().len(),
-        dead_peers: rows.iter().map(|row| row.dead).sum(),
-        leaderless: rows.iter().filter(|row| row.states.has(State::Leaderless)).count(),
-        refused: cluster.client_stats().refused(),
-        lost: cluster.client_stats().lost(),
+        dead_peers: rows.iter().map(|row| row.dead_peers).sum(),
+        leaderless_regions: rows.iter().filter(|row| row.flags.has(RegionFlag::Leaderless)).count(),
+        failed_writes: cluster.client_stats().failed_write_attempts(),
+        lost_writes: cluster.client_stats().lost(),
     }
 }
 
 /// The views of all tables. They share their names with the previous view.
-fn tables(cluster: &Cluster, previous: Option<&Rc<[TableRow]>>) -> Rc<[TableRow]> {
+fn table_views(cluster: &Cluster, previous: Option<&Rc<[TableView]>>) -> Rc<[TableView]> {
     let mut names: SortedMap<TableId, Rc<str>> = SortedMap::new();
     // Not `collect`, which would add a sort to the wasm download.
     let previous_tables = previous.into_iter().flat_map(|tables| tables.iter());
     names.extend(previous_tables.map(|table| (table.id, table.name.clone())));
 
-    let rows: Vec<TableRow> = cluster
+    let rows: Vec<TableView> = cluster
         .tidb()
         .tables()
-        .map(|table| TableRow {
+        .map(|table| TableView {
             id: table.id,
             name: names.get(&table.id).cloned().unwrap_or_else(|| table.name.as_str().into()),
             replica_count: table.replica_count,
-            held: table.held,
+            held_replica_count: table.held_replica_count,
             available: table.available,
             progress_bp: table.progress_bp,
-            missing: table.missing.len(),
+            regions_without_replica: table.missing_regions.len(),
         })
         .collect();
-    kept(previous, &rows)
+    reuse_slice_if_equal(previous, &rows)
 }
 
 /// Returns the previous `Rc` if its content equals `new`, so that the views share it.
-fn kept<T: Clone + PartialEq>(previous: Option<&Rc<[T]>>, new: &[T]) -> Rc<[T]> {
+fn reuse_slice_if_equal<T: Clone + PartialEq>(previous: Option<&Rc<[T]>>, new: &[T]) -> Rc<[T]> {
     match previous {
         Some(previous) if **previous == *new => previous.clone(),
         Some(_) | None => new.into(),
@@ -201,7 +219,7 @@ fn kept<T: Clone + PartialEq>(previous: Option<&Rc<[T]>>, new: &[T]) -> Rc<[T]> 
 }
 
 /// Like [`reuse_slice_if_equal`], for a single value.
-fn kept_one<T: PartialEq>(previous: Option<&Rc<T>>, new: T) -> Rc<T> {
+fn reuse_if_equal<T: PartialEq>(previous: Option<&Rc<T>>, new: T) -> Rc<T> {
     match previous {
         Some(previous) if **previous == new => previous.clone(),
         Some(_) | None => Rc::new(new),

@@ -10,27 +10,27 @@ use sim::store::Engine;
 use sim::{RegionId, StoreId};
 
 use crate::state::cluster_view::{
-    AskState, Cell, ClusterView, Condition, Lane, Matrix, Process, RegionRow, Shape, Standing,
-    TableRow,
+    Cell, CellRole, ClusterView, LookupState, PeerCondition, ProcessState, RegionRow,
+    ReplicaMatrix, StatusInPd, StoreView, TableView,
 };
-use crate::state::marks::State;
+use crate::state::flags::RegionFlag;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Replicas {
+pub struct ReplicasByTable {
     /// The stores from left to right.
-    pub stores: Vec<StoreColumn>,
+    pub stores: Vec<StoreSummary>,
     /// The tables, in the order in which they were created.
     pub tables: Vec<TableReplicas>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct StoreColumn {
+pub struct StoreSummary {
     pub store: StoreId,
     pub is_tiflash: bool,
     pub is_stopped: bool,
-    pub standing: Standing,
+    pub pd_status: StatusInPd,
     /// The stores whose address it requests from PD without success.
-    pub lookups: Vec<StoreId>,
+    pub failing_lookups: Vec<StoreId>,
     /// The stores that it no longer connects to.
     pub blacklist: Vec<StoreId>,
 }
@@ -40,14 +40,14 @@ pub struct TableReplicas {
     /// `db.name`.
     pub name: Rc<str>,
     /// Its Regions by key, each with its replica's status on each store.
-    pub regions: Vec<(RegionId, Vec<Mark>)>,
+    pub regions: Vec<(RegionId, Vec<ReplicaStatus>)>,
     /// The Regions that have only indexes, and so no TiFlash replica.
-    pub indexes: Vec<RegionId>,
+    pub index_regions: Vec<RegionId>,
 }
 
 /// The status of a Region's replica on one store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Mark {
+pub enum ReplicaStatus {
     /// There is no replica, and none is missing.
     Nothing,
     Replica,
@@ -58,26 +58,31 @@ pub enum Mark {
     /// A TiFlash replica with its data.
     TiFlash,
     /// A TiFlash replica that is missing, or still without its data.
-    Awaited,
+    AwaitedTiFlash,
     /// A member that will not answer: its store is lost, or has no such peer.
     Dead,
 }
 
-impl Mark {
+impl ReplicaStatus {
     pub fn is_broken(self) -> bool {
-        matches!(self, Mark::Leaderless | Mark::Dead)
+        matches!(self, ReplicaStatus::Leaderless | ReplicaStatus::Dead)
     }
 
     /// Whether a replica of `table` with this status has to change before `goal` is reached.
-    fn is_in_way_of(self, goal: &Goal, table: &str) -> bool {
+    fn blocks_goal(self, goal: &Goal, table: &str) -> bool {
         match goal {
-            Goal::Available(name) => name == table && matches!(self, Mark::Awaited | Mark::Dead),
+            Goal::Available(name) => {
+                name == table && matches!(self, ReplicaStatus::AwaitedTiFlash | ReplicaStatus::Dead)
+            }
             Goal::Healthy(name) => {
-                let is_healthy = matches!(self, Mark::Nothing | Mark::Replica | Mark::TiFlash);
+                let is_healthy = matches!(
+                    self,
+                    ReplicaStatus::Nothing | ReplicaStatus::Replica | ReplicaStatus::TiFlash
+                );
                 name == table && !is_healthy
             }
-            Goal::AllLed => self == Mark::Leaderless,
-            Goal::DeadPeers { .. } => self == Mark::Dead,
+            Goal::AllLed => self == ReplicaStatus::Leaderless,
+            Goal::DeadPeers { .. } => self == ReplicaStatus::Dead,
             Goal::NoLearners(_)
             | Goal::RecoveryFinished
             | Goal::RecoveryFailed
@@ -99,13 +104,13 @@ impl Mark {
     }
 }
 
-impl Replicas {
-    pub fn of(view: &ClusterView) -> Replicas {
+impl ReplicasByTable {
+    pub fn from_view(view: &ClusterView) -> ReplicasByTable {
         let matrix = &*view.matrix;
-        let empty_table = |table: &TableRow| TableReplicas {
+        let empty_table = |table: &TableView| TableReplicas {
             name: table.name.clone(),
             regions: Vec::new(),
-            indexes: Vec::new(),
+            index_regions: Vec::new(),
         };
         let mut tables: Vec<TableReplicas> = view.tables.iter().map(empty_table).collect();
 
@@ -113,15 +118,15 @@ impl Replicas {
             if let Some(table) =
                 tables.iter_mut().find(|table| row.table == Some(table.name.clone()))
             {
-                table.regions.push((row.region, marks(row, &matrix.lanes)));
+                table.regions.push((row.region, replica_statuses(row, &matrix.stores)));
                 if row.is_index {
-                    table.indexes.push(row.region);
+                    table.index_regions.push(row.region);
                 }
             }
         }
 
-        let stores = matrix.lanes.iter().map(|store| StoreColumn::of(store, matrix)).collect();
-        Replicas { stores, tables }
+        let stores = matrix.stores.iter().map(|store| StoreSummary::new(store, matrix)).collect();
+        ReplicasByTable { stores, tables }
     }
 
     fn table(&self, name: &str) -> Option<&TableReplicas> {
@@ -130,12 +135,12 @@ impl Replicas {
 
     /// The replicas that have to change to reach these goals, each as a Region and a store index.
     /// Replicas on stopped stores are returned only if there are none on running stores.
-    fn in_way_of(&self, goals: &[&Goal]) -> Vec<(RegionId, usize)> {
+    fn replicas_blocking(&self, goals: &[&Goal]) -> Vec<(RegionId, usize)> {
         let mut blocking = Vec::new();
         for table in &self.tables {
             for (region, statuses) in &table.regions {
                 for (index, status) in statuses.iter().enumerate() {
-                    if goals.iter().any(|goal| status.is_in_way_of(goal, &table.name)) {
+                    if goals.iter().any(|goal| status.blocks_goal(goal, &table.name)) {
                         blocking.push((*region, index));
                     }
                 }
@@ -148,12 +153,14 @@ impl Replicas {
             let needs_tiflash =
                 |goal: &&Goal| matches!(goal, Goal::Available(name) if **name == *table.name);
             if !goals.iter().any(needs_tiflash)
-                || blocking.iter().any(|(region, _)| table.has(*region))
+                || blocking.iter().any(|(region, _)| table.has_region(*region))
             {
                 continue;
             }
             for (region, statuses) in &table.regions {
-                if table.indexes.contains(region) || statuses.contains(&Mark::TiFlash) {
+                if table.index_regions.contains(region)
+                    || statuses.contains(&ReplicaStatus::TiFlash)
+                {
                     continue;
                 }
                 for (index, store) in self.stores.iter().enumerate() {
@@ -166,9 +173,9 @@ impl Replicas {
 
         // Prefer running stores, then stopped ones that may start again, then those unknown to PD.
         let rank = |index: usize| match &self.stores[index] {
-            StoreColumn { is_stopped: false, .. } => 0,
-            StoreColumn { standing: Standing::Known(_), .. } => 1,
-            StoreColumn { standing: Standing::Unknown, .. } => 2,
+            StoreSummary { is_stopped: false, .. } => 0,
+            StoreSummary { pd_status: StatusInPd::Known(_), .. } => 1,
+            StoreSummary { pd_status: StatusInPd::Unknown, .. } => 2,
         };
         let best_rank = blocking.iter().map(|(_, index)| rank(*index)).min();
         blocking.retain(|(_, index)| Some(rank(*index)) == best_rank);
@@ -176,8 +183,8 @@ impl Replicas {
     }
 
     /// The replicas that have to change to reach these goals.
-    pub fn wanted(&self, goals: &[&Goal]) -> Vec<(RegionId, StoreId)> {
-        let replicas = self.in_way_of(goals).into_iter();
+    pub fn replicas_to_fix(&self, goals: &[&Goal]) -> Vec<(RegionId, StoreId)> {
+        let replicas = self.replicas_blocking(goals).into_iter();
         replicas.map(|(region, index)| (region, self.stores[index].store)).collect()
     }
 
@@ -195,17 +202,17 @@ impl Replicas {
         let mut done = 0;
         let mut total = 0;
         for table in &self.tables {
-            let blocks_goal = |status: &Mark| status.is_in_way_of(goal, &table.name);
+            let blocks_goal = |status: &ReplicaStatus| status.blocks_goal(goal, &table.name);
             // The goal applies to a table if a broken replica of that table would block it.
-            if ![Mark::Dead, Mark::Leaderless].iter().any(blocks_goal) {
+            if ![ReplicaStatus::Dead, ReplicaStatus::Leaderless].iter().any(blocks_goal) {
                 continue;
             }
             for (region, statuses) in &table.regions {
                 // Indexes have no TiFlash replica.
-                if needs_tiflash && table.indexes.contains(region) {
+                if needs_tiflash && table.index_regions.contains(region) {
                     continue;
                 }
-                let lacks_tiflash = needs_tiflash && !statuses.contains(&Mark::TiFlash);
+                let lacks_tiflash = needs_tiflash && !statuses.contains(&ReplicaStatus::TiFlash);
                 let mut replicas = statuses.iter().enumerate();
                 let is_blocked =
                     replicas.any(|(index, status)| blocks_goal(status) && !is_ignored(index));
@@ -224,62 +231,63 @@ impl Replicas {
         let Goal::Available(name) = goal else { return false };
         let regions = self.table(name).into_iter().flat_map(|table| &table.regions);
         let mut replicas = regions.flat_map(|(_, statuses)| statuses.iter().zip(&self.stores));
-        replicas.any(|(status, store)| *status == Mark::Dead && !store.is_stopped)
+        replicas.any(|(status, store)| *status == ReplicaStatus::Dead && !store.is_stopped)
     }
 }
 
-impl StoreColumn {
-    fn of(store: &Lane, matrix: &Matrix) -> StoreColumn {
-        let lookup_targets = |state: AskState| {
-            let lookups = matrix.arcs.iter();
+impl StoreSummary {
+    fn new(store: &StoreView, matrix: &ReplicaMatrix) -> StoreSummary {
+        let lookup_targets = |state: LookupState| {
+            let lookups = matrix.failed_lookups.iter();
             let matching =
-                lookups.filter(move |lookup| lookup.from == store.store && lookup.state == state);
+                lookups.filter(move |lookup| lookup.from == store.id && lookup.state == state);
             matching.map(|lookup| lookup.to).collect()
         };
-        StoreColumn {
-            store: store.store,
+        StoreSummary {
+            store: store.id,
             is_tiflash: store.engine == Engine::TiFlash,
-            is_stopped: store.process == Process::Stopped,
-            standing: store.standing,
-            lookups: lookup_targets(AskState::Asking),
-            blacklist: lookup_targets(AskState::Blacklisted),
+            is_stopped: store.process == ProcessState::Stopped,
+            pd_status: store.pd_status,
+            failing_lookups: lookup_targets(LookupState::Retrying),
+            blacklist: lookup_targets(LookupState::Blacklisted),
         }
     }
 }
 
 impl TableReplicas {
-    fn has(&self, region: RegionId) -> bool {
+    fn has_region(&self, region: RegionId) -> bool {
         self.regions.iter().any(|(id, _)| *id == region)
     }
 }
 
-fn marks(row: &RegionRow, stores: &[Lane]) -> Vec<Mark> {
-    row.cells.iter().zip(stores).map(|(cell, store)| mark(row, cell, store)).collect()
+fn replica_statuses(row: &RegionRow, stores: &[StoreView]) -> Vec<ReplicaStatus> {
+    row.cells.iter().zip(stores).map(|(cell, store)| replica_status(row, cell, store)).collect()
 }
 
 /// Classifies a Region's `cell` on `store`: the state of the replica there, or whether one is
 /// awaited.
-fn mark(row: &RegionRow, cell: &Cell, store: &Lane) -> Mark {
+fn replica_status(row: &RegionRow, cell: &Cell, store: &StoreView) -> ReplicaStatus {
     let is_tiflash = store.engine == Engine::TiFlash;
     if cell.member.is_none() {
-        let is_awaited = row.short && is_tiflash && store.process == Process::Running;
-        return if is_awaited { Mark::Awaited } else { Mark::Nothing };
+        let is_awaited =
+            row.lacks_tiflash_replica && is_tiflash && store.process == ProcessState::Running;
+        return if is_awaited { ReplicaStatus::AwaitedTiFlash } else { ReplicaStatus::Nothing };
     }
 
     // A force leader accepts no writes, so its Region counts as leaderless.
-    let has_force_leader = row.cells.iter().any(|cell| cell.shape == Shape::ForceLeader);
-    let is_behind = matches!(cell.condition, Condition::Uninitialised | Condition::Pending);
+    let has_force_leader = row.cells.iter().any(|cell| cell.role == CellRole::ForceLeader);
+    let is_behind = matches!(cell.condition, PeerCondition::Uninitialised | PeerCondition::Pending);
     if cell.condition.is_dead() {
-        Mark::Dead
+        ReplicaStatus::Dead
     } else if is_tiflash && is_behind {
-        Mark::Awaited
+        ReplicaStatus::AwaitedTiFlash
     } else if is_tiflash {
-        Mark::TiFlash
-    } else if row.states.has(State::Leaderless) || has_force_leader {
-        Mark::Leaderless
+        ReplicaStatus::TiFlash
+    } else if row.flags.has(RegionFlag::Leaderless) || has_force_leader {
+        ReplicaStatus::Leaderless
     } else if is_behind {
-        Mark::Behind
+        ReplicaStatus::Behind
     } else {
-        Mark::Replica
+        ReplicaStatus::Replica
     }
 }

@@ -12,7 +12,7 @@ pub struct RequestCounts {
 
 impl RequestCounts {
     /// Adds the TiKV reads and writes to the TiFlash queries. Any outcome but an answer is refused.
-    pub fn of(stats: &ClientStats) -> RequestCounts {
+    pub fn from_stats(stats: &ClientStats) -> RequestCounts {
         let mut counts = RequestCounts {
             answered: stats.queries_answered(),
             refused: stats.queries_refused().map(|(_, _, count)| count).sum(),

@@ -6,7 +6,7 @@ use crate::state::entity::EntityRef;
 
 /// The peer, Region, store or table that an event concerns, or PD. `None` if it has no single
 /// subject.
-pub fn about(kind: &E) -> Option<EntityRef> {
+pub fn event_subject(kind: &E) -> Option<EntityRef> {
     Some(match kind {
         E::PeerCreated { region, store, .. }
         | E::PeerDestroyed { region, store, .. }

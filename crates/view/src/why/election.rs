@@ -4,14 +4,14 @@
 use sim::fault::Node;
 use sim::{Command, Event, EventId, EventKind as E, StoreId};
 
-use super::index;
+use super::event_index;
 
 /// The failure that silenced the previous leader, if `event` is an election that followed one.
 pub(super) fn failure_before(events: &[Event], event: EventId) -> Option<EventId> {
-    let E::BecameLeader { region, peer: winner, .. } = events[index(event)].kind else {
+    let E::BecameLeader { region, peer: winner, .. } = events[event_index(event)].kind else {
         return None;
     };
-    let earlier = &events[..index(event)];
+    let earlier = &events[..event_index(event)];
 
     // Find where the Region's previous leadership began.
     let previous_election = earlier.iter().rposition(|event| {
@@ -24,13 +24,13 @@ pub(super) fn failure_before(events: &[Event], event: EventId) -> Option<EventId
     };
 
     let failure = (previous_election..earlier.len())
-        .find(|start| silences(&earlier[*start..], old_leader.store, winner.store))?;
+        .find(|start| silences_leader(&earlier[*start..], old_leader.store, winner.store))?;
     Some(EventId(failure as u64))
 }
 
 /// Whether the first of `events` stops the leader's heartbeats from reaching the follower, and none
 /// of the later ones undoes that.
-fn silences(events: &[Event], leader: StoreId, follower: StoreId) -> bool {
+fn silences_leader(events: &[Event], leader: StoreId, follower: StoreId) -> bool {
     let mut later = events.iter().map(|event| &event.kind);
     match &events[0].kind {
         // A restart does not undo a stop, because a restarted store is no longer the leader.

@@ -2,24 +2,24 @@
 //! step has its time, its text, its subject, and the release behavior that decided it, if any.
 
 use sim::event::Event;
-use sim::{EventId, Knobs, Millis};
+use sim::{EventId, Millis, ReleaseBehaviors};
 
-use super::{WhyGraph, about, index};
+use super::{WhyGraph, about, event_index};
 use crate::Lang;
 use crate::state::entity::EntityRef;
-use crate::words::knob::{self, KnobValue};
-use crate::words::narration::{Importance, Names, describe, significance};
+use crate::words::behavior::{self, BehaviorValueText};
+use crate::words::narration::{Importance, TableNames, describe, significance};
 
 /// The most causes outside the chain that are listed with one step.
-const OTHERS: usize = 4;
+const MAX_OTHER_CAUSES: usize = 4;
 
 /// How an event came about.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Path {
+pub struct CausePath {
     /// From the event itself to one that has no cause.
     pub causes: Vec<Cause>,
     /// The number of all events that led to the event, including itself.
-    pub events: usize,
+    pub event_count: usize,
 }
 
 /// One event of the chain.
@@ -32,9 +32,9 @@ pub struct Cause {
     /// The release behavior that decided the event, with its value in this cluster.
     pub decided_by: Option<DecidedBy>,
     /// The part of the cluster that the event concerns.
-    pub about: Option<EntityRef>,
+    pub subject: Option<EntityRef>,
     /// The event's causes outside the chain. Their own causes are not listed.
-    pub others: Vec<Cause>,
+    pub other_causes: Vec<Cause>,
 }
 
 /// A behavior that differs between releases, as the page presents it.
@@ -43,25 +43,25 @@ pub struct DecidedBy {
     /// The question that the behavior decides.
     pub question: &'static str,
     /// The behavior's value in this cluster.
-    pub value: KnobValue,
+    pub value: BehaviorValueText,
 }
 
-impl Path {
+impl CausePath {
     /// Traces `event` back to its root cause, and describes each step in `lang`. `behaviors` are
     /// those of the cluster's release.
-    pub fn to(
+    pub fn new(
         events: &[Event],
         event: EventId,
-        behaviors: &Knobs,
-        names: &Names,
+        behaviors: &ReleaseBehaviors,
+        names: &TableNames,
         lang: Lang,
-    ) -> Path {
+    ) -> CausePath {
         let describe_cause = |id: EventId, others| {
-            let event = &events[index(id)];
+            let event = &events[event_index(id)];
             let sentence = describe(event, names, lang);
-            let decided_by = significance(&event.kind).knob.map(|behavior| DecidedBy {
-                question: knob::question(behavior, lang),
-                value: knob::values(behavior, lang)[behavior.get(behaviors)],
+            let decided_by = significance(&event.kind).behavior.map(|behavior| DecidedBy {
+                question: behavior::question(behavior, lang),
+                value: behavior::values(behavior, lang)[behavior.get(behaviors)],
             });
             Cause {
                 event: id,
@@ -69,20 +69,21 @@ impl Path {
                 text: sentence.text,
                 importance: sentence.importance,
                 decided_by,
-                about: about::about(&event.kind),
-                others,
+                subject: about::event_subject(&event.kind),
+                other_causes: others,
             }
         };
 
-        let graph = WhyGraph::of(events, event);
+        let graph = WhyGraph::new(events, event);
         let chain = graph.chain(events);
         let mut causes = Vec::new();
         for &step in &chain {
             // With each step, list a few of its causes that the chain does not pass through.
-            let off_chain = events[index(step)].causes.iter().filter(|id| !chain.contains(id));
-            let others = off_chain.take(OTHERS).map(|id| describe_cause(*id, Vec::new()));
+            let off_chain =
+                events[event_index(step)].causes.iter().filter(|id| !chain.contains(id));
+            let others = off_chain.take(MAX_OTHER_CAUSES).map(|id| describe_cause(*id, Vec::new()));
             causes.push(describe_cause(step, others.collect()));
         }
-        Path { causes, events: graph.len() }
+        CausePath { causes, event_count: graph.len() }
     }
 }

@@ -60,7 +60,7 @@ impl Question {
     /// The event that answers the question best, and among equally good ones the latest.
     pub fn answer(self, events: &[Event]) -> Option<EventId> {
         if let Q::Event(event) = self {
-            return (super::index(event) < events.len()).then_some(event);
+            return (super::event_index(event) < events.len()).then_some(event);
         }
 
         let ranked = events.iter().enumerate().map(|(index, event)| (self.rank(event), index));
@@ -71,7 +71,7 @@ impl Question {
 
         // If the last leader's store has failed since its election, that failure is the answer.
         if matches!(self, Q::Leader(_))
-            && let Some(failure_index) = end_of_leader(events, best_index)
+            && let Some(failure_index) = leader_failure_index(events, best_index)
         {
             return Some(EventId(failure_index as u64));
         }
@@ -183,7 +183,7 @@ impl Question {
 
 /// If the event at `election_index` made a store the leader, the index of the first later event
 /// that stops or pauses that store. Such a store records no loss of leadership for its Regions.
-fn end_of_leader(events: &[Event], election_index: usize) -> Option<usize> {
+fn leader_failure_index(events: &[Event], election_index: usize) -> Option<usize> {
     let (E::BecameLeader { peer: Peer { store: leader, .. }, .. }
     | E::ForceLeaderEntered { store: leader, .. }) = &events[election_index].kind
     else {

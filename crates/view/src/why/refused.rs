@@ -4,13 +4,13 @@
 //! A hint has a fact (the rule that the command ran into), a command to type to learn more, or
 //! both. The strings here are keys of translated texts.
 
-use sim::config_fault::ConfigFault;
-use sim::fault::FaultRefusal;
-use sim::health::Scope;
-use sim::host::HostFault;
-use sim::refusal::TableFault;
-use sim::refusal::{BuildFault, DiskFault, PdFault, StartFault, StoreFault};
-use sim::tiup::TiupFault;
+use sim::config_error::ConfigError;
+use sim::fault::FaultError;
+use sim::health::HealthScope;
+use sim::host::HostError;
+use sim::refusal::TableError;
+use sim::refusal::{OperatorBuildError, PdError, StartError, StoreStateError, TikvCtlError};
+use sim::tiup::TiupError;
 use sim::{Event, Refusal};
 use text::text;
 
@@ -19,12 +19,12 @@ use crate::Lang;
 
 /// The *Why?* question that shows the causes of a refusal. `None` if no event led to the refusal.
 pub fn question(refusal: &Refusal, events: &[Event]) -> Option<Question> {
-    let question = asked(refusal)?;
+    let question = question_for_refusal(refusal)?;
     question.answer(events).map(|_| question)
 }
 
 /// The question about the state that caused a refusal, whether or not an event answers it.
-fn asked(refusal: &Refusal) -> Option<Question> {
+fn question_for_refusal(refusal: &Refusal) -> Option<Question> {
     use Refusal as R;
     Some(match refusal {
         R::StoreNotRunning(store)
@@ -36,26 +36,26 @@ fn asked(refusal: &Refusal) -> Option<Question> {
         | R::StoreNotInPd(store)
         | R::NoStoreToLimit(store)
         | R::StoreAlreadyRemoved(store) => Question::Record(*store),
-        R::StoreUnhealthy(store) | R::Disk { store, fault: DiskFault::InUse } => {
+        R::StoreUnhealthy(store) | R::Disk { store, fault: TikvCtlError::InUse } => {
             Question::Process(*store)
         }
         R::StoreDelete { store, fault } | R::StoreCancelDelete { store, fault } => match fault {
-            StoreFault::NotFound
-            | StoreFault::Removed
-            | StoreFault::Destroyed
-            | StoreFault::NotOffline => Question::Record(*store),
-            StoreFault::NotEnough { .. } => Question::FewStores,
-            StoreFault::NoLeaderStore => return None,
+            StoreStateError::NotFound
+            | StoreStateError::Removed
+            | StoreStateError::Destroyed
+            | StoreStateError::NotOffline => Question::Record(*store),
+            StoreStateError::NotEnough { .. } => Question::FewStores,
+            StoreStateError::NoLeaderStore => return None,
         },
         R::TombstonesHoldRegions(stores) => Question::KeptRecord(*stores.first()?),
-        R::Fault(FaultRefusal::StorePaused(store) | FaultRefusal::StoreNotPaused(store)) => {
+        R::Fault(FaultError::StorePaused(store) | FaultError::StoreNotPaused(store)) => {
             Question::Process(*store)
         }
         R::Start(fault) => match fault {
-            StartFault::AddressInUse { by: store, .. } | StartFault::Replaced { store, .. } => {
+            StartError::AddressInUse { by: store, .. } | StartError::Replaced { store, .. } => {
                 Question::Process(*store)
             }
-            StartFault::Exists(store) | StartFault::DuplicatedAddress { by: store, .. } => {
+            StartError::Exists(store) | StartError::DuplicatedAddress { by: store, .. } => {
                 Question::Record(*store)
             }
             _ => return None,
@@ -71,10 +71,14 @@ fn asked(refusal: &Refusal) -> Option<Question> {
             Question::NoVoter(*region, *store)
         }
         R::CannotBuild { region, fault } => match fault {
-            BuildFault::NoLeader => Question::Leader(*region),
-            BuildFault::AlreadyThere { there, .. } => Question::PeerCreated(*region, there.store),
-            BuildFault::Unhealthy(store) => Question::Process(*store),
-            BuildFault::InJointState | BuildFault::NoVoterLeft | BuildFault::NoStep => return None,
+            OperatorBuildError::NoLeader => Question::Leader(*region),
+            OperatorBuildError::AlreadyThere { there, .. } => {
+                Question::PeerCreated(*region, there.store)
+            }
+            OperatorBuildError::Unhealthy(store) => Question::Process(*store),
+            OperatorBuildError::InJointState
+            | OperatorBuildError::NoVoterLeft
+            | OperatorBuildError::NoStep => return None,
         },
         R::PeerOnStore { region, store } => Question::PeerCreated(*region, *store),
         // Otherwise the command itself is wrong, whatever has happened.
@@ -84,27 +88,27 @@ fn asked(refusal: &Refusal) -> Option<Question> {
 
 /// The part of the cluster that has to become healthy before the command is accepted, if its health
 /// is the only reason for the refusal.
-pub fn unhealthy(refusal: &Refusal) -> Option<Scope> {
+pub fn unhealthy_scope(refusal: &Refusal) -> Option<HealthScope> {
     use Refusal as R;
     if let R::NoLeader(region)
     | R::AbnormalPeer(region)
-    | R::CannotBuild { region, fault: BuildFault::NoLeader } = refusal
+    | R::CannotBuild { region, fault: OperatorBuildError::NoLeader } = refusal
     {
-        return Some(Scope::Region(*region));
+        return Some(HealthScope::Region(*region));
     }
     None
 }
 
 /// The hint below a refusal, as the keys of its texts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Instead {
+pub struct RefusalHint {
     /// The rule that the command ran into.
     pub fact: Option<&'static str>,
     /// The command to type to learn more. It is shown only where there is a console.
     pub command: Option<&'static str>,
 }
 
-impl Instead {
+impl RefusalHint {
     /// The hint as text: the fact, followed by the command if the user has a console to type it in.
     pub fn text(self, has_console: bool, lang: Lang) -> String {
         let text = |key: Option<&'static str>| key.map_or("", |key| lang.text(key));
@@ -115,250 +119,277 @@ impl Instead {
 
 /// The hint for an invalid line that contains full-width punctuation, as a Chinese keyboard types
 /// it. Such a character looks almost right, and the tool's error message does not point at it.
-pub fn full_width(line: &str) -> Option<Instead> {
+pub fn full_width_hint(line: &str) -> Option<RefusalHint> {
     let is_full_width =
         |c: char| matches!(c, '\u{ff01}'..='\u{ff5e}' | '、' | '。' | '‘' | '’' | '“' | '”');
-    line.contains(is_full_width).then(|| fact("instead-half-width"))
+    line.contains(is_full_width).then(|| fact_hint("instead-half-width"))
 }
 
-fn fact(key: &'static str) -> Instead {
-    Instead { fact: Some(key), command: None }
+fn fact_hint(key: &'static str) -> RefusalHint {
+    RefusalHint { fact: Some(key), command: None }
 }
 
 /// A hint that only says which command to type.
-pub fn command(key: &'static str) -> Instead {
-    Instead { fact: None, command: Some(key) }
+pub fn command_hint(key: &'static str) -> RefusalHint {
+    RefusalHint { fact: None, command: Some(key) }
 }
 
-fn both(fact: &'static str, command: &'static str) -> Instead {
-    Instead { fact: Some(fact), command: Some(command) }
+fn fact_and_command(fact: &'static str, command: &'static str) -> RefusalHint {
+    RefusalHint { fact: Some(fact), command: Some(command) }
 }
 
 /// The hint to show below a refusal. It does not offer a fix: that is searched for in a copy of the
 /// cluster, see `unhealthy_scope`.
-pub fn right(refusal: &Refusal) -> Instead {
+pub fn refusal_hint(refusal: &Refusal) -> RefusalHint {
     use Refusal as R;
     match refusal {
         R::UnknownStore(_)
         | R::FailedStoreUnknown(_)
         | R::StoreNotInPd(_)
-        | R::NoStoreToLimit(_) => command("instead-list-stores"),
-        R::Tiup(fault) => of_tiup(fault),
-        R::Host(fault) => of_host(fault),
-        R::NoFile(_) | R::WrongFile(_) => command("instead-write-file"),
-        R::Config(fault) => of_config(fault),
-        R::UnknownAddress(_) => command("instead-list-addresses"),
-        R::Disk { fault: DiskFault::InUse, .. } => {
-            both("instead-only-stopped", "instead-only-stopped-command")
+        | R::NoStoreToLimit(_) => command_hint("instead-list-stores"),
+        R::Tiup(fault) => tiup_hint(fault),
+        R::Host(fault) => host_hint(fault),
+        R::NoFile(_) | R::WrongFile(_) => command_hint("instead-write-file"),
+        R::Config(fault) => config_hint(fault),
+        R::UnknownAddress(_) => command_hint("instead-list-addresses"),
+        R::Disk { fault: TikvCtlError::InUse, .. } => {
+            fact_and_command("instead-only-stopped", "instead-only-stopped-command")
         }
-        R::Disk { fault: DiskFault::IsFailed, .. } => fact("instead-not-itself"),
-        R::Disk { fault: DiskFault::StillExists(_) | DiskFault::Overlap(_), .. } => {
-            fact("instead-store-without-keys")
+        R::Disk { fault: TikvCtlError::IsFailed, .. } => fact_hint("instead-not-itself"),
+        R::Disk { fault: TikvCtlError::StillExists(_) | TikvCtlError::Overlap(_), .. } => {
+            fact_hint("instead-store-without-keys")
         }
-        R::Disk { fault: DiskFault::SameMembers(_) | DiskFault::StillMember(_), .. } => {
-            both("instead-remove-peer-first", "instead-remove-peer-first-command")
+        R::Disk { fault: TikvCtlError::SameMembers(_) | TikvCtlError::StillMember(_), .. } => {
+            fact_and_command("instead-remove-peer-first", "instead-remove-peer-first-command")
         }
-        R::Disk { .. } => command("instead-members"),
+        R::Disk { .. } => command_hint("instead-members"),
         R::StoreNotRunning(_) | R::StoreRunning(_) | R::DiskInUse(_) => {
-            command("instead-see-processes")
+            command_hint("instead-see-processes")
         }
-        R::StoreBuried(_) => both("instead-tombstone-stays", "instead-tombstone-stays-command"),
-        R::Fault(fault) => of_fault(fault),
-        R::Start(fault) => of_start(fault),
-        R::Pd(fault) => of_pd(*fault),
-        R::UnknownTable(_) => command("instead-list-tables"),
-        R::Table(fault) => of_table(fault),
-        R::LoadTooHigh { .. } => fact("instead-ask-less"),
-        R::Limit(_) => fact("instead-within-limits"),
-        R::NoStoreSpecified => both("instead-name-stores", "instead-name-stores-command"),
-        R::RecoveryRunning | R::RecoveryInProgress(_) => command("instead-await-recovery"),
+        R::StoreBuried(_) => {
+            fact_and_command("instead-tombstone-stays", "instead-tombstone-stays-command")
+        }
+        R::Fault(fault) => fault_hint(fault),
+        R::Start(fault) => start_hint(fault),
+        R::Pd(fault) => pd_hint(*fault),
+        R::UnknownTable(_) => command_hint("instead-list-tables"),
+        R::Table(fault) => table_hint(fault),
+        R::LoadTooHigh { .. } => fact_hint("instead-ask-less"),
+        R::Limit(_) => fact_hint("instead-within-limits"),
+        R::NoStoreSpecified => {
+            fact_and_command("instead-name-stores", "instead-name-stores-command")
+        }
+        R::RecoveryRunning | R::RecoveryInProgress(_) => command_hint("instead-await-recovery"),
         R::NoOnlineRecovery | R::RecoveryNotModelled | R::NoAbort | R::UnknownFlag(_) => {
-            fact("instead-other-release")
+            fact_hint("instead-other-release")
         }
-        R::NoRecoveryRunning => fact("instead-begin-recovery"),
-        R::FailedStoreConnected(_) => fact("instead-only-silent"),
+        R::NoRecoveryRunning => fact_hint("instead-begin-recovery"),
+        R::FailedStoreConnected(_) => fact_hint("instead-only-silent"),
         R::TombstonesHoldRegions(_) => {
-            both("instead-leave-regions", "instead-leave-regions-command")
+            fact_and_command("instead-leave-regions", "instead-leave-regions-command")
         }
         R::StoreAlreadyRemoved(_) | R::StoreUnhealthy(_) => {
-            both("instead-only-up", "instead-only-up-command")
+            fact_and_command("instead-only-up", "instead-only-up-command")
         }
-        R::StoreDelete { fault, .. } => of_store(*fault, fact("instead-gone-already")),
-        R::StoreCancelDelete { fault, .. } => {
-            of_store(*fault, both("instead-tombstone-stays", "instead-tombstone-stays-command"))
+        R::StoreDelete { fault, .. } => store_state_hint(*fault, fact_hint("instead-gone-already")),
+        R::StoreCancelDelete { fault, .. } => store_state_hint(
+            *fault,
+            fact_and_command("instead-tombstone-stays", "instead-tombstone-stays-command"),
+        ),
+        R::TransferRegionWithoutRoles => fact_hint("instead-roles"),
+        R::RegionNotInPd(_) | R::NoRegionToDelete(_) => command_hint("instead-list-regions"),
+        R::NoPeerOnStore { .. } | R::PeerOnStore { .. } => command_hint("instead-members"),
+        R::OperatorExists(_) => {
+            fact_and_command("instead-await-operator", "instead-await-operator-command")
         }
-        R::TransferRegionWithoutRoles => fact("instead-roles"),
-        R::RegionNotInPd(_) | R::NoRegionToDelete(_) => command("instead-list-regions"),
-        R::NoPeerOnStore { .. } | R::PeerOnStore { .. } => command("instead-members"),
-        R::OperatorExists(_) => both("instead-await-operator", "instead-await-operator-command"),
-        R::NoOperator(_) => command("instead-list-operators"),
+        R::NoOperator(_) => command_hint("instead-list-operators"),
         R::SplitInJointState | R::MergeInJointState => {
-            both("instead-await-change", "instead-await-change-command")
+            fact_and_command("instead-await-change", "instead-await-change-command")
         }
-        R::AbnormalPeer(_) => both("instead-mend-peers", "instead-mend-peers-command"),
-        R::NotAdjacent => both("instead-neighbour", "instead-neighbour-command"),
-        R::NoVoterOnStore { .. } => both("instead-only-voters", "instead-only-voters-command"),
+        R::AbnormalPeer(_) => fact_and_command("instead-mend-peers", "instead-mend-peers-command"),
+        R::NotAdjacent => fact_and_command("instead-neighbour", "instead-neighbour-command"),
+        R::NoVoterOnStore { .. } => {
+            fact_and_command("instead-only-voters", "instead-only-voters-command")
+        }
         R::CannotBuild { fault, .. } => match fault {
-            BuildFault::NoLeader => both("instead-quorum", "instead-quorum-command"),
-            BuildFault::InJointState => {
-                both("instead-await-change", "instead-await-change-command")
+            OperatorBuildError::NoLeader => {
+                fact_and_command("instead-quorum", "instead-quorum-command")
             }
-            BuildFault::NoVoterLeft => both("instead-only-voters", "instead-only-voters-command"),
-            BuildFault::Unhealthy(_) => both("instead-mend-peers", "instead-mend-peers-command"),
-            BuildFault::AlreadyThere { .. } | BuildFault::NoStep => command("instead-members"),
+            OperatorBuildError::InJointState => {
+                fact_and_command("instead-await-change", "instead-await-change-command")
+            }
+            OperatorBuildError::NoVoterLeft => {
+                fact_and_command("instead-only-voters", "instead-only-voters-command")
+            }
+            OperatorBuildError::Unhealthy(_) => {
+                fact_and_command("instead-mend-peers", "instead-mend-peers-command")
+            }
+            OperatorBuildError::AlreadyThere { .. } | OperatorBuildError::NoStep => {
+                command_hint("instead-members")
+            }
         },
-        R::SchedulerExists | R::SchedulerNotFound => command("instead-list-schedulers"),
-        R::NoLeader(_) => both("instead-quorum", "instead-quorum-command"),
-        R::MaxReplicasZero => fact("instead-at-least-one"),
-        R::IsolationLevel => both("instead-location-label", "instead-location-label-command"),
-        R::TooManyTiflashReplicas { .. } => {
-            both("instead-fewer-replicas", "instead-fewer-replicas-command")
+        R::SchedulerExists | R::SchedulerNotFound => command_hint("instead-list-schedulers"),
+        R::NoLeader(_) => fact_and_command("instead-quorum", "instead-quorum-command"),
+        R::MaxReplicasZero => fact_hint("instead-at-least-one"),
+        R::IsolationLevel => {
+            fact_and_command("instead-location-label", "instead-location-label-command")
         }
-        R::VoterOnTiflash(_) => fact("instead-learner-there"),
+        R::TooManyTiflashReplicas { .. } => {
+            fact_and_command("instead-fewer-replicas", "instead-fewer-replicas-command")
+        }
+        R::VoterOnTiflash(_) => fact_hint("instead-learner-there"),
     }
 }
 
 /// The hint for a failed TiUP command.
-fn of_tiup(fault: &TiupFault) -> Instead {
+fn tiup_hint(fault: &TiupError) -> RefusalHint {
     match fault {
-        TiupFault::Unreachable(_) => {
-            both("instead-tiup-unreachable", "instead-tiup-unreachable-command")
+        TiupError::Unreachable(_) => {
+            fact_and_command("instead-tiup-unreachable", "instead-tiup-unreachable-command")
         }
-        TiupFault::NotInTopology(_)
-        | TiupFault::LastTikv
-        | TiupFault::LastPd
-        | TiupFault::PortConflict(..) => {
-            both("instead-tiup-topology", "instead-tiup-topology-command")
+        TiupError::NotInTopology(_)
+        | TiupError::LastTikv
+        | TiupError::LastPd
+        | TiupError::PortConflict(..) => {
+            fact_and_command("instead-tiup-topology", "instead-tiup-topology-command")
         }
-        TiupFault::NoStore(_) => both("instead-tiup-no-record", "instead-tiup-no-record-command"),
-        TiupFault::NoLeaderCount(_) | TiupFault::StartTimeout(_) | TiupFault::NotStopped => {
-            command("instead-see-processes")
+        TiupError::NoStore(_) => {
+            fact_and_command("instead-tiup-no-record", "instead-tiup-no-record-command")
         }
-        TiupFault::Busy => command("tiup-running"),
+        TiupError::NoLeaderCount(_) | TiupError::StartTimeout(_) | TiupError::NotStopped => {
+            command_hint("instead-see-processes")
+        }
+        TiupError::Busy => command_hint("tiup-running"),
     }
 }
 
 /// The hint for a failed shell command on a host.
-fn of_host(fault: &HostFault) -> Instead {
+fn host_hint(fault: &HostError) -> RefusalHint {
     match fault {
-        HostFault::Unknown(_) | HostFault::Ambiguous(_) | HostFault::AmbiguousDirectory(_) => {
-            command("instead-list-addresses")
+        HostError::Unknown(_) | HostError::Ambiguous(_) | HostError::AmbiguousDirectory(_) => {
+            command_hint("instead-list-addresses")
         }
-        HostFault::Unreachable(_) => {
-            both("instead-tiup-unreachable", "instead-tiup-unreachable-command")
+        HostError::Unreachable(_) => {
+            fact_and_command("instead-tiup-unreachable", "instead-tiup-unreachable-command")
         }
-        HostFault::NoUnit(_) => fact("instead-unit-names"),
-        HostFault::NotInFstab(_) | HostFault::Mounted(..) => command("instead-list-disks"),
-        HostFault::Busy(_) => command("instead-see-processes"),
+        HostError::NoUnit(_) => fact_hint("instead-unit-names"),
+        HostError::NotInFstab(_) | HostError::Mounted(..) => command_hint("instead-list-disks"),
+        HostError::Busy(_) => command_hint("instead-see-processes"),
     }
 }
 
 /// The hint for a refused change of PD's configuration, labels, schedulers or placement rules.
-fn of_config(fault: &ConfigFault) -> Instead {
-    use ConfigFault as F;
+fn config_hint(fault: &ConfigError) -> RefusalHint {
+    use ConfigError as F;
     match fault {
-        F::RatioOutOfRange(_) | F::RatioOrder => command("instead-show-config"),
+        F::RatioOutOfRange(_) | F::RatioOrder => command_hint("instead-show-config"),
         F::InvalidStore(_)
         | F::StoreNotFound(_)
         | F::StoreDestroyed(_)
         | F::NoSuchLabel(_)
         | F::LabelKey(_)
-        | F::LabelValue(_) => command("instead-list-stores"),
+        | F::LabelValue(_) => command_hint("instead-list-stores"),
         F::MissingLocationLabel(_) | F::ForeignLabel(_) => {
-            both("instead-strict-labels", "instead-strict-labels-command")
+            fact_and_command("instead-strict-labels", "instead-strict-labels-command")
         }
-        F::StoreRemoved(_) => both("instead-tombstone-stays", "instead-tombstone-stays-command"),
-        F::SchedulerNotFound | F::EvictBatch => command("instead-list-schedulers"),
+        F::StoreRemoved(_) => {
+            fact_and_command("instead-tombstone-stays", "instead-tombstone-stays-command")
+        }
+        F::SchedulerNotFound | F::EvictBatch => command_hint("instead-list-schedulers"),
         F::RuleContent(_)
         | F::RuleList(_)
         | F::NoDefaultRule
         | F::DefaultRuleDiffers
-        | F::TooManyRules => command("instead-show-rules"),
-        F::NoRoute | F::NotInRelease { .. } => fact("instead-other-release"),
-        F::NotSimulated(_) => fact("instead-not-simulated"),
+        | F::TooManyRules => command_hint("instead-show-rules"),
+        F::NoRoute | F::NotInRelease { .. } => fact_hint("instead-other-release"),
+        F::NotSimulated(_) => fact_hint("instead-not-simulated"),
     }
 }
 
 /// The hint for a refused SQL statement on a table, a schema or a placement policy.
-fn of_table(fault: &TableFault) -> Instead {
+fn table_hint(fault: &TableError) -> RefusalHint {
     match fault {
-        TableFault::Exists(_)
-        | TableFault::SchemaExists(_)
-        | TableFault::Unknown(_)
-        | TableFault::UnknownSchema(_) => command("instead-list-tables"),
-        TableFault::PolicyExists(_) | TableFault::UnknownPolicy(_) | TableFault::PolicyInUse(_) => {
-            command("instead-list-rules")
+        TableError::Exists(_)
+        | TableError::SchemaExists(_)
+        | TableError::Unknown(_)
+        | TableError::UnknownSchema(_) => command_hint("instead-list-tables"),
+        TableError::PolicyExists(_) | TableError::UnknownPolicy(_) | TableError::PolicyInUse(_) => {
+            command_hint("instead-list-rules")
         }
-        TableFault::NoDatabase => fact("instead-use"),
-        TableFault::Policy(_) => fact("instead-policy-options"),
-        TableFault::NotAscending { .. }
-        | TableFault::TooNarrow { .. }
-        | TableFault::TooManyRegions
-        | TableFault::NoRegions => fact("instead-split-evenly"),
+        TableError::NoDatabase => fact_hint("instead-use"),
+        TableError::Policy(_) => fact_hint("instead-policy-options"),
+        TableError::NotAscending { .. }
+        | TableError::TooNarrow { .. }
+        | TableError::TooManyRegions
+        | TableError::NoRegions => fact_hint("instead-split-evenly"),
     }
 }
 
 /// The hint for a failure that cannot be injected or ended as the user asked.
-fn of_fault(fault: &FaultRefusal) -> Instead {
+fn fault_hint(fault: &FaultError) -> RefusalHint {
     match fault {
-        FaultRefusal::SameNodeOnBothSides(_) => fact("instead-two-groups"),
-        FaultRefusal::NoRaftWithPd => fact("instead-link-of-pd"),
-        FaultRefusal::RateTooHigh { .. } | FaultRefusal::DiskOverfull(_) => {
-            fact("instead-at-most-all")
+        FaultError::SameNodeOnBothSides(_) => fact_hint("instead-two-groups"),
+        FaultError::NoRaftWithPd => fact_hint("instead-link-of-pd"),
+        FaultError::RateTooHigh { .. } | FaultError::DiskOverfull(_) => {
+            fact_hint("instead-at-most-all")
         }
-        FaultRefusal::StorePaused(_)
-        | FaultRefusal::StoreNotPaused(_)
-        | FaultRefusal::ApplyPaused(_)
-        | FaultRefusal::ApplyNotPaused(_) => command("instead-see-faults"),
+        FaultError::StorePaused(_)
+        | FaultError::StoreNotPaused(_)
+        | FaultError::ApplyPaused(_)
+        | FaultError::ApplyNotPaused(_) => command_hint("instead-see-faults"),
     }
 }
 
 /// The hint for a store that cannot be added or started.
-fn of_start(fault: &StartFault) -> Instead {
+fn start_hint(fault: &StartError) -> RefusalHint {
     match fault {
-        StartFault::NoVoter { .. } => fact("instead-voter-needed"),
-        StartFault::DuplicatedAddress { .. } => both("instead-empty-dir", "instead-list-disks"),
-        StartFault::AddressInUse { .. } => {
-            both("instead-other-address", "instead-other-address-command")
+        StartError::NoVoter { .. } => fact_hint("instead-voter-needed"),
+        StartError::DuplicatedAddress { .. } => {
+            fact_and_command("instead-empty-dir", "instead-list-disks")
         }
-        StartFault::Labels(fault) => of_config(fault),
-        StartFault::Exists(_) => both("instead-other-id", "instead-other-id-command"),
-        StartFault::ClusterIdMismatch { .. } | StartFault::WouldBootstrap(_) => {
-            fact("instead-cluster-id")
+        StartError::AddressInUse { .. } => {
+            fact_and_command("instead-other-address", "instead-other-address-command")
         }
-        StartFault::Replaced { .. } => command("instead-id-now"),
+        StartError::Labels(fault) => config_hint(fault),
+        StartError::Exists(_) => fact_and_command("instead-other-id", "instead-other-id-command"),
+        StartError::ClusterIdMismatch { .. } | StartError::WouldBootstrap(_) => {
+            fact_hint("instead-cluster-id")
+        }
+        StartError::Replaced { .. } => command_hint("instead-id-now"),
     }
 }
 
 /// The hint for a command that PD cannot carry out in its current state.
-fn of_pd(fault: PdFault) -> Instead {
+fn pd_hint(fault: PdError) -> RefusalHint {
     match fault {
-        PdFault::NoLeader | PdFault::Stopped | PdFault::UnreachableFromTidb => {
-            both("instead-pd-leader", "instead-pd-leader-command")
+        PdError::NoLeader | PdError::Stopped | PdError::UnreachableFromTidb => {
+            fact_and_command("instead-pd-leader", "instead-pd-leader-command")
         }
-        PdFault::Running
-        | PdFault::MemberRunning(_)
-        | PdFault::MemberStopped(_)
-        | PdFault::NoSuchMember(_)
-        | PdFault::NoMemberToDelete(_)
-        | PdFault::MemberNeeded(_)
-        | PdFault::DisksInUse => command("instead-see-processes"),
-        PdFault::NotBootstrapped | PdFault::OtherCluster => fact("instead-cluster-id"),
-        PdFault::AlreadyBootstrapped => fact("instead-empty-pd"),
-        PdFault::AllocIdTooSmall { .. } => fact("instead-larger-id"),
+        PdError::Running
+        | PdError::MemberRunning(_)
+        | PdError::MemberStopped(_)
+        | PdError::NoSuchMember(_)
+        | PdError::NoMemberToDelete(_)
+        | PdError::MemberNeeded(_)
+        | PdError::DisksInUse => command_hint("instead-see-processes"),
+        PdError::NotBootstrapped | PdError::OtherCluster => fact_hint("instead-cluster-id"),
+        PdError::AlreadyBootstrapped => fact_hint("instead-empty-pd"),
+        PdError::AllocIdTooSmall { .. } => fact_hint("instead-larger-id"),
     }
 }
 
 /// The hint for a refused `store delete` or `store cancel-delete`. The two differ only in the hint
 /// for a store that is already gone, which the caller passes as `hint_if_gone`.
-fn of_store(fault: StoreFault, hint_if_gone: Instead) -> Instead {
+fn store_state_hint(fault: StoreStateError, hint_if_gone: RefusalHint) -> RefusalHint {
     match fault {
-        StoreFault::NotFound => command("instead-list-stores"),
-        StoreFault::Removed | StoreFault::Destroyed => hint_if_gone,
-        StoreFault::NotOffline => both("instead-only-offline", "instead-only-offline-command"),
-        StoreFault::NotEnough { .. } => {
-            both("instead-enough-stores", "instead-enough-stores-command")
+        StoreStateError::NotFound => command_hint("instead-list-stores"),
+        StoreStateError::Removed | StoreStateError::Destroyed => hint_if_gone,
+        StoreStateError::NotOffline => {
+            fact_and_command("instead-only-offline", "instead-only-offline-command")
         }
-        StoreFault::NoLeaderStore => command("instead-list-schedulers"),
+        StoreStateError::NotEnough { .. } => {
+            fact_and_command("instead-enough-stores", "instead-enough-stores-command")
+        }
+        StoreStateError::NoLeaderStore => command_hint("instead-list-schedulers"),
     }
 }

@@ -2,54 +2,54 @@
 //! that the page can search for a fix.
 
 use sim::event::EventKind as E;
-use sim::health::{HealthIssue, Scope};
+use sim::health::{HealthIssue, HealthScope};
 use sim::{Cluster, Event, EventId};
 
 use super::Question as Q;
-use super::{Question, index};
+use super::{Question, event_index};
 
 /// The part of the cluster that `question` is about, if that part is unhealthy now.
-pub fn broken(question: Question, cluster: &Cluster) -> Option<Scope> {
-    let scope = scope(question, cluster.events())?;
+pub fn broken_scope(question: Question, cluster: &Cluster) -> Option<HealthScope> {
+    let scope = question_scope(question, cluster.events())?;
     // A running operator is PD's normal work, and needs no fix.
     let is_fault = |issue: &HealthIssue| !matches!(issue, HealthIssue::OperatorUnderWay { .. });
     cluster.health_of(scope).iter().any(is_fault).then_some(scope)
 }
 
 /// The part of the cluster that a question is about. `None` if the question implies nothing to fix.
-fn scope(question: Question, events: &[Event]) -> Option<Scope> {
+fn question_scope(question: Question, events: &[Event]) -> Option<HealthScope> {
     Some(match question {
-        Q::Event(event) => of_event(events, event)?,
-        Q::Table(table) | Q::Rule(table) => Scope::Table(table),
+        Q::Event(event) => event_scope(events, event)?,
+        Q::Table(table) | Q::Rule(table) => HealthScope::Table(table),
         Q::Leader(region)
         | Q::Member(region, _)
         | Q::Repair(region)
         | Q::AbnormalPeer(region)
-        | Q::NotInPd(region) => Scope::Region(region),
+        | Q::NotInPd(region) => HealthScope::Region(region),
         Q::Resolve(_, store) | Q::Process(store) | Q::Record(store) | Q::KeptRecord(store) => {
-            Scope::Store(store)
+            HealthScope::Store(store)
         }
         _ => return None,
     })
 }
 
 /// The part of the cluster that an event reports as broken. `None` if it reports no damage.
-fn of_event(events: &[Event], event: EventId) -> Option<Scope> {
-    match &events.get(index(event))?.kind {
+fn event_scope(events: &[Event], event: EventId) -> Option<HealthScope> {
+    match &events.get(event_index(event))?.kind {
         E::TableNotReady { table, .. } | E::ReplicaChangeHeld { table, .. } => {
-            Some(Scope::Table(*table))
+            Some(HealthScope::Table(*table))
         }
         E::ResolveFailed { target: store, .. }
         | E::StoreStopped(store)
         | E::StorePaused(store)
         | E::DiskUsageChanged { store, .. }
         | E::StorePanicked { store, .. }
-        | E::DiskLost(store) => Some(Scope::Store(*store)),
+        | E::DiskLost(store) => Some(HealthScope::Store(*store)),
         E::LearnerSkipped { region, .. }
         | E::OrphanIgnored { region, .. }
         | E::PeerDown { region, .. }
         | E::RepairBlocked { region, .. }
-        | E::HeartbeatRefused { region, .. } => Some(Scope::Region(*region)),
+        | E::HeartbeatRefused { region, .. } => Some(HealthScope::Region(*region)),
         _ => None,
     }
 }

@@ -8,54 +8,55 @@ use sim::message::GetStoreError;
 use sim::{Command, Event, EventKind as E, PdCommand, StoreId};
 use text::text;
 
-use super::{Path, Question, index, leaves_behind};
+use super::{CausePath, Question, event_index, leaves_dead_member};
 use crate::Lang;
-use crate::words::narration::{Names, blocked, describe};
+use crate::words::narration::{TableNames, describe, describe_blocked_reason};
 
 /// An answer for somebody who does not know TiKV's internals.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Summary {
+pub struct WhySummary {
     /// The state or event that was asked about.
     pub state: String,
     /// The bug that the chain of causes leads through, or else the command or event at its end.
-    pub root: String,
+    pub root_cause: String,
 }
 
-impl Summary {
+impl WhySummary {
     /// Summarizes `path`, the chain of causes that answers `question`.
-    pub fn of(
+    pub fn new(
         question: Question,
-        path: &Path,
+        path: &CausePath,
         events: &[Event],
-        names: &Names,
+        names: &TableNames,
         lang: Lang,
-    ) -> Summary {
-        let chain: Vec<_> = path.causes.iter().map(|cause| &events[index(cause.event)]).collect();
+    ) -> WhySummary {
+        let chain: Vec<_> =
+            path.causes.iter().map(|cause| &events[event_index(cause.event)]).collect();
         let answer = chain[0];
-        let state = of_question(question, &answer.kind, lang)
-            .unwrap_or_else(|| of_event(answer, names, lang));
+        let state = question_clause(question, &answer.kind, lang)
+            .unwrap_or_else(|| event_clause(answer, names, lang));
 
         // A recovery bug on the chain counts as the root cause. Otherwise the chain's end does.
         let last = chain[chain.len() - 1];
-        let bug = chain.iter().map(|event| &event.kind).find(|kind| leaves_behind(kind));
+        let bug = chain.iter().map(|event| &event.kind).find(|kind| leaves_dead_member(kind));
         let root = if let Some(E::OrphanIgnored { .. }) = bug {
             text!(lang, "why-root-destroyed-learner")
         } else if bug.is_some() {
             text!(lang, "why-root-failed-learner")
         } else if let E::Commanded(command) = &last.kind {
-            text!(lang, "why-root-command", cause = of_command(command, lang))
+            text!(lang, "why-root-command", cause = command_clause(command, lang))
         } else if chain.len() > 1 {
-            text!(lang, "why-root-event", cause = of_event(last, names, lang))
+            text!(lang, "why-root-event", cause = event_clause(last, names, lang))
         } else {
             text!(lang, "why-root-none")
         };
-        Summary { state: text!(lang, "why-state", state), root }
+        WhySummary { state: text!(lang, "why-state", state), root_cause: root }
     }
 }
 
 /// States what `question` asks about, in the cases where the event that answers it describes
 /// something else, such as a store that stopped. `None` if that event's own clause fits.
-fn of_question(question: Question, answer: &E, lang: Lang) -> Option<String> {
+fn question_clause(question: Question, answer: &E, lang: Lang) -> Option<String> {
     Some(match (question, answer) {
         (Question::Leader(_), E::BecameLeader { .. } | E::ForceLeaderEntered { .. }) => {
             return None;
@@ -68,7 +69,7 @@ fn of_question(question: Question, answer: &E, lang: Lang) -> Option<String> {
 }
 
 /// An event as a clause in plain words. Most events reuse their text from the list of events.
-fn of_event(event: &Event, names: &Names, lang: Lang) -> String {
+fn event_clause(event: &Event, names: &TableNames, lang: Lang) -> String {
     match &event.kind {
         E::LearnerSkipped { region, peer }
         | E::OrphanIgnored { region, peer }
@@ -89,7 +90,7 @@ fn of_event(event: &Event, names: &Names, lang: Lang) -> String {
         E::OperatorEnded { region, .. } => text!(lang, "why-is-not-changing", region),
         E::EntriesLost { region, .. } => text!(lang, "why-is-lost", region),
         E::RepairBlocked { region, why, .. } => {
-            text!(lang, "why-is-blocked", region, reason = blocked(*why, lang))
+            text!(lang, "why-is-blocked", region, reason = describe_blocked_reason(*why, lang))
         }
         E::ResolveFailed { store, target, error: GetStoreError::NotFound, verdict, .. } => {
             if *verdict == ResolveVerdict::Blacklisted {
@@ -103,8 +104,8 @@ fn of_event(event: &Event, names: &Names, lang: Lang) -> String {
 }
 
 /// A command as a clause: in words if a button can issue it, and otherwise as it is typed.
-fn of_command(command: &Command, lang: Lang) -> String {
-    let list = |ids: &[StoreId]| lang.list(&Vec::from_iter(ids.iter().map(StoreId::to_string)));
+fn command_clause(command: &Command, lang: Lang) -> String {
+    let list = |ids: &[StoreId]| lang.list(&ids.iter().map(StoreId::to_string).collect::<Vec<_>>());
     match command {
         Command::StopStores(ids) => {
             text!(lang, "why-did-stop", count = ids.len(), stores = list(ids))
@@ -126,7 +127,7 @@ fn of_command(command: &Command, lang: Lang) -> String {
         Command::Pd(PdCommand::StopPd) => text!(lang, "why-did-stop-pd"),
         Command::Pd(PdCommand::StartPd) => text!(lang, "why-did-start-pd"),
         Command::Pd(PdCommand::StopMembers(_) | PdCommand::StartMembers(_)) => {
-            commands::sentence(command, lang)
+            commands::describe_command(command, lang)
         }
         Command::Pd(PdCommand::LosePdLeader) => text!(lang, "why-did-lose-pd-leader"),
         Command::Pd(PdCommand::LosePdDisks) => text!(lang, "why-did-lose-pd-disks"),

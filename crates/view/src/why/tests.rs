@@ -16,8 +16,8 @@ fn the_chain_leads_back_to_a_command() {
         event(EventKind::StoreErased(StoreId(502)), &[0]),
         event(EventKind::StoreStopped(StoreId(1)), &[1, 2]),
     ];
-    let why = WhyGraph::of(&events, EventId(3));
+    let why = WhyGraph::new(&events, EventId(3));
     assert_eq!(why.chain(&events), [EventId(3), EventId(1)]);
     assert_eq!(why.len(), 4);
-    assert_eq!(WhyGraph::of(&events, EventId(2)).chain(&events), [EventId(2), EventId(0)]);
+    assert_eq!(WhyGraph::new(&events, EventId(2)).chain(&events), [EventId(2), EventId(0)]);
 }

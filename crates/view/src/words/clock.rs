@@ -10,21 +10,21 @@ pub struct Elapsed(pub Millis);
 
 impl fmt::Display for Elapsed {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (h, m, s, ms) = parts(self.0.0);
+        let (h, m, s, ms) = split_duration(self.0.0);
         write!(f, "{h:02}:{m:02}:{s:02}.{}", ms / 100)
     }
 }
 
 /// `05:00`, or `1:05:00` from an hour on.
-pub fn minutes(ms: u64) -> String {
-    match parts(ms) {
+pub fn format_minutes(ms: u64) -> String {
+    match split_duration(ms) {
         (0, m, s, _) => format!("{m:02}:{s:02}"),
         (h, m, s, _) => format!("{h}:{m:02}:{s:02}"),
     }
 }
 
 /// Splits a duration into hours, minutes, seconds and milliseconds.
-fn parts(ms: u64) -> (u64, u64, u64, u64) {
+fn split_duration(ms: u64) -> (u64, u64, u64, u64) {
     (ms / HOUR, ms % HOUR / MINUTE, ms % MINUTE / SECOND, ms % SECOND)
 }
 

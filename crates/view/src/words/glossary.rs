@@ -1,11 +1,11 @@
 //! The glossary: the technical terms on the screen, and their meanings.
 
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 
 use crate::Lang;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Entry {
+pub struct GlossaryEntry {
     /// The ID by which elements of the page refer to the entry.
     pub id: &'static str,
     /// The term itself; terms stay English.
@@ -14,33 +14,33 @@ pub struct Entry {
     key: &'static str,
 }
 
-impl Entry {
+impl GlossaryEntry {
     pub fn meaning(&self, lang: Lang) -> &'static str {
         lang.text(self.key)
     }
 }
 
-pub fn find(id: &str) -> Option<&'static Entry> {
+pub fn find(id: &str) -> Option<&'static GlossaryEntry> {
     GLOSSARY.iter().find(|entry| entry.id == id)
 }
 
 /// The IDs of RegionScope's own terms, which appear only in the lab (the page's full interface).
-const OF_THE_LAB: [&str; 4] = ["invariant", "fingerprint", "knob", "divergence"];
+const LAB_ONLY_TERMS: [&str; 4] = ["invariant", "fingerprint", "knob", "divergence"];
 
 /// The glossary in alphabetical order. RegionScope's own terms are listed only in the lab.
-pub fn alphabetical(is_lab: bool) -> Vec<&'static Entry> {
-    let is_listed = |entry: &&Entry| is_lab || !OF_THE_LAB.contains(&entry.id);
-    let mut entries: Vec<&Entry> = GLOSSARY.iter().filter(is_listed).collect();
-    entries.order_by_key(|entry| entry.term.to_lowercase());
+pub fn alphabetical(is_lab: bool) -> Vec<&'static GlossaryEntry> {
+    let is_listed = |entry: &&GlossaryEntry| is_lab || !LAB_ONLY_TERMS.contains(&entry.id);
+    let mut entries: Vec<&GlossaryEntry> = GLOSSARY.iter().filter(is_listed).collect();
+    entries.stable_sort_by_key(|entry| entry.term.to_lowercase());
     entries
 }
 
-const fn entry(id: &'static str, term: &'static str, key: &'static str) -> Entry {
-    Entry { id, term, key }
+const fn entry(id: &'static str, term: &'static str, key: &'static str) -> GlossaryEntry {
+    GlossaryEntry { id, term, key }
 }
 
 /// All entries, the basic ones first.
-pub const GLOSSARY: [Entry; 51] = [
+pub const GLOSSARY: [GlossaryEntry; 51] = [
     entry("tikv", "TiKV", "term-tikv"),
     entry("tidb", "TiDB", "term-tidb"),
     entry("tiup", "TiUP", "term-tiup"),

@@ -5,7 +5,7 @@
 
 pub mod clock;
 pub mod glossary;
-pub mod knob;
+pub mod behavior;
 pub mod narration;
 pub mod phrases;
-pub mod marks;
+pub mod flags;

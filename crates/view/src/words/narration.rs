@@ -2,8 +2,8 @@
 
 mod significance;
 
-use diagnosis::words::issue_words;
-pub use diagnosis::words::stage;
+use diagnosis::words::issue_text;
+pub use diagnosis::words::stage_text;
 use sim::sorted::SortedMap;
 use std::fmt::Display;
 use std::rc::Rc;
@@ -11,38 +11,38 @@ use std::rc::Rc;
 use sim::event::{BlockedReason, DestroyReason, ForceLeaderRefusal, OperatorEnd, ResolveVerdict};
 use sim::message::{GetStoreError, PeerChange};
 use sim::release::{LearnersOnDemotion, OrphanedPeers};
-use sim::{Cluster, Event, EventKind as E, Knobs, TableId};
+use sim::{Cluster, Event, EventKind as E, ReleaseBehaviors, TableId};
 use text::text;
 
 use crate::Lang;
-use crate::state::cluster_view::TableRow;
+use crate::state::cluster_view::TableView;
 
-pub use significance::{Failure, Importance, Significance, significance};
+pub use significance::{EventFailure, Importance, Significance, significance};
 
 /// An event's description, with the event's importance.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Sentence {
+pub struct EventSentence {
     pub text: String,
     pub importance: Importance,
 }
 
 /// The names of tables by their IDs, because events have only the IDs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Names {
+pub struct TableNames {
     tables: SortedMap<TableId, Rc<str>>,
 }
 
-impl Names {
-    pub fn of(tables: &[TableRow]) -> Names {
-        let mut names = Names::default();
+impl TableNames {
+    pub fn from_tables(tables: &[TableView]) -> TableNames {
+        let mut names = TableNames::default();
         names.tables.extend(tables.iter().map(|table| (table.id, table.name.clone())));
         names
     }
 
-    pub fn of_cluster(cluster: &Cluster) -> Names {
+    pub fn from_cluster(cluster: &Cluster) -> TableNames {
         let tables = cluster.tidb().tables();
         let tables = tables.map(|table| (table.id, table.name.as_str().into()));
-        Names { tables: SortedMap::from_iter(tables) }
+        TableNames { tables: tables.collect() }
     }
 
     /// The name of a table, or its ID if the table was dropped.
@@ -52,15 +52,15 @@ impl Names {
     }
 }
 
-pub fn describe(event: &Event, names: &Names, lang: Lang) -> Sentence {
-    let text = sentence(&event.kind, names, lang);
-    Sentence { text, importance: significance(&event.kind).importance }
+pub fn describe(event: &Event, names: &TableNames, lang: Lang) -> EventSentence {
+    let text = event_text(&event.kind, names, lang);
+    EventSentence { text, importance: significance(&event.kind).importance }
 }
 
 /// The sentence for an event in the list of events.
-fn sentence(kind: &E, names: &Names, lang: Lang) -> String {
+fn event_text(kind: &E, names: &TableNames, lang: Lang) -> String {
     match kind {
-        E::Commanded(command) => commands::sentence(command, lang),
+        E::Commanded(command) => commands::describe_command(command, lang),
         E::StoreStarted(store) => text!(lang, "event-store-started", store),
         E::StoreStopped(store) => text!(lang, "event-store-stopped", store),
         E::StorePanicked { store, region, .. } => {
@@ -87,12 +87,13 @@ fn sentence(kind: &E, names: &Names, lang: Lang) -> String {
             text!(lang, "event-joint-left", region = region.id)
         }
         E::MembershipChanged { region, changes, .. } => {
-            let changes = joined(changes.iter().map(|change| member_change(change, lang)));
+            let changes =
+                join_with_commas(changes.iter().map(|change| describe_member_change(change, lang)));
             text!(lang, "event-members-changed", region = region.id, changes)
         }
         E::RegionSplit { region, new, .. } => {
             let count = new.len();
-            let new = joined(new.iter().map(|region| region.id));
+            let new = join_with_commas(new.iter().map(|region| region.id));
             text!(lang, "event-region-split", region = region.id, count, new)
         }
         E::MergePrepared { region, target, .. } => {
@@ -189,7 +190,7 @@ fn sentence(kind: &E, names: &Names, lang: Lang) -> String {
             text!(lang, "event-sends-to-all", store)
         }
         E::ReplicationUpdated { store, available, .. } => {
-            text!(lang, "event-sends-to-some", store, available = joined(available))
+            text!(lang, "event-sends-to-some", store, available = join_with_commas(available))
         }
         E::MaxReplicasSet(count) => text!(lang, "event-max-replicas", count),
         E::RegionCacheReset => lang.text("event-region-cache-reset").to_owned(),
@@ -203,7 +204,13 @@ fn sentence(kind: &E, names: &Names, lang: Lang) -> String {
             text!(lang, "event-peer-down", region, peer = peer.id, store = peer.store)
         }
         E::OperatorCreated { region, name, steps } => {
-            text!(lang, "event-operator-created", region, name = name.name(), steps = joined(steps))
+            text!(
+                lang,
+                "event-operator-created",
+                region,
+                name = name.name(),
+                steps = join_with_commas(steps)
+            )
         }
         E::OperatorEnded { region, name, status } => {
             let status = lang.text(match status {
@@ -216,12 +223,12 @@ fn sentence(kind: &E, names: &Names, lang: Lang) -> String {
             text!(lang, "event-operator-ended", region, name = name.name(), status)
         }
         E::RepairBlocked { region, peer, why } => {
-            let reason = blocked(*why, lang);
+            let reason = describe_blocked_reason(*why, lang);
             text!(lang, "event-repair-blocked", region, peer = peer.id, store = peer.store, reason)
         }
         E::RepairUnblocked(region) => text!(lang, "event-repair-unblocked", region),
         E::RecoveryStage { stage: entered, .. } => {
-            text!(lang, "event-recovery-stage", stage = stage(*entered, lang))
+            text!(lang, "event-recovery-stage", stage = stage_text(*entered, lang))
         }
         E::PlanSent { store, .. } => text!(lang, "event-plan-sent", store),
         E::StoreReported { store, .. } => text!(lang, "event-store-reported", store),
@@ -259,7 +266,7 @@ fn sentence(kind: &E, names: &Names, lang: Lang) -> String {
             text!(lang, "event-empty-region-created", region = region.id)
         }
         E::ReplicaChangeHeld { table, count, issues } => {
-            let issues = joined(issues.iter().map(|issue| issue_words(issue, lang)));
+            let issues = join_with_commas(issues.iter().map(|issue| issue_text(issue, lang)));
             text!(
                 lang,
                 "event-replica-change-held",
@@ -294,7 +301,7 @@ fn sentence(kind: &E, names: &Names, lang: Lang) -> String {
 }
 
 /// Describes one change of a membership change.
-fn member_change(change: &PeerChange, lang: Lang) -> String {
+fn describe_member_change(change: &PeerChange, lang: Lang) -> String {
     let peer = change.peer().id;
     let store = change.peer().store;
     match change {
@@ -304,13 +311,13 @@ fn member_change(change: &PeerChange, lang: Lang) -> String {
     }
 }
 
-fn joined(parts: impl IntoIterator<Item: Display>) -> String {
+fn join_with_commas(parts: impl IntoIterator<Item: Display>) -> String {
     let parts: Vec<String> = parts.into_iter().map(|part| part.to_string()).collect();
     parts.join(", ")
 }
 
 /// Describes why PD cannot repair a Region.
-pub fn blocked(reason: BlockedReason, lang: Lang) -> &'static str {
+pub fn describe_blocked_reason(reason: BlockedReason, lang: Lang) -> &'static str {
     lang.text(match reason {
         BlockedReason::PeerDownStoreUp => "blocked-store-up",
         BlockedReason::NoStoreToReplace => "blocked-no-store-to-replace",
@@ -321,7 +328,7 @@ pub fn blocked(reason: BlockedReason, lang: Lang) -> &'static str {
 
 /// Given an event in which a buggy cluster left a learner behind, describes what a cluster with
 /// `behaviors` does instead. `None` for other events, or if `behaviors` lack the fix as well.
-pub fn describe_fixed(buggy_event: &E, behaviors: &Knobs, lang: Lang) -> Option<String> {
+pub fn describe_fixed(buggy_event: &E, behaviors: &ReleaseBehaviors, lang: Lang) -> Option<String> {
     if let E::OrphanIgnored { region, peer } = buggy_event
         && behaviors.orphaned_peers == OrphanedPeers::List
     {
@@ -347,18 +354,18 @@ mod tests {
     fn where_one_cluster_ignores_an_orphan_the_other_lists_it() {
         let peer = Peer { id: PeerId(52902), store: StoreId(503), role: PeerRole::Learner };
         let ignored = E::OrphanIgnored { region: RegionId(52894), peer };
-        let fixed = describe_fixed(&ignored, &Release::V8_5_8.knobs(), Lang::En);
+        let fixed = describe_fixed(&ignored, &Release::V8_5_8.behaviors(), Lang::En);
         assert!(fixed.is_some_and(|text| text.contains("includes learner 52902")));
-        assert_eq!(describe_fixed(&ignored, &Release::V8_5_2.knobs(), Lang::En), None);
+        assert_eq!(describe_fixed(&ignored, &Release::V8_5_2.behaviors(), Lang::En), None);
     }
 
     #[test]
     fn a_store_that_panics_is_a_failure_with_a_sentence() {
         let message = "to_commit 9 is out of range [last_index 7]".to_owned();
         let kind = E::StorePanicked { store: StoreId(5), region: RegionId(7), message };
-        assert_eq!(significance(&kind).failure, Some(Failure::Single));
+        assert_eq!(significance(&kind).failure, Some(EventFailure::Single));
         let event = Event::new(Millis::ZERO, kind, Vec::new());
-        let sentence = describe(&event, &Names::default(), Lang::En);
+        let sentence = describe(&event, &TableNames::default(), Lang::En);
         assert!(sentence.text.starts_with("Store 5 panicked"), "{}", sentence.text);
         assert_eq!(sentence.importance, Importance::Major);
     }

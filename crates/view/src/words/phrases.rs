@@ -1,19 +1,21 @@
 //! Short texts for goals, client statistics, address lookups, stores and replicas.
 
-use commands::{Bound, Measure};
+use commands::{Bound, ClusterMeasure};
 use sim::ClientStats;
 use sim::Millis;
 use sim::clients::{RequestKind, RequestOutcome};
 use sim::message::GetStoreError;
 use sim::store::{StoreState, StoreStatus};
-use text::{roughly, text};
+use text::{rough_duration, text};
 
 use crate::Lang;
-use crate::state::cluster_view::{Cell, Condition, Lane, Process, Shape, Standing};
-pub use crate::words::narration::{blocked, stage};
+use crate::state::cluster_view::{
+    Cell, CellRole, PeerCondition, ProcessState, StatusInPd, StoreView,
+};
+pub use crate::words::narration::{describe_blocked_reason, stage_text};
 
 /// Describes a goal for the user: that `condition` holds or, if `holds` is false, that it does not.
-pub fn goal(condition: &commands::Condition, holds: bool, lang: Lang) -> String {
+pub fn describe_goal(condition: &commands::Condition, holds: bool, lang: Lang) -> String {
     use commands::Condition::{
         Alert, AllLed, Available, Blacklisted, DeadPeers, Disconnected, Down, FailedResolves,
         Healthy, NoLearners, OrphanedResolveLoops, PdHasLeader, PdMembersRun, RecoveryFailed,
@@ -21,7 +23,7 @@ pub fn goal(condition: &commands::Condition, holds: bool, lang: Lang) -> String 
     };
     use commands::words::List;
     let list =
-        |ids: &[sim::StoreId]| lang.list(&Vec::from_iter(ids.iter().map(ToString::to_string)));
+        |ids: &[sim::StoreId]| lang.list(&ids.iter().map(ToString::to_string).collect::<Vec<_>>());
     match (condition, holds) {
         (Healthy(table), true) => text!(lang, "goal-healthy", table),
         (DeadPeers { at_least: 1 }, false) => lang.text("goal-no-dead-peer").to_owned(),
@@ -47,7 +49,7 @@ pub fn goal(condition: &commands::Condition, holds: bool, lang: Lang) -> String 
         (Alert(rule), true) => text!(lang, "goal-alert", name = rule.name()),
         (Alert(rule), false) => text!(lang, "goal-no-alert", name = rule.name()),
         (TiupFinished, true) => text!(lang, "goal-tiup"),
-        (Within(measure, bound), true) => bounded(measure, *bound, lang),
+        (Within(measure, bound), true) => describe_bound(measure, *bound, lang),
         (Available(table), true) => text!(lang, "goal-available", table),
         (NoLearners(table), true) => text!(lang, "goal-no-learners", table),
         (AllLed, true) => lang.text("goal-all-led").to_owned(),
@@ -61,39 +63,41 @@ pub fn goal(condition: &commands::Condition, holds: bool, lang: Lang) -> String 
         (DeadPeers { at_least }, true) => text!(lang, "goal-dead-peers", count = at_least),
         (FailedResolves { at_least }, true) => text!(lang, "goal-lookups", count = at_least),
         (OrphanedResolveLoops { at_least }, true) => text!(lang, "goal-loops", count = at_least),
-        (other, false) => text!(lang, "goal-not", goal = goal(other, true, lang)),
+        (other, false) => text!(lang, "goal-not", goal = describe_goal(other, true, lang)),
     }
 }
 
 /// Describes the goal that a measured number, such as a store's leader count, is within `bound`.
-fn bounded(measure: &Measure, bound: Bound, lang: Lang) -> String {
+fn describe_bound(measure: &ClusterMeasure, bound: Bound, lang: Lang) -> String {
     let bound = match bound {
         Bound::AtLeast(count) => text!(lang, "goal-at-least", count),
         Bound::AtMost(count) => text!(lang, "goal-at-most", count),
         Bound::Exactly(count) => count.to_string(),
     };
     match measure {
-        Measure::Leaders(store) => text!(lang, "goal-leaders", store, bound),
-        Measure::Regions(store) => text!(lang, "goal-regions", store, bound),
-        Measure::Progress(table) => text!(lang, "goal-tiflash-progress", table, bound),
-        Measure::Disk(store) => text!(lang, "goal-disk", store, bound),
-        Measure::FailedWrites => text!(lang, "goal-failed-writes", bound),
-        Measure::Errors(code) => text!(lang, "goal-errors", code = code.to_string(), bound),
-        Measure::PdMembers => text!(lang, "goal-pd-members", bound),
-        Measure::LostWrites => text!(lang, "goal-lost-writes", bound),
-        Measure::Replicas(table) => text!(lang, "goal-replicas", table, bound),
-        Measure::TiflashReplicas(table) => text!(lang, "goal-tiflash-replicas", table, bound),
-        Measure::SlowLeaders => text!(lang, "goal-slow-leaders", bound),
-        Measure::Zones(table) => text!(lang, "goal-zones", table, bound),
-        Measure::Starts(store) => text!(lang, "goal-starts", store, bound),
-        Measure::Operators => text!(lang, "goal-operators", bound),
-        Measure::EvictedStores => text!(lang, "goal-evicted", bound),
+        ClusterMeasure::Leaders(store) => text!(lang, "goal-leaders", store, bound),
+        ClusterMeasure::Regions(store) => text!(lang, "goal-regions", store, bound),
+        ClusterMeasure::Progress(table) => text!(lang, "goal-tiflash-progress", table, bound),
+        ClusterMeasure::Disk(store) => text!(lang, "goal-disk", store, bound),
+        ClusterMeasure::FailedWrites => text!(lang, "goal-failed-writes", bound),
+        ClusterMeasure::Errors(code) => text!(lang, "goal-errors", code = code.to_string(), bound),
+        ClusterMeasure::PdMembers => text!(lang, "goal-pd-members", bound),
+        ClusterMeasure::LostWrites => text!(lang, "goal-lost-writes", bound),
+        ClusterMeasure::Replicas(table) => text!(lang, "goal-replicas", table, bound),
+        ClusterMeasure::TiflashReplicas(table) => {
+            text!(lang, "goal-tiflash-replicas", table, bound)
+        }
+        ClusterMeasure::SlowLeaders => text!(lang, "goal-slow-leaders", bound),
+        ClusterMeasure::Zones(table) => text!(lang, "goal-zones", table, bound),
+        ClusterMeasure::Starts(store) => text!(lang, "goal-starts", store, bound),
+        ClusterMeasure::Operators => text!(lang, "goal-operators", bound),
+        ClusterMeasure::EvictedStores => text!(lang, "goal-evicted", bound),
     }
 }
 
 /// Summarizes the clients' requests, such as `writes: 540 succeeded, 12 NotLeader · 3 lost writes`.
 /// Empty if no client has sent a request.
-pub fn clients(stats: &ClientStats, lang: Lang) -> String {
+pub fn describe_client_stats(stats: &ClientStats, lang: Lang) -> String {
     let mut parts = Vec::new();
     for kind in RequestKind::ALL {
         let counts = outcome_counts(stats, kind, lang);
@@ -137,8 +141,8 @@ fn outcome_counts(stats: &ClientStats, kind: RequestKind, lang: Lang) -> Vec<Str
 }
 
 /// The note on a log line that repeats, such as `… repeats every 5 s (212 more)`.
-pub fn repeats(more: u64, interval_ms: u64, lang: Lang) -> String {
-    text!(lang, "log-repeats", interval = roughly((interval_ms + 500).max(1_000)), more)
+pub fn describe_repeats(more: u64, interval_ms: u64, lang: Lang) -> String {
+    text!(lang, "log-repeats", interval = rough_duration((interval_ms + 500).max(1_000)), more)
 }
 
 /// `retry 3s`, counted down to `until`.
@@ -157,46 +161,48 @@ pub fn resolve_error(error: Option<GetStoreError>, lang: Lang) -> &'static str {
 }
 
 /// The caption below a store's ID: its engine if it is running and Up, and otherwise its state.
-pub fn lane(store: &Lane, lang: Lang) -> &'static str {
-    match (store.process, store.standing) {
-        (Process::Running, Standing::Known(StoreStatus::Up)) => store.engine.name(),
-        (Process::Stopped, Standing::Known(StoreStatus::Up)) => lang.text("store-is-stopped"),
-        (_, Standing::Unknown) => lang.text("store-is-erased"),
-        (_, Standing::Known(status)) => status.name(),
+pub fn store_caption(store: &StoreView, lang: Lang) -> &'static str {
+    match (store.process, store.pd_status) {
+        (ProcessState::Running, StatusInPd::Known(StoreStatus::Up)) => store.engine.name(),
+        (ProcessState::Stopped, StatusInPd::Known(StoreStatus::Up)) => {
+            lang.text("store-is-stopped")
+        }
+        (_, StatusInPd::Unknown) => lang.text("store-is-erased"),
+        (_, StatusInPd::Known(status)) => status.name(),
     }
 }
 
 /// A replica's role and condition in words, such as `leader` or `learner, dead: erased`. Empty for
 /// an empty cell of the matrix.
-pub fn cell(cell: &Cell, lang: Lang) -> String {
-    let role_key = match cell.shape {
-        Shape::Empty => return String::new(),
-        Shape::Leader => "peer-leader",
-        Shape::ForceLeader => "peer-force-leader",
-        Shape::Voter => "peer-voter",
-        Shape::Learner => "peer-learner",
-        Shape::Incoming | Shape::Demoting => "peer-joint",
-        Shape::Stray => "peer-stray",
-        Shape::Tombstone => "peer-tombstone",
+pub fn describe_cell(cell: &Cell, lang: Lang) -> String {
+    let role_key = match cell.role {
+        CellRole::Empty => return String::new(),
+        CellRole::Leader => "peer-leader",
+        CellRole::ForceLeader => "peer-force-leader",
+        CellRole::Voter => "peer-voter",
+        CellRole::Learner => "peer-learner",
+        CellRole::Incoming | CellRole::Demoting => "peer-joint",
+        CellRole::Stray => "peer-stray",
+        CellRole::Tombstone => "peer-tombstone",
     };
     let role = lang.text(role_key);
-    match condition(cell.condition, lang) {
+    match describe_condition(cell.condition, lang) {
         "" => role.to_owned(),
         condition => format!("{role}, {condition}"),
     }
 }
 
 /// A member's condition in a few words; empty if all is well.
-fn condition(condition: Condition, lang: Lang) -> &'static str {
+fn describe_condition(condition: PeerCondition, lang: Lang) -> &'static str {
     match condition {
-        Condition::Well => "",
-        Condition::Pending => lang.text("peer-pending"),
-        Condition::Down => lang.text("peer-down"),
-        Condition::Uninitialised => lang.text("peer-empty"),
-        Condition::OnStoppedStore => lang.text("dead-stopped"),
-        Condition::OnTombstone => lang.text("dead-tombstone"),
-        Condition::OnErasedStore => lang.text("dead-erased"),
-        Condition::Missing => lang.text("dead-missing"),
+        PeerCondition::Well => "",
+        PeerCondition::Pending => lang.text("peer-pending"),
+        PeerCondition::Down => lang.text("peer-down"),
+        PeerCondition::Uninitialised => lang.text("peer-empty"),
+        PeerCondition::OnStoppedStore => lang.text("dead-stopped"),
+        PeerCondition::OnTombstone => lang.text("dead-tombstone"),
+        PeerCondition::OnErasedStore => lang.text("dead-erased"),
+        PeerCondition::Missing => lang.text("dead-missing"),
     }
 }
 
@@ -209,13 +215,13 @@ mod tests {
         let state = Some(StoreState::Tombstone);
         let removed = commands::Condition::StoreIs { store: sim::StoreId(3), state };
         assert_eq!(
-            goal(&removed, true, Lang::En),
+            describe_goal(&removed, true, Lang::En),
             "Store 3 is removed from the cluster (Tombstone)"
         );
     }
 
     #[test]
     fn a_repeat_says_how_often_and_how_many_more() {
-        assert_eq!(repeats(212, 5_000, Lang::En), "… repeats every 5 s (212 more)");
+        assert_eq!(describe_repeats(212, 5_000, Lang::En), "… repeats every 5 s (212 more)");
     }
 }

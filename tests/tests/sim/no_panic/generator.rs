@@ -42,7 +42,7 @@ pub(super) struct Generator<'a> {
 
 impl<'a> Generator<'a> {
     pub(super) fn new(rules: &'a Rules, seed: u64) -> Generator<'a> {
-        let is_dense = super::SEEDS <= seed && seed % 2 == 1;
+        let is_dense = seed >= super::SEEDS && seed % 2 == 1;
         let session = if is_dense { "@dense-session" } else { "@session" };
         Generator { rules, prng: Prng::new(seed), steps: vec![session.to_owned()], focus: None }
     }
@@ -143,7 +143,8 @@ impl<'a> Generator<'a> {
             }
             "neighbor" => {
                 let all = pd.regions().map(|info| &info.region);
-                let next = all.filter(|other| focus.clone().any(|region| region.is_next_to(other)));
+                let next =
+                    all.filter(|other| focus.clone().any(|region| region.is_adjacent_to(other)));
                 texts(next.map(|region| region.id))
             }
             _ => panic!("no rule {kind}"),

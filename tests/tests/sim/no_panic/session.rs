@@ -4,22 +4,22 @@ use std::fmt;
 
 use diagnosis::simulated::Advisor;
 use figure::drawing::{self, Drawing, svg_file};
-use scenario::{Request, Run, Target, parse};
-use sim::health::Scope;
+use scenario::{ClusterTarget, Request, Run, parse};
+use sim::health::HealthScope;
 use sim::prng::Prng;
 use sim::{Cluster, EventId, Millis, Release};
 use tool_output::log::FoldedLog;
-use tool_output::{Answer, Status};
+use tool_output::{Answer, AnswerStatus};
 use view::control::actions;
-use view::export::summary::WorldSummary;
+use view::export::summary::ClusterSummary;
 use view::export::{itf::itf, mermaid::mermaid, shiviz::shiviz};
-use view::inspect::beliefs;
-use view::inspect::{Focus, Tab, inspect};
-use view::picture::{self, Detail, Side, Size, Traffic, heat};
-use view::scene::{Distance, Scene};
-use view::state::replicas::Replicas;
+use view::inspect::members_by_source;
+use view::inspect::{InspectorFocus, Tab, inspect};
+use view::picture::{self, PanelInput, RaftDetail, Size, Traffic, heat};
+use view::scene::{Scene, ZoomLevel};
+use view::state::replicas::ReplicasByTable;
 use view::why::{self, Question};
-use view::words::narration::{Names, describe};
+use view::words::narration::{TableNames, describe};
 use view::{ClusterView, EntityRef, Lang, Projector};
 
 /// The beginning of a session. It prints as the head of a scenario file.
@@ -47,7 +47,7 @@ pub(super) struct Session {
 impl Session {
     pub(super) fn new(start: &Start) -> Session {
         let scenario = tests::script::cluster_of("session", &start.cluster);
-        let run = Run::of_releases(scenario, &[start.release], Some(start.seed));
+        let run = Run::from_releases(scenario, &[start.release], Some(start.seed));
         Session {
             run: run.expect("the reader has checked the cluster"),
             lang: Prng::new(start.seed).one_of(&Lang::ALL),
@@ -58,7 +58,7 @@ impl Session {
     }
 
     pub(super) fn cluster(&self) -> &Cluster {
-        &self.run.worlds()[0].cluster
+        &self.run.clusters()[0].cluster
     }
 
     /// Returns whether the line was accepted. Lines with `#` stand for clicks in the lab.
@@ -69,8 +69,12 @@ impl Session {
             ["#", "advise"] => self.advise(),
             ["#", "release", name] => {
                 let release = Release::from_name(name);
-                let knobs = release.expect("it is drawn from the list").knobs();
-                self.run.perform(scenario::RunInput::SetKnobs { world: 0, release, knobs });
+                let behaviors = release.expect("it is drawn from the list").behaviors();
+                self.run.perform(scenario::RunInput::SetBehaviors {
+                    cluster_index: 0,
+                    release,
+                    behaviors,
+                });
             }
             _ => return parse(line).is_ok_and(|request| self.issue(request)),
         }
@@ -80,64 +84,78 @@ impl Session {
     fn issue(&mut self, request: Request) -> bool {
         // A run is saved as the text of its commands.
         assert_eq!(parse(&request.to_string()).as_ref(), Ok(&request));
-        self.run.issue(request.clone(), Target::All);
+        self.run.issue(request.clone(), ClusterTarget::All);
         self.run.finish_script();
         let (cluster, issued) = (self.cluster(), self.run.issued().last().expect("it was issued"));
         let outcome = issued.outcomes[0].as_ref();
-        match outcome.and_then(|outcome| Answer::of(cluster, &request, outcome, self.lang)) {
-            Some(Answer { text, status: Status::Refused(refusal) }) => {
+        match outcome
+            .and_then(|outcome| Answer::from_outcome(cluster, &request, outcome, self.lang))
+        {
+            Some(Answer { text, status: AnswerStatus::Refused(refusal) }) => {
                 assert!(!text.is_empty());
                 self.explain(why::refused::question(&refusal, cluster.events()));
                 false
             }
-            Some(Answer { status, .. }) => status == Status::Done,
+            Some(Answer { status, .. }) => status == AnswerStatus::Done,
             None => true,
         }
     }
 
     fn explain(&self, question: Option<Question>) {
         let Some(question) = question else { return };
-        why::broken(question, self.cluster());
+        why::broken_scope(question, self.cluster());
         if let Some(event) = question.answer(self.cluster().events()) {
             self.trace(event);
         }
     }
 
     fn trace(&self, event: EventId) {
-        let (cluster, names) = (self.cluster(), Names::of_cluster(self.cluster()));
-        why::Path::to(cluster.events(), event, &cluster.knobs(), &names, self.lang);
+        let (cluster, names) = (self.cluster(), TableNames::from_cluster(self.cluster()));
+        why::CausePath::new(cluster.events(), event, &cluster.behaviors(), &names, self.lang);
     }
 
     fn project(&mut self) -> ClusterView {
-        self.projector.project(&self.run.worlds()[0].cluster)
+        self.projector.project(&self.run.clusters()[0].cluster)
     }
 
     fn look(&mut self) {
         let view = self.project();
-        let (cluster, lang, matrix) = (&self.run.worlds()[0].cluster, self.lang, &view.matrix);
-        let (events, names) = (cluster.events(), Names::of_cluster(cluster));
+        let (cluster, lang, matrix) = (&self.run.clusters()[0].cluster, self.lang, &view.matrix);
+        let (events, names) = (cluster.events(), TableNames::from_cluster(cluster));
         for event in &events[self.described..] {
             describe(event, &names, lang);
-            tool_output::log::lines(event, &cluster.knobs());
+            tool_output::log::lines(event, &cluster.behaviors());
         }
         self.described = events.len();
-        self.log.read(events, &cluster.knobs());
-        self.log.newest(events.len(), 20, |_| true);
+        self.log.read(events, &cluster.behaviors());
+        self.log.newest_entries(events.len(), 20, |_| true);
 
-        let verdict = &view::guide::Verdict::of(&view);
-        let narrated =
-            view::guide::Narrated { view: &view, verdict, events, release: "it", shown: None };
-        view::guide::Narration::of(&[narrated], None, lang);
-        view::guide::Bar::of(&[&view], view::guide::Allowed::ALL);
-        let cures = [view::guide::Cures::of(cluster, &view)];
-        view::guide::Suggestion::of(&[&view], &cures, view::guide::Allowed::ALL, true, &[], lang);
-        Replicas::of(&view);
+        let verdict = &view::guide::Verdict::from_view(&view);
+        let narrated = view::guide::NarratedCluster {
+            view: &view,
+            verdict,
+            events,
+            release: "it",
+            open_region: None,
+        };
+        view::guide::Narration::new(&[narrated], None, lang);
+        view::guide::ActionBar::new(&[&view], view::guide::AllowedActions::ALL);
+        let cures = [view::guide::CureCache::from_cluster(cluster, &view)];
+        view::guide::Suggestion::new(
+            &[&view],
+            &cures,
+            view::guide::AllowedActions::ALL,
+            true,
+            &[],
+            lang,
+        );
+        ReplicasByTable::from_view(&view);
         heat::cells(&matrix.rows, &Default::default());
         for row in matrix.rows.iter() {
-            beliefs::beliefs(matrix, row, lang);
+            members_by_source::members_by_source(matrix, row, lang);
         }
-        for form in view::control::build::FORMS {
-            drop(form.request(&form.values(&view), &view));
+        for form in view::control::forms::FORMS {
+            drop(form.request(&form.initial_values(&view), &view));
         }
         self.select(&view);
     }
@@ -147,22 +165,22 @@ impl Session {
         let (cluster, lang) = (self.cluster(), self.lang);
         let nth = self.run.seed() as usize % 60;
         let tables: Vec<_> = cluster.tidb().tables().map(|table| table.id).collect();
-        let focus = Focus {
+        let focus = InspectorFocus {
             region: view.matrix.rows.iter().cycle().nth(nth).map(|row| row.region),
-            store: view.matrix.lanes.iter().cycle().nth(nth).map(|lane| lane.store),
+            store: view.matrix.stores.iter().cycle().nth(nth).map(|lane| lane.id),
             table: tables.into_iter().cycle().nth(nth),
         };
         let distance = match focus.region {
-            Some(region) if nth.is_multiple_of(2) => Distance::Region(region),
-            Some(_) | None => Distance::Cluster,
+            Some(region) if nth.is_multiple_of(2) => ZoomLevel::Region(region),
+            Some(_) | None => ZoomLevel::Cluster,
         };
-        let scene = Scene::following(&[view], distance);
+        let scene = Scene::for_free_play(&[view], distance);
         let size = Size::new(20 * nth as u32, 100 * (nth as u32 % 7));
-        let detail = &Detail::of(cluster, view, &scene);
-        let side = Side { cluster: 0, view, detail, heading: None };
-        let picture = picture::compose(&[side], &scene, &picture::Focus::default(), size);
+        let detail = &RaftDetail::from_cluster(cluster, view, &scene);
+        let side = PanelInput { cluster: 0, view, detail, heading: None };
+        let picture = picture::compose(&[side], &scene, &picture::PictureFocus::default(), size);
         Traffic::default().advance(cluster, 16.0, &picture.panels[0], scene.layers);
-        svg_file("session", "", &Drawing::of(&picture, lang));
+        svg_file("session", "", &Drawing::from_picture(&picture, lang));
         for entity in [
             None,
             Some(EntityRef::Pd),
@@ -180,18 +198,18 @@ impl Session {
 
     fn export(&mut self) {
         let view = self.project();
-        let (cluster, names) = (self.cluster(), Names::of_cluster(self.cluster()));
+        let (cluster, names) = (self.cluster(), TableNames::from_cluster(self.cluster()));
         drawing::export(&view, "session", self.lang);
         itf("session", [&view].into_iter());
         mermaid(cluster.events(), Millis::ZERO, cluster.now(), &names, self.lang);
         shiviz(cluster.events(), cluster.now(), &names);
-        WorldSummary::of(cluster, None);
+        ClusterSummary::new(cluster, None);
     }
 
     /// Begins the search for advice, which plays the whole session again.
     fn advise(&self) {
         if let Some(table) = self.cluster().tidb().tables().next() {
-            Advisor::new(self.cluster(), Scope::Table(table.id)).work(100_000);
+            Advisor::new(self.cluster(), HealthScope::Table(table.id)).work(100_000);
         }
     }
 }

@@ -1,25 +1,25 @@
 //! Command cards: cheat sheets with a lesson's real commands and their meanings. Each lesson ends
 //! with its card, and one printable page has all of them.
 
-use course::Card;
+use course::CommandCard;
 use yew::{Html, html};
 
-use super::{all_lessons, has_site};
-use crate::components::with_code;
+use super::{all_lessons_link, can_link_to_site};
+use crate::components::with_inline_code;
 use crate::effects::screen;
 use crate::model::Model;
 
 /// The open lesson's card. In a course, it links to the page with all cards.
-pub(in crate::components) fn own_card(model: &Model) -> Html {
+pub(in crate::components) fn lesson_card(model: &Model) -> Html {
     let lang = model.lang;
-    let card = Card::of(model.run().scenario());
-    let is_in_course = model.classroom.sitting().is_some_and(|lesson| lesson.key.is_some());
+    let card = CommandCard::from_lesson(model.run().scenario());
+    let is_in_course = model.classroom.lesson().is_some_and(|lesson| lesson.progress_key.is_some());
     html! {
         if !card.commands.is_empty() {
             <section class="command-card" data-testid="command-card">
                 <h2>{ lang.text("cards-own") }</h2>
-                { commands(model, &card) }
-                if is_in_course && has_site(model) {
+                { command_list(model, &card) }
+                if is_in_course && can_link_to_site(model) {
                     <a class="screen-link" href={model.classroom.cards_href()}>
                         { lang.text("cards-all") }
                     </a>
@@ -30,7 +30,7 @@ pub(in crate::components) fn own_card(model: &Model) -> Html {
 }
 
 /// The printable page with all cards that have commands, each numbered like its lesson.
-pub(super) fn page(model: &Model, cards: &[Card]) -> Html {
+pub(super) fn cards_page(model: &Model, cards: &[CommandCard]) -> Html {
     let lang = model.lang;
     let numbered = (1..).zip(cards).filter(|(_, card)| !card.commands.is_empty());
     html! {
@@ -41,13 +41,13 @@ pub(super) fn page(model: &Model, cards: &[Card]) -> Html {
                 <button type="button" class="primary" onclick={|_| screen::print()}>
                     { lang.text("cards-print") }
                 </button>
-                { all_lessons(model) }
+                { all_lessons_link(model) }
             </div>
             <div class="card-list">
                 { for numbered.map(|(number, card): (usize, _)| html! {
                     <section class="command-card" data-testid="command-card">
-                        <h2>{ number }{ ". " }{ with_code(card.title.get(lang)) }</h2>
-                        { commands(model, card) }
+                        <h2>{ number }{ ". " }{ with_inline_code(card.title.get(lang)) }</h2>
+                        { command_list(model, card) }
                     </section>
                 }) }
             </div>
@@ -55,12 +55,12 @@ pub(super) fn page(model: &Model, cards: &[Card]) -> Html {
     }
 }
 
-fn commands(model: &Model, card: &Card) -> Html {
+fn command_list(model: &Model, card: &CommandCard) -> Html {
     html! {
         <dl>{ for card.commands.iter().map(|(line, meaning)| html! {
             <div>
                 <dt><code>{ line }</code></dt>
-                <dd>{ with_code(meaning.get(model.lang)) }</dd>
+                <dd>{ with_inline_code(meaning.get(model.lang)) }</dd>
             </div>
         }) }</dl>
     }

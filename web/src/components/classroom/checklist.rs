@@ -2,24 +2,24 @@
 
 use yew::{Callback, Html, html};
 
-use crate::components::{sends, with_code};
-use crate::model::classroom::checklist::{CHECKLIST, Checklist, ITEMS};
+use crate::components::{send_on_event, with_inline_code};
+use crate::model::classroom::checklist::{CHECKLIST_ID, Checklist, ITEM_KEYS};
 use crate::model::classroom::lesson::LessonMsg;
 use crate::model::{Model, Msg};
 
 /// The items to tick. If a command was held back and all are ticked, says that it can be repeated.
 pub(super) fn checklist(model: &Model, checklist: Checklist, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let is_released = checklist.is_asked && !checklist.ticked.contains(&false);
+    let is_released = checklist.has_held_back && !checklist.ticked.contains(&false);
     html! {
-        <fieldset id={CHECKLIST} class="checklist" tabindex="-1" data-testid="checklist">
+        <fieldset id={CHECKLIST_ID} class="checklist" tabindex="-1" data-testid="checklist">
             <legend>{ lang.text("checklist-title") }</legend>
-            { for ITEMS.into_iter().enumerate().map(|(item, key)| html! {
+            { for ITEM_KEYS.into_iter().enumerate().map(|(item, key)| html! {
                 <label class="tick-box">
                     <input type="checkbox" checked={checklist.ticked[item]}
                         data-testid={format!("tick-{item}")}
-                        onchange={sends(send, LessonMsg::Tick(item).into())} />
-                    <span>{ with_code(lang.text(key)) }</span>
+                        onchange={send_on_event(send, LessonMsg::ToggleChecklistItem(item).into())} />
+                    <span>{ with_inline_code(lang.text(key)) }</span>
                 </label>
             }) }
             <p role="status">{ if is_released { lang.text("checklist-done") } else { "" } }</p>

@@ -1,23 +1,23 @@
 //! The debrief after an on-call drill: the verdict with its reasons, a review of each of the
 //! learner's commands, and the known solutions.
 
-use course::drill::{Mark, Number, Review, Reviewed};
-use course::{Debrief, Score};
-use view::words::clock::minutes;
+use course::drill::{CommandRating, DrillKey, DrillReview, ReviewedCommand};
+use course::{Debrief, RepairScore};
+use view::words::clock::format_minutes;
 use yew::{Callback, Html, classes, html};
 
-use super::has_site;
-use crate::components::exercise::hand_in;
-use crate::components::{sends, with_code};
+use super::can_link_to_site;
+use crate::components::exercise::hand_in_controls;
+use crate::components::{send_on_event, with_inline_code};
 use crate::model::classroom::drill::DrillMsg;
 use crate::model::{Model, Msg};
 
 /// The whole debrief of the drill `key`, ending with "Hand in" and a link to the next drill.
 pub(super) fn debrief(
     model: &Model,
-    key: Number,
+    key: DrillKey,
     debrief: &Debrief,
-    review: &Review,
+    review: &DrillReview,
     send: &Callback<Msg>,
 ) -> Html {
     let lang = model.lang;
@@ -32,13 +32,15 @@ pub(super) fn debrief(
     let line = |is_good: bool, text: &str| {
         html! {
             <p class={classes!("answered", is_good.then_some("met"))}>
-                <b aria-hidden="true">{ if is_good { "✓" } else { "✗" } }</b>{ with_code(text) }
+                <b aria-hidden="true">{ if is_good { "✓" } else { "✗" } }</b>{ with_inline_code(text) }
             </p>
         }
     };
     // Naming the cause and repairing it are judged separately. Each shows its flaw, or praise.
-    let findings =
-        [(&debrief.flaw_of_cause, "oncall-named"), (&debrief.flaw_of_repair, "oncall-repaired")];
+    let findings = [
+        (&debrief.diagnosis_failure, "oncall-named"),
+        (&debrief.repair_failure, "oncall-repaired"),
+    ];
     html! {
         <>
             <p class={classes!("alarm", class)} data-testid="debrief">{ lang.text(verdict) }</p>
@@ -55,24 +57,24 @@ pub(super) fn debrief(
                 <h2>{ lang.text("oncall-yours") }</h2>
                 <ol class="reviewed" data-testid="reviewed">
                     { for review.commands().iter().map(|command| {
-                        reviewed(model, command, debrief, review.is_done(), send)
+                        reviewed_command(model, command, debrief, review.is_done(), send)
                     }) }
                 </ol>
             }
-            <h2>{ with_code(debrief.cause.get(lang)) }</h2>
-            <p>{ with_code(debrief.explanation.get(lang)) }</p>
-            { scores(model, debrief) }
+            <h2>{ with_inline_code(debrief.cause.get(lang)) }</h2>
+            <p>{ with_inline_code(debrief.explanation.get(lang)) }</p>
+            { score_table(model, debrief) }
             { for debrief.solutions.iter().enumerate().map(|(index, (text, lines))| html! {
                 <>
                     <h2>{ lang.text(if index == 0 { "oncall-known" } else { "oncall-other" }) }</h2>
-                    <p>{ with_code(text.get(lang)) }</p>
+                    <p>{ with_inline_code(text.get(lang)) }</p>
                     <pre>{ lines.join("\n") }</pre>
                 </>
             }) }
-            { hand_in(model, send) }
-            if has_site(model) {
+            { hand_in_controls(model, send) }
+            if can_link_to_site(model) {
                 <div class="in-sight">
-                    <a class="go-on" href={key.next(model.classroom.memory.seed).query()}>
+                    <a class="go-on" href={key.next(model.classroom.stored.drill_seed).to_query()}>
                         { lang.text("oncall-next") }
                     </a>
                 </div>
@@ -83,48 +85,48 @@ pub(super) fn debrief(
 
 /// A command of the learner's with its rating and harms, and a button that replays the run from
 /// there. `is_review_done` is false while commands are still being rated.
-fn reviewed(
+fn reviewed_command(
     model: &Model,
-    command: &Reviewed,
+    command: &ReviewedCommand,
     debrief: &Debrief,
     is_review_done: bool,
     send: &Callback<Msg>,
 ) -> Html {
     let lang = model.lang;
-    let (class, rating_key) = match command.mark {
-        Mark::Useful => ("met", "oncall-useful"),
-        Mark::Needless => ("mute", "oncall-needless"),
-        Mark::Harmful => ("bad", "oncall-harmful"),
-        Mark::Refused => ("mute", "oncall-refused"),
-        Mark::Unknown if is_review_done => ("mute", "class-not-checked"),
-        Mark::Unknown => ("mute", "editor-checking"),
+    let (class, rating_key) = match command.rating {
+        CommandRating::Useful => ("met", "oncall-useful"),
+        CommandRating::Needless => ("mute", "oncall-needless"),
+        CommandRating::Harmful => ("bad", "oncall-harmful"),
+        CommandRating::Refused => ("mute", "oncall-refused"),
+        CommandRating::Unknown if is_review_done => ("mute", "class-not-checked"),
+        CommandRating::Unknown => ("mute", "editor-checking"),
     };
     // The verdict above already names the first harm.
-    let harms = command.harms.iter().filter(|harm| debrief.flaw_of_repair.as_ref() != Some(harm));
+    let harms = command.harms.iter().filter(|harm| debrief.repair_failure.as_ref() != Some(harm));
     html! {
         <li>
             <strong {class}>{ lang.text(rating_key) }</strong>
             <button type="button" class="screen-link"
-                onclick={sends(send, DrillMsg::Replay(command.at).into())}>
-                { text::text!(lang, "oncall-replay", time = minutes(command.at.0)) }
+                onclick={send_on_event(send, DrillMsg::Replay(command.at).into())}>
+                { text::text!(lang, "oncall-replay", time = format_minutes(command.at.0)) }
             </button>
             <code>{ &command.command }</code>
-            if command.mark == Mark::Needless {
+            if command.rating == CommandRating::Needless {
                 <p class="mute">{ lang.text("oncall-needless-why") }</p>
             }
-            { for harms.map(|harm| html! { <p>{ with_code(harm.get(lang)) }</p> }) }
+            { for harms.map(|harm| html! { <p>{ with_inline_code(harm.get(lang)) }</p> }) }
         </li>
     }
 }
 
 /// The learner's downtime, lost writes, commands and time, beside those of the known solution.
-fn scores(model: &Model, debrief: &Debrief) -> Html {
+fn score_table(model: &Model, debrief: &Debrief) -> Html {
     let lang = model.lang;
-    let row = |key: &'static str, cell: &dyn Fn(&Score) -> String| {
+    let row = |key: &'static str, cell: &dyn Fn(&RepairScore) -> String| {
         html! {
             <tr>
                 <th scope="row">{ lang.text(key) }</th>
-                <td>{ cell(&debrief.own) }</td><td>{ cell(&debrief.known) }</td>
+                <td>{ cell(&debrief.learner_score) }</td><td>{ cell(&debrief.solution_score) }</td>
             </tr>
         }
     };
@@ -138,10 +140,10 @@ fn scores(model: &Model, debrief: &Debrief) -> Html {
                 </tr>
             </thead>
             <tbody>
-                { row("oncall-downtime", &|score| minutes(score.downtime_ms)) }
+                { row("oncall-downtime", &|score| format_minutes(score.downtime_ms)) }
                 { row("oncall-lost", &|score| score.lost_writes.to_string()) }
-                { row("oncall-commands", &|score| score.commands.to_string()) }
-                { row("oncall-time", &|score| minutes(score.elapsed_ms)) }
+                { row("oncall-commands", &|score| score.command_count.to_string()) }
+                { row("oncall-time", &|score| format_minutes(score.elapsed_ms)) }
             </tbody>
         </table>
     }

@@ -5,20 +5,20 @@ use scenario::Attempt;
 use yew::{Callback, Html, classes, html};
 
 use super::debrief::debrief;
-use super::progress::learner;
-use super::{all_lessons, earlier_run, glossary, problem, select};
-use crate::components::exercise::{hint_button, hints};
-use crate::components::instruments::console;
+use super::progress::learner_line;
+use super::{all_lessons_link, dropdown, earlier_run_notice, glossary_button, problems};
+use crate::components::exercise::{hint_button, hint_list};
+use crate::components::inspectors::log_panel;
+use crate::components::instruments::console_panel;
 use crate::components::monitoring::monitoring;
-use crate::components::side::log_panel;
 use crate::components::time_bar::clock_bar;
-use crate::components::{sends, when, with_code};
-use crate::model::classroom::drill::{DrillMsg, OnCall, Opening, PARTITION};
-use crate::model::classroom::lesson::STAGE;
+use crate::components::{send_if_some, send_on_event, with_inline_code};
+use crate::model::classroom::drill::{DrillMsg, DrillState, DrillSymptoms, PARTITION_CAUSE};
+use crate::model::classroom::lesson::STAGE_ID;
 use crate::model::{Model, Msg};
 
 /// The drill's panel: the ticket with the controls of the attempt, or afterwards the debrief.
-pub(super) fn panel(model: &Model, state: &OnCall, send: &Callback<Msg>) -> Html {
+pub(super) fn drill_panel(model: &Model, state: &DrillState, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let Some(exercise) = &state.drill.scenario.exercise else { return Html::default() };
     let is_attempted = state.debrief.is_some() || model.run().is_repair_begun();
@@ -26,42 +26,42 @@ pub(super) fn panel(model: &Model, state: &OnCall, send: &Callback<Msg>) -> Html
     let restart_key = if is_attempted { "oncall-restart-counts" } else { "oncall-restart" };
     html! {
         <aside class="lesson drill" aria-labelledby="course-title" data-testid="lesson">
-            <p class="kicker">{ state.drill.number.name(lang) }</p>
-            <h1 id="course-title" tabindex="-1">{ with_code(exercise.title.get(lang)) }</h1>
-            { problem(model, send) }
-            { earlier_run(model) }
-            <div id={STAGE} class="stage" tabindex="-1">
+            <p class="kicker">{ state.drill.key.name(lang) }</p>
+            <h1 id="course-title" tabindex="-1">{ with_inline_code(exercise.title.get(lang)) }</h1>
+            { problems(model, send) }
+            { earlier_run_notice(model) }
+            <div id={STAGE_ID} class="stage" tabindex="-1">
                 if let Some((result, review)) = &state.debrief {
-                    { debrief(model, state.drill.number, result, review, send) }
+                    { debrief(model, state.drill.key, result, review, send) }
                 } else {
-                    { opening(model, &state.opening) }
-                    <p>{ with_code(exercise.text.get(lang)) }</p>
-                    <p>{ with_code(lang.text("oncall-means")) }</p>
-                    { work(model, state, send) }
+                    { symptoms(model, &state.symptoms) }
+                    <p>{ with_inline_code(exercise.text.get(lang)) }</p>
+                    <p>{ with_inline_code(lang.text("oncall-means")) }</p>
+                    { attempt_controls(model, state, send) }
                 }
             </div>
             <footer>
-                { learner(model, send) }
+                { learner_line(model, send) }
                 <button type="button" class="screen-link" data-testid="restart-drill"
-                    onclick={sends(send, DrillMsg::Restart.into())}>
+                    onclick={send_on_event(send, DrillMsg::Restart.into())}>
                     { lang.text(restart_key) }
                 </button>
-                { glossary(model) }
-                { all_lessons(model) }
+                { glossary_button(model) }
+                { all_lessons_link(model) }
             </footer>
         </aside>
     }
 }
 
 /// The symptoms in the ticket: the most severe alert with the number of others, and a pasted query.
-fn opening(model: &Model, Opening { alerts, pasted }: &Opening) -> Html {
+fn symptoms(model: &Model, DrillSymptoms { alerts, ticket_query: pasted }: &DrillSymptoms) -> Html {
     html! {
         <div class="opening" data-testid="opening">
             if let Some(most_severe) = alerts.first() {
                 <p>
                     <strong>{ model.lang.text("oncall-alert") }</strong>{ " " }
                     <code>{ *most_severe }</code>
-                    if 1 < alerts.len() { { format!(" +{}", alerts.len() - 1) } }
+                    if alerts.len() > 1 { { format!(" +{}", alerts.len() - 1) } }
                 </p>
             }
             if let Some((query, answer)) = pasted {
@@ -73,7 +73,7 @@ fn opening(model: &Model, Opening { alerts, pasted }: &Opening) -> Html {
 
 /// The state of the learner's attempt and what to do next, with the hints, the choice of the cause,
 /// and the button that finishes the drill or gives up.
-fn work(model: &Model, state: &OnCall, send: &Callback<Msg>) -> Html {
+fn attempt_controls(model: &Model, state: &DrillState, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let run = model.run();
     let Some(attempt) = model.attempt() else {
@@ -83,14 +83,14 @@ fn work(model: &Model, state: &OnCall, send: &Callback<Msg>) -> Html {
     let is_solved = attempt.is_solved();
     let (class, alarm_key) = alarm_class_and_key(&attempt);
     let has_failed_repair = !is_solved && !attempt.is_met() && run.is_repair_begun();
-    let reason = if has_failed_repair { course::flaw_of_repair(run) } else { None };
+    let reason = if has_failed_repair { course::repair_failure(run) } else { None };
 
     let has_named_cause = run.named_cause().is_some();
     let is_over = attempt.is_lost() || (is_solved && has_named_cause);
     let next_key = match (is_over, has_named_cause) {
         (true, _) => "oncall-next-debrief",
         (false, true) if attempt.is_met() => "oncall-next-wait",
-        (false, true) if run.named_cause() == Some(PARTITION) => "oncall-no-heal",
+        (false, true) if run.named_cause() == Some(PARTITION_CAUSE) => "oncall-no-heal",
         (false, true) => "oncall-next-repair",
         (false, false) => "oncall-next-name",
     };
@@ -99,25 +99,25 @@ fn work(model: &Model, state: &OnCall, send: &Callback<Msg>) -> Html {
             <div class="turn">
                 <details class="to-try">
                     <summary>{ lang.text("oncall-how-title") }</summary>
-                    <p>{ with_code(lang.text("oncall-how")) }</p>
+                    <p>{ with_inline_code(lang.text("oncall-how")) }</p>
                 </details>
             </div>
             <div class="in-sight">
-                <div class="turn">{ hints(model, &attempt) }</div>
+                <div class="turn">{ hint_list(model, &attempt) }</div>
                 <div role="status">
                     <p class={classes!("alarm", class)} data-testid="alarm">
                         { lang.text(alarm_key) }
                     </p>
                     if let Some(reason) = reason {
-                        <p class="reason">{ with_code(reason.get(lang)) }</p>
+                        <p class="reason">{ with_inline_code(reason.get(lang)) }</p>
                     }
-                    <p class="what-next">{ with_code(lang.text(next_key)) }</p>
+                    <p class="what-next">{ with_inline_code(lang.text(next_key)) }</p>
                 </div>
-                { causes(model, &state.causes, |id| DrillMsg::Name(id).into(), send) }
+                { cause_picker(model, &state.causes, |id| DrillMsg::NameCause(id).into(), send) }
                 <div class="button-row">
                     { hint_button(model, &attempt, send) }
                     <button type="button" class={classes!(is_over.then_some("primary"))}
-                        data-testid="finish-drill" onclick={sends(send, DrillMsg::Finish.into())}>
+                        data-testid="finish-drill" onclick={send_on_event(send, DrillMsg::Finish.into())}>
                         { lang.text(if is_over { "oncall-finish" } else { "oncall-give-up" }) }
                     </button>
                 </div>
@@ -128,7 +128,7 @@ fn work(model: &Model, state: &OnCall, send: &Callback<Msg>) -> Html {
 
 /// The CSS class and the text key of the line that says whether the incident is resolved.
 fn alarm_class_and_key(attempt: &Attempt) -> (&'static str, &'static str) {
-    let are_goals_reached = !attempt.met.contains(&false);
+    let are_goals_reached = !attempt.goals_met.contains(&false);
     if attempt.is_solved() {
         ("met", "oncall-resolved")
     } else if attempt.is_met() {
@@ -142,7 +142,7 @@ fn alarm_class_and_key(attempt: &Attempt) -> (&'static str, &'static str) {
 
 /// The dropdown in which the learner names the cause. `to_msg` makes the message for a cause's ID.
 /// The choice is final once the learner has changed the cluster.
-pub(super) fn causes(
+pub(super) fn cause_picker(
     model: &Model,
     causes: &[(&'static str, scenario::Text)],
     to_msg: fn(&'static str) -> Msg,
@@ -156,10 +156,10 @@ pub(super) fn causes(
     // Until a cause is named, the label is the first option.
     let mut choices = if named.is_none() { vec![(None, label.to_owned())] } else { Vec::new() };
     choices.extend(causes.iter().map(|(id, title)| (Some(*id), title.get(lang).into())));
-    let choose = when(send, move |id: Option<&'static str>| id.map(to_msg));
+    let choose = send_if_some(send, move |id: Option<&'static str>| id.map(to_msg));
     html! {
         <fieldset disabled={run.is_repair_begun()}>
-            { select("cause", label, choices, &named, choose) }
+            { dropdown("cause", label, choices, &named, choose) }
         </fieldset>
     }
 }
@@ -169,11 +169,11 @@ pub(in crate::components) fn terminal(model: &Model, send: &Callback<Msg>) -> Ht
     html! {
         <main class="terminal" data-testid="terminal">
             <h2 class="unseen">{ model.lang.text("instruments") }</h2>
-            if !model.runs.shown.is_replaying() {
+            if !model.runs.current.is_replaying() {
                 { monitoring(model) }
                 { log_panel(model, send) }
             }
-            <div class="terminal-console">{ console(model, send) }</div>
+            <div class="terminal-console">{ console_panel(model, send) }</div>
             { clock_bar(model, send) }
         </main>
     }

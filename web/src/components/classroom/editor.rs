@@ -4,15 +4,17 @@
 use text::{Lang, text};
 use yew::{Callback, Event, Html, InputEvent, classes, html};
 
-use super::editor_form::form;
-use super::{all_lessons, file_button, link_field, shelf};
-use crate::components::sends;
+use super::editor_form::draft_form;
+use super::{all_lessons_link, file_button, link_field, own_lessons};
+use crate::components::send_on_event;
 use crate::effects::{self, share as files};
-use crate::model::classroom::editor::{Checked, Editor, EditorMsg, Parsed, Source};
+use crate::model::classroom::editor::{
+    CheckState, EditorMsg, LessonEditor, LessonSource, ParsedLesson,
+};
 use crate::model::{ClassroomMsg, Model, Msg};
 
 /// The editor's page: the toolbar, the form or the text, the status with the outputs, and preview.
-pub(super) fn page(model: &Model, editor: &Editor, send: &Callback<Msg>) -> Html {
+pub(super) fn editor_page(model: &Model, editor: &LessonEditor, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let problems = editor.problems(lang);
     let shown_draft = if editor.shows_text { None } else { editor.draft.as_ref() };
@@ -21,25 +23,25 @@ pub(super) fn page(model: &Model, editor: &Editor, send: &Callback<Msg>) -> Html
         <main class="course-page editor">
             <div class="editor-head">
                 <h1 id="course-title" tabindex="-1">{ lang.text("editor-title") }</h1>
-                { tools(model, editor, send) }
+                { toolbar(model, editor, send) }
             </div>
             <div class="editor-body">
                 if let Some(draft) = shown_draft {
-                    { form(model, draft, &editor.offered, send) }
+                    { draft_form(model, draft, &editor.offered_goals, send) }
                 } else {
                     <p class="mute">{ lang.text(hint) }</p>
-                    { source(model, editor, &problems, send) }
+                    { source_field(model, editor, &problems, send) }
                 }
             </div>
             <div class="editor-foot">
-                { shelf::warnings(model, send) }
+                { own_lessons::warnings(model, send) }
                 <div class="editor-status" role="status" data-testid="editor-status">
-                    { status(model, editor, &problems, send) }
+                    { check_status(model, editor, &problems, send) }
                 </div>
                 if let Ok(parsed) = &editor.parsed {
-                    { results(model, editor, parsed, send) }
+                    { output_controls(model, editor, parsed, send) }
                 } else {
-                    <div class="button-row">{ save(model, send) }</div>
+                    <div class="button-row">{ save_button(model, send) }</div>
                 }
             </div>
             <iframe id="preview" title={lang.text("embedding-preview")}></iframe>
@@ -49,48 +51,48 @@ pub(super) fn page(model: &Model, editor: &Editor, send: &Callback<Msg>) -> Html
 
 /// The toolbar: which lesson is open, the switch between form and text, "New" and "Open". If the
 /// form no longer matches the text, the switch gives way to opening the form as a new lesson.
-fn tools(model: &Model, editor: &Editor, send: &Callback<Msg>) -> Html {
+fn toolbar(model: &Model, editor: &LessonEditor, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let view_button = |shows_text: bool, key: &'static str| {
         let is_on = shows_text == editor.shows_text;
         html! {
             <button type="button" class={classes!(is_on.then_some("on"))} data-testid={key}
                 aria-pressed={is_on.to_string()}
-                onclick={sends(send, EditorMsg::ShowText(shows_text).into())}>
+                onclick={send_on_event(send, EditorMsg::ShowText(shows_text).into())}>
                 { lang.text(key) }
             </button>
         }
     };
-    let on_file = send.reform(|(_, text)| EditorMsg::Open(Source::File(text)).into());
+    let on_file = send.reform(|(_, text)| EditorMsg::Open(LessonSource::File(text)).into());
     html! {
         <div class="button-row">
-            { lessons(model, send) }
-            if editor.form_fits {
+            { lesson_picker(model, send) }
+            if editor.form_matches_text {
                 <div class="segments">
                     { view_button(false, "editor-form") }
                     { view_button(true, "editor-text") }
                 </div>
             } else if editor.draft.is_some() {
                 <button type="button" data-testid="form-as-new"
-                    onclick={sends(send, EditorMsg::Open(Source::Form).into())}>
+                    onclick={send_on_event(send, EditorMsg::Open(LessonSource::Form).into())}>
                     { lang.text("editor-form-as-new") }
                 </button>
             }
             <button type="button" data-testid="new-lesson"
-                onclick={sends(send, EditorMsg::Open(Source::Example).into())}>
+                onclick={send_on_event(send, EditorMsg::Open(LessonSource::Example).into())}>
                 { lang.text("editor-new") }
             </button>
             { file_button(lang.text("editor-open"), "open-lesson", true, on_file) }
-            { all_lessons(model) }
+            { all_lessons_link(model) }
         </div>
     }
 }
 
 /// The dropdown of the author's stored lessons. A lesson that is not stored yet is listed first.
-fn lessons(model: &Model, send: &Callback<Msg>) -> Html {
+fn lesson_picker(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let own_lessons = &model.classroom.shelf;
-    let open_id = own_lessons.open.clone().unwrap_or_default();
+    let own_lessons = &model.classroom.own_lessons;
+    let open_id = own_lessons.open_id.clone().unwrap_or_default();
     let option = |id: &str, title: String| {
         let selected = id == open_id;
         html! {
@@ -107,8 +109,9 @@ fn lessons(model: &Model, send: &Callback<Msg>) -> Html {
     let lessons = own_lessons.items().iter().filter(|item| !item.is_course());
     options.extend(lessons.map(|item| option(&item.id, item.title(lang))));
 
-    let onchange = send
-        .reform(|event: Event| EditorMsg::Open(Source::Shelf(effects::value_of(&event))).into());
+    let onchange = send.reform(|event: Event| {
+        EditorMsg::Open(LessonSource::Stored(effects::target_value(&event))).into()
+    });
     html! {
         <select {onchange} aria-label={lang.text("editor-lessons")} data-testid="own-lessons">
             { for options }
@@ -118,13 +121,14 @@ fn lessons(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// The lesson's text. The field lies over an invisible copy, which numbers the lines and marks
 /// those in `problems` (pairs of a line number and a message).
-fn source(
+fn source_field(
     model: &Model,
-    editor: &Editor,
+    editor: &LessonEditor,
     problems: &[(usize, String)],
     send: &Callback<Msg>,
 ) -> Html {
-    let oninput = send.reform(|event: InputEvent| EditorMsg::Input(files::text_of(&event)).into());
+    let oninput =
+        send.reform(|event: InputEvent| EditorMsg::Input(files::textarea_value(&event)).into());
     let lines = editor.text.split('\n').zip(1..).map(|(line, number)| {
         let is_wrong = problems.iter().any(|(problem_line, _)| *problem_line == number);
         html! { <div class={classes!(is_wrong.then_some("bad"))}>{ line }</div> }
@@ -140,27 +144,27 @@ fn source(
 }
 
 /// The editor's error, each of `problems` as a button that goes to its line, and the check's state.
-fn status(
+fn check_status(
     model: &Model,
-    editor: &Editor,
+    editor: &LessonEditor,
     problems: &[(usize, String)],
     send: &Callback<Msg>,
 ) -> Html {
     let lang = model.lang;
     html! {
         <>
-            { for editor.problem.iter().map(|message| html! {
+            { for editor.error.iter().map(|message| html! {
                 <p class="problem">{ message.get(lang) }</p>
             }) }
             { for problems.iter().map(|(line, message)| html! {
                 <button type="button" class="problem" data-testid="line-problem"
-                    onclick={sends(send, EditorMsg::GoToLine(*line).into())}>
+                    onclick={send_on_event(send, EditorMsg::GoToLine(*line).into())}>
                     { text!(lang, "editor-at-line", line, why = message) }
                 </button>
             }) }
-            { match &editor.checked {
-                Checked::Running => html! { <p>{ lang.text("editor-checking") }</p> },
-                Checked::Found(findings) if findings.is_empty() => {
+            { match &editor.check_state {
+                CheckState::Running => html! { <p>{ lang.text("editor-checking") }</p> },
+                CheckState::Done(findings) if findings.is_empty() => {
                     html! { <p class="met">{ lang.text("editor-checked") }</p> }
                 }
                 _ => Html::default(),
@@ -169,10 +173,10 @@ fn status(
     }
 }
 
-fn save(model: &Model, send: &Callback<Msg>) -> Html {
+fn save_button(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <button type="button" data-testid="save-lesson"
-            onclick={sends(send, EditorMsg::SaveText.into())}>
+            onclick={send_on_event(send, EditorMsg::SaveText.into())}>
             { model.lang.text("editor-save") }
         </button>
     }
@@ -180,25 +184,30 @@ fn save(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// The buttons that check and save a valid lesson, and share it as a link, a single HTML file, an
 /// embed or a handout. All but the first two need the lesson's link.
-fn results(model: &Model, editor: &Editor, parsed: &Parsed, send: &Callback<Msg>) -> Html {
+fn output_controls(
+    model: &Model,
+    editor: &LessonEditor,
+    parsed: &ParsedLesson,
+    send: &Callback<Msg>,
+) -> Html {
     let lang = model.lang;
     let address = |link: &str| format!("{}#{link}", model.share.page);
     html! {
         <>
             <div class="button-row">
                 <button type="button" class="primary" data-testid="check-lesson"
-                    onclick={sends(send, EditorMsg::BeginCheck.into())}>
+                    onclick={send_on_event(send, EditorMsg::BeginCheck.into())}>
                     { lang.text("editor-check") }
                 </button>
-                { save(model, send) }
+                { save_button(model, send) }
                 if let Ok(link) = &parsed.link {
                     <button type="button" data-testid="copy-lesson-link"
-                        onclick={sends(send, ClassroomMsg::Copy(address(link)).into())}>
+                        onclick={send_on_event(send, ClassroomMsg::Copy(address(link)).into())}>
                         { lang.text("share-copy-link") }
                     </button>
                     <button type="button" data-testid="save-html"
                         aria-disabled={editor.is_packing.then_some("true")}
-                        onclick={sends(send, EditorMsg::SaveHtml.into())}>
+                        onclick={send_on_event(send, EditorMsg::SaveHtml.into())}>
                         { lang.text("editor-save-html") }
                     </button>
                     // The site's embed dialog reads these attributes.

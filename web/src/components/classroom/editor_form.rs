@@ -1,53 +1,53 @@
 //! The form that turns a run into a lesson. The author describes the run's steps, chooses the step
 //! at which the learner's task begins, and picks goals that hold at the end of the run.
 
-use course::author::{Draft, DraftStep};
-use scenario::Check;
+use course::author::{DraftStep, LessonDraft};
+use scenario::ConditionCheck;
 use scenario::story::InputMode;
 use sim::Release;
 use text::text;
 use view::words::phrases;
 use yew::{Callback, Event, Html, InputEvent, html};
 
-use crate::components::{sends, when};
+use crate::components::{send_if_some, send_on_event};
 use crate::effects;
-use crate::model::classroom::editor::{EditorMsg, Field};
+use crate::model::classroom::editor::{DraftField, EditorMsg};
 use crate::model::{Model, Msg};
 
 /// The whole form. The offered goals are those that the solution reaches (`new_goals`), and those
 /// that hold before it, too (`kept_goals`).
-pub(super) fn form(
+pub(super) fn draft_form(
     model: &Model,
-    draft: &Draft,
-    (new_goals, kept_goals): &(Vec<Check>, Vec<Check>),
+    draft: &LessonDraft,
+    (new_goals, kept_goals): &(Vec<ConditionCheck>, Vec<ConditionCheck>),
     send: &Callback<Msg>,
 ) -> Html {
     let lang = model.lang;
-    let goal_checkbox = |goal: &Check| {
+    let goal_checkbox = |goal: &ConditionCheck| {
         let line = goal.to_string();
-        let label = phrases::goal(&goal.condition, goal.holds, lang);
+        let label = phrases::describe_goal(&goal.condition, goal.holds, lang);
         let is_on = draft.goals.contains(&line);
         checkbox(label, line.clone(), is_on, EditorMsg::ToggleGoal(line), send)
     };
-    let is_typed = draft.input == InputMode::Commands;
+    let is_typed = draft.input_mode == InputMode::Commands;
     let other_input = if is_typed { InputMode::Clicks } else { InputMode::Commands };
 
     // The steps before the task are shown to the learner. The others become the task's solution.
     let steps = draft.kept_steps();
-    let (shown, solution) = steps.split_at(draft.task_from.min(steps.len()));
+    let (shown, solution) = steps.split_at(draft.solution_start.min(steps.len()));
     let solution: Vec<String> = solution.iter().map(|step| step.lines.join("\n")).collect();
     html! {
         <div class="draft">
-            { field(lang.text("editor-lesson-title"), Field::Title, &draft.title, send) }
-            { cluster(model, draft, send) }
-            { task_start_picker(model, &steps, draft.task_from, send) }
+            { text_field(lang.text("editor-lesson-title"), DraftField::Title, &draft.title, send) }
+            { cluster_fields(model, draft, send) }
+            { task_start_picker(model, &steps, draft.solution_start, send) }
             { for shown.iter().enumerate().map(|(index, draft_step)| {
-                step(model, index, draft_step, send)
+                step_fields(model, index, draft_step, send)
             }) }
             <fieldset>
                 <legend>{ lang.text("site-exercise") }</legend>
-                { field(lang.text("editor-task"), Field::Task, &draft.task, send) }
-                { field(lang.text("exercise-hint"), Field::Hint, &draft.hint, send) }
+                { text_field(lang.text("editor-task"), DraftField::Task, &draft.task, send) }
+                { text_field(lang.text("exercise-hint"), DraftField::Hint, &draft.hint, send) }
                 <p>{ lang.text("editor-solution") }</p>
                 <pre>{ solution.join("\n") }</pre>
             </fieldset>
@@ -75,9 +75,9 @@ fn task_start_picker(
     task_start: usize,
     send: &Callback<Msg>,
 ) -> Html {
-    let onchange = when(send, |event: Event| {
-        let index = effects::value_of(&event).parse().ok()?;
-        Some(EditorMsg::TaskFrom(index).into())
+    let onchange = send_if_some(send, |event: Event| {
+        let index = effects::target_value(&event).parse().ok()?;
+        Some(EditorMsg::SetTaskStart(index).into())
     });
     let option = |(index, step): (usize, &DraftStep)| {
         let selected = index == task_start;
@@ -98,10 +98,10 @@ fn task_start_picker(
 }
 
 /// The lesson's release, and a checkbox for each command of the playground's set-up.
-fn cluster(model: &Model, draft: &Draft, send: &Callback<Msg>) -> Html {
+fn cluster_fields(model: &Model, draft: &LessonDraft, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let onchange = when(send, |event: Event| {
-        let release = Release::from_name(&effects::value_of(&event))?;
+    let onchange = send_if_some(send, |event: Event| {
+        let release = Release::from_name(&effects::target_value(&event))?;
         Some(EditorMsg::SetRelease(release).into())
     });
     let option = |release: Release| {
@@ -119,10 +119,10 @@ fn cluster(model: &Model, draft: &Draft, send: &Callback<Msg>) -> Html {
                     { for Release::ALL.map(option) }
                 </select>
             </label>
-            if !draft.set_up.is_empty() {
+            if !draft.warm_up.is_empty() {
                 <fieldset data-testid="set-up">
                     <legend>{ lang.text("editor-set-up") }</legend>
-                    { for draft.set_up.iter().enumerate().map(|(index, command)| {
+                    { for draft.warm_up.iter().enumerate().map(|(index, command)| {
                         let toggle = EditorMsg::ToggleSetUp(index);
                         let line = &command.line;
                         checkbox(line.clone(), line.clone(), command.is_kept, toggle, send)
@@ -134,28 +134,29 @@ fn cluster(model: &Model, draft: &Draft, send: &Callback<Msg>) -> Html {
 }
 
 /// A step's commands, and the fields for its title and text.
-fn step(model: &Model, index: usize, step: &DraftStep, send: &Callback<Msg>) -> Html {
+fn step_fields(model: &Model, index: usize, step: &DraftStep, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     html! {
         <fieldset>
             <legend>{ text!(lang, "editor-step", number = index + 1) }</legend>
             <pre>{ step.lines.join("\n") }</pre>
-            { field(lang.text("editor-step-title"), Field::StepTitle(index), &step.title, send) }
-            { field(lang.text("editor-step-text"), Field::StepText(index), &step.text, send) }
+            { text_field(lang.text("editor-step-title"), DraftField::StepTitle(index), &step.title, send) }
+            { text_field(lang.text("editor-step-text"), DraftField::StepText(index), &step.text, send) }
         </fieldset>
     }
 }
 
 /// A labelled text input that edits one `field` of the draft.
-fn field(label: &'static str, field: Field, value: &str, send: &Callback<Msg>) -> Html {
+fn text_field(label: &'static str, field: DraftField, value: &str, send: &Callback<Msg>) -> Html {
     let id = match field {
-        Field::Title => "draft-title".to_owned(),
-        Field::StepTitle(step) => format!("draft-step-title-{step}"),
-        Field::StepText(step) => format!("draft-step-text-{step}"),
-        Field::Task => "draft-task".to_owned(),
-        Field::Hint => "draft-hint".to_owned(),
+        DraftField::Title => "draft-title".to_owned(),
+        DraftField::StepTitle(step) => format!("draft-step-title-{step}"),
+        DraftField::StepText(step) => format!("draft-step-text-{step}"),
+        DraftField::Task => "draft-task".to_owned(),
+        DraftField::Hint => "draft-hint".to_owned(),
     };
-    let to_msg = move |event: InputEvent| EditorMsg::Fill(field, effects::value_of(&event)).into();
+    let to_msg =
+        move |event: InputEvent| EditorMsg::SetField(field, effects::target_value(&event)).into();
     html! {
         <label class="field">
             { label }
@@ -174,7 +175,7 @@ fn checkbox(
 ) -> Html {
     html! {
         <label class="tick-box">
-            <input type="checkbox" {value} {checked} onchange={sends(send, msg.into())} />
+            <input type="checkbox" {value} {checked} onchange={send_on_event(send, msg.into())} />
             <span>{ label }</span>
         </label>
     }

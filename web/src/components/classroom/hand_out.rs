@@ -1,52 +1,52 @@
 //! The first half of the trainer's page. The trainer chooses a *handout* (a course, a lesson or a
 //! drill) and gets its link for the class, or assembles an own course from lessons.
 
-use course::drill::{FINAL, Number};
-use course::{Course, Entry, Handout};
+use course::drill::{DrillKey, FINAL_DRILLS};
+use course::{Course, Handout, OutlineEntry};
 use text::text;
 use yew::{Callback, Event, Html, InputEvent, html};
 
-use super::{file_button, link_field, select};
-use crate::components::{sends, when, with_code};
+use super::{dropdown, file_button, link_field};
+use crate::components::{send_if_some, send_on_event, with_inline_code};
 use crate::effects;
-use crate::model::classroom::trainer::{Choice, Trainer, TrainerMsg, newer_text};
+use crate::model::classroom::trainer::{HandoutChoice, TrainerMsg, TrainerPage, newer_text};
 use crate::model::{ClassroomMsg, Model, Msg};
 
 /// The choice of the handout, its link, and the controls that import one from a link or a file.
-pub(super) fn hand_out(model: &Model, trainer: &Trainer, send: &Callback<Msg>) -> Html {
+pub(super) fn hand_out_section(model: &Model, trainer: &TrainerPage, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let link = trainer.link(&model.share.page);
-    let chosen = trainer.chosen(&model.classroom.shelf);
-    let on_paste =
-        send.reform(|event: Event| TrainerMsg::Own(Ok(effects::value_of(&event))).into());
-    let on_file = send.reform(|(_, text)| TrainerMsg::Own(text).into());
+    let chosen = trainer.chosen(&model.classroom.own_lessons);
+    let on_paste = send
+        .reform(|event: Event| TrainerMsg::OpenHandout(Ok(effects::target_value(&event))).into());
+    let on_file = send.reform(|(_, text)| TrainerMsg::OpenHandout(text).into());
     html! {
         <section>
             <h2>{ lang.text("trainer-hand-out") }</h2>
             <p>{ lang.text("trainer-hand-out-hint") }</p>
             <div class="button-row">
-                { select("hand-out", lang.text("trainer-what"), handout_choices(model), &chosen,
+                { dropdown("hand-out", lang.text("trainer-what"), handout_choices(model), &chosen,
                     send.reform(|choice| TrainerMsg::Choose(choice).into())) }
                 <button type="button" data-testid="new-course"
-                    onclick={sends(send, TrainerMsg::NewCourse.into())}>
+                    onclick={send_on_event(send, TrainerMsg::NewCourse.into())}>
                     { lang.text("trainer-new-course") }
                 </button>
             </div>
             if let Some(own) = &trainer.own {
                 if let Handout::Course(course) = &own.handout {
-                    { order(model, trainer, course, &own.entries, send) }
+                    { course_editor(model, trainer, course, &own.entries, send) }
                 }
             }
             <div class="button-row">
                 if let Ok(link) = &link {
                     <button type="button" class="primary" data-testid="copy-class-link"
-                        onclick={sends(send, ClassroomMsg::Copy(link.clone()).into())}>
+                        onclick={send_on_event(send, ClassroomMsg::Copy(link.clone()).into())}>
                         { lang.text("share-copy-link") }
                     </button>
                 }
-                if let Choice::Own(id) = &chosen {
+                if let HandoutChoice::Own(id) = &chosen {
                     <button type="button" data-testid="save-handout"
-                        onclick={sends(send, ClassroomMsg::Download(id.clone()).into())}>
+                        onclick={send_on_event(send, ClassroomMsg::Download(id.clone()).into())}>
                         { lang.text("overview-save") }
                     </button>
                 }
@@ -63,7 +63,7 @@ pub(super) fn hand_out(model: &Model, trainer: &Trainer, send: &Callback<Msg>) -
                 { file_button(lang.text("editor-open"), "own-file", true, on_file) }
                 <a class="screen-link" href="?page=write">{ lang.text("editor-title") }</a>
             </div>
-            if let Some(error) = &trainer.refused {
+            if let Some(error) = &trainer.error {
                 <p class="problem" role="alert" data-testid="own-refused">{ error.get(lang) }</p>
             }
         </section>
@@ -71,53 +71,58 @@ pub(super) fn hand_out(model: &Model, trainer: &Trainer, send: &Callback<Msg>) -
 }
 
 /// Everything that can be handed out, with its label: courses, then lessons, then drills.
-fn handout_choices(model: &Model) -> Vec<(Choice, String)> {
+fn handout_choices(model: &Model) -> Vec<(HandoutChoice, String)> {
     let lang = model.lang;
     let classroom = &model.classroom;
-    let mut choices = vec![(Choice::All, text!(lang, "trainer-whole-course"))];
-    for course in classroom.shelf.items().iter().filter(|item| item.is_course()) {
+    let mut choices = vec![(HandoutChoice::BuiltInCourse, text!(lang, "trainer-whole-course"))];
+    for course in classroom.own_lessons.items().iter().filter(|item| item.is_course()) {
         let label = text!(lang, "trainer-course", title = course.title(lang));
-        choices.push((Choice::Own(course.id.clone()), label));
+        choices.push((HandoutChoice::Own(course.id.clone()), label));
     }
-    choices.extend(lessons(model));
+    choices.extend(lesson_choices(model));
 
-    for (index, key) in FINAL.into_iter().enumerate() {
-        choices.push((Choice::Drill(key), text!(lang, "oncall-final-place", place = index + 1)));
+    for (index, key) in FINAL_DRILLS.into_iter().enumerate() {
+        choices.push((
+            HandoutChoice::Drill(key),
+            text!(lang, "oncall-final-place", place = index + 1),
+        ));
     }
-    let new_ticket = Number::Ticket(classroom.memory.seed);
-    choices.push((Choice::Drill(new_ticket), new_ticket.name(lang)));
+    let new_ticket = DrillKey::Ticket(classroom.stored.drill_seed);
+    choices.push((HandoutChoice::Drill(new_ticket), new_ticket.name(lang)));
     choices
 }
 
 /// The trainer's own lessons and then the built-in ones, each with its label.
-fn lessons(model: &Model) -> Vec<(Choice, String)> {
+fn lesson_choices(model: &Model) -> Vec<(HandoutChoice, String)> {
     let lang = model.lang;
     let classroom = &model.classroom;
-    let own = classroom.shelf.items().iter().filter(|item| !item.is_course()).map(|item| {
-        (Choice::Own(item.id.clone()), text!(lang, "trainer-own-lesson", title = item.title(lang)))
+    let own = classroom.own_lessons.items().iter().filter(|item| !item.is_course()).map(|item| {
+        (
+            HandoutChoice::Own(item.id.clone()),
+            text!(lang, "trainer-own-lesson", title = item.title(lang)),
+        )
     });
     // An `<option>` cannot show inline code, so the titles lose their backquotes.
-    let built_in =
-        classroom.parts.iter().flat_map(|part| &part.lessons).map(|lesson| {
-            (Choice::Lesson(lesson.id.clone()), lesson.title.get(lang).replace('`', ""))
-        });
+    let built_in = classroom.parts.iter().flat_map(|part| &part.lessons).map(|lesson| {
+        (HandoutChoice::Lesson(lesson.id.clone()), lesson.title.get(lang).replace('`', ""))
+    });
     own.chain(built_in).collect()
 }
 
 /// Edits an own course: its title, its list of lessons, and a dropdown to add another lesson.
-fn order(
+fn course_editor(
     model: &Model,
-    trainer: &Trainer,
+    trainer: &TrainerPage,
     course: &Course,
-    entries: &[Entry],
+    entries: &[OutlineEntry],
     send: &Callback<Msg>,
 ) -> Html {
     let lang = model.lang;
     let oninput =
-        send.reform(|event: InputEvent| TrainerMsg::Title(effects::value_of(&event)).into());
+        send.reform(|event: InputEvent| TrainerMsg::SetTitle(effects::target_value(&event)).into());
     // Here `BuiltInCourse` only stands for the dropdown's placeholder.
-    let mut choices = vec![(Choice::All, text!(lang, "trainer-pick"))];
-    choices.extend(lessons(model));
+    let mut choices = vec![(HandoutChoice::BuiltInCourse, text!(lang, "trainer-pick"))];
+    choices.extend(lesson_choices(model));
     html! {
         <div class="own-course">
             <label class="field">
@@ -128,15 +133,15 @@ fn order(
             if !entries.is_empty() {
                 <ol class="own-rows" data-testid="course-lessons">
                     { for entries.iter().enumerate().map(|(index, entry)| {
-                        lesson(model, course, index, entry, send)
+                        course_lesson_row(model, course, index, entry, send)
                     }) }
                 </ol>
             }
             <div class="button-row">
-                { select("pick-lesson", lang.text("trainer-pick"), choices, &trainer.picked,
+                { dropdown("pick-lesson", lang.text("trainer-pick"), choices, &trainer.picked,
                     send.reform(|choice| TrainerMsg::Pick(choice).into())) }
                 <button type="button" data-testid="add-lesson"
-                    onclick={sends(send, TrainerMsg::Add.into())}>
+                    onclick={send_on_event(send, TrainerMsg::Add.into())}>
                     { lang.text("trainer-add") }
                 </button>
             </div>
@@ -146,11 +151,11 @@ fn order(
 
 /// The lesson at `index` of an own course, with buttons that update it to its newer text, move it
 /// up or down, and remove it.
-fn lesson(
+fn course_lesson_row(
     model: &Model,
     course: &Course,
     index: usize,
-    entry: &Entry,
+    entry: &OutlineEntry,
     send: &Callback<Msg>,
 ) -> Html {
     let lang = model.lang;
@@ -165,7 +170,7 @@ fn lesson(
         html! {
             <button type="button" id={format!("{name}-{index}")} title={label.clone()}
                 aria-label={label} aria-disabled={target.is_none().to_string()}
-                onclick={when(send, swap)}>{ arrow }</button>
+                onclick={send_if_some(send, swap)}>{ arrow }</button>
         }
     };
     let earlier = index.checked_sub(1);
@@ -173,18 +178,18 @@ fn lesson(
     let remove = text!(lang, "trainer-take-out", title);
     html! {
         <li>
-            <span>{ format!("{}. ", index + 1) }{ with_code(title) }</span>
+            <span>{ format!("{}. ", index + 1) }{ with_inline_code(title) }</span>
             <span class="button-row">
-                if newer_text(&course.lessons[index], &model.classroom.shelf).is_some() {
+                if newer_text(&course.lessons[index], &model.classroom.own_lessons).is_some() {
                     <button type="button" class="screen-link" data-testid="renew-lesson"
-                        onclick={sends(send, TrainerMsg::Renew(index).into())}>
+                        onclick={send_on_event(send, TrainerMsg::UpdateLesson(index).into())}>
                         { lang.text("trainer-renew") }
                     </button>
                 }
                 { move_button("earlier", "↑", text!(lang, "trainer-earlier", title), earlier) }
                 { move_button("later", "↓", text!(lang, "trainer-later", title), later) }
                 <button type="button" title={remove.clone()} aria-label={remove}
-                    onclick={sends(send, TrainerMsg::Remove(index).into())}>{ "×" }</button>
+                    onclick={send_on_event(send, TrainerMsg::Remove(index).into())}>{ "×" }</button>
             </span>
         </li>
     }

@@ -1,16 +1,16 @@
 //! The overview, the first page of the built-in course or of a trainer's own course.
 
-use course::drill::{FINAL, Number};
-use course::{Drill, Entry, Status};
-use figure::header::folder;
+use course::drill::{DrillKey, FINAL_DRILLS};
+use course::{Drill, OutlineEntry, ProgressStatus};
+use figure::header::language_folder;
 use scenario::library;
 use text::text;
 use yew::{Callback, Html, classes, html};
 
-use super::progress::{self, learner};
-use super::{problem, shelf};
-use crate::components::strip::library_root;
-use crate::components::with_code;
+use super::progress::{self, learner_line};
+use super::{own_lessons, problems};
+use crate::components::release_comparison::library_root;
+use crate::components::with_inline_code;
 use crate::model::{Model, Msg};
 
 /// The lessons by part, with the learner's progress. The built-in course also has the drills, the
@@ -30,25 +30,25 @@ pub(super) fn overview(model: &Model, send: &Callback<Msg>) -> Html {
         <main class="course-page overview">
             <h1 id="course-title" tabindex="-1">{ title }</h1>
             <p class="lead">{ intro }</p>
-            { problem(model, send) }
+            { problems(model, send) }
             { continue_row(model, send) }
             <div class="parts">
                 { for parts.iter().map(|part| html! {
                     <section>
                         if !classroom.is_own_course { <h2>{ part.title.get(lang) }</h2> }
                         <ol>{ for part.lessons.iter().zip(&mut numbers).map(|(entry, number)| {
-                            lesson(model, entry, number)
+                            lesson_item(model, entry, number)
                         }) }</ol>
                     </section>
                 }) }
                 if !classroom.is_own_course { { final_drills(model) } }
             </div>
             <div class="parts">
-                if !classroom.is_own_course { { drills(model) } }
-                { progress::section(model, send) }
-                if !classroom.is_own_course { { teaching(model) } }
+                if !classroom.is_own_course { { practice_drills(model) } }
+                { progress::progress_section(model, send) }
+                if !classroom.is_own_course { { trainer_links(model) } }
             </div>
-            if !classroom.is_own_course { { shelf::list(model, send) }{ reading(model) } }
+            if !classroom.is_own_course { { own_lessons::own_lessons_section(model, send) }{ further_reading(model) } }
         </main>
     }
 }
@@ -59,12 +59,13 @@ fn continue_row(model: &Model, send: &Callback<Msg>) -> Html {
     let classroom = &model.classroom;
     let progress = classroom.learners.progress();
     let lessons = classroom.parts.iter().flat_map(|part| &part.lessons);
-    let statuses: Vec<Status> = lessons.map(|entry| progress.lesson(&entry.id).status).collect();
-    let solved = statuses.iter().filter(|status| **status == Status::Solved).count();
-    let is_new = statuses.iter().all(|status| *status == Status::New);
+    let statuses: Vec<ProgressStatus> =
+        lessons.map(|entry| progress.lesson(&entry.id).status).collect();
+    let solved = statuses.iter().filter(|status| **status == ProgressStatus::Solved).count();
+    let is_new = statuses.iter().all(|status| *status == ProgressStatus::New);
     html! {
         <div class="button-row">
-            if let Some(next) = progress.next(&classroom.parts) {
+            if let Some(next) = progress.next_lesson(&classroom.parts) {
                 <a class="go-on" href={classroom.href(Some(&next.id))} data-testid="continue">
                     { match is_new {
                         true => lang.text("overview-start").to_owned(),
@@ -78,24 +79,26 @@ fn continue_row(model: &Model, send: &Callback<Msg>) -> Html {
             <a class="screen-link" href={classroom.cards_href()} data-testid="cards">
                 { lang.text("cards-title") }
             </a>
-            { learner(model, send) }
+            { learner_line(model, send) }
         </div>
     }
 }
 
 /// A lesson's link and opening sentence, with the learner's status or else its duration.
-fn lesson(model: &Model, entry: &Entry, number: usize) -> Html {
+fn lesson_item(model: &Model, entry: &OutlineEntry, number: usize) -> Html {
     let lang = model.lang;
     let status = model.classroom.learners.progress().lesson(&entry.id).status;
     let (sign, status_key) = match status {
-        Status::New => (number.to_string(), None),
-        Status::Begun | Status::Shown => (number.to_string(), Some("overview-begun")),
-        Status::Played => (number.to_string(), Some("overview-played")),
-        Status::Assisted => (number.to_string(), Some("overview-assisted")),
-        Status::Solved => ("✓".to_owned(), Some("overview-done")),
+        ProgressStatus::New => (number.to_string(), None),
+        ProgressStatus::Begun | ProgressStatus::Shown => {
+            (number.to_string(), Some("overview-begun"))
+        }
+        ProgressStatus::Played => (number.to_string(), Some("overview-played")),
+        ProgressStatus::Assisted => (number.to_string(), Some("overview-assisted")),
+        ProgressStatus::Solved => ("✓".to_owned(), Some("overview-done")),
     };
     html! {
-        <li class={classes!((status == Status::Solved).then_some("done"))}>
+        <li class={classes!((status == ProgressStatus::Solved).then_some("done"))}>
             <span class="sign" aria-hidden="true">{ sign }</span>
             <a href={model.classroom.href(Some(&entry.id))}>{ entry.title.get(lang) }</a>
             <small>
@@ -105,7 +108,7 @@ fn lesson(model: &Model, entry: &Entry, number: usize) -> Html {
                     { text!(lang, "overview-minutes", count = entry.minutes) }
                 }
             </small>
-            <p>{ with_code(entry.opening.get(lang)) }</p>
+            <p>{ with_inline_code(entry.opening.get(lang)) }</p>
         </li>
     }
 }
@@ -115,56 +118,59 @@ fn final_drills(model: &Model) -> Html {
     let lang = model.lang;
     let progress = model.classroom.learners.progress();
     let drills =
-        FINAL.into_iter().filter_map(Drill::new).zip(1_usize..).map(|(drill, position)| {
-            let status = progress.drill(drill.number);
+        FINAL_DRILLS.into_iter().filter_map(Drill::new).zip(1_usize..).map(|(drill, position)| {
+            let status = progress.drill(drill.key);
             let (sign, status_key) = match status {
-                Status::New | Status::Begun => (position.to_string(), None),
-                Status::Shown | Status::Played => (position.to_string(), Some("overview-failed")),
-                Status::Assisted => (position.to_string(), Some("overview-second-attempt")),
-                Status::Solved => ("✓".to_owned(), Some("overview-done")),
+                ProgressStatus::New | ProgressStatus::Begun => (position.to_string(), None),
+                ProgressStatus::Shown | ProgressStatus::Played => {
+                    (position.to_string(), Some("overview-failed"))
+                }
+                ProgressStatus::Assisted => (position.to_string(), Some("overview-second-attempt")),
+                ProgressStatus::Solved => ("✓".to_owned(), Some("overview-done")),
             };
             let title = drill.scenario.exercise.unwrap_or_default().title;
             html! {
-                <li class={classes!((status == Status::Solved).then_some("done"))}>
+                <li class={classes!((status == ProgressStatus::Solved).then_some("done"))}>
                     <span class="sign" aria-hidden="true">{ sign }</span>
-                    <a href={drill.number.query()}>{ title.get(lang) }</a>
+                    <a href={drill.key.to_query()}>{ title.get(lang) }</a>
                     <small>{ for status_key.map(|key| lang.text(key)) }</small>
                 </li>
             }
         });
 
-    let solved = FINAL.iter().filter(|key| progress.drill(**key) == Status::Solved).count();
+    let solved =
+        FINAL_DRILLS.iter().filter(|key| progress.drill(**key) == ProgressStatus::Solved).count();
     html! {
         <section data-testid="final-drills">
             <h2>{ lang.text("oncall-final") }</h2>
             <ol>{ for drills }</ol>
-            <p class="mute">{ text!(lang, "oncall-final-solved", solved, all = FINAL.len()) }</p>
+            <p class="mute">{ text!(lang, "oncall-final-solved", solved, all = FINAL_DRILLS.len()) }</p>
         </section>
     }
 }
 
 /// The link to a new drill, and how many of the drills so far the learner has solved.
-fn drills(model: &Model) -> Html {
+fn practice_drills(model: &Model) -> Html {
     let lang = model.lang;
     let progress = model.classroom.learners.progress();
     let all = progress.drills().count();
-    let solved = progress.drills().filter(|(_, status)| *status == Status::Solved).count();
+    let solved = progress.drills().filter(|(_, status)| *status == ProgressStatus::Solved).count();
     html! {
         <section>
             <h2>{ lang.text("oncall-title") }</h2>
             <p>{ lang.text("oncall-intro") }</p>
             <div class="button-row">
-                <a class="go-on" href={Number::Ticket(model.classroom.memory.seed).query()}
+                <a class="go-on" href={DrillKey::Ticket(model.classroom.stored.drill_seed).to_query()}
                     data-testid="drill">
                     { lang.text("oncall-start") }
                 </a>
-                if 0 < all { <span>{ text!(lang, "overview-solved", solved, all) }</span> }
+                if all > 0 { <span>{ text!(lang, "overview-solved", solved, all) }</span> }
             </div>
         </section>
     }
 }
 
-fn teaching(model: &Model) -> Html {
+fn trainer_links(model: &Model) -> Html {
     let lang = model.lang;
     html! {
         <section>
@@ -179,7 +185,7 @@ fn teaching(model: &Model) -> Html {
 }
 
 /// Links to the incidents' stories. A site that was built for one scenario does not have them.
-fn reading(model: &Model) -> Html {
+fn further_reading(model: &Model) -> Html {
     let lang = model.lang;
     let Some(root) = library_root(model) else {
         return Html::default();
@@ -188,10 +194,10 @@ fn reading(model: &Model) -> Html {
         <section class="reading">
             <h2>{ lang.text("overview-reading") }</h2>
             <p>{ lang.text("incidents-description") }</p>
-            <ul>{ for library::titles().map(|(id, title)| html! {
+            <ul>{ for library::incident_titles().map(|(id, title)| html! {
                 <li>
-                    <a href={format!("{root}{}incidents/{id}.html", folder(lang))}>
-                        { with_code(title.get(lang)) }
+                    <a href={format!("{root}{}incidents/{id}.html", language_folder(lang))}>
+                        { with_inline_code(title.get(lang)) }
                     </a>
                 </li>
             }) }</ul>

@@ -4,18 +4,20 @@ use text::text;
 use yew::{Callback, Html, InputEvent, SubmitEvent, html};
 
 use super::file_button;
-use crate::components::sends;
+use crate::components::send_on_event;
 use crate::effects;
-use crate::model::classroom::progress::{HEADING, ProgressMsg, QUESTION, Question};
+use crate::model::classroom::progress::{
+    CONFIRMATION_ID, Confirmation, PROGRESS_HEADING_ID, ProgressMsg,
+};
 use crate::model::{Model, Msg};
 
 /// Asks for the learner's name, which selects their progress and their variant of each lesson.
 /// Other learners known to this browser are offered as buttons.
-pub(super) fn name(model: &Model, send: &Callback<Msg>) -> Html {
+pub(super) fn name_page(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let classroom = &model.classroom;
-    let oninput =
-        send.reform(|event: InputEvent| ProgressMsg::NameInput(effects::value_of(&event)).into());
+    let oninput = send
+        .reform(|event: InputEvent| ProgressMsg::NameInput(effects::target_value(&event)).into());
     let onsubmit = send.reform(|event: SubmitEvent| {
         event.prevent_default();
         ProgressMsg::SubmitName.into()
@@ -25,17 +27,17 @@ pub(super) fn name(model: &Model, send: &Callback<Msg>) -> Html {
             <h1>{ lang.text("name-title") }</h1>
             <p class="lead">{ lang.text("name-hint") }</p>
             <form class="button-row" {onsubmit}>
-                <input id="learner" type="text" value={classroom.name.clone()} {oninput}
-                    maxlength="60" required={classroom.is_handed_out()} autocomplete="name"
+                <input id="learner" type="text" value={classroom.name_input.clone()} {oninput}
+                    maxlength="60" required={classroom.is_class_link()} autocomplete="name"
                     data-testid="learner"
                     aria-label={lang.text("name-title")} />
                 <button type="submit" class="primary" data-testid="submit-name">
                     { lang.text("lesson-continue") }
                 </button>
             </form>
-            <div class="button-row">{ for classroom.learners.others().map(|name| html! {
+            <div class="button-row">{ for classroom.learners.other_names().map(|name| html! {
                 <button type="button" data-testid="other-learner"
-                    onclick={sends(send, ProgressMsg::Select(name.to_owned()).into())}>
+                    onclick={send_on_event(send, ProgressMsg::Select(name.to_owned()).into())}>
                     { text!(lang, "name-continue-as", name) }
                 </button>
             }) }</div>
@@ -44,7 +46,7 @@ pub(super) fn name(model: &Model, send: &Callback<Msg>) -> Html {
 }
 
 /// The learner's name with a button to change it. Empty for an anonymous learner.
-pub(super) fn learner(model: &Model, send: &Callback<Msg>) -> Html {
+pub(super) fn learner_line(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let name = model.classroom.learners.name();
     html! {
@@ -52,7 +54,7 @@ pub(super) fn learner(model: &Model, send: &Callback<Msg>) -> Html {
             <p class="learner">
                 <span>{ text!(lang, "name-shown", name) }</span>
                 <button type="button" class="screen-link" data-testid="change-name"
-                    onclick={sends(send, ProgressMsg::AskName.into())}>
+                    onclick={send_on_event(send, ProgressMsg::AskName.into())}>
                     { lang.text("name-change") }
                 </button>
             </p>
@@ -61,14 +63,14 @@ pub(super) fn learner(model: &Model, send: &Callback<Msg>) -> Html {
 }
 
 /// The overview's section that saves, loads and resets the progress.
-pub(super) fn section(model: &Model, send: &Callback<Msg>) -> Html {
+pub(super) fn progress_section(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let classroom = &model.classroom;
     let load = send.reform(|(_, text)| ProgressMsg::Load(text).into());
     let button = |label, id, msg| button(lang.text(label).to_owned(), id, msg, send);
     html! {
         <section>
-            <h2 id={HEADING} tabindex="-1">{ lang.text("overview-progress") }</h2>
+            <h2 id={PROGRESS_HEADING_ID} tabindex="-1">{ lang.text("overview-progress") }</h2>
             <p>{ lang.text("overview-progress-hint") }</p>
             <div class="button-row">
                 { button("overview-save", "save-progress", ProgressMsg::Save) }
@@ -78,20 +80,20 @@ pub(super) fn section(model: &Model, send: &Callback<Msg>) -> Html {
                 }
                 { button("overview-reset", "reset-progress", ProgressMsg::AskReset) }
             </div>
-            { for classroom.question.iter().map(|pending| question(model, pending, send)) }
-            <p role="status">if classroom.is_loaded { { lang.text("overview-loaded") } }</p>
+            { for classroom.confirmation.iter().map(|pending| confirmation_prompt(model, pending, send)) }
+            <p role="status">if classroom.has_loaded_progress { { lang.text("overview-loaded") } }</p>
         </section>
     }
 }
 
 /// Asks the learner to confirm a reset, or to decide whose progress a loaded file with another
 /// learner's name becomes.
-fn question(model: &Model, confirmation: &Question, send: &Callback<Msg>) -> Html {
+fn confirmation_prompt(model: &Model, confirmation: &Confirmation, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let current_name = model.classroom.learners.name();
     // An answer is its button's label, test ID and message.
     let (prompt, mut answers) = match confirmation {
-        Question::Whose(loaded) => {
+        Confirmation::ForeignFile(loaded) => {
             let name = &loaded.learner;
             let switch_label = text!(lang, "name-continue-as", name);
             let merge_label = text!(lang, "overview-add-to", name = current_name);
@@ -101,14 +103,14 @@ fn question(model: &Model, confirmation: &Question, send: &Callback<Msg>) -> Htm
             ];
             (text!(lang, "overview-whose", name, own = current_name), answers)
         }
-        Question::Reset => {
+        Confirmation::Reset => {
             let reset = (text!(lang, "overview-reset-yes"), "confirm-reset", ProgressMsg::Reset);
             (text!(lang, "overview-reset-question"), vec![reset])
         }
     };
     answers.push((text!(lang, "overview-cancel"), "cancel-question", ProgressMsg::Cancel));
     html! {
-        <div id={QUESTION} class="own-note" role="group" tabindex="-1" aria-labelledby="asked">
+        <div id={CONFIRMATION_ID} class="own-note" role="group" tabindex="-1" aria-labelledby="asked">
             <p id="asked">{ prompt }</p>
             <div class="button-row">
                 { for answers.into_iter().map(|(label, id, msg)| button(label, id, msg, send)) }
@@ -123,7 +125,7 @@ pub(super) fn warnings(model: &Model, send: &Callback<Msg>) -> Html {
     let learners = &model.classroom.learners;
     html! {
         <>
-            if let Some(error) = &learners.not_stored {
+            if let Some(error) = &learners.storage_error {
                 <div class="problem" role="alert" data-testid="progress-unsaved">
                     <p>{ error.get(lang) }</p>
                     <div class="button-row">
@@ -132,7 +134,7 @@ pub(super) fn warnings(model: &Model, send: &Callback<Msg>) -> Html {
                     </div>
                 </div>
             }
-            if let Some(note) = &learners.mended {
+            if let Some(note) = &learners.damage_notice {
                 <p class="own-note" role="status">{ note.get(lang) }</p>
             }
         </>
@@ -141,6 +143,6 @@ pub(super) fn warnings(model: &Model, send: &Callback<Msg>) -> Html {
 
 fn button(label: String, id: &'static str, msg: ProgressMsg, send: &Callback<Msg>) -> Html {
     html! {
-        <button type="button" data-testid={id} onclick={sends(send, msg.into())}>{ label }</button>
+        <button type="button" data-testid={id} onclick={send_on_event(send, msg.into())}>{ label }</button>
     }
 }

@@ -1,39 +1,41 @@
 //! The trainer's page. The trainer hands out lessons, and collects the learners' *answers*: links
 //! or files with their runs, which are replayed to fill a table of results.
 
-use course::class::{self, Assessment, Row, Table};
+use course::class::{self, Assessment, ResultRow, ResultsTable};
 use text::{Lang, text};
 use yew::{Callback, Html, InputEvent, classes, html};
 
-use super::hand_out::hand_out;
-use super::{all_lessons, file_button, problem};
-use crate::components::sends;
+use super::hand_out::hand_out_section;
+use super::{all_lessons_link, file_button, problems};
+use crate::components::send_on_event;
 use crate::effects::share as files;
-use crate::model::classroom::answers::{Answers, Budget};
-use crate::model::classroom::trainer::{RESULTS, Trainer, TrainerMsg};
+use crate::model::classroom::answers::{CollectedAnswers, ReplayBudget};
+use crate::model::classroom::trainer::{RESULTS_ID, TrainerMsg, TrainerPage};
 use crate::model::{Model, Msg};
 
-pub(super) fn page(model: &Model, trainer: &Trainer, send: &Callback<Msg>) -> Html {
+pub(super) fn trainer_page(model: &Model, trainer: &TrainerPage, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     html! {
         <main class="course-page wide">
-            <p>{ all_lessons(model) }</p>
+            <p>{ all_lessons_link(model) }</p>
             <h1 id="course-title" tabindex="-1">{ lang.text("trainer-title") }</h1>
             <p class="lead">{ lang.text("trainer-no-exam") }</p>
-            { problem(model, send) }
+            { problems(model, send) }
             <div class="parts">
-                { hand_out(model, trainer, send) }{ answers(model, &trainer.answers, send) }
+                { hand_out_section(model, trainer, send) }{ answers_section(model, &trainer.answers, send) }
             </div>
-            { table(model, &trainer.answers, send) }
+            { results_section(model, &trainer.answers, send) }
         </main>
     }
 }
 
 /// Takes answers as pasted text or as files, with buttons that check and clear them.
-fn answers(model: &Model, answers: &Answers, send: &Callback<Msg>) -> Html {
+fn answers_section(model: &Model, answers: &CollectedAnswers, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let oninput = send.reform(|event: InputEvent| TrainerMsg::Input(files::text_of(&event)).into());
-    let on_file = send.reform(|(name, text)| TrainerMsg::File(name, text).into());
+    let oninput = send.reform(|event: InputEvent| {
+        TrainerMsg::SetPastedAnswers(files::textarea_value(&event)).into()
+    });
+    let on_file = send.reform(|(name, text)| TrainerMsg::AddAnswerFile(name, text).into());
     html! {
         <section>
             <h2>{ lang.text("trainer-answers") }</h2>
@@ -44,13 +46,13 @@ fn answers(model: &Model, answers: &Answers, send: &Callback<Msg>) -> Html {
             </label>
             <div class="button-row">
                 <button type="button" class="primary" data-testid="check-answers"
-                    onclick={sends(send, TrainerMsg::Check(Budget::Usual).into())}>
+                    onclick={send_on_event(send, TrainerMsg::Check(ReplayBudget::Usual).into())}>
                     { lang.text("trainer-check") }
                 </button>
                 { file_button(lang.text("trainer-files"), "answer-files", true, on_file) }
                 if !answers.is_empty() {
                     <button type="button" class="screen-link" data-testid="clear-answers"
-                        onclick={sends(send, TrainerMsg::ClearAnswers.into())}>
+                        onclick={send_on_event(send, TrainerMsg::ClearAnswers.into())}>
                         { lang.text("trainer-clear") }
                     </button>
                 }
@@ -63,14 +65,14 @@ fn answers(model: &Model, answers: &Answers, send: &Callback<Msg>) -> Html {
 }
 
 /// The table's result in one sentence. Unchecked answers count as neither solved nor unsolved.
-fn summary(table: &Table, lang: Lang) -> String {
+fn summary(table: &ResultsTable, lang: Lang) -> String {
     let count = |result| table.rows().iter().filter(|row| row.result == result).count();
     let done = table.rows().len();
     let unchecked = count(Assessment::NotChecked);
     let solved = count(Assessment::Solved);
     let all = done - unchecked;
-    if table.waiting() > 0 {
-        text!(lang, "trainer-checking", done, all = done + table.waiting())
+    if table.waiting_count() > 0 {
+        text!(lang, "trainer-checking", done, all = done + table.waiting_count())
     } else if done == 0 {
         text!(lang, "trainer-no-answers")
     } else if unchecked == 0 {
@@ -82,25 +84,25 @@ fn summary(table: &Table, lang: Lang) -> String {
 
 /// The table of results with its summary. When checking has ended, buttons save it as CSV, and
 /// check without a limit if an answer exceeded the replay budget.
-fn table(model: &Model, answers: &Answers, send: &Callback<Msg>) -> Html {
+fn results_section(model: &Model, answers: &CollectedAnswers, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let table = answers.table.as_ref();
     let lab_url = model.lab_address();
-    let rows = table.map(Table::rows).unwrap_or_default();
+    let rows = table.map(ResultsTable::rows).unwrap_or_default();
     html! {
-        <section id={RESULTS} class={table.is_some().then_some("class-results")} tabindex="-1">
+        <section id={RESULTS_ID} class={table.is_some().then_some("class-results")} tabindex="-1">
             <div class="button-row">
                 <strong role="status" data-testid="class-status">
                     { for table.map(|table| summary(table, lang)) }
                 </strong>
                 if !rows.is_empty() && !answers.is_checking() {
                     <button type="button" data-testid="save-csv"
-                        onclick={sends(send, TrainerMsg::SaveCsv.into())}>
+                        onclick={send_on_event(send, TrainerMsg::SaveCsv.into())}>
                         { lang.text("trainer-csv") }
                     </button>
-                    if table.is_some_and(Table::is_over_budget) {
+                    if table.is_some_and(ResultsTable::is_over_budget) {
                         <button type="button" data-testid="check-unlimited"
-                            onclick={sends(send, TrainerMsg::Check(Budget::Unlimited).into())}>
+                            onclick={send_on_event(send, TrainerMsg::Check(ReplayBudget::Unlimited).into())}>
                             { lang.text("trainer-unlimited") }
                         </button>
                     }
@@ -118,7 +120,7 @@ fn table(model: &Model, answers: &Answers, send: &Callback<Msg>) -> Html {
                                 <th>{ lang.text("trainer-replay") }</th>
                             </tr>
                         </thead>
-                        <tbody>{ for rows.iter().map(|entry| row(model, entry, &lab_url)) }</tbody>
+                        <tbody>{ for rows.iter().map(|entry| result_row(model, entry, &lab_url)) }</tbody>
                     </table>
                 </div>
             }
@@ -127,7 +129,7 @@ fn table(model: &Model, answers: &Answers, send: &Callback<Msg>) -> Html {
 }
 
 /// One answer's cells, with the result cell colored, and a link that replays the run in the lab.
-fn row(model: &Model, row: &Row, lab_url: &str) -> Html {
+fn result_row(model: &Model, row: &ResultRow, lab_url: &str) -> Html {
     let lang = model.lang;
     let result = row.result_text(lang);
     let tone = match row.result {
@@ -142,7 +144,7 @@ fn row(model: &Model, row: &Row, lab_url: &str) -> Html {
                 <td class={classes!((cell == result).then_some(tone))}>{ cell.clone() }</td>
             }) }
             <td>
-                if let Some(link) = &row.replay {
+                if let Some(link) = &row.replay_link {
                     <a href={format!("{lab_url}#{link}")} target="_blank" rel="noopener">
                         { lang.text("trainer-replay") }
                     </a>

@@ -1,24 +1,24 @@
 //! The learners' answers that a trainer has collected, as a pasted chat or as files, and the table
 //! in which they are judged. The tab's `sessionStorage` keeps the answers over a reload.
 
-use course::class::{self, BUDGET, Lessons, Submission, Table};
+use course::class::{self, ANSWER_BUDGET, AcceptedLessons, ResultsTable, Submission};
 
 use crate::model::file::FileText;
-use crate::model::storage::Area;
+use crate::model::storage::StorageArea;
 
 /// A key of `sessionStorage`. Its value is a series of texts, each after a line with its length in
 /// bytes: whether the table was complete, the chat, and the name and the text of each file.
-const KEY: &str = "regionscope.answers.1";
+const STORAGE_KEY: &str = "regionscope.answers.1";
 
 /// The chat and the files, and the table that was last made of them.
 #[derive(Default)]
-pub(crate) struct Answers {
+pub(crate) struct CollectedAnswers {
     /// The pasted chat, which contains links to answers.
     pub(crate) pasted: String,
     /// The name and the text of each file.
     pub(crate) files: Vec<(String, FileText)>,
     /// `None` before the first check.
-    pub(crate) table: Option<Table>,
+    pub(crate) table: Option<ResultsTable>,
     /// Whether the table was complete before the page was loaded. An incomplete check is not
     /// repeated automatically, since one of its answers may have crashed the page.
     pub(super) was_checked: bool,
@@ -26,11 +26,11 @@ pub(crate) struct Answers {
     pub(crate) is_unsaved: bool,
 }
 
-impl Answers {
+impl CollectedAnswers {
     /// Reads the answers that [`Self::store`] has written. A damaged value is read as far as it
     /// goes.
-    pub(crate) fn load(tab: &impl Area) -> Answers {
-        let stored = tab.get(KEY).unwrap_or_default();
+    pub(crate) fn load(tab: &impl StorageArea) -> CollectedAnswers {
+        let stored = tab.get(STORAGE_KEY).unwrap_or_default();
         let mut rest = stored.as_str();
         // Each text follows a line with its length in bytes.
         let mut next_text = || {
@@ -48,12 +48,12 @@ impl Answers {
         {
             files.push((name, Ok(text)));
         }
-        Answers { pasted, files, was_checked, ..Answers::default() }
+        CollectedAnswers { pasted, files, was_checked, ..CollectedAnswers::default() }
     }
 
     /// Writes the answers to the tab's storage, each text after a line with its length. If there
     /// are none, or the browser refuses them, removes the outdated value.
-    pub(crate) fn store(&mut self, tab: &impl Area) {
+    pub(crate) fn store(&mut self, tab: &impl StorageArea) {
         let is_checked = (self.table.is_some() && !self.is_checking()).to_string();
         let mut texts = vec![is_checked.as_str(), self.pasted.as_str()];
         for (name, text) in &self.files {
@@ -61,9 +61,9 @@ impl Answers {
         }
         let value: String = texts.iter().map(|text| format!("{}\n{text}", text.len())).collect();
 
-        self.is_unsaved = !self.is_empty() && !tab.set(KEY, &value);
+        self.is_unsaved = !self.is_empty() && !tab.set(STORAGE_KEY, &value);
         if self.is_empty() || self.is_unsaved {
-            tab.remove(KEY);
+            tab.remove(STORAGE_KEY);
         }
     }
 
@@ -72,24 +72,24 @@ impl Answers {
     }
 
     pub(crate) fn is_checking(&self) -> bool {
-        self.table.as_ref().is_some_and(|table| table.waiting() > 0)
+        self.table.as_ref().is_some_and(|table| table.waiting_count() > 0)
     }
 
     /// Starts a new table, and queues all answers in it, to be judged against these `lessons`. A
     /// file that could not be read gets a row with its error.
-    pub(super) fn check(&mut self, lessons: Lessons, budget: Budget) {
+    pub(super) fn start_check(&mut self, lessons: AcceptedLessons, budget: ReplayBudget) {
         let budget = match budget {
-            Budget::Usual => Some(BUDGET),
-            Budget::Unlimited => None,
+            ReplayBudget::Usual => Some(ANSWER_BUDGET),
+            ReplayBudget::Unlimited => None,
         };
-        let table = self.table.insert(Table::with_budget(lessons, budget));
+        let table = self.table.insert(ResultsTable::with_budget(lessons, budget));
 
-        for answer in class::split(&self.pasted) {
+        for answer in class::find_submissions(&self.pasted) {
             table.enqueue(answer);
         }
         for (name, text) in &self.files {
             table.enqueue(match text {
-                Ok(text) => Submission::file(name, text),
+                Ok(text) => Submission::from_file(name, text),
                 Err(error) => {
                     Submission { line: 0, sender: name.clone(), opened: Err((*error).into()) }
                 }
@@ -100,7 +100,7 @@ impl Answers {
 
 /// How long the replay of one answer may take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Budget {
+pub(crate) enum ReplayBudget {
     Usual,
     Unlimited,
 }

@@ -4,21 +4,22 @@ use scenario::Request;
 use sim::{Command, PdCommand};
 
 /// The ID of the element that gets the focus when the checklist holds a command back.
-pub(crate) const CHECKLIST: &str = "checklist";
+pub(crate) const CHECKLIST_ID: &str = "checklist";
 
 /// The ID of the element with a step's command, which gets the focus with the last tick.
-pub(crate) const RELEASED: &str = "released";
+pub(crate) const RELEASED_COMMAND_ID: &str = "released";
 
 /// The text keys of the items: mounts, backups, and who must agree.
-pub(crate) const ITEMS: [&str; 3] = ["checklist-mounts", "checklist-backups", "checklist-consent"];
+pub(crate) const ITEM_KEYS: [&str; 3] =
+    ["checklist-mounts", "checklist-backups", "checklist-consent"];
 
 /// The learner's ticks. A step and the task each begin with none.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Checklist {
-    pub(crate) ticked: [bool; ITEMS.len()],
+    pub(crate) ticked: [bool; ITEM_KEYS.len()],
     /// Whether it has held a command back. A task shows it only from then on, since it would
     /// suggest the recovery.
-    pub(crate) is_asked: bool,
+    pub(crate) has_held_back: bool,
 }
 
 impl Checklist {

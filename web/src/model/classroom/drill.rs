@@ -2,18 +2,18 @@
 //! which judges the attempt, the cluster is hidden: the page shows only the symptoms and what the
 //! real tools would show, and refuses requests that only a simulator could serve.
 
-use course::drill::Review;
+use course::drill::DrillReview;
 use course::{Debrief, Drill};
-use scenario::{Query, Request, Run, Text, is_change};
+use scenario::{Query, Request, Run, Text, changes_cluster};
 use sim::{Cluster, Command, Millis, PdCommand};
 use text::Lang;
 
-use crate::model::console::answers;
+use crate::model::console::answer_entries;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum DrillMsg {
     /// The learner names the cause, by the ID of the drill that has it.
-    Name(&'static str),
+    NameCause(&'static str),
     Finish,
     /// Do a slice of the review of the commands.
     Review,
@@ -23,21 +23,21 @@ pub(crate) enum DrillMsg {
 }
 
 /// The state of an open drill, apart from its run.
-pub(crate) struct OnCall {
+pub(crate) struct DrillState {
     pub(crate) drill: Drill,
-    pub(crate) opening: Opening,
+    pub(crate) symptoms: DrillSymptoms,
     /// The causes to choose from, each with the ID of its drill.
     pub(crate) causes: Vec<(&'static str, Text)>,
     /// The judgement and the review of the learner's commands, once the drill is finished.
-    pub(crate) debrief: Option<(Debrief, Review)>,
+    pub(crate) debrief: Option<(Debrief, DrillReview)>,
 }
 
-impl OnCall {
+impl DrillState {
     /// Opens a drill. `start` is its run at the moment at which the learner takes over.
-    pub(crate) fn new(drill: Drill, start: &Run) -> OnCall {
-        OnCall {
+    pub(crate) fn new(drill: Drill, start: &Run) -> DrillState {
+        DrillState {
             drill,
-            opening: Opening::of(start),
+            symptoms: DrillSymptoms::from_run(start),
             causes: course::drill::causes(),
             debrief: None,
         }
@@ -45,22 +45,25 @@ impl OnCall {
 }
 
 /// The alerts and complaints with which a drill begins. They come from the simulated cluster.
-pub(crate) struct Opening {
+pub(crate) struct DrillSymptoms {
     /// The names of the alerts that fire, gravest first.
     pub(crate) alerts: Vec<&'static str>,
     /// The failing query and its answer, as a user has pasted them into the ticket.
-    pub(crate) pasted: Option<(String, String)>,
+    pub(crate) ticket_query: Option<(String, String)>,
 }
 
-impl Opening {
+impl DrillSymptoms {
     /// Collects the symptoms from the run at the moment at which the learner takes over.
-    fn of(run: &Run) -> Opening {
-        let cluster = &run.worlds()[0].cluster;
+    fn from_run(run: &Run) -> DrillSymptoms {
+        let cluster = &run.clusters()[0].cluster;
         let mut alerts: Vec<_> =
-            cluster.monitor().alerts().map(|alert| alert.rule.name()).collect();
+            cluster.monitor().firing_alerts().map(|alert| alert.rule.name()).collect();
         // A rule fires once for each instance.
         alerts.dedup();
-        Opening { alerts, pasted: closing_query(run).or_else(|| failing_tiflash_query(cluster)) }
+        DrillSymptoms {
+            alerts,
+            ticket_query: closing_query(run).or_else(|| failing_tiflash_query(cluster)),
+        }
     }
 }
 
@@ -71,8 +74,8 @@ fn closing_query(run: &Run) -> Option<(String, String)> {
         return None;
     }
     // Real tools answer in English.
-    let answer = answers(run, run.issued().len() - 1, Lang::En).pop()?;
-    Some((run.scenario().named(&last.request), answer.text))
+    let answer = answer_entries(run, run.issued().len() - 1, Lang::En).pop()?;
+    Some((run.scenario().with_cluster_name(&last.request), answer.text))
 }
 
 /// A query that TiFlash cannot answer, and its error. It needs a session variable, which the
@@ -97,11 +100,11 @@ fn reveals_faults(query: &Query) -> bool {
 }
 
 /// The cause whose repair is no command of an operator: only the network team can mend a link.
-pub(crate) const PARTITION: &str = "drill-partition";
+pub(crate) const PARTITION_CAUSE: &str = "drill-partition";
 
 /// The text key of the reason why a hidden cluster refuses a request, or `None` if it accepts it.
 /// It refuses the queries that no real cluster answers, and the `heal` that ends every fault.
-pub(crate) fn refusal(request: &Request) -> Option<&'static str> {
+pub(crate) fn refusal_while_hidden(request: &Request) -> Option<&'static str> {
     if matches!(request, Request::Query(query) if reveals_faults(query)) {
         Some("oncall-not-real")
     } else if *request == Request::Command(Command::Heal(None)) {
@@ -118,15 +121,15 @@ pub(crate) fn refusal_in_drill(
     request: &Request,
     named_cause: Option<&str>,
 ) -> Option<&'static str> {
-    let Request::Command(command) = request else { return refusal(request) };
+    let Request::Command(command) = request else { return refusal_while_hidden(request) };
     // TiUP's commands for the whole of PD are parsed as these two.
     let is_tiup = matches!(command, Command::Pd(PdCommand::StartPd | PdCommand::StopPd));
-    if named_cause == Some(PARTITION) && matches!(command, Command::Heal(_)) {
+    if named_cause == Some(PARTITION_CAUSE) && matches!(command, Command::Heal(_)) {
         // No real command mends a network link, so `heal` stands for the network team.
-        refusal(request)
+        refusal_while_hidden(request)
     } else if !request.is_real() && !is_tiup {
         Some("oncall-not-real")
-    } else if named_cause.is_none() && is_change(request) {
+    } else if named_cause.is_none() && changes_cluster(request) {
         Some("oncall-name-first")
     } else {
         None

@@ -2,18 +2,18 @@
 //! run, or edits the lesson's text directly. Each change is parsed, stored among the own lessons,
 //! and previewed in a frame. "Check" plays the lesson to find its flaws.
 
-use course::author::Draft;
-use course::{Course, Flaw, Handout, Lesson};
+use course::author::LessonDraft;
+use course::{Course, Handout, Lesson, LessonFlaw};
 use scenario::story::InputMode;
-use scenario::{Check, Opened, ParseError, Run, Text};
+use scenario::{ConditionCheck, OpenedRun, ParseError, Run, Text};
 use sim::Release;
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 use view::Lang;
 
-use super::shelf::{Shelf, file_name, missing};
-use super::{Classroom, Page};
+use super::own_lessons::{OwnLessons, file_name, missing_item_error};
+use super::{Classroom, CoursePage};
 use crate::model::file::FileText;
-use crate::model::share::word;
+use crate::model::share::text_for_key;
 use crate::model::{Effect, Update};
 
 /// The lesson that a new author starts from.
@@ -26,7 +26,7 @@ const CHECK_AFTER_MS: u32 = 30;
 const CHECKED_VARIANTS: [u32; 3] = [0, 1, 2];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Field {
+pub(crate) enum DraftField {
     Title,
     StepTitle(usize),
     StepText(usize),
@@ -34,23 +34,23 @@ pub(crate) enum Field {
     Hint,
 }
 
-impl Field {
-    fn in_draft(self, draft: &mut Draft) -> &mut String {
+impl DraftField {
+    fn in_draft(self, draft: &mut LessonDraft) -> &mut String {
         match self {
-            Field::Title => &mut draft.title,
-            Field::StepTitle(step) => &mut draft.steps[step].title,
-            Field::StepText(step) => &mut draft.steps[step].text,
-            Field::Task => &mut draft.task,
-            Field::Hint => &mut draft.hint,
+            DraftField::Title => &mut draft.title,
+            DraftField::StepTitle(step) => &mut draft.steps[step].title,
+            DraftField::StepText(step) => &mut draft.steps[step].text,
+            DraftField::Task => &mut draft.task,
+            DraftField::Hint => &mut draft.hint,
         }
     }
 }
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum EditorMsg {
-    Fill(Field, String),
+    SetField(DraftField, String),
     /// The steps from this one on are the solution.
-    TaskFrom(usize),
+    SetTaskStart(usize),
     ToggleGoal(String),
     ToggleVariants,
     SetInput(InputMode),
@@ -61,7 +61,7 @@ pub(crate) enum EditorMsg {
     ShowText(bool),
     Input(String),
     /// Continue with another lesson. This one stays among the own lessons.
-    Open(Source),
+    Open(LessonSource),
     /// Show the preview, unless the text has changed since this revision.
     Preview(u32),
     /// Show that the check is running, and send `Check` shortly after.
@@ -76,10 +76,10 @@ pub(crate) enum EditorMsg {
 
 /// Where a lesson that the editor opens comes from.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Source {
+pub(crate) enum LessonSource {
     Example,
     /// The own lesson with this ID.
-    Shelf(String),
+    Stored(String),
     /// A lesson or a course, as a file or a link.
     File(FileText),
     /// The link of a run, for a new form.
@@ -89,48 +89,48 @@ pub(crate) enum Source {
 }
 
 /// The result of "Check" for the present text.
-pub(crate) enum Checked {
-    No,
+pub(crate) enum CheckState {
+    NotRun,
     Running,
-    Found(Vec<Flaw>),
+    Done(Vec<LessonFlaw>),
 }
 
-pub(crate) struct Parsed {
+pub(crate) struct ParsedLesson {
     pub(crate) lesson: Lesson,
     pub(crate) title: Text,
     /// Its link from `v2.` on, or why it has none.
     pub(crate) link: Result<String, Text>,
 }
 
-pub(crate) struct Editor {
+pub(crate) struct LessonEditor {
     /// The form that the lesson was made with.
-    pub(crate) draft: Option<Draft>,
+    pub(crate) draft: Option<LessonDraft>,
     /// Whether the form gives the present text. If not, it would overwrite the author's edits.
-    pub(crate) form_fits: bool,
+    pub(crate) form_matches_text: bool,
     /// The goals that the form offers: those that the solution brings about, and those it keeps.
-    pub(crate) offered: (Vec<Check>, Vec<Check>),
+    pub(crate) offered_goals: (Vec<ConditionCheck>, Vec<ConditionCheck>),
     pub(crate) shows_text: bool,
     pub(crate) text: String,
-    pub(crate) parsed: Result<Parsed, ParseError>,
-    pub(crate) checked: Checked,
+    pub(crate) parsed: Result<ParsedLesson, ParseError>,
+    pub(crate) check_state: CheckState,
     /// Why a run, a file or the HTML file failed.
-    pub(crate) problem: Option<Text>,
+    pub(crate) error: Option<Text>,
     pub(crate) is_packing: bool,
     /// Counts the changes of the text, so that an outdated preview is skipped.
     revision: u32,
 }
 
-fn parse(text: &str) -> Result<Parsed, ParseError> {
+fn parse_lesson(text: &str) -> Result<ParsedLesson, ParseError> {
     let lesson = Lesson::parse(text)?;
-    Ok(Parsed { title: lesson.scenario(0)?.title, link: lesson.link(), lesson })
+    Ok(ParsedLesson { title: lesson.scenario(0)?.title, link: lesson.to_link(), lesson })
 }
 
 /// Replays the run in a link, and makes the form for a lesson with this ID from it.
-fn draft_of(link: &str, id: &str, lang: Lang) -> Result<Draft, Text> {
-    let saved = Opened::from_link(link).map_err(|error| error.text())?.saved;
+fn draft_from_link(link: &str, id: &str, lang: Lang) -> Result<LessonDraft, Text> {
+    let saved = OpenedRun::from_link(link).map_err(|error| error.text())?.saved;
     let run = Run::replay(saved.scenario, &saved.record)
-        .map_err(|problem| Text::of(|lang| problem.text(lang)))?;
-    let mut draft = Draft::of(&run, id);
+        .map_err(|problem| Text::from_fn(|lang| problem.text(lang)))?;
+    let mut draft = LessonDraft::from_run(&run, id);
     draft.lang = lang;
     offer_goals(&mut draft);
     Ok(draft)
@@ -138,9 +138,10 @@ fn draft_of(link: &str, id: &str, lang: Lang) -> Result<Draft, Text> {
 
 /// Returns the goals that a draft can have: those that its solution achieves, and those that it
 /// only preserves. Drops any other goals from the draft.
-fn offer_goals(draft: &mut Draft) -> (Vec<Check>, Vec<Check>) {
-    let (achieved, preserved) = draft.goals_by_change();
-    let offered: Vec<String> = achieved.iter().chain(&preserved).map(Check::to_string).collect();
+fn offer_goals(draft: &mut LessonDraft) -> (Vec<ConditionCheck>, Vec<ConditionCheck>) {
+    let (achieved, preserved) = draft.suggest_goals();
+    let offered: Vec<String> =
+        achieved.iter().chain(&preserved).map(ConditionCheck::to_string).collect();
     draft.goals.retain(|goal| offered.contains(goal));
 
     // The task has to start unsolved, and the preview needs a goal, so the first is the default.
@@ -150,124 +151,133 @@ fn offer_goals(draft: &mut Draft) -> (Vec<Check>, Vec<Check>) {
     (achieved, preserved)
 }
 
-impl Editor {
+impl LessonEditor {
     /// An editor for a lesson's text. It shows the form if `draft` still produces this very text.
-    fn new(text: String, draft: Option<Draft>) -> Editor {
-        let form_fits = draft.as_ref().is_some_and(|draft| draft.text() == text);
-        Editor {
-            offered: draft.as_ref().map(Draft::goals_by_change).unwrap_or_default(),
+    fn new(text: String, draft: Option<LessonDraft>) -> LessonEditor {
+        let form_fits = draft.as_ref().is_some_and(|draft| draft.to_scenario_file() == text);
+        LessonEditor {
+            offered_goals: draft.as_ref().map(LessonDraft::suggest_goals).unwrap_or_default(),
             draft,
-            form_fits,
+            form_matches_text: form_fits,
             shows_text: !form_fits,
-            parsed: parse(&text),
+            parsed: parse_lesson(&text),
             text,
-            checked: Checked::No,
-            problem: None,
+            check_state: CheckState::NotRun,
+            error: None,
             is_packing: false,
             revision: 0,
         }
     }
 
     /// Opens the example under a new ID. It is stored only with its first change.
-    fn example(own_lessons: &mut Shelf) -> Editor {
+    fn example(own_lessons: &mut OwnLessons) -> LessonEditor {
         let id = own_lessons.new_id(false);
         let text = EXAMPLE.replacen("my-lesson", &id, 1);
         own_lessons.set_open(Some(id));
-        Editor::new(text, None)
+        LessonEditor::new(text, None)
     }
 
     /// Opens the own lesson with this ID.
-    fn of_item(id: String, own_lessons: &mut Shelf) -> Result<Editor, Text> {
-        let item = own_lessons.get(&id).filter(|item| !item.is_course()).ok_or_else(missing)?;
-        let editor = Editor::new(item.text.clone(), Draft::from_stored(&item.form));
+    fn from_stored(id: String, own_lessons: &mut OwnLessons) -> Result<LessonEditor, Text> {
+        let item =
+            own_lessons.get(&id).filter(|item| !item.is_course()).ok_or_else(missing_item_error)?;
+        let editor = LessonEditor::new(item.text.clone(), LessonDraft::from_stored(&item.form));
         own_lessons.set_open(Some(id));
         Ok(editor)
     }
 
     /// Stores the lesson of a new form, and opens it.
-    fn of_draft(draft: Draft, own_lessons: &mut Shelf) -> Editor {
+    fn from_draft(draft: LessonDraft, own_lessons: &mut OwnLessons) -> LessonEditor {
         own_lessons.set_open(Some(draft.id.clone()));
-        own_lessons.write(draft.text(), draft.stored());
-        Editor::new(draft.text(), Some(draft))
+        own_lessons.update_open_item(draft.to_scenario_file(), draft.to_stored());
+        LessonEditor::new(draft.to_scenario_file(), Some(draft))
     }
 
     /// Imports a file or a link, and opens its first own lesson. Of a course, each own lesson is
     /// imported.
-    fn of_file(text: String, own_lessons: &mut Shelf) -> Result<Editor, Text> {
+    fn from_file(text: String, own_lessons: &mut OwnLessons) -> Result<LessonEditor, Text> {
         // A plain lesson file is not parsed here, so that the author can correct its mistakes.
-        if !Course::is_file(&text) && Opened::from_address(&text).is_none() {
-            return Editor::of_item(own_lessons.add(text), own_lessons);
+        if !Course::is_file(&text) && OpenedRun::from_address(&text).is_none() {
+            return LessonEditor::from_stored(own_lessons.add(text), own_lessons);
         }
 
-        let handout = Handout::read(&text)?;
+        let handout = Handout::from_file_or_link(&text)?;
         let mut first_id = None;
         for lesson in handout.lessons().iter().filter(|lesson| !lesson.is_built_in()) {
             let id = own_lessons.add(lesson.source().to_owned());
             first_id.get_or_insert(id);
         }
-        let id = first_id.ok_or_else(|| word("editor-no-own-lesson"))?;
-        Editor::of_item(id, own_lessons)
+        let id = first_id.ok_or_else(|| text_for_key("editor-no-own-lesson"))?;
+        LessonEditor::from_stored(id, own_lessons)
     }
 
     /// Returns a new editor for the lesson from `source`, or why it cannot be opened.
-    fn of(&self, source: Source, own_lessons: &mut Shelf, lang: Lang) -> Result<Editor, Text> {
+    fn open_source(
+        &self,
+        source: LessonSource,
+        own_lessons: &mut OwnLessons,
+        lang: Lang,
+    ) -> Result<LessonEditor, Text> {
         match (source, &self.draft) {
-            (Source::Shelf(id), _) => Editor::of_item(id, own_lessons),
-            (Source::File(text), _) => Editor::of_file(text?, own_lessons),
-            (Source::Run(link), _) => {
-                let draft = draft_of(&link, &own_lessons.new_id(false), lang)?;
-                Ok(Editor::of_draft(draft, own_lessons))
+            (LessonSource::Stored(id), _) => LessonEditor::from_stored(id, own_lessons),
+            (LessonSource::File(text), _) => LessonEditor::from_file(text?, own_lessons),
+            (LessonSource::Run(link), _) => {
+                let draft = draft_from_link(&link, &own_lessons.new_id(false), lang)?;
+                Ok(LessonEditor::from_draft(draft, own_lessons))
             }
-            (Source::Form, Some(draft)) => {
+            (LessonSource::Form, Some(draft)) => {
                 // A new ID, so that the edited text stays stored, too.
                 let mut draft = draft.clone();
                 draft.id = own_lessons.new_id(false);
-                Ok(Editor::of_draft(draft, own_lessons))
+                Ok(LessonEditor::from_draft(draft, own_lessons))
             }
-            (Source::Example, _) | (Source::Form, None) => Ok(Editor::example(own_lessons)),
+            (LessonSource::Example, _) | (LessonSource::Form, None) => {
+                Ok(LessonEditor::example(own_lessons))
+            }
         }
     }
 
     /// The text's syntax error, or else the flaws that "Check" has found, each with its line
     /// number.
     pub(crate) fn problems(&self, lang: Lang) -> Vec<(usize, String)> {
-        let mut problems = match (&self.parsed, &self.checked) {
+        let mut problems = match (&self.parsed, &self.check_state) {
             (Err(error), _) => vec![(error.line, error.problem.text(lang))],
-            (Ok(_), Checked::Found(flaws)) => {
+            (Ok(_), CheckState::Done(flaws)) => {
                 flaws.iter().map(|flaw| (flaw.line, flaw.message.get(lang).to_owned())).collect()
             }
-            (Ok(_), Checked::No | Checked::Running) => Vec::new(),
+            (Ok(_), CheckState::NotRun | CheckState::Running) => Vec::new(),
         };
         // Several variants may have the same problem.
-        problems.order();
+        problems.stable_sort();
         problems.dedup();
         problems
     }
 
     /// Takes and parses a new text of the lesson. Returns the timer for its preview.
     fn set_text(&mut self, text: String) -> Vec<Effect> {
-        self.parsed = parse(&text);
-        self.checked = Checked::No;
-        self.problem = None;
+        self.parsed = parse_lesson(&text);
+        self.check_state = CheckState::NotRun;
+        self.error = None;
         self.text = text;
         self.revision += 1;
-        self.form_fits = self.draft.as_ref().is_some_and(|draft| draft.text() == self.text);
-        vec![Effect::After(PREVIEW_AFTER_MS, EditorMsg::Preview(self.revision).into())]
+        self.form_matches_text =
+            self.draft.as_ref().is_some_and(|draft| draft.to_scenario_file() == self.text);
+        vec![Effect::SendAfter(PREVIEW_AFTER_MS, EditorMsg::Preview(self.revision).into())]
     }
 
     /// Edits the form in a way that changes how the solution plays, and so which goals it offers.
-    fn edit_run(&mut self, edit: impl FnOnce(&mut Draft)) -> Vec<Effect> {
+    fn edit_form_and_goals(&mut self, edit: impl FnOnce(&mut LessonDraft)) -> Vec<Effect> {
         let Some(draft) = &mut self.draft else { return Vec::new() };
         edit(draft);
-        self.offered = offer_goals(draft);
+        self.offered_goals = offer_goals(draft);
         self.edit_form(|_| ())
     }
 
     /// Edits the form, and replaces the lesson's text with the one that the form now produces.
-    fn edit_form(&mut self, edit: impl FnOnce(&mut Draft)) -> Vec<Effect> {
+    fn edit_form(&mut self, edit: impl FnOnce(&mut LessonDraft)) -> Vec<Effect> {
         let Some(draft) = &mut self.draft else { return Vec::new() };
         edit(draft);
-        let text = draft.text();
+        let text = draft.to_scenario_file();
         self.set_text(text)
     }
 
@@ -277,13 +287,19 @@ impl Editor {
     }
 
     /// Handles a message of the editor, and returns its effects.
-    fn update(&mut self, msg: EditorMsg, own_lessons: &mut Shelf, lang: Lang) -> Vec<Effect> {
+    fn update(&mut self, msg: EditorMsg, own_lessons: &mut OwnLessons, lang: Lang) -> Vec<Effect> {
         match msg {
-            EditorMsg::Fill(field, text) => self.edit_form(|draft| *field.in_draft(draft) = text),
-            EditorMsg::TaskFrom(step) => self.edit_run(|draft| draft.task_from = step),
-            EditorMsg::SetRelease(release) => self.edit_run(|draft| draft.release = release),
+            EditorMsg::SetField(field, text) => {
+                self.edit_form(|draft| *field.in_draft(draft) = text)
+            }
+            EditorMsg::SetTaskStart(step) => {
+                self.edit_form_and_goals(|draft| draft.solution_start = step)
+            }
+            EditorMsg::SetRelease(release) => {
+                self.edit_form_and_goals(|draft| draft.release = release)
+            }
             EditorMsg::ToggleSetUp(index) => {
-                self.edit_run(|draft| draft.set_up[index].is_kept ^= true)
+                self.edit_form_and_goals(|draft| draft.warm_up[index].is_kept ^= true)
             }
             EditorMsg::ToggleGoal(goal) => self.edit_form(|draft| {
                 if draft.goals.contains(&goal) {
@@ -293,7 +309,7 @@ impl Editor {
                 }
             }),
             EditorMsg::ToggleVariants => self.edit_form(|draft| draft.varies ^= true),
-            EditorMsg::SetInput(input) => self.edit_form(|draft| draft.input = input),
+            EditorMsg::SetInput(input) => self.edit_form(|draft| draft.input_mode = input),
             EditorMsg::ShowText(shows_text) => {
                 self.shows_text = shows_text;
                 Vec::new()
@@ -302,18 +318,20 @@ impl Editor {
             EditorMsg::Open(source) => self.switch_to(source, own_lessons, lang),
             EditorMsg::Preview(revision) => match self.link() {
                 Some(link) if revision == self.revision => {
-                    vec![Effect::Preview(format!("?embed=1#{link}"))]
+                    vec![Effect::ShowPreview(format!("?embed=1#{link}"))]
                 }
                 Some(_) | None => Vec::new(),
             },
             EditorMsg::BeginCheck => {
-                self.checked = Checked::Running;
-                vec![Effect::After(CHECK_AFTER_MS, EditorMsg::Check.into())]
+                self.check_state = CheckState::Running;
+                vec![Effect::SendAfter(CHECK_AFTER_MS, EditorMsg::Check.into())]
             }
             EditorMsg::Check => {
-                self.checked = match &self.parsed {
-                    Ok(parsed) => Checked::Found(course::check(&parsed.lesson, &CHECKED_VARIANTS)),
-                    Err(_) => Checked::No,
+                self.check_state = match &self.parsed {
+                    Ok(parsed) => {
+                        CheckState::Done(course::check_lesson(&parsed.lesson, &CHECKED_VARIANTS))
+                    }
+                    Err(_) => CheckState::NotRun,
                 };
                 Vec::new()
             }
@@ -323,7 +341,7 @@ impl Editor {
             }
             EditorMsg::SaveText => {
                 let name = self.file_name(".scn");
-                vec![Effect::Save { name, kind: "text/plain", text: self.text.clone() }]
+                vec![Effect::Download { name, kind: "text/plain", text: self.text.clone() }]
             }
             EditorMsg::SaveHtml => self.start_packing(lang).into_iter().collect(),
             EditorMsg::Packed(html) => self.finish_packing(html).into_iter().collect(),
@@ -336,15 +354,20 @@ impl Editor {
     }
 
     /// Replaces the open lesson with the one from `source`, or shows why that cannot be opened.
-    fn switch_to(&mut self, source: Source, own_lessons: &mut Shelf, lang: Lang) -> Vec<Effect> {
-        match self.of(source, own_lessons, lang) {
+    fn switch_to(
+        &mut self,
+        source: LessonSource,
+        own_lessons: &mut OwnLessons,
+        lang: Lang,
+    ) -> Vec<Effect> {
+        match self.open_source(source, own_lessons, lang) {
             Ok(editor) => {
-                *self = Editor { revision: self.revision + 1, ..editor };
+                *self = LessonEditor { revision: self.revision + 1, ..editor };
                 let preview = EditorMsg::Preview(self.revision).into();
-                vec![Effect::KeepOwn, Effect::After(0, preview)]
+                vec![Effect::SyncOwnLessons, Effect::SendAfter(0, preview)]
             }
             Err(error) => {
-                self.problem = Some(error);
+                self.error = Some(error);
                 Vec::new()
             }
         }
@@ -366,11 +389,11 @@ impl Editor {
     fn finish_packing(&mut self, html: Option<String>) -> Option<Effect> {
         self.is_packing = false;
         let Some(html) = html else {
-            self.problem = Some(word("download-failed"));
+            self.error = Some(text_for_key("download-failed"));
             return None;
         };
-        self.problem = None;
-        Some(Effect::Save { name: self.file_name(".html"), kind: "text/html", text: html })
+        self.error = None;
+        Some(Effect::Download { name: self.file_name(".html"), kind: "text/html", text: html })
     }
 }
 
@@ -385,40 +408,41 @@ impl Classroom {
         copied: &mut Option<bool>,
         lang: Lang,
     ) -> Update {
-        let last_lesson = self.shelf.items().iter().find(|item| !item.is_course());
+        let last_lesson = self.own_lessons.items().iter().find(|item| !item.is_course());
         let stored_id = own_id.or_else(|| last_lesson.map(|item| item.id.clone()));
         let source = match (link, stored_id) {
-            (Some(link), _) => Source::Run(link),
-            (None, Some(id)) => Source::Shelf(id),
-            (None, None) => Source::Example,
+            (Some(link), _) => LessonSource::Run(link),
+            (None, Some(id)) => LessonSource::Stored(id),
+            (None, None) => LessonSource::Example,
         };
 
-        self.page = Some(Page::Editor(Box::new(Editor::example(&mut self.shelf))));
-        let mut update = self.use_editor(EditorMsg::Open(source), copied, lang);
+        self.page =
+            Some(CoursePage::Editor(Box::new(LessonEditor::example(&mut self.own_lessons))));
+        let mut update = self.handle_editor(EditorMsg::Open(source), copied, lang);
         // If the source does not open, the example stays and needs its preview.
-        update.effects.push(Effect::After(0, EditorMsg::Preview(0).into()));
+        update.effects.push(Effect::SendAfter(0, EditorMsg::Preview(0).into()));
         update
     }
 
     /// Passes a message to the editor, and stores the lesson if it was edited. A new text has a new
     /// link, so `copied`, the result of the last copy to the clipboard, is then reset.
-    pub(crate) fn use_editor(
+    pub(crate) fn handle_editor(
         &mut self,
         msg: EditorMsg,
         copied: &mut Option<bool>,
         lang: Lang,
     ) -> Update {
-        let Some(Page::Editor(editor)) = &mut self.page else { return Update::nothing() };
+        let Some(CoursePage::Editor(editor)) = &mut self.page else { return Update::nothing() };
         let old_revision = editor.revision;
         let opens_other_lesson = matches!(msg, EditorMsg::Open(_));
-        let mut effects = editor.update(msg, &mut self.shelf, lang);
+        let mut effects = editor.update(msg, &mut self.own_lessons, lang);
 
         if editor.revision != old_revision {
             *copied = None;
             if !opens_other_lesson {
-                let form = editor.draft.as_ref().map(Draft::stored).unwrap_or_default();
-                self.shelf.write(editor.text.clone(), form);
-                effects.push(Effect::KeepOwn);
+                let form = editor.draft.as_ref().map(LessonDraft::to_stored).unwrap_or_default();
+                self.own_lessons.update_open_item(editor.text.clone(), form);
+                effects.push(Effect::SyncOwnLessons);
             }
         }
         Update { redraw: true, effects }

@@ -11,36 +11,36 @@ use scenario::Text;
 use sim::sorted::SortedMap;
 use text::text;
 
-use crate::model::storage::Area;
+use crate::model::storage::StorageArea;
 
 /// The storage key of the name under which a new page opens.
-const CURRENT: &str = "regionscope.learner";
+const CURRENT_LEARNER_KEY: &str = "regionscope.learner";
 /// The storage key of a learner's progress file is this prefix and the learner's key.
-const PREFIX: &str = "regionscope.progress.";
+const PROGRESS_KEY_PREFIX: &str = "regionscope.progress.";
 /// The storage key of the attempts' owners. Each line has an attempt's ID, and `=` with a learner's
 /// key. An attempt from before a reset has only its ID.
-const OWNERS: &str = "regionscope.attempts";
+const OWNERS_KEY: &str = "regionscope.attempts";
 /// The storage key of the single progress that version 0.1.0 kept.
-const LEGACY: &str = "regionscope.course";
+const LEGACY_KEY: &str = "regionscope.course";
 
 /// A change that the browser has not stored yet. Learners are given by their keys.
 #[derive(Clone, Debug)]
-enum Change {
+enum LearnerChange {
     /// Merge these results into their learner's progress.
-    Add(Progress),
+    AddProgress(Progress),
     /// Make this learner the owner of those of these attempts that have none yet.
-    Claim(Vec<u64>, String),
+    ClaimAttempts(Vec<u64>, String),
     /// Delete this learner's progress. Nobody may continue their attempts.
     Reset(String),
     /// Give the anonymous learner's progress and attempts to the learner of this name.
-    Name(String),
+    NameAnonymous(String),
     /// New pages open under this name.
     Select(String),
 }
 
 /// The data that all tabs share through browser storage.
 #[derive(Clone, Debug, Default, PartialEq)]
-struct Records {
+struct LearnerRecords {
     /// The name under which a new page opens.
     current: Option<String>,
     /// Each learner's progress, by key.
@@ -52,75 +52,75 @@ struct Records {
 /// The key of the learner who has not given a name.
 const ANONYMOUS: &str = "";
 
-impl Records {
+impl LearnerRecords {
     /// Applies one change to the learners' progress, the attempts' owners, or the current name.
-    fn apply(&mut self, change: Change) {
+    fn apply(&mut self, change: LearnerChange) {
         match change {
-            Change::Add(progress) if progress.is_empty() => {}
-            Change::Add(progress) => {
+            LearnerChange::AddProgress(progress) if progress.is_empty() => {}
+            LearnerChange::AddProgress(progress) => {
                 self.progress.entry(learner_key(&progress.learner)).or_default().merge(progress);
             }
-            Change::Claim(attempts, key) => {
+            LearnerChange::ClaimAttempts(attempts, key) => {
                 for attempt in attempts {
                     self.owners.entry(attempt).or_insert_with(|| Some(key.clone()));
                 }
             }
-            Change::Reset(key) => {
+            LearnerChange::Reset(key) => {
                 self.progress.remove(&key);
-                self.hand_over(&key, None);
+                self.transfer_attempts(&key, None);
             }
-            Change::Name(name) => {
-                let mut named = Progress::of(&name);
+            LearnerChange::NameAnonymous(name) => {
+                let mut named = Progress::new(&name);
                 named.merge(self.progress.remove(ANONYMOUS).unwrap_or_default());
-                self.apply(Change::Add(named));
-                self.hand_over(ANONYMOUS, Some(learner_key(&name)));
+                self.apply(LearnerChange::AddProgress(named));
+                self.transfer_attempts(ANONYMOUS, Some(learner_key(&name)));
             }
-            Change::Select(name) => self.current = Some(name),
+            LearnerChange::Select(name) => self.current = Some(name),
         }
     }
 
     /// Gives the attempts of the learner `from` to the learner `to`, or else to nobody.
-    fn hand_over(&mut self, from: &str, to: Option<String>) {
+    fn transfer_attempts(&mut self, from: &str, to: Option<String>) {
         for owner in self.owners.values_mut().filter(|owner| owner.as_deref() == Some(from)) {
             owner.clone_from(&to);
         }
     }
 
     /// The storage's keys and values for these records.
-    fn entries(&self) -> SortedMap<String, String> {
+    fn storage_entries(&self) -> SortedMap<String, String> {
         let mut entries: SortedMap<String, String> = self
             .progress
             .iter()
-            .map(|(key, progress)| (key_of(key), progress.to_string()))
+            .map(|(key, progress)| (progress_storage_key(key), progress.to_string()))
             .collect();
         if let Some(name) = &self.current {
-            entries.insert(CURRENT.to_owned(), name.clone());
+            entries.insert(CURRENT_LEARNER_KEY.to_owned(), name.clone());
         }
         for (attempt, owner) in &self.owners {
             let line = match owner {
                 Some(key) => format!("{attempt:x}={key}\n"),
                 None => format!("{attempt:x}\n"),
             };
-            entries.entry(OWNERS.to_owned()).or_default().push_str(&line);
+            entries.entry(OWNERS_KEY.to_owned()).or_default().push_str(&line);
         }
         entries
     }
 }
 
-fn key_of(learner: &str) -> String {
-    format!("{PREFIX}{learner}")
+fn progress_storage_key(learner: &str) -> String {
+    format!("{PROGRESS_KEY_PREFIX}{learner}")
 }
 
 #[derive(Debug, Default)]
 pub(crate) struct Learners {
     /// The progress of the learner who works in this tab.
     progress: Progress,
-    records: Records,
-    changes: Vec<Change>,
+    records: LearnerRecords,
+    unsaved_changes: Vec<LearnerChange>,
     /// Why the learner's changes are not stored.
-    pub(crate) not_stored: Option<Text>,
+    pub(crate) storage_error: Option<Text>,
     /// The notice that stored progress was damaged, and that the rest of it is kept.
-    pub(crate) mended: Option<Text>,
+    pub(crate) damage_notice: Option<Text>,
 }
 
 impl Learners {
@@ -134,7 +134,7 @@ impl Learners {
     }
 
     /// The names of the others who have results here.
-    pub(crate) fn others(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn other_names(&self) -> impl Iterator<Item = &str> {
         let names = self.records.progress.values().map(|progress| progress.learner.as_str());
         names.filter(|name| !name.is_empty() && !self.is_named(name))
     }
@@ -149,36 +149,36 @@ impl Learners {
     }
 
     /// Records new results of this tab's learner. `record` enters them into an empty progress.
-    pub(crate) fn note(&mut self, record: impl FnOnce(&mut Progress)) {
-        let mut progress = Progress::of(self.name());
+    pub(crate) fn update_progress(&mut self, record: impl FnOnce(&mut Progress)) {
+        let mut progress = Progress::new(self.name());
         record(&mut progress);
-        self.change(Change::Add(progress));
+        self.apply_change(LearnerChange::AddProgress(progress));
     }
 
     /// Makes the attempts that have no owner this learner's.
     pub(crate) fn claim(&mut self, attempts: Vec<u64>) {
-        self.change(Change::Claim(attempts, self.key()));
+        self.apply_change(LearnerChange::ClaimAttempts(attempts, self.key()));
     }
 
     /// Continues as the learner of this name, also in pages that open later. If the tab's learner
     /// was anonymous and the name is new, it takes over the anonymous results.
     pub(super) fn select(&mut self, name: &str) {
-        let progress = Progress::of(name);
+        let progress = Progress::new(name);
         let is_new = !self.records.progress.contains_key(&learner_key(name));
         if self.name().is_empty() && is_new {
-            self.change(Change::Name(progress.learner.clone()));
+            self.apply_change(LearnerChange::NameAnonymous(progress.learner.clone()));
         }
         self.progress = progress;
-        self.change(Change::Select(self.name().to_owned()));
+        self.apply_change(LearnerChange::Select(self.name().to_owned()));
     }
 
     /// Forgets the learner's results and attempts. The name stays.
     pub(super) fn reset(&mut self) {
-        self.change(Change::Reset(self.key()));
+        self.apply_change(LearnerChange::Reset(self.key()));
     }
 
     /// Reads the storage, and continues as the learner who was last selected in any tab.
-    pub(crate) fn open(&mut self, area: &impl Area) {
+    pub(crate) fn load(&mut self, area: &impl StorageArea) {
         self.sync(area);
         if let Some(name) = self.records.current.clone() {
             self.continue_as(&name);
@@ -187,35 +187,40 @@ impl Learners {
 
     /// Continues as a learner in this tab alone.
     pub(super) fn continue_as(&mut self, name: &str) {
-        self.progress = Progress::of(name);
-        self.refresh();
+        self.progress = Progress::new(name);
+        self.reload_own_progress();
     }
 
     /// Stores this tab's changes, and takes over the results of other tabs.
-    pub(crate) fn sync(&mut self, area: &impl Area) {
+    pub(crate) fn sync(&mut self, area: &impl StorageArea) {
         let mut stored = self.read_storage(area);
-        for change in &self.changes {
+        for change in &self.unsaved_changes {
             stored.records.apply(change.clone());
         }
 
         let error = stored.write(area).err();
         if error.is_none() {
-            self.changes.clear();
+            self.unsaved_changes.clear();
         }
-        self.not_stored = if self.changes.is_empty() { None } else { error };
+        self.storage_error = if self.unsaved_changes.is_empty() { None } else { error };
         self.records = stored.records;
-        self.refresh();
+        self.reload_own_progress();
     }
 
     /// Reads the records of all learners from browser storage, including the progress that version
     /// 0.1.0 kept.
-    fn read_storage(&mut self, area: &impl Area) -> StoredRecords {
+    fn read_storage(&mut self, area: &impl StorageArea) -> StoredRecords {
         let mut stored = StoredRecords::default();
         let records = &mut stored.records;
-        records.current = area.get(CURRENT);
-        records.owners = area.get(OWNERS).unwrap_or_default().lines().filter_map(owner).collect();
+        records.current = area.get(CURRENT_LEARNER_KEY);
+        records.owners =
+            area.get(OWNERS_KEY).unwrap_or_default().lines().filter_map(parse_owner_line).collect();
 
-        for key in area.keys().into_iter().filter(|key| key.starts_with(PREFIX) || key == LEGACY) {
+        for key in area
+            .keys()
+            .into_iter()
+            .filter(|key| key.starts_with(PROGRESS_KEY_PREFIX) || key == LEGACY_KEY)
+        {
             let mut progress = match self.salvage(&area.get(&key).unwrap_or_default()) {
                 Ok(progress) => progress,
                 Err(error) => {
@@ -223,7 +228,7 @@ impl Learners {
                     continue;
                 }
             };
-            if let Some(learner) = key.strip_prefix(PREFIX) {
+            if let Some(learner) = key.strip_prefix(PROGRESS_KEY_PREFIX) {
                 // The line with the name may be damaged, but the storage key has the name, too.
                 if learner_key(&progress.learner) != learner {
                     progress.learner = learner.to_owned();
@@ -231,7 +236,7 @@ impl Learners {
             } else if records.current.is_none() {
                 records.current = Some(progress.learner.clone());
             }
-            records.apply(Change::Add(progress));
+            records.apply(LearnerChange::AddProgress(progress));
             stored.progress_keys.push(key);
         }
         stored
@@ -240,9 +245,9 @@ impl Learners {
     /// Parses a stored progress, and sets a notice if damaged lines had to be dropped. Fails only
     /// if a later version wrote it.
     fn salvage(&mut self, stored: &str) -> Result<Progress, Text> {
-        let (progress, damage) = Progress::salvage(stored)?;
+        let (progress, damage) = Progress::parse_lenient(stored)?;
         if damage.is_some() && !stored.is_empty() {
-            self.mended = Some(Text::of(|lang| text!(lang, "overview-mended")));
+            self.damage_notice = Some(Text::from_fn(|lang| text!(lang, "overview-mended")));
         }
         Ok(progress)
     }
@@ -252,16 +257,16 @@ impl Learners {
     }
 
     /// Applies a change in this tab, and queues it for the next [`Self::sync`].
-    fn change(&mut self, change: Change) {
+    fn apply_change(&mut self, change: LearnerChange) {
         self.records.apply(change.clone());
-        self.changes.push(change);
-        self.refresh();
+        self.unsaved_changes.push(change);
+        self.reload_own_progress();
     }
 
     /// Takes the progress of this tab's learner from the records, under the name as it was typed.
-    fn refresh(&mut self) {
+    fn reload_own_progress(&mut self) {
         let results = self.records.progress.get(&self.key()).cloned().unwrap_or_default();
-        self.progress = Progress::of(self.name());
+        self.progress = Progress::new(self.name());
         self.progress.merge(results);
     }
 }
@@ -269,7 +274,7 @@ impl Learners {
 /// The records as they were read from browser storage, with what is needed to write them back.
 #[derive(Default)]
 struct StoredRecords {
-    records: Records,
+    records: LearnerRecords,
     /// The storage keys of the progress files that were read.
     progress_keys: Vec<String>,
     /// The storage keys of the progress files that a later version wrote, each with its error.
@@ -279,15 +284,15 @@ struct StoredRecords {
 impl StoredRecords {
     /// Writes the entries that differ from the storage. If all are written, removes the progress
     /// files that the records no longer have. Otherwise returns why one was not written.
-    fn write(&self, area: &impl Area) -> Result<(), Text> {
-        let entries = self.records.entries();
+    fn write(&self, area: &impl StorageArea) -> Result<(), Text> {
+        let entries = self.records.storage_entries();
         let mut result = Ok(());
         for (key, value) in &entries {
             if let Some(error) = self.too_new.get(key) {
                 // Progress that a later version wrote is never replaced.
                 result = Err(error.clone());
             } else if area.get(key).as_ref() != Some(value) && !area.set(key, value) {
-                result = Err(Text::of(|lang| text!(lang, "overview-not-stored")));
+                result = Err(Text::from_fn(|lang| text!(lang, "overview-not-stored")));
             }
         }
         result?;
@@ -300,7 +305,7 @@ impl StoredRecords {
 }
 
 /// Parses a line of [`OWNERS_KEY`] into an attempt's ID and its owner's key.
-fn owner(line: &str) -> Option<(u64, Option<String>)> {
+fn parse_owner_line(line: &str) -> Option<(u64, Option<String>)> {
     let (attempt, key) = match line.split_once('=') {
         Some((attempt, key)) => (attempt, Some(key.to_owned())),
         None => (line, None),

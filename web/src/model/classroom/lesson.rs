@@ -6,17 +6,17 @@
 use std::ops::Range;
 
 use scenario::story::InputMode;
-use scenario::{Request, RunInput, Saved, Scenario, Step, Text};
+use scenario::{Request, RunInput, SavedRun, Scenario, Step, Text};
 use sim::Millis;
 use sim::sorted::SortedMap;
-use view::guide::{Allowed, Kind};
+use view::guide::{ActionKind, AllowedActions};
 
-use super::checklist::{CHECKLIST, Checklist, RELEASED};
+use super::checklist::{CHECKLIST_ID, Checklist, RELEASED_COMMAND_ID};
 use crate::model::activity::Admission;
 use crate::model::session::Session;
 
 /// The ID of the element that holds the current stage, and gets the focus when that changes.
-pub(crate) const STAGE: &str = "stage";
+pub(crate) const STAGE_ID: &str = "stage";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum LessonMsg {
@@ -29,17 +29,17 @@ pub(crate) enum LessonMsg {
     /// Bring the console into view, where the lesson's panel covers it.
     ToConsole,
     /// Tick this item of the checklist, or take the tick back.
-    Tick(usize),
+    ToggleChecklistItem(usize),
     /// The learner names the cause, by the ID of its drill, in a task that is played like a drill.
-    Name(&'static str),
+    NameCause(&'static str),
     /// Show the picture that the task hides.
-    Reveal,
+    RevealPicture,
     Restart,
 }
 
 /// The learner's place in a lesson. The numbers are indices of steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Stage {
+pub(crate) enum LessonStage {
     /// A saved run is replayed.
     Loading,
     Before(usize),
@@ -53,7 +53,7 @@ pub(crate) enum Stage {
 
 /// The steps that need no more attention: their results were read, or are skipped.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Read {
+pub(crate) enum ReadSteps {
     #[default]
     Nothing,
     /// Those before this step.
@@ -62,12 +62,12 @@ pub(crate) enum Read {
     All,
 }
 
-impl Read {
-    fn has(self, step: usize) -> bool {
+impl ReadSteps {
+    fn contains(self, step: usize) -> bool {
         match self {
-            Read::Nothing => false,
-            Read::Before(next) => step < next,
-            Read::All => true,
+            ReadSteps::Nothing => false,
+            ReadSteps::Before(next) => step < next,
+            ReadSteps::All => true,
         }
     }
 }
@@ -76,20 +76,20 @@ impl Read {
 pub(crate) struct Assignment {
     pub(crate) scenario: Scenario,
     /// The key of its progress. `None` for an own lesson outside a course.
-    pub(crate) key: Option<String>,
+    pub(crate) progress_key: Option<String>,
     pub(crate) is_built_in: bool,
 }
 
 impl Assignment {
     /// The actions that the picture offers. `None` if the lesson does not limit them.
-    pub(crate) fn allowed(&self) -> Option<Allowed> {
-        use Kind::{Fail, Pd, Region, Scale, Switch, Tiflash, Write};
-        if self.scenario.input == InputMode::Commands {
+    pub(crate) fn allowed_actions(&self) -> Option<AllowedActions> {
+        use ActionKind::{Fail, Pd, Region, Scale, Switch, Tiflash, Write};
+        if self.scenario.input_mode == InputMode::Commands {
             // The switches stand for the machines. The rest is typed.
-            Some(Allowed::of(&[Switch, Region]))
-        } else if self.key.is_some() && self.is_built_in {
+            Some(AllowedActions::from_kinds(&[Switch, Region]))
+        } else if self.progress_key.is_some() && self.is_built_in {
             // The course teaches unsafe recovery long after its lessons with clicks.
-            Some(Allowed::of(&[Switch, Fail, Tiflash, Scale, Write, Pd, Region]))
+            Some(AllowedActions::from_kinds(&[Switch, Fail, Tiflash, Scale, Write, Pd, Region]))
         } else {
             None
         }
@@ -108,19 +108,19 @@ pub(crate) enum LessonRequest {
 
 /// The page's work when the learner reaches a stage.
 #[derive(Default)]
-pub(crate) struct Arrival {
+pub(crate) struct StageArrival {
     pub(crate) takes_focus: bool,
     /// A step that needs no learner, and plays at once.
-    pub(crate) play: Option<usize>,
+    pub(crate) step_to_play: Option<usize>,
     /// The step to note in the progress.
-    pub(crate) reached: Option<usize>,
+    pub(crate) reached_step: Option<usize>,
 }
 
 /// The state of an open lesson, apart from its run.
 #[derive(Debug, Default)]
-pub(crate) struct Sitting {
+pub(crate) struct LessonState {
     /// The name under which its progress is kept; `None` for an own lesson outside a course.
-    pub(crate) key: Option<String>,
+    pub(crate) progress_key: Option<String>,
     /// The predicted choice of each step.
     pub(crate) predictions: SortedMap<usize, usize>,
     /// Whether the step that plays is to end as soon as possible.
@@ -131,24 +131,24 @@ pub(crate) struct Sitting {
     pub(crate) causes: Vec<(&'static str, Text)>,
     /// Whether a task that hides the picture shows it now.
     pub(crate) is_revealed: bool,
-    read: Read,
+    read_steps: ReadSteps,
     is_at_task: bool,
     /// Whether the learner has used the lesson. Until then it leaves the focus alone.
     is_touched: bool,
     /// The stage at the end of the last frame.
-    stage: Option<Stage>,
+    stage: Option<LessonStage>,
     /// The number of requests whose answers are in the console, once the run is replayed.
-    echoed: Option<usize>,
+    echoed_count: Option<usize>,
 }
 
-impl Sitting {
+impl LessonState {
     /// Opens a lesson on the run of `session`, which may have reached the task on an earlier visit.
     pub(crate) fn new(
         key: Option<String>,
         is_built_in: bool,
-        read: Read,
+        read: ReadSteps,
         session: &Session,
-    ) -> Sitting {
+    ) -> LessonState {
         let scenario = &session.scenario;
         let record = session.record();
         let is_started =
@@ -156,21 +156,30 @@ impl Sitting {
         let is_at_task = scenario.exercise.is_some()
             && !record.inputs.is_empty()
             && lesson_steps(scenario).all(|(step, _)| is_started(step))
-            && Saved::task((**scenario).clone()).record.is_within(&record);
+            && SavedRun::at_exercise_start((**scenario).clone()).record.is_prefix_of(&record);
 
         let checklist = is_built_in.then(Checklist::default);
-        let has_cause = scenario.exercise.as_ref().is_some_and(|task| task.cause.is_some());
+        let has_cause = scenario.exercise.as_ref().is_some_and(|task| task.cause_drill.is_some());
         let causes = if has_cause { course::drill::causes() } else { Vec::new() };
-        Sitting { key, checklist, causes, read, is_at_task, ..Sitting::default() }
+        LessonState {
+            progress_key: key,
+            checklist,
+            causes,
+            read_steps: read,
+            is_at_task,
+            ..LessonState::default()
+        }
     }
 
     /// The steps to skip so that the lesson, opened anew, comes back to the current stage.
-    pub(crate) fn passed(&self, session: &Session) -> Read {
+    pub(crate) fn passed_steps(&self, session: &Session) -> ReadSteps {
         match self.stage_in(session) {
-            Stage::Before(step) | Stage::Playing(step) | Stage::After(step) => Read::Before(step),
-            Stage::Task => Read::All,
-            Stage::Loading => self.read,
-            Stage::End => Read::Nothing,
+            LessonStage::Before(step) | LessonStage::Playing(step) | LessonStage::After(step) => {
+                ReadSteps::Before(step)
+            }
+            LessonStage::Task => ReadSteps::All,
+            LessonStage::Loading => self.read_steps,
+            LessonStage::End => ReadSteps::Nothing,
         }
     }
 
@@ -187,24 +196,26 @@ impl Sitting {
     }
 
     /// The learner's place in the run of the lesson.
-    pub(crate) fn stage_in(&self, session: &Session) -> Stage {
+    pub(crate) fn stage_in(&self, session: &Session) -> LessonStage {
         if self.is_at_task {
-            return Stage::Task;
+            return LessonStage::Task;
         }
         if session.is_replaying() {
-            return Stage::Loading;
+            return LessonStage::Loading;
         }
         let run = session.run();
         let steps = || lesson_steps(run.scenario());
         let has_result = |step: &Step| step.prediction.is_some() || result_of(step).is_some();
 
         // The learner stays with the last started step until it is done and its result is read.
-        match steps().rfind(|(index, _)| run.is_started(*index)) {
-            Some((index, _)) if !run.is_done(index) => Stage::Playing(index),
-            Some((index, step)) if !self.read.has(index) && has_result(step) => Stage::After(index),
-            Some(_) | None => match steps().find(|(index, _)| !run.is_started(*index)) {
-                Some((index, _)) => Stage::Before(index),
-                None => Stage::End,
+        match steps().rfind(|(index, _)| run.is_step_started(*index)) {
+            Some((index, _)) if !run.is_step_done(index) => LessonStage::Playing(index),
+            Some((index, step)) if !self.read_steps.contains(index) && has_result(step) => {
+                LessonStage::After(index)
+            }
+            Some(_) | None => match steps().find(|(index, _)| !run.is_step_started(*index)) {
+                Some((index, _)) => LessonStage::Before(index),
+                None => LessonStage::End,
             },
         }
     }
@@ -212,18 +223,18 @@ impl Sitting {
     /// Whether the picture is hidden, because it would answer a task that says `find out`. The last
     /// step prepares that task, so it has no picture either, unless the learner has to click on
     /// one.
-    pub(crate) fn is_finding_out(&self, session: &Session) -> bool {
+    pub(crate) fn hides_picture(&self, session: &Session) -> bool {
         let scenario = session.run().scenario();
         let has_task = scenario.exercise.as_ref().is_some_and(|task| task.is_without_picture);
         if !has_task || self.is_revealed {
             return false;
         }
         match self.stage_in(session) {
-            Stage::Before(step) | Stage::Playing(step) | Stage::After(step) => {
+            LessonStage::Before(step) | LessonStage::Playing(step) | LessonStage::After(step) => {
                 let last = lesson_steps(scenario).next_back().map(|(last, _)| last);
-                scenario.input == InputMode::Commands && last == Some(step)
+                scenario.input_mode == InputMode::Commands && last == Some(step)
             }
-            Stage::Loading | Stage::Task | Stage::End => true,
+            LessonStage::Loading | LessonStage::Task | LessonStage::End => true,
         }
     }
 
@@ -234,39 +245,47 @@ impl Sitting {
         let steps = &session.scenario.steps;
         self.is_touched = true;
         match (msg, stage) {
-            (LessonMsg::Predict(choice), Stage::Before(step)) => {
+            (LessonMsg::Predict(choice), LessonStage::Before(step)) => {
                 self.predictions.insert(step, choice);
                 return Some(LessonRequest::Focus("act"));
             }
-            (LessonMsg::Continue, Stage::Before(step)) if self.is_predicted(steps, step) => {
-                if self.holds_back(steps[step].action()) {
-                    return Some(LessonRequest::Focus(CHECKLIST));
+            (LessonMsg::Continue, LessonStage::Before(step)) if self.is_predicted(steps, step) => {
+                if self.holds_back(steps[step].learner_request()) {
+                    return Some(LessonRequest::Focus(CHECKLIST_ID));
                 }
                 return Some(LessonRequest::PlayStep(step));
             }
-            (LessonMsg::Continue, Stage::Playing(_)) => {
+            (LessonMsg::Continue, LessonStage::Playing(_)) => {
                 self.is_hurried = true;
                 return Some(LessonRequest::Hurry);
             }
-            (LessonMsg::Continue, Stage::After(step)) => self.read = Read::Before(step + 1),
-            (LessonMsg::ToTask, _) => self.read = Read::All,
+            (LessonMsg::Continue, LessonStage::After(step)) => {
+                self.read_steps = ReadSteps::Before(step + 1)
+            }
+            (LessonMsg::ToTask, _) => self.read_steps = ReadSteps::All,
             (LessonMsg::ToConsole, _) => return Some(LessonRequest::Focus("console-input")),
-            (LessonMsg::Tick(item), _) => {
+            (LessonMsg::ToggleChecklistItem(item), _) => {
                 let checklist = self.checklist.as_mut()?;
                 checklist.ticked[item] = !checklist.ticked[item];
                 // The step's command appears below the list, where it may be out of sight.
-                if !checklist.ticked.contains(&false) && stage != Stage::Task {
-                    return Some(LessonRequest::Focus(RELEASED));
+                if !checklist.ticked.contains(&false) && stage != LessonStage::Task {
+                    return Some(LessonRequest::Focus(RELEASED_COMMAND_ID));
                 }
             }
-            (LessonMsg::Name(cause), _) => return Some(LessonRequest::NameCause(cause)),
-            (LessonMsg::Reveal, _) => {
+            (LessonMsg::NameCause(cause), _) => return Some(LessonRequest::NameCause(cause)),
+            (LessonMsg::RevealPicture, _) => {
                 self.is_revealed = true;
-                return Some(LessonRequest::Focus(STAGE));
+                return Some(LessonRequest::Focus(STAGE_ID));
             }
             (LessonMsg::Restart, _) => {
-                let Sitting { key, checklist, causes, .. } = std::mem::take(self);
-                *self = Sitting { key, checklist, causes, is_touched: true, ..Sitting::default() };
+                let LessonState { progress_key: key, checklist, causes, .. } = std::mem::take(self);
+                *self = LessonState {
+                    progress_key: key,
+                    checklist,
+                    causes,
+                    is_touched: true,
+                    ..LessonState::default()
+                };
                 return Some(LessonRequest::Restart);
             }
             (LessonMsg::Predict(_) | LessonMsg::Continue, _) => {}
@@ -275,9 +294,9 @@ impl Sitting {
     }
 
     /// Whether the steps are done or skipped, and a task has yet to begin.
-    pub(crate) fn is_task_due(&self, stage: Stage, scenario: &Scenario) -> bool {
-        let are_steps_over = stage == Stage::End || self.read == Read::All;
-        scenario.exercise.is_some() && stage != Stage::Task && are_steps_over
+    pub(crate) fn is_task_due(&self, stage: LessonStage, scenario: &Scenario) -> bool {
+        let are_steps_over = stage == LessonStage::End || self.read_steps == ReadSteps::All;
+        scenario.exercise.is_some() && stage != LessonStage::Task && are_steps_over
     }
 
     pub(crate) fn begin_task(&mut self) {
@@ -286,7 +305,11 @@ impl Sitting {
     }
 
     /// Notes the learner's stage. If it is a new one, returns what the page has to do for it.
-    pub(crate) fn arrive(&mut self, stage: Stage, scenario: &Scenario) -> Option<Arrival> {
+    pub(crate) fn enter_stage(
+        &mut self,
+        stage: LessonStage,
+        scenario: &Scenario,
+    ) -> Option<StageArrival> {
         if self.stage.replace(stage) == Some(stage) {
             return None;
         }
@@ -294,17 +317,20 @@ impl Sitting {
             *checklist = Checklist::default();
         }
 
-        let mut arrival = Arrival { takes_focus: self.is_touched, ..Arrival::default() };
+        let mut arrival = StageArrival { takes_focus: self.is_touched, ..StageArrival::default() };
         match stage {
-            Stage::Before(index) => {
+            LessonStage::Before(index) => {
                 let step = &scenario.steps[index];
-                let is_skipped = self.read.has(index);
+                let is_skipped = self.read_steps.contains(index);
                 self.is_hurried = is_skipped || index == 0 && is_set_up(step);
-                arrival.play = (is_skipped || is_silent(step)).then_some(index);
-                arrival.reached = Some(index);
+                arrival.step_to_play = (is_skipped || is_silent(step)).then_some(index);
+                arrival.reached_step = Some(index);
             }
-            Stage::Task => arrival.reached = Some(scenario.exercise_step()),
-            Stage::Loading | Stage::Playing(_) | Stage::After(_) | Stage::End => {}
+            LessonStage::Task => arrival.reached_step = Some(scenario.exercise_step()),
+            LessonStage::Loading
+            | LessonStage::Playing(_)
+            | LessonStage::After(_)
+            | LessonStage::End => {}
         }
         Some(arrival)
     }
@@ -319,15 +345,18 @@ impl Sitting {
         let steps = &session.run().scenario().steps;
         let held = requests.iter().copied().find(|request| self.holds_back(Some(request)));
         let reason = match self.stage_in(session) {
-            Stage::Task => return held.map_or(Admission::Accept, Admission::Hold),
-            Stage::Before(step) if !self.is_predicted(steps, step) => "lesson-predict-first",
-            Stage::Before(step) => match (steps[step].action(), held) {
+            LessonStage::Task => return held.map_or(Admission::Accept, Admission::Hold),
+            LessonStage::Before(step) if !self.is_predicted(steps, step) => "lesson-predict-first",
+            LessonStage::Before(step) => match (steps[step].learner_request(), held) {
                 (Some(action), Some(held)) if held == action => return Admission::Hold(held),
                 (Some(action), _) if requests.contains(&action) => return Admission::PlayStep,
                 (Some(_), _) => "lesson-other-action",
                 (None, _) => "lesson-not-now",
             },
-            Stage::Loading | Stage::Playing(_) | Stage::After(_) | Stage::End => "lesson-not-now",
+            LessonStage::Loading
+            | LessonStage::Playing(_)
+            | LessonStage::After(_)
+            | LessonStage::End => "lesson-not-now",
         };
         let change = requests.iter().copied().find(|request| !matches!(request, Request::Query(_)));
         held.or(change).map_or(Admission::Accept, |request| Admission::Refuse(request, reason))
@@ -336,18 +365,18 @@ impl Sitting {
     /// Shows the checklist, because it has held a request back.
     pub(crate) fn show_checklist(&mut self) {
         if let Some(checklist) = &mut self.checklist {
-            checklist.is_asked = true;
+            checklist.has_held_back = true;
         }
     }
 
     /// The indices of the requests that were issued since the last call, except during a replay.
     pub(crate) fn take_unechoed(&mut self, session: &Session) -> Range<usize> {
         if session.is_replaying() {
-            self.echoed = None;
+            self.echoed_count = None;
             return 0..0;
         }
         let count = session.run().issued().len();
-        self.echoed.replace(count).unwrap_or(count)..count
+        self.echoed_count.replace(count).unwrap_or(count)..count
     }
 }
 
@@ -359,7 +388,7 @@ pub(crate) fn lesson_steps(scenario: &Scenario) -> impl DoubleEndedIterator<Item
 
 /// The sentence that follows a step: its `result`, or else what its figure says.
 pub(crate) fn result_of(step: &Step) -> Option<&Text> {
-    let figure_sentence = step.looks.iter().take(1).map(|look| &look.sentence);
+    let figure_sentence = step.scenes.iter().take(1).map(|look| &look.sentence);
     [&step.result].into_iter().chain(figure_sentence).find(|text| **text != Text::default())
 }
 
@@ -367,7 +396,7 @@ pub(crate) fn result_of(step: &Step) -> Option<&Text> {
 fn is_silent(step: &Step) -> bool {
     let has_words = step.text != Text::default() || !step.terms.is_empty();
     let is_only_title = step.has_title() && result_of(step).is_none();
-    !has_words && !is_only_title && step.prediction.is_none() && step.act.is_none()
+    !has_words && !is_only_title && step.prediction.is_none() && step.instruction.is_none()
 }
 
 /// Whether a step only sets the cluster up, so that the learner need not know of it.
@@ -376,9 +405,9 @@ pub(crate) fn is_set_up(step: &Step) -> bool {
 }
 
 /// The run with which a lesson begins: one cluster, before the first step.
-pub(crate) fn beginning(scenario: Scenario) -> Saved {
-    let mut saved = Saved::opening(scenario);
-    saved.record.worlds.truncate(1);
+pub(crate) fn initial_lesson_run(scenario: Scenario) -> SavedRun {
+    let mut saved = SavedRun::at_start(scenario);
+    saved.record.clusters.truncate(1);
     if lesson_steps(&saved.scenario).next().is_some() {
         saved.record.inputs.clear();
         saved.record.until = Millis::ZERO;

@@ -2,21 +2,21 @@
 //! and saving, loading or resetting the progress. An *attempt* is a run of a lesson or drill. It is
 //! *claimed* for a learner, so that no other learner in this browser continues it.
 
-use course::{HandIn, Progress, Status, digest};
-use scenario::{Record, RunInput, Scenario};
+use course::{HandIn, Progress, ProgressStatus, stable_hash};
+use scenario::{RunInput, RunRecord, Scenario};
 use sim::Millis;
 
-use super::{Classroom, Page};
+use super::{Classroom, CoursePage};
 use crate::model::Effect;
-use crate::model::exercise::Exercise;
+use crate::model::exercise::ExerciseState;
 use crate::model::file::FileText;
 use crate::model::runs::Runs;
 use crate::model::share::Address;
 
 /// The ID of the element that asks for a [`Confirmation`].
-pub(crate) const QUESTION: &str = "progress-question";
+pub(crate) const CONFIRMATION_ID: &str = "progress-question";
 /// The ID of the heading that gets the focus after the answer.
-pub(crate) const HEADING: &str = "progress-title";
+pub(crate) const PROGRESS_HEADING_ID: &str = "progress-title";
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum ProgressMsg {
@@ -47,76 +47,76 @@ pub(crate) enum ProgressRequest {
 
 /// A question that the overview asks before it changes the progress.
 #[derive(Debug)]
-pub(crate) enum Question {
+pub(crate) enum Confirmation {
     /// The loaded file has another learner's name.
-    Whose(Progress),
+    ForeignFile(Progress),
     Reset,
 }
 
 /// An ID for a learner's attempt that stays the same while the run grows: a hash of the learner's
 /// first input and its time. For a run that has only played the steps, its end takes their place.
-pub(crate) fn attempt_mark(scenario: &Scenario, record: &Record) -> u64 {
+pub(crate) fn attempt_id(scenario: &Scenario, record: &RunRecord) -> u64 {
     let first_input = record.inputs.iter().find_map(|input| match &input.action {
         RunInput::StartStep(step) if scenario.steps[*step].optional => {
             Some((input.at, step.to_string()))
         }
         RunInput::Issue { request, .. } => Some((input.at, request.to_string())),
         RunInput::NameCause(cause) => Some((input.at, cause.clone())),
-        RunInput::StartStep(_) | RunInput::SetKnobs { .. } => None,
+        RunInput::StartStep(_) | RunInput::SetBehaviors { .. } => None,
     });
     let (Millis(ms), action) = first_input.unwrap_or((record.until, String::new()));
-    digest(&format!("{} {} {ms} {action}", scenario.id, scenario.variant))
+    stable_hash(&format!("{} {} {ms} {action}", scenario.id, scenario.variant))
 }
 
 impl Classroom {
     /// Handles a message about the learner's name or progress, which also closes any open question.
     /// A change of learner resets `exercise`, and leaves `runs` to the previous learner.
-    pub(crate) fn use_progress(
+    pub(crate) fn handle_progress(
         &mut self,
         msg: ProgressMsg,
         runs: &Runs,
-        exercise: &mut Exercise,
+        exercise: &mut ExerciseState,
     ) -> ProgressRequest {
-        let after_answer = vec![Effect::KeepProgress, Effect::Focus(HEADING.into())];
-        let effects = match (msg, self.question.take()) {
+        let after_answer = vec![Effect::SyncProgress, Effect::Focus(PROGRESS_HEADING_ID.into())];
+        let effects = match (msg, self.confirmation.take()) {
             (ProgressMsg::AskName, _) => {
-                self.page = Some(Page::Name);
+                self.page = Some(CoursePage::NamePrompt);
                 return ProgressRequest::Pause;
             }
             (ProgressMsg::NameInput(name), _) => {
-                self.name = name;
-                exercise.answer = None;
+                self.name_input = name;
+                exercise.answer_link = None;
                 Vec::new()
             }
             (ProgressMsg::SubmitName, _) => {
-                let name = self.name.clone();
-                return self.use_progress(ProgressMsg::Select(name), runs, exercise);
+                let name = self.name_input.clone();
+                return self.handle_progress(ProgressMsg::Select(name), runs, exercise);
             }
             (ProgressMsg::Select(name), _) => {
                 self.select_learner(&name, runs, exercise);
                 return ProgressRequest::Reopen(self.address.clone());
             }
-            (ProgressMsg::Save, _) => vec![Effect::Save {
+            (ProgressMsg::Save, _) => vec![Effect::Download {
                 name: "regionscope-progress.txt".into(),
                 kind: "text/plain",
                 text: self.learners.progress().to_string(),
             }],
             (ProgressMsg::Load(text), _) => self.load_progress(text, runs, exercise),
-            (ProgressMsg::LoadAsTheirs, Some(Question::Whose(loaded))) => {
+            (ProgressMsg::LoadAsTheirs, Some(Confirmation::ForeignFile(loaded))) => {
                 self.select_learner(&loaded.learner, runs, exercise);
                 self.add_progress(loaded);
                 after_answer
             }
-            (ProgressMsg::LoadAsMine, Some(Question::Whose(loaded))) => {
+            (ProgressMsg::LoadAsMine, Some(Confirmation::ForeignFile(loaded))) => {
                 self.add_progress(loaded);
                 after_answer
             }
             (ProgressMsg::AskReset, _) => {
-                self.question = Some(Question::Reset);
-                self.is_loaded = false;
-                vec![Effect::Focus(QUESTION.into())]
+                self.confirmation = Some(Confirmation::Reset);
+                self.has_loaded_progress = false;
+                vec![Effect::Focus(CONFIRMATION_ID.into())]
             }
-            (ProgressMsg::Reset, Some(Question::Reset)) => {
+            (ProgressMsg::Reset, Some(Confirmation::Reset)) => {
                 self.claim_attempts(runs);
                 self.learners.reset();
                 after_answer
@@ -133,89 +133,89 @@ impl Classroom {
         &mut self,
         text: FileText,
         runs: &Runs,
-        exercise: &mut Exercise,
+        exercise: &mut ExerciseState,
     ) -> Vec<Effect> {
-        self.is_loaded = false;
-        self.problem = None;
+        self.has_loaded_progress = false;
+        self.error = None;
         let loaded = match text.map_err(Into::into).and_then(|text| Progress::parse(&text)) {
             Ok(loaded) => loaded,
             Err(error) => {
-                self.problem = Some(error);
+                self.error = Some(error);
                 return Vec::new();
             }
         };
 
         if !loaded.learner.is_empty() && !self.learners.is_named(&loaded.learner) {
             if !self.learners.name().is_empty() {
-                self.question = Some(Question::Whose(loaded));
-                return vec![Effect::Focus(QUESTION.into())];
+                self.confirmation = Some(Confirmation::ForeignFile(loaded));
+                return vec![Effect::Focus(CONFIRMATION_ID.into())];
             }
             self.select_learner(&loaded.learner, runs, exercise);
         }
         self.add_progress(loaded);
-        vec![Effect::KeepProgress]
+        vec![Effect::SyncProgress]
     }
 
     /// Merges loaded results into the current learner's progress, whatever name they have.
     fn add_progress(&mut self, mut loaded: Progress) {
         loaded.learner.clear();
-        self.learners.note(|progress| progress.merge(loaded));
-        self.is_loaded = true;
+        self.learners.update_progress(|progress| progress.merge(loaded));
+        self.has_loaded_progress = true;
     }
 
     /// Continues as the learner of this name. The runs so far stay with the previous learner.
-    fn select_learner(&mut self, name: &str, runs: &Runs, exercise: &mut Exercise) {
+    fn select_learner(&mut self, name: &str, runs: &Runs, exercise: &mut ExerciseState) {
         if !self.learners.is_named(name) {
             self.claim_attempts(runs);
-            *exercise = Exercise::default();
+            *exercise = ExerciseState::default();
         }
         self.learners.select(name);
-        self.name = self.learners.name().to_owned();
-        self.is_loaded = false;
+        self.name_input = self.learners.name().to_owned();
+        self.has_loaded_progress = false;
     }
 
     /// The name under which the progress of the open lesson is kept.
     fn lesson_key(&self) -> Option<&str> {
-        self.sitting()?.key.as_deref()
+        self.lesson()?.progress_key.as_deref()
     }
 
     /// Records a result of the open lesson or drill in the learner's progress, and returns the
     /// effect that stores it. An own lesson outside a course has no progress.
-    pub(crate) fn note_status(&mut self, status: Status, runs: &Runs) -> Vec<Effect> {
-        if let Some(number) = self.on_call().map(|state| state.drill.number) {
-            self.learners.note(|progress| progress.finish_drill(number, status));
+    pub(crate) fn record_status(&mut self, status: ProgressStatus, runs: &Runs) -> Vec<Effect> {
+        if let Some(number) = self.drill().map(|state| state.drill.key) {
+            self.learners.update_progress(|progress| progress.finish_drill(number, status));
         } else if let Some(key) = self.lesson_key().map(str::to_owned) {
-            self.learners.note(|progress| progress.finish(&key, status));
+            self.learners.update_progress(|progress| progress.finish_lesson(&key, status));
         } else {
             return Vec::new();
         }
         self.claim_attempts(runs);
-        vec![Effect::KeepProgress]
+        vec![Effect::SyncProgress]
     }
 
     /// Whether the learner has seen the solution: during this visit, or earlier, as the progress
     /// says.
-    pub(crate) fn is_assisted(&self, exercise: &Exercise) -> bool {
+    pub(crate) fn is_assisted(&self, exercise: &ExerciseState) -> bool {
         let progress = self.learners.progress();
-        let status = match (self.on_call(), self.lesson_key()) {
-            (Some(state), _) => progress.drill(state.drill.number),
+        let status = match (self.drill(), self.lesson_key()) {
+            (Some(state), _) => progress.drill(state.drill.key),
             (None, Some(key)) => progress.lesson(key).status,
-            (None, None) => Status::New,
+            (None, None) => ProgressStatus::New,
         };
-        exercise.saw_solution || status.is_helped()
+        exercise.saw_solution || status.saw_solution()
     }
 
-    pub(crate) fn status_if_solved(&self, exercise: &Exercise) -> Status {
-        if self.is_assisted(exercise) { Status::Assisted } else { Status::Solved }
+    pub(crate) fn status_if_solved(&self, exercise: &ExerciseState) -> ProgressStatus {
+        if self.is_assisted(exercise) { ProgressStatus::Assisted } else { ProgressStatus::Solved }
     }
 
     /// The learner's name and the help that was taken, as they accompany an answer.
-    pub(crate) fn hand_in(&self, exercise: &Exercise) -> HandIn {
+    pub(crate) fn hand_in(&self, exercise: &ExerciseState) -> HandIn {
         // The lab has no selected learner, only a field for the name.
-        let learner = if self.page.is_some() { self.learners.name() } else { &self.name };
+        let learner = if self.page.is_some() { self.learners.name() } else { &self.name_input };
         HandIn {
             learner: learner.trim().to_owned(),
-            hints: exercise.hints,
+            hints: exercise.hints_shown,
             saw_solution: self.is_assisted(exercise),
         }
     }
@@ -223,8 +223,8 @@ impl Classroom {
     /// Makes the runs that have no owner the present learner's. A drill, or a lesson without
     /// variants, is the same scenario for everybody, and the next learner must not continue it.
     fn claim_attempts(&mut self, runs: &Runs) {
-        let saved = runs.all_saved().map(|run| attempt_mark(&run.scenario, &run.record));
-        let shown = attempt_mark(&runs.shown.scenario, &runs.shown.record());
+        let saved = runs.all_saved().map(|run| attempt_id(&run.scenario, &run.record));
+        let shown = attempt_id(&runs.current.scenario, &runs.current.record());
         self.learners.claim(saved.chain([shown]).collect());
     }
 }

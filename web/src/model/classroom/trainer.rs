@@ -1,29 +1,29 @@
 //! The trainer's page. The trainer chooses what the class gets as a link, arranges the lessons of
 //! an own course, and has the learners' answers judged. A *handout* is an own lesson or course.
 
-use course::class::Lessons;
-use course::drill::Number;
-use course::{Course, Entry, Handout, Lesson};
+use course::class::AcceptedLessons;
+use course::drill::DrillKey;
+use course::{Course, Handout, Lesson, OutlineEntry};
 use scenario::Text;
 use text::{Lang, text};
 
-use super::answers::{Answers, Budget};
-use super::shelf::{Shelf, is_same_text};
-use super::{Classroom, Page};
+use super::answers::{CollectedAnswers, ReplayBudget};
+use super::own_lessons::{OwnLessons, is_same_text};
+use super::{Classroom, CoursePage};
 use crate::model::file::FileText;
 use crate::model::{Effect, Update};
 
 /// The ID of the section with the table, which may be below the window's edge.
-pub(crate) const RESULTS: &str = "class-results";
+pub(crate) const RESULTS_ID: &str = "class-results";
 
 /// What can be handed out. Its lessons can also be added to an own course.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Choice {
+pub(crate) enum HandoutChoice {
     /// The built-in course.
     #[default]
-    All,
+    BuiltInCourse,
     Lesson(String),
-    Drill(Number),
+    Drill(DrillKey),
     /// The own lesson or course with this ID.
     Own(String),
 }
@@ -31,83 +31,83 @@ pub(crate) enum Choice {
 /// A message of the trainer's page. Lessons of the chosen course are given by their positions.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum TrainerMsg {
-    Choose(Choice),
+    Choose(HandoutChoice),
     /// Import an own lesson or course from this link or file, and choose it.
-    Own(FileText),
+    OpenHandout(FileText),
     NewCourse,
-    Title(String),
+    SetTitle(String),
     /// Select the lesson that "Add" appends to the course.
-    Pick(Choice),
+    Pick(HandoutChoice),
     Add,
     /// Exchange two lessons, and keep the focus on the button of this ID.
     Swap(usize, usize, String),
     Remove(usize),
     /// Replace the course's copy of a lesson with the newer text among the own lessons.
-    Renew(usize),
-    Input(String),
+    UpdateLesson(usize),
+    SetPastedAnswers(String),
     /// The name and the text of a file that was handed in.
-    File(String, FileText),
+    AddAnswerFile(String, FileText),
     /// Judge all answers anew.
-    Check(Budget),
+    Check(ReplayBudget),
     /// Do a slice of that work.
-    Judge,
+    JudgeSlice,
     ClearAnswers,
     SaveCsv,
 }
 
 /// The own lesson or course that is chosen.
-pub(crate) struct Own {
+pub(crate) struct OwnHandout {
     pub(crate) handout: Handout,
     /// Its link from the version mark on, or why it has none.
     pub(crate) link: Result<String, Text>,
     /// The lessons of a course as the page lists them.
-    pub(crate) entries: Vec<Entry>,
+    pub(crate) entries: Vec<OutlineEntry>,
 }
 
-impl Own {
-    fn of(handout: Handout) -> Own {
+impl OwnHandout {
+    fn new(handout: Handout) -> OwnHandout {
         let entries = match &handout {
-            Handout::Course(course) => course.part().lessons,
+            Handout::Course(course) => course.to_part().lessons,
             Handout::Lesson(_) => Vec::new(),
         };
-        Own { link: handout.link(), entries, handout }
+        OwnHandout { link: handout.to_link(), entries, handout }
     }
 }
 
 #[derive(Default)]
-pub(crate) struct Trainer {
+pub(crate) struct TrainerPage {
     /// The built-in material that is handed out, unless `own` is.
-    built_in: Choice,
-    pub(crate) own: Option<Own>,
+    built_in: HandoutChoice,
+    pub(crate) own: Option<OwnHandout>,
     /// The lesson that "Add" would append to the course.
-    pub(crate) picked: Choice,
+    pub(crate) picked: HandoutChoice,
     /// Why a lesson or course was not opened or not added.
-    pub(crate) refused: Option<Text>,
-    pub(crate) answers: Answers,
+    pub(crate) error: Option<Text>,
+    pub(crate) answers: CollectedAnswers,
     /// Whether a [`TrainerMsg::JudgeSlice`] is on its way. Each sends the next, so there must be
     /// only one.
     is_judging: bool,
 }
 
-impl Trainer {
-    pub(crate) fn chosen(&self, own_lessons: &Shelf) -> Choice {
-        own_lessons.open.clone().map_or_else(|| self.built_in.clone(), Choice::Own)
+impl TrainerPage {
+    pub(crate) fn chosen(&self, own_lessons: &OwnLessons) -> HandoutChoice {
+        own_lessons.open_id.clone().map_or_else(|| self.built_in.clone(), HandoutChoice::Own)
     }
 
     /// The link for the class, on the course's `page`, or why there is none.
     pub(crate) fn link(&self, page: &str) -> Result<String, Text> {
         Ok(match (&self.own, &self.built_in) {
             (Some(own), _) => format!("{page}?class#{}", own.link.clone()?),
-            (None, Choice::Lesson(id)) => format!("{page}?lesson={id}&class"),
-            (None, Choice::Drill(number)) => format!("{page}{}&class", number.query()),
-            (None, Choice::All | Choice::Own(_)) => format!("{page}?class"),
+            (None, HandoutChoice::Lesson(id)) => format!("{page}?lesson={id}&class"),
+            (None, HandoutChoice::Drill(number)) => format!("{page}{}&class", number.to_query()),
+            (None, HandoutChoice::BuiltInCourse | HandoutChoice::Own(_)) => format!("{page}?class"),
         })
     }
 
     /// Chooses what is handed out. Fails if an own lesson or course is missing or does not parse.
-    fn choose(&mut self, choice: Choice, own_lessons: &mut Shelf) -> Result<(), Text> {
-        if let Choice::Own(id) = choice {
-            self.own = Some(Own::of(own_lessons.handout(&id)?));
+    fn choose(&mut self, choice: HandoutChoice, own_lessons: &mut OwnLessons) -> Result<(), Text> {
+        if let HandoutChoice::Own(id) = choice {
+            self.own = Some(OwnHandout::new(own_lessons.handout(&id)?));
             own_lessons.set_open(Some(id));
         } else {
             (self.own, self.built_in) = (None, choice);
@@ -118,31 +118,31 @@ impl Trainer {
 
     /// Parses the chosen own lesson or course again, after another tab has changed it. If the new
     /// text has a mistake, shows that and keeps the old one.
-    pub(super) fn follow(&mut self, own_lessons: &Shelf) {
-        let Some(id) = &own_lessons.open else { return };
+    pub(super) fn reload_chosen(&mut self, own_lessons: &OwnLessons) {
+        let Some(id) = &own_lessons.open_id else { return };
         match own_lessons.handout(id) {
             Ok(handout) => {
-                self.own = Some(Own::of(handout));
-                self.refused = None;
+                self.own = Some(OwnHandout::new(handout));
+                self.error = None;
             }
-            Err(error) => self.refused = Some(error),
+            Err(error) => self.error = Some(error),
         }
     }
 
     /// Adds a lesson or course to the own ones, and chooses it.
-    fn open(&mut self, text: FileText, own_lessons: &mut Shelf) -> Result<(), Text> {
-        let id = own_lessons.add(Handout::read(&text?)?.file());
-        self.choose(Choice::Own(id), own_lessons)
+    fn import_handout(&mut self, text: FileText, own_lessons: &mut OwnLessons) -> Result<(), Text> {
+        let id = own_lessons.add(Handout::from_file_or_link(&text?)?.to_file());
+        self.choose(HandoutChoice::Own(id), own_lessons)
     }
 
-    fn set_course(&mut self, course: Course, own_lessons: &mut Shelf) {
-        own_lessons.write(course.to_string(), String::new());
-        self.own = Some(Own::of(Handout::Course(course)));
+    fn set_course(&mut self, course: Course, own_lessons: &mut OwnLessons) {
+        own_lessons.update_open_item(course.to_string(), String::new());
+        self.own = Some(OwnHandout::new(Handout::Course(course)));
     }
 
     /// Edits and stores the chosen own course. Does nothing if something else is chosen.
-    fn edit_course(&mut self, own_lessons: &mut Shelf, edit: impl FnOnce(&mut Course)) {
-        if let Some(Own { handout: Handout::Course(course), .. }) = &self.own {
+    fn edit_course(&mut self, own_lessons: &mut OwnLessons, edit: impl FnOnce(&mut Course)) {
+        if let Some(OwnHandout { handout: Handout::Course(course), .. }) = &self.own {
             let mut course = course.clone();
             edit(&mut course);
             self.set_course(course, own_lessons);
@@ -150,11 +150,11 @@ impl Trainer {
     }
 
     /// Appends the picked lesson, or all lessons of the picked course, to the chosen own course.
-    fn add_picked(&mut self, own_lessons: &mut Shelf) -> Result<(), Text> {
+    fn add_picked(&mut self, own_lessons: &mut OwnLessons) -> Result<(), Text> {
         let lessons = match &self.picked {
-            Choice::Own(id) => own_lessons.handout(id)?.lessons().to_vec(),
-            Choice::Lesson(id) => Vec::from_iter(Lesson::built_in(id)),
-            Choice::All | Choice::Drill(_) => Vec::new(),
+            HandoutChoice::Own(id) => own_lessons.handout(id)?.lessons().to_vec(),
+            HandoutChoice::Lesson(id) => Lesson::built_in(id).into_iter().collect::<Vec<_>>(),
+            HandoutChoice::BuiltInCourse | HandoutChoice::Drill(_) => Vec::new(),
         };
         self.edit_course(own_lessons, |course| {
             lessons.into_iter().for_each(|lesson| course.add(lesson))
@@ -163,14 +163,19 @@ impl Trainer {
     }
 
     /// Replaces the course's lesson at `index` with its newer text among the own lessons, if any.
-    fn renew(&mut self, index: usize, own_lessons: &mut Shelf, lang: Lang) -> Result<(), Text> {
+    fn update_lesson(
+        &mut self,
+        index: usize,
+        own_lessons: &mut OwnLessons,
+        lang: Lang,
+    ) -> Result<(), Text> {
         let old = self.own.as_ref().and_then(|own| own.handout.lessons().get(index));
         let Some(newer) = old.and_then(|old| newer_text(old, own_lessons)) else { return Ok(()) };
-        let newer = Handout::read(newer)?;
+        let newer = Handout::from_file_or_link(newer)?;
 
         // If the exercise has changed, the old course is kept as a copy: answers are judged by the
         // exercise that was handed out.
-        if let Some(Own { handout: Handout::Course(course), .. }) = &self.own
+        if let Some(OwnHandout { handout: Handout::Course(course), .. }) = &self.own
             && newer.lessons().first().map(Lesson::key) != old.map(Lesson::key)
         {
             let title = text!(lang, "trainer-earlier-version", title = course.title);
@@ -187,47 +192,50 @@ impl Trainer {
 
     /// Starts to judge all answers: against the lessons that are handed out, and then all other own
     /// and built-in ones.
-    fn check(&mut self, budget: Budget, own_lessons: &Shelf) {
+    fn check_answers(&mut self, budget: ReplayBudget, own_lessons: &OwnLessons) {
         let mut lessons = Vec::new();
         if let Some(own) = &self.own {
             lessons.extend_from_slice(own.handout.lessons());
         }
-        for handout in own_lessons.items().iter().filter_map(|item| Handout::read(&item.text).ok())
+        for handout in own_lessons
+            .items()
+            .iter()
+            .filter_map(|item| Handout::from_file_or_link(&item.text).ok())
         {
             lessons.extend_from_slice(handout.lessons());
         }
-        self.answers.check(Lessons::WithLibrary(lessons), budget);
+        self.answers.start_check(AcceptedLessons::WithLibrary(lessons), budget);
     }
 
     /// If answers are waiting, adds the effect that judges the next slice. Each slice has its own
     /// turn of the event loop, so that the page stays usable.
-    fn go_on(&mut self, effects: &mut Vec<Effect>) {
+    fn schedule_judging(&mut self, effects: &mut Vec<Effect>) {
         if self.answers.is_checking() && !self.is_judging {
             self.is_judging = true;
-            effects.push(Effect::Later(TrainerMsg::Judge.into()));
+            effects.push(Effect::SendNextTurn(TrainerMsg::JudgeSlice.into()));
         }
     }
 
     /// Judges a slice of the answers. Redraws if that has completed a row, and stores the answers
     /// once all are judged.
-    fn judge(&mut self) -> Update {
+    fn judge_slice(&mut self) -> Update {
         self.is_judging = false;
         let Some(table) = &mut self.answers.table else { return Update::nothing() };
         let old_row_count = table.rows().len();
-        table.work();
+        table.work_slice();
 
         let mut update = Update { redraw: table.rows().len() > old_row_count, effects: Vec::new() };
         if !self.answers.is_checking() {
-            update.effects.push(Effect::KeepAnswers);
+            update.effects.push(Effect::PersistAnswers);
         }
-        self.go_on(&mut update.effects);
+        self.schedule_judging(&mut update.effects);
         update
     }
 }
 
 /// A course holds copies of its lessons. Returns the text of the own lesson that `lesson` is a copy
 /// of, if that has been edited since.
-pub(crate) fn newer_text<'a>(lesson: &Lesson, own_lessons: &'a Shelf) -> Option<&'a str> {
+pub(crate) fn newer_text<'a>(lesson: &Lesson, own_lessons: &'a OwnLessons) -> Option<&'a str> {
     let id_line = format!("scenario {}", lesson.id());
     let texts =
         own_lessons.items().iter().filter(|item| !item.is_course()).map(|item| item.text.as_str());
@@ -246,56 +254,54 @@ impl Classroom {
     /// The collected answers stay, and are judged again if that was complete before a reload.
     pub(super) fn open_trainer(&mut self, link: Option<String>, own_id: Option<String>) -> Update {
         let mut trainer = match self.page.take() {
-            Some(Page::Trainer(trainer)) => trainer,
+            Some(CoursePage::Trainer(trainer)) => trainer,
             Some(_) | None => {
-                let answers = std::mem::take(&mut self.memory.answers);
-                Box::new(Trainer { answers, ..Trainer::default() })
+                let answers = std::mem::take(&mut self.stored.answers);
+                Box::new(TrainerPage { answers, ..TrainerPage::default() })
             }
         };
 
         let opened = match (link, own_id) {
-            (Some(link), _) => trainer.open(Ok(link), &mut self.shelf),
-            (None, Some(id)) => trainer.choose(Choice::Own(id), &mut self.shelf),
+            (Some(link), _) => trainer.import_handout(Ok(link), &mut self.own_lessons),
+            (None, Some(id)) => trainer.choose(HandoutChoice::Own(id), &mut self.own_lessons),
             (None, None) => Ok(()),
         };
-        trainer.refused = opened.err();
+        trainer.error = opened.err();
 
-        let mut effects = vec![Effect::KeepOwn];
+        let mut effects = vec![Effect::SyncOwnLessons];
         if trainer.answers.was_checked {
-            trainer.check(Budget::Usual, &self.shelf);
-            effects.push(Effect::KeepAnswers);
-            trainer.go_on(&mut effects);
+            trainer.check_answers(ReplayBudget::Usual, &self.own_lessons);
+            effects.push(Effect::PersistAnswers);
+            trainer.schedule_judging(&mut effects);
         }
-        self.page = Some(Page::Trainer(trainer));
+        self.page = Some(CoursePage::Trainer(trainer));
         Update { redraw: true, effects }
     }
 
     /// Handles a message of the trainer's page. The links in the exported table lead to
     /// `lab_address`. If the link for the class changes, resets `copied`, the result of the last
     /// copy to the clipboard.
-    pub(crate) fn use_trainer(
+    pub(crate) fn handle_trainer(
         &mut self,
         msg: TrainerMsg,
         lab_address: &str,
         copied: &mut Option<bool>,
         lang: Lang,
     ) -> Update {
-        let own_lessons = &mut self.shelf;
-        let Some(Page::Trainer(trainer)) = &mut self.page else {
+        let own_lessons = &mut self.own_lessons;
+        let Some(CoursePage::Trainer(trainer)) = &mut self.page else {
             return Update::nothing();
         };
         let old_link = trainer.link("");
 
-        let mut effects = vec![Effect::KeepOwn, Effect::KeepAnswers];
+        let mut effects = vec![Effect::SyncOwnLessons, Effect::PersistAnswers];
         match msg {
-            TrainerMsg::Choose(choice) => {
-                trainer.refused = trainer.choose(choice, own_lessons).err()
-            }
-            TrainerMsg::Own(text) => {
-                trainer.refused = trainer.open(text, own_lessons).err();
+            TrainerMsg::Choose(choice) => trainer.error = trainer.choose(choice, own_lessons).err(),
+            TrainerMsg::OpenHandout(text) => {
+                trainer.error = trainer.import_handout(text, own_lessons).err();
                 // The new lessons may be those that some answers were missing.
-                if trainer.refused.is_none() && trainer.answers.table.is_some() {
-                    trainer.check(Budget::Usual, own_lessons);
+                if trainer.error.is_none() && trainer.answers.table.is_some() {
+                    trainer.check_answers(ReplayBudget::Usual, own_lessons);
                 }
             }
             TrainerMsg::NewCourse => {
@@ -304,11 +310,11 @@ impl Classroom {
                 trainer.set_course(Course::default(), own_lessons);
                 effects.push(Effect::Focus("own-course-title".into()));
             }
-            TrainerMsg::Title(title) => {
+            TrainerMsg::SetTitle(title) => {
                 trainer.edit_course(own_lessons, |course| course.title = title)
             }
             TrainerMsg::Pick(choice) => trainer.picked = choice,
-            TrainerMsg::Add => trainer.refused = trainer.add_picked(own_lessons).err(),
+            TrainerMsg::Add => trainer.error = trainer.add_picked(own_lessons).err(),
             TrainerMsg::Swap(first, second, button) => {
                 trainer.edit_course(own_lessons, |course| {
                     if first.max(second) < course.lessons.len() {
@@ -325,34 +331,34 @@ impl Classroom {
                 });
                 effects.push(Effect::Focus("pick-lesson".into()));
             }
-            TrainerMsg::Renew(index) => {
-                trainer.refused = trainer.renew(index, own_lessons, lang).err();
+            TrainerMsg::UpdateLesson(index) => {
+                trainer.error = trainer.update_lesson(index, own_lessons, lang).err();
                 effects.push(Effect::Focus("pick-lesson".into()));
             }
-            TrainerMsg::Input(text) => trainer.answers.pasted = text,
-            TrainerMsg::File(name, text) => {
+            TrainerMsg::SetPastedAnswers(text) => trainer.answers.pasted = text,
+            TrainerMsg::AddAnswerFile(name, text) => {
                 let file = (name, text);
                 if !trainer.answers.files.contains(&file) {
                     trainer.answers.files.push(file);
                 }
-                trainer.check(Budget::Usual, own_lessons);
+                trainer.check_answers(ReplayBudget::Usual, own_lessons);
             }
             TrainerMsg::Check(budget) => {
-                trainer.check(budget, own_lessons);
-                effects.push(Effect::Focus(RESULTS.into()));
+                trainer.check_answers(budget, own_lessons);
+                effects.push(Effect::Focus(RESULTS_ID.into()));
             }
-            TrainerMsg::Judge => return trainer.judge(),
+            TrainerMsg::JudgeSlice => return trainer.judge_slice(),
             TrainerMsg::ClearAnswers => {
-                trainer.answers = Answers::default();
+                trainer.answers = CollectedAnswers::default();
                 effects.push(Effect::Focus("answers".into()));
             }
             TrainerMsg::SaveCsv => {
                 if let Some(table) = &trainer.answers.table {
                     let name = "regionscope-class.csv".into();
-                    effects.push(Effect::Save {
+                    effects.push(Effect::Download {
                         name,
                         kind: "text/csv",
-                        text: table.csv(lang, lab_address),
+                        text: table.to_csv(lang, lab_address),
                     });
                 }
             }
@@ -361,7 +367,7 @@ impl Classroom {
         if trainer.link("") != old_link {
             *copied = None;
         }
-        trainer.go_on(&mut effects);
+        trainer.schedule_judging(&mut effects);
         Update { redraw: true, effects }
     }
 }

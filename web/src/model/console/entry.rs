@@ -1,34 +1,34 @@
 //! The console's entries: a command line with one cluster's answer, and what the page adds to it,
 //! such as a hint or a *Why?* button.
 
-use scenario::{LineFilter, Outcome, Query, Request, Run, help_first};
-use tool_output::answer::without_pd;
-use tool_output::{Answer, Status};
+use scenario::{ConsoleOutcome, LineFilter, Query, Request, Run, lesson_help};
+use tool_output::answer::pd_unavailable_error;
+use tool_output::{Answer, AnswerStatus};
 use view::Lang;
 use view::why::Question;
-use view::why::refused::{Instead, full_width, question, right};
+use view::why::refused::{RefusalHint, full_width_hint, question, refusal_hint};
 
-use crate::model::inspect::Asked;
+use crate::model::side_panel::WhyQuestion;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Entry {
+pub(crate) struct ConsoleEntry {
     pub(crate) line: String,
     /// The index of the cluster that answered; `None` if all targeted clusters answered the same.
-    pub(crate) world: Option<usize>,
+    pub(crate) cluster: Option<usize>,
     pub(crate) text: String,
     /// The filter that jq has yet to apply to `text`.
-    pub(crate) filter: Option<String>,
+    pub(crate) jq_filter: Option<String>,
     /// The line filters, such as `grep`, that follow jq in the pipe.
-    pub(crate) then: Vec<LineFilter>,
+    pub(crate) line_filters: Vec<LineFilter>,
     /// Whether the console shows its beginning, and not its end, where it does not fit.
     pub(crate) is_read_from_top: bool,
     pub(crate) kind: EntryKind,
     /// The column of the line's syntax error, in characters from 1.
-    pub(crate) wrong_at: Option<usize>,
+    pub(crate) error_column: Option<usize>,
     /// The question of the entry's *Why?* button.
-    pub(crate) asked: Option<Asked>,
+    pub(crate) why: Option<WhyQuestion>,
     /// The hint below a refusal.
-    pub(crate) right: Option<Instead>,
+    pub(crate) hint: Option<RefusalHint>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,20 +38,24 @@ pub(crate) enum EntryKind {
     Refused,
 }
 
-impl Entry {
+impl ConsoleEntry {
     /// An entry with the answer of the cluster at this index, and no extras.
-    pub(crate) fn answered(cluster: usize, line: &str, (kind, text): (EntryKind, String)) -> Entry {
-        Entry {
+    pub(crate) fn from_cluster(
+        cluster: usize,
+        line: &str,
+        (kind, text): (EntryKind, String),
+    ) -> ConsoleEntry {
+        ConsoleEntry {
             line: line.to_owned(),
-            world: Some(cluster),
+            cluster: Some(cluster),
             text,
-            filter: None,
-            then: Vec::new(),
+            jq_filter: None,
+            line_filters: Vec::new(),
             is_read_from_top: false,
             kind,
-            wrong_at: None,
-            asked: None,
-            right: None,
+            error_column: None,
+            why: None,
+            hint: None,
         }
     }
 
@@ -63,69 +67,76 @@ impl Entry {
     }
 
     /// An answer of the page itself, which belongs to no cluster.
-    pub(super) fn of_page(line: &str, kind: EntryKind, text: String) -> Entry {
-        Entry { world: None, ..Entry::answered(0, line, (kind, text)) }
+    pub(super) fn from_page(line: &str, kind: EntryKind, text: String) -> ConsoleEntry {
+        ConsoleEntry { cluster: None, ..ConsoleEntry::from_cluster(0, line, (kind, text)) }
     }
 }
 
 /// The entries for the run's request at index `issued`: one for each cluster that answered, or a
 /// single one if their answers are the same.
-pub(crate) fn answers(run: &Run, issued: usize, lang: Lang) -> Vec<Entry> {
+pub(crate) fn answer_entries(run: &Run, issued: usize, lang: Lang) -> Vec<ConsoleEntry> {
     let issued = &run.issued()[issued];
-    let line = run.scenario().named(&issued.request);
-    let mut entries: Vec<Entry> = Vec::new();
+    let line = run.scenario().with_cluster_name(&issued.request);
+    let mut entries: Vec<ConsoleEntry> = Vec::new();
     for (cluster_index, outcome) in issued.outcomes.iter().enumerate() {
         if let Some(outcome) = outcome {
-            entries.extend(entry(run, cluster_index, &line, &issued.request, outcome, lang));
+            entries.extend(cluster_entry(
+                run,
+                cluster_index,
+                &line,
+                &issued.request,
+                outcome,
+                lang,
+            ));
         }
     }
 
     let are_all_same = entries.windows(2).all(|pair| pair[0].text == pair[1].text);
     if are_all_same && entries.len() > 1 {
         entries.truncate(1);
-        entries[0].world = None;
+        entries[0].cluster = None;
     }
     entries
 }
 
 /// One cluster's answer to a request, with a hint and a *Why?* question if it was refused. `None`
 /// if the request has no answer.
-fn entry(
+fn cluster_entry(
     run: &Run,
     cluster_index: usize,
     line: &str,
     request: &Request,
-    outcome: &Outcome,
+    outcome: &ConsoleOutcome,
     lang: Lang,
-) -> Option<Entry> {
-    let cluster = &run.worlds()[cluster_index].cluster;
-    let Answer { text, status } = Answer::of(cluster, request, outcome, lang)?;
-    let kind = if status == Status::Done { EntryKind::Done } else { EntryKind::Refused };
-    let mut entry = Entry::answered(cluster_index, line, (kind, text));
+) -> Option<ConsoleEntry> {
+    let cluster = &run.clusters()[cluster_index].cluster;
+    let Answer { text, status } = Answer::from_outcome(cluster, request, outcome, lang)?;
+    let kind = if status == AnswerStatus::Done { EntryKind::Done } else { EntryKind::Refused };
+    let mut entry = ConsoleEntry::from_cluster(cluster_index, line, (kind, text));
 
     // Full-width characters in the line are the likelier mistake, so their hint comes first.
-    let ask_why = |question| Asked { world: cluster_index, question };
+    let ask_why = |question| WhyQuestion { cluster: cluster_index, question };
     match &status {
-        Status::Done => {}
-        Status::Failed => entry.right = full_width(line),
-        Status::Refused(refusal) => {
-            entry.asked = question(refusal, cluster.events()).map(ask_why);
-            entry.right = full_width(line).or(Some(right(refusal)));
+        AnswerStatus::Done => {}
+        AnswerStatus::Failed => entry.hint = full_width_hint(line),
+        AnswerStatus::Refused(refusal) => {
+            entry.why = question(refusal, cluster.events()).map(ask_why);
+            entry.hint = full_width_hint(line).or(Some(refusal_hint(refusal)));
         }
     }
 
     // The rest applies to queries only.
     let Request::Query(query) = request else { return Some(entry) };
-    if let (Status::Done, Some((jq_filter, line_filters))) = (status, query.jq()) {
-        entry.filter = Some(jq_filter.to_owned());
-        entry.then = line_filters.to_vec();
+    if let (AnswerStatus::Done, Some((jq_filter, line_filters))) = (status, query.jq()) {
+        entry.jq_filter = Some(jq_filter.to_owned());
+        entry.line_filters = line_filters.to_vec();
     }
     if *query == Query::Help {
-        entry.text.insert_str(0, &help_first(&run.scenario().real_commands(), lang));
+        entry.text.insert_str(0, &lesson_help(&run.scenario().real_commands(), lang));
     }
     entry.is_read_from_top = entry.is_table() || matches!(query, Query::Help | Query::HelpOn(_));
-    if query.asks_pd() && without_pd(cluster).is_some() {
-        entry.asked = Some(ask_why(Question::Pd));
+    if query.asks_pd() && pd_unavailable_error(cluster).is_some() {
+        entry.why = Some(ask_why(Question::Pd));
     }
     Some(entry)
 }

@@ -3,22 +3,22 @@
 
 use scenario::{Request, RunInput};
 
-use crate::model::menu::Place;
+use crate::model::menu::MenuAnchor;
 
 /// The clicked action that is in progress. The default stands for none.
 #[derive(Default)]
-pub(crate) struct Acting {
+pub(crate) struct ActionInProgress {
     /// The inputs that have not gone to the run yet.
     pending: Vec<RunInput>,
     /// The number of its inputs that have not been performed yet.
     unanswered: usize,
     /// Where the action was clicked, and so where a refusal appears.
-    place: Place,
+    place: MenuAnchor,
 }
 
-impl Acting {
-    pub(crate) fn new(inputs: Vec<RunInput>, place: Place) -> Acting {
-        Acting { unanswered: inputs.len(), pending: inputs, place }
+impl ActionInProgress {
+    pub(crate) fn new(inputs: Vec<RunInput>, place: MenuAnchor) -> ActionInProgress {
+        ActionInProgress { unanswered: inputs.len(), pending: inputs, place }
     }
 
     /// Whether some inputs are still held back until a wait ends.
@@ -36,7 +36,7 @@ impl Acting {
     }
 
     /// Counts a performed input. Returns the place of the click if the input belongs to the action.
-    pub(crate) fn count_answer(&mut self) -> Option<Place> {
+    pub(crate) fn count_answer(&mut self) -> Option<MenuAnchor> {
         self.unanswered = self.unanswered.checked_sub(1)?;
         Some(self.place.clone())
     }

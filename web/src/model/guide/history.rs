@@ -3,15 +3,15 @@
 
 use std::rc::Rc;
 
-use scenario::{Input, Issued, Outcome, Request, RunInput, Wait};
+use scenario::{ConsoleOutcome, IssuedRequest, RecordedInput, Request, RunInput, Wait};
 use sim::Millis;
 use view::Lang;
-use view::guide::{action_label, continues};
+use view::guide::action_label;
 
 use crate::model::session::Session;
 
 /// An action of the visitor, or a step of the scenario.
-pub(crate) struct Taken {
+pub(crate) struct PastAction {
     pub(crate) at: Millis,
     pub(crate) label: String,
     /// Its commands, as they are typed.
@@ -24,13 +24,13 @@ pub(crate) struct Taken {
 
 /// The actions of the run on the screen, oldest first.
 #[derive(Default)]
-pub(crate) struct History {
-    pub(crate) taken: Vec<Rc<Taken>>,
+pub(crate) struct ActionHistory {
+    pub(crate) actions: Vec<Rc<PastAction>>,
     /// What the list was made from: the run's number, its count of requests, and the language.
     source: Option<(u32, usize, Lang)>,
 }
 
-impl History {
+impl ActionHistory {
     /// Rebuilds the list if the run or the language has changed. Returns whether it has.
     pub(super) fn update(&mut self, session: &Session, lang: Lang) -> bool {
         let issued = session.run().issued();
@@ -40,39 +40,50 @@ impl History {
         }
         let groups =
             issued.chunk_by(|first, next| match (first.origin.step(), next.origin.step()) {
-                (None, None) => is_joined((first.at, &first.request), (next.at, &next.request)),
+                (None, None) => {
+                    belong_to_one_action((first.at, &first.request), (next.at, &next.request))
+                }
                 (step, next_step) => step == next_step,
             });
-        self.taken.clear();
+        self.actions.clear();
         let mut start = 0;
         for group in groups {
             let action = match group[0].origin.step() {
                 Some(step) => step_action(session, step, group, lang),
                 None => visitor_action(session, &issued[..start], group, lang),
             };
-            self.taken.extend(action.map(Rc::new));
+            self.actions.extend(action.map(Rc::new));
             start += group.len();
         }
         true
     }
 
     pub(crate) fn last_step_at(&self, moment: Millis) -> Option<usize> {
-        self.taken.iter().rev().filter(|action| action.at <= moment).find_map(|action| action.step)
+        self.actions
+            .iter()
+            .rev()
+            .filter(|action| action.at <= moment)
+            .find_map(|action| action.step)
     }
 
-    pub(super) fn last_at(&self, moment: Millis) -> Option<Rc<Taken>> {
-        self.taken.iter().rfind(|action| action.at <= moment).cloned()
+    pub(super) fn last_action_at(&self, moment: Millis) -> Option<Rc<PastAction>> {
+        self.actions.iter().rfind(|action| action.at <= moment).cloned()
     }
 }
 
 /// The action for the scenario's step at index `step`, which has issued `requests`. The warm-up of
 /// the playground or the tour is no action.
-fn step_action(session: &Session, step: usize, requests: &[Issued], lang: Lang) -> Option<Taken> {
+fn step_action(
+    session: &Session,
+    step: usize,
+    requests: &[IssuedRequest],
+    lang: Lang,
+) -> Option<PastAction> {
     let scenario = session.run().scenario();
-    if step == 0 && scenario.warm_up().is_some() {
+    if step == 0 && scenario.warm_up_end().is_some() {
         return None;
     }
-    Some(Taken {
+    Some(PastAction {
         at: requests[0].at,
         label: scenario.steps[step].title.get(lang).to_owned(),
         lines: succeeded(requests).map(|issued| issued.request.to_string()).collect(),
@@ -85,10 +96,10 @@ fn step_action(session: &Session, step: usize, requests: &[Issued], lang: Lang) 
 /// carried any of them out, or if they have no label.
 fn visitor_action(
     session: &Session,
-    earlier: &[Issued],
-    requests: &[Issued],
+    earlier: &[IssuedRequest],
+    requests: &[IssuedRequest],
     lang: Lang,
-) -> Option<Taken> {
+) -> Option<PastAction> {
     let at = succeeded(requests).next()?.at;
     let commands: Vec<_> = succeeded(requests)
         .filter_map(|issued| match &issued.request {
@@ -96,39 +107,43 @@ fn visitor_action(
             Request::Query(_) | Request::Wait(_) => None,
         })
         .collect();
-    let label = action_label(&commands, &session.timeline().seek(at)?.worlds[0], lang)?;
+    let label = action_label(&commands, &session.timeline().frame_at(at)?.clusters[0], lang)?;
 
     let earlier_commands_in = |cluster: usize| {
         let same_moment = earlier.iter().rev().take_while(|issued| issued.at == at);
-        let done = same_moment.filter(|issued| issued.outcomes[cluster] == Some(Outcome::Done));
+        let done =
+            same_moment.filter(|issued| issued.outcomes[cluster] == Some(ConsoleOutcome::Done));
         done.filter(|issued| matches!(issued.request, Request::Command(_))).count()
     };
-    let commands_before = (0..session.run().worlds().len()).map(earlier_commands_in).collect();
+    let commands_before = (0..session.run().clusters().len()).map(earlier_commands_in).collect();
     let lines = succeeded(requests).map(|issued| issued.request.to_string()).collect();
-    Some(Taken { at, label, lines, commands_before, step: None })
+    Some(PastAction { at, label, lines, commands_before, step: None })
 }
 
 /// The requests that at least one cluster has carried out.
-fn succeeded(requests: &[Issued]) -> impl Iterator<Item = &Issued> {
-    requests.iter().filter(|issued| issued.outcomes.contains(&Some(Outcome::Done)))
+fn succeeded(requests: &[IssuedRequest]) -> impl Iterator<Item = &IssuedRequest> {
+    requests.iter().filter(|issued| issued.outcomes.contains(&Some(ConsoleOutcome::Done)))
 }
 
 /// Whether two consecutive requests belong to one action: the second follows at once, or by the end
 /// of the first one's wait, and is its natural continuation.
-fn is_joined((at, first): (Millis, &Request), (next_at, next): (Millis, &Request)) -> bool {
+fn belong_to_one_action(
+    (at, first): (Millis, &Request),
+    (next_at, next): (Millis, &Request),
+) -> bool {
     let longest_gap_ms = match first {
         Request::Wait(Wait::For(ms) | Wait::Until { at_most_ms: ms, .. }) => *ms,
         Request::Command(_) | Request::Query(_) => 0,
     };
-    next_at <= at.after(longest_gap_ms) && continues(first, next)
+    next_at <= at.after(longest_gap_ms) && view::guide::continues_action(first, next)
 }
 
 /// Whether the input at this index continues the action of the input before it.
-pub(crate) fn continues_action(inputs: &[Input], index: usize) -> bool {
+pub(crate) fn continues_action(inputs: &[RecordedInput], index: usize) -> bool {
     let request = |index: usize| match inputs.get(index)? {
-        Input { at, action: RunInput::Issue { request, .. } } => Some((*at, request)),
-        Input { .. } => None,
+        RecordedInput { at, action: RunInput::Issue { request, .. } } => Some((*at, request)),
+        RecordedInput { .. } => None,
     };
     let pair = index.checked_sub(1).and_then(request).zip(request(index));
-    pair.is_some_and(|(before, next)| is_joined(before, next))
+    pair.is_some_and(|(before, next)| belong_to_one_action(before, next))
 }

@@ -3,18 +3,18 @@
 //! Times of type `f64` are wall-clock milliseconds, and all others are simulated.
 
 use sim::ids::{MINUTE, SECOND};
-use sim::traffic::{Content, Message};
+use sim::traffic::{TrafficContent, TrafficMessage};
 use sim::{Millis, RegionId};
-use view::guide::{Awaited, Highlight, Write};
+use view::guide::{Awaited, Highlight, TrackedWrite};
 
 use crate::model::Model;
 use crate::model::activity::Activity;
-use crate::model::clock::{AUTO, Playing};
+use crate::model::clock::{AUTO_SPEED, PlayMode};
 
 /// How long time stands still at a highlight, and how long a sentence stays at least.
 const READING_MS: f64 = 2_500.0;
 /// Time stops after this long without a click or a highlight.
-const IDLE_MS: f64 = 120_000.0;
+const IDLE_TIMEOUT_MS: f64 = 120_000.0;
 /// The speed while the cluster works.
 const WORK_SPEED: f64 = 4.0;
 /// The speed once that work has shown nothing new for [`ROUTINE_AFTER_MS`].
@@ -45,24 +45,24 @@ const VOTE_MS: f64 = 950.0;
 /// How long the narrator reports the progress of a write.
 const WRITE_SHOWN_MS: u64 = 5 * SECOND;
 /// Work without a timer is no longer awaited after this long: it may be stuck for good.
-const PATIENCE_MS: u64 = 5 * MINUTE;
+const MAX_OPEN_WAIT_MS: u64 = 5 * MINUTE;
 
 #[derive(Default)]
 pub(crate) struct Pace {
     /// What the clusters are waiting for next.
     pub(crate) awaited: Option<Awaited>,
     /// Whether the idle timer has stopped the clock.
-    pub(crate) is_resting: bool,
+    pub(crate) is_idle_paused: bool,
     /// Since when work without a timer has been going on.
     busy_since: Option<Millis>,
     /// Where Skip ends at the latest.
     skip_to: Option<Millis>,
     /// The wait that Skip ends with. `None` if it skips a fixed time.
-    skipped: Option<Awaited>,
+    skipped_wait: Option<Awaited>,
     /// The highlights since the last action.
-    seen: Vec<Highlight>,
+    seen_highlights: Vec<Highlight>,
     /// The last action's write in each cluster.
-    writes: Vec<Option<Write>>,
+    writes: Vec<Option<TrackedWrite>>,
     /// Whether the step that plays is to end as soon as possible.
     is_hurried: bool,
     /// How much longer time stands still. Once negative, it is the time since that pause ended.
@@ -76,7 +76,7 @@ pub(crate) struct Pace {
 impl Pace {
     /// Resets the pacing after a command. `writes` has the command's write in each cluster, if any.
     /// With `should_pause`, time first stands still, as it does at a highlight.
-    pub(crate) fn begin_action(&mut self, writes: Vec<Option<Write>>, should_pause: bool) {
+    pub(crate) fn begin_action(&mut self, writes: Vec<Option<TrackedWrite>>, should_pause: bool) {
         let hold_ms = if should_pause { READING_MS } else { 0.0 };
         *self = Pace { writes, hold_ms, ..Pace::default() };
     }
@@ -86,7 +86,7 @@ impl Pace {
     }
 
     /// Whether the sentence may be replaced.
-    pub(super) fn is_read(&self) -> bool {
+    pub(super) fn is_sentence_read(&self) -> bool {
         self.reading_ms <= 0.0 || self.skip_to.is_some() || self.writes.iter().any(Option::is_some)
     }
 
@@ -102,46 +102,46 @@ impl Pace {
     }
 
     /// The last action's write in a cluster, as long as the narrator reports it.
-    pub(crate) fn write(&self, cluster: usize, now: Millis) -> Option<Write> {
+    pub(crate) fn reported_write(&self, cluster: usize, now: Millis) -> Option<TrackedWrite> {
         (*self.writes.get(cluster)?).filter(|write| now < write.at.after(WRITE_SHOWN_MS))
     }
 
     /// Whether a write is shown in slow motion.
-    pub(crate) fn is_slowed(&self, now: Millis) -> bool {
+    pub(crate) fn is_in_slow_motion(&self, now: Millis) -> bool {
         self.writes.iter().flatten().any(|write| now < write.at.after(WRITE_MS))
     }
 
     /// Chooses the first of the clusters' `waits` as the one to show. Ends a Skip whose own wait is
     /// over.
-    pub(super) fn await_first(&mut self, mut waits: Vec<Awaited>, now: Millis) {
+    pub(super) fn set_waits(&mut self, mut waits: Vec<Awaited>, now: Millis) {
         // Work without a known end may be stuck for good, so it is dropped after a while.
         let is_open_ended = |wait: &Awaited| wait.due().is_none() && *wait != Awaited::Recovery;
         if !waits.iter().any(is_open_ended) {
             self.busy_since = None;
-        } else if now >= self.busy_since.get_or_insert(now).after(PATIENCE_MS) {
+        } else if now >= self.busy_since.get_or_insert(now).after(MAX_OPEN_WAIT_MS) {
             waits.retain(|wait| !is_open_ended(wait));
         }
 
-        if self.skipped.is_some_and(|skipped| !waits.contains(&skipped)) {
+        if self.skipped_wait.is_some_and(|skipped| !waits.contains(&skipped)) {
             self.skip_to = None;
-            self.skipped = None;
+            self.skipped_wait = None;
         }
         self.awaited = waits.into_iter().min();
     }
 
     /// Resets the idle timer that pauses an unattended simulation.
-    pub(crate) fn attend(&mut self) {
+    pub(crate) fn reset_idle_timer(&mut self) {
         self.idle_ms = 0.0;
-        self.is_resting = false;
+        self.is_idle_paused = false;
     }
 
     /// Whether the screen needs a new view in this frame: during a Skip, or as a pause begins.
-    pub(crate) fn is_urgent(&self) -> bool {
+    pub(crate) fn needs_view_now(&self) -> bool {
         self.skip_to.is_some() || self.hold_ms == READING_MS || self.hold_ms == PRESENTATION_HOLD_MS
     }
 
     /// Advances the timers by a frame of `elapsed_ms`, and ends a Skip that has reached its end.
-    pub(crate) fn pass(&mut self, elapsed_ms: f64, now: Millis) {
+    pub(crate) fn advance_timers(&mut self, elapsed_ms: f64, now: Millis) {
         self.hold_ms -= elapsed_ms;
         self.reading_ms -= elapsed_ms;
         self.idle_ms += elapsed_ms;
@@ -152,13 +152,14 @@ impl Pace {
     fn begin_skip(&mut self, now: Millis, is_in_exercise: bool) {
         // Store limits make PD pause between two moves, so the wait for replicas is over every few
         // seconds. A learner would have to click again and again.
-        self.skipped = self.awaited.filter(|wait| !is_in_exercise || *wait != Awaited::Replicas);
-        self.skip_to = Some(match self.skipped {
-            Some(wait) => wait.due().unwrap_or(now.after(PATIENCE_MS)),
+        self.skipped_wait =
+            self.awaited.filter(|wait| !is_in_exercise || *wait != Awaited::Replicas);
+        self.skip_to = Some(match self.skipped_wait {
+            Some(wait) => wait.due().unwrap_or(now.after(MAX_OPEN_WAIT_MS)),
             None => now.after(MINUTE),
         });
         self.hold_ms = 0.0;
-        self.attend();
+        self.reset_idle_timer();
     }
 
     /// The speed of a step of the tour or a story. It grows exponentially after each pause.
@@ -176,10 +177,12 @@ impl Pace {
     /// Pauses at a highlight of a kind that the current action has not shown yet. A presentation
     /// pauses only where something moves. Returns whether a pause begins.
     fn pause_at(&mut self, highlight: Highlight, is_presenting: bool) -> bool {
-        if self.seen.contains(&highlight) || is_presenting && !highlight.is_movement() {
+        if self.seen_highlights.contains(&highlight)
+            || is_presenting && !highlight.is_major_change()
+        {
             return false;
         }
-        self.seen.push(highlight);
+        self.seen_highlights.push(highlight);
         self.hold_ms = if is_presenting { PRESENTATION_HOLD_MS } else { READING_MS };
         self.reading_ms = 0.0;
         self.idle_ms = 0.0;
@@ -189,41 +192,45 @@ impl Pace {
     /// Pauses for a vote in the opened Region, so that its message can be followed.
     fn pause_at_vote(&mut self) {
         // The result deserves a pause too, even if another Region has elected a leader before.
-        self.seen.retain(|seen| *seen != Highlight::Election);
+        self.seen_highlights.retain(|seen| *seen != Highlight::Election);
         self.hold_ms = VOTE_MS;
     }
 }
 
-fn is_vote(message: &Message) -> bool {
-    matches!(message.content, Content::RequestPreVote | Content::RequestVote | Content::Granted)
+fn is_vote(message: &TrafficMessage) -> bool {
+    matches!(
+        message.content,
+        TrafficContent::RequestPreVote | TrafficContent::RequestVote | TrafficContent::Granted
+    )
 }
 
 impl Model {
     /// Whether the events set the speed now. Steps of a scenario have their own.
     pub(crate) fn follows_events(&self) -> bool {
-        self.playback.clock.speed == AUTO && self.playback.clock.playing == Playing::Freely
+        self.playback.clock.speed_index == AUTO_SPEED
+            && self.playback.clock.mode == PlayMode::Freely
     }
 
     /// Whether a step of the tour or of a story is playing.
-    pub(crate) fn is_in_beat(&self) -> bool {
+    pub(crate) fn is_presenting_step(&self) -> bool {
         !self.run().is_idle() && self.is_live() && self.activity().is_presentation()
     }
 
     /// Notes a click: resets the idle timer, and restarts the clock if that timer had stopped it.
-    pub(crate) fn wake(&mut self) {
-        if self.guide.pace.is_resting && self.playback.cursor.is_none() {
+    pub(crate) fn note_user_activity(&mut self) {
+        if self.guide.pace.is_idle_paused && self.playback.cursor.is_none() {
             self.play_freely();
         }
-        self.guide.pace.attend();
+        self.guide.pace.reset_idle_timer();
     }
 
     /// Whether the idle timer has run out, so that the clock should stop.
     pub(crate) fn is_unattended(&self) -> bool {
-        self.follows_events() && self.guide.pace.idle_ms >= IDLE_MS
+        self.follows_events() && self.guide.pace.idle_ms >= IDLE_TIMEOUT_MS
     }
 
     /// Skips the time until the current wait is over, or else a minute.
-    pub(super) fn skip(&mut self) {
+    pub(super) fn skip_wait(&mut self) {
         if !self.playback.clock.is_playing() {
             self.play_freely();
         }
@@ -231,35 +238,37 @@ impl Model {
     }
 
     /// How many simulated milliseconds pass in a frame that lasts `elapsed_ms`.
-    pub(crate) fn time_of_frame(&mut self, elapsed_ms: f64) -> u64 {
+    pub(crate) fn simulated_ms_in_frame(&mut self, elapsed_ms: f64) -> u64 {
         let is_live = self.is_live();
-        if is_live && self.is_in_step() && self.is_lesson_hurried() || self.is_in_own_wait() {
-            return self.playback.clock.pass_at(elapsed_ms, HURRIED_SPEED);
+        if is_live && self.is_lesson_step_playing() && self.is_lesson_hurried()
+            || self.is_in_learners_wait()
+        {
+            return self.playback.clock.advance_at_speed(elapsed_ms, HURRIED_SPEED);
         }
         let pace = &self.guide.pace;
-        if self.is_in_beat() {
-            return self.playback.clock.pass_at(elapsed_ms, pace.presentation_speed());
+        if self.is_presenting_step() {
+            return self.playback.clock.advance_at_speed(elapsed_ms, pace.presentation_speed());
         }
 
         // Skip jumps to a known deadline at once, and runs quickly towards an unknown end.
         if is_live && let Some(end) = pace.skip_to {
             let remaining_ms = end.since(self.run().now());
-            if pace.skipped.and_then(Awaited::due).is_some() {
+            if pace.skipped_wait.and_then(Awaited::due).is_some() {
                 return remaining_ms;
             }
-            return self.playback.clock.pass_at(elapsed_ms, SKIP_SPEED).min(remaining_ms);
+            return self.playback.clock.advance_at_speed(elapsed_ms, SKIP_SPEED).min(remaining_ms);
         }
 
         let is_learners_turn = self.is_in_exercise() && self.run().is_idle();
         if self.follows_events() && is_live {
             let speed = self.speed_for_events(is_learners_turn);
-            return self.playback.clock.pass_at(elapsed_ms, speed);
+            return self.playback.clock.advance_at_speed(elapsed_ms, speed);
         }
         // While the learner thinks, quiet stretches must not speed up by themselves.
-        if is_learners_turn && self.playback.clock.playing == Playing::Freely {
-            self.playback.clock.notice();
+        if is_learners_turn && self.playback.clock.mode == PlayMode::Freely {
+            self.playback.clock.end_quiet_stretch();
         }
-        self.playback.clock.pass(elapsed_ms)
+        self.playback.clock.advance(elapsed_ms)
     }
 
     /// The speed that suits what the clusters are doing. `is_learners_turn` means that an exercise
@@ -269,7 +278,7 @@ impl Model {
         let is_working = pace.is_busy() || !self.run().is_idle();
         if pace.hold_ms > 0.0 {
             0.0
-        } else if pace.is_slowed(self.run().now()) {
+        } else if pace.is_in_slow_motion(self.run().now()) {
             WRITE_SPEED
         } else if is_learners_turn && self.is_settling() {
             SETTLE_SPEED
@@ -277,7 +286,7 @@ impl Model {
             1.0
         } else if self.watched_election().is_some() {
             ELECTION_SPEED
-        } else if self.is_in_step() {
+        } else if self.is_lesson_step_playing() {
             (WORK_SPEED * (pace.idle_ms / DOUBLING_MS).exp2()).min(HURRIED_SPEED)
         } else if pace.idle_ms < ROUTINE_AFTER_MS {
             WORK_SPEED
@@ -287,22 +296,23 @@ impl Model {
     }
 
     fn is_lesson_hurried(&self) -> bool {
-        self.classroom.sitting().is_some_and(|lesson| lesson.is_hurried)
+        self.classroom.lesson().is_some_and(|lesson| lesson.is_hurried)
     }
 
     /// Whether a learner's `wait` is running. It passes at once, or the next command would be typed
     /// into the middle of it.
-    fn is_in_own_wait(&self) -> bool {
+    fn is_in_learners_wait(&self) -> bool {
         let run = self.run();
-        let is_typed =
-            run.waiting().is_some_and(|wait| run.issued()[wait.issued].origin.step().is_none());
+        let is_typed = run
+            .active_wait()
+            .is_some_and(|wait| run.issued()[wait.request_index].origin.step().is_none());
         is_typed && self.activity().is_course() && self.is_live()
     }
 
     /// The Region that the picture shows enlarged, if it is about to elect a leader.
     fn watched_election(&self) -> Option<RegionId> {
         let region = self.viewing.scene.region()?;
-        let is_electing = self.frame.worlds.iter().any(|view| {
+        let is_electing = self.frame.clusters.iter().any(|view| {
             let row = view.matrix.row(region);
             row.is_some_and(|row| !view.matrix.accepts_writes(row) && view.matrix.can_elect(row))
         });
@@ -316,7 +326,7 @@ impl Model {
         let is_skipping = pace.skip_to.is_some()
             || pace.is_hurried
             || self.is_lesson_hurried()
-            || self.is_in_own_wait();
+            || self.is_in_learners_wait();
         let activity = self.activity();
         let is_between_tour_steps = matches!(activity, Activity::Tour) && !is_presenting;
         !is_skipping && !activity.hides_cluster() && !is_between_tour_steps
@@ -324,39 +334,40 @@ impl Model {
 
     /// Simulates to the next moment at which something is due, and ends the frame there if that is
     /// a new highlight, or a vote in the opened Region. Returns whether there is more to do.
-    pub(crate) fn work_to_highlight(&mut self, playing: Playing) -> bool {
-        let goal = self.playback.goal;
-        let is_presenting = self.is_in_beat();
+    pub(crate) fn work_to_highlight(&mut self, playing: PlayMode) -> bool {
+        let goal = self.playback.frame_goal;
+        let is_presenting = self.is_presenting_step();
         if !self.pauses_at_highlights(is_presenting) {
-            return self.runs.shown.work(goal, playing);
+            return self.runs.current.work_slice(goal, playing);
         }
 
         // Remember how far each cluster's events and messages go, to look only at the new ones.
         let start = self.run().now();
-        let clusters = || self.run().worlds().iter().map(|simulated| &simulated.cluster);
+        let clusters = || self.run().clusters().iter().map(|simulated| &simulated.cluster);
         let old_counts: Vec<_> =
             clusters().map(|cluster| (cluster.events().len(), cluster.traffic().total())).collect();
         let election = if is_presenting { None } else { self.watched_election() };
         let next_due = clusters().filter_map(|cluster| cluster.next_due()).min();
         let stop = next_due.map_or(goal, |due| due.max(start.after(1)).min(goal));
-        let is_unfinished = self.runs.shown.work(stop, playing);
+        let is_unfinished = self.runs.current.work_slice(stop, playing);
 
-        let run = self.runs.shown.run();
-        let clusters = || run.worlds().iter().map(|simulated| &simulated.cluster).zip(&old_counts);
+        let run = self.runs.current.run();
+        let clusters =
+            || run.clusters().iter().map(|simulated| &simulated.cluster).zip(&old_counts);
         let mut new_messages =
             clusters().flat_map(|(cluster, (_, sent))| cluster.traffic().since(*sent));
         if election.is_some()
             && new_messages.any(|message| message.region == election && is_vote(message))
         {
             self.guide.pace.pause_at_vote();
-            self.playback.goal = stop;
+            self.playback.frame_goal = stop;
         }
         let new_events = clusters().flat_map(|(cluster, (seen, _))| &cluster.events()[*seen..]);
-        for highlight in new_events.filter_map(|event| Highlight::of(&event.kind)) {
+        for highlight in new_events.filter_map(|event| Highlight::from_event(&event.kind)) {
             if self.guide.pace.pause_at(highlight, is_presenting) {
-                self.playback.goal = stop;
+                self.playback.frame_goal = stop;
             }
         }
-        is_unfinished || run.now() > start && run.now() < self.playback.goal
+        is_unfinished || run.now() > start && run.now() < self.playback.frame_goal
     }
 }

@@ -3,17 +3,17 @@
 use std::ops::Deref;
 
 use sim::Millis;
-use sim::sorted::Order;
+use sim::sorted::StableSort;
 use view::words::clock::Elapsed;
 
 /// How long a name may be, in characters.
-const LONGEST_NAME: usize = 60;
+const MAX_NAME_CHARS: usize = 60;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum BookmarkMsg {
     /// Add a bookmark at the shown moment, or remove the one that is there.
     Toggle,
-    Name(Millis, String),
+    Rename(Millis, String),
     Remove(Millis),
 }
 
@@ -41,9 +41,9 @@ impl Bookmarks {
                     }
                 }
             }
-            BookmarkMsg::Name(at, name) => {
+            BookmarkMsg::Rename(at, name) => {
                 let name: String =
-                    name.chars().filter(|c| !c.is_control()).take(LONGEST_NAME).collect();
+                    name.chars().filter(|c| !c.is_control()).take(MAX_NAME_CHARS).collect();
                 if let Some(bookmark) = bookmarks.iter_mut().find(|bookmark| bookmark.at == at) {
                     bookmark.name = name;
                 }
@@ -64,7 +64,7 @@ impl Bookmarks {
     /// Adds the bookmarks of moments that have none yet.
     pub(crate) fn merge(&mut self, more: Bookmarks) {
         self.0.extend(more.0);
-        self.0.order_by_key(|bookmark| bookmark.at);
+        self.0.stable_sort_by_key(|bookmark| bookmark.at);
         self.0.dedup_by_key(|bookmark| bookmark.at);
     }
 }

@@ -1,27 +1,27 @@
 //! The course: lessons, progress, drills, a class and the editor.
 
 use course::class::Assessment;
-use course::drill::{Mark, Number};
-use course::{Lesson, Status};
+use course::drill::{CommandRating, DrillKey};
+use course::{Lesson, ProgressStatus};
 use scenario::story::InputMode;
-use view::guide::{fitting, switch};
-use view::picture::Target as Part;
+use view::guide::{toggle_stores, top_actions};
+use view::picture::ClickTarget as Part;
 use view::scene::Layer;
 
 use super::course_tab::CourseTab;
 use super::tab::MemoryArea;
 use super::*;
-use crate::model::classroom::Page;
-use crate::model::classroom::answers::Budget;
-use crate::model::classroom::drill::{DrillMsg, PARTITION, refusal_in_drill};
-use crate::model::classroom::editor::{Checked, EXAMPLE, Editor, EditorMsg, Field};
-use crate::model::classroom::lesson::{LessonMsg, Stage};
+use crate::model::classroom::CoursePage;
+use crate::model::classroom::answers::ReplayBudget;
+use crate::model::classroom::drill::{DrillMsg, PARTITION_CAUSE, refusal_in_drill};
+use crate::model::classroom::editor::{CheckState, DraftField, EXAMPLE, EditorMsg, LessonEditor};
+use crate::model::classroom::lesson::{LessonMsg, LessonStage};
 use crate::model::classroom::progress::ProgressMsg;
 use crate::model::classroom::trainer::TrainerMsg;
 use crate::model::viewing::ViewMsg;
 
 pub(super) fn visit(model: &mut Model, query: &str, fragment: &str) {
-    (model.mode, model.classroom.page) = (Mode::Course, Some(Page::Overview));
+    (model.mode, model.classroom.page) = (LayoutMode::Course, Some(CoursePage::Overview));
     let (page, query, fragment) = ("https://h/course/".into(), query.into(), fragment.into());
     send(model, Msg::Address(AddressMsg::Open(Address { page, query, fragment })));
     settle(model);
@@ -35,15 +35,15 @@ pub(super) fn opened(query: &str, fragment: &str) -> Model {
 }
 
 fn example_link() -> String {
-    Lesson::parse(EXAMPLE).expect("the example is a lesson").link().expect("it has a link")
+    Lesson::parse(EXAMPLE).expect("the example is a lesson").to_link().expect("it has a link")
 }
 
 /// A tenth of a second, with the messages that its end asks for.
 fn tick(model: &mut Model) {
     send(model, Msg::Frame(100.0));
-    while model.work() {}
+    while model.work_slice() {}
     for effect in model.end_frame().effects {
-        if let Effect::Then(msg) = effect {
+        if let Effect::Send(msg) = effect {
             send(model, msg);
         }
     }
@@ -56,7 +56,12 @@ pub(super) fn until(model: &mut Model, done: impl Fn(&Model) -> bool) {
         }
         tick(model);
     }
-    panic!("{}: stuck at {:?}, {:?}", model.run().scenario().id, model.stage(), model.attempt());
+    panic!(
+        "{}: stuck at {:?}, {:?}",
+        model.run().scenario().id,
+        model.lesson_stage(),
+        model.attempt()
+    );
 }
 
 /// Runs until the page waits for the learner.
@@ -72,17 +77,17 @@ pub(super) fn lesson(model: &mut Model, msg: LessonMsg) {
 
 /// Goes through the checklist, if the page has one.
 pub(super) fn tick_all(model: &mut Model) {
-    let checklist = model.classroom.sitting().and_then(|sitting| sitting.checklist);
+    let checklist = model.classroom.lesson().and_then(|sitting| sitting.checklist);
     for (item, is_ticked) in checklist.iter().flat_map(|it| it.ticked).enumerate() {
         if !is_ticked {
-            send(model, LessonMsg::Tick(item).into());
+            send(model, LessonMsg::ToggleChecklistItem(item).into());
         }
     }
 }
 
 pub(super) fn solve(model: &mut Model) {
     let scenario = model.run().scenario().clone();
-    for line in &scenario.steps[scenario.solution().expect("it has a solution")].lines {
+    for line in &scenario.steps[scenario.solution_step().expect("it has a solution")].lines {
         tick_all(model);
         type_line(model, &line.request.to_string());
         until(model, |model| model.run().is_idle());
@@ -97,30 +102,37 @@ pub(super) fn last_answer(model: &Model) -> &str {
 #[test]
 fn step_is_predicted_played_and_explained_and_then_comes_the_task() {
     let mut model = opened("", &example_link());
-    assert_eq!(model.stage(), Some(Stage::Before(1)), "the set-up has played by itself");
-    let (start, fingerprint) = (model.run().now(), model.world(0).fingerprint);
+    assert_eq!(
+        model.lesson_stage(),
+        Some(LessonStage::Before(1)),
+        "the set-up has played by itself"
+    );
+    let (start, fingerprint) = (model.run().now(), model.cluster_view(0).fingerprint);
     for msg in [LessonMsg::Continue.into(), Msg::TogglePlay, TICK, Msg::PlayAll] {
         send(&mut model, msg);
         settle(&mut model);
     }
     type_line(&mut model, "stop store 3");
     assert_eq!(last_answer(&model), "First choose your prediction.");
-    assert_eq!((model.run().now(), model.world(0).fingerprint), (start, fingerprint));
+    assert_eq!((model.run().now(), model.cluster_view(0).fingerprint), (start, fingerprint));
 
     lesson(&mut model, LessonMsg::Predict(0));
     lesson(&mut model, LessonMsg::Continue);
-    assert_eq!((model.stage(), model.run().right_choice(1)), (Some(Stage::After(1)), Some(1)));
+    assert_eq!(
+        (model.lesson_stage(), model.run().right_choice(1)),
+        (Some(LessonStage::After(1)), Some(1))
+    );
     assert_eq!(model.run().now().since(start), 30_000);
     assert_eq!(model.attempt(), None);
     lesson(&mut model, LessonMsg::Continue);
-    assert_eq!(model.attempt().expect("the task has begun").met, [false, false]);
+    assert_eq!(model.attempt().expect("the task has begun").goals_met, [false, false]);
     assert!(!model.can_undo(), "the steps cannot be undone");
 
     let start = model.run().now();
     (0..20).for_each(|_| tick(&mut model));
     assert_eq!(model.run().now().since(start), 2_000, "the clock does not wait for the learner");
     solve(&mut model);
-    assert!(!model.attempt().expect("the task has begun").is_played);
+    assert!(!model.attempt().expect("the task has begun").is_solution_played);
     assert!(model.classroom.learners.progress().is_empty(), "it is no lesson of the course");
 }
 
@@ -141,17 +153,18 @@ fn each_step_that_looks_at_the_monitoring_opens_it_whatever_the_learner_chose_be
 
 /// Whether a switch, a menu of the picture or the action bar offers a request.
 fn is_clickable(model: &Model, request: &Request) -> bool {
-    let (view, allowed, lang) = (model.world(0), model.allowed, model.lang);
-    let stores = || view.matrix.lanes.iter().map(|lane| lane.store);
+    let (view, allowed, lang) = (model.cluster_view(0), model.allowed_actions, model.lang);
+    let stores = || view.matrix.stores.iter().map(|lane| lane.id);
     let regions = || view.matrix.rows.iter().map(|row| row.region);
     let peers = regions().flat_map(|region| stores().map(move |it| EntityRef::Peer(region, it)));
     let things = stores().map(EntityRef::Store).chain(regions().map(EntityRef::Region));
-    let things = Vec::from_iter(things.chain(peers).chain([EntityRef::Pd]));
-    let menus = things.iter().flat_map(|thing| fitting(view, Some(*thing), allowed, lang));
+    let things: Vec<_> = things.chain(peers).chain([EntityRef::Pd]).collect();
+    let menus = things.iter().flat_map(|thing| top_actions(view, Some(*thing), allowed, lang));
     let bar = model.guide.bar.buttons.iter();
     let bar =
-        bar.flat_map(|it| it.choices(view, model.viewing.scene.region(), allowed, lang)).flatten();
-    let mut choices = stores().filter_map(|it| switch(view, &[it], lang)).chain(menus).chain(bar);
+        bar.flat_map(|it| it.actions(view, model.viewing.scene.region(), allowed, lang)).flatten();
+    let mut choices =
+        stores().filter_map(|it| toggle_stores(view, &[it], lang)).chain(menus).chain(bar);
     let mut more = things.iter().flat_map(|thing| model.overlay_context().actions_on(Some(*thing)));
     choices.any(|choice| choice.requests.contains(request)) || more.any(|it| it.request == *request)
 }
@@ -160,47 +173,59 @@ fn is_clickable(model: &Model, request: &Request) -> bool {
 fn each_lesson_of_the_course_can_be_taken_in_the_page() {
     let mut model = opened("", "");
     let mut count = 0;
-    let parts = course::parts();
-    while let Some(course::Entry { id, .. }) = model.classroom.learners.progress().next(&parts) {
+    let parts = course::built_in_parts();
+    while let Some(course::OutlineEntry { id, .. }) =
+        model.classroom.learners.progress().next_lesson(&parts)
+    {
         visit(&mut model, &format!("?lesson={id}"), "");
         let scenario = model.run().scenario().clone();
-        while let Some(Stage::Before(step) | Stage::After(step)) = model.stage() {
+        while let Some(LessonStage::Before(step) | LessonStage::After(step)) = model.lesson_stage()
+        {
             send(&mut model, LessonMsg::Predict(0).into());
             tick_all(&mut model);
-            let action = scenario.steps[step].action();
-            match action.filter(|_| model.stage() == Some(Stage::Before(step))) {
+            let action = scenario.steps[step].learner_request();
+            match action.filter(|_| model.lesson_stage() == Some(LessonStage::Before(step))) {
                 Some(action) => {
-                    let is_typed = scenario.input == InputMode::Commands;
+                    let is_typed = scenario.input_mode == InputMode::Commands;
                     assert!(is_typed || is_clickable(&model, action), "{id}: {action}");
                     type_line(&mut model, &action.to_string());
-                    assert!(model.run().is_started(step), "{id}: {action}");
+                    assert!(model.run().is_step_started(step), "{id}: {action}");
                 }
                 None => send(&mut model, LessonMsg::Continue.into()),
             }
-            if model.is_in_step() {
+            if model.is_lesson_step_playing() {
                 send(&mut model, LessonMsg::Continue.into());
             }
             settle(&mut model);
         }
-        assert_eq!(model.classroom.learners.progress().lesson(id).status, Status::Begun);
-        send(&mut model, Msg::Step(scenario.solution()));
+        assert_eq!(model.classroom.learners.progress().lesson(id).status, ProgressStatus::Begun);
+        send(&mut model, Msg::PlayStep(scenario.solution_step()));
         until(&mut model, |model| !model.wants_frames());
-        assert_eq!(model.classroom.learners.progress().lesson(id).status, Status::Played, "{id}");
+        assert_eq!(
+            model.classroom.learners.progress().lesson(id).status,
+            ProgressStatus::Played,
+            "{id}"
+        );
         count += 1;
     }
-    assert!(18 <= count, "{count}");
+    assert!(count >= 18, "{count}");
 }
 
 #[test]
 fn other_clicks_than_the_steps_action_are_refused() {
     let text = EXAMPLE.replace("stop store {A},{B}", "stop store {A}\n    stop store {B}");
     let text = text.replace("result en", "act en Stop it.\nresult en");
-    let mut model =
-        opened("", &Lesson::parse(&text).expect("it is a lesson").link().expect("it has a link"));
+    let mut model = opened(
+        "",
+        &Lesson::parse(&text).expect("it is a lesson").to_link().expect("it has a link"),
+    );
     lesson(&mut model, LessonMsg::Predict(1));
-    for (store, stage) in [(2, Stage::Before(1)), (1, Stage::Playing(1))] {
-        send(&mut model, ScreenMsg::Touch(Part::Switch(vec![sim::StoreId(store)]), 0, None).into());
-        assert_eq!(model.stage(), Some(stage));
+    for (store, stage) in [(2, LessonStage::Before(1)), (1, LessonStage::Playing(1))] {
+        send(
+            &mut model,
+            ScreenMsg::ClickPicture(Part::Switch(vec![sim::StoreId(store)]), 0, None).into(),
+        );
+        assert_eq!(model.lesson_stage(), Some(stage));
         assert_eq!(model.overlays.menu.take().is_some(), store == 2, "a note says why");
     }
 }
@@ -211,18 +236,19 @@ fn reload_continues_the_task_and_remembers_the_help() {
     lesson(&mut model, LessonMsg::ToTask);
     type_line(&mut model, "start store 1");
     let effects = model.update(Msg::Exercise(ExerciseMsg::SawSolution)).effects;
-    let [Effect::Remember(_, help)] = effects.as_slice() else { panic!("{effects:?}") };
+    let [Effect::PersistValue(_, help)] = effects.as_slice() else { panic!("{effects:?}") };
 
-    let mut again = opened("", "").restored(&model.runs.journal(&[]), Ended::Closed);
-    again.classroom.memory.help.clone_from(help);
+    let mut again =
+        opened("", "").with_restored_runs(&model.runs.journal(&[]), PreviousExit::TabClosed);
+    again.classroom.stored.help.clone_from(help);
     visit(&mut again, "", &example_link());
     assert_eq!(
-        (again.stage(), again.attempt().expect("the task has begun").commands),
-        (Some(Stage::Task), 1)
+        (again.lesson_stage(), again.attempt().expect("the task has begun").command_count),
+        (Some(LessonStage::Task), 1)
     );
     assert!(again.exercise.saw_solution && again.notice.is_none());
     lesson(&mut again, LessonMsg::Restart);
-    assert_eq!(again.stage(), Some(Stage::Before(1)));
+    assert_eq!(again.lesson_stage(), Some(LessonStage::Before(1)));
 }
 
 #[test]
@@ -232,15 +258,19 @@ fn a_reworded_lesson_continues_its_run_and_a_changed_one_begins_anew() {
     type_line(&mut model, "start store 1");
     let stored = model.runs.journal(&[]);
     for (old, new, stage) in [
-        ("title en ", "title en Reworded: ", Stage::Task),
-        ("wait 15s", "wait 16s", Stage::Before(1)),
+        ("title en ", "title en Reworded: ", LessonStage::Task),
+        ("wait 15s", "wait 16s", LessonStage::Before(1)),
     ] {
         let edited = Lesson::parse(&EXAMPLE.replace(old, new)).expect("it is a lesson");
-        let mut again = opened("", "").restored(&stored, Ended::Closed);
-        visit(&mut again, "", &edited.link().expect("it has a link"));
-        assert_eq!(again.stage(), Some(stage), "{new}");
+        let mut again = opened("", "").with_restored_runs(&stored, PreviousExit::TabClosed);
+        visit(&mut again, "", &edited.to_link().expect("it has a link"));
+        assert_eq!(again.lesson_stage(), Some(stage), "{new}");
         assert!(again.run().scenario().to_string().contains(new));
-        assert_eq!(again.classroom.earlier_run.is_some(), stage != Stage::Task, "{new}");
+        assert_eq!(
+            again.classroom.earlier_version_link.is_some(),
+            stage != LessonStage::Task,
+            "{new}"
+        );
     }
 }
 
@@ -251,7 +281,7 @@ fn wrong_address_opens_the_overview_with_the_reason() {
         [("?lesson=x", ""), ("?drill=x", ""), ("?page=x", ""), (&drill, ""), ("", "v2.AAAA")]
     {
         let room = opened(query, fragment).classroom;
-        assert!(matches!(room.page, Some(Page::Overview)) && room.problem.is_some(), "{query}");
+        assert!(matches!(room.page, Some(CoursePage::Overview)) && room.error.is_some(), "{query}");
     }
 }
 
@@ -263,38 +293,41 @@ fn drill_hides_its_cause_until_the_debrief() {
         assert!(last_answer(&model).starts_with("A real cluster has no"), "{line}");
     }
     let before = model.run().record().clone();
-    for msg in [Msg::Seek(Seek::Moment(Millis::ZERO)), Msg::Branch(BranchMsg::Undo)] {
+    for msg in [Msg::Seek(SeekTarget::Moment(Millis::ZERO)), Msg::Branch(BranchMsg::Undo)] {
         send(&mut model, msg);
     }
-    send(&mut model, menu::MenuMsg::OpenHeld.into());
+    send(&mut model, menu::MenuMsg::OpenForSelection.into());
     assert_eq!((model.playback.cursor, model.run().record()), (None, &before));
     assert_eq!((model.overlays.menu.is_some(), model.guide.pace.awaited), (false, None));
 
     type_line(&mut model, "pd-ctl store delete 1");
     assert!(last_answer(&model).starts_with("Name the cause"));
     assert_eq!(model.run().record(), &before);
-    send(&mut model, DrillMsg::Name(Number::Drill(7).kind()).into());
+    send(&mut model, DrillMsg::NameCause(DrillKey::Drill(7).scenario_id()).into());
 
     solve(&mut model);
     assert!(model.activity().hides_cluster());
     send(&mut model, DrillMsg::Finish.into());
     assert!(!model.activity().hides_cluster());
-    assert_eq!(model.classroom.learners.progress().drill(Number::Drill(7)), Status::Solved);
+    assert_eq!(
+        model.classroom.learners.progress().drill(DrillKey::Drill(7)),
+        ProgressStatus::Solved
+    );
     assert!(model.playback.cursor.is_some() && model.playback.clock.is_playing(), "it replays");
     let marks = |model: &Model| {
-        let (_, review) = model.classroom.on_call()?.debrief.as_ref()?;
-        review.is_done().then(|| Vec::from_iter(review.commands().iter().map(|it| it.mark)))
+        let (_, review) = model.classroom.drill()?.debrief.as_ref()?;
+        review.is_done().then(|| review.commands().iter().map(|it| it.rating).collect::<Vec<_>>())
     };
     while marks(&model).is_none() {
         send(&mut model, DrillMsg::Review.into());
     }
-    assert_eq!(marks(&model), Some(vec![Mark::Useful]));
+    assert_eq!(marks(&model), Some(vec![CommandRating::Useful]));
 }
 
 #[test]
 fn a_drill_refuses_the_simulators_commands_and_takes_its_own_solutions() {
     let mut model = opened("?ticket=12", "");
-    send(&mut model, DrillMsg::Name("drill-slow-store").into());
+    send(&mut model, DrillMsg::NameCause("drill-slow-store").into());
     let before = model.run().record().clone();
     for line in [
         "slow disk of 2 by 0ms",
@@ -311,7 +344,7 @@ fn a_drill_refuses_the_simulators_commands_and_takes_its_own_solutions() {
         type_line(&mut model, line);
         assert!(last_answer(&model).starts_with("A real cluster has no"), "{line}");
     }
-    send(&mut model, DrillMsg::Name(PARTITION).into());
+    send(&mut model, DrillMsg::NameCause(PARTITION_CAUSE).into());
     type_line(&mut model, "heal");
     assert!(last_answer(&model).starts_with("Tell the network team"));
     assert_eq!(model.run().record().inputs.len(), before.inputs.len() + 1, "only the other cause");
@@ -326,27 +359,29 @@ fn a_drill_refuses_the_simulators_commands_and_takes_its_own_solutions() {
 
 #[test]
 fn a_restart_after_the_first_change_is_a_second_attempt() {
-    let number = Number::Ticket(5);
-    for (line, status) in
-        [("pd-ctl health", Status::Solved), ("tiup cluster start regionscope", Status::Assisted)]
-    {
-        let mut tab = CourseTab::new(&MemoryArea::default(), &number.query());
-        tab.send(DrillMsg::Name(PARTITION));
+    let number = DrillKey::Ticket(5);
+    for (line, status) in [
+        ("pd-ctl health", ProgressStatus::Solved),
+        ("tiup cluster start regionscope", ProgressStatus::Assisted),
+    ] {
+        let mut tab = CourseTab::new(&MemoryArea::default(), &number.to_query());
+        tab.send(DrillMsg::NameCause(PARTITION_CAUSE));
         type_line(&mut tab.model, line);
         tab.send(DrillMsg::Restart);
         assert!(tab.model.console.entries.is_empty());
         let stored = tab.at("").model.classroom.learners.progress().drill(number);
-        assert_eq!(stored.is_helped(), status == Status::Assisted, "{line}");
+        assert_eq!(stored.saw_solution(), status == ProgressStatus::Assisted, "{line}");
 
-        tab.send(DrillMsg::Name(number.kind()));
+        tab.send(DrillMsg::NameCause(number.scenario_id()));
         solve(&mut tab.model);
         tab.send(DrillMsg::Finish);
         assert_eq!(tab.model.classroom.learners.progress().drill(number), status, "{line}");
         tab.send(Msg::Exercise(ExerciseMsg::CopyAnswer));
-        let link = tab.model.exercise.answer.clone().and_then(Result::ok).expect("it has a link");
-        let answer = scenario::Opened::from_link(&link).expect("it opens");
-        assert_eq!(answer.hand_in.saw_solution, status == Status::Assisted, "{line}");
-        assert_eq!(answer.saved.looked_at, None, "although the debrief looks back");
+        let link =
+            tab.model.exercise.answer_link.clone().and_then(Result::ok).expect("it has a link");
+        let answer = scenario::OpenedRun::from_link(&link).expect("it opens");
+        assert_eq!(answer.hand_in.saw_solution, status == ProgressStatus::Assisted, "{line}");
+        assert_eq!(answer.saved.viewed_at, None, "although the debrief looks back");
     }
 }
 
@@ -361,12 +396,12 @@ fn a_task_without_a_picture_begins_with_an_empty_console() {
 
 #[test]
 fn each_drill_opens_with_something_from_its_cluster() {
-    let kinds = (0..60).map(|seed| (Number::Ticket(seed).kind(), seed));
+    let kinds = (0..60).map(|seed| (DrillKey::Ticket(seed).scenario_id(), seed));
     let mut quiet = Vec::new();
     for (kind, seed) in std::collections::BTreeMap::from_iter(kinds) {
-        let model = opened(&Number::Ticket(seed).query(), "");
-        let opening = &model.classroom.on_call().expect("it is a drill").opening;
-        let pasted = opening.pasted.as_ref().map_or("", |(_, answer)| answer);
+        let model = opened(&DrillKey::Ticket(seed).to_query(), "");
+        let opening = &model.classroom.drill().expect("it is a drill").symptoms;
+        let pasted = opening.ticket_query.as_ref().map_or("", |(_, answer)| answer);
         if opening.alerts.is_empty() && !pasted.starts_with("ERROR") {
             assert!(!pasted.is_empty(), "{kind}");
             quiet.push(kind.trim_start_matches("drill-"));
@@ -378,8 +413,8 @@ fn each_drill_opens_with_something_from_its_cluster() {
 
 #[test]
 fn a_solution_that_was_seen_stays_assisted_on_a_new_page() {
-    let number = Number::Ticket(5);
-    let mut first = opened(&number.query(), "");
+    let number = DrillKey::Ticket(5);
+    let mut first = opened(&number.to_query(), "");
     send(&mut first, DrillMsg::Finish.into());
     visit(&mut first, "?lesson=majority", "");
     lesson(&mut first, LessonMsg::ToTask);
@@ -387,19 +422,22 @@ fn a_solution_that_was_seen_stays_assisted_on_a_new_page() {
 
     let mut model = opened("", "");
     let kept = first.classroom.learners.progress().clone();
-    model.classroom.learners.note(|progress| progress.merge(kept));
-    visit(&mut model, &number.query(), "");
-    send(&mut model, DrillMsg::Name(number.kind()).into());
+    model.classroom.learners.update_progress(|progress| progress.merge(kept));
+    visit(&mut model, &number.to_query(), "");
+    send(&mut model, DrillMsg::NameCause(number.scenario_id()).into());
     solve(&mut model);
     send(&mut model, DrillMsg::Finish.into());
     visit(&mut model, "?lesson=majority", "");
     lesson(&mut model, LessonMsg::ToTask);
     solve(&mut model);
     let progress = model.classroom.learners.progress();
-    assert_eq!([progress.drill(number), progress.lesson("majority").status], [Status::Assisted; 2]);
+    assert_eq!(
+        [progress.drill(number), progress.lesson("majority").status],
+        [ProgressStatus::Assisted; 2]
+    );
     send(&mut model, Msg::Exercise(ExerciseMsg::CopyAnswer));
-    let link = model.exercise.answer.clone().and_then(Result::ok).expect("it has a link");
-    assert!(scenario::Opened::from_link(&link).expect("it opens").hand_in.saw_solution);
+    let link = model.exercise.answer_link.clone().and_then(Result::ok).expect("it has a link");
+    assert!(scenario::OpenedRun::from_link(&link).expect("it opens").hand_in.saw_solution);
 }
 
 #[test]
@@ -407,10 +445,12 @@ fn the_lab_opens_and_names_a_drill_only_on_request() {
     let mut drill = opened("?drill=7", "");
     type_line(&mut drill, "pd-ctl store");
     let (stored, id) = (drill.runs.journal(&[]), &drill.run().scenario().id);
-    for (ended, notice) in [(Ended::Left, Some(Notice::DrillKept)), (Ended::Closed, None)] {
-        let mut lab = page().restored(&stored, ended);
+    for (ended, notice) in
+        [(PreviousExit::Left, Some(Notice::DrillSaved)), (PreviousExit::TabClosed, None)]
+    {
+        let mut lab = page().with_restored_runs(&stored, ended);
         assert_eq!((lab.run().scenario().id.as_str(), lab.notice), ("tikv-18440", notice));
-        let number = lab.runs.last_saved(|run| run.scenario.id == *id).expect("it is kept");
+        let number = lab.runs.find_last_saved(|run| run.scenario.id == *id).expect("it is kept");
         let name = lab.runs.saved(number).expect("it is kept").name(Lang::En);
         assert_eq!(name, "On call · drill 7");
         send(&mut lab, Msg::Branch(BranchMsg::Switch(number)));
@@ -421,17 +461,17 @@ fn the_lab_opens_and_names_a_drill_only_on_request() {
 #[test]
 fn name_selects_the_variant_and_the_trainer_checks_the_answer() {
     let mut model = opened("?class", &example_link());
-    assert!(matches!(model.classroom.page, Some(Page::Name)));
+    assert!(matches!(model.classroom.page, Some(CoursePage::NamePrompt)));
     send(&mut model, ProgressMsg::NameInput(" Li Ming ".into()).into());
     send(&mut model, ProgressMsg::SubmitName.into());
-    assert_eq!(model.run().scenario().variant, course::variant_of("Li Ming"));
+    assert_eq!(model.run().scenario().variant, course::variant_for_name("Li Ming"));
     lesson(&mut model, LessonMsg::ToTask);
     let mut chat = String::new();
     for _ in 0..2 {
         send(&mut model, Msg::Exercise(ExerciseMsg::CopyAnswer));
         chat += &format!(
             "10:02 Li Ming: {}\n",
-            model.exercise.answer.clone().expect("it was handed in").expect("it has a link")
+            model.exercise.answer_link.clone().expect("it was handed in").expect("it has a link")
         );
         if !model.is_solved() {
             solve(&mut model);
@@ -439,23 +479,23 @@ fn name_selects_the_variant_and_the_trainer_checks_the_answer() {
     }
 
     let mut model = opened("?page=trainer", &example_link());
-    send(&mut model, TrainerMsg::Input(chat).into());
-    send(&mut model, TrainerMsg::Check(Budget::Usual).into());
-    let Some(Page::Trainer(trainer)) = &model.classroom.page else { panic!("another page") };
+    send(&mut model, TrainerMsg::SetPastedAnswers(chat).into());
+    send(&mut model, TrainerMsg::Check(ReplayBudget::Usual).into());
+    let Some(CoursePage::Trainer(trainer)) = &model.classroom.page else { panic!("another page") };
     assert_eq!(trainer.link("course/"), Ok(format!("course/?class#{}", example_link())));
     let table = trainer.answers.table.as_ref().expect("it is checked");
-    let rows = Vec::from_iter(table.rows().iter().map(|it| (it.name.as_str(), it.result)));
+    let rows: Vec<_> = table.rows().iter().map(|it| (it.name.as_str(), it.result)).collect();
     assert_eq!(rows, [("Li Ming", Assessment::NotSolved), ("Li Ming", Assessment::Solved)]);
 }
 
-fn editor(model: &Model) -> &Editor {
-    let Some(Page::Editor(editor)) = &model.classroom.page else { panic!("another page") };
+fn editor(model: &Model) -> &LessonEditor {
+    let Some(CoursePage::Editor(editor)) = &model.classroom.page else { panic!("another page") };
     editor
 }
 
 fn findings(model: &mut Model) -> Vec<(usize, String)> {
     send(model, EditorMsg::Check.into());
-    assert!(matches!(editor(model).checked, Checked::Found(_)), "{}", editor(model).text);
+    assert!(matches!(editor(model).check_state, CheckState::Done(_)), "{}", editor(model).text);
     editor(model).problems(Lang::En)
 }
 
@@ -474,15 +514,15 @@ fn editor_makes_a_lesson_from_a_run_and_keeps_the_earlier_text() {
     send(&mut model, EditorMsg::Input(wrong.clone()).into());
     assert_eq!(editor(&model).problems(Lang::En)[0].0, 12);
 
-    let fragment = run.saved().link();
+    let fragment = run.saved_run().to_link();
     let address = Address { query: "?page=write".into(), fragment, ..Address::default() };
     send(&mut model, Msg::Address(AddressMsg::Fragment(address)));
-    send(&mut model, EditorMsg::Fill(Field::Title, "<b>Restart</b>".into()).into());
-    send(&mut model, EditorMsg::TaskFrom(2).into());
+    send(&mut model, EditorMsg::SetField(DraftField::Title, "<b>Restart</b>".into()).into());
+    send(&mut model, EditorMsg::SetTaskStart(2).into());
     assert_eq!(findings(&mut model), [], "{}", editor(&model).text);
     let parsed = editor(&model).parsed.as_ref().expect("the text is a lesson");
     assert_eq!(parsed.title.en, "<b>Restart</b>");
-    assert_eq!(model.classroom.shelf.items()[1].text, wrong);
+    assert_eq!(model.classroom.own_lessons.items()[1].text, wrong);
 }
 
 fn at_task(id: &str) -> Model {
@@ -499,7 +539,7 @@ fn skip_passes_a_minute_although_pd_pauses_between_moves() {
         let before = model.run().now();
         send(&mut model, Msg::Guide(GuideMsg::Skip));
         (0..8).for_each(|_| tick(&mut model));
-        assert!(60_000 <= model.run().now().since(before), "{:?}", model.run().now());
+        assert!(model.run().now().since(before) >= 60_000, "{:?}", model.run().now());
     }
 }
 

@@ -1,15 +1,15 @@
 //! The storage and links of earlier versions open whole.
 
-use course::Status;
+use course::ProgressStatus;
 use course::class::Assessment::{NotSolved, Solved};
-use course::drill::Number;
+use course::drill::DrillKey;
 use view::words::clock::Elapsed;
 
-use super::super::classroom::Page;
-use super::super::classroom::answers::Budget;
+use super::super::classroom::CoursePage;
+use super::super::classroom::answers::ReplayBudget;
 use super::super::classroom::progress::ProgressMsg;
 use super::super::classroom::trainer::TrainerMsg;
-use super::super::storage::Area;
+use super::super::storage::StorageArea;
 use super::classroom::{opened, until, visit};
 use super::course_tab::CourseTab;
 use super::tab::{MemoryArea, Tab};
@@ -47,16 +47,16 @@ fn the_seven_runs_of_c5760fc_survive_the_migration() {
             }
         }
         let attempt = tab.model.attempt().expect("it is an exercise");
-        assert_eq!((attempt.is_solved(), attempt.commands), (true, commands), "{id}");
+        assert_eq!((attempt.is_solved(), attempt.command_count), (true, commands), "{id}");
     }
     tab.switch(4);
     assert!(tab.shows("stop store 3") && tab.model.branch_rows().len() == 2);
     let links: Vec<_> = fixture!("compat/c5760fc/links.txt").lines().collect();
     for (number, bookmarks) in [(5, "00:14:35.2"), (6, ""), (7, "00:27:09.8")] {
         tab.switch(number);
-        let linked = scenario::Saved::from_link(links[number as usize - 5]).expect("it opens");
+        let linked = scenario::SavedRun::from_link(links[number as usize - 5]).expect("it opens");
         assert_eq!(*tab.model.run().record(), linked.record, "run {number}");
-        let moments = tab.model.runs.shown.bookmarks.iter().map(|it| Elapsed(it.at).to_string());
+        let moments = tab.model.runs.current.bookmarks.iter().map(|it| Elapsed(it.at).to_string());
         assert_eq!(moments.collect::<String>(), bookmarks);
     }
 }
@@ -67,7 +67,7 @@ fn the_four_runs_of_55eb78a_survive_the_migration() {
     let session = MemoryArea::from_json(fixture!("compat/55eb78a/session-storage.json"));
     let mut tab = Tab::load(&shared, &session, None);
     assert!(tab.shows("stop store 6"));
-    assert_eq!(tab.model.runs.shown.bookmarks[0].name, "before the recovery");
+    assert_eq!(tab.model.runs.current.bookmarks[0].name, "before the recovery");
     assert_eq!(tab.model.branch_rows().len(), 2);
     tab.send(TICK);
 
@@ -77,7 +77,7 @@ fn the_four_runs_of_55eb78a_survive_the_migration() {
     assert_eq!(runs.len(), 4);
     assert!(runs.iter().any(|run| run.scenario.title.en == "Small world"));
     tab.switch(runs.iter().find(|run| run.scenario.id == "tikv-9590").expect("it is kept").number);
-    let notes = &tab.model.share.notes;
+    let notes = &tab.model.share.run_notices;
     assert!(notes.iter().any(|note| note.en.contains("5.0.0-rc")), "{notes:?}");
 }
 
@@ -85,13 +85,13 @@ fn the_four_runs_of_55eb78a_survive_the_migration() {
 fn a_link_says_so_only_if_it_ends_differently() {
     let mut tab = Tab::new(&MemoryArea::default());
     tab.paste(fixture!("inputs/ends-differently.link"));
-    let notes = &tab.model.share.notes;
+    let notes = &tab.model.share.run_notices;
     assert!(notes.iter().any(|note| note.en.contains("ends differently")), "{notes:?}");
     tab.send(Msg::Share(ShareMsg::Show));
     let link = tab.model.share.link.clone();
-    assert!(scenario::Opened::from_link(&link).is_ok_and(|opened| opened.outcome.is_some()));
+    assert!(scenario::OpenedRun::from_link(&link).is_ok_and(|opened| opened.outcome.is_some()));
     tab.paste(&link);
-    assert!(tab.model.share.notes.iter().all(|note| !note.en.contains("ends differently")));
+    assert!(tab.model.share.run_notices.iter().all(|note| !note.en.contains("ends differently")));
 }
 
 /// The scenarios of the runs that 89ff3086 stored, in the order of their numbers.
@@ -115,7 +115,7 @@ fn the_nine_stored_runs_of_89ff3086_open() {
     for (number, id) in (1..).zip(RUNS_OF_89FF3086) {
         tab.switch(number);
         assert_eq!(tab.model.run().scenario().id, id);
-        let moments = tab.model.runs.shown.bookmarks.iter().map(|it| Elapsed(it.at).to_string());
+        let moments = tab.model.runs.current.bookmarks.iter().map(|it| Elapsed(it.at).to_string());
         assert_eq!(moments.collect::<String>(), if number == 2 { "00:00:28.6" } else { "" });
     }
 }
@@ -127,11 +127,11 @@ fn the_download_of_89ff3086_holds_its_stored_runs_and_an_untouched_playground() 
     assert!(unreadable.is_empty());
     let first = runs.remove(0);
     assert_eq!((&*first.scenario.id, first.record.inputs.len()), ("playground", 1), "its warm-up");
-    assert_eq!(Vec::from_iter(runs.iter().map(|run| &run.scenario.id)), RUNS_OF_89FF3086);
+    assert_eq!(runs.iter().map(|run| &run.scenario.id).collect::<Vec<_>>(), RUNS_OF_89FF3086);
 
     let mut tab = Tab::new(&MemoryArea::default());
     tab.paste(download);
-    let has = |id| tab.model.runs.last_saved(|run| run.scenario.id == id).is_some();
+    let has = |id| tab.model.runs.find_last_saved(|run| run.scenario.id == id).is_some();
     assert_eq!(RUNS_OF_89FF3086.map(has), [true; 9]);
 }
 
@@ -141,15 +141,18 @@ fn answers_of_89ff3086_show_their_results_in_the_lab() {
     let results = fixture!("compat/89ff3086/hand-ins.txt").lines().map(|link| {
         tab.paste(link);
         let attempt = tab.model.attempt().expect("it is an exercise");
-        (attempt.is_solved(), attempt.commands)
+        (attempt.is_solved(), attempt.command_count)
     });
-    assert_eq!(Vec::from_iter(results), [(true, 4), (true, 3), (true, 2), (false, 1), (true, 1)]);
+    assert_eq!(
+        results.collect::<Vec<_>>(),
+        [(true, 4), (true, 3), (true, 2), (false, 1), (true, 1)]
+    );
 }
 
 #[test]
 fn an_answer_of_89868bde_opens_at_its_end() {
     let link = fixture!("compat/89868bde/hand-ins.txt").lines().nth(1).expect("it has four");
-    assert!(scenario::Saved::from_link(link).is_ok_and(|saved| saved.looked_at.is_some()));
+    assert!(scenario::SavedRun::from_link(link).is_ok_and(|saved| saved.viewed_at.is_some()));
     let mut tab = Tab::new(&MemoryArea::default());
     tab.paste(link);
     assert_eq!((tab.model.run().named_cause().is_some(), tab.model.playback.cursor), (true, None));
@@ -164,11 +167,11 @@ fn a_lesson_and_a_drill_that_have_changed_since_89ff3086_offer_the_earlier_run()
         ("?drill=7", Some("drill-disks-lost")),
         ("?lesson=scale-out", None),
     ] {
-        let mut model = opened("", "").restored(&runs, Ended::Closed);
+        let mut model = opened("", "").with_restored_runs(&runs, PreviousExit::TabClosed);
         model.classroom.read_learner(&shared);
         visit(&mut model, query, "");
-        let link = model.classroom.earlier_run;
-        let saved = link.map(|link| scenario::Saved::from_link(&link).expect("it opens"));
+        let link = model.classroom.earlier_version_link;
+        let saved = link.map(|link| scenario::SavedRun::from_link(&link).expect("it opens"));
         assert_eq!(saved.map(|saved| saved.scenario.id).as_deref(), earlier, "{query}");
     }
 }
@@ -178,16 +181,22 @@ fn page_of_class_link(link: &str) -> String {
     let request = link.strip_prefix("https://example.org/course/").expect("it is of the course");
     let (query, fragment) = request.split_once('#').unwrap_or((request, ""));
     let mut model = opened(query, fragment);
-    assert!(matches!(model.classroom.page, Some(Page::Name)), "{query}");
+    assert!(matches!(model.classroom.page, Some(CoursePage::NamePrompt)), "{query}");
     send(&mut model, ProgressMsg::NameInput("learner-1".into()).into());
     send(&mut model, ProgressMsg::SubmitName.into());
     until(&mut model, |model| !model.is_replaying());
-    assert_eq!(model.classroom.problem, None);
+    assert_eq!(model.classroom.error, None);
     match &model.classroom.page {
-        Some(Page::Overview) => "overview".to_owned(),
-        Some(Page::Lesson(_)) => model.run().scenario().id.clone(),
-        Some(Page::Drill(on_call)) => on_call.drill.number.to_string(),
-        Some(Page::Name | Page::Cards(_) | Page::Trainer(_) | Page::Editor(_)) | None => {
+        Some(CoursePage::Overview) => "overview".to_owned(),
+        Some(CoursePage::Lesson(_)) => model.run().scenario().id.clone(),
+        Some(CoursePage::Drill(on_call)) => on_call.drill.key.to_string(),
+        Some(
+            CoursePage::NamePrompt
+            | CoursePage::Cards(_)
+            | CoursePage::Trainer(_)
+            | CoursePage::Editor(_),
+        )
+        | None => {
             panic!("{query}")
         }
     }
@@ -196,7 +205,7 @@ fn page_of_class_link(link: &str) -> String {
 #[test]
 fn class_links_of_89ff3086_ask_for_a_name_and_then_open_their_page() {
     let pages = fixture!("compat/89ff3086/class-links.txt").lines().map(page_of_class_link);
-    assert_eq!(Vec::from_iter(pages), ["overview", "scale-in", "drill 82025", "own-lesson"]);
+    assert_eq!(pages.collect::<Vec<_>>(), ["overview", "scale-in", "drill 82025", "own-lesson"]);
 }
 
 #[test]
@@ -207,9 +216,15 @@ fn the_progress_file_of_89ff3086_loads() {
     let progress = model.classroom.learners.progress();
     assert_eq!(progress.learner, "learner-1");
     let lessons = model.classroom.parts.iter().flat_map(|part| &part.lessons);
-    assert_eq!(lessons.filter(|it| progress.lesson(&it.id).status == Status::Solved).count(), 3);
-    assert_eq!(progress.lesson("rolling-restart").status, Status::Begun);
-    assert_eq!(Vec::from_iter(progress.drills()), [(Number::Drill(7), Status::Solved)]);
+    assert_eq!(
+        lessons.filter(|it| progress.lesson(&it.id).status == ProgressStatus::Solved).count(),
+        3
+    );
+    assert_eq!(progress.lesson("rolling-restart").status, ProgressStatus::Begun);
+    assert_eq!(
+        progress.drills().collect::<Vec<_>>(),
+        [(DrillKey::Drill(7), ProgressStatus::Solved)]
+    );
 }
 
 #[test]
@@ -227,7 +242,7 @@ fn the_drafts_and_the_progress_of_89ff3086_open_whether_or_not_there_is_room_to_
             let progress = room.learners.progress().to_string();
             let saved = fixture!("compat/89ff3086/regionscope-progress.txt");
             assert_eq!(progress, saved.replace("progress 1", "progress 2"));
-            assert!(!room.has_unsaved_work() && room.learners.not_stored.is_none());
+            assert!(!room.has_unsaved_work() && room.learners.storage_error.is_none());
         }
         for key in ["course", "lesson-draft", "lesson-draft-before"] {
             assert_eq!(shared.get(&format!("regionscope.{key}")).is_none(), has_room, "{key}");
@@ -288,7 +303,7 @@ fn the_download_of_89868bde_opens_with_the_runbook_and_adds_the_other_runs() {
 #[test]
 fn class_links_of_89868bde_ask_for_a_name_and_then_open_their_page() {
     let pages = fixture!("compat/89868bde/class-links.txt").lines().map(page_of_class_link);
-    assert_eq!(Vec::from_iter(pages), ["overview", "scale-in", "ticket 5", "ticket 27377"]);
+    assert_eq!(pages.collect::<Vec<_>>(), ["overview", "scale-in", "ticket 5", "ticket 27377"]);
 }
 
 /// A tab with the own course that a link holds.
@@ -305,13 +320,15 @@ fn own_course_of_89868bde(shared: &MemoryArea) -> CourseTab {
 fn solved_lessons(tab: &CourseTab) -> Vec<bool> {
     let room = &tab.model.classroom;
     let lessons = room.parts.iter().flat_map(|part| &part.lessons);
-    lessons.map(|it| room.learners.progress().lesson(&it.id).status == Status::Solved).collect()
+    lessons
+        .map(|it| room.learners.progress().lesson(&it.id).status == ProgressStatus::Solved)
+        .collect()
 }
 
 /// The learner's drills, each with whether it is solved.
-fn drills(tab: &CourseTab) -> Vec<(Number, bool)> {
+fn drills(tab: &CourseTab) -> Vec<(DrillKey, bool)> {
     let drills = tab.model.classroom.learners.progress().drills();
-    drills.map(|(number, status)| (number, status == Status::Solved)).collect()
+    drills.map(|(number, status)| (number, status == ProgressStatus::Solved)).collect()
 }
 
 #[test]
@@ -320,7 +337,7 @@ fn the_progress_file_of_89868bde_loads() {
     tab.sign_in("learner-2");
     tab.send(ProgressMsg::Load(Ok(fixture!("compat/89868bde/progress-learner-2.txt").into())));
     assert_eq!(solved_lessons(&tab), [false, true, false]);
-    assert_eq!(drills(&tab), [(Number::Ticket(7), true)]);
+    assert_eq!(drills(&tab), [(DrillKey::Ticket(7), true)]);
 }
 
 #[test]
@@ -328,9 +345,9 @@ fn both_learners_of_89868bde_keep_their_progress() {
     let shared = storage_of_89868bde();
     let mut overview = CourseTab::new(&shared, "");
     assert_eq!(overview.model.classroom.learners.name(), "learner-2");
-    assert_eq!(drills(&overview), [(Number::Ticket(7), true)]);
+    assert_eq!(drills(&overview), [(DrillKey::Ticket(7), true)]);
     overview.sign_in("learner-1");
-    assert_eq!(drills(&overview), [(Number::Ticket(7), false)]);
+    assert_eq!(drills(&overview), [(DrillKey::Ticket(7), false)]);
 
     for name in ["learner-1", "learner-2"] {
         let mut tab = own_course_of_89868bde(&shared);
@@ -352,18 +369,18 @@ fn the_own_course_and_lessons_of_89868bde_stay_in_the_browser() {
     let tab = CourseTab::new(&shared, "?page=write&own=lesson-181230653d");
     let editor = tab.editor();
     assert_eq!(editor.draft.as_ref().map(|form| &*form.title), Some("Draft from a run"));
-    assert!(editor.form_fits && !editor.shows_text);
+    assert!(editor.form_matches_text && !editor.shows_text);
 }
 
 #[test]
 fn the_trainer_judges_the_answers_of_89868bde() {
     let mut tab = CourseTab::new(&MemoryArea::default(), "?page=trainer");
-    tab.send(TrainerMsg::Own(Ok(fixture!("compat/89868bde/own-course.txt").into())));
-    tab.send(TrainerMsg::Input(fixture!("compat/89868bde/hand-ins.txt").into()));
-    tab.send(TrainerMsg::Check(Budget::Usual));
+    tab.send(TrainerMsg::OpenHandout(Ok(fixture!("compat/89868bde/own-course.txt").into())));
+    tab.send(TrainerMsg::SetPastedAnswers(fixture!("compat/89868bde/hand-ins.txt").into()));
+    tab.send(TrainerMsg::Check(ReplayBudget::Usual));
     let table = tab.trainer().answers.table.as_ref().expect("the answers are checked");
     let results = table.rows().iter().map(|row| row.result);
-    assert_eq!(Vec::from_iter(results), [Solved, NotSolved, Solved, Solved]);
+    assert_eq!(results.collect::<Vec<_>>(), [Solved, NotSolved, Solved, Solved]);
 }
 
 fn storage_of_079480ee() -> MemoryArea {
@@ -396,7 +413,7 @@ fn the_download_of_079480ee_opens_with_the_runbook_and_adds_the_other_runs() {
     tab.paste(fixture!("compat/079480ee/regionscope-runs.txt"));
     assert_eq!(tab.model.run().scenario().id, "replace-pd");
     assert!(tab.shows("stop store 3"));
-    assert_eq!(tab.model.runs.shown.bookmarks[0].at, sim::Millis(120_000));
+    assert_eq!(tab.model.runs.current.bookmarks[0].at, sim::Millis(120_000));
     assert_eq!(open_each_run(&mut tab), RUNS_OF_079480EE);
 }
 
@@ -417,7 +434,7 @@ fn the_progress_of_079480ee_opens_from_storage_and_from_its_file() {
     for tab in [from_file, open_own_course(&storage_of_079480ee(), link)] {
         assert_eq!(tab.model.classroom.learners.name(), "学员 2");
         assert_eq!(solved_lessons(&tab), [false, true, false]);
-        assert_eq!(drills(&tab), [(Number::Ticket(30), true)]);
+        assert_eq!(drills(&tab), [(DrillKey::Ticket(30), true)]);
     }
 }
 
@@ -431,9 +448,9 @@ fn the_own_course_and_lesson_of_079480ee_stay_in_the_browser() {
 #[test]
 fn the_trainer_judges_the_answers_of_079480ee() {
     let mut tab = CourseTab::new(&MemoryArea::default(), "?page=trainer");
-    tab.send(TrainerMsg::Own(Ok(fixture!("compat/079480ee/own-course.txt").into())));
-    tab.send(TrainerMsg::Input(fixture!("compat/079480ee/hand-ins.txt").into()));
-    tab.send(TrainerMsg::Check(Budget::Usual));
+    tab.send(TrainerMsg::OpenHandout(Ok(fixture!("compat/079480ee/own-course.txt").into())));
+    tab.send(TrainerMsg::SetPastedAnswers(fixture!("compat/079480ee/hand-ins.txt").into()));
+    tab.send(TrainerMsg::Check(ReplayBudget::Usual));
     let table = tab.trainer().answers.table.as_ref().expect("the answers are checked");
     let results: Vec<_> = table.rows().iter().map(|row| row.result).collect();
     assert_eq!(results, [Solved, NotSolved, Solved, Solved]);

@@ -5,11 +5,11 @@ use std::cell::Cell;
 use super::classroom::until;
 use super::tab::MemoryArea;
 use super::*;
-use crate::model::classroom::Page;
-use crate::model::classroom::answers::Answers;
-use crate::model::classroom::editor::Editor;
+use crate::model::classroom::CoursePage;
+use crate::model::classroom::answers::CollectedAnswers;
+use crate::model::classroom::editor::LessonEditor;
 use crate::model::classroom::progress::ProgressMsg;
-use crate::model::classroom::trainer::Trainer;
+use crate::model::classroom::trainer::TrainerPage;
 
 thread_local! {
     /// The wall clock of all tabs of a test, which also stands in for their random numbers.
@@ -39,12 +39,14 @@ impl CourseTab {
 
     fn load(shared: &MemoryArea, session: &MemoryArea, address: &str, runs: &str) -> CourseTab {
         let cluster = library::load("own-cluster").expect("it is in the library");
-        let mut model = Model::new(cluster, &[Release::V8_5_8]).restored(runs, Ended::Closed);
+        let mut model = Model::new(cluster, &[Release::V8_5_8])
+            .with_restored_runs(runs, PreviousExit::TabClosed);
         let room = &mut model.classroom;
-        (model.mode, room.page) = (Mode::Course, Some(Page::Overview));
-        (room.memory.answers, room.shelf.entropy) = (Answers::load(session), unix_ms());
+        (model.mode, room.page) = (LayoutMode::Course, Some(CoursePage::Overview));
+        (room.stored.answers, room.own_lessons.entropy) =
+            (CollectedAnswers::load(session), unix_ms());
         room.read_learner(shared);
-        room.shelf.sync(shared, unix_ms());
+        room.own_lessons.sync(shared, unix_ms());
         let (shared, session) = (shared.clone(), session.clone());
         let mut tab = CourseTab {
             model,
@@ -73,18 +75,19 @@ impl CourseTab {
     /// Handles a message and its effects, and finishes any replay.
     #[expect(clippy::wildcard_enum_match_arm, reason = "only these effects concern the storage")]
     pub(super) fn send(&mut self, msg: impl Into<Msg>) {
-        let mut effects = VecDeque::from([Effect::Then(msg.into())]);
+        let mut effects = VecDeque::from([Effect::Send(msg.into())]);
         while let Some(effect) = effects.pop_front() {
             match effect {
-                Effect::Then(msg) | Effect::Later(msg) => {
+                Effect::Send(msg) | Effect::SendNextTurn(msg) => {
                     effects.extend(self.model.update(msg).effects);
                 }
                 Effect::SetAddress(address) => self.address = address,
-                Effect::Save { text, .. } => self.download = text,
+                Effect::Download { text, .. } => self.download = text,
                 other => {
                     let room = &mut self.model.classroom;
-                    effects
-                        .extend(room.keep(&other, &self.shared, &self.session, unix_ms()).effects);
+                    effects.extend(
+                        room.sync_storage(&other, &self.shared, &self.session, unix_ms()).effects,
+                    );
                 }
             }
         }
@@ -102,18 +105,22 @@ impl CourseTab {
         self.model.classroom.learners.sync(&self.shared);
     }
 
-    pub(super) fn editor(&self) -> &Editor {
-        let Some(Page::Editor(editor)) = &self.model.classroom.page else { panic!("another page") };
+    pub(super) fn editor(&self) -> &LessonEditor {
+        let Some(CoursePage::Editor(editor)) = &self.model.classroom.page else {
+            panic!("another page")
+        };
         editor
     }
 
-    pub(super) fn trainer(&self) -> &Trainer {
-        let Some(Page::Trainer(it)) = &self.model.classroom.page else { panic!("another page") };
+    pub(super) fn trainer(&self) -> &TrainerPage {
+        let Some(CoursePage::Trainer(it)) = &self.model.classroom.page else {
+            panic!("another page")
+        };
         it
     }
 
     /// The files on the shelf, the last changed first.
     pub(super) fn texts(&self) -> Vec<&str> {
-        self.model.classroom.shelf.items().iter().map(|item| item.text.as_str()).collect()
+        self.model.classroom.own_lessons.items().iter().map(|item| item.text.as_str()).collect()
     }
 }

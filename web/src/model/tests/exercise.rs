@@ -1,6 +1,6 @@
 //! After the story: the exercise, and repairs that all begin at the same moment.
 
-use view::state::replicas::Replicas;
+use view::state::replicas::ReplicasByTable;
 
 use super::guide::watch;
 use super::*;
@@ -17,8 +17,8 @@ fn broken() -> Model {
     while model.run().story_end().is_none() {
         frame(&mut model);
     }
-    model.playback.clock.playing = clock::Playing::Paused;
-    send(&mut model, Msg::Exercise(ExerciseMsg::Back));
+    model.playback.clock.mode = clock::PlayMode::Paused;
+    send(&mut model, Msg::Exercise(ExerciseMsg::BackToStart));
     replay(&mut model);
     model
 }
@@ -39,10 +39,10 @@ fn offered(model: &Model, words: &str) -> usize {
 #[test]
 fn exercise_is_solved_by_commands_and_time_stops_there() {
     let mut model = broken();
-    assert_eq!(model.attempt().expect("it is the reader's turn").met, [false, false, true]);
+    assert_eq!(model.attempt().expect("it is the reader's turn").goals_met, [false, false, true]);
     let start = model.run().now();
     assert_eq!(model.run().story_end(), Some(start));
-    let wanted = model.wanted(0);
+    let wanted = model.replicas_to_fix(0);
     assert!(wanted.iter().all(|(_, store)| store.0 == 503), "{wanted:?}");
     assert_eq!(wanted.len(), 9, "one replica of each written Region");
     let cure = offered(&model, "Set 0 TiFlash");
@@ -52,22 +52,22 @@ fn exercise_is_solved_by_commands_and_time_stops_there() {
     }
     let solved = model.attempt().expect("it goes on");
     assert!(solved.is_met(), "{solved:?}");
-    assert_eq!(model.wanted(0), []);
-    assert_eq!((solved.commands, solved.useless_step), (4, None));
-    send(&mut model, Msg::Exercise(ExerciseMsg::Back));
+    assert_eq!(model.replicas_to_fix(0), []);
+    assert_eq!((solved.command_count, solved.mistake_step), (4, None));
+    send(&mut model, Msg::Exercise(ExerciseMsg::BackToStart));
     replay(&mut model);
     assert_eq!(model.run().now(), start);
-    assert!(!model.is_solved() && model.history().can_redo(), "nothing is lost");
+    assert!(!model.is_solved() && model.branch_history().can_redo(), "nothing is lost");
     let done = |model: &Model| {
         let goals = &model.run().scenario().exercise.as_ref().expect("it has one").goals;
-        let replicas = Replicas::of(model.world(0));
+        let replicas = ReplicasByTable::from_view(model.cluster_view(0));
         goals.iter().map(|goal| replicas.progress(&goal.condition)).collect::<Vec<_>>()
     };
     assert_eq!(done(&model), [Some((0, 5)), Some((0, 4)), None]);
     for region in [52894, 52903, 52912, 52973, 52934, 52950, 52959, 52996, 53005] {
         type_line(&mut model, &format!("pd-ctl operator add remove-peer {region} 503"));
     }
-    model.playback.clock.speed = clock::SPEEDS.len() - 1;
+    model.playback.clock.speed_index = clock::SPEEDS.len() - 1;
     assert!(model.wants_frames(), "a command lets time pass");
     play(&mut model);
     assert!(model.is_solved(), "time stops once it is solved");
@@ -90,10 +90,10 @@ fn exercise_leaves_the_waiting_to_the_learner() {
             assert!(model.run().now().since(start) <= 2_000, "two seconds are two seconds");
             for _ in 0..if count == 0 { skips } else { 6 } {
                 send(&mut model, Msg::Guide(GuideMsg::Skip));
-                watch(&mut model, |model| !model.guide.pace.is_urgent() || model.is_solved());
+                watch(&mut model, |model| !model.guide.pace.needs_view_now() || model.is_solved());
             }
         }
-        assert_eq!(model.is_solved(), 0 < skips);
+        assert_eq!(model.is_solved(), skips > 0);
     }
 }
 
@@ -108,8 +108,8 @@ fn clock_does_not_halt_on_solved_before_the_elections() {
     type_line(&mut model, "restart store 1");
     assert!(model.guide.verdict(0).is_electing());
     watch(&mut model, |model| !model.wants_frames());
-    assert!(model.is_solved() && !model.guide.pace.is_resting);
-    assert_eq!(model.world(0).headline.leaderless, 0);
+    assert!(model.is_solved() && !model.guide.pace.is_idle_paused);
+    assert_eq!(model.cluster_view(0).totals.leaderless_regions, 0);
 }
 
 #[test]
@@ -141,31 +141,31 @@ fn undo_goes_one_step_back_also_in_a_run_from_an_address() {
 fn a_stopped_store_is_in_the_way_before_a_lost_one() {
     let mut model = broken();
     type_line(&mut model, "stop store 503");
-    model.playback.clock.playing = clock::Playing::Paused;
-    assert!(!model.wanted(0).is_empty());
-    assert!(model.wanted(0).iter().all(|(_, store)| store.0 == 503));
+    model.playback.clock.mode = clock::PlayMode::Paused;
+    assert!(!model.replicas_to_fix(0).is_empty());
+    assert!(model.replicas_to_fix(0).iter().all(|(_, store)| store.0 == 503));
 }
 
 #[test]
 fn each_cure_begins_where_the_story_ended() {
     let mut model = page();
     let cure = offered(&model, "Set 0 TiFlash");
-    send(&mut model, Msg::Step(Some(cure)));
-    assert!(!model.wants_frames() && !model.run().is_started(cure), "nothing is broken yet");
+    send(&mut model, Msg::PlayStep(Some(cure)));
+    assert!(!model.wants_frames() && !model.run().is_step_started(cure), "nothing is broken yet");
     let mut model = broken();
     let start = model.run().now();
     for words in ["Set 0 TiFlash", "Restart the stores"] {
         let cure = offered(&model, words);
-        send(&mut model, Msg::Step(Some(cure)));
+        send(&mut model, Msg::PlayStep(Some(cure)));
         play(&mut model);
         let begun = model.run().record().inputs.last().expect("it was begun").clone();
         assert_eq!((begun.at, begun.action), (start, RunInput::StartStep(cure)));
         assert_eq!(model.explained_step(), Some(cure));
     }
     let attempt = model.attempt().expect("it is the reader's turn");
-    assert_eq!(attempt.useless_step, model.explained_step(), "it is said why that does not help");
+    assert_eq!(attempt.mistake_step, model.explained_step(), "it is said why that does not help");
     assert_eq!(attempt.harms, []);
-    send(&mut model, Msg::Seek(Seek::Moment(Millis::ZERO)));
+    send(&mut model, Msg::Seek(SeekTarget::Moment(Millis::ZERO)));
     assert_eq!(
         (model.explained_step(), model.attempt()),
         (Some(0), None),
@@ -176,35 +176,35 @@ fn each_cure_begins_where_the_story_ended() {
 #[test]
 fn commands_go_to_the_world_that_is_repaired_until_somebody_chooses_others() {
     let mut model = page();
-    assert_eq!(model.target(), Target::All);
+    assert_eq!(model.target_clusters(), ClusterTarget::All);
     send(&mut model, Msg::PlayAll);
     while model.run().story_end().is_none() {
         frame(&mut model);
     }
-    assert_eq!(model.target(), Target::One(0));
+    assert_eq!(model.target_clusters(), ClusterTarget::One(0));
     let table = "ALTER TABLE tpcc.stock SET TIFLASH REPLICA 0;";
     type_line(&mut model, table);
     let issued = model.run().issued().last().expect("it was carried out");
     assert_eq!(issued.request.to_string(), table);
     assert!(issued.outcomes[0].is_some() && issued.outcomes[1].is_none());
-    send(&mut model, Msg::Console(ConsoleMsg::For(Target::All)));
-    assert_eq!(model.target(), Target::All);
-    send(&mut model, Msg::Exercise(ExerciseMsg::Back));
-    assert_eq!(model.target(), Target::One(0));
+    send(&mut model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::All)));
+    assert_eq!(model.target_clusters(), ClusterTarget::All);
+    send(&mut model, Msg::Exercise(ExerciseMsg::BackToStart));
+    assert_eq!(model.target_clusters(), ClusterTarget::One(0));
 }
 
 #[test]
 fn cluster_without_a_course_runs_and_is_broken_store_by_store() {
     let mut model = page();
-    send(&mut model, Msg::Open("own-cluster".into()));
+    send(&mut model, Msg::OpenScenario("own-cluster".into()));
     replay(&mut model);
-    assert_eq!(model.world(0).headline.leaderless, 0, "it begins with leaders");
+    assert_eq!(model.cluster_view(0).totals.leaderless_regions, 0, "it begins with leaders");
     let next = |model: &mut Model| {
-        send(model, Msg::Step(None));
+        send(model, Msg::PlayStep(None));
         let end = model.run().now().after(30_000);
         watch(model, |model| end <= model.frame.at);
-        let stopped = model.world(0).matrix.lanes.iter().filter(|lane| lane.is_stopped());
-        (stopped.count(), model.world(0).headline.leaderless)
+        let stopped = model.cluster_view(0).matrix.stores.iter().filter(|lane| lane.is_stopped());
+        (stopped.count(), model.cluster_view(0).totals.leaderless_regions)
     };
     assert_eq!(next(&mut model), (1, 0), "two of three voters are enough");
     // Its fifth Region is hibernated, and nobody writes to it.
@@ -218,13 +218,13 @@ fn world_that_was_removed_comes_back() {
         for _ in 0..seconds {
             send(&mut model, TICK);
         }
-        send(&mut model, Msg::World(WorldMsg::Remove(1)));
+        send(&mut model, Msg::Clusters(ClusterMsg::Remove(1)));
         replay(&mut model);
-        assert_eq!(model.frame.worlds.len(), 1);
+        assert_eq!(model.frame.clusters.len(), 1);
         assert!(model.can_undo());
         send(&mut model, Msg::Branch(BranchMsg::Undo));
         replay(&mut model);
-        assert_eq!((model.frame.worlds.len(), model.notice), (2, None));
+        assert_eq!((model.frame.clusters.len(), model.notice), (2, None));
     }
 }
 
@@ -243,12 +243,12 @@ fn exercise_before_the_failure_is_for_those_who_came_for_it() {
         frame(&mut model);
     }
     assert!(model.attempt().is_some(), "then one can prevent it");
-    send(&mut model, Msg::Exercise(ExerciseMsg::Back));
+    send(&mut model, Msg::Exercise(ExerciseMsg::BackToStart));
     replay(&mut model);
-    assert_eq!((model.run().now(), model.frame.worlds.len()), (Millis(10_000), 1));
-    assert_eq!(model.attempt().expect("it begins here").met, [false, true]);
+    assert_eq!((model.run().now(), model.frame.clusters.len()), (Millis(10_000), 1));
+    assert_eq!(model.attempt().expect("it begins here").goals_met, [false, true]);
     let cure = offered(&model, "three zones");
-    send(&mut model, Msg::Step(Some(cure)));
+    send(&mut model, Msg::PlayStep(Some(cure)));
     play(&mut model);
     assert!(model.is_solved(), "{:?}", model.attempt());
 }

@@ -2,28 +2,29 @@
 
 use std::sync::Mutex;
 
-use explore::Answer;
+use explore::ReleaseAnswer;
 
 use super::*;
-use crate::model::exploring::{Report, Task, work};
-use crate::model::strip::{StripMsg, Work};
+use crate::model::release_comparison::{ComparisonMsg, ComparisonState};
+use crate::model::workers::{ComparisonReport, WorkerTask, run_worker_task};
 
 /// The reports of the worker that these effects start, as one batch.
-pub(super) fn batch(effects: Vec<Effect>, wanted: Task) -> String {
+pub(super) fn batch(effects: Vec<Effect>, wanted: WorkerTask) -> String {
     let run = effects.into_iter().find_map(|effect| {
-        let Effect::Explore(task, run) = effect else { return None };
+        let Effect::StartWorker(task, run) = effect else { return None };
         (task == wanted).then_some(run)
     });
     let reports = Mutex::new(Vec::new());
     let post = |report| reports.lock().expect("it is free").push(report);
-    work(wanted.name(), &run.expect("a worker starts"), post);
+    run_worker_task(wanted.name(), &run.expect("a worker starts"), post);
     reports.into_inner().expect("it is free").join("\u{c}")
 }
 
 #[test]
 fn a_report_of_an_unknown_kind_is_a_failure() {
-    let reports = Vec::from_iter(Report::all_in("other\nscenario a\nstore 1,2,3 tikv"));
-    assert_eq!(reports, [Report::Failed]);
+    let reports: Vec<_> =
+        ComparisonReport::parse_batch("other\nscenario a\nstore 1,2,3 tikv").collect();
+    assert_eq!(reports, [ComparisonReport::Failed]);
 }
 
 fn three_stores() -> Model {
@@ -38,48 +39,59 @@ fn three_stores() -> Model {
 fn the_strip_follows_the_run_and_a_click_adds_a_release() {
     let mut model = three_stores();
     type_line(&mut model, "pd-ctl store delete 3");
-    let reports = batch(model.update(StripMsg::Open.into()).effects, Task::Releases);
-    send(&mut model, StripMsg::Reports(reports.clone(), 0).into());
-    let Work::Done(comparison) = &model.strip.work else { panic!("{:?}", model.strip.work) };
+    let reports =
+        batch(model.update(ComparisonMsg::Open.into()).effects, WorkerTask::CompareReleases);
+    send(&mut model, ComparisonMsg::Reports(reports.clone(), 0).into());
+    let ComparisonState::Done(comparison) = &model.comparison.state else {
+        panic!("{:?}", model.comparison.state)
+    };
     let question = comparison.question(model.run().scenario());
     let answers = [Release::V5_4_3, Release::V8_5_8].map(|it| question.answer(it));
-    assert_eq!(answers, [Answer::No, Answer::Yes]);
+    assert_eq!(answers, [ReleaseAnswer::No, ReleaseAnswer::Yes]);
 
-    send(&mut model, StripMsg::Choose(Release::V8_5_8).into());
+    send(&mut model, ComparisonMsg::Choose(Release::V8_5_8).into());
     super::classroom::until(&mut model, |model| !model.is_replaying());
     assert_eq!(
-        model.runs.shown.knobs().last().map(|config| config.release),
+        model.runs.current.behaviors().last().map(|config| config.release),
         Some(Some(Release::V8_5_8))
     );
-    assert_eq!(model.follow_strip(), None, "the steps are the same");
+    assert_eq!(model.sync_comparison(), None, "the steps are the same");
 
     // The answer goes while the action is under way, and a late report does not bring it back.
     type_line(&mut model, "wait 5m");
-    model.follow_strip();
-    send(&mut model, StripMsg::Reports(reports, 0).into());
-    assert_eq!(model.strip.work, Work::Waiting);
-    super::classroom::until(&mut model, |model| model.strip.work == Work::Playing(None));
+    model.sync_comparison();
+    send(&mut model, ComparisonMsg::Reports(reports, 0).into());
+    assert_eq!(model.comparison.state, ComparisonState::Waiting);
+    super::classroom::until(&mut model, |model| {
+        model.comparison.state == ComparisonState::Running(None)
+    });
 }
 
 #[test]
 fn the_button_starts_a_failed_comparison_again() {
     let mut model = three_stores();
     for _ in 0..2 {
-        let effects = model.update(StripMsg::Open.into()).effects;
-        assert!(matches!(effects[0], Effect::Explore(Task::Releases, _)), "{effects:?}");
-        send(&mut model, StripMsg::Reports("failed".to_owned(), 0).into());
-        assert_eq!((model.follow_strip(), &model.strip.work), (None, &Work::Failed));
+        let effects = model.update(ComparisonMsg::Open.into()).effects;
+        assert!(
+            matches!(effects[0], Effect::StartWorker(WorkerTask::CompareReleases, _)),
+            "{effects:?}"
+        );
+        send(&mut model, ComparisonMsg::Reports("failed".to_owned(), 0).into());
+        assert_eq!(
+            (model.sync_comparison(), &model.comparison.state),
+            (None, &ComparisonState::Failed)
+        );
     }
 }
 
 #[test]
 fn a_release_of_the_ending_is_shown_in_the_first_act_whatever_was_seen_last() {
-    let act = library::tour().filter_map(library::load).next_back().expect("the tour has acts");
+    let act = library::tour_ids().filter_map(library::load).next_back().expect("the tour has acts");
     let mut model = Model::new(act, &[Release::V8_5_2, Release::Proposed]);
-    model.mode = Mode::Playground;
+    model.mode = LayoutMode::Playground;
     replay(&mut model);
-    send(&mut model, StripMsg::ChooseForFirstAct(Release::V7_5_7).into());
+    send(&mut model, ComparisonMsg::ChooseForFirstAct(Release::V7_5_7).into());
     let last = model.run().scenario().steps.len() - 1;
-    assert!(model.tour_part() == Some(0) && model.run().is_started(last));
-    assert_eq!(model.runs.shown.releases(), [Release::V8_5_2, Release::V7_5_7].map(Some));
+    assert!(model.tour_part() == Some(0) && model.run().is_step_started(last));
+    assert_eq!(model.runs.current.releases(), [Release::V8_5_2, Release::V7_5_7].map(Some));
 }

@@ -2,8 +2,8 @@
 
 use super::classroom::{last_answer, lesson, opened, solve, tick_all, until};
 use super::*;
-use crate::model::classroom::Page;
-use crate::model::classroom::lesson::{LessonMsg, Stage};
+use crate::model::classroom::CoursePage;
+use crate::model::classroom::lesson::{LessonMsg, LessonStage};
 
 fn at_task(id: &str) -> Model {
     let mut model = opened(&format!("?lesson={id}"), "");
@@ -22,7 +22,7 @@ fn each_task_that_says_find_hides_the_picture() {
             count += 1;
         }
     }
-    assert!(3 <= count, "{count}");
+    assert!(count >= 3, "{count}");
 }
 
 #[test]
@@ -44,7 +44,9 @@ fn the_picture_returns_with_the_repair_or_the_solution() {
 fn a_task_without_the_picture_has_no_cure_for_everything() {
     let mut model = opened("?lesson=bring-it-back", "");
     lesson(&mut model, LessonMsg::ToTask);
-    until(&mut model, |model| model.stage() == Some(Stage::Task) && model.run().is_idle());
+    until(&mut model, |model| {
+        model.lesson_stage() == Some(LessonStage::Task) && model.run().is_idle()
+    });
     type_line(&mut model, "heal");
     assert!(last_answer(&model).starts_with("Tell the network team"), "{}", last_answer(&model));
 }
@@ -53,10 +55,12 @@ fn a_task_without_the_picture_has_no_cure_for_everything() {
 fn a_wait_that_gives_up_says_so() {
     let mut model = opened("?lesson=scale-in", "");
     lesson(&mut model, LessonMsg::ToTask);
-    until(&mut model, |model| model.stage() == Some(Stage::Task) && model.run().is_idle());
+    until(&mut model, |model| {
+        model.lesson_stage() == Some(LessonStage::Task) && model.run().is_idle()
+    });
     for (condition, is_told) in [("all regions led", false), ("recovery failed", true)] {
         type_line(&mut model, &format!("wait until {condition} for at most 20s"));
-        until(&mut model, |model| model.console.open_wait.is_none());
+        until(&mut model, |model| model.console.pending_wait.is_none());
         assert_eq!(last_answer(&model).contains("gave up"), is_told, "{condition}");
     }
 }
@@ -65,31 +69,32 @@ fn a_wait_that_gives_up_says_so() {
 fn unsafe_recovery_waits_for_the_checklist_in_the_step_and_again_in_the_task() {
     let mut model = opened("?lesson=unsafe-recovery", "");
     let steps = model.run().scenario().steps.clone();
-    let step = steps.iter().position(|step| step.action().is_some()).expect("it has an action");
-    while model.stage() != Some(Stage::Before(step)) {
+    let step =
+        steps.iter().position(|step| step.learner_request().is_some()).expect("it has an action");
+    while model.lesson_stage() != Some(LessonStage::Before(step)) {
         lesson(&mut model, LessonMsg::Continue);
     }
     let line = steps[step].lines[0].request.to_string();
     lesson(&mut model, LessonMsg::Predict(1));
-    lesson(&mut model, LessonMsg::Tick(0));
+    lesson(&mut model, LessonMsg::ToggleChecklistItem(0));
     lesson(&mut model, LessonMsg::Continue);
     type_line(&mut model, &line);
     assert!(last_answer(&model).starts_with("Go through the checklist"));
-    assert!(!model.run().is_started(step));
+    assert!(!model.run().is_step_started(step));
     tick_all(&mut model);
     type_line(&mut model, &line);
-    assert!(model.run().is_started(step));
+    assert!(model.run().is_step_started(step));
 
     lesson(&mut model, LessonMsg::ToTask);
     type_line(&mut model, "pd-ctl unsafe remove-failed-stores 4,5");
     assert!(last_answer(&model).starts_with("Go through the checklist"));
-    assert_eq!(model.attempt().map(|attempt| attempt.commands), Some(0));
+    assert_eq!(model.attempt().map(|attempt| attempt.command_count), Some(0));
     solve(&mut model);
 }
 
 #[test]
 fn each_lesson_has_a_card_with_real_commands_only() {
-    let Some(Page::Cards(cards)) = opened("?page=cards", "").classroom.page else {
+    let Some(CoursePage::Cards(cards)) = opened("?page=cards", "").classroom.page else {
         panic!("the cards open");
     };
     assert_eq!(cards.len(), library::LESSONS.len());
@@ -106,11 +111,11 @@ fn each_lesson_has_a_card_with_real_commands_only() {
 fn the_last_lesson_asks_for_the_cause_before_the_repair() {
     let mut model = at_task("missing-tiflash-replica");
     type_line(&mut model, "pd-ctl operator add remove-peer 110 21");
-    assert_eq!(model.attempt().map(|attempt| attempt.commands), Some(0));
-    send(&mut model, LessonMsg::Name("drill-dead-learners").into());
+    assert_eq!(model.attempt().map(|attempt| attempt.command_count), Some(0));
+    send(&mut model, LessonMsg::NameCause("drill-dead-learners").into());
     solve(&mut model);
     assert!(
-        !model.activity().is_like_drill()
+        !model.activity().is_drill_like_task()
             && model.run().named_cause() == Some("drill-dead-learners")
     );
 }

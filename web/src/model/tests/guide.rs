@@ -2,8 +2,8 @@
 
 use sim::StoreId;
 use sim::raftstore::RaftRole;
-use view::guide::{Allowed, Awaited, Suggestion};
-use view::picture::Target as Part;
+use view::guide::{AllowedActions, Awaited, Suggestion};
+use view::picture::ClickTarget as Part;
 
 use super::*;
 use crate::model::guide::GuideMsg;
@@ -12,19 +12,19 @@ use crate::model::menu::MenuMsg;
 fn playground() -> Model {
     let scenario = library::load(library::PLAYGROUND).expect("it is in the library");
     let mut model = Model::new(scenario, &[Release::V8_5_2, Release::V8_5_8]);
-    model.mode = Mode::Playground;
+    model.mode = LayoutMode::Playground;
     replay(&mut model);
     send(&mut model, Msg::Guide(GuideMsg::Start));
     model
 }
 
 fn press(model: &mut Model, name: &str) {
-    send(model, Msg::Guide(GuideMsg::Press(name.to_owned(), None)));
+    send(model, Msg::Guide(GuideMsg::ClickButton(name.to_owned(), None)));
 }
 
 fn touch(model: &mut Model, part: Part) {
-    for effect in model.update(ScreenMsg::Touch(part, 0, Some((7, 9))).into()).effects {
-        if let Effect::Then(msg) = effect {
+    for effect in model.update(ScreenMsg::ClickPicture(part, 0, Some((7, 9))).into()).effects {
+        if let Effect::Send(msg) = effect {
             send(model, msg);
         }
     }
@@ -35,7 +35,7 @@ pub(super) fn watch(model: &mut Model, done: impl Fn(&Model) -> bool) -> Vec<Str
     let mut sentences = Vec::new();
     while !done(model) {
         send(model, Msg::Frame(100.0));
-        while model.work() {}
+        while model.work_slice() {}
         model.end_frame();
         sentences.push(model.guide.sentence.clone());
         assert!(sentences.len() < 2_000, "{}: {:?}", model.guide.headline, sentences.last());
@@ -53,10 +53,10 @@ fn three_clicks_show_each_stage_and_the_bug_within_a_minute() {
     let mut model = playground();
     assert!(model.guide.headline.contains("simulated"));
     let mut seen = [follow(&mut model), follow(&mut model), follow(&mut model)].concat();
-    seen.extend(watch(&mut model, |model| model.shown_worlds() == [0, 1]));
+    seen.extend(watch(&mut model, |model| model.shown_clusters() == [0, 1]));
     assert!(seen.len() < 600, "{} tenths of a second", seen.len());
     for stage in ["as Tombstone", "destroys them", "forces the survivor", "take the vote"] {
-        assert!(20 <= seen.iter().filter(|it| it.contains(stage)).count(), "{stage}");
+        assert!(seen.iter().filter(|it| it.contains(stage)).count() >= 20, "{stage}");
     }
     let headline = "In 8.5.2, stock never gets its TiFlash replica.";
     assert_eq!(model.guide.headline, headline);
@@ -71,7 +71,7 @@ fn each_suggestion_is_one_undo_and_the_warm_up_is_none() {
         follow(&mut model);
         assert!(model.overlays.menu.is_none() && before.len() <= 7, "{:?}", model.overlays.menu);
     }
-    assert_eq!(model.guide.history.taken.len(), 5);
+    assert_eq!(model.guide.history.actions.len(), 5);
     assert_eq!(model.guide.headline, "The cluster is healthy.");
     for inputs in before.into_iter().rev() {
         send(&mut model, Msg::Branch(BranchMsg::Undo));
@@ -96,7 +96,7 @@ fn an_election_is_shown_and_a_long_wait_is_skipped_on_request() {
     let mut model = playground();
     touch(&mut model, Part::Switch(vec![StoreId(1)]));
     let seen = watch(&mut model, |model| model.guide.pace.awaited.is_some_and(Awaited::is_long));
-    assert!(20 <= seen.iter().filter(|it| it.contains("asks for votes")).count());
+    assert!(seen.iter().filter(|it| it.contains("asks for votes")).count() >= 20);
     let due = model.guide.pace.awaited.and_then(Awaited::due);
     send(&mut model, Msg::Guide(GuideMsg::Skip));
     frame(&mut model);
@@ -113,11 +113,11 @@ fn each_vote_of_an_opened_region_has_time_to_fly() {
     model.refresh();
     touch(&mut model, Part::Switch(vec![StoreId(1)]));
     let has = |model: &Model, role| {
-        let mut stores = model.run().worlds()[0].cluster.stores();
+        let mut stores = model.run().clusters()[0].cluster.stores();
         stores.any(|store| store.peer(RegionId(60)).is_some_and(|peer| peer.raft_role() == role))
     };
     watch(&mut model, |model| has(model, RaftRole::Candidate));
-    assert!(18 <= watch(&mut model, |model| has(model, RaftRole::Leader)).len());
+    assert!(watch(&mut model, |model| has(model, RaftRole::Leader)).len() >= 18);
 }
 
 #[test]
@@ -135,12 +135,12 @@ fn a_refusal_appears_at_the_click() {
     let mut model = playground();
     type_line(&mut model, "stop pd");
     touch(&mut model, Part::Entity(EntityRef::Store(StoreId(1))));
-    send(&mut model, MenuMsg::Type("scale".to_owned()).into());
+    send(&mut model, MenuMsg::TypeAhead("scale".to_owned()).into());
     send(&mut model, MenuMsg::Choose(None).into());
     let menu = model.overlays.menu.expect("PD does not answer");
     let refused = menu.note.and_then(|note| note.refused).map(|(line, _)| line);
     let line = "tiup cluster scale-in regionscope -N 10.0.1.1:20160";
-    assert_eq!((menu.place.at, refused.as_deref()), (Some((7, 9)), Some(line)));
+    assert_eq!((menu.place.point, refused.as_deref()), (Some((7, 9)), Some(line)));
 }
 
 #[test]
@@ -148,9 +148,9 @@ fn a_zone_lists_its_stores_and_an_embed_limits_the_switches() {
     let mut model = playground();
     touch(&mut model, Part::Stores(vec![StoreId(5), StoreId(503)]));
     let menu = model.overlays.menu.take().expect("a zone has a menu");
-    let labels = Vec::from_iter(menu.items.iter().map(|item| item.label()));
+    let labels: Vec<_> = menu.items.iter().map(|item| item.label()).collect();
     assert_eq!(labels, ["Stop dc2", "TiKV 5", "TiFlash 503"]);
-    model.allowed = Allowed::parse("write");
+    model.allowed_actions = AllowedActions::parse("write");
     touch(&mut model, Part::Switch(vec![StoreId(5)]));
     assert!(!model.can_undo() && model.overlays.menu.is_some_and(|menu| menu.items.is_empty()));
 }

@@ -4,8 +4,8 @@ use explore::step_title;
 
 use super::exploring::batch;
 use super::*;
-use crate::model::exploring::Task;
-use crate::model::hunt::{Hunt, HuntMsg, Phase, Try};
+use crate::model::difference_search::{DifferenceSearch, SearchMsg, SearchPhase, TryResult};
+use crate::model::workers::WorkerTask;
 
 fn model_of(id: &str) -> Model {
     let cluster = library::load(id).expect("it is in the library");
@@ -13,33 +13,33 @@ fn model_of(id: &str) -> Model {
 }
 
 /// Gives the page reports, and lets each of its pauses end.
-fn show(model: &mut Model, reports: String) -> &Hunt {
-    let mut msg = Msg::from(HuntMsg::Reports(reports));
-    while let [Effect::After(_, next), ..] = &model.update(msg).effects[..] {
+fn show(model: &mut Model, reports: String) -> &DifferenceSearch {
+    let mut msg = Msg::from(SearchMsg::Reports(reports));
+    while let [Effect::SendAfter(_, next), ..] = &model.update(msg).effects[..] {
         msg = next.clone();
     }
-    model.hunt.as_ref().expect("the dialog stays open")
+    model.search.as_ref().expect("the dialog stays open")
 }
 
 /// If this fails after a change of the simulation or of the tries, choose another `FIRST_SEED`.
 #[test]
 fn the_first_search_of_the_tour_and_of_the_talk_soon_finds_their_bug() {
-    for id in [library::tour().next().expect("it has an act"), "tikv-18440"] {
+    for id in [library::tour_ids().next().expect("it has an act"), "tikv-18440"] {
         let mut model = model_of(id);
-        let reports = batch(model.update(HuntMsg::Begin.into()).effects, Task::Search);
+        let reports = batch(model.update(SearchMsg::Begin.into()).effects, WorkerTask::Search);
         let hunt = show(&mut model, reports);
-        let Phase::Found(found) = &hunt.phase else { panic!("{id}: {:?}", hunt.phase) };
+        let SearchPhase::Found(found) = &hunt.phase else { panic!("{id}: {:?}", hunt.phase) };
         assert_eq!(found.incident.as_deref(), Some("tikv-18440"), "{id}");
         assert_eq!(found.fixes, ["tikv#18760", "pd#9554"], "{id}");
-        assert_eq!(found.progress, ["0", "100"], "{id}");
+        assert_eq!(found.tiflash_progress, ["0", "100"], "{id}");
         assert!(hunt.tries.len() <= 60 && !hunt.left_out.is_empty(), "{id}: {hunt:?}");
         let last = hunt.steps.last().expect("it has steps");
-        let title = step_title(last, &hunt.cluster.setup, Lang::En);
+        let title = step_title(last, &hunt.scenario.setup, Lang::En);
         assert!(title.starts_with("Unsafe recovery: gives up TiKV "), "{id}: {title}");
 
         // The result has waited for its button.
-        send(&mut model, HuntMsg::Play.into());
-        assert!(model.hunt.is_none(), "{id}");
+        send(&mut model, SearchMsg::Play.into());
+        assert!(model.search.is_none(), "{id}");
         assert!(model.run().scenario().id.starts_with("found-tiflash-missing"), "{id}");
     }
 }
@@ -47,24 +47,24 @@ fn the_first_search_of_the_tour_and_of_the_talk_soon_finds_their_bug() {
 #[test]
 fn a_search_begins_with_the_same_seed_and_goes_on_with_the_next() {
     let mut model = model_of(library::PLAYGROUND);
-    let mut seed_after = |msg: HuntMsg| {
+    let mut seed_after = |msg: SearchMsg| {
         model.update(msg.into()).effects.into_iter().find_map(|effect| {
-            let Effect::Explore(Task::Search, run) = effect else { return None };
-            Some(scenario::Saved::from_file("run", &run).expect("it is a run").record.seed)
+            let Effect::StartWorker(WorkerTask::Search, run) = effect else { return None };
+            Some(scenario::SavedRun::from_file("run", &run).expect("it is a run").record.seed)
         })
     };
-    let first = seed_after(HuntMsg::Begin).expect("a worker starts");
-    assert_eq!(seed_after(HuntMsg::Again), Some(first + 1));
-    assert_eq!(seed_after(HuntMsg::Closed), None);
-    assert_eq!(seed_after(HuntMsg::Begin), Some(first));
+    let first = seed_after(SearchMsg::Begin).expect("a worker starts");
+    assert_eq!(seed_after(SearchMsg::Again), Some(first + 1));
+    assert_eq!(seed_after(SearchMsg::Closed), None);
+    assert_eq!(seed_after(SearchMsg::Begin), Some(first));
 }
 
 #[test]
 fn a_hit_that_does_not_hold_is_marked() {
     let mut model = model_of(library::PLAYGROUND);
-    send(&mut model, HuntMsg::Begin.into());
+    send(&mut model, SearchMsg::Begin.into());
     let reports = ["hit\nstop store 1", "tried", "hit\nstop store 2", "nothing"];
     let hunt = show(&mut model, reports.join("\u{c}"));
-    assert_eq!(hunt.tries, [Try::Dropped, Try::Alike, Try::Dropped]);
-    assert!(hunt.phase == Phase::Nothing && hunt.steps.is_empty());
+    assert_eq!(hunt.tries, [TryResult::Dropped, TryResult::Alike, TryResult::Dropped]);
+    assert!(hunt.phase == SearchPhase::NothingFound && hunt.steps.is_empty());
 }

@@ -1,14 +1,14 @@
 //! Several learners and several tabs on one browser.
 
-use course::{Lesson, Status};
+use course::{Lesson, ProgressStatus};
 
 use super::classroom::{solve, until};
 use super::course_tab::CourseTab;
 use super::tab::MemoryArea;
 use super::*;
 use crate::model::classroom::lesson::LessonMsg;
-use crate::model::classroom::progress::{ProgressMsg, Question};
-use crate::model::storage::Area;
+use crate::model::classroom::progress::{Confirmation, ProgressMsg};
+use crate::model::storage::StorageArea;
 
 fn file(name: &str, lesson: &str) -> String {
     format!("regionscope progress 2\nlearner {name}\nlesson {lesson} solved 5\n")
@@ -36,11 +36,11 @@ fn an_older_tab_keeps_its_learner_and_does_not_bring_the_name_back() {
 
     let mut next = CourseTab::new(&shared, "");
     assert_eq!(shown(&next), "regionscope progress 2\nlearner learner-2\n");
-    assert_eq!(Vec::from_iter(next.model.classroom.learners.others()), ["learner-1"]);
+    assert_eq!(next.model.classroom.learners.other_names().collect::<Vec<_>>(), ["learner-1"]);
     next.sign_in("Learner-1 ");
     let progress = next.model.classroom.learners.progress();
     let results = ["scale-in", "majority"].map(|id| progress.lesson(id).status);
-    assert_eq!(results, [Status::Solved, Status::Begun]);
+    assert_eq!(results, [ProgressStatus::Solved, ProgressStatus::Begun]);
 }
 
 #[test]
@@ -49,7 +49,7 @@ fn a_file_with_another_name_is_loaded_only_after_a_question() {
     let (own, other) = (file("learner-1", "majority"), file("learner-2", "scale-in"));
     let mut tab = with_solved(&shared, "learner-1", "majority");
     tab.send(ProgressMsg::Load(Ok(other.clone())));
-    assert!(matches!(tab.model.classroom.question, Some(Question::Whose(_))));
+    assert!(matches!(tab.model.classroom.confirmation, Some(Confirmation::ForeignFile(_))));
     tab.send(ProgressMsg::Cancel);
     assert_eq!(shown(&tab.reloaded()), own);
 
@@ -63,7 +63,7 @@ fn a_file_with_another_name_is_loaded_only_after_a_question() {
     tab.send(ProgressMsg::LoadAsMine);
     assert_eq!(shown(&tab.reloaded()), own + "lesson scale-in solved 5\n");
     tab.send(ProgressMsg::Load(Ok("scenario x".into())));
-    assert!(tab.model.classroom.problem.is_some() && !tab.model.classroom.is_loaded);
+    assert!(tab.model.classroom.error.is_some() && !tab.model.classroom.has_loaded_progress);
 }
 
 #[test]
@@ -95,9 +95,9 @@ fn a_reset_spares_the_others_and_is_not_undone_by_an_older_tab() {
 fn a_run_is_continued_only_by_its_learner_and_not_after_a_reset() {
     let text = include_str!("../../../../tests/inputs/answers/replace-a-store.scn");
     let lesson = Lesson::parse(text).expect("it is a lesson");
-    assert!(!lesson.varies(), "all learners get the same scenario");
-    let address = format!("?class#{}", lesson.link().expect("it has a link"));
-    let commands = |tab: &CourseTab| tab.model.attempt().map_or(0, |attempt| attempt.commands);
+    assert!(!lesson.has_variants(), "all learners get the same scenario");
+    let address = format!("?class#{}", lesson.to_link().expect("it has a link"));
+    let commands = |tab: &CourseTab| tab.model.attempt().map_or(0, |attempt| attempt.command_count);
     let mut tab = CourseTab::new(&MemoryArea::default(), &address);
     tab.sign_in("Ann");
     tab.send(LessonMsg::ToTask);
@@ -122,11 +122,11 @@ fn damaged_progress_keeps_its_whole_lines_and_is_stored_again() {
         shared.set("regionscope.learner", "Ann");
         shared.set(key, &(file("Ann", "majority") + "lesson scale-in sol"));
         let mut tab = CourseTab::new(&shared, "");
-        assert!(tab.model.classroom.learners.mended.is_some(), "{key}");
+        assert!(tab.model.classroom.learners.damage_notice.is_some(), "{key}");
         tab.send(ProgressMsg::Load(Ok(file("Ann", "scale-out"))));
         let tab = tab.reloaded();
         assert_eq!(shown(&tab), file("Ann", "majority") + "lesson scale-out solved 5\n");
-        assert_eq!(tab.model.classroom.learners.mended, None);
+        assert_eq!(tab.model.classroom.learners.damage_notice, None);
     }
 }
 
@@ -139,11 +139,11 @@ fn progress_that_cannot_be_stored_warns_and_is_stored_once_it_can() {
     until(&mut tab.model, Model::is_in_exercise);
     solve(&mut tab.model);
     tab.send(ProgressMsg::Save);
-    assert!(tab.model.classroom.learners.not_stored.is_some());
+    assert!(tab.model.classroom.learners.storage_error.is_some());
     assert!(tab.download.contains("majority solved"));
     shared.quota.set(None);
     tab.keep_progress();
-    assert_eq!(tab.model.classroom.learners.not_stored, None);
+    assert_eq!(tab.model.classroom.learners.storage_error, None);
     assert!(shown(&tab.at("")).contains("majority solved"));
 }
 
@@ -154,7 +154,12 @@ fn progress_of_a_later_version_is_left_alone_with_a_warning() {
     shared.set(key, newer);
     let tab = with_solved(&shared, "Ann", "majority");
     assert!(
-        tab.model.classroom.learners.not_stored.as_ref().is_some_and(|it| it.en.contains("newer"))
+        tab.model
+            .classroom
+            .learners
+            .storage_error
+            .as_ref()
+            .is_some_and(|it| it.en.contains("newer"))
     );
     assert_eq!(shared.get(key).as_deref(), Some(newer));
 }

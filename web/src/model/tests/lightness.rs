@@ -2,7 +2,7 @@
 
 use super::tour::{click, front_page};
 use super::*;
-use crate::model::graph::GraphMsg;
+use crate::model::filter_and_zoom::FilterMsg;
 use crate::model::library::LibraryMsg;
 
 #[test]
@@ -10,16 +10,16 @@ fn the_running_front_page_needs_no_frames() {
     let mut model = front_page();
     let (mut redraws, mut glides, mut flights) = (0, 0, 0);
     for _ in 0..120 {
-        let ms = model.doze_ms().expect("the browser plays all that moves");
+        let ms = model.idle_delay_ms().expect("the browser plays all that moves");
         send(&mut model, Msg::Frame(ms));
-        while model.work() {}
+        while model.work_slice() {}
         redraws += usize::from(model.end_frame().redraw);
         let shown = model.draw_scene(ms, true);
         glides += usize::from(shown.tracks.is_some());
         flights += shown.messages.iter().filter(|message| message.leg.is_some()).count();
     }
     assert!((10..15).contains(&redraws), "{redraws} redraws in ten seconds");
-    assert!(0 < glides && 0 < flights, "{glides} glides, {flights} flights");
+    assert!(glides > 0 && flights > 0, "{glides} glides, {flights} flights");
 
     send(&mut model, Msg::TogglePlay);
     let paused = model.draw_scene(0.0, true).messages;
@@ -31,24 +31,24 @@ fn events_and_controls_follow_a_scrub_when_the_hand_rests() {
     let mut model = front_page();
     click(&mut model);
     send(&mut model, ScreenMsg::ToggleLab.into());
-    let (events, now) = (model.side_texts.items.len(), model.draw_scene(0.0, false).drawing);
+    let (events, now) = (model.side_texts.events.len(), model.draw_scene(0.0, false).drawing);
 
-    send(&mut model, Msg::Seek(Seek::Place(0)));
+    send(&mut model, Msg::Seek(SeekTarget::SliderPosition(0)));
     let scrubbed = model.draw_scene(0.0, false).drawing;
     assert!(scrubbed.items != now.items && scrubbed.controls == now.controls);
-    assert!(model.side_texts.items.len() == events && !model.is_at_rest());
+    assert!(model.side_texts.events.len() == events && !model.is_at_rest());
 
     while !model.is_at_rest() {
         frame(&mut model);
     }
     assert!(model.draw_scene(0.0, false).drawing.controls != now.controls);
-    assert!(model.side_texts.items.len() < events);
+    assert!(model.side_texts.events.len() < events);
 }
 
 #[test]
 fn each_way_into_the_lab_waits_for_the_library_and_survives_a_failed_download() {
-    let table = Msg::Prefer(Preference::View(ViewForm::Table));
-    for way in [ScreenMsg::ToggleLab.into(), Msg::Graph(GraphMsg::FocusFilter), table] {
+    let table = Msg::SetPreference(Preference::RegionDisplay(RegionDisplay::Table));
+    for way in [ScreenMsg::ToggleLab.into(), Msg::Filter(FilterMsg::FocusFilter), table] {
         let mut model = front_page();
         model.awaiting_library = Some(Vec::new());
         // An impatient second click must not close the lab again.
@@ -56,8 +56,11 @@ fn each_way_into_the_lab_waits_for_the_library_and_survives_a_failed_download() 
             assert_eq!(model.update(way.clone()).effects, [Effect::FetchLibrary], "{way:?}");
         }
         send(&mut model, Msg::Library(LibraryMsg::Failed));
-        assert_eq!((model.mode, &model.notice), (Mode::Playground, &Some(Notice::LibraryMissing)));
+        assert_eq!(
+            (model.mode, &model.notice),
+            (LayoutMode::Playground, &Some(Notice::LibraryMissing))
+        );
         send(&mut model, Msg::Library(LibraryMsg::Arrived));
-        assert_eq!((model.mode, &model.notice), (Mode::Lab, &None), "{way:?}");
+        assert_eq!((model.mode, &model.notice), (LayoutMode::Lab, &None), "{way:?}");
     }
 }

@@ -9,16 +9,16 @@ const TINY: &str = "scenario tiny\nmax-replicas 1\nstore 1 tikv stopped\ntable a
 fn time_stops_after_31_days_and_the_run_stays_readable() {
     let mut tab = Tab::new(&MemoryArea::default());
     tab.paste(&format!("{TINY}\nrun\n    cluster 8.5.8\n    until 31d\n"));
-    let forth = |unit| Msg::Seek(Seek::Go(unit, Way::Forth));
-    for msg in [Msg::TogglePlay, TICK, forth(Unit::Event), forth(Unit::Command)] {
+    let forth = |unit| Msg::Seek(SeekTarget::Step(unit, TimeDirection::Forward));
+    for msg in [Msg::TogglePlay, TICK, forth(StepUnit::Event), forth(StepUnit::Command)] {
         tab.send(Msg::CloseNotice);
         tab.send(msg);
         frame(&mut tab.model);
         assert_eq!(tab.model.notice, Some(Notice::Limit(RunLimit::Time)));
         assert!(!tab.model.wants_frames());
     }
-    let restored = page().restored(&tab.download(), Ended::Left);
-    assert_eq!(restored.runs.shown.record().until, Millis(sim::limits::MAX_RUN_MS));
+    let restored = page().with_restored_runs(&tab.download(), PreviousExit::Left);
+    assert_eq!(restored.runs.current.record().until, Millis(sim::limits::MAX_RUN_MS));
 }
 
 #[test]
@@ -46,15 +46,15 @@ fn a_run_that_is_too_long_for_a_link_is_offered_as_a_file() {
     let mut tab = Tab::new(&MemoryArea::default());
     tab.paste(&format!("{TINY}\nrun\n    cluster 8.5.8\n{lines}    until 0s\n"));
     let effects = tab.model.update(Msg::Share(ShareMsg::CopyLink)).effects;
-    assert_eq!(effects, [Effect::ShowDialog(share::SHARE)], "nothing is copied");
-    assert!(tab.model.share.no_link.is_some_and(|reason| reason.en.contains("file")));
+    assert_eq!(effects, [Effect::ShowDialog(share::SHARE_DIALOG_ID)], "nothing is copied");
+    assert!(tab.model.share.link_error.is_some_and(|reason| reason.en.contains("file")));
 }
 
 #[test]
 fn long_output_of_a_filter_is_shortened_and_keeps_its_error() {
     let mut model = page();
     type_line(&mut model, "pd-ctl store --jq='repeat(1)'");
-    for (json, filter) in model.console.take_unfiltered() {
+    for (json, filter) in model.console.take_jq_queue() {
         let text = Some("1\n".repeat(30_000) + "jq: error: too much");
         send(&mut model, Msg::Console(ConsoleMsg::Filtered { json, filter, text }));
     }

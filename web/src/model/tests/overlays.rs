@@ -4,8 +4,8 @@ use sim::StoreId;
 use view::control::actions::Care;
 
 use super::*;
-use crate::model::menu::{Item, MenuMsg};
-use crate::model::overlays::Go;
+use crate::model::menu::{MenuItem, MenuMsg};
+use crate::model::overlays::HighlightMove;
 use crate::model::palette::PaletteMsg;
 
 fn model() -> Model {
@@ -18,7 +18,7 @@ fn model() -> Model {
 fn send(model: &mut Model, msg: impl Into<Msg>) -> Vec<Effect> {
     let mut effects = model.update(msg.into()).effects;
     for effect in effects.clone() {
-        if let Effect::Then(msg) = effect {
+        if let Effect::Send(msg) = effect {
             effects.extend(send(model, msg));
         }
     }
@@ -32,12 +32,12 @@ fn store(id: u64) -> Option<EntityRef> {
 /// Opens a menu, and its last item, "More".
 fn open_more(model: &mut Model, thing: Option<EntityRef>) {
     send(model, MenuMsg::Open(thing, None));
-    send(model, MenuMsg::Go(Go::Last));
+    send(model, MenuMsg::MoveHighlight(HighlightMove::Last));
     send(model, MenuMsg::Choose(None));
 }
 
 fn lanes_stopped(model: &Model) -> usize {
-    let lanes = &model.world(0).matrix.lanes;
+    let lanes = &model.cluster_view(0).matrix.stores;
     lanes.iter().filter(|lane| lane.is_stopped()).count()
 }
 
@@ -47,15 +47,20 @@ fn an_item_of_the_menu_is_carried_out_as_its_line_in_all_targeted_worlds() {
     send(&mut model, MenuMsg::Open(store(5), Some((10, 10))));
     assert_eq!(model.selected, store(5), "what the menu is of is held");
     let menu = model.overlays.menu.clone().expect("it is open");
-    let Some(Item::Fitting(first)) = menu.items.first() else { panic!("an action comes first") };
+    let Some(MenuItem::Quick(first)) = menu.items.first() else { panic!("an action comes first") };
     assert_eq!(first.requests[0].to_string(), "stop store 5");
     let effects = send(&mut model, MenuMsg::Choose(None));
     assert_eq!(model.overlays.menu, None);
     let issued = model.run().issued().last().expect("it was carried out");
     assert_eq!(issued.request.to_string(), "stop store 5");
     assert_eq!(issued.outcomes.iter().flatten().count(), 2, "in both worlds");
-    assert!(effects.contains(&Effect::Remember(Remembered::History, "stop store 5".to_owned())));
-    model.update(Msg::Seek(Seek::Go(Unit::Event, Way::Forth)));
+    assert!(
+        effects.contains(&Effect::PersistValue(
+            StoredValue::ConsoleHistory,
+            "stop store 5".to_owned()
+        ))
+    );
+    model.update(Msg::Seek(SeekTarget::Step(StepUnit::Event, TimeDirection::Forward)));
     assert_eq!(lanes_stopped(&model), 1);
     // The console's history has it.
     model.update(Msg::Console(ConsoleMsg::Older));
@@ -65,7 +70,7 @@ fn an_item_of_the_menu_is_carried_out_as_its_line_in_all_targeted_worlds() {
 #[test]
 fn a_line_for_one_world_is_carried_out_there_alone() {
     let mut model = model();
-    model.update(Msg::Console(ConsoleMsg::For(Target::One(1))));
+    model.update(Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(1))));
     send(&mut model, MenuMsg::Open(store(5), None));
     send(&mut model, MenuMsg::Choose(None));
     let issued = model.run().issued().last().expect("it was carried out");
@@ -87,28 +92,28 @@ fn what_makes_no_sense_now_does_nothing_and_the_menu_stays() {
 #[test]
 fn a_menu_points_at_the_first_item_that_can_be_chosen() {
     let mut model = model();
-    let row = model.world(0).matrix.rows[0].clone();
+    let row = model.cluster_view(0).matrix.rows[0].clone();
     open_more(&mut model, row.leader.map(|leader| EntityRef::Peer(row.region, leader)));
     let menu = model.overlays.menu.clone().expect("it is open");
-    let is_idle = |item: &Item| matches!(item, Item::Act(action) if action.idle.is_some());
+    let is_idle = |item: &MenuItem| matches!(item, MenuItem::Action(action) if action.disabled_reason.is_some());
     assert!(is_idle(&menu.items[0]), "the leader cannot be transferred to itself");
-    assert!(!is_idle(&menu.items[menu.active]));
-    assert!(menu.items[..menu.active].iter().all(is_idle));
+    assert!(!is_idle(&menu.items[menu.highlighted]));
+    assert!(menu.items[..menu.highlighted].iter().all(is_idle));
 }
 
 #[test]
 fn what_is_open_speaks_the_language_that_is_chosen_meanwhile() {
     let mut model = model();
-    let speak = |model: &mut Model, lang| send(model, Msg::Prefer(Preference::Lang(lang)));
+    let speak = |model: &mut Model, lang| send(model, Msg::SetPreference(Preference::Lang(lang)));
     send(&mut model, MenuMsg::Open(store(5), Some((10, 10))));
     speak(&mut model, Lang::Zh);
     let menu = model.overlays.menu.clone().expect("it is still open");
-    assert_eq!((menu.items[0].label(), menu.place.at), ("停止 TiKV 5", Some((10, 10))));
+    assert_eq!((menu.items[0].label(), menu.place.point), ("停止 TiKV 5", Some((10, 10))));
     assert_eq!(first_found(&mut model, "stop 6").0, "停止进程");
     speak(&mut model, Lang::En);
     let palette = model.overlays.palette.clone().expect("it is still open");
     assert_eq!(
-        (palette.found[0].label.as_str(), palette.typed.as_str()),
+        (palette.entries[0].label.as_str(), palette.typed.as_str()),
         ("Stop the process", "stop 6")
     );
 }
@@ -119,15 +124,15 @@ fn a_menu_is_walked_by_arrows_and_by_the_letters_of_its_items() {
     open_more(&mut model, store(5));
     let active = |model: &Model| {
         let menu = model.overlays.menu.as_ref().expect("it is open");
-        menu.items[menu.active].label().to_owned()
+        menu.items[menu.highlighted].label().to_owned()
     };
-    send(&mut model, MenuMsg::Go(Go::Before));
+    send(&mut model, MenuMsg::MoveHighlight(HighlightMove::Previous));
     assert_eq!(active(&model), "Cluster", "from the first to the last");
-    send(&mut model, MenuMsg::Go(Go::Next));
-    send(&mut model, MenuMsg::Type("s".to_owned()));
-    send(&mut model, MenuMsg::Type("l".to_owned()));
+    send(&mut model, MenuMsg::MoveHighlight(HighlightMove::Next));
+    send(&mut model, MenuMsg::TypeAhead("s".to_owned()));
+    send(&mut model, MenuMsg::TypeAhead("l".to_owned()));
     assert_eq!(active(&model), "Slow down disk writes…");
-    send(&mut model, MenuMsg::Type("c".to_owned()));
+    send(&mut model, MenuMsg::TypeAhead("c".to_owned()));
     assert_eq!(active(&model), "Change the capacity of the disk…");
     send(&mut model, MenuMsg::Close);
     assert_eq!(model.overlays.menu, None);
@@ -136,13 +141,13 @@ fn a_menu_is_walked_by_arrows_and_by_the_letters_of_its_items() {
 #[test]
 fn a_menu_turns_to_what_its_thing_is_part_of() {
     let mut model = model();
-    let region = model.world(0).matrix.rows[0].region;
+    let region = model.cluster_view(0).matrix.rows[0].region;
     open_more(&mut model, Some(EntityRef::Peer(region, StoreId(5))));
     let menu = model.overlays.menu.clone().expect("it is open");
     let turn = menu.items.iter().position(|item| *item.label() == format!("Region {region}"));
     send(&mut model, MenuMsg::Choose(turn));
     let menu = model.overlays.menu.clone().expect("another is open");
-    assert_eq!(menu.thing, Some(EntityRef::Region(region)));
+    assert_eq!(menu.entity, Some(EntityRef::Region(region)));
 }
 
 #[test]
@@ -154,11 +159,11 @@ fn an_action_with_a_parameter_asks_for_it_and_is_refused_where_it_is_wrong() {
     send(&mut model, MenuMsg::Choose(slow));
     let palette = model.overlays.palette.clone().expect("it asks");
     let form = palette.form.expect("for a parameter");
-    assert_eq!(&palette.typed[form.part], "200ms");
+    assert_eq!(&palette.typed[form.selection], "200ms");
     send(&mut model, PaletteMsg::Input("slow disk of 5 by much".to_owned()));
     send(&mut model, PaletteMsg::Choose(None));
     let form = model.overlays.palette.clone().and_then(|p| p.form).expect("it is still open");
-    assert_eq!(form.wrong.map(|(at, _)| at), Some(19), "at the word that is wrong");
+    assert_eq!(form.error.map(|(at, _)| at), Some(19), "at the word that is wrong");
     send(&mut model, PaletteMsg::Input("slow disk of 5 by 1".to_owned()));
     send(&mut model, PaletteMsg::Complete);
     let typed = model.overlays.palette.clone().expect("it is open").typed;
@@ -175,14 +180,14 @@ fn first_found(model: &mut Model, typed: &str) -> (String, String) {
     }
     send(model, PaletteMsg::Input(typed.to_owned()));
     let palette = model.overlays.palette.as_ref().expect("it is open");
-    let found = palette.found.first().expect("something fits");
+    let found = palette.entries.first().expect("something fits");
     (found.label.clone(), found.line.clone())
 }
 
 #[test]
 fn the_palette_finds_actions_incidents_preferences_and_typed_lines() {
     let mut model = model();
-    let region = model.world(0).matrix.rows[3].region;
+    let region = model.cluster_view(0).matrix.rows[3].region;
     let found = |model: &mut Model, typed: &str| first_found(model, typed).1;
     assert_eq!(found(&mut model, "stop 6"), "stop store 6");
     assert_eq!(found(&mut model, "max-replicas"), "pd-ctl config set max-replicas 5");
@@ -196,11 +201,11 @@ fn the_palette_finds_actions_incidents_preferences_and_typed_lines() {
     for harmless in ["dry", "dry run", "quit", "health"] {
         send(&mut model, PaletteMsg::Input(harmless.to_owned()));
         let palette = model.overlays.palette.as_ref().expect("it is open");
-        let dangerous = palette.found.iter().find(|found| found.care == Care::Dangerous);
+        let dangerous = palette.entries.iter().find(|found| found.care == Care::Dangerous);
         assert_eq!(dangerous, None, "{harmless}");
     }
     send(&mut model, PaletteMsg::Input("no such thing at all".to_owned()));
-    assert!(model.overlays.palette.as_ref().expect("it is open").found.is_empty());
+    assert!(model.overlays.palette.as_ref().expect("it is open").entries.is_empty());
 }
 
 #[test]
@@ -209,14 +214,16 @@ fn what_was_chosen_before_comes_first_and_is_kept() {
     assert_eq!(first_found(&mut model, "faults").1, "faults");
     let effects = send(&mut model, PaletteMsg::Choose(Some(1)));
     let chosen = model.overlays.recent[0].clone();
-    assert!(effects.contains(&Effect::Remember(Remembered::Recent, chosen.clone())));
+    assert!(
+        effects.contains(&Effect::PersistValue(StoredValue::RecentPaletteEntries, chosen.clone()))
+    );
     let mut later = self::model();
-    later.console.remember("stop store 5");
-    later.console.remember("heal");
+    later.console.add_to_history("stop store 5");
+    later.console.add_to_history("heal");
     later.overlays.recent = vec![chosen.clone()];
     send(&mut later, PaletteMsg::Toggle);
     let palette = later.overlays.palette.clone().expect("it is open");
-    assert!(palette.found[0].is_recent);
+    assert!(palette.entries[0].is_recent);
     later.update(Msg::Console(ConsoleMsg::Older));
     assert_eq!(later.console.line, "heal");
 }
@@ -228,14 +235,14 @@ fn the_console_completes_the_word_being_typed() {
         model.update(Msg::Console(ConsoleMsg::Input(line.to_owned())));
     };
     typed(&mut model, "pd-ctl sto");
-    model.update(Msg::Console(ConsoleMsg::Take(None)));
+    model.update(Msg::Console(ConsoleMsg::Complete(None)));
     assert_eq!(model.console.line, "pd-ctl store ");
     typed(&mut model, "stop store 50");
     model.update(Msg::Console(ConsoleMsg::Newer));
     model.update(Msg::Console(ConsoleMsg::Newer));
-    model.update(Msg::Console(ConsoleMsg::Take(None)));
+    model.update(Msg::Console(ConsoleMsg::Complete(None)));
     assert_eq!(model.console.line, "stop store 503 ");
-    model.update(Msg::Console(ConsoleMsg::CloseOffers));
+    model.update(Msg::Console(ConsoleMsg::Dismiss));
     model.update(Msg::Console(ConsoleMsg::Older));
     assert_eq!(model.console.line, "", "there is no older line");
 }
@@ -246,8 +253,8 @@ fn a_line_that_cannot_be_read_is_answered_with_the_place() {
     model.update(Msg::Console(ConsoleMsg::Input("stop store x".to_owned())));
     model.update(Msg::Console(ConsoleMsg::Submit));
     let entry = model.console.entries.last().expect("it is answered");
-    assert_eq!(entry.wrong_at, Some(12));
-    assert_eq!(model.console.answered_from, Some(0));
-    model.update(Msg::Console(ConsoleMsg::CloseOffers));
-    assert_eq!(model.console.answered_from, None);
+    assert_eq!(entry.error_column, Some(12));
+    assert_eq!(model.console.last_answer_start, Some(0));
+    model.update(Msg::Console(ConsoleMsg::Dismiss));
+    assert_eq!(model.console.last_answer_start, None);
 }

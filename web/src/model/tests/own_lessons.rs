@@ -1,18 +1,18 @@
 //! Own lessons and courses: how the browser keeps them, hands them out and checks their answers.
 
 use course::class::Assessment::{self, NotChecked, NotSolved, Played, Solved};
-use course::{Lesson, Status};
+use course::{Lesson, ProgressStatus};
 
 use super::classroom::{solve, until};
 use super::course_tab::CourseTab;
 use super::tab::MemoryArea;
 use super::*;
-use crate::model::classroom::Page;
-use crate::model::classroom::answers::Budget;
-use crate::model::classroom::editor::{EXAMPLE, EditorMsg, Field, Source};
+use crate::model::classroom::CoursePage;
+use crate::model::classroom::answers::ReplayBudget;
+use crate::model::classroom::editor::{DraftField, EXAMPLE, EditorMsg, LessonSource};
 use crate::model::classroom::lesson::LessonMsg;
-use crate::model::classroom::trainer::{Choice, TrainerMsg, newer_text};
-use crate::model::storage::Area;
+use crate::model::classroom::trainer::{HandoutChoice, TrainerMsg, newer_text};
+use crate::model::storage::StorageArea;
 
 const WRITE: &str = "?page=write";
 /// Two lessons that the form of version 0.1.0 made, both with the ID `my-lesson`.
@@ -34,7 +34,7 @@ fn from_playground() -> String {
         type_line(&mut model, line);
         until(&mut model, |model| model.run().is_idle());
     }
-    format!("{WRITE}#{}", model.saved().link())
+    format!("{WRITE}#{}", model.saved_run().to_link())
 }
 
 fn results(tab: &CourseTab) -> Vec<Assessment> {
@@ -66,7 +66,7 @@ fn two_tabs_that_edit_one_lesson_keep_both_versions() {
         write(&mut other, text);
     }
     write(&mut one, "a longer lesson");
-    assert_eq!([&one, &other].map(|tab| tab.model.classroom.shelf.is_forked), [false, true]);
+    assert_eq!([&one, &other].map(|tab| tab.model.classroom.own_lessons.is_forked), [false, true]);
     assert_eq!(CourseTab::new(&shared, "").texts(), ["a longer lesson", "first!!"]);
     assert_eq!(other.reloaded().editor().text, "first!!");
 }
@@ -78,9 +78,10 @@ fn full_storage_warns_and_offers_each_lesson_until_there_is_room() {
     let mut tab = CourseTab::new(&shared, WRITE);
     assert!(!tab.model.classroom.has_unsaved_work());
     write(&mut tab, "one");
-    tab.send(EditorMsg::Open(Source::Example));
+    tab.send(EditorMsg::Open(LessonSource::Example));
     write(&mut tab, "two");
-    let unsaved = Vec::from_iter(tab.model.classroom.shelf.unsaved().map(|it| it.id.clone()));
+    let unsaved: Vec<_> =
+        tab.model.classroom.own_lessons.unsaved().map(|it| it.id.clone()).collect();
     assert_eq!(unsaved.len(), 2);
     tab.send(ClassroomMsg::Download(unsaved[1].clone()));
     assert_eq!(tab.download, "one");
@@ -96,10 +97,10 @@ fn a_removal_can_be_undone_and_spares_what_another_tab_has_written_since() {
     let mut editor = CourseTab::new(&shared, WRITE);
     write(&mut editor, "one");
     let mut overview = CourseTab::new(&shared, "");
-    let id = overview.model.classroom.shelf.items()[0].id.clone();
+    let id = overview.model.classroom.own_lessons.items()[0].id.clone();
     overview.send(ClassroomMsg::Remove(id.clone()));
     assert_eq!(shared.used(), 0);
-    overview.send(ClassroomMsg::Restore);
+    overview.send(ClassroomMsg::UndoRemove);
     assert_eq!(overview.reloaded().texts(), ["one"]);
     write(&mut editor.reloaded(), "two");
     overview.send(ClassroomMsg::Remove(id));
@@ -122,19 +123,19 @@ fn the_form_is_opened_again_and_renaming_keeps_the_id() {
     let mut tab = CourseTab::new(&shared, &address);
     let id = |tab: &CourseTab| tab.editor().text.lines().next().map(str::to_owned);
     let first = id(&tab);
-    tab.send(EditorMsg::Fill(Field::Title, "Renamed ".into()));
-    tab.send(EditorMsg::Fill(Field::Hint, "two\n\nlines".into()));
+    tab.send(EditorMsg::SetField(DraftField::Title, "Renamed ".into()));
+    tab.send(EditorMsg::SetField(DraftField::Hint, "two\n\nlines".into()));
     let mut again = tab.reloaded();
     assert_eq!((&again.editor().draft, id(&again)), (&tab.editor().draft, first.clone()));
-    assert!(again.editor().form_fits && !again.editor().shows_text);
+    assert!(again.editor().form_matches_text && !again.editor().shows_text);
     assert_ne!(id(&CourseTab::new(&shared, &address)), first);
 
     let edited = again.editor().text.clone() + "# edited\n";
     write(&mut again, &edited);
     let mut again = again.reloaded();
-    assert!(!again.editor().form_fits && again.editor().shows_text);
-    again.send(EditorMsg::Open(Source::Form));
-    assert!(again.editor().form_fits && id(&again) != first);
+    assert!(!again.editor().form_matches_text && again.editor().shows_text);
+    again.send(EditorMsg::Open(LessonSource::Form));
+    assert!(again.editor().form_matches_text && id(&again) != first);
     let texts = again.texts();
     assert!(texts.len() == 4 && texts.contains(&"written") && texts.contains(&edited.as_str()));
 }
@@ -155,25 +156,25 @@ fn the_form_has_the_playgrounds_faults_only_on_request() {
 fn answers_are_checked_against_every_lesson_of_the_browser() {
     let shared = MemoryArea::default();
     let mut tab = CourseTab::new(&shared, "?page=trainer");
-    tab.send(TrainerMsg::Input(CHAT.into()));
-    tab.send(TrainerMsg::Check(Budget::Usual));
+    tab.send(TrainerMsg::SetPastedAnswers(CHAT.into()));
+    tab.send(TrainerMsg::Check(ReplayBudget::Usual));
     assert_eq!(results(&tab), [NotChecked; 4]);
-    tab.send(TrainerMsg::Own(Ok(OTHER.into())));
+    tab.send(TrainerMsg::OpenHandout(Ok(OTHER.into())));
     assert_eq!(results(&tab)[..3], [NotChecked; 3], "a lesson of the same ID is not the lesson");
     for lesson in [MOVE_ZONE, OTHER] {
-        tab.send(TrainerMsg::Own(Ok(lesson.into())));
+        tab.send(TrainerMsg::OpenHandout(Ok(lesson.into())));
         assert_eq!(results(&tab)[..3], [Solved, NotSolved, Played]);
     }
     assert_eq!(tab.texts().len(), 2);
 
-    tab.send(TrainerMsg::File("a.scn".into(), Ok("é\n1\n".into())));
+    tab.send(TrainerMsg::AddAnswerFile("a.scn".into(), Ok("é\n1\n".into())));
     let mut again = tab.reloaded();
     assert_eq!(results(&again), results(&tab));
     assert_eq!(again.trainer().answers.files, tab.trainer().answers.files);
     again.send(TrainerMsg::ClearAnswers);
     assert!(again.reloaded().trainer().answers.is_empty());
     again.session.quota.set(Some(0));
-    again.send(TrainerMsg::Input(CHAT.into()));
+    again.send(TrainerMsg::SetPastedAnswers(CHAT.into()));
     assert!(again.model.classroom.has_unsaved_work());
 }
 
@@ -183,10 +184,10 @@ fn a_course_is_ordered_handed_out_taken_and_checked() {
     let mut editor = CourseTab::new(&shared, WRITE);
     write(&mut editor, EXAMPLE);
     let mut trainer = CourseTab::new(&shared, "?page=trainer");
-    let own = Choice::Own(trainer.model.classroom.shelf.items()[0].id.clone());
+    let own = HandoutChoice::Own(trainer.model.classroom.own_lessons.items()[0].id.clone());
     trainer.send(TrainerMsg::NewCourse);
-    trainer.send(TrainerMsg::Title("On call".into()));
-    let built_in = |id: &str| Choice::Lesson(id.into());
+    trainer.send(TrainerMsg::SetTitle("On call".into()));
+    let built_in = |id: &str| HandoutChoice::Lesson(id.into());
     for choice in [built_in("majority"), built_in("scale-in"), own.clone(), own] {
         trainer.send(TrainerMsg::Pick(choice));
         trainer.send(TrainerMsg::Add);
@@ -196,12 +197,12 @@ fn a_course_is_ordered_handed_out_taken_and_checked() {
     write(&mut editor, &EXAMPLE.replace("Bring a store back", "Reworded"));
     let mut trainer = trainer.reloaded();
     let example = Lesson::parse(EXAMPLE).expect("it is a lesson");
-    assert!(newer_text(&example, &trainer.model.classroom.shelf).is_some());
-    trainer.send(TrainerMsg::Renew(0));
+    assert!(newer_text(&example, &trainer.model.classroom.own_lessons).is_some());
+    trainer.send(TrainerMsg::UpdateLesson(0));
     let link = trainer.trainer().link("").expect("the course has a link");
 
     let cut = CourseTab::new(&MemoryArea::default(), &link[..link.len() - 40]).model.classroom;
-    assert!(cut.problem.is_some_and(|why| why.en.contains("incomplete")));
+    assert!(cut.error.is_some_and(|why| why.en.contains("incomplete")));
 
     let mut learner = CourseTab::new(&MemoryArea::default(), &link);
     learner.sign_in("Ann");
@@ -217,20 +218,22 @@ fn a_course_is_ordered_handed_out_taken_and_checked() {
         solve(&mut learner.model);
         learner.keep_progress();
         learner.send(Msg::Exercise(ExerciseMsg::CopyAnswer));
-        let answer = learner.model.exercise.answer.clone().expect("it was handed in");
+        let answer = learner.model.exercise.answer_link.clone().expect("it was handed in");
         chat += &format!("Ann: {}\n", answer.expect("it has a link"));
     }
     let room = learner.at(&learner.model.classroom.href(None)).model.classroom;
-    assert!(matches!(room.page, Some(Page::Overview)) && room.is_own_course);
+    assert!(matches!(room.page, Some(CoursePage::Overview)) && room.is_own_course);
     assert!(
-        entries.iter().all(|it| room.learners.progress().lesson(&it.id).status == Status::Solved)
+        entries
+            .iter()
+            .all(|it| room.learners.progress().lesson(&it.id).status == ProgressStatus::Solved)
     );
 
-    trainer.send(TrainerMsg::Input(chat));
-    trainer.send(TrainerMsg::Check(Budget::Usual));
+    trainer.send(TrainerMsg::SetPastedAnswers(chat));
+    trainer.send(TrainerMsg::Check(ReplayBudget::Usual));
     assert_eq!(results(&trainer), [Solved; 2]);
 
-    let id = trainer.model.classroom.shelf.open.clone().expect("the course is chosen");
+    let id = trainer.model.classroom.own_lessons.open_id.clone().expect("the course is chosen");
     trainer.send(ClassroomMsg::Download(id));
     let mut by_file = CourseTab::new(&MemoryArea::default(), "");
     by_file.send(ClassroomMsg::OpenFile(Ok(trainer.download.clone())));
@@ -241,7 +244,7 @@ fn a_course_is_ordered_handed_out_taken_and_checked() {
 fn the_trainers_page_follows_a_lesson_that_another_tab_edits() {
     let shared = MemoryArea::default();
     let mut trainer = CourseTab::new(&shared, "?page=trainer");
-    trainer.send(TrainerMsg::Own(Ok(EXAMPLE.into())));
+    trainer.send(TrainerMsg::OpenHandout(Ok(EXAMPLE.into())));
     let edited = EXAMPLE.replace("wait 15s", "wait 16s");
     write(&mut CourseTab::new(&shared, WRITE), &edited);
     trainer.send(ClassroomMsg::Refresh);

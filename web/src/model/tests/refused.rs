@@ -1,10 +1,10 @@
 //! Refusals say what makes them so and what would be right; forms come to lines that can be typed.
 
-use view::control::build::FORMS;
+use view::control::forms::FORMS;
 
 use super::*;
-use crate::model::build::BuildMsg;
-use crate::model::console::answers;
+use crate::model::build_forms::BuildMsg;
+use crate::model::console::answer_entries;
 
 #[test]
 fn a_refusal_offers_the_causes_of_what_makes_it_so() {
@@ -14,13 +14,13 @@ fn a_refusal_offers_the_causes_of_what_makes_it_so() {
     type_line(&mut model, "stop store 6");
     let entry = model.console.entries.last().expect("it is answered").clone();
     assert_eq!(entry.kind, console::EntryKind::Refused);
-    let asked = entry.asked.expect("somebody stopped it");
-    send(&mut model, Msg::Side(SideMsg::RequestKind(asked, "why-last-0".to_owned())));
-    let answer = model.side.answer.clone().expect("somebody asked");
+    let asked = entry.why.expect("somebody stopped it");
+    send(&mut model, Msg::SidePanel(SidePanelMsg::AskWhy(asked, "why-last-0".to_owned())));
+    let answer = model.side_panel.why_answer.clone().expect("somebody asked");
     let causes = answer.path.as_ref().map(|path| path.causes.clone()).expect("it has causes");
     assert_eq!(causes[0].text, "Store 6 stopped");
     assert_eq!(causes.len(), 2, "{causes:?}");
-    assert!(entry.right.is_some());
+    assert!(entry.hint.is_some());
 }
 
 #[test]
@@ -28,8 +28,8 @@ fn a_refusal_that_nothing_has_caused_only_says_what_would_be_right() {
     let mut model = page();
     type_line(&mut model, "stop store 77");
     let entry = model.console.entries.last().expect("it is answered");
-    assert_eq!(entry.asked, None);
-    let right = entry.right.expect("there are other stores").text(true, Lang::En);
+    assert_eq!(entry.why, None);
+    let right = entry.hint.expect("there are other stores").text(true, Lang::En);
     assert!(right.contains("pd-ctl store"), "{right}");
 }
 
@@ -37,7 +37,7 @@ fn a_refusal_that_nothing_has_caused_only_says_what_would_be_right() {
 fn jq_filters_an_answer_once_it_is_there() {
     let mut model = page();
     type_line(&mut model, "region --jq=.count");
-    let waiting = model.console.take_unfiltered();
+    let waiting = model.console.take_jq_queue();
     let [(json, filter)] = waiting.as_slice() else { panic!("both worlds answer the same") };
     assert!(json.starts_with("{\"count\":"), "{json}");
     assert_eq!(filter, ".count");
@@ -47,11 +47,11 @@ fn jq_filters_an_answer_once_it_is_there() {
     };
     send(&mut model, filtered(Some("44".to_owned())));
     let entry = model.console.entries.last().expect("it is answered").clone();
-    assert_eq!((entry.text.as_str(), entry.filter), ("44", None));
+    assert_eq!((entry.text.as_str(), entry.jq_filter), ("44", None));
     // What was filtered already stays.
     send(&mut model, filtered(None));
     assert_eq!(model.console.entries.last().map(|entry| entry.kind), Some(entry.kind));
-    assert!(model.console.take_unfiltered().is_empty());
+    assert!(model.console.take_jq_queue().is_empty());
 }
 
 #[test]
@@ -73,18 +73,18 @@ fn every_form_makes_a_command_that_is_accepted() {
 
 fn send_each_form(scenario: &str) {
     let mut model = page();
-    send(&mut model, Msg::Open(scenario.into()));
+    send(&mut model, Msg::OpenScenario(scenario.into()));
     replay(&mut model);
     for _ in 0..3 {
         send(&mut model, TICK);
     }
     for (at, form) in FORMS.iter().enumerate() {
-        send(&mut model, Msg::Sheet(Some(Sheet::Build)));
+        send(&mut model, Msg::Sheet(Some(SheetKind::Build)));
         let line = model.form_request(at, form).expect("it begins with what it needs").to_string();
-        let update = model.update(Msg::Build(BuildMsg::Do(at)));
+        let update = model.update(Msg::Build(BuildMsg::Submit(at)));
         assert_eq!(update.effects.first(), Some(&Effect::CloseSheet), "{line}");
         for effect in update.effects {
-            if let Effect::Then(msg) = effect {
+            if let Effect::Send(msg) = effect {
                 send(&mut model, msg);
             }
         }
@@ -98,15 +98,15 @@ fn send_each_form(scenario: &str) {
 #[test]
 fn a_form_with_something_wrong_says_so_and_stays() {
     let mut model = page();
-    send(&mut model, Msg::Sheet(Some(Sheet::Build)));
-    send(&mut model, Msg::Build(BuildMsg::Give(0, 0, "many".to_owned())));
+    send(&mut model, Msg::Sheet(Some(SheetKind::Build)));
+    send(&mut model, Msg::Build(BuildMsg::SetField(0, 0, "many".to_owned())));
     assert!(model.form_request(0, &FORMS[0]).is_err());
-    send(&mut model, Msg::Build(BuildMsg::Do(0)));
-    assert_eq!(model.build.wrong.as_ref().map(|(form, _)| *form), Some(0));
-    assert_eq!(model.sheet, Some(Sheet::Build));
+    send(&mut model, Msg::Build(BuildMsg::Submit(0)));
+    assert_eq!(model.build_forms.error.as_ref().map(|(form, _)| *form), Some(0));
+    assert_eq!(model.sheet, Some(SheetKind::Build));
     assert!(model.console.entries.is_empty());
-    send(&mut model, Msg::Build(BuildMsg::Give(0, 0, "600".to_owned())));
-    assert_eq!(model.build.wrong, None, "what was wrong is being mended");
+    send(&mut model, Msg::Build(BuildMsg::SetField(0, 0, "600".to_owned())));
+    assert_eq!(model.build_forms.error, None, "what was wrong is being mended");
 }
 
 #[test]
@@ -115,7 +115,7 @@ fn undo_passes_over_refused_commands_and_the_wait_that_belongs_to_them() {
     type_line(&mut model, "stop store 77");
     assert!(!model.can_undo());
     type_line(&mut model, "stop store 6");
-    let before = model.world(0).fingerprint;
+    let before = model.cluster_view(0).fingerprint;
     for line in [
         &Request::Command(sim::PdCommand::StopPd.into()).to_string(),
         "wait until disconnected 6 for at most 1s",
@@ -127,7 +127,7 @@ fn undo_passes_over_refused_commands_and_the_wait_that_belongs_to_them() {
     assert_eq!(model.run().record().inputs.len(), 6);
     send(&mut model, Msg::Branch(BranchMsg::Undo));
     replay(&mut model);
-    assert_eq!(model.world(0).fingerprint, before, "PD runs again");
+    assert_eq!(model.cluster_view(0).fingerprint, before, "PD runs again");
 }
 
 #[test]
@@ -136,9 +136,12 @@ fn a_refused_click_names_no_command_to_type() {
     type_line(&mut model, &Request::Command(sim::PdCommand::StopPd.into()).to_string());
     type_line(&mut model, "pd-ctl unsafe remove-failed-stores 6");
     let entry = model.console.entries.last().expect("it is answered");
-    assert_eq!(menu::Note::of(entry, Lang::En).text, "PD answers only while it has a leader.");
     assert_eq!(
-        entry.right.expect("it is refused").text(true, Lang::En),
+        menu::MenuNote::from_refusal(entry, Lang::En).text,
+        "PD answers only while it has a leader."
+    );
+    assert_eq!(
+        entry.hint.expect("it is refused").text(true, Lang::En),
         "PD answers only while it has a leader. To see the faults in effect, run `faults`."
     );
 }
@@ -152,7 +155,7 @@ fn a_full_width_colon_or_comma_is_pointed_out() {
         "tikv-ctl --host tikv-1\u{ff1a}20160 raft region",
     ] {
         type_line(&mut model, line);
-        let right = model.console.entries.last().and_then(|entry| entry.right);
+        let right = model.console.entries.last().and_then(|entry| entry.hint);
         assert_eq!(right.and_then(|right| right.fact), Some("instead-half-width"), "{line}");
     }
 }
@@ -174,9 +177,9 @@ fn help_begins_with_the_commands_of_the_lesson() {
     let entry = {
         let lesson = library::load("scale-out").expect("it is in the library");
         let releases = [lesson.releases[0]];
-        let mut run = Run::of_releases(lesson, &releases, None).expect("it can be run");
-        run.issue(scenario::parse("help").expect("it is a command"), Target::All);
-        answers(&run, run.issued().len() - 1, Lang::En).remove(0)
+        let mut run = Run::from_releases(lesson, &releases, None).expect("it can be run");
+        run.issue(scenario::parse("help").expect("it is a command"), ClusterTarget::All);
+        answer_entries(&run, run.issued().len() - 1, Lang::En).remove(0)
     };
     let lines: Vec<&str> = entry.text.lines().collect();
     assert_eq!(lines[0], "Real commands that are used here");

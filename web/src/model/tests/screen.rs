@@ -1,8 +1,8 @@
 //! The screen: its modes, one cluster or two, the cached pictures, early clicks and keys.
 
 use sim::StoreId;
-use view::picture::{Picture, Size, Target as Part};
-use view::scene::{Distance, Layer};
+use view::picture::{ClickTarget as Part, Picture, Size};
+use view::scene::{Layer, ZoomLevel};
 
 use super::*;
 use crate::model::keys::{Keystroke, key_msg, next_point};
@@ -10,7 +10,7 @@ use crate::model::viewing::ViewMsg;
 
 const REGION: RegionId = RegionId(60);
 
-fn playground(mode: Mode) -> Model {
+fn playground(mode: LayoutMode) -> Model {
     let scenario = library::load(library::PLAYGROUND).expect("it is in the library");
     let mut model = Model::new(scenario, &[Release::V8_5_2, Release::V8_5_8]);
     model.mode = mode;
@@ -29,7 +29,7 @@ fn run_for(model: &mut Model, line: &str, seconds: usize) {
 }
 
 fn touch_region(model: &mut Model) {
-    send(model, ScreenMsg::Touch(Part::Entity(EntityRef::Region(REGION)), 0, None).into());
+    send(model, ScreenMsg::ClickPicture(Part::Entity(EntityRef::Region(REGION)), 0, None).into());
 }
 
 fn picture(model: &mut Model) -> Picture {
@@ -39,43 +39,46 @@ fn picture(model: &mut Model) -> Picture {
 
 #[test]
 fn one_cluster_is_shown_until_the_releases_differ() {
-    let mut model = playground(Mode::Playground);
+    let mut model = playground(LayoutMode::Playground);
     run_for(&mut model, "stop store 1,2,502", 25);
     let before = model.shown_at();
     assert!(matches!(&picture(&mut model).panels[..], [only] if only.heading.is_none()));
     run_for(&mut model, "pd-ctl unsafe remove-failed-stores 1,2,502", 120);
     let panels = picture(&mut model).panels.into_iter();
-    let roles = Vec::from_iter(panels.filter_map(|panel| Some(panel.heading?.role)));
+    let roles: Vec<_> = panels.filter_map(|panel| Some(panel.heading?.role)).collect();
     assert_eq!(roles, ["with the bug", "with the fix"]);
 
     resize(&mut model, 366, 560);
-    assert_eq!(model.shown_worlds(), [0, 1], "a phone shows both");
+    assert_eq!(model.shown_clusters(), [0, 1], "a phone shows both");
     resize(&mut model, 366, 200);
-    send(&mut model, ViewMsg::Side(1).into());
-    assert_eq!(model.shown_worlds(), [1], "a tiny frame shows one at a time");
-    send(&mut model, Msg::Seek(Seek::Moment(before)));
-    assert!(model.shown_worlds() == [0] && !model.has_switch());
+    send(&mut model, ViewMsg::ShowCluster(1).into());
+    assert_eq!(model.shown_clusters(), [1], "a tiny frame shows one at a time");
+    send(&mut model, Msg::Seek(SeekTarget::Moment(before)));
+    assert!(model.shown_clusters() == [0] && !model.has_cluster_switch());
     send(&mut model, Msg::SetRelease(0, Release::V8_5_8));
     replay(&mut model);
-    send(&mut model, Msg::Seek(Seek::Now));
-    assert!(model.shown_worlds() == [0] && !model.has_switch(), "one release never differs");
+    send(&mut model, Msg::Seek(SeekTarget::Newest));
+    assert!(
+        model.shown_clusters() == [0] && !model.has_cluster_switch(),
+        "one release never differs"
+    );
 }
 
 #[test]
 fn the_scene_follows_the_events_until_the_visitor_chooses() {
-    let mut model = playground(Mode::Playground);
+    let mut model = playground(LayoutMode::Playground);
     let has_caches = |model: &Model| model.viewing.scene.layers.has(Layer::Caches);
     run_for(&mut model, "stop store 1,2,502", 25);
     run_for(&mut model, "pd-ctl unsafe remove-failed-stores 1,2,502", 120);
     assert!(!has_caches(&model));
-    send(&mut model, ViewMsg::Pointing(true).into());
+    send(&mut model, ViewMsg::MouseOver(true).into());
     for line in ["pd-recover --from-old-member", "stop pd", "start pd", "restart store 5,503"] {
         run_for(&mut model, line, 20);
     }
     assert!(!has_caches(&model), "the scene does not jump under the pointer");
-    send(&mut model, ViewMsg::Pointing(false).into());
+    send(&mut model, ViewMsg::MouseOver(false).into());
     assert!(has_caches(&model), "a lookup fails");
-    send(&mut model, ViewMsg::Layer(Layer::Caches).into());
+    send(&mut model, ViewMsg::ToggleLayer(Layer::Caches).into());
     run_for(&mut model, "stop store 503", 5);
     assert!(!has_caches(&model), "the visitor's choice holds");
 }
@@ -83,11 +86,11 @@ fn the_scene_follows_the_events_until_the_visitor_chooses() {
 #[test]
 fn a_change_moves_unless_motion_is_reduced() {
     for has_motion in [true, false] {
-        let mut model = playground(Mode::Playground);
+        let mut model = playground(LayoutMode::Playground);
         let before = model.draw_scene(16.0, has_motion).drawing;
         type_line(&mut model, "stop store 1");
-        let mut frames =
-            Vec::from_iter((0..60).map(|_| model.draw_scene(16.0, has_motion).drawing));
+        let mut frames: Vec<_> =
+            (0..60).map(|_| model.draw_scene(16.0, has_motion).drawing).collect();
         frames.dedup();
         assert!(frames.last() != Some(&before) && !model.pictures.is_moving());
         assert_eq!(frames.len() > 10, has_motion, "{} frames", frames.len());
@@ -96,35 +99,35 @@ fn a_change_moves_unless_motion_is_reduced() {
 
 #[test]
 fn clusters_stay_apart_after_a_difference_has_passed() {
-    let mut model = playground(Mode::Lab);
-    send(&mut model, Msg::Console(ConsoleMsg::For(Target::One(1))));
+    let mut model = playground(LayoutMode::Lab);
+    send(&mut model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(1))));
     run_for(&mut model, "stop store 503", 1);
     run_for(&mut model, "start store 503", 20);
-    assert_eq!(model.shown_worlds(), [0, 1]);
+    assert_eq!(model.shown_clusters(), [0, 1]);
 }
 
 #[test]
 fn the_lab_keeps_run_and_picture_and_takes_its_filter_with_it() {
-    let mut model = playground(Mode::Playground);
+    let mut model = playground(LayoutMode::Playground);
     let first = picture(&mut model);
     send(&mut model, ScreenMsg::ToggleLab.into());
-    assert!(model.mode == Mode::Lab && first == picture(&mut model));
-    send(&mut model, Msg::Graph(GraphMsg::Filter("stock".into())));
+    assert!(model.mode == LayoutMode::Lab && first == picture(&mut model));
+    send(&mut model, Msg::Filter(FilterMsg::SetText("stock".into())));
     assert!(first != picture(&mut model));
-    send(&mut model, Msg::Prefer(Preference::View(ViewForm::Table)));
+    send(&mut model, Msg::SetPreference(Preference::RegionDisplay(RegionDisplay::Table)));
     send(&mut model, ScreenMsg::ToggleLab.into());
     assert!(first == picture(&mut model));
 }
 
 #[test]
 fn an_open_region_shows_the_logs_of_an_earlier_moment() {
-    let mut model = playground(Mode::Playground);
+    let mut model = playground(LayoutMode::Playground);
     touch_region(&mut model);
     send(&mut model, TICK);
     let (at, then) = (model.shown_at(), picture(&mut model));
     (0..5).for_each(|_| send(&mut model, TICK));
     assert!(then != picture(&mut model));
-    send(&mut model, Msg::Seek(Seek::Moment(at)));
+    send(&mut model, Msg::Seek(SeekTarget::Moment(at)));
     picture(&mut model);
     replay(&mut model);
     assert!(then == picture(&mut model));
@@ -132,18 +135,18 @@ fn an_open_region_shows_the_logs_of_an_earlier_moment() {
 
 #[test]
 fn messages_move_only_while_time_passes_and_most_frames_redraw_nothing_else() {
-    let mut model = playground(Mode::Playground);
+    let mut model = playground(LayoutMode::Playground);
     let still = model.draw_scene(16.0, true);
     assert!(still == model.draw_scene(16.0, true));
     send(&mut model, ScreenMsg::Ready(String::new()).into());
     let (mut redraws, mut dots) = (0, 0);
     for _ in 0..200 {
         let begun = model.update(Msg::Frame(16.0));
-        while model.work() {}
+        while model.work_slice() {}
         redraws += usize::from(model.end_frame().redraw || begun.redraw);
         dots += model.draw_scene(16.0, true).messages.len();
     }
-    assert!(0 < dots && redraws < 60, "{dots} dots, {redraws} redraws");
+    assert!(dots > 0 && redraws < 60, "{dots} dots, {redraws} redraws");
     let runs = journal::split(&model.runs.journal(&[]));
     assert_eq!(runs[0].kind(), runs::RunKind::Untouched, "watching saves no run");
 }
@@ -151,12 +154,12 @@ fn messages_move_only_while_time_passes_and_most_frames_redraw_nothing_else() {
 #[test]
 fn early_clicks_are_performed_if_the_author_allows_them() {
     for (actions, is_done) in [("switch,region", true), ("", false)] {
-        let mut model = playground(Mode::Embed);
-        model.allowed = Allowed::parse(actions);
+        let mut model = playground(LayoutMode::Embed);
+        model.allowed_actions = AllowedActions::parse(actions);
         let clicks = "nonsense switch:77 switch:2 region:60";
         send(&mut model, ScreenMsg::Ready(clicks.into()).into());
-        let mut lanes = model.world(0).matrix.lanes.iter();
-        assert_eq!(lanes.any(|lane| lane.store == StoreId(2) && lane.is_stopped()), is_done);
+        let mut lanes = model.cluster_view(0).matrix.stores.iter();
+        assert_eq!(lanes.any(|lane| lane.id == StoreId(2) && lane.is_stopped()), is_done);
         assert!(
             model.viewing.scene.region().is_some(),
             "looking changes nothing, and is always allowed"
@@ -166,40 +169,47 @@ fn early_clicks_are_performed_if_the_author_allows_them() {
 
 #[test]
 fn an_embedded_cluster_has_no_lab_and_escape_leaves_it_last() {
-    let mut model = playground(Mode::Embed);
+    let mut model = playground(LayoutMode::Embed);
     send(&mut model, ScreenMsg::ToggleLab.into());
-    assert_eq!(model.mode, Mode::Embed);
+    assert_eq!(model.mode, LayoutMode::Embed);
     touch_region(&mut model);
     assert_eq!(model.update(ScreenMsg::Escape.into()).effects, []);
-    assert_eq!(model.update(ScreenMsg::Escape.into()).effects, [Effect::TellParent("back".into())]);
-    model.viewing.choice.distance = Some(Distance::Region(REGION));
-    model.screen.open_in_host = Some(REGION);
-    assert_eq!(model.update(ScreenMsg::Escape.into()).effects, [Effect::TellParent("back".into())]);
+    assert_eq!(
+        model.update(ScreenMsg::Escape.into()).effects,
+        [Effect::PostToParent("back".into())]
+    );
+    model.viewing.overrides.zoom = Some(ZoomLevel::Region(REGION));
+    model.screen.host_open_region = Some(REGION);
+    assert_eq!(
+        model.update(ScreenMsg::Escape.into()).effects,
+        [Effect::PostToParent("back".into())]
+    );
     send(&mut model, ScreenMsg::InSight(false).into());
     assert!(model.is_suspended());
 }
 
 #[test]
 fn a_cache_entry_shows_only_its_own_log_lines() {
-    let mut model = playground(Mode::Playground);
+    let mut model = playground(LayoutMode::Playground);
     run_for(&mut model, "stop store 1,2", 20);
-    let asked = Asked { world: 0, question: Question::Resolve(StoreId(5), StoreId(2)) };
-    send(&mut model, Msg::Side(SideMsg::RequestKind(asked, String::new())));
-    let log = model.side.answer.as_ref().and_then(|it| it.log.clone()).expect("it has a log");
+    let asked = WhyQuestion { cluster: 0, question: Question::Resolve(StoreId(5), StoreId(2)) };
+    send(&mut model, Msg::SidePanel(SidePanelMsg::AskWhy(asked, String::new())));
+    let log =
+        model.side_panel.why_answer.as_ref().and_then(|it| it.log.clone()).expect("it has a log");
     assert!(!log.is_empty() && log.iter().all(|it| it.text.contains("store_id=2]")), "{log:?}");
 }
 
 #[test]
 fn another_release_suspends_the_exercise_with_a_way_back() {
-    let mut model = playground(Mode::Lab);
-    send(&mut model, Msg::Open("pd-10350".into()));
-    send(&mut model, Msg::World(WorldMsg::Remove(1)));
+    let mut model = playground(LayoutMode::Lab);
+    send(&mut model, Msg::OpenScenario("pd-10350".into()));
+    send(&mut model, Msg::Clusters(ClusterMsg::Remove(1)));
     send(&mut model, Msg::PlayAll);
     while model.run().story_end().is_none() {
         frame(&mut model);
     }
-    let [faulty, fixed] = model.run().scenario().releases.compared();
-    for (release, notice) in [(fixed, Some(Notice::ExerciseNeeds(faulty))), (faulty, None)] {
+    let [faulty, fixed] = model.run().scenario().releases.comparison_pair();
+    for (release, notice) in [(fixed, Some(Notice::ExerciseNeedsRelease(faulty))), (faulty, None)] {
         send(&mut model, Msg::SetRelease(0, release));
         replay(&mut model);
         assert_eq!((model.notice, model.is_in_exercise()), (notice, notice.is_none()));
@@ -208,15 +218,22 @@ fn another_release_suspends_the_exercise_with_a_way_back() {
 
 #[test]
 fn stored_names_of_earlier_views_lead_to_the_picture() {
-    assert_eq!(["replicas", "matrix", "map"].map(ViewForm::from_name), [ViewForm::Picture; 3]);
-    assert_eq!(["heat", "table"].map(ViewForm::from_name), [ViewForm::Heat, ViewForm::Table]);
+    assert_eq!(
+        ["replicas", "matrix", "map"].map(RegionDisplay::from_name),
+        [RegionDisplay::Picture; 3]
+    );
+    assert_eq!(
+        ["heat", "table"].map(RegionDisplay::from_name),
+        [RegionDisplay::Heatmap, RegionDisplay::Table]
+    );
 }
 
 #[test]
 fn page_down_scrolls_steps_or_leaves_by_mode() {
     let stroke = Keystroke { key: "PageDown".into(), ..Keystroke::default() };
-    let msgs = [Mode::Playground, Mode::Lab, Mode::Embed].map(|mode| key_msg(&stroke, mode, true));
-    assert_eq!(msgs, [None, Some(Msg::Step(None)), Some(ScreenMsg::Leave.into())]);
+    let msgs = [LayoutMode::Playground, LayoutMode::Lab, LayoutMode::Embed]
+        .map(|mode| key_msg(&stroke, mode, true));
+    assert_eq!(msgs, [None, Some(Msg::PlayStep(None)), Some(ScreenMsg::Leave.into())]);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Sharing, without a browser.
 
 use super::*;
-use crate::model::share::{Export, SHARE};
+use crate::model::share::{ExportFormat, SHARE_DIALOG_ID};
 
 fn address(query: &str, fragment: &str) -> Msg {
     let (query, fragment) = (query.to_owned(), fragment.to_owned());
@@ -11,15 +11,15 @@ fn address(query: &str, fragment: &str) -> Msg {
 
 /// Does what a frame does until a run that was taken up is there.
 fn replay(model: &mut Model) {
-    while model.runs.shown.is_replaying() {
+    while model.runs.current.is_replaying() {
         drop(model.update(Msg::Frame(16.0)));
-        while model.work() {}
+        while model.work_slice() {}
         drop(model.end_frame());
     }
 }
 
 fn prints(model: &Model) -> Vec<u64> {
-    model.run().worlds().iter().map(|world| world.cluster.fingerprint()).collect()
+    model.run().clusters().iter().map(|world| world.cluster.fingerprint()).collect()
 }
 
 #[test]
@@ -29,24 +29,24 @@ fn an_address_for_people_opens_the_run_at_its_moment() {
     replay(&mut model);
     assert_eq!(model.run().scenario().id, "pd-9624");
     assert_eq!(model.run().now(), Millis(60_000));
-    assert_eq!(model.share.notice, None);
-    let link = model.saved().link();
+    assert_eq!(model.share.address_error, None);
+    let link = model.saved_run().to_link();
     let mut other = page();
     drop(other.update(address("", &link)));
     replay(&mut other);
     assert_eq!(prints(&other), prints(&model));
-    assert_eq!(other.saved(), model.saved());
+    assert_eq!(other.saved_run(), model.saved_run());
 }
 
 #[test]
 fn an_address_with_another_patch_release_says_which_one_stands_for_it() {
     let mut model = page();
     drop(model.update(address("?incident=tikv-18440&a=8.5.3&b=8.5.9", "")));
-    let notes: Vec<&str> = model.share.notes.iter().map(|note| note.en.as_str()).collect();
+    let notes: Vec<&str> = model.share.run_notices.iter().map(|note| note.en.as_str()).collect();
     assert_eq!(notes.len(), 2);
     assert_eq!(notes[0], "8.5.3 behaves like 8.5.2.");
     drop(model.update(Msg::Address(AddressMsg::CloseNotice)));
-    assert!(model.share.notes.is_empty());
+    assert!(model.share.run_notices.is_empty());
 }
 
 #[test]
@@ -54,7 +54,7 @@ fn a_link_brings_back_the_moment_that_was_looked_at() {
     let mut model = page();
     drop(model.update(address("?incident=tikv-18440&at=60000&seed=3", "")));
     replay(&mut model);
-    drop(model.update(Msg::Seek(Seek::Moment(Millis(20_000)))));
+    drop(model.update(Msg::Seek(SeekTarget::Moment(Millis(20_000)))));
     drop(model.update(Msg::Share(ShareMsg::Show)));
     assert!(model.share.link.starts_with("https://example.org/#v2."));
     let link = model.share.link.clone();
@@ -77,16 +77,16 @@ fn a_wrong_address_is_reported_and_changes_nothing() {
         ("", "v9.AAAA", "newer"),
     ] {
         let mut model = page();
-        let before = model.saved();
+        let before = model.saved_run();
         drop(model.update(address(query, fragment)));
-        let notice = model.share.notice.clone().expect("it is reported").en;
+        let notice = model.share.address_error.clone().expect("it is reported").en;
         assert!(notice.contains(words), "{query}{fragment}: {notice}");
-        assert_eq!(model.saved(), before);
+        assert_eq!(model.saved_run(), before);
     }
     let mut model = page();
     // The skip link's fragment is no link.
     drop(model.update(address("", "world-0")));
-    assert_eq!(model.share.notice, None);
+    assert_eq!(model.share.address_error, None);
 }
 
 #[test]
@@ -95,19 +95,19 @@ fn what_is_pasted_is_opened_or_refused_with_its_place() {
     let mut paste = |text: &str| {
         drop(model.update(Msg::Share(ShareMsg::Input(text.to_owned()))));
         let update = model.update(Msg::Share(ShareMsg::OpenPasted));
-        let closed = update.effects.contains(&Effect::CloseDialog(SHARE));
-        assert_eq!(closed, model.share.refused.is_none());
-        (model.share.refused.clone(), model.run().scenario().id.clone())
+        let closed = update.effects.contains(&Effect::CloseDialog(SHARE_DIALOG_ID));
+        assert_eq!(closed, model.share.open_error.is_none());
+        (model.share.open_error.clone(), model.run().scenario().id.clone())
     };
     let (refused, id) = paste("scenario mine\ntitle en <b>x</b>\n");
     assert!(refused.is_some_and(|why| why.en.starts_with("text:2:1: ")));
     assert_eq!(id, "tikv-18440");
     assert!(paste("  ").0.is_some());
     assert_eq!(paste("?incident=pd-5044"), (None, "pd-5044".to_owned()));
-    let text = library::text("pd-10350").expect("it is in the library");
+    let text = library::source_text("pd-10350").expect("it is in the library");
     let own = text.replace("scenario pd-10350", "scenario mine");
     assert_eq!(paste(&own), (None, "mine".to_owned()));
-    let link = model.saved().link();
+    let link = model.saved_run().to_link();
     let mut other = page();
     drop(other.update(address("", &link)));
     assert_eq!(other.run().scenario().id, "mine");
@@ -118,16 +118,16 @@ fn a_world_is_exported_in_every_form_at_the_moment_shown() {
     let mut model = page();
     drop(model.update(address("?incident=tikv-18440&at=30000", "")));
     replay(&mut model);
-    drop(model.update(Msg::Share(ShareMsg::World(1))));
-    for what in Export::ALL {
+    drop(model.update(Msg::Share(ShareMsg::SetExportCluster(1))));
+    for what in ExportFormat::ALL {
         let update = model.update(Msg::Share(ShareMsg::Export(what)));
         let (name, text) = match update.effects.as_slice() {
-            [Effect::Save { name, text, .. }] => (name, text),
-            [Effect::SavePng { name, svg }] => (name, svg),
+            [Effect::Download { name, text, .. }] => (name, text),
+            [Effect::DownloadPng { name, svg }] => (name, svg),
             other => panic!("{what:?}: {other:?}"),
         };
-        assert_eq!(*name, format!("regionscope-tikv-18440-b{}", what.ending()));
-        assert!(200 < text.len(), "{what:?}: {text}");
+        assert_eq!(*name, format!("regionscope-tikv-18440-b{}", what.file_suffix()));
+        assert!(text.len() > 200, "{what:?}: {text}");
     }
 }
 
@@ -137,15 +137,15 @@ fn a_saved_run_is_opened_from_its_file() {
     drop(model.update(address("?incident=tikv-18440&at=30000", "")));
     replay(&mut model);
     let update = model.update(Msg::Share(ShareMsg::SaveRun));
-    let [Effect::Save { name, text, .. }] = update.effects.as_slice() else {
+    let [Effect::Download { name, text, .. }] = update.effects.as_slice() else {
         panic!("it saves: {:?}", update.effects);
     };
     assert_eq!(name, "regionscope-tikv-18440.scn");
     let mut other = page();
-    drop(other.update(Msg::Share(ShareMsg::Chosen(name.clone(), Ok(text.clone())))));
+    drop(other.update(Msg::Share(ShareMsg::FileChosen(name.clone(), Ok(text.clone())))));
     replay(&mut other);
     assert_eq!(prints(&other), prints(&model));
-    let garbled = Err(crate::model::file::FileProblem::UnknownEncoding);
-    drop(other.update(Msg::Share(ShareMsg::Chosen(name.clone(), garbled))));
-    assert!(other.share.refused.is_some());
+    let garbled = Err(crate::model::file::FileReadError::UnknownEncoding);
+    drop(other.update(Msg::Share(ShareMsg::FileChosen(name.clone(), garbled))));
+    assert!(other.share.open_error.is_some());
 }

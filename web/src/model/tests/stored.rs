@@ -1,6 +1,6 @@
 //! No run is lost to another tab, a crash, or a full or damaged storage.
 
-use super::super::storage::Area;
+use super::super::storage::StorageArea;
 use super::tab::{MemoryArea, Tab};
 use super::*;
 
@@ -12,7 +12,7 @@ const BOOKMARK: Msg = Msg::Bookmark(BookmarkMsg::Toggle);
 fn with_work() -> (MemoryArea, Tab) {
     let shared = MemoryArea::default();
     let mut tab = Tab::new(&shared);
-    tab.send(Msg::Open("own-cluster".into()));
+    tab.send(Msg::OpenScenario("own-cluster".into()));
     tab.enter(PRECIOUS);
     (shared, tab)
 }
@@ -60,7 +60,7 @@ fn no_order_of_actions_in_three_tabs_loses_a_command() {
 #[test]
 fn a_full_storage_warns_until_a_removal_makes_room() {
     let (shared, mut tab) = with_work();
-    let first = tab.model.runs.shown.number;
+    let first = tab.model.runs.current.number;
     shared.quota.set(Some(shared.used()));
     tab.send(Msg::Restart);
     assert!(!tab.model.saving.shows_warning(), "there is no new work yet");
@@ -106,7 +106,10 @@ fn only_viewed_runs_make_room() {
         }
     }
     let is_kept = |seed: &u32| shared.contains(&format!("seed {seed}\n"));
-    assert_eq!(Vec::from_iter((100..160).filter(|seed| !is_kept(seed))), [130, 131, 132, 133, 134]);
+    assert_eq!(
+        (100..160).filter(|seed| !is_kept(seed)).collect::<Vec<_>>(),
+        [130, 131, 132, 133, 134]
+    );
     assert!(shared.contains(PRECIOUS));
 }
 
@@ -133,7 +136,7 @@ fn unreadable_text_stays_until_the_user_removes_it() {
 fn a_pasted_scenario_is_kept_before_it_is_played() {
     let (shared, mut tab) = with_work();
     tab.paste("scenario mine\nmax-replicas 1\nstore 1 tikv\ntable a.b\n");
-    tab.send(Msg::Open("pd-10350".into()));
+    tab.send(Msg::OpenScenario("pd-10350".into()));
     let mut tab = Tab::new(&shared);
     tab.go_back();
     assert_eq!(tab.model.run().scenario().id, "mine");
@@ -160,7 +163,9 @@ fn an_address_that_is_opened_again_points_to_the_earlier_work() {
 
 #[test]
 fn repeated_crashes_open_less_and_remove_nothing() {
-    for (crashes, notice) in [(1, Some(Notice::Restored)), (2, Some(Notice::Skipped)), (3, None)] {
+    for (crashes, notice) in
+        [(1, Some(Notice::RestoredAfterCrash)), (2, Some(Notice::SkippedAfterCrash)), (3, None)]
+    {
         let (shared, mut tab) = with_work();
         tab.enter(OTHER);
         let mut tab = Tab::load(&shared, &tab.session, Some(crashes));

@@ -7,7 +7,7 @@ use super::*;
 fn kept_after(model: &mut Model, msg: Msg) -> String {
     let effects = model.update(msg).effects;
     let kept = effects.into_iter().rev().find_map(|effect| {
-        let Effect::Keep(text) = effect else { return None };
+        let Effect::PersistRuns(text) = effect else { return None };
         Some(text)
     });
     kept.expect("the runs are kept")
@@ -32,7 +32,7 @@ fn switch(model: &mut Model, number: u32) {
 
 /// A scenario of somebody's own, as it is pasted.
 fn own_scenario() -> String {
-    let text = library::text("pd-10350").expect("it is in the library");
+    let text = library::source_text("pd-10350").expect("it is in the library");
     text.replace("seed 10350", "seed 77").replace("title en ", "title en My own: ")
 }
 
@@ -49,8 +49,8 @@ fn one_comes_back_to_the_run_and_its_branches_after_opening_another_scenario() {
     send(&mut model, TICK);
     let (before, rows) = (prints(&model), model.branch_rows());
     assert_eq!(rows.len(), 2);
-    send(&mut model, Msg::Open("pd-9624".into()));
-    assert!(matches!(model.notice, Some(Notice::Suspended(_))));
+    send(&mut model, Msg::OpenScenario("pd-9624".into()));
+    assert!(matches!(model.notice, Some(Notice::OtherRunSaved(_))));
     assert!(model.branch_rows().is_empty(), "another scenario has its own branches");
     send(&mut model, TICK);
     let other = prints(&model);
@@ -66,7 +66,7 @@ fn one_comes_back_to_the_run_and_its_branches_after_opening_another_scenario() {
 fn going_back_from_a_scenario_in_which_nothing_was_done_leaves_no_notice() {
     let mut model = with_an_action();
     let before = prints(&model);
-    send(&mut model, Msg::Open("own-cluster".into()));
+    send(&mut model, Msg::OpenScenario("own-cluster".into()));
     replay(&mut model);
     go_back(&mut model);
     assert_eq!((prints(&model), model.notice), (before, None));
@@ -76,9 +76,9 @@ fn going_back_from_a_scenario_in_which_nothing_was_done_leaves_no_notice() {
 fn a_scenario_that_is_opened_again_begins_anew_beside_what_was_done_in_it() {
     let mut model = with_an_action();
     let before = prints(&model);
-    send(&mut model, Msg::Open("pd-9624".into()));
+    send(&mut model, Msg::OpenScenario("pd-9624".into()));
     assert_eq!(titles(&model).len(), 1);
-    send(&mut model, Msg::Open("tikv-18440".into()));
+    send(&mut model, Msg::OpenScenario("tikv-18440".into()));
     assert_eq!(model.notice, None, "nothing was done in the one that was left");
     assert_eq!((model.frame.at, titles(&model).len()), (Millis::ZERO, 0));
     replay(&mut model);
@@ -99,7 +99,7 @@ fn a_scenario_of_ones_own_is_there_again_after_a_reload_and_so_is_what_was_left_
     send(&mut model, TICK);
     let own = prints(&model);
     let runs = kept_after(&mut model, Msg::Bookmark(BookmarkMsg::Toggle));
-    let mut again = page().restored(&runs, Ended::Left);
+    let mut again = page().with_restored_runs(&runs, PreviousExit::Left);
     replay(&mut again);
     assert_eq!(again.notice, Some(Notice::Continued));
     assert_eq!(prints(&again), own);
@@ -113,9 +113,9 @@ fn a_scenario_of_ones_own_is_there_again_after_a_reload_and_so_is_what_was_left_
 fn time_that_passes_step_by_step_is_kept() {
     let mut model = page();
     let runs = kept_after(&mut model, TICK);
-    let again = page().restored(&runs, Ended::Left);
+    let again = page().with_restored_runs(&runs, PreviousExit::Left);
     assert_eq!(again.notice, Some(Notice::Continued));
-    assert_eq!(again.runs.shown.record().until, Millis(1_000));
+    assert_eq!(again.runs.current.record().until, Millis(1_000));
 }
 
 #[test]
@@ -139,16 +139,16 @@ fn a_link_to_the_same_scenario_keeps_the_run_that_it_takes_the_place_of() {
 #[test]
 fn an_input_during_a_replay_is_not_lost_by_starting_again() {
     let mut model = with_an_action();
-    send(&mut model, Msg::Seek(Seek::Moment(Millis(1_000))));
+    send(&mut model, Msg::Seek(SeekTarget::Moment(Millis(1_000))));
     type_line(&mut model, "stop store 5");
     assert!(model.is_replaying());
     send(&mut model, Msg::Restart);
     replay(&mut model);
     assert_eq!(model.branch_rows().len(), 3);
-    let is_it = |input: &scenario::Input| match &input.action {
+    let is_it = |input: &scenario::RecordedInput| match &input.action {
         scenario::RunInput::Issue { request, .. } => request.to_string() == "stop store 5",
         scenario::RunInput::StartStep(_)
-        | scenario::RunInput::SetKnobs { .. }
+        | scenario::RunInput::SetBehaviors { .. }
         | scenario::RunInput::NameCause(_) => false,
     };
     let mut branches = model.runs.branches();
@@ -161,9 +161,9 @@ fn a_new_tab_opens_on_the_incident_and_the_runs_of_the_closed_one_are_kept() {
     let mut model = with_an_action();
     let before = prints(&model);
     let kept = kept_after(&mut model, Msg::Bookmark(BookmarkMsg::Toggle));
-    let mut again = page().restored(&kept, Ended::Closed);
+    let mut again = page().with_restored_runs(&kept, PreviousExit::TabClosed);
     assert_eq!((again.frame.at, again.is_replaying()), (Millis::ZERO, false));
-    let Some(Notice::Suspended(number)) = again.notice else { panic!("it is said") };
+    let Some(Notice::OtherRunSaved(number)) = again.notice else { panic!("it is said") };
     switch(&mut again, number);
     assert_eq!(prints(&again), before);
 }
@@ -171,29 +171,29 @@ fn a_new_tab_opens_on_the_incident_and_the_runs_of_the_closed_one_are_kept() {
 #[test]
 fn a_file_that_is_opened_is_shown_under_its_own_title() {
     let mut model = page();
-    assert_eq!(model.own_title(), None);
+    assert_eq!(model.custom_title(), None);
     paste(&mut model, &own_scenario());
-    let title = model.own_title().expect("it is not one of the list").en.clone();
+    let title = model.custom_title().expect("it is not one of the list").en.clone();
     assert!(title.starts_with("My own: "), "{title}");
-    send(&mut model, Msg::Open("pd-10350".to_owned()));
-    assert_eq!(model.own_title(), None);
+    send(&mut model, Msg::OpenScenario("pd-10350".to_owned()));
+    assert_eq!(model.custom_title(), None);
 }
 
 #[test]
 fn what_broke_the_page_is_not_opened_again() {
     let address = |query: &str| share::Address { query: query.to_owned(), ..Default::default() };
-    let mut model = page().restored("", Ended::Crashed(2));
-    assert_eq!(model.notice, Some(Notice::Skipped), "the kept runs broke it twice");
+    let mut model = page().with_restored_runs("", PreviousExit::Crashed(2));
+    assert_eq!(model.notice, Some(Notice::SkippedAfterCrash), "the kept runs broke it twice");
     send(&mut model, Msg::Address(AddressMsg::AfterCrash(address("?incident=pd-9624"))));
     assert_eq!(model.run().scenario().id, "tikv-18440");
     let kept = with_an_action().runs.journal(&[]);
-    let mut model = page().restored(&kept, Ended::Crashed(1));
+    let mut model = page().with_restored_runs(&kept, PreviousExit::Crashed(1));
     send(&mut model, Msg::Address(AddressMsg::AfterCrash(address(""))));
-    assert_eq!(model.notice, Some(Notice::Restored), "nothing was asked for");
+    assert_eq!(model.notice, Some(Notice::RestoredAfterCrash), "nothing was asked for");
     let broken = AddressMsg::AfterCrash(address("?incident=pd-9624"));
     let effects = model.update(Msg::Address(broken)).effects;
     assert_eq!(effects, [Effect::SetAddress(String::new())], "a reload does not open it either");
-    assert_eq!(model.notice, Some(Notice::Skipped));
+    assert_eq!(model.notice, Some(Notice::SkippedAfterCrash));
     assert_eq!(model.run().scenario().id, "tikv-18440");
 }
 
@@ -204,7 +204,7 @@ fn a_cluster_that_cannot_be_built_is_refused() {
     let at = text.find(" voters ").expect("its regions have voters");
     let broken = format!("{} learners {}", &text[..at], &text[at + " voters ".len()..]);
     paste(&mut model, &broken);
-    let refused = model.share.refused.clone().expect("it is refused").en;
+    let refused = model.share.open_error.clone().expect("it is refused").en;
     assert!(refused.contains("has no voter"), "{refused}");
     assert_eq!(model.run().scenario().id, "tikv-18440");
 }

@@ -3,7 +3,7 @@
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 
-use super::super::storage::{Area, RunStorage};
+use super::super::storage::{RunStorage, StorageArea};
 use super::*;
 
 /// A storage area. Clones share their entries.
@@ -29,7 +29,7 @@ impl MemoryArea {
     }
 }
 
-impl Area for MemoryArea {
+impl StorageArea for MemoryArea {
     fn keys(&self) -> Vec<String> {
         self.entries.borrow().keys().cloned().collect()
     }
@@ -73,7 +73,8 @@ impl Tab {
     pub(super) fn load(shared: &MemoryArea, session: &MemoryArea, crashes: Option<u32>) -> Tab {
         let mut storage = RunStorage::new(shared.clone(), session.clone());
         let (text, ended) = storage.load();
-        let mut model = page().restored(&text, crashes.map_or(ended, Ended::Crashed));
+        let mut model =
+            page().with_restored_runs(&text, crashes.map_or(ended, PreviousExit::Crashed));
         replay(&mut model);
         Tab { model, session: session.clone(), shared: shared.clone(), storage }
     }
@@ -85,13 +86,13 @@ impl Tab {
     /// Handles a message and its effects, and finishes any replay.
     pub(super) fn send(&mut self, msg: Msg) {
         for effect in self.model.update(msg).effects {
-            if let Effect::Keep(text) = effect {
+            if let Effect::PersistRuns(text) = effect {
                 UNIX_MS.set(UNIX_MS.get() + 1_000);
                 let is_stored = self.storage.save(&text, UNIX_MS.get());
                 self.send(Msg::Saving(SavingMsg::Stored(is_stored)));
-            } else if let Effect::Discard(run) = effect {
+            } else if let Effect::DiscardRun(run) = effect {
                 self.storage.discard(&run);
-            } else if let Effect::Then(next) = effect {
+            } else if let Effect::Send(next) = effect {
                 self.send(next);
             }
         }
@@ -105,17 +106,17 @@ impl Tab {
     pub(super) fn paste(&mut self, text: &str) {
         self.send(Msg::Share(ShareMsg::Input(text.to_owned())));
         self.send(Msg::Share(ShareMsg::OpenPasted));
-        assert_eq!(self.model.share.refused, None);
+        assert_eq!(self.model.share.open_error, None);
     }
 
     pub(super) fn switch(&mut self, number: u32) {
         self.send(Msg::Branch(BranchMsg::Switch(number)));
-        assert_eq!(self.model.runs.shown.number, number);
+        assert_eq!(self.model.runs.current.number, number);
     }
 
     /// Accepts the notice's offer to go back to a run.
     pub(super) fn go_back(&mut self) {
-        let Some(Notice::Suspended(number)) = self.model.notice else {
+        let Some(Notice::OtherRunSaved(number)) = self.model.notice else {
             panic!("no run is offered: {:?}", self.model.notice);
         };
         self.switch(number);
@@ -123,13 +124,13 @@ impl Tab {
 
     /// Whether a line of the run on the screen ends with this text.
     pub(super) fn shows(&self, text: &str) -> bool {
-        let file = self.model.saved().file();
+        let file = self.model.saved_run().to_file();
         file.lines().skip_while(|line| *line != "run").any(|line| line.ends_with(text))
     }
 
     pub(super) fn download(&mut self) -> String {
         let effects = self.model.update(Msg::Saving(SavingMsg::Download)).effects;
-        let [Effect::Save { text, .. }] = &effects[..] else { panic!("no file: {effects:?}") };
+        let [Effect::Download { text, .. }] = &effects[..] else { panic!("no file: {effects:?}") };
         text.clone()
     }
 }

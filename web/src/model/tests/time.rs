@@ -19,7 +19,7 @@ pub(super) fn with_an_action() -> Model {
 }
 
 pub(super) fn prints(model: &Model) -> Vec<u64> {
-    model.frame.worlds.iter().map(|view| view.fingerprint).collect()
+    model.frame.clusters.iter().map(|view| view.fingerprint).collect()
 }
 
 fn numbers(model: &Model) -> Vec<(u32, bool)> {
@@ -30,7 +30,7 @@ fn numbers(model: &Model) -> Vec<(u32, bool)> {
 fn a_command_in_the_past_branches_off_there_and_the_old_future_is_kept() {
     let mut model = with_an_action();
     let (old, shown) = (prints(&model), Millis(1_500));
-    send(&mut model, Msg::Seek(Seek::Moment(shown)));
+    send(&mut model, Msg::Seek(SeekTarget::Moment(shown)));
     let seen = model.frame.clone();
     type_line(&mut model, "stop store 5");
     assert_eq!(model.frame, seen, "there is something to see at once: the moment looked at");
@@ -41,7 +41,7 @@ fn a_command_in_the_past_branches_off_there_and_the_old_future_is_kept() {
     let rows = model.branch_rows();
     let names: Vec<&str> = rows.iter().map(|row| row.name.as_str()).collect();
     assert_eq!(names, ["stop store 6", "stop store 5"]);
-    assert_eq!((rows[0].from, rows[1].from), (Millis(2_000), shown));
+    assert_eq!((rows[0].forks_at, rows[1].forks_at), (Millis(2_000), shown));
     send(&mut model, Msg::Branch(BranchMsg::Switch(1)));
     replay(&mut model);
     assert_eq!(prints(&model), old, "the old future is as it was");
@@ -51,7 +51,7 @@ fn a_command_in_the_past_branches_off_there_and_the_old_future_is_kept() {
 #[test]
 fn a_branch_is_the_run_that_one_would_have_had_without_looking_back() {
     let mut model = with_an_action();
-    send(&mut model, Msg::Seek(Seek::Moment(Millis(1_000))));
+    send(&mut model, Msg::Seek(SeekTarget::Moment(Millis(1_000))));
     type_line(&mut model, "stop store 5");
     replay(&mut model);
     seconds(&mut model, 4);
@@ -60,8 +60,8 @@ fn a_branch_is_the_run_that_one_would_have_had_without_looking_back() {
     type_line(&mut straight, "stop store 5");
     seconds(&mut straight, 4);
     assert_eq!(prints(&model), prints(&straight));
-    send(&mut model, Msg::Seek(Seek::Moment(Millis(500))));
-    send(&mut straight, Msg::Seek(Seek::Moment(Millis(500))));
+    send(&mut model, Msg::Seek(SeekTarget::Moment(Millis(500))));
+    send(&mut straight, Msg::Seek(SeekTarget::Moment(Millis(500))));
     assert_eq!(*model.frame, *straight.frame, "the views before it were taken over");
 }
 
@@ -87,7 +87,7 @@ fn what_was_done_last_is_undone_and_done_again_one_by_one() {
     send(&mut model, Msg::Branch(BranchMsg::Redo));
     replay(&mut model);
     assert_eq!(prints(&model), both);
-    assert!(!model.history().can_redo());
+    assert!(!model.branch_history().can_redo());
 }
 
 #[test]
@@ -117,14 +117,14 @@ fn a_question_about_the_past_is_answered_as_of_then_and_changes_nothing() {
     type_line(&mut model, "faults");
     let before = prints(&model);
     type_line(&mut model, "cut 5 8");
-    send(&mut model, Msg::Seek(Seek::Moment(Millis(1_000))));
+    send(&mut model, Msg::Seek(SeekTarget::Moment(Millis(1_000))));
     type_line(&mut model, "faults");
     replay(&mut model);
     assert_eq!(model.playback.cursor, Some(Millis(1_000)), "one still looks at the same moment");
     assert!(model.branch_rows().is_empty());
     let texts: Vec<&str> = model.console.entries.iter().map(|e| e.text.as_str()).collect();
     assert_eq!(texts.first().map(|_| texts[1]), texts.last().copied(), "{texts:?}");
-    send(&mut model, Msg::Seek(Seek::Now));
+    send(&mut model, Msg::Seek(SeekTarget::Newest));
     assert_eq!(model.frame.at, Millis(5_000));
     assert_ne!(prints(&model), before);
 }
@@ -132,8 +132,8 @@ fn a_question_about_the_past_is_answered_as_of_then_and_changes_nothing() {
 #[test]
 fn stepping_back_finds_each_moment_that_stepping_forth_found() {
     let mut model = page();
-    let forth = Msg::Seek(Seek::Go(Unit::Event, Way::Forth));
-    let back = Msg::Seek(Seek::Go(Unit::Event, Way::Back));
+    let forth = Msg::Seek(SeekTarget::Step(StepUnit::Event, TimeDirection::Forward));
+    let back = Msg::Seek(SeekTarget::Step(StepUnit::Event, TimeDirection::Back));
     type_line(&mut model, "stop store 6");
     let mut seen = vec![model.frame.clone()];
     for _ in 0..6 {
@@ -153,19 +153,19 @@ fn stepping_back_finds_each_moment_that_stepping_forth_found() {
 #[test]
 fn playing_records_every_notable_moment() {
     let mut model = page();
-    model.playback.clock.speed = clock::SPEEDS.len() - 1;
+    model.playback.clock.speed_index = clock::SPEEDS.len() - 1;
     for _ in 0..3 {
-        send(&mut model, Msg::Step(None));
+        send(&mut model, Msg::PlayStep(None));
         while model.wants_frames() {
             frame(&mut model);
         }
     }
-    let session = &model.runs.shown;
+    let session = &model.runs.current;
     for index in session.notable(0, usize::MAX) {
         let at = session.events(0)[*index].at;
-        assert_eq!(session.timeline().seek(at).map(|frame| frame.at), Some(at));
+        assert_eq!(session.timeline().frame_at(at).map(|frame| frame.at), Some(at));
     }
-    assert!(3 < session.notable(0, usize::MAX).len());
+    assert!(session.notable(0, usize::MAX).len() > 3);
 }
 
 #[test]
@@ -174,38 +174,38 @@ fn one_goes_to_commands_failures_and_bookmarks() {
     type_line(&mut model, "lose disk of 5");
     seconds(&mut model, 1);
     let go = |model: &mut Model, unit, way| {
-        send(model, Msg::Seek(Seek::Go(unit, way)));
+        send(model, Msg::Seek(SeekTarget::Step(unit, way)));
         model.shown_at()
     };
-    assert_eq!(go(&mut model, Unit::Command, Way::Back), Millis(5_000));
-    assert_eq!(go(&mut model, Unit::Command, Way::Back), Millis(2_000));
-    assert_eq!(go(&mut model, Unit::Command, Way::Forth), Millis(5_000));
-    send(&mut model, Msg::Seek(Seek::Moment(Millis(3_000))));
+    assert_eq!(go(&mut model, StepUnit::Command, TimeDirection::Back), Millis(5_000));
+    assert_eq!(go(&mut model, StepUnit::Command, TimeDirection::Back), Millis(2_000));
+    assert_eq!(go(&mut model, StepUnit::Command, TimeDirection::Forward), Millis(5_000));
+    send(&mut model, Msg::Seek(SeekTarget::Moment(Millis(3_000))));
     send(&mut model, Msg::Bookmark(BookmarkMsg::Toggle));
-    let name = BookmarkMsg::Name(Millis(3_000), "before the disk".to_owned());
+    let name = BookmarkMsg::Rename(Millis(3_000), "before the disk".to_owned());
     send(&mut model, Msg::Bookmark(name));
-    send(&mut model, Msg::Seek(Seek::Now));
-    assert_eq!(go(&mut model, Unit::Bookmark, Way::Back), Millis(3_000));
+    send(&mut model, Msg::Seek(SeekTarget::Newest));
+    assert_eq!(go(&mut model, StepUnit::Bookmark, TimeDirection::Back), Millis(3_000));
     assert!(is_bookmarked(&model));
     let (kept, _) = journal::read(&model.runs.journal(&[]));
     assert_eq!(kept[0].bookmarks[0].name, "before the disk");
     send(&mut model, Msg::Bookmark(BookmarkMsg::Remove(Millis(3_000))));
-    assert!(model.runs.shown.bookmarks.is_empty());
+    assert!(model.runs.current.bookmarks.is_empty());
 }
 
 #[test]
 fn up_to_four_worlds_replay_the_same_inputs_and_one_can_be_left_out() {
     let mut model = with_an_action();
     let two = prints(&model);
-    for worlds in 3..=scenario::MOST_WORLDS {
-        send(&mut model, Msg::World(WorldMsg::Copy(1)));
+    for worlds in 3..=scenario::MAX_CLUSTERS {
+        send(&mut model, Msg::Clusters(ClusterMsg::Copy(1)));
         replay(&mut model);
-        assert_eq!(model.frame.worlds.len(), worlds);
+        assert_eq!(model.frame.clusters.len(), worlds);
     }
     assert_eq!(prints(&model), [two[0], two[1], two[1], two[1]]);
-    send(&mut model, Msg::World(WorldMsg::Copy(0)));
+    send(&mut model, Msg::Clusters(ClusterMsg::Copy(0)));
     assert!(!model.is_replaying(), "there is no room for a fifth");
-    send(&mut model, Msg::World(WorldMsg::Remove(0)));
+    send(&mut model, Msg::Clusters(ClusterMsg::Remove(0)));
     replay(&mut model);
     assert_eq!(prints(&model), [two[1], two[1], two[1]]);
     assert_eq!(model.frame.at, Millis(5_000));
@@ -226,17 +226,20 @@ fn an_input_during_a_replay_is_performed_at_its_end() {
 fn all_branches_are_kept_and_restored() {
     let mut model = with_an_action();
     let old = prints(&model);
-    send(&mut model, Msg::Seek(Seek::Moment(Millis(1_000))));
+    send(&mut model, Msg::Seek(SeekTarget::Moment(Millis(1_000))));
     model.console.line = "stop store 5".to_owned();
     let update = model.update(Msg::Console(ConsoleMsg::Submit));
-    let [Effect::Remember(..), Effect::Keep(text)] = update.effects.as_slice() else {
+    let [Effect::PersistValue(..), Effect::PersistRuns(text)] = update.effects.as_slice() else {
         panic!("unexpected effects: {:?}", update.effects);
     };
     assert_eq!(journal::read(text).0.len(), 2, "kept before it is done");
     replay(&mut model);
     let new = prints(&model);
-    assert_eq!(page().restored(text, Ended::Crashed(1)).notice, Some(Notice::Restored));
-    let mut restored = page().restored(text, Ended::Left);
+    assert_eq!(
+        page().with_restored_runs(text, PreviousExit::Crashed(1)).notice,
+        Some(Notice::RestoredAfterCrash)
+    );
+    let mut restored = page().with_restored_runs(text, PreviousExit::Left);
     while restored.wants_frames() {
         frame(&mut restored);
     }
@@ -264,7 +267,7 @@ fn a_kept_run_that_does_not_fit_its_scenario_is_left_out_and_reported() {
     let journal = model.runs.journal(&[]);
     let (before, after) = journal.rsplit_once("stop store 6").expect("it was done");
     let kept = format!("{before}step 99{after}");
-    let restored = page().restored(&kept, Ended::Left);
+    let restored = page().with_restored_runs(&kept, PreviousExit::Left);
     assert_eq!((restored.frame.at, restored.notice), (Millis::ZERO, None));
     let shown = restored.saving.unreadable.expect("it is said").en;
     assert!(shown.contains("the scenario has no step 99"), "{shown}");
@@ -287,36 +290,36 @@ fn a_wait_that_is_typed_ends_where_it_says() {
     type_line(&mut model, "wait 30s");
     play(&mut model);
     assert_eq!(
-        (model.frame.at, model.playback.clock.playing),
-        (Millis(30_000), clock::Playing::Paused)
+        (model.frame.at, model.playback.clock.mode),
+        (Millis(30_000), clock::PlayMode::Paused)
     );
 }
 
 #[test]
 fn play_stops_when_only_what_repeats_has_happened_for_half_an_hour() {
     let mut model = page();
-    model.playback.clock.speed = clock::SPEEDS.len() - 1;
+    model.playback.clock.speed_index = clock::SPEEDS.len() - 1;
     send(&mut model, Msg::PlayAll);
     play(&mut model);
     let before = model.frame.at;
     send(&mut model, Msg::TogglePlay);
     play(&mut model);
-    assert_eq!(model.notice, Some(Notice::Quiet));
+    assert_eq!(model.notice, Some(Notice::PausedWhileQuiet));
     let passed = model.frame.at.since(before);
     assert!((1_800_000..7_200_000).contains(&passed), "{passed} ms");
-    let (before, views) = (model.frame.at, model.runs.shown.timeline().len());
+    let (before, views) = (model.frame.at, model.runs.current.timeline().len());
     send(&mut model, Msg::TogglePlay);
     assert_eq!(model.notice, None);
     play(&mut model);
     assert!(before < model.frame.at, "it can be played on");
-    let more = model.runs.shown.timeline().len() - views;
+    let more = model.runs.current.timeline().len() - views;
     assert!(more < 60, "{more} views of what only repeats");
 }
 
 #[test]
 fn play_stops_although_pd_creates_the_same_operators_again_and_again() {
     let mut model = with_an_action();
-    model.playback.clock.speed = clock::SPEEDS.len() - 1;
+    model.playback.clock.speed_index = clock::SPEEDS.len() - 1;
     send(&mut model, Msg::PlayAll);
     play(&mut model);
     let before = model.frame.at;
@@ -324,14 +327,19 @@ fn play_stops_although_pd_creates_the_same_operators_again_and_again() {
     while model.wants_frames() && model.frame.at < before.after(6 * 3_600_000) {
         frame(&mut model);
     }
-    assert_eq!(model.notice, Some(Notice::Quiet), "{} ms later", model.frame.at.since(before));
+    assert_eq!(
+        model.notice,
+        Some(Notice::PausedWhileQuiet),
+        "{} ms later",
+        model.frame.at.since(before)
+    );
 }
 
 /// Plays a whole incident, in as few frames as can be.
 fn played_through(id: &str) -> Model {
     let mut model = page();
-    send(&mut model, Msg::Open(id.into()));
-    model.playback.clock.speed = clock::SPEEDS.len() - 1;
+    send(&mut model, Msg::OpenScenario(id.into()));
+    model.playback.clock.speed_index = clock::SPEEDS.len() - 1;
     send(&mut model, Msg::PlayAll);
     while model.wants_frames() {
         frame(&mut model);
@@ -344,22 +352,22 @@ fn a_step_that_is_done_shows_its_moment_again() {
     let mut model = played_through("tikv-18440");
     let count = model.run().scenario().steps.iter().filter(|step| !step.optional).count();
     for step in (0..count).rev() {
-        send(&mut model, Msg::Step(Some(step)));
+        send(&mut model, Msg::PlayStep(Some(step)));
         assert_eq!(model.explained_step(), Some(step));
     }
     for step in 1..count {
-        send(&mut model, Msg::Step(None));
+        send(&mut model, Msg::PlayStep(None));
         assert_eq!(model.explained_step(), Some(step), "the next one follows");
     }
     let inputs = model.run().record().inputs.len();
-    send(&mut model, Msg::Step(None));
+    send(&mut model, Msg::PlayStep(None));
     assert_eq!(model.run().record().inputs.len(), inputs, "there is none after the last");
 }
 
 #[test]
 fn one_goes_to_where_the_clusters_look_different() {
     let mut model = played_through("tikv-18440");
-    send(&mut model, Msg::Seek(Seek::Divergence));
-    assert!(!model.differing.is_empty());
+    send(&mut model, Msg::Seek(SeekTarget::Divergence));
+    assert!(!model.differing_regions.is_empty());
     assert!(model.side_texts.divergence.is_some(), "and reads why");
 }

@@ -1,19 +1,19 @@
 //! The tour as a visitor clicks through it, leaves it and returns, and as a story plays it.
 
 use view::picture::Size;
-use view::scene::Distance;
+use view::scene::ZoomLevel;
 
 use super::guide::watch;
 use super::*;
 use crate::model::guide::GuideMsg;
-use crate::model::stage::StoryFrame;
-use crate::model::tour::{Next, TourMsg};
+use crate::model::story_frame::StoryFrame;
+use crate::model::tour::{TourMsg, TourNext};
 use crate::model::viewing::ViewMsg;
 
 pub(super) fn front_page() -> Model {
-    let scenario = library::tour().find_map(library::load).expect("the tour has a first act");
+    let scenario = library::tour_ids().find_map(library::load).expect("the tour has a first act");
     let mut model = Model::new(scenario, &[Release::V8_5_2, Release::V8_5_8]);
-    model.mode = Mode::Playground;
+    model.mode = LayoutMode::Playground;
     replay(&mut model);
     send(&mut model, ScreenMsg::Resized(Size::new(1200, 520)).into());
     send(&mut model, ScreenMsg::Ready(String::new()).into());
@@ -22,9 +22,9 @@ pub(super) fn front_page() -> Model {
 
 /// Clicks the filled button, and returns the tenths of a second until the beat holds.
 pub(super) fn click(model: &mut Model) -> usize {
-    send(model, Msg::Guide(GuideMsg::Press("suggestion".to_owned(), None)));
+    send(model, Msg::Guide(GuideMsg::ClickButton("suggestion".to_owned(), None)));
     replay(model);
-    watch(model, |model| model.next_on_tour() != Some(Next::Skip)).len()
+    watch(model, |model| model.next_on_tour() != Some(TourNext::Skip)).len()
 }
 
 #[test]
@@ -32,12 +32,12 @@ fn three_clicks_reveal_the_contrast_and_the_ending() {
     let mut model = front_page();
     assert_eq!(model.viewing.scene.region(), Some(RegionId(60)));
     for _ in 0..3 {
-        assert!(model.shown_worlds() == [0] && !model.shows_ending());
+        assert!(model.shown_clusters() == [0] && !model.shows_ending());
         let tenths = click(&mut model);
         assert!(tenths < 150, "{tenths} tenths of a second for “{}”", model.guide.headline);
     }
     assert_eq!(model.guide.headline, "With the bug, the replica never comes back.");
-    assert!(model.shown_worlds() == [0, 1] && model.shows_ending());
+    assert!(model.shown_clusters() == [0, 1] && model.shows_ending());
 }
 
 #[test]
@@ -47,13 +47,13 @@ fn a_beat_holds_until_the_next_click() {
     let said = model.guide.sentence.clone();
     let sentences = watch(&mut model, |model| !model.wants_frames());
     assert!(sentences.len() > 100 && sentences.iter().all(|sentence| *sentence == said));
-    assert_eq!(model.next_on_tour(), Some(Next::Step(2)));
+    assert_eq!(model.next_on_tour(), Some(TourNext::Step(2)));
 }
 
 #[test]
 fn every_act_is_played_to_its_end_and_marked_as_seen() {
     let mut model = front_page();
-    let acts = Vec::from_iter(model.tour.acts().map(|(first, _)| first));
+    let acts: Vec<_> = model.tour.acts().map(|(first, _)| first).collect();
     assert_eq!(acts.len(), 3);
     for act in acts {
         send(&mut model, TourMsg::Open(act).into());
@@ -78,15 +78,21 @@ fn an_action_leaves_the_tour_and_one_click_returns() {
 
     send(&mut model, TourMsg::Return.into());
     replay(&mut model);
-    assert_eq!((model.next_on_tour(), &model.guide.headline), (Some(Next::Step(2)), &headline));
-    assert!(model.world(0).matrix.lanes[0].is_stopped());
+    assert_eq!((model.next_on_tour(), &model.guide.headline), (Some(TourNext::Step(2)), &headline));
+    assert!(model.cluster_view(0).matrix.stores[0].is_stopped());
 }
 
 #[test]
 fn the_other_actions_are_folded_until_the_visitor_asks_or_leaves() {
     let mut model = front_page();
     assert!(model.has_folded_actions());
-    send(&mut model, Msg::Guide(GuideMsg::Press(figure::action_bar::OTHERS.to_owned(), None)));
+    send(
+        &mut model,
+        Msg::Guide(GuideMsg::ClickButton(
+            figure::action_bar::OTHER_ACTIONS_BUTTON.to_owned(),
+            None,
+        )),
+    );
     assert!(!model.has_folded_actions() && model.is_on_tour());
     type_line(&mut model, "stop store 1");
     send(&mut model, TourMsg::Return.into());
@@ -101,7 +107,7 @@ fn the_whole_cluster_holds_from_beat_to_beat() {
     let mut model = front_page();
     send(&mut model, ViewMsg::WholeCluster.into());
     click(&mut model);
-    assert!(model.is_on_tour() && model.viewing.scene.distance == Distance::Cluster);
+    assert!(model.is_on_tour() && model.viewing.scene.zoom == ZoomLevel::Cluster);
 }
 
 #[test]
@@ -115,12 +121,13 @@ fn other_releases_end_the_words_of_the_tour() {
 #[test]
 fn a_story_is_told_when_its_step_has_been_played() {
     let mut model = front_page();
-    (model.mode, model.screen.story_frame) = (Mode::Embed, Some(StoryFrame::default()));
+    (model.mode, model.screen.story_frame) = (LayoutMode::Embed, Some(StoryFrame::default()));
     let tell = |model: &mut Model, line: &str| {
         send(model, ScreenMsg::FromStory(line.to_owned()).into());
         assert!(model.wants_frames() || line.starts_with("size"), "{line}");
     };
-    let story = figure::Story::tell(&library::load("pd-10350").expect("it is in the library"));
+    let story =
+        figure::Story::from_scenario(&library::load("pd-10350").expect("it is in the library"));
     let open = format!("open {}", story.addresses[0].trim_start_matches('?'));
     tell(&mut model, "size 660 360 13 40");
     for (line, steps_done) in [(open.as_str(), 1), ("play", 2)] {

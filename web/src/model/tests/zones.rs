@@ -3,21 +3,21 @@
 use sim::StoreId;
 
 use super::*;
-use crate::model::menu::{Item, MenuMsg};
+use crate::model::menu::{MenuItem, MenuMsg};
 
 fn playground() -> Model {
     let scenario = library::load("own-cluster").expect("it is in the library");
     let mut model = Model::new(scenario, &[Release::V8_5_8]);
-    model.mode = Mode::Playground;
+    model.mode = LayoutMode::Playground;
     replay(&mut model);
     model
 }
 
-fn items(model: &Model) -> Rc<[Item]> {
+fn items(model: &Model) -> Rc<[MenuItem]> {
     model.overlays.menu.as_ref().expect("a menu is open").items.clone()
 }
 
-fn choose(model: &mut Model, is_it: impl Fn(&Item) -> bool) {
+fn choose(model: &mut Model, is_it: impl Fn(&MenuItem) -> bool) {
     let at = items(model).iter().position(is_it).expect("the menu has the item");
     send(model, MenuMsg::Choose(Some(at)).into());
 }
@@ -25,19 +25,20 @@ fn choose(model: &mut Model, is_it: impl Fn(&Item) -> bool) {
 #[test]
 fn a_store_is_added_to_the_chosen_zone_and_another_is_moved_there() {
     let mut model = playground();
-    let zone =
-        |model: &Model, id| model.world(0).matrix.lane(StoreId(id)).map(|it| it.zone.clone());
+    let zone = |model: &Model, id| {
+        model.cluster_view(0).matrix.store(StoreId(id)).map(|it| it.zone.clone())
+    };
     send(&mut model, MenuMsg::Open(None, None).into());
-    choose(&mut model, |item| item.needs_zone().is_some());
-    let labels = Vec::from_iter(items(&model).iter().map(|item| item.label().to_owned()));
+    choose(&mut model, |item| item.request_needing_zone().is_some());
+    let labels: Vec<_> = items(&model).iter().map(|item| item.label().to_owned()).collect();
     assert_eq!(labels, ["Zone z1", "Zone z2", "Zone z3", "A new zone, z4"]);
     assert!(model.run().record().inputs.is_empty(), "nothing has run yet");
     choose(&mut model, |item| item.label().ends_with("z4"));
     assert_eq!(zone(&model, 5).as_deref(), Some("z4"));
 
     send(&mut model, MenuMsg::Open(Some(EntityRef::Store(StoreId(2))), None).into());
-    choose(&mut model, |item| matches!(item, Item::More(_)));
-    choose(&mut model, |item| item.needs_zone().is_some());
+    choose(&mut model, |item| matches!(item, MenuItem::More(_)));
+    choose(&mut model, |item| item.request_needing_zone().is_some());
     choose(&mut model, |item| item.label() == "Zone z4");
     assert_eq!(zone(&model, 2).as_deref(), Some("z4"));
 }
@@ -47,9 +48,13 @@ fn no_item_runs_the_zone_of_its_example() {
     let model = playground();
     let things = [None, Some(EntityRef::Pd), Some(EntityRef::Store(StoreId(1)))];
     let actions = things.into_iter().flat_map(|thing| model.overlay_context().actions_on(thing));
-    let with_zone = Vec::from_iter(actions.filter(|it| it.request.to_string().contains("z1")));
+    let with_zone: Vec<_> = actions.filter(|it| it.request.to_string().contains("z1")).collect();
     assert!(with_zone.len() >= 4, "{with_zone:?}");
     for action in with_zone {
-        assert!(Item::Act(action.clone()).needs_zone().is_some(), "{}", action.request);
+        assert!(
+            MenuItem::Action(action.clone()).request_needing_zone().is_some(),
+            "{}",
+            action.request
+        );
     }
 }

@@ -1,72 +1,83 @@
 //! Handles clicks on the picture and on the action bar below it. A click submits an action, opens
 //! a menu, or explains what was clicked.
 
-use figure::action_bar::{DISTANCES, OTHERS, SUGGESTION};
+use figure::action_bar::{OTHER_ACTIONS_BUTTON, SUGGESTION_BUTTON, ZOOM_BUTTONS};
 use sim::StoreId;
 use text::text;
 use view::EntityRef;
-use view::guide::{Kind, Suggestion, restore_links, switch};
-use view::picture::Target;
-use view::state::cluster_view::AskState;
+use view::guide::{ActionKind, Suggestion, restore_links, toggle_stores};
+use view::picture::ClickTarget;
+use view::state::cluster_view::LookupState;
 use view::why::Question;
 
-use crate::model::inspect::Asked;
-use crate::model::menu::{Note, Place};
+use crate::model::menu::{MenuAnchor, MenuNote};
+use crate::model::side_panel::WhyQuestion;
 use crate::model::viewing::ViewMsg;
-use crate::model::{Model, Submission, Update};
+use crate::model::{InputSubmission, Model, Update};
 
 impl Model {
     /// Handles a click on a part of a cluster's picture, at `point` in the window.
     pub(crate) fn click_picture(
         &mut self,
-        target: Target,
+        target: ClickTarget,
         cluster: usize,
         point: Option<(i32, i32)>,
     ) -> Update {
-        self.wake();
-        let place = Place { at: point, button: None, world: cluster };
+        self.note_user_activity();
+        let place = MenuAnchor { point, button: None, cluster };
         match target {
-            Target::Switch(stores) if self.allowed.has(Kind::Switch) => {
-                let Some(action) = switch(self.world(cluster), &stores, self.lang) else {
+            ClickTarget::Switch(stores) if self.allowed_actions.contains(ActionKind::Switch) => {
+                let Some(action) = toggle_stores(self.cluster_view(cluster), &stores, self.lang)
+                else {
                     return Update::redraw();
                 };
-                self.submit(Submission::Click { requests: action.requests, only: None, place })
+                self.submit(InputSubmission::Click { requests: action.requests, only: None, place })
             }
-            Target::Switch(stores) => match stores[..] {
+            ClickTarget::Switch(stores) => match stores[..] {
                 [store] => self.open_menu(EntityRef::Store(store), place),
                 _ => self.open_group_menu(&stores, place),
             },
-            Target::MoreRegions => {
+            ClickTarget::MoreRegions => {
                 self.viewing.toggle_all_regions();
-                self.use_view(ViewMsg::WholeCluster)
+                self.handle_view(ViewMsg::WholeCluster)
             }
-            Target::Link(store) => self.explain_link(store, place),
-            Target::Entity(entity) => self.open_menu(entity, place),
-            Target::Stores(stores) => self.open_group_menu(&stores, place),
-            Target::Cache(from, to) => self.explain_cache(from, to, place),
+            ClickTarget::Link(store) => self.explain_link(store, place),
+            ClickTarget::Entity(entity) => self.open_menu(entity, place),
+            ClickTarget::Stores(stores) => self.open_group_menu(&stores, place),
+            ClickTarget::Cache(from, to) => self.explain_cache(from, to, place),
         }
     }
 
     /// Opens a menu that explains a store's slow link, and offers to restore it.
-    fn explain_link(&mut self, store: StoreId, place: Place) -> Update {
-        let restore = restore_links(self.world(place.world), store, self.lang);
-        let actions = restore.into_iter().filter(|action| self.allowed.has(action.kind)).collect();
-        self.overlays.show_choices(self.lang.text("picture-link-slow"), actions, place, self.lang);
+    fn explain_link(&mut self, store: StoreId, place: MenuAnchor) -> Update {
+        let restore = restore_links(self.cluster_view(place.cluster), store, self.lang);
+        let actions = restore
+            .into_iter()
+            .filter(|action| self.allowed_actions.contains(action.kind))
+            .collect();
+        self.overlays.show_quick_actions(
+            self.lang.text("picture-link-slow"),
+            actions,
+            place,
+            self.lang,
+        );
         if let Some(menu) = &mut self.overlays.menu {
-            menu.note = Some(Note::plain(self.lang.text("guide-slow-link")));
+            menu.note = Some(MenuNote::plain(self.lang.text("guide-slow-link")));
         }
         Update::redraw()
     }
 
     /// Explains what store `from` has cached about the address of store `to`. While `from` is still
     /// looking the address up, this opens *Why?*, and otherwise a short note.
-    fn explain_cache(&mut self, from: StoreId, to: StoreId, place: Place) -> Update {
-        let mut lookups = self.world(place.world).matrix.arcs.iter();
-        if lookups.any(|arc| (arc.from, arc.to) == (from, to) && arc.state != AskState::Over) {
-            return self
-                .explain(Asked { world: place.world, question: Question::Resolve(from, to) });
+    fn explain_cache(&mut self, from: StoreId, to: StoreId, place: MenuAnchor) -> Update {
+        let mut lookups = self.cluster_view(place.cluster).matrix.failed_lookups.iter();
+        if lookups.any(|arc| (arc.from, arc.to) == (from, to) && arc.state != LookupState::Ended) {
+            return self.open_why(WhyQuestion {
+                cluster: place.cluster,
+                question: Question::Resolve(from, to),
+            });
         }
-        let note = Note::plain(&text!(self.lang, "guide-cached", from, to));
+        let note = MenuNote::plain(&text!(self.lang, "guide-cached", from, to));
         self.overlays.show_note(format!("{from} → {to}"), note, place);
         Update::redraw()
     }
@@ -74,15 +85,15 @@ impl Model {
     /// Handles a click on the action bar's button whose `data-touch` is `name`. A menu opens at
     /// `point`, or else at the button.
     pub(crate) fn click_button(&mut self, name: &str, point: Option<(i32, i32)>) -> Update {
-        self.wake();
+        self.note_user_activity();
         let context = self.overlay_context();
-        let place = Place { at: point, button: Some(name.to_owned()), world: context.cluster() };
-        let [one_region, whole_cluster] = DISTANCES;
+        let place = MenuAnchor { point, button: Some(name.to_owned()), cluster: context.cluster() };
+        let [one_region, whole_cluster] = ZOOM_BUTTONS;
         match name {
-            SUGGESTION => return self.follow_suggestion(place),
-            OTHERS => return self.unfold_actions(),
-            _ if name == one_region => return self.use_view(ViewMsg::OneRegion),
-            _ if name == whole_cluster => return self.use_view(ViewMsg::WholeCluster),
+            SUGGESTION_BUTTON => return self.follow_suggestion(place),
+            OTHER_ACTIONS_BUTTON => return self.unfold_actions(),
+            _ if name == one_region => return self.handle_view(ViewMsg::OneRegion),
+            _ if name == whole_cluster => return self.handle_view(ViewMsg::WholeCluster),
             _ => {}
         }
 
@@ -91,11 +102,13 @@ impl Model {
             return Update::nothing();
         };
         let label = button.label(self.lang);
-        let view = self.world(place.world);
-        match button.choices(view, self.viewing.scene.region(), self.allowed, self.lang) {
-            Err(reason) => self.overlays.show_note(label.to_owned(), Note::plain(reason), place),
+        let view = self.cluster_view(place.cluster);
+        match button.actions(view, self.viewing.scene.region(), self.allowed_actions, self.lang) {
+            Err(reason) => {
+                self.overlays.show_note(label.to_owned(), MenuNote::plain(reason), place)
+            }
             Ok(actions) if button.has_menu() => {
-                self.overlays.show_choices(label, actions, place, self.lang);
+                self.overlays.show_quick_actions(label, actions, place, self.lang);
             }
             Ok(mut actions) => {
                 if let Some(click) = self.overlays.prepare_click(actions.remove(0), place, &context)
@@ -108,17 +121,22 @@ impl Model {
     }
 
     /// Handles the action bar's filled button: the tour's next step, or the suggested action.
-    fn follow_suggestion(&mut self, place: Place) -> Update {
+    fn follow_suggestion(&mut self, place: MenuAnchor) -> Update {
         if let Some(next) = self.next_on_tour() {
-            return self.go_on_tour(next);
+            return self.continue_tour(next);
         }
         let update = match self.guide.bar.suggestion.clone() {
             Some(Suggestion::Do(action)) => {
-                let click =
-                    Submission::Click { requests: action.requests, only: action.only, place };
+                let click = InputSubmission::Click {
+                    requests: action.requests,
+                    only: action.only_cluster,
+                    place,
+                };
                 return self.submit(click);
             }
-            Some(Suggestion::StartOver) => self.reopen_set_up().unwrap_or_else(|| self.restart()),
+            Some(Suggestion::StartOver) => {
+                self.reopen_embedded_run().unwrap_or_else(|| self.restart())
+            }
             Some(Suggestion::Watch) => Update::redraw(),
             None => return Update::nothing(),
         };

@@ -1,16 +1,16 @@
 //! Drives the run of an on-call drill, in which the learner finds and repairs a hidden fault. The
 //! *debrief* then judges the attempt, reviews each command, and replays the run in the picture.
 
-use course::drill::Review;
-use course::{Drill, Status};
-use scenario::{Run, RunInput, Saved};
+use course::drill::DrillReview;
+use course::{Drill, ProgressStatus};
+use scenario::{Run, RunInput, SavedRun};
 use sim::Millis;
 use sim::ids::SECOND;
 
-use crate::model::classroom::Page;
-use crate::model::classroom::drill::{DrillMsg, OnCall};
-use crate::model::classroom::lesson::STAGE;
-use crate::model::{Effect, Model, Seek, Submission, Update};
+use crate::model::classroom::CoursePage;
+use crate::model::classroom::drill::{DrillMsg, DrillState};
+use crate::model::classroom::lesson::STAGE_ID;
+use crate::model::{Effect, InputSubmission, Model, SeekTarget, Update};
 
 /// How long before a command its replay begins, so that the state before it can be seen.
 const LEAD_IN_MS: u64 = 3 * SECOND;
@@ -18,34 +18,43 @@ const LEAD_IN_MS: u64 = 3 * SECOND;
 impl Model {
     /// Opens a drill, and continues the learner's last run of it if there is one.
     pub(super) fn open_drill(&mut self, drill: Drill) -> Update {
-        let start = Run::at_task(drill.scenario.clone());
+        let start = Run::at_exercise_start(drill.scenario.clone());
         let record = start.record().clone();
-        self.resume(Saved { scenario: drill.scenario.clone(), record, looked_at: None });
-        self.classroom.page = Some(Page::Drill(Box::new(OnCall::new(drill, &start))));
+        self.resume_or_start(SavedRun {
+            scenario: drill.scenario.clone(),
+            record,
+            viewed_at: None,
+        });
+        self.classroom.page = Some(CoursePage::Drill(Box::new(DrillState::new(drill, &start))));
         self.play_freely();
         Update::redraw()
     }
 
     /// Handles a message of the open drill. Some apply only before the debrief, and some only in
     /// it.
-    pub(super) fn use_drill(&mut self, msg: DrillMsg) -> Update {
-        let Some(Page::Drill(state)) = &mut self.classroom.page else { return Update::nothing() };
+    pub(super) fn handle_drill(&mut self, msg: DrillMsg) -> Update {
+        let Some(CoursePage::Drill(state)) = &mut self.classroom.page else {
+            return Update::nothing();
+        };
         match (msg, &mut state.debrief) {
-            (DrillMsg::Name(cause), None) => {
-                self.submit(Submission::Inputs(vec![RunInput::NameCause(cause.to_owned())]))
+            (DrillMsg::NameCause(cause), None) => {
+                self.submit(InputSubmission::Inputs(vec![RunInput::NameCause(cause.to_owned())]))
             }
             (DrillMsg::Finish, None) => self.finish_drill(),
             // The review is done in slices, so that the page stays responsive.
             (DrillMsg::Review, Some((_, review))) => {
-                review.work();
+                review.work_slice();
                 if review.is_done() {
                     return Update::redraw();
                 }
-                Update { redraw: false, effects: vec![Effect::Later(DrillMsg::Review.into())] }
+                Update {
+                    redraw: false,
+                    effects: vec![Effect::SendNextTurn(DrillMsg::Review.into())],
+                }
             }
             (DrillMsg::Replay(moment), Some(_)) => self.replay_from(moment),
             (DrillMsg::Restart, _) => self.restart_drill(),
-            (DrillMsg::Name(_) | DrillMsg::Finish, Some(_))
+            (DrillMsg::NameCause(_) | DrillMsg::Finish, Some(_))
             | (DrillMsg::Review | DrillMsg::Replay(_), None) => Update::nothing(),
         }
     }
@@ -53,49 +62,54 @@ impl Model {
     /// Begins the drill again. If the learner has changed the cluster or seen the debrief, the next
     /// attempt counts as one with help.
     fn restart_drill(&mut self) -> Update {
-        let Some(Page::Drill(state)) = &mut self.classroom.page else { return Update::nothing() };
+        let Some(CoursePage::Drill(state)) = &mut self.classroom.page else {
+            return Update::nothing();
+        };
         // A run that is still being replayed has not reached its changes.
-        if self.runs.shown.is_replaying() && state.debrief.is_none() {
+        if self.runs.current.is_replaying() && state.debrief.is_none() {
             return Update::nothing();
         }
 
-        let start = Saved::task(state.drill.scenario.clone());
-        let mut effects = vec![Effect::Focus(STAGE.into())];
+        let start = SavedRun::at_exercise_start(state.drill.scenario.clone());
+        let mut effects = vec![Effect::Focus(STAGE_ID.into())];
         if state.debrief.take().is_some() || self.run().is_repair_begun() {
             self.exercise.saw_solution = true;
-            effects.extend(self.classroom.note_status(Status::Shown, &self.runs));
+            effects.extend(self.classroom.record_status(ProgressStatus::Shown, &self.runs));
         }
 
-        self.begin_with(start);
+        self.start_run(start);
         self.console.clear();
         self.play_freely();
-        effects.extend([self.kept(), self.exercise.kept_help(&self.runs.shown.scenario)]);
+        effects
+            .extend([self.persist_runs(), self.exercise.persist_help(&self.runs.current.scenario)]);
         Update { redraw: true, effects }
     }
 
     /// Judges the run, notes the result, and opens the debrief with a replay of the repair.
     fn finish_drill(&mut self) -> Update {
         let status_if_passed = self.classroom.status_if_solved(&self.exercise);
-        let Some(Page::Drill(state)) = &mut self.classroom.page else { return Update::nothing() };
-        if self.runs.shown.is_replaying() {
+        let Some(CoursePage::Drill(state)) = &mut self.classroom.page else {
+            return Update::nothing();
+        };
+        if self.runs.current.is_replaying() {
             return Update::nothing();
         }
 
-        self.runs.shown.capture();
-        let run = self.runs.shown.run();
+        self.runs.current.capture();
+        let run = self.runs.current.run();
         let Some(debrief) = state.drill.debrief(run) else { return Update::nothing() };
         let is_passed = debrief.is_passed();
-        let review = Review::begin(run);
+        let review = DrillReview::new(run);
         let first_command_at = review.commands().first().map(|command| command.at);
         state.debrief = Some((debrief, review));
 
         // The debrief of a failed drill shows the solution.
         self.exercise.saw_solution |= !is_passed;
-        let status = if is_passed { status_if_passed } else { Status::Shown };
-        let mut effects = self.classroom.note_status(status, &self.runs);
-        effects.push(Effect::Focus(STAGE.into()));
-        effects.push(self.exercise.kept_help(&self.runs.shown.scenario));
-        effects.push(Effect::Later(DrillMsg::Review.into()));
+        let status = if is_passed { status_if_passed } else { ProgressStatus::Shown };
+        let mut effects = self.classroom.record_status(status, &self.runs);
+        effects.push(Effect::Focus(STAGE_ID.into()));
+        effects.push(self.exercise.persist_help(&self.runs.current.scenario));
+        effects.push(Effect::SendNextTurn(DrillMsg::Review.into()));
         effects.extend(self.pause().effects);
         if let Some(moment) = first_command_at {
             effects.extend(self.replay_from(moment).effects);
@@ -108,7 +122,7 @@ impl Model {
         let exercise_start = self.run().exercise_start().unwrap_or(Millis::ZERO);
         let Millis(ms) = moment;
         let lead_in_start = Millis(ms.saturating_sub(LEAD_IN_MS));
-        let update = self.seek(Seek::Moment(lead_in_start.max(exercise_start)));
+        let update = self.seek(SeekTarget::Moment(lead_in_start.max(exercise_start)));
         self.play_freely();
         update
     }

@@ -1,12 +1,12 @@
 //! The work of one animation frame. The app sends `Msg::Frame` for [`Model::begin_frame`], calls
-//! [`Model::work`] until the frame's time budget is spent, and then calls [`Model::end_frame`].
+//! [`Model::work_slice`] until the frame's time budget is spent, and then calls [`Model::end_frame`].
 //! The run is "idle" when no step or wait is in progress. A *view* is the recorded state of a
 //! cluster that the screen shows, and *scrubbing* is dragging the timeline.
 
 use view::guide::Verdict;
 
 use crate::model::activity::Activity;
-use crate::model::clock::{LONGEST_FRAME_MS, Playing};
+use crate::model::clock::{MAX_FRAME_MS, PlayMode};
 use crate::model::playback::is_large;
 use crate::model::{Model, Notice, Update};
 
@@ -20,7 +20,7 @@ const IDLE_DELAY_MS: f64 = 85.0;
 impl Model {
     /// Whether the current run is being replayed, or an earlier moment of it.
     pub(crate) fn is_replaying(&self) -> bool {
-        self.runs.shown.is_replaying() || self.is_replaying_past()
+        self.runs.current.is_replaying() || self.is_replaying_past()
     }
 
     pub(crate) fn wants_frames(&self) -> bool {
@@ -29,12 +29,13 @@ impl Model {
 
     /// How long the page may sleep before its next frame, because the browser animates all that
     /// moves. `None` if the page needs every frame.
-    pub(crate) fn doze_ms(&self) -> Option<f64> {
+    pub(crate) fn idle_delay_ms(&self) -> Option<f64> {
         let run = self.run();
-        let is_acting =
-            !run.is_idle() || self.guide.acting.is_pending() || self.guide.pace.is_urgent();
+        let is_acting = !run.is_idle()
+            || self.guide.current_action.is_pending()
+            || self.guide.pace.needs_view_now();
         let is_calm =
-            self.is_at_rest() && self.is_live() && !run.is_under_way() && !is_large(&self.frame);
+            self.is_at_rest() && self.is_live() && !run.is_mid_moment() && !is_large(&self.frame);
         (self.playback.is_slow() && is_calm && !is_acting).then_some(IDLE_DELAY_MS)
     }
 
@@ -52,40 +53,42 @@ impl Model {
     }
 
     fn has_unfinished_work(&self) -> bool {
-        self.is_replaying() || self.advice.is_at_work() || self.playback.is_scrubbing()
+        self.is_replaying() || self.advice.is_searching() || self.playback.is_scrubbing()
     }
 
     /// Begins a frame, `elapsed_ms` after the last: sets the moment up to which it simulates.
     pub(super) fn begin_frame(&mut self, elapsed_ms: f64) -> Update {
-        self.runs.unkept_ms += elapsed_ms;
-        self.playback.unseen_ms += elapsed_ms;
-        self.side.add_time(elapsed_ms);
+        self.runs.since_save_ms += elapsed_ms;
+        self.playback.since_view_ms += elapsed_ms;
+        self.side_panel.add_time(elapsed_ms);
         let now = self.run().now();
         if self.is_replaying() || !self.playback.clock.is_playing() {
-            self.playback.goal = now;
+            self.playback.frame_goal = now;
             return Update::nothing();
         }
 
         // Lessons and stories stand still between their steps.
         let has_story_step_ended =
             matches!(self.activity(), Activity::Story) && self.run().is_idle();
-        if self.playback.cursor.is_none() && (self.is_between_steps() || has_story_step_ended) {
+        if self.playback.cursor.is_none()
+            && (self.is_between_lesson_steps() || has_story_step_ended)
+        {
             return self.pause();
         }
 
-        self.guide.pace.pass(elapsed_ms.min(LONGEST_FRAME_MS), now);
+        self.guide.pace.advance_timers(elapsed_ms.min(MAX_FRAME_MS), now);
         if let Some(update) = self.continue_action() {
-            self.playback.goal = now;
+            self.playback.frame_goal = now;
             return update;
         }
 
-        let simulated_ms = self.time_of_frame(elapsed_ms);
+        let simulated_ms = self.simulated_ms_in_frame(elapsed_ms);
         if let Some(cursor) = self.playback.cursor {
-            self.playback.play_back(cursor, simulated_ms, &self.runs.shown);
-            self.look();
+            self.playback.play_back(cursor, simulated_ms, &self.runs.current);
+            self.select_frame();
             return Update::redraw();
         }
-        self.playback.goal = now.after(simulated_ms);
+        self.playback.frame_goal = now.after(simulated_ms);
         self.stop_where_due()
     }
 
@@ -95,27 +98,28 @@ impl Model {
         let now = self.run().now();
         let is_idle = self.run().is_idle();
         let scenario_end = self.run().scenario().end;
-        match self.playback.clock.playing {
-            Playing::Paused => {}
-            Playing::Step if is_idle && self.is_settling() => self.play_freely(),
-            Playing::Step if is_idle => return self.pause(),
-            Playing::Step => {}
-            Playing::Through if now < scenario_end => {
-                self.playback.goal = self.playback.goal.min(scenario_end);
+        match self.playback.clock.mode {
+            PlayMode::Paused => {}
+            PlayMode::UntilStepEnd if is_idle && self.is_settling() => self.play_freely(),
+            PlayMode::UntilStepEnd if is_idle => return self.pause(),
+            PlayMode::UntilStepEnd => {}
+            PlayMode::UntilScenarioEnd if now < scenario_end => {
+                self.playback.frame_goal = self.playback.frame_goal.min(scenario_end);
             }
-            Playing::Through if is_idle => return self.pause(),
-            Playing::Through => {}
-            Playing::Freely if self.is_unattended() => {
-                self.guide.pace.is_resting = true;
+            PlayMode::UntilScenarioEnd if is_idle => return self.pause(),
+            PlayMode::UntilScenarioEnd => {}
+            PlayMode::Freely if self.is_unattended() => {
+                self.guide.pace.is_idle_paused = true;
                 return self.pause();
             }
-            Playing::Freely if self.follows_events() => {}
-            Playing::Freely if now >= self.runs.shown.play_until() => {
-                self.notice = Some(Notice::Quiet);
+            PlayMode::Freely if self.follows_events() => {}
+            PlayMode::Freely if now >= self.runs.current.play_until() => {
+                self.notice = Some(Notice::PausedWhileQuiet);
                 return self.pause();
             }
-            Playing::Freely => {
-                self.playback.goal = self.playback.goal.min(self.runs.shown.play_until());
+            PlayMode::Freely => {
+                self.playback.frame_goal =
+                    self.playback.frame_goal.min(self.runs.current.play_until());
             }
         }
         Update::nothing()
@@ -123,46 +127,49 @@ impl Model {
 
     /// Does a slice of the frame's work: a replay if one is under way, or else the simulation and
     /// then the search for advice. Returns whether there is more to do.
-    pub(crate) fn work(&mut self) -> bool {
-        if self.runs.shown.is_replaying() {
-            self.echo_steps();
-            return self.replay();
+    pub(crate) fn work_slice(&mut self) -> bool {
+        if self.runs.current.is_replaying() {
+            self.echo_lesson_steps();
+            return self.replay_slice();
         }
         if self.is_replaying_past() {
             // While the visitor drags the timeline, the next move would throw the replay away.
-            return !self.playback.is_scrubbing() && self.work_on_past();
+            return !self.playback.is_scrubbing() && self.work_on_past_replay();
         }
         self.simulate_slice()
     }
 
     /// Simulates a slice towards the frame's goal. Returns whether the frame has more to do.
     fn simulate_slice(&mut self) -> bool {
-        let old_event_count = self.runs.shown.noticed();
-        let was_presenting = self.is_in_beat();
+        let old_event_count = self.runs.current.notable_count();
+        let was_presenting = self.is_presenting_step();
         // Stop at the very moment at which a wait ends: the next command of an action is due then,
         // or the end of a step.
-        let stops_when_idle = self.guide.acting.is_pending() || self.is_in_step() || was_presenting;
-        let playing = if stops_when_idle { Playing::Step } else { self.playback.clock.playing };
+        let stops_when_idle = self.guide.current_action.is_pending()
+            || self.is_lesson_step_playing()
+            || was_presenting;
+        let playing =
+            if stops_when_idle { PlayMode::UntilStepEnd } else { self.playback.clock.mode };
         let has_more = if self.follows_events() && !is_large(&self.frame) {
             self.work_to_highlight(playing)
         } else {
-            self.runs.shown.work(self.playback.goal, playing)
+            self.runs.current.work_slice(self.playback.frame_goal, playing)
         };
-        self.console.follow_wait(self.runs.shown.run(), self.lang);
+        self.console.report_wait_timeout(self.runs.current.run(), self.lang);
 
         let has_step_ended = was_presenting && self.run().is_idle();
         if has_step_ended {
             // The view of this very moment decides which clusters the step shows.
-            self.runs.shown.capture();
+            self.runs.current.capture();
         }
-        let has_written = self.echo_steps();
-        if has_written || self.is_between_steps() || has_step_ended {
-            self.playback.goal = self.run().now();
+        let has_written = self.echo_lesson_steps();
+        if has_written || self.is_between_lesson_steps() || has_step_ended {
+            self.playback.frame_goal = self.run().now();
             return self.work_on_advice();
         }
 
-        if self.runs.shown.noticed() > old_event_count {
-            self.playback.clock.notice();
+        if self.runs.current.notable_count() > old_event_count {
+            self.playback.clock.end_quiet_stretch();
         }
         // The view of a large cluster needs the rest of the frame.
         if self.playback.clock.is_playing() && is_large(&self.frame) && self.is_view_due() {
@@ -173,19 +180,23 @@ impl Model {
 
     /// Does a slice of the search for advice. Returns whether there is more to do.
     fn work_on_advice(&mut self) -> bool {
-        let has_result = self.advice.work(&mut self.console, self.side.answer.as_mut(), self.lang);
+        let has_result = self.advice.work_slice(
+            &mut self.console,
+            self.side_panel.why_answer.as_mut(),
+            self.lang,
+        );
         if has_result {
-            self.playback.redraw();
+            self.playback.force_redraw();
         }
-        self.advice.is_at_work()
+        self.advice.is_searching()
     }
 
     /// Ends a frame, and shows its result. Time that it did not manage to simulate is dropped.
     pub(crate) fn end_frame(&mut self) -> Update {
         let mut update = self.show_frame();
-        let mut effects = self.follow_lesson();
+        let mut effects = self.sync_lesson();
         self.refresh();
-        effects.extend(self.follow_strip());
+        effects.extend(self.sync_comparison());
         update.redraw |= !effects.is_empty();
         update.effects.extend(effects);
         if update.redraw {
@@ -198,12 +209,12 @@ impl Model {
     /// run or when the exercise is solved, and saves the runs from time to time. During a replay,
     /// only its progress is drawn.
     fn show_frame(&mut self) -> Update {
-        self.playback.goal = self.run().now();
-        if self.runs.shown.is_replaying() {
+        self.playback.frame_goal = self.run().now();
+        if self.runs.current.is_replaying() {
             let redraw = self.playback.end_replay_frame();
             if redraw {
-                self.leave_screen();
-                self.look();
+                self.drop_previous_run();
+                self.select_frame();
             }
             return Update { redraw, effects: Vec::new() };
         }
@@ -211,7 +222,7 @@ impl Model {
         let is_playing = self.playback.clock.is_playing();
         if self.playback.cursor.is_none() {
             if self.is_view_due() {
-                self.see_newest();
+                self.show_newest_view();
             }
             if is_playing && self.report_limit() {
                 return self.pause();
@@ -222,8 +233,9 @@ impl Model {
         }
 
         let has_replay_ended = std::mem::take(&mut self.playback.was_replaying);
-        let is_save_due = is_playing && self.runs.unkept_ms >= SAVE_INTERVAL_MS;
-        let effects = if is_save_due || has_replay_ended { vec![self.kept()] } else { Vec::new() };
+        let is_save_due = is_playing && self.runs.since_save_ms >= SAVE_INTERVAL_MS;
+        let effects =
+            if is_save_due || has_replay_ended { vec![self.persist_runs()] } else { Vec::new() };
         let is_new_view = self.playback.note_drawn(&self.frame);
         Update { redraw: has_replay_ended || is_new_view, effects }
     }
@@ -231,36 +243,36 @@ impl Model {
     /// Pauses and records the success if the exercise has just been solved. Steps and elections
     /// that are in progress finish first.
     fn pause_if_solved(&mut self) -> Option<Update> {
-        let may_pause = self.playback.clock.playing == Playing::Freely || self.run().is_idle();
-        if !may_pause || !self.exercise.is_awaited || !self.is_solved() {
+        let may_pause = self.playback.clock.mode == PlayMode::Freely || self.run().is_idle();
+        if !may_pause || !self.exercise.pauses_when_solved || !self.is_solved() {
             return None;
         }
-        self.see_newest();
+        self.show_newest_view();
         if self.is_electing() {
             return None;
         }
-        self.exercise.is_awaited = false;
+        self.exercise.pauses_when_solved = false;
         let mut update = self.pause();
-        update.effects.extend(self.note_solved());
+        update.effects.extend(self.record_solved());
         Some(update)
     }
 
     /// Whether a Region of the first cluster is electing a leader at the shown moment.
     pub(super) fn is_electing(&self) -> bool {
-        Verdict::of(self.world(0)).is_electing()
+        Verdict::from_view(self.cluster_view(0)).is_electing()
     }
 
     fn is_view_due(&self) -> bool {
-        let is_urgent = self.guide.pace.is_urgent();
+        let is_urgent = self.guide.pace.needs_view_now();
         let is_animating = self.pictures.needs_frames();
-        self.playback.is_view_due(&self.runs.shown, &self.frame, is_urgent, is_animating)
+        self.playback.is_view_due(&self.runs.current, &self.frame, is_urgent, is_animating)
     }
 
     /// Records a view of the simulation's present state, and shows it.
-    pub(super) fn see_newest(&mut self) {
-        self.playback.note_view(&self.runs.shown);
-        self.runs.shown.capture_to_show();
-        self.look();
+    pub(super) fn show_newest_view(&mut self) {
+        self.playback.note_view(&self.runs.current);
+        self.runs.current.capture_to_show();
+        self.select_frame();
     }
 
     /// Shows a notice if the run has reached a limit. Returns whether it has.

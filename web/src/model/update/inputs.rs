@@ -4,24 +4,24 @@
 //! The *activity* is what the visitor is doing, such as a lesson. An *action* is the commands of
 //! one click, and the *cursor* is the shown moment if that is not the newest.
 
-use scenario::{Outcome, Request, RunInput, Target, Wait};
+use scenario::{ClusterTarget, ConsoleOutcome, Request, RunInput, Wait};
 use text::text;
-use view::guide::{Highlight, Write, written_region};
+use view::guide::{Highlight, TrackedWrite, written_region};
 
 use crate::model::activity::Admission;
-use crate::model::classroom::checklist::CHECKLIST;
+use crate::model::classroom::checklist::CHECKLIST_ID;
 use crate::model::classroom::lesson::LessonMsg;
-use crate::model::clock::Playing;
-use crate::model::console::{ConsoleRequest, Entry, EntryKind, answers};
-use crate::model::guide::acting::Acting;
-use crate::model::history::is_question;
-use crate::model::menu::{Note, Place};
+use crate::model::clock::PlayMode;
+use crate::model::console::{ConsoleEntry, ConsoleRequest, EntryKind, answer_entries};
+use crate::model::guide::acting::ActionInProgress;
+use crate::model::history::is_query;
+use crate::model::menu::{MenuAnchor, MenuNote};
 use crate::model::refresh::Derived;
-use crate::model::session::OnReady;
+use crate::model::session::AfterReplay;
 use crate::model::{ConsoleMsg, Effect, Model, Msg, Notice, Update};
 
 /// Something that the visitor wants done in the run.
-pub(crate) enum Submission {
+pub(crate) enum InputSubmission {
     /// An action that was clicked in the picture, the action bar or a menu.
     Click {
         /// The action's commands, with any waits between them.
@@ -29,7 +29,7 @@ pub(crate) enum Submission {
         /// The one cluster that it is for. `None` for the clusters that the console targets.
         only: Option<usize>,
         /// Where a refusal appears.
-        place: Place,
+        place: MenuAnchor,
     },
     /// Typed or pasted lines.
     Text(String),
@@ -41,10 +41,10 @@ pub(crate) enum Submission {
 
 impl Model {
     /// Passes a message to the console, and carries out its request, such as to submit a line.
-    pub(super) fn use_console(&mut self, msg: ConsoleMsg) -> Update {
-        let cluster_count = self.run().worlds().len();
-        match self.console.update(msg, &self.frame.worlds[0], cluster_count, self.lang) {
-            Some(ConsoleRequest::Run(text)) => return self.submit(Submission::Text(text)),
+    pub(super) fn handle_console(&mut self, msg: ConsoleMsg) -> Update {
+        let cluster_count = self.run().clusters().len();
+        match self.console.update(msg, &self.frame.clusters[0], cluster_count, self.lang) {
+            Some(ConsoleRequest::Submit(text)) => return self.submit(InputSubmission::Text(text)),
             Some(ConsoleRequest::ReportMissingJq) => self.notice = Some(Notice::JqMissing),
             Some(ConsoleRequest::CloseNotice) => self.notice = None,
             None => {}
@@ -54,60 +54,64 @@ impl Model {
 
     /// The clusters that commands go to. Unless the visitor has chosen, that is all of them, or in
     /// an exercise the first, which needs the repair.
-    pub(crate) fn target(&self) -> Target {
+    pub(crate) fn target_clusters(&self) -> ClusterTarget {
         match self.console.target {
             Some(chosen) => chosen,
-            None if self.frame.worlds.len() > 1 && self.is_in_exercise() => Target::One(0),
-            None => Target::All,
+            None if self.frame.clusters.len() > 1 && self.is_in_exercise() => ClusterTarget::One(0),
+            None => ClusterTarget::All,
         }
     }
 
     /// Passes a submission on to the run, if the activity admits it. Clicks, keys, menus and the
     /// console all come through here.
-    pub(crate) fn submit(&mut self, submission: Submission) -> Update {
-        let target = self.target();
-        let is_typed = matches!(submission, Submission::Text(_) | Submission::Request(_));
+    pub(crate) fn submit(&mut self, submission: InputSubmission) -> Update {
+        let target = self.target_clusters();
+        let is_typed = matches!(submission, InputSubmission::Text(_) | InputSubmission::Request(_));
         let (inputs, click) = match submission {
-            Submission::Click { requests, only, place } => {
-                let target = only.map_or(target, Target::One);
+            InputSubmission::Click { requests, only, place } => {
+                let target = only.map_or(target, ClusterTarget::One);
                 let issue = |request| RunInput::Issue { request, target };
                 (requests.into_iter().map(issue).collect(), Some(place))
             }
-            Submission::Text(text) => (self.console.read(&text, target, self.lang), None),
-            Submission::Request(request) => {
-                self.console.remember(&request.to_string());
+            InputSubmission::Text(text) => {
+                (self.console.parse_lines(&text, target, self.lang), None)
+            }
+            InputSubmission::Request(request) => {
+                self.console.add_to_history(&request.to_string());
                 (vec![RunInput::Issue { request, target }], None)
             }
-            Submission::Inputs(inputs) => (inputs, None),
+            InputSubmission::Inputs(inputs) => (inputs, None),
         };
 
         let mut update = match (self.activity().admit(&inputs), click) {
             // The console has already answered the lines that it could not parse.
             _ if is_typed && inputs.is_empty() => Update::redraw(),
             (Admission::Accept, Some(place)) => self.start_action(inputs, place),
-            (Admission::Accept, None) => self.schedule(inputs),
-            (Admission::PlayStep, _) => self.use_lesson(LessonMsg::Continue),
+            (Admission::Accept, None) => self.schedule_inputs(inputs),
+            (Admission::PlayStep, _) => self.handle_lesson(LessonMsg::Continue),
             (Admission::Hold(request), click) => self.ask_for_checklist(request, click),
-            (Admission::Refuse(request, reason), click) => self.refuse(request, reason, click),
+            (Admission::Refuse(request, reason), click) => {
+                self.show_refusal(request, reason, click)
+            }
         };
         if is_typed {
-            update.effects.insert(0, self.console.kept_history());
+            update.effects.insert(0, self.console.persist_history());
         }
         update
     }
 
     /// Shows why a request is refused: at the click if there was one, or else in the console.
-    fn refuse(
+    fn show_refusal(
         &mut self,
         request: &Request,
         reason_key: &'static str,
-        click: Option<Place>,
+        click: Option<MenuAnchor>,
     ) -> Update {
         let reason = self.lang.text(reason_key);
         match click {
             Some(place) => {
                 let title = self.lang.text("lesson-refused").to_owned();
-                self.overlays.show_note(title, Note::plain(reason), place);
+                self.overlays.show_note(title, MenuNote::plain(reason), place);
             }
             None => self.console.refuse(request, reason),
         }
@@ -115,20 +119,20 @@ impl Model {
     }
 
     /// Refuses a request for now, and leads the learner to the lesson's checklist.
-    fn ask_for_checklist(&mut self, request: &Request, click: Option<Place>) -> Update {
-        if let Some(lesson) = self.classroom.sitting_mut() {
+    fn ask_for_checklist(&mut self, request: &Request, click: Option<MenuAnchor>) -> Update {
+        if let Some(lesson) = self.classroom.lesson_mut() {
             lesson.show_checklist();
         }
-        let mut update = self.refuse(request, "checklist-first", click);
-        update.effects.push(Effect::Focus(CHECKLIST.into()));
+        let mut update = self.show_refusal(request, "checklist-first", click);
+        update.effects.push(Effect::Focus(CHECKLIST_ID.into()));
         update
     }
 
     /// Starts a clicked action. Its inputs up to the first wait are scheduled now, and
     /// [`Model::continue_action`] takes up the rest.
-    fn start_action(&mut self, mut inputs: Vec<RunInput>, place: Place) -> Update {
-        if self.guide.acting.is_pending() && self.is_live() {
-            let note = Note::plain(self.lang.text("bar-busy"));
+    fn start_action(&mut self, mut inputs: Vec<RunInput>, place: MenuAnchor) -> Update {
+        if self.guide.current_action.is_pending() && self.is_live() {
+            let note = MenuNote::plain(self.lang.text("bar-busy"));
             self.overlays.show_note(text!(self.lang, "guide-refused"), note, place);
             return Update::redraw();
         }
@@ -143,30 +147,30 @@ impl Model {
             });
         }
         for request in inputs.iter().filter_map(request_of) {
-            self.console.remember(&request.to_string());
+            self.console.add_to_history(&request.to_string());
         }
 
-        let mut action = Acting::new(inputs, place);
-        let mut update = self.schedule(action.take_batch());
+        let mut action = ActionInProgress::new(inputs, place);
+        let mut update = self.schedule_inputs(action.take_batch());
         // Only now, because a new branch forgets the action of the old run.
-        self.guide.acting = action;
-        update.effects.insert(0, self.console.kept_history());
+        self.guide.current_action = action;
+        update.effects.insert(0, self.console.persist_history());
         update
     }
 
     /// Continues a clicked action once its wait is over. Returns `None` if nothing is due.
     pub(super) fn continue_action(&mut self) -> Option<Update> {
-        if !self.guide.acting.is_pending() || !self.is_live() || !self.run().is_idle() {
+        if !self.guide.current_action.is_pending() || !self.is_live() || !self.run().is_idle() {
             return None;
         }
-        let batch = self.guide.acting.take_batch();
-        Some(self.schedule(batch))
+        let batch = self.guide.current_action.take_batch();
+        Some(self.schedule_inputs(batch))
     }
 
     /// Sends admitted inputs to the run, at the shown moment. At an earlier moment than the newest,
     /// queries are answered by a replay, and anything else starts a branch.
-    fn schedule(&mut self, inputs: Vec<RunInput>) -> Update {
-        let are_queries = inputs.iter().all(is_question);
+    fn schedule_inputs(&mut self, inputs: Vec<RunInput>) -> Update {
+        let are_queries = inputs.iter().all(is_query);
         if self.activity().is_course() && !self.is_in_exercise() && !are_queries {
             // A lesson has no branches before its task.
             self.playback.cursor = None;
@@ -175,24 +179,26 @@ impl Model {
         let mut effects = Vec::new();
         match self.playback.cursor {
             None => {
-                let session = &mut self.runs.shown;
+                let session = &mut self.runs.current;
                 session.is_viewed = false;
                 // A run that is still being replayed queues the inputs itself.
-                let due: Vec<RunInput> =
-                    inputs.into_iter().filter_map(|input| session.defer(input)).collect();
-                effects.push(Effect::Keep(self.runs.journal(&due)));
-                effects.extend(due.into_iter().map(|input| Effect::Then(Msg::CarryOut(input))));
+                let due: Vec<RunInput> = inputs
+                    .into_iter()
+                    .filter_map(|input| session.queue_if_replaying(input))
+                    .collect();
+                effects.push(Effect::PersistRuns(self.runs.journal(&due)));
+                effects.extend(due.into_iter().map(|input| Effect::Send(Msg::PerformSaved(input))));
             }
             Some(_) if are_queries => {
                 for query in inputs {
-                    self.past.ask(query, &self.runs.shown, self.frame.at);
+                    self.past_replay.queue_query(query, &self.runs.current, self.frame.at);
                 }
             }
             Some(moment) => {
-                let record = self.runs.shown.record().into_owned();
+                let record = self.runs.current.record().into_owned();
                 let earlier = record.inputs.iter().filter(|input| input.at <= moment).count();
-                self.show_branch(&record, earlier, moment, OnReady { inputs, look_at: None });
-                effects.push(self.kept());
+                self.show_branch(&record, earlier, moment, AfterReplay { inputs, show_at: None });
+                effects.push(self.persist_runs());
             }
         }
         Update { redraw: true, effects }
@@ -202,45 +208,48 @@ impl Model {
     pub(crate) fn perform_saved(&mut self, input: RunInput) -> Update {
         // Another message may have moved the cursor or changed the run since the input was saved.
         if !self.is_live() {
-            return self.submit(Submission::Inputs(vec![input]));
+            return self.submit(InputSubmission::Inputs(vec![input]));
         }
         self.notice.take_if(|notice| notice.ends_with_next_input());
         self.share.copied = None;
-        self.exercise.answer = None;
-        self.echo_steps();
+        self.exercise.answer_link = None;
+        self.echo_lesson_steps();
 
         let request = request_of(&input);
         let is_command = matches!(request, Some(Request::Command(_)));
         let is_wait = matches!(request, Some(Request::Wait(_)));
         if is_wait && let Some(wait) = request {
-            self.console.open_wait = Some(wait.clone());
+            self.console.pending_wait = Some(wait.clone());
             // A wait has no answer, and a learner has no other sign that it was taken.
             if self.activity().is_course() {
                 self.console.echo(wait);
             }
         }
 
-        let issued = self.runs.shown.perform(input);
+        let issued = self.runs.current.perform(input);
         self.show_answers(issued);
-        self.look();
+        self.select_frame();
         self.invalidate(Derived::Guide);
 
         let has_succeeded = issued.is_some_and(|index| {
-            self.run().issued()[index].outcomes.contains(&Some(Outcome::Done))
+            self.run().issued()[index].outcomes.contains(&Some(ConsoleOutcome::Done))
         });
         // Start the clock if the input needs time to pass.
-        match self.playback.clock.playing {
-            Playing::Paused | Playing::Freely if self.guide.acting.is_pending() => {
+        match self.playback.clock.mode {
+            PlayMode::Paused | PlayMode::Freely if self.guide.current_action.is_pending() => {
                 self.play_freely();
             }
             // The clock runs until the wait is over, and then stops.
-            Playing::Paused | Playing::Freely if is_wait => {
-                self.playback.clock.playing = Playing::Step;
+            PlayMode::Paused | PlayMode::Freely if is_wait => {
+                self.playback.clock.mode = PlayMode::UntilStepEnd;
             }
-            Playing::Paused if is_command && has_succeeded => self.show_effect(),
-            Playing::Paused | Playing::Freely | Playing::Step | Playing::Through => {}
+            PlayMode::Paused if is_command && has_succeeded => self.play_after_command(),
+            PlayMode::Paused
+            | PlayMode::Freely
+            | PlayMode::UntilStepEnd
+            | PlayMode::UntilScenarioEnd => {}
         }
-        self.playback.clock.notice();
+        self.playback.clock.end_quiet_stretch();
         Update::redraw()
     }
 
@@ -250,77 +259,91 @@ impl Model {
         // Causes and advice would solve a drill.
         let is_hidden = self.activity().hides_cluster();
         let mut entries =
-            issued.map(|index| answers(self.run(), index, self.lang)).unwrap_or_default();
+            issued.map(|index| answer_entries(self.run(), index, self.lang)).unwrap_or_default();
         if is_hidden {
-            entries.iter_mut().for_each(|entry| entry.asked = None);
+            entries.iter_mut().for_each(|entry| entry.why = None);
         }
-        self.note_outcome(issued, &entries);
-        self.echo_steps();
+        self.update_guide_after_input(issued, &entries);
+        self.echo_lesson_steps();
 
         let Some(issued) = issued else { return };
-        self.console.show(entries);
+        self.console.show_answer(entries);
         if !is_hidden {
-            self.advice.begin(self.runs.shown.run(), issued, &mut self.console, self.lang);
+            self.advice.start_for_request(
+                self.runs.current.run(),
+                issued,
+                &mut self.console,
+                self.lang,
+            );
         }
     }
 
     /// Restarts the guide's pacing after an input, and reports a refusal at the click that caused
     /// it. `issued` is the input's index among the run's requests, if it is a request.
-    pub(super) fn note_outcome(&mut self, issued: Option<usize>, answers: &[Entry]) {
-        let run = self.runs.shown.run();
+    pub(super) fn update_guide_after_input(
+        &mut self,
+        issued: Option<usize>,
+        answers: &[ConsoleEntry],
+    ) {
+        let run = self.runs.current.run();
         let issued = issued.map(|index| &run.issued()[index]);
         let write_in = |cluster: usize| {
-            let done = issued.filter(|issued| issued.outcomes[cluster] == Some(Outcome::Done))?;
-            Write::last(&run.worlds()[cluster].cluster, written_region(&done.request)?)
+            let done =
+                issued.filter(|issued| issued.outcomes[cluster] == Some(ConsoleOutcome::Done))?;
+            TrackedWrite::from_last_entry(
+                &run.clusters()[cluster].cluster,
+                written_region(&done.request)?,
+            )
         };
-        let writes = (0..run.worlds().len()).map(write_in).collect();
+        let writes = (0..run.clusters().len()).map(write_in).collect();
 
         // If the input has caused an event worth seeing, time first stands still for it.
-        let newest_first = run.worlds()[0].cluster.events().iter().rev();
+        let newest_first = run.clusters()[0].cluster.events().iter().rev();
         let mut new_events = newest_first.take_while(|event| event.at == run.now());
-        let has_highlight = new_events.any(|event| Highlight::of(&event.kind).is_some());
-        let should_pause = has_highlight && !self.is_in_beat();
+        let has_highlight = new_events.any(|event| Highlight::from_event(&event.kind).is_some());
+        let should_pause = has_highlight && !self.is_presenting_step();
         self.guide.pace.begin_action(writes, should_pause);
-        self.playback.clock.align();
+        self.playback.clock.align_to_millisecond();
 
-        if let Some(place) = self.guide.acting.count_answer() {
+        if let Some(place) = self.guide.current_action.count_answer() {
             self.show_refusal_at(place, answers);
         }
     }
 
     /// If a cluster has refused a clicked action, says so at the click. A refusal by all clusters
     /// also cancels the rest of the action.
-    fn show_refusal_at(&mut self, place: Place, answers: &[Entry]) {
-        let is_refused = |entry: &Entry| entry.kind == EntryKind::Refused;
+    fn show_refusal_at(&mut self, place: MenuAnchor, answers: &[ConsoleEntry]) {
+        let is_refused = |entry: &ConsoleEntry| entry.kind == EntryKind::Refused;
         let Some(refusal) = answers.iter().find(|entry| is_refused(entry)) else { return };
         let title = if answers.iter().all(is_refused) {
-            self.guide.acting = Acting::default();
+            self.guide.current_action = ActionInProgress::default();
             text!(self.lang, "guide-refused")
         } else {
-            let release = self.cluster_name(refusal.world.unwrap_or_default());
+            let release = self.cluster_name(refusal.cluster.unwrap_or_default());
             text!(self.lang, "guide-refused-in", release)
         };
-        self.overlays.show_note(title, Note::of(refusal, self.lang), place);
+        self.overlays.show_note(title, MenuNote::from_refusal(refusal, self.lang), place);
     }
 
     /// Replays one more slice of the current run. At the end, performs the inputs that were queued
     /// meanwhile. Returns whether there is more to replay.
-    pub(crate) fn replay(&mut self) -> bool {
-        if self.run().limit().is_some() && self.run().now() < self.runs.shown.record().until {
+    pub(crate) fn replay_slice(&mut self) -> bool {
+        if self.run().limit().is_some() && self.run().now() < self.runs.current.record().until {
             // The rest of the record cannot be replayed, and would be lost with the next save.
-            self.runs.keep_copy();
+            self.runs.save_copy();
             self.report_limit();
         }
-        let Some(OnReady { inputs, look_at }) = self.runs.shown.replay() else {
+        let Some(AfterReplay { inputs, show_at: look_at }) = self.runs.current.replay_slice()
+        else {
             return true;
         };
 
         // A link records how its run ended. Say so if this version comes to another end.
-        let recorded_outcome = self.runs.shown.outcome.take();
+        let recorded_outcome = self.runs.current.recorded_outcome.take();
         let difference = recorded_outcome.and_then(|outcome| outcome.notice(self.run()));
-        self.share.notes.extend(difference);
+        self.share.run_notices.extend(difference);
 
-        self.leave_screen();
+        self.drop_previous_run();
         if !inputs.is_empty() || look_at.is_some() {
             self.playback.cursor = None;
         }
@@ -328,14 +351,14 @@ impl Model {
             drop(self.perform_saved(input));
         }
         self.playback.cursor = look_at.or(self.playback.cursor);
-        self.look();
+        self.select_frame();
         false
     }
 
     /// Replays the rest of the current run at once. Only for runs that are known to be short.
     pub(crate) fn finish_replay(&mut self) {
-        while self.runs.shown.is_replaying() {
-            self.replay();
+        while self.runs.current.is_replaying() {
+            self.replay_slice();
         }
     }
 }
@@ -343,6 +366,6 @@ impl Model {
 fn request_of(input: &RunInput) -> Option<&Request> {
     match input {
         RunInput::Issue { request, .. } => Some(request),
-        RunInput::StartStep(_) | RunInput::SetKnobs { .. } | RunInput::NameCause(_) => None,
+        RunInput::StartStep(_) | RunInput::SetBehaviors { .. } | RunInput::NameCause(_) => None,
     }
 }

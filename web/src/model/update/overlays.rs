@@ -2,15 +2,15 @@
 
 use sim::StoreId;
 use view::EntityRef;
-use view::control::actions::name_of;
+use view::control::actions::entity_name;
 
-use crate::model::menu::{MenuRequest, Place};
+use crate::model::menu::{MenuAnchor, MenuRequest};
 use crate::model::overlays::OverlayContext;
 use crate::model::palette::{PaletteContext, PaletteMsg, PaletteRequest};
-use crate::model::{Effect, Mode, Model, OverlayMsg, Submission, Update};
+use crate::model::{Effect, InputSubmission, LayoutMode, Model, OverlayMsg, Update};
 
 impl Model {
-    pub(super) fn use_overlays(&mut self, msg: OverlayMsg) -> Update {
+    pub(super) fn handle_overlay(&mut self, msg: OverlayMsg) -> Update {
         match msg {
             OverlayMsg::Menu(msg) => {
                 let context = self.overlay_context();
@@ -24,23 +24,23 @@ impl Model {
     pub(in crate::model) fn overlay_context(&self) -> OverlayContext {
         OverlayContext {
             frame: self.frame.clone(),
-            target: self.target(),
+            target: self.target_clusters(),
             selected: self.selected,
             open_region: self.viewing.scene.region(),
-            allowed: self.allowed,
-            is_lab: self.mode == Mode::Lab,
+            allowed: self.allowed_actions,
+            is_lab: self.mode == LayoutMode::Lab,
             lang: self.lang,
         }
     }
 
     /// Selects an entity, and opens its menu.
-    pub(super) fn open_menu(&mut self, entity: EntityRef, place: Place) -> Update {
+    pub(super) fn open_menu(&mut self, entity: EntityRef, place: MenuAnchor) -> Update {
         let context = self.overlay_context();
         let request = self.overlays.open_menu(Some(entity), place, &context);
         self.handle_menu_request(request)
     }
 
-    pub(super) fn open_group_menu(&mut self, stores: &[StoreId], place: Place) -> Update {
+    pub(super) fn open_group_menu(&mut self, stores: &[StoreId], place: MenuAnchor) -> Update {
         let context = self.overlay_context();
         self.overlays.open_group_menu(stores, place, &context);
         Update::redraw()
@@ -55,7 +55,7 @@ impl Model {
             MenuRequest::Close => self.close_menu(),
             MenuRequest::Explain(question) => {
                 self.close_menu();
-                return self.explain(question);
+                return self.open_why(question);
             }
             MenuRequest::OpenRegion(region) => {
                 self.close_menu();
@@ -72,7 +72,7 @@ impl Model {
     /// Closes the menu. A selection outlasts it only in the lab, whose inspectors show it.
     fn close_menu(&mut self) {
         self.overlays.menu = None;
-        if self.mode != Mode::Lab {
+        if self.mode != LayoutMode::Lab {
             self.selected = None;
         }
     }
@@ -81,18 +81,18 @@ impl Model {
     fn handle_palette(&mut self, msg: PaletteMsg) -> Update {
         let context = PaletteContext {
             page: self.overlay_context(),
-            focused_region: self.focus(),
+            focused_region: self.focused_region(),
             incidents: &self.incidents,
             settings: &self.settings,
         };
         let mut update = match self.overlays.update_palette(msg, &context) {
             PaletteRequest::Ignore => return Update::nothing(),
             PaletteRequest::Redraw => return Update::redraw(),
-            PaletteRequest::SubmitForm(line) => return self.submit(Submission::Text(line)),
+            PaletteRequest::SubmitForm(line) => return self.submit(InputSubmission::Text(line)),
             PaletteRequest::ChoseAction(Some(submission)) => self.submit(submission),
             PaletteRequest::ChoseAction(None) => Update::redraw(),
             PaletteRequest::ChoseMsg(msg) => {
-                Update { redraw: true, effects: vec![Effect::Then(msg)] }
+                Update { redraw: true, effects: vec![Effect::Send(msg)] }
             }
         };
         update.effects.insert(0, self.overlays.persist_recent());
@@ -100,7 +100,7 @@ impl Model {
     }
 
     /// The name of the selected entity, or of the cluster if nothing is selected.
-    pub(crate) fn held_name(&self) -> String {
-        name_of(self.world(0), self.selected, self.lang)
+    pub(crate) fn selection_name(&self) -> String {
+        entity_name(self.cluster_view(0), self.selected, self.lang)
     }
 }

@@ -2,55 +2,57 @@
 
 use std::rc::Rc;
 
-use figure::drawing::{SLIDE_SCENE, slide_file, svg_file};
-use scenario::{HandIn, Opened, Saved};
+use figure::drawing::{SLIDE_SCENE_SIZE, slide_file, svg_file};
+use scenario::{HandIn, OpenedRun, SavedRun};
 use view::picture::Size;
 
-use crate::model::clock::Playing;
+use crate::model::clock::PlayMode;
 use crate::model::runs::RunKind;
-use crate::model::session::{OnReady, Session};
-use crate::model::share::{Address, SHARE, ShareRequest, Shared, word};
-use crate::model::{AddressMsg, BranchMsg, Effect, Mode, Model, Msg, Notice, ShareMsg, Update};
+use crate::model::session::{AfterReplay, Session};
+use crate::model::share::{Address, SHARE_DIALOG_ID, ShareContext, ShareRequest, text_for_key};
+use crate::model::{
+    AddressMsg, BranchMsg, Effect, LayoutMode, Model, Msg, Notice, ShareMsg, Update,
+};
 
 /// The speed of a cure that is opened from an address, as an index: 4 times real time.
-const CURE_SPEED: usize = 3;
+const CURE_SPEED_INDEX: usize = 3;
 
 /// The sizes of an embed's static pictures: for a wide screen, and for a phone.
 const POSTER_SIZES: [(u32, u32); 2] = [(616, 330), (296, 560)];
 
 impl Model {
     /// Passes a message to the share dialog, and carries out its request.
-    pub(super) fn use_share(&mut self, msg: ShareMsg) -> Update {
-        let mut context = Shared {
+    pub(super) fn handle_share(&mut self, msg: ShareMsg) -> Update {
+        let mut context = ShareContext {
             runs: &mut self.runs,
             frame: &self.frame,
             cursor: self.playback.cursor,
-            root: self.screen.root.as_deref(),
+            root: self.screen.site_root.as_deref(),
             lang: self.lang,
         };
         let effects = match self.share.update(msg, &mut context) {
             ShareRequest::Effects(effects) => effects,
             ShareRequest::ShowDialog => {
-                self.playback.clock.playing = Playing::Paused;
+                self.playback.clock.mode = PlayMode::Paused;
                 let sizes = POSTER_SIZES.map(|(width, height)| Size::new(width, height));
                 self.share.posters = sizes.map(|size| svg_file("", "", &self.still_drawing(size)));
-                vec![Effect::ShowDialog(SHARE)]
+                vec![Effect::ShowDialog(SHARE_DIALOG_ID)]
             }
             ShareRequest::SaveSlide(name) => {
-                let scene = self.still_drawing(SLIDE_SCENE);
+                let scene = self.still_drawing(SLIDE_SCENE_SIZE);
                 let svg = slide_file(&self.guide.headline, &self.guide.sentence, &[], &scene);
-                vec![Effect::SavePng { name, svg }]
+                vec![Effect::DownloadPng { name, svg }]
             }
             ShareRequest::OpenRun(opened, kind) => {
-                let update = self.open_saved(*opened, kind);
+                let update = self.open_shared_run(*opened, kind);
                 return self.share.close_after(update);
             }
             ShareRequest::OpenJournal(text) => {
                 let Some(first_run) = self.add_journal(&text) else {
-                    self.share.refuse(word("runs-damaged"));
+                    self.share.show_open_error(text_for_key("runs-damaged"));
                     return Update::redraw();
                 };
-                let update = self.use_branches(BranchMsg::Switch(first_run));
+                let update = self.handle_branch(BranchMsg::Switch(first_run));
                 return self.share.close_after(update);
             }
         };
@@ -58,33 +60,33 @@ impl Model {
     }
 
     pub(crate) fn lab_address(&self) -> String {
-        self.share.lab_address(self.screen.root.as_deref())
+        self.share.lab_address(self.screen.site_root.as_deref())
     }
 
-    pub(crate) fn saved(&self) -> Saved {
-        self.runs.shown.saved(self.playback.cursor)
+    pub(crate) fn saved_run(&self) -> SavedRun {
+        self.runs.current.to_saved_run(self.playback.cursor)
     }
 
     /// Handles the page's address, at the start or when its fragment changes.
-    pub(crate) fn use_address(&mut self, msg: AddressMsg) -> Update {
+    pub(crate) fn handle_address(&mut self, msg: AddressMsg) -> Update {
         let mut effects = Vec::new();
         match msg {
             AddressMsg::Open(address) => return self.open_address(address),
-            AddressMsg::Fragment(address) if Saved::is_link(&address.fragment) => {
+            AddressMsg::Fragment(address) if SavedRun::is_link(&address.fragment) => {
                 return self.open_address(address);
             }
-            AddressMsg::Fragment(_) => effects.push(Effect::AddressApplied),
+            AddressMsg::Fragment(_) => effects.push(Effect::MarkAddressApplied),
             // The address may have caused the crash, so it is cleared instead of opened.
             AddressMsg::AfterCrash(Address { page, query, fragment }) => {
-                if !query.is_empty() || Saved::is_link(&fragment) {
-                    self.notice = Some(Notice::Skipped);
+                if !query.is_empty() || SavedRun::is_link(&fragment) {
+                    self.notice = Some(Notice::SkippedAfterCrash);
                     effects.push(Effect::SetAddress(page.clone()));
                 }
                 self.share.page = page;
             }
             AddressMsg::CloseNotice => {
-                self.share.notice = None;
-                self.share.notes.clear();
+                self.share.address_error = None;
+                self.share.run_notices.clear();
             }
         }
         Update { redraw: true, effects }
@@ -94,14 +96,14 @@ impl Model {
     /// shows the error.
     fn open_address(&mut self, Address { page, query, fragment }: Address) -> Update {
         if self.activity().is_course() {
-            return self.open_classroom(Address { page, query, fragment });
+            return self.open_course_page(Address { page, query, fragment });
         }
         self.share.page = page;
-        let is_link = Saved::is_link(&fragment);
+        let is_link = SavedRun::is_link(&fragment);
         let opened = if is_link {
-            Opened::from_link(&fragment).map(Some).map_err(|error| error.text())
+            OpenedRun::from_link(&fragment).map(Some).map_err(|error| error.text())
         } else {
-            Opened::from_query(&query).map_err(|error| error.text())
+            OpenedRun::from_query(&query).map_err(|error| error.text())
         };
 
         let mut update = match opened {
@@ -109,65 +111,65 @@ impl Model {
             Ok(Some(opened)) => {
                 // An address that asks for a cure plays it at once.
                 let has_cure = !is_link && opened.saved.has_cure();
-                let update = self.open_saved(opened, RunKind::Viewed);
+                let update = self.open_shared_run(opened, RunKind::Viewed);
                 if has_cure {
-                    self.playback.clock.playing = Playing::Step;
-                    self.playback.clock.speed = CURE_SPEED;
+                    self.playback.clock.mode = PlayMode::UntilStepEnd;
+                    self.playback.clock.speed_index = CURE_SPEED_INDEX;
                 }
                 update
             }
             // The address stays unapplied: after a reload, a newer version may be able to open it.
             Err(error) => {
-                self.share.notice = Some(error);
+                self.share.address_error = Some(error);
                 return Update::redraw();
             }
         };
-        update.effects.push(Effect::AddressApplied);
+        update.effects.push(Effect::MarkAddressApplied);
         update
     }
 
     /// Resets an embed to the run that its author has prepared. `None` if there is no such run.
-    pub(crate) fn reopen_set_up(&mut self) -> Option<Update> {
-        let saved = self.share.set_up.clone()?;
+    pub(crate) fn reopen_embedded_run(&mut self) -> Option<Update> {
+        let saved = self.share.embedded_run.clone()?;
         if saved.record.inputs.is_empty() {
             return None;
         }
-        Some(self.open_saved(saved.into(), RunKind::Viewed))
+        Some(self.open_shared_run(saved.into(), RunKind::Viewed))
     }
 
     /// Opens a scenario as the visitor's own run, and plays all its steps.
-    pub(crate) fn open_and_play(&mut self, saved: Saved) -> Update {
-        let mut update = self.open_saved(saved.into(), RunKind::Own);
+    pub(crate) fn open_and_play(&mut self, saved: SavedRun) -> Update {
+        let mut update = self.open_shared_run(saved.into(), RunKind::Own);
         self.finish_replay();
         self.notice = None;
-        update.effects.push(Effect::Then(Msg::PlayAll));
+        update.effects.push(Effect::Send(Msg::PlayAll));
         update
     }
 
     /// Opens the run of a link or a file: replays it, and then shows the moment that it names.
-    fn open_saved(
+    fn open_shared_run(
         &mut self,
-        Opened { saved, notices, outcome, hand_in }: Opened,
+        OpenedRun { saved, notices, outcome, hand_in }: OpenedRun,
         kind: RunKind,
     ) -> Update {
-        self.share.notice = None;
-        if self.mode == Mode::Embed {
-            self.share.set_up = Some(saved.clone());
+        self.share.address_error = None;
+        if self.mode == LayoutMode::Embed {
+            self.share.embedded_run = Some(saved.clone());
         }
 
-        let scenario = self.runs.shared(Rc::new(saved.scenario));
+        let scenario = self.runs.intern_scenario(Rc::new(saved.scenario));
         // An answer is judged at its end, wherever its learner looked while handing it in.
-        let look_at = if hand_in == HandIn::default() { saved.looked_at } else { None };
-        let on_ready = OnReady { inputs: Vec::new(), look_at };
+        let look_at = if hand_in == HandIn::default() { saved.viewed_at } else { None };
+        let on_ready = AfterReplay { inputs: Vec::new(), show_at: look_at };
         let mut session = Session::open(scenario, saved.record, on_ready);
         session.is_viewed = kind == RunKind::Viewed;
         session.notices = notices;
-        session.outcome = outcome;
+        session.recorded_outcome = outcome;
         let update = self.open_run(session);
 
         // Somebody who opens an exercise again may be looking for their earlier work.
         let earlier = self.runs.branches().rfind(|run| run.kind == RunKind::Own);
-        self.notice = earlier.map(|run| Notice::Suspended(run.number)).or(self.notice);
+        self.notice = earlier.map(|run| Notice::OtherRunSaved(run.number)).or(self.notice);
         update
     }
 }

@@ -8,7 +8,7 @@ use sim::{Command, Event, EventId, EventKind as E};
 use text::{Lang, text};
 
 use super::outage::Disruption;
-use super::{Harm, begins_with};
+use super::{Harm, request_starts_with};
 use crate::file::Ban;
 use crate::run::Run;
 
@@ -16,14 +16,14 @@ use crate::run::Run;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Blame {
     /// The command's index in [`Run::issued`].
-    pub issued: usize,
+    pub request_index: usize,
     /// How it interrupted the service, if the harm is an outage.
     pub(super) disruption: Option<Disruption>,
 }
 
 /// The commands that one cluster has got since the exercise began.
 #[derive(Default)]
-pub(super) struct Commands {
+pub(super) struct CommandLog {
     entries: Vec<LoggedCommand>,
 }
 
@@ -34,14 +34,14 @@ struct LoggedCommand {
     request_index: Option<usize>,
 }
 
-impl Commands {
+impl CommandLog {
     /// Records a command that is about to be applied to a cluster with these events.
-    pub(super) fn note(&mut self, events: &[Event], request_index: Option<usize>) {
+    pub(super) fn record(&mut self, events: &[Event], request_index: Option<usize>) {
         self.entries.push(LoggedCommand { event: EventId(events.len() as u64), request_index });
     }
 
     /// The events since the first recorded command, newest first.
-    pub(super) fn since<'a>(
+    pub(super) fn events_newest_first<'a>(
         &self,
         events: &'a [Event],
     ) -> impl Iterator<Item = (EventId, &'a Event)> + use<'a> {
@@ -51,7 +51,7 @@ impl Commands {
 
     /// The latest of the learner's commands among the direct and indirect causes of an event, as an
     /// index in [`Run::issued`].
-    pub(super) fn behind(&self, events: &[Event], event: EventId) -> Option<usize> {
+    pub(super) fn cause_of(&self, events: &[Event], event: EventId) -> Option<usize> {
         let first_event = self.entries.first()?.event;
         let mut to_visit = BTreeSet::from([event]);
         while let Some(id) = to_visit.pop_last() {
@@ -69,13 +69,14 @@ impl Commands {
     }
 
     /// Like [`Self::cause_of`], for the latest matching event that the learner has caused.
-    pub(super) fn behind_latest(
+    pub(super) fn cause_of_latest(
         &self,
         events: &[Event],
         predicate: impl Fn(&E) -> bool,
     ) -> Option<usize> {
-        let mut matching = self.since(events).filter(|(_, event)| predicate(&event.kind));
-        matching.find_map(|(id, _)| self.behind(events, id))
+        let mut matching =
+            self.events_newest_first(events).filter(|(_, event)| predicate(&event.kind));
+        matching.find_map(|(id, _)| self.cause_of(events, id))
     }
 }
 
@@ -83,22 +84,26 @@ impl Run {
     /// The learner's command that caused a harm of [`Run::attempt`]. `None` if the harm follows
     /// from the story or from waiting.
     pub fn blame(&self, cluster_index: usize, harm: &Harm) -> Option<Blame> {
-        let judge = self.watch.as_ref()?;
-        let observed = &judge.worlds[cluster_index];
-        let cluster = &self.worlds[cluster_index].cluster;
+        let judge = self.judge.as_ref()?;
+        let observed = &judge.observations[cluster_index];
+        let cluster = &self.clusters[cluster_index].cluster;
         let cause_of = |predicate: &dyn Fn(&E) -> bool| {
-            observed.commands.behind_latest(cluster.events(), predicate)
+            observed.commands.cause_of_latest(cluster.events(), predicate)
         };
 
         let request_index = match harm {
-            Harm::Outage(_) | Harm::Failures(_) => return observed.outages.longest(),
+            Harm::Outage(_) | Harm::Failures(_) => return observed.outages.blame_for_longest(),
             Harm::Unwritable(table) => {
                 let table = cluster.tidb().table(table)?.id;
-                return observed.outages.present_in(cluster, table, &observed.commands);
+                return observed.outages.current_blame_for_table(
+                    cluster,
+                    table,
+                    &observed.commands,
+                );
             }
             // A learner who was only slow to end the story's outage has no command to blame.
-            Harm::Downtime(max_ms) if observed.is_slow(*max_ms, self.now()) => None,
-            Harm::Downtime(_) => return observed.outages.longest(),
+            Harm::Downtime(max_ms) if observed.initial_outage_exceeds(*max_ms, self.now()) => None,
+            Harm::Downtime(_) => return observed.outages.blame_for_longest(),
             Harm::Late(_) => None,
             Harm::DroppedTable(table) => {
                 cause_of(&|kind| matches!(kind, E::TableDropped { name, .. } if name == table))
@@ -111,25 +116,25 @@ impl Run {
                 matches!(kind, E::Commanded(Command::SetLoad { writes_per_minute: 0, .. }))
             }),
             Harm::Banned(Ban::Command(words), _) => {
-                let mut requests = self.issued.iter().enumerate().skip(judge.first);
+                let mut requests = self.issued.iter().enumerate().skip(judge.first_request);
                 let first_breach = requests.find(|(_, issued)| {
-                    !self.is_of_story(issued)
+                    !self.is_story_request(issued)
                         && issued.is_accepted_in(cluster_index)
-                        && begins_with(&issued.request, words)
+                        && request_starts_with(&issued.request, words)
                 });
                 first_breach.map(|(index, _)| index)
             }
             Harm::Banned(ban @ Ban::State(_), _) => {
                 let bans = &self.scenario.exercise.as_ref()?.rules.bans;
                 let ban_index = bans.iter().position(|(listed, _)| listed == ban)?;
-                observed.broken[ban_index]?.command
+                observed.breaches[ban_index]?.request_index
             }
         };
-        Some(Blame { issued: request_index?, disruption: None })
+        Some(Blame { request_index: request_index?, disruption: None })
     }
 
     /// Describes a harm for the learner, with the command that caused it, if there is one.
-    pub fn explain(&self, cluster_index: usize, harm: &Harm, lang: Lang) -> String {
+    pub fn explain_harm(&self, cluster_index: usize, harm: &Harm, lang: Lang) -> String {
         let description = harm.text(lang);
         let Some(blame) = self.blame(cluster_index, harm) else { return description };
         // The default text of a `forbid` rule already names the command.
@@ -138,7 +143,7 @@ impl Run {
         }
 
         let harm = description.trim_end_matches(['.', '。']);
-        let command = self.scenario.named(&self.issued[blame.issued].request);
+        let command = self.scenario.with_cluster_name(&self.issued[blame.request_index].request);
         match blame.disruption {
             None => text!(lang, "blame-command", harm, command),
             Some(Disruption::Pd) => text!(lang, "blame-pd", harm, command),

@@ -58,7 +58,7 @@ impl Harm {
 
 /// How a run deviates from the start that its exercise prescribes. Such a run does not count.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Foul {
+pub enum StartMismatch {
     /// It did not start in this release, or its behavior was changed without an upgrade.
     OtherRelease(Release),
     OtherSeed,
@@ -68,14 +68,14 @@ pub enum Foul {
     OtherSteps,
 }
 
-impl Foul {
+impl StartMismatch {
     /// A sentence for the learner.
     pub fn text(&self, lang: Lang) -> String {
         match self {
-            Foul::OtherRelease(release) => text!(lang, "foul-release", release),
-            Foul::OtherSeed => text!(lang, "foul-seed"),
-            Foul::EarlyCommand(command) => text!(lang, "foul-early", command),
-            Foul::OtherSteps => text!(lang, "foul-steps"),
+            StartMismatch::OtherRelease(release) => text!(lang, "foul-release", release),
+            StartMismatch::OtherSeed => text!(lang, "foul-seed"),
+            StartMismatch::EarlyCommand(command) => text!(lang, "foul-early", command),
+            StartMismatch::OtherSteps => text!(lang, "foul-steps"),
         }
     }
 }

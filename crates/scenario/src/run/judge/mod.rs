@@ -11,7 +11,7 @@
 mod blame;
 mod harm;
 mod outage;
-mod watch;
+mod state;
 
 use commands::Request;
 use sim::file::FileCommand;
@@ -19,31 +19,31 @@ use sim::ids::{MINUTE, SECOND};
 use sim::{Cluster, Command, Millis, Release, TableCommand};
 
 use super::record::{ClusterConfig, RunInput};
-use super::{Issued, Outcome, Run, holds, met};
-use crate::file::{Ban, Criterion, Exercise, Role, Step, Text};
+use super::{ConsoleOutcome, IssuedRequest, Run, evaluate_checks, holds};
+use crate::file::{Ban, Criterion, Exercise, Step, StepRole, Text};
 pub use blame::Blame;
-pub use harm::{Foul, Harm};
-pub(super) use watch::Watch;
+pub use harm::{Harm, StartMismatch};
+pub(super) use state::JudgeState;
 
 /// The judge's assessment of a learner's attempt at the exercise.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Attempt {
     /// For each goal of the exercise, whether it is met now.
-    pub met: Vec<bool>,
+    pub goals_met: Vec<bool>,
     /// The damage beyond what the exercise allows.
     pub harms: Vec<Harm>,
     /// Why the attempt does not count, even if it meets the goals.
-    pub foul: Option<Foul>,
+    pub start_mismatch: Option<StartMismatch>,
     /// The number of the learner's commands that were accepted.
-    pub commands: usize,
+    pub command_count: usize,
     /// The index of the scenario's `mistake` step that the learner's commands match.
-    pub useless_step: Option<usize>,
+    pub mistake_step: Option<usize>,
     /// Whether PD and TiUP are idle, although the last command has had time to start a repair.
     pub is_idle: bool,
     /// Whether a solution of the scenario was played.
-    pub is_played: bool,
+    pub is_solution_played: bool,
     /// The hints whose `when` lines hold now.
-    pub responses: Vec<Text>,
+    pub conditional_hints: Vec<Text>,
     /// The time for which the goals still have to hold.
     pub hold_left_ms: u64,
     /// The total time in which some table was not writable.
@@ -56,26 +56,26 @@ pub struct Attempt {
 impl Attempt {
     /// Whether all goals are met at this moment, without harm.
     pub fn is_met(&self) -> bool {
-        self.met.iter().all(|met| *met) && self.harms.is_empty()
+        self.goals_met.iter().all(|met| *met) && self.harms.is_empty()
     }
 
     /// Whether the goals have also held for long enough, in a run that began as prescribed.
     pub fn is_solved(&self) -> bool {
-        self.is_met() && self.hold_left_ms == 0 && self.foul.is_none()
+        self.is_met() && self.hold_left_ms == 0 && self.start_mismatch.is_none()
     }
 
     /// Whether only starting over can solve the exercise.
     pub fn is_lost(&self) -> bool {
-        self.foul.is_some() || self.harms.iter().any(Harm::is_final)
+        self.start_mismatch.is_some() || self.harms.iter().any(Harm::is_final)
     }
 }
 
 /// How long a repair may take to begin. A command may have to wait for a Region's next heartbeat,
 /// which comes every minute. TiKV: `pd-heartbeat-tick-interval`.
-const TIME_TO_BEGIN: u64 = 2 * MINUTE;
+const REPAIR_START_TIMEOUT_MS: u64 = 2 * MINUTE;
 
 /// The longest time that [`Run::settle_attempt`] waits for the goals, since some repairs never end.
-const TIME_TO_SETTLE: u64 = 30 * MINUTE;
+const SETTLE_TIMEOUT_MS: u64 = 30 * MINUTE;
 
 impl Exercise {
     /// How long the goals have to hold. By default that is as long as a store trusts a cached
@@ -90,50 +90,51 @@ impl Run {
     /// the exercise has not begun.
     pub fn attempt(&self, cluster_index: usize) -> Option<Attempt> {
         let exercise = self.scenario.exercise.as_ref()?;
-        let observed = &self.watch.as_ref()?.worlds[cluster_index];
+        let observed = &self.judge.as_ref()?.observations[cluster_index];
         // The judge may start early, during the story's last wait.
         self.exercise_start()?;
-        let cluster = &self.worlds[cluster_index].cluster;
+        let cluster = &self.clusters[cluster_index].cluster;
         let now = self.now();
 
-        let tried: Vec<&Issued> = self.tried(cluster_index).collect();
-        let accepted: Vec<&Issued> =
+        let tried: Vec<&IssuedRequest> = self.learner_requests(cluster_index).collect();
+        let accepted: Vec<&IssuedRequest> =
             tried.iter().copied().filter(|issued| issued.is_accepted_in(cluster_index)).collect();
         let last_command_at = accepted.last().map(|issued| issued.at);
-        let has_had_time = last_command_at.is_some_and(|at| now >= at.after(TIME_TO_BEGIN));
+        let has_had_time =
+            last_command_at.is_some_and(|at| now >= at.after(REPAIR_START_TIMEOUT_MS));
         let mut played_steps = tried.iter().filter_map(|issued| issued.origin.step());
 
         let mut harms = observed.final_harms(exercise, cluster);
         harms.extend(forbidden_command_harms(exercise, &accepted));
-        harms.extend(observed.present_harms(exercise, cluster));
+        harms.extend(observed.reversible_harms(exercise, cluster));
 
         // Each command restarts the time for which the goals have to hold.
-        let goals_met = met(&exercise.goals, cluster);
+        let goals_met = evaluate_checks(&exercise.goals, cluster);
         let met_since = if goals_met.contains(&false) { None } else { observed.met_since };
         let held_ms =
             met_since.map_or(0, |since| now.since(since.max(last_command_at.unwrap_or(since))));
 
         Some(Attempt {
-            met: goals_met,
+            goals_met,
             harms,
-            foul: self.foul(cluster_index, observed.was_met),
-            commands: accepted.len(),
-            useless_step: listed_mistake(&self.scenario.steps, &tried, &accepted),
-            is_idle: has_had_time && !is_at_work(cluster),
-            is_played: played_steps.any(|step| self.scenario.steps[step].is_solution()),
-            responses: applicable_hints(exercise, cluster, &tried, cluster_index),
+            start_mismatch: self.start_mismatch(cluster_index, observed.was_met_at_start),
+            command_count: accepted.len(),
+            mistake_step: listed_mistake(&self.scenario.steps, &tried, &accepted),
+            is_idle: has_had_time && !is_cluster_busy(cluster),
+            is_solution_played: played_steps.any(|step| self.scenario.steps[step].is_solution()),
+            conditional_hints: applicable_hints(exercise, cluster, &tried, cluster_index),
             hold_left_ms: exercise.hold_ms().saturating_sub(held_ms),
             downtime_ms: observed.downtime_ms(now),
             lost_writes: observed.lost_writes(cluster),
-            elapsed_ms: met_since.unwrap_or(now).since(observed.since),
+            elapsed_ms: met_since.unwrap_or(now).since(observed.started_at),
         })
     }
 
     /// The learner's requests to this cluster since the exercise began, including refused ones.
-    pub fn tried(&self, cluster_index: usize) -> impl Iterator<Item = &Issued> {
-        let first = self.watch.as_ref().map_or(self.issued.len(), |judge| judge.first);
+    pub fn learner_requests(&self, cluster_index: usize) -> impl Iterator<Item = &IssuedRequest> {
+        let first = self.judge.as_ref().map_or(self.issued.len(), |judge| judge.first_request);
         self.issued[first..].iter().filter(move |issued| {
-            !self.is_of_story(issued) && issued.outcomes[cluster_index].is_some()
+            !self.is_story_request(issued) && issued.outcomes[cluster_index].is_some()
         })
     }
 
@@ -145,53 +146,59 @@ impl Run {
     /// Whether the learner has changed the first cluster. A refused command does not count, so the
     /// learner can use one to test a suspicion.
     pub fn is_repair_begun(&self) -> bool {
-        self.tried(0).any(|issued| issued.is_accepted_in(0) && is_change(&issued.request))
+        self.learner_requests(0)
+            .any(|issued| issued.is_accepted_in(0) && changes_cluster(&issued.request))
     }
 
     /// Lets the commands of an attempt take effect: time passes until the exercise is solved or
     /// lost, or until PD and TiUP have had nothing to do for a while.
     pub fn settle_attempt(&mut self, cluster_index: usize) {
-        let mut settler = Settling::begin(self, cluster_index);
+        let mut settler = AttemptSettler::new(self, cluster_index);
         while settler.step(self) {}
     }
 
     /// The indices of the choices of a step's prediction that are right in the first cluster now.
     pub(super) fn right_choices_now(&self, step: usize) -> Vec<usize> {
         let Some(prediction) = &self.scenario.steps[step].prediction else { return Vec::new() };
-        let cluster = &self.worlds[0].cluster;
-        let requests: Vec<&Issued> =
+        let cluster = &self.clusters[0].cluster;
+        let requests: Vec<&IssuedRequest> =
             self.issued.iter().filter(|issued| issued.origin.step() == Some(step)).collect();
 
         let is_right = |choice: &usize| {
             let criteria = &prediction.choices[*choice].criteria;
-            let is_true = |criterion| applies(criterion, cluster, &requests, requests.first(), 0);
+            let is_true =
+                |criterion| criterion_holds(criterion, cluster, &requests, requests.first(), 0);
             // A choice without an `if` line is always wrong.
             !criteria.is_empty() && criteria.iter().all(is_true)
         };
         (0..prediction.choices.len()).filter(is_right).collect()
     }
 
-    fn is_of_story(&self, issued: &Issued) -> bool {
+    fn is_story_request(&self, issued: &IssuedRequest) -> bool {
         issued.origin.step().is_some_and(|step| !self.scenario.steps[step].optional)
     }
 
     /// How the run's start deviates from the one that the scenario prescribes, if it does.
     /// `was_met_at_start` says whether the goals were already met when the exercise began.
-    fn foul(&self, cluster_index: usize, was_met_at_start: bool) -> Option<Foul> {
+    fn start_mismatch(
+        &self,
+        cluster_index: usize,
+        was_met_at_start: bool,
+    ) -> Option<StartMismatch> {
         let release = self.scenario.releases[0];
         if !self.keeps_release(cluster_index, release) {
-            return Some(Foul::OtherRelease(release));
+            return Some(StartMismatch::OtherRelease(release));
         }
         if self.record.seed != self.scenario.seed {
-            return Some(Foul::OtherSeed);
+            return Some(StartMismatch::OtherSeed);
         }
 
-        let before_exercise = &self.issued[..self.watch.as_ref()?.first];
+        let before_exercise = &self.issued[..self.judge.as_ref()?.first_request];
         let early_command = before_exercise
             .iter()
-            .find(|issued| !self.is_of_story(issued) && issued.is_accepted_in(cluster_index));
+            .find(|issued| !self.is_story_request(issued) && issued.is_accepted_in(cluster_index));
         if let Some(issued) = early_command {
-            return Some(Foul::EarlyCommand(issued.request.to_string()));
+            return Some(StartMismatch::EarlyCommand(issued.request.to_string()));
         }
 
         let mut story_starts = Vec::new();
@@ -205,59 +212,62 @@ impl Run {
         // Learners may pause between steps, unless the cluster repairs itself during the pause.
         let has_paused = story_starts.iter().any(|(_, at)| *at > Millis::ZERO);
         let is_in_order = story_starts.is_sorted_by(|(step, _), (next_step, _)| step < next_step);
-        (!is_in_order || (was_met_at_start && has_paused)).then_some(Foul::OtherSteps)
+        (!is_in_order || (was_met_at_start && has_paused)).then_some(StartMismatch::OtherSteps)
     }
 
     /// Whether the cluster began as `release`, and no input has given it other behaviors.
     fn keeps_release(&self, cluster_index: usize, release: Release) -> bool {
         let is_switched = self.record.inputs.iter().any(|input| {
-            matches!(input.action, RunInput::SetKnobs { world: target, knobs, .. }
-                if target == cluster_index && knobs != release.knobs())
+            matches!(input.action, RunInput::SetBehaviors { cluster_index: target, behaviors, .. }
+                if target == cluster_index && behaviors != release.behaviors())
         });
-        self.record.worlds[cluster_index] == ClusterConfig::from_release(release) && !is_switched
+        self.record.clusters[cluster_index] == ClusterConfig::from_release(release) && !is_switched
     }
 }
 
-impl Issued {
+impl IssuedRequest {
     /// Whether it is a command that this cluster has carried out.
     fn is_accepted_in(&self, cluster_index: usize) -> bool {
-        self.outcomes[cluster_index] == Some(Outcome::Done)
+        self.outcomes[cluster_index] == Some(ConsoleOutcome::Done)
     }
 }
 
 /// [`Run::settle_attempt`] in steps, for a caller that must not block.
 #[derive(Clone, Copy, Debug)]
-pub struct Settling {
-    world: usize,
-    end: Millis,
+pub struct AttemptSettler {
+    cluster_index: usize,
+    deadline: Millis,
     /// When the goals last held, or the cluster or the script last had something to do.
-    worked_at: Millis,
+    last_active_at: Millis,
 }
 
-impl Settling {
+impl AttemptSettler {
     /// Starts at the run's current time.
-    pub fn begin(run: &Run, cluster_index: usize) -> Settling {
+    pub fn new(run: &Run, cluster_index: usize) -> AttemptSettler {
         let hold_ms = run.scenario.exercise.as_ref().map_or(0, Exercise::hold_ms);
-        let deadline = run.now().after(TIME_TO_SETTLE).after(hold_ms);
-        Settling { world: cluster_index, end: deadline, worked_at: run.now() }
+        let deadline = run.now().after(SETTLE_TIMEOUT_MS).after(hold_ms);
+        AttemptSettler { cluster_index, deadline, last_active_at: run.now() }
     }
 
     /// Advances the run by five seconds and returns `true`, unless the attempt is decided or no
     /// repair is in progress.
     pub fn step(&mut self, run: &mut Run) -> bool {
-        let give_up_at = self.end.min(self.worked_at.after(TIME_TO_BEGIN));
-        if !run.can_go_towards(give_up_at) {
+        let give_up_at = self.deadline.min(self.last_active_at.after(REPAIR_START_TIMEOUT_MS));
+        if !run.can_advance_towards(give_up_at) {
             return false;
         }
-        let Some(attempt) = run.attempt(self.world) else { return false };
-        let is_untried = attempt.commands == 0 && !attempt.is_met() && run.is_idle();
+        let Some(attempt) = run.attempt(self.cluster_index) else { return false };
+        let is_untried = attempt.command_count == 0 && !attempt.is_met() && run.is_idle();
         if is_untried || attempt.is_solved() || attempt.is_lost() {
             return false;
         }
 
         // Goals that are met count as activity: they still have to hold for a while.
-        if attempt.is_met() || is_at_work(&run.worlds[self.world].cluster) || !run.is_idle() {
-            self.worked_at = run.now();
+        if attempt.is_met()
+            || is_cluster_busy(&run.clusters[self.cluster_index].cluster)
+            || !run.is_idle()
+        {
+            self.last_active_at = run.now();
         }
         run.advance(run.now().after(5 * SECOND));
         true
@@ -265,24 +275,24 @@ impl Settling {
 }
 
 /// Whether a request can change the cluster. Writing a file and selecting a database only prepare.
-pub fn is_change(request: &Request) -> bool {
+pub fn changes_cluster(request: &Request) -> bool {
     let Request::Command(command) = request else { return false };
     !matches!(command, Command::File(FileCommand::Write(..)) | Command::Table(TableCommand::Use(_)))
 }
 
 /// Whether an operator, an unsafe recovery or a TiUP command is running.
-fn is_at_work(cluster: &Cluster) -> bool {
+fn is_cluster_busy(cluster: &Cluster) -> bool {
     cluster.pd().operators().next().is_some()
         || cluster.pd().recovery().stage().is_running()
         || cluster.tiup().is_busy()
 }
 
 /// A harm for each `forbid` rule that one of the accepted commands breaks.
-fn forbidden_command_harms(exercise: &Exercise, accepted: &[&Issued]) -> Vec<Harm> {
+fn forbidden_command_harms(exercise: &Exercise, accepted: &[&IssuedRequest]) -> Vec<Harm> {
     let mut harms = Vec::new();
     for (ban, reason) in &exercise.rules.bans {
         if let Ban::Command(words) = ban
-            && accepted.iter().any(|issued| begins_with(&issued.request, words))
+            && accepted.iter().any(|issued| request_starts_with(&issued.request, words))
         {
             harms.push(Harm::Banned(ban.clone(), reason.clone()));
         }
@@ -294,35 +304,37 @@ fn forbidden_command_harms(exercise: &Exercise, accepted: &[&Issued]) -> Vec<Har
 fn applicable_hints(
     exercise: &Exercise,
     cluster: &Cluster,
-    tried: &[&Issued],
+    tried: &[&IssuedRequest],
     cluster_index: usize,
 ) -> Vec<Text> {
     if tried.is_empty() {
         return Vec::new();
     }
-    let is_true = |criterion| applies(criterion, cluster, tried, tried.last(), cluster_index);
-    let hints = exercise.responses.iter().filter(|hint| hint.criteria.iter().all(is_true));
+    let is_true =
+        |criterion| criterion_holds(criterion, cluster, tried, tried.last(), cluster_index);
+    let hints = exercise.conditional_hints.iter().filter(|hint| hint.criteria.iter().all(is_true));
     hints.map(|hint| hint.text.clone()).collect()
 }
 
 /// Evaluates the test of an `if` or `when` line. A `tried` test searches all of `requests`, and a
 /// `refused` test is about the single request `subject`.
-fn applies(
+fn criterion_holds(
     criterion: &Criterion,
     cluster: &Cluster,
-    requests: &[&Issued],
-    subject: Option<&&Issued>,
+    requests: &[&IssuedRequest],
+    subject: Option<&&IssuedRequest>,
     cluster_index: usize,
 ) -> bool {
     match criterion {
         Criterion::State(check) => holds(&check.condition, cluster) == check.holds,
         Criterion::Tried { holds: expected, words } => {
-            let was_tried = requests.iter().any(|issued| begins_with(&issued.request, words));
+            let was_tried =
+                requests.iter().any(|issued| request_starts_with(&issued.request, words));
             was_tried == *expected
         }
         Criterion::Refused { holds: expected, text } => {
             let outcome = subject.and_then(|issued| issued.outcomes[cluster_index].as_ref());
-            let was_refused = matches!(outcome, Some(Outcome::Refused(refusal))
+            let was_refused = matches!(outcome, Some(ConsoleOutcome::Refused(refusal))
                 if refusal.to_string().contains(text));
             was_refused == *expected
         }
@@ -331,7 +343,7 @@ fn applies(
 
 /// Whether the printed request starts with these whole words, ignoring case. A `--flag` among the
 /// words matches at any position.
-fn begins_with(request: &Request, words: &str) -> bool {
+fn request_starts_with(request: &Request, words: &str) -> bool {
     let line = request.to_string().to_lowercase();
     let words = words.to_lowercase();
     let (flags, prefix): (Vec<&str>, Vec<&str>) =
@@ -344,18 +356,22 @@ fn begins_with(request: &Request, words: &str) -> bool {
 
 /// The index of the scenario's mistake step that the learner has reproduced, either with all
 /// commands that were tried, or with the accepted ones alone.
-fn listed_mistake(steps: &[Step], tried: &[&Issued], accepted: &[&Issued]) -> Option<usize> {
-    let sequences =
-        [tried, accepted].map(|requests| commands(requests.iter().map(|issued| &issued.request)));
+fn listed_mistake(
+    steps: &[Step],
+    tried: &[&IssuedRequest],
+    accepted: &[&IssuedRequest],
+) -> Option<usize> {
+    let sequences = [tried, accepted]
+        .map(|requests| commands_among(requests.iter().map(|issued| &issued.request)));
 
     let mistakes = steps.iter().enumerate().filter(|(_, step)| step.is_mistake());
     let reproduced = mistakes.filter_map(|(index, step)| {
-        let step_commands = commands(step.lines.iter().map(|line| &line.request));
+        let step_commands = commands_among(step.lines.iter().map(|line| &line.request));
         // A lesson's mistake is often the right command without its preparation, so it has to
         // match exactly. A cure that does not help only has to match the last commands.
         let matches_step = |sequence: &Vec<&Command>| match step.role {
-            Role::Mistake => *sequence == step_commands,
-            Role::Plain | Role::Solution => sequence.ends_with(&step_commands),
+            StepRole::Mistake => *sequence == step_commands,
+            StepRole::Plain | StepRole::Solution => sequence.ends_with(&step_commands),
         };
         let is_reproduced = !step_commands.is_empty() && sequences.iter().any(matches_step);
         is_reproduced.then_some((step_commands.len(), index))
@@ -364,7 +380,7 @@ fn listed_mistake(steps: &[Step], tried: &[&Issued], accepted: &[&Issued]) -> Op
     reproduced.max().map(|(_, index)| index)
 }
 
-fn commands<'a>(requests: impl Iterator<Item = &'a Request>) -> Vec<&'a Command> {
+fn commands_among<'a>(requests: impl Iterator<Item = &'a Request>) -> Vec<&'a Command> {
     let command = |request: &'a Request| match request {
         Request::Command(command) => Some(command),
         Request::Query(_) | Request::Wait(_) => None,

@@ -13,7 +13,7 @@ use sim::region::{PeerRole, Region};
 use sim::sorted::SortedMap;
 use sim::{Cluster, Command, Event, EventKind as E, Millis, RegionId, StoreId, TableId};
 
-use super::blame::{Blame, Commands};
+use super::blame::{Blame, CommandLog};
 
 /// How long after its end a disruption can still explain a missing leader. Elections take 10 to 20
 /// seconds, and a split vote takes as long again.
@@ -36,14 +36,14 @@ pub(super) enum Disruption {
 
 /// The remaining service of a Region that takes no writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Service {
+enum RemainingService {
     Nothing,
     Reads,
 }
 
 /// The part of the cluster that has stopped serving clients.
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Victim {
+enum FailedPart {
     Pd,
     Region(Arc<Region>),
 }
@@ -51,7 +51,7 @@ enum Victim {
 /// One sample in which a part of the cluster served worse than before.
 struct OutageSample {
     at: Millis,
-    part: Victim,
+    part: FailedPart,
     /// `None` if no command of the learner caused the outage.
     blame: Option<Blame>,
 }
@@ -59,29 +59,33 @@ struct OutageSample {
 /// The outages of one cluster during an exercise.
 pub(super) struct Outages {
     /// The Regions that have taken no writes since the start, each with its best service so far.
-    impaired: SortedMap<RegionId, Service>,
+    impaired: SortedMap<RegionId, RemainingService>,
     /// The latest sample, if it found an outage.
     latest: Option<OutageSample>,
     /// The milliseconds of outage for each command that caused some.
-    caused: Vec<(Blame, u64)>,
+    ms_by_command: Vec<(Blame, u64)>,
 }
 
 impl Outages {
     pub(super) fn at_start(cluster: &Cluster) -> Outages {
-        let regions = impaired(cluster).map(|(region, service)| (region.id, service));
-        Outages { impaired: regions.collect(), latest: None, caused: Vec::new() }
+        let regions = unwritable_regions(cluster).map(|(region, service)| (region.id, service));
+        Outages { impaired: regions.collect(), latest: None, ms_by_command: Vec::new() }
     }
 
     /// Takes a sample. `is_down` says whether some table is unwritable.
-    pub(super) fn sample(&mut self, cluster: &Cluster, is_down: bool, commands: &Commands) {
+    pub(super) fn sample(&mut self, cluster: &Cluster, is_down: bool, commands: &CommandLog) {
         let now = cluster.now();
         let previous = self.latest.take();
 
         // Charge the time since the previous sample to the command that was to blame then.
         if let Some(OutageSample { at, blame: Some(culprit), .. }) = &previous {
-            match self.caused.iter_mut().find(|(known, _)| known.issued == culprit.issued) {
+            match self
+                .ms_by_command
+                .iter_mut()
+                .find(|(known, _)| known.request_index == culprit.request_index)
+            {
                 Some((_, ms)) => *ms += now.since(*at),
-                None => self.caused.push((*culprit, now.since(*at))),
+                None => self.ms_by_command.push((*culprit, now.since(*at))),
             }
         }
         // Once all tables are writable, the initial outage is over.
@@ -90,102 +94,103 @@ impl Outages {
             return;
         }
 
-        let Some(part) = self.victim(cluster) else { return };
+        let Some(part) = self.find_failed_part(cluster) else { return };
         // An outage that continues keeps its cause.
         let culprit = match previous {
             Some(previous) if previous.part == part => previous.blame,
-            Some(_) | None => blame(cluster, &part, commands),
+            Some(_) | None => find_blame(cluster, &part, commands),
         };
         self.latest = Some(OutageSample { at: now, part, blame: culprit });
     }
 
     /// PD if it gives no timestamps, or else the first Region that serves worse than it has at some
     /// time during the exercise. Also updates `impaired` for the Regions that have improved.
-    fn victim(&mut self, cluster: &Cluster) -> Option<Victim> {
+    fn find_failed_part(&mut self, cluster: &Cluster) -> Option<FailedPart> {
         let mut degraded = None;
         let mut still_impaired = SortedMap::new();
-        for (region, service) in impaired(cluster) {
+        for (region, service) in unwritable_regions(cluster) {
             // `None` for a Region that has taken writes during the exercise.
             let best = self.impaired.get(&region.id).copied();
             if let Some(best) = best {
                 still_impaired.insert(region.id, best.max(service));
             }
             if degraded.is_none() && best.is_none_or(|best| service < best) {
-                degraded = Some(Victim::Region(region));
+                degraded = Some(FailedPart::Region(region));
             }
         }
         self.impaired = still_impaired;
-        if cluster.pd().gives_timestamps() { degraded } else { Some(Victim::Pd) }
+        if cluster.pd().gives_timestamps() { degraded } else { Some(FailedPart::Pd) }
     }
 
     /// The total time of the outages that the learner's commands caused.
     pub(super) fn total_ms(&self) -> u64 {
-        self.caused.iter().map(|(_, ms)| ms).sum()
+        self.ms_by_command.iter().map(|(_, ms)| ms).sum()
     }
 
     /// The command that has caused the most outage time.
-    pub(super) fn longest(&self) -> Option<Blame> {
-        let longest = self.caused.iter().max_by_key(|(_, ms)| *ms);
-        longest.map(|(blame, _)| *blame).or(self.present())
+    pub(super) fn blame_for_longest(&self) -> Option<Blame> {
+        let longest = self.ms_by_command.iter().max_by_key(|(_, ms)| *ms);
+        longest.map(|(blame, _)| *blame).or(self.current_blame())
     }
 
     /// The command that caused the outage in the latest sample.
-    pub(super) fn present(&self) -> Option<Blame> {
+    pub(super) fn current_blame(&self) -> Option<Blame> {
         self.latest.as_ref()?.blame
     }
 
     /// The command that keeps `table` from taking writes. A sample tracks only the first Region
     /// that is out, which may be another table's.
-    pub(super) fn present_in(
+    pub(super) fn current_blame_for_table(
         &self,
         cluster: &Cluster,
         table: TableId,
-        commands: &Commands,
+        commands: &CommandLog,
     ) -> Option<Blame> {
-        let Some(OutageSample { part: Victim::Region(sampled), blame: sampled_blame, .. }) =
+        let Some(OutageSample { part: FailedPart::Region(sampled), blame: sampled_blame, .. }) =
             &self.latest
         else {
-            return self.present();
+            return self.current_blame();
         };
         if has_rows(sampled, table) {
             return *sampled_blame;
         }
 
-        let (region, _) = impaired(cluster).find(|(region, _)| has_rows(region, table))?;
+        let (region, _) =
+            unwritable_regions(cluster).find(|(region, _)| has_rows(region, table))?;
         // Fall back to the sample's command, without the details about the other table's Region.
         let fallback = sampled_blame.map(|culprit| Blame { disruption: None, ..culprit });
-        blame(cluster, &Victim::Region(region), commands).or(fallback)
+        find_blame(cluster, &FailedPart::Region(region), commands).or(fallback)
     }
 }
 
 /// The Regions that take no writes, whatever PD knows of them, and whether they still serve reads.
-fn impaired(cluster: &Cluster) -> impl Iterator<Item = (Arc<Region>, Service)> {
+fn unwritable_regions(cluster: &Cluster) -> impl Iterator<Item = (Arc<Region>, RemainingService)> {
     let with_leader = cluster.region_ids().filter_map(|id| {
         let region = cluster.leader_of(id)?.region().clone();
-        if cluster.able_leader(id).is_none() {
-            Some((region, Service::Nothing))
+        if cluster.working_leader_store(id).is_none() {
+            Some((region, RemainingService::Nothing))
         } else if cluster.refuses_writes_for_space(id) {
-            Some((region, Service::Reads))
+            Some((region, RemainingService::Reads))
         } else {
             None
         }
     });
-    cluster.leaderless().map(|region| (region, Service::Nothing)).chain(with_leader)
+    cluster.leaderless().map(|region| (region, RemainingService::Nothing)).chain(with_leader)
 }
 
 /// Finds the latest event that can have interrupted `part`, and the learner's command behind it.
-fn blame(cluster: &Cluster, part: &Victim, commands: &Commands) -> Option<Blame> {
+fn find_blame(cluster: &Cluster, part: &FailedPart, commands: &CommandLog) -> Option<Blame> {
     let events = cluster.events();
-    let (id, kind) = commands.since(events).find_map(|(id, event)| match part {
-        Victim::Pd => (event.kind == E::PdLeaderLost).then_some((id, Disruption::Pd)),
-        Victim::Region(region) => Some((id, disruption(cluster, region, event)?)),
+    let (id, kind) = commands.events_newest_first(events).find_map(|(id, event)| match part {
+        FailedPart::Pd => (event.kind == E::PdLeaderLost).then_some((id, Disruption::Pd)),
+        FailedPart::Region(region) => Some((id, disruption_by_event(cluster, region, event)?)),
     })?;
-    Some(Blame { issued: commands.behind(events, id)?, disruption: Some(kind) })
+    Some(Blame { request_index: commands.cause_of(events, id)?, disruption: Some(kind) })
 }
 
 /// How an event keeps a Region from serving now, if it does.
 #[expect(clippy::wildcard_enum_match_arm, reason = "a few events out of all")]
-fn disruption(cluster: &Cluster, region: &Region, event: &Event) -> Option<Disruption> {
+fn disruption_by_event(cluster: &Cluster, region: &Region, event: &Event) -> Option<Disruption> {
     let voters = region.peers.iter().filter(|peer| peer.role != PeerRole::Learner);
     let voters: Vec<StoreId> = voters.map(|peer| peer.store).collect();
     let is_working = |id: &StoreId| {

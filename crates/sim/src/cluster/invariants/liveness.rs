@@ -2,11 +2,11 @@
 //! time has passed. They are not checked during a run. The random tests, which know when the time
 //! is up, call [`liveness_violations`].
 
-use crate::base::sorted::{Order, SortedMap, SortedSet};
+use crate::base::sorted::{SortedMap, SortedSet, StableSort};
 use std::sync::Arc;
 
-use super::safety::{holes, in_words, is_in_service};
-use super::{Broken, Invariant};
+use super::safety::{describe_range, holes, is_in_service};
+use super::{Invariant, Violation};
 use crate::base::ids::{MINUTE, RegionId};
 use crate::base::region::{Key, Peer, Region};
 use crate::base::store::{Engine, StoreState};
@@ -24,21 +24,21 @@ const OPERATOR_GRACE_MS: u64 = MINUTE;
 
 /// The liveness invariants that do not hold now. The result is only meaningful if no fault is
 /// active, every store runs that was not given up, and the cluster has had time to converge.
-pub fn unmet(cluster: &Cluster) -> Vec<Broken> {
-    let mut violations = no_dead_peers(cluster);
-    violations.extend(tables_available(cluster));
-    violations.extend(every_key_led(cluster));
-    violations.extend(known_stores_resolve(cluster));
-    violations.extend(no_live_store_blacklisted(cluster));
-    violations.extend(operators_end(cluster));
-    violations.extend(sleepers_wake(cluster));
-    violations.extend(recovery_ends(cluster));
+pub fn liveness_violations(cluster: &Cluster) -> Vec<Violation> {
+    let mut violations = check_no_dead_peers(cluster);
+    violations.extend(check_tables_available(cluster));
+    violations.extend(check_every_key_led(cluster));
+    violations.extend(check_known_stores_resolve(cluster));
+    violations.extend(check_no_live_store_blacklisted(cluster));
+    violations.extend(check_operators_end(cluster));
+    violations.extend(check_sleepers_wake(cluster));
+    violations.extend(check_recovery_ends(cluster));
     violations
 }
 
 /// [`Invariant::NoDeadPeers`]: no Region keeps a member that will never answer. Only leaders on
 /// stores in service count, because a Tombstone may still lead a Region that a recovery replaced.
-fn no_dead_peers(cluster: &Cluster) -> Vec<Broken> {
+fn check_no_dead_peers(cluster: &Cluster) -> Vec<Violation> {
     // Take each Region's members from its leader with the highest term.
     let stores = cluster.stores().filter(|store| is_in_service(cluster, store));
     let mut leaders: SortedMap<RegionId, &PeerFsm> = SortedMap::new();
@@ -61,7 +61,9 @@ fn no_dead_peers(cluster: &Cluster) -> Vec<Broken> {
             };
             let Peer { id, store, .. } = peer;
             let message = format!("region {region} keeps {id} on store {store}, which {why}");
-            violations.push(Broken::region(Invariant::NoDeadPeers, region, message).on(store));
+            violations.push(
+                Violation::in_region(Invariant::NoDeadPeers, region, message).on_store(store),
+            );
         }
     }
     violations
@@ -69,7 +71,7 @@ fn no_dead_peers(cluster: &Cluster) -> Vec<Broken> {
 
 /// [`Invariant::TablesAvailable`]: each table with TiFlash replicas has AVAILABLE 1 and PROGRESS 1,
 /// provided that there are enough live stores for its voters and learners.
-fn tables_available(cluster: &Cluster) -> Vec<Broken> {
+fn check_tables_available(cluster: &Cluster) -> Vec<Violation> {
     let live_stores = |engine| {
         let stores = cluster.stores().filter(|store| store.meta().engine == engine);
         stores.filter(|store| is_live(cluster, store)).count() as u64
@@ -88,11 +90,15 @@ fn tables_available(cluster: &Cluster) -> Vec<Broken> {
         let progress = table.progress_bp / 100;
         let message = format!("table {} is not available, PROGRESS is {progress} %", table.name);
         // Report each Region that lacks a replica, or the table itself if none is known to.
-        for region in &table.missing {
-            violations.push(Broken::region(Invariant::TablesAvailable, *region, message.clone()));
+        for region in &table.missing_regions {
+            violations.push(Violation::in_region(
+                Invariant::TablesAvailable,
+                *region,
+                message.clone(),
+            ));
         }
-        if table.missing.is_empty() {
-            violations.push(Broken::keys(Invariant::TablesAvailable, message));
+        if table.missing_regions.is_empty() {
+            violations.push(Violation::new(Invariant::TablesAvailable, message));
         }
     }
     violations
@@ -106,7 +112,7 @@ fn is_live(cluster: &Cluster, store: &Store) -> bool {
 
 /// [`Invariant::EveryKeyLed`]: every key has a leader, as long as a live TiKV store is left.
 /// Reports each Region without one, or the key range if no store in service has a Region for it.
-fn every_key_led(cluster: &Cluster) -> Vec<Broken> {
+fn check_every_key_led(cluster: &Cluster) -> Vec<Violation> {
     let can_lead = |store: &Store| store.meta().engine == Engine::TiKv && is_live(cluster, store);
     if !cluster.stores().any(can_lead) {
         return Vec::new();
@@ -119,14 +125,14 @@ fn every_key_led(cluster: &Cluster) -> Vec<Broken> {
 
     let mut violations = Vec::new();
     for hole in holes(ranges) {
-        let message = format!("nobody leads the keys {}", in_words(&hole));
-        let on_stores = stores().flat_map(|store| store.regions_here());
-        let regions = newest_over(&hole, on_stores.filter(|region| !region.peers.is_empty()));
+        let message = format!("nobody leads the keys {}", describe_range(&hole));
+        let on_stores = stores().flat_map(|store| store.local_regions());
+        let regions = newest_regions_in(&hole, on_stores.filter(|region| !region.peers.is_empty()));
         if regions.is_empty() {
-            violations.push(Broken::keys(Invariant::EveryKeyLed, message.clone()));
+            violations.push(Violation::new(Invariant::EveryKeyLed, message.clone()));
         }
         for region in regions {
-            violations.push(Broken::region(Invariant::EveryKeyLed, region, message.clone()));
+            violations.push(Violation::in_region(Invariant::EveryKeyLed, region, message.clone()));
         }
     }
     violations
@@ -134,7 +140,7 @@ fn every_key_led(cluster: &Cluster) -> Vec<Broken> {
 
 /// The Regions that hold the keys from `start` to `end`. Where several claim a key, only the one
 /// with the newest epoch counts.
-fn newest_over(
+fn newest_regions_in(
     (start, end): &(Key, Key),
     regions: impl Iterator<Item = Arc<Region>>,
 ) -> SortedSet<RegionId> {
@@ -142,18 +148,18 @@ fn newest_over(
     let begins_before = |region: &Region| end.is_empty() || region.start < *end;
     let mut overlapping: Vec<Arc<Region>> =
         regions.filter(|region| ends_after(region, start) && begins_before(region)).collect();
-    overlapping.order_by_key(|region| (std::cmp::Reverse(region.epoch), region.id));
+    overlapping.stable_sort_by_key(|region| (std::cmp::Reverse(region.epoch), region.id));
 
     // The newest Region can only change where a Region begins or ends, so checking those keys and
     // `start` is enough.
     let boundaries = overlapping.iter().flat_map(|region| [&region.start, &region.end]);
     let boundaries = boundaries.filter(|key| start < *key && (end.is_empty() || *key < end));
     let newest_at = |key: &Key| overlapping.iter().find(|region| region.contains(key));
-    SortedSet::from_iter(boundaries.chain([start]).filter_map(newest_at).map(|region| region.id))
+    boundaries.chain([start]).filter_map(newest_at).map(|region| region.id).collect()
 }
 
 /// [`Invariant::KnownStoresResolve`]: no store keeps failing to look up an address that PD has.
-fn known_stores_resolve(cluster: &Cluster) -> Vec<Broken> {
+fn check_known_stores_resolve(cluster: &Cluster) -> Vec<Violation> {
     let mut violations = Vec::new();
     for store in cluster.stores().filter(|store| store.is_running()) {
         for (connection_id, connection) in store.client().connections() {
@@ -164,7 +170,8 @@ fn known_stores_resolve(cluster: &Cluster) -> Vec<Broken> {
                 let id = store.id();
                 let tries = connection.failures;
                 let message = format!("store {id} has failed to resolve {target} {tries} times");
-                violations.push(Broken::keys(Invariant::KnownStoresResolve, message).on(target));
+                violations
+                    .push(Violation::new(Invariant::KnownStoresResolve, message).on_store(target));
             }
         }
     }
@@ -172,20 +179,21 @@ fn known_stores_resolve(cluster: &Cluster) -> Vec<Broken> {
 }
 
 /// [`Invariant::NoLiveStoreBlacklisted`]: no store in service refuses to connect to a live one.
-fn no_live_store_blacklisted(cluster: &Cluster) -> Vec<Broken> {
+fn check_no_live_store_blacklisted(cluster: &Cluster) -> Vec<Violation> {
     let is_live = |id| cluster.store(id).is_some_and(|store| is_live(cluster, store));
     let mut violations = Vec::new();
     for store in cluster.stores().filter(|store| is_in_service(cluster, store)) {
         for target in store.client().blacklist().filter(|target| is_live(*target)) {
             let message = format!("store {} will never again dial live store {target}", store.id());
-            violations.push(Broken::keys(Invariant::NoLiveStoreBlacklisted, message).on(target));
+            violations
+                .push(Violation::new(Invariant::NoLiveStoreBlacklisted, message).on_store(target));
         }
     }
     violations
 }
 
 /// [`Invariant::OperatorsEnd`]: PD removes each operator soon after its timeout.
-fn operators_end(cluster: &Cluster) -> Vec<Broken> {
+fn check_operators_end(cluster: &Cluster) -> Vec<Violation> {
     let is_late = |operator: &&Operator| {
         let age_ms = cluster.now().since(operator.created_at);
         age_ms > operator.timeout_ms() + OPERATOR_GRACE_MS
@@ -195,13 +203,13 @@ fn operators_end(cluster: &Cluster) -> Vec<Broken> {
         let region = operator.region;
         let name = operator.name.name();
         let message = format!("operator {name} on region {region} has outlived its time");
-        violations.push(Broken::region(Invariant::OperatorsEnd, region, message));
+        violations.push(Violation::in_region(Invariant::OperatorsEnd, region, message));
     }
     violations
 }
 
 /// [`Invariant::SleepersWake`]: no peer keeps hibernating in a Region that has no leader.
-fn sleepers_wake(cluster: &Cluster) -> Vec<Broken> {
+fn check_sleepers_wake(cluster: &Cluster) -> Vec<Violation> {
     let stores = cluster.stores().filter(|store| is_in_service(cluster, store));
     let hibernating = stores.flat_map(|store| store.peers()).filter(|peer| peer.is_hibernated());
     let mut violations = Vec::new();
@@ -209,13 +217,14 @@ fn sleepers_wake(cluster: &Cluster) -> Vec<Broken> {
         let region = peer.region_id();
         let store = peer.store();
         let message = format!("region {region} sleeps on store {store} and has no leader");
-        violations.push(Broken::region(Invariant::SleepersWake, region, message).on(store));
+        violations
+            .push(Violation::in_region(Invariant::SleepersWake, region, message).on_store(store));
     }
     violations
 }
 
 /// [`Invariant::RecoveryEnds`]: an unsafe recovery does not run past its deadline.
-fn recovery_ends(cluster: &Cluster) -> Option<Broken> {
+fn check_recovery_ends(cluster: &Cluster) -> Option<Violation> {
     let recovery = cluster.pd().recovery();
     let is_overdue = recovery.stage().is_running() && cluster.now() > recovery.deadline();
     // PD only checks the deadline when a store heartbeat arrives.
@@ -224,5 +233,5 @@ fn recovery_ends(cluster: &Cluster) -> Option<Broken> {
         return None;
     }
     let stage = recovery.stage().name();
-    Some(Broken::keys(Invariant::RecoveryEnds, format!("the recovery stays in {stage}")))
+    Some(Violation::new(Invariant::RecoveryEnds, format!("the recovery stays in {stage}")))
 }

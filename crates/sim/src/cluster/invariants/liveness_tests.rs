@@ -2,7 +2,7 @@
 
 use crate::base::sorted::{SortedMap, SortedSet};
 
-use super::{Broken, Invariant, MAX_FAILED_RESOLVES, unmet};
+use super::{Invariant, MAX_FAILED_RESOLVES, Violation, liveness_violations};
 use crate::base::ids::{MINUTE, Millis, PeerId, RegionId, SECOND, StoreId, TableId};
 use crate::base::region::{Key, Peer, PeerRole, Region, RegionEpoch};
 use crate::base::release::Release;
@@ -70,12 +70,12 @@ fn setup(learner: bool) -> Setup {
 
 /// It has had a minute.
 fn cluster(setup: &Setup, release: Release) -> Cluster {
-    let mut cluster = Cluster::new(setup, release.knobs(), 1).expect("it can be built");
+    let mut cluster = Cluster::new(setup, release.behaviors(), 1).expect("it can be built");
     cluster.advance(Millis(MINUTE));
     cluster
 }
 
-fn invariants(broken: &[Broken]) -> SortedSet<Invariant> {
+fn invariants(broken: &[Violation]) -> SortedSet<Invariant> {
     broken.iter().map(|broken| broken.invariant).collect()
 }
 
@@ -90,40 +90,42 @@ fn ask(cluster: &mut Cluster, command: Command) {
 #[test]
 fn a_converged_cluster_meets_every_invariant() {
     let cluster = cluster(&setup(true), Release::V8_5_8);
-    assert_eq!(unmet(&cluster), [""; 0]);
+    assert_eq!(liveness_violations(&cluster), [""; 0]);
 }
 
 #[test]
 fn a_member_on_a_stopped_store_is_dead_until_it_runs_again() {
     let mut cluster = cluster(&setup(true), Release::V8_5_8);
     ask(&mut cluster, Command::StopStores(vec![StoreId(4)]));
-    let dead = unmet(&cluster);
+    let dead = liveness_violations(&cluster);
     assert_eq!(dead, ["region 20 keeps 23 on store 4, which is stopped"]);
     assert_eq!(invariants(&dead), SortedSet::from([Invariant::NoDeadPeers]));
     ask(&mut cluster, Command::StartStores(vec![StoreId(4)]));
-    assert_eq!(unmet(&cluster), [""; 0]);
+    assert_eq!(liveness_violations(&cluster), [""; 0]);
 }
 
 #[test]
 fn a_table_is_missed_only_while_live_stores_suffice_for_it() {
-    let mut cluster = Cluster::new(&setup(false), Release::V8_5_8.knobs(), 1).expect("it can be");
+    let mut cluster =
+        Cluster::new(&setup(false), Release::V8_5_8.behaviors(), 1).expect("it can be");
     pass(&mut cluster, SECOND);
-    let missed =
-        |cluster: &Cluster| invariants(&unmet(cluster)).contains(&Invariant::TablesAvailable);
+    let missed = |cluster: &Cluster| {
+        invariants(&liveness_violations(cluster)).contains(&Invariant::TablesAvailable)
+    };
     assert!(missed(&cluster), "it has no learner yet");
     ask(&mut cluster, Command::StopStores(vec![StoreId(4)]));
     assert!(!missed(&cluster), "no TiFlash store is left to have one");
     ask(&mut cluster, Command::StartStores(vec![StoreId(4)]));
     assert!(missed(&cluster));
     pass(&mut cluster, 2 * MINUTE);
-    assert_eq!(unmet(&cluster), [""; 0]);
+    assert_eq!(liveness_violations(&cluster), [""; 0]);
 }
 
 #[test]
 fn keys_without_a_leader_are_missed() {
     let mut cluster = cluster(&setup(true), Release::V8_5_8);
     ask(&mut cluster, Command::StopStores(vec![StoreId(1), StoreId(2)]));
-    let unled: SortedSet<Option<RegionId>> = unmet(&cluster)
+    let unled: SortedSet<Option<RegionId>> = liveness_violations(&cluster)
         .into_iter()
         .filter(|broken| broken.invariant == Invariant::EveryKeyLed)
         .map(|broken| broken.region)
@@ -131,7 +133,7 @@ fn keys_without_a_leader_are_missed() {
     assert_eq!(unled, SortedSet::from([10, 20, 30].map(|id| Some(RegionId(id)))));
     let mut holes = setup(true);
     holes.regions.pop();
-    let hole = unmet(&super::liveness_tests::cluster(&holes, Release::V8_5_8));
+    let hole = liveness_violations(&super::liveness_tests::cluster(&holes, Release::V8_5_8));
     let what = "nobody leads the keys from 7480000000000000FF2E00000000000000F8 on";
     assert_eq!(hole, [what]);
 }
@@ -167,8 +169,9 @@ fn erased_and_asked_for(release: Release) -> Cluster {
 #[test]
 fn a_store_that_pd_knows_and_that_is_long_resolved_in_vain_is_missed() {
     let mut cluster = erased_and_asked_for(Release::V8_5_8);
-    let missed =
-        |cluster: &Cluster| invariants(&unmet(cluster)).contains(&Invariant::KnownStoresResolve);
+    let missed = |cluster: &Cluster| {
+        invariants(&liveness_violations(cluster)).contains(&Invariant::KnownStoresResolve)
+    };
     assert!(!missed(&cluster), "PD does not know it: a known limit, not a broken invariant");
     ask(&mut cluster, Command::StartStores(vec![StoreId(2)]));
     assert!(missed(&cluster), "from the moment that PD knows it again");
@@ -180,7 +183,7 @@ fn a_store_that_pd_knows_and_that_is_long_resolved_in_vain_is_missed() {
 fn a_live_store_on_a_black_list_is_missed_for_ever() {
     let mut cluster = erased_and_asked_for(Release::V8_5_7);
     let missed = |cluster: &Cluster| {
-        invariants(&unmet(cluster)).contains(&Invariant::NoLiveStoreBlacklisted)
+        invariants(&liveness_violations(cluster)).contains(&Invariant::NoLiveStoreBlacklisted)
     };
     assert!(!missed(&cluster), "nobody counts on it");
     ask(&mut cluster, Command::StartStores(vec![StoreId(2)]));
@@ -194,10 +197,10 @@ fn an_operator_that_outlives_its_time_is_missed() {
     let leader = cluster.leader_of(REGION).expect("it has had a minute").store();
     let store = StoreId(leader.0 % 3 + 1);
     ask(&mut cluster, AddOperator::TransferLeader { region: REGION, store }.into());
-    assert_eq!(unmet(&cluster), [""; 0]);
+    assert_eq!(liveness_violations(&cluster), [""; 0]);
     // The time passes by PD, which would have ended it.
     cluster.ctx.now = cluster.now().after(10 * MINUTE);
-    let late = unmet(&cluster);
+    let late = liveness_violations(&cluster);
     assert_eq!(late, ["operator admin-transfer-leader on region 10 has outlived its time"]);
     assert_eq!(invariants(&late), SortedSet::from([Invariant::OperatorsEnd]));
 }
@@ -205,7 +208,9 @@ fn an_operator_that_outlives_its_time_is_missed() {
 #[test]
 fn a_region_that_sleeps_without_a_leader_is_missed_until_it_wakes() {
     let mut cluster = cluster(&setup(true), Release::V8_5_8);
-    let sleeps = |cluster: &Cluster| invariants(&unmet(cluster)).contains(&Invariant::SleepersWake);
+    let sleeps = |cluster: &Cluster| {
+        invariants(&liveness_violations(cluster)).contains(&Invariant::SleepersWake)
+    };
     ask(&mut cluster, Command::StopStores(vec![StoreId(1)]));
     assert!(sleeps(&cluster), "it went to sleep and then lost its leader");
     pass(&mut cluster, 15 * MINUTE);
@@ -222,10 +227,10 @@ fn a_recovery_that_outlives_its_timeout_is_missed() {
         options: RecoveryOptions::default(),
     });
     ask(&mut cluster, auto);
-    assert_eq!(unmet(&cluster), [""; 0]);
+    assert_eq!(liveness_violations(&cluster), [""; 0]);
     // The time passes by PD, which would have given up.
     cluster.ctx.now = cluster.now().after(2 * MINUTE);
-    let late = unmet(&cluster);
+    let late = liveness_violations(&cluster);
     assert_eq!(late, ["the recovery stays in CollectReport"]);
     assert_eq!(invariants(&late), SortedSet::from([Invariant::RecoveryEnds]));
 }

@@ -10,7 +10,7 @@ mod liveness_tests;
 #[cfg(test)]
 mod tests;
 
-pub use crate::proto::invariant::{ALL, Broken, Invariant, Kind};
-pub use liveness::{MAX_FAILED_RESOLVES, unmet};
+pub use crate::proto::invariant::{ALL, Invariant, InvariantKind, Violation};
+pub use liveness::{MAX_FAILED_RESOLVES, liveness_violations};
 pub use safety::replaced_while_moved;
-pub(crate) use safety::{check, holes};
+pub(crate) use safety::{holes, safety_violations};

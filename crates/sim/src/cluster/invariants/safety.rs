@@ -3,37 +3,37 @@
 
 use std::sync::Arc;
 
-use super::{Broken, Invariant};
+use super::{Invariant, Violation};
 use crate::base::ids::{RegionId, StoreId};
 use crate::base::region::{Key, PeerRole, Region};
 use crate::base::release::TiflashReports;
-use crate::base::sorted::{Order, SortedSet};
+use crate::base::sorted::{SortedSet, StableSort};
 use crate::base::store::StoreState;
 use crate::cluster::Cluster;
 use crate::proto::event::{Event, EventKind, RecoveryStage};
 use crate::tikv::raftstore::Store;
 
 /// Checks those safety invariants that `new_events` could have violated.
-pub(crate) fn check(cluster: &Cluster, new_events: &[Event]) -> Vec<Broken> {
+pub(crate) fn safety_violations(cluster: &Cluster, new_events: &[Event]) -> Vec<Violation> {
     let changed_regions: SortedSet<RegionId> =
-        new_events.iter().filter_map(|event| moves_members(&event.kind)).collect();
+        new_events.iter().filter_map(|event| region_with_changed_members(&event.kind)).collect();
     let mut violations = Vec::new();
     for region in changed_regions {
-        violations.extend(one_voter_per_store(cluster, region));
-        violations.extend(joint_by_conf_change(cluster, region));
-        violations.extend(pd_not_ahead(cluster, region));
+        violations.extend(check_one_voter_per_store(cluster, region));
+        violations.extend(check_joint_by_conf_change(cluster, region));
+        violations.extend(check_pd_not_ahead(cluster, region));
     }
-    if new_events.iter().any(|event| changes_service(&event.kind)) {
-        violations.extend(one_region_per_key(cluster));
+    if new_events.iter().any(|event| may_cause_overlap(&event.kind)) {
+        violations.extend(check_one_region_per_key(cluster));
     }
     if new_events.iter().any(|event| ends_recovery(&event.kind)) {
-        violations.extend(every_key_has_region(cluster));
+        violations.extend(check_every_key_has_region(cluster));
     }
     violations
 }
 
 /// The region whose members an event may have changed, on a store or at PD.
-fn moves_members(kind: &EventKind) -> Option<RegionId> {
+fn region_with_changed_members(kind: &EventKind) -> Option<RegionId> {
     #[expect(clippy::wildcard_enum_match_arm, reason = "few events of many move members")]
     match kind {
         EventKind::BecameLeader { region, .. }
@@ -48,7 +48,7 @@ fn moves_members(kind: &EventKind) -> Option<RegionId> {
 }
 
 /// Whether an event may have made two leaders serve a key.
-fn changes_service(kind: &EventKind) -> bool {
+fn may_cause_overlap(kind: &EventKind) -> bool {
     matches!(
         kind,
         EventKind::BecameLeader { .. }
@@ -67,7 +67,7 @@ fn ends_recovery(kind: &EventKind) -> bool {
 
 /// [`Invariant::OneVoterPerStore`]: no peer's copy of the Region has two voters on one store. PD
 /// places one peer per store, and TiKV refuses a second.
-fn one_voter_per_store(cluster: &Cluster, region: RegionId) -> Vec<Broken> {
+fn check_one_voter_per_store(cluster: &Cluster, region: RegionId) -> Vec<Violation> {
     let mut violations = Vec::new();
     for peer in cluster.stores().filter_map(|store| store.peer(region)) {
         let members = peer.region().peers.iter();
@@ -75,11 +75,13 @@ fn one_voter_per_store(cluster: &Cluster, region: RegionId) -> Vec<Broken> {
             .filter(|member| member.role != PeerRole::Learner)
             .map(|member| member.store)
             .collect();
-        stores.order();
+        stores.stable_sort();
         if let Some(pair) = stores.windows(2).find(|pair| pair[0] == pair[1]) {
             let message = format!("region {region} has two voters on a store");
-            violations
-                .push(Broken::region(Invariant::OneVoterPerStore, region, message).on(pair[0]));
+            violations.push(
+                Violation::in_region(Invariant::OneVoterPerStore, region, message)
+                    .on_store(pair[0]),
+            );
         }
     }
     violations
@@ -87,35 +89,35 @@ fn one_voter_per_store(cluster: &Cluster, region: RegionId) -> Vec<Broken> {
 
 /// [`Invariant::JointByConfChange`]: on each peer, the configuration of raft-rs matches the members
 /// of the Region.
-fn joint_by_conf_change(cluster: &Cluster, region: RegionId) -> Vec<Broken> {
+fn check_joint_by_conf_change(cluster: &Cluster, region: RegionId) -> Vec<Violation> {
     let peers = cluster.stores().filter_map(|store| store.peer(region));
     let mismatched =
-        peers.filter(|peer| peer.is_initialized() && !peer.counts_votes_by_its_region());
+        peers.filter(|peer| peer.is_initialized() && !peer.raft_config_matches_region());
     mismatched
         .map(|peer| {
             let store = peer.store();
             let message = format!("raft of region {region} has other members on store {store}");
-            Broken::region(Invariant::JointByConfChange, region, message).on(store)
+            Violation::in_region(Invariant::JointByConfChange, region, message).on_store(store)
         })
         .collect()
 }
 
 /// [`Invariant::PdNotAhead`]: PD's epoch of the Region is no newer than one that a peer has
 /// reached.
-pub(super) fn pd_not_ahead(cluster: &Cluster, region: RegionId) -> Option<Broken> {
+pub(super) fn check_pd_not_ahead(cluster: &Cluster, region: RegionId) -> Option<Violation> {
     let in_pd = cluster.pd().region(region)?.epoch();
     let reached = cluster.ctx.checker.newest_epoch(region);
     if in_pd.version <= reached.version && in_pd.conf_ver <= reached.conf_ver {
         return None;
     }
     let message = format!("PD knows an epoch of region {region} that no peer has reached");
-    Some(Broken::region(Invariant::PdNotAhead, region, message))
+    Some(Violation::in_region(Invariant::PdNotAhead, region, message))
 }
 
 /// [`Invariant::EveryKeyHasRegion`]: after a recovery, every key is in a Region on one of the
 /// stores that reported to it. Their current state does not matter: one that was being drained may
 /// become a Tombstone right afterwards, while PD's Region cache is empty.
-fn every_key_has_region(cluster: &Cluster) -> Option<Broken> {
+fn check_every_key_has_region(cluster: &Cluster) -> Option<Violation> {
     // A disk that an operator has wiped or edited excuses a hole.
     if cluster.stores().any(|store| store.has_lost_disk()) || cluster.ctx.checker.has_edits() {
         return None;
@@ -123,23 +125,23 @@ fn every_key_has_region(cluster: &Cluster) -> Option<Broken> {
 
     let reporting = cluster.pd().recovery().progress().map(|(store, _)| store);
     let stores = reporting.filter_map(|store| cluster.store(store));
-    let regions = stores.flat_map(|store| store.regions_here());
+    let regions = stores.flat_map(|store| store.local_regions());
     let regions: Vec<_> = regions.filter(|region| !region.peers.is_empty()).collect();
     // Old releases of PD find nothing to recover if no Region is left at all (pd#5044).
-    if regions.is_empty() && cluster.knobs().tiflash_reports == TiflashReports::Skipped {
+    if regions.is_empty() && cluster.behaviors().tiflash_reports == TiflashReports::Skipped {
         return None;
     }
 
     let ranges = regions.iter().map(|region| (region.start.clone(), region.end.clone()));
     let holes = holes(ranges);
-    let hole = in_words(holes.first()?);
-    Some(Broken::keys(Invariant::EveryKeyHasRegion, format!("no region has the keys {hole}")))
+    let hole = describe_range(holes.first()?);
+    Some(Violation::new(Invariant::EveryKeyHasRegion, format!("no region has the keys {hole}")))
 }
 
 /// The key ranges that none of `ranges` covers, in order. An empty end is unbounded.
 pub(crate) fn holes(ranges: impl Iterator<Item = (Key, Key)>) -> Vec<(Key, Key)> {
     let mut ranges: Vec<(Key, Key)> = ranges.collect();
-    ranges.order();
+    ranges.stable_sort();
     let mut holes = Vec::new();
     let mut covered_until = Key::default();
     for (start, end) in ranges {
@@ -155,18 +157,18 @@ pub(crate) fn holes(ranges: impl Iterator<Item = (Key, Key)>) -> Vec<(Key, Key)>
     holes
 }
 
-pub(super) fn in_words((start, end): &(Key, Key)) -> String {
+pub(super) fn describe_range((start, end): &(Key, Key)) -> String {
     if end.is_empty() { format!("from {start} on") } else { format!("from {start} to {end}") }
 }
 
 /// [`Invariant::OneRegionPerKey`]: no two Regions with leaders overlap. The pairs in
 /// [`replaced_while_moved`] are excused, because the real PD causes them too.
-fn one_region_per_key(cluster: &Cluster) -> Vec<Broken> {
+fn check_one_region_per_key(cluster: &Cluster) -> Vec<Violation> {
     let mut violations = Vec::new();
-    for [a, b] in overlaps(cluster) {
-        if !was_made_empty(cluster, &[a.id, b.id]) {
+    for [a, b] in overlapping_regions(cluster) {
+        if !was_either_created_empty(cluster, &[a.id, b.id]) {
             let message = format!("regions {} and {} share keys", a.id, b.id);
-            violations.push(Broken::region(Invariant::OneRegionPerKey, b.id, message));
+            violations.push(Violation::in_region(Invariant::OneRegionPerKey, b.id, message));
         }
     }
     violations
@@ -176,12 +178,12 @@ fn one_region_per_key(cluster: &Cluster) -> Vec<Broken> {
 /// was in no report, because it moved to a store that had already reported.
 /// PD: `unsafe_recovery_controller.go:generateCreateEmptyRegionPlan`.
 pub fn replaced_while_moved(cluster: &Cluster) -> Vec<[RegionId; 2]> {
-    let pairs = overlaps(cluster).into_iter().map(|pair| pair.map(|region| region.id));
-    pairs.filter(|pair| was_made_empty(cluster, pair)).collect()
+    let pairs = overlapping_regions(cluster).into_iter().map(|pair| pair.map(|region| region.id));
+    pairs.filter(|pair| was_either_created_empty(cluster, pair)).collect()
 }
 
 /// Whether either of two Regions was created as an empty replacement for lost data.
-fn was_made_empty(cluster: &Cluster, regions: &[RegionId; 2]) -> bool {
+fn was_either_created_empty(cluster: &Cluster, regions: &[RegionId; 2]) -> bool {
     let creates_either = |event: &Event| {
         let EventKind::EmptyRegionCreated(created) = &event.kind else { return false };
         regions.contains(&created.id)
@@ -191,7 +193,7 @@ fn was_made_empty(cluster: &Cluster, regions: &[RegionId; 2]) -> bool {
 
 /// Pairs of Regions that have leaders, and overlap. Stores that were given up do not count: they
 /// may still lead Regions that a recovery has replaced.
-fn overlaps(cluster: &Cluster) -> Vec<[Arc<Region>; 2]> {
+fn overlapping_regions(cluster: &Cluster) -> Vec<[Arc<Region>; 2]> {
     let checker = &cluster.ctx.checker;
     let mut leaders: Vec<Arc<Region>> = cluster
         .stores()
@@ -204,7 +206,7 @@ fn overlaps(cluster: &Cluster) -> Vec<[Arc<Region>; 2]> {
         .collect();
 
     // Once they are sorted by start key, any overlap shows between two neighbors.
-    leaders.order_by(|a, b| a.start.cmp(&b.start).then(a.id.cmp(&b.id)));
+    leaders.stable_sort_by(|a, b| a.start.cmp(&b.start).then(a.id.cmp(&b.id)));
     let pairs = leaders.windows(2).filter(|pair| pair[0].id != pair[1].id);
     pairs
         .filter(|pair| pair[0].overlaps(&pair[1]))

@@ -4,21 +4,21 @@
 
 use std::sync::Arc;
 
-use super::{Abnormal, PdSample, Sample, Timing};
+use super::{AbnormalStore, DurationMetric, PdSample, Sample};
 use crate::base::ids::{MINUTE, SECOND, StoreId};
 use crate::base::sorted::SortedSet;
 use crate::base::store::{Engine, StoreMeta};
 use crate::cluster::Cluster;
 use crate::pd::region_check::RegionCheck;
-use crate::proto::tiup::{Nodes, node_id};
-use crate::world::meters::Counter;
+use crate::proto::tiup::{NodeSelector, node_id};
+use crate::runtime::meters::Counter;
 
 /// The span over which the rules on counters look back.
-const SPAN_MS: u64 = 10 * MINUTE;
+const LOOKBACK_MS: u64 = 10 * MINUTE;
 
 /// The label `level` of a rule, most severe first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Level {
+pub enum AlertLevel {
     /// A service or a node has failed.
     Emergency,
     /// The service is impaired.
@@ -27,20 +27,20 @@ pub enum Level {
     Warning,
 }
 
-impl Level {
+impl AlertLevel {
     /// The label's value.
     pub fn name(self) -> &'static str {
         match self {
-            Level::Emergency => "emergency",
-            Level::Critical => "critical",
-            Level::Warning => "warning",
+            AlertLevel::Emergency => "emergency",
+            AlertLevel::Critical => "critical",
+            AlertLevel::Warning => "warning",
         }
     }
 }
 
 /// The value of a rule's expression, with its unit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Reading {
+pub enum AlertValue {
     /// A probe has failed, which needs no number.
     Failed,
     /// A number of stores, Regions or events.
@@ -65,8 +65,8 @@ macro_rules! rules {
                 match self { $(AlertRule::$rule => $name),* }
             }
 
-            pub fn level(self) -> Level {
-                match self { $(AlertRule::$rule => Level::$level),* }
+            pub fn level(self) -> AlertLevel {
+                match self { $(AlertRule::$rule => AlertLevel::$level),* }
             }
         }
     };
@@ -98,7 +98,7 @@ rules! {
 }
 
 /// The nodes for which a rule's condition holds, or one entry without a node for the cluster.
-type Breaches = Vec<(Option<String>, Reading)>;
+type Breaches = Vec<(Option<String>, AlertValue)>;
 
 impl AlertRule {
     /// Evaluates the rule's expression on a new sample.
@@ -110,34 +110,36 @@ impl AlertRule {
             AlertRule::TiflashIsDown => failed_probes(cluster, Engine::TiFlash),
             AlertRule::PdIsDown => {
                 let stopped = cluster.pd.members().stopped();
-                stopped.map(|member| (Some(member.address()), Reading::Failed)).collect()
+                stopped.map(|member| (Some(member.address()), AlertValue::Failed)).collect()
             }
-            AlertRule::LeaderChange => above(1, recent_pd_leaders(cluster, sample)),
-            AlertRule::SlowStores => above(0, stores(Abnormal::Slow)),
-            AlertRule::DownStores => above(0, stores(Abnormal::Down)),
-            AlertRule::DisconnectedStores => above(0, stores(Abnormal::Disconnected)),
-            AlertRule::UnhealthyStores => above(0, stores(Abnormal::Unhealthy)),
-            AlertRule::LowSpaceStores => above(0, stores(Abnormal::LowSpace)),
-            AlertRule::MissPeers => above(100, regions(RegionCheck::MissPeer)),
-            AlertRule::PendingPeers => above(100, regions(RegionCheck::PendingPeer)),
-            AlertRule::DownPeers => above(0, regions(RegionCheck::DownPeer)),
+            AlertRule::LeaderChange => breach_if_above(1, recent_pd_leaders(cluster, sample)),
+            AlertRule::SlowStores => breach_if_above(0, stores(AbnormalStore::Slow)),
+            AlertRule::DownStores => breach_if_above(0, stores(AbnormalStore::Down)),
+            AlertRule::DisconnectedStores => {
+                breach_if_above(0, stores(AbnormalStore::Disconnected))
+            }
+            AlertRule::UnhealthyStores => breach_if_above(0, stores(AbnormalStore::Unhealthy)),
+            AlertRule::LowSpaceStores => breach_if_above(0, stores(AbnormalStore::LowSpace)),
+            AlertRule::MissPeers => breach_if_above(100, regions(RegionCheck::MissPeer)),
+            AlertRule::PendingPeers => breach_if_above(100, regions(RegionCheck::PendingPeer)),
+            AlertRule::DownPeers => breach_if_above(0, regions(RegionCheck::DownPeer)),
             AlertRule::ClusterSpace => cluster_space(sample),
             AlertRule::TikvLowSpace => low_space(cluster),
             AlertRule::LeaderDrops => leader_drops(cluster, sample),
-            AlertRule::WriteDuration => slow_stores(cluster, sample, Timing::Write),
-            AlertRule::AppendDuration => slow_stores(cluster, sample, Timing::Append),
-            AlertRule::ApplyDuration => slow_stores(cluster, sample, Timing::Apply),
-            AlertRule::QueryDuration => match too_long(sample, Timing::Statement) {
+            AlertRule::WriteDuration => slow_stores(cluster, sample, DurationMetric::Write),
+            AlertRule::AppendDuration => slow_stores(cluster, sample, DurationMetric::Append),
+            AlertRule::ApplyDuration => slow_stores(cluster, sample, DurationMetric::Apply),
+            AlertRule::QueryDuration => match slow_percentile(sample, DurationMetric::Statement) {
                 Some(reading) => vec![(None, reading)],
                 None => Vec::new(),
             },
             AlertRule::RegionErrors => {
                 let is_selected = |counter| matches!(counter, Counter::RegionError(_));
-                above(6_000, largest_increase(cluster, sample, is_selected))
+                breach_if_above(6_000, largest_increase(cluster, sample, is_selected))
             }
             AlertRule::Backoffs => {
                 let is_selected = |counter| matches!(counter, Counter::Backoff(_));
-                above(10, largest_increase(cluster, sample, is_selected))
+                breach_if_above(10, largest_increase(cluster, sample, is_selected))
             }
             AlertRule::Unreachable => unreachable_stores(cluster, sample),
         }
@@ -145,11 +147,11 @@ impl AlertRule {
 }
 
 /// A breach for the whole cluster if `count` exceeds `threshold`.
-fn above(threshold: u64, count: u64) -> Breaches {
-    if count > threshold { vec![(None, Reading::Count(count))] } else { Vec::new() }
+fn breach_if_above(threshold: u64, count: u64) -> Breaches {
+    if count > threshold { vec![(None, AlertValue::Count(count))] } else { Vec::new() }
 }
 
-fn instance(store: &StoreMeta) -> Option<String> {
+fn instance_label(store: &StoreMeta) -> Option<String> {
     Some(node_id(store.engine, &store.address))
 }
 
@@ -161,9 +163,9 @@ fn failed_probes(cluster: &Cluster, engine: Engine) -> Breaches {
     if cluster.stores().all(|store| store.is_running() || store.meta().engine != engine) {
         return breaches;
     }
-    for node in cluster.tiup_nodes(&Nodes::All) {
+    for node in cluster.tiup_nodes(&NodeSelector::All) {
         if node.engine == engine && !cluster.stores[&node.id].is_running() {
-            breaches.push((instance(node), Reading::Failed));
+            breaches.push((instance_label(node), AlertValue::Failed));
         }
     }
     breaches
@@ -172,8 +174,11 @@ fn failed_probes(cluster: &Cluster, engine: Engine) -> Breaches {
 /// The number of PD's members that have led in the last ten minutes.
 fn recent_pd_leaders(cluster: &Cluster, sample: &Sample) -> u64 {
     let mut leaders = SortedSet::new();
-    let earlier =
-        cluster.monitor.samples().rev().take_while(|earlier| sample.at.since(earlier.at) < SPAN_MS);
+    let earlier = cluster
+        .monitor
+        .samples()
+        .rev()
+        .take_while(|earlier| sample.at.since(earlier.at) < LOOKBACK_MS);
     for sample in earlier.map(Arc::as_ref).chain([sample]) {
         if let Some(member) = sample.pd.as_ref().and_then(|pd| pd.member) {
             leaders.insert(member);
@@ -188,7 +193,7 @@ fn cluster_space(sample: &Sample) -> Breaches {
     if pd.capacity_mib == 0 || pd.used_mib * 100 <= pd.capacity_mib * 80 {
         return Vec::new();
     }
-    vec![(None, Reading::Percent(pd.used_mib * 100 / pd.capacity_mib))]
+    vec![(None, AlertValue::Percent(pd.used_mib * 100 / pd.capacity_mib))]
 }
 
 /// The running TiKV stores with less than 20% of their disks available.
@@ -201,7 +206,7 @@ fn low_space(cluster: &Cluster) -> Breaches {
         let space = cluster.ctx.disks.space(store.id(), store.used_mib());
         if space.available_mib * 5 < space.capacity_mib {
             let available = space.available_mib * 100 / space.capacity_mib;
-            breaches.push((instance(store.meta()), Reading::Percent(available)));
+            breaches.push((instance_label(store.meta()), AlertValue::Percent(available)));
         }
     }
     breaches
@@ -211,31 +216,35 @@ fn low_space(cluster: &Cluster) -> Breaches {
 /// of the stores' own, which would need a visit to every peer.
 fn leader_drops(cluster: &Cluster, sample: &Sample) -> Breaches {
     let mut breaches = Vec::new();
-    let before = cluster.monitor.earlier(30 * SECOND).and_then(|sample| sample.pd.as_ref());
+    let before = cluster.monitor.earlier_sample(30 * SECOND).and_then(|sample| sample.pd.as_ref());
     let (Some(before), Some(now)) = (before, &sample.pd) else { return breaches };
     for store in cluster.stores().filter(|store| store.is_running()) {
         let leaders = |pd: &PdSample| pd.leaders.get(&store.id()).copied().unwrap_or(0);
         let dropped = leaders(before).saturating_sub(leaders(now));
         if dropped > 10 {
-            breaches.push((instance(store.meta()), Reading::Count(dropped)));
+            breaches.push((instance_label(store.meta()), AlertValue::Count(dropped)));
         }
     }
     breaches
 }
 
 /// The 99th percentile, if it is above one second.
-fn too_long(sample: &Sample, timing: Timing) -> Option<Reading> {
+fn slow_percentile(sample: &Sample, timing: DurationMetric) -> Option<AlertValue> {
     let ms = *sample.percentiles.get(&timing)?;
-    (SECOND < ms).then_some(Reading::Duration(ms))
+    (ms > SECOND).then_some(AlertValue::Duration(ms))
 }
 
 /// The TiKV stores on which the 99th percentile of a duration exceeds one second. TiFlash is left
 /// out, because its metrics have other names.
-fn slow_stores(cluster: &Cluster, sample: &Sample, timing: fn(StoreId) -> Timing) -> Breaches {
+fn slow_stores(
+    cluster: &Cluster,
+    sample: &Sample,
+    timing: fn(StoreId) -> DurationMetric,
+) -> Breaches {
     let mut breaches = Vec::new();
     for store in cluster.stores().filter(|store| store.meta().engine == Engine::TiKv) {
-        if let Some(reading) = too_long(sample, timing(store.id())) {
-            breaches.push((instance(store.meta()), reading));
+        if let Some(reading) = slow_percentile(sample, timing(store.id())) {
+            breaches.push((instance_label(store.meta()), reading));
         }
     }
     breaches
@@ -245,16 +254,22 @@ fn slow_stores(cluster: &Cluster, sample: &Sample, timing: fn(StoreId) -> Timing
 /// threshold, not their sum.
 fn largest_increase(cluster: &Cluster, sample: &Sample, is_selected: fn(Counter) -> bool) -> u64 {
     let counters = sample.counters.keys().filter(|counter| is_selected(**counter));
-    counters.map(|counter| cluster.monitor.increase(sample, *counter, SPAN_MS)).max().unwrap_or(0)
+    counters
+        .map(|counter| cluster.monitor.increase(sample, *counter, LOOKBACK_MS))
+        .max()
+        .unwrap_or(0)
 }
 
 /// The stores to which more than ten messages a second could not be sent.
 fn unreachable_stores(cluster: &Cluster, sample: &Sample) -> Breaches {
     let mut breaches = Vec::new();
     for store in cluster.stores() {
-        let count = cluster.monitor.increase(sample, Counter::Unreachable(store.id()), SPAN_MS);
-        if count > 10 * SPAN_MS / SECOND {
-            breaches.push((instance(store.meta()), Reading::Count(count * SECOND / SPAN_MS)));
+        let count = cluster.monitor.increase(sample, Counter::Unreachable(store.id()), LOOKBACK_MS);
+        if count > 10 * LOOKBACK_MS / SECOND {
+            breaches.push((
+                instance_label(store.meta()),
+                AlertValue::Count(count * SECOND / LOOKBACK_MS),
+            ));
         }
     }
     breaches

@@ -1,13 +1,13 @@
 //! The metrics that the simulated Prometheus collects in one scrape.
 
-use super::{Alert, Timing};
+use super::{Alert, DurationMetric};
 use crate::base::ids::{MINUTE, Millis, PdMemberId, StoreId};
 use crate::base::sorted::SortedMap;
 use crate::base::store::{Engine, SLOW_SCORE, StoreStatus};
 use crate::cluster::Cluster;
 use crate::pd::region_check::RegionCounts;
+use crate::runtime::meters::Counter;
 use crate::tikv::raft_client::FailureType;
-use crate::world::meters::Counter;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sample {
@@ -15,7 +15,7 @@ pub struct Sample {
     /// The gauges of PD's leader. Without a leader, nobody exports them.
     pub pd: Option<PdSample>,
     /// The 99th percentiles of the last minute, in milliseconds.
-    pub percentiles: SortedMap<Timing, u64>,
+    pub percentiles: SortedMap<DurationMetric, u64>,
     /// The statements that failed in the last minute, by error code.
     pub failures: SortedMap<u64, u64>,
     /// The firing and the pending alerts, most severe first.
@@ -30,7 +30,7 @@ pub struct PdSample {
     pub regions: RegionCounts,
     /// The leaders that PD knows on each TiKV store that is no Tombstone.
     pub leaders: SortedMap<StoreId, u64>,
-    stores: [u64; Abnormal::ALL.len()],
+    stores: [u64; AbnormalStore::ALL.len()],
     /// The member that exports them.
     pub(super) member: Option<PdMemberId>,
     /// `storage_size`.
@@ -41,7 +41,7 @@ pub struct PdSample {
 
 /// A `type` of the gauge `pd_cluster_status` that counts stores in trouble or on their way out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Abnormal {
+pub enum AbnormalStore {
     /// Silent for more than 20 s, but not yet unhealthy.
     Disconnected,
     /// Silent for more than 10 minutes, but not yet Down.
@@ -58,20 +58,20 @@ pub enum Abnormal {
     Tombstone,
 }
 
-impl Abnormal {
-    pub const ALL: [Abnormal; 7] = [
-        Abnormal::Disconnected,
-        Abnormal::Unhealthy,
-        Abnormal::Down,
-        Abnormal::LowSpace,
-        Abnormal::Slow,
-        Abnormal::Offline,
-        Abnormal::Tombstone,
+impl AbnormalStore {
+    pub const ALL: [AbnormalStore; 7] = [
+        AbnormalStore::Disconnected,
+        AbnormalStore::Unhealthy,
+        AbnormalStore::Down,
+        AbnormalStore::LowSpace,
+        AbnormalStore::Slow,
+        AbnormalStore::Offline,
+        AbnormalStore::Tombstone,
     ];
 }
 
 impl PdSample {
-    pub fn stores(&self, kind: Abnormal) -> u64 {
+    pub fn stores(&self, kind: AbnormalStore) -> u64 {
         self.stores[kind as usize]
     }
 }
@@ -79,7 +79,11 @@ impl PdSample {
 impl Cluster {
     /// Collects the metrics for the time `at`, without alerts. `at` may be later than the clock,
     /// but nothing happens in between.
-    pub(super) fn sample(&self, at: Millis, percentiles: SortedMap<Timing, u64>) -> Sample {
+    pub(super) fn take_sample(
+        &self,
+        at: Millis,
+        percentiles: SortedMap<DurationMetric, u64>,
+    ) -> Sample {
         let mut sample = Sample {
             at,
             pd: self.pd.is_serving().then(|| self.pd_sample(at)),
@@ -133,13 +137,15 @@ impl Cluster {
         for (id, record) in self.pd.stores() {
             let status = record.status(at);
             let kind = match status {
-                StoreStatus::Up if self.slow_score(*id) >= SLOW_SCORE => Some(Abnormal::Slow),
+                StoreStatus::Up if self.slow_score(*id) >= SLOW_SCORE => Some(AbnormalStore::Slow),
                 StoreStatus::Up => None,
-                StoreStatus::Disconnected if record.is_unhealthy(at) => Some(Abnormal::Unhealthy),
-                StoreStatus::Disconnected => Some(Abnormal::Disconnected),
-                StoreStatus::Down => Some(Abnormal::Down),
-                StoreStatus::Offline => Some(Abnormal::Offline),
-                StoreStatus::Tombstone => Some(Abnormal::Tombstone),
+                StoreStatus::Disconnected if record.is_unhealthy(at) => {
+                    Some(AbnormalStore::Unhealthy)
+                }
+                StoreStatus::Disconnected => Some(AbnormalStore::Disconnected),
+                StoreStatus::Down => Some(AbnormalStore::Down),
+                StoreStatus::Offline => Some(AbnormalStore::Offline),
+                StoreStatus::Tombstone => Some(AbnormalStore::Tombstone),
             };
             if let Some(kind) = kind {
                 sample.stores[kind as usize] += 1;
@@ -149,7 +155,7 @@ impl Cluster {
                 continue;
             }
             if status != StoreStatus::Down && self.pd.is_low_space(*id) {
-                sample.stores[Abnormal::LowSpace as usize] += 1;
+                sample.stores[AbnormalStore::LowSpace as usize] += 1;
             }
             sample.used_mib += record.space.used_mib;
             sample.capacity_mib += record.space.capacity_mib;

@@ -13,17 +13,17 @@ use std::collections::{BTreeMap, VecDeque};
 
 use super::Cluster;
 use crate::base::ids::{EventId, Millis, SECOND, StoreId};
-use crate::base::sorted::{Order, SortedSet};
+use crate::base::sorted::{SortedSet, StableSort};
 use crate::base::store::{StoreMeta, StoreState};
 use crate::pd::stores::StoreRecord;
 use crate::proto::command::PdCommand;
 use crate::proto::event::EventKind;
 use crate::proto::refusal::Refusal;
 use crate::proto::setting::Setting;
-use crate::proto::tiup::{Nodes, Role, TiupAction, TiupCommand, node_id};
+use crate::proto::tiup::{NodeSelector, TiupAction, TiupCommand, TiupRole, node_id};
+use crate::runtime::event_queue::Scheduled;
 use crate::tikv::raftstore::Store;
-use crate::world::event_queue::Scheduled;
-use steps::{Progress, Step};
+use steps::{StepStatus, TiupStep};
 
 /// How often a waiting job polls. TiUP: `pkg/cluster/spec/tikv.go:PreRestart`.
 const POLL_MS: u64 = 2 * SECOND;
@@ -50,31 +50,31 @@ pub struct TiupJob {
     pub result: Option<Result<(), Refusal>>,
     /// The event of its command.
     cause: EventId,
-    steps: VecDeque<Step>,
+    steps: VecDeque<TiupStep>,
     /// When the current step began.
-    since: Millis,
+    step_started: Millis,
     /// The settings of PD that it restores when it ends, even after an error.
-    restore: Vec<Setting>,
+    settings_to_restore: Vec<Setting>,
     /// How many leaders the current store had before their eviction.
-    leaders: usize,
+    leaders_before_eviction: usize,
 }
 
 impl Tiup {
     pub fn is_busy(&self) -> bool {
-        0 < self.running()
+        self.running_jobs() > 0
     }
 
-    fn running(&self) -> usize {
+    fn running_jobs(&self) -> usize {
         self.jobs.values().filter(|job| job.result.is_none()).count()
     }
 
-    pub fn latest(&self) -> Option<&TiupJob> {
+    pub fn latest_job(&self) -> Option<&TiupJob> {
         self.jobs.values().next_back()
     }
 
     /// Whether the latest command has ended with an error.
     pub fn has_failed(&self) -> bool {
-        self.latest().is_some_and(|job| matches!(job.result, Some(Err(_))))
+        self.latest_job().is_some_and(|job| matches!(job.result, Some(Err(_))))
     }
 
     /// Whether a node was scaled in, and waits for `prune`.
@@ -84,7 +84,7 @@ impl Tiup {
 }
 
 /// Whether `id`, a value of `-N`, names this node. Saved runs also name TiFlash by its other ports.
-fn has_id(node: &StoreMeta, id: &str) -> bool {
+fn has_node_id(node: &StoreMeta, id: &str) -> bool {
     node.listens_at(id) || node_id(node.engine, &node.address) == id
 }
 
@@ -94,20 +94,22 @@ impl Cluster {
     }
 
     /// The selected stores of TiUP's topology, by ascending ID.
-    pub fn tiup_nodes(&self, nodes: &Nodes) -> Vec<&StoreMeta> {
+    pub fn tiup_nodes(&self, nodes: &NodeSelector) -> Vec<&StoreMeta> {
         let is_deployed = |store: &&Store| {
             store.replaced_by().is_none() && !self.tiup.removed.contains(&store.id())
         };
         let mut stores: Vec<&Store> = self.stores.values().filter(is_deployed).collect();
         // Stores with the same address are one node. The last one inserted into the map wins: the
         // running one, or else the newest.
-        stores.order_by_key(|store| store.is_running());
+        stores.stable_sort_by_key(|store| store.is_running());
         let by_address: BTreeMap<&str, &StoreMeta> =
             stores.into_iter().map(|store| (store.meta().address.as_str(), store.meta())).collect();
 
         let mut selected: Vec<&StoreMeta> = by_address.into_values().collect();
-        selected.retain(|node| nodes.includes(Role::of(node.engine), |id| has_id(node, id)));
-        selected.order_by_key(|node| node.id);
+        selected.retain(|node| {
+            nodes.includes(TiupRole::from_engine(node.engine), |id| has_node_id(node, id))
+        });
+        selected.stable_sort_by_key(|node| node.id);
         selected
     }
 
@@ -117,7 +119,7 @@ impl Cluster {
     /// # Errors
     /// PD does not answer.
     pub fn record_of_node(&self, node: &StoreMeta) -> Result<Option<&StoreRecord>, Refusal> {
-        if let Some(fault) = self.pd.silence() {
+        if let Some(fault) = self.pd.unavailable_reason() {
             return Err(Refusal::Pd(fault));
         }
         let at_address =
@@ -137,9 +139,9 @@ impl Cluster {
             result: None,
             cause,
             steps: plan.steps.into(),
-            since: self.ctx.now,
-            restore: Vec::new(),
-            leaders: 0,
+            step_started: self.ctx.now,
+            settings_to_restore: Vec::new(),
+            leaders_before_eviction: 0,
         });
     }
 
@@ -153,18 +155,18 @@ impl Cluster {
             let error = result.err().map(Box::new);
             self.ctx.emit(EventKind::TiupEnded { action, error }, [cause]);
         }
-        self.arm_pd();
+        self.schedule_pd_timer();
     }
 
     /// Runs a job until it has to wait, and schedules its next poll. If it ends instead, stores its
     /// result and restores PD's settings.
     fn run_job(&mut self, mut job: TiupJob) {
         match self.run_steps(&mut job) {
-            Ok(Progress::Waiting) => self.ctx.schedule(POLL_MS, Scheduled::TiupDue(job.cause)),
+            Ok(StepStatus::Waiting) => self.ctx.schedule(POLL_MS, Scheduled::TiupDue(job.cause)),
             ended => {
                 job.result = Some(ended.map(drop));
-                for setting in std::mem::take(&mut job.restore) {
-                    if let Err(error) = self.attempt(PdCommand::Set(setting), job.cause) {
+                for setting in std::mem::take(&mut job.settings_to_restore) {
+                    if let Err(error) = self.run_subcommand(PdCommand::Set(setting), job.cause) {
                         job.output.push(format!("failed decreasing schedule limit: {error}"));
                     }
                 }
@@ -175,21 +177,21 @@ impl Cluster {
 
     /// Runs a job's steps until one has to wait or fails. With `--force`, errors are only printed,
     /// except that of removing Tombstones.
-    fn run_steps(&mut self, job: &mut TiupJob) -> Result<Progress, Refusal> {
+    fn run_steps(&mut self, job: &mut TiupJob) -> Result<StepStatus, Refusal> {
         while let Some(mut step) = job.steps.pop_front() {
             match self.run_step(&mut step, job) {
-                Ok(Progress::Done) => {}
-                Ok(Progress::Waiting) => {
+                Ok(StepStatus::Done) => {}
+                Ok(StepStatus::Waiting) => {
                     job.steps.push_front(step);
-                    return Ok(Progress::Waiting);
+                    return Ok(StepStatus::Waiting);
                 }
-                Err(error) if job.action.is_forced() && step != Step::RemoveTombstone => {
+                Err(error) if job.action.is_forced() && step != TiupStep::RemoveTombstone => {
                     job.output.push(format!("Ignored: {error}"));
                 }
                 Err(error) => return Err(error),
             }
-            job.since = self.ctx.now;
+            job.step_started = self.ctx.now;
         }
-        Ok(Progress::Done)
+        Ok(StepStatus::Done)
     }
 }

@@ -2,72 +2,77 @@
 //! anything.
 //! TiUP: `pkg/cluster/manager` and `pkg/cluster/operation`.
 
-use super::has_id;
-use super::steps::Step;
+use super::has_node_id;
+use super::steps::TiupStep;
 use crate::base::ids::{PdMemberId, SECOND, StoreId};
 use crate::base::store::{Engine, StoreMeta, StoreState};
 use crate::cluster::Cluster;
 use crate::proto::command::{Command, PdCommand};
-use crate::proto::config_fault::{ConfigFault, Unsupported};
+use crate::proto::config_error::{ConfigError, Unsupported};
 use crate::proto::refusal::Refusal;
 use crate::proto::tiup::{
-    NewNode, Nodes, Role, Rolling, TiupAction, TiupCommand, TiupFault, is_whole_pd,
+    NewNode, NodeSelector, Rolling, TiupAction, TiupCommand, TiupError, TiupRole, is_whole_pd,
 };
 
 /// Each running job holds steps for every store, so their number is limited.
 const MAX_JOBS: usize = 16;
 
-pub(in crate::cluster) struct Plan {
-    pub(super) steps: Vec<Step>,
+pub(in crate::cluster) struct TiupPlan {
+    pub(super) steps: Vec<TiupStep>,
     /// The lost stores that an upgrade leaves out.
     pub(super) skipped: Vec<StoreId>,
 }
 
-fn ids(nodes: &[&StoreMeta], engine: Engine) -> Vec<StoreId> {
+fn store_ids(nodes: &[&StoreMeta], engine: Engine) -> Vec<StoreId> {
     nodes.iter().filter(|node| node.engine == engine).map(|node| node.id).collect()
 }
 
 /// The stores' IDs, TiKV before TiFlash. TiUP: `spec.go:ComponentsByStartOrder`.
 fn in_start_order(nodes: &[&StoreMeta]) -> Vec<StoreId> {
-    [ids(nodes, Engine::TiKv), ids(nodes, Engine::TiFlash)].concat()
+    [store_ids(nodes, Engine::TiKv), store_ids(nodes, Engine::TiFlash)].concat()
 }
 
 /// Stops TiFlash, then TiKV, then PD.
-fn stop(nodes: &[&StoreMeta], pd: &[PdMemberId]) -> Vec<Step> {
+fn stop_steps(nodes: &[&StoreMeta], pd: &[PdMemberId]) -> Vec<TiupStep> {
     vec![
-        Step::Stop(ids(nodes, Engine::TiFlash)),
-        Step::Stop(ids(nodes, Engine::TiKv)),
-        Step::StopPd(pd.to_vec()),
+        TiupStep::Stop(store_ids(nodes, Engine::TiFlash)),
+        TiupStep::Stop(store_ids(nodes, Engine::TiKv)),
+        TiupStep::StopPd(pd.to_vec()),
     ]
 }
 
 /// Starts PD, then TiKV, then TiFlash, and waits for each to be up.
-fn start(nodes: &[&StoreMeta], pd: &[PdMemberId]) -> Vec<Step> {
+fn start_steps(nodes: &[&StoreMeta], pd: &[PdMemberId]) -> Vec<TiupStep> {
     let mut steps = Vec::new();
     if !pd.is_empty() {
-        steps.extend([Step::StartPd(pd.to_vec()), Step::AwaitPd]);
+        steps.extend([TiupStep::StartPd(pd.to_vec()), TiupStep::AwaitPd]);
     }
     for engine in [Engine::TiKv, Engine::TiFlash] {
-        let stores = ids(nodes, engine);
-        steps.extend([Step::Start(stores.clone()), Step::AwaitUp(stores)]);
+        let stores = store_ids(nodes, engine);
+        steps.extend([TiupStep::Start(stores.clone()), TiupStep::AwaitUp(stores)]);
     }
     steps
 }
 
-fn restart(id: StoreId) -> [Step; 4] {
-    [Step::Stop(vec![id]), Step::Pause, Step::Start(vec![id]), Step::AwaitUp(vec![id])]
+fn restart_steps(id: StoreId) -> [TiupStep; 4] {
+    [
+        TiupStep::Stop(vec![id]),
+        TiupStep::Pause,
+        TiupStep::Start(vec![id]),
+        TiupStep::AwaitUp(vec![id]),
+    ]
 }
 
 impl Cluster {
     /// Turns a command into the steps of its job, or refuses it.
-    pub(in crate::cluster) fn plan_tiup(&self, command: &TiupCommand) -> Result<Plan, Refusal> {
-        if MAX_JOBS <= self.tiup.running() {
-            return Err(TiupFault::Busy.into());
+    pub(in crate::cluster) fn plan_tiup(&self, command: &TiupCommand) -> Result<TiupPlan, Refusal> {
+        if self.tiup.running_jobs() >= MAX_JOBS {
+            return Err(TiupError::Busy.into());
         }
         if command.nodes.names_tidb() {
-            return Err(ConfigFault::NotSimulated(Unsupported::TidbProcess).into());
+            return Err(ConfigError::NotSimulated(Unsupported::TidbProcess).into());
         }
-        let all = self.tiup_nodes(&Nodes::All);
+        let all = self.tiup_nodes(&NodeSelector::All);
         self.check_node_ids(command, &all)?;
 
         let mut nodes = self.tiup_nodes(&command.nodes);
@@ -75,29 +80,30 @@ impl Cluster {
         let pd: Vec<_> = members.filter(|member| command.nodes.includes_member(*member)).collect();
         let mut skipped = Vec::new();
         let steps = match &command.action {
-            TiupAction::Stop => stop(&nodes, &pd),
-            TiupAction::Start => start(&nodes, &pd),
-            TiupAction::Restart => [stop(&nodes, &pd), start(&nodes, &pd)].concat(),
+            TiupAction::Stop => stop_steps(&nodes, &pd),
+            TiupAction::Start => start_steps(&nodes, &pd),
+            TiupAction::Restart => [stop_steps(&nodes, &pd), start_steps(&nodes, &pd)].concat(),
             // The configuration of all nodes is refreshed, whichever are selected.
             TiupAction::Reload(rolling) => {
                 if !rolling.force {
-                    self.reach(&in_start_order(&all))?;
+                    self.check_ssh_reachable(&in_start_order(&all))?;
                 }
                 self.plan_rolling(&nodes, &pd, *rolling)?
             }
             // Even with `--force`, every machine must be reachable, to get new monitoring agents.
             // TiUP: `manager/upgrade.go:Upgrade`.
             TiupAction::Upgrade(release, rolling) => {
-                self.reach(&in_start_order(&all))?;
+                self.check_ssh_reachable(&in_start_order(&all))?;
                 if !rolling.force && rolling.skip_restart && self.pd.has_leader() {
-                    return Err(TiupFault::NotStopped.into());
+                    return Err(TiupError::NotStopped.into());
                 }
                 // Saved runs upgrade after an outage without scaling the lost stores in first.
                 if !rolling.force && !rolling.skip_restart {
                     let lost = nodes.extract_if(.., |node| !self.can_restart(node));
                     skipped = lost.map(|node| node.id).collect();
                 }
-                [vec![Step::Install(*release)], self.plan_rolling(&nodes, &pd, *rolling)?].concat()
+                [vec![TiupStep::Install(*release)], self.plan_rolling(&nodes, &pd, *rolling)?]
+                    .concat()
             }
             TiupAction::ScaleIn { force } => {
                 [self.plan_pd_scale_in(&pd)?, self.plan_scale_in(&nodes, &all, *force)?].concat()
@@ -106,7 +112,7 @@ impl Cluster {
             TiupAction::ScaleOutPd(hosts) => self.plan_pd_scale_out(hosts, &all)?,
             TiupAction::Prune { .. } => self.plan_prune(&all)?,
         };
-        Ok(Plan { steps, skipped })
+        Ok(TiupPlan { steps, skipped })
     }
 
     /// Checks that each ID after `-N` names a member of PD, or one of the stores in `all`.
@@ -114,19 +120,19 @@ impl Cluster {
         let is_known = |id: &str| {
             is_whole_pd(id)
                 || self.pd.members().deployed().any(|member| member.address() == id)
-                || all.iter().any(|node| has_id(node, id))
+                || all.iter().any(|node| has_node_id(node, id))
         };
         let (ids, _roles) = command.nodes.filters();
         let Some(unknown) = ids.iter().find(|id| !is_known(id)) else { return Ok(()) };
         if matches!(command.action, TiupAction::ScaleIn { .. }) {
-            return Err(TiupFault::NotInTopology(unknown.clone()).into());
+            return Err(TiupError::NotInTopology(unknown.clone()).into());
         }
         // The real TiUP ignores such an ID, which would hide a typing error here.
         Err(Refusal::UnknownAddress(unknown.clone()))
     }
 
     fn can_restart(&self, node: &StoreMeta) -> bool {
-        self.node(node.id).is_running() && self.pd.check_put_store(node).is_ok()
+        self.current_store(node.id).is_running() && self.pd.check_put_store(node).is_ok()
     }
 
     /// Plans a rolling restart: TiFlash, then PD, then TiKV. TiUP: `operation/upgrade.go:Upgrade`,
@@ -136,52 +142,59 @@ impl Cluster {
         nodes: &[&StoreMeta],
         pd: &[PdMemberId],
         rolling: Rolling,
-    ) -> Result<Vec<Step>, Refusal> {
+    ) -> Result<Vec<TiupStep>, Refusal> {
         if rolling.skip_restart {
             return Ok(Vec::new());
         }
         if !self.pd.has_leader()
-            && let Some(error) = self.pd.silence()
+            && let Some(error) = self.pd.unavailable_reason()
         {
             return Err(Refusal::Pd(error));
         }
-        let mut steps: Vec<Step> =
-            ids(nodes, Engine::TiFlash).into_iter().flat_map(restart).collect();
-        steps.extend(self.roll_pd(pd));
+        let mut steps: Vec<TiupStep> =
+            store_ids(nodes, Engine::TiFlash).into_iter().flat_map(restart_steps).collect();
+        steps.extend(self.plan_pd_restart(pd));
 
         // Each TiKV store hands over its leaders before its restart, if another can take them.
-        let tikv = ids(nodes, Engine::TiKv);
+        let tikv = store_ids(nodes, Engine::TiKv);
         if !tikv.is_empty() {
-            steps.push(Step::RaiseLimits);
+            steps.push(TiupStep::RaiseLimits);
         }
-        let evicts = !rolling.force && self.tiup_nodes(&Nodes::Roles(vec![Role::Tikv])).len() > 1;
+        let evicts =
+            !rolling.force && self.tiup_nodes(&NodeSelector::Roles(vec![TiupRole::Tikv])).len() > 1;
         let timeout_ms = rolling.transfer_timeout_s.saturating_mul(SECOND);
         for id in tikv {
             if evicts {
                 steps.extend([
-                    Step::Evict { id, timeout_ms },
-                    Step::AwaitEvicted { id, timeout_ms },
+                    TiupStep::Evict { id, timeout_ms },
+                    TiupStep::AwaitEvicted { id, timeout_ms },
                 ]);
             }
-            steps.extend(restart(id));
+            steps.extend(restart_steps(id));
             if evicts {
-                steps.extend([Step::EndEviction(id), Step::AwaitLeaders { id, last: None }]);
+                steps
+                    .extend([TiupStep::EndEviction(id), TiupStep::AwaitLeaders { id, last: None }]);
             }
         }
         Ok(steps)
     }
 
     /// Plans the rolling restart of the PD members in `pd`.
-    fn roll_pd(&self, pd: &[PdMemberId]) -> Vec<Step> {
+    fn plan_pd_restart(&self, pd: &[PdMemberId]) -> Vec<TiupStep> {
         let members = self.pd.members();
         // A healthy PD that restarts all its members never loses its majority, so only the change
         // of its leader is simulated.
         if members.all().eq(pd.iter().copied()) && members.stopped().next().is_none() {
-            let stop = Step::StopPd(pd.to_vec());
-            return vec![stop, Step::StartPd(pd.to_vec()), Step::SyncPd, Step::AwaitPd];
+            let stop = TiupStep::StopPd(pd.to_vec());
+            return vec![stop, TiupStep::StartPd(pd.to_vec()), TiupStep::SyncPd, TiupStep::AwaitPd];
         }
         let restart = |&member: &PdMemberId| {
-            [Step::StopPd(vec![member]), Step::Pause, Step::StartPd(vec![member]), Step::AwaitPd]
+            [
+                TiupStep::StopPd(vec![member]),
+                TiupStep::Pause,
+                TiupStep::StartPd(vec![member]),
+                TiupStep::AwaitPd,
+            ]
         };
         pd.iter().flat_map(restart).collect()
     }
@@ -194,37 +207,39 @@ impl Cluster {
         nodes: &[&StoreMeta],
         all: &[&StoreMeta],
         force: bool,
-    ) -> Result<Vec<Step>, Refusal> {
-        if ids(nodes, Engine::TiKv) == ids(all, Engine::TiKv) {
-            return Err(TiupFault::LastTikv.into());
+    ) -> Result<Vec<TiupStep>, Refusal> {
+        if store_ids(nodes, Engine::TiKv) == store_ids(all, Engine::TiKv) {
+            return Err(TiupError::LastTikv.into());
         }
         let leaving = in_start_order(nodes);
         if force {
-            let steps = leaving.iter().flat_map(|id| [Step::Delete(*id), Step::Destroy(*id)]);
-            return Ok(steps.chain([Step::Forget(leaving.clone())]).collect());
+            let steps =
+                leaving.iter().flat_map(|id| [TiupStep::Delete(*id), TiupStep::Destroy(*id)]);
+            return Ok(steps.chain([TiupStep::Forget(leaving.clone())]).collect());
         }
 
         // If PD would refuse the first store, the command fails before it changes anything.
         if let Some(first) = leaving.first()
-            && let Some(record) = self.record_of_node(self.node(*first).meta())?
+            && let Some(record) = self.record_of_node(self.current_store(*first).meta())?
         {
             self.check_command(&PdCommand::DeleteStore(record.meta.id).into())?;
         }
         let mut staying = in_start_order(all);
         staying.retain(|id| !leaving.contains(id));
-        let final_steps = [Step::MarkScaledIn(leaving.clone()), Step::RefreshConfig(staying)];
-        Ok(leaving.into_iter().map(Step::Delete).chain(final_steps).collect())
+        let final_steps =
+            [TiupStep::MarkScaledIn(leaving.clone()), TiupStep::RefreshConfig(staying)];
+        Ok(leaving.into_iter().map(TiupStep::Delete).chain(final_steps).collect())
     }
 
     /// Plans the removal of PD members, which leave before the stores do. At least one must stay.
     /// TiUP: `operation/scale_in.go:ScaleInCluster`.
-    fn plan_pd_scale_in(&self, leaving: &[PdMemberId]) -> Result<Vec<Step>, Refusal> {
+    fn plan_pd_scale_in(&self, leaving: &[PdMemberId]) -> Result<Vec<TiupStep>, Refusal> {
         if self.pd.members().deployed().all(|member| leaving.contains(&member)) {
-            return Err(TiupFault::LastPd.into());
+            return Err(TiupError::LastPd.into());
         }
         Ok(leaving
             .iter()
-            .flat_map(|member| [Step::DeletePd(*member), Step::DestroyPd(*member)])
+            .flat_map(|member| [TiupStep::DeletePd(*member), TiupStep::DestroyPd(*member)])
             .collect())
     }
 
@@ -234,26 +249,26 @@ impl Cluster {
         &self,
         hosts: &[String],
         all: &[&StoreMeta],
-    ) -> Result<Vec<Step>, Refusal> {
+    ) -> Result<Vec<TiupStep>, Refusal> {
         let members = self.pd.members();
-        let mut taken = Vec::from_iter(members.deployed().chain(members.all()));
+        let mut taken: Vec<_> = members.deployed().chain(members.all()).collect();
         let mut steps = Vec::new();
         for host in hosts {
             let named = PdMemberId::possible().find(|member| member.name() == *host);
             let free = PdMemberId::possible().find(|member| !taken.contains(member));
-            let member = named.or(free).ok_or(ConfigFault::NotSimulated(Unsupported::PdMember))?;
+            let member = named.or(free).ok_or(ConfigError::NotSimulated(Unsupported::PdMember))?;
             let is_deployed = members.deployed().any(|deployed| deployed == member);
-            if is_deployed || steps.contains(&Step::JoinPd(member)) {
-                return Err(TiupFault::PortConflict(Role::Pd, member.address()).into());
+            if is_deployed || steps.contains(&TiupStep::JoinPd(member)) {
+                return Err(TiupError::PortConflict(TiupRole::Pd, member.address()).into());
             }
             // etcd adds a member only while all others answer. etcd: `server.go:mayAddMember`.
             if !self.pd.has_leader() || members.stopped().next().is_some() {
-                return Err(TiupFault::StartTimeout(member.address()).into());
+                return Err(TiupError::StartTimeout(member.address()).into());
             }
             taken.push(member);
-            steps.push(Step::JoinPd(member));
+            steps.push(TiupStep::JoinPd(member));
         }
-        steps.push(Step::RefreshConfig(in_start_order(all)));
+        steps.push(TiupStep::RefreshConfig(in_start_order(all)));
         Ok(steps)
     }
 
@@ -263,39 +278,43 @@ impl Cluster {
         &self,
         new_nodes: &[NewNode],
         all: &[&StoreMeta],
-    ) -> Result<Vec<Step>, Refusal> {
+    ) -> Result<Vec<TiupStep>, Refusal> {
         let mut taken: Vec<&str> = all.iter().map(|node| node.address.as_str()).collect();
         for NewNode { engine, address, .. } in new_nodes {
             if taken.contains(&address.as_str()) {
-                return Err(TiupFault::PortConflict(Role::of(*engine), address.clone()).into());
+                return Err(TiupError::PortConflict(
+                    TiupRole::from_engine(*engine),
+                    address.clone(),
+                )
+                .into());
             }
             taken.push(address);
         }
 
-        if let Some(error) = self.pd.silence() {
+        if let Some(error) = self.pd.unavailable_reason() {
             return Err(Refusal::Pd(error));
         }
-        let stores = new_nodes.iter().map(|node| self.new_store(node)).collect();
+        let stores = new_nodes.iter().map(|node| self.new_store_meta(node)).collect();
         self.check_growth(&Command::AddStores(stores)).map_err(Refusal::Limit)?;
-        Ok(vec![Step::Deploy(new_nodes.to_vec()), Step::RefreshConfig(in_start_order(all))])
+        Ok(vec![TiupStep::Deploy(new_nodes.to_vec()), TiupStep::RefreshConfig(in_start_order(all))])
     }
 
     /// Plans `prune`: destroys the nodes that TiUP has scaled in and that are Tombstones by now. PD
     /// then erases every Tombstone, not only these.
     /// TiUP: `manager/destroy.go:DestroyTombstone`.
-    fn plan_prune(&self, all: &[&StoreMeta]) -> Result<Vec<Step>, Refusal> {
+    fn plan_prune(&self, all: &[&StoreMeta]) -> Result<Vec<TiupStep>, Refusal> {
         if self.tiup.scaled_in.is_empty() {
             return Ok(Vec::new());
         }
         let mut tombstones = Vec::new();
         for node in all.iter().filter(|node| self.tiup.is_scaled_in(node)) {
             let record = self.record_of_node(node)?;
-            let record = record.ok_or_else(|| TiupFault::NoStore(node.address.clone()))?;
+            let record = record.ok_or_else(|| TiupError::NoStore(node.address.clone()))?;
             if record.state == StoreState::Tombstone {
                 tombstones.push(node.id);
             }
         }
-        let final_steps = [Step::Forget(tombstones.clone()), Step::RemoveTombstone];
-        Ok(tombstones.into_iter().map(Step::Destroy).chain(final_steps).collect())
+        let final_steps = [TiupStep::Forget(tombstones.clone()), TiupStep::RemoveTombstone];
+        Ok(tombstones.into_iter().map(TiupStep::Destroy).chain(final_steps).collect())
     }
 }

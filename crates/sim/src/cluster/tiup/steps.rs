@@ -8,9 +8,9 @@ use crate::base::store::{StoreMeta, StoreState};
 use crate::cluster::Cluster;
 use crate::proto::command::{Command, MemberKey, PdCommand, Scheduler};
 use crate::proto::fault::Node;
-use crate::proto::refusal::{Refusal, StartFault};
+use crate::proto::refusal::{Refusal, StartError};
 use crate::proto::setting::Setting;
-use crate::proto::tiup::{NewNode, TiupFault, host_and_port, node_id};
+use crate::proto::tiup::{NewNode, TiupError, host_and_port, node_id};
 use crate::tikv::raftstore::Store;
 
 /// How long a process may take to open its port. TiUP: `--wait-timeout`.
@@ -24,7 +24,7 @@ const LEADERS_STALLED_MS: u64 = 10 * SECOND;
 const LEADERS_TIMEOUT_MS: u64 = 400 * SECOND;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Step {
+pub(super) enum TiupStep {
     Stop(Vec<StoreId>),
     Start(Vec<StoreId>),
     AwaitUp(Vec<StoreId>),
@@ -75,14 +75,17 @@ pub(super) enum Step {
     RefreshConfig(Vec<StoreId>),
 }
 
-pub(super) enum Progress {
+pub(super) enum StepStatus {
     Done,
     Waiting,
 }
 
 /// Runs `run` for all items, and returns the first error. TiUP handles the nodes of a component in
 /// parallel, so one error does not stop the others.
-fn in_parallel<T>(items: &[T], run: impl FnMut(&T) -> Result<(), Refusal>) -> Result<(), Refusal> {
+fn run_in_parallel<T>(
+    items: &[T],
+    run: impl FnMut(&T) -> Result<(), Refusal>,
+) -> Result<(), Refusal> {
     let results: Vec<_> = items.iter().map(run).collect();
     results.into_iter().collect()
 }
@@ -91,150 +94,152 @@ impl Cluster {
     /// Runs one step of a job, or polls it again. Returns whether it is done, or has to wait.
     pub(super) fn run_step(
         &mut self,
-        step: &mut Step,
+        step: &mut TiupStep,
         job: &mut TiupJob,
-    ) -> Result<Progress, Refusal> {
+    ) -> Result<StepStatus, Refusal> {
         let cause = job.cause;
-        let waited = self.ctx.now.since(job.since);
+        let waited = self.ctx.now.since(job.step_started);
         // `late` is a node that is not up yet.
         let await_start = |late: Option<String>| match late {
-            None => Ok(Progress::Done),
-            Some(_) if waited < START_TIMEOUT_MS => Ok(Progress::Waiting),
-            Some(node) => Err(TiupFault::StartTimeout(node).into()),
+            None => Ok(StepStatus::Done),
+            Some(_) if waited < START_TIMEOUT_MS => Ok(StepStatus::Waiting),
+            Some(node) => Err(TiupError::StartTimeout(node).into()),
         };
         match step {
-            Step::Stop(ids) => in_parallel(ids, |id| self.stop_node(*id, job))?,
-            Step::Start(ids) => in_parallel(ids, |id| self.start_node(*id, job))?,
-            Step::AwaitUp(ids) => {
-                let late = ids.iter().find(|id| !self.node(**id).is_running());
+            TiupStep::Stop(ids) => run_in_parallel(ids, |id| self.stop_node(*id, job))?,
+            TiupStep::Start(ids) => run_in_parallel(ids, |id| self.start_node(*id, job))?,
+            TiupStep::AwaitUp(ids) => {
+                let late = ids.iter().find(|id| !self.current_store(**id).is_running());
                 return await_start(late.map(|id| self.node_id(*id)));
             }
-            Step::AwaitPd if self.pd.members().has_majority() && !self.pd.has_leader() => {
+            TiupStep::AwaitPd if self.pd.members().has_majority() && !self.pd.has_leader() => {
                 return await_start(self.pd.members().running().next().map(PdMemberId::address));
             }
-            Step::Pause if waited == 0 => return Ok(Progress::Waiting),
-            Step::AwaitPd | Step::Pause => {}
-            Step::StopPd(members) => self.stop_pd(members, job)?,
-            Step::StartPd(members) => self.start_pd(members, job)?,
-            Step::JoinPd(member) => {
+            TiupStep::Pause if waited == 0 => return Ok(StepStatus::Waiting),
+            TiupStep::AwaitPd | TiupStep::Pause => {}
+            TiupStep::StopPd(members) => self.stop_pd(members, job)?,
+            TiupStep::StartPd(members) => self.start_pd(members, job)?,
+            TiupStep::JoinPd(member) => {
                 job.output.push(format!("Starting instance {}", member.address()));
                 self.pd.add_member(*member);
             }
-            Step::DeletePd(member) => return self.delete_pd(*member, waited, cause),
-            Step::DestroyPd(member) => {
+            TiupStep::DeletePd(member) => return self.delete_pd(*member, waited, cause),
+            TiupStep::DestroyPd(member) => {
                 self.stop_pd(&[*member], job)?;
                 job.output.push(format!("Destroying instance {}", member.address()));
                 self.pd.undeploy_member(*member);
             }
-            Step::SyncPd => self.pd.sync_next_leader(),
-            Step::Install(release) => self.attempt(Command::SetKnobs(release.knobs()), cause)?,
-            Step::RaiseLimits => self.raise_limits(job),
-            Step::Evict { timeout_ms, .. } if !self.pd.has_leader() && waited < *timeout_ms => {
-                return Ok(Progress::Waiting);
+            TiupStep::SyncPd => self.pd.sync_next_leader(),
+            TiupStep::Install(release) => {
+                self.run_subcommand(Command::SetBehaviors(release.behaviors()), cause)?
             }
-            Step::Evict { id, .. } => self.evict(*id, job)?,
-            Step::AwaitEvicted { id, timeout_ms } => {
-                if 0 < job.leaders && self.leader_count(*id) != Some(0) {
+            TiupStep::RaiseLimits => self.raise_schedule_limits(job),
+            TiupStep::Evict { timeout_ms, .. } if !self.pd.has_leader() && waited < *timeout_ms => {
+                return Ok(StepStatus::Waiting);
+            }
+            TiupStep::Evict { id, .. } => self.evict_leaders(*id, job)?,
+            TiupStep::AwaitEvicted { id, timeout_ms } => {
+                if job.leaders_before_eviction > 0 && self.leader_count(*id) != Some(0) {
                     if waited < *timeout_ms {
-                        return Ok(Progress::Waiting);
+                        return Ok(StepStatus::Waiting);
                     }
                     let node = self.node_id(*id);
                     job.output.push(format!("Ignore evicting store leader from {node}, timed out"));
                 }
             }
-            Step::EndEviction(id) => self.end_eviction(*id, cause)?,
-            Step::AwaitLeaders { id, last } => return Ok(self.await_leaders(*id, last, job)),
-            Step::Delete(id) => {
+            TiupStep::EndEviction(id) => self.end_eviction(*id, cause)?,
+            TiupStep::AwaitLeaders { id, last } => return Ok(self.await_leaders(*id, last, job)),
+            TiupStep::Delete(id) => {
                 if let Some(store) = self.id_in_pd(*id)? {
-                    self.attempt(PdCommand::DeleteStore(store), cause)?;
+                    self.run_subcommand(PdCommand::DeleteStore(store), cause)?;
                 }
             }
-            Step::MarkScaledIn(ids) => {
+            TiupStep::MarkScaledIn(ids) => {
                 for id in ids {
-                    self.tiup.scaled_in.insert(self.node(*id).meta().address.clone());
+                    self.tiup.scaled_in.insert(self.current_store(*id).meta().address.clone());
                 }
             }
-            Step::Destroy(id) => {
+            TiupStep::Destroy(id) => {
                 self.stop_node(*id, job)?;
                 job.output.push(format!("Destroying instance {}", self.node_id(*id)));
-                self.attempt(Command::LoseDisk(*id), cause)?;
+                self.run_subcommand(Command::LoseDisk(*id), cause)?;
             }
-            Step::Forget(ids) => ids.iter().for_each(|id| self.forget_node(*id)),
-            Step::RemoveTombstone => self.erase_tombstones(cause)?,
-            Step::Deploy(nodes) => in_parallel(nodes, |node| self.deploy(node, job))?,
-            Step::RefreshConfig(ids) => self.reach(ids)?,
+            TiupStep::Forget(ids) => ids.iter().for_each(|id| self.forget_node(*id)),
+            TiupStep::RemoveTombstone => self.erase_tombstones(cause)?,
+            TiupStep::Deploy(nodes) => run_in_parallel(nodes, |node| self.deploy_node(node, job))?,
+            TiupStep::RefreshConfig(ids) => self.check_ssh_reachable(ids)?,
         }
-        Ok(Progress::Done)
+        Ok(StepStatus::Done)
     }
 
     /// Checks and executes a command like [`Cluster::apply`], but as a part of the TiUP command
     /// `cause`, without an event of its own.
-    pub(super) fn attempt(
+    pub(super) fn run_subcommand(
         &mut self,
         command: impl Into<Command>,
         cause: EventId,
     ) -> Result<(), Refusal> {
         let command = command.into();
-        self.admit(&command)?;
-        self.carry_out(&command, cause);
+        self.admit_command(&command)?;
+        self.execute(&command, cause);
         Ok(())
     }
 
     /// The store that is now on the machine of store `id`. It has another ID after a start on an
     /// empty disk.
-    pub(super) fn node(&self, id: StoreId) -> &Store {
+    pub(super) fn current_store(&self, id: StoreId) -> &Store {
         let store = self.stores.get(&id).expect("no store leaves the simulation");
         match store.replaced_by() {
-            Some(successor) if successor != id => self.node(successor),
+            Some(successor) if successor != id => self.current_store(successor),
             Some(_) | None => store,
         }
     }
 
     fn node_id(&self, id: StoreId) -> String {
-        let meta = self.node(id).meta();
+        let meta = self.current_store(id).meta();
         node_id(meta.engine, &meta.address)
     }
 
-    fn host(&self, id: StoreId) -> String {
-        let (host, _port) = host_and_port(&self.node(id).meta().address);
+    fn host_name(&self, id: StoreId) -> String {
+        let (host, _port) = host_and_port(&self.current_store(id).meta().address);
         host.to_owned()
     }
 
     fn id_in_pd(&self, id: StoreId) -> Result<Option<StoreId>, Refusal> {
-        Ok(self.record_of_node(self.node(id).meta())?.map(|record| record.meta.id))
+        Ok(self.record_of_node(self.current_store(id).meta())?.map(|record| record.meta.id))
     }
 
     /// Checks that TiUP reaches the machines of these stores. It runs next to PD.
-    pub(in crate::cluster) fn reach(&self, ids: &[StoreId]) -> Result<(), Refusal> {
-        match ids.iter().find(|id| !self.ctx.network.carries(**id, Node::Pd)) {
-            Some(cut_off) => Err(TiupFault::Unreachable(self.host(*cut_off)).into()),
+    pub(in crate::cluster) fn check_ssh_reachable(&self, ids: &[StoreId]) -> Result<(), Refusal> {
+        match ids.iter().find(|id| !self.ctx.network.is_open_both_ways(**id, Node::Pd)) {
+            Some(cut_off) => Err(TiupError::Unreachable(self.host_name(*cut_off)).into()),
             None => Ok(()),
         }
     }
 
     /// Stops a store over SSH, unless it is already stopped.
     fn stop_node(&mut self, id: StoreId, job: &mut TiupJob) -> Result<(), Refusal> {
-        self.reach(&[id])?;
-        if !self.node(id).has_process() {
+        self.check_ssh_reachable(&[id])?;
+        if !self.current_store(id).has_process() {
             return Ok(());
         }
         job.output.push(format!("Stopping instance {}", self.node_id(id)));
-        self.attempt(Command::StopStores(vec![self.node(id).id()]), job.cause)
+        self.run_subcommand(Command::StopStores(vec![self.current_store(id).id()]), job.cause)
     }
 
     /// Starts a store over SSH, unless it already runs. If PD refuses it, this fails at once with
     /// PD's error, and not after TiUP's timeout.
     fn start_node(&mut self, id: StoreId, job: &mut TiupJob) -> Result<(), Refusal> {
-        self.reach(&[id])?;
+        self.check_ssh_reachable(&[id])?;
         // Another command may have destroyed the node since this one began.
         if self.tiup.removed.contains(&id) {
             return Err(Refusal::UnknownAddress(self.node_id(id)));
         }
-        if self.node(id).has_process() {
+        if self.current_store(id).has_process() {
             return Ok(());
         }
         job.output.push(format!("Starting instance {}", self.node_id(id)));
-        self.attempt(Command::StartStores(vec![self.node(id).id()]), job.cause)
+        self.run_subcommand(Command::StartStores(vec![self.current_store(id).id()]), job.cause)
     }
 
     /// Stops members of PD. A leader gives up its lease first, so that another takes over at once.
@@ -247,12 +252,12 @@ impl Cluster {
         }
         let stops_leader = self.pd.leader().is_some_and(|leader| leaving.contains(&leader));
         if stops_leader && self.pd.is_serving() && !staying.is_empty() {
-            self.attempt(PdCommand::ResignPdLeader, job.cause)?;
+            self.run_subcommand(PdCommand::ResignPdLeader, job.cause)?;
         }
         for member in &leaving {
             job.output.push(format!("Stopping instance {}", member.address()));
         }
-        self.attempt(PdCommand::StopMembers(leaving), job.cause)
+        self.run_subcommand(PdCommand::StopMembers(leaving), job.cause)
     }
 
     /// Starts those of PD's `members` that are stopped. Fails if one does not come up.
@@ -263,11 +268,11 @@ impl Cluster {
             job.output.push(format!("Starting instance {}", member.address()));
         }
         if !stopped.is_empty() {
-            self.attempt(PdCommand::StartMembers(stopped), job.cause)?;
+            self.run_subcommand(PdCommand::StartMembers(stopped), job.cause)?;
         }
         // A member that PD has deleted exits at once.
         match members.iter().find(|member| !self.pd.members().is_running(**member)) {
-            Some(deleted) => Err(TiupFault::StartTimeout(deleted.address()).into()),
+            Some(deleted) => Err(TiupError::StartTimeout(deleted.address()).into()),
             None => Ok(()),
         }
     }
@@ -279,28 +284,28 @@ impl Cluster {
         member: PdMemberId,
         waited_ms: u64,
         cause: EventId,
-    ) -> Result<Progress, Refusal> {
+    ) -> Result<StepStatus, Refusal> {
         if self.pd.leader() == Some(member) && waited_ms == 0 {
-            self.attempt(PdCommand::ResignPdLeader, cause)?;
-            return Ok(Progress::Waiting);
+            self.run_subcommand(PdCommand::ResignPdLeader, cause)?;
+            return Ok(StepStatus::Waiting);
         }
         if self.pd.members().all().any(|other| other == member) {
-            self.attempt(PdCommand::DeleteMember(MemberKey::Name(member)), cause)?;
+            self.run_subcommand(PdCommand::DeleteMember(MemberKey::Name(member)), cause)?;
         }
-        Ok(Progress::Done)
+        Ok(StepStatus::Done)
     }
 
-    pub(super) fn new_store(&self, node: &NewNode) -> StoreMeta {
+    pub(super) fn new_store_meta(&self, node: &NewNode) -> StoreMeta {
         let NewNode { engine, address, labels } = node.clone();
         StoreMeta { id: self.pd.next_store_id(), engine, address, labels }
     }
 
     /// Adds a store to the topology and starts it. TiUP saves the topology first, so a node that PD
     /// refuses stays in it.
-    fn deploy(&mut self, node: &NewNode, job: &mut TiupJob) -> Result<(), Refusal> {
-        let meta = self.new_store(node);
+    fn deploy_node(&mut self, node: &NewNode, job: &mut TiupJob) -> Result<(), Refusal> {
+        let meta = self.new_store_meta(node);
         if self.stores.contains_key(&meta.id) {
-            return Err(StartFault::Exists(meta.id).into());
+            return Err(StartError::Exists(meta.id).into());
         }
         self.place_store(&meta);
         self.pd.reserve_id(meta.id.0);
@@ -309,7 +314,7 @@ impl Cluster {
 
     /// Removes a node from the topology, with every store that has had its address.
     fn forget_node(&mut self, id: StoreId) {
-        let address = self.node(id).meta().address.clone();
+        let address = self.current_store(id).meta().address.clone();
         let at_address = self.stores.values().filter(|store| store.meta().address == address);
         self.tiup.removed.extend(at_address.map(Store::id));
         self.tiup.scaled_in.remove(&address);
@@ -317,7 +322,7 @@ impl Cluster {
 
     /// Runs `store remove-tombstone`, and fails if PD keeps any because they still have Regions.
     fn erase_tombstones(&mut self, cause: EventId) -> Result<(), Refusal> {
-        self.attempt(PdCommand::RemoveTombstone, cause)?;
+        self.run_subcommand(PdCommand::RemoveTombstone, cause)?;
         let remaining =
             self.pd.stores().values().filter(|record| record.state == StoreState::Tombstone);
         let remaining: Vec<StoreId> = remaining.map(|record| record.meta.id).collect();
@@ -327,13 +332,13 @@ impl Cluster {
     /// Raises PD's leader and Region schedule limits for a rolling restart, and notes the old
     /// values for the end of the job. Even a limit that an operator has set to 0 is raised.
     /// TiUP: `operation/upgrade.go:increaseScheduleLimit`.
-    fn raise_limits(&mut self, job: &mut TiupJob) {
+    fn raise_schedule_limits(&mut self, job: &mut TiupJob) {
         let config = *self.pd.config();
         // A limit grows by `step`, up to twice `step`. A higher limit stays as it is.
         let mut raise = |setting: fn(u64) -> Setting, old: u64, step: u64| {
             let new = old.saturating_add(step).min(2 * step).max(old);
-            if self.attempt(PdCommand::Set(setting(new)), job.cause).is_ok() {
-                job.restore.push(setting(old));
+            if self.run_subcommand(PdCommand::Set(setting(new)), job.cause).is_ok() {
+                job.settings_to_restore.push(setting(old));
             }
         };
         raise(Setting::LeaderScheduleLimit, config.leader_schedule_limit, 32);
@@ -343,30 +348,33 @@ impl Cluster {
     /// The number of leaders on a store; `None` if it does not answer. TiUP reads the store's own
     /// metrics, not PD's count. TiUP: `spec/tikv.go:genLeaderCounter`.
     fn leader_count(&self, id: StoreId) -> Option<usize> {
-        let store = self.node(id);
-        let answers = store.is_running() && !self.is_paused(id) && self.reach(&[id]).is_ok();
+        let store = self.current_store(id);
+        let answers =
+            store.is_running() && !self.is_paused(id) && self.check_ssh_reachable(&[id]).is_ok();
         answers.then(|| store.peers().filter(|peer| peer.is_leader()).count())
     }
 
     /// Starts to evict a store's leaders before its restart, and notes in the job how many it had.
     /// TiUP: `spec/tikv.go:PreRestart`, `pdapi.go:EvictStoreLeader`.
-    fn evict(&mut self, id: StoreId, job: &mut TiupJob) -> Result<(), Refusal> {
-        let count = self.leader_count(id).ok_or_else(|| TiupFault::NoLeaderCount(self.host(id)))?;
-        job.leaders = 0;
+    fn evict_leaders(&mut self, id: StoreId, job: &mut TiupJob) -> Result<(), Refusal> {
+        let count =
+            self.leader_count(id).ok_or_else(|| TiupError::NoLeaderCount(self.host_name(id)))?;
+        job.leaders_before_eviction = 0;
         let Some(store) = self.id_in_pd(id)? else { return Ok(()) };
         if count == 0 {
             return Ok(());
         }
-        job.leaders = count;
+        job.leaders_before_eviction = count;
         job.output.push(format!("Evicting {count} leaders from store {}...", self.node_id(id)));
-        self.attempt(PdCommand::AddScheduler(Scheduler::EvictLeader(store)), job.cause)
+        self.run_subcommand(PdCommand::AddScheduler(Scheduler::EvictLeader(store)), job.cause)
     }
 
     /// Removes a store's evict-leader scheduler, even one that an operator has added.
     /// TiUP: `pdapi.go:RemoveStoreEvict`.
     fn end_eviction(&mut self, id: StoreId, cause: EventId) -> Result<(), Refusal> {
-        let store = self.id_in_pd(id)?.ok_or_else(|| TiupFault::NoStore(self.node_id(id)))?;
-        match self.attempt(PdCommand::RemoveScheduler(Scheduler::EvictLeader(store)), cause) {
+        let store = self.id_in_pd(id)?.ok_or_else(|| TiupError::NoStore(self.node_id(id)))?;
+        match self.run_subcommand(PdCommand::RemoveScheduler(Scheduler::EvictLeader(store)), cause)
+        {
             Err(Refusal::SchedulerNotFound) => Ok(()),
             other => other,
         }
@@ -381,7 +389,7 @@ impl Cluster {
         id: StoreId,
         last: &mut Option<(usize, Millis)>,
         job: &TiupJob,
-    ) -> Progress {
+    ) -> StepStatus {
         let now = self.ctx.now;
         let count = self.leader_count(id).unwrap_or_default();
         let changed_at = match *last {
@@ -390,9 +398,10 @@ impl Cluster {
         };
         *last = Some((count, changed_at));
 
-        let has_enough = job.leaders < MIN_LEADERS_TO_AWAIT || count >= job.leaders * 2 / 3;
+        let has_enough = job.leaders_before_eviction < MIN_LEADERS_TO_AWAIT
+            || count >= job.leaders_before_eviction * 2 / 3;
         let gives_up = now.since(changed_at) >= LEADERS_STALLED_MS
-            || now.since(job.since) >= LEADERS_TIMEOUT_MS;
-        if has_enough || gives_up { Progress::Done } else { Progress::Waiting }
+            || now.since(job.step_started) >= LEADERS_TIMEOUT_MS;
+        if has_enough || gives_up { StepStatus::Done } else { StepStatus::Waiting }
     }
 }

@@ -4,7 +4,9 @@
 use super::{Case, Sink};
 use crate::base::ids::{MINUTE, StoreId};
 use crate::base::store::{SLOW_SCORE, StoreStatus};
-use crate::health::facts::{Facts, Process, Record, RecoveryFacts, Space, StoreFacts};
+use crate::health::facts::{
+    Facts, ProcessState, RecoveryFacts, SpaceState, StoreFacts, StoreRecordState,
+};
 use crate::health::finding::Code;
 use crate::proto::event::RecoveryStage;
 use crate::proto::fault::Node;
@@ -16,9 +18,9 @@ const USUAL_RECOVERY_MS: u64 = 3 * MINUTE;
 
 /// Reports problems of PD itself, the state of unsafe recovery, and settings that stop scheduling.
 /// `has_lost_majority` says whether any Region has lost its majority.
-pub(super) fn pd<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink: Sink<'_, 'a>) {
+pub(super) fn check_pd<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink: Sink<'_, 'a>) {
     if cluster.is_pd_serving == Some(false) && !cluster.is_pd_handing_over {
-        sink(Case::new(Code::PdUnavailable).with(HealthIssue::PdSilent));
+        sink(Case::new(Code::PdUnavailable).with_issue(HealthIssue::PdSilent));
     }
     match cluster.pd_members {
         Some((up, total)) if 2 * up <= total && !cluster.has_pd_leader => {
@@ -32,14 +34,18 @@ pub(super) fn pd<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink: Sink
     }
 
     match &cluster.recovery {
-        Some(recovery) if recovery.stage.is_running() => running(cluster, recovery, sink),
+        Some(recovery) if recovery.stage.is_running() => {
+            check_running_recovery(cluster, recovery, sink)
+        }
         // A failed recovery matters only while there may be something left to recover.
         Some(failed @ RecoveryFacts { stage: RecoveryStage::Failed, .. })
             if has_lost_majority || !cluster.knows_regions || has_members_left(cluster, failed) =>
         {
             sink(Case::new(Code::RecoveryFailed));
         }
-        Some(RecoveryFacts { stage: RecoveryStage::Finished, affected, .. }) => {
+        Some(RecoveryFacts {
+            stage: RecoveryStage::Finished, affected_tables: affected, ..
+        }) => {
             for table in affected {
                 sink(Case { table: Some(*table), ..Case::new(Code::RecoveryDamage) });
             }
@@ -56,9 +62,9 @@ pub(super) fn pd<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink: Sink
     if limits.contains(&Some(0)) {
         sink(Case::new(Code::LimitZero));
     }
-    if scheduling.evicts == Some(true) {
+    if scheduling.has_evict_leader == Some(true) {
         sink(Case::new(Code::EvictLeader));
-        for store in &scheduling.evicted {
+        for store in &scheduling.evicted_stores {
             sink(Case::on_store(Code::EvictLeader, *store));
         }
     }
@@ -67,25 +73,29 @@ pub(super) fn pd<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink: Sink
 /// Whether Regions still have members on the stores that a recovery has named.
 fn has_members_left(cluster: &Facts<'_>, recovery: &RecoveryFacts) -> bool {
     let mut members = cluster.regions.iter().flat_map(|facts| &facts.region.peers);
-    members.any(|peer| recovery.named.contains(&peer.store))
+    members.any(|peer| recovery.named_stores.contains(&peer.store))
 }
 
 /// Reports a running recovery. It hangs if it is overdue or waits for a dead store: PD needs a
 /// report from every store in service that the command did not name.
 /// PD: `unsafe_recovery_controller.go:CollectReport`.
-fn running<'a>(cluster: &'a Facts<'a>, recovery: &RecoveryFacts, sink: Sink<'_, 'a>) {
+fn check_running_recovery<'a>(
+    cluster: &'a Facts<'a>,
+    recovery: &RecoveryFacts,
+    sink: Sink<'_, 'a>,
+) {
     let is_silent = |id: &StoreId| cluster.stores.get(id).is_some_and(StoreFacts::is_silent);
-    let dead: Vec<StoreId> = recovery.awaited.iter().copied().filter(is_silent).collect();
-    let is_overdue = recovery.lasted_ms.is_some_and(|ms| ms > USUAL_RECOVERY_MS);
+    let dead: Vec<StoreId> = recovery.awaited_stores.iter().copied().filter(is_silent).collect();
+    let is_overdue = recovery.elapsed_ms.is_some_and(|ms| ms > USUAL_RECOVERY_MS);
     let (code, blocking_stores) = if !dead.is_empty() {
         (Code::RecoveryHangs, dead.as_slice())
     } else if is_overdue {
-        (Code::RecoveryHangs, recovery.awaited.as_slice())
+        (Code::RecoveryHangs, recovery.awaited_stores.as_slice())
     } else {
         (Code::RecoveryRunning, [].as_slice())
     };
 
-    sink(Case::new(code).with(HealthIssue::RecoveryRuns(recovery.stage)));
+    sink(Case::new(code).with_issue(HealthIssue::RecoveryRuns(recovery.stage)));
     for store in blocking_stores {
         sink(Case::on_store(code, *store));
     }
@@ -93,17 +103,21 @@ fn running<'a>(cluster: &'a Facts<'a>, recovery: &RecoveryFacts, sink: Sink<'_, 
 
 /// Reports the stores that are down, misconfigured, leaving, slow or short of space.
 /// `has_lost_majority` says whether any Region has lost its majority, and so needs a recovery.
-pub(super) fn stores<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink: Sink<'_, 'a>) {
+pub(super) fn check_stores<'a>(
+    cluster: &'a Facts<'a>,
+    has_lost_majority: bool,
+    sink: Sink<'_, 'a>,
+) {
     for (&id, store) in &cluster.stores {
         let mut report =
-            |code, issue: Option<HealthIssue>| sink(Case::on_store(code, id).with(issue));
-        let is_running = store.runs() == Some(true);
+            |code, issue: Option<HealthIssue>| sink(Case::on_store(code, id).with_issue(issue));
+        let is_running = store.is_running() == Some(true);
 
         if store.is_silent() {
             let issue = HealthIssue::HeartbeatStale { store: id, silent_ms: store.silent_ms };
             report(Code::StoreDown, Some(issue));
         } else if !store.is_removed()
-            && store.process.is_some_and(|process| process != Process::Running)
+            && store.process.is_some_and(|process| process != ProcessState::Running)
         {
             report(Code::StoreDown, None);
         }
@@ -112,7 +126,7 @@ pub(super) fn stores<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink: 
         if !store.is_removed() && ["0.0.0.0", "[::]"].contains(&host) {
             report(Code::AddressUnusable, None);
         }
-        if store.record == Record::Missing && is_running {
+        if store.record == StoreRecordState::Missing && is_running {
             report(Code::StoreUnregistered, None);
         }
         if store.status() == Some(StoreStatus::Offline) {
@@ -131,10 +145,10 @@ pub(super) fn stores<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink: 
             report(Code::StoreSlow, None);
         }
         match store.space {
-            Some(Space::Full) => report(Code::DiskFull, Some(HealthIssue::DiskFull(id))),
-            Some(Space::Low) => report(Code::LowSpace, None),
-            Some(Space::Enough) if store.is_past_space_ratio => report(Code::LowSpace, None),
-            Some(Space::Enough) | None => {}
+            Some(SpaceState::Full) => report(Code::DiskFull, Some(HealthIssue::DiskFull(id))),
+            Some(SpaceState::Low) => report(Code::LowSpace, None),
+            Some(SpaceState::Enough) if store.is_past_space_ratio => report(Code::LowSpace, None),
+            Some(SpaceState::Enough) | None => {}
         }
     }
 
@@ -149,24 +163,24 @@ pub(super) fn stores<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink: 
 }
 
 /// Reports cut links between running nodes, and address lookups that fail.
-pub(super) fn connections<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
-    for (a, b) in &cluster.cuts {
+pub(super) fn check_connections<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
+    for (a, b) in &cluster.cut_links {
         let stores = [a, b].into_iter().filter_map(|node| match node {
             Node::Store(store) => Some(*store),
             Node::Pd => None,
         });
         // A cut link only matters while both of its ends run.
-        if stores.clone().all(|store| cluster.runs(store) == Some(true)) {
+        if stores.clone().all(|store| cluster.is_running(store) == Some(true)) {
             stores.for_each(|store| sink(Case::on_store(Code::NetworkFault, store)));
         }
     }
 
-    for lookup in &cluster.lookups {
+    for lookup in &cluster.failed_lookups {
         let store = lookup.target;
         if !lookup.is_blacklisted {
             let mut case = Case::on_store(Code::AddressLookup, store);
-            if cluster.record(store) == Record::Missing {
-                case = case.with(HealthIssue::LookedUpInVain { by: lookup.by, store });
+            if cluster.store_record(store) == StoreRecordState::Missing {
+                case = case.with_issue(HealthIssue::LookedUpInVain { by: lookup.by, store });
             }
             sink(case);
         } else if cluster.stores.get(&store).is_some_and(StoreFacts::is_up) {

@@ -1,26 +1,26 @@
 //! Health rules for single members of a Region. A *dead learner* is a TiFlash learner that is still
 //! a member although its running store has destroyed it, so that it can never catch up.
 
-use super::logs::Evidence;
+use super::logs::LogEvidence;
 use super::{Case, Sink};
 use crate::base::region::{Peer, PeerRole};
 use crate::base::store::{Engine, StoreStatus};
-use crate::health::facts::{Facts, Record, RegionFacts};
+use crate::health::facts::{Facts, RegionFacts, StoreRecordState};
 use crate::health::finding::Code;
 use crate::proto::health::HealthIssue;
 
 /// Reports each member that does not work. Returns how many are dead learners.
-pub(super) fn check<'a>(
+pub(super) fn check_members<'a>(
     cluster: &'a Facts<'a>,
-    evidence: &Evidence,
+    evidence: &LogEvidence,
     facts: &'a RegionFacts<'a>,
     sink: Sink<'_, 'a>,
 ) -> u64 {
     let mut dead_learners = 0;
     for peer in facts.region.peers.iter().copied() {
-        let Some(code) = code(cluster, evidence, facts, peer) else { continue };
+        let Some(code) = member_fault(cluster, evidence, facts, peer) else { continue };
         let case = || Case { store: Some(peer.store), ..Case::in_region(code, facts) };
-        sink(case().with(issue(cluster, facts, peer)));
+        sink(case().with_issue(member_issue(cluster, facts, peer)));
         if code == Code::DeadLearner {
             dead_learners += 1;
             for table in cluster.tiflash_tables_of(facts) {
@@ -33,36 +33,38 @@ pub(super) fn check<'a>(
 
 /// The fault of a member, if it has one. Of several, this is the root cause: its cure also cures
 /// the others.
-fn code(
+fn member_fault(
     cluster: &Facts<'_>,
-    evidence: &Evidence,
+    evidence: &LogEvidence,
     facts: &RegionFacts<'_>,
     peer: Peer,
 ) -> Option<Code> {
-    let peer_facts = cluster.peer(peer.id);
+    let peer_facts = cluster.peer_facts(peer.id);
     let Some(store) = cluster.stores.get(&peer.store) else {
-        if cluster.record(peer.store) == Record::Missing {
+        if cluster.store_record(peer.store) == StoreRecordState::Missing {
             return Some(Code::DeadPeer);
         }
         return peer_facts.down_s.is_some().then_some(Code::DownPeer);
     };
 
-    let is_running = store.runs() == Some(true);
+    let is_running = store.is_running() == Some(true);
     if is_running && (peer_facts.is_destroyed || seems_destroyed(cluster, evidence, facts, peer)) {
         let is_wanted = !facts.has_range || cluster.tiflash_tables_of(facts).next().is_some();
         let blocks_replica = store.meta.engine == Engine::TiFlash && is_wanted;
         return Some(if blocks_replica { Code::DeadLearner } else { Code::DeadPeer });
     }
 
-    let is_stopped = store.runs() == Some(false) && !store.is_destroyed;
+    let is_stopped = store.is_running() == Some(false) && !store.is_destroyed;
     // Every move of a peer begins with a learner that waits for its snapshot.
     let is_from_files = store.process.is_none();
     let is_being_moved = is_from_files && peer.role == PeerRole::Learner && facts.has_operator;
     Some(match store.record {
-        Record::Missing if is_running => Code::StoreUnregistered,
-        Record::Missing | Record::Status(StoreStatus::Tombstone) => Code::DeadPeer,
+        StoreRecordState::Missing if is_running => Code::StoreUnregistered,
+        StoreRecordState::Missing | StoreRecordState::Status(StoreStatus::Tombstone) => {
+            Code::DeadPeer
+        }
         _ if store.is_silent() || is_stopped => Code::StoreDown,
-        Record::Status(StoreStatus::Offline) => Code::StoreOffline,
+        StoreRecordState::Status(StoreStatus::Offline) => Code::StoreOffline,
         _ if peer_facts.is_absent && !peer_facts.is_empty => Code::DeadPeer,
         _ if peer_facts.down_s.is_some() => Code::DownPeer,
         _ if peer_facts.is_pending && evidence.cancels_snapshots(facts.region.id) => {
@@ -70,7 +72,7 @@ fn code(
         }
         _ if peer_facts.is_pending && is_being_moved => Code::OperatorRunning,
         _ if peer_facts.is_pending || peer_facts.is_empty => Code::PendingPeer,
-        Record::Status(_) | Record::Unknown => return None,
+        StoreRecordState::Status(_) | StoreRecordState::Unknown => return None,
     })
 }
 
@@ -80,11 +82,11 @@ fn code(
 /// store.
 fn seems_destroyed(
     cluster: &Facts<'_>,
-    evidence: &Evidence,
+    evidence: &LogEvidence,
     facts: &RegionFacts<'_>,
     peer: Peer,
 ) -> bool {
-    let peer_facts = cluster.peer(peer.id);
+    let peer_facts = cluster.peer_facts(peer.id);
     if peer_facts.down_s.is_none() && !peer_facts.is_pending {
         return false;
     }
@@ -98,35 +100,38 @@ fn seems_destroyed(
     let is_in_recovery_report = cluster
         .recovery
         .as_ref()
-        .is_some_and(|recovery| recovery.destroyed.binary_search(&region).is_ok());
+        .is_some_and(|recovery| recovery.destroyed_learner_regions.binary_search(&region).is_ok());
     let is_down_without_reason = peer_facts.down_s.is_some()
         && !store.has_just_started(cluster.now_ms)
         && !evidence.is_unreachable(peer.store);
-    if is_in_recovery_report || evidence.destroys(region) {
+    if is_in_recovery_report || evidence.has_destroyed_peer(region) {
         // While an operator runs, a pending learner may be the replacement.
         return is_down_without_reason || !facts.has_operator;
     }
 
     let is_on_removed_store = |other: &Peer| {
-        let record = cluster.record(other.store);
-        matches!(record, Record::Missing | Record::Status(StoreStatus::Tombstone))
+        let record = cluster.store_record(other.store);
+        matches!(
+            record,
+            StoreRecordState::Missing | StoreRecordState::Status(StoreStatus::Tombstone)
+        )
     };
     is_down_without_reason && facts.region.peers.iter().any(is_on_removed_store)
 }
 
 /// The fault of a member as PD shows it; `None` if PD has not noticed any.
-fn issue(cluster: &Facts<'_>, facts: &RegionFacts<'_>, peer: Peer) -> Option<HealthIssue> {
+fn member_issue(cluster: &Facts<'_>, facts: &RegionFacts<'_>, peer: Peer) -> Option<HealthIssue> {
     let region = facts.region.id;
-    let status = match cluster.record(peer.store) {
-        Record::Status(StoreStatus::Up) | Record::Unknown => {
-            let peer_facts = cluster.peer(peer.id);
+    let status = match cluster.store_record(peer.store) {
+        StoreRecordState::Status(StoreStatus::Up) | StoreRecordState::Unknown => {
+            let peer_facts = cluster.peer_facts(peer.id);
             if let Some(seconds) = peer_facts.down_s {
                 return Some(HealthIssue::PeerDown { region, peer, seconds });
             }
             return peer_facts.is_pending.then_some(HealthIssue::PeerPending { region, peer });
         }
-        Record::Status(status) => Some(status),
-        Record::Missing => None,
+        StoreRecordState::Status(status) => Some(status),
+        StoreRecordState::Missing => None,
     };
     Some(HealthIssue::StoreNotUp { region, peer, status })
 }

@@ -11,7 +11,7 @@ mod replicas;
 
 use super::facts::{Facts, RegionFacts};
 use super::finding::Code;
-use super::log::Sighting;
+use super::log::LogMatch;
 use crate::base::ids::{StoreId, TableId};
 use crate::proto::health::HealthIssue;
 
@@ -24,7 +24,7 @@ pub(super) struct Case<'a> {
     /// The working and the wanted voters of the Region.
     pub(super) voters: Option<(u64, u64)>,
     /// The log lines that are its evidence, with their index in [`Facts::log_matches`].
-    pub(super) sighting: Option<(usize, &'a Sighting)>,
+    pub(super) log_match: Option<(usize, &'a LogMatch)>,
     /// Its details for the health check, if it makes a change of replicas unsafe.
     pub(super) issue: Option<HealthIssue>,
 }
@@ -40,7 +40,7 @@ impl<'a> Case<'a> {
             region: None,
             table: None,
             voters: None,
-            sighting: None,
+            log_match: None,
             issue: None,
         }
     }
@@ -53,29 +53,29 @@ impl<'a> Case<'a> {
         Case { region: Some(region), ..Case::new(code) }
     }
 
-    fn with(self, issue: impl Into<Option<HealthIssue>>) -> Case<'a> {
+    fn with_issue(self, issue: impl Into<Option<HealthIssue>>) -> Case<'a> {
         Case { issue: issue.into(), ..self }
     }
 }
 
 /// Runs all rules, and passes each case to `sink`. The cases of Regions come in key order.
-pub(super) fn check<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
-    let evidence = logs::Evidence::of(cluster);
-    let mut tiflash = replicas::Tiflash::default();
+pub(super) fn check_all<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
+    let evidence = logs::LogEvidence::from_facts(cluster);
+    let mut tiflash = replicas::TiflashCheck::default();
     let mut has_lost_majority = false;
     for region in &cluster.regions {
-        has_lost_majority |= regions::availability(cluster, region, sink);
-        regions::in_pd(region, sink);
-        let dead_learners = members::check(cluster, &evidence, region, sink);
-        replicas::voters(cluster, region, sink);
+        has_lost_majority |= regions::check_availability(cluster, region, sink);
+        regions::check_pd_view(region, sink);
+        let dead_learners = members::check_members(cluster, &evidence, region, sink);
+        replicas::check_voters(cluster, region, sink);
         tiflash.check_region(cluster, region, dead_learners, sink);
     }
 
     tiflash.check_tables(cluster, sink);
-    regions::coverage(cluster, sink);
-    cluster::pd(cluster, has_lost_majority, sink);
-    cluster::stores(cluster, has_lost_majority, sink);
-    cluster::connections(cluster, sink);
-    logs::check(cluster, sink);
-    notes::check(cluster, sink);
+    regions::check_key_coverage(cluster, sink);
+    cluster::check_pd(cluster, has_lost_majority, sink);
+    cluster::check_stores(cluster, has_lost_majority, sink);
+    cluster::check_connections(cluster, sink);
+    logs::check_logs(cluster, sink);
+    notes::check_notes(cluster, sink);
 }

@@ -13,10 +13,10 @@ use crate::health::quorum::has_majority;
 use crate::proto::tiup::host_and_port;
 
 /// Runs all rules for notes.
-pub(super) fn check<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
-    restarts(cluster, sink);
-    releases(cluster, sink);
-    machines(cluster, sink);
+pub(super) fn check_notes<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
+    check_restarts(cluster, sink);
+    check_releases(cluster, sink);
+    check_shared_machines(cluster, sink);
     if cluster.is_isolation_ignored {
         sink(Case::new(Code::IsolationIgnored));
     }
@@ -28,7 +28,7 @@ pub(super) fn check<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
 }
 
 /// Reports the stores that have just started, unless the whole cluster has.
-fn restarts<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
+fn check_restarts<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     let start_times = cluster.stores.values().filter_map(|store| store.started_ms);
     let Some(first_start) = start_times.min() else { return };
     for (id, store) in cluster.stores.iter().filter(|(_, store)| store.is_up()) {
@@ -41,7 +41,7 @@ fn restarts<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
 
 /// Reports several releases among the stores of one engine. TiFlash has had version numbers of its
 /// own, so the engines are not compared.
-fn releases<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
+fn check_releases<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     let is_mixed = |engine: Engine| {
         let stores = cluster.stores.values().filter(|store| store.meta.engine == engine);
         let versions = stores.filter(|store| !store.is_removed()).filter_map(|store| store.version);
@@ -54,7 +54,7 @@ fn releases<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
 
 /// Reports the Regions that would lose their majority with a single machine, because it has several
 /// of their voters.
-fn machines<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
+fn check_shared_machines<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     let stores = cluster.stores.values().filter(|store| !store.is_removed());
     let hosts: Vec<(StoreId, &str)> = stores
         .filter(|store| store.meta.engine == Engine::TiKv && !store.meta.address.is_empty())

@@ -11,11 +11,15 @@ use crate::base::store::Engine;
 use crate::health::facts::{Facts, RegionFacts, TableFacts};
 use crate::health::finding::Code;
 use crate::health::quorum::has_majority;
-use crate::pd::outlook::apart;
+use crate::pd::forecast::isolated_stores;
 use crate::proto::placement::{Rule, RuleRole};
 
 /// Reports a Region that has its majority, but not the replicas that its placement rules ask for.
-pub(super) fn voters<'a>(cluster: &'a Facts<'a>, facts: &'a RegionFacts<'a>, sink: Sink<'_, 'a>) {
+pub(super) fn check_voters<'a>(
+    cluster: &'a Facts<'a>,
+    facts: &'a RegionFacts<'a>,
+    sink: Sink<'_, 'a>,
+) {
     let region = facts.region;
     let rules = cluster.rules.at(&region.start);
     let voter_rules = rules.iter().filter(|rule| rule.role != RuleRole::Learner);
@@ -44,7 +48,8 @@ pub(super) fn voters<'a>(cluster: &'a Facts<'a>, facts: &'a RegionFacts<'a>, sin
             return true;
         }
         let stores = suitable.filter_map(store).map(|store| store.meta);
-        !rule.isolation_level.is_empty() && (apart(rule, stores).len() as u64) < rule.count
+        !rule.isolation_level.is_empty()
+            && (isolated_stores(rule, stores).len() as u64) < rule.count
     };
     // Too few learners on TiKV, as at a disaster recovery site. TiFlash is checked by table.
     let lacks_learners = |rule: &Rule| {
@@ -65,12 +70,12 @@ pub(super) fn voters<'a>(cluster: &'a Facts<'a>, facts: &'a RegionFacts<'a>, sin
 
 /// The check of TiFlash replicas, Region by Region and then table by table.
 #[derive(Default)]
-pub(super) struct Tiflash {
+pub(super) struct TiflashCheck {
     /// Tables with dead learners. Those explain why TiDB waits, and have a finding of their own.
-    blocked: BTreeSet<TableId>,
+    blocked_tables: BTreeSet<TableId>,
 }
 
-impl Tiflash {
+impl TiflashCheck {
     /// Reports a Region with fewer working TiFlash learners than one of its tables wants. Its
     /// `dead_learners` count as present here, because they have a finding of their own.
     pub(super) fn check_region<'a>(
@@ -82,7 +87,7 @@ impl Tiflash {
     ) {
         for table in cluster.tiflash_tables_of(facts) {
             if dead_learners > 0 {
-                self.blocked.insert(table.id);
+                self.blocked_tables.insert(table.id);
             }
             let Some(wanted) = table.tiflash_replicas else { continue };
             let working = facts.region.peers.iter().filter(|peer| cluster.serves_tiflash(**peer));
@@ -91,7 +96,7 @@ impl Tiflash {
                 && cluster.knows_stores
                 && working.count() as u64 + dead_learners < wanted
             {
-                sink(Case { region: Some(facts), ..missing(table) });
+                sink(Case { region: Some(facts), ..missing_replica_case(table) });
             }
         }
     }
@@ -99,13 +104,13 @@ impl Tiflash {
     /// Reports the tables whose TiFlash replica is not ready, unless dead learners explain that.
     pub(super) fn check_tables<'a>(&self, cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
         for table in &cluster.tables {
-            if table.is_tiflash_ready == Some(false) && !self.blocked.contains(&table.id) {
-                sink(missing(table));
+            if table.is_tiflash_ready == Some(false) && !self.blocked_tables.contains(&table.id) {
+                sink(missing_replica_case(table));
             }
         }
     }
 }
 
-fn missing<'a>(table: &TableFacts) -> Case<'a> {
+fn missing_replica_case<'a>(table: &TableFacts) -> Case<'a> {
     Case { table: Some(table.id), ..Case::new(Code::TiflashMissing) }
 }

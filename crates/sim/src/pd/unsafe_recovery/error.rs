@@ -38,7 +38,7 @@ impl fmt::Display for RecoveryError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Timeout { deadline } => {
-                write!(f, "Exceeds timeout {}", show::moment_text(*deadline))
+                write!(f, "Exceeds timeout {}", show::go_time_text(*deadline))
             }
             Self::FailedStoreHeard(store) => {
                 write!(f, "Receive heartbeat from Failed store {store}")

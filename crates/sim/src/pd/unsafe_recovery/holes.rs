@@ -41,7 +41,7 @@ impl Planner<'_> {
         // Later releases, which also have the command's options, find more overlaps.
         if self.paranoid
             && let Some((peer, empty)) =
-                self.knobs.decide(|release| find_overlap(self.survey, &created, release))
+                self.behaviors.decide(|release| find_overlap(self.survey, &created, release))
         {
             return Err(RecoveryError::PeerInEmptyRange { peer, empty });
         }
@@ -50,7 +50,7 @@ impl Planner<'_> {
         for region in created {
             self.draft.affected.record(&region);
             // Older releases omit the region at the very end from the list that `show` prints.
-            let is_omitted = region.end.is_empty() && self.knobs.is(PlanResend::After40s);
+            let is_omitted = region.end.is_empty() && self.behaviors.is(PlanResend::After40s);
             if !is_omitted {
                 self.draft.created.push(region.id);
             }
@@ -62,7 +62,7 @@ impl Planner<'_> {
     /// Whether this release skips TiFlash's reports. Such a PD also takes a cluster without any
     /// reported region for one that has nothing to recover (pd#5044).
     fn sees_only_tikv(&self) -> bool {
-        match self.knobs.read() {
+        match self.behaviors.read() {
             TiflashReports::Skipped => true,
             TiflashReports::Collected => false,
         }
@@ -73,12 +73,12 @@ impl Planner<'_> {
     /// end, unless the last region also had a hole on its other side.
     fn store_for(&self, hole: &Hole) -> Result<StoreId, RecoveryError> {
         let is_tikv = |store: &StoreId| self.engine(*store) == Some(Engine::TiKv);
-        let is_checked = match self.knobs.read() {
+        let is_checked = match self.behaviors.read() {
             PlanResend::After40s => !hole.end.is_empty() || hole.follows_hole,
             PlanResend::After60s => true,
         };
         let suits = |store: &StoreId| !is_checked || is_tikv(store);
-        let first_tikv = || self.lost.alive.iter().copied().find(is_tikv);
+        let first_tikv = || self.recovery_stores.alive.iter().copied().find(is_tikv);
         hole.neighbour.filter(suits).or_else(first_tikv).ok_or(RecoveryError::NoStoreForEmptyRegion)
     }
 }

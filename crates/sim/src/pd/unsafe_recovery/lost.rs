@@ -7,9 +7,9 @@ use crate::base::region::{Peer, PeerRole, Region};
 
 /// The failed stores of a recovery, and the alive ones.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Lost {
+pub(super) struct RecoveryStores {
     /// The stores named in the command; empty when they are detected.
-    pub(super) named: SortedSet<StoreId>,
+    pub(super) named_failed: SortedSet<StoreId>,
     /// Every store that must report, in each stage, TiFlash included.
     pub(super) alive: SortedSet<StoreId>,
     /// How a store is found to be lost.
@@ -35,13 +35,13 @@ pub(super) enum Quorum {
     Incoming,
 }
 
-impl Lost {
+impl RecoveryStores {
     /// Whether the peer is on a failed store. PD: `isFailed`.
     pub(super) fn has_failed(&self, peer: &Peer) -> bool {
         match self.detection {
-            Detection::Named => self.named.contains(&peer.store),
+            Detection::Named => self.named_failed.contains(&peer.store),
             Detection::Auto => {
-                self.named.contains(&peer.store) || !self.alive.contains(&peer.store)
+                self.named_failed.contains(&peer.store) || !self.alive.contains(&peer.store)
             }
         }
     }
@@ -49,8 +49,8 @@ impl Lost {
     /// Whether the region's voters can elect a leader by themselves. Learners do not count; a
     /// region without members cannot. PD: `canElectLeader`.
     pub(super) fn can_elect_leader(&self, region: &Region, quorum: Quorum) -> bool {
-        let mut incoming = ClientStats::default();
-        let mut outgoing = ClientStats::default();
+        let mut incoming = VoterCounts::default();
+        let mut outgoing = VoterCounts::default();
         for peer in &region.peers {
             let failed = self.has_failed(peer);
             match peer.role {
@@ -72,12 +72,12 @@ impl Lost {
 
 /// The number of failed and of live voters in one half of a configuration.
 #[derive(Default)]
-struct ClientStats {
+struct VoterCounts {
     failed: usize,
     live: usize,
 }
 
-impl ClientStats {
+impl VoterCounts {
     fn count(&mut self, failed: bool) {
         if failed {
             self.failed += 1;
@@ -110,9 +110,13 @@ mod tests {
         }
     }
 
-    fn lost(named: &[u64]) -> Lost {
+    fn lost(named: &[u64]) -> RecoveryStores {
         let named = named.iter().copied().map(StoreId).collect();
-        Lost { named, alive: SortedSet::from([StoreId(1)]), detection: Detection::Named }
+        RecoveryStores {
+            named_failed: named,
+            alive: SortedSet::from([StoreId(1)]),
+            detection: Detection::Named,
+        }
     }
 
     #[test]
@@ -134,7 +138,7 @@ mod tests {
     #[test]
     fn detection_takes_every_store_that_is_not_alive_for_lost() {
         let three = region(&[PeerRole::Voter, PeerRole::Voter, PeerRole::Voter]);
-        let detecting = Lost { detection: Detection::Auto, ..lost(&[]) };
+        let detecting = RecoveryStores { detection: Detection::Auto, ..lost(&[]) };
         assert!(!detecting.can_elect_leader(&three, Quorum::Joint));
         assert!(lost(&[]).can_elect_leader(&three, Quorum::Joint));
     }

@@ -37,8 +37,8 @@ use std::sync::Arc;
 
 use crate::base::sorted::{SortedMap, SortedSet};
 
+use crate::base::behavior_reader::BehaviorReader;
 use crate::base::ids::{EventId, Millis, RegionId, SECOND, StoreId, WALL_CLOCK_START_MS};
-use crate::base::reading::KnobReader;
 use crate::base::release::{
     DetectedStores, FailedStoresFrom, OnlineRecovery, PlanResend, RecoveryAbort, RecoveryTimeout,
     TiflashReports,
@@ -46,11 +46,11 @@ use crate::base::release::{
 use crate::base::store::{Engine, StoreState, StoreStatus};
 use crate::pd::stores::{IdAllocator, StoreTable};
 use crate::proto::command::RecoveryOptions;
-use crate::proto::event::{EventKind, EventLog, RecoveryStage, StageOutput, Subject};
+use crate::proto::event::{EventKind, EventLog, EventSubject, RecoveryStage, StageOutput};
 use crate::proto::message::{RecoveryPlan, StoreReport};
 use crate::proto::refusal::Refusal;
 
-use lost::{Detection, Lost};
+use lost::{Detection, RecoveryStores};
 use plan::{Affected, Draft, Planner};
 use survey::Survey;
 
@@ -60,14 +60,14 @@ pub const DEFAULT_TIMEOUT_S: u64 = 600;
 /// PD's unsafe recovery controller. Its state is in memory only.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UnsafeRecovery {
-    knobs: KnobReader,
+    behaviors: BehaviorReader,
     stage: RecoveryStage,
     /// The round. Every plan carries it and every report repeats it.
     step: u64,
     /// The value of `step` before this recovery's first round.
-    base: u64,
+    base_step: u64,
     options: RecoveryOptions,
-    lost: Lost,
+    recovery_stores: RecoveryStores,
     /// When the recovery gives up; after an error, when it stops waiting for force leaders to go.
     deadline: Millis,
     /// The first error.
@@ -76,7 +76,7 @@ pub struct UnsafeRecovery {
     /// This round's plans. A store without one gets an empty plan.
     plans: SortedMap<StoreId, RecoveryPlan>,
     /// The stores that were sent their plan in this round.
-    sent: SortedMap<StoreId, Sent>,
+    sent: SortedMap<StoreId, SentPlan>,
     /// The reports of this round.
     reports: SortedMap<StoreId, StoreReport>,
 
@@ -95,7 +95,7 @@ pub struct UnsafeRecovery {
 
 /// A plan that was sent to a store, and the time after which it is sent again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Sent {
+struct SentPlan {
     event: EventId,
     expires: Millis,
 }
@@ -132,20 +132,20 @@ pub enum StoreProgress {
 }
 
 /// An error and the events that led to it.
-struct Setback {
+struct RecoveryFailure {
     error: RecoveryError,
     triggers: Vec<EventId>,
 }
 
 impl UnsafeRecovery {
-    pub fn new(knobs: KnobReader) -> UnsafeRecovery {
+    pub fn new(behaviors: BehaviorReader) -> UnsafeRecovery {
         UnsafeRecovery {
-            knobs,
+            behaviors,
             stage: RecoveryStage::Idle,
             step: 0,
-            base: 0,
+            base_step: 0,
             options: RecoveryOptions::default(),
-            lost: Lost::default(),
+            recovery_stores: RecoveryStores::default(),
             deadline: Millis::ZERO,
             error: None,
             plans: SortedMap::new(),
@@ -161,8 +161,8 @@ impl UnsafeRecovery {
     }
 
     /// Behaves like another release from now on.
-    pub fn set_knobs(&mut self, knobs: KnobReader) {
-        self.knobs = knobs;
+    pub fn set_behaviors(&mut self, behaviors: BehaviorReader) {
+        self.behaviors = behaviors;
     }
 
     pub fn stage(&self) -> RecoveryStage {
@@ -192,7 +192,7 @@ impl UnsafeRecovery {
 
     /// How far each alive store is in this round, by ascending id.
     pub fn progress(&self) -> impl Iterator<Item = (StoreId, StoreProgress)> {
-        self.lost.alive.iter().map(|store| {
+        self.recovery_stores.alive.iter().map(|store| {
             let progress = if self.reports.contains_key(store) {
                 StoreProgress::Reported
             } else if self.sent.contains_key(store) {
@@ -206,7 +206,7 @@ impl UnsafeRecovery {
 
     /// The failed stores that the command has named.
     pub fn failed_stores(&self) -> impl Iterator<Item = StoreId> {
-        self.lost.named.iter().copied()
+        self.recovery_stores.named_failed.iter().copied()
     }
 
     /// Whether PD has to reset its region cache now. True once, after a recovery has finished that
@@ -235,7 +235,7 @@ impl UnsafeRecovery {
         if request.auto_detect {
             return Ok(());
         }
-        for store in SortedSet::from_iter(request.failed.iter().copied()) {
+        for store in request.failed.iter().copied().collect::<SortedSet<_>>() {
             let record = stores.get(&store).ok_or(Refusal::FailedStoreUnknown(store))?;
             // An Offline store may be given up at any time.
             if record.state == StoreState::Up && !record.is_disconnected(now) {
@@ -248,7 +248,7 @@ impl UnsafeRecovery {
     /// Checks that this release's pd-ctl knows the command and its flags.
     fn check_flags(&self, request: RecoveryRequest<'_>) -> Result<(), Refusal> {
         self.check_online()?;
-        if request.auto_detect && self.knobs.is(FailedStoresFrom::Command) {
+        if request.auto_detect && self.behaviors.is(FailedStoresFrom::Command) {
             return Err(Refusal::UnknownFlag("--auto-detect"));
         }
         let RecoveryOptions { plan_timeout_s, disable_paranoid_check } = request.options;
@@ -259,7 +259,7 @@ impl UnsafeRecovery {
         } else {
             return Ok(());
         };
-        if self.knobs.decide(PlanResend::has_options) {
+        if self.behaviors.decide(PlanResend::has_options) {
             Ok(())
         } else {
             Err(Refusal::UnknownFlag(flag))
@@ -271,7 +271,7 @@ impl UnsafeRecovery {
     /// # Errors
     /// pd-ctl knows no such command, or it does something else that is not modelled.
     pub fn check_online(&self) -> Result<(), Refusal> {
-        match self.knobs.read() {
+        match self.behaviors.read() {
             OnlineRecovery::Absent => Err(Refusal::NoOnlineRecovery),
             OnlineRecovery::Experiment => Err(Refusal::RecoveryNotModelled),
             OnlineRecovery::Staged => Ok(()),
@@ -292,7 +292,7 @@ impl UnsafeRecovery {
         let (named, detection) = if request.auto_detect {
             (SortedSet::new(), Detection::Auto)
         } else {
-            (SortedSet::from_iter(request.failed.iter().copied()), Detection::Named)
+            (request.failed.iter().copied().collect::<SortedSet<_>>(), Detection::Named)
         };
         let mut tombstones = Vec::new();
         for store in &named {
@@ -301,24 +301,24 @@ impl UnsafeRecovery {
             }
         }
 
-        let alive = self.relied_upon(stores);
+        let alive = self.reporting_stores(stores);
         let timeout_ms = request.timeout_s.unwrap_or(DEFAULT_TIMEOUT_S).saturating_mul(SECOND);
-        let base = self.number_before(now);
+        let base = self.next_base_step(now);
         *self = UnsafeRecovery {
             step: base,
-            base,
+            base_step: base,
             options: request.options,
-            lost: Lost { named, alive, detection },
+            recovery_stores: RecoveryStores { named_failed: named, alive, detection },
             deadline: Millis(now.0.saturating_add(timeout_ms)),
-            ..UnsafeRecovery::new(self.knobs.clone())
+            ..UnsafeRecovery::new(self.behaviors.clone())
         };
-        self.enter(now, RecoveryStage::CollectReport, SortedMap::new(), cause, events);
+        self.enter_stage(now, RecoveryStage::CollectReport, SortedMap::new(), cause, events);
         tombstones
     }
 
     /// The stores whose reports this recovery waits for.
-    fn relied_upon(&self, stores: &StoreTable) -> SortedSet<StoreId> {
-        let must_report = |engine| match self.knobs.read() {
+    fn reporting_stores(&self, stores: &StoreTable) -> SortedSet<StoreId> {
+        let must_report = |engine| match self.behaviors.read() {
             TiflashReports::Skipped => engine == Engine::TiKv,
             TiflashReports::Collected => true,
         };
@@ -327,14 +327,14 @@ impl UnsafeRecovery {
                 && !record.physically_destroyed
                 && must_report(record.meta.engine)
         });
-        SortedSet::from_iter(alive.map(|(id, _)| *id))
+        alive.map(|(id, _)| *id).collect()
     }
 
     /// The value of `step` before a new recovery's first round. Releases that restart at 0 can take
     /// a late report of an earlier recovery for one of this.
     /// PD (pd#10641): `nextRecoveryStep`, which counts on from the time in nanoseconds.
-    fn number_before(&self, now: Millis) -> u64 {
-        match self.knobs.read() {
+    fn next_base_step(&self, now: Millis) -> u64 {
+        match self.behaviors.read() {
             RecoveryAbort::Absent => 0,
             RecoveryAbort::Offered => self.step.max((WALL_CLOCK_START_MS + now.0) * 1_000_000),
         }
@@ -346,7 +346,7 @@ impl UnsafeRecovery {
     /// This release's pd-ctl cannot, or nothing runs.
     pub fn check_abort(&self) -> Result<(), Refusal> {
         self.check_online()?;
-        match self.knobs.read() {
+        match self.behaviors.read() {
             RecoveryAbort::Absent => Err(Refusal::NoAbort),
             RecoveryAbort::Offered if self.stage.is_running() => Ok(()),
             RecoveryAbort::Offered => Err(Refusal::NoRecoveryRunning),
@@ -358,7 +358,7 @@ impl UnsafeRecovery {
     pub fn abort(&mut self, now: Millis, cause: EventId, events: &mut EventLog) {
         assert!(self.check_abort().is_ok(), "the command was checked");
         if self.stage != RecoveryStage::ExitForceLeader {
-            let failure = Setback { error: RecoveryError::Aborted, triggers: vec![cause] };
+            let failure = RecoveryFailure { error: RecoveryError::Aborted, triggers: vec![cause] };
             self.fail(now, failure, events);
         }
     }
@@ -366,7 +366,7 @@ impl UnsafeRecovery {
     /// Milliseconds after which a plan is sent again to a store that has not reported.
     fn plan_timeout_ms(&self) -> u64 {
         let chosen = self.options.plan_timeout_s.map(|seconds| seconds.saturating_mul(SECOND));
-        chosen.unwrap_or_else(|| self.knobs.decide(PlanResend::interval_ms))
+        chosen.unwrap_or_else(|| self.behaviors.decide(PlanResend::interval_ms))
     }
 
     /// Handles a store heartbeat and its report. Returns the plan for the response, if any, and the
@@ -385,13 +385,13 @@ impl UnsafeRecovery {
         // The report comes first: the last one of a round produces the next round's plans, and this
         // store then gets its plan at once.
         let has_reported = report.is_some();
-        if let Err(failure) = self.take_in(now, store, report, &mut env) {
+        if let Err(failure) = self.collect_report(now, store, report, &mut env) {
             self.fail(now, failure, env.events);
         }
         if has_reported && self.is_refused_in_each_round() {
             return (None, None);
         }
-        match self.dispatch(now, store, env.events) {
+        match self.dispatch_plan(now, store, env.events) {
             Some((plan, event)) => (Some(plan), Some(event)),
             None => (None, None),
         }
@@ -401,25 +401,25 @@ impl UnsafeRecovery {
     /// (pd#5753). Here such rounds wait for the periodic heartbeats: at the speed of the network,
     /// they would flood the event log.
     fn is_refused_in_each_round(&self) -> bool {
-        self.lost.detection == Detection::Auto
+        self.recovery_stores.detection == Detection::Auto
             && self.stage != RecoveryStage::ExitForceLeader
-            && self.knobs.is(DetectedStores::Withheld)
+            && self.behaviors.is(DetectedStores::Withheld)
     }
 
     /// Records a heartbeat's report, and plans the next round once all stores have reported. Fails
     /// on a timeout, or on a heartbeat from a failed store.
     /// PD: `HandleStoreHeartbeat`, `CollectReport`.
-    fn take_in(
+    fn collect_report(
         &mut self,
         now: Millis,
         store: StoreId,
         report: Option<StoreReport>,
         env: &mut RecoveryEnv<'_>,
-    ) -> Result<(), Setback> {
+    ) -> Result<(), RecoveryFailure> {
         if self.is_overdue(now) {
             let error = RecoveryError::Timeout { deadline: self.deadline };
             if self.ends_at_timeout() {
-                return Err(Setback { error, triggers: self.unanswered_plans() });
+                return Err(RecoveryFailure { error, triggers: self.unanswered_plans() });
             }
             self.error.get_or_insert(error);
             self.deadline = now.after(self.plan_timeout_ms().saturating_mul(2));
@@ -427,10 +427,10 @@ impl UnsafeRecovery {
 
         // A store that was declared failed is alive. Its peers may hold newer data than the
         // recovery has kept, so the recovery stops.
-        if self.lost.named.contains(&store) {
+        if self.recovery_stores.named_failed.contains(&store) {
             let error = RecoveryError::FailedStoreHeard(store);
             let last_event = env.stores.get(&store).and_then(|record| record.last_event);
-            return Err(Setback { error, triggers: last_event.into_iter().collect() });
+            return Err(RecoveryFailure { error, triggers: last_event.into_iter().collect() });
         }
 
         let Some(report) = report else { return Ok(()) };
@@ -439,41 +439,43 @@ impl UnsafeRecovery {
             return Ok(());
         }
         // Of two reports for one round the later counts; only the first may complete the round.
-        if !self.lost.alive.contains(&store) || self.reports.insert(store, report).is_some() {
+        if !self.recovery_stores.alive.contains(&store)
+            || self.reports.insert(store, report).is_some()
+        {
             return Ok(());
         }
 
         let cause = self.sent.get(&store).map(|sent| sent.event).or(self.stage_event);
         let kind = EventKind::StoreReported { store, step: self.step };
         let reported = env.events.emit(now, kind, cause);
-        if self.reports.len() < self.lost.alive.len() {
+        if self.reports.len() < self.recovery_stores.alive.len() {
             return Ok(());
         }
-        self.proceed(now, reported, env)
+        self.plan_next_round(now, reported, env)
     }
 
     /// Plans the next round from all stores' reports, and enters its stage. `reported` is the event
     /// of the last report.
-    fn proceed(
+    fn plan_next_round(
         &mut self,
         now: Millis,
         reported: EventId,
         env: &mut RecoveryEnv<'_>,
-    ) -> Result<(), Setback> {
+    ) -> Result<(), RecoveryFailure> {
         assert!(
-            self.lost.alive.iter().all(|store| self.reports.contains_key(store)),
+            self.recovery_stores.alive.iter().all(|store| self.reports.contains_key(store)),
             "round {} is planned before all stores have reported",
             self.step
         );
         // Of each region the report with the newest epoch counts, and of overlapping regions the
         // newest. PD: `buildUpFromReports`.
-        let survey = Survey::of(&self.reports, &self.lost);
+        let survey = Survey::from_reports(&self.reports, &self.recovery_stores);
         let mut planner = Planner {
             reports: &self.reports,
             survey: &survey,
-            lost: &self.lost,
+            recovery_stores: &self.recovery_stores,
             stores: env.stores,
-            knobs: &self.knobs,
+            behaviors: &self.behaviors,
             paranoid: !self.options.disable_paranoid_check,
             draft: Draft::default(),
         };
@@ -490,13 +492,13 @@ impl UnsafeRecovery {
             Ok(Some(stage)) => stage,
             Ok(None) if self.error.is_some() => RecoveryStage::Failed,
             Ok(None) => RecoveryStage::Finished,
-            Err(error) => return Err(Setback { error, triggers: vec![reported] }),
+            Err(error) => return Err(RecoveryFailure { error, triggers: vec![reported] }),
         };
-        self.enter(now, stage, plans, [reported], env.events);
+        self.enter_stage(now, stage, plans, [reported], env.events);
 
         // Explain each destroyed TiFlash learner that this release leaves as a member.
         for (region, peer) in ignored_orphans {
-            let tombstone = env.events.latest(Subject::Peer(region, peer.id));
+            let tombstone = env.events.latest(EventSubject::Peer(region, peer.id));
             let ordered = self.tombstoned(region, peer.store);
             let causes = self.stage_event.into_iter().chain(tombstone).chain(ordered);
             env.events.emit(now, EventKind::OrphanIgnored { region, peer }, causes);
@@ -507,8 +509,8 @@ impl UnsafeRecovery {
     /// Handles an error. First it asks all force leaders to step down, since they block reads and
     /// writes; if that fails too, the recovery is Failed, and TiKV's force leaders expire later.
     /// PD: `handleErr`.
-    fn fail(&mut self, now: Millis, failure: Setback, events: &mut EventLog) {
-        let Setback { error, triggers } = failure;
+    fn fail(&mut self, now: Millis, failure: RecoveryFailure, events: &mut EventLog) {
+        let RecoveryFailure { error, triggers } = failure;
         self.error.get_or_insert(error);
         let stage = match self.stage {
             RecoveryStage::ExitForceLeader => RecoveryStage::Failed,
@@ -525,11 +527,11 @@ impl UnsafeRecovery {
                 RecoveryStage::ExitForceLeader
             }
         };
-        self.enter(now, stage, SortedMap::new(), triggers, events);
+        self.enter_stage(now, stage, SortedMap::new(), triggers, events);
     }
 
     /// Enters a stage and starts its round. PD: `changeStage`.
-    fn enter(
+    fn enter_stage(
         &mut self,
         now: Millis,
         stage: RecoveryStage,
@@ -549,7 +551,7 @@ impl UnsafeRecovery {
         self.outputs.push(output.clone());
 
         // Up to the end of the first round nothing was changed. PD: `u.step > 1`.
-        self.cache_reset_due = stage == RecoveryStage::Finished && self.step > self.base + 1;
+        self.cache_reset_due = stage == RecoveryStage::Finished && self.step > self.base_step + 1;
         self.stage = stage;
         // Each round has a number of its own, so that a late report is not taken for one of this
         // round.
@@ -575,13 +577,14 @@ impl UnsafeRecovery {
 
     /// The plan to send to a store that has not reported: once, and again after each plan timeout.
     /// An empty plan asks for a report and ends force leader. PD: `dispatchPlan`.
-    fn dispatch(
+    fn dispatch_plan(
         &mut self,
         now: Millis,
         store: StoreId,
         events: &mut EventLog,
     ) -> Option<(RecoveryPlan, EventId)> {
-        let awaited = self.lost.alive.contains(&store) && !self.reports.contains_key(&store);
+        let awaited =
+            self.recovery_stores.alive.contains(&store) && !self.reports.contains_key(&store);
         if !self.stage.is_running() || !awaited {
             return None;
         }
@@ -593,7 +596,7 @@ impl UnsafeRecovery {
         let causes = self.stage_event.into_iter().chain(previous.map(|sent| sent.event));
         let event = events.emit(now, EventKind::PlanSent { store, step: self.step }, causes);
         let expires = now.after(self.plan_timeout_ms());
-        self.sent.insert(store, Sent { event, expires });
+        self.sent.insert(store, SentPlan { event, expires });
         let plan = self.plans.get(&store).cloned().unwrap_or_default();
         Some((RecoveryPlan { step: self.step, ..plan }, event))
     }
@@ -602,7 +605,7 @@ impl UnsafeRecovery {
     /// ExitForceLeader: otherwise PD keeps the error and waits for the missing reports (pd#6107).
     /// PD 6.5.0: `HandleErr`.
     fn ends_at_timeout(&self) -> bool {
-        match self.knobs.read() {
+        match self.behaviors.read() {
             RecoveryTimeout::Ignored => self.stage == RecoveryStage::ExitForceLeader,
             RecoveryTimeout::Kept => true,
         }

@@ -5,11 +5,11 @@
 use crate::base::sorted::{SortedMap, SortedSet};
 
 use super::error::RecoveryError;
-use super::lost::{Detection, Lost, Quorum};
+use super::lost::{Detection, Quorum, RecoveryStores};
 use super::select::select_leader;
-use super::survey::{Reported, Survey};
+use super::survey::{ReportedPeer, Survey};
+use crate::base::behavior_reader::BehaviorReader;
 use crate::base::ids::{RegionId, StoreId, TableId};
-use crate::base::reading::KnobReader;
 use crate::base::region::{Key, Peer, PeerRole, Region};
 use crate::base::release::{DetectedStores, FailedStoresFrom, OrphanedPeers};
 use crate::base::store::Engine;
@@ -19,7 +19,7 @@ use crate::proto::message::{DemotePlan, ForceLeaderPlan, RecoveryPlan, StoreRepo
 
 /// The stages that change peers, in the order they are tried. When none has anything to do they
 /// are all tried once more before the recovery goes on: a demotion may reveal work.
-const CHANGING: [RecoveryStage; 4] = [
+const REPAIR_STAGES: [RecoveryStage; 4] = [
     RecoveryStage::TombstoneTiFlashLearner,
     RecoveryStage::ForceLeaderForCommitMerge,
     RecoveryStage::ForceLeader,
@@ -27,16 +27,16 @@ const CHANGING: [RecoveryStage; 4] = [
 ];
 
 /// The stages after them.
-const CLOSING: [RecoveryStage; 2] =
+const CLOSING_STAGES: [RecoveryStage; 2] =
     [RecoveryStage::CreateEmptyRegion, RecoveryStage::ExitForceLeader];
 
 /// Works out plans from one round's reports. It changes nothing but its draft.
 pub(super) struct Planner<'a> {
     pub(super) reports: &'a SortedMap<StoreId, StoreReport>,
     pub(super) survey: &'a Survey<'a>,
-    pub(super) lost: &'a Lost,
+    pub(super) recovery_stores: &'a RecoveryStores,
     pub(super) stores: &'a StoreTable,
-    pub(super) knobs: &'a KnobReader,
+    pub(super) behaviors: &'a BehaviorReader,
     /// Whether an empty region may only be created where no peer has keys.
     pub(super) paranoid: bool,
     pub(super) draft: Draft,
@@ -96,13 +96,13 @@ impl Planner<'_> {
         ids: &mut IdAllocator,
     ) -> Result<Option<RecoveryStage>, RecoveryError> {
         let is_ahead = |stage: &&RecoveryStage| **stage >= from;
-        let first_pass = CHANGING.iter().filter(is_ahead);
+        let first_pass = REPAIR_STAGES.iter().filter(is_ahead);
         // A demotion may reveal more work, so these stages are all tried once more.
         let second_pass =
-            if from <= RecoveryStage::DemoteFailedVoter { &CHANGING[..] } else { &[] };
-        let closing = CLOSING.iter().filter(is_ahead);
+            if from <= RecoveryStage::DemoteFailedVoter { &REPAIR_STAGES[..] } else { &[] };
+        let closing = CLOSING_STAGES.iter().filter(is_ahead);
         for stage in first_pass.chain(second_pass).chain(closing) {
-            if self.plan(*stage, ids)? {
+            if self.draft_stage(*stage, ids)? {
                 return Ok(Some(*stage));
             }
         }
@@ -110,11 +110,15 @@ impl Planner<'_> {
     }
 
     /// Drafts the plans of one stage; false if it has nothing to do.
-    fn plan(&mut self, stage: RecoveryStage, ids: &mut IdAllocator) -> Result<bool, RecoveryError> {
+    fn draft_stage(
+        &mut self,
+        stage: RecoveryStage,
+        ids: &mut IdAllocator,
+    ) -> Result<bool, RecoveryError> {
         match stage {
             RecoveryStage::TombstoneTiFlashLearner => Ok(self.tombstone_tiflash_learners()),
-            RecoveryStage::ForceLeaderForCommitMerge => self.force_leaders(MergesOnly::Yes),
-            RecoveryStage::ForceLeader => self.force_leaders(MergesOnly::No),
+            RecoveryStage::ForceLeaderForCommitMerge => self.choose_force_leaders(MergesOnly::Yes),
+            RecoveryStage::ForceLeader => self.choose_force_leaders(MergesOnly::No),
             RecoveryStage::DemoteFailedVoter => {
                 let demotes = self.demote_failed_voters();
                 Ok(self.tombstone_stale_peers() || demotes)
@@ -129,9 +133,10 @@ impl Planner<'_> {
     }
 
     /// The newest regions that cannot elect a leader by themselves.
-    fn leaderless(&self) -> Vec<Reported<'_>> {
-        let lacks_quorum =
-            |newest: &Reported<'_>| !self.lost.can_elect_leader(newest.region(), Quorum::Joint);
+    fn regions_without_quorum(&self) -> Vec<ReportedPeer<'_>> {
+        let lacks_quorum = |newest: &ReportedPeer<'_>| {
+            !self.recovery_stores.can_elect_leader(newest.region(), Quorum::Joint)
+        };
         self.survey.newest().filter(lacks_quorum).collect()
     }
 
@@ -140,7 +145,7 @@ impl Planner<'_> {
     /// PD: `generateTombstoneTiFlashLearnerPlan`.
     fn tombstone_tiflash_learners(&mut self) -> bool {
         let mut tombstones = Vec::new();
-        for newest in self.leaderless() {
+        for newest in self.regions_without_quorum() {
             let leader = self.leader_for(newest.region());
             if self.engine(leader.store) == Some(Engine::TiFlash) {
                 tombstones.push((leader.store, newest.report.region.clone()));
@@ -157,9 +162,9 @@ impl Planner<'_> {
     /// Regions with an uncommitted merge come first, in a stage of their own: a new leader's empty
     /// entry would keep the merge's target from catching up with its source.
     /// PD: `generateForceLeaderPlan`.
-    fn force_leaders(&mut self, merges_only: MergesOnly) -> Result<bool, RecoveryError> {
+    fn choose_force_leaders(&mut self, merges_only: MergesOnly) -> Result<bool, RecoveryError> {
         let mut leaders = Vec::new();
-        for newest in self.leaderless() {
+        for newest in self.regions_without_quorum() {
             if self.force_leader_of(newest.region().id).is_some() {
                 continue;
             }
@@ -177,22 +182,22 @@ impl Planner<'_> {
         }
 
         for (store, region) in &leaders {
-            self.force_leader(*store, region);
+            self.order_force_leader(*store, region);
         }
         if leaders.is_empty() {
             return Ok(false);
         }
         // A plan without a force-leader part would end the force leaders a store already has.
-        for store in &self.lost.alive {
+        for store in &self.recovery_stores.alive {
             self.draft.plans.entry(*store).or_default().force_leader.get_or_insert_default();
         }
         Ok(true)
     }
 
     /// Adds the order to become force leader of `region` to a store's plan.
-    fn force_leader(&mut self, store: StoreId, region: &Region) {
+    fn order_force_leader(&mut self, store: StoreId, region: &Region) {
         let detected = self.detected_stores(region);
-        let named = &self.lost.named;
+        let named = &self.recovery_stores.named_failed;
         let new_plan = || ForceLeaderPlan {
             failed_stores: named.iter().copied().collect(),
             enter_force_leaders: Vec::new(),
@@ -211,7 +216,9 @@ impl Planner<'_> {
     /// The stores of the region's failed peers, which `--auto-detect` adds to the plan, as its
     /// command names none.
     fn detected_stores(&self, region: &Region) -> Vec<StoreId> {
-        if self.lost.detection == Detection::Named || self.knobs.is(DetectedStores::Withheld) {
+        if self.recovery_stores.detection == Detection::Named
+            || self.behaviors.is(DetectedStores::Withheld)
+        {
             return Vec::new();
         }
         self.failed_peers(region).iter().map(|peer| peer.store).collect()
@@ -222,7 +229,7 @@ impl Planner<'_> {
     /// left for the next round. PD: `generateDemoteFailedVoterPlan`.
     fn demote_failed_voters(&mut self) -> bool {
         let mut demotes = Vec::new();
-        for newest in self.leaderless() {
+        for newest in self.regions_without_quorum() {
             if let Some(leader) = self.force_leader_of(newest.region().id) {
                 demotes.push((leader.store, leader.report.region.clone()));
             }
@@ -246,7 +253,7 @@ impl Planner<'_> {
             for peer in &report.peer_reports {
                 let region = &peer.region;
                 if !self.survey.is_newest(region.id)
-                    && !self.lost.can_elect_leader(region, Quorum::Joint)
+                    && !self.recovery_stores.can_elect_leader(region, Quorum::Joint)
                 {
                     self.plan_of(*store).tombstones.push(region.id);
                     self.draft.affected.record(region);
@@ -275,18 +282,18 @@ impl Planner<'_> {
     /// The peers that a force leader shall demote or remove. Empty if leaving the joint state is
     /// enough to regain a quorum: then TiKV does just that. PD: `getFailedPeers`.
     fn failed_peers(&self, region: &Region) -> Vec<Peer> {
-        if self.lost.can_elect_leader(region, Quorum::Incoming) {
+        if self.recovery_stores.can_elect_leader(region, Quorum::Incoming) {
             return Vec::new();
         }
         let is_orphaned = |peer: &Peer| {
-            self.survey.is_orphan(region.id, peer) && self.knobs.is(OrphanedPeers::List)
+            self.survey.is_orphan(region.id, peer) && self.behaviors.is(OrphanedPeers::List)
         };
-        let is_lost = |peer: &&Peer| self.lost.has_failed(peer) || is_orphaned(peer);
+        let is_lost = |peer: &&Peer| self.recovery_stores.has_failed(peer) || is_orphaned(peer);
         // Older releases list only the voters.
         let has_listed_role = |peer: &&Peer| match peer.role {
             PeerRole::Voter | PeerRole::IncomingVoter => true,
             PeerRole::Learner | PeerRole::DemotingVoter => {
-                self.knobs.is(FailedStoresFrom::AllPeers)
+                self.behaviors.is(FailedStoresFrom::AllPeers)
             }
         };
         region.peers.iter().filter(is_lost).filter(has_listed_role).copied().collect()
@@ -294,26 +301,26 @@ impl Planner<'_> {
 
     /// The learners [`Planner::failed_peers`] passes over because of [`OrphanedPeers::Ignore`].
     fn ignored_orphans(&self, region: &Region) -> Vec<Peer> {
-        if self.lost.can_elect_leader(region, Quorum::Incoming) {
+        if self.recovery_stores.can_elect_leader(region, Quorum::Incoming) {
             return Vec::new();
         }
         let passed_over = |peer: &&Peer| {
             peer.role == PeerRole::Learner
-                && !self.lost.has_failed(peer)
+                && !self.recovery_stores.has_failed(peer)
                 && self.survey.is_orphan(region.id, peer)
-                && self.knobs.is(OrphanedPeers::Ignore)
+                && self.behaviors.is(OrphanedPeers::Ignore)
         };
         region.peers.iter().filter(passed_over).copied().collect()
     }
 
-    fn force_leader_of(&self, region: RegionId) -> Option<Reported<'_>> {
+    fn force_leader_of(&self, region: RegionId) -> Option<ReportedPeer<'_>> {
         self.survey.peers(region).iter().copied().find(|peer| peer.report.is_force_leader)
     }
 
     /// The best of the region's reported peers, by this release's comparison of logs.
-    fn leader_for(&self, region: &Region) -> Reported<'_> {
+    fn leader_for(&self, region: &Region) -> ReportedPeer<'_> {
         let chosen = |choice| select_leader(self.survey.peers(region.id), self.stores, choice);
-        self.knobs
+        self.behaviors
             .decide(chosen)
             .expect("a region is among the newest because some peer reported it")
     }

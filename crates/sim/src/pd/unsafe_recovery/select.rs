@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use super::survey::Reported;
+use super::survey::ReportedPeer;
 use crate::base::region::PeerRole;
 use crate::base::release::LeaderChoice;
 use crate::base::store::Engine;
@@ -10,10 +10,10 @@ use crate::pd::stores::StoreTable;
 
 /// The peer that loses the fewest writes; `None` only if there is no peer. PD: `selectLeader`.
 pub(super) fn select_leader<'a>(
-    peers: &[Reported<'a>],
+    peers: &[ReportedPeer<'a>],
     stores: &StoreTable,
     choice: LeaderChoice,
-) -> Option<Reported<'a>> {
+) -> Option<ReportedPeer<'a>> {
     let (first, rest) = peers.split_first()?;
     let mut leader = first;
     for peer in rest {
@@ -29,8 +29,8 @@ pub(super) fn select_leader<'a>(
 /// With equal logs this is not symmetric: a leader that is not on a TiKV gives way to any peer, and
 /// a learner to any peer on a TiKV.
 fn is_raft_stale(
-    leader: &Reported<'_>,
-    next: &Reported<'_>,
+    leader: &ReportedPeer<'_>,
+    next: &ReportedPeer<'_>,
     stores: &StoreTable,
     choice: LeaderChoice,
 ) -> bool {
@@ -45,7 +45,7 @@ fn is_raft_stale(
 
 /// The key by which logs are compared: the term; the last index, or in later releases the applied
 /// index if that is higher; the last index; the commit index.
-fn log_position(peer: &Reported<'_>, choice: LeaderChoice) -> (u64, u64, u64, u64) {
+fn log_position(peer: &ReportedPeer<'_>, choice: LeaderChoice) -> (u64, u64, u64, u64) {
     let report = peer.report;
     let highest_index = match choice {
         LeaderChoice::Log => report.last_index,
@@ -54,12 +54,12 @@ fn log_position(peer: &Reported<'_>, choice: LeaderChoice) -> (u64, u64, u64, u6
     (report.term, highest_index, report.last_index, report.commit)
 }
 
-fn is_tikv(peer: &Reported<'_>, stores: &StoreTable) -> bool {
+fn is_tikv(peer: &ReportedPeer<'_>, stores: &StoreTable) -> bool {
     stores.get(&peer.store).is_some_and(|store| store.meta.engine == Engine::TiKv)
 }
 
 /// Whether the peer is a learner, or will be once the joint state is left.
-fn is_learner(peer: &Reported<'_>) -> bool {
+fn is_learner(peer: &ReportedPeer<'_>) -> bool {
     peer.region().peer_on(peer.store).is_some_and(|member| match member.role {
         PeerRole::Learner | PeerRole::DemotingVoter => true,
         PeerRole::Voter | PeerRole::IncomingVoter => false,

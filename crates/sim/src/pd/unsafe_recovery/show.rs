@@ -8,7 +8,7 @@ use crate::base::calendar::{UTC_OFFSET_MS, civil_date};
 use crate::base::ids::{DAY, Millis, SECOND, StoreId, WALL_CLOCK_START_MS};
 use crate::base::region::Region;
 use crate::base::release::ShowWords;
-use crate::pd::operator::duration;
+use crate::pd::operator::format_go_duration;
 use crate::proto::event::{RecoveryStage, StageOutput};
 use crate::proto::message::{PeerReport, RecoveryPlan};
 
@@ -22,7 +22,7 @@ impl UnsafeRecovery {
     /// takes effect with the next store heartbeat.
     pub fn show(&self, now: Millis) -> Vec<StageOutput> {
         if self.stage == RecoveryStage::Idle {
-            let info = stage_info(self.stage, self.knobs.shown().show_words).to_owned();
+            let info = stage_info(self.stage, self.behaviors.for_display().show_words).to_owned();
             return vec![StageOutput { info, ..StageOutput::default() }];
         }
         let mut output = self.outputs.clone();
@@ -40,9 +40,12 @@ impl UnsafeRecovery {
             output.push(self.describe(RecoveryStage::Failed, error, now));
         } else {
             output.push(self.describe(RecoveryStage::ExitForceLeader, error, now));
-            let undispatched =
-                self.lost.alive.iter().map(|store| (*store, StoreProgress::NotDispatched));
-            output.push(status_of(&SortedMap::from_iter(undispatched), now));
+            let undispatched = self
+                .recovery_stores
+                .alive
+                .iter()
+                .map(|store| (*store, StoreProgress::NotDispatched));
+            output.push(progress_entry(&undispatched.collect::<SortedMap<_, _>>(), now));
         }
         output
     }
@@ -70,13 +73,13 @@ impl UnsafeRecovery {
             | RecoveryStage::CreateEmptyRegion => Vec::new(),
         };
         let actions = self.plans.iter().map(|(store, plan)| (*store, action_lines(plan)));
-        let actions = SortedMap::from_iter(actions.filter(|(_, lines)| !lines.is_empty()));
+        let actions: SortedMap<_, _> = actions.filter(|(_, lines)| !lines.is_empty()).collect();
         StageOutput { info: self.headline(stage, error), time: Some(now), actions, details }
     }
 
     /// The `info` line of a stage's entry.
     fn headline(&self, stage: RecoveryStage, error: Option<&RecoveryError>) -> String {
-        let words = self.knobs.shown().show_words;
+        let words = self.behaviors.for_display().show_words;
         let info = stage_info(stage, words);
         match (stage, words) {
             (RecoveryStage::CollectReport, ShowWords::OneString) => {
@@ -91,8 +94,8 @@ impl UnsafeRecovery {
     }
 
     fn trigger_line(&self, error: &RecoveryError) -> String {
-        let text = error_text(error, self.knobs.shown().show_words);
-        match self.knobs.shown().show_words {
+        let text = error_text(error, self.behaviors.for_display().show_words);
+        match self.behaviors.for_display().show_words {
             ShowWords::OneString => text,
             ShowWords::Details | ShowWords::Capitals => format!("triggered by error: {text}"),
         }
@@ -101,7 +104,7 @@ impl UnsafeRecovery {
     /// The details of the CollectReport stage: the failed stores and the command's options.
     fn collect_lines(&self) -> Vec<String> {
         let mut lines = Vec::new();
-        match self.knobs.shown().show_words {
+        match self.behaviors.for_display().show_words {
             // These releases name the stores in the headline.
             ShowWords::OneString => {}
             ShowWords::Details | ShowWords::Capitals => lines.push(self.failed_stores_line()),
@@ -110,19 +113,21 @@ impl UnsafeRecovery {
             lines.push("paranoid check disabled".to_owned());
         }
         if let Some(seconds) = self.options.plan_timeout_s {
-            let timeout = duration(seconds.saturating_mul(SECOND));
+            let timeout = format_go_duration(seconds.saturating_mul(SECOND));
             lines.push(format!("plan execution timeout {timeout}"));
         }
         lines
     }
 
     fn failed_stores_line(&self) -> String {
-        let failed = match self.knobs.shown().show_words {
+        let failed = match self.behaviors.for_display().show_words {
             ShowWords::OneString | ShowWords::Details => "failed",
             ShowWords::Capitals => "Failed",
         };
-        match self.lost.detection {
-            Detection::Named => format!("{failed} stores {}", comma_separated(&self.lost.named)),
+        match self.recovery_stores.detection {
+            Detection::Named => {
+                format!("{failed} stores {}", comma_separated(&self.recovery_stores.named_failed))
+            }
             Detection::Auto => format!("auto detect mode with no specified {failed} stores"),
         }
     }
@@ -148,7 +153,7 @@ impl UnsafeRecovery {
 
     fn failure_lines(&self, now: Millis) -> Vec<String> {
         let mut lines = self.affected_lines();
-        if self.reports.len() != self.lost.alive.len() {
+        if self.reports.len() != self.recovery_stores.alive.len() {
             lines.extend(self.report_status(now).details);
         }
         lines
@@ -156,12 +161,12 @@ impl UnsafeRecovery {
 
     /// How far the round has come. PD: `getReportStatus`.
     fn report_status(&self, now: Millis) -> StageOutput {
-        status_of(&SortedMap::from_iter(self.progress()), now)
+        progress_entry(&self.progress().collect::<SortedMap<_, _>>(), now)
     }
 }
 
 /// The entry that says which stores have reported in this round.
-fn status_of(progress: &SortedMap<StoreId, StoreProgress>, now: Millis) -> StageOutput {
+fn progress_entry(progress: &SortedMap<StoreId, StoreProgress>, now: Millis) -> StageOutput {
     let stores_with = |wanted: StoreProgress| {
         comma_separated(
             progress.iter().filter(|(_, state)| **state == wanted).map(|(store, _)| store),
@@ -300,7 +305,7 @@ fn number_fields(fields: &[(&str, u64)]) -> String {
 
 /// A time as Go prints it: local wall clock, zone, and the monotonic clock, which here counts from
 /// the start of the run.
-pub(super) fn moment_text(time: Millis) -> String {
+pub(super) fn go_time_text(time: Millis) -> String {
     let wall_ms = WALL_CLOCK_START_MS + time.0 + UTC_OFFSET_MS;
     let (year, month, day) = civil_date(wall_ms / DAY);
     let ms_of_day = wall_ms % DAY;
@@ -326,9 +331,9 @@ mod tests {
 
     #[test]
     fn a_moment_prints_as_in_go() {
-        let text = moment_text(Millis(600_500));
+        let text = go_time_text(Millis(600_500));
         assert_eq!(text, "2025-05-06 10:10:00.5 +0800 CST m=+600.500000000");
-        let next_year = moment_text(Millis(300 * DAY));
+        let next_year = go_time_text(Millis(300 * DAY));
         assert!(next_year.starts_with("2026-03-02 10:00:00 +0800"), "{next_year}");
     }
 

@@ -1,23 +1,23 @@
 //! Combines the reports of all alive stores: the newest version of each region, arranged by range,
 //! and the orphans, which are members that their alive store did not report.
 
-use crate::base::sorted::{Order, SortedMap, SortedSet};
+use crate::base::sorted::{SortedMap, SortedSet, StableSort};
 use std::cmp::Reverse;
 use std::ops::Bound;
 
-use super::lost::Lost;
+use super::lost::RecoveryStores;
 use crate::base::ids::{RegionId, StoreId};
 use crate::base::region::{Key, Peer, Region};
 use crate::proto::message::{PeerReport, StoreReport};
 
 /// One peer's report and the store it came from.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) struct Reported<'a> {
+pub(super) struct ReportedPeer<'a> {
     pub(super) store: StoreId,
     pub(super) report: &'a PeerReport,
 }
 
-impl<'a> Reported<'a> {
+impl<'a> ReportedPeer<'a> {
     /// The region as this peer knows it.
     pub(super) fn region(&self) -> &'a Region {
         &self.report.region
@@ -33,7 +33,7 @@ impl<'a> Reported<'a> {
 #[derive(Debug)]
 pub(super) struct Survey<'a> {
     /// Every report, by region; a region's by ascending store id.
-    peers: SortedMap<RegionId, Vec<Reported<'a>>>,
+    peers: SortedMap<RegionId, Vec<ReportedPeer<'a>>>,
     newest: NewestTree<'a>,
     /// Members of a region's newest version on an alive store that reported no such region.
     orphans: SortedMap<RegionId, Vec<Peer>>,
@@ -41,25 +41,28 @@ pub(super) struct Survey<'a> {
 
 impl<'a> Survey<'a> {
     /// Groups one round's reports by region, and finds the newest regions and their orphans.
-    pub(super) fn of(reports: &'a SortedMap<StoreId, StoreReport>, lost: &Lost) -> Survey<'a> {
-        let mut peers: SortedMap<RegionId, Vec<Reported<'a>>> = SortedMap::new();
+    pub(super) fn from_reports(
+        reports: &'a SortedMap<StoreId, StoreReport>,
+        lost: &RecoveryStores,
+    ) -> Survey<'a> {
+        let mut peers: SortedMap<RegionId, Vec<ReportedPeer<'a>>> = SortedMap::new();
         for (store, store_report) in reports {
             for report in &store_report.peer_reports {
-                let reported = Reported { store: *store, report };
+                let reported = ReportedPeer { store: *store, report };
                 peers.entry(report.region.id).or_default().push(reported);
             }
         }
 
-        let mut newest: Vec<Reported<'a>> =
+        let mut newest: Vec<ReportedPeer<'a>> =
             peers.values().filter_map(|reports| latest(reports)).collect();
         let orphans = newest
             .iter()
             .map(|reported| (reported.region().id, orphans_of(reported.region(), &peers, lost)))
             .filter(|(_, orphans)| !orphans.is_empty());
-        let orphans = SortedMap::from_iter(orphans);
+        let orphans: SortedMap<_, _> = orphans.collect();
 
         // Of overlapping regions the tree keeps the first, so the newest epochs go first.
-        newest.order_by_key(|reported| Reverse(reported.region().epoch));
+        newest.stable_sort_by_key(|reported| Reverse(reported.region().epoch));
         let mut tree = NewestTree::default();
         for reported in newest {
             tree.insert(reported);
@@ -74,7 +77,7 @@ impl<'a> Survey<'a> {
     }
 
     /// The newest version of each region, by ascending start key; none overlaps another.
-    pub(super) fn newest(&self) -> impl Iterator<Item = Reported<'a>> + use<'_, 'a> {
+    pub(super) fn newest(&self) -> impl Iterator<Item = ReportedPeer<'a>> + use<'_, 'a> {
         self.newest.by_start.values().copied()
     }
 
@@ -84,12 +87,12 @@ impl<'a> Survey<'a> {
     }
 
     /// What the region's peers reported, by ascending store id.
-    pub(super) fn peers(&self, region: RegionId) -> &[Reported<'a>] {
+    pub(super) fn peers(&self, region: RegionId) -> &[ReportedPeer<'a>] {
         self.peers.get(&region).map_or(&[], Vec::as_slice)
     }
 
     /// Every region's reports, by ascending region id.
-    pub(super) fn regions(&self) -> impl Iterator<Item = &[Reported<'a>]> {
+    pub(super) fn regions(&self) -> impl Iterator<Item = &[ReportedPeer<'a>]> {
         self.peers.values().map(Vec::as_slice)
     }
 
@@ -103,7 +106,7 @@ impl<'a> Survey<'a> {
 }
 
 /// The first report with the highest epoch; `None` if that peer does not know its members.
-fn latest<'a>(peers: &[Reported<'a>]) -> Option<Reported<'a>> {
+fn latest<'a>(peers: &[ReportedPeer<'a>]) -> Option<ReportedPeer<'a>> {
     let (mut latest, rest) = peers.split_first()?;
     for peer in rest {
         if peer.region().epoch > latest.region().epoch {
@@ -116,8 +119,8 @@ fn latest<'a>(peers: &[Reported<'a>]) -> Option<Reported<'a>> {
 /// The members of a region's newest version whose stores have not failed, and did not report it.
 fn orphans_of(
     newest: &Region,
-    peers: &SortedMap<RegionId, Vec<Reported<'_>>>,
-    lost: &Lost,
+    peers: &SortedMap<RegionId, Vec<ReportedPeer<'_>>>,
+    lost: &RecoveryStores,
 ) -> Vec<Peer> {
     let is_reported =
         |peer: &Peer| peers[&newest.id].iter().any(|report| report.store == peer.store);
@@ -132,14 +135,14 @@ fn orphans_of(
 /// Regions by range, none overlapping another. PD: `regionTree`.
 #[derive(Clone, Debug, Default)]
 struct NewestTree<'a> {
-    by_start: SortedMap<&'a Key, Reported<'a>>,
+    by_start: SortedMap<&'a Key, ReportedPeer<'a>>,
     ids: SortedSet<RegionId>,
 }
 
 impl<'a> NewestTree<'a> {
     /// Adds a region unless it overlaps one in the tree, which is at least as new: regions are
     /// inserted in descending order of epoch.
-    fn insert(&mut self, reported: Reported<'a>) {
+    fn insert(&mut self, reported: ReportedPeer<'a>) {
         let region = reported.region();
         if let Some(newer) = self.overlapped_by(region) {
             assert!(

@@ -33,7 +33,7 @@ impl TestPd {
         let tiflash = tiflash.iter().map(|id| (*id, Engine::TiFlash));
         let record = |(id, engine)| (StoreId(id), store_record(StoreId(id), engine));
         TestPd {
-            recovery: UnsafeRecovery::new(KnobReader::new(release.knobs())),
+            recovery: UnsafeRecovery::new(BehaviorReader::new(release.behaviors())),
             stores: tikv.chain(tiflash).map(record).collect(),
             ids: IdAllocator::starting_at(1),
             events: EventLog::default(),

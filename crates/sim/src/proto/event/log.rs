@@ -10,7 +10,7 @@ use crate::proto::event::{Event, EventKind};
 
 /// The topic of an event that later events may name as their cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Subject {
+pub enum EventSubject {
     /// A store's process and disk.
     Process(StoreId),
     /// PD's record of a store.
@@ -29,38 +29,38 @@ pub enum Subject {
 
 impl EventKind {
     /// The event's subject; `None` if no later event looks it up as a cause.
-    fn subject(&self) -> Option<Subject> {
+    fn subject(&self) -> Option<EventSubject> {
         use EventKind as E;
         match self {
-            E::StoreReplaced { store, .. } => Some(Subject::Process(*store)),
+            E::StoreReplaced { store, .. } => Some(EventSubject::Process(*store)),
             E::StoreStarted(store)
             | E::StoreStopped(store)
             | E::StorePaused(store)
             | E::StoreWaitsForPd(store)
             | E::StoreResumed(store)
-            | E::DiskLost(store) => Some(Subject::Process(*store)),
-            E::StorePanicked { store, .. } => Some(Subject::Process(*store)),
+            | E::DiskLost(store) => Some(EventSubject::Process(*store)),
+            E::StorePanicked { store, .. } => Some(EventSubject::Process(*store)),
             E::StoreStatusChanged { store, .. }
             | E::StoreRegistered(store)
             | E::StoreForgotten(store)
-            | E::StoreErased(store) => Some(Subject::Record(*store)),
+            | E::StoreErased(store) => Some(EventSubject::Record(*store)),
             E::PeerDestroyed { region, peer, .. } | E::PeerCreated { region, peer, .. } => {
-                Some(Subject::Peer(*region, *peer))
+                Some(EventSubject::Peer(*region, *peer))
             }
             E::PeerDown { region, peer }
             | E::LearnerSkipped { region, peer }
-            | E::OrphanIgnored { region, peer } => Some(Subject::Peer(*region, peer.id)),
+            | E::OrphanIgnored { region, peer } => Some(EventSubject::Peer(*region, peer.id)),
             E::BecameLeader { region, .. }
             | E::SteppedDown { region, .. }
             | E::ForceLeaderEntered { region, .. }
-            | E::ForceLeaderExited { region, .. } => Some(Subject::Leader(*region)),
+            | E::ForceLeaderExited { region, .. } => Some(EventSubject::Leader(*region)),
             E::MembershipChanged { region, .. }
             | E::RegionSplit { region, .. }
             | E::MergePrepared { region, .. }
             | E::RegionsMerged { region, .. }
-            | E::MergeRolledBack { region, .. } => Some(Subject::Members(region.id)),
+            | E::MergeRolledBack { region, .. } => Some(EventSubject::Members(region.id)),
             E::RepairBlocked { region, .. } | E::RepairUnblocked(region) => {
-                Some(Subject::Repair(*region))
+                Some(EventSubject::Repair(*region))
             }
             E::ReplicaChangeHeld { table, .. }
             | E::TableCreated { table, .. }
@@ -68,9 +68,9 @@ impl EventKind {
             | E::TableDestroyed { table, .. }
             | E::ReplicaRuleSet { table, .. }
             | E::TableAvailable(table)
-            | E::TableNotReady { table, .. } => Some(Subject::Table(*table)),
-            E::PdLeaderLost | E::PdLeaderElected => Some(Subject::PdLeader),
-            E::RecoveryStage { .. } => Some(Subject::Recovery),
+            | E::TableNotReady { table, .. } => Some(EventSubject::Table(*table)),
+            E::PdLeaderLost | E::PdLeaderElected => Some(EventSubject::PdLeader),
+            E::RecoveryStage { .. } => Some(EventSubject::Recovery),
             E::Commanded(_)
             | E::TiupEnded { .. }
             | E::StoreStartFailed { .. }
@@ -128,7 +128,7 @@ impl EventKind {
 #[derive(Clone, Debug, Default)]
 pub struct EventLog {
     events: Vec<Event>,
-    latest: SortedMap<Subject, EventId>,
+    latest: SortedMap<EventSubject, EventId>,
     /// The index in `events` of each connection's last failure. The next one is likely to be equal.
     failures: SortedMap<(StoreId, StoreId, u8), usize>,
     bytes: u64,
@@ -156,9 +156,9 @@ impl EventLog {
         if let Some(connection) = connection
             && let Some(earlier) = self.failures.insert(connection, self.events.len())
         {
-            event.share(&self.events[earlier]);
+            event.share_content(&self.events[earlier]);
         }
-        let is_repeat = 1 < Arc::strong_count(&event.content);
+        let is_repeat = Arc::strong_count(&event.content) > 1;
         self.bytes += if is_repeat { REPEATED_EVENT_BYTES } else { EVENT_BYTES };
         self.events.push(event);
         id
@@ -175,7 +175,7 @@ impl EventLog {
     }
 
     /// The latest event about `subject`, which explains its current state.
-    pub(crate) fn latest(&self, subject: Subject) -> Option<EventId> {
+    pub(crate) fn latest(&self, subject: EventSubject) -> Option<EventId> {
         self.latest.get(&subject).copied()
     }
 }

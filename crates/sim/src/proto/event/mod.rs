@@ -13,7 +13,7 @@ use crate::base::region::{Peer, Region};
 use crate::base::store::StoreStatus;
 use crate::proto::command::Command;
 use crate::proto::health::HealthIssue;
-use crate::proto::invariant::Broken;
+use crate::proto::invariant::Violation;
 use crate::proto::message::{GetStoreError, PeerChange};
 use crate::proto::refusal::Refusal;
 use crate::proto::replication::DrState;
@@ -23,9 +23,9 @@ mod log_file;
 mod recovery;
 mod repairs;
 
-pub use log::{EventLog, Subject};
+pub use log::{EventLog, EventSubject};
 pub use log_file::LogFile;
-pub use recovery::{ForceLeaderRefusal, RecoveryStage, StageOutput, VoteFault};
+pub use recovery::{ForceLeaderRefusal, RecoveryStage, StageOutput, VoteError};
 pub use repairs::{BlockedReason, OperatorEnd, OperatorName};
 
 /// An immutable record of something that happened. Repeated events, such as a failed address lookup
@@ -33,12 +33,12 @@ pub use repairs::{BlockedReason, OperatorEnd, OperatorName};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
     pub at: Millis,
-    content: Arc<Content>,
+    content: Arc<EventContent>,
 }
 
 /// An event without its time.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Content {
+pub struct EventContent {
     pub kind: EventKind,
     /// The events that caused it, nearest first. Empty for a user's command and for the start of
     /// the run.
@@ -47,11 +47,11 @@ pub struct Content {
 
 impl Event {
     pub fn new(at: Millis, kind: EventKind, causes: Vec<EventId>) -> Event {
-        Event { at, content: Arc::new(Content { kind, causes }) }
+        Event { at, content: Arc::new(EventContent { kind, causes }) }
     }
 
     /// Shares the content of `earlier` if it is equal, to save memory.
-    fn share(&mut self, earlier: &Event) {
+    fn share_content(&mut self, earlier: &Event) {
         if self.content == earlier.content {
             self.content = Arc::clone(&earlier.content);
         }
@@ -59,9 +59,9 @@ impl Event {
 }
 
 impl Deref for Event {
-    type Target = Content;
+    type Target = EventContent;
 
-    fn deref(&self) -> &Content {
+    fn deref(&self) -> &EventContent {
         &self.content
     }
 }
@@ -413,7 +413,7 @@ pub enum EventKind {
         missing: Vec<RegionId>,
     },
     /// An invariant does not hold: a defect of this program, shown rather than hidden.
-    InvariantBroken(Broken),
+    InvariantBroken(Violation),
 }
 
 /// Why a peer was destroyed.

@@ -118,13 +118,13 @@ pub enum ForceLeaderRefusal {
     VoteFailed {
         /// The live voters, all of which have to grant their vote.
         alive: Vec<PeerId>,
-        why: VoteFault,
+        why: VoteError,
     },
 }
 
 /// Why the election of a force leader failed. TiKV: `fsm/peer.rs:check_force_leader`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum VoteFault {
+pub enum VoteError {
     /// The peer is a follower again, because it saw a higher term.
     NotCandidate,
     /// This voter has a newer log, or has voted for another.

@@ -8,11 +8,11 @@ use super::RequestKind;
 use crate::base::ids::SECOND;
 
 /// client-go: `TsoMaxBackoff`, doubled by `tidb_backoff_weight`.
-const TIMESTAMP_PATIENCE_MS: u64 = 2 * 15 * SECOND;
+const TIMESTAMP_BUDGET_MS: u64 = 2 * 15 * SECOND;
 
 /// Why a client backs off. Each cause has its own sequence of delays.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) enum Cause {
+pub(super) enum BackoffCause {
     /// A store did not answer: `BoTiKVRPC`.
     TikvRpc,
     /// PD did not answer, or knows no region for a key: `BoPDRPC`.
@@ -27,17 +27,17 @@ pub(super) enum Cause {
     DiskFull,
 }
 
-const CAUSES: usize = Cause::DiskFull as usize + 1;
+const CAUSES: usize = BackoffCause::DiskFull as usize + 1;
 
-impl Cause {
+impl BackoffCause {
     /// The first and the longest delay in milliseconds, and whether they have jitter.
     fn bounds(self) -> (u64, u64, bool) {
         match self {
-            Cause::TikvRpc => (100, 2_000, true),
-            Cause::PdRpc => (500, 3_000, true),
-            Cause::RegionMiss | Cause::RegionScheduling => (2, 500, false),
-            Cause::RecoveryInProgress => (100, 10_000, true),
-            Cause::DiskFull => (500, 5_000, false),
+            BackoffCause::TikvRpc => (100, 2_000, true),
+            BackoffCause::PdRpc => (500, 3_000, true),
+            BackoffCause::RegionMiss | BackoffCause::RegionScheduling => (2, 500, false),
+            BackoffCause::RecoveryInProgress => (100, 10_000, true),
+            BackoffCause::DiskFull => (500, 5_000, false),
         }
     }
 }
@@ -53,18 +53,18 @@ pub(super) struct Backoff {
 impl Backoff {
     /// The delay before the next attempt, in milliseconds. `None` if the request has used up its
     /// budget, and fails.
-    pub(super) fn wait(&mut self, kind: RequestKind, cause: Cause) -> Option<u64> {
-        self.wait_at_most(patience(kind), cause)
+    pub(super) fn next_delay(&mut self, kind: RequestKind, cause: BackoffCause) -> Option<u64> {
+        self.next_delay_within(budget_ms(kind), cause)
     }
 
     /// The same for a timestamp, for which TiDB has a budget of its own.
-    pub(super) fn wait_for_timestamp(&mut self) -> Option<u64> {
-        self.wait_at_most(TIMESTAMP_PATIENCE_MS, Cause::PdRpc)
+    pub(super) fn next_timestamp_delay(&mut self) -> Option<u64> {
+        self.next_delay_within(TIMESTAMP_BUDGET_MS, BackoffCause::PdRpc)
     }
 
     /// The next delay for `cause`, twice the previous one up to a limit. `None` once the delays
     /// have added up to `budget_ms`.
-    fn wait_at_most(&mut self, budget_ms: u64, cause: Cause) -> Option<u64> {
+    fn next_delay_within(&mut self, budget_ms: u64, cause: BackoffCause) -> Option<u64> {
         if self.slept_ms >= budget_ms {
             return None;
         }
@@ -90,7 +90,7 @@ impl Backoff {
 
 /// How long a request may wait in total: client-go's limit, doubled by TiDB's
 /// `tidb_backoff_weight`. client-go: `getMaxBackoff`, `PrewriteMaxBackoff`.
-fn patience(kind: RequestKind) -> u64 {
+fn budget_ms(kind: RequestKind) -> u64 {
     match kind {
         RequestKind::Read => 2 * 20 * SECOND,
         RequestKind::Write => 2 * 40 * SECOND,
@@ -104,13 +104,13 @@ mod tests {
     #[test]
     fn waits_double_up_to_the_longest_each_cause_apart() {
         let mut backoff = Backoff::default();
-        let mut wait = |cause| backoff.wait(RequestKind::Read, cause).expect("there is time");
-        let misses: Vec<u64> = (0..10).map(|_| wait(Cause::RegionMiss)).collect();
+        let mut wait = |cause| backoff.next_delay(RequestKind::Read, cause).expect("there is time");
+        let misses: Vec<u64> = (0..10).map(|_| wait(BackoffCause::RegionMiss)).collect();
         assert_eq!(misses, [2, 4, 8, 16, 32, 64, 128, 256, 500, 500]);
-        let silent: Vec<u64> = (0..6).map(|_| wait(Cause::TikvRpc)).collect();
+        let silent: Vec<u64> = (0..6).map(|_| wait(BackoffCause::TikvRpc)).collect();
         assert_eq!(silent, [75, 150, 300, 600, 1_200, 1_500]);
-        assert_eq!(wait(Cause::RecoveryInProgress), 75);
-        assert_eq!(wait(Cause::PdRpc), 375);
+        assert_eq!(wait(BackoffCause::RecoveryInProgress), 75);
+        assert_eq!(wait(BackoffCause::PdRpc), 375);
     }
 
     #[test]
@@ -118,7 +118,8 @@ mod tests {
         for (ask, seconds) in [(RequestKind::Read, 40), (RequestKind::Write, 80)] {
             let mut backoff = Backoff::default();
             let waited: u64 =
-                std::iter::from_fn(|| backoff.wait(ask, Cause::RegionScheduling)).sum();
+                std::iter::from_fn(|| backoff.next_delay(ask, BackoffCause::RegionScheduling))
+                    .sum();
             assert!((seconds * SECOND..seconds * SECOND + 500).contains(&waited), "{waited}");
         }
     }

@@ -16,20 +16,20 @@ pub(crate) mod tiflash;
 use crate::base::sorted::{SortedMap, SortedSet};
 use std::sync::Arc;
 
-use crate::proto::request::{PATIENCE_MS, RequestError};
+use crate::proto::request::{REQUEST_TIMEOUT_MS, RequestError};
 pub use crate::proto::request::{ReadFrom, RequestKind, RequestOutcome, SqlError};
-use backoff::{Backoff, Cause};
+use backoff::{Backoff, BackoffCause};
 
 use crate::base::ids::{MINUTE, Millis, RegionId, StoreId, TableId};
 use crate::base::region::{Key, Peer, PeerRole, Region};
 use crate::pd::Pd;
+use crate::runtime::context::Context;
+use crate::runtime::event_queue::Scheduled;
+use crate::runtime::meters::{Counter, DurationMetric};
 use crate::tikv::raftstore::Store;
-use crate::world::context::Context;
-use crate::world::event_queue::Scheduled;
-use crate::world::meters::{Counter, Timing};
 
 /// How many times in a row a client follows NotLeader responses before it backs off.
-const ATTEMPTS: usize = 3;
+const MAX_REDIRECTS: usize = 3;
 
 #[derive(Debug, Default)]
 pub struct Clients {
@@ -39,8 +39,8 @@ pub struct Clients {
     query_rates: SortedMap<TableId, u64>,
     targets: SortedMap<RegionId, ClientRegion>,
     /// The targets whose next request is in the event queue.
-    armed: SortedSet<(RequestKind, RegionId)>,
-    armed_queries: SortedSet<TableId>,
+    scheduled_requests: SortedSet<(RequestKind, RegionId)>,
+    scheduled_queries: SortedSet<TableId>,
 }
 
 /// The clients' state for one Region: the key that they request, and the route to it.
@@ -80,7 +80,7 @@ impl Clients {
 
     /// Sets the rate of reads or writes on each Region of a table; 0 stops them. `regions` are all
     /// Regions of the cluster, by ascending ID.
-    pub(crate) fn set(
+    pub(crate) fn set_rate(
         &mut self,
         kind: RequestKind,
         table: TableId,
@@ -110,7 +110,7 @@ impl Clients {
 
         for (region, key) in targets {
             self.targets.insert(region, ClientRegion::new(table, key));
-            if self.armed.insert((kind, region)) {
+            if self.scheduled_requests.insert((kind, region)) {
                 // A random phase spreads the Regions' requests over the interval.
                 let phase = ctx.prng.between(0, interval_ms(per_minute) - 1);
                 ctx.schedule(phase, Scheduled::Request(kind, region));
@@ -129,7 +129,7 @@ impl Clients {
             let Some(rate) = self.rates.get(&(kind, table)) else { continue };
             let target = ClientRegion::new(table, region.start.clone());
             self.targets.insert(region.id, target);
-            if self.armed.insert((kind, region.id)) {
+            if self.scheduled_requests.insert((kind, region.id)) {
                 ctx.schedule(interval_ms(*rate), Scheduled::Request(kind, region.id));
             }
         }
@@ -148,13 +148,13 @@ impl Clients {
     }
 
     /// Sets the rate of TiFlash queries on a table; 0 stops them.
-    pub(crate) fn set_queries(&mut self, table: TableId, per_minute: u64, ctx: &mut Context) {
+    pub(crate) fn set_query_rate(&mut self, table: TableId, per_minute: u64, ctx: &mut Context) {
         if per_minute == 0 {
             self.query_rates.remove(&table);
             return;
         }
         self.query_rates.insert(table, per_minute);
-        if self.armed_queries.insert(table) {
+        if self.scheduled_queries.insert(table) {
             let phase = ctx.prng.between(0, interval_ms(per_minute) - 1);
             ctx.schedule(phase, Scheduled::Query(table));
         }
@@ -162,9 +162,9 @@ impl Clients {
 
     /// Schedules a table's next query when one is due. Returns false instead if its queries have
     /// been turned off.
-    pub(crate) fn next_query(&mut self, table: TableId, ctx: &mut Context) -> bool {
+    pub(crate) fn schedule_next_query(&mut self, table: TableId, ctx: &mut Context) -> bool {
         let Some(rate) = self.query_rates.get(&table) else {
-            self.armed_queries.remove(&table);
+            self.scheduled_queries.remove(&table);
             return false;
         };
         ctx.schedule(interval_ms(*rate), Scheduled::Query(table));
@@ -172,7 +172,7 @@ impl Clients {
     }
 
     /// Attempts the request that is due for a Region, and schedules its retry or the next request.
-    pub(crate) fn on_due(
+    pub(crate) fn handle_request_due(
         &mut self,
         kind: RequestKind,
         region: RegionId,
@@ -181,15 +181,15 @@ impl Clients {
         ctx: &mut Context,
     ) {
         let Some(target) = self.targets.get_mut(&region) else {
-            self.armed.remove(&(kind, region));
+            self.scheduled_requests.remove(&(kind, region));
             return;
         };
         let Some(&rate) = self.rates.get(&(kind, target.table)) else {
-            self.armed.remove(&(kind, region));
+            self.scheduled_requests.remove(&(kind, region));
             return;
         };
 
-        let retry_ms = target.ask(kind, region, pd, stores, ctx);
+        let retry_ms = target.try_request(kind, region, pd, stores, ctx);
         if retry_ms.is_none() {
             target.began[kind as usize] = None;
         }
@@ -236,7 +236,7 @@ impl ClientRegion {
 
     /// Attempts the request that is due. Returns the milliseconds until its retry; `None` if a
     /// leader has accepted it, or the client has given up.
-    fn ask(
+    fn try_request(
         &mut self,
         kind: RequestKind,
         region: RegionId,
@@ -247,17 +247,17 @@ impl ClientRegion {
         let began = *self.began[kind as usize].get_or_insert(ctx.now);
         if !pd.gives_timestamps() {
             ctx.client_stats.count(region, kind, RequestOutcome::NoTimestamp);
-            return self.wait_for_timestamp(kind, ctx);
+            return self.back_off_for_timestamp(kind, ctx);
         }
         self.timestamp_backoffs[kind as usize] = Backoff::default();
 
-        for _ in 0..ATTEMPTS {
+        for _ in 0..MAX_REDIRECTS {
             if self.route.is_none() {
-                self.route = locate(&self.key, pd);
+                self.route = locate_key(&self.key, pd);
             }
             let Some(route) = &mut self.route else {
                 ctx.client_stats.count(region, kind, RequestOutcome::RegionUnknown);
-                return self.wait(kind, Cause::PdRpc, SqlError::PdServerTimeout, ctx);
+                return self.back_off(kind, BackoffCause::PdRpc, SqlError::PdServerTimeout, ctx);
             };
             let Err(error) = route.send(kind, self.table, began, stores, ctx) else {
                 self.backoffs[kind as usize] = Backoff::default();
@@ -269,77 +269,86 @@ impl ClientRegion {
             // Each error says what is wrong with the cached route: another leader, another range,
             // or a store that does not answer. client-go: `region_request.go:onRegionError`.
             let (keeps_route, cause) = match error {
-                RequestError::NotLeader(leader) => (route.follow(leader), None),
+                RequestError::NotLeader(leader) => (route.switch_leader(leader), None),
                 RequestError::EpochNotMatch | RequestError::RegionNotFound => {
-                    (false, Some(Cause::RegionMiss))
+                    (false, Some(BackoffCause::RegionMiss))
                 }
                 RequestError::StoreNotReachable | RequestError::TimedOut => {
-                    (route.turn(), Some(Cause::TikvRpc))
+                    (route.try_next_voter(), Some(BackoffCause::TikvRpc))
                 }
-                RequestError::NoLeader => (route.turn(), Some(Cause::RegionScheduling)),
-                RequestError::RecoveryInProgress => (false, Some(Cause::RecoveryInProgress)),
-                RequestError::DiskFull => (true, Some(Cause::DiskFull)),
-                RequestError::Merging => (true, Some(Cause::RegionScheduling)),
+                RequestError::NoLeader => {
+                    (route.try_next_voter(), Some(BackoffCause::RegionScheduling))
+                }
+                RequestError::RecoveryInProgress => (false, Some(BackoffCause::RecoveryInProgress)),
+                RequestError::DiskFull => (true, Some(BackoffCause::DiskFull)),
+                RequestError::Merging => (true, Some(BackoffCause::RegionScheduling)),
             };
             if !keeps_route {
                 self.route = None;
             }
             if let Some(cause) = cause {
                 // A stalled store costs the client its whole timeout, a refused connection nothing.
-                let timeout_ms = if error == RequestError::TimedOut { PATIENCE_MS } else { 0 };
-                let delay = self.wait(kind, cause, error.in_sql(), ctx)?;
+                let timeout_ms =
+                    if error == RequestError::TimedOut { REQUEST_TIMEOUT_MS } else { 0 };
+                let delay = self.back_off(kind, cause, error.to_sql_error(), ctx)?;
                 return Some(timeout_ms + delay);
             }
         }
-        self.wait(kind, Cause::RegionMiss, SqlError::RegionUnavailable, ctx)
+        self.back_off(kind, BackoffCause::RegionMiss, SqlError::RegionUnavailable, ctx)
     }
 
     /// The milliseconds until the next attempt to get a timestamp from PD. `None` if the backoff
     /// budget is used up, and the statement fails.
-    fn wait_for_timestamp(&mut self, kind: RequestKind, ctx: &mut Context) -> Option<u64> {
-        let delay = self.timestamp_backoffs[kind as usize].wait_for_timestamp();
+    fn back_off_for_timestamp(&mut self, kind: RequestKind, ctx: &mut Context) -> Option<u64> {
+        let delay = self.timestamp_backoffs[kind as usize].next_timestamp_delay();
         if delay.is_none() {
             self.timestamp_backoffs[kind as usize] = Backoff::default();
             self.backoffs[kind as usize] = Backoff::default();
             ctx.client_stats.count_error(kind, SqlError::PdServerTimeout);
         }
-        self.meter(kind, Cause::PdRpc, delay, ctx);
+        self.record_metrics(kind, BackoffCause::PdRpc, delay, ctx);
         delay
     }
 
     /// The milliseconds until the next attempt. `None` if the backoff budget is used up, and the
     /// statement fails with `error`.
-    fn wait(
+    fn back_off(
         &mut self,
         kind: RequestKind,
-        cause: Cause,
+        cause: BackoffCause,
         error: SqlError,
         ctx: &mut Context,
     ) -> Option<u64> {
         let backoff = &mut self.backoffs[kind as usize];
-        let delay = backoff.wait(kind, cause);
+        let delay = backoff.next_delay(kind, cause);
         if delay.is_none() {
             *backoff = Backoff::default();
-            ctx.client_stats.give_up(kind, error);
+            ctx.client_stats.count_given_up(kind, error);
         }
-        self.meter(kind, cause, delay, ctx);
+        self.record_metrics(kind, cause, delay, ctx);
         delay
     }
 
     /// Counts a backoff for the monitor. Without a `delay` the statement has failed, and its
     /// duration is recorded instead.
-    fn meter(&self, kind: RequestKind, cause: Cause, delay: Option<u64>, ctx: &mut Context) {
+    fn record_metrics(
+        &self,
+        kind: RequestKind,
+        cause: BackoffCause,
+        delay: Option<u64>,
+        ctx: &mut Context,
+    ) {
         if delay.is_some() {
             ctx.meters.count(Counter::Backoff(cause as usize));
         } else if let Some(began) = self.began[kind as usize] {
-            ctx.meters.time(Timing::Statement, ctx.now.since(began));
+            ctx.meters.record_duration(DurationMetric::Statement, ctx.now.since(began));
         }
     }
 }
 
 /// Asks PD for the Region that contains `key`, and builds a route to its leader. If PD knows no
 /// leader, the first voter is tried.
-fn locate(key: &Key, pd: &Pd) -> Option<Route> {
+fn locate_key(key: &Key, pd: &Pd) -> Option<Route> {
     if !pd.is_serving() {
         return None;
     }
@@ -377,14 +386,14 @@ impl Route {
 
     /// Switches to the leader that a response has named. Returns false if the route lacks that
     /// peer.
-    fn follow(&mut self, leader: Peer) -> bool {
+    fn switch_leader(&mut self, leader: Peer) -> bool {
         let position = self.voters.iter().position(|peer| peer.id == leader.id);
         self.leader = position.unwrap_or(0);
         position.is_some()
     }
 
     /// Switches to the next voter. Returns false after the last one.
-    fn turn(&mut self) -> bool {
+    fn try_next_voter(&mut self) -> bool {
         self.leader = (self.leader + 1) % self.voters.len();
         self.leader != 0
     }
@@ -393,7 +402,7 @@ impl Route {
 /// The copy of each Region with the newest epoch on any disk, by ascending ID.
 pub(crate) fn newest_regions(stores: &SortedMap<StoreId, Store>) -> Vec<Arc<Region>> {
     let mut newest: SortedMap<RegionId, Arc<Region>> = SortedMap::new();
-    for region in stores.values().flat_map(Store::regions_here) {
+    for region in stores.values().flat_map(Store::local_regions) {
         let known = newest.get(&region.id);
         if !region.peers.is_empty() && known.is_none_or(|known| known.epoch < region.epoch) {
             newest.insert(region.id, region);

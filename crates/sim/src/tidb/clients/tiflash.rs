@@ -6,9 +6,9 @@ use crate::base::ids::{StoreId, TableId};
 use crate::base::region::{Key, Peer, PeerRole, Region};
 use crate::pd::Pd;
 use crate::proto::request::SqlError;
+use crate::runtime::context::Context;
 use crate::tidb::Tidb;
 use crate::tikv::raftstore::{PeerFsm, ProgressState, Store};
-use crate::world::context::Context;
 
 /// Runs a query over a whole table. It succeeds if the table's replica is AVAILABLE, PD gives a
 /// timestamp, and a learner can serve each of its Regions.
@@ -49,12 +49,12 @@ pub(crate) fn is_served(
     let peers = stores.values().filter_map(|store| store.peer(region.id));
     let Some(leader) = peers.filter(leads).max_by_key(|peer| peer.term()) else { return false };
     let mut learners = region.peers.iter().filter(|peer| peer.role == PeerRole::Learner);
-    learners.any(|learner| serves(*learner, leader, stores, ctx))
+    learners.any(|learner| can_learner_serve(*learner, leader, stores, ctx))
 }
 
 /// Whether a learner can serve a read. TiFlash waits until it has applied up to the leader's read
 /// index, so the learner must be that far already, or be receiving and applying the log.
-fn serves(
+fn can_learner_serve(
     learner: Peer,
     leader: &PeerFsm,
     stores: &SortedMap<StoreId, Store>,
@@ -73,5 +73,5 @@ fn serves(
         .iter()
         .any(|progress| progress.peer == learner.id && progress.state == ProgressState::Replicate);
     let is_up_to_date = peer.applied_index() >= leader.commit_index();
-    is_up_to_date || (is_replicating && !machines.is_applier_held(id))
+    is_up_to_date || (is_replicating && !machines.is_apply_paused(id))
 }

@@ -1,11 +1,11 @@
 //! One connection task and its queue. TiKV: `raft_client.rs:{start, maybe_backoff, Queue}`.
 
+use crate::base::behavior_reader::BehaviorReader;
 use crate::base::ids::{EventId, Millis, RegionId, SECOND, StoreId};
-use crate::base::reading::KnobReader;
 use crate::base::release::{Connections, Reconnect};
 use crate::proto::message::GetStoreError;
-use crate::world::event_queue::ConnectionTimer;
-use crate::world::network::{Envelope, Envelopes};
+use crate::runtime::event_queue::ConnectionTimer;
+use crate::runtime::network::{Envelope, Envelopes};
 
 /// Sleep between two tries of a connection task. TiKV: `raft-client-max-backoff` (since 6.4).
 pub const BACKOFF_MS: u64 = 5 * SECOND;
@@ -32,7 +32,7 @@ impl ConnectionTimer {
 impl ConnectionId {
     /// How many connections a store with `cores` CPU cores keeps to another. TiKV:
     /// `DEFAULT_GRPC_RAFT_CONN_NUM`, an eighth of the cores, from 1 to 4 (tikv#18806).
-    pub(super) fn number(connections: Connections, cores: u64) -> u64 {
+    pub(super) fn count_per_store(connections: Connections, cores: u64) -> u64 {
         match connections {
             Connections::One => 1,
             Connections::ByCores => (cores / 8).clamp(1, 4),
@@ -40,7 +40,7 @@ impl ConnectionId {
     }
 
     /// The connection, out of `connections`, that carries all of a region's messages to `target`.
-    pub(super) fn of(region: RegionId, target: StoreId, connections: u64) -> ConnectionId {
+    pub(super) fn for_region(region: RegionId, target: StoreId, connections: u64) -> ConnectionId {
         let conn = if connections == 1 { 0 } else { (sea_hash(region.0) % connections) as u8 };
         ConnectionId { target, conn }
     }
@@ -122,9 +122,9 @@ impl Connection {
 
     /// How long the task sleeps before its next pass: not at all before the first, nor if the last
     /// one took longer than the sleep would. TiKV: `raft_client.rs:maybe_backoff`.
-    pub(super) fn pause(&mut self, now: Millis, knobs: &KnobReader) -> Option<u64> {
+    pub(super) fn backoff_ms(&mut self, now: Millis, behaviors: &BehaviorReader) -> Option<u64> {
         let last_wake = self.last_wake?;
-        let pause = knobs.decide(|reconnect| match reconnect {
+        let pause = behaviors.decide(|reconnect| match reconnect {
             Reconnect::Growing => BACKOFF_STEP_MS * self.passes.min(MAX_STEPS),
             Reconnect::FiveSeconds => BACKOFF_MS,
         });
@@ -136,7 +136,7 @@ impl Connection {
     }
 
     /// A pass begins: the task wakes and asks the resolver.
-    pub(super) fn wake(&mut self, now: Millis, serial: u64) {
+    pub(super) fn begin_pass(&mut self, now: Millis, serial: u64) {
         self.phase = Phase::Resolving;
         self.last_wake = Some(now);
         self.passes += 1;
@@ -157,7 +157,7 @@ mod tests {
     #[test]
     fn regions_are_spread_over_connections_as_tikv_does() {
         let conns = |connections| {
-            let of = |id| ConnectionId::of(RegionId(id), StoreId(1), connections).conn;
+            let of = |id| ConnectionId::for_region(RegionId(id), StoreId(1), connections).conn;
             [10, 20, 30, 40, 52973, 52974].map(of)
         };
         // Computed with an independent implementation of SeaHash.

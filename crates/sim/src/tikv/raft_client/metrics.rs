@@ -59,14 +59,18 @@ impl ClientMetrics {
         self.failures.iter().map(|((kind, store), count)| (*kind, *store, *count))
     }
 
-    pub(super) fn count(&mut self, kind: FailureType, target: StoreId, by: u64) {
-        if 0 < by {
+    pub(super) fn count_failures(&mut self, kind: FailureType, target: StoreId, by: u64) {
+        if by > 0 {
             *self.failures.entry((kind, target)).or_default() += by;
         }
     }
 
     /// Counts a failed resolve. `tombstone` says which errors the release can tell apart.
-    pub(super) fn count_failed(&mut self, error: GetStoreError, tombstone: TombstoneAnswer) {
+    pub(super) fn count_failed_resolve(
+        &mut self,
+        error: GetStoreError,
+        tombstone: TombstoneAnswer,
+    ) {
         self.resolves.failed += 1;
         match (error, tombstone) {
             (GetStoreError::Tombstone, TombstoneAnswer::RemovedText | TombstoneAnswer::Typed) => {

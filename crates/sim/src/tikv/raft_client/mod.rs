@@ -23,18 +23,18 @@ pub use resolver::{Entry, REFRESH_MS, Resolution, ResolverCache};
 
 use crate::base::ids::{EventId, MINUTE, Millis, PeerId, RegionId, SECOND, StoreId};
 use crate::base::release::{NotFound, RaftQueue, TombstoneAnswer};
-use crate::proto::event::{EventKind, ResolveVerdict, Subject};
+use crate::proto::event::{EventKind, EventSubject, ResolveVerdict};
 use crate::proto::message::GetStoreError;
-use crate::world::context::Context;
-use crate::world::event_queue::{ConnectionTimer, Incarnation, Scheduled};
-use crate::world::network::{Body, Envelope, SNAPSHOT_MS_PER_MIB};
-use resolver::{REQUEST_INTERVAL_MS, Worker};
+use crate::runtime::context::Context;
+use crate::runtime::event_queue::{ConnectionTimer, Incarnation, Scheduled};
+use crate::runtime::network::{Envelope, MessageBody, SNAPSHOT_MS_PER_MIB};
+use resolver::{REQUEST_INTERVAL_MS, ResolverWorker};
 
 /// How long a connect may take. TiKV: `wait_for_connected`.
 pub const CONNECT_TIMEOUT_MS: u64 = 5 * SECOND;
 /// How long the resolver waits for a PD that cannot be reached. TiKV: ten tries (pd_client's
 /// `LEADER_CHANGE_RETRY`) of two seconds each (`REQUEST_TIMEOUT`).
-pub const PD_PATIENCE_MS: u64 = 20 * SECOND;
+pub const PD_TIMEOUT_MS: u64 = 20 * SECOND;
 /// At most one warning about an unknown store in this time. TiKV: tikv#19993.
 const WARN_INTERVAL: u64 = MINUTE;
 /// How often a connect is tried again.
@@ -48,11 +48,11 @@ pub struct RaftClient {
     /// TiKV's `tombstone_stores`: only grows.
     blacklist: SortedSet<StoreId>,
     /// TiKV's `not_found_stores`: when a warning was last logged.
-    warned: SortedMap<StoreId, Millis>,
+    last_warning: SortedMap<StoreId, Millis>,
     /// The only stores it may send to, where there are any: the queues of all others are paused.
     allowlist: SortedSet<StoreId>,
     resolver: ResolverCache,
-    worker: Worker,
+    worker: ResolverWorker,
     metrics: ClientMetrics,
 }
 
@@ -119,10 +119,10 @@ impl RaftClient {
             store,
             connections: SortedMap::new(),
             blacklist: SortedSet::new(),
-            warned: SortedMap::new(),
+            last_warning: SortedMap::new(),
             allowlist: SortedSet::new(),
             resolver: ResolverCache::default(),
-            worker: Worker::default(),
+            worker: ResolverWorker::default(),
             metrics: ClientMetrics::default(),
         }
     }
@@ -139,19 +139,22 @@ impl RaftClient {
             return out.push(undelivered(&envelope));
         }
 
-        let connections = ctx.knobs.decide(|behavior| ConnectionId::number(behavior, ctx.cores));
-        let id = ConnectionId::of(envelope.region, target, connections);
+        let connections =
+            ctx.behaviors.decide(|behavior| ConnectionId::count_per_store(behavior, ctx.cores));
+        let id = ConnectionId::for_region(envelope.region, target, connections);
         match self.connections.get_mut(&id) {
             Some(Connection { phase: Phase::Established { .. }, .. }) => {
                 transmit(self.store, envelope, ctx, out);
             }
             Some(connection)
-                if ctx.knobs.decide(|queue: RaftQueue| connection.queued() < queue.capacity()) =>
+                if ctx
+                    .behaviors
+                    .decide(|queue: RaftQueue| connection.queued() < queue.capacity()) =>
             {
                 connection.queue.push(envelope);
             }
             Some(_) => {
-                self.metrics.count(FailureType::Full, target, 1);
+                self.metrics.count_failures(FailureType::Full, target, 1);
                 out.push(undelivered(&envelope));
             }
             // No task is started for a store that PD has called a tombstone, until the process
@@ -180,24 +183,24 @@ impl RaftClient {
     /// TiKV: `raft_client.rs:start`.
     fn next_pass(&mut self, id: ConnectionId, ctx: &mut Context) {
         let connection = self.connection(id);
-        match connection.pause(ctx.now, &ctx.knobs) {
+        match connection.backoff_ms(ctx.now, &ctx.behaviors) {
             Some(pause) => {
                 connection.phase = Phase::BackingOff { until: ctx.now.after(pause) };
-                self.arm(id, pause, ctx);
+                self.arm_timer(id, pause, ctx);
             }
             None => self.resolve(id, ctx),
         }
     }
 
     fn resolve(&mut self, id: ConnectionId, ctx: &mut Context) {
-        let serial = ctx.queue.serial();
-        self.connection(id).wake(ctx.now, serial);
+        let serial = ctx.queue.next_serial();
+        self.connection(id).begin_pass(ctx.now, serial);
         self.worker.enqueue(self.timer(id, serial));
-        self.work(ctx);
+        self.run_resolver(ctx);
     }
 
     /// Serves queued resolves from the cache, until one of them has to ask PD.
-    fn work(&mut self, ctx: &mut Context) {
+    fn run_resolver(&mut self, ctx: &mut Context) {
         while let Some(asker) = self.worker.next() {
             if !self.is_current(asker) {
                 continue;
@@ -224,14 +227,14 @@ impl RaftClient {
             None => {
                 let answer = Box::new(Err(GetStoreError::Unreachable));
                 ctx.queue
-                    .push(asked_at.after(PD_PATIENCE_MS), Scheduled::StoreAnswer(asker, answer));
+                    .push(asked_at.after(PD_TIMEOUT_MS), Scheduled::StoreAnswer(asker, answer));
             }
         }
     }
 
     /// PD's answer has arrived: the task that asked goes on to connect, or starts over.
     /// TiKV: `raft_client.rs:start`.
-    pub(crate) fn on_answer(
+    pub(crate) fn on_pd_answer(
         &mut self,
         asker: ConnectionTimer,
         answer: Result<String, GetStoreError>,
@@ -246,10 +249,10 @@ impl RaftClient {
         // Up to 6.1.6 PD answered for an unknown store with a gRPC error, which TiKV's PD client
         // takes for a lost PD leader: it asks ten times. All other lookups of this store wait
         // meanwhile.
-        if let Some(attempt) = self.worker.again(error, &ctx.knobs) {
+        if let Some(attempt) = self.worker.finish_try(error, &ctx.behaviors) {
             let error = error.expect("what PD has answered is not asked again");
             let (store, target) = (self.store, asker.target);
-            let record = ctx.events.latest(Subject::Record(target));
+            let record = ctx.events.latest(EventSubject::Record(target));
             ctx.emit(EventKind::PdRequestFailed { store, target, error, attempt }, record);
             return self.ask_pd(asker, REQUEST_INTERVAL_MS, ctx);
         }
@@ -257,18 +260,18 @@ impl RaftClient {
         if self.is_current(asker) {
             match answer {
                 Ok(address) => {
-                    self.resolver.store(asker.target, address.clone(), ctx.now);
+                    self.resolver.insert(asker.target, address.clone(), ctx.now);
                     self.on_resolved(asker.id(), address, false, ctx);
                 }
                 Err(error) => self.on_resolve_failed(asker.id(), error, ctx, out),
             }
         }
-        self.work(ctx);
+        self.run_resolver(ctx);
     }
 
     fn on_resolved(&mut self, id: ConnectionId, address: String, cached: bool, ctx: &mut Context) {
         self.metrics.resolves.success += 1;
-        self.warned.remove(&id.target);
+        self.last_warning.remove(&id.target);
         let (store, target, cause) = (self.store, id.target, self.connections[&id].cause);
         ctx.emit(EventKind::Resolved { store, target, address: address.clone(), cached }, cause);
         self.connect(id, address, ctx);
@@ -284,8 +287,8 @@ impl RaftClient {
         out: &mut Vec<ClientEvent>,
     ) {
         let (store, target) = (self.store, id.target);
-        self.metrics.count_failed(error, ctx.knobs.shown().tombstone);
-        let verdict = self.verdict(target, error, ctx);
+        self.metrics.count_failed_resolve(error, ctx.behaviors.for_display().tombstone);
+        let verdict = self.resolve_verdict(target, error, ctx);
         let connection = self.connection(id);
         connection.failures += 1;
         connection.last_error = Some(error);
@@ -293,10 +296,10 @@ impl RaftClient {
         let attempt = connection.failures.min(2);
         let task_cause = connection.cause;
 
-        let record = ctx.events.latest(Subject::Record(target));
+        let record = ctx.events.latest(EventSubject::Record(target));
         let causes: Vec<EventId> = record.into_iter().chain(task_cause).collect();
         self.drop_queue(id, FailureType::Resolve, out);
-        ctx.trace.number(store.0 << 32 ^ target.0 << 8 ^ verdict as u64);
+        ctx.trace.add_number(store.0 << 32 ^ target.0 << 8 ^ verdict as u64);
         let conn = id.conn;
         let kind = EventKind::ResolveFailed { store, target, conn, error, verdict, attempt };
         let cause = ctx.emit(kind, causes);
@@ -308,7 +311,7 @@ impl RaftClient {
             self.blacklist.insert(target);
             return;
         }
-        if error == GetStoreError::NotFound && ctx.knobs.is(NotFound::Refresh) {
+        if error == GetStoreError::NotFound && ctx.behaviors.is(NotFound::Refresh) {
             out.push(ClientEvent::StoreUnknown { target, cause });
         }
         // The loop looks neither at the queue nor at the regions' members. It goes on every 5 s,
@@ -319,39 +322,47 @@ impl RaftClient {
     /// Fails every message that waits. TiKV: `raft_client.rs:clear_pending_message`.
     fn drop_queue(&mut self, id: ConnectionId, why: FailureType, out: &mut Vec<ClientEvent>) {
         let dropped = std::mem::take(&mut self.connection(id).queue);
-        let snapshots =
-            dropped.iter().filter(|envelope| matches!(envelope.body, Body::Snapshot(..))).count()
-                as u64;
-        self.metrics.count(why, id.target, dropped.len() as u64);
-        self.metrics.count(FailureType::Snapshot, id.target, snapshots);
+        let snapshots = dropped
+            .iter()
+            .filter(|envelope| matches!(envelope.body, MessageBody::Snapshot(..)))
+            .count() as u64;
+        self.metrics.count_failures(why, id.target, dropped.len() as u64);
+        self.metrics.count_failures(FailureType::Snapshot, id.target, snapshots);
         out.extend(dropped.iter().map(|envelope| undelivered(envelope)));
     }
 
     /// How this release reacts to a failed resolve. TiKV: `resolve.rs:get_address`, and the pull
     /// requests that the behaviors' variants name.
-    fn verdict(&mut self, target: StoreId, error: GetStoreError, ctx: &Context) -> ResolveVerdict {
+    fn resolve_verdict(
+        &mut self,
+        target: StoreId,
+        error: GetStoreError,
+        ctx: &Context,
+    ) -> ResolveVerdict {
         match error {
-            GetStoreError::Tombstone => ctx.knobs.decide(|answer| match answer {
+            GetStoreError::Tombstone => ctx.behaviors.decide(|answer| match answer {
                 TombstoneAnswer::Retry => ResolveVerdict::RetryLoud,
                 TombstoneAnswer::RemovedText | TombstoneAnswer::Typed => {
                     ResolveVerdict::Blacklisted
                 }
             }),
-            GetStoreError::NotFound => match ctx.knobs.read() {
+            GetStoreError::NotFound => match ctx.behaviors.read() {
                 NotFound::Retry => ResolveVerdict::RetryLoud,
                 NotFound::Blacklist => ResolveVerdict::Blacklisted,
-                NotFound::RetryAndWarn | NotFound::Refresh => self.warn(target, ctx.now),
+                NotFound::RetryAndWarn | NotFound::Refresh => {
+                    self.retry_with_warning(target, ctx.now)
+                }
             },
             GetStoreError::Unreachable => ResolveVerdict::RetryLoud,
         }
     }
 
     /// Retries with a warning at most once a minute for each store, whichever connection failed.
-    fn warn(&mut self, target: StoreId, now: Millis) -> ResolveVerdict {
-        match self.warned.get(&target) {
+    fn retry_with_warning(&mut self, target: StoreId, now: Millis) -> ResolveVerdict {
+        match self.last_warning.get(&target) {
             Some(warned) if now.since(*warned) < WARN_INTERVAL => ResolveVerdict::RetryQuiet,
             Some(_) | None => {
-                self.warned.insert(target, now);
+                self.last_warning.insert(target, now);
                 ResolveVerdict::RetryWarned
             }
         }
@@ -360,19 +371,19 @@ impl RaftClient {
     /// PD's whole list of stores has arrived: every address in it is as good as a fresh answer.
     pub(crate) fn on_store_list(&mut self, stores: Vec<(StoreId, String)>, now: Millis) {
         for (store, address) in stores {
-            self.resolver.store(store, address, now);
+            self.resolver.insert(store, address, now);
         }
     }
 
     /// Ends the connection tasks to `target`, on which no region here has a member any more.
-    pub(crate) fn forget(&mut self, target: StoreId, out: &mut Vec<ClientEvent>) {
+    pub(crate) fn close_connections(&mut self, target: StoreId, out: &mut Vec<ClientEvent>) {
         let ids: Vec<ConnectionId> =
             self.connections.keys().copied().filter(|id| id.target == target).collect();
         for id in ids {
             self.drop_queue(id, FailureType::Resolve, out);
             self.connections.remove(&id);
         }
-        self.warned.remove(&target);
+        self.last_warning.remove(&target);
     }
 
     /// Starts connecting to a resolved address, and checks the result after one round trip.
@@ -385,12 +396,12 @@ impl RaftClient {
         // The address came from the cache or from PD; whether a process listens there shows only
         // now.
         let round_trip = 2 * ctx.network.latency(self.store, id.target);
-        self.arm(id, round_trip, ctx);
+        self.arm_timer(id, round_trip, ctx);
     }
 
     /// Handles a task's timer: a backoff has ended, or a pending connect is polled. TiKV sends
     /// nothing before the channel is connected. TiKV: `raft_client.rs:start`.
-    pub(crate) fn on_due(
+    pub(crate) fn on_timer(
         &mut self,
         timer: ConnectionTimer,
         ctx: &mut Context,
@@ -402,7 +413,7 @@ impl RaftClient {
         let id = timer.id();
         match self.connections[&id].phase.clone() {
             Phase::BackingOff { .. } => self.resolve(id, ctx),
-            Phase::Connecting { address, .. } if ctx.answers(self.store, &address) => {
+            Phase::Connecting { address, .. } if ctx.can_connect(self.store, &address) => {
                 self.on_connected(id, address, ctx, out);
             }
             Phase::Connecting { address, until } if ctx.now >= until => {
@@ -410,7 +421,7 @@ impl RaftClient {
             }
             Phase::Connecting { until, .. } => {
                 let wait = until.since(ctx.now).min(CONNECT_POLL);
-                self.arm(id, wait, ctx);
+                self.arm_timer(id, wait, ctx);
             }
             Phase::Resolving | Phase::Established { .. } => {}
         }
@@ -427,7 +438,7 @@ impl RaftClient {
         let (store, target) = (self.store, id.target);
         let connection = self.connection(id);
         connection.phase = Phase::Established { address: address.clone() };
-        connection.serial = ctx.queue.serial();
+        connection.serial = ctx.queue.next_serial();
         let cause = connection.cause;
         for envelope in connection.queue.drain(..) {
             transmit(store, envelope, ctx, out);
@@ -445,7 +456,7 @@ impl RaftClient {
     ) {
         let (store, target) = (self.store, id.target);
         self.drop_queue(id, FailureType::Unreachable, out);
-        let process = ctx.events.latest(Subject::Process(target));
+        let process = ctx.events.latest(EventSubject::Process(target));
         let causes: Vec<EventId> = process.into_iter().chain(self.connections[&id].cause).collect();
         let cause = ctx.emit(EventKind::ConnectTimedOut { store, target, address }, causes);
         out.push(ClientEvent::StoreUnreachable { target, cause });
@@ -453,7 +464,7 @@ impl RaftClient {
     }
 
     /// An established connection breaks. Only now is the store resolved again.
-    pub(crate) fn on_lost(
+    pub(crate) fn on_connection_lost(
         &mut self,
         timer: ConnectionTimer,
         ctx: &mut Context,
@@ -466,8 +477,8 @@ impl RaftClient {
         let Phase::Established { address } = self.connections[&timer.id()].phase.clone() else {
             return;
         };
-        self.metrics.count(FailureType::Unreachable, target, 1);
-        let process = ctx.events.latest(Subject::Process(target));
+        self.metrics.count_failures(FailureType::Unreachable, target, 1);
+        let process = ctx.events.latest(EventSubject::Process(target));
         let cause = ctx.emit(EventKind::ConnectionAborted { store, target, address }, process);
         out.push(ClientEvent::StoreUnreachable { target, cause });
         self.next_pass(timer.id(), ctx);
@@ -475,7 +486,7 @@ impl RaftClient {
 
     /// The snapshot worker could not deliver a snapshot.
     pub(crate) fn on_snapshot_failed(&mut self, target: StoreId) {
-        self.metrics.count(FailureType::Snapshot, target, 1);
+        self.metrics.count_failures(FailureType::Snapshot, target, 1);
     }
 
     /// The timers of the established connections to `target`, for scheduling their loss.
@@ -499,15 +510,15 @@ impl RaftClient {
         ConnectionTimer { store: self.store, target: id.target, conn: id.conn, serial }
     }
 
-    fn arm(&mut self, id: ConnectionId, ms: u64, ctx: &mut Context) {
-        let serial = ctx.queue.serial();
+    fn arm_timer(&mut self, id: ConnectionId, ms: u64, ctx: &mut Context) {
+        let serial = ctx.queue.next_serial();
         self.connection(id).serial = serial;
         ctx.schedule(ms, Scheduled::ConnectionDue(self.timer(id, serial)));
     }
 }
 
 fn undelivered(envelope: &Envelope) -> ClientEvent {
-    let snapshot = matches!(envelope.body, Body::Snapshot(..));
+    let snapshot = matches!(envelope.body, MessageBody::Snapshot(..));
     ClientEvent::Undelivered { region: envelope.region, to: envelope.to.id, snapshot }
 }
 
@@ -523,7 +534,7 @@ fn transmit(
     if !ctx.network.is_open(store, target) {
         return;
     }
-    let delivery = ctx.network.delivery(&envelope, &mut ctx.prng);
+    let delivery = ctx.network.draw_delivery(&envelope, &mut ctx.prng);
     if delivery.is_dropped {
         return out.push(undelivered(&envelope));
     }
@@ -534,7 +545,7 @@ fn transmit(
     }
 
     let arrival = match &envelope.body {
-        Body::Snapshot(_, _, size_mib) => {
+        MessageBody::Snapshot(_, _, size_mib) => {
             let latency = ctx.network.latency(store, target);
             let arrival = ctx.now.after(latency + size_mib * SNAPSHOT_MS_PER_MIB);
             let incarnation = Incarnation { store, incarnation };
@@ -543,18 +554,18 @@ fn transmit(
                 .push(arrival.after(latency), Scheduled::SnapshotSent { incarnation, region, to });
             arrival
         }
-        Body::Raft(_)
-        | Body::HibernateRequest
-        | Body::HibernateResponse
-        | Body::WantRollback(_)
-        | Body::MergedInto(_)
-        | Body::CheckStalePeer
-        | Body::Gc => ctx.network.arrival(store, target, ctx.now),
+        MessageBody::Raft(_)
+        | MessageBody::HibernateRequest
+        | MessageBody::HibernateResponse
+        | MessageBody::WantRollback(_)
+        | MessageBody::MergedInto(_)
+        | MessageBody::CheckStalePeer
+        | MessageBody::Gc => ctx.network.next_arrival(store, target, ctx.now),
     };
 
-    let arrival = arrival.after(delivery.falls_behind);
-    ctx.traffic.note_raft(ctx.now, arrival, &envelope);
-    if delivery.is_doubled {
+    let arrival = arrival.after(delivery.reorder_delay_ms);
+    ctx.traffic.record_raft_message(ctx.now, arrival, &envelope);
+    if delivery.is_duplicated {
         ctx.queue.push(arrival, Scheduled::Raft(envelope.clone()));
     }
     ctx.queue.push(arrival, Scheduled::Raft(envelope));

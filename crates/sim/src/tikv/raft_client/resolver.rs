@@ -7,11 +7,11 @@
 use crate::base::sorted::SortedMap;
 use std::collections::VecDeque;
 
+use crate::base::behavior_reader::BehaviorReader;
 use crate::base::ids::{Millis, SECOND, StoreId};
-use crate::base::reading::KnobReader;
 use crate::base::release::UnknownStoreReply;
 use crate::proto::message::GetStoreError;
-use crate::world::event_queue::ConnectionTimer;
+use crate::runtime::event_queue::ConnectionTimer;
 
 /// How long a cached address is served without asking PD again.
 /// TiKV: `STORE_ADDRESS_REFRESH_SECONDS`.
@@ -28,14 +28,14 @@ pub struct ResolverCache {
 /// every other connection of the process waits. TiKV: the background worker `addr-resolver`, and
 /// `pd_client/src/util.rs:sync_request`.
 #[derive(Debug, Default)]
-pub(super) struct Worker {
+pub(super) struct ResolverWorker {
     waiting: VecDeque<ConnectionTimer>,
-    asking: Option<Question>,
+    pending: Option<PendingResolve>,
 }
 
 /// A request that PD has not answered yet.
 #[derive(Clone, Copy, Debug)]
-struct Question {
+struct PendingResolve {
     asker: ConnectionTimer,
     /// How often PD was asked.
     tries: u64,
@@ -83,12 +83,12 @@ impl ResolverCache {
     }
 
     /// Keeps PD's answer.
-    pub(super) fn store(&mut self, store: StoreId, address: String, now: Millis) {
+    pub(super) fn insert(&mut self, store: StoreId, address: String, now: Millis) {
         self.entries.insert(store, Entry { address, resolved_at: now });
     }
 }
 
-impl Worker {
+impl ResolverWorker {
     /// A connection task wants an address.
     pub(super) fn enqueue(&mut self, asker: ConnectionTimer) {
         self.waiting.push_back(asker);
@@ -96,34 +96,34 @@ impl Worker {
 
     /// The next connection task to serve; `None` while a request to PD is pending.
     pub(super) fn next(&mut self) -> Option<ConnectionTimer> {
-        if self.asking.is_some() { None } else { self.waiting.pop_front() }
+        if self.pending.is_some() { None } else { self.waiting.pop_front() }
     }
 
     /// Marks a request to PD as pending for `asker`.
     pub(super) fn ask(&mut self, asker: ConnectionTimer) {
-        self.asking = Some(Question { asker, tries: 1 });
+        self.pending = Some(PendingResolve { asker, tries: 1 });
     }
 
     /// Whether the pending request to PD is `asker`'s.
     pub(super) fn is_asking(&self, asker: ConnectionTimer) -> bool {
-        self.asking.is_some_and(|question| question.asker == asker)
+        self.pending.is_some_and(|question| question.asker == asker)
     }
 
     /// Ends one try of the pending request. A gRPC error is retried: then this returns the number
     /// of the try that failed. `None` means that the request is finished.
-    pub(super) fn again(
+    pub(super) fn finish_try(
         &mut self,
         error: Option<GetStoreError>,
-        knobs: &KnobReader,
+        behaviors: &BehaviorReader,
     ) -> Option<u64> {
         let fails_in_grpc = match error {
-            Some(GetStoreError::NotFound) => knobs.is(UnknownStoreReply::GrpcError),
+            Some(GetStoreError::NotFound) => behaviors.is(UnknownStoreReply::GrpcError),
             // An unreachable PD has already been tried for the whole timeout.
             Some(GetStoreError::Unreachable | GetStoreError::Tombstone) | None => false,
         };
-        let question = self.asking.as_mut()?;
+        let question = self.pending.as_mut()?;
         if !fails_in_grpc || question.tries == REQUEST_TRIES {
-            self.asking = None;
+            self.pending = None;
             return None;
         }
         question.tries += 1;
@@ -132,7 +132,7 @@ impl Worker {
 
     /// The worker's state, for the run's fingerprint.
     pub(super) fn digest(&self) -> u64 {
-        self.asking.map_or(0, |question| question.tries) << 32 ^ self.waiting.len() as u64
+        self.pending.map_or(0, |question| question.tries) << 32 ^ self.waiting.len() as u64
     }
 }
 
@@ -144,7 +144,7 @@ mod tests {
     fn address_turns_stale_after_the_refresh_interval_but_stays() {
         let mut cache = ResolverCache::default();
         assert_eq!(cache.resolve(StoreId(5), Millis(0)), Resolution::Missing);
-        cache.store(StoreId(5), "10.0.2.5:20160".into(), Millis(1));
+        cache.insert(StoreId(5), "10.0.2.5:20160".into(), Millis(1));
         assert_eq!(
             cache.resolve(StoreId(5), Millis(REFRESH_MS)),
             Resolution::Fresh("10.0.2.5:20160")
@@ -161,14 +161,17 @@ mod tests {
 
     #[test]
     fn the_worker_asks_one_question_after_the_other() {
-        let mut worker = Worker::default();
+        let mut worker = ResolverWorker::default();
         worker.enqueue(asker(2));
         worker.enqueue(asker(3));
         assert_eq!(worker.next(), Some(asker(2)));
         worker.ask(asker(2));
         assert_eq!(worker.next(), None);
         assert_eq!(
-            worker.again(None, &KnobReader::new(crate::base::release::Release::V6_1_7.knobs())),
+            worker.finish_try(
+                None,
+                &BehaviorReader::new(crate::base::release::Release::V6_1_7.behaviors())
+            ),
             None
         );
         assert_eq!(worker.next(), Some(asker(3)));
@@ -176,16 +179,22 @@ mod tests {
 
     #[test]
     fn what_fails_in_grpc_is_asked_ten_times() {
-        let mut worker = Worker::default();
+        let mut worker = ResolverWorker::default();
         let unknown = Some(GetStoreError::NotFound);
         worker.ask(asker(4));
         assert_eq!(
-            worker.again(unknown, &KnobReader::new(crate::base::release::Release::V6_1_7.knobs())),
+            worker.finish_try(
+                unknown,
+                &BehaviorReader::new(crate::base::release::Release::V6_1_7.behaviors())
+            ),
             None
         );
         worker.ask(asker(4));
         let tries: Vec<u64> = std::iter::from_fn(|| {
-            worker.again(unknown, &KnobReader::new(crate::base::release::Release::V6_1_6.knobs()))
+            worker.finish_try(
+                unknown,
+                &BehaviorReader::new(crate::base::release::Release::V6_1_6.behaviors()),
+            )
         })
         .collect();
         assert_eq!(tries, (1..10).collect::<Vec<u64>>());

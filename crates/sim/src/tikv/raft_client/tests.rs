@@ -3,14 +3,14 @@
 use super::*;
 use crate::base::ids::SECOND;
 use crate::base::region::{Peer, PeerRole, RegionEpoch};
-use crate::base::release::{Knobs, RaftQueue, Release};
+use crate::base::release::{RaftQueue, Release, ReleaseBehaviors};
 use crate::proto::setup::Setup;
 
 const ME: StoreId = StoreId(1);
 const GONE: StoreId = StoreId(4);
 
-fn context(knobs: Knobs) -> Context {
-    Context::new(crate::base::reading::KnobReader::new(knobs), &Setup::default(), 1)
+fn context(behaviors: ReleaseBehaviors) -> Context {
+    Context::new(crate::base::behavior_reader::BehaviorReader::new(behaviors), &Setup::default(), 1)
 }
 
 fn message(region: u64, to: StoreId) -> Box<Envelope> {
@@ -21,7 +21,7 @@ fn message(region: u64, to: StoreId) -> Box<Envelope> {
         to: peer(14, to),
         epoch: RegionEpoch { version: 1, conf_ver: 1 },
         range: None,
-        body: Body::HibernateRequest,
+        body: MessageBody::HibernateRequest,
         cause: None,
         sender_incarnation: None,
     })
@@ -38,9 +38,9 @@ fn run(
     while let Some((at, item)) = ctx.queue.pop(Millis(until)) {
         ctx.now = at;
         if let Scheduled::GetStore { timer, .. } = item {
-            client.on_answer(timer, answer.clone(), ctx, &mut out);
+            client.on_pd_answer(timer, answer.clone(), ctx, &mut out);
         } else if let Scheduled::ConnectionDue(timer) = item {
-            client.on_due(timer, ctx, &mut out);
+            client.on_timer(timer, ctx, &mut out);
         } else {
             panic!("the client puts no {item:?} on the agenda");
         }
@@ -51,7 +51,7 @@ fn run(
 
 fn warnings(client: &mut RaftClient, moments: &[(StoreId, u64)]) -> Vec<bool> {
     let warned = |(store, at): &(StoreId, u64)| {
-        client.warn(*store, Millis(*at)) == ResolveVerdict::RetryWarned
+        client.retry_with_warning(*store, Millis(*at)) == ResolveVerdict::RetryWarned
     };
     moments.iter().map(warned).collect()
 }
@@ -63,7 +63,7 @@ fn test_store_not_found_log_throttle() {
     let asked = [(GONE, t), (GONE, t + MINUTE - 1), (GONE, t + MINUTE), (StoreId(5), t + MINUTE)];
     assert_eq!(warnings(&mut client, &asked), [true, false, true, true]);
     // An address takes the mark away.
-    client.warned.remove(&GONE);
+    client.last_warning.remove(&GONE);
     assert_eq!(warnings(&mut client, &[(GONE, t + MINUTE)]), [true]);
 }
 
@@ -71,7 +71,7 @@ fn test_store_not_found_log_throttle() {
 #[test]
 fn a_queue_takes_as_many_messages_as_its_release_lets_it() {
     let lost = |raft_queue: RaftQueue| {
-        let mut ctx = context(Knobs { raft_queue, ..Release::V8_5_2.knobs() });
+        let mut ctx = context(ReleaseBehaviors { raft_queue, ..Release::V8_5_2.behaviors() });
         let (mut client, mut out) = (RaftClient::new(ME), Vec::new());
         for _ in 0..10_000 {
             client.send(message(10, GONE), &mut ctx, &mut out);
@@ -91,7 +91,7 @@ fn a_queue_takes_as_many_messages_as_its_release_lets_it() {
 
 #[test]
 fn a_failed_resolve_fails_every_message_that_waits_and_takes_later_ones() {
-    let mut ctx = context(Release::V8_5_2.knobs());
+    let mut ctx = context(Release::V8_5_2.behaviors());
     let (mut client, mut out) = (RaftClient::new(ME), Vec::new());
     for _ in 0..3 {
         client.send(message(10, GONE), &mut ctx, &mut out);
@@ -107,7 +107,7 @@ fn a_failed_resolve_fails_every_message_that_waits_and_takes_later_ones() {
 
 #[test]
 fn the_questions_of_one_process_wait_for_one_another() {
-    let mut ctx = context(Release::V6_1_0.knobs());
+    let mut ctx = context(Release::V6_1_0.behaviors());
     let (mut client, mut out) = (RaftClient::new(ME), Vec::new());
     client.send(message(10, GONE), &mut ctx, &mut out);
     client.send(message(10, StoreId(2)), &mut ctx, &mut out);
@@ -119,14 +119,14 @@ fn the_questions_of_one_process_wait_for_one_another() {
 
 #[test]
 fn a_task_that_nobody_needs_can_be_ended() {
-    let mut ctx = context(Release::Proposed.knobs());
+    let mut ctx = context(Release::Proposed.behaviors());
     let (mut client, mut out) = (RaftClient::new(ME), Vec::new());
     client.send(message(10, GONE), &mut ctx, &mut out);
     let signals = run(&mut client, &mut ctx, 100, &Err(GetStoreError::NotFound));
     let asks =
         |signal: &ClientEvent| matches!(signal, ClientEvent::StoreUnknown { target: GONE, .. });
     assert!(signals.iter().any(asks), "the store is to ask PD for more");
-    client.forget(GONE, &mut out);
+    client.close_connections(GONE, &mut out);
     run(&mut client, &mut ctx, MINUTE, &Err(GetStoreError::NotFound));
     assert_eq!(client.metrics().resolves.failed, 1);
     assert_eq!(client.connections().count(), 0);

@@ -9,25 +9,25 @@ use protobuf::Message as _;
 use raft::Changer;
 use raft::eraftpb::{ConfChangeV2, Entry, EntryType};
 
-use super::membership::{changed, is_proposable};
+use super::membership::{is_proposable, region_after_changes};
 use super::peer::{Outbox, PeerFsm};
 use super::proposal::{Proposal, conf_change, decode_changes, encode_changes};
 use crate::base::ids::EventId;
 use crate::base::region::{PeerRole, Region};
 use crate::proto::event::{DestroyReason, EventKind};
-use crate::proto::message::{PeerChange, Schedule, ScheduleStep};
-use crate::world::context::Context;
-use crate::world::event_queue::Scheduled;
-use crate::world::meters::Timing;
+use crate::proto::message::{PeerChange, ScheduleRequest, ScheduleStep};
+use crate::runtime::context::Context;
+use crate::runtime::event_queue::Scheduled;
+use crate::runtime::meters::DurationMetric;
 
 impl PeerFsm {
     /// Applies committed entries in order: at once, unless the disk is slow or the applier is held.
     pub(super) fn apply(&mut self, entries: Vec<Entry>, ctx: &mut Context, out: &mut Outbox) {
-        let disk_ms = ctx.machines.disk_ms(self.store());
-        let is_delayed = disk_ms > 0 || ctx.machines.is_applier_held(self.store());
+        let disk_ms = ctx.machines.disk_delay_ms(self.store());
+        let is_delayed = disk_ms > 0 || ctx.machines.is_apply_paused(self.store());
         let has_entries = !entries.is_empty();
         if has_entries && disk_ms > 0 {
-            ctx.meters.time(Timing::Apply(self.store()), disk_ms);
+            ctx.meters.record_duration(DurationMetric::Apply(self.store()), disk_ms);
         }
 
         let due = ctx.now.after(disk_ms);
@@ -40,8 +40,8 @@ impl PeerFsm {
     }
 
     /// Applies the delayed entries that are due, unless the applier is held.
-    pub(crate) fn apply_what_waits(&mut self, ctx: &mut Context, out: &mut Outbox) {
-        if ctx.machines.is_applier_held(self.store()) {
+    pub(crate) fn apply_delayed(&mut self, ctx: &mut Context, out: &mut Outbox) {
+        if ctx.machines.is_apply_paused(self.store()) {
             return;
         }
         self.apply_due(ctx, out);
@@ -59,7 +59,7 @@ impl PeerFsm {
 
         let now = ctx.now;
         while !self.apply_panicked
-            && self.merging.waits_for.is_none()
+            && self.merging.pending_commit.is_none()
             && let Some((_, entry)) = self.unapplied.pop_front_if(|(due, _)| *due <= now)
         {
             // A snapshot installed in the meantime already covers this entry.
@@ -70,7 +70,7 @@ impl PeerFsm {
                 return self.unapplied.push_front((now, entry));
             }
 
-            ctx.checker.on_applied(self.region_id(), entry.index, entry.term);
+            ctx.checker.check_applied(self.region_id(), entry.index, entry.term);
             self.node.mut_store().applied = entry.index;
             self.node.advance_apply_to(entry.index);
             // The client is answered when the leader has applied its write, not when it is
@@ -92,7 +92,7 @@ impl PeerFsm {
             Proposal::Write(table) => {
                 self.node.mut_store().rows.insert(table);
                 if self.is_leader() {
-                    ctx.checker.on_acknowledged(self.region_id(), entry.index, entry.term);
+                    ctx.checker.record_acknowledged(self.region_id(), entry.index, entry.term);
                 }
             }
             Proposal::Empty => {}
@@ -129,18 +129,18 @@ impl PeerFsm {
             return self.panic_in_apply("can't leave a non-joint config", ctx);
         }
 
-        let region = Arc::new(changed(&before, &changes));
-        ctx.checker.on_conf_change(self.store(), &before, &region, &changes);
+        let region = Arc::new(region_after_changes(&before, &changes));
+        ctx.checker.check_conf_change(self.store(), &before, &region, &changes);
         self.node.mut_store().region = region.clone();
-        if self.drive(ctx, |node| node.apply_conf_change(&conf_change)).is_err() {
+        if self.with_raft(ctx, |node| node.apply_conf_change(&conf_change)).is_err() {
             return self.panic_in_apply("internal error: entered unreachable code", ctx);
         }
-        ctx.checker.on_epoch(region.id, self.store(), self.id(), region.epoch);
+        ctx.checker.check_epoch(region.id, self.store(), self.id(), region.epoch);
 
         // A removed peer that applies its own removal destroys itself. One that the entry does not
         // reach finds out by its stale check.
         if region.peer(self.id()).is_none() {
-            let cause = ctx.events.latest(crate::proto::event::Subject::Members(region.id));
+            let cause = ctx.events.latest(crate::proto::event::EventSubject::Members(region.id));
             out.destroyed.push((region.id, DestroyReason::Removed, cause));
             return;
         }
@@ -152,7 +152,7 @@ impl PeerFsm {
             let cause = self.change_cause.take().or(self.cause);
             ctx.emit(EventKind::MembershipChanged { region, before, changes }, cause);
             self.wake(ctx);
-            self.heartbeat(ctx, out);
+            self.heartbeat_pd(ctx, out);
         }
     }
 
@@ -198,7 +198,7 @@ impl PeerFsm {
             return false;
         }
         self.wake(ctx);
-        let proposed = self.drive(ctx, |node| node.propose_conf_change(context, conf_change));
+        let proposed = self.with_raft(ctx, |node| node.propose_conf_change(context, conf_change));
         if proposed.is_ok() {
             self.change_cause = cause;
         }
@@ -224,7 +224,7 @@ impl PeerFsm {
             return true;
         }
 
-        let after: Region = changed(self.region(), changes);
+        let after: Region = region_after_changes(self.region(), changes);
         let mut matched: Vec<u64> = after
             .peers
             .iter()
@@ -241,7 +241,12 @@ impl PeerFsm {
 
     /// Carries out a step of a PD operator, which arrives with the response to a region heartbeat.
     /// TiKV: `worker/pd.rs:schedule_heartbeat_receiver`.
-    pub(super) fn on_schedule(&mut self, schedule: &Schedule, ctx: &mut Context, out: &mut Outbox) {
+    pub(super) fn on_schedule(
+        &mut self,
+        schedule: &ScheduleRequest,
+        ctx: &mut Context,
+        out: &mut Outbox,
+    ) {
         // PD decided by the epoch of the last heartbeat. If the region has changed since, TiKV
         // refuses the request with EpochNotMatch, and PD decides again.
         if !self.is_leader() || schedule.epoch != self.region().epoch {
@@ -260,7 +265,7 @@ impl PeerFsm {
             ScheduleStep::TransferLeader(to) if self.force_leader.is_none() => {
                 self.wake(ctx);
                 let to = to.id.0;
-                self.drive(ctx, |node| node.transfer_leader(to));
+                self.with_raft(ctx, |node| node.transfer_leader(to));
             }
             // A force leader takes few commands, so that little can disturb the recovery. TiKV:
             // `fsm/peer.rs:pre_propose_raft_command`.

@@ -12,8 +12,8 @@ use crate::base::ids::{EventId, StoreId};
 use crate::base::region::{Peer, PeerRole};
 use crate::base::store::Engine;
 use crate::proto::event::EventKind;
-use crate::world::context::Context;
-use crate::world::disks::Disks;
+use crate::runtime::context::Context;
+use crate::runtime::disks::Disks;
 
 /// Unanswered appends that a leader allows a follower. TiKV: `raft-max-inflight-msgs`.
 pub(super) const MAX_INFLIGHT: usize = 256;
@@ -21,7 +21,7 @@ pub(super) const MAX_INFLIGHT: usize = 256;
 impl Store {
     /// The total size of the store's replicas, from the cache if that is valid.
     pub(crate) fn used_mib(&self) -> u64 {
-        self.measured_mib.unwrap_or_else(|| {
+        self.cached_used_mib.unwrap_or_else(|| {
             let running = self.peers().filter(|peer| peer.is_initialized()).map(PeerFsm::size_mib);
             running.chain(self.disk.values().map(|peer| peer.size_mib)).sum()
         })
@@ -31,7 +31,7 @@ impl Store {
     pub(crate) fn check_disk(&mut self, cause: Option<EventId>, ctx: &mut Context) -> DiskSpace {
         let store = self.id();
         let space = ctx.disks.space(store, self.used_mib());
-        self.measured_mib = Some(space.used_mib);
+        self.cached_used_mib = Some(space.used_mib);
         let from = ctx.disks.usage(store);
         let to = space.usage();
         if from != to && self.meta.engine == Engine::TiKv {
@@ -66,11 +66,13 @@ impl PeerFsm {
         }
 
         let successor = self.region().peers.iter().copied().find(|peer| {
-            peer.role != PeerRole::Learner && has_space(peer.store) && !self.down.contains(&peer.id)
+            peer.role != PeerRole::Learner
+                && has_space(peer.store)
+                && !self.down_peers.contains(&peer.id)
         });
         if let Some(successor) = successor {
             self.wake(ctx);
-            self.drive(ctx, |node| node.transfer_leader(successor.id.0));
+            self.with_raft(ctx, |node| node.transfer_leader(successor.id.0));
             self.handle_ready(ctx, out);
         }
         false
@@ -89,7 +91,7 @@ impl PeerFsm {
     /// Stops replication to full followers, and resumes it when they have space again.
     #[inline]
     pub(super) fn throttle_full_followers(&mut self, disks: &Disks) {
-        if (self.throttles || disks.is_any_full()) && self.is_leader() {
+        if (self.is_throttling || disks.is_any_full()) && self.is_leader() {
             self.set_inflight_limits(disks);
         }
     }
@@ -98,7 +100,7 @@ impl PeerFsm {
     fn set_inflight_limits(&mut self, disks: &Disks) {
         let region = self.region().clone();
         let full = self.full_followers(disks);
-        self.throttles = !full.is_empty();
+        self.is_throttling = !full.is_empty();
         let needed = self.needed_for_quorum(&full, disks);
         for peer in &region.peers {
             let limit = if !full.contains(&peer.store) {
@@ -120,7 +122,7 @@ impl PeerFsm {
             return Vec::new();
         }
 
-        let is_down = |peer: &&Peer| self.down.contains(&peer.id);
+        let is_down = |peer: &&Peer| self.down_peers.contains(&peer.id);
         let down = region.peers.iter().filter(is_down).map(|peer| peer.store);
         let mut left_out: Vec<StoreId> = down.chain(full.iter().copied()).collect();
         let mut needed = Vec::new();

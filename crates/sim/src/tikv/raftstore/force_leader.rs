@@ -13,12 +13,12 @@ use super::peer::{ELECTION_TICKS, Outbox, PeerFsm};
 use crate::base::ids::{EventId, MINUTE, Millis, PeerId, StoreId};
 use crate::base::region::{Peer, PeerRole};
 use crate::base::release::ForcedCommit;
-use crate::base::sorted::Order;
-use crate::proto::event::{EventKind, ForceLeaderRefusal, Subject, VoteFault};
-use crate::world::context::Context;
+use crate::base::sorted::StableSort;
+use crate::proto::event::{EventKind, EventSubject, ForceLeaderRefusal, VoteError};
+use crate::runtime::context::Context;
 
 /// How long a force leader stays if nobody ends it. TiKV: `UNSAFE_RECOVERY_STATE_TIMEOUT`.
-pub(super) const EXPIRY: u64 = MINUTE;
+pub(super) const RECOVERY_TIMEOUT_MS: u64 = MINUTE;
 
 /// The state of a peer that is, or is becoming, force leader. TiKV: `ForceLeaderState`.
 #[derive(Clone, Debug)]
@@ -192,20 +192,20 @@ impl PeerFsm {
             .collect();
         let mut votes: Vec<(PeerId, bool)> =
             raft.prs().votes().iter().map(|(id, granted)| (PeerId(*id), *granted)).collect();
-        votes.order();
+        votes.stable_sort();
 
         // A vote from a store declared failed means that it is alive. The peer itself may be a
         // learner.
         let check_vote = |&(id, granted): &(PeerId, bool)| match (expected.contains(&id), granted) {
             (true, true) => None,
-            (true, false) => Some(VoteFault::Rejected(id)),
+            (true, false) => Some(VoteError::Rejected(id)),
             (false, _) if id == self.id() => None,
-            (false, _) => Some(VoteFault::Unexpected { from: id, granted }),
+            (false, _) => Some(VoteError::Unexpected { from: id, granted }),
         };
         let fault = match raft.state {
             StateRole::Candidate => votes.iter().find_map(check_vote),
             StateRole::Follower | StateRole::Leader | StateRole::PreCandidate => {
-                Some(VoteFault::NotCandidate)
+                Some(VoteError::NotCandidate)
             }
         };
 
@@ -236,7 +236,7 @@ impl PeerFsm {
         let has_voter = |store: &StoreId| {
             region.peers.iter().any(|peer| peer.store == *store && peer.role != PeerRole::Learner)
         };
-        let causes = cause.or(ctx.events.latest(Subject::Recovery));
+        let causes = cause.or(ctx.events.latest(EventSubject::Recovery));
         let kind = EventKind::ForceLeaderEntered {
             region: region.id,
             peer,
@@ -257,7 +257,7 @@ impl PeerFsm {
             let mut vote = Message { term, from: dead.id.0, to: peer.0, ..Default::default() };
             vote.set_msg_type(MessageType::MsgRequestVoteResponse);
             // Once enough votes are in, raft-rs refuses further ones: no matter.
-            let _ = self.drive(ctx, |node| node.step(vote));
+            let _ = self.with_raft(ctx, |node| node.step(vote));
         }
         assert!(self.is_leader(), "{self:?} has every vote and does not lead");
         // Check-quorum would depose a leader that does not hear from a majority.
@@ -271,7 +271,7 @@ impl PeerFsm {
     fn force_commit(&mut self, ctx: &Context) {
         let Some(state) = &self.force_leader else { return };
         let raft = &self.node.raft;
-        let replicated = ctx.knobs.decide(|forced_commit| {
+        let replicated = ctx.behaviors.decide(|forced_commit| {
             let counts = |role| match forced_commit {
                 ForcedCommit::AllPeers => true,
                 ForcedCommit::VotersOnly => role != PeerRole::Learner,
@@ -309,7 +309,7 @@ impl PeerFsm {
         // Normally the failed voters are learners by now, and the others can elect a leader. TiKV:
         // `fsm/peer.rs:on_exit_force_leader`.
         let term = self.term();
-        self.drive(ctx, |node| node.raft.become_follower(term, raft::INVALID_ID));
+        self.with_raft(ctx, |node| node.raft.become_follower(term, raft::INVALID_ID));
         self.handle_ready(ctx, out);
         if self.node.raft.promotable() {
             self.campaign(ctx, out);
@@ -320,7 +320,9 @@ impl PeerFsm {
     /// Ends a force leader that has lasted more than a minute. The stale check calls this.
     pub(super) fn expire_force_leader(&mut self, ctx: &mut Context, out: &mut Outbox) {
         let since = self.force_leader.as_ref().map(|state| state.since);
-        if self.is_force_leader() && since.is_some_and(|since| EXPIRY < ctx.now.since(since)) {
+        if self.is_force_leader()
+            && since.is_some_and(|since| ctx.now.since(since) > RECOVERY_TIMEOUT_MS)
+        {
             self.exit_force_leader(ctx, out);
         }
     }
@@ -345,7 +347,7 @@ impl PeerFsm {
         ctx: &mut Context,
     ) {
         let (region, peer, store) = (self.region_id(), self.id(), self.store());
-        let cause = cause.or(ctx.events.latest(Subject::Recovery));
+        let cause = cause.or(ctx.events.latest(EventSubject::Recovery));
         ctx.emit(EventKind::ForceLeaderRefused { region, peer, store, why }, cause);
     }
 }

@@ -10,8 +10,8 @@ use super::peer::{ELECTION_TICKS, HEARTBEAT_TICKS, Outbox, PeerFsm};
 use crate::base::ids::PeerId;
 use crate::base::region::Peer;
 use crate::base::release::DownMembers;
-use crate::world::context::Context;
-use crate::world::network::Body;
+use crate::runtime::context::Context;
+use crate::runtime::network::MessageBody;
 
 /// How awake a peer is. TiKV: `GroupState`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -118,18 +118,18 @@ impl PeerFsm {
             && !self.awaits_integrity()
             && self.applied_index() == last
             && self.node.raft.lead_transferee.is_none()
-            && self.suffice(ctx, is_complete)
+            && self.are_enough_ready(ctx, is_complete)
     }
 
     /// Whether enough members are ready to hibernate: all of them or, in later releases, a quorum
     /// if the rest are down. TiKV: `hibernate_state.rs:maybe_hibernate`.
-    fn suffice(&self, ctx: &Context, is_ready: impl Fn(PeerId) -> bool) -> bool {
+    fn are_enough_ready(&self, ctx: &Context, is_ready: impl Fn(PeerId) -> bool) -> bool {
         let members = || self.region().peers.iter().map(|peer| peer.id);
-        ctx.knobs.decide(|down_members| match down_members {
+        ctx.behaviors.decide(|down_members| match down_members {
             DownMembers::KeepAwake => members().all(&is_ready),
             DownMembers::LeftOut => {
                 let ready = members().filter(|peer| is_ready(*peer)).map(|peer| peer.0).collect();
-                members().all(|peer| is_ready(peer) || self.down.contains(&peer))
+                members().all(|peer| is_ready(peer) || self.down_peers.contains(&peer))
                     && self.node.raft.prs().has_quorum(&ready)
             }
         })
@@ -140,11 +140,11 @@ impl PeerFsm {
     fn members_agree(&mut self, ctx: &Context, out: &mut Outbox) -> bool {
         let region = self.region().clone();
         let agreed = |peer: PeerId| peer == self.id() || self.hibernation.agreed.contains(&peer);
-        if self.suffice(ctx, agreed) {
+        if self.are_enough_ready(ctx, agreed) {
             return true;
         }
         for peer in region.peers.iter().filter(|peer| !agreed(peer.id)) {
-            self.send(*peer, Body::HibernateRequest, out);
+            self.send(*peer, MessageBody::HibernateRequest, out);
         }
         false
     }
@@ -156,21 +156,21 @@ impl PeerFsm {
             && self.leader_id().is_some()
             && self.node.raft.raft_log.last_term() == self.term()
             && self.force_leader.is_none()
-            && self.work.is_none()
+            && self.recovery_task.is_none()
     }
 
     /// The leader wants to hibernate. A peer agrees only if it has applied all that it knows of.
     pub(super) fn on_hibernate_request(&mut self, from: Peer, out: &mut Outbox) {
         let settled = self.applied_index() == self.last_index();
         if settled && self.leader_id() == Some(from.id) && self.force_leader.is_none() {
-            self.send(from, Body::HibernateResponse, out);
+            self.send(from, MessageBody::HibernateResponse, out);
         }
     }
 
     /// Wakes the peer for an election message, which means that something is wrong, and for any
     /// message from its leader.
     /// TiKV: `fsm/peer.rs:on_raft_message`.
-    pub(super) fn wake_for(&mut self, message: &Message, ctx: &mut Context) {
+    pub(super) fn wake_for_message(&mut self, message: &Message, ctx: &mut Context) {
         #[expect(
             clippy::wildcard_enum_match_arm,
             reason = "raft-rs's enum, of which few concern this"
@@ -211,7 +211,7 @@ impl PeerFsm {
             // A leader pings its followers and PD, so that they can tell a quiet region from a dead
             // leader.
             GroupState::Idle if self.is_leader() => {
-                self.drive(ctx, |node| node.ping());
+                self.with_raft(ctx, |node| node.ping());
                 self.arm_pd_tick(ctx);
                 self.handle_ready(ctx, out);
             }

@@ -7,37 +7,37 @@ use raft::eraftpb::MessageType;
 
 use super::peer::{Outbox, PeerFsm};
 use super::storage::PeerStorage;
-use super::{EARLY_VOTES, Store};
+use super::{MAX_EARLY_VOTES, Store};
 use crate::base::ids::{MINUTE, RegionId, StoreId};
 use crate::base::region::{Region, RegionEpoch};
-use crate::proto::event::{DestroyReason, EventKind, Subject};
-use crate::world::context::Context;
-use crate::world::network::{Body, Envelope};
+use crate::proto::event::{DestroyReason, EventKind, EventSubject};
+use crate::runtime::context::Context;
+use crate::runtime::network::{Envelope, MessageBody};
 
 /// Time without a word from a leader after which a peer asks the others whether it is still a
 /// member. TiKV: `abnormal-leader-missing-duration`.
-const LEADER_MISSED: u64 = 10 * MINUTE;
+const LEADER_MISSING_MS: u64 = 10 * MINUTE;
 
 impl Store {
     /// Routes a message from another store to its peer, which may first have to be created.
     pub(crate) fn on_envelope(&mut self, envelope: Box<Envelope>, ctx: &mut Context) {
-        self.received.insert(envelope.from.store, ctx.now);
+        self.last_received.insert(envelope.from.store, ctx.now);
         // The region was merged into another while the sender was away: it learns into which, and
         // can catch up or destroy itself. TiKV: `fsm/store.rs:check_msg`.
-        if !matches!(envelope.body, Body::Gc | Body::MergedInto(_))
+        if !matches!(envelope.body, MessageBody::Gc | MessageBody::MergedInto(_))
             && self.answer_for_merged(&envelope, ctx)
         {
             return;
         }
         match &envelope.body {
-            Body::MergedInto(target) => return self.on_merged_into(&envelope, target, ctx),
-            Body::Gc => return self.on_gc(&envelope, ctx),
-            Body::CheckStalePeer => return self.on_check_stale(&envelope, ctx),
-            Body::Raft(_)
-            | Body::Snapshot(..)
-            | Body::HibernateRequest
-            | Body::HibernateResponse
-            | Body::WantRollback(_) => {}
+            MessageBody::MergedInto(target) => return self.on_merged_into(&envelope, target, ctx),
+            MessageBody::Gc => return self.on_gc(&envelope, ctx),
+            MessageBody::CheckStalePeer => return self.on_check_stale(&envelope, ctx),
+            MessageBody::Raft(_)
+            | MessageBody::Snapshot(..)
+            | MessageBody::HibernateRequest
+            | MessageBody::HibernateResponse
+            | MessageBody::WantRollback(_) => {}
         }
 
         let region = envelope.region;
@@ -54,7 +54,7 @@ impl Store {
             }
             if envelope.to.id > peer.id() {
                 // The region was given a new peer here, so the one that is here has been removed.
-                self.destroy(region, DestroyReason::NotAMember, envelope.cause, ctx);
+                self.destroy_peer(region, DestroyReason::NotAMember, envelope.cause, ctx);
             }
         }
 
@@ -67,7 +67,7 @@ impl Store {
             }
             // Another peer here still has these keys: it has not applied the split that makes the
             // region. The split will create the peer, with its data.
-            if envelope.range.as_ref().is_some_and(|range| self.overlaps(range)) {
+            if envelope.range.as_ref().is_some_and(|range| self.overlaps_other_region(range)) {
                 return self.keep_early_vote(envelope);
             }
             self.create_peer(&envelope, ctx);
@@ -75,25 +75,25 @@ impl Store {
 
         // Two peers of a store never share keys, so the snapshot waits until the other has applied
         // its split or merge. The leader sends it again. TiKV: `fsm/peer.rs:check_snapshot`.
-        if let Body::Snapshot(_, range, _) = &envelope.body
-            && self.overlaps(range)
+        if let MessageBody::Snapshot(_, range, _) = &envelope.body
+            && self.overlaps_other_region(range)
         {
             return;
         }
 
         let snapshot = match &envelope.body {
-            Body::Snapshot(_, range, _) => Some((range.clone(), envelope.cause)),
-            Body::Raft(_)
-            | Body::HibernateRequest
-            | Body::HibernateResponse
-            | Body::WantRollback(_)
-            | Body::MergedInto(_)
-            | Body::CheckStalePeer
-            | Body::Gc => None,
+            MessageBody::Snapshot(_, range, _) => Some((range.clone(), envelope.cause)),
+            MessageBody::Raft(_)
+            | MessageBody::HibernateRequest
+            | MessageBody::HibernateResponse
+            | MessageBody::WantRollback(_)
+            | MessageBody::MergedInto(_)
+            | MessageBody::CheckStalePeer
+            | MessageBody::Gc => None,
         };
         self.with_peer(region, ctx, |peer, ctx, out| peer.on_message(envelope, ctx, out));
         if let Some((range, cause)) = snapshot {
-            self.measured_mib = None;
+            self.cached_used_mib = None;
             self.destroy_merged_by_snapshot(&range, cause, ctx);
         }
     }
@@ -103,7 +103,7 @@ impl Store {
     fn may_create(&mut self, envelope: &Envelope, ctx: &mut Context) -> bool {
         let region = envelope.region;
         let Some(tombstone) = self.tombstones.get(&region) else {
-            return is_initial(&envelope.body);
+            return is_initial_message(&envelope.body);
         };
 
         // The sender's epoch is older than that of the peer that was destroyed here.
@@ -124,12 +124,12 @@ impl Store {
             self.record_refusal(envelope, ctx);
             return false;
         }
-        is_initial(&envelope.body)
+        is_initial_message(&envelope.body)
     }
 
     /// Whether a peer of another region here still has keys of `range`, because it has yet to apply
     /// a split. TiKV: `fsm/peer.rs:check_snapshot`, `fsm/store.rs:maybe_create_peer`.
-    fn overlaps(&self, range: &Region) -> bool {
+    fn overlaps_other_region(&self, range: &Region) -> bool {
         let others = self.peers().filter(|peer| peer.region_id() != range.id);
         let overlaps = |peer: &PeerFsm| {
             peer.region().overlaps(range) && !self.is_merged_into(peer.region_id(), range)
@@ -141,7 +141,7 @@ impl Store {
     /// message. TiKV: `StoreMeta::pending_msgs`.
     fn keep_early_vote(&mut self, envelope: Box<Envelope>) {
         if asks_for_vote(&envelope.body) {
-            if self.early_votes.len() == EARLY_VOTES {
+            if self.early_votes.len() == MAX_EARLY_VOTES {
                 self.early_votes.pop_front();
             }
             self.early_votes.push_back(envelope);
@@ -150,11 +150,11 @@ impl Store {
 
     /// Records that a leader sends to a peer that was destroyed here, once for each of its terms.
     fn record_refusal(&mut self, envelope: &Envelope, ctx: &mut Context) {
-        let Body::Raft(message) = &envelope.body else { return };
+        let MessageBody::Raft(message) = &envelope.body else { return };
         let (region, peer, store) = (envelope.region, envelope.to.id, self.id());
         let is_from_leader = message.get_msg_type() == MessageType::MsgHeartbeat;
-        if is_from_leader && self.refused.insert(region, message.term) != Some(message.term) {
-            let tombstone = ctx.events.latest(Subject::Peer(region, peer));
+        if is_from_leader && self.refused_terms.insert(region, message.term) != Some(message.term) {
+            let tombstone = ctx.events.latest(EventSubject::Peer(region, peer));
             let causes: Vec<_> = tombstone.into_iter().chain(envelope.cause).collect();
             ctx.emit(EventKind::TombstoneRefused { region, peer, store }, causes);
         }
@@ -171,7 +171,7 @@ impl Store {
         let mut fsm = PeerFsm::new(store, id, storage, 1, envelope.cause, ctx);
         fsm.adopt_replication(self.replication.clone(), ctx);
         self.peers.insert(region, Box::new(fsm));
-        ctx.checker.on_created(region, store, id);
+        ctx.checker.check_created_peer(region, store, id);
         ctx.emit(EventKind::PeerCreated { region, peer: id, store }, envelope.cause);
     }
 
@@ -196,11 +196,11 @@ impl Store {
             to: envelope.from,
             epoch,
             range: None,
-            body: Body::Gc,
-            cause: ctx.events.latest(Subject::Members(envelope.region)),
+            body: MessageBody::Gc,
+            cause: ctx.events.latest(EventSubject::Members(envelope.region)),
             sender_incarnation: None,
         }));
-        self.flush(out, ctx);
+        self.flush_outbox(out, ctx);
     }
 
     /// Destroys a peer here that another store, with a newer epoch, reports as removed. TiKV:
@@ -209,8 +209,8 @@ impl Store {
         let region = envelope.region;
         let Some(peer) = self.peer(region) else { return };
         if peer.id() == envelope.to.id && peer.region().epoch < envelope.epoch {
-            self.destroy(region, DestroyReason::NotAMember, envelope.cause, ctx);
-            self.check_plan(ctx);
+            self.destroy_peer(region, DestroyReason::NotAMember, envelope.cause, ctx);
+            self.advance_plan(ctx);
         }
     }
 
@@ -248,18 +248,18 @@ impl PeerFsm {
             return;
         }
         let since = *self.leader_missed_since.get_or_insert(ctx.now);
-        if ctx.now.since(since) < LEADER_MISSED {
+        if ctx.now.since(since) < LEADER_MISSING_MS {
             return;
         }
         let region = self.region().clone();
         for other in region.peers.iter().filter(|peer| peer.id != self.id()) {
-            self.send(*other, Body::CheckStalePeer, out);
+            self.send(*other, MessageBody::CheckStalePeer, out);
         }
     }
 }
 
-fn asks_for_vote(body: &Body) -> bool {
-    matches!(body, Body::Raft(message) if matches!(
+fn asks_for_vote(body: &MessageBody) -> bool {
+    matches!(body, MessageBody::Raft(message) if matches!(
         message.get_msg_type(),
         MessageType::MsgRequestVote | MessageType::MsgRequestPreVote
     ))
@@ -267,25 +267,25 @@ fn asks_for_vote(body: &Body) -> bool {
 
 /// Whether a message may create its receiver: a vote request, or a leader's first heartbeat.
 /// TiKV: `util.rs:is_initial_msg`.
-pub(super) fn is_initial(body: &Body) -> bool {
+pub(super) fn is_initial_message(body: &MessageBody) -> bool {
     use raft::eraftpb::MessageType as M;
     match body {
         #[expect(
             clippy::wildcard_enum_match_arm,
             reason = "raft-rs's enum, of which few concern this"
         )]
-        Body::Raft(message) => match message.get_msg_type() {
+        MessageBody::Raft(message) => match message.get_msg_type() {
             M::MsgRequestVote | M::MsgRequestPreVote => true,
             // A leader that does not know yet how far the peer is sends no commit index.
             M::MsgHeartbeat => message.commit == 0,
             _ => false,
         },
-        Body::Snapshot(..)
-        | Body::HibernateRequest
-        | Body::HibernateResponse
-        | Body::WantRollback(_)
-        | Body::MergedInto(_)
-        | Body::CheckStalePeer
-        | Body::Gc => false,
+        MessageBody::Snapshot(..)
+        | MessageBody::HibernateRequest
+        | MessageBody::HibernateResponse
+        | MessageBody::WantRollback(_)
+        | MessageBody::MergedInto(_)
+        | MessageBody::CheckStalePeer
+        | MessageBody::Gc => false,
     }
 }

@@ -10,7 +10,7 @@ use crate::proto::message::PeerChange;
 ///
 /// The conf_ver grows by the number of changes; on leaving, by the number of peers whose joint
 /// role ends.
-pub(crate) fn changed(region: &Region, changes: &[PeerChange]) -> Region {
+pub(crate) fn region_after_changes(region: &Region, changes: &[PeerChange]) -> Region {
     let mut next = region.clone();
     match changes {
         [] => leave_joint(&mut next),
@@ -145,10 +145,10 @@ mod tests {
             PeerChange::Remove(peer(4, PeerRole::Learner)),
         ];
         assert!(is_proposable(&before, &changes));
-        let joint = changed(&before, &changes);
+        let joint = region_after_changes(&before, &changes);
         assert_eq!(joint.epoch.conf_ver, 13);
         assert!(joint.in_joint_state());
-        let after = changed(&joint, &[]);
+        let after = region_after_changes(&joint, &[]);
         assert_eq!(after.epoch.conf_ver, 15);
         assert_eq!(after.peers.iter().filter(|p| p.role == PeerRole::Voter).count(), 1);
         assert_eq!(after.peers.len(), 3);

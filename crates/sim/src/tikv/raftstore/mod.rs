@@ -20,7 +20,7 @@ mod pd_heartbeat;
 mod peer;
 mod proposal;
 mod ranges;
-mod reading;
+mod accessors;
 mod recovery;
 mod refresh;
 mod replication;
@@ -36,13 +36,13 @@ use std::sync::Arc;
 
 use raft::eraftpb::HardState;
 
+pub use accessors::{PeerProgress, ProgressState, RaftRole};
 pub use force_leader::ForceLeaderPhase;
 pub use on_disk::PeerOnDisk;
 pub use peer::{
     ELECTION_TICKS, HEARTBEAT_TICKS, PD_HEARTBEAT_MS, PEER_DOWN_MS, PeerFsm, STALE_CHECK_MS,
     TICK_MS,
 };
-pub use reading::{PeerProgress, ProgressState, RaftRole};
 
 pub(crate) use membership::has_quorum_without;
 pub(crate) use peer::Outbox;
@@ -54,13 +54,13 @@ use crate::base::ids::{EventId, Millis, PeerId, RegionId, SECOND, StoreId, Table
 use crate::base::region::{Key, Peer, PeerRole, Region};
 use crate::base::store::StoreMeta;
 use crate::proto::event::{DestroyReason, EventKind};
-use crate::proto::message::{GetStoreError, Schedule, ScheduleStep};
+use crate::proto::message::{GetStoreError, ScheduleRequest, ScheduleStep};
 use crate::proto::replication::DrStatus;
 use crate::proto::request::RequestOutcome;
+use crate::runtime::context::Context;
+use crate::runtime::event_queue::{ConnectionTimer, Incarnation, PeerTimer, Scheduled};
+use crate::runtime::network::{Envelope, Envelopes};
 use crate::tikv::raft_client::{ClientEvent, RaftClient, ResolverCache};
-use crate::world::context::Context;
-use crate::world::event_queue::{ConnectionTimer, Incarnation, Scheduled, Timer};
-use crate::world::network::{Envelope, Envelopes};
 
 /// Interval of store heartbeats. TiKV: `pd-store-heartbeat-tick-interval`.
 pub const STORE_HEARTBEAT_MS: u64 = 10 * SECOND;
@@ -68,7 +68,7 @@ pub const STORE_HEARTBEAT_MS: u64 = 10 * SECOND;
 /// TiKV: `raftstore.unreachable-backoff`.
 const UNREACHABLE_BACKOFF: u64 = 10 * SECOND;
 /// How many vote requests are kept for peers that do not exist yet. TiKV: `StoreMeta::new`.
-const EARLY_VOTES: usize = 20;
+const MAX_EARLY_VOTES: usize = 20;
 
 #[derive(Debug)]
 pub struct Store {
@@ -103,16 +103,16 @@ pub struct Store {
     /// PD's last status of DR Auto-Sync.
     replication: Option<Arc<DrStatus>>,
     /// When a message last came from each store.
-    received: SortedMap<StoreId, Millis>,
+    last_received: SortedMap<StoreId, Millis>,
     /// When each store was last broadcast as unreachable.
-    broadcast: SortedMap<StoreId, Millis>,
+    last_unreachable_broadcast: SortedMap<StoreId, Millis>,
     /// By region, the last leader term for which `TombstoneRefused` was emitted.
-    refused: SortedMap<RegionId, u64>,
+    refused_terms: SortedMap<RegionId, u64>,
     /// Failed resolves of earlier processes.
     failed_resolves_before: u64,
     /// Cached total size of the replicas; `None` if one has changed since the last store heartbeat.
     /// Summing them each time would cost more than everything else that hibernated Regions do.
-    measured_mib: Option<u64>,
+    cached_used_mib: Option<u64>,
 }
 
 #[derive(Debug)]
@@ -153,11 +153,11 @@ impl Store {
             client,
             plan: None,
             replication: None,
-            received: SortedMap::new(),
-            broadcast: SortedMap::new(),
-            refused: SortedMap::new(),
+            last_received: SortedMap::new(),
+            last_unreachable_broadcast: SortedMap::new(),
+            refused_terms: SortedMap::new(),
             failed_resolves_before: 0,
-            measured_mib: None,
+            cached_used_mib: None,
         }
     }
 
@@ -210,7 +210,7 @@ impl Store {
     }
 
     /// Every region it has a peer of, running or on disk, as that peer has it.
-    pub fn regions_here(&self) -> impl Iterator<Item = Arc<Region>> {
+    pub fn local_regions(&self) -> impl Iterator<Item = Arc<Region>> {
         let running = self.peers().map(PeerFsm::region);
         running.chain(self.disk.values().map(|peer| &peer.storage.region)).cloned()
     }
@@ -267,7 +267,7 @@ impl Store {
     /// Deletes a table's keys. A region that lies wholly in the table shrinks to the minimum size.
     /// TiKV: `UnsafeDestroyRange`.
     pub(crate) fn destroy_table(&mut self, table: TableId) {
-        self.measured_mib = None;
+        self.cached_used_mib = None;
         let start = Key::table_prefix(table);
         let end = Key::table_prefix(TableId(table.0 + 1));
         for peer in self.peers.values_mut() {
@@ -304,16 +304,16 @@ impl Store {
     /// Ends the process: memory is lost, the disk stays.
     pub(crate) fn stop(&mut self, ctx: &mut Context) {
         assert!(self.running, "store {} does not run", self.id());
-        ctx.network.hang_up(self.id());
+        ctx.network.stop_listening(self.id());
         self.running = false;
-        self.measured_mib = None;
+        self.cached_used_mib = None;
         self.failed_resolves_before += self.client.metrics().resolves.failed;
         self.client = RaftClient::new(self.id());
         self.plan = None;
         self.replication = None;
-        self.received.clear();
-        self.broadcast.clear();
-        self.refused.clear();
+        self.last_received.clear();
+        self.last_unreachable_broadcast.clear();
+        self.refused_terms.clear();
         self.early_votes.clear();
         self.merge_targets.clear();
 
@@ -377,9 +377,9 @@ impl Store {
     }
 
     /// Runs `f` on the peer that set `timer`, unless that peer was destroyed or restarted since.
-    fn on_timer(
+    fn with_timer_peer(
         &mut self,
-        timer: Timer,
+        timer: PeerTimer,
         ctx: &mut Context,
         f: impl FnOnce(&mut PeerFsm, &mut Context, &mut Outbox),
     ) {
@@ -387,7 +387,7 @@ impl Store {
         if let Some(peer) = peer {
             let mut out = Outbox::default();
             f(peer, ctx, &mut out);
-            self.finish(timer.region, out, ctx);
+            self.finish_peer_step(timer.region, out, ctx);
         }
     }
 
@@ -401,17 +401,17 @@ impl Store {
         if let Some(peer) = self.peers.get_mut(&region) {
             let mut out = Outbox::default();
             f(peer, ctx, &mut out);
-            self.finish(region, out, ctx);
+            self.finish_peer_step(region, out, ctx);
         }
     }
 
     /// Flushes a peer's outbox, and advances unsafe recovery, which may have waited for the peer.
-    fn finish(&mut self, region: RegionId, mut out: Outbox, ctx: &mut Context) {
+    fn finish_peer_step(&mut self, region: RegionId, mut out: Outbox, ctx: &mut Context) {
         if let Some(peer) = self.peers.get_mut(&region) {
-            peer.check_work(ctx, &mut out);
+            peer.advance_demotion(ctx, &mut out);
         }
-        self.flush(out, ctx);
-        self.check_plan(ctx);
+        self.flush_outbox(out, ctx);
+        self.advance_plan(ctx);
     }
 
     /// PD has a new leader: every region leader reports to it within a minute, even a hibernated
@@ -422,38 +422,38 @@ impl Store {
         }
     }
 
-    pub(crate) fn on_peer_tick(&mut self, timer: Timer, ctx: &mut Context) {
-        self.on_timer(timer, ctx, PeerFsm::on_tick);
+    pub(crate) fn on_peer_tick(&mut self, timer: PeerTimer, ctx: &mut Context) {
+        self.with_timer_peer(timer, ctx, PeerFsm::on_tick);
     }
 
-    pub(crate) fn on_pd_tick(&mut self, timer: Timer, ctx: &mut Context) {
-        self.on_timer(timer, ctx, PeerFsm::on_pd_tick);
+    pub(crate) fn on_pd_tick(&mut self, timer: PeerTimer, ctx: &mut Context) {
+        self.with_timer_peer(timer, ctx, PeerFsm::on_pd_tick);
     }
 
     /// Runs a peer's stale check, every five minutes. It also times out unsafe recovery.
-    pub(crate) fn on_stale_tick(&mut self, timer: Timer, ctx: &mut Context) {
-        self.on_timer(timer, ctx, |peer, ctx, out| {
+    pub(crate) fn on_stale_tick(&mut self, timer: PeerTimer, ctx: &mut Context) {
+        self.with_timer_peer(timer, ctx, |peer, ctx, out| {
             ctx.schedule(STALE_CHECK_MS, Scheduled::StaleTick(timer));
             peer.expire_force_leader(ctx, out);
             peer.on_hibernated_stale_check(ctx, out);
             peer.ask_whether_stale(ctx, out);
         });
         self.expire_plan(timer.region, ctx.now);
-        self.check_plan(ctx);
+        self.advance_plan(ctx);
     }
 
     /// A slow disk has persisted a peer's writes: sends the messages that had to wait for them.
-    pub(crate) fn on_written(&mut self, timer: Timer, written: Envelopes, ctx: &mut Context) {
-        self.on_timer(timer, ctx, |_, _, out| out.messages = written);
+    pub(crate) fn on_written(&mut self, timer: PeerTimer, written: Envelopes, ctx: &mut Context) {
+        self.with_timer_peer(timer, ctx, |_, _, out| out.messages = written);
     }
 
     /// A slow disk's apply delay has passed: applies the entries that waited.
-    pub(crate) fn on_apply_due(&mut self, timer: Timer, ctx: &mut Context) {
-        self.on_timer(timer, ctx, PeerFsm::apply_what_waits);
+    pub(crate) fn on_apply_due(&mut self, timer: PeerTimer, ctx: &mut Context) {
+        self.with_timer_peer(timer, ctx, PeerFsm::apply_delayed);
     }
 
     /// Passes a step of a PD operator to the region's peer.
-    pub(crate) fn on_schedule(&mut self, schedule: &Schedule, ctx: &mut Context) {
+    pub(crate) fn on_schedule(&mut self, schedule: &ScheduleRequest, ctx: &mut Context) {
         if let ScheduleStep::Merge(target) = &schedule.step
             && self.peer(target.id).map(PeerFsm::region) != Some(target)
         {
@@ -488,7 +488,7 @@ impl Store {
     }
 
     /// Runs `f` on the raft client, and passes the resulting events on to the peers.
-    pub(crate) fn on_connection(
+    pub(crate) fn with_client(
         &mut self,
         ctx: &mut Context,
         f: impl FnOnce(&mut RaftClient, &mut Context, &mut Vec<ClientEvent>),
@@ -505,7 +505,7 @@ impl Store {
         answer: Result<String, GetStoreError>,
         ctx: &mut Context,
     ) {
-        self.on_connection(ctx, |client, ctx, out| client.on_answer(timer, answer, ctx, out));
+        self.with_client(ctx, |client, ctx, out| client.on_pd_answer(timer, answer, ctx, out));
     }
 
     /// Starts a peer of a new region, with an empty log.
@@ -517,11 +517,11 @@ impl Store {
         cause: Option<EventId>,
         ctx: &mut Context,
     ) {
-        self.begin_peer(PeerStorage::bootstrapped(region), id, size_mib, cause, ctx);
+        self.start_peer(PeerStorage::bootstrapped(region), id, size_mib, cause, ctx);
     }
 
     /// Starts an initialized peer on `storage`, and records its creation.
-    fn begin_peer(
+    fn start_peer(
         &mut self,
         storage: PeerStorage,
         id: PeerId,
@@ -532,17 +532,17 @@ impl Store {
         let (store, region, epoch) = (self.id(), storage.region.id, storage.region.epoch);
         let mut fsm = PeerFsm::new(store, id, storage, size_mib, cause, ctx);
         fsm.adopt_replication(self.replication.clone(), ctx);
-        self.measured_mib = None;
+        self.cached_used_mib = None;
         self.peers.insert(region, Box::new(fsm));
 
-        ctx.checker.on_created(region, store, id);
-        ctx.checker.on_epoch(region, store, id, epoch);
+        ctx.checker.check_created_peer(region, store, id);
+        ctx.checker.check_epoch(region, store, id, epoch);
         let kind = EventKind::PeerCreated { region, peer: id, store };
         ctx.emit(kind, cause);
     }
 
     /// Destroys the region's peer, and leaves a tombstone.
-    fn destroy(
+    fn destroy_peer(
         &mut self,
         region: RegionId,
         why: DestroyReason,
@@ -550,7 +550,7 @@ impl Store {
         ctx: &mut Context,
     ) {
         let Some(mut peer) = self.peers.remove(&region) else { return };
-        self.measured_mib = None;
+        self.cached_used_mib = None;
         peer.fail_requests(RequestOutcome::RegionNotFound, ctx);
 
         let (id, store) = (peer.id(), self.id());
@@ -565,13 +565,13 @@ impl Store {
         let tombstone = Tombstone { id, region: last_region, merged_into: None };
         self.tombstones.insert(region, tombstone);
 
-        ctx.checker.on_destroyed(region, store, id);
+        ctx.checker.record_destroyed_peer(region, store, id);
         ctx.emit(EventKind::PeerDestroyed { region, peer: id, store, why }, cause);
     }
 
     /// Carries out everything in an outbox: PD heartbeats, Raft messages, destructions, splits and
     /// merges.
-    fn flush(&mut self, out: Outbox, ctx: &mut Context) {
+    fn flush_outbox(&mut self, out: Outbox, ctx: &mut Context) {
         for heartbeat in out.heartbeats {
             if let Some(latency) = ctx.network.latency_to_pd(self.id()) {
                 ctx.schedule(latency, Scheduled::RegionHeartbeat(Box::new(heartbeat)));
@@ -585,16 +585,16 @@ impl Store {
         }
 
         for (region, why, cause) in out.destroyed {
-            self.destroy(region, why, cause, ctx);
+            self.destroy_peer(region, why, cause, ctx);
         }
-        for question in out.split_questions {
+        for question in out.split_requests {
             let incarnation = self.incarnation();
             if let Some(latency) = ctx.network.latency_to_pd(self.id()) {
                 ctx.schedule(latency, Scheduled::AskSplit(Box::new(question), incarnation));
             }
         }
         for split in out.splits {
-            self.measured_mib = None;
+            self.cached_used_mib = None;
             self.create_split_off(split, ctx);
         }
 
@@ -625,7 +625,9 @@ impl Store {
                 ClientEvent::StoreUnreachable { target, cause } => {
                     self.on_store_unreachable(target, cause, ctx);
                 }
-                ClientEvent::StoreUnknown { target, cause } => self.refresh(target, cause, ctx),
+                ClientEvent::StoreUnknown { target, cause } => {
+                    self.refresh_unknown_store(target, cause, ctx)
+                }
             }
         }
     }
@@ -633,13 +635,14 @@ impl Store {
     /// Tells the peers that a store cannot be reached. TiKV: `fsm/store.rs:on_store_unreachable`.
     fn on_store_unreachable(&mut self, target: StoreId, cause: EventId, ctx: &mut Context) {
         // A broadcast is repeated only after the backoff, and only if the store was heard since.
-        if let Some(last) = self.broadcast.get(&target) {
-            let heard_since = self.received.get(&target).is_some_and(|received| received > last);
+        if let Some(last) = self.last_unreachable_broadcast.get(&target) {
+            let heard_since =
+                self.last_received.get(&target).is_some_and(|received| received > last);
             if ctx.now.since(*last) < UNREACHABLE_BACKOFF || !heard_since {
                 return;
             }
         }
-        self.broadcast.insert(target, ctx.now);
+        self.last_unreachable_broadcast.insert(target, ctx.now);
         let store = self.id();
         ctx.emit(EventKind::UnreachableBroadcast { store, unreachable: target }, [cause]);
 

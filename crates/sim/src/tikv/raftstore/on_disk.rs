@@ -8,7 +8,7 @@ use super::{DiskPeer, PeerFsm, Store};
 use crate::base::ids::{RegionId, StoreId};
 use crate::base::region::{PeerRole, Region};
 use crate::proto::command::RemoveFailStores;
-use crate::proto::refusal::{DiskFault, Refusal, StartFault};
+use crate::proto::refusal::{Refusal, StartError, TikvCtlError};
 
 /// What a store's disk holds of one peer. kvproto: `RegionLocalState`, `RaftLocalState`,
 /// `RaftApplyState`.
@@ -62,10 +62,10 @@ impl Store {
 
     /// raft-rs refuses a configuration without voters, which `remove-fail-stores` can leave behind.
     /// The process then ends while it starts. TiKV: `fsm/store.rs:init`.
-    pub(crate) fn check_voters(&self) -> Result<(), StartFault> {
+    pub(crate) fn check_voters(&self) -> Result<(), StartError> {
         let mut regions = self.disk.values().map(|peer| &peer.storage.region);
         match regions.find(|region| conf_state(region).voters.is_empty()) {
-            Some(region) => Err(StartFault::NoVoter { store: self.id(), region: region.id }),
+            Some(region) => Err(StartError::NoVoter { store: self.id(), region: region.id }),
             None => Ok(()),
         }
     }
@@ -77,13 +77,13 @@ impl Store {
     ) -> Result<(), Refusal> {
         let refused = |fault| Err(Refusal::Disk { store: self.id(), fault });
         if self.is_running() {
-            return refused(DiskFault::InUse);
+            return refused(TikvCtlError::InUse);
         }
         if request.failed.contains(&self.id()) {
-            return refused(DiskFault::IsFailed);
+            return refused(TikvCtlError::IsFailed);
         }
         match request.regions.iter().find(|region| !self.disk.contains_key(region)) {
-            Some(region) => refused(DiskFault::NoRegion(*region)),
+            Some(region) => refused(TikvCtlError::NoRegion(*region)),
             None => Ok(()),
         }
     }

@@ -3,24 +3,24 @@
 use super::peer::{Outbox, PEER_DOWN_MS, PeerFsm};
 use crate::base::ids::{PeerId, SECOND};
 use crate::base::region::Peer;
-use crate::proto::event::Subject;
+use crate::proto::event::EventSubject;
 use crate::proto::message::RegionHeartbeat;
-use crate::world::context::Context;
+use crate::runtime::context::Context;
 
 impl PeerFsm {
     pub(super) fn on_pd_tick(&mut self, ctx: &mut Context, out: &mut Outbox) {
         self.pd_tick_armed = false;
-        self.heartbeat(ctx, out);
+        self.heartbeat_pd(ctx, out);
         if self.is_leader() && !self.is_hibernated() {
             self.arm_pd_tick(ctx);
         }
     }
 
     /// Reports the region to PD. TiKV: `peer.rs:heartbeat_pd`.
-    pub(super) fn heartbeat(&mut self, ctx: &mut Context, out: &mut Outbox) {
+    pub(super) fn heartbeat_pd(&mut self, ctx: &mut Context, out: &mut Outbox) {
         // Only a leader knows the state of the members, so PD learns of a region only from it.
         if !self.is_leader() {
-            return self.heard.clear();
+            return self.last_heard.clear();
         }
 
         let region = self.region().clone();
@@ -32,15 +32,15 @@ impl PeerFsm {
             // A leader begins to count when it first looks, so after each election a dead member
             // counts as up for another ten minutes. TiKV: `peer.rs:check_peers`,
             // `collect_down_peers`.
-            match self.heard.iter().find(|(id, _)| *id == peer.id) {
+            match self.last_heard.iter().find(|(id, _)| *id == peer.id) {
                 Some((_, heard_at)) if now.since(*heard_at) >= PEER_DOWN_MS => {
                     down_peers.push((peer, now.since(*heard_at) / SECOND));
                 }
                 Some(_) => {}
-                None => self.heard.push((peer.id, now)),
+                None => self.last_heard.push((peer.id, now)),
             }
         }
-        self.down = down_peers.iter().map(|(peer, _)| peer.id).collect();
+        self.down_peers = down_peers.iter().map(|(peer, _)| peer.id).collect();
 
         let truncated = self.node.store().truncated_index;
         // A pending peer needs entries that are already compacted, so only a snapshot helps it.
@@ -50,12 +50,12 @@ impl PeerFsm {
             progress.is_some_and(|progress| progress.matched < truncated)
         };
         let pending_peers: Vec<Peer> = others().filter(lacks_log).collect();
-        self.pending = pending_peers.iter().map(|peer| peer.id).collect();
+        self.pending_peers = pending_peers.iter().map(|peer| peer.id).collect();
 
         let replication = self.region_replication();
-        let last_member_change = ctx.events.latest(Subject::Members(region.id));
+        let last_member_change = ctx.events.latest(EventSubject::Members(region.id));
         out.heartbeats.push(RegionHeartbeat {
-            leader: self.me(),
+            leader: self.as_member(),
             term: self.term(),
             down_peers,
             pending_peers,
@@ -70,13 +70,13 @@ impl PeerFsm {
     /// Reports to PD at once if `from` was pending and has caught up: an operator may wait for it.
     /// TiKV: `peer.rs:any_new_peer_catch_up`.
     pub(super) fn note_catch_up(&mut self, from: PeerId, ctx: &mut Context, out: &mut Outbox) {
-        if !self.is_leader() || !self.pending.contains(&from) {
+        if !self.is_leader() || !self.pending_peers.contains(&from) {
             return;
         }
         let truncated = self.node.store().truncated_index;
         let progress = self.node.raft.prs().get(from.0);
         if progress.is_some_and(|progress| progress.matched >= truncated) {
-            self.heartbeat(ctx, out);
+            self.heartbeat_pd(ctx, out);
         }
     }
 }

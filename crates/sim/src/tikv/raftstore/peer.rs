@@ -13,24 +13,24 @@ use slog::{Discard, Logger};
 
 use super::force_leader::ForceLeader;
 use super::hibernate::Hibernation;
-use super::inbox::is_initial;
-use super::merge::{Merged, Merging};
+use super::inbox::is_initial_message;
+use super::merge::{MergedSource, Merging};
 use super::proposal::Proposal;
-use super::recovery::Work;
-use super::replication::Replication;
-use super::serve::Waiting;
+use super::recovery::RecoveryTask;
+use super::replication::PeerReplication;
+use super::serve::PendingRequests;
 use super::split::SplitOff;
 use super::storage::PeerStorage;
 use crate::base::ids::{EventId, MINUTE, Millis, PeerId, RegionId, SECOND, StoreId};
 use crate::base::region::{Peer, PeerRole, Region};
 use crate::base::release::SnapshotCancel;
-use crate::proto::event::{DestroyReason, EventKind, Subject};
+use crate::proto::event::{DestroyReason, EventKind, EventSubject};
 use crate::proto::message::{AskSplit, RegionHeartbeat};
 use crate::proto::request::RequestOutcome;
-use crate::world::context::Context;
-use crate::world::event_queue::{Scheduled, Timer};
-use crate::world::meters::Timing;
-use crate::world::network::{Body, Envelope, Envelopes};
+use crate::runtime::context::Context;
+use crate::runtime::event_queue::{PeerTimer, Scheduled};
+use crate::runtime::meters::DurationMetric;
+use crate::runtime::network::{Envelope, Envelopes, MessageBody};
 
 /// One Raft tick. TiKV: `raft-base-tick-interval`.
 pub const TICK_MS: u64 = SECOND;
@@ -59,11 +59,11 @@ pub struct PeerFsm {
     /// Peers that sent a message before this peer knew them as members. TiKV: `peer_cache`.
     senders: Vec<Peer>,
     /// When this leader last heard from each member. TiKV: `peer_heartbeats`.
-    pub(super) heard: Vec<(PeerId, Millis)>,
+    pub(super) last_heard: Vec<(PeerId, Millis)>,
     /// Members not heard from for ten minutes, as last reported. TiKV: `down_peer_ids`.
-    pub(super) down: Vec<PeerId>,
+    pub(super) down_peers: Vec<PeerId>,
     /// Members that need a snapshot. TiKV: `peers_start_pending_time`.
-    pub(super) pending: Vec<PeerId>,
+    pub(super) pending_peers: Vec<PeerId>,
     pub(super) hibernation: Hibernation,
     tick_armed: bool,
     pub(super) pd_tick_armed: bool,
@@ -72,23 +72,23 @@ pub struct PeerFsm {
     pub(super) leader_missed_since: Option<Millis>,
     pub(super) force_leader: Option<ForceLeader>,
     /// The peer's part in an unsafe recovery plan.
-    pub(super) work: Option<Work>,
+    pub(super) recovery_task: Option<RecoveryTask>,
     pub(super) merging: Merging,
     /// Committed entries that wait for a slow disk, a held applier or a merge's source, each with
     /// the earliest time at which it may be applied.
     pub(super) unapplied: VecDeque<(Millis, Entry)>,
     /// Whether applying an entry has ended the process.
     pub(super) apply_panicked: bool,
-    pub(super) waiting: Waiting,
+    pub(super) pending_requests: PendingRequests,
     /// The region metadata that came with the latest snapshot, until raft-rs asks to restore it.
-    incoming: Option<Arc<Region>>,
+    snapshot_region: Option<Arc<Region>>,
     /// Set while a snapshot is on disk but not installed, because the store's applier is held: the
     /// applied index before that snapshot.
     pub(super) applied_before_snapshot: Option<u64>,
     pub(super) size_mib: u64,
     /// Whether it has limited replication to followers with full disks.
-    pub(super) throttles: bool,
-    pub(super) replication: Replication,
+    pub(super) is_throttling: bool,
+    pub(super) replication: PeerReplication,
     /// The event that made the peer lead, or else created it. Its events name this as their cause.
     pub(super) cause: Option<EventId>,
     /// The cause of the pending change of members, split or merge.
@@ -101,13 +101,13 @@ pub(crate) struct Outbox {
     pub(crate) messages: Envelopes,
     pub(crate) heartbeats: Vec<RegionHeartbeat>,
     pub(crate) destroyed: Vec<(RegionId, DestroyReason, Option<EventId>)>,
-    pub(crate) split_questions: Vec<AskSplit>,
+    pub(crate) split_requests: Vec<AskSplit>,
     pub(crate) splits: Vec<SplitOff>,
     /// Merge sources that have to check their targets.
     pub(crate) merge_checks: Vec<RegionId>,
     /// Merge targets that wait for their sources to catch up.
     pub(crate) catch_ups: Vec<RegionId>,
-    pub(crate) merged: Vec<Merged>,
+    pub(crate) merged: Vec<MergedSource>,
 }
 
 impl PeerFsm {
@@ -145,27 +145,27 @@ impl PeerFsm {
             node,
             id,
             store,
-            serial: ctx.queue.serial(),
+            serial: ctx.queue.next_serial(),
             senders: Vec::new(),
-            heard: Vec::new(),
-            down: Vec::new(),
-            pending: Vec::new(),
+            last_heard: Vec::new(),
+            down_peers: Vec::new(),
+            pending_peers: Vec::new(),
             hibernation: Hibernation::default(),
             tick_armed: false,
             pd_tick_armed: false,
             ticks: 0,
             leader_missed_since: Some(ctx.now),
             force_leader: None,
-            work: None,
+            recovery_task: None,
             merging: Merging::default(),
             unapplied: VecDeque::new(),
-            waiting: Waiting::default(),
-            incoming: None,
+            pending_requests: PendingRequests::default(),
+            snapshot_region: None,
             apply_panicked: false,
             applied_before_snapshot: None,
             size_mib,
-            throttles: false,
-            replication: Replication::default(),
+            is_throttling: false,
+            replication: PeerReplication::default(),
             cause,
             change_cause: None,
         };
@@ -175,7 +175,7 @@ impl PeerFsm {
         if let [only] = peer.region().peers[..]
             && only.id == id
         {
-            peer.drive(ctx, |node| node.campaign().expect("MsgHup is never refused"));
+            peer.with_raft(ctx, |node| node.campaign().expect("MsgHup is never refused"));
         }
         // A merge that the last process had prepared goes on. TiKV: `fsm/peer.rs:on_check_merge`.
         if peer.merge_state().is_some() {
@@ -192,13 +192,13 @@ impl PeerFsm {
     }
 
     /// This peer, with its role in the applied region; a learner if the region does not list it.
-    pub(crate) fn me(&self) -> Peer {
+    pub(crate) fn as_member(&self) -> Peer {
         let learner = Peer { id: self.id, store: self.store, role: PeerRole::Learner };
         self.region().peer(self.id).unwrap_or(learner)
     }
 
-    pub(super) fn timer(&self) -> Timer {
-        Timer { store: self.store, region: self.region_id(), serial: self.serial }
+    pub(super) fn timer(&self) -> PeerTimer {
+        PeerTimer { store: self.store, region: self.region_id(), serial: self.serial }
     }
 
     /// The peer's hard state, log position, epoch and role, for the run's fingerprint.
@@ -220,7 +220,7 @@ impl PeerFsm {
     /// Runs `f` on the raft-rs node, and keeps the election timeout deterministic. raft-rs draws a
     /// new one from the machine's entropy when term, role or leader change; this replaces it with
     /// one drawn from the run's seed.
-    pub(super) fn drive<R>(
+    pub(super) fn with_raft<R>(
         &mut self,
         ctx: &mut Context,
         f: impl FnOnce(&mut RawNode<PeerStorage>) -> R,
@@ -253,7 +253,7 @@ impl PeerFsm {
     /// Makes raft-rs stand for election, unless the peer is still applying a snapshot.
     pub(super) fn start_election(&mut self, ctx: &mut Context) {
         if !self.is_applying_snapshot() {
-            self.drive(ctx, |node| node.campaign().expect("MsgHup is never refused"));
+            self.with_raft(ctx, |node| node.campaign().expect("MsgHup is never refused"));
         }
     }
 
@@ -289,7 +289,7 @@ impl PeerFsm {
         // election.
         self.check_force_leader(ctx, out);
         let missed = self.hibernation.take_missing_ticks();
-        self.drive_ticks(missed + 1, ctx);
+        self.tick_raft(missed + 1, ctx);
         self.ticks += 1;
         self.maybe_compact_log(ctx);
         self.expire_requests(ctx);
@@ -304,9 +304,9 @@ impl PeerFsm {
         self.applied_before_snapshot.is_some()
     }
 
-    fn drive_ticks(&mut self, ticks: u64, ctx: &mut Context) {
+    fn tick_raft(&mut self, ticks: u64, ctx: &mut Context) {
         for _ in 0..ticks {
-            self.drive(ctx, |node| node.tick());
+            self.with_raft(ctx, |node| node.tick());
         }
     }
 
@@ -322,19 +322,19 @@ impl PeerFsm {
             self.cause = envelope.cause;
         }
         // Any message shows that the sender is alive, and where to answer it.
-        self.remember(from, ctx.now);
+        self.remember_sender(from, ctx.now);
 
         match envelope.body {
-            Body::Raft(message) => self.on_raft(message, ctx),
-            Body::Snapshot(message, region, size_mib) => {
-                self.incoming = Some(region);
+            MessageBody::Raft(message) => self.on_raft_message(message, ctx),
+            MessageBody::Snapshot(message, region, size_mib) => {
+                self.snapshot_region = Some(region);
                 self.size_mib = size_mib;
-                self.on_raft(message, ctx);
+                self.on_raft_message(message, ctx);
             }
-            Body::HibernateRequest => self.on_hibernate_request(from, out),
-            Body::HibernateResponse => self.hibernation.agree(from.id),
-            Body::WantRollback(commit) => self.on_want_rollback(from.id, commit),
-            Body::CheckStalePeer | Body::Gc | Body::MergedInto(_) => {
+            MessageBody::HibernateRequest => self.on_hibernate_request(from, out),
+            MessageBody::HibernateResponse => self.hibernation.agree(from.id),
+            MessageBody::WantRollback(commit) => self.on_want_rollback(from.id, commit),
+            MessageBody::CheckStalePeer | MessageBody::Gc | MessageBody::MergedInto(_) => {
                 unreachable!("the store answers membership questions")
             }
         }
@@ -343,8 +343,8 @@ impl PeerFsm {
     }
 
     /// Passes a Raft message to raft-rs, or crashes the store where raft-rs would panic.
-    fn on_raft(&mut self, message: Message, ctx: &mut Context) {
-        if let Some(contradiction) = self.contradiction(&message) {
+    fn on_raft_message(&mut self, message: Message, ctx: &mut Context) {
+        if let Some(contradiction) = self.log_conflict_error(&message) {
             return self.panic(&contradiction, ctx);
         }
         // `MsgTimeoutNow` asks the peer to stand for election at once, which it cannot before its
@@ -354,11 +354,11 @@ impl PeerFsm {
             return;
         }
 
-        self.wake_for(&message, ctx);
+        self.wake_for_message(&message, ctx);
         if self.is_leader() || self.leader_id() == Some(PeerId(message.from)) {
             self.leader_missed_since = None;
         }
-        let accepted = self.drive(ctx, |node| node.step(message));
+        let accepted = self.with_raft(ctx, |node| node.step(message));
         // raft-rs refuses only answers from peers it does not know; TiKV drops them as well.
         drop(accepted);
     }
@@ -379,7 +379,7 @@ impl PeerFsm {
     /// The error with which raft-rs panics if a leader contradicts what is committed here. This
     /// happens to stores that come back after a recovery has replaced them. raft-rs: `raft_log.rs`,
     /// `commit_to` and `maybe_append`.
-    fn contradiction(&self, message: &Message) -> Option<String> {
+    fn log_conflict_error(&self, message: &Message) -> Option<String> {
         if message.term < self.term() {
             return None;
         }
@@ -411,11 +411,11 @@ impl PeerFsm {
     }
 
     /// Notes when a leader last heard from `from`, and the store of a sender that is no member yet.
-    fn remember(&mut self, from: Peer, now: Millis) {
+    fn remember_sender(&mut self, from: Peer, now: Millis) {
         if self.is_leader() {
-            match self.heard.iter_mut().find(|(id, _)| *id == from.id) {
+            match self.last_heard.iter_mut().find(|(id, _)| *id == from.id) {
                 Some((_, heard_at)) => *heard_at = now,
-                None => self.heard.push((from.id, now)),
+                None => self.last_heard.push((from.id, now)),
             }
         }
         let is_member = self.region().peer(from.id).is_some();
@@ -466,13 +466,13 @@ impl PeerFsm {
             let progress = self.node.raft.prs().get(peer.id.0);
             let snapshot_index = progress.map_or(0, |progress| progress.pending_snapshot);
             let is_outdated = snapshot_index != 0 && snapshot_index + 1 < replicated;
-            if !is_outdated || ctx.knobs.is(SnapshotCancel::WhenLogIsCut) {
+            if !is_outdated || ctx.behaviors.is(SnapshotCancel::WhenLogIsCut) {
                 continue;
             }
             ctx.queue.cancel_snapshot(region.id, peer.id);
             let (store, to) = (self.store, peer.store);
             ctx.emit(EventKind::SnapshotCanceled { region: region.id, store, to }, self.cause);
-            self.drive(ctx, |node| {
+            self.with_raft(ctx, |node| {
                 node.report_snapshot(peer.id.0, raft::SnapshotStatus::Failure);
             });
         }
@@ -488,7 +488,7 @@ impl PeerFsm {
     fn propose_compaction(&mut self, index: u64, ctx: &mut Context) {
         let bytes = Proposal::CompactLog(index).encode();
         // If the proposal is dropped, the next log GC tick tries again.
-        let _ = self.drive(ctx, |node| node.propose(Vec::new(), bytes));
+        let _ = self.with_raft(ctx, |node| node.propose(Vec::new(), bytes));
     }
 
     /// Processes raft-rs's output. raft-rs has no IO of its own: it hands out a `Ready` with
@@ -507,8 +507,8 @@ impl PeerFsm {
             // committed entries that were still to be applied. It brings the region's members
             // along.
             if !ready.snapshot().is_empty() {
-                let region = self.incoming.take().expect("a snapshot comes with its region");
-                if ctx.machines.is_applier_held(self.store) {
+                let region = self.snapshot_region.take().expect("a snapshot comes with its region");
+                if ctx.machines.is_apply_paused(self.store) {
                     self.applied_before_snapshot.get_or_insert(self.node.store().applied);
                 }
                 self.node.mut_store().restore(ready.snapshot(), region);
@@ -521,13 +521,13 @@ impl PeerFsm {
             // The entries and the hard state (term, vote, commit index) are written before any
             // answer leaves. A peer that forgot its vote in a restart could vote twice in one term.
             self.node.mut_store().append(ready.entries());
-            let disk_ms = ctx.machines.disk_ms(self.store);
+            let disk_ms = ctx.machines.disk_delay_ms(self.store);
             if disk_ms > 0 && !ready.entries().is_empty() {
-                ctx.meters.time(Timing::Append(self.store), disk_ms);
+                ctx.meters.record_duration(DurationMetric::Append(self.store), disk_ms);
             }
             if let Some(hard_state) = ready.hs() {
                 let before = self.node.store().hard_state.commit;
-                ctx.checker.on_commit(self.region_id(), self.store, before, hard_state.commit);
+                ctx.checker.check_commit(self.region_id(), self.store, before, hard_state.commit);
                 self.node.mut_store().hard_state = hard_state.clone();
             }
 
@@ -562,7 +562,7 @@ impl PeerFsm {
 
     /// Sends messages that must wait for the log write: at once, or after a slow disk's delay.
     fn send_after_persist(&mut self, messages: Vec<Message>, ctx: &mut Context, out: &mut Outbox) {
-        let disk_ms = ctx.machines.disk_ms(self.store);
+        let disk_ms = ctx.machines.disk_delay_ms(self.store);
         if disk_ms == 0 || messages.is_empty() {
             return self.send_messages(messages, out);
         }
@@ -576,7 +576,7 @@ impl PeerFsm {
     pub(super) fn on_snapshot_installed(&mut self, index: u64, ctx: &mut Context) {
         self.node.advance_apply_to(index);
         let (region, store) = (self.region_id(), self.store);
-        ctx.checker.on_epoch(region, store, self.id, self.region().epoch);
+        ctx.checker.check_epoch(region, store, self.id, self.region().epoch);
         ctx.emit(EventKind::SnapshotApplied { region, store, index }, self.cause);
     }
 
@@ -584,22 +584,22 @@ impl PeerFsm {
     fn on_role_changed(&mut self, ctx: &mut Context, out: &mut Outbox) {
         self.hibernation.was_leader = self.is_leader();
         let (region, peer, store, term) = (self.region_id(), self.id, self.store, self.term());
-        let last_leader_event = ctx.events.latest(Subject::Leader(region));
+        let last_leader_event = ctx.events.latest(EventSubject::Leader(region));
         if self.is_leader() {
             // What the last leader knew of silent and lagging members is not passed on, so a dead
             // member counts as down only ten minutes after this election.
-            self.heard.clear();
-            self.down.clear();
-            self.pending.clear();
+            self.last_heard.clear();
+            self.down_peers.clear();
+            self.pending_peers.clear();
 
-            let kind = EventKind::BecameLeader { region, peer: self.me(), term };
+            let kind = EventKind::BecameLeader { region, peer: self.as_member(), term };
             // The first leader of a new region leads because of what made the region.
             let cause = ctx.emit(kind, last_leader_event.or(self.cause));
             self.cause = Some(cause);
 
             let forced = self.force_leader.is_some();
             let log = self.node.store();
-            ctx.checker.on_leader(
+            ctx.checker.check_new_leader(
                 region,
                 term,
                 peer,
@@ -612,7 +612,7 @@ impl PeerFsm {
             self.wake(ctx);
             // PD learns of a new leader only from the leader itself, so it does not wait for the
             // tick.
-            self.heartbeat(ctx, out);
+            self.heartbeat_pd(ctx, out);
         } else {
             let kind = EventKind::SteppedDown { region, peer, store, term };
             self.cause = Some(ctx.emit(kind, last_leader_event));
@@ -629,11 +629,11 @@ impl PeerFsm {
         messages.sort_by_key(|message| message.to);
         for message in messages {
             let to = PeerId(message.to);
-            let Some(to) = self.find(to) else { continue };
+            let Some(to) = self.find_peer(to) else { continue };
             let body = if message.get_msg_type() == MessageType::MsgSnapshot {
-                Body::Snapshot(message, self.region().clone(), self.size_mib)
+                MessageBody::Snapshot(message, self.region().clone(), self.size_mib)
             } else {
-                Body::Raft(message)
+                MessageBody::Raft(message)
             };
             self.send(to, body, out);
         }
@@ -641,11 +641,11 @@ impl PeerFsm {
 
     /// Puts a message into the outbox. One that may create its receiver carries the region's range,
     /// so that the receiving store can check for overlaps.
-    pub(super) fn send(&self, to: Peer, body: Body, out: &mut Outbox) {
-        let may_create = self.is_initialized() && is_initial(&body);
+    pub(super) fn send(&self, to: Peer, body: MessageBody, out: &mut Outbox) {
+        let may_create = self.is_initialized() && is_initial_message(&body);
         out.messages.push(Box::new(Envelope {
             region: self.region_id(),
-            from: self.me(),
+            from: self.as_member(),
             to,
             epoch: self.region().epoch,
             range: may_create.then(|| self.region().clone()),
@@ -656,7 +656,7 @@ impl PeerFsm {
     }
 
     /// Looks up a peer among the members, or else among the senders of earlier messages.
-    pub(super) fn find(&self, id: PeerId) -> Option<Peer> {
+    pub(super) fn find_peer(&self, id: PeerId) -> Option<Peer> {
         let sender = || self.senders.iter().copied().find(|sender| sender.id == id);
         self.region().peer(id).or_else(sender)
     }
@@ -669,9 +669,9 @@ impl PeerFsm {
         ctx: &mut Context,
         out: &mut Outbox,
     ) {
-        self.drive(ctx, |node| node.report_unreachable(to.0));
+        self.with_raft(ctx, |node| node.report_unreachable(to.0));
         if snapshot {
-            self.drive(ctx, |node| node.report_snapshot(to.0, raft::SnapshotStatus::Failure));
+            self.with_raft(ctx, |node| node.report_snapshot(to.0, raft::SnapshotStatus::Failure));
         }
         self.handle_ready(ctx, out);
     }
@@ -686,7 +686,7 @@ impl PeerFsm {
     ) {
         let status =
             if delivered { raft::SnapshotStatus::Finish } else { raft::SnapshotStatus::Failure };
-        self.drive(ctx, |node| node.report_snapshot(to.0, status));
+        self.with_raft(ctx, |node| node.report_snapshot(to.0, status));
         self.handle_ready(ctx, out);
     }
 

@@ -53,7 +53,7 @@ impl Split {
     }
 
     fn decode(bytes: &[u8]) -> Split {
-        let mut reader = Reader::of(bytes);
+        let mut reader = Reader::new(bytes);
         let epoch = reader.epoch();
         let parts = reader.list(|reader| {
             let (key, region) = (reader.key(), RegionId(reader.number()));

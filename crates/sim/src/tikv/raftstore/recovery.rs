@@ -11,12 +11,12 @@ use super::peer::{Outbox, PeerFsm};
 use crate::base::ids::{EventId, Millis, RegionId};
 use crate::base::region::{Peer, PeerRole, Region};
 use crate::base::release::{LearnersOnDemotion, ResidualJoint};
-use crate::proto::event::{EventKind, Subject};
+use crate::proto::event::{EventKind, EventSubject};
 use crate::proto::message::{
     PeerChange, PeerReport, RecoveryPlan, StoreHeartbeat, StoreHeartbeatResponse, StoreReport,
 };
-use crate::world::context::Context;
-use crate::world::event_queue::Scheduled;
+use crate::runtime::context::Context;
+use crate::runtime::event_queue::Scheduled;
 
 /// A plan that a store is carrying out.
 #[derive(Debug)]
@@ -43,7 +43,7 @@ enum PlanPhase {
 
 /// What a peer has to do for a plan. TiKV: `UnsafeRecoveryState`.
 #[derive(Clone, Debug)]
-pub(super) enum Work {
+pub(super) enum RecoveryTask {
     /// A conf change is in flight, and done when index `target` is applied. With `after_exit` it
     /// leaves an older joint state, and `failed` are demoted next; otherwise it is the demotion.
     Demote { failed: Vec<Peer>, target: u64, after_exit: bool },
@@ -69,8 +69,8 @@ impl Store {
         if self.plan.as_ref().is_some_and(blocks) {
             return;
         }
-        for peer in self.peers.values_mut().filter(|peer| peer.is_working()) {
-            peer.work = None;
+        for peer in self.peers.values_mut().filter(|peer| peer.is_busy_with_plan()) {
+            peer.recovery_task = None;
         }
 
         let phase = match plan.force_leader {
@@ -95,19 +95,19 @@ impl Store {
                         peer.enter_force_leader(&order.failed_stores, cause, ctx, &mut out);
                     }
                 }
-                SortedSet::from_iter(order.enter_force_leaders)
+                order.enter_force_leaders.into_iter().collect::<SortedSet<_>>()
             }
-            None => self.execute(&plan, cause, ctx, &mut out),
+            None => self.execute_plan(&plan, cause, ctx, &mut out),
         };
         if let Some(execution) = &mut self.plan {
             execution.pending = pending;
         }
-        self.flush(out, ctx);
-        self.check_plan(ctx);
+        self.flush_outbox(out, ctx);
+        self.advance_plan(ctx);
     }
 
     /// Starts the plan's creations, destructions and demotions. Returns the regions to wait for.
-    fn execute(
+    fn execute_plan(
         &mut self,
         plan: &RecoveryPlan,
         cause: Option<EventId>,
@@ -125,7 +125,7 @@ impl Store {
                 peer.demote(demote.failed_voters.clone(), cause, ctx, out);
             }
         }
-        SortedSet::from_iter(plan.demotes.iter().map(|demote| demote.region))
+        plan.demotes.iter().map(|demote| demote.region).collect()
     }
 
     /// Creates an empty region for a key range that has lost all its replicas.
@@ -149,7 +149,7 @@ impl Store {
 
         let region = std::sync::Arc::new(region.clone());
         let cause = ctx.emit(EventKind::EmptyRegionCreated(region.clone()), cause);
-        ctx.client_stats.lose_range(&region);
+        ctx.client_stats.count_lost_in_range(&region);
         self.bootstrap_peer(region.clone(), me.id, 1, Some(cause), ctx);
         if let Some(peer) = self.peers.get_mut(&region.id) {
             peer.campaign(ctx, out);
@@ -158,14 +158,14 @@ impl Store {
 
     /// Advances the plan through every phase for which no peer is busy any more.
     /// TiKV: `unsafe_recovery.rs:start_unsafe_recovery_report`.
-    pub(super) fn check_plan(&mut self, ctx: &mut Context) {
+    pub(super) fn advance_plan(&mut self, ctx: &mut Context) {
         while let Some(execution) = &mut self.plan {
             let phase = execution.phase;
             let peers = &self.peers;
             execution.pending.retain(|region| {
                 peers.get(region).is_some_and(|peer| match phase {
                     PlanPhase::EnterForceLeader => peer.is_entering_force_leader(),
-                    PlanPhase::Execute | PlanPhase::WaitApply { .. } => peer.is_working(),
+                    PlanPhase::Execute | PlanPhase::WaitApply { .. } => peer.is_busy_with_plan(),
                 })
             });
             if !execution.pending.is_empty() {
@@ -193,8 +193,8 @@ impl Store {
         for peer in self.peers.values_mut() {
             peer.start_wait_apply();
         }
-        let waiting = self.peers().filter(|peer| peer.is_working());
-        let pending = SortedSet::from_iter(waiting.map(PeerFsm::region_id));
+        let waiting = self.peers().filter(|peer| peer.is_busy_with_plan());
+        let pending: SortedSet<_> = waiting.map(PeerFsm::region_id).collect();
         if let Some(execution) = &mut self.plan {
             execution.phase = PlanPhase::WaitApply { exit_force_leader };
             execution.pending = pending;
@@ -208,15 +208,15 @@ impl Store {
         let mut out = Outbox::default();
         for peer in self.peers.values_mut() {
             // A demotion that failed waits for the next try, and the force leader with it.
-            let failed = matches!(peer.work, Some(Work::Failed));
+            let failed = matches!(peer.recovery_task, Some(RecoveryTask::Failed));
             if !failed {
-                peer.work = None;
+                peer.recovery_task = None;
             }
             if exit_force_leader && !failed {
                 peer.exit_force_leader(ctx, &mut out);
             }
         }
-        self.flush(out, ctx);
+        self.flush_outbox(out, ctx);
 
         // The report goes with a store heartbeat of its own, at once.
         let peer_reports = self.peers().map(|peer| peer.report()).collect();
@@ -224,7 +224,11 @@ impl Store {
         self.heartbeat_pd(Some(report), ctx);
     }
 
-    pub(crate) fn on_response(&mut self, response: StoreHeartbeatResponse, ctx: &mut Context) {
+    pub(crate) fn on_heartbeat_response(
+        &mut self,
+        response: StoreHeartbeatResponse,
+        ctx: &mut Context,
+    ) {
         self.on_replication(response.replication, ctx);
         if let Some(plan) = response.plan {
             self.on_plan(plan, response.cause, ctx);
@@ -235,12 +239,11 @@ impl Store {
     /// calls this. TiKV: `unsafe_recovery.rs:check_timeout`.
     pub(super) fn expire_plan(&mut self, region: RegionId, now: Millis) {
         let Some(execution) = &mut self.plan else { return };
-        let busy = self
-            .peers
-            .get(&region)
-            .is_some_and(|peer| peer.is_working() && !matches!(peer.work, Some(Work::Stuck)));
+        let busy = self.peers.get(&region).is_some_and(|peer| {
+            peer.is_busy_with_plan() && !matches!(peer.recovery_task, Some(RecoveryTask::Stuck))
+        });
         let is_waited_for = busy && execution.pending.contains(&region);
-        if is_waited_for && super::force_leader::EXPIRY <= now.since(execution.since) {
+        if is_waited_for && now.since(execution.since) >= super::force_leader::RECOVERY_TIMEOUT_MS {
             execution.aborted = true;
         }
     }
@@ -261,11 +264,11 @@ impl Store {
 
 impl PeerFsm {
     /// Whether a recovery plan still waits for this peer.
-    fn is_working(&self) -> bool {
-        match &self.work {
-            Some(Work::Demote { .. } | Work::Stuck) => true,
-            Some(Work::WaitApply { target }) => self.applied_index() < *target,
-            Some(Work::Failed) | None => false,
+    fn is_busy_with_plan(&self) -> bool {
+        match &self.recovery_task {
+            Some(RecoveryTask::Demote { .. } | RecoveryTask::Stuck) => true,
+            Some(RecoveryTask::WaitApply { target }) => self.applied_index() < *target,
+            Some(RecoveryTask::Failed) | None => false,
         }
     }
 
@@ -277,7 +280,7 @@ impl PeerFsm {
             None => self.commit_index(),
         };
         if self.applied_index() < target {
-            self.work = Some(Work::WaitApply { target });
+            self.recovery_task = Some(RecoveryTask::WaitApply { target });
         }
     }
 
@@ -298,10 +301,10 @@ impl PeerFsm {
         if self.region().in_joint_state() {
             let proposed = self.propose_change(&[], cause, ctx);
             let target = self.last_index();
-            self.work = if proposed {
-                Some(Work::Demote { failed, target, after_exit: true })
+            self.recovery_task = if proposed {
+                Some(RecoveryTask::Demote { failed, target, after_exit: true })
             } else {
-                Some(Work::Failed)
+                Some(RecoveryTask::Failed)
             };
         } else {
             self.propose_demotion(&failed, cause, ctx);
@@ -313,7 +316,7 @@ impl PeerFsm {
     /// TiKV: `unsafe_recovery.rs:demote_failed_voters_request`.
     fn propose_demotion(&mut self, failed: &[Peer], cause: Option<EventId>, ctx: &mut Context) {
         let (region, store) = (self.region_id(), self.store());
-        let plan_event = cause.or(ctx.events.latest(Subject::Recovery));
+        let plan_event = cause.or(ctx.events.latest(EventSubject::Recovery));
 
         let mut changes = Vec::new();
         // Use each member's role on this peer, which may be newer than what PD has seen.
@@ -325,13 +328,13 @@ impl PeerFsm {
                     changes
                         .push(PeerChange::AddLearner(Peer { role: PeerRole::Learner, ..member }));
                 }
-                PeerRole::Learner if ctx.knobs.is(LearnersOnDemotion::Remove) => {
+                PeerRole::Learner if ctx.behaviors.is(LearnersOnDemotion::Remove) => {
                     changes.push(PeerChange::Remove(member));
                 }
                 // Up to 8.5.4 TiKV passes over a learner on a failed store. It stays a member for
                 // ever, and its TiFlash replica is never replaced: tikv#18440.
                 PeerRole::Learner => {
-                    let lost = ctx.events.latest(Subject::Process(member.store));
+                    let lost = ctx.events.latest(EventSubject::Process(member.store));
                     let causes = plan_event.into_iter().chain(lost);
                     ctx.emit(EventKind::LearnerSkipped { region, peer: member }, causes);
                 }
@@ -340,7 +343,7 @@ impl PeerFsm {
         }
 
         // A learner can be force leader, where no voter is left. The region needs a voter to go on.
-        let me = self.me();
+        let me = self.as_member();
         if me.role == PeerRole::Learner {
             changes.push(PeerChange::AddVoter(Peer { role: PeerRole::Voter, ..me }));
         }
@@ -352,16 +355,19 @@ impl PeerFsm {
         if self.propose_change(&changes, None, ctx) {
             self.change_cause = Some(ctx.emit(kind, plan_event));
             let target = self.last_index();
-            self.work = Some(Work::Demote { failed: Vec::new(), target, after_exit: false });
+            self.recovery_task =
+                Some(RecoveryTask::Demote { failed: Vec::new(), target, after_exit: false });
         } else {
-            self.work = Some(Work::Failed);
+            self.recovery_task = Some(RecoveryTask::Failed);
         }
     }
 
     /// Takes the next step of a demotion, once the conf change in flight is applied.
     /// TiKV: `fsm/peer.rs:check_unsafe_recovery_state`.
-    pub(super) fn check_work(&mut self, ctx: &mut Context, out: &mut Outbox) {
-        let Some(Work::Demote { failed, target, after_exit }) = &self.work else { return };
+    pub(super) fn advance_demotion(&mut self, ctx: &mut Context, out: &mut Outbox) {
+        let Some(RecoveryTask::Demote { failed, target, after_exit }) = &self.recovery_task else {
+            return;
+        };
         if self.applied_index() < *target {
             return;
         }
@@ -370,18 +376,18 @@ impl PeerFsm {
         // itself has left a joint state that is to be ended.
         if *after_exit {
             let failed = failed.clone();
-            self.work = match ctx.knobs.read() {
-                ResidualJoint::NeverReports => Some(Work::Stuck),
+            self.recovery_task = match ctx.behaviors.read() {
+                ResidualJoint::NeverReports => Some(RecoveryTask::Stuck),
                 ResidualJoint::Reports => None,
             };
             if self.is_force_leader() {
                 self.propose_demotion(&failed, None, ctx);
             }
         } else {
-            self.work = None;
+            self.recovery_task = None;
             // A peer that is no longer force leader leaves the joint state to PD.
             if self.region().in_joint_state() && self.is_force_leader() {
-                let cause = ctx.events.latest(Subject::Members(self.region_id()));
+                let cause = ctx.events.latest(EventSubject::Members(self.region_id()));
                 self.propose_change(&[], cause, ctx);
             }
         }

@@ -8,15 +8,20 @@
 use super::{PeerFsm, Store};
 use crate::base::ids::{EventId, StoreId};
 use crate::proto::message::MemberQuestion;
-use crate::world::context::Context;
-use crate::world::event_queue::Scheduled;
+use crate::runtime::context::Context;
+use crate::runtime::event_queue::Scheduled;
 
 impl Store {
     /// Asks PD about `target`, which PD did not know, or stops connecting to it if no region needs
     /// it. `cause` is the failed resolve.
-    pub(super) fn refresh(&mut self, target: StoreId, cause: EventId, ctx: &mut Context) {
-        if !self.needs(target) {
-            return self.on_connection(ctx, |client, _, out| client.forget(target, out));
+    pub(super) fn refresh_unknown_store(
+        &mut self,
+        target: StoreId,
+        cause: EventId,
+        ctx: &mut Context,
+    ) {
+        if !self.has_member_on(target) {
+            return self.with_client(ctx, |client, _, out| client.close_connections(target, out));
         }
 
         let Some(latency) = ctx.network.latency_to_pd(self.id()) else { return };
@@ -33,7 +38,7 @@ impl Store {
 
     /// PD's list of stores has arrived.
     pub(crate) fn on_store_list(&mut self, stores: Vec<(StoreId, String)>, ctx: &mut Context) {
-        self.on_connection(ctx, |client, ctx, _| client.on_store_list(stores, ctx.now));
+        self.with_client(ctx, |client, ctx, _| client.on_store_list(stores, ctx.now));
     }
 
     /// The stores that this one keeps trying to resolve although no region here has a member on
@@ -42,12 +47,12 @@ impl Store {
         let loops = self.client.connections().filter(|(_, task)| task.is_resolve_loop());
         let mut targets: Vec<StoreId> = loops.map(|(id, _)| id.target).collect();
         targets.dedup();
-        targets.retain(|target| !self.needs(*target));
+        targets.retain(|target| !self.has_member_on(*target));
         targets
     }
 
     /// Whether a region here has a member on `target`.
-    pub fn needs(&self, target: StoreId) -> bool {
+    pub fn has_member_on(&self, target: StoreId) -> bool {
         self.peers().map(PeerFsm::region).any(|region| region.peer_on(target).is_some())
     }
 }

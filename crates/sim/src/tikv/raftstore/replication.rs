@@ -17,11 +17,11 @@ use crate::base::region::Peer;
 use crate::proto::event::EventKind;
 use crate::proto::message::{Integrity, RegionReplication};
 use crate::proto::replication::{DrState, DrStatus};
-use crate::world::context::Context;
+use crate::runtime::context::Context;
 
 /// What a peer knows of DR Auto-Sync.
 #[derive(Debug, Default)]
-pub(super) struct Replication {
+pub(super) struct PeerReplication {
     /// What PD last told its store; `None` in mode majority.
     status: Option<Arc<DrStatus>>,
     /// Whether its leader has seen since then that each data centre has all that is committed.
@@ -71,7 +71,7 @@ impl PeerFsm {
         self.handle_ready(ctx, out);
         if self.is_leader() {
             self.wake(ctx);
-            self.heartbeat(ctx, out);
+            self.heartbeat_pd(ctx, out);
         }
     }
 
@@ -84,9 +84,9 @@ impl PeerFsm {
             Some(DrState::Sync | DrState::AsyncWait) => true,
             Some(DrState::Async | DrState::SyncRecover) | None => false,
         };
-        self.replication = Replication { status, in_sync: false };
+        self.replication = PeerReplication { status, in_sync: false };
         self.assign_commit_groups(ctx);
-        self.drive(ctx, |node| node.raft.enable_group_commit(uses_group_commit));
+        self.with_raft(ctx, |node| node.raft.enable_group_commit(uses_group_commit));
     }
 
     /// Tells raft-rs the data centre of each member. This is repeated after a snapshot, which
@@ -104,7 +104,7 @@ impl PeerFsm {
         };
         let groups: Vec<(u64, u64)> =
             self.region().peers.iter().filter_map(peer_and_group).collect();
-        self.drive(ctx, |node| {
+        self.with_raft(ctx, |node| {
             node.raft.clear_commit_group();
             node.raft.assign_commit_groups(&groups);
         });

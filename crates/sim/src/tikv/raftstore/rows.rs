@@ -32,25 +32,25 @@ impl Rows {
         self.0.iter().map(|(_, count)| count).sum()
     }
 
-    pub(super) fn of(&self, table: TableId) -> u64 {
+    pub(super) fn in_table(&self, table: TableId) -> u64 {
         let entry = self.0.iter().find(|(known, _)| *known == table);
         entry.map_or(0, |(_, count)| *count)
     }
 
     /// Deletes the table's rows.
-    pub(super) fn forget(&mut self, table: TableId) {
+    pub(super) fn remove_table(&mut self, table: TableId) {
         self.0.retain(|(known, _)| *known != table);
     }
 
     /// Adds the rows of a region that is merged into this one.
-    pub(super) fn take_in(&mut self, other: Rows) {
+    pub(super) fn absorb(&mut self, other: Rows) {
         for (table, count) in other.0 {
             self.add(table, count);
         }
     }
 
     /// Divides the rows among the parts of a split region. Returns one share for each part.
-    pub(super) fn share(self, parts: &[&Region]) -> Vec<Rows> {
+    pub(super) fn split_among(self, parts: &[&Region]) -> Vec<Rows> {
         let mut shares = vec![Rows::default(); parts.len()];
         for (table, count) in self.0 {
             let records_start = Key::record_prefix(table);
@@ -91,7 +91,7 @@ impl Rows {
     /// The rows that a snapshot holds.
     pub(super) fn decode(bytes: &[u8]) -> Rows {
         let (_, bytes) = bytes.split_first().expect("every snapshot is made by a peer's storage");
-        let mut reader = Reader::of(bytes);
+        let mut reader = Reader::new(bytes);
         Rows(reader.list(|reader| (TableId(reader.number()), reader.number())))
     }
 }
@@ -127,13 +127,13 @@ mod tests {
         let parts: Vec<Region> =
             edges.windows(2).map(|ends| part(ends[0].clone(), ends[1].clone())).collect();
         let parts: Vec<&Region> = parts.iter().collect();
-        let shares = rows(&[(0, 5), (45, 11), (46, 2)]).share(&parts);
-        let counts: Vec<u64> = shares.iter().map(|share| share.of(TABLE)).collect();
+        let shares = rows(&[(0, 5), (45, 11), (46, 2)]).split_among(&parts);
+        let counts: Vec<u64> = shares.iter().map(|share| share.in_table(TABLE)).collect();
         assert_eq!(counts, [0, 3, 3, 5, 0]);
-        assert_eq!((shares[4].of(TableId(46)), shares[4].of(TableId(0))), (2, 5));
+        assert_eq!((shares[4].in_table(TableId(46)), shares[4].in_table(TableId(0))), (2, 5));
         assert_eq!(shares.iter().map(Rows::total).sum::<u64>(), 18);
         let mut all = Rows::default();
-        shares.into_iter().for_each(|share| all.take_in(share));
+        shares.into_iter().for_each(|share| all.absorb(share));
         assert_eq!(all, rows(&[(0, 5), (45, 11), (46, 2)]));
     }
 
@@ -142,7 +142,7 @@ mod tests {
         let mut some = rows(&[(45, 11), (47, 1)]);
         some.insert(TableId(46));
         assert_eq!(Rows::decode(&some.encode()), some);
-        some.forget(TABLE);
-        assert_eq!((some.total(), some.of(TABLE)), (2, 0));
+        some.remove_table(TABLE);
+        assert_eq!((some.total(), some.in_table(TABLE)), (2, 0));
     }
 }

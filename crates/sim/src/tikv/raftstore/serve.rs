@@ -10,9 +10,9 @@ use super::membership::has_quorum_without;
 use super::peer::{Outbox, PeerFsm};
 use super::proposal::Proposal;
 use crate::base::ids::{Millis, RegionId, SECOND, StoreId, TableId};
-use crate::proto::request::{PATIENCE_MS, RequestError, RequestKind, RequestOutcome};
-use crate::world::context::Context;
-use crate::world::meters::Timing;
+use crate::proto::request::{REQUEST_TIMEOUT_MS, RequestError, RequestKind, RequestOutcome};
+use crate::runtime::context::Context;
+use crate::runtime::meters::DurationMetric;
 
 /// How long a leader answers reads by itself after it last heard from a quorum.
 /// TiKV: `raft-store-max-leader-lease`.
@@ -20,7 +20,7 @@ const LEASE_MS: u64 = 9 * SECOND;
 
 /// Requests that clients wait for.
 #[derive(Debug, Default)]
-pub(super) struct Waiting {
+pub(super) struct PendingRequests {
     writes: VecDeque<PendingWrite>,
     reads: VecDeque<PendingRead>,
 }
@@ -131,10 +131,16 @@ impl PeerFsm {
     ) -> bool {
         self.wake(ctx);
         let bytes = Proposal::Write(table).encode();
-        let proposed = self.drive(ctx, |node| node.propose(Vec::new(), bytes)).is_ok();
+        let proposed = self.with_raft(ctx, |node| node.propose(Vec::new(), bytes)).is_ok();
         if proposed {
             let (index, term, since) = (self.last_index(), self.term(), ctx.now);
-            self.waiting.writes.push_back(PendingWrite { table, index, term, since, began });
+            self.pending_requests.writes.push_back(PendingWrite {
+                table,
+                index,
+                term,
+                since,
+                began,
+            });
         }
         self.handle_ready(ctx, out);
         proposed
@@ -145,7 +151,7 @@ impl PeerFsm {
     /// peer still leads. TiKV: `peer.rs:{read_local, read_index}`.
     fn read(&mut self, began: Millis, ctx: &mut Context, out: &mut Outbox) {
         if self.holds_lease(ctx.now) && !self.awaits_new_version() {
-            time_statement(began, ctx);
+            record_statement_duration(began, ctx);
             return ctx.client_stats.count(
                 self.region_id(),
                 RequestKind::Read,
@@ -154,9 +160,14 @@ impl PeerFsm {
         }
 
         self.wake(ctx);
-        let token = ctx.queue.serial();
-        self.waiting.reads.push_back(PendingRead { token, since: ctx.now, began, index: None });
-        self.drive(ctx, |node| node.read_index(token.to_le_bytes().to_vec()));
+        let token = ctx.queue.next_serial();
+        self.pending_requests.reads.push_back(PendingRead {
+            token,
+            since: ctx.now,
+            began,
+            index: None,
+        });
+        self.with_raft(ctx, |node| node.read_index(token.to_le_bytes().to_vec()));
         self.handle_ready(ctx, out);
     }
 
@@ -166,7 +177,7 @@ impl PeerFsm {
         // timeout is at least 10 s. TiKV counts from when it sent the message that was answered.
         let has_answered = |store: StoreId| {
             let peer = self.region().peer_on(store);
-            let heard = peer.and_then(|peer| self.heard.iter().find(|(id, _)| *id == peer.id));
+            let heard = peer.and_then(|peer| self.last_heard.iter().find(|(id, _)| *id == peer.id));
             store == self.store() || heard.is_some_and(|(_, time)| now.since(*time) < LEASE_MS)
         };
         let members = self.region().peers.iter().map(|peer| peer.store);
@@ -180,7 +191,7 @@ impl PeerFsm {
             let has_token = |read: &&mut PendingRead| {
                 state.request_ctx.as_slice() == read.token.to_le_bytes().as_slice()
             };
-            if let Some(read) = self.waiting.reads.iter_mut().find(has_token) {
+            if let Some(read) = self.pending_requests.reads.iter_mut().find(has_token) {
                 read.index = Some(state.index);
             }
         }
@@ -190,12 +201,12 @@ impl PeerFsm {
     pub(super) fn answer_reads(&mut self, ctx: &mut Context) {
         let applied = self.applied_index();
         let region = self.region_id();
-        while let Some(read) = self.waiting.reads.front() {
+        while let Some(read) = self.pending_requests.reads.front() {
             if read.index.is_none_or(|index| applied < index) {
                 return;
             }
-            time_statement(read.began, ctx);
-            self.waiting.reads.pop_front();
+            record_statement_duration(read.began, ctx);
+            self.pending_requests.reads.pop_front();
             ctx.client_stats.count(region, RequestKind::Read, RequestOutcome::Answered);
         }
     }
@@ -203,14 +214,17 @@ impl PeerFsm {
     /// Answers the pending writes up to an applied entry. A write succeeds if it is that entry; if
     /// another leader's entry has taken its index, it is lost, and the client gets StaleCommand.
     pub(super) fn acknowledge(&mut self, index: u64, term: u64, ctx: &mut Context) {
-        while let Some(write) = self.waiting.writes.front() {
+        while let Some(write) = self.pending_requests.writes.front() {
             if index < write.index {
                 return;
             }
-            time_statement(write.began, ctx);
+            record_statement_duration(write.began, ctx);
             if (write.index, write.term) == (index, term) {
-                ctx.meters.time(Timing::Write(self.store()), ctx.now.since(write.since));
-                ctx.client_stats.acknowledge(self.region(), write.table, index);
+                ctx.meters.record_duration(
+                    DurationMetric::Write(self.store()),
+                    ctx.now.since(write.since),
+                );
+                ctx.client_stats.record_acknowledged(self.region(), write.table, index);
             } else {
                 ctx.client_stats.count(
                     self.region_id(),
@@ -218,7 +232,7 @@ impl PeerFsm {
                     RequestOutcome::StaleCommand,
                 );
             }
-            self.waiting.writes.pop_front();
+            self.pending_requests.writes.pop_front();
         }
     }
 
@@ -226,26 +240,26 @@ impl PeerFsm {
     pub(super) fn expire_requests(&mut self, ctx: &mut Context) {
         let now = ctx.now;
         let region = self.region_id();
-        let is_expired = |since: Millis| now.since(since) >= PATIENCE_MS;
-        while let Some(write) = self.waiting.writes.front()
+        let is_expired = |since: Millis| now.since(since) >= REQUEST_TIMEOUT_MS;
+        while let Some(write) = self.pending_requests.writes.front()
             && is_expired(write.since)
         {
-            time_statement(write.began, ctx);
-            self.waiting.writes.pop_front();
+            record_statement_duration(write.began, ctx);
+            self.pending_requests.writes.pop_front();
             ctx.client_stats.count(region, RequestKind::Write, RequestOutcome::TimedOut);
         }
-        while let Some(read) = self.waiting.reads.front()
+        while let Some(read) = self.pending_requests.reads.front()
             && is_expired(read.since)
         {
-            time_statement(read.began, ctx);
-            self.waiting.reads.pop_front();
+            record_statement_duration(read.began, ctx);
+            self.pending_requests.reads.pop_front();
             ctx.client_stats.count(region, RequestKind::Read, RequestOutcome::TimedOut);
         }
     }
 
     /// Fails every request that waits for this peer.
     pub(super) fn fail_requests(&mut self, outcome: RequestOutcome, ctx: &mut Context) {
-        let waiting = std::mem::take(&mut self.waiting);
+        let waiting = std::mem::take(&mut self.pending_requests);
         for _ in &waiting.writes {
             ctx.client_stats.count(self.region_id(), RequestKind::Write, outcome);
         }
@@ -256,6 +270,6 @@ impl PeerFsm {
 }
 
 /// Records the duration of a statement that ends now.
-fn time_statement(began: Millis, ctx: &mut Context) {
-    ctx.meters.time(Timing::Statement, ctx.now.since(began));
+fn record_statement_duration(began: Millis, ctx: &mut Context) {
+    ctx.meters.record_duration(DurationMetric::Statement, ctx.now.since(began));
 }

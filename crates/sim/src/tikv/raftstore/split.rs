@@ -17,8 +17,8 @@ use crate::base::ids::EventId;
 use crate::base::region::{Key, PeerRole, Region};
 use crate::proto::event::EventKind;
 use crate::proto::message::{AskSplit, SplitId};
-use crate::world::context::Context;
-use crate::world::event_queue::Incarnation;
+use crate::runtime::context::Context;
+use crate::runtime::event_queue::Incarnation;
 
 /// The regions that a peer has split off by applying a split.
 #[derive(Debug)]
@@ -67,7 +67,7 @@ impl PeerFsm {
             return false;
         }
         self.wake(ctx);
-        out.split_questions.push(AskSplit { region, keys, cause });
+        out.split_requests.push(AskSplit { region, keys, cause });
         true
     }
 
@@ -84,7 +84,7 @@ impl PeerFsm {
         // While scheduling is halted, also by unsafe recovery, PD gives no ids. PD:
         // `cluster_worker.go:HandleAskBatchSplit`.
         let Some(ids) = ids else {
-            let cause = ctx.events.latest(crate::proto::event::Subject::Recovery);
+            let cause = ctx.events.latest(crate::proto::event::EventSubject::Recovery);
             ctx.emit(EventKind::SplitRefused { region, store }, cause);
             return;
         };
@@ -99,7 +99,7 @@ impl PeerFsm {
         self.wake(ctx);
         let parts = request.keys.into_iter().zip(ids).collect();
         let bytes = Proposal::Split(Split { epoch: request.region.epoch, parts }).encode();
-        if self.drive(ctx, |node| node.propose(Vec::new(), bytes)).is_ok() {
+        if self.with_raft(ctx, |node| node.propose(Vec::new(), bytes)).is_ok() {
             self.change_cause = request.cause;
         }
         self.handle_ready(ctx, out);
@@ -121,17 +121,17 @@ impl PeerFsm {
         self.size_mib = (self.size_mib / (new.len() as u64 + 1)).max(1);
         let rows = std::mem::take(&mut self.node.mut_store().rows);
         let parts = new.iter().map(|part| &**part).chain([&derived]);
-        let mut rows = rows.share(&parts.collect::<Vec<&Region>>());
+        let mut rows = rows.split_among(&parts.collect::<Vec<&Region>>());
         self.node.mut_store().rows = rows.pop().expect("what is left of the region is a part");
 
         let derived = self.change_range(derived, ctx);
         for part in &new {
-            ctx.checker.on_keys_moved(derived.id, part.id);
+            ctx.checker.record_keys_moved(derived.id, part.id);
         }
 
         let leads = self.is_leader();
         let size_mib = self.size_mib;
-        let mut cause = ctx.events.latest(crate::proto::event::Subject::Members(derived.id));
+        let mut cause = ctx.events.latest(crate::proto::event::EventSubject::Members(derived.id));
         if leads {
             let split_cause = self.change_cause.take().or(self.cause);
             let store = self.store();
@@ -139,7 +139,7 @@ impl PeerFsm {
             cause = Some(ctx.emit(kind, split_cause));
             ctx.split_off.extend(new.iter().cloned());
             self.wake(ctx);
-            self.heartbeat(ctx, out);
+            self.heartbeat_pd(ctx, out);
         }
         out.splits.push(SplitOff { new, leads, size_mib, rows, cause });
     }
@@ -187,7 +187,7 @@ impl Store {
                 storage.hard_state.vote = early.vote;
             }
 
-            self.begin_peer(storage, me.id, split.size_mib, split.cause, ctx);
+            self.start_peer(storage, me.id, split.size_mib, split.cause, ctx);
             let is_alone = region.peers.len() == 1;
             if (split.leads || is_alone) && me.role != PeerRole::Learner {
                 self.with_peer(region.id, ctx, PeerFsm::campaign);

@@ -13,7 +13,7 @@ use super::rows::Rows;
 use super::wire::owned;
 use crate::base::ids::{RegionId, TableId};
 use crate::base::region::{Key, PeerRole, Region, RegionEpoch};
-use crate::base::sorted::Order;
+use crate::base::sorted::StableSort;
 
 /// Index of the imaginary entry every new region's log begins after. TiKV: `RAFT_INIT_LOG_INDEX`;
 /// since it is not 0, a peer that starts empty always needs a snapshot.
@@ -186,7 +186,7 @@ pub(crate) fn conf_state(region: &Region) -> ConfState {
         &mut state.learners,
         &mut state.learners_next,
     ] {
-        ids.order();
+        ids.stable_sort();
     }
     state
 }

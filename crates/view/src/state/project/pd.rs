@@ -4,17 +4,17 @@ use std::rc::Rc;
 
 use sim::{Cluster, PdMemberId, RegionId};
 
-use super::{EventCounts, kept, kept_one};
+use super::{EventCounts, reuse_if_equal, reuse_slice_if_equal};
 use crate::state::cluster_view::{
-    BlockedRepair, MemberRole, OperatorView, PdMember, PdPanel, Recovery, StoreProgress,
+    BlockedRepair, MemberRole, OperatorView, PdMember, PdView, RecoveryView, StoreProgress,
 };
 
 /// PD's current view, which shares its unchanged parts with `previous`.
-pub(super) fn panel(
+pub(super) fn pd_view(
     cluster: &Cluster,
     counts: &EventCounts,
-    previous: Option<&Rc<PdPanel>>,
-) -> Rc<PdPanel> {
+    previous: Option<&Rc<PdView>>,
+) -> Rc<PdView> {
     let pd = cluster.pd();
     let operators: Vec<OperatorView> = pd
         .operators()
@@ -25,23 +25,30 @@ pub(super) fn panel(
             since: operator.created_at,
         })
         .collect();
-    let blocked =
-        Vec::from_iter(pd.blocked_regions().filter_map(|region| blocked(cluster, region, counts)));
-    let members = Vec::from_iter(pd.members().all().map(|id| member(cluster, id)));
+    let blocked: Vec<_> =
+        pd.blocked_regions().filter_map(|region| blocked_repair(cluster, region, counts)).collect();
+    let members: Vec<_> = pd.members().all().map(|id| member_view(cluster, id)).collect();
 
-    let new = PdPanel {
+    let new = PdView {
         is_serving: pd.is_serving(),
         gives_timestamps: pd.gives_timestamps(),
-        members: kept(previous.map(|panel| &panel.members), &members),
-        recovery: recovery(cluster, counts, previous),
-        operators: kept(previous.map(|panel| &panel.operators), &operators),
-        blocked: kept(previous.map(|panel| &panel.blocked), &blocked),
+        members: reuse_slice_if_equal(previous.map(|panel| &panel.members), &members),
+        recovery: recovery_view(cluster, counts, previous),
+        operators: reuse_slice_if_equal(previous.map(|panel| &panel.operators), &operators),
+        blocked_repairs: reuse_slice_if_equal(
+            previous.map(|panel| &panel.blocked_repairs),
+            &blocked,
+        ),
     };
-    kept_one(previous, new)
+    reuse_if_equal(previous, new)
 }
 
 /// Why PD cannot repair a Region; `None` if it is not blocked, or has no peer left anywhere.
-fn blocked(cluster: &Cluster, region: RegionId, counts: &EventCounts) -> Option<BlockedRepair> {
+fn blocked_repair(
+    cluster: &Cluster,
+    region: RegionId,
+    counts: &EventCounts,
+) -> Option<BlockedRepair> {
     let newest = cluster.newest_region(region)?;
     let (peer, why) = cluster.pd().blocked(region)?;
 
@@ -52,10 +59,10 @@ fn blocked(cluster: &Cluster, region: RegionId, counts: &EventCounts) -> Option<
             && newest.peer_on(*store).is_none()
             && cluster.store(*store).is_some_and(|store| store.is_running())
     });
-    Some(BlockedRepair { region, peer, why, has_new_store })
+    Some(BlockedRepair { region, peer, reason: why, has_new_store })
 }
 
-fn member(cluster: &Cluster, id: PdMemberId) -> PdMember {
+fn member_view(cluster: &Cluster, id: PdMemberId) -> PdMember {
     let role = match cluster.pd().leader() {
         _ if !cluster.pd().members().is_running(id) => MemberRole::Stopped,
         Some(leader) if leader == id => MemberRole::Leader,
@@ -66,15 +73,19 @@ fn member(cluster: &Cluster, id: PdMemberId) -> PdMember {
     PdMember { id, role, zone: zone.into() }
 }
 
-fn recovery(cluster: &Cluster, counts: &EventCounts, previous: Option<&Rc<PdPanel>>) -> Recovery {
+fn recovery_view(
+    cluster: &Cluster,
+    counts: &EventCounts,
+    previous: Option<&Rc<PdView>>,
+) -> RecoveryView {
     let previous = previous.map(|panel| &panel.recovery);
     let recovery = cluster.pd().recovery();
     let stores: Vec<StoreProgress> =
         recovery.progress().map(|(store, progress)| StoreProgress { store, progress }).collect();
-    Recovery {
+    RecoveryView {
         stage: recovery.stage(),
         since: counts.stage_since,
-        stages: kept(previous.map(|recovery| &recovery.stages), &counts.stages),
-        stores: kept(previous.map(|recovery| &recovery.stores), &stores),
+        stages: reuse_slice_if_equal(previous.map(|recovery| &recovery.stages), &counts.stages),
+        stores: reuse_slice_if_equal(previous.map(|recovery| &recovery.stores), &stores),
     }
 }

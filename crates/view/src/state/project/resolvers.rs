@@ -7,26 +7,26 @@ use sim::Cluster;
 use sim::raft_client::{Connection, Phase};
 use sim::raftstore::Store;
 
-use super::{kept, kept_one};
-use crate::state::cluster_view::{Link, ResolverLine, ResolverPanel};
+use super::{reuse_if_equal, reuse_slice_if_equal};
+use crate::state::cluster_view::{ConnectionState, ResolverTarget, ResolverView};
 
-type Panels = Rc<[Rc<ResolverPanel>]>;
+type ResolverViews = Rc<[Rc<ResolverView>]>;
 
 /// One view for each running store. Unchanged views are shared with `previous`.
-pub(super) fn panels(cluster: &Cluster, previous: Option<&Panels>) -> Panels {
+pub(super) fn resolver_views(cluster: &Cluster, previous: Option<&ResolverViews>) -> ResolverViews {
     let mut views = Vec::new();
     for store in cluster.stores().filter(|store| store.is_running()) {
         let old = previous.and_then(|views| views.iter().find(|view| view.store == store.id()));
-        let targets = kept(old.map(|view| &view.lines), &lines(store));
-        views.push(kept_one(old, ResolverPanel { store: store.id(), lines: targets }));
+        let targets = reuse_slice_if_equal(old.map(|view| &view.targets), &resolver_targets(store));
+        views.push(reuse_if_equal(old, ResolverView { store: store.id(), targets }));
     }
-    kept(previous, &views)
+    reuse_slice_if_equal(previous, &views)
 }
 
 /// An entry for each store that `store` has blacklisted, cached or connected to.
-fn lines(store: &Store) -> Vec<ResolverLine> {
+fn resolver_targets(store: &Store) -> Vec<ResolverTarget> {
     let client = store.client();
-    let blacklist = SortedSet::from_iter(client.blacklist());
+    let blacklist: SortedSet<_> = client.blacklist().collect();
     let mut targets = blacklist.clone();
     targets.extend(store.resolver().entries().map(|(id, _)| id));
     targets.extend(client.connections().map(|(id, _)| id.target));
@@ -35,17 +35,17 @@ fn lines(store: &Store) -> Vec<ResolverLine> {
         .into_iter()
         .map(|target| {
             let entry = store.resolver().entries().find(|(id, _)| *id == target);
-            ResolverLine {
+            ResolverTarget {
                 target,
-                entry: entry.map(|(_, entry)| (entry.address.clone(), entry.resolved_at)),
+                cached_address: entry.map(|(_, entry)| (entry.address.clone(), entry.resolved_at)),
                 // Of several connections, show the least advanced: it is the one with a problem.
-                link: match client
+                connection: match client
                     .connections_to(target)
-                    .min_by_key(|connection| progress(&connection.phase))
+                    .min_by_key(|connection| phase_rank(&connection.phase))
                 {
-                    _ if blacklist.contains(&target) => Link::Blacklisted,
-                    Some(connection) => link(connection),
-                    None => Link::Idle,
+                    _ if blacklist.contains(&target) => ConnectionState::Blacklisted,
+                    Some(connection) => connection_state(connection),
+                    None => ConnectionState::Idle,
                 },
             }
         })
@@ -53,7 +53,7 @@ fn lines(store: &Store) -> Vec<ResolverLine> {
 }
 
 /// Orders the phases of a connection from the least to the most advanced.
-fn progress(phase: &Phase) -> u8 {
+fn phase_rank(phase: &Phase) -> u8 {
     match phase {
         Phase::BackingOff { .. } => 0,
         Phase::Resolving => 1,
@@ -62,15 +62,15 @@ fn progress(phase: &Phase) -> u8 {
     }
 }
 
-fn link(connection: &Connection) -> Link {
+fn connection_state(connection: &Connection) -> ConnectionState {
     match &connection.phase {
-        Phase::Resolving => Link::Resolving,
-        Phase::BackingOff { until } => Link::BackingOff {
+        Phase::Resolving => ConnectionState::Resolving,
+        Phase::BackingOff { until } => ConnectionState::BackingOff {
             until: *until,
             failures: connection.failures,
             error: connection.last_error,
         },
-        Phase::Connecting { .. } => Link::Connecting,
-        Phase::Established { .. } => Link::Established,
+        Phase::Connecting { .. } => ConnectionState::Connecting,
+        Phase::Established { .. } => ConnectionState::Established,
     }
 }

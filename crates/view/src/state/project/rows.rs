@@ -1,7 +1,7 @@
 //! Builds the replica matrix: a column for each store, a row for each Region, and a cell for each
 //! peer. Rows are cached, and rebuilt only when a digest of their inputs changes.
 
-use sim::sorted::{Order, SortedMap, SortedSet};
+use sim::sorted::{SortedMap, SortedSet, StableSort};
 use std::rc::Rc;
 
 use sim::disk::DiskSpace;
@@ -12,52 +12,59 @@ use sim::raftstore::{PeerFsm, Store};
 use sim::region::{Key, Peer, PeerRole, Region};
 use sim::{Cluster, DeadReason, RegionId, StoreId, TableId};
 
-use super::{EventCounts, LookupCounts, kept, kept_one, opening};
+use super::{EventCounts, LookupCounts, reuse_if_equal, reuse_slice_if_equal, startup};
 use crate::state::cluster_view::{
-    AskState, Cell, Condition, Disk, FailedResolves, Lane, Matrix, PdBelief, Process, RegionRow,
-    Shape, Standing, TableRow,
+    Cell, CellRole, FailedLookups, LookupState, PeerCondition, PeerInPd, PeerOnDisk, ProcessState,
+    RegionRow, ReplicaMatrix, StatusInPd, StoreView, TableView,
 };
+use crate::state::flags::{RegionFlag, RegionFlags, StoreFault};
 use crate::state::links::FaultyLink;
-use crate::state::marks::{State, States, StoreMark};
 
 /// The current matrix, which shares its unchanged parts with `previous`.
-pub(super) fn matrix(
+pub(super) fn build_matrix(
     cluster: &Cluster,
-    tables: &[TableRow],
+    tables: &[TableView],
     counts: &EventCounts,
-    cache: &mut Cache,
-    previous: Option<&Rc<Matrix>>,
-) -> Rc<Matrix> {
-    let stores = kept(previous.map(|matrix| &matrix.lanes), &lanes(cluster));
+    cache: &mut RowCache,
+    previous: Option<&Rc<ReplicaMatrix>>,
+) -> Rc<ReplicaMatrix> {
+    let stores = reuse_slice_if_equal(previous.map(|matrix| &matrix.stores), &store_views(cluster));
     let rows = cache.rows(cluster, tables, &stores);
-    let failed_lookups = kept(previous.map(|matrix| &matrix.arcs), &arcs(cluster, counts));
-    let faulty_links =
-        kept(previous.map(|matrix| &matrix.links), &FaultyLink::all(&cluster.faults()));
+    let failed_lookups = reuse_slice_if_equal(
+        previous.map(|matrix| &matrix.failed_lookups),
+        &failed_lookups(cluster, counts),
+    );
+    let faulty_links = reuse_slice_if_equal(
+        previous.map(|matrix| &matrix.faulty_links),
+        &FaultyLink::from_faults(&cluster.faults()),
+    );
 
-    let used_percent = |store: &Lane| cluster.disk(store.store).map_or(0, DiskSpace::used_percent);
+    let used_percent =
+        |store: &StoreView| cluster.disk(store.id).map_or(0, DiskSpace::used_percent);
     let disk_percent: Vec<u64> = stores.iter().map(used_percent).collect();
-    let disk_percent = kept(previous.map(|matrix| &matrix.disk_percent), &disk_percent);
+    let disk_percent =
+        reuse_slice_if_equal(previous.map(|matrix| &matrix.disk_percent), &disk_percent);
 
     // `diagnose` updates the outages afterwards, if anything has changed.
     let outages = previous.map_or_else(Rc::default, |matrix| matrix.outages.clone());
     let max_replicas = cluster.pd().max_replicas();
-    let matrix = Matrix {
+    let matrix = ReplicaMatrix {
         disk_percent,
-        lanes: stores,
+        stores,
         rows,
-        arcs: failed_lookups,
-        links: faulty_links,
+        failed_lookups,
+        faulty_links,
         outages,
         max_replicas,
     };
-    kept_one(previous, matrix)
+    reuse_if_equal(previous, matrix)
 }
 
 /// The stores, grouped by zone in the order of each zone's first store. TiKV precedes TiFlash.
-fn lanes(cluster: &Cluster) -> Vec<Lane> {
+fn store_views(cluster: &Cluster) -> Vec<StoreView> {
     let faults = cluster.faults();
-    let mut stores: Vec<Lane> =
-        cluster.stores().map(|store| lane(cluster, store, &faults)).collect();
+    let mut stores: Vec<StoreView> =
+        cluster.stores().map(|store| store_view(cluster, store, &faults)).collect();
 
     let mut zones: Vec<String> = Vec::new();
     for store in &stores {
@@ -65,92 +72,92 @@ fn lanes(cluster: &Cluster) -> Vec<Lane> {
             zones.push(store.zone.clone());
         }
     }
-    stores.order_by_key(|store| {
+    stores.stable_sort_by_key(|store| {
         let zone_index = zones.iter().position(|zone| *zone == store.zone);
-        (zone_index, store.engine, store.store)
+        (zone_index, store.engine, store.id)
     });
     stores
 }
 
-fn lane(cluster: &Cluster, store: &Store, faults: &[Fault]) -> Lane {
+fn store_view(cluster: &Cluster, store: &Store, faults: &[Fault]) -> StoreView {
     let pd_status = match cluster.pd().stores().get(&store.id()) {
-        Some(record) => Standing::Known(record.status(cluster.now())),
-        None => Standing::Unknown,
+        Some(record) => StatusInPd::Known(record.status(cluster.now())),
+        None => StatusInPd::Unknown,
     };
-    let mut store_faults = StoreMark::of(store.id(), faults);
+    let mut store_faults = StoreFault::all_on_store(store.id(), faults);
     if store.waits_for_pd() {
-        store_faults.insert(0, StoreMark::WaitsForPd);
+        store_faults.insert(0, StoreFault::WaitsForPd);
     }
 
-    Lane {
-        space: cluster.space(store),
+    StoreView {
+        disk_space: cluster.space(store),
         has_other_files: faults
             .iter()
             .any(|fault| matches!(fault, Fault::FilledDisk(id, ..) if *id == store.id())),
-        store: store.id(),
+        id: store.id(),
         engine: store.meta().engine,
         zone: cluster.store_meta(store).label("zone").to_owned(),
         address: store.meta().address.clone(),
-        process: if store.is_running() { Process::Running } else { Process::Stopped },
+        process: if store.is_running() { ProcessState::Running } else { ProcessState::Stopped },
         has_lost_disk: store.has_lost_disk(),
-        standing: pd_status,
-        marks: store_faults.into(),
+        pd_status,
+        faults: store_faults.into(),
     }
 }
 
 /// The counted failures of each pair of stores, with the current state of the retries.
-fn arcs(cluster: &Cluster, counts: &EventCounts) -> Vec<FailedResolves> {
+fn failed_lookups(cluster: &Cluster, counts: &EventCounts) -> Vec<FailedLookups> {
     counts
-        .failures
+        .failed_lookups
         .iter()
         .map(|(&(from, to), &LookupCounts { count, logged, errors, warnings })| {
             let state = match cluster.store(from) {
                 Some(store) if store.client().blacklist().any(|id| id == to) => {
-                    AskState::Blacklisted
+                    LookupState::Blacklisted
                 }
-                Some(store) if is_asking(store, to) => AskState::Asking,
-                Some(_) | None => AskState::Over,
+                Some(store) if is_in_resolve_loop(store, to) => LookupState::Retrying,
+                Some(_) | None => LookupState::Ended,
             };
-            FailedResolves { from, to, count, logged, errors, warnings, state }
+            FailedLookups { from, to, count, logged, errors, warnings, state }
         })
         .collect()
 }
 
-fn is_asking(store: &Store, to: StoreId) -> bool {
+fn is_in_resolve_loop(store: &Store, to: StoreId) -> bool {
     store.client().connections_to(to).any(Connection::is_resolve_loop)
 }
 
 /// The inputs for building the rows of one view.
-struct Frame<'a> {
+struct RowBuilder<'a> {
     cluster: &'a Cluster,
-    lanes: &'a [Lane],
+    store_views: &'a [StoreView],
     /// In the order of `store_views`.
     stores: Vec<&'a Store>,
     /// The index and the name of each table.
-    names: &'a SortedMap<TableId, (usize, Rc<str>)>,
-    short: SortedSet<RegionId>,
-    is_settled: bool,
+    table_names: &'a SortedMap<TableId, (usize, Rc<str>)>,
+    regions_lacking_tiflash: SortedSet<RegionId>,
+    is_startup_over: bool,
 }
 
 /// The rows of the previous view, each with a digest of its inputs. A row is rebuilt only if its
 /// digest changes, so the work depends on the changed Regions and not on all ten thousand.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Cache {
-    shared: Option<Shared>,
-    rows: SortedMap<RegionId, Kept>,
+pub(super) struct RowCache {
+    shared_inputs: Option<SharedInputs>,
+    rows: SortedMap<RegionId, CachedRow>,
     sorted: Option<Rc<[Rc<RegionRow>]>>,
 }
 
 /// The inputs that all rows depend on. If they change, every row is rebuilt.
 #[derive(Clone, Debug, PartialEq)]
-struct Shared {
-    lanes: Rc<[Lane]>,
-    names: SortedMap<TableId, (usize, Rc<str>)>,
-    is_settled: bool,
+struct SharedInputs {
+    stores: Rc<[StoreView]>,
+    table_names: SortedMap<TableId, (usize, Rc<str>)>,
+    is_startup_over: bool,
 }
 
 #[derive(Clone, Debug)]
-struct Kept {
+struct CachedRow {
     /// The digest of the row's inputs; 0 forces a rebuild.
     digest: u64,
     /// The Region's start key, for sorting.
@@ -158,109 +165,124 @@ struct Kept {
     row: Rc<RegionRow>,
 }
 
-impl Cache {
+impl RowCache {
     /// Updates the cache, and returns the rows in display order.
     fn rows(
         &mut self,
         cluster: &Cluster,
-        tables: &[TableRow],
-        stores: &Rc<[Lane]>,
+        tables: &[TableView],
+        stores: &Rc<[StoreView]>,
     ) -> Rc<[Rc<RegionRow>]> {
         // A change of the stores or tables invalidates every row.
-        let shared = shared(cluster, tables, stores);
-        if self.shared.as_ref() != Some(&shared) {
+        let shared = shared_inputs(cluster, tables, stores);
+        if self.shared_inputs.as_ref() != Some(&shared) {
             self.rows.values_mut().for_each(|cached| cached.digest = 0);
             self.sorted = None;
         }
 
-        let surveys = survey(cluster);
+        let surveys = survey_regions(cluster);
         let lacking_tiflash =
-            cluster.tidb().tables().flat_map(|table| table.missing.iter().copied());
-        let mut builder = Frame {
+            cluster.tidb().tables().flat_map(|table| table.missing_regions.iter().copied());
+        let mut builder = RowBuilder {
             cluster,
-            lanes: stores,
-            stores: stores.iter().filter_map(|store| cluster.store(store.store)).collect(),
-            names: &shared.names,
-            short: SortedSet::new(),
-            is_settled: shared.is_settled,
+            store_views: stores,
+            stores: stores.iter().filter_map(|store| cluster.store(store.id)).collect(),
+            table_names: &shared.table_names,
+            regions_lacking_tiflash: SortedSet::new(),
+            is_startup_over: shared.is_startup_over,
         };
-        builder.short.extend(lacking_tiflash);
+        builder.regions_lacking_tiflash.extend(lacking_tiflash);
 
         // Drop the Regions that no longer exist, and rebuild those that changed.
         let old_count = self.rows.len();
         self.rows.retain(|region, _| surveys.contains_key(region));
         let mut has_changed = self.rows.len() != old_count || self.sorted.is_none();
         for (region, survey) in &surveys {
-            has_changed |= self.refresh(*region, survey, &builder);
+            has_changed |= self.refresh_row(*region, survey, &builder);
         }
 
         let sorted = match &self.sorted {
             Some(sorted) if !has_changed => sorted.clone(),
-            Some(_) | None => self.sort(),
+            Some(_) | None => self.sort_rows(),
         };
-        self.shared = Some(shared);
+        self.shared_inputs = Some(shared);
         self.sorted = Some(sorted.clone());
         sorted
     }
 
     /// Rebuilds a row if its inputs have changed. Returns whether they have.
-    fn refresh(&mut self, region: RegionId, survey: &Known<'_>, builder: &Frame<'_>) -> bool {
-        let digest = builder.digest(region, survey);
+    fn refresh_row(
+        &mut self,
+        region: RegionId,
+        survey: &RegionSurvey<'_>,
+        builder: &RowBuilder<'_>,
+    ) -> bool {
+        let digest = builder.input_digest(region, survey);
         let old = self.rows.get(&region);
         if old.is_some_and(|cached| cached.digest == digest) {
             return false;
         }
 
-        let mut row = builder.row(region, survey);
-        row.part = old.map_or(0, |cached| cached.row.part);
+        let mut row = builder.build_row(region, survey);
+        row.index_in_table = old.map_or(0, |cached| cached.row.index_in_table);
         let start = survey.newest.start.clone();
-        let row = kept_one(old.map(|cached| &cached.row), row);
-        self.rows.insert(region, Kept { digest, start, row });
+        let row = reuse_if_equal(old.map(|cached| &cached.row), row);
+        self.rows.insert(region, CachedRow { digest, start, row });
         true
     }
 
     /// Sorts the rows by table and then by key, and numbers the rows of each table.
-    fn sort(&mut self) -> Rc<[Rc<RegionRow>]> {
-        let mut order: Vec<&mut Kept> = self.rows.values_mut().collect();
-        order.order_by(|a, b| {
-            (a.row.hue, &a.start, a.row.region).cmp(&(b.row.hue, &b.start, b.row.region))
+    fn sort_rows(&mut self) -> Rc<[Rc<RegionRow>]> {
+        let mut order: Vec<&mut CachedRow> = self.rows.values_mut().collect();
+        order.stable_sort_by(|a, b| {
+            (a.row.table_index, &a.start, a.row.region).cmp(&(
+                b.row.table_index,
+                &b.start,
+                b.row.region,
+            ))
         });
 
         let mut previous: Option<Rc<RegionRow>> = None;
         for cached in &mut order {
             let index_in_table = match previous {
-                Some(previous) if previous.table_id == cached.row.table_id => previous.part + 1,
+                Some(previous) if previous.table_id == cached.row.table_id => {
+                    previous.index_in_table + 1
+                }
                 Some(_) | None => 0,
             };
             // `make_mut` copies a row that an earlier view shares, so avoid it where possible.
-            if cached.row.part != index_in_table {
-                Rc::make_mut(&mut cached.row).part = index_in_table;
+            if cached.row.index_in_table != index_in_table {
+                Rc::make_mut(&mut cached.row).index_in_table = index_in_table;
             }
             previous = Some(cached.row.clone());
         }
 
         let rows: Vec<Rc<RegionRow>> = order.into_iter().map(|cached| cached.row.clone()).collect();
         match &self.sorted {
-            Some(old) if is_same(old, &rows) => old.clone(),
+            Some(old) if are_same_rows(old, &rows) => old.clone(),
             Some(_) | None => rows.into(),
         }
     }
 }
 
-fn is_same(a: &[Rc<RegionRow>], b: &[Rc<RegionRow>]) -> bool {
+fn are_same_rows(a: &[Rc<RegionRow>], b: &[Rc<RegionRow>]) -> bool {
     a.len() == b.len() && a.iter().zip(b).all(|(a, b)| Rc::ptr_eq(a, b))
 }
 
-fn shared(cluster: &Cluster, tables: &[TableRow], lanes: &Rc<[Lane]>) -> Shared {
+fn shared_inputs(cluster: &Cluster, tables: &[TableView], lanes: &Rc<[StoreView]>) -> SharedInputs {
     let mut names = SortedMap::new();
     // Not `collect`, which would add a sort to the wasm download.
     let tables = tables.iter().enumerate();
     names.extend(tables.map(|(index, table)| (table.id, (index, table.name.clone()))));
-    Shared { lanes: lanes.clone(), names, is_settled: opening::is_settled(cluster) }
+    SharedInputs {
+        stores: lanes.clone(),
+        table_names: names,
+        is_startup_over: startup::is_startup_over(cluster),
+    }
 }
 
 /// The state of one Region according to its running peers, or to PD if none of them runs.
-struct Known<'a> {
+struct RegionSurvey<'a> {
     leader: Option<&'a PeerFsm>,
     /// The leader's configuration; without a leader, the one with the newest epoch.
     newest: &'a Region,
@@ -271,31 +293,32 @@ struct Known<'a> {
 }
 
 /// Collects the state of every Region, in one pass over the running peers.
-fn survey(cluster: &Cluster) -> SortedMap<RegionId, Known<'_>> {
-    let mut surveys: SortedMap<RegionId, Known<'_>> = SortedMap::new();
+fn survey_regions(cluster: &Cluster) -> SortedMap<RegionId, RegionSurvey<'_>> {
+    let mut surveys: SortedMap<RegionId, RegionSurvey<'_>> = SortedMap::new();
     for peer in cluster.stores().flat_map(Store::peers) {
-        let survey = surveys.entry(peer.region_id()).or_insert_with(|| Known::of(peer.region()));
-        survey.hear(peer);
+        let survey =
+            surveys.entry(peer.region_id()).or_insert_with(|| RegionSurvey::new(peer.region()));
+        survey.add_peer(peer);
     }
 
     // Only PD knows a Region whose stores have all stopped.
     let is_stopped =
         |peer: &Peer| cluster.store(peer.store).is_some_and(|store| !store.is_running());
     for info in cluster.pd().regions().filter(|info| info.region.peers.iter().all(is_stopped)) {
-        surveys.entry(info.region.id).or_insert_with(|| Known::of(&info.region));
+        surveys.entry(info.region.id).or_insert_with(|| RegionSurvey::new(&info.region));
     }
 
     // Rows show tombstones, so a new tombstone must change the digest.
     for store in cluster.stores() {
         for (region, peer) in store.tombstones() {
             if let Some(survey) = surveys.get_mut(&region) {
-                fold(&mut survey.digest, [store.id().0, peer.0]);
+                add_to_digest(&mut survey.digest, [store.id().0, peer.0]);
             }
         }
     }
 
     for survey in surveys.values_mut() {
-        survey.leader = survey.leader.or_else(|| opening::first_leader(cluster, survey.newest));
+        survey.leader = survey.leader.or_else(|| startup::first_leader(cluster, survey.newest));
         // Use the leader's configuration, even if another peer has applied a newer one first.
         if let Some(leader) = survey.leader {
             survey.newest = leader.region();
@@ -304,19 +327,19 @@ fn survey(cluster: &Cluster) -> SortedMap<RegionId, Known<'_>> {
     surveys
 }
 
-impl<'a> Known<'a> {
-    fn of(region: &'a Region) -> Known<'a> {
-        Known {
+impl<'a> RegionSurvey<'a> {
+    fn new(region: &'a Region) -> RegionSurvey<'a> {
+        RegionSurvey {
             leader: None,
             newest: region,
             merging_into: None,
             is_splitting: false,
-            digest: FOLD_BASIS,
+            digest: FNV_OFFSET_BASIS,
         }
     }
 
     /// Adds one running peer. The leader with the highest term and the newest epoch win.
-    fn hear(&mut self, peer: &'a PeerFsm) {
+    fn add_peer(&mut self, peer: &'a PeerFsm) {
         let is_leader = peer.is_leader();
         if is_leader && self.leader.is_none_or(|leader| peer.term() >= leader.term()) {
             self.leader = Some(peer);
@@ -336,105 +359,115 @@ impl<'a> Known<'a> {
         let term = if is_leader { peer.term() } else { 0 };
         let merge_target = peer.merging_into().map_or(0, |region| region.0);
         let epoch = region.epoch;
-        fold(&mut self.digest, [peer.store().0, peer.id().0]);
-        fold(&mut self.digest, [flags, term, merge_target, epoch.conf_ver, epoch.version]);
+        add_to_digest(&mut self.digest, [peer.store().0, peer.id().0]);
+        add_to_digest(&mut self.digest, [flags, term, merge_target, epoch.conf_ver, epoch.version]);
     }
 }
 
 /// The constants of the FNV-1a hash, which is applied to numbers here instead of bytes.
-const FOLD_BASIS: u64 = 0xcbf2_9ce4_8422_2325;
-const FOLD_PRIME: u64 = 0x0100_0000_01b3;
+const FNV_OFFSET_BASIS: u64 = 0xcbf2_9ce4_8422_2325;
+const FNV_PRIME: u64 = 0x0100_0000_01b3;
 
-fn fold(digest: &mut u64, numbers: impl IntoIterator<Item = u64>) {
+fn add_to_digest(digest: &mut u64, numbers: impl IntoIterator<Item = u64>) {
     for number in numbers {
         // Rotate, because FNV's multiplication never carries upper bits into lower ones.
-        *digest = (*digest ^ number).wrapping_mul(FOLD_PRIME).rotate_left(29);
+        *digest = (*digest ^ number).wrapping_mul(FNV_PRIME).rotate_left(29);
     }
 }
 
-impl Frame<'_> {
+impl RowBuilder<'_> {
     /// A digest of all inputs of a Region's row. It is never 0, which marks an invalid cache entry.
-    fn digest(&self, region: RegionId, survey: &Known<'_>) -> u64 {
+    fn input_digest(&self, region: RegionId, survey: &RegionSurvey<'_>) -> u64 {
         let mut digest = survey.digest;
-        fold(&mut digest, [u64::from(self.short.contains(&region))]);
+        add_to_digest(&mut digest, [u64::from(self.regions_lacking_tiflash.contains(&region))]);
         if let Some(info) = self.cluster.pd().region(region) {
             let epoch = info.region.epoch;
             let leader = info.leader.map_or(0, |peer| peer.store.0);
-            fold(&mut digest, [leader, epoch.conf_ver, epoch.version]);
-            fold(&mut digest, info.down_peers.iter().map(|(peer, _)| peer.id.0));
+            add_to_digest(&mut digest, [leader, epoch.conf_ver, epoch.version]);
+            add_to_digest(&mut digest, info.down_peers.iter().map(|(peer, _)| peer.id.0));
             // Separates the down peers from the pending peers.
-            fold(&mut digest, [u64::MAX]);
-            fold(&mut digest, info.pending_peers.iter().map(|peer| peer.id.0));
+            add_to_digest(&mut digest, [u64::MAX]);
+            add_to_digest(&mut digest, info.pending_peers.iter().map(|peer| peer.id.0));
         }
         digest | 1
     }
 
     /// Builds a Region's row. `sort_rows` sets its `index_in_table` later.
-    fn row(&self, region: RegionId, survey: &Known<'_>) -> RegionRow {
+    fn build_row(&self, region: RegionId, survey: &RegionSurvey<'_>) -> RegionRow {
         let in_pd = self.cluster.pd().region(region);
         let newest = survey.newest;
         let table_id = newest.start.table();
         // Regions outside the known tables sort last.
-        let (table_index, table) = match table_id.and_then(|id| self.names.get(&id)) {
+        let (table_index, table) = match table_id.and_then(|id| self.table_names.get(&id)) {
             Some((index, name)) => (*index, Some(name.clone())),
-            None => (self.names.len(), None),
+            None => (self.table_names.len(), None),
         };
-        let cells: Vec<Cell> =
-            (0..self.lanes.len()).map(|index| self.cell(index, survey, in_pd)).collect();
+        let cells: Vec<Cell> = (0..self.store_views.len())
+            .map(|index| self.build_cell(index, survey, in_pd))
+            .collect();
 
         let mut row = RegionRow {
             region,
             table_id: if table.is_some() { table_id } else { None },
             table,
-            hue: table_index,
-            part: 0,
+            table_index,
+            index_in_table: 0,
             is_index: newest.has_only_indexes(),
             epoch: newest.epoch,
             term: survey.leader.map(PeerFsm::term),
             leader: survey.leader.map(PeerFsm::store),
             pd_leader: in_pd.and_then(|info| info.leader).map(|peer| peer.store),
-            dead: cells.iter().filter(|cell| cell.condition.is_dead()).count(),
-            occupied: (0..cells.len()).filter(|index| cells[*index] != Cell::default()).collect(),
+            dead_peers: cells.iter().filter(|cell| cell.condition.is_dead()).count(),
+            occupied_cells: (0..cells.len())
+                .filter(|index| cells[*index] != Cell::default())
+                .collect(),
             cells: cells.into(),
-            short: self.short.contains(&region),
+            lacks_tiflash_replica: self.regions_lacking_tiflash.contains(&region),
             merging_into: survey.merging_into,
-            states: States::default(),
+            flags: RegionFlags::default(),
         };
-        row.states = states(&row, survey, self.is_settled);
+        row.flags = region_flags(&row, survey, self.is_startup_over);
         row
     }
 
     /// The Region's cell on one store. `info` is the Region in PD's cache.
-    fn cell(&self, store_index: usize, survey: &Known<'_>, info: Option<&RegionInfo>) -> Cell {
+    fn build_cell(
+        &self,
+        store_index: usize,
+        survey: &RegionSurvey<'_>,
+        info: Option<&RegionInfo>,
+    ) -> Cell {
         let store = self.stores[store_index];
         let newest = survey.newest;
         let member = newest.peer_on(store.id());
-        let in_pd = info.and_then(|info| pd_belief(info, store.id(), self.is_settled));
-        let disk = disk(store, newest.id);
+        let in_pd = info.and_then(|info| peer_in_pd(info, store.id(), self.is_startup_over));
+        let disk = peer_on_disk(store, newest.id);
 
         let local_leader = survey.leader.filter(|peer| peer.store() == store.id());
         let role = match (member, disk) {
             (Some(peer), _) => match local_leader {
-                Some(leader) if leader.force_leader().is_some() => Shape::ForceLeader,
-                Some(_) => Shape::Leader,
-                None => member_shape(peer.role),
+                Some(leader) if leader.force_leader().is_some() => CellRole::ForceLeader,
+                Some(_) => CellRole::Leader,
+                None => cell_role(peer.role),
             },
-            (None, Disk::Peer(_) | Disk::Uninitialised(_)) => Shape::Stray,
-            (None, Disk::Tombstone(_)) => Shape::Tombstone,
-            (None, Disk::Nothing | Disk::Unread) => Shape::Empty,
+            (None, PeerOnDisk::Peer(_) | PeerOnDisk::Uninitialised(_)) => CellRole::Stray,
+            (None, PeerOnDisk::Tombstone(_)) => CellRole::Tombstone,
+            (None, PeerOnDisk::Nothing | PeerOnDisk::Unread) => CellRole::Empty,
         };
         let condition = match member {
-            Some(peer) => condition(self.cluster.dead_reason(newest.id, peer), peer, disk, in_pd),
-            None => Condition::Well,
+            Some(peer) => {
+                peer_condition(self.cluster.dead_reason(newest.id, peer), peer, disk, in_pd)
+            }
+            None => PeerCondition::Well,
         };
-        Cell { member, pd: in_pd, disk, shape: role, condition }
+        Cell { member, in_pd, disk, role, condition }
     }
 }
 
 /// The peer that PD lists on `store`. During startup all followers are pending, which is hidden.
-fn pd_belief(info: &RegionInfo, store: StoreId, is_startup_over: bool) -> Option<PdBelief> {
+fn peer_in_pd(info: &RegionInfo, store: StoreId, is_startup_over: bool) -> Option<PeerInPd> {
     let peer = info.region.peer_on(store)?;
-    Some(PdBelief {
+    Some(PeerInPd {
         id: peer.id,
         role: peer.role,
         down: info.down_peers.iter().any(|(down, _)| down.id == peer.id),
@@ -442,7 +475,7 @@ fn pd_belief(info: &RegionInfo, store: StoreId, is_startup_over: bool) -> Option
     })
 }
 
-fn states(row: &RegionRow, survey: &Known<'_>, is_startup_over: bool) -> States {
+fn region_flags(row: &RegionRow, survey: &RegionSurvey<'_>, is_startup_over: bool) -> RegionFlags {
     let any_cell = |predicate: fn(&Cell) -> bool| row.cells.iter().any(predicate);
     let has_role = |cell: &Cell, roles: &[PeerRole]| {
         cell.member.is_some_and(|peer| roles.contains(&peer.role))
@@ -451,61 +484,64 @@ fn states(row: &RegionRow, survey: &Known<'_>, is_startup_over: bool) -> States 
     let has_other_leader_in_pd =
         row.leader.zip(row.pd_leader).is_some_and(|(leader, pd_leader)| leader != pd_leader);
 
-    States::default()
-        .with(State::Leaderless, is_startup_over && row.leader.is_none())
-        .with(State::Dead, 0 < row.dead)
-        .with(State::Short, row.short)
-        .with(State::Down, any_cell(|cell| cell.condition == Condition::Down))
-        .with(State::Pending, any_cell(|cell| cell.condition == Condition::Pending))
-        .with(State::Misbelieved, any_cell(Cell::is_misbelieved) || has_other_leader_in_pd)
-        .with(State::Merging, row.merging_into.is_some())
-        .with(State::Splitting, survey.is_splitting)
-        .with(State::Joint, row.cells.iter().any(|cell| has_role(cell, &joint)))
-        .with(State::Learner, row.cells.iter().any(|cell| has_role(cell, &[PeerRole::Learner])))
+    RegionFlags::default()
+        .with(RegionFlag::Leaderless, is_startup_over && row.leader.is_none())
+        .with(RegionFlag::DeadPeer, row.dead_peers > 0)
+        .with(RegionFlag::LacksTiFlashReplica, row.lacks_tiflash_replica)
+        .with(RegionFlag::DownPeer, any_cell(|cell| cell.condition == PeerCondition::Down))
+        .with(RegionFlag::PendingPeer, any_cell(|cell| cell.condition == PeerCondition::Pending))
+        .with(RegionFlag::StaleInPd, any_cell(Cell::is_stale_in_pd) || has_other_leader_in_pd)
+        .with(RegionFlag::Merging, row.merging_into.is_some())
+        .with(RegionFlag::Splitting, survey.is_splitting)
+        .with(RegionFlag::Joint, row.cells.iter().any(|cell| has_role(cell, &joint)))
+        .with(
+            RegionFlag::Learner,
+            row.cells.iter().any(|cell| has_role(cell, &[PeerRole::Learner])),
+        )
 }
 
-fn member_shape(role: PeerRole) -> Shape {
+fn cell_role(role: PeerRole) -> CellRole {
     match role {
-        PeerRole::Voter => Shape::Voter,
-        PeerRole::Learner => Shape::Learner,
-        PeerRole::IncomingVoter => Shape::Incoming,
-        PeerRole::DemotingVoter => Shape::Demoting,
+        PeerRole::Voter => CellRole::Voter,
+        PeerRole::Learner => CellRole::Learner,
+        PeerRole::IncomingVoter => CellRole::Incoming,
+        PeerRole::DemotingVoter => CellRole::Demoting,
     }
 }
 
-fn disk(store: &Store, region: RegionId) -> Disk {
+fn peer_on_disk(store: &Store, region: RegionId) -> PeerOnDisk {
     if let Some(peer) = store.peer(region) {
         return if peer.is_initialized() {
-            Disk::Peer(peer.id())
+            PeerOnDisk::Peer(peer.id())
         } else {
-            Disk::Uninitialised(peer.id())
+            PeerOnDisk::Uninitialised(peer.id())
         };
     }
     if !store.is_running() && store.has_peer_on_disk(region) {
-        return Disk::Unread;
+        return PeerOnDisk::Unread;
     }
     match store.tombstone_of(region) {
-        Some(id) => Disk::Tombstone(id),
-        None => Disk::Nothing,
+        Some(id) => PeerOnDisk::Tombstone(id),
+        None => PeerOnDisk::Nothing,
     }
 }
 
 /// The worst condition that applies to a member. `dead` says why it will never answer, if so.
-fn condition(
+fn peer_condition(
     dead: Option<DeadReason>,
     peer: Peer,
-    disk: Disk,
-    in_pd: Option<PdBelief>,
-) -> Condition {
+    disk: PeerOnDisk,
+    in_pd: Option<PeerInPd>,
+) -> PeerCondition {
     let reported = in_pd.filter(|reported| reported.id == peer.id);
     match dead {
-        Some(DeadReason::StoreStopped) => Condition::OnStoppedStore,
-        Some(DeadReason::StoreTombstone) => Condition::OnTombstone,
-        Some(DeadReason::StoreErased) => Condition::OnErasedStore,
-        Some(DeadReason::NoPeerOnStore) => Condition::Missing,
-        None if matches!(disk, Disk::Uninitialised(_)) => Condition::Uninitialised,
-        None if reported.is_some_and(|reported| reported.down) => Condition::Down,
-        None if reported.is_some_and(|reported| reported.pending) => Condition::Pending,
-        None => Condition::Well,
+        Some(DeadReason::StoreStopped) => PeerCondition::OnStoppedStore,
+        Some(DeadReason::StoreTombstone) => PeerCondition::OnTombstone,
+        Some(DeadReason::StoreErased) => PeerCondition::OnErasedStore,
+        Some(DeadReason::NoPeerOnStore) => PeerCondition::Missing,
+        None if matches!(disk, PeerOnDisk::Uninitialised(_)) => PeerCondition::Uninitialised,
+        None if reported.is_some_and(|reported| reported.down) => PeerCondition::Down,
+        None if reported.is_some_and(|reported| reported.pending) => PeerCondition::Pending,
+        None => PeerCondition::Well,
     }
 }

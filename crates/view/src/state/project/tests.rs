@@ -7,10 +7,10 @@ use sim::{Cluster, Millis, RegionId, Release, StoreId};
 
 use super::Projector;
 use super::testing::two_tables;
-use crate::state::marks::{State, StoreMark};
+use crate::state::flags::{RegionFlag, StoreFault};
 
 fn cluster() -> Cluster {
-    Cluster::new(&two_tables(), Release::V8_5_2.knobs(), 1).expect("the setup is sound")
+    Cluster::new(&two_tables(), Release::V8_5_2.behaviors(), 1).expect("the setup is sound")
 }
 
 #[test]
@@ -43,7 +43,7 @@ fn a_split_makes_the_rows_it_concerns_again_and_no_other() {
     };
     assert!(is_same(30) && !is_same(10));
     // It is the third of its table now, and else as it was.
-    assert_eq!(row(&after, 20).map(|row| row.part), Some(2));
+    assert_eq!(row(&after, 20).map(|row| row.index_in_table), Some(2));
 }
 
 #[test]
@@ -63,8 +63,8 @@ fn what_was_taken_over_is_what_would_have_been_made() {
         cluster.advance(Millis(at));
     }
     let last = projector.project(&cluster).matrix;
-    let paused = last.lanes.iter().find(|lane| lane.store == StoreId(2)).expect("it is a lane");
-    assert_eq!(*paused.marks, [StoreMark::Paused]);
+    let paused = last.stores.iter().find(|lane| lane.id == StoreId(2)).expect("it is a lane");
+    assert_eq!(*paused.faults, [StoreFault::Paused]);
     let row = last.row(RegionId(10)).expect("its peers run still");
-    assert!(row.states.has(State::Dead) && row.states.has(State::Leaderless));
+    assert!(row.flags.has(RegionFlag::DeadPeer) && row.flags.has(RegionFlag::Leaderless));
 }

@@ -5,7 +5,7 @@ use sim::event::{BlockedReason, DestroyReason, RecoveryStage};
 use sim::message::GetStoreError;
 use sim::{EventKind as E, RegionId, StoreId};
 
-use crate::words::knob::Knob;
+use crate::words::behavior::ReleaseBehavior;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Importance {
@@ -20,7 +20,7 @@ pub enum Importance {
 /// A kind of failure. The timeline marks only the first of equal failures, but every
 /// [`Failure::Single`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Failure {
+pub enum EventFailure {
     /// A failure that does not repeat.
     Single,
     /// This store's address cannot be resolved.
@@ -39,24 +39,24 @@ pub enum Failure {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Significance {
     pub importance: Importance,
-    pub failure: Option<Failure>,
+    pub failure: Option<EventFailure>,
     /// The behavior that decided the event, if releases differ in it.
-    pub knob: Option<Knob>,
+    pub behavior: Option<ReleaseBehavior>,
 }
 
 impl Significance {
-    fn failed(self, failure: Failure) -> Significance {
+    fn with_failure(self, failure: EventFailure) -> Significance {
         Significance { failure: Some(failure), ..self }
     }
 
-    fn by(self, behavior: Knob) -> Significance {
-        Significance { knob: Some(behavior), ..self }
+    fn decided_by(self, behavior: ReleaseBehavior) -> Significance {
+        Significance { behavior: Some(behavior), ..self }
     }
 }
 
 /// Classifies an event by its kind.
 pub fn significance(kind: &E) -> Significance {
-    let routine = Significance { importance: Importance::Routine, failure: None, knob: None };
+    let routine = Significance { importance: Importance::Routine, failure: None, behavior: None };
     let notable = Significance { importance: Importance::Notable, ..routine };
     let major = Significance { importance: Importance::Major, ..routine };
     match kind {
@@ -82,9 +82,9 @@ pub fn significance(kind: &E) -> Significance {
         | E::SplitBrain { .. }
         | E::EmptyRegionCreated(_)
         | E::TiupEnded { error: Some(_), .. }
-        | E::InvariantBroken(_) => major.failed(Failure::Single),
-        E::ReplicaChangeHeld { .. } => major.by(Knob::ReplicaChange),
-        E::TableAvailable(_) => major.by(Knob::AvailableWhen),
+        | E::InvariantBroken(_) => major.with_failure(EventFailure::Single),
+        E::ReplicaChangeHeld { .. } => major.decided_by(ReleaseBehavior::ReplicaChange),
+        E::TableAvailable(_) => major.decided_by(ReleaseBehavior::AvailableWhen),
 
         E::StoreStarted(_)
         | E::RegionSplit { .. }
@@ -101,36 +101,40 @@ pub fn significance(kind: &E) -> Significance {
         | E::PeerDown { .. }
         | E::TableDropped { .. }
         | E::TableDestroyed { .. } => notable,
-        E::TableNotReady { .. } => notable.by(Knob::AvailableWhen),
+        E::TableNotReady { .. } => notable.decided_by(ReleaseBehavior::AvailableWhen),
         E::RepairBlocked { why, .. } => {
-            let blocked = notable.failed(Failure::RepairBlocked(*why));
+            let blocked = notable.with_failure(EventFailure::RepairBlocked(*why));
             match why {
-                BlockedReason::OrphanKeptWhileUnhealthy => blocked.by(Knob::OrphanRules),
+                BlockedReason::OrphanKeptWhileUnhealthy => {
+                    blocked.decided_by(ReleaseBehavior::OrphanRules)
+                }
                 BlockedReason::PeerDownStoreUp
                 | BlockedReason::NoStoreToReplace
                 | BlockedReason::NoStoreToAdd => blocked,
             }
         }
         E::ForceLeaderRefused { region, .. } => {
-            notable.failed(Failure::ForceLeaderRefused(*region))
+            notable.with_failure(EventFailure::ForceLeaderRefused(*region))
         }
-        E::LearnerSkipped { .. } => {
-            notable.failed(Failure::LearnerSkipped).by(Knob::LearnersOnDemotion)
-        }
-        E::OrphanIgnored { .. } => notable.failed(Failure::OrphanIgnored).by(Knob::OrphanedPeers),
+        E::LearnerSkipped { .. } => notable
+            .with_failure(EventFailure::LearnerSkipped)
+            .decided_by(ReleaseBehavior::LearnersOnDemotion),
+        E::OrphanIgnored { .. } => notable
+            .with_failure(EventFailure::OrphanIgnored)
+            .decided_by(ReleaseBehavior::OrphanedPeers),
 
         E::ResolveFailed { target, error, attempt, .. } => {
             // Only the first attempt is news; the retries are routine.
             let base = if *attempt == 1 { notable } else { routine };
-            let failed = base.failed(Failure::Unresolved(*target));
+            let failed = base.with_failure(EventFailure::Unresolved(*target));
             match error {
-                GetStoreError::NotFound => failed.by(Knob::NotFound),
-                GetStoreError::Tombstone => failed.by(Knob::TombstoneAnswer),
+                GetStoreError::NotFound => failed.decided_by(ReleaseBehavior::NotFound),
+                GetStoreError::Tombstone => failed.decided_by(ReleaseBehavior::TombstoneAnswer),
                 GetStoreError::Unreachable => failed,
             }
         }
         E::RecoveryStage { stage, .. } => match stage {
-            RecoveryStage::Failed => major.failed(Failure::Single),
+            RecoveryStage::Failed => major.with_failure(EventFailure::Single),
             RecoveryStage::Finished => major,
             RecoveryStage::Idle
             | RecoveryStage::CollectReport
@@ -146,10 +150,10 @@ pub fn significance(kind: &E) -> Significance {
             DestroyReason::Removed | DestroyReason::NotAMember | DestroyReason::Merged => routine,
         },
 
-        E::PdRequestFailed { .. } => routine.by(Knob::UnknownStoreReply),
-        E::DemotionProposed { .. } => routine.by(Knob::LearnersOnDemotion),
-        E::HeartbeatRefused { .. } => notable.by(Knob::StoredRegions),
-        E::SnapshotCanceled { .. } => notable.by(Knob::SnapshotCancel),
+        E::PdRequestFailed { .. } => routine.decided_by(ReleaseBehavior::UnknownStoreReply),
+        E::DemotionProposed { .. } => routine.decided_by(ReleaseBehavior::LearnersOnDemotion),
+        E::HeartbeatRefused { .. } => notable.decided_by(ReleaseBehavior::StoredRegions),
+        E::SnapshotCanceled { .. } => notable.decided_by(ReleaseBehavior::SnapshotCancel),
         _ => routine,
     }
 }
@@ -162,7 +166,7 @@ mod tests {
     fn only_a_recovery_that_failed_is_a_failure() {
         let entered =
             |stage| significance(&E::RecoveryStage { stage, step: 1, output: None }).failure;
-        assert_eq!(entered(RecoveryStage::Failed), Some(Failure::Single));
+        assert_eq!(entered(RecoveryStage::Failed), Some(EventFailure::Single));
         assert_eq!(entered(RecoveryStage::Finished), None);
     }
 }

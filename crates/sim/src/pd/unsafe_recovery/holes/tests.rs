@@ -6,7 +6,7 @@ use crate::base::sorted::SortedMap;
 use super::*;
 use crate::base::release::Release;
 use crate::pd::stores::StoreTable;
-use crate::pd::unsafe_recovery::lost::Lost;
+use crate::pd::unsafe_recovery::lost::RecoveryStores;
 use crate::pd::unsafe_recovery::plan::Draft;
 use crate::pd::unsafe_recovery::tests::store_record;
 use crate::proto::message::{PeerReport, StoreReport};
@@ -69,7 +69,7 @@ enum PeerIs {
 /// The region of which some peer has keys where an empty region [b, d) is to be.
 fn overlap(regions: &[Given], release: PlanResend) -> Option<u64> {
     let reports = report(regions);
-    let survey = Survey::of(&reports, &Lost::default());
+    let survey = Survey::from_reports(&reports, &RecoveryStores::default());
     find_overlap(&survey, &[region(1, "b", "d")], release).map(|(peer, _)| peer.id.0)
 }
 
@@ -98,15 +98,16 @@ fn test_find_overlap_peer_with_empty_regions_fast_path() {
 /// or why none. In a recovery the newest are among all.
 fn create(newest: &[Given], all: &[Given], paranoid: bool) -> Result<usize, String> {
     let (newest, all) = (report(newest), report(all));
-    let lost = Lost { alive: [StoreId(1)].into(), ..Lost::default() };
-    let survey = Survey::of(&all, &lost).with_newest_of(&Survey::of(&newest, &lost));
+    let lost = RecoveryStores { alive: [StoreId(1)].into(), ..RecoveryStores::default() };
+    let survey =
+        Survey::from_reports(&all, &lost).with_newest_of(&Survey::from_reports(&newest, &lost));
     let stores = StoreTable::from([(StoreId(1), store_record(StoreId(1), Engine::TiKv))]);
     let mut planner = Planner {
         reports: &all,
         survey: &survey,
-        lost: &lost,
+        recovery_stores: &lost,
         stores: &stores,
-        knobs: &crate::base::reading::KnobReader::new(Release::Master.knobs()),
+        behaviors: &crate::base::behavior_reader::BehaviorReader::new(Release::Master.behaviors()),
         paranoid,
         draft: Draft::default(),
     };

@@ -3,20 +3,20 @@
 
 use super::*;
 use crate::base::release::{
-    Knobs, LeaderChoice, PlanResend, RecoveryAbort, ShowWords, TiflashReports,
+    LeaderChoice, PlanResend, RecoveryAbort, ReleaseBehaviors, ShowWords, TiflashReports,
 };
 
-fn pd_with(knobs: Knobs, tikv: &[u64], tiflash: &[u64]) -> TestPd {
+fn pd_with(behaviors: ReleaseBehaviors, tikv: &[u64], tiflash: &[u64]) -> TestPd {
     let mut pd = TestPd::new(Release::V8_5_8, tikv, tiflash);
-    pd.recovery = UnsafeRecovery::new(crate::base::reading::KnobReader::new(knobs));
+    pd.recovery = UnsafeRecovery::new(crate::base::behavior_reader::BehaviorReader::new(behaviors));
     pd
 }
 
 #[test]
 fn leader_choice_whether_what_is_applied_counts() {
     let chosen = |leader_choice| {
-        let knobs = Knobs { leader_choice, ..Release::V7_5_0.knobs() };
-        let mut pd = pd_with(knobs, &[1, 2, 3, 4, 5], &[]);
+        let behaviors = ReleaseBehaviors { leader_choice, ..Release::V7_5_0.behaviors() };
+        let mut pd = pd_with(behaviors, &[1, 2, 3, 4, 5], &[]);
         pd.start(&[3, 4, 5], None);
         let region = peer(7, ALL, &[1, 2, 3, 4, 5], &[]);
         pd.report(1, &[PeerReport { last_index: 10, applied: 12, ..region.clone() }]);
@@ -43,8 +43,8 @@ fn leader_choice_whether_what_is_applied_counts() {
 #[test]
 fn tiflash_reports_whether_a_last_learner_is_seen() {
     let end = |tiflash_reports| {
-        let knobs = Knobs { tiflash_reports, ..Release::Before6_1_0.knobs() };
-        let mut pd = pd_with(knobs, &[1, 2], &[4]);
+        let behaviors = ReleaseBehaviors { tiflash_reports, ..Release::Before6_1_0.behaviors() };
+        let mut pd = pd_with(behaviors, &[1, 2], &[4]);
         pd.start(&[1], None);
         let learner = peer(7, ALL, &[1], &[4]);
         pd.report(4, &[learner]);
@@ -61,8 +61,8 @@ fn tiflash_reports_whether_a_last_learner_is_seen() {
 #[test]
 fn failed_stores_from_which_peers_are_listed() {
     let listed = |failed_stores_from| {
-        let knobs = Knobs { failed_stores_from, ..Release::V8_5_8.knobs() };
-        let mut pd = pd_with(knobs, &[1], &[]);
+        let behaviors = ReleaseBehaviors { failed_stores_from, ..Release::V8_5_8.behaviors() };
+        let mut pd = pd_with(behaviors, &[1], &[]);
         pd.auto_detect();
         pd.report(1, &[peer(7, ALL, &[1, 2, 3], &[8])]);
         let plan = pd.recovery.plans()[&StoreId(1)].force_leader.clone();
@@ -71,8 +71,11 @@ fn failed_stores_from_which_peers_are_listed() {
     assert_eq!(listed(FailedStoresFrom::Voters), ids(&[2, 3]));
     assert_eq!(listed(FailedStoresFrom::AllPeers), ids(&[2, 3, 8]));
 
-    let knobs = Knobs { failed_stores_from: FailedStoresFrom::Command, ..Release::V6_5_0.knobs() };
-    let old = pd_with(knobs, &[1], &[]);
+    let behaviors = ReleaseBehaviors {
+        failed_stores_from: FailedStoresFrom::Command,
+        ..Release::V6_5_0.behaviors()
+    };
+    let old = pd_with(behaviors, &[1], &[]);
     let request = RecoveryRequest { auto_detect: true, ..RecoveryRequest::default() };
     let answer = old.recovery.check_start(old.now, &old.stores, request);
     assert_eq!(answer.map_err(|no| no.to_string()), Err("unknown flag: --auto-detect".to_owned()));
@@ -80,22 +83,23 @@ fn failed_stores_from_which_peers_are_listed() {
 
 #[test]
 fn online_recovery_whether_pd_ctl_knows_the_command() {
-    let knobs = Knobs { online_recovery: OnlineRecovery::Absent, ..Release::V8_5_8.knobs() };
-    let pd = pd_with(knobs, &[1, 2], &[]);
+    let behaviors =
+        ReleaseBehaviors { online_recovery: OnlineRecovery::Absent, ..Release::V8_5_8.behaviors() };
+    let pd = pd_with(behaviors, &[1, 2], &[]);
     assert_eq!(pd.check(&[2]), Err(Refusal::NoOnlineRecovery));
     assert_eq!(pd.recovery.check_abort(), Err(Refusal::NoOnlineRecovery));
     let answer = pd.recovery.check_online().map_err(|no| no.to_string());
     assert_eq!(answer, Err("unknown command \"unsafe\" for \"pd-ctl\"".to_owned()));
     // 5.3 to 6.0: `tools/pd-ctl/pdctl/command/unsafe_command.go` is there.
-    let pd = pd_with(Release::V5_4_3.knobs(), &[1, 2], &[]);
+    let pd = pd_with(Release::V5_4_3.behaviors(), &[1, 2], &[]);
     assert_eq!(pd.check(&[2]), Err(Refusal::RecoveryNotModelled));
 }
 
 #[test]
 fn plan_resend_how_long_and_whether_it_can_be_chosen() {
     let waits = |plan_resend: PlanResend| {
-        let knobs = Knobs { plan_resend, ..Release::V8_5_2.knobs() };
-        let mut pd = pd_with(knobs, &[1, 2], &[]);
+        let behaviors = ReleaseBehaviors { plan_resend, ..Release::V8_5_2.behaviors() };
+        let mut pd = pd_with(behaviors, &[1, 2], &[]);
         let options = RecoveryOptions { plan_timeout_s: Some(7), disable_paranoid_check: false };
         let request = RecoveryRequest { failed: &ids(&[2]), options, ..Default::default() };
         let flag = pd.recovery.check_start(pd.now, &pd.stores, request);
@@ -115,8 +119,8 @@ fn plan_resend_how_long_and_whether_it_can_be_chosen() {
 #[test]
 fn recovery_abort_and_the_reports_of_an_earlier_run() {
     let late_report_counts = |recovery_abort| {
-        let knobs = Knobs { recovery_abort, ..Release::V8_5_8.knobs() };
-        let mut pd = pd_with(knobs, &[1], &[]);
+        let behaviors = ReleaseBehaviors { recovery_abort, ..Release::V8_5_8.behaviors() };
+        let mut pd = pd_with(behaviors, &[1], &[]);
         pd.auto_detect();
         let late = StoreReport { step: pd.recovery.step(), peer_reports: Vec::new() };
         let well = peer(1, ALL, &[1], &[]);
@@ -128,7 +132,7 @@ fn recovery_abort_and_the_reports_of_an_earlier_run() {
     };
     assert!(late_report_counts(RecoveryAbort::Absent), "each run counts from one");
     assert!(!late_report_counts(RecoveryAbort::Offered), "no number comes twice");
-    let old = pd_with(Release::V8_5_8.knobs(), &[1], &[]);
+    let old = pd_with(Release::V8_5_8.behaviors(), &[1], &[]);
     let answer = old.recovery.check_abort().map_err(|no| no.to_string());
     assert_eq!(answer, Err("strconv.ParseUint: parsing \"abort\": invalid syntax".to_owned()));
 }
@@ -136,8 +140,8 @@ fn recovery_abort_and_the_reports_of_an_earlier_run() {
 #[test]
 fn show_words_of_three_releases() {
     let shown_for = |show_words| {
-        let knobs = Knobs { show_words, ..Release::V8_5_8.knobs() };
-        let mut pd = pd_with(knobs, &[1, 2, 4], &[]);
+        let behaviors = ReleaseBehaviors { show_words, ..Release::V8_5_8.behaviors() };
+        let mut pd = pd_with(behaviors, &[1, 2, 4], &[]);
         pd.start(&[2, 4], None);
         let region = peer(7, ALL, &[1, 2, 4], &[]);
         pd.report(1, std::slice::from_ref(&region));

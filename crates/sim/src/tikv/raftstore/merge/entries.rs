@@ -50,7 +50,7 @@ impl PrepareMerge {
     }
 
     pub(crate) fn decode(bytes: &[u8]) -> PrepareMerge {
-        let mut reader = Reader::of(bytes);
+        let mut reader = Reader::new(bytes);
         PrepareMerge { epoch: reader.epoch(), min_index: reader.number(), target: reader.region() }
     }
 }
@@ -72,7 +72,7 @@ impl CommitMerge {
     }
 
     pub(crate) fn decode(bytes: &[u8]) -> CommitMerge {
-        let mut reader = Reader::of(bytes);
+        let mut reader = Reader::new(bytes);
         let epoch = reader.epoch();
         let source = reader.region();
         let commit = reader.number();
@@ -101,7 +101,7 @@ impl RollbackMerge {
     }
 
     pub(crate) fn decode(bytes: &[u8]) -> RollbackMerge {
-        let mut reader = Reader::of(bytes);
+        let mut reader = Reader::new(bytes);
         RollbackMerge { epoch: reader.epoch(), commit: reader.number() }
     }
 }

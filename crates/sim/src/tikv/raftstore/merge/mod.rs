@@ -23,15 +23,15 @@ use super::proposal::Proposal;
 use crate::base::ids::{EventId, PeerId, RegionId, SECOND, StoreId};
 use crate::base::region::{PeerRole, Region};
 use crate::base::release::ForcedProposals;
-use crate::proto::event::{EventKind, Subject};
-use crate::world::context::Context;
-use crate::world::event_queue::{Scheduled, Timer};
-use crate::world::network::Body;
+use crate::proto::event::{EventKind, EventSubject};
+use crate::runtime::context::Context;
+use crate::runtime::event_queue::{PeerTimer, Scheduled};
+use crate::runtime::network::MessageBody;
 
-pub(crate) use target::Merged;
+pub(crate) use target::MergedSource;
 
 /// Interval at which a source looks at its target. TiKV: `merge-check-tick-interval`.
-const MERGE_CHECK: u64 = 2 * SECOND;
+const MERGE_CHECK_MS: u64 = 2 * SECOND;
 /// The most entries that a member may lack for its region to be merged. TiKV: `merge-max-log-gap`.
 const MAX_LOG_GAP: u64 = 10;
 
@@ -51,7 +51,7 @@ pub(super) struct Merging {
     /// As a source's leader: the members that have asked for a rollback.
     want_rollback: SortedSet<PeerId>,
     /// As a target: the CommitMerge that waits for the source's peer on this store.
-    pub(super) waits_for: Option<Box<CommitMerge>>,
+    pub(super) pending_commit: Option<Box<CommitMerge>>,
     /// As a target: the source's peer here is ready.
     source_ready: bool,
 }
@@ -84,7 +84,7 @@ impl PeerFsm {
         let region = self.region();
         // TiKV does not merge regions whose peers are on different stores: each store merges its
         // own two peers, without moving data. PD's operator has moved them together before.
-        let can_merge = region.is_next_to(target) && region.is_on_stores_of(target);
+        let can_merge = region.is_adjacent_to(target) && region.is_on_same_stores(target);
         let may_propose = self.is_leader()
             && self.force_leader.is_none()
             && self.merge_state().is_none()
@@ -103,7 +103,7 @@ impl PeerFsm {
         self.wake(ctx);
         let bytes = entry.encode();
         // If the proposal is dropped, PD or the next merge check asks again.
-        if self.drive(ctx, |node| node.propose(Vec::new(), bytes)).is_ok() {
+        if self.with_raft(ctx, |node| node.propose(Vec::new(), bytes)).is_ok() {
             self.change_cause = cause;
         }
     }
@@ -181,19 +181,19 @@ impl PeerFsm {
     }
 
     pub(super) fn arm_merge_check(&self, ctx: &mut Context) {
-        ctx.schedule(MERGE_CHECK, Scheduled::MergeCheck(self.timer()));
+        ctx.schedule(MERGE_CHECK_MS, Scheduled::MergeCheck(self.timer()));
     }
 
     /// Persists the region with its new range or version, and returns it.
     pub(super) fn change_range(&mut self, region: Region, ctx: &mut Context) -> Arc<Region> {
         let region = Arc::new(region);
         self.node.mut_store().region = region.clone();
-        ctx.checker.on_epoch(region.id, self.store(), self.id(), region.epoch);
+        ctx.checker.check_epoch(region.id, self.store(), self.id(), region.epoch);
         region
     }
 
     /// The CommitMerge to offer to the target; `None` while a member gets a snapshot.
-    fn commit_merge(&self) -> Option<CommitMerge> {
+    fn commit_merge_to_offer(&self) -> Option<CommitMerge> {
         let state = self.merge_state()?;
         let (matched, _) = self.min_progress()?;
         let low = state.min_index.max(matched + 1);
@@ -215,7 +215,7 @@ impl PeerFsm {
             let me = self.id();
             self.merging.want_rollback.insert(me);
             let forced = self.force_leader.is_some();
-            let may_propose = ctx.knobs.decide(|proposals| match proposals {
+            let may_propose = ctx.behaviors.decide(|proposals| match proposals {
                 ForcedProposals::MembershipOnly => !forced && self.quorum_wants_rollback(),
                 ForcedProposals::RollbackMergeToo => forced || self.quorum_wants_rollback(),
             });
@@ -225,10 +225,10 @@ impl PeerFsm {
                 self.propose_entry(&entry, None, ctx);
                 self.handle_ready(ctx, out);
             }
-        } else if self.me().role != PeerRole::Learner
-            && let Some(leader) = self.leader_id().and_then(|leader| self.find(leader))
+        } else if self.as_member().role != PeerRole::Learner
+            && let Some(leader) = self.leader_id().and_then(|leader| self.find_peer(leader))
         {
-            self.send(leader, Body::WantRollback(commit), out);
+            self.send(leader, MessageBody::WantRollback(commit), out);
         }
     }
 
@@ -267,13 +267,13 @@ impl PeerFsm {
 
         if self.is_leader() {
             let target_change =
-                target.and_then(|target| ctx.events.latest(Subject::Members(target)));
-            let source_change = ctx.events.latest(Subject::Members(id));
+                target.and_then(|target| ctx.events.latest(EventSubject::Members(target)));
+            let source_change = ctx.events.latest(EventSubject::Members(id));
             let causes: Vec<EventId> = source_change.into_iter().chain(target_change).collect();
             let store = self.store();
             ctx.emit(EventKind::MergeRolledBack { region, store }, causes);
             self.wake(ctx);
-            self.heartbeat(ctx, out);
+            self.heartbeat_pd(ctx, out);
         }
     }
 
@@ -287,14 +287,14 @@ impl PeerFsm {
 
 impl super::Store {
     /// Runs a source peer's periodic merge check, and schedules the next while the merge lasts.
-    pub(crate) fn on_merge_check(&mut self, timer: Timer, ctx: &mut Context) {
+    pub(crate) fn on_merge_check(&mut self, timer: PeerTimer, ctx: &mut Context) {
         if let Some(peer) = self.peer(timer.region)
             && peer.serial == timer.serial
             && peer.merge_state().is_some()
         {
             peer.arm_merge_check(ctx);
             self.check_merge(timer.region, ctx);
-            self.check_plan(ctx);
+            self.advance_plan(ctx);
         }
     }
 
@@ -309,10 +309,10 @@ impl super::Store {
             return self.catch_up_source(state.target.id, ctx);
         }
 
-        let offer = match self.standing(&state.target) {
-            Standing::AsExpected => peer.commit_merge(),
-            Standing::Behind => return,
-            Standing::Changed => None,
+        let offer = match self.merge_target_state(&state.target) {
+            MergeTargetState::AsExpected => peer.commit_merge_to_offer(),
+            MergeTargetState::Behind => return,
+            MergeTargetState::Changed => None,
         };
         match offer {
             Some(offer) => self.with_peer(state.target.id, ctx, |peer, ctx, out| {
@@ -324,30 +324,30 @@ impl super::Store {
 
     /// How the target's peer here compares with what the merge was prepared for.
     /// TiKV: `fsm/peer.rs:validate_merge_peer`.
-    fn standing(&self, expected: &Region) -> Standing {
+    fn merge_target_state(&self, expected: &Region) -> MergeTargetState {
         let Some(local_epoch) = self.peer(expected.id).map(|peer| peer.region().epoch) else {
             // The target's peer was destroyed, or has yet to be created.
             let tombstone = self.tombstones.get(&expected.id);
             let expected_id = expected.peer_on(self.id()).map(|peer| peer.id);
             let is_gone = tombstone.is_some_and(|tombstone| {
-                expected.epoch.is_stale_beside(tombstone.region.epoch)
+                expected.epoch.is_staler_than(tombstone.region.epoch)
                     || Some(tombstone.id) == expected_id
             });
-            return if is_gone { Standing::Changed } else { Standing::Behind };
+            return if is_gone { MergeTargetState::Changed } else { MergeTargetState::Behind };
         };
 
-        if expected.epoch.is_stale_beside(local_epoch) {
-            Standing::Changed
-        } else if local_epoch.is_stale_beside(expected.epoch) {
-            Standing::Behind
+        if expected.epoch.is_staler_than(local_epoch) {
+            MergeTargetState::Changed
+        } else if local_epoch.is_staler_than(expected.epoch) {
+            MergeTargetState::Behind
         } else {
-            Standing::AsExpected
+            MergeTargetState::AsExpected
         }
     }
 }
 
 /// How the target's peer on a store compares with the target that a merge was prepared for.
-enum Standing {
+enum MergeTargetState {
     AsExpected,
     /// The peer has yet to reach the expected epoch, or to be created.
     Behind,

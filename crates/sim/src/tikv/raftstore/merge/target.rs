@@ -8,16 +8,16 @@ use raft::eraftpb::Entry;
 use super::entries::CommitMerge;
 use crate::base::ids::{EventId, RegionId};
 use crate::base::region::Region;
-use crate::proto::event::{DestroyReason, EventKind, Subject};
+use crate::proto::event::{DestroyReason, EventKind, EventSubject};
+use crate::runtime::context::Context;
+use crate::runtime::network::{Envelope, MessageBody};
 use crate::tikv::raftstore::Store;
 use crate::tikv::raftstore::peer::{Outbox, PeerFsm};
 use crate::tikv::raftstore::proposal::Proposal;
-use crate::world::context::Context;
-use crate::world::network::{Body, Envelope};
 
 /// A source that the target's peer has absorbed, and that the store now has to destroy.
 #[derive(Debug)]
-pub(crate) struct Merged {
+pub(crate) struct MergedSource {
     source: RegionId,
     /// The target before the merge.
     target: Arc<Region>,
@@ -34,13 +34,14 @@ impl PeerFsm {
         out: &mut Outbox,
     ) {
         let region = self.region();
-        let can_merge = region.is_next_to(&offer.source) && region.is_on_stores_of(&offer.source);
+        let can_merge =
+            region.is_adjacent_to(&offer.source) && region.is_on_same_stores(&offer.source);
         let may_propose = self.is_leader()
             && self.force_leader.is_none()
             && self.merge_state().is_none()
             && !self.awaits_new_epoch();
         if offer.epoch == region.epoch && can_merge && may_propose {
-            let cause = ctx.events.latest(Subject::Members(offer.source.id));
+            let cause = ctx.events.latest(EventSubject::Members(offer.source.id));
             self.propose_entry(&Proposal::CommitMerge(offer.clone()), cause, ctx);
             self.handle_ready(ctx, out);
         }
@@ -48,7 +49,7 @@ impl PeerFsm {
 
     /// Whether applying waits for this source's peer on the same store.
     pub(super) fn awaits_source(&self, source: RegionId) -> bool {
-        self.merging.waits_for.as_ref().is_some_and(|merge| merge.source.id == source)
+        self.merging.pending_commit.as_ref().is_some_and(|merge| merge.source.id == source)
     }
 
     /// Whether this entry can be applied now. A CommitMerge first has to wait for the source's peer
@@ -69,7 +70,7 @@ impl PeerFsm {
         // The target takes over the source's data as this store has it, so the source's peer here
         // has to apply everything up to its PrepareMerge first. TiKV:
         // `fsm/apply.rs:exec_commit_merge`, WaitSourceMergeState.
-        self.merging.waits_for = Some(Box::new(merge));
+        self.merging.pending_commit = Some(Box::new(merge));
         out.catch_ups.push(self.region_id());
         false
     }
@@ -100,7 +101,7 @@ impl PeerFsm {
             return self.panic(&error, ctx);
         }
 
-        self.drive(ctx, |node| {
+        self.with_raft(ctx, |node| {
             let raft = &mut node.raft;
             if let Some(newest) = entries.last()
                 && newest.term > raft.term
@@ -119,7 +120,7 @@ impl PeerFsm {
 
     /// The source's peer here is ready: goes on applying, beginning with the CommitMerge.
     fn on_source_ready(&mut self, ctx: &mut Context, out: &mut Outbox) {
-        self.merging.waits_for = None;
+        self.merging.pending_commit = None;
         self.merging.source_ready = true;
         self.apply(Vec::new(), ctx, out);
         self.handle_ready(ctx, out);
@@ -150,9 +151,9 @@ impl PeerFsm {
             region.start = source.start.clone();
         }
         let region = self.change_range(region, ctx);
-        ctx.checker.on_keys_moved(source.id, region.id);
+        ctx.checker.record_keys_moved(source.id, region.id);
 
-        let mut cause = ctx.events.latest(Subject::Members(source.id));
+        let mut cause = ctx.events.latest(EventSubject::Members(source.id));
         if self.is_leader() {
             let mut causes: Vec<EventId> =
                 self.change_cause.take().into_iter().chain(cause).collect();
@@ -161,9 +162,9 @@ impl PeerFsm {
             cause = Some(ctx.emit(EventKind::RegionsMerged { region, source, store }, causes));
             ctx.merged_away.push(source);
             self.wake(ctx);
-            self.heartbeat(ctx, out);
+            self.heartbeat_pd(ctx, out);
         }
-        out.merged.push(Merged { source: source.id, target, cause });
+        out.merged.push(MergedSource { source: source.id, target, cause });
     }
 }
 
@@ -176,7 +177,7 @@ impl Store {
         target: RegionId,
         ctx: &mut Context,
     ) {
-        let waiting = self.peer(target).and_then(|peer| peer.merging.waits_for.as_deref());
+        let waiting = self.peer(target).and_then(|peer| peer.merging.pending_commit.as_deref());
         let Some(merge) = waiting.cloned() else { return };
         let (source, commit) = (merge.source.id, merge.commit);
         let Some(peer) = self.peer(source) else { return };
@@ -190,7 +191,7 @@ impl Store {
 
         if **peer.region() != merge.source {
             let (store, region) = (self.id(), source);
-            let cause = ctx.events.latest(Subject::Members(source));
+            let cause = ctx.events.latest(EventSubject::Members(source));
             let describe = |region: &Region| {
                 let (id, epoch) = (region.id, region.epoch);
                 let (conf_ver, version) = (epoch.conf_ver, epoch.version);
@@ -208,16 +209,20 @@ impl Store {
         let rows = peer.node.store().rows.clone();
         if let Some(target_peer) = self.peers.get_mut(&target) {
             target_peer.size_mib += size_mib;
-            self.measured_mib = None;
-            target_peer.node.mut_store().rows.take_in(rows);
+            self.cached_used_mib = None;
+            target_peer.node.mut_store().rows.absorb(rows);
         }
         self.with_peer(target, ctx, PeerFsm::on_source_ready);
     }
 
     /// Destroys the source's peer, and records the merge target in its tombstone.
-    pub(in crate::tikv::raftstore) fn destroy_merged(&mut self, merged: Merged, ctx: &mut Context) {
-        let Merged { source, target, cause } = merged;
-        self.destroy(source, DestroyReason::Merged, cause, ctx);
+    pub(in crate::tikv::raftstore) fn destroy_merged(
+        &mut self,
+        merged: MergedSource,
+        ctx: &mut Context,
+    ) {
+        let MergedSource { source, target, cause } = merged;
+        self.destroy_peer(source, DestroyReason::Merged, cause, ctx);
         if let Some(tombstone) = self.tombstones.get_mut(&source) {
             tombstone.merged_into = Some(target);
         }
@@ -240,7 +245,7 @@ impl Store {
         // A sender that was no member at the time of the merge only has to destroy itself.
         let epoch = tombstone.region.epoch;
         let is_member = tombstone.region.peer(envelope.from.id).is_some();
-        let body = if is_member { Body::MergedInto(target) } else { Body::Gc };
+        let body = if is_member { MessageBody::MergedInto(target) } else { MessageBody::Gc };
         let mut out = Outbox::default();
         out.messages.push(Box::new(Envelope {
             region,
@@ -249,10 +254,10 @@ impl Store {
             epoch,
             range: None,
             body,
-            cause: ctx.events.latest(Subject::Members(region)),
+            cause: ctx.events.latest(EventSubject::Members(region)),
             sender_incarnation: None,
         }));
-        self.flush(out, ctx);
+        self.flush_outbox(out, ctx);
         true
     }
 
@@ -274,11 +279,11 @@ impl Store {
         let target_peer = self.peer(target.id).filter(|peer| peer.is_initialized());
         let tombstone = self.tombstones.get(&target.id).map(|tombstone| &tombstone.region);
         let known = target_peer.map(PeerFsm::region).or(tombstone);
-        let is_past_merge = known.is_some_and(|known| target.epoch.is_stale_beside(known.epoch));
+        let is_past_merge = known.is_some_and(|known| target.epoch.is_staler_than(known.epoch));
         if is_past_merge {
             let (target, cause) = (target.clone(), envelope.cause);
-            self.destroy_merged(Merged { source, target, cause }, ctx);
-            self.check_plan(ctx);
+            self.destroy_merged(MergedSource { source, target, cause }, ctx);
+            self.advance_plan(ctx);
         }
     }
 
@@ -314,7 +319,7 @@ impl Store {
             self.peers().filter(overlaps).map(PeerFsm::region_id).collect();
         for source in sources {
             if let Some(target) = self.merge_targets.remove(&source) {
-                self.destroy_merged(Merged { source, target, cause }, ctx);
+                self.destroy_merged(MergedSource { source, target, cause }, ctx);
             }
         }
     }

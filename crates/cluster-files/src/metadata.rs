@@ -1,0 +1,151 @@
+//! The metadata lines of a masked file, `{"regionscope":…}`, for facts that no tool of TiKV prints.
+//! The names of the variants and fields, also those of [`Problem`], are part of the stored format.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+use sim::{RegionId, StoreId, TableId};
+
+use crate::errors::KnownError;
+use crate::read::ParsedSettings;
+use crate::{LogMatch, LogMessage, Problem};
+
+/// The version of the masked files that are written. Version 1 had no metadata lines.
+pub(crate) const FORMAT_VERSION: u64 = 4;
+
+/// The first version with metadata lines. Later ones only add problems, messages and fields.
+pub(crate) const FIRST_VERSIONED_FORMAT: u64 = 2;
+
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum MetadataLine {
+    /// The first line.
+    Format(u64),
+    /// A problem of the original files that the masked file itself does not have.
+    Notice(Problem),
+    /// The lines of one log that have a known message.
+    Sighting(StoredLogMatch),
+    /// The last line, so that a file that was cut never claims to be complete.
+    End(Box<EndLine>),
+}
+
+/// The fields of the snapshot that a masked file stores in its last line.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct EndLine {
+    pub(crate) has_tombstones: bool,
+    pub(crate) has_tiflash_replicas: bool,
+    pub(crate) has_all_rules: bool,
+    pub(crate) logs_read: u32,
+    pub(crate) settings: ParsedSettings,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) pd_members: BTreeMap<String, bool>,
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) listed_pd_members: BTreeSet<String>,
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) unstarted_pd_members: BTreeSet<u64>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) shows_pd_leader: bool,
+    /// The state of each TiUP node, by its ID.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) nodes: BTreeMap<String, String>,
+}
+
+/// A log match whose message is stored as a name and the ID of its store, Region or table.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct StoredLogMatch {
+    message: String,
+    id: u64,
+    file: String,
+    count: u64,
+    last_ms: Option<u64>,
+    log_end_ms: Option<u64>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    details: Vec<String>,
+}
+
+/// Each message with its stored name. Those about a store, Region or table get this ID. The common
+/// errors are not here: they are stored under their keys.
+fn named_messages(id: u64) -> [(&'static str, LogMessage); 25] {
+    [
+        ("store-not-found", LogMessage::StoreNotFound(StoreId(id))),
+        ("store-tombstone", LogMessage::StoreTombstone(StoreId(id))),
+        ("resolve-failed", LogMessage::ResolveFailed(StoreId(id))),
+        ("connect-failed", LogMessage::ConnectFailed(StoreId(id))),
+        ("destroyed-peer", LogMessage::DestroyedPeer(RegionId(id))),
+        ("snapshot-canceled", LogMessage::SnapshotCanceled(RegionId(id))),
+        ("disk-full", LogMessage::DiskFull),
+        ("refused-as-tombstone", LogMessage::RefusedAsTombstone),
+        ("duplicate-address", LogMessage::DuplicateAddress),
+        ("address-held", LogMessage::AddressHeld(StoreId(id))),
+        ("refused-for-labels", LogMessage::RefusedForLabels),
+        ("refused-for-release", LogMessage::RefusedForRelease),
+        ("refused-without-rules", LogMessage::RefusedWithoutRules),
+        ("heartbeat-refused", LogMessage::HeartbeatRefused(StoreId(id))),
+        ("write-refused", LogMessage::WriteRefused(StoreId(id))),
+        ("cluster-id-mismatch", LogMessage::ClusterIdMismatch),
+        ("pd-unreachable", LogMessage::PdUnreachable),
+        ("pd-connect-failed", LogMessage::PdConnectFailed),
+        ("starting", LogMessage::Starting),
+        ("damaged-file", LogMessage::DamagedFile),
+        ("panic", LogMessage::Panic),
+        ("tiflash-behind", LogMessage::TiflashBehind),
+        ("operator-timeout", LogMessage::OperatorTimeout(RegionId(id))),
+        ("tombstone-kept", LogMessage::TombstoneKept(StoreId(id))),
+        ("tiflash-not-ready", LogMessage::TiflashNotReady(TableId(id))),
+    ]
+}
+
+impl StoredLogMatch {
+    pub(crate) fn from_log_match(log_match: &LogMatch) -> StoredLogMatch {
+        let LogMatch { message, file, count, last_ms, log_end_ms, details } = log_match.clone();
+        let id = if let LogMessage::TiflashNotReady(TableId(id)) = message {
+            id
+        } else if let Some(StoreId(id)) = message.store() {
+            id
+        } else if let Some(RegionId(id)) = message.region() {
+            id
+        } else {
+            0
+        };
+
+        let name = match named_messages(id).into_iter().find(|(_, named)| *named == message) {
+            Some((name, _)) => Some(name),
+            None => KnownError::from_message(message).map(|error| error.key),
+        };
+        let message = name.expect("each message has a name").to_owned();
+        StoredLogMatch { message, id, file, count, last_ms, log_end_ms, details }
+    }
+
+    /// `None` if the message's name is unknown.
+    pub(crate) fn into_log_match(self) -> Option<LogMatch> {
+        let StoredLogMatch { message, id, file, count, last_ms, log_end_ms, details } = self;
+        let message = match named_messages(id).into_iter().find(|(name, _)| *name == message) {
+            Some((_, message)) => message,
+            None => KnownError::from_key(&message)?.message(),
+        };
+        Some(LogMatch { message, file, count, last_ms, log_end_ms, details })
+    }
+}
+
+/// Defines a module for `#[serde(with)]` that stores a list of IDs as numbers.
+macro_rules! stored_ids {
+    ($module:ident, $id:ident) => {
+        pub(crate) mod $module {
+            use serde::{Deserialize, Deserializer, Serializer};
+            use sim::$id;
+
+            pub(crate) fn serialize<S: Serializer>(ids: &[$id], to: S) -> Result<S::Ok, S::Error> {
+                to.collect_seq(ids.iter().map(|id| id.0))
+            }
+
+            pub(crate) fn deserialize<'a, D: Deserializer<'a>>(
+                from: D,
+            ) -> Result<Vec<$id>, D::Error> {
+                Ok(Vec::deserialize(from)?.into_iter().map($id).collect())
+            }
+        }
+    };
+}
+
+stored_ids!(store_ids, StoreId);
+stored_ids!(region_ids, RegionId);

@@ -1,0 +1,441 @@
+//! Recognises each JSON value by its fields, and adds it to what has been read.
+//!
+//! The parser offers list elements one by one, and last the top-level value: the *answer* to one
+//! command. Each `handle_...` method returns whether it *consumed* its value, which then is no
+//! longer among its parent's children. A list is *cut* if a part of it is missing.
+
+use sim::placement::Rule;
+use sim::store::StoreStatus;
+
+use super::file::FileParser;
+use super::json::Value;
+use super::line::ContentKind;
+use super::pd_members::PdMemberEntry;
+use super::regions::ParsedRegion;
+use super::table::PrintedRow;
+use super::{pd, settings, tikv_ctl, units};
+use crate::errors::KnownError;
+use crate::metadata::{EndLine, FIRST_VERSIONED_FORMAT, FORMAT_VERSION, MetadataLine};
+use crate::problem::{DamageCause, ListKind};
+use crate::{Problem, RecoveryStage};
+
+/// What the elements of the current answer have contained so far.
+#[derive(Default)]
+pub(super) struct AnswerContents {
+    has_store_up: bool,
+    has_tombstone: bool,
+    has_rows: bool,
+    members: Vec<PdMemberEntry>,
+    rules: Vec<Rule>,
+}
+
+/// Whether the reader is inside a masked file, which begins with a line that gives its format.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum MaskedState {
+    Unmasked,
+    /// The end line has not been read yet.
+    Open,
+    /// It has a later format, and is not read further.
+    NewerFormat,
+}
+
+impl FileParser<'_> {
+    /// Passes a value to the handler that its first distinctive field selects.
+    pub(super) fn handle_value(&mut self, value: Value<'_>) -> bool {
+        let handler = value.children().find_map(|member| match member.name() {
+            b"peers" | b"peer_stores" => {
+                Some(FileParser::handle_region as fn(&mut Self, Value<'_>) -> bool)
+            }
+            b"store" | b"address" | b"addr" | b"state_name" => Some(FileParser::handle_store),
+            b"stores" | b"regions" | b"region_infos" => Some(FileParser::handle_list),
+            b"region_local_state" => Some(FileParser::handle_replica),
+            b"rule" | b"group_id" => Some(FileParser::handle_rule),
+            // A rule group has at most an ID, an index and `override`. PD's own has only its ID.
+            b"index" | b"override"
+                if value.get("id").is_some() && value.children().count() <= 3 =>
+            {
+                Some(FileParser::handle_rule)
+            }
+            b"id" if member.text() == Some(b"pd") && value.children().count() == 1 => {
+                Some(FileParser::handle_rule)
+            }
+            b"client_urls" | b"peer_urls" => Some(FileParser::handle_pd_member),
+            b"members" => Some(FileParser::handle_pd_member_list),
+            b"info" => Some(FileParser::handle_recovery_stage),
+            b"regionscope" => Some(FileParser::handle_metadata_line),
+            // A client names columns as the query does. PD has `store_id` and `region_id`, too.
+            b"STORE_ID" | b"REGION_ID" | b"TABLE_ID" | b"TIDB_TABLE_ID" | b"TIDB_PARTITION_ID"
+            | b"peer_id" | b"epoch_version" | b"table_id" | b"tidb_table_id"
+            | b"tidb_partition_id" => Some(FileParser::handle_json_row),
+            _ => None,
+        });
+
+        let mut is_consumed = match handler {
+            Some(handle) => handle(self, value),
+            None => value.is_outermost() && self.handle_recovery_line(value),
+        };
+        if value.is_outermost() {
+            is_consumed = self.finish_answer(value, is_consumed);
+        }
+        self.is_used |= is_consumed;
+        is_consumed
+    }
+
+    /// Finishes an answer after its elements were offered. `is_consumed` says that a handler took
+    /// the top-level value itself. Returns whether that value is of use.
+    fn finish_answer(&mut self, value: Value<'_>, is_consumed: bool) -> bool {
+        let AnswerContents { has_rows, members, rules, .. } =
+            std::mem::take(&mut self.current_answer);
+        // A partial list of PD members says nothing about their majority.
+        if value.is_complete() {
+            members.into_iter().for_each(|member| self.reader.pd_members.add(member));
+        } else if !members.is_empty()
+            || (self.current_list.is_none() && self.origin.is_named_like_export())
+        {
+            self.is_cut = true;
+        }
+
+        // Check children, too: an exporter may put the rows into a member named after the query.
+        let is_complete = value.is_complete() && value.children().all(Value::is_complete);
+        let is_list = !is_consumed && (has_rows || !rules.is_empty());
+        if is_list && !is_complete {
+            self.note_cut(value.line());
+        }
+
+        // Only an unfiltered array whose elements were all consumed can be the list of all rules.
+        let is_filtered =
+            self.origin.command_contains_any(&["--group", "--region", "--id", "/rules/"]);
+        if value.is_array() && value.children().next().is_none() && !is_filtered {
+            self.listed_rules.extend(rules);
+        }
+
+        let is_used = is_consumed || self.handle_other_answer(value);
+        self.origin.end_answer();
+        is_used
+    }
+
+    /// Handles an answer that no field identified: settings, an empty list that its command
+    /// explains, or a known error. Anything else is counted as unused.
+    fn handle_other_answer(&mut self, value: Value<'_>) -> bool {
+        if let Some(parsed) = settings::parse_settings(value, &self.origin) {
+            self.reader.settings.add(parsed);
+            return true;
+        }
+
+        let has_no_elements = value.children().next().is_none() && value.consumed_count() == 0;
+        let is_empty_array = value.is_array() && value.is_complete() && has_no_elements;
+        let is_empty = is_empty_array || value.text() == Some(b"null");
+        if is_empty && self.origin.mentions("tiflash") && self.origin.mentions("replica") {
+            self.has_tiflash_replicas |= !self.origin.is_filtered_query();
+            return true;
+        }
+        // Before the first recovery, PD has no stages to show.
+        if is_empty
+            && (self.origin.mentions("recovery") || self.origin.mentions("remove-failed-stores"))
+        {
+            return true;
+        }
+
+        // `pd-ctl hot read` and `hot write` have this field. curl prints errors as JSON strings.
+        let known = match value.get("as_leader") {
+            Some(_) => KnownError::from_key("outside-load"),
+            None => value.string().and_then(|text| KnownError::find_in_line(&text)),
+        };
+        if let Some(known) = known {
+            self.log.add_without_subject(known.message(), None);
+            return true;
+        }
+
+        let is_store_limits = value.children().any(|store| store.get("add-peer").is_some());
+        self.note_unused(match value.text() {
+            _ if is_store_limits => ContentKind::StoreLimits,
+            _ if is_empty => ContentKind::EmptyAnswer,
+            Some(_) => ContentKind::Text,
+            None => ContentKind::Json,
+        });
+        false
+    }
+
+    /// Adds a Region from PD's JSON, or notes that it is unreadable.
+    fn handle_region(&mut self, value: Value<'_>) -> bool {
+        self.current_list = Some(ListKind::Regions);
+        match pd::parse_region(value) {
+            Some(mut parsed) => {
+                // A masked file stores a problem of its own for Regions that lacked a peer status.
+                parsed.is_masked = self.masked_state == MaskedState::Open;
+                parsed.has_peer_status |= parsed.is_masked;
+                parsed.pd_file_index = u32::try_from(self.reader.file_names.len() - 1).ok();
+                self.reader.regions.push(parsed);
+            }
+            None => self.note_unreadable_value(ListKind::Regions, value),
+        }
+        self.note_if_truncated(value);
+        true
+    }
+
+    /// Notes an unreadable entry, and the damage if a number in it has an exponent.
+    fn note_unreadable_value(&mut self, list: ListKind, value: Value<'_>) {
+        self.note_unreadable(list, value.line());
+        if value.literals().any(units::has_exponent) {
+            self.note_damage(DamageCause::Exponent, value.line());
+        }
+    }
+
+    /// Notes a cut if a top-level entry has no end, because more entries may have followed.
+    fn note_if_truncated(&mut self, value: Value<'_>) {
+        if value.is_outermost() && !value.is_complete() {
+            self.note_cut(value.line());
+        }
+    }
+
+    /// Adds a store from PD's JSON, or from a row of `tikv_store_status` that was saved as JSON.
+    fn handle_store(&mut self, value: Value<'_>) -> bool {
+        if value.get("store_state_name").is_some() {
+            return self.handle_json_row(value);
+        }
+        let Some(store) = pd::parse_store(value) else { return false };
+        self.current_list = Some(ListKind::Stores);
+        if !value.is_outermost() {
+            self.current_answer.has_store_up |= store.status == Some(StoreStatus::Up);
+            self.current_answer.has_tombstone |= store.status == Some(StoreStatus::Tombstone);
+        }
+        self.reader.stores.add(store, pd::local_heartbeat(value));
+        self.note_if_truncated(value);
+        true
+    }
+
+    /// Handles the object around a list of stores or Regions, whose elements were offered before.
+    /// Notes if the list is cut, or has fewer entries than its `count` says.
+    fn handle_list(&mut self, value: Value<'_>) -> bool {
+        let count = value.get("count").and_then(Value::number);
+        // Go prints an empty list as `null`, so only the count shows it.
+        let mut is_list = count == Some(0);
+        if is_list && self.is_tombstone_answer(value) {
+            self.reader.snapshot.has_tombstones = true;
+        }
+
+        let lists = [
+            ("stores", ListKind::Stores),
+            ("regions", ListKind::Regions),
+            ("region_infos", ListKind::Regions),
+        ];
+        for (name, kind) in lists {
+            let Some(list) = value.get(name).filter(|list| list.text().is_none()) else { continue };
+            is_list = true;
+            self.current_list = Some(kind);
+            if kind == ListKind::Stores {
+                self.check_store_list(list, count);
+            }
+
+            let read = list.len();
+            if let Some(count) = count
+                && read < count
+            {
+                let place = self.file_line(value.line());
+                let problem = Problem::CountTooHigh { of: kind, place, count, read };
+                self.short_lists.entry(kind).or_insert(problem);
+            } else if !list.is_complete() {
+                self.note_cut(value.line());
+            }
+        }
+        is_list
+    }
+
+    /// Whether an answer with the count 0 is taken for that of `store check Tombstone`. Any empty
+    /// list of stores is, unless its command or file names another state.
+    fn is_tombstone_answer(&self, value: Value<'_>) -> bool {
+        let other_states = ["offline", "down", "disconnected", "state=1"];
+        let names_other_state = other_states.iter().any(|state| self.origin.mentions(state));
+        value.children().any(|member| member.name() == b"stores")
+            && self.masked_state == MaskedState::Unmasked
+            && (self.origin.mentions("tomb") || !names_other_state)
+    }
+
+    /// Notes whether a list can be that of all stores, or of all Tombstones. Entries that are still
+    /// in it were not consumed, and so are unreadable.
+    fn check_store_list(&mut self, list: Value<'_>, count: Option<u64>) {
+        let mut is_complete = list.is_complete() && count.is_none_or(|count| count <= list.len());
+        for entry in list.children().filter(|entry| entry.text().is_none() && entry.is_complete()) {
+            self.note_unreadable_value(ListKind::Stores, entry);
+            is_complete = false;
+        }
+
+        let AnswerContents { has_store_up, has_tombstone, .. } =
+            std::mem::take(&mut self.current_answer);
+        self.reader.stores.has_complete_list |= has_store_up && is_complete;
+        self.reader.snapshot.has_tombstones |=
+            has_tombstone && is_complete && self.masked_state == MaskedState::Unmasked;
+    }
+
+    /// Adds an element of tikv-ctl's `region_infos`: a Region as one store knows it, and its log.
+    fn handle_replica(&mut self, value: Value<'_>) -> bool {
+        self.current_list = Some(ListKind::Regions);
+        if tikv_ctl::has_no_replica(value) {
+            return true;
+        }
+        match tikv_ctl::parse_replica(value) {
+            Some(replica) => {
+                self.dump.add(&replica);
+                self.reader.regions.push(ParsedRegion { has_peer_status: false, ..replica.parsed });
+            }
+            None => self.note_unreadable(ListKind::Regions, value.line()),
+        }
+        true
+    }
+
+    /// Adds a placement rule, or the settings of a rule group.
+    fn handle_rule(&mut self, value: Value<'_>) -> bool {
+        if let Some(rule) = pd::parse_rule(value) {
+            self.current_list = Some(ListKind::Rules);
+            // The rules in the `rule-fits` of a Region are only those that apply to it.
+            if value.get("rule").is_none() {
+                self.current_answer.rules.push(rule.clone());
+            }
+            self.reader.rules.add(rule);
+            self.note_if_truncated(value);
+            return true;
+        }
+
+        // These fields show a rule that could not be parsed, and not a group.
+        if ["role", "start_key", "count"].iter().any(|field| value.get(field).is_some()) {
+            self.note_unreadable_value(ListKind::Rules, value);
+            return true;
+        }
+
+        let Some(group) = pd::parse_rule_group(value) else { return false };
+        // Rules that are still in the group were not consumed, and so are lost.
+        let is_cut = |rules: Value<'_>| !rules.is_complete() || rules.children().next().is_some();
+        if value.get("rules").is_some_and(is_cut) {
+            self.current_list = Some(ListKind::Rules);
+            self.note_cut(value.line());
+        }
+        self.reader.rules.add_group(group);
+        true
+    }
+
+    /// Collects a PD member. The members count only if their answer turns out to be complete.
+    fn handle_pd_member(&mut self, value: Value<'_>) -> bool {
+        let Some(member) = PdMemberEntry::parse(value) else {
+            // Without this member, the others could seem to be a majority.
+            self.is_cut |= value.get("member_id").is_some();
+            return false;
+        };
+        self.current_answer.members.push(member);
+        true
+    }
+
+    /// Handles the object around the PD members, which were consumed before.
+    fn handle_pd_member_list(&mut self, _: Value<'_>) -> bool {
+        !self.current_answer.members.is_empty()
+    }
+
+    fn handle_recovery_stage(&mut self, value: Value<'_>) -> bool {
+        let Some(stage) = pd::parse_recovery_stage(value) else { return false };
+        self.recovery.push(stage);
+        true
+    }
+
+    /// Keeps a `demotes peers` line of a recovery stage whose beginning was cut. Such lines are
+    /// collected in a stage without a title.
+    fn handle_recovery_line(&mut self, value: Value<'_>) -> bool {
+        let Some(line) = value.string() else { return false };
+        if !value.is_complete() || !line.contains(" demotes peers ") {
+            return false;
+        }
+        if self.recovery.last().is_none_or(|stage| !stage.info.is_empty()) {
+            self.recovery.push(RecoveryStage::default());
+        }
+        self.recovery.last_mut().expect("one was added").details.push(line);
+        true
+    }
+
+    /// Handles a row of an SQL result that was saved as a JSON object, with a member per column.
+    fn handle_json_row(&mut self, value: Value<'_>) -> bool {
+        let name = |member: Value<'_>| String::from_utf8_lossy(member.name()).into_owned();
+        let cell = |member: Value<'_>| match member.string() {
+            // This string is JSON itself, so its line breaks must not be replaced.
+            Some(_) if member.name().eq_ignore_ascii_case(b"label") => {
+                String::from_utf8_lossy(member.text().unwrap_or_default()).into_owned()
+            }
+            Some(text) => text,
+            None => member.to_json().to_string(),
+        };
+
+        let complete_members = || value.children().filter(|member| member.is_complete());
+        let (columns, cells): (Vec<_>, Vec<_>) =
+            complete_members().map(|member| (name(member), cell(member))).unzip();
+        let cells: Vec<&str> = cells.iter().map(String::as_str).collect();
+        let row = PrintedRow { columns: &columns, cells: &cells };
+        if !self.handle_row(row, value.line()) {
+            return false;
+        }
+
+        self.current_answer.has_rows = true;
+        self.note_tiflash_replica_result(row);
+        let has_cut_member = complete_members().count() < value.children().count();
+        if !value.is_complete() || !value.has_beginning() || has_cut_member {
+            self.note_cut(value.line());
+        }
+        true
+    }
+
+    /// Handles a line `{"regionscope": ...}`, which only masked files have.
+    fn handle_metadata_line(&mut self, value: Value<'_>) -> bool {
+        if !value.is_complete() || !value.is_outermost() {
+            return false;
+        }
+        let Some(metadata) = value.get("regionscope") else { return false };
+
+        let snapshot = &mut self.reader.snapshot;
+        match serde_json::from_value(metadata.to_json()) {
+            Ok(MetadataLine::Format(FIRST_VERSIONED_FORMAT..=FORMAT_VERSION)) => {
+                self.masked_state = MaskedState::Open
+            }
+            Ok(MetadataLine::Format(_)) => {
+                self.masked_state = MaskedState::NewerFormat;
+                self.note_unused(ContentKind::NewerFormat);
+                return false;
+            }
+            Ok(MetadataLine::Notice(problem)) => snapshot.problems.push(problem),
+            Ok(MetadataLine::Sighting(stored)) => {
+                snapshot.log_matches.extend(stored.into_log_match())
+            }
+            Ok(MetadataLine::End(end)) if self.masked_state == MaskedState::Open => {
+                self.end_masked_file(*end)
+            }
+            // An end line without a format line means that the beginning was cut, and with it the
+            // stored problems.
+            Ok(MetadataLine::End(_)) | Err(_) => {
+                self.note_unreadable(ListKind::Regions, value.line())
+            }
+        }
+        true
+    }
+
+    /// Adds the facts that a masked file stores in its end line.
+    fn end_masked_file(&mut self, end: EndLine) {
+        let snapshot = &mut self.reader.snapshot;
+        snapshot.has_tombstones |= end.has_tombstones;
+        snapshot.has_tiflash_replicas |= end.has_tiflash_replicas;
+        snapshot.has_all_rules |= end.has_all_rules;
+        snapshot.logs_read += end.logs_read as usize;
+        snapshot.shows_pd_leader |= end.shows_pd_leader;
+        for (node, state) in end.nodes {
+            if let Some(status) = pd::parse_store_status(&state) {
+                snapshot.nodes.insert(node, status);
+            }
+        }
+
+        for (address, is_up) in end.pd_members {
+            self.reader.pd_members.add(PdMemberEntry::Started(address, Some(is_up)));
+        }
+        for address in end.listed_pd_members {
+            self.reader.pd_members.add(PdMemberEntry::Started(address, None));
+        }
+        for id in end.unstarted_pd_members {
+            self.reader.pd_members.add(PdMemberEntry::Unstarted(id));
+        }
+        self.reader.settings.add(end.settings);
+        self.masked_state = MaskedState::Unmasked;
+    }
+}

@@ -1,0 +1,93 @@
+//! Merges what pd-ctl and TiUP say about the members of the PD cluster. PD's own list decides who
+//! is a member, because TiUP also shows nodes that have never joined.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::json::Value;
+use super::to_printable;
+use crate::Snapshot;
+
+/// An entry of `pd-ctl health` or `pd-ctl member`.
+pub(super) enum PdMemberEntry {
+    /// The member's `host:port`, as in TiUP's node IDs, and its health if the entry has one.
+    Started(String, Option<bool>),
+    /// Only the member's ID. A member publishes its name and its client address when it starts.
+    Unstarted(u64),
+}
+
+impl PdMemberEntry {
+    /// Parses an entry. `None` if it has neither a client URL nor an ID.
+    pub(super) fn parse(value: Value<'_>) -> Option<PdMemberEntry> {
+        let urls = value.get("client_urls").into_iter().flat_map(Value::children);
+        let Some(url) = urls.filter_map(Value::string).next() else {
+            return Some(PdMemberEntry::Unstarted(value.get("member_id")?.number()?));
+        };
+        let health = value.get("health").and_then(Value::text).map(|text| text == b"true");
+        Some(PdMemberEntry::Started(url_address(&url).to_owned(), health))
+    }
+}
+
+/// The host and port of a URL.
+pub(super) fn url_address(url: &str) -> &str {
+    url.split_once("://").map_or(url, |(_, address)| address).trim_end_matches('/')
+}
+
+/// The PD members in all files so far, by address. A member is Up only if every entry says so.
+#[derive(Default)]
+pub(super) struct PdMemberMerger {
+    /// Whether each member is healthy, from `pd-ctl health`.
+    health: BTreeMap<String, bool>,
+    /// The members that were listed without their health.
+    listed: BTreeSet<String>,
+    unstarted: BTreeSet<u64>,
+    /// Whether each PD node is Up, from `tiup cluster display`.
+    tiup_rows: BTreeMap<String, bool>,
+    has_leader_row: bool,
+}
+
+impl PdMemberMerger {
+    pub(super) fn add(&mut self, member: PdMemberEntry) {
+        match member {
+            PdMemberEntry::Started(address, Some(is_up)) => {
+                *self.health.entry(to_printable(&address)).or_insert(true) &= is_up;
+            }
+            PdMemberEntry::Started(address, None) => {
+                self.listed.insert(to_printable(&address));
+            }
+            PdMemberEntry::Unstarted(id) => {
+                self.unstarted.insert(id);
+            }
+        }
+    }
+
+    /// Adds a row of TiUP. The leader's status is `Up|L`, and the dashboard's `Up|UI`.
+    pub(super) fn add_tiup_row(&mut self, id: &str, status: &str) {
+        let has_flag = |flag: &str| status.split('|').any(|part| part == flag);
+        *self.tiup_rows.entry(to_printable(id)).or_insert(true) &= has_flag("Up");
+        self.has_leader_row |= has_flag("L");
+    }
+
+    /// Moves the members into the snapshot. TiUP's rows stand in if `pd-ctl health` is missing.
+    pub(super) fn finish(self, snapshot: &mut Snapshot) {
+        let PdMemberMerger { mut health, listed, unstarted, tiup_rows: mut rows, has_leader_row } =
+            self;
+        if health.is_empty() {
+            // Drop the nodes that PD does not list, unless TiUP knows the members under other
+            // addresses.
+            if !listed.is_empty() && listed.iter().all(|id| rows.contains_key(id)) {
+                rows.retain(|id, _| listed.contains(id));
+            }
+            health = rows;
+            snapshot.shows_pd_leader |= has_leader_row;
+        } else {
+            for (address, is_up) in &mut health {
+                if rows.get(address) == Some(&false) {
+                    *is_up = false;
+                }
+            }
+        }
+        snapshot.pd_members = health;
+        snapshot.listed_pd_members = listed;
+        snapshot.unstarted_pd_members = unstarted;
+    }
+}

@@ -1,0 +1,97 @@
+//! The order of findings: each cause, with its consequences after it.
+
+use std::cmp::Reverse;
+
+use sim::health::Code;
+use sim::sorted::StableSort;
+
+use super::{Finding, Prognosis};
+
+/// The findings that can cause the one with this code, the likeliest first.
+fn possible_causes(code: Code) -> &'static [Code] {
+    use Code::{
+        DeadLearner, DeadPeer, DiskFull, DownPeer, FewReplicas, LimitZero, NetworkFault,
+        PendingPeer, RuleUnmet, SchedulingHalted, StoreBlacklisted, StoreDown, StoreOffline,
+        StoreSlow, TiflashMissing, WritesRefused,
+    };
+    if code == WritesRefused {
+        &[DiskFull]
+    } else if [DownPeer, PendingPeer].contains(&code) {
+        &[NetworkFault, StoreBlacklisted, StoreSlow, DiskFull, StoreOffline]
+    } else if [FewReplicas, RuleUnmet, TiflashMissing].contains(&code) {
+        &[
+            StoreDown,
+            NetworkFault,
+            StoreBlacklisted,
+            SchedulingHalted,
+            LimitZero,
+            StoreOffline,
+            DownPeer,
+        ]
+    } else if code == DeadPeer {
+        &[DeadLearner]
+    } else if code == Code::EvictLeader {
+        &[StoreSlow]
+    } else {
+        &[]
+    }
+}
+
+/// Marks the findings that follow from others, and puts each after its cause. A cause ranks as high
+/// as its worst consequence.
+pub(crate) fn order_by_cause(mut findings: Vec<Finding>) -> Vec<Finding> {
+    link_to_causes(&mut findings);
+
+    // A family is a root cause with its consequences.
+    let root = |finding: &Finding| finding.follows_from.unwrap_or(finding.code);
+    let roots_and_codes: Vec<_> =
+        findings.iter().map(|finding| (root(finding), finding.code)).collect();
+    let has_lost_zone = findings.iter().any(|finding| finding.lost_zones.is_some());
+    findings.stable_sort_by_key(|finding| {
+        let family = || {
+            roots_and_codes
+                .iter()
+                .filter(|(other_root, _)| *other_root == root(finding))
+                .map(|(_, code)| *code)
+        };
+        let worst_severity = family().map(Code::severity).max();
+        // A lost zone says more than the member of PD that was in it.
+        let is_lost_zone = root(finding) == Code::StoreDown && has_lost_zone;
+        // Lower codes are more important.
+        let first_code = family().min();
+        let is_consequence = finding.follows_from.is_some();
+        (Reverse(worst_severity), !is_lost_zone, first_code, is_consequence, finding.code)
+    });
+    findings
+}
+
+/// Sets `follows_from` of each finding that another one explains.
+fn link_to_causes(findings: &mut [Finding]) {
+    for index in 0..findings.len() {
+        let finding = &findings[index];
+        // A finding that somebody has to act on is a cause in its own right.
+        if finding.prognosis == Prognosis::Stays {
+            continue;
+        }
+        // These need a cause on the same store, but a scale-in makes peers pending on any store.
+        let needs_same_store =
+            matches!(finding.code, Code::DownPeer | Code::PendingPeer | Code::EvictLeader);
+        let explains = |cause: &Finding| {
+            !needs_same_store
+                || cause.code == Code::StoreOffline && finding.code == Code::PendingPeer
+                || cause.stores.iter().any(|store| finding.stores.contains(store))
+        };
+        let is_present =
+            |code: &Code| findings.iter().any(|cause| cause.code == *code && explains(cause));
+        findings[index].follows_from =
+            possible_causes(finding.code).iter().copied().find(is_present);
+    }
+
+    // The consequence of a consequence is listed below the root cause.
+    for index in 0..findings.len() {
+        let cause = findings.iter().find(|cause| Some(cause.code) == findings[index].follows_from);
+        if let Some(root) = cause.and_then(|cause| cause.follows_from) {
+            findings[index].follows_from = Some(root);
+        }
+    }
+}

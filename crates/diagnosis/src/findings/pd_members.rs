@@ -1,0 +1,96 @@
+//! The cures for PD itself: members that are down or lost, and a PD that has lost its data.
+
+use cluster_files::Snapshot;
+use sim::health::Code;
+use text::text;
+
+use super::{ExplainContext, Explanation, Prognosis};
+use crate::cure::commands::PlannedCommand;
+use crate::cure::deploy::{DeployTask, is_kubernetes};
+use crate::cure::waits::StepWait;
+
+/// The client addresses of the members that are down.
+pub(super) fn down_members(snapshot: &Snapshot) -> Vec<String> {
+    let down = snapshot.pd_members.iter().filter(|(_, is_up)| !**is_up);
+    down.map(|(address, _)| address.clone()).collect()
+}
+
+/// The members that are down, if the others have the majority that it takes to replace them.
+pub(super) fn replaceable_members(snapshot: &Snapshot) -> Vec<String> {
+    let down = down_members(snapshot);
+    let up = snapshot.pd_members.len() - down.len();
+    if down.len() + snapshot.unstarted_pd_members.len() < up { down } else { Vec::new() }
+}
+
+/// Advises starting the members that are down, or else replacing them: one that has lost its data
+/// cannot join again while PD lists it. One that never started has no node to start, and is
+/// deleted. PD: `server/join/join.go`.
+pub(super) fn explain_down_members(context: ExplainContext<'_>) -> Explanation {
+    let ExplainContext { snapshot, lang, .. } = context;
+    let member_count = snapshot.pd_members.len();
+    let down = down_members(snapshot);
+    let unstarted = snapshot.unstarted_pd_members.iter();
+    let causes = unstarted.map(|id| text!(lang, "cause-unstarted", id));
+
+    // PD changes its members only while it has a majority, so the start comes first.
+    let mut steps = Vec::new();
+    if !down.is_empty() {
+        steps = vec![
+            DeployTask::StartPd(down.clone()).into_step(snapshot),
+            StepWait::Members(member_count).into(),
+        ];
+    }
+    steps.extend(delete_unstarted_steps(snapshot));
+    let explanation = Explanation::new(Prognosis::Stays).because(causes).cured_by(steps);
+
+    // The second cure is for members that are lost for good.
+    if context.has_finding(Code::PdNoMajority) {
+        return explanation.cured_by([PlannedCommand::RebuildPd]);
+    }
+    if replaceable_members(snapshot).is_empty() {
+        return explanation;
+    }
+    if is_kubernetes(snapshot) {
+        return explanation.cured_by([
+            DeployTask::ScaleOutPd.into_step(snapshot),
+            StepWait::Members(member_count).into(),
+        ]);
+    }
+    // TiUP's scale-out would fail at the machines of lost stores. Their cure replaces the members.
+    if context.has_finding(Code::StoreDown) || context.has_finding(Code::NoMajority) {
+        return explanation;
+    }
+    let additions = add_member_steps(snapshot, down.len());
+    let removal = DeployTask::Remove { stores: Vec::new(), members: down }.into_step(snapshot);
+    explanation.cured_by([vec![removal], additions].concat())
+}
+
+fn delete_unstarted_steps(snapshot: &Snapshot) -> Vec<PlannedCommand> {
+    snapshot.unstarted_pd_members.iter().copied().map(PlannedCommand::DeleteMember).collect()
+}
+
+/// The steps that add `count` members with TiUP in place of removed ones. etcd takes one at a time,
+/// and only while all others answer. etcd: `server.go:mayAddMember`.
+pub(super) fn add_member_steps(snapshot: &Snapshot, count: usize) -> Vec<PlannedCommand> {
+    if count == 0 {
+        return Vec::new();
+    }
+    let mut steps = delete_unstarted_steps(snapshot);
+    for number in 1..=count {
+        steps.push(PlannedCommand::DescribeMember(number));
+        steps.push(DeployTask::ScaleOutPd.into_step(snapshot));
+        steps.push(StepWait::Members(snapshot.pd_members.len() - count + number).into());
+    }
+    steps
+}
+
+/// The cures for a PD that has started with empty disks, and so has formed a new cluster. It gets
+/// the `cluster_id` that the stores hold, and their reports restore the rest. A PD that started on
+/// the wrong directory looks the same, so that is checked first.
+pub(super) fn explain_lost_pd_data(context: ExplainContext<'_>, cluster_id: u64) -> Explanation {
+    Explanation::new(Prognosis::Stays).cured_by([PlannedCommand::CheckPdData]).cured_by([
+        PlannedCommand::RecoverPd(cluster_id),
+        DeployTask::RestartAll.into_step(context.snapshot),
+        StepWait::AllRegions.into(),
+    ])
+}

@@ -1,0 +1,73 @@
+//! The causes and cures for stores that PD refuses, or has no record of.
+
+use sim::StoreId;
+use sim::health::log::LogMessage;
+use sim::health::{Code, HealthFinding};
+use text::text;
+
+use super::{ExplainContext, Explanation, Prognosis};
+use crate::cure::commands::PlannedCommand;
+use crate::cure::deploy::DeployTask;
+use crate::cure::waits::StepWait;
+
+/// Explains a store that PD refuses at its start, usually for its address. A store with an empty
+/// data directory asks for a new ID, while its old ID still holds the address. A lost disk looks
+/// like one that is not mounted, so that is checked first. TiKV:
+/// `raft_server.rs:try_bootstrap_store`.
+pub(super) fn explain_refused_start(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
+    let ExplainContext { snapshot, facts, lang, .. } = context;
+    let mut explanation = Explanation::new(Prognosis::Stays);
+    let mut messages =
+        observation.log_matches.iter().map(|index| snapshot.log_matches[*index].message);
+    if !messages
+        .any(|message| matches!(message, LogMessage::DuplicateAddress | LogMessage::AddressHeld(_)))
+    {
+        return explanation.cured_by([DeployTask::Display.into_step(snapshot)]);
+    }
+
+    // If the store that holds the address reports to PD, it has its data: two processes advertise
+    // the same address.
+    let (living, silent): (Vec<_>, Vec<_>) = observation
+        .stores
+        .iter()
+        .copied()
+        .partition(|store| facts.is_running(*store) == Some(true));
+    for store in &living {
+        let store = snapshot.describe_store(*store, lang);
+        explanation.causes.push(text!(lang, "cause-address-in-use", store));
+    }
+    if !living.is_empty() && silent.is_empty() {
+        return explanation.cured_by([DeployTask::Display.into_step(snapshot)]);
+    }
+    explanation = explanation
+        .because([text!(lang, "cause-empty-directory")])
+        .cured_by([PlannedCommand::CheckMount]);
+
+    // PD cannot empty a store while Regions lack their majority. That has a cure of its own.
+    if !facts.knows_stores || !facts.knows_regions || context.has_finding(Code::NoMajority) {
+        return explanation;
+    }
+    let mut steps = super::stores::scale_out_to_replace(context, &silent);
+    steps.extend(silent.iter().copied().map(PlannedCommand::DeleteStore));
+    steps.extend(silent.iter().map(|store| StepWait::Tombstone(*store).into()));
+    if !silent.is_empty() {
+        steps.push(DeployTask::Start(silent.clone()).into_step(snapshot));
+    }
+    explanation.cured_if_lost(silent, steps)
+}
+
+/// Advises restarting the running stores that PD has no record of, since a store registers when it
+/// starts. A log does not name the store; then the cure shows the list of nodes. TiKV:
+/// `server/raft_server.rs:start`.
+pub(super) fn explain_unregistered_store(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
+    let is_running = |store: &StoreId| context.facts.is_running(*store) == Some(true);
+    let running: Vec<_> = observation.stores.iter().copied().filter(is_running).collect();
+    let task = if running.is_empty() { DeployTask::Display } else { DeployTask::Restart(running) };
+    Explanation::new(Prognosis::Stays).cured_by([task.into_step(context.snapshot)])
+}

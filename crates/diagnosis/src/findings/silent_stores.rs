@@ -1,0 +1,201 @@
+//! Finds in the logs and in TiUP's topology why a store is *silent*, that is sends PD no
+//! heartbeats, so that a start is advised only where it can help.
+
+use sim::StoreId;
+use sim::health::log::{LogMatch, LogMessage};
+use sim::health::{Code, HealthFinding};
+use sim::ids::HOUR;
+use sim::sorted::SortedMap;
+use sim::store::{Engine, StoreMeta, StoreStatus};
+use text::{short_list, text};
+
+use super::{ExplainContext, Explanation, Prognosis};
+use crate::cure::commands::PlannedCommand;
+use crate::cure::deploy::DeployTask;
+use crate::cure::waits::StepWait;
+
+/// Why a start would not bring a store back.
+enum StartObstacle<'a> {
+    /// TiUP has no such node any more.
+    NotDeployed,
+    /// A file of its data is damaged.
+    Damaged(&'a LogMatch),
+    /// Its process is starting already.
+    Starting,
+    /// Its process runs, and looks for PD at these addresses, where no member is.
+    StalePdAddresses(&'a [String]),
+}
+
+/// If the first cure begins by starting stores, rewrites it for those that a start would not help,
+/// and adds the reasons to the causes.
+pub(super) fn refine_start_cure(context: ExplainContext<'_>, explanation: &mut Explanation) {
+    let ExplainContext { snapshot, lang, .. } = context;
+    let Some(first) = explanation.cures.first() else { return };
+    let Some(DeployTask::Start(stores)) = first.steps[0].task() else { return };
+
+    // Each store is started, restarted, waited for, or left to the cure that gives it up.
+    let mut to_start = Vec::new();
+    let mut to_restart = Vec::new();
+    let mut to_await = Vec::new();
+    let mut causes = Vec::new();
+    for &id in stores {
+        let store = snapshot.describe_store(id, lang);
+        match start_obstacle(context, id) {
+            None => to_start.push(id),
+            Some(StartObstacle::NotDeployed) => {
+                causes.push(text!(lang, "cause-not-deployed", store))
+            }
+            Some(StartObstacle::Damaged(sighting)) => {
+                causes.push(text!(lang, "cause-damaged", store, log = sighting.file));
+            }
+            Some(StartObstacle::Starting) => {
+                causes.push(text!(lang, "cause-starting", store));
+                to_await.push(id);
+            }
+            Some(StartObstacle::StalePdAddresses(addresses)) => {
+                causes.push(text!(lang, "cause-old-pd", addresses = short_list(lang, addresses)));
+                to_restart.push(id);
+            }
+        }
+    }
+    if causes.is_empty() {
+        return;
+    }
+
+    if to_await.len() == stores.len() {
+        explanation.prognosis = Prognosis::Unknown;
+    }
+    causes.dedup();
+    // A known cause replaces the guess that the stores may still run and serve.
+    explanation.causes.retain(|cause| cause != lang.text("cause-may-serve"));
+    explanation.causes.splice(0..0, causes);
+
+    let steps = revival_steps(context, &to_start, to_restart, to_await);
+    // The cure's later steps assumed that all stores are back, so they are dropped.
+    if steps.is_empty() {
+        explanation.cures.remove(0);
+    } else {
+        explanation.cures[0].steps = steps;
+    }
+}
+
+/// The steps that start some stores and restart others, then wait for those and for `to_await`.
+fn revival_steps(
+    context: ExplainContext<'_>,
+    to_start: &[StoreId],
+    to_restart: Vec<StoreId>,
+    mut to_await: Vec<StoreId>,
+) -> Vec<PlannedCommand> {
+    let snapshot = context.snapshot;
+    let mut steps = Vec::new();
+    if !to_start.is_empty() {
+        steps = PlannedCommand::start_stores(snapshot, to_start);
+    }
+    if !to_restart.is_empty() {
+        steps.push(DeployTask::Restart(to_restart.clone()).into_step(snapshot));
+        to_await.extend(to_restart);
+    }
+
+    // PD never shows an Offline store as Up.
+    to_await.retain(|id| snapshot.stores[id].status != Some(StoreStatus::Offline));
+    if !to_await.is_empty() {
+        steps.push(StepWait::Up(to_await).into());
+    }
+    steps
+}
+
+/// Why starting the silent store `id` would not help, if the files show a reason.
+fn start_obstacle(context: ExplainContext<'_>, id: StoreId) -> Option<StartObstacle<'_>> {
+    let ExplainContext { snapshot, facts, .. } = context;
+    let store = snapshot.stores.get(&id)?;
+
+    // `scale-in --force` takes the node out of TiUP's topology, and leaves the store Offline. The
+    // list of nodes proves that only if it is complete, which it is if it has all running stores.
+    let mut up =
+        snapshot.stores.values().filter(|other| other.status == Some(StoreStatus::Up)).peekable();
+    let has_all_nodes = up.peek().is_some() && up.all(|other| other.node.is_some());
+    if has_all_nodes && store.node.is_none() && store.status == Some(StoreStatus::Offline) {
+        return Some(StartObstacle::NotDeployed);
+    }
+
+    // Only lines from after its last heartbeat can tell why a store is silent.
+    let logged = |message: LogMessage| {
+        let is_later =
+            |line: &LogMatch| line.last_ms.is_none_or(|ms| Some(ms) >= store.last_heartbeat);
+        snapshot.log_matches.iter().find(|line| line.message == message && is_later(line))
+    };
+    let is_member = |address: &String| {
+        snapshot.pd_members.contains_key(address) || snapshot.listed_pd_members.contains(address)
+    };
+    if let Some(LogMatch { details, .. }) = logged(LogMessage::PdConnectFailed)
+        && snapshot.pd_members.len() + snapshot.listed_pd_members.len() > 0
+        && !details.iter().any(is_member)
+    {
+        return Some(StartObstacle::StalePdAddresses(details));
+    }
+
+    // A log does not name its store, so these messages count only if this is the one silent TiKV
+    // store.
+    let silent = facts.stores.values().filter(|other| other.is_silent());
+    if !silent.filter(|other| other.meta.engine == Engine::TiKv).map(|other| other.meta.id).eq([id])
+    {
+        return None;
+    }
+    if let Some(sighting) = logged(LogMessage::DamagedFile) {
+        return Some(StartObstacle::Damaged(sighting));
+    }
+
+    // A process that has started several times, or long ago, was killed or hangs.
+    let start = logged(LogMessage::Starting)?;
+    let lasted_ms = facts.now_ms?.saturating_sub(start.last_ms?);
+    let has_failed =
+        context.has_finding(Code::StorePanic) || context.has_finding(Code::StartRefused);
+    (start.count == 1 && lasted_ms < HOUR && !has_failed).then_some(StartObstacle::Starting)
+}
+
+/// Explains a store that has panicked. If a damaged file is the cause, the store has to be
+/// replaced; the cure asks for PD's lists, which show which store it is.
+pub(super) fn explain_crash(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
+    let mut messages =
+        observation.log_matches.iter().map(|index| context.snapshot.log_matches[*index].message);
+    let explanation = Explanation::new(Prognosis::Stays);
+    if !messages.any(|message| message == LogMessage::DamagedFile) {
+        return explanation;
+    }
+    explanation
+        .because([text!(context.lang, "cause-replace")])
+        .cured_by(context.save_missing_lists())
+}
+
+/// A summary such as `zone z1 is down`, if the `silent` stores are exactly those of some zones. The
+/// widest location label stands for the zone.
+pub(super) fn lost_zones(context: ExplainContext<'_>, silent: &[StoreId]) -> Option<String> {
+    let ExplainContext { facts, lang, .. } = context;
+    let rule = facts.rules.all().iter().find(|rule| rule.is_default());
+    let label = rule.and_then(|rule| rule.location_labels.first()).map_or("zone", String::as_str);
+
+    let mut zones: SortedMap<&str, Vec<&StoreMeta>> = SortedMap::new();
+    for store in facts.stores.values().filter(|store| !store.is_removed()) {
+        zones.entry(store.meta.label(label)).or_default().push(store.meta);
+    }
+    let zone_count = zones.len();
+    let is_silent = |store: &&StoreMeta| silent.contains(&store.id);
+    zones.retain(|_, stores| stores.iter().any(is_silent));
+
+    // A single store is better named itself. If all zones are silent, the cause lies elsewhere.
+    let is_lost = |(zone, stores): (&&str, &Vec<&StoreMeta>)| {
+        !zone.is_empty() && stores.len() > 1 && stores.iter().all(is_silent)
+    };
+    if !facts.knows_stores
+        || zones.is_empty()
+        || zones.len() == zone_count
+        || !zones.iter().all(is_lost)
+    {
+        return None;
+    }
+    let values = short_list(lang, &zones.keys().collect::<Vec<_>>());
+    Some(text!(lang, "summary-zones", label, values, count = zones.len()))
+}

@@ -1,0 +1,75 @@
+//! The next steps when the input contains the error message of a tool such as pd-ctl.
+
+use cluster_files::errors::{KnownError, NextInput};
+use sim::health::HealthFinding;
+use sim::health::log::LogMessage;
+use text::text;
+
+use super::{ExplainContext, Explanation, Prognosis};
+use crate::cure::commands::PlannedCommand;
+use crate::cure::deploy::{DeployTask, is_kubernetes};
+
+/// For each error, advises saving the one file that tells more about it, unless that was given.
+pub(super) fn explain_tool_errors(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
+    let ExplainContext { snapshot, facts, .. } = context;
+    let save = |command: &str| PlannedCommand::SaveOutput(command.to_owned());
+    let mut steps = Vec::new();
+    for index in &observation.log_matches {
+        let Some(next) = KnownError::from_message(snapshot.log_matches[*index].message)
+            .and_then(|error| error.next_input)
+        else {
+            continue;
+        };
+        let step = match next {
+            NextInput::Regions if facts.knows_regions => continue,
+            NextInput::Members | NextInput::Nodes if facts.pd_members.is_some() => continue,
+            NextInput::Nodes if is_kubernetes(snapshot) => DeployTask::Display.into_step(snapshot),
+            NextInput::Nodes => save("tiup cluster display CLUSTER_NAME > display.txt"),
+            NextInput::Members => save("pd-ctl health > health.json"),
+            NextInput::Regions => save("pd-ctl region > region.json"),
+            NextInput::TikvLog => save("tail -n 10000 tikv.log > tikv-tail.log"),
+            NextInput::TiflashLog => save("tail -n 10000 tiflash.log > tiflash-tail.log"),
+        };
+        if !steps.contains(&step) {
+            steps.push(step);
+        }
+    }
+    Explanation::new(Prognosis::Unknown).cured_by(steps)
+}
+
+/// Explains a PD that says that it is not bootstrapped. Either the cluster never started, or PD has
+/// lost its data; only the log of a store that PD refuses tells which.
+pub(super) fn explain_not_bootstrapped(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
+    let Some(id) = old_cluster_id(context) else {
+        // Without logs, ask for them.
+        if context.snapshot.logs_read == 0 {
+            return Explanation {
+                prognosis: Prognosis::Stays,
+                ..explain_tool_errors(context, observation)
+            };
+        }
+        return Explanation::new(Prognosis::Stays)
+            .because([text!(context.lang, "cause-no-cluster-id")])
+            .cured_by([PlannedCommand::CheckPdData]);
+    };
+    super::pd_members::explain_lost_pd_data(context, id).because([text!(
+        context.lang,
+        "cause-pd-lost-data",
+        id
+    )])
+}
+
+/// The ID of the cluster that refused stores belong to, if their logs agree on it.
+fn old_cluster_id(context: ExplainContext<'_>) -> Option<u64> {
+    let refusals = context.snapshot.log_matches.iter();
+    let refusals = refusals.filter(|sighting| sighting.message == LogMessage::ClusterIdMismatch);
+    let mut ids = refusals.flat_map(|sighting| &sighting.details);
+    let first = ids.next()?;
+    if ids.all(|id| id == first) { first.parse().ok() } else { None }
+}

@@ -1,0 +1,777 @@
+//! The recovery plan as sections of translated text, in the order in which an operator needs them.
+//! The terminal prints them all, and the HTML page takes some. The *plan* says what the failed
+//! stores cost; a *forecast* is the simulated recovery on one release.
+
+pub mod advice;
+
+use std::collections::BTreeSet;
+
+use sim::event::RecoveryStage;
+use sim::sorted::StableSort;
+use sim::store::Engine;
+use sim::{StoreId, TableId};
+use text::{Lang, short_list, text};
+use unicode_width::UnicodeWidthStr;
+
+use crate::cure::commands::{self, ListedCommand, PD_API_URL, PlannedCommand};
+use crate::cure::shell;
+use crate::recovery::bring_back::BringBack;
+use crate::recovery::forecast::{Forecast, Frequency};
+use crate::recovery::simulation::{Chance, TiflashRepair};
+use crate::recovery::steps::{is_retry, retry_step};
+use crate::recovery::tables::TableLoss;
+use crate::recovery::tiflash::TiflashResets;
+use crate::recovery::tolerance::{self, FailureLevel, GroupLoss, Mislabeled};
+use crate::recovery::warning::PlanWarning;
+use crate::{FailurePlan, MajorityVerdict, RecoveryProgress, Report};
+use cluster_files::{Problem, Snapshot};
+
+/// How many rows of a list are shown at once.
+const MAX_ROWS: usize = 20;
+
+/// How many possible failures are listed at each level.
+const MAX_LOSSES_PER_LEVEL: usize = 5;
+
+/// The whole text of `regionscope plan`.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct PlanReport {
+    /// The opening sections: which input was read, and which is missing.
+    pub facts: Vec<PlanSection>,
+    /// The conclusions.
+    pub sections: Vec<PlanSection>,
+    pub commands_heading: &'static str,
+    pub commands: Vec<ListedCommand>,
+    /// The advice for the time after these commands.
+    pub afterwards: Option<PlanSection>,
+}
+
+/// Lines below a heading.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct PlanSection {
+    pub heading: String,
+    pub lines: Vec<SectionLine>,
+}
+
+/// A line of a section. The HTML page can unfold it if it stands for the rest of a list.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct SectionLine {
+    pub text: String,
+    /// The rest of a list, where the line only says how long that is.
+    pub rest: Vec<String>,
+    /// The command that the line leads up to. It deletes something, so the page sets it apart.
+    pub command: Option<String>,
+}
+
+impl SectionLine {
+    /// Its text for a terminal or a ticket, where nobody can unfold the rest of a list.
+    pub fn folded(&self, lang: Lang) -> String {
+        match &self.command {
+            Some(command) => text!(lang, "report-with-command", line = self.text, command),
+            None if self.rest.is_empty() => self.text.clone(),
+            None => text!(lang, "report-rest-in-json", line = self.text),
+        }
+    }
+}
+
+impl PlanSection {
+    /// The same with its heading in capitals, as a terminal shows it.
+    fn in_capitals(self) -> PlanSection {
+        PlanSection { heading: self.heading.to_uppercase(), ..self }
+    }
+}
+
+impl From<String> for SectionLine {
+    fn from(text: String) -> SectionLine {
+        SectionLine { text, ..SectionLine::default() }
+    }
+}
+
+impl PlanReport {
+    /// Writes the plan of a report as text.
+    pub fn from_report(report: &Report<'_>) -> PlanReport {
+        let Report { snapshot, plan, recovery_steps: steps, .. } = report;
+        let lang = report.lang;
+        let builder = SectionBuilder::new(report);
+
+        // A recovery that PD shows comes first, with the way to retry it if it has failed.
+        let mut sections = Vec::new();
+        if let Some(progress) = RecoveryProgress::from_snapshot(snapshot)
+            && progress.stage != RecoveryStage::Idle
+        {
+            let mut lines = progress.lines(lang);
+            lines.extend(retry_step(snapshot, steps).map(|step| step.note(lang)));
+            sections.push(builder.section("report-progress", lines));
+        }
+        sections.extend(what_if_section(report).map(PlanSection::in_capitals));
+
+        let mut afterwards = None;
+        if plan.regions.lost() == 0 {
+            sections.extend(builder.no_loss_sections());
+        } else if advice::is_only_what_if(report) {
+            sections.push(builder.losses_section());
+        } else {
+            sections.extend(builder.recovery_sections());
+            afterwards = Some(builder.afterwards_section().in_capitals());
+        }
+
+        let commands = commands::list_commands(steps, lang);
+        let gives_up =
+            steps.iter().any(PlannedCommand::gives_up_stores) && !is_retry(snapshot, plan);
+        let commands_heading =
+            lang.text(if gives_up { "report-commands-if-lost" } else { "report-commands" });
+        PlanReport {
+            facts: opening_sections(report),
+            sections,
+            commands_heading,
+            commands,
+            afterwards,
+        }
+    }
+}
+
+/// The sections on the input: what it cannot show, what was read, and the problems and warnings.
+fn opening_sections(report: &Report<'_>) -> Vec<PlanSection> {
+    let Report { snapshot, plan, .. } = report;
+    let lang = report.lang;
+    let builder = SectionBuilder::new(report);
+    let mut sections = Vec::new();
+
+    // Without the failed stores' log positions, nobody can know which writes are lost.
+    let has_log = |id: &StoreId| snapshot.log_positions.keys().any(|(_, store)| store == id);
+    if plan.regions.lost() > 0 && !plan.failed.iter().all(has_log) {
+        let lines = vec![lang.text("report-log-positions").to_owned()];
+        sections.push(builder.section("report-cannot-know", lines));
+    }
+    sections.push(builder.input_section());
+
+    let mut problems = report.problems.clone();
+    problems.extend(PlanWarning::all(snapshot, plan).iter().map(|warning| warning.text(lang)));
+    if !problems.is_empty() {
+        // Problems that may hide a failure come first. The report has more problems than the
+        // snapshot if, for example, a file could not be read.
+        let comes_first = plan.verdict(snapshot) == MajorityVerdict::NotEnoughData
+            || report.problems.len() > snapshot.problems.len();
+        let index = if comes_first { 0 } else { sections.len() };
+        sections.insert(index, builder.section("report-problems", problems));
+    }
+    sections
+}
+
+/// Phrases that count what was read, such as `5 stores`. The stores come first.
+pub fn input_summary(snapshot: &Snapshot, plan: &FailurePlan, lang: Lang) -> Vec<String> {
+    let mut counts = vec![
+        text!(lang, "report-read-stores", count = snapshot.stores.len()),
+        text!(lang, "report-read-regions", count = snapshot.regions.len()),
+        text!(lang, "report-read-tables", count = plan.tables.len()),
+    ];
+    if !snapshot.rules.is_empty() {
+        counts.push(text!(lang, "report-read-rules", count = snapshot.rules.len()));
+    }
+    if !snapshot.tiflash_replicas.is_empty() {
+        counts.push(text!(lang, "report-read-replicas", count = snapshot.tiflash_replicas.len()));
+    }
+    let stores_with_logs: BTreeSet<StoreId> =
+        snapshot.log_positions.keys().map(|(_, store)| *store).collect();
+    if !stores_with_logs.is_empty() {
+        counts.push(text!(lang, "report-read-logs", count = stores_with_logs.len()));
+    }
+    counts
+}
+
+/// How many failures the cluster can take, in a line for stores and one for each label.
+pub fn tolerance_summary(report: &Report<'_>) -> Vec<String> {
+    let builder = SectionBuilder::new(report);
+    let worst = |level: &FailureLevel| builder.level_lines(level).swap_remove(0).text;
+    report.plan.tolerance(report.snapshot).iter().map(worst).collect()
+}
+
+/// The sections that the HTML page shows beside a recovery's losses: the remarks on TiFlash
+/// replicas or, if no Region has lost its majority, the cost of further failures.
+pub fn remarks(report: &Report<'_>) -> Vec<PlanSection> {
+    let builder = SectionBuilder::new(report);
+    let mut sections: Vec<_> = what_if_section(report).into_iter().collect();
+    if report.plan.regions.lost() == 0 {
+        sections.extend(builder.tolerance_sections());
+    } else if !advice::is_only_what_if(report) {
+        sections.extend(builder.tiflash_section(Vec::new()));
+    }
+    sections
+}
+
+/// The advice for after the recovery that is planned, or that PD shows as finished.
+pub fn afterwards(report: &Report<'_>) -> Option<PlanSection> {
+    let builder = SectionBuilder::new(report);
+    let is_due = if report.plan.regions.lost() == 0 {
+        builder.finished_recovery().is_some()
+    } else {
+        !advice::is_only_what_if(report)
+    };
+    is_due.then(|| builder.afterwards_section())
+}
+
+/// The note on a step that starts stores instead of a recovery.
+pub fn how_to_start(step: &PlannedCommand, lang: Lang) -> String {
+    if step.is_for_tidb_operator() { step.note(lang) } else { text!(lang, "plan-start-again") }
+}
+
+/// Says that living stores were named as failed, so that the plan does not read as an outage.
+fn what_if_section(report: &Report<'_>) -> Option<PlanSection> {
+    let lang = report.lang;
+    let living = advice::live_failed_stores(report);
+    if living.is_empty() {
+        return None;
+    }
+
+    let mut lines = Vec::new();
+    let count = report.plan.regions.lost();
+    if count > 0 || report.plan_verdict() == MajorityVerdict::NoMajorityLost {
+        lines.push(text!(lang, "report-what-if-alive", count).into());
+    }
+    lines.push(text!(lang, "report-what-if-scope").into());
+    Some(PlanSection {
+        heading: text!(lang, "report-what-if", stores = short_list(lang, &living)),
+        lines,
+    })
+}
+
+/// Sentences on whether the recovery as a whole succeeds on each release, and what decides that.
+pub fn forecast_summaries(
+    snapshot: &Snapshot,
+    plan: &FailurePlan,
+    forecasts: &[Forecast],
+    lang: Lang,
+) -> Vec<String> {
+    let builder = SectionBuilder { snapshot, plan, forecasts, lang };
+    forecasts.iter().flat_map(|forecast| builder.forecast_summary(forecast)).collect()
+}
+
+/// Explains each repair of TiFlash replicas that the forecasts call for, and whose logs decide
+/// between them.
+pub fn explain_tiflash_repairs(
+    snapshot: &Snapshot,
+    forecasts: &[Forecast],
+    lang: Lang,
+) -> Vec<String> {
+    let meanings = tiflash_repairs(forecasts).into_iter().filter_map(|repair| match repair {
+        TiflashRepair::Nothing => None,
+        TiflashRepair::Reset => Some("report-tiflash-reset-means"),
+        TiflashRepair::ResetAndWait => Some("report-tiflash-wait-means"),
+        TiflashRepair::Unknown => Some("report-tiflash-stuck-means"),
+        TiflashRepair::NotSimulated => Some("report-tiflash-rules-means"),
+    });
+    let mut lines: Vec<String> = meanings.map(|key| lang.text(key).to_owned()).collect();
+    if lines.is_empty() {
+        return lines;
+    }
+
+    // Name the deciding stores, with the command that dumps the logs of the first.
+    let deciding: BTreeSet<StoreId> =
+        forecasts.iter().flat_map(|forecast| &forecast.deciding_tiflash_stores).copied().collect();
+    if let Some(first) = deciding.first().and_then(|store| snapshot.stores.get(store)) {
+        let stores: Vec<String> = deciding.iter().map(|store| format!("TiFlash {store}")).collect();
+        let command = shell::dump_logs_command(snapshot, &first.meta);
+        lines.push(text!(
+            lang,
+            "report-tiflash-depends",
+            stores = short_list(lang, &stores),
+            command
+        ));
+    }
+    lines
+}
+
+fn tiflash_repairs(forecasts: &[Forecast]) -> BTreeSet<TiflashRepair> {
+    let tables = forecasts.iter().flat_map(|forecast| forecast.tables.values());
+    tables.filter_map(|table| table.tiflash).collect()
+}
+
+/// A word or two for a repair of TiFlash replicas.
+pub fn repair_label(repair: TiflashRepair, lang: Lang) -> &'static str {
+    lang.text(match repair {
+        TiflashRepair::Nothing => "report-tiflash-back",
+        TiflashRepair::Reset => "report-tiflash-reset",
+        TiflashRepair::ResetAndWait => "report-tiflash-wait",
+        TiflashRepair::Unknown => "report-tiflash-stuck",
+        TiflashRepair::NotSimulated => "report-tiflash-rules",
+    })
+}
+
+/// Writes the sections of one plan.
+struct SectionBuilder<'a> {
+    snapshot: &'a Snapshot,
+    plan: &'a FailurePlan,
+    forecasts: &'a [Forecast],
+    lang: Lang,
+}
+
+impl<'a> SectionBuilder<'a> {
+    fn new(report: &'a Report<'_>) -> SectionBuilder<'a> {
+        let Report { snapshot, plan, forecasts, lang, .. } = report;
+        SectionBuilder { snapshot, plan, forecasts, lang: *lang }
+    }
+}
+
+impl SectionBuilder<'_> {
+    fn section(&self, heading: &'static str, lines: Vec<String>) -> PlanSection {
+        let lines = lines.into_iter().map(SectionLine::from).collect();
+        PlanSection { heading: self.lang.text(heading).to_owned(), lines }
+    }
+
+    /// The section that counts what was read, names the failed stores, and asks for missing input.
+    fn input_section(&self) -> PlanSection {
+        let SectionBuilder { snapshot, plan, lang, .. } = *self;
+        let mut counts = input_summary(snapshot, plan, lang);
+        if !plan.failed.is_empty() {
+            let failed: Vec<String> = plan.failed.iter().map(|id| self.store_name(*id)).collect();
+            // The first phrase counts the stores.
+            counts[0] = text!(
+                lang,
+                "report-failed",
+                stores = counts[0],
+                failed = short_list(lang, &failed)
+            );
+        }
+        let mut lines = vec![counts.join(" · ")];
+        if let Some(command) = plan.next_command(snapshot) {
+            lines.push(text!(lang, "report-next", command));
+        }
+        self.section("report-read", lines)
+    }
+
+    /// `TiKV 4`, or `store 4` if its engine is unknown.
+    fn store_name(&self, id: StoreId) -> String {
+        match self.snapshot.stores.get(&id) {
+            Some(store) => format!("{} {id}", store.meta.engine.name()),
+            None => text!(self.lang, "report-store", id),
+        }
+    }
+
+    fn table_name(&self, id: TableId) -> String {
+        self.snapshot.table_label(id, self.lang)
+    }
+
+    /// The numbered sections for a lost majority: which stores to bring back, what a recovery
+    /// loses, and what TiFlash needs afterwards.
+    fn recovery_sections(&self) -> Vec<PlanSection> {
+        let mut sections = Vec::new();
+        // Once a recovery has made the stores Tombstone, they cannot be brought back.
+        if !self.has_begun() && !is_retry(self.snapshot, self.plan) {
+            sections.push(self.bring_back_section());
+        }
+        sections.push(self.losses_section());
+        let tiflash =
+            self.tiflash_section(explain_tiflash_repairs(self.snapshot, self.forecasts, self.lang));
+        sections.extend(tiflash.map(PlanSection::in_capitals));
+
+        for (section, number) in sections.iter_mut().zip(1..) {
+            section.heading = format!("{number}. {}", section.heading);
+        }
+        sections
+    }
+
+    /// The section on what is left to do after a recovery.
+    fn afterwards_section(&self) -> PlanSection {
+        let SectionBuilder { snapshot, plan, lang, .. } = *self;
+        let mut lines = Vec::new();
+        // A finished recovery names the tables that it has affected.
+        if plan.regions.lost() == 0
+            && let Some(RecoveryProgress { affected, .. }) = self.finished_recovery()
+            && !affected.is_empty()
+        {
+            lines.push(text!(lang, "report-check", tables = self.table_names(&affected)));
+        }
+        // Tables with known names are checked by the plan's commands.
+        if snapshot.table_names.is_empty() || !plan.unnamed_tables(snapshot).is_empty() {
+            lines.push(text!(lang, "report-check-all"));
+        }
+        lines.push(text!(lang, "report-remove-tombstone"));
+        lines.push(text!(lang, "report-restart"));
+        let mut section = self.section("report-afterwards", lines);
+
+        // The route that deletes a Region from storage came with 7.3. PD: `server/api/router.go`.
+        // The release's behaviors cannot tell, because 7.1 stands for 7.2 to 7.4. If the version is
+        // unknown, give both commands.
+        let is_old = snapshot.is_older_than((7, 3));
+        let mut add_delete_command = |key, place: &str| {
+            let command = format!("curl -X DELETE {PD_API_URL}/admin/{place}/region/REGION_ID");
+            let text = lang.text(key).to_owned();
+            section.lines.push(SectionLine { text, rest: Vec::new(), command: Some(command) });
+        };
+        if is_old != Some(true) {
+            add_delete_command("report-delete-from-storage", "storage");
+        }
+        if is_old != Some(false) {
+            add_delete_command("report-delete-from-cache", "cache");
+        }
+        section
+    }
+
+    /// Whether PD has already accepted the plan's recovery command.
+    fn has_begun(&self) -> bool {
+        RecoveryProgress::from_snapshot(self.snapshot).is_some_and(|progress| progress.has_given_up)
+    }
+
+    /// The recovery that PD shows, if it has finished.
+    fn finished_recovery(&self) -> Option<RecoveryProgress> {
+        RecoveryProgress::from_snapshot(self.snapshot)
+            .filter(|progress| progress.stage == RecoveryStage::Finished)
+    }
+
+    /// The section on which stores to bring back instead of a recovery.
+    fn bring_back_section(&self) -> PlanSection {
+        let SectionBuilder { plan, lang, .. } = *self;
+        let all = plan.regions.lost();
+        let BringBack { sets, regained_by_store: alone, .. } = &plan.bring_back;
+        let mut alone = alone.clone();
+        alone.stable_sort_by_key(|(_, regained)| std::cmp::Reverse(*regained));
+        let heading = match sets.first().map(Vec::len) {
+            _ if !plan.may_return.is_empty() => "report-bring-back-unlisted",
+            None if alone.iter().any(|(_, regained)| *regained > 0) => "report-bring-back-some",
+            None => "report-bring-back-none",
+            Some(1) => "report-bring-back-one",
+            Some(_) => "report-bring-back-group",
+        };
+
+        // First the sets of several stores that suffice together.
+        let mut lines: Vec<SectionLine> = Vec::new();
+        for group in sets.iter().filter(|group| group.len() > 1) {
+            let names: Vec<String> = group.iter().map(|id| self.store_name(*id)).collect();
+            lines.push(names.join(" + ").into());
+        }
+        if !lines.is_empty() {
+            lines.push(lang.text("report-alone").to_owned().into());
+        }
+
+        // Then a table of how many Regions each store would save alone.
+        let rows = alone.into_iter().map(|(id, count)| {
+            let address = self.snapshot.stores.get(&id).map(|store| store.meta.address.clone());
+            let regained = text!(lang, "report-regained", count, all);
+            vec![self.store_name(id), address.unwrap_or_default(), regained]
+        });
+        lines.extend(self.align_rows(rows.collect()));
+
+        let start_again = crate::bring_back_steps(self.snapshot, plan);
+        if !start_again.is_empty() {
+            lines.extend([SectionLine::default(), how_to_start(&start_again[0], lang).into()]);
+            lines.extend(start_again.into_iter().map(|start| SectionLine::from(start.command())));
+        }
+        PlanSection { heading: lang.text(heading).to_owned(), lines }
+    }
+
+    /// The section on what a recovery does to the Regions and the tables.
+    fn losses_section(&self) -> PlanSection {
+        let SectionBuilder { plan, lang, .. } = *self;
+        let kept = plan.regions.untouched + plan.regions.degraded;
+        let emptied = plan.emptied.len();
+        let without_data = plan.only_witnesses.len();
+        let forced = plan.regions.lost() - emptied - without_data;
+        let counts = [
+            (kept, text!(lang, "report-kept", count = kept)),
+            (forced, text!(lang, "report-forced", count = forced)),
+            (emptied, text!(lang, "report-emptied", count = emptied)),
+            (without_data, text!(lang, "report-only-witnesses", count = without_data)),
+        ];
+        let counts = counts.into_iter().filter(|(count, _)| *count > 0);
+        let mut lines: Vec<String> = counts.map(|(_, line)| line).collect();
+
+        lines.extend(forecast_summaries(self.snapshot, plan, self.forecasts, lang));
+        let steps = PlannedCommand::for_recovery(self.snapshot, plan, None);
+        if steps.contains(&PlannedCommand::AutoDetect) {
+            lines.push(lang.text("report-auto-detect").to_owned());
+        }
+
+        let mut lines: Vec<SectionLine> = lines.into_iter().map(SectionLine::from).collect();
+        // The first row holds the column titles.
+        let rows = self.table_rows();
+        if rows.len() > 1 {
+            lines.push(SectionLine::default());
+            lines.extend(self.align_rows(rows));
+        }
+        PlanSection { heading: self.losses_heading(&steps), lines }
+    }
+
+    /// The heading for the losses of the recovery with these `steps`, which says whether it has
+    /// begun, is not advised, or is a retry.
+    fn losses_heading(&self, steps: &[PlannedCommand]) -> String {
+        let SectionBuilder { snapshot, plan, lang, .. } = *self;
+        if self.has_begun() {
+            return lang.text("report-recovery-begun").to_owned();
+        }
+        if !PlanWarning::blocking_recovery(plan).is_empty() {
+            return lang.text("report-recovery-withheld").to_owned();
+        }
+
+        let command = match steps.iter().find(|step| step.gives_up_stores()) {
+            Some(step) => step.command(),
+            None => "unsafe remove-failed-stores".to_owned(),
+        };
+        if is_retry(snapshot, plan) {
+            text!(lang, "report-recovery-again", command)
+        } else {
+            text!(lang, "report-recovery", command)
+        }
+    }
+
+    /// Says whether the recovery finishes on one release, which tables stay unavailable, and which
+    /// Regions were not simulated.
+    fn forecast_summary(&self, forecast: &Forecast) -> Vec<String> {
+        let Forecast { fails, duration_s: takes_s, unsimulated_regions: unusual, tables, .. } =
+            forecast;
+        let lang = self.lang;
+        let release = self.snapshot.release_name(forecast.release);
+        let mut lines = vec![match forecast.failure_risk(self.snapshot) {
+            Some(risk) => risk.text(lang),
+            None if *fails == Chance::Always => {
+                text!(lang, "report-fails", release, seconds = takes_s)
+            }
+            None => text!(lang, "report-finishes", release, seconds = takes_s),
+        }];
+
+        let unavailable = tables.iter().filter(|(_, table)| Frequency::Never < table.unavailable);
+        let unavailable: Vec<TableId> = unavailable.map(|(id, _)| *id).collect();
+        if !unavailable.is_empty() {
+            let tables = self.table_names(&unavailable);
+            lines.push(text!(lang, "report-unavailable", release, tables));
+        }
+
+        if !unusual.is_empty() {
+            let count = unusual.len();
+            let regions = short_list(lang, unusual);
+            lines.push(text!(lang, "report-not-simulated", release, count, regions));
+        }
+        lines
+    }
+
+    /// The cells of the table of losses: the titles, then a row for each table that loses something
+    /// or needs a TiFlash repair, the worst first. Each release with TiFlash results has a column.
+    fn table_rows(&self) -> Vec<Vec<String>> {
+        let lang = self.lang;
+        let with_tiflash: Vec<_> =
+            self.forecasts.iter().filter(|forecast| forecast.has_tiflash()).collect();
+        let forecasts = || with_tiflash.iter().copied();
+        let titles = ["report-column-table", "report-column-hit", "report-column-emptied"];
+        let mut titles: Vec<String> = titles.map(|key| lang.text(key).to_owned()).into();
+        titles.extend(forecasts().map(|forecast| {
+            text!(
+                lang,
+                "report-column-tiflash",
+                release = self.snapshot.release_name(forecast.release)
+            )
+        }));
+
+        let repair_of = |table: &TableLoss, forecast: &Forecast| {
+            forecast.tables.get(&table.id).and_then(|table| table.tiflash)
+        };
+        let needs_help = |table: &TableLoss| {
+            let repairs = forecasts().filter_map(|forecast| repair_of(table, forecast));
+            repairs.max().is_some_and(|repair| TiflashRepair::Nothing < repair)
+        };
+        let tables = self.plan.tables.iter();
+        let mut affected: Vec<&TableLoss> =
+            tables.filter(|table| table.hit > 0 || needs_help(table)).collect();
+        affected.stable_sort_by_key(|table| std::cmp::Reverse((table.emptied, table.hit)));
+
+        let mut rows = vec![titles];
+        for table in affected {
+            let hit = text!(lang, "report-of", count = table.hit, all = table.regions);
+            let mut row = vec![self.table_name(table.id), hit, table.emptied.to_string()];
+            for forecast in forecasts() {
+                let label =
+                    repair_of(table, forecast).map_or("–", |needed| repair_label(needed, lang));
+                row.push(label.to_owned());
+            }
+            rows.push(row);
+        }
+
+        let outside = self.plan.outside_tables;
+        if outside.hit > 0 {
+            let hit = text!(lang, "report-of", count = outside.hit, all = outside.regions);
+            let name = lang.text("report-outside-tables").to_owned();
+            let mut row = vec![name, hit, outside.emptied.to_string()];
+            row.extend(forecasts().map(|_| "–".to_owned()));
+            rows.push(row);
+        }
+        rows
+    }
+
+    /// The section on TiFlash: the tables that want more replicas than there will be stores, the
+    /// explanations of `repairs`, and the tables that are reset to be safe. `None` if it is empty.
+    fn tiflash_section(&self, repairs: Vec<String>) -> Option<PlanSection> {
+        let SectionBuilder { snapshot, plan, lang, .. } = *self;
+        let left = plan.stores_left(Engine::TiFlash);
+        let with_too_many = snapshot.tiflash_replicas.iter().filter(|(_, wanted)| left < **wanted);
+        let tables: Vec<TableId> = with_too_many.map(|(table, _)| *table).collect();
+        let mut lines = Vec::new();
+        if !tables.is_empty() {
+            lines.push(text!(
+                lang,
+                "report-tiflash-left",
+                left,
+                tables = self.table_names(&tables)
+            ));
+        }
+        lines.extend(repairs);
+
+        let simulated_repairs = tiflash_repairs(self.forecasts);
+        let resets = match plan.regions.lost() {
+            0 => TiflashResets::default(),
+            _ => TiflashResets::new(snapshot, plan, self.forecasts.first()),
+        };
+        let assumed: Vec<_> = resets.assumed.into_iter().collect();
+        if !assumed.is_empty() {
+            lines.push(text!(lang, "report-tiflash-assumed", tables = self.table_names(&assumed)));
+        }
+
+        // Ask for the input that would make the advice more exact.
+        let reset_repairs = [TiflashRepair::Reset, TiflashRepair::ResetAndWait];
+        let needs_reset = !assumed.is_empty()
+            || reset_repairs.iter().any(|repair| simulated_repairs.contains(repair));
+        if snapshot.tiflash_replicas.is_empty() && needs_reset {
+            lines.push(lang.text("report-tiflash-add-numbers").to_owned());
+        }
+        if snapshot.rules.is_empty() && !simulated_repairs.is_empty() {
+            lines.push(lang.text("report-tiflash-add-rules").to_owned());
+        }
+        (!lines.is_empty()).then(|| self.section("report-tiflash", lines))
+    }
+
+    fn table_names(&self, tables: &[TableId]) -> String {
+        let names: Vec<String> = tables.iter().map(|id| self.table_name(*id)).collect();
+        short_list(self.lang, &names)
+    }
+
+    /// The sections for a plan in which no Region is known to have lost its majority.
+    fn no_loss_sections(&self) -> Vec<PlanSection> {
+        let SectionBuilder { snapshot, plan, lang, .. } = *self;
+        if snapshot.stores.is_empty() || snapshot.regions.is_empty() {
+            let no_data = self.section("report-no-data", Vec::new());
+            let afterwards =
+                self.finished_recovery().map(|_| self.afterwards_section().in_capitals());
+            return [no_data].into_iter().chain(afterwards).collect();
+        }
+
+        // The heading says how sure it is that nothing is lost.
+        let heading = if !plan.majority_in_doubt.is_empty() {
+            "report-loss-in-doubt"
+        } else if plan.has_majorities_after_return(snapshot) {
+            "report-no-loss-then"
+        } else if plan.verdict(snapshot) == MajorityVerdict::NoMajorityLost {
+            "report-no-loss"
+        } else if !plan.without_leader.is_empty() {
+            "report-no-leader"
+        } else if snapshot.is_complete()
+            || snapshot.problems.iter().any(Problem::may_hide_failed_stores)
+        {
+            "report-loss-in-doubt"
+        } else {
+            "report-no-loss-seen"
+        };
+        let is_after_recovery = self.finished_recovery().is_some();
+        let mut lines = Vec::new();
+        if plan.regions.degraded > 0 && !is_after_recovery {
+            lines.push(text!(lang, "report-degraded", count = plan.regions.degraded));
+        }
+
+        let mut sections = vec![self.section(heading, lines)];
+        if is_after_recovery {
+            sections.push(self.afterwards_section().in_capitals());
+        }
+        sections.extend(self.tiflash_section(Vec::new()).map(PlanSection::in_capitals));
+        sections.extend(self.tolerance_sections().into_iter().map(PlanSection::in_capitals));
+        sections
+    }
+
+    /// The sections on the cost of further failures, and on mistakes in the location labels.
+    fn tolerance_sections(&self) -> Vec<PlanSection> {
+        let SectionBuilder { snapshot, plan, lang, .. } = *self;
+        let mut sections = Vec::new();
+        let levels = plan.tolerance(snapshot);
+        if !levels.is_empty() {
+            let mut lines: Vec<SectionLine> = Vec::new();
+            if !plan.with_down_voter.is_empty() {
+                let regions = short_list(lang, &plan.with_down_voter);
+                lines.push(text!(lang, "report-down-voters", regions).into());
+            }
+            if !plan.with_pending_voter.is_empty() {
+                let regions = short_list(lang, &plan.with_pending_voter);
+                lines.push(text!(lang, "report-pending-voters", regions).into());
+            }
+            lines.extend(levels.iter().flat_map(|level| self.level_lines(level)));
+            sections.push(PlanSection { heading: lang.text("report-tolerance").to_owned(), lines });
+        }
+
+        let labels = tolerance::find_mislabeled_stores(snapshot);
+        if !labels.is_empty() {
+            let lines = labels.iter().map(|label| label.text(lang)).collect();
+            sections.push(self.section("report-labels", lines));
+        }
+        sections
+    }
+
+    /// The lines for one level, such as zones: the costliest single failures, and the worst pair.
+    fn level_lines(&self, level: &FailureLevel) -> Vec<SectionLine> {
+        let lang = self.lang;
+        let label = match level.label.as_deref() {
+            None => lang.text("report-one-store"),
+            Some(tolerance::MACHINE) => lang.text("report-machine"),
+            Some(label) => label,
+        };
+        let loss = |GroupLoss { groups, regions, tables }: &GroupLoss| {
+            let tables = if tables.is_empty() {
+                String::new()
+            } else {
+                format!(" ({})", self.table_names(tables))
+            };
+            text!(lang, "report-would-lose", label, groups = groups.join(" + "), regions, tables)
+        };
+
+        let mut lines =
+            self.fold_after(MAX_LOSSES_PER_LEVEL, level.single_losses.iter().map(loss).collect());
+        if lines.is_empty() {
+            lines.push(text!(lang, "report-any-one", label, count = level.groups).into());
+        }
+        if let Some(worst) = level.pair_losses.first() {
+            let pairs = level.pair_losses.len();
+            lines.push(text!(lang, "report-worst-two", pairs, worst = loss(worst)).into());
+        }
+        lines
+    }
+
+    /// Keeps the first `count` lines, and folds the rest into one more.
+    fn fold_after(&self, count: usize, mut lines: Vec<String>) -> Vec<SectionLine> {
+        let rest = lines.split_off(count.min(lines.len()));
+        let mut entries: Vec<SectionLine> = lines.into_iter().map(SectionLine::from).collect();
+        if !rest.is_empty() {
+            let text = text!(self.lang, "report-more", more = rest.len());
+            entries.push(SectionLine { text, rest, command: None });
+        }
+        entries
+    }
+
+    /// Pads the cells so that the columns line up, and folds the rows beyond the limit.
+    fn align_rows(&self, rows: Vec<Vec<String>>) -> Vec<SectionLine> {
+        let widest = |column: usize| rows.iter().map(|row| row[column].width()).max().unwrap_or(0);
+        let widths: Vec<usize> = (0..rows.first().map_or(0, Vec::len)).map(widest).collect();
+        let line = |row: &Vec<String>| {
+            let cells = row.iter().zip(&widths);
+            let cells =
+                cells.map(|(cell, widest)| format!("{cell}{}", " ".repeat(widest - cell.width())));
+            cells.collect::<Vec<_>>().join("   ").trim_end().to_owned()
+        };
+        self.fold_after(MAX_ROWS, rows.iter().map(line).collect())
+    }
+}
+
+impl Mislabeled {
+    /// The sentence that the operator reads.
+    pub fn text(&self, lang: Lang) -> String {
+        match self {
+            Mislabeled::Missing { label, stores } => {
+                text!(lang, "report-label-missing", label, stores = short_list(lang, stores))
+            }
+            Mislabeled::OneMachine { label, machine, stores } => {
+                text!(lang, "report-one-machine", label, machine, stores = short_list(lang, stores))
+            }
+        }
+    }
+}

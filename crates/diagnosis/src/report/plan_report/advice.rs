@@ -1,0 +1,225 @@
+//! The parts of a report that an operator reads first: the advice on a recovery in one sentence,
+//! the next step, and the warnings. A *what-if* is a plan for stores that the operator named as
+//! failed although they are alive. A *cure* is a list of steps that ends a finding.
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+use sim::StoreId;
+use sim::health::{Code, Health};
+use sim::store::StoreStatus;
+use text::{Lang, text};
+
+use crate::cure::commands::PlannedCommand;
+use crate::findings::Cure;
+use crate::recovery::bring_back::BringBack;
+use crate::recovery::simulation::Chance;
+use crate::recovery::steps::{is_retry, retry_step};
+use crate::recovery::warning::PlanWarning;
+use crate::{MajorityVerdict, RecoveryProgress, Report};
+
+/// How many sets of stores the advice names.
+const MAX_NAMED_SETS: usize = 3;
+
+/// The one thing that the operator should do next.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NextStep {
+    pub text: String,
+    /// The finding whose cure begins with it.
+    pub finding: Option<Code>,
+}
+
+/// The advice on a recovery in one sentence. `None` unless a majority is lost, a recovery has
+/// begun, or the operator has named other stores than those that are dead.
+pub fn headline(report: &Report<'_>) -> Option<String> {
+    let Report { snapshot, plan, lang, .. } = report;
+    if let Some(progress) = ongoing_recovery(report) {
+        return Some(progress.lines(*lang).swap_remove(0));
+    }
+    if is_retry(snapshot, plan)
+        && let Some(retry) = retry_step(snapshot, &report.recovery_steps)
+    {
+        return Some(retry.note(*lang));
+    }
+    let living = live_failed_stores(report);
+    if plan.regions.lost() == 0 && plan.assumed_to_return.is_empty() && living.is_empty() {
+        return None;
+    }
+
+    let mut advice = advice_sentence(report, &living);
+    if !snapshot.is_complete() && plan.regions.lost() > 0 {
+        advice = text!(*lang, "plan-page-partly", advice);
+    }
+    if !plan.assumed_to_return.is_empty() {
+        let stores = describe_stores(&plan.assumed_to_return, *lang);
+        advice = text!(*lang, "plan-page-with", stores, advice);
+    }
+    Some(advice)
+}
+
+/// The first step of the most important cure that gives up no store, or the command whose output
+/// the verdict still needs. The latter comes first if the health is unknown.
+pub fn next_step(report: &Report<'_>) -> Option<NextStep> {
+    let lang = report.lang;
+    let cure_step = report.findings.iter().find_map(|finding| {
+        let cure = finding.cures.first().filter(|cure| cure.gives_up.is_empty())?;
+        Some(NextStep { text: cure.steps.first()?.note(lang), finding: Some(finding.code) })
+    });
+    let missing_output = report.unchecked.iter().find(|unchecked| unchecked.is_essential);
+    let missing_output = missing_output.map(|unchecked| NextStep {
+        text: text!(lang, "plan-page-add-output", command = unchecked.command()),
+        finding: None,
+    });
+    match report.health {
+        Health::Healthy => None,
+        Health::Unknown => missing_output.or(cure_step),
+        Health::Degraded | Health::Unavailable => cure_step.or(missing_output),
+    }
+}
+
+/// The warnings about a recovery. Without a lost majority, only those that may hide one.
+pub fn warnings(report: &Report<'_>) -> Vec<String> {
+    let has_lost_majority = report.plan.regions.lost() > 0 && !is_only_what_if(report);
+    // The headline names the stores that are assumed to return.
+    let matters = |warning: &&PlanWarning| {
+        warning.may_hide_failures()
+            || has_lost_majority && !matches!(warning, PlanWarning::NotNamed(_))
+    };
+    let warnings = PlanWarning::all(report.snapshot, &report.plan);
+    warnings.iter().filter(matters).map(|warning| warning.text(report.lang)).collect()
+}
+
+/// The recovery that PD shows, if it still runs, or began after the other files were saved.
+pub fn ongoing_recovery(report: &Report<'_>) -> Option<RecoveryProgress> {
+    RecoveryProgress::from_snapshot(report.snapshot)
+        .filter(|progress| progress.stage.is_running() || progress.has_given_up)
+}
+
+/// Whether the recovery fails in every simulated case on the cluster's release.
+pub fn recovery_always_fails(report: &Report<'_>) -> bool {
+    report.forecasts.first().is_some_and(|forecast| forecast.fails == Chance::Always)
+}
+
+/// Whether every Region is known to have its majority, once the stores are back that the plan
+/// assumes to return.
+pub fn has_majorities(report: &Report<'_>) -> bool {
+    report.plan_verdict() == MajorityVerdict::NoMajorityLost
+        || report.plan.has_majorities_after_return(report.snapshot)
+}
+
+/// The alternatives to a recovery: each starts one of the smallest sets of stores that suffice.
+pub fn bring_back_cures(report: &Report<'_>) -> Vec<Cure> {
+    if is_only_what_if(report) {
+        return Vec::new();
+    }
+    let starts = crate::bring_back_steps(report.snapshot, &report.plan).into_iter();
+    starts.map(|start| Cure { gives_up: Vec::new(), is_retry: false, steps: vec![start] }).collect()
+}
+
+/// The recovery as a cure, or the checks that remain after it.
+pub fn recovery_cure(report: &Report<'_>) -> Option<Cure> {
+    let steps = report.recovery_steps.clone();
+    let recovers = steps.iter().any(PlannedCommand::gives_up_stores);
+    let gives_up = if recovers { report.plan.given_up() } else { Vec::new() };
+    let is_repeat = recovers && is_retry(report.snapshot, &report.plan);
+    (!steps.is_empty()).then_some(Cure { gives_up, is_retry: is_repeat, steps })
+}
+
+/// The stores that were named as failed although PD shows them as Up.
+pub fn live_failed_stores(report: &Report<'_>) -> Vec<StoreId> {
+    let is_up = |id: &StoreId| {
+        report.snapshot.stores.get(id).is_some_and(|store| store.status == Some(StoreStatus::Up))
+    };
+    report.plan.failed.iter().copied().filter(is_up).collect()
+}
+
+/// Whether the plan is about living stores of a cluster in which no majority is lost now.
+pub fn is_only_what_if(report: &Report<'_>) -> bool {
+    !live_failed_stores(report).is_empty()
+        && report.findings.iter().all(|finding| finding.code != Code::NoMajority)
+}
+
+/// `store 1`, or `stores 1, 2`.
+fn describe_stores(stores: &[StoreId], lang: Lang) -> String {
+    let ids: Vec<String> = stores.iter().map(StoreId::to_string).collect();
+    text!(lang, "plan-page-stores", count = stores.len(), ids = lang.list(&ids))
+}
+
+/// Sums up the plan in one sentence. `living` are the stores that were named as failed but are Up.
+fn advice_sentence(report: &Report<'_>, living: &[StoreId]) -> String {
+    let (plan, lang) = (&report.plan, report.lang);
+    let count = plan.regions.lost();
+    if count == 0 && !has_majorities(report) {
+        if !plan.without_leader.is_empty() && report.snapshot.is_complete() {
+            return text!(lang, "plan-page-no-leader", count = plan.without_leader.len());
+        }
+        return text!(lang, "plan-page-not-enough");
+    }
+    if !living.is_empty() {
+        return text!(
+            lang,
+            "plan-page-what-if",
+            stores = describe_stores(&plan.failed, lang),
+            count
+        );
+    }
+    if count == 0 {
+        return text!(lang, "plan-page-healthy");
+    }
+    if !plan.may_return.is_empty() {
+        return text!(
+            lang,
+            "plan-page-may-return",
+            stores = describe_stores(&plan.may_return, lang)
+        );
+    }
+    bring_back_sentence(&plan.bring_back, lang)
+        .unwrap_or_else(|| text!(lang, "plan-page-lost", count))
+}
+
+/// Says which stores to start so that nothing is lost; `None` if no set of stores is enough.
+fn bring_back_sentence(bring_back: &BringBack, lang: Lang) -> Option<String> {
+    let sets = &bring_back.sets;
+    let or = |first, second| text!(lang, "plan-page-or", first, second);
+    let and = |first, second| text!(lang, "plan-page-and", first, second);
+    let count = sets.first()?.len();
+    // "Start store 1 or store 2."
+
+    if count == 1 {
+        let stores = sets.iter().map(|set| text!(lang, "plan-page-store", id = set[0]));
+        return Some(text!(lang, "plan-page-start", stores = stores.reduce(or)?));
+    }
+
+    let Some((stores, first)) = interchangeable_stores(bring_back, count) else {
+        // "Start stores 1 and 2, or 3 and 4."
+        let together = |set: &Vec<StoreId>| set.iter().map(StoreId::to_string).reduce(and);
+        let stores = sets.iter().take(MAX_NAMED_SETS).filter_map(together).reduce(or)?;
+        return Some(text!(lang, "plan-page-start-all", stores));
+    };
+    // "Start any 2 of stores 1, 2, 3."
+
+    let stores = lang.list(&stores.iter().map(StoreId::to_string).collect::<Vec<_>>());
+    Some(match first {
+        Some(first) => text!(lang, "plan-page-start-any-first", count, stores, first),
+        None => text!(lang, "plan-page-start-any", count, stores),
+    })
+}
+
+/// If the smallest sets are exactly all ways to choose `count` of some stores, returns those
+/// stores, and the one among them that helps most Regions by itself, if any does.
+fn interchangeable_stores(
+    bring_back: &BringBack,
+    count: usize,
+) -> Option<(BTreeSet<StoreId>, Option<StoreId>)> {
+    let BringBack { sets, regained_by_store: alone, .. } = bring_back;
+    let stores: BTreeSet<StoreId> = sets.iter().flatten().copied().collect();
+    let helpful = alone.iter().filter(|(store, regained)| *regained > 0 && stores.contains(store));
+    let most_helpful =
+        helpful.min_by_key(|(_, regained)| Reverse(*regained)).map(|(store, _)| *store);
+
+    // The binomial coefficient: how many ways there are to choose `count` of the stores.
+    let combinations =
+        (0..count).fold(1, |product, index| product * (stores.len() - index) / (index + 1));
+    let is_any_choice_enough = combinations == sets.len() && count < stores.len();
+    is_any_choice_enough.then_some((stores, most_helpful))
+}

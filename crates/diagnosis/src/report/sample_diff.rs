@@ -1,0 +1,208 @@
+//! Compares two snapshots of a cluster: how far each ongoing change has come, how long the rest
+//! will take, and which changes are stuck.
+//!
+//! PD's own `stores/progress` is not used: it has promised seconds for a scale-in that was stuck.
+
+use std::collections::BTreeMap;
+
+use cluster_files::{Snapshot, Store};
+use sim::StoreId;
+use sim::ids::{MINUTE, SECOND};
+use sim::store::StoreStatus;
+use sim::tidb::PROGRESS_FULL;
+use text::{Lang, rough_duration, text};
+
+/// A change that is under way in the later sample.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OngoingChange {
+    pub kind: OngoingChangeKind,
+    pub store: Option<StoreId>,
+    /// How it has gone between the samples.
+    pub pace: ChangePace,
+    /// The sentence that the operator reads, translated.
+    pub text: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum OngoingChangeKind {
+    /// An Offline store is emptied.
+    ScaleIn,
+    /// A store fills up to the average of its engine.
+    ScaleOut,
+    /// The TiFlash replicas of a table are built.
+    Tiflash,
+    /// Down and pending peers catch up.
+    PeersBehind,
+}
+
+/// How a change has gone between two samples.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ChangePace {
+    /// At the same rate, it ends after so many milliseconds.
+    Moving(u64),
+    /// It has not advanced, although there was time to.
+    Stuck,
+    /// It has not advanced, and the samples are too close to call that stuck.
+    Unknown,
+}
+
+/// The progress of all ongoing changes between two snapshots.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SampleDiff {
+    /// The time between their latest heartbeats.
+    pub elapsed_ms: u64,
+    /// Scale-ins, scale-outs, TiFlash replicas, and peers that are behind.
+    pub changes: Vec<OngoingChange>,
+}
+
+impl OngoingChangeKind {
+    /// The name in JSON.
+    pub fn name(self) -> &'static str {
+        match self {
+            OngoingChangeKind::ScaleIn => "scale-in",
+            OngoingChangeKind::ScaleOut => "scale-out",
+            OngoingChangeKind::Tiflash => "tiflash",
+            OngoingChangeKind::PeersBehind => "peers-behind",
+        }
+    }
+}
+
+impl ChangePace {
+    /// The name in JSON.
+    pub fn name(self) -> &'static str {
+        match self {
+            ChangePace::Moving(_) => "moving",
+            ChangePace::Stuck => "stuck",
+            ChangePace::Unknown => "unknown",
+        }
+    }
+
+    /// Extrapolates from the work that was left `before` and is `left` now. Leaders report once a
+    /// minute, so no progress in a shorter time means nothing.
+    fn estimate(before: u64, left: u64, elapsed_ms: u64) -> ChangePace {
+        match before.saturating_sub(left) {
+            0 if elapsed_ms >= MINUTE => ChangePace::Stuck,
+            0 => ChangePace::Unknown,
+            done => ChangePace::Moving(left.saturating_mul(elapsed_ms) / done),
+        }
+    }
+
+    fn text(self, lang: Lang) -> String {
+        match self {
+            ChangePace::Moving(ms) => {
+                text!(lang, "motion-left", time = rough_duration(ms.max(SECOND)))
+            }
+            ChangePace::Stuck => text!(lang, "motion-stuck"),
+            ChangePace::Unknown => text!(lang, "motion-too-soon"),
+        }
+    }
+}
+
+impl SampleDiff {
+    /// Compares two samples. `None` unless both have all Regions, and the second is the later one.
+    pub fn between(earlier: &Snapshot, later: &Snapshot, lang: Lang) -> Option<SampleDiff> {
+        let elapsed_ms = later.now_ms?.checked_sub(earlier.now_ms?)?;
+        if elapsed_ms == 0 || !earlier.is_complete() || !later.is_complete() {
+            return None;
+        }
+
+        let mut diff = SampleDiff { elapsed_ms, changes: Vec::new() };
+        diff.add_scaling(earlier, later, lang);
+        diff.add_tiflash_builds(earlier, later, lang);
+        diff.add_peers_behind(earlier, later, lang);
+        Some(diff)
+    }
+
+    /// Adds the Offline stores that still have replicas, and the stores that are filling up to the
+    /// average of their engine.
+    fn add_scaling(&mut self, earlier: &Snapshot, later: &Snapshot, lang: Lang) {
+        let earlier_counts = replica_counts(earlier);
+        let later_counts = replica_counts(later);
+        let count = |counts: &BTreeMap<StoreId, u64>, id| counts.get(&id).copied().unwrap_or(0);
+        let is_up = |store: &&Store| store.status == Some(StoreStatus::Up) && !store.is_compute;
+
+        for (&id, store) in &later.stores {
+            let before = count(&earlier_counts, id);
+            let after = count(&later_counts, id);
+            let name = later.describe_store(id, lang);
+
+            let up_stores = later.stores.values().filter(is_up);
+            let same_engine: Vec<_> =
+                up_stores.filter(|other| other.meta.engine == store.meta.engine).collect();
+            let total: u64 =
+                same_engine.iter().map(|other| count(&later_counts, other.meta.id)).sum();
+            let average = total / same_engine.len().max(1) as u64;
+            // A store with 90% of the average counts as filled.
+            let is_filling = after > before && 10 * after < 9 * average;
+
+            if store.status == Some(StoreStatus::Offline) && after > 0 {
+                let what = text!(lang, "motion-scale-in", store = name, before, after);
+                let pace = ChangePace::estimate(before, after, self.elapsed_ms);
+                self.add(OngoingChangeKind::ScaleIn, Some(id), &what, pace, lang);
+            } else if is_up(&store) && is_filling {
+                let what = text!(lang, "motion-scale-out", store = name, before, after, average);
+                let pace = ChangePace::estimate(average - before, average - after, self.elapsed_ms);
+                self.add(OngoingChangeKind::ScaleOut, Some(id), &what, pace, lang);
+            }
+        }
+    }
+
+    /// Adds the tables whose TiFlash replicas are not complete yet.
+    fn add_tiflash_builds(&mut self, earlier: &Snapshot, later: &Snapshot, lang: Lang) {
+        for (id, progress) in later.tiflash_progress.iter() {
+            let Some(earlier_progress) = earlier.tiflash_progress.get(id) else { continue };
+            // Progress is in basis points, and shown in percent.
+            let before = earlier_progress.progress_bp;
+            let after = progress.progress_bp;
+            if after >= PROGRESS_FULL {
+                continue;
+            }
+            let table = later.table_label(*id, lang);
+            let what =
+                text!(lang, "motion-tiflash", table, before = before / 100, after = after / 100);
+            let pace = ChangePace::estimate(
+                PROGRESS_FULL - before,
+                PROGRESS_FULL - after,
+                self.elapsed_ms,
+            );
+            self.add(OngoingChangeKind::Tiflash, None, &what, pace, lang);
+        }
+    }
+
+    /// Adds the peers that are down or pending in both snapshots. Those that fell behind in between
+    /// belong to new moves, and are not counted.
+    fn add_peers_behind(&mut self, earlier: &Snapshot, later: &Snapshot, lang: Lang) {
+        let only_pending =
+            earlier.pending_peers.iter().filter(|peer| !earlier.down_peers.contains(peer));
+        let were_behind: Vec<_> = only_pending.chain(earlier.down_peers.iter()).collect();
+        let is_still_behind =
+            |peer: &&_| later.pending_peers.contains(peer) || later.down_peers.contains(peer);
+        let left = were_behind.iter().copied().filter(is_still_behind).count();
+        if left > 0 {
+            let what = text!(lang, "motion-peers", before = were_behind.len(), left);
+            let pace = ChangePace::estimate(were_behind.len() as u64, left as u64, self.elapsed_ms);
+            self.add(OngoingChangeKind::PeersBehind, None, &what, pace, lang);
+        }
+    }
+
+    fn add(
+        &mut self,
+        kind: OngoingChangeKind,
+        store: Option<StoreId>,
+        what: &str,
+        pace: ChangePace,
+        lang: Lang,
+    ) {
+        let text = text!(lang, "motion-change", what, pace = pace.text(lang));
+        self.changes.push(OngoingChange { kind, store, pace, text });
+    }
+}
+
+/// How many peers each store has.
+fn replica_counts(snapshot: &Snapshot) -> BTreeMap<StoreId, u64> {
+    let mut counts = BTreeMap::new();
+    for peer in snapshot.regions.iter().flat_map(|region| &region.peers) {
+        *counts.entry(peer.store).or_default() += 1;
+    }
+    counts
+}

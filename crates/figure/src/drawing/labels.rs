@@ -1,0 +1,613 @@
+//! The labels of a drawing, and its descriptions for tooltips and screen readers.
+//!
+//! Many functions return *wordings*: alternative texts, longest first, of which the drawing takes
+//! the first that fits. A `Column` is a store's card, which may stand for several stores.
+
+use sim::event::{BlockedReason, OperatorName, RecoveryStage};
+use sim::health::Health;
+use sim::message::GetStoreError;
+use sim::store::{Engine, StoreStatus};
+use sim::traffic::TrafficContent;
+use text::text;
+use view::Lang;
+use view::guide::health_text;
+use view::picture::{
+    CacheEntry, CacheState, Column, FaultBadge, HiddenRegions, Panel, PdActivity, Picture,
+    ReplicaState, Row, RowMember, ShownLookup, TableBlock,
+};
+use view::scene::{Amount, ContrastMeasure, Grade, Measurement};
+use view::state::cluster_view::StatusInPd;
+use view::state::flags::StoreFault;
+use view::state::links::LinkFault;
+use view::words::flags::store_fault_name;
+
+use super::item::Color;
+use super::region_detail::LogOffset;
+
+fn texts(keys: &[&'static str], lang: Lang) -> Vec<String> {
+    keys.iter().map(|key| lang.text(key).to_owned()).collect()
+}
+
+/// Describes the picture for screen readers, panel by panel.
+pub(super) fn summary(picture: &Picture, lang: Lang) -> String {
+    let mut summary = String::new();
+    for panel in &picture.panels {
+        for part in describe_panel(panel, lang) {
+            summary.extend([part.trim(), ". "]);
+        }
+    }
+    summary.trim_end().to_owned()
+}
+
+/// The parts of a panel's description: its release, value, size, Region and verdict.
+fn describe_panel(panel: &Panel, lang: Lang) -> Vec<String> {
+    let mut parts = Vec::new();
+    if let Some(heading) = &panel.heading {
+        parts.push(format!("{} {}", heading.release, heading.role));
+    }
+    if let Some(large_value) = panel.measurement {
+        let (amount, label) = value_and_label(large_value, lang);
+        parts.push(format!("{label}: {amount}"));
+    }
+
+    let stores: usize = panel.columns.iter().map(|column| column.stores.len()).sum();
+    let shown: usize = panel.rows().map(|row| row.regions.len()).sum();
+    let regions = shown + panel.hidden_regions.map_or(0, |hidden| hidden.regions);
+    parts.push(text!(lang, "picture-summary", stores, regions));
+
+    if let Some(components) = &panel.components {
+        parts.extend(super::components::describe(components, lang));
+    }
+    if let Some(detail) = &panel.region_detail {
+        parts.push(describe_row(&detail.row, lang));
+    }
+    if let Some(verdict) = &panel.verdict {
+        parts.push(health_text(verdict.health, lang).to_owned());
+    }
+    parts
+}
+
+/// The text of the large value by which panels are compared, and the label below it.
+pub(super) fn value_and_label(value: Measurement, lang: Lang) -> (String, String) {
+    // `count` is the number that the label needs: for its plural form, or as a store's ID.
+    let (amount, count) = match value.amount {
+        Amount::Count(count) => (count.to_string(), count),
+        Amount::Percent(percent) => (format!("{percent}%"), 0),
+        Amount::OutOf(count, wanted) => (format!("{count}/{wanted}"), 0),
+        Amount::Stage(RecoveryStage::Finished) => (text!(lang, "large-finished"), 0),
+        Amount::Stage(RecoveryStage::Failed) => (text!(lang, "large-failed"), 0),
+        Amount::Stage(RecoveryStage::Idle) => (text!(lang, "large-idle"), 0),
+        Amount::Stage(_) => (text!(lang, "large-running"), 0),
+        Amount::StoreStatus(store, state) => (status_name(state, lang).to_owned(), store.0),
+        Amount::Held(true) => (text!(lang, "large-held"), 0),
+        Amount::Held(false) => (text!(lang, "large-accepted"), 0),
+        Amount::Health(health) => (health_text(health, lang).to_owned(), 0),
+    };
+    let label = match value.measure {
+        ContrastMeasure::Recovery => text!(lang, "measure-recovery"),
+        ContrastMeasure::Unavailable => text!(lang, "measure-unavailable", count),
+        ContrastMeasure::Change => text!(lang, "measure-change"),
+        ContrastMeasure::Tiflash => text!(lang, "measure-tiflash"),
+        ContrastMeasure::Stopped => text!(lang, "measure-stopped", count),
+        ContrastMeasure::Dead => text!(lang, "measure-dead", count),
+        ContrastMeasure::Lost => text!(lang, "measure-lost", count),
+        ContrastMeasure::State => text!(lang, "measure-state", store = count),
+        ContrastMeasure::Routes => text!(lang, "measure-routes", count),
+        ContrastMeasure::Blacklisted => text!(lang, "measure-blacklisted", count),
+        ContrastMeasure::Lookups => text!(lang, "measure-lookups", count),
+        ContrastMeasure::LogLines => text!(lang, "measure-log-lines", count),
+        ContrastMeasure::Voters => text!(lang, "measure-voters"),
+        ContrastMeasure::Verdict => text!(lang, "measure-verdict"),
+    };
+    (amount, label)
+}
+
+/// The symbol that shows a grade without relying on its color.
+pub(super) fn grade_sign(grade: Grade) -> char {
+    match grade {
+        Grade::Good => '✓',
+        Grade::AtRisk => '△',
+        Grade::Broken => '✕',
+    }
+}
+
+pub(super) fn verdict(health: Health, lang: Lang) -> String {
+    format!("{} {}", grade_sign(health.into()), health_text(health, lang))
+}
+
+/// The wordings for the number of Regions that have no row.
+pub(super) fn hidden_regions(rest: HiddenRegions, lang: Lang) -> [String; 2] {
+    [text!(lang, "picture-rest", count = rest.regions), format!("+{}", rest.regions)]
+}
+
+/// The worst problem among the Regions that have no row, if there is one.
+pub(super) fn hidden_regions_problem(rest: HiddenRegions, lang: Lang) -> Option<(Grade, String)> {
+    if rest.broken > 0 {
+        Some((Grade::Broken, text!(lang, "picture-rest-broken", count = rest.broken)))
+    } else if rest.at_risk > 0 {
+        Some((Grade::AtRisk, text!(lang, "picture-rest-at-risk", count = rest.at_risk)))
+    } else {
+        None
+    }
+}
+
+/// The color and the wordings of PD's remark on what it is doing.
+pub(super) fn pd_remark(activity: PdActivity, lang: Lang) -> (Color, Vec<String>) {
+    let (color, keys): (Color, &[&'static str]) = match activity {
+        PdActivity::Unavailable => (Color::Broken, &["picture-pd-silent"]),
+        PdActivity::Recovery(stage) => {
+            let stage = lang.text(stage_key(stage));
+            return (
+                Color::Warn,
+                vec![text!(lang, "picture-pd-recovery", stage), stage.to_owned()],
+            );
+        }
+        PdActivity::RecoveryFailed => (Color::Broken, &["picture-pd-recovery-failed"]),
+        PdActivity::ChangeHeld(Some(store)) => {
+            let long = text!(lang, "picture-pd-gap", store);
+            return (Color::Warn, vec![long, text!(lang, "picture-pd-gap-short", store)]);
+        }
+        PdActivity::ChangeHeld(None) => {
+            (Color::Warn, &["picture-pd-held", "picture-pd-held-short"])
+        }
+        PdActivity::LearnerInTheWay(_) => {
+            (Color::Broken, &["picture-pd-listed", "picture-pd-listed-short"])
+        }
+        PdActivity::LearnerAdded(_) => {
+            (Color::Whole, &["picture-pd-added", "picture-pd-added-short"])
+        }
+        PdActivity::Operators(name, _) => (Color::Soft, &[operator_key(name)]),
+        PdActivity::Blocked(BlockedReason::PeerDownStoreUp) => {
+            (Color::Warn, &["picture-pd-store-up"])
+        }
+        PdActivity::Blocked(BlockedReason::NoStoreToReplace | BlockedReason::NoStoreToAdd) => {
+            (Color::Warn, &["picture-pd-no-store"])
+        }
+        PdActivity::Blocked(BlockedReason::OrphanKeptWhileUnhealthy) => {
+            (Color::Warn, &["picture-pd-orphan-kept"])
+        }
+    };
+    (color, texts(keys, lang))
+}
+
+/// The text key that says what PD is doing with an operator of this name.
+fn operator_key(name: OperatorName) -> &'static str {
+    use OperatorName as O;
+    match name {
+        O::AddRulePeer | O::AdminAddLearner | O::AdminAddPeer => "picture-pd-adding",
+        O::RemoveOrphanPeer
+        | O::RemoveUnhealthyOrphanPeer
+        | O::RemoveReplacedOrphanPeer
+        | O::RemoveLostPeer
+        | O::AdminRemovePeer => "picture-pd-removing",
+        O::ReplaceDownPeerWithOrphanPeer
+        | O::ReplaceRuleDownPeer
+        | O::ReplaceRuleOfflinePeer
+        | O::ReplaceRuleSwapFitPeer
+        | O::MoveToBetterLocation
+        | O::BalanceRegion
+        | O::AdminMovePeer => "picture-pd-moving",
+        O::FixPeerRole | O::FixFollowerRole | O::FixDemoteVoter | O::LeaveJointState => {
+            "picture-pd-roles"
+        }
+        O::FixLeaderRole | O::BalanceLeader | O::EvictLeader | O::AdminTransferLeader => {
+            "picture-pd-leaders"
+        }
+        O::AdminSplitRegion | O::RuleSplitRegion => "picture-pd-splitting",
+        O::AdminMergeRegion | O::MergeRegion => "picture-pd-merging",
+    }
+}
+
+fn stage_key(stage: RecoveryStage) -> &'static str {
+    match stage {
+        RecoveryStage::Idle | RecoveryStage::CollectReport => "picture-stage-collect",
+        RecoveryStage::TombstoneTiFlashLearner => "picture-stage-tombstone",
+        RecoveryStage::ForceLeaderForCommitMerge => "picture-stage-merge",
+        RecoveryStage::ForceLeader => "picture-stage-force",
+        RecoveryStage::DemoteFailedVoter => "picture-stage-demote",
+        RecoveryStage::CreateEmptyRegion => "picture-stage-create",
+        RecoveryStage::ExitForceLeader | RecoveryStage::Finished | RecoveryStage::Failed => {
+            "picture-stage-exit"
+        }
+    }
+}
+
+/// "PD", with its remark if it has one.
+pub(super) fn describe_pd(panel: &Panel, lang: Lang) -> String {
+    let Some(remark) = panel.pd_activity else { return "PD".to_owned() };
+    let (_, wordings) = pd_remark(remark, lang);
+    format!("PD: {}", wordings[0])
+}
+
+fn status_name(standing: StatusInPd, lang: Lang) -> &'static str {
+    match standing {
+        StatusInPd::Known(status) => status.name(),
+        StatusInPd::Unknown => lang.text("picture-no-record"),
+    }
+}
+
+/// Whether PD would accept a card's stores if they started again.
+pub(super) fn can_return(column: &Column) -> bool {
+    !matches!(
+        column.pd_status,
+        Some(StatusInPd::Unknown | StatusInPd::Known(StoreStatus::Tombstone))
+    )
+}
+
+/// The color and wordings of the state that a card's stores have in PD; `None` if they differ.
+/// `is_subject` says that the scene is about PD's records, so that a missing one matters.
+pub(super) fn store_status(
+    column: &Column,
+    is_subject: bool,
+    lang: Lang,
+) -> Option<(Color, Vec<String>)> {
+    if column.is_report_overdue {
+        return Some((
+            Color::Warn,
+            texts(&["picture-owes-report", "picture-owes-report-short"], lang),
+        ));
+    }
+    let state = column.pd_status?;
+    let color = match state {
+        StatusInPd::Known(StoreStatus::Up) if column.is_running && !column.is_cut_from_pd => {
+            Color::Whole
+        }
+        // PD has not noticed yet that the store is stopped or cut off.
+        StatusInPd::Known(StoreStatus::Up) => {
+            return Some((Color::Warn, vec![text!(lang, "picture-still-up"), "Up?".to_owned()]));
+        }
+        StatusInPd::Known(StoreStatus::Disconnected | StoreStatus::Offline) => Color::Warn,
+        // A removed store is a fault only while something still depends on it.
+        StatusInPd::Known(StoreStatus::Tombstone) if column.replicas == 0 => Color::Soft,
+        StatusInPd::Known(StoreStatus::Tombstone) if !column.is_running => Color::Soft,
+        StatusInPd::Unknown if !column.is_running && (!is_subject || column.replicas == 0) => {
+            Color::Soft
+        }
+        StatusInPd::Known(StoreStatus::Down | StoreStatus::Tombstone) | StatusInPd::Unknown => {
+            Color::Broken
+        }
+    };
+    Some((color, vec![status_name(state, lang).to_owned()]))
+}
+
+/// A long and a short wording of `state` that also name the stores of `columns`, which have it.
+pub(super) fn status_with_store_names(columns: &[Column], state: &str, lang: Lang) -> Vec<String> {
+    let stores: Vec<_> = columns.iter().flat_map(|column| &column.stores).collect();
+    let (long, short) = match (columns, &stores[..]) {
+        ([zone], _) if zone.is_lost_zone => {
+            (text!(lang, "picture-stores-of", zone = zone.zone), zone.zone.clone())
+        }
+        (_, [store]) => (format!("store {store}"), store.to_string()),
+        (_, [first, second]) => {
+            (text!(lang, "picture-stores", count = 2), format!("{first},{second}"))
+        }
+        _ => {
+            let counted = text!(lang, "picture-stores", count = stores.len());
+            (counted, format!("×{}", stores.len()))
+        }
+    };
+    let named = |stores: String| match columns[0].pd_status {
+        Some(StatusInPd::Unknown) => text!(lang, "picture-no-record-of", stores),
+        _ => text!(lang, "picture-state-of", stores, state),
+    };
+    vec![named(long), named(short)]
+}
+
+/// Describes a card: whether its store runs, its state in PD, its disk and its faults.
+pub(super) fn describe_store(column: &Column, lang: Lang) -> String {
+    let mut facts =
+        texts(&[if column.is_running { "picture-running" } else { "picture-stopped" }], lang);
+    if let Some(status) = column.pd_status {
+        facts.push(text!(lang, "picture-in-pd", state = status_name(status, lang)));
+    }
+    facts.push(text!(lang, "picture-disk", percent = column.disk_percent));
+    facts.extend(column.badges.iter().map(|badge| fault_badge(*badge, lang).swap_remove(0)));
+    format!("{}: {}", column.name(), lang.list(&facts))
+}
+
+/// The wordings of a fault badge on a store's card.
+pub(super) fn fault_badge(sign: FaultBadge, lang: Lang) -> Vec<String> {
+    match sign {
+        FaultBadge::DiskLost => texts(&["picture-disk-lost", "picture-disk-lost-short"], lang),
+        FaultBadge::CutOff => texts(&["picture-cut-off", "picture-cut-off-short"], lang),
+        FaultBadge::DiskFull => texts(&["picture-disk-full", "picture-disk-full-short"], lang),
+        FaultBadge::LowSpace => texts(&["picture-low-space"], lang),
+        FaultBadge::NoPd => texts(&["picture-no-pd", "picture-no-pd-short"], lang),
+        FaultBadge::NoLink(store) => {
+            vec![text!(lang, "picture-no-link", store), format!("✕ {store}")]
+        }
+        FaultBadge::NoAddress(store) => {
+            vec![text!(lang, "picture-no-address", store), format!("{store} → ?")]
+        }
+        FaultBadge::PdStatus(state) => {
+            let state = status_name(state, lang);
+            vec![text!(lang, "picture-in-pd", state), state.to_owned()]
+        }
+        FaultBadge::Machine(mark @ StoreFault::SlowDisk(_)) => {
+            let short = texts(&["store-mark-slow-disk", "picture-slow-disk-short"], lang);
+            [vec![store_fault_name(mark, lang)], short].concat()
+        }
+        FaultBadge::Machine(StoreFault::Unmounted) => {
+            texts(&["store-mark-unmounted", "picture-unmounted-short"], lang)
+        }
+        FaultBadge::Machine(mark) => vec![store_fault_name(mark, lang)],
+        FaultBadge::Unreliable => link_fault(LinkFault::Unreliable, lang),
+        FaultBadge::SlowLink(ms) => link_fault(LinkFault::Slow(ms), lang),
+        FaultBadge::WouldHelp => texts(&["picture-would-help", "picture-would-help-short"], lang),
+    }
+}
+
+/// The wordings of a link's fault. The first has all the details.
+pub(super) fn link_fault(fault: LinkFault, lang: Lang) -> Vec<String> {
+    match fault {
+        LinkFault::Cut => texts(&["picture-cut-off", "picture-cut-off-short"], lang),
+        LinkFault::Unreliable => texts(&["picture-link-unreliable", "picture-link-lossy"], lang),
+        LinkFault::Slow(ms) => {
+            let delay =
+                if ms % 1_000 == 0 { format!("{} s", ms / 1_000) } else { format!("{ms} ms") };
+            let mut wordings = vec![text!(lang, "picture-link-delay", delay)];
+            wordings.extend(texts(&["picture-link-slow", "picture-link-slow-short"], lang));
+            wordings
+        }
+    }
+}
+
+/// The wordings of a replica's role or state. `is_renewed` says that it replaces a destroyed one.
+pub(super) fn role(member: &RowMember, is_renewed: bool, lang: Lang) -> Vec<String> {
+    let keys: &[&'static str] = match member.state {
+        ReplicaState::Leader => &["picture-leader"],
+        ReplicaState::StrandedLeader => &["picture-stranded", "picture-stranded-short"],
+        ReplicaState::ForceLeader => &["picture-force-leader", "picture-force-leader-short"],
+        ReplicaState::Follower | ReplicaState::Leaderless if member.is_candidate => {
+            &["picture-candidate"]
+        }
+        ReplicaState::Follower | ReplicaState::Leaderless => &["picture-follower"],
+        ReplicaState::Learner if is_renewed => &["picture-new-learner", "picture-learner"],
+        ReplicaState::Learner => &["picture-learner"],
+        ReplicaState::Joint => &["picture-joint"],
+        ReplicaState::Pending => &["picture-pending"],
+        ReplicaState::Stray => &["picture-stray"],
+        ReplicaState::Down => &["picture-down"],
+        ReplicaState::Stopped => &["picture-stopped"],
+        ReplicaState::Dead => &["picture-dead"],
+    };
+    texts(keys, lang)
+}
+
+/// The note below a replica's role in the close view: its term if `shows_terms`, or else that its
+/// log is ahead or behind, or else what the role means. Returns whether the note is a warning, and
+/// its wordings.
+pub(super) fn role_note(
+    row: &Row,
+    member: &RowMember,
+    log_offset: Option<LogOffset>,
+    shows_terms: bool,
+    lang: Lang,
+) -> Option<(bool, Vec<String>)> {
+    if let Some(log) = member.log
+        && shows_terms
+        && log.term > 0
+        && !member.state.is_unresponsive()
+    {
+        let term = text!(lang, "picture-term", term = log.term);
+        let asleep = text!(lang, "picture-asleep", term);
+        return Some((false, if log.is_hibernated { vec![asleep, term] } else { vec![term] }));
+    }
+
+    let keys: &[&'static str] = match (log_offset, member.state) {
+        (Some(LogOffset::Ahead), _) if row.accepts_writes => &["picture-ahead-short"],
+        (Some(LogOffset::Ahead), _) => &["picture-ahead", "picture-ahead-short"],
+        (Some(LogOffset::Behind), _) if member.is_learner => &["picture-behind-short"],
+        (Some(LogOffset::Behind), _) => &["picture-behind", "picture-behind-short"],
+        (None, ReplicaState::Leader) if !row.accepts_writes => return None,
+        (None, ReplicaState::Leader) => &["picture-leader-means"],
+        (None, ReplicaState::StrandedLeader) => &["picture-stranded-means"],
+        (None, ReplicaState::ForceLeader) => &["picture-force-leader-means"],
+        (None, ReplicaState::Follower | ReplicaState::Leaderless) if member.is_candidate => {
+            &["picture-candidate-means"]
+        }
+        (None, ReplicaState::Follower) if member.link_fault == Some(LinkFault::Cut) => {
+            &["picture-leaderless-means"]
+        }
+        (None, ReplicaState::Follower) => &["picture-follower-means"],
+        (None, ReplicaState::Leaderless) => &["picture-leaderless-means"],
+        (None, ReplicaState::Learner) if member.engine == Engine::TiFlash => {
+            &["picture-tiflash-means", "picture-tiflash-means-short", "picture-learner-means"]
+        }
+        (None, ReplicaState::Learner) => &["picture-learner-means"],
+        (None, ReplicaState::Joint) => &["picture-joint-means"],
+        (None, ReplicaState::Pending) => &["picture-pending-means"],
+        (None, ReplicaState::Stray) => &["picture-stray-means"],
+        (None, ReplicaState::Down) => &["picture-down-means"],
+        (None, ReplicaState::Dead) => &["picture-dead-means"],
+        (None, ReplicaState::Stopped) => return None,
+    };
+    Some((log_offset.is_some(), texts(keys, lang)))
+}
+
+/// The name of a block of rows: its caption, its table without the database, or "3 tables".
+pub(super) fn table_name(block: &TableBlock, lang: Lang) -> String {
+    if let Some(caption) = &block.caption {
+        return caption.name.clone();
+    }
+    match &block.tables[..] {
+        [] => lang.text("picture-no-table").to_owned(),
+        [(_, name)] => name.split_once('.').map_or(&**name, |(_, name)| name).to_owned(),
+        tables => text!(lang, "picture-tables", count = tables.len()),
+    }
+}
+
+/// A line of a table's status.
+pub(super) struct StatusLine {
+    pub(super) grade: Grade,
+    pub(super) wordings: Vec<String>,
+}
+
+/// The status lines of a block's tables: writes, then TiFlash, then lost writes. A real cluster's
+/// block has only the fault from its caption.
+pub(super) fn table_status(block: &TableBlock, shows_losses: bool, lang: Lang) -> Vec<StatusLine> {
+    if let Some(caption) = &block.caption {
+        let status = |(grade, wordings)| StatusLine { grade, wordings };
+        return caption.fault.clone().into_iter().map(status).collect();
+    }
+    if block.tables.is_empty() {
+        return Vec::new();
+    }
+
+    let writes = lang.text("picture-writes");
+    let mut lines = vec![if block.accepts_writes {
+        StatusLine { grade: Grade::Good, wordings: vec![format!("✓ {writes}")] }
+    } else {
+        let key =
+            if block.accepts_some_writes { "picture-some-fail" } else { "picture-writes-fail" };
+        StatusLine {
+            grade: Grade::Broken,
+            wordings: vec![lang.text(key).to_owned(), format!("✕ {writes}")],
+        }
+    }];
+
+    if let Some(tiflash) = tiflash_status(block, lang) {
+        lines.push(tiflash);
+    }
+    if shows_losses && block.lost_writes > 0 {
+        lines.push(StatusLine {
+            grade: Grade::AtRisk,
+            wordings: lost_writes(block.lost_writes, lang),
+        });
+    }
+    lines
+}
+
+/// The status line of a block's TiFlash replicas, if it has any.
+fn tiflash_status(block: &TableBlock, lang: Lang) -> Option<StatusLine> {
+    let (percent, is_available) = block.tiflash?;
+    // TiFlash reads need the leader, so "available" would mislead where writes fail.
+    if is_available && !block.accepts_writes {
+        return None;
+    }
+
+    let (grade, long) = match (is_available, percent) {
+        (true, _) if block.is_tiflash_unresponsive => {
+            (Grade::Broken, text!(lang, "picture-tiflash-fails"))
+        }
+        (true, _) => (Grade::Good, "✓ TiFlash".to_owned()),
+        (false, 0) => (Grade::Broken, text!(lang, "picture-tiflash-share", percent)),
+        (false, _) => (Grade::AtRisk, text!(lang, "picture-tiflash-share", percent)),
+    };
+    let mut wordings = vec![long, format!("{} TiFlash", grade_sign(grade))];
+    if !is_available {
+        wordings.insert(1, format!("TiFlash {percent}%"));
+    }
+    Some(StatusLine { grade, wordings })
+}
+
+pub(super) fn lost_writes(count: u64, lang: Lang) -> Vec<String> {
+    vec![text!(lang, "picture-lost", count), text!(lang, "picture-lost-short", count)]
+}
+
+/// The ID of a row's Region, or the number of its Regions if it stands for several.
+pub(super) fn row_number(row: &Row) -> String {
+    match row.regions[..] {
+        [region] => region.to_string(),
+        _ => format!("×{}", row.regions.len()),
+    }
+}
+
+pub(super) fn region_name(row: &Row, lang: Lang) -> String {
+    match row.regions[..] {
+        [region] => format!("Region {region}"),
+        _ => text!(lang, "picture-regions", count = row.regions.len()),
+    }
+}
+
+fn role_on_store(member: &RowMember, lang: Lang) -> String {
+    let store = format!("{} {}", member.engine.name(), member.store);
+    text!(lang, "picture-member", role = role(member, false, lang)[0], store)
+}
+
+pub(super) fn describe_member(row: &Row, member: &RowMember, lang: Lang) -> String {
+    format!("{}: {}", region_name(row, lang), role_on_store(member, lang))
+}
+
+pub(super) fn describe_row(row: &Row, lang: Lang) -> String {
+    let members: Vec<String> =
+        row.members.iter().map(|member| role_on_store(member, lang)).collect();
+    format!("{}: {}", region_name(row, lang), lang.list(&members))
+}
+
+pub(super) fn cache_name(column: &Column, lang: Lang) -> String {
+    text!(lang, "picture-cache-of", store = column.name())
+}
+
+/// The wordings of an address cache's entry, from `502 → host` down to `502 ✓`.
+pub(super) fn cache_entry(entry: &CacheEntry, lang: Lang) -> Vec<String> {
+    let host = entry.host.as_str();
+    let (long, short) = match entry.state {
+        CacheState::Retrying(seconds) => (vec![text!(lang, "picture-cache-retry", seconds)], "?"),
+        CacheState::Asking => (texts(&["picture-cache-asking"], lang), "?"),
+        CacheState::Blacklisted => (texts(&["picture-cache-blacklisted"], lang), "✕"),
+        CacheState::GivenUp => (texts(&["picture-cache-given-up"], lang), "✕"),
+        CacheState::Dialing => {
+            (vec![text!(lang, "picture-cache-dialing", host), host.to_owned()], "…")
+        }
+        CacheState::Stale => {
+            let long = text!(lang, "picture-cache-stale", host);
+            (vec![long, host.to_owned()], lang.text("picture-cache-stale-short"))
+        }
+        CacheState::Healthy => (vec![host.to_owned()], "✓"),
+    };
+    let mut wordings: Vec<String> =
+        long.iter().map(|state| format!("{} → {state}", entry.target)).collect();
+    wordings.extend([format!("{} → {short}", entry.target), format!("{} {short}", entry.target)]);
+    wordings
+}
+
+/// The wordings of an address lookup's request, and those of PD's response. With `with_count`, a
+/// repeated error says how often it came.
+pub(super) fn lookup(lookup: &ShownLookup, with_count: bool, lang: Lang) -> [Vec<String>; 2] {
+    let answer = match &lookup.answer {
+        Ok(address) => address.clone(),
+        Err(GetStoreError::NotFound) => text!(lang, "picture-not-found"),
+        Err(GetStoreError::Tombstone) => "Tombstone".to_owned(),
+        Err(_) => text!(lang, "picture-no-answer"),
+    };
+
+    // The longest wording adds that the store has stopped asking, or how often it has failed.
+    let mut answers = vec![answer.clone()];
+    if let Some(end) = lookup.final_state {
+        let state = match end {
+            CacheState::Blacklisted => lang.text("picture-cache-blacklisted"),
+            _ => lang.text("picture-cache-given-up"),
+        };
+        answers.insert(0, text!(lang, "picture-answered-once", answer, state));
+    } else if with_count && lookup.answer.is_err() && lookup.failures >= 2 {
+        answers.insert(0, text!(lang, "picture-answered-times", answer, count = lookup.failures));
+    }
+
+    let requests = vec![
+        text!(lang, "picture-where", store = lookup.target),
+        text!(lang, "picture-where-short", store = lookup.target),
+        format!("{}?", lookup.target),
+    ];
+    [requests, answers]
+}
+
+/// The label of a message between peers, if it has one. Log entries and their acknowledgements have
+/// one only `with_indexes`.
+pub(super) fn message_label(
+    content: TrafficContent,
+    with_indexes: bool,
+    lang: Lang,
+) -> Option<String> {
+    Some(match content {
+        TrafficContent::Entries(index) if with_indexes => text!(lang, "picture-entry", index),
+        TrafficContent::Has(index) if with_indexes => text!(lang, "picture-has", index),
+        TrafficContent::RequestVote => text!(lang, "picture-vote"),
+        TrafficContent::RequestPreVote => text!(lang, "picture-pre-vote"),
+        TrafficContent::Granted => text!(lang, "picture-granted"),
+        TrafficContent::Rejected => text!(lang, "picture-rejected"),
+        TrafficContent::Snapshot => text!(lang, "picture-snapshot"),
+        TrafficContent::TransferLeader => text!(lang, "picture-transfer"),
+        _ => return None,
+    })
+}

@@ -1,0 +1,165 @@
+//! Draws two of PD's lists in its bar, one above the other: the members of a Region, and the stores
+//! that PD knows. Each member forms a *pair* with its store's record, so a missing record shows.
+//! Lengths are multiples of `em`, the text size.
+
+use sim::store::{Engine, StoreStatus};
+use text::text;
+use view::picture::{PdActivity, PdEntry, PdEntryStatus, RegionDetail, Span};
+use view::state::cluster_view::StatusInPd;
+
+use super::item::{Area, Color, Depth, ExitAnimation, Paint, Stroke};
+use super::pd::place_without_overlap;
+use super::pen::{Font, Pen};
+use super::replica_symbols::engine_color;
+
+/// Draws the names of the two lists and their entries into `available`, a part of PD's bar.
+pub(super) fn draw(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
+    let em = pen.em;
+    let bar = pen.layout.pd;
+    let row_ys = [0.26, 0.74].map(|share| bar.top + share * bar.height);
+    let names_width = (0.22 * available.width).clamp(4.0 * em, 6.2 * em);
+    let names = Span { left: available.left, width: names_width };
+    draw_names(pen, detail, names, row_ys);
+
+    // Leave out the voters of a lost zone: they would only repeat what its learner shows.
+    let is_shown = |listed: &&PdEntry| {
+        let is_lost_voter =
+            pen.panel.columns[listed.column].is_lost_zone && listed.engine == Engine::TiKv;
+        !is_lost_voter && matches!(listed.status, PdEntryStatus::Correct | PdEntryStatus::Stale)
+    };
+    let members: Vec<_> = detail.pd_entries.iter().filter(is_shown).collect();
+
+    let entries = Span { left: names.right(), width: available.width - names.width };
+    let is_large = bar.height > 5.0 * em && entries.width > 5.5 * em * members.len() as f64;
+    let font = if is_large { Font::normal(Color::Ink) } else { Font::small(Color::Ink) }.bold();
+    let min_width = if is_large { 4.0 * em } else { 0.0 };
+    let (records, spans) = lay_out_pairs(pen, &members, entries, font, min_width);
+
+    let height = (0.3 * bar.height).max(1.3 * em);
+    for ((listed, record), span) in members.into_iter().zip(records).zip(spans) {
+        let areas = row_ys.map(|y| Area::centered_at((span.middle(), y), span.width, height));
+        draw_pair(pen, listed, &record, areas, font);
+    }
+}
+
+/// Returns the text of each member's store record, and the span of each pair. From left to right,
+/// records get their long wording while there is width to spare.
+fn lay_out_pairs(
+    pen: &Pen<'_>,
+    members: &[&PdEntry],
+    available: Span,
+    font: Font,
+    min_width: f64,
+) -> (Vec<String>, Vec<Span>) {
+    let gap = 0.4 * pen.em;
+    let box_width = |text: &str| pen.text_width(text, font) + 0.7 * pen.em;
+    let id_widths: Vec<_> =
+        members.iter().map(|listed| box_width(&listed.store.to_string())).collect();
+    let mut spare =
+        available.width - id_widths.iter().sum::<f64>() - gap * (1 + members.len()) as f64;
+
+    let mut records = Vec::new();
+    let mut preferred = Vec::new();
+    for (listed, id_width) in members.iter().zip(id_widths) {
+        let [long, short] = record_wordings(listed, pen);
+        let record = if box_width(&long) - id_width <= spare { long } else { short };
+        let width = box_width(&record).max(id_width).max(min_width);
+        spare -= width - id_width;
+        preferred.push((pen.column_x(listed.column), width));
+        records.push(record);
+    }
+    (records, place_without_overlap(&preferred, available, gap))
+}
+
+/// Draws each list's name, centered on its row: the long name if it fits when wrapped.
+fn draw_names(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span, row_ys: [f64; 2]) {
+    let lang = pen.lang;
+    let font = Font::small(Color::Soft).align_left();
+    let members = text!(lang, "picture-list-members", region = detail.row.regions[0]);
+    let names = [
+        [members, text!(lang, "picture-list-members-short")],
+        [text!(lang, "picture-list-stores"), text!(lang, "picture-list-stores-short")],
+    ];
+
+    let max_lines = if pen.layout.pd.height > 5.0 * pen.em { 2 } else { 1 };
+    for (row, ([long, short], row_y)) in names.into_iter().zip(row_ys).enumerate() {
+        let lines = pen.wrapped(&long, font, available.width, max_lines).unwrap_or(vec![short]);
+        for (index, line) in lines.iter().enumerate() {
+            let lines_from_middle = index as f64 - (lines.len() - 1) as f64 / 2.0;
+            let y = row_y + lines_from_middle * 1.05 * pen.em;
+            pen.draw_text(("list-name", row as u64, index as u64), line, (available.left, y), font);
+        }
+    }
+}
+
+/// The long and the short text for the record of a member's store.
+fn record_wordings(listed: &PdEntry, pen: &Pen<'_>) -> [String; 2] {
+    match listed.store_status {
+        StatusInPd::Known(StoreStatus::Up) => [listed.store.to_string(), listed.store.to_string()],
+        StatusInPd::Known(status) => [status.name().to_owned(), "!".to_owned()],
+        StatusInPd::Unknown => [pen.lang.text("picture-no-record").to_owned(), "?".to_owned()],
+    }
+}
+
+/// Draws a member's box above the box of its store's record, and joins them to the store's card.
+fn draw_pair(
+    pen: &mut Pen<'_>,
+    listed: &PdEntry,
+    record: &str,
+    [upper, lower]: [Area; 2],
+    font: Font,
+) {
+    // A style is a box's paint and its text color. A missing replica or record is red and dashed.
+    let color = engine_color(listed.engine);
+    let normal_style = (Paint::fill(color.tint()), color);
+    let thin_line = Paint::outline(Color::Dim, Stroke::Thin);
+    let member_style = match listed.status {
+        PdEntryStatus::Stale => (Paint::tinted(Color::Broken, Stroke::Dashed), Color::Broken),
+        _ => normal_style,
+    };
+    let (record_style, connector) = match listed.store_status {
+        StatusInPd::Known(StoreStatus::Up) => (normal_style, thin_line),
+        StatusInPd::Known(_) => ((thin_line, Color::Soft), thin_line),
+        StatusInPd::Unknown => (
+            (Paint::outline(Color::Broken, Stroke::Dashed), Color::Broken),
+            Paint::outline(Color::Broken, Stroke::Dotted),
+        ),
+    };
+
+    let store = listed.store.0;
+    let id = store.to_string();
+    let boxes = [("listed", upper, &*id, member_style), ("record", lower, record, record_style)];
+    for (part, area, text, (paint, color)) in boxes {
+        let font = Font::normal(color).sized(font.ems).bold();
+        pen.draw_rect((part, store, 0), Depth::Mark, area, 0.4, paint).exit =
+            ExitAnimation::StrikeOut;
+        pen.draw_text((part, store, 1), text, area.center(), font).exit = ExitAnimation::StrikeOut;
+    }
+
+    let x = upper.span.middle();
+    pen.draw_line(
+        ("list-joint", store, 0),
+        (x, upper.band.bottom()),
+        (x, lower.band.top),
+        connector,
+    );
+    if pen.panel.columns[listed.column].is_running && listed.store_status != StatusInPd::Unknown {
+        let card_top = (pen.column_x(listed.column), pen.layout.body.top);
+        pen.draw_line(("list-joint", store, 1), (x, lower.band.bottom()), card_top, thin_line);
+    }
+
+    // Frame the pair in which PD's health check has found the record missing.
+    if pen.panel.pd_activity == Some(PdActivity::ChangeHeld(Some(listed.store))) {
+        let both = upper.band.through(lower.band);
+        let margin = 0.5 * pen.em;
+        let area =
+            Area::centered_at((x, both.middle()), upper.span.width + margin, both.height + margin);
+        pen.draw_rect(
+            ("check", 0, 0),
+            Depth::Line,
+            area,
+            0.6,
+            Paint::outline(Color::Warn, Stroke::Thick),
+        );
+    }
+}

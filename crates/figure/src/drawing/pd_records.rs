@@ -1,0 +1,186 @@
+//! Draws PD's records of the stores into its bar: their states, or whose addresses it knows.
+//!
+//! Each entry lies above its store's card (or *column*, which may stand for several stores). A card
+//! is *dimmed* if the scene is about other stores. *Wordings* are alternative texts, longest first.
+//! Lengths are multiples of `em`, the text size.
+
+use sim::store::StoreStatus;
+use view::picture::{Column, Span};
+use view::scene::SceneSubject;
+use view::state::cluster_view::StatusInPd;
+
+use super::item::{Area, Color, Depth, Paint, Stroke};
+use super::labels;
+use super::pd::{place_without_overlap, strike_out};
+use super::pen::{Font, Pen, equal_ranges};
+use super::replica_symbols::engine_color;
+
+/// Draws an entry for each card, which is struck out if PD has no address for its stores.
+pub(super) fn draw_addresses(pen: &mut Pen<'_>, available: Span) {
+    let em = pen.em;
+    let slot_width = available.width / pen.panel.columns.len() as f64;
+    let font =
+        if slot_width < 3.4 * em { Font::small(Color::Ink) } else { Font::normal(Color::Ink) };
+    let mut preferred = Vec::new();
+    for (_, column, card) in pen.cards() {
+        let min_width = pen.text_width(&column.id_label(), font.bold()) + 0.9 * em;
+        let width = (0.7 * card.width).min(4.0 * em).max(min_width).min(slot_width - 0.2 * em);
+        preferred.push((card.middle(), width));
+    }
+
+    let y = pen.layout.pd.middle();
+    let height = (0.74 * pen.layout.pd.height).max(1.4 * em);
+    for ((_, column, _), span) in
+        pen.cards().zip(place_without_overlap(&preferred, available, 0.15 * em))
+    {
+        let has_address = labels::can_return(column);
+        let (paint, color) = if has_address {
+            let color = column.engine.map_or(Color::Kv, engine_color);
+            (Paint::fill(color.tint()), color)
+        } else {
+            (Paint::outline(Color::Dim, Stroke::Thin), Color::Soft)
+        };
+
+        let card_id = column.stores[0].0;
+        let area = Area::centered_at((span.middle(), y), span.width, height);
+        let font = Font::normal(color).sized(font.ems).bold();
+        let text = pen.ellipsized(&column.id_label(), font, span.width);
+        pen.draw_rect(("listed", card_id, 0), Depth::Mark, area, 0.4, paint);
+        pen.draw_text(("listed", card_id, 1), &text, area.center(), font);
+        if !has_address {
+            strike_out(pen, card_id, area.center(), pen.text_width(&text, font));
+        }
+    }
+}
+
+/// The label of a state that one card, or several adjacent ones, have in PD.
+struct StateLabel {
+    first_column: usize,
+    /// The span of all cards that the label is about.
+    cards: Span,
+    font: Font,
+    wordings: Vec<String>,
+}
+
+impl StateLabel {
+    /// The wording at `level`, from 0 for the longest, or the shortest if there are fewer.
+    fn wording(&self, level: usize) -> &str {
+        &self.wordings[level.min(self.wordings.len() - 1)]
+    }
+}
+
+/// Draws the stores' states that are worth mentioning, or "All stores are Up".
+pub(super) fn draw_states(pen: &mut Pen<'_>, available: Span) {
+    let labels = state_labels(pen);
+    if labels.is_empty() && pen.panel.columns.iter().all(|column| column.pd_status.is_some()) {
+        let center = (available.middle(), pen.layout.pd.middle());
+        let text = pen.lang.text("picture-all-up");
+        pen.draw_text(("all-up", 0, 0), text, center, Font::small(Color::Soft));
+    }
+
+    let (texts, spans) = lay_out_labels(pen, &labels, available);
+    for ((label, text), span) in labels.iter().zip(texts).zip(spans) {
+        draw_state_label(pen, label, &text, span);
+    }
+}
+
+/// Whether the scene is about the states of stores, and this column's in particular.
+fn is_highlighted(pen: &Pen<'_>, column: &Column) -> bool {
+    pen.picture.scene.subject == SceneSubject::States && !column.is_dimmed
+}
+
+/// A label for each run of adjacent cards in the same state. Healthy stores get none, unless the
+/// scene is about them.
+fn state_labels(pen: &Pen<'_>) -> Vec<StateLabel> {
+    let columns = &pen.panel.columns;
+    let is_about_states = pen.picture.scene.subject == SceneSubject::States;
+    let state = |column: &Column| {
+        let is_healthy = column.pd_status == Some(StatusInPd::Known(StoreStatus::Up))
+            && column.is_running
+            && !column.is_report_overdue
+            && !column.is_cut_from_pd;
+        if is_healthy && !is_highlighted(pen, column) {
+            return None;
+        }
+        labels::store_status(column, is_about_states || pen.panel.lookup.is_some(), pen.lang)
+    };
+
+    let mut labels = Vec::new();
+    for (first, last) in equal_ranges(columns, state) {
+        let column = &columns[first];
+        let Some((color, mut wordings)) = state(column) else { continue };
+
+        // Only a highlighted label has a line to its card. The others name their stores, or the
+        // state would be taken for that of PD itself.
+        if !is_highlighted(pen, column) && !column.is_report_overdue {
+            let named =
+                labels::status_with_store_names(&columns[first..=last], &wordings[0], pen.lang);
+            let allows_bare_state = !pen.is_contrast() || labels::can_return(column);
+            wordings = if allows_bare_state { [named, wordings].concat() } else { named };
+        }
+        let cards = pen.layout.cards[first].through(pen.layout.cards[last]);
+        let font = if is_about_states { Font::normal(color) } else { Font::small(color) };
+        labels.push(StateLabel { first_column: first, cards, font: font.bold(), wordings });
+    }
+    labels
+}
+
+/// Returns the text and the span of each label. All labels use the same level of wording: the
+/// longest with which they fit side by side. If none does, each is cut down to an equal share.
+fn lay_out_labels(
+    pen: &Pen<'_>,
+    labels: &[StateLabel],
+    available: Span,
+) -> (Vec<String>, Vec<Span>) {
+    let em = pen.em;
+    let gap = 0.15 * em;
+    let padding = 0.75 * em;
+    let total_width = |level: usize| -> f64 {
+        labels.iter().map(|label| pen.text_width(label.wording(level), label.font) + padding).sum()
+    };
+    let level = (0..3).find(|level| total_width(*level) <= available.width - gap);
+    let equal_share = (available.width - gap) / labels.len().max(1) as f64 - padding;
+
+    let mut texts = Vec::new();
+    let mut preferred = Vec::new();
+    for label in labels {
+        let text = match level {
+            Some(level) => label.wording(level).to_owned(),
+            None => pen.ellipsized(label.wording(usize::MAX), label.font, equal_share),
+        };
+        // A short label is widened to cover its cards, as far as its share allows.
+        let min_width = pen.text_width(&text, label.font) + 0.55 * em;
+        let width = if level.is_some() && min_width > equal_share {
+            min_width
+        } else {
+            min_width.max(label.cards.width.min(equal_share + 0.5 * em) - 0.4 * em)
+        };
+        preferred.push((label.cards.middle(), width));
+        texts.push(text);
+    }
+    (texts, place_without_overlap(&preferred, available, gap))
+}
+
+/// Draws one state into `span` of PD's bar. A highlighted one has a frame and a line to its cards.
+fn draw_state_label(pen: &mut Pen<'_>, label: &StateLabel, text: &str, span: Span) {
+    let layout = pen.layout;
+    let column = &pen.panel.columns[label.first_column];
+    let card_id = column.stores[0].0;
+    let color = label.font.color;
+    let center = (span.middle(), layout.pd.middle());
+    let area = Area::centered_at(center, span.width, (0.72 * layout.pd.height).max(1.4 * pen.em));
+
+    if is_highlighted(pen, column) {
+        let frame = Paint::tinted(color, Stroke::Thick);
+        pen.draw_rect(("state", card_id, 0), Depth::Mark, area, 0.4, frame);
+        if pen.panel.lookup.is_none() {
+            let from = (span.middle(), area.band.bottom());
+            let to = (label.cards.middle(), layout.body.top);
+            pen.draw_line(("state", card_id, 2), from, to, Paint::outline(color, Stroke::Thick));
+        }
+    } else if label.cards.width > layout.cards[label.first_column].width {
+        // With several cards, a background shows which of them the label is about.
+        pen.draw_rect(("state", card_id, 0), Depth::Mark, area, 0.4, Paint::fill(color.tint()));
+    }
+    pen.draw_text(("state", card_id, 1), text, center, label.font);
+}

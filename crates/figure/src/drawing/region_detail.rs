@@ -1,0 +1,606 @@
+//! Draws the close view of one Region: in each store's card, the replica's symbol, its role, a note
+//! and its Raft log as a stack of blocks; and the arcs from the leader to the other replicas.
+//!
+//! A *contrast* shows clusters side by side. The *lane* is the space between PD and the cards, and
+//! the *gutter* the margin left of the cards. Lengths are multiples of `em`, the text size.
+
+use text::text;
+use view::EntityRef;
+use view::picture::{
+    Band, ClickTarget, Column, PanelLayout, RegionDetail, ReplicaLog, ReplicaState, RowMember,
+};
+use view::scene::{Grade, Layer};
+use view::state::cluster_view::SpaceState;
+use view::state::links::LinkFault;
+
+use super::item::{
+    Area, Color, ControlRole, Depth, ExitAnimation, Glyph, Paint, Point, Shape, Stroke,
+};
+use super::pen::{Font, Pen, straight_curve};
+use super::{labels, replica_symbols};
+
+/// The index before the first entry of every Region's log. TiKV: `RAFT_INIT_LOG_INDEX`.
+const INIT_LOG_INDEX: u64 = 5;
+
+/// The height of a line of a note, in ems.
+const NOTE_LINE_HEIGHT: f64 = 1.1;
+
+/// The vertical layout of a card in a close view: symbol, role, note and log, from top to bottom.
+/// A part that does not fit has no height.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(super) struct ReplicaLayout {
+    pub(super) symbol_y: f64,
+    /// The radius of a leader's ring.
+    pub(super) radius: f64,
+    role: Band,
+    notes: Band,
+    logs: Band,
+}
+
+impl ReplicaLayout {
+    /// Divides the cards' height. After the symbol, the role has priority, then logs, then notes.
+    pub(super) fn new(pen: &Pen<'_>) -> ReplicaLayout {
+        let em = pen.em;
+        let body = pen.layout.body;
+        // A small panel of a contrast needs its height for the symbols.
+        let has_logs = pen.picture.scene.layers.has(Layer::Logs)
+            && (!pen.is_contrast() || body.height > 7.0 * em || has_remarks(pen));
+        let relevant =
+            pen.cards().filter(|(_, column, _)| column.is_running && !column.is_bystander);
+        let narrowest_card = relevant.map(|(.., card)| card.width).fold(9.0 * em, f64::min);
+
+        let (symbol_share, max_symbol_ems) = if has_logs { (0.32, 4.5) } else { (0.62, 5.5) };
+        let symbol_height = (symbol_share * body.height)
+            .clamp(2.2 * em, max_symbol_ems * em)
+            .min(narrowest_card)
+            .min(body.height);
+        let role_height = if body.height - symbol_height >= 1.15 * em { 1.15 * em } else { 0.0 };
+
+        let free = body.height - symbol_height - role_height;
+        let reserved_for_logs = if has_logs { 2.9 * em } else { 0.0 };
+        let wanted = note_line_count(pen, narrowest_card) * NOTE_LINE_HEIGHT * em;
+        let notes_height = if free - wanted >= reserved_for_logs { wanted } else { 0.0 };
+        let left_over = free - notes_height;
+        let logs_height = if has_logs && left_over >= 1.6 * em { left_over } else { 0.0 };
+
+        // Without logs, the symbol and its texts are centered in the card.
+        let top = body.top + (left_over - logs_height) / 2.0;
+        let symbol = Band { top, height: symbol_height };
+        let role = symbol.next_below(role_height);
+        let notes = role.next_below(notes_height);
+        ReplicaLayout {
+            symbol_y: symbol.middle() + 0.06 * symbol.height,
+            radius: 0.39 * symbol.height,
+            role,
+            notes,
+            logs: notes.next_below(logs_height),
+        }
+    }
+}
+
+/// The number of lines that a note needs in a card of this width. Contrasts and very narrow cards
+/// have notes only if there is something to remark on.
+fn note_line_count(pen: &Pen<'_>, card_width: f64) -> f64 {
+    if pen.is_contrast() && !has_remarks(pen) {
+        return 0.0;
+    }
+    match card_width / pen.em {
+        8.6.. => 1.0,
+        4.3.. => 2.0,
+        _ if has_remarks(pen) => 2.0,
+        _ => 0.0,
+    }
+}
+
+/// Whether a replica in any panel has a note about its state: its term, or a log ahead or behind.
+fn has_remarks(pen: &Pen<'_>) -> bool {
+    let shows_terms = pen.picture.scene.layers.has(Layer::Raft);
+    pen.picture.panels.iter().any(|panel| {
+        let Some(detail) = &panel.region_detail else { return false };
+        let logs = LogSummary::new(detail, &panel.columns);
+        detail.row.members.iter().any(|member| shows_terms || logs.log_offset(member).is_some())
+    })
+}
+
+/// A summary of all Raft logs of a Region, against which each one is ahead or behind.
+pub(super) struct LogSummary {
+    /// The index of the highest block.
+    top_index: u64,
+    /// The highest index that any replica knows to be committed.
+    committed: u64,
+    /// The last index of the voter that a learner is compared with: the best one that could lead
+    /// next, or under a working leader the slowest.
+    reference_index: Option<u64>,
+    /// Under a working leader, the column of the one learner that the scene is about.
+    focused_learner: Option<usize>,
+    term: u64,
+}
+
+/// A log that differs from the others in a way that matters.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum LogOffset {
+    Ahead,
+    Behind,
+}
+
+impl LogSummary {
+    /// Summarizes the logs of a Region's replicas. Only replicas that answer count as live.
+    pub(super) fn new(detail: &RegionDetail, columns: &[Column]) -> LogSummary {
+        let members = &detail.row.members;
+        let all = || members.iter().filter_map(|member| Some((member, member.log?)));
+        let live = || all().filter(|(member, _)| !member.state.is_unresponsive());
+        let leader = members.iter().find(|member| member.state == ReplicaState::Leader);
+
+        // The stacks reach up to the leader's log, or else to the highest. Entries that a stopped
+        // leader has committed count too, to show that the others lack them.
+        let stopped = all().filter(|(member, _)| member.state == ReplicaState::Stopped);
+        let heights =
+            live().map(|(_, log)| log.drawn_index).chain(stopped.map(|(_, log)| log.commit_index));
+        let top = match leader.and_then(|leader| leader.log) {
+            Some(log) => log.drawn_index,
+            None => heights.max().unwrap_or(0),
+        };
+
+        // Under a leader, a learner counts as ahead only if the scene is about it alone.
+        let in_focus: Vec<_> =
+            members.iter().filter(|member| !columns[member.column].is_dimmed).collect();
+        let singled_out = match in_focus[..] {
+            [only] if only.is_learner && leader.is_some() => Some(only.column),
+            _ => None,
+        };
+        let voter_ends =
+            live().filter(|(member, _)| !member.is_learner).map(|(_, log)| log.last_index);
+        let rival = match leader {
+            None => voter_ends.max(),
+            Some(_) if singled_out.is_some() => voter_ends.min(),
+            Some(_) => None,
+        };
+
+        let committed = all().map(|(_, log)| log.commit_index).max().unwrap_or(0);
+        let term = live().map(|(_, log)| log.term).max().unwrap_or(0);
+        LogSummary {
+            top_index: top,
+            committed,
+            reference_index: rival,
+            focused_learner: singled_out,
+            term,
+        }
+    }
+
+    /// The voter's last index with which `member` is compared, if the scene compares it at all.
+    fn reference_index_for(&self, member: &RowMember) -> Option<u64> {
+        if self.focused_learner.is_none_or(|column| column == member.column) {
+            self.reference_index
+        } else {
+            None
+        }
+    }
+
+    /// The index above which a member's entries are at risk: no voter that could lead has them, or
+    /// a deposed leader has appended them alone.
+    fn safe_up_to(&self, member: &RowMember, log: &ReplicaLog) -> u64 {
+        if member.is_learner {
+            self.reference_index_for(member).unwrap_or(u64::MAX)
+        } else if member.state == ReplicaState::StrandedLeader || log.term < self.term {
+            log.commit_index
+        } else {
+            u64::MAX
+        }
+    }
+
+    /// Whether a member is ahead or behind in a way that the scene should remark on.
+    pub(super) fn log_offset(&self, member: &RowMember) -> Option<LogOffset> {
+        let log = member.log?;
+        let voter_index = self.reference_index_for(member)?;
+        if member.state.is_unresponsive() {
+            None
+        } else if member.is_learner && log.last_index > voter_index {
+            Some(LogOffset::Ahead)
+        } else {
+            (log.last_index < self.committed).then_some(LogOffset::Behind)
+        }
+    }
+}
+
+/// Draws the Region's replicas, if the panel is a close view.
+pub(super) fn draw(pen: &mut Pen<'_>) {
+    let Some(detail) = &pen.panel.region_detail else { return };
+    let body = ReplicaLayout::new(pen);
+    let logs = LogSummary::new(detail, &pen.panel.columns);
+
+    // A card of several stores shows its first (best) member. That of a lost zone shows none.
+    for members in detail.row.members.chunk_by(|a, b| a.column == b.column) {
+        let member = &members[0];
+        if !pen.panel.columns[member.column].is_lost_zone {
+            draw_replica(pen, detail, member, body, &logs);
+            draw_log_stack(pen, detail, member, body, &logs);
+            draw_leader_link(pen, detail, member, body);
+        }
+    }
+    draw_lost_writes(pen, detail, body);
+    draw_block_legend(pen, detail, body);
+}
+
+/// Draws a replica's symbol and, if it runs, its election timer, role and note.
+fn draw_replica(
+    pen: &mut Pen<'_>,
+    detail: &RegionDetail,
+    member: &RowMember,
+    body: ReplicaLayout,
+    logs: &LogSummary,
+) {
+    let card = pen.layout.cards[member.column];
+    let region = detail.row.regions[0];
+    let store = member.store;
+    let center = (card.middle(), body.symbol_y);
+    replica_symbols::draw(pen, region.0, member, center, body.radius.min(0.42 * card.width), 1.0);
+
+    // A dotted circle marks a replica that the exercise wants changed.
+    if detail.row.columns_to_fix.contains(&member.column) {
+        let paint = Paint::outline(Color::Ink, Stroke::Dotted);
+        pen.draw_glyph(
+            ("wanted", region.0, store.0),
+            Glyph::Circle,
+            center,
+            1.2 * body.radius,
+            paint,
+        );
+    }
+
+    let target = ClickTarget::Entity(EntityRef::Peer(region, store));
+    let label = labels::describe_member(&detail.row, member, pen.lang);
+    pen.add_control(
+        ControlRole::Replica(member.state),
+        target,
+        label,
+        Area::new(card, pen.layout.body),
+    );
+    if member.state == ReplicaState::Stopped || !pen.panel.columns[member.column].is_running {
+        return;
+    }
+
+    // The election timer is only shown once it matters: when heartbeats are overdue.
+    if let Some((ticks, timeout)) = member.log.and_then(|log| log.election_timer)
+        && ticks > 2
+        && detail.can_elect
+    {
+        let glyph = Glyph::Timer(ticks as f64 / timeout as f64);
+        let paint = Paint::outline(Color::Warn, Stroke::Thick);
+        pen.draw_glyph(("timer", store.0, 0), glyph, center, body.radius, paint);
+    }
+
+    let max_width = card.width - 0.35 * pen.em;
+    if body.role.height > 0.0 {
+        draw_role(pen, detail, member, body.role, max_width);
+    }
+    draw_note(pen, detail, member, logs.log_offset(member), body.notes, max_width);
+}
+
+/// Draws a replica's role: in full at normal size if that fits, and otherwise small or shortened.
+fn draw_role(
+    pen: &mut Pen<'_>,
+    detail: &RegionDetail,
+    member: &RowMember,
+    band: Band,
+    max_width: f64,
+) {
+    let name = ("role-name", member.store.0, 0);
+    let position = (pen.column_x(member.column), band.middle());
+    let color = replica_symbols::color(pen, member);
+    let wordings = labels::role(member, detail.replaced_on == Some(member.store), pen.lang);
+    if !pen.draw_first_fitting(
+        name,
+        &wordings[..1],
+        position,
+        Font::normal(color).bold(),
+        max_width,
+    ) {
+        let small = Font::small(color).bold();
+        pen.draw_first_fitting(name, &wordings, position, small, max_width + 0.3 * pen.em);
+    }
+}
+
+/// Draws the note below a replica's role: its term, a warning that its log is ahead or behind, or
+/// an explanation of the role.
+fn draw_note(
+    pen: &mut Pen<'_>,
+    detail: &RegionDetail,
+    member: &RowMember,
+    log_offset: Option<LogOffset>,
+    band: Band,
+    max_width: f64,
+) {
+    let shows_terms = pen.picture.scene.layers.has(Layer::Raft);
+    let note = labels::role_note(&detail.row, member, log_offset, shows_terms, pen.lang);
+    let Some((is_warning, wordings)) = note else { return };
+
+    // Contrasts omit explanations. On a full disk one would be wrong: the follower copies nothing.
+    let is_explanation = !is_warning && !shows_terms;
+    let is_disk_full = pen.panel.columns[member.column].disk_space == SpaceState::Full;
+    if is_explanation && (pen.is_contrast() || is_disk_full) {
+        return;
+    }
+
+    let font = if is_warning { Font::small(Color::Warn).bold() } else { Font::small(Color::Soft) };
+    let max_lines = (band.height / (NOTE_LINE_HEIGHT * pen.em)).round() as usize;
+    let lines = wordings.iter().find_map(|text| pen.wrapped(text, font, max_width, max_lines));
+    for (index, line) in lines.iter().flatten().enumerate() {
+        let y = band.top + (index as f64 + 0.5) * NOTE_LINE_HEIGHT * pen.em;
+        pen.draw_text(
+            ("note", member.store.0, index as u64),
+            line,
+            (pen.column_x(member.column), y),
+            font,
+        );
+    }
+}
+
+/// The number of blocks in a log's stack, and the distance from one block to the next.
+fn stack_size(pen: &Pen<'_>, body: ReplicaLayout) -> (u64, f64) {
+    let height = body.logs.height - 0.4 * pen.em;
+    // A block that shows its index has to be as tall as a line of text.
+    let shows_indexes = pen.picture.scene.layers.has(Layer::Raft);
+    let min_pitch_ems = if shows_indexes { 1.15 } else { 0.62 };
+    let max_count =
+        if pen.is_contrast() { 5.0 } else { (height / (1.6 * pen.em)).floor().max(6.0) };
+    let count = (height / (min_pitch_ems * pen.em)).floor().clamp(1.0, max_count);
+    (count as u64, (height / count).min(1.7 * pen.em))
+}
+
+/// Draws the last entries of a replica's log as a stack of blocks. All stacks show the same
+/// indexes, so that their heights can be compared.
+fn draw_log_stack(
+    pen: &mut Pen<'_>,
+    detail: &RegionDetail,
+    member: &RowMember,
+    body: ReplicaLayout,
+    logs: &LogSummary,
+) {
+    let Some(log) = member.log else { return };
+    if body.logs.height == 0.0 || matches!(member.state, ReplicaState::Stopped | ReplicaState::Dead)
+    {
+        return;
+    }
+
+    let (count, pitch) = stack_size(pen, body);
+    let color = replica_symbols::engine_color(member.engine);
+    let first_index = logs.top_index.saturating_sub(count).max(INIT_LOG_INDEX) + 1;
+    let last_safe_index = logs.safe_up_to(member, &log);
+    for index in first_index..=logs.top_index {
+        let is_missing = index > log.last_index;
+        let (paint, exit) = if is_missing {
+            (Paint::outline(Color::Warn, Stroke::Dashed), ExitAnimation::Fade)
+        } else if index > log.drawn_index {
+            // The entry's block is still drawn as a message in flight.
+            continue;
+        } else if index > last_safe_index {
+            (Paint::tinted(Color::Warn, Stroke::Thick), ExitAnimation::Fall)
+        } else if index > logs.committed {
+            (Paint::outline(color, Stroke::Thin), ExitAnimation::Fade)
+        } else {
+            (
+                Paint::fill(color.tint()),
+                if index == first_index { ExitAnimation::Sink } else { ExitAnimation::Fade },
+            )
+        };
+
+        // The ID includes the Region, so that blocks are not animated into another Region's.
+        let entry_id = detail.row.regions[0].0.wrapping_mul(1 << 32).wrapping_add(index);
+        let area = block_area(pen, member, body, index - first_index, pitch);
+        let block =
+            pen.draw_rect(("block", member.store.0, entry_id), Depth::Mark, area, 0.25, paint);
+        block.exit = exit;
+        // A missing block is faint, so that the stack looks shorter.
+        block.opacity = if is_missing { 0.55 } else { 1.0 };
+        if pen.picture.scene.layers.has(Layer::Raft) && !is_missing {
+            let name = ("index", member.store.0, entry_id);
+            pen.draw_text(name, &index.to_string(), area.center(), Font::small(Color::Ink)).exit =
+                exit;
+        }
+    }
+}
+
+/// The learner in whose card the Region's lost writes are drawn: unsafe recovery destroyed it for
+/// being ahead. A contrast leaves them to the story's text, since both of its sides lost them.
+pub(super) fn lost_writes_member<'a>(
+    pen: &Pen<'_>,
+    detail: &'a RegionDetail,
+    body: ReplicaLayout,
+) -> Option<&'a RowMember> {
+    if detail.lost_writes == 0 || pen.is_contrast() || body.logs.height < 2.6 * pen.em {
+        return None;
+    }
+    let mut members = detail.row.members.iter();
+    members.find(|member| member.is_destroyed && pen.panel.columns[member.column].is_running)
+}
+
+/// Draws the lost writes as a stack of struck-out blocks, with their number above it.
+fn draw_lost_writes(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayout) {
+    let Some(member) = lost_writes_member(pen, detail, body) else { return };
+    let em = pen.em;
+    let (_, pitch) = stack_size(pen, body);
+    let count = detail.lost_writes.min(((body.logs.height - 1.4 * em) / pitch) as u64);
+    let overhang = 0.3 * em;
+    for level in 0..count {
+        let area = block_area(pen, member, body, level, pitch);
+        pen.draw_rect(("lost", level, 0), Depth::Line, area, 0.25, Paint::fill(Color::WarnTint));
+        let from = (area.span.left - overhang, area.band.middle());
+        let to = (area.span.right() + overhang, area.band.middle());
+        pen.draw_line(("lost", level, 1), from, to, Paint::outline(Color::Warn, Stroke::Thick));
+    }
+
+    let card = pen.layout.cards[member.column];
+    let above_stack = (card.middle(), body.logs.bottom() - count as f64 * pitch - 0.75 * em);
+    let wordings = labels::lost_writes(detail.lost_writes, pen.lang);
+    let font = Font::small(Color::Warn).bold();
+    pen.draw_first_fitting(("lost-count", 0, 0), &wordings, above_stack, font, card.width);
+}
+
+/// The area of the block at `level` of a member's stack, counted from the bottom.
+fn block_area(
+    pen: &Pen<'_>,
+    member: &RowMember,
+    body: ReplicaLayout,
+    level: u64,
+    pitch: f64,
+) -> Area {
+    let card = pen.layout.cards[member.column];
+    let y = body.logs.bottom() - 0.1 * pen.em - (level as f64 + 0.5) * pitch;
+    Area::centered_at((card.middle(), y), (0.62 * card.width).min(6.0 * pen.em), 0.82 * pitch)
+}
+
+/// The quadratic curve between the replicas in the columns `from` and `to`: an arc over the cards,
+/// or a straight line between neighbors if the lane is too low for an arc.
+pub(super) fn replica_path(
+    layout: &PanelLayout,
+    body: ReplicaLayout,
+    em: f64,
+    from: usize,
+    to: usize,
+) -> [Point; 3] {
+    let start_x = layout.cards[from].middle();
+    let end_x = layout.cards[to].middle();
+    let columns_apart = from.abs_diff(to);
+    if columns_apart == 1 && layout.pd_gap.height < 3.0 * em {
+        let clearance = (1.15 * body.radius).copysign(end_x - start_x);
+        return straight_curve(
+            (start_x + clearance, body.symbol_y),
+            (end_x - clearance, body.symbol_y),
+        );
+    }
+
+    // A longer arc rises higher: into the lane, unless the symbols lie far below it.
+    let symbol_top = body.symbol_y - body.radius;
+    let lowest_apex = (layout.body.top - 0.25 * em).max(symbol_top - 1.5 * em);
+    let highest_apex = (layout.pd_gap.top + 0.35 * layout.pd_gap.height).max(symbol_top - 3.6 * em);
+    let relative_length = (columns_apart - 1) as f64 / (layout.cards.len().max(4) - 2) as f64;
+    let apex = lowest_apex + (highest_apex - lowest_apex) * relative_length.min(1.0);
+
+    // The control point is twice as high as the apex.
+    let control = (f64::midpoint(start_x, end_x), 2.0 * apex - symbol_top);
+    [(start_x, symbol_top), control, (end_x, symbol_top)]
+}
+
+/// Draws the arc from the leader to a member that it can reach. The arc is dotted if the link has
+/// a fault or the member does not answer.
+fn draw_leader_link(
+    pen: &mut Pen<'_>,
+    detail: &RegionDetail,
+    member: &RowMember,
+    body: ReplicaLayout,
+) {
+    let Some(leader) = detail.row.members.iter().find(|member| member.state.leads()) else {
+        return;
+    };
+    let columns = &pen.panel.columns;
+    let is_partitioned = columns[leader.column].is_cut_from(&columns[member.column]);
+    let is_running_member =
+        columns[member.column].is_running && member.state != ReplicaState::Stray;
+    if leader.column == member.column || is_partitioned || !is_running_member {
+        return;
+    }
+
+    let paint = match member.link_fault {
+        Some(LinkFault::Cut) => return,
+        Some(LinkFault::Slow(_) | LinkFault::Unreliable) => {
+            Paint::outline(Color::Warn, Stroke::Dotted)
+        }
+        None if member.state.is_unresponsive() => Paint::outline(Color::Broken, Stroke::Dotted),
+        None => Paint::outline(Color::Kv, Stroke::Thin),
+    };
+    let curve = Shape::Curve(replica_path(pen.layout, body, pen.em, leader.column, member.column));
+    pen.add_shape(("link", member.store.0, leader.store.0), Depth::Line, curve, paint);
+    if let Some(fault) = member.link_fault {
+        draw_link_fault(pen, detail, member, fault, body);
+    }
+}
+
+/// Names the fault of the link to `member` in a pill above its card.
+fn draw_link_fault(
+    pen: &mut Pen<'_>,
+    detail: &RegionDetail,
+    member: &RowMember,
+    fault: LinkFault,
+    body: ReplicaLayout,
+) {
+    let Pen { em, layout, .. } = *pen;
+
+    // Adjacent cards with the same fault share one label, which the leftmost draws.
+    let has_same_fault = |column: &usize| {
+        detail
+            .row
+            .members
+            .iter()
+            .any(|other| other.column == *column && other.link_fault == member.link_fault)
+    };
+    if member.column > 0 && has_same_fault(&(member.column - 1)) {
+        return;
+    }
+    let from_here = member.column..pen.panel.columns.len();
+    let last = from_here.take_while(has_same_fault).last().unwrap_or(member.column);
+    let cards = layout.cards[member.column].through(layout.cards[last]);
+
+    // A low lane only has room for PD's remark. The dotted arc still shows the fault.
+    let y = (layout.body.top - 0.7 * em).max(body.symbol_y - body.radius - 1.6 * em);
+    if pen.panel.pd_activity.is_some() && y < super::pd::remark_y(pen) + 1.3 * em {
+        return;
+    }
+
+    // The first wording has all the details, and serves as the tooltip.
+    let font = Font::small(Color::Warn).bold();
+    let wordings = labels::link_fault(fault, pen.lang);
+    let text = pen.first_fitting(&wordings[1..], font, cards.width + 0.6 * em).unwrap_or("!");
+    let area = pen.draw_pill(("link-name", member.store.0, 0), text, (cards.middle(), y), font);
+    pen.add_control(
+        ControlRole::Button,
+        ClickTarget::Link(member.store),
+        wordings[0].clone(),
+        area,
+    );
+}
+
+/// Explains the blocks of a log ("Each block is one write"), but only while the table is healthy.
+/// The legend goes beside the leftmost stack, or else into the footer if that is free.
+fn draw_block_legend(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayout) {
+    let Pen { em, layout, lang, .. } = *pen;
+    let Some(first) = detail.row.members.first() else { return };
+    let Some(log) = first.log else { return };
+    let has_stack =
+        first.column == 0 && !first.state.is_unresponsive() && log.last_index > INIT_LOG_INDEX;
+    let status = labels::table_status(&detail.table, true, lang);
+    let is_healthy = status.iter().all(|line| line.grade == Grade::Good);
+    if !has_stack || !is_healthy || body.logs.height < 4.5 * em {
+        return;
+    }
+
+    // Only call the blocks writes if all visible ones are.
+    let (count, pitch) = stack_size(pen, body);
+    let visible = count.min(log.last_index - INIT_LOG_INDEX);
+    let key =
+        if log.trailing_writes > visible { "picture-block-write" } else { "picture-block-entry" };
+    let font = Font::small(Color::Soft).align_right();
+    if layout.gutter.width == 0.0 {
+        if !pen.is_contrast() && pen.panel.hidden_regions.is_none() {
+            let legend = [text!(lang, "picture-block-is", what = lang.text(key))];
+            let position = (layout.content.right(), layout.footer.bottom() - 0.5 * em);
+            let max_width = 0.6 * layout.content.width;
+            pen.draw_first_fitting(("block-note", 0, 0), &legend, position, font, max_width);
+        }
+        return;
+    }
+
+    // Two lines in the gutter, and a pointer to the third block from the bottom.
+    let right = layout.gutter.right() - 0.8 * em;
+    let block_y = body.logs.bottom() - 0.1 * em - (visible.min(3) as f64 - 0.5) * pitch;
+    let y = block_y.min(layout.body.bottom() - 1.2 * em);
+    pen.draw_text(
+        ("block-note", 0, 0),
+        &text!(lang, "picture-block"),
+        (right, y - 0.55 * em),
+        font,
+    );
+    pen.draw_text(("block-note", 1, 0), lang.text(key), (right, y + 0.55 * em), font);
+    let block_left = pen.column_x(0) - (0.31 * layout.cards[0].width).min(3.0 * em);
+    let paint = Paint::outline(Color::Dim, Stroke::Thin);
+    pen.draw_line(("block-note", 2, 0), (right + 0.25 * em, y), (block_left - 0.3 * em, y), paint);
+}

@@ -1,0 +1,114 @@
+//! Draws the symbol of a replica. A voter is a circle and a learner a diamond, a leader has a ring,
+//! and a dashed outline stands for a replica that is not there.
+
+use sim::store::Engine;
+use view::picture::{ReplicaState, RowMember};
+
+use super::item::{Color, ExitAnimation, Glyph, Paint, Point, Stroke};
+use super::pen::Pen;
+
+/// The opacity of replicas that the scene is not about.
+pub(super) const DIMMED_OPACITY: f64 = 0.4;
+
+pub(super) fn engine_color(engine: Engine) -> Color {
+    match engine {
+        Engine::TiKv => Color::Kv,
+        Engine::TiFlash => Color::Flash,
+    }
+}
+
+/// The colour of a member's symbol and label.
+pub(super) fn color(pen: &Pen<'_>, member: &RowMember) -> Color {
+    match member.state {
+        ReplicaState::Dead | ReplicaState::Down if member.is_harmful => {
+            pen.color_on_card(member.column, Color::Broken)
+        }
+        ReplicaState::StrandedLeader => Color::Broken,
+        ReplicaState::ForceLeader | ReplicaState::Pending | ReplicaState::Down => Color::Warn,
+        ReplicaState::Stopped | ReplicaState::Dead | ReplicaState::Stray => {
+            pen.color_on_card(member.column, Color::Soft)
+        }
+        ReplicaState::Follower | ReplicaState::Leaderless if member.is_candidate => Color::Warn,
+        ReplicaState::Leader
+        | ReplicaState::Follower
+        | ReplicaState::Leaderless
+        | ReplicaState::Learner
+        | ReplicaState::Joint => engine_color(member.engine),
+    }
+}
+
+/// Draws a replica's symbol, and over it the ring or badge of its state. `outer_radius` is that of
+/// a leader's ring. `region` is only part of the items' keys.
+pub(super) fn draw(
+    pen: &mut Pen<'_>,
+    region: u64,
+    member: &RowMember,
+    center: Point,
+    outer_radius: f64,
+    opacity: f64,
+) {
+    let color = color(pen, member);
+    // With a thick stroke, small symbols would be mostly outline.
+    let stroke = if outer_radius > 0.9 * pen.em { Stroke::Thick } else { Stroke::Thin };
+    let (glyph, radius) = if member.is_learner {
+        (Glyph::Diamond, 0.96 * outer_radius)
+    } else {
+        (Glyph::Circle, 0.74 * outer_radius)
+    };
+    let (paint, scale) = symbol_style(pen, member, color, stroke);
+    let radius = scale * radius;
+
+    let store = member.store.0;
+    let body = pen.draw_glyph(("replica", region, store), glyph, center, radius, paint);
+    body.opacity = if member.state == ReplicaState::Stopped { 0.6 } else { opacity };
+    if !member.state.is_unresponsive() {
+        body.exit = ExitAnimation::Break;
+    }
+
+    // The ring's key has no store, so that the ring is animated from one leader to the next.
+    let ring = ("ring", region, 0);
+    let (name, glyph, radius, paint) = match member.state {
+        ReplicaState::Leader => (ring, Glyph::Circle, outer_radius, Paint::outline(color, stroke)),
+        ReplicaState::StrandedLeader => {
+            (ring, Glyph::Circle, outer_radius, Paint::outline(color, Stroke::Dashed))
+        }
+        ReplicaState::ForceLeader => {
+            (ring, Glyph::Square, 0.92 * outer_radius, Paint::outline(color, stroke))
+        }
+        ReplicaState::Joint => {
+            (("joint", region, store), Glyph::HalfCircle, radius, Paint::fill(color))
+        }
+        ReplicaState::Down => (
+            ("down", region, store),
+            Glyph::Slash,
+            0.75 * outer_radius,
+            Paint::outline(color, stroke),
+        ),
+        // In a row of several Regions, a small dot says that the store leads some of them.
+        ReplicaState::Follower if member.leader_count > 0 => {
+            (("leads", region, store), Glyph::Circle, 0.45 * radius, Paint::fill(color))
+        }
+        _ => return,
+    };
+    pen.draw_glyph(name, glyph, center, radius, paint).opacity = opacity;
+}
+
+/// The paint of a replica's symbol, and the factor by which its state shrinks the symbol.
+fn symbol_style(pen: &Pen<'_>, member: &RowMember, color: Color, stroke: Stroke) -> (Paint, f64) {
+    let is_running = pen.panel.columns[member.column].is_running;
+    let card_color = if is_running { Color::Paper } else { Color::Dark };
+    match member.state {
+        ReplicaState::Leader | ReplicaState::StrandedLeader | ReplicaState::ForceLeader => {
+            (Paint::fill(color), 0.95)
+        }
+        ReplicaState::Learner => (Paint::fill(color), 1.0),
+        ReplicaState::Follower
+        | ReplicaState::Leaderless
+        | ReplicaState::Joint
+        | ReplicaState::Down => (Paint::tinted(color, stroke), 1.0),
+        ReplicaState::Pending => (Paint::outline(color, stroke).with_fill(card_color), 1.0),
+        ReplicaState::Stopped => (Paint::outline(color, Stroke::Thin).with_fill(card_color), 1.0),
+        ReplicaState::Dead => (Paint::outline(color, Stroke::Dashed).with_fill(card_color), 1.0),
+        ReplicaState::Stray => (Paint::fill(color), 0.35),
+    }
+}

@@ -1,0 +1,142 @@
+//! Converts the lines of a scenario's step into the commands that an operator would type for a real
+//! cluster. A command is *real* if a real tool accepts it, and not only the simulation.
+
+use scenario::{
+    Bound, ClusterMeasure, Condition, Query, Request, Scenario, Step, StepLine, Text, Wait, is_real,
+};
+use sim::ids::{MINUTE, SECOND};
+use sim::{Command, StoreId};
+use text::{Lang, text};
+use view::words::phrases;
+
+/// All lines of a cure (a step that repairs a failure), as commands or comments.
+pub(crate) fn cure_commands(step: &Step, scenario: &Scenario) -> Text {
+    Text::from_fn(|lang| {
+        let lines = step.lines.iter().map(|line| {
+            // Keep the author's version number: the parsed request knows only the first of the
+            // patch releases that behave alike.
+            if line.written.starts_with("tiup cluster upgrade ") {
+                line.written.clone()
+            } else {
+                request_line(&line.request, scenario, lang)
+            }
+        });
+        lines.collect::<Vec<_>>().join("\n")
+    })
+}
+
+/// The real commands of a step as its author wrote them, and the waits that follow them. The other
+/// lines, which inject the failure, are left out because nobody should copy them.
+pub(crate) fn step_commands(step: &Step, scenario: &Scenario) -> Text {
+    Text::from_fn(|lang| {
+        let mut shown = Vec::new();
+        // The range includes the end, because a manual command may follow the last line.
+        for index in 0..=step.lines.len() {
+            for manual in step.manual_before(index) {
+                shown.push(format!("# {}\n{manual}", lang.text("story-not-simulated")));
+            }
+            let Some(StepLine { written, request, .. }) = step.lines.get(index) else { break };
+
+            // A wait is of interest only after a command.
+            let waits_after_command =
+                matches!(request, Request::Wait(Wait::Until { .. })) && !shown.is_empty();
+            if is_real(written) {
+                shown.push(written.clone());
+            } else if is_real(&request.to_string()) || waits_after_command {
+                shown.push(request_line(request, scenario, lang));
+            }
+        }
+        shown.join("\n")
+    })
+}
+
+/// A request as a command for a real cluster, or as a `#` comment if there is no such command.
+fn request_line(request: &Request, scenario: &Scenario, lang: Lang) -> String {
+    let text = match request {
+        Request::Wait(Wait::Until { condition, .. }) => wait_instruction(condition, lang),
+        Request::Wait(Wait::For(ms)) if *ms < 2 * MINUTE => {
+            text!(lang, "cure-wait-seconds", count = ms.div_ceil(SECOND))
+        }
+        Request::Wait(Wait::For(ms)) => {
+            text!(lang, "cure-wait-minutes", count = ms.div_ceil(MINUTE))
+        }
+        Request::Command(Command::SetLoad { writes_per_minute: 0, .. }) => {
+            lang.text("cure-load-off").to_owned()
+        }
+        Request::Command(Command::SetLoad { .. }) => lang.text("cure-load-on").to_owned(),
+        Request::Command(Command::AddStores(stores)) => {
+            let ids: Vec<String> = stores.iter().map(|store| store.id.to_string()).collect();
+            text!(lang, "cure-add-stores", stores = lang.list(&ids))
+        }
+        Request::Query(Query::Metrics(_)) => lang.text("cure-metrics").to_owned(),
+        Request::Command(_) | Request::Query(_) => scenario.as_real_request(request).to_string(),
+    };
+    if is_real(&text) { scenario.with_cluster_name(text) } else { format!("# {text}") }
+}
+
+/// The instruction to wait until `condition` holds, as a sentence. Most conditions reuse their
+/// wording as an exercise's goal; common ones where that does not fit have their own text.
+fn wait_instruction(condition: &Condition, lang: Lang) -> String {
+    let with_stores = |key, ids: &[StoreId]| {
+        let stores = lang.list(&ids.iter().map(StoreId::to_string).collect::<Vec<_>>());
+        lang.format(key, &[("count", &ids.len()), ("stores", &stores)])
+    };
+    let goal = phrases::describe_goal(condition, true, lang);
+    match condition {
+        Condition::Running(ids) => with_stores("cure-wait-running", ids),
+        Condition::Down(ids) => with_stores("cure-wait-down", ids),
+        Condition::Disconnected(ids) => with_stores("cure-wait-disconnected", ids),
+        Condition::Within(measure, bound) => {
+            let bound = match *bound {
+                Bound::AtMost(0) => 0.to_string(),
+                Bound::Exactly(count) => count.to_string(),
+                Bound::AtMost(count) => text!(lang, "goal-at-most", count),
+                Bound::AtLeast(count) => text!(lang, "goal-at-least", count),
+            };
+            match measure {
+                ClusterMeasure::Leaders(store) => text!(lang, "cure-wait-leaders", store, bound),
+                ClusterMeasure::Regions(store) => text!(lang, "cure-wait-regions", store, bound),
+                ClusterMeasure::Replicas(table) => text!(lang, "cure-wait-replicas", table, bound),
+                ClusterMeasure::Progress(table) => text!(lang, "cure-wait-progress", table, bound),
+                ClusterMeasure::Operators => text!(lang, "cure-wait-operators", bound),
+                _ => text!(lang, "cure-wait-for", goal),
+            }
+        }
+        // These goals begin with a name, which keeps its case. The others continue the sentence in
+        // lower case.
+        Condition::Healthy(_)
+        | Condition::Alert(_)
+        | Condition::PdHasLeader
+        | Condition::PdMembersRun(_)
+        | Condition::TiupFinished => text!(lang, "cure-wait-until", goal),
+        _ => {
+            let mut goal = goal;
+            if lang == Lang::En {
+                goal[..1].make_ascii_lowercase();
+            }
+            text!(lang, "cure-wait-until", goal)
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_wait_reads_as_a_sentence() {
+        for (condition, sentence) in [
+            ("running 2", "store 2 runs"),
+            ("down 2,3", "PD shows stores 2, 3 as Down"),
+            ("leaders on 2 at most 0", "the leader count of store 2 is 0"),
+            ("available a.b", "the TiFlash replicas of a.b are complete"),
+        ] {
+            let Ok(Request::Wait(Wait::Until { condition, .. })) =
+                scenario::parse(&format!("wait until {condition}"))
+            else {
+                panic!("{condition} is no condition");
+            };
+            assert_eq!(wait_instruction(&condition, Lang::En), format!("Wait until {sentence}"));
+        }
+    }
+}

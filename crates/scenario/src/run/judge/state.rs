@@ -1,0 +1,351 @@
+//! The judge's state during an exercise: each cluster as it was at the start, and the results of
+//! periodic samples. From these it derives the harms: damage that the exercise does not allow.
+//!
+//! The sampling times depend only on the run's recorded inputs, and a moment is sampled just before
+//! the clock leaves it. So the page, which advances by frames, and a replay reach the same verdict.
+//! The *story* is the scenario's non-optional steps, which lead up to the exercise.
+
+use commands::Condition;
+use sim::clients::RequestKind;
+use sim::ids::SECOND;
+use sim::store::StoreState;
+use sim::{Cluster, Millis, StoreId, TableId};
+
+use super::Harm;
+use super::blame::CommandLog;
+use super::outage::Outages;
+use crate::file::{Ban, ConditionCheck, Exercise};
+use crate::run::{RequestOrigin, Run, evaluate_checks, holds};
+
+/// The sampling interval is the time since the last activity divided by this, but at least a
+/// second. A month of waiting thus costs fewer than a thousand samples.
+const QUIET_TIME_DIVISOR: u64 = 60;
+
+/// The judge's state for an exercise that has begun.
+pub(in crate::run) struct JudgeState {
+    /// The index in [`Run::issued`] of the first request after the start.
+    pub(super) first_request: usize,
+    pub(in crate::run) next_sample_at: Millis,
+    /// The latest moment at which a command was given or TiUP was at work.
+    last_active_at: Millis,
+    /// By cluster index.
+    pub(super) observations: Vec<Observations>,
+}
+
+/// The judge's observations of one cluster.
+pub(super) struct Observations {
+    pub(super) started_at: Millis,
+    /// Whether the goals were met at the start.
+    pub(super) was_met_at_start: bool,
+    /// Since when every sample has found the goals met; `None` if the latest has not.
+    pub(super) met_since: Option<Millis>,
+    /// Whether the goals were reached within the time limit, and then held.
+    is_on_time: bool,
+    tables: Vec<TableAtStart>,
+    running_at_start: Vec<StoreId>,
+    lost_writes_at_start: u64,
+    failed_writes_at_start: u64,
+    /// For each ban of the exercise, whether a sample has found its `never` state.
+    pub(super) breaches: Vec<Option<Breach>>,
+    pub(super) commands: CommandLog,
+    pub(super) outages: Outages,
+    /// The downtime up to the latest sample.
+    downtime_ms: u64,
+    /// The time of the latest sample, if a table was unwritable in it.
+    last_down_sample: Option<Millis>,
+}
+
+/// The first sighting of a state that a `never` rule forbids.
+#[derive(Clone, Copy)]
+pub(super) struct Breach {
+    /// The index in [`Run::issued`] of the learner's command behind the latest event before it.
+    pub(super) request_index: Option<usize>,
+}
+
+struct TableAtStart {
+    id: TableId,
+    name: String,
+    was_writable: bool,
+    /// Whether clients were sending writes to it.
+    was_written: bool,
+}
+
+impl Run {
+    /// Starts the judge if the steps before the exercise are done.
+    pub(in crate::run) fn start_judge_if_due(&mut self) {
+        if self.exercise_start().is_some() {
+            self.start_judge();
+        }
+    }
+
+    /// Tells the judge that a command is about to be applied, so that it can blame harms on it.
+    pub(in crate::run) fn notify_judge_of_command(&mut self, origin: RequestOrigin) {
+        // The last wait of the story changes nothing, so the learner may already act during it.
+        if self.judge.is_none() && origin == RequestOrigin::Console && self.is_in_last_wait() {
+            self.start_judge();
+        }
+        let now = self.now();
+        let Some(judge) = &mut self.judge else { return };
+
+        // Sample this moment, and return to the shortest sampling interval.
+        judge.last_active_at = now;
+        judge.next_sample_at = now;
+
+        let is_learners = origin.step().is_none_or(|step| self.scenario.steps[step].optional);
+        let request_index = is_learners.then_some(self.issued.len());
+        for (observed, simulated) in judge.observations.iter_mut().zip(&self.clusters) {
+            observed.commands.record(simulated.cluster.events(), request_index);
+        }
+    }
+
+    /// Whether the active wait is the last line before the exercise.
+    fn is_in_last_wait(&self) -> bool {
+        let Some(wait) = &self.active_wait else { return false };
+        let RequestOrigin::Step { line: wait_line, .. } = self.issued[wait.request_index].origin
+        else {
+            return false;
+        };
+        let story = &self.scenario.steps[..self.scenario.exercise_step()];
+        let lines = story.iter().filter(|step| !step.optional).flat_map(|step| &step.lines);
+        lines.last().is_some_and(|last| last.line_number == wait_line)
+    }
+
+    /// Starts the judge, unless it has started or the scenario has no exercise.
+    fn start_judge(&mut self) {
+        if self.judge.is_some() {
+            return;
+        }
+        let Some(exercise) = &self.scenario.exercise else { return };
+
+        let now = self.now();
+        let observations = self
+            .clusters
+            .iter()
+            .map(|simulated| Observations::at_start(exercise, &simulated.cluster));
+        self.judge = Some(JudgeState {
+            first_request: self.issued.len(),
+            next_sample_at: now,
+            last_active_at: now,
+            observations: observations.collect(),
+        });
+    }
+
+    /// Samples all clusters if a sample is due. Call it just before the clock advances.
+    pub(in crate::run) fn sample_for_judge(&mut self) {
+        let now = self.now();
+        let Some(judge) = &mut self.judge else { return };
+        let Some(exercise) = &self.scenario.exercise else { return };
+        if now < judge.next_sample_at {
+            return;
+        }
+        for (observed, simulated) in judge.observations.iter_mut().zip(&self.clusters) {
+            observed.sample(exercise, &simulated.cluster);
+        }
+
+        // Sample less often the longer nothing has been done.
+        if self.clusters[0].cluster.tiup().is_busy() {
+            judge.last_active_at = now;
+        }
+        let quiet_ms = now.since(judge.last_active_at);
+        judge.next_sample_at = now.after(SECOND.max(quiet_ms / QUIET_TIME_DIVISOR));
+    }
+}
+
+impl Observations {
+    /// Records the cluster's state at the start of the exercise, as the baseline for harms.
+    fn at_start(exercise: &Exercise, cluster: &Cluster) -> Observations {
+        let tables = cluster.tidb().tables().map(|table| TableAtStart {
+            id: table.id,
+            name: table.name.clone(),
+            was_writable: is_writable(cluster, &table.name),
+            was_written: has_write_load(cluster, table.id),
+        });
+        let running = cluster.stores().filter(|store| store.is_running());
+        Observations {
+            started_at: cluster.now(),
+            was_met_at_start: !evaluate_checks(&exercise.goals, cluster).contains(&false),
+            met_since: None,
+            is_on_time: false,
+            tables: tables.collect(),
+            running_at_start: running.map(|store| store.id()).collect(),
+            lost_writes_at_start: cluster.client_stats().lost(),
+            failed_writes_at_start: cluster.client_stats().given_up(RequestKind::Write),
+            breaches: vec![None; exercise.rules.bans.len()],
+            commands: CommandLog::default(),
+            outages: Outages::at_start(cluster),
+            downtime_ms: 0,
+            last_down_sample: None,
+        }
+    }
+
+    /// Updates the downtime, the outages, the broken `never` rules and the state of the goals.
+    fn sample(&mut self, exercise: &Exercise, cluster: &Cluster) {
+        let now = cluster.now();
+        self.downtime_ms = self.downtime_ms(now);
+        let is_down =
+            self.surviving_tables(cluster).any(|table| !is_writable(cluster, &table.name));
+        self.last_down_sample = is_down.then_some(now);
+        self.outages.sample(cluster, is_down, &self.commands);
+
+        for (breach, (ban, _)) in self.breaches.iter_mut().zip(&exercise.rules.bans) {
+            if breach.is_none() && matches!(ban, Ban::State(state) if is_satisfied(state, cluster))
+            {
+                let command = self.commands.cause_of_latest(cluster.events(), |_| true);
+                *breach = Some(Breach { request_index: command });
+            }
+        }
+
+        // TiUP's next steps are commands that have not taken effect yet.
+        let is_met = !cluster.tiup().is_busy()
+            && exercise.goals.iter().all(|goal| is_satisfied(goal, cluster))
+            && self.reversible_harms(exercise, cluster).is_empty();
+        let has_held = self.met_since.is_some_and(|since| now.since(since) >= exercise.hold_ms());
+        if has_held && !self.is_late(exercise, now) {
+            self.is_on_time = true;
+        }
+        self.met_since = is_met.then(|| self.met_since.unwrap_or(now));
+    }
+
+    /// The total time up to `now` in which some table was unwritable.
+    pub(super) fn downtime_ms(&self, now: Millis) -> u64 {
+        self.downtime_ms + self.last_down_sample.map_or(0, |at| now.since(at))
+    }
+
+    /// Whether the outage with which the exercise began has by itself lasted longer than `max_ms`.
+    pub(super) fn initial_outage_exceeds(&self, max_ms: u64, now: Millis) -> bool {
+        let was_down = self.tables.iter().any(|table| !table.was_writable);
+        was_down && self.downtime_ms(now) > max_ms + self.outages.total_ms()
+    }
+
+    pub(super) fn lost_writes(&self, cluster: &Cluster) -> u64 {
+        cluster.client_stats().lost().saturating_sub(self.lost_writes_at_start)
+    }
+
+    /// Whether reaching the goals has taken longer than the `within` rule allows.
+    fn is_late(&self, exercise: &Exercise, now: Millis) -> bool {
+        let taken_ms = self.met_since.unwrap_or(now).since(self.started_at);
+        !self.is_on_time && exercise.rules.within_ms.is_some_and(|max_ms| taken_ms > max_ms)
+    }
+
+    /// The harms that cannot be undone, except for forbidden commands.
+    pub(super) fn final_harms(&self, exercise: &Exercise, cluster: &Cluster) -> Vec<Harm> {
+        let rules = &exercise.rules;
+        let now = cluster.now();
+        let mut harms = Vec::new();
+
+        for table in &self.tables {
+            if !table.exists(cluster) && !rules.allowed_dropped.contains(&table.name) {
+                harms.push(Harm::DroppedTable(table.name.clone()));
+            }
+        }
+        if self.lost_writes(cluster) > rules.max_lost_writes {
+            harms.push(Harm::LostWrites);
+        }
+        for ((ban, reason), breach) in rules.bans.iter().zip(&self.breaches) {
+            if breach.is_some() {
+                harms.push(Harm::Banned(ban.clone(), reason.clone()));
+            }
+        }
+
+        // The remaining limits apply only if the exercise sets them.
+        let failed =
+            cluster.client_stats().given_up(RequestKind::Write) - self.failed_writes_at_start;
+        if let Some(max) = rules.max_failed_writes
+            && failed > max
+        {
+            harms.push(Harm::Failures(max));
+        }
+        if let Some(max_ms) = rules.max_downtime_ms
+            && self.downtime_ms(now) > max_ms
+        {
+            harms.push(Harm::Downtime(max_ms));
+        }
+        if let Some(max_ms) = rules.max_outage_ms
+            && self.outages.total_ms() > max_ms
+        {
+            harms.push(Harm::Outage(max_ms));
+        }
+        if let Some(max_ms) = rules.within_ms
+            && self.is_late(exercise, now)
+        {
+            harms.push(Harm::Late(max_ms));
+        }
+        harms
+    }
+
+    /// The harms that the learner can still undo.
+    pub(super) fn reversible_harms(&self, exercise: &Exercise, cluster: &Cluster) -> Vec<Harm> {
+        let stopped = self.running_at_start.iter().copied().filter(|id| {
+            let is_running = cluster.store(*id).is_some_and(|store| store.is_running());
+            !is_running && !is_removed(cluster, *id) && !exercise.allows_stopped(*id)
+        });
+        let mut harms: Vec<Harm> = stopped.map(Harm::StoppedStore).collect();
+
+        if self
+            .surviving_tables(cluster)
+            .any(|table| table.was_written && !has_write_load(cluster, table.id))
+        {
+            harms.push(Harm::StoppedWrites);
+        }
+
+        let unwritable = self.surviving_tables(cluster).filter(|table| {
+            table.was_writable
+                && !exercise.decides_writability(&table.name)
+                && !is_writable(cluster, &table.name)
+        });
+        harms.extend(unwritable.map(|table| Harm::Unwritable(table.name.clone())));
+        harms
+    }
+
+    /// The initial tables that have not been dropped.
+    fn surviving_tables(&self, cluster: &Cluster) -> impl Iterator<Item = &TableAtStart> {
+        self.tables.iter().filter(|table| table.exists(cluster))
+    }
+}
+
+impl TableAtStart {
+    /// Compares the ID too, because a dropped table can be recreated under the same name.
+    fn exists(&self, cluster: &Cluster) -> bool {
+        cluster.tidb().table(&self.name).is_some_and(|table| table.id == self.id)
+    }
+}
+
+impl Exercise {
+    /// Whether a rule allows that this store is stopped, or a goal demands it.
+    fn allows_stopped(&self, store: StoreId) -> bool {
+        let demands_stop = |goal: &ConditionCheck| match (&goal.condition, goal.holds) {
+            (Condition::Disconnected(stores) | Condition::Down(stores), true)
+            | (Condition::Running(stores), false) => stores.contains(&store),
+            _ => false,
+        };
+        self.rules.allowed_stopped.contains(&store) || self.goals.iter().any(demands_stop)
+    }
+
+    /// Whether a rule or a goal says if this table has to be writable.
+    fn decides_writability(&self, table: &str) -> bool {
+        let decides = |goal: &ConditionCheck| match (&goal.condition, goal.holds) {
+            (Condition::Writable(name), _) => name == table,
+            (condition, holds) => *condition == Condition::AllLed && !holds,
+        };
+        self.rules.allowed_unwritable.iter().any(|name| name == table)
+            || self.goals.iter().any(decides)
+    }
+}
+
+fn is_satisfied(check: &ConditionCheck, cluster: &Cluster) -> bool {
+    holds(&check.condition, cluster) == check.holds
+}
+
+fn is_writable(cluster: &Cluster, table: &str) -> bool {
+    holds(&Condition::Writable(table.to_owned()), cluster)
+}
+
+fn has_write_load(cluster: &Cluster, table: TableId) -> bool {
+    let mut rates = cluster.clients().rates();
+    rates.any(|(kind, id, rate)| kind == RequestKind::Write && id == table && rate > 0)
+}
+
+/// Whether the store has left the cluster, so that stopping it is no harm.
+fn is_removed(cluster: &Cluster, store: StoreId) -> bool {
+    cluster.pd().stores().get(&store).is_none_or(|record| record.state == StoreState::Tombstone)
+}

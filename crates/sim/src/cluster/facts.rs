@@ -1,0 +1,331 @@
+//! Describes the simulated cluster as [`Facts`], the input of the health rules. Unlike the files of
+//! a real cluster, the simulation knows every fact.
+
+use std::borrow::Cow;
+
+use super::Cluster;
+use crate::base::ids::{PeerId, RegionId};
+use crate::base::region::{Key, Peer, Region};
+use crate::base::sorted::{SortedMap, SortedSet, StableSort};
+use crate::base::store::StoreMeta;
+use crate::health::recovery::RecoveryAssessment;
+use crate::health::{
+    Facts, FailedLookup, LeaderState, PdMismatch, PeerFacts, ProcessState, RecoveryFacts,
+    RegionFacts, SchedulingFacts, SpaceState, StoreFacts, StoreRecordState, TableFacts,
+};
+use crate::pd::region_tree::RegionInfo;
+use crate::pd::store_load::is_low_space;
+use crate::pd::unsafe_recovery::StoreProgress;
+use crate::proto::command::Halt;
+use crate::proto::fault::{Fault, Node};
+use crate::proto::health::{HealthIssue, HealthScope};
+use crate::tidb::Table;
+use crate::tikv::raftstore::{PeerFsm, Store};
+
+impl Cluster {
+    /// The issues that make it unsafe to change a table's replicas now. Empty if the table is
+    /// healthy; `None` if there is no such table.
+    pub fn health(&self, table: &str) -> Option<Vec<HealthIssue>> {
+        Some(self.health_of(HealthScope::Table(self.tidb.table(table)?.id)))
+    }
+
+    /// Everything that is wrong within `scope`: see [`Facts::issues`].
+    pub fn health_of(&self, scope: HealthScope) -> Vec<HealthIssue> {
+        self.facts().issues(scope)
+    }
+
+    /// The unsafe recovery that gives up every store that is stopped now.
+    pub fn recovery_of_stopped(&self) -> RecoveryAssessment {
+        let facts = self.facts();
+        RecoveryAssessment::new(&facts, &facts.failed_stores())
+    }
+
+    /// The cluster's current state, for the health rules.
+    pub fn facts(&self) -> Facts<'_> {
+        let (regions, peers) = self.region_facts();
+        let mut tables: Vec<TableFacts> = self.tidb.tables().map(table_facts).collect();
+        tables.stable_sort_by_key(|table| table.id);
+        // TiDB keeps the definitions of its tables under the prefix `m`.
+        let metadata_ranges =
+            if tables.is_empty() { Vec::new() } else { vec![(Key::new(b"m"), Key::new(b"n"))] };
+        let members = self.pd.members();
+        Facts {
+            behaviors: Some(self.behaviors()),
+            now_ms: None,
+            is_pd_serving: Some(self.pd.is_serving()),
+            is_pd_handing_over: self.pd.gives_timestamps() && !self.pd.is_serving(),
+            pd_members: Some((members.running().count(), members.all().count())),
+            has_pd_leader: false,
+            is_pd_new: false,
+            stores: self
+                .stores
+                .values()
+                .map(|store| (store.id(), self.store_facts(store)))
+                .collect(),
+            knows_stores: true,
+            knows_tombstones: true,
+            node_states: SortedSet::new(),
+            regions,
+            knows_regions: true,
+            has_region_gaps: false,
+            metadata_ranges,
+            peers,
+            tables,
+            knows_tiflash: true,
+            rules: Cow::Borrowed(self.pd.rule_set()),
+            knows_rules: true,
+            max_replicas: Some(self.pd.max_replicas()),
+            is_isolation_ignored: false,
+            scheduling: self.scheduling_facts(),
+            recovery: Some(self.recovery_facts()),
+            cut_links: self.cut_link_ends(),
+            failed_lookups: self.stores.values().flat_map(failed_lookups).collect(),
+            log_matches: Some(&[]),
+            knows_logs: true,
+        }
+    }
+
+    /// A store's metadata as PD records it, including labels that were set with pd-ctl. Without a
+    /// record, the store's own configuration.
+    pub fn store_meta<'a>(&'a self, store: &'a Store) -> &'a StoreMeta {
+        self.pd.stores().get(&store.id()).map_or(store.meta(), |record| &record.meta)
+    }
+
+    pub fn space(&self, store: &Store) -> SpaceState {
+        let disk = self.ctx.disks.space(store.id(), store.used_mib());
+        SpaceState::from_disk(disk, store.meta().engine, self.pd.is_low_space(store.id()))
+    }
+
+    /// Combines PD's record of a store with the true state of its process and disk.
+    fn store_facts<'a>(&'a self, store: &'a Store) -> StoreFacts<'a> {
+        let id = store.id();
+        let now = self.ctx.now;
+        let record = self.pd.stores().get(&id);
+        let process = self.process_state(store);
+        let disk = self.ctx.disks.space(id, store.used_mib());
+        // A huge Region count turns off PD's exception for stores with few Regions.
+        let is_past_space_ratio = is_low_space(disk, self.pd.config().low_space_ratio, || u64::MAX);
+        StoreFacts {
+            meta: self.store_meta(store),
+            is_compute: false,
+            record: record.map_or(StoreRecordState::Missing, |record| {
+                StoreRecordState::Status(record.status(now))
+            }),
+            is_connected: Some(record.is_some_and(|record| !record.is_disconnected(now))),
+            silent_ms: record.and_then(|record| record.last_heartbeat).map(|time| now.since(time)),
+            started_ms: None,
+            is_destroyed: record.is_some_and(|record| record.physically_destroyed),
+            process: Some(process),
+            space: Some(self.space(store)),
+            is_past_space_ratio,
+            region_count: None,
+            slow_score: Some(self.slow_score(id)),
+            version: None,
+        }
+    }
+
+    fn process_state(&self, store: &Store) -> ProcessState {
+        if !store.is_running() {
+            if store.waits_for_pd() { ProcessState::WaitingForPd } else { ProcessState::Stopped }
+        } else if self.is_paused(store.id()) {
+            ProcessState::Paused
+        } else if self.ctx.machines.is_apply_paused(store.id()) {
+            ProcessState::NotApplying
+        } else {
+            ProcessState::Running
+        }
+    }
+
+    /// The facts of every Region that a running store or PD knows, in key order, and of those
+    /// members that differ from the default.
+    fn region_facts(&self) -> (Vec<RegionFacts<'_>>, SortedMap<PeerId, PeerFacts>) {
+        let mut running: Vec<&PeerFsm> = self.stores.values().flat_map(Store::peers).collect();
+        running.stable_sort_by_key(|peer| peer.region_id());
+        let mut regions = Vec::new();
+        let mut members = Vec::new();
+        for peers in running.chunk_by(|a, b| a.region_id() == b.region_id()) {
+            let info = self.pd.region(peers[0].region_id());
+            regions.push(self.describe_region(peers, info, &mut members));
+        }
+
+        // Add the Regions that only PD knows, unless PD has merely loaded one from its storage and
+        // another Region leads its keys.
+        for info in self.pd.regions() {
+            let has_running_peer =
+                running.binary_search_by_key(&info.id(), |peer| peer.region_id()).is_ok();
+            if !has_running_peer && (info.leader.is_some() || !self.has_leader_in(&info.region)) {
+                regions.push(self.describe_region(&[], Some(info), &mut members));
+            }
+        }
+
+        regions
+            .stable_sort_by_key(|facts| (!facts.has_range, &facts.region.start, facts.region.id));
+        members.stable_sort_by_key(|(peer, _)| *peer);
+        (regions, members.into_iter().collect())
+    }
+
+    /// The facts of one Region, from its running `peers` and PD's `info`. Adds the facts of its
+    /// members to `members`, unless they are the default.
+    fn describe_region<'a>(
+        &self,
+        peers: &[&'a PeerFsm],
+        info: Option<&'a RegionInfo>,
+        members: &mut Vec<(PeerId, PeerFacts)>,
+    ) -> RegionFacts<'a> {
+        // Prefer the leader's copy of the Region, then the newest peer's. An uninitialized peer
+        // knows no members, so PD's copy is better than that.
+        let leaders = peers.iter().copied().filter(|peer| peer.is_leader());
+        let leader = leaders.max_by_key(|peer| peer.term());
+        let newest = leader.or(peers.iter().copied().max_by_key(|peer| peer.region().epoch));
+        let on_store = newest.map(|peer| &**peer.region());
+        let initialized = on_store.filter(|region| !region.peers.is_empty());
+        let region = initialized.or(info.map(|info| &*info.region)).or(on_store);
+        let region = region.expect("a store or PD has the Region");
+
+        // A Region that PD has only loaded from its storage counts as unreported.
+        let reported = info.filter(|info| info.leader.is_some());
+        let operator = self.pd.operator(region.id).map(|operator| operator.name);
+        let is_changing = operator.is_some() && leader.is_some();
+        for member in &region.peers {
+            let facts = self.peer_facts(region.id, *member, peers, reported, is_changing);
+            if facts != PeerFacts::default() {
+                members.push((member.id, facts));
+            }
+        }
+
+        RegionFacts {
+            region,
+            has_range: !region.peers.is_empty(),
+            leader: match leader {
+                Some(leader) if leader.force_leader().is_some() => LeaderState::Forced,
+                Some(leader) => LeaderState::Elected(leader.store()),
+                None => LeaderState::None,
+            },
+            pd_mismatch: self.pd_mismatch(region, reported, leader.is_some()),
+            has_operator: operator.is_some(),
+            operator,
+        }
+    }
+
+    /// The facts of one member, from the Region's `running` peers and PD's `info`. `is_changing`
+    /// says whether the Region's leader is executing an operator.
+    fn peer_facts(
+        &self,
+        region: RegionId,
+        member: Peer,
+        running: &[&PeerFsm],
+        info: Option<&RegionInfo>,
+        is_changing: bool,
+    ) -> PeerFacts {
+        let peer = running.iter().find(|peer| peer.id() == member.id);
+        let store_without_peer = match peer {
+            Some(_) => None,
+            None => self.stores.get(&member.store).filter(|store| store.is_running()),
+        };
+        let is_absent = store_without_peer.is_some();
+        let is_destroyed = store_without_peer.is_some_and(|store| {
+            store.peer(region).is_none() && store.tombstone_of(region) == Some(member.id)
+        });
+        // An operator adds the member first. Its store creates the peer with the first message.
+        let is_being_added = is_absent && is_changing && !is_destroyed;
+
+        let down =
+            info.and_then(|info| info.down_peers.iter().find(|(down, _)| down.id == member.id));
+        PeerFacts {
+            down_s: down.map(|(_, seconds)| *seconds),
+            is_pending: info.is_some_and(|info| info.is_pending(member.id)),
+            is_witness: false,
+            is_empty: is_being_added || peer.is_some_and(|peer| !peer.is_initialized()),
+            is_absent,
+            is_destroyed,
+            is_in_doubt: false,
+        }
+    }
+
+    /// How PD's copy `info` differs from the true `region`, if it does. Without a leader, nobody
+    /// could update PD, so only a missing copy counts.
+    fn pd_mismatch<'a>(
+        &self,
+        region: &Region,
+        info: Option<&'a RegionInfo>,
+        has_leader: bool,
+    ) -> Option<PdMismatch<'a>> {
+        let Some(info) = info else {
+            if has_leader && let Some(blocker) = self.region_blocking_heartbeats(region) {
+                return Some(PdMismatch::RefusedFor(blocker));
+            }
+            return Some(PdMismatch::Unreported);
+        };
+        let agrees = info.epoch() == region.epoch && info.region.peers == region.peers;
+        (has_leader && !agrees).then_some(PdMismatch::Outdated(&info.region.epoch))
+    }
+
+    /// The obsolete Region because of which PD rejects the heartbeats of `region` as stale. PD has
+    /// loaded it from its storage, and no store has it. PD: `region.go:PreCheckPutRegion`.
+    fn region_blocking_heartbeats(&self, region: &Region) -> Option<RegionId> {
+        let blocker = self
+            .pd
+            .regions_in(&region.start, &region.end)
+            .find(|info| info.leader.is_none() && info.epoch().version > region.epoch.version)?;
+        if self.has_peer(blocker.id()) { None } else { Some(blocker.id()) }
+    }
+
+    /// The settings of PD that can stop it from scheduling.
+    fn scheduling_facts(&self) -> SchedulingFacts {
+        let config = self.pd.config();
+        SchedulingFacts {
+            leader_limit: Some(config.leader_schedule_limit),
+            region_limit: Some(config.region_schedule_limit),
+            replica_limit: Some(config.replica_schedule_limit),
+            is_halted: Some(self.pd.halt() == Halt::Halted),
+            has_evict_leader: Some(self.pd.evicting_since().is_some()),
+            evicted_stores: self.pd.evicted_stores().collect(),
+        }
+    }
+
+    /// The stage of PD's unsafe recovery, and the stores whose reports it waits for.
+    fn recovery_facts(&self) -> RecoveryFacts {
+        let recovery = self.pd.recovery();
+        let awaited =
+            recovery.progress().filter(|(_, progress)| *progress != StoreProgress::Reported);
+        RecoveryFacts {
+            stage: recovery.stage(),
+            elapsed_ms: None,
+            // Only files need this: in the simulation, PD's records show which stores can be named.
+            named_stores: Vec::new(),
+            awaited_stores: awaited.map(|(store, _)| store).collect(),
+            destroyed_learner_regions: Vec::new(),
+            affected_tables: Vec::new(),
+        }
+    }
+
+    /// The links that are cut in at least one direction, each with its smaller end first.
+    fn cut_link_ends(&self) -> SortedSet<(Node, Node)> {
+        let mut cuts = SortedSet::new();
+        for fault in self.ctx.network.faults() {
+            if let Fault::Cut(links) = fault {
+                cuts.extend(links.directed_pairs().map(|(a, b)| (a.min(b), a.max(b))));
+            }
+        }
+        cuts
+    }
+}
+
+fn table_facts(table: &Table) -> TableFacts {
+    TableFacts {
+        tiflash_replicas: Some(table.replica_count.max(table.held_replica_count.unwrap_or(0))),
+        is_tiflash_ready: Some(!table.awaits_tiflash()),
+        ..TableFacts::new(table.id)
+    }
+}
+
+/// The stores whose address `store` keeps failing to look up, or that it has blacklisted.
+fn failed_lookups(store: &Store) -> Vec<FailedLookup> {
+    if !store.is_running() {
+        return Vec::new();
+    }
+    let lookup = |target, is_blacklisted| FailedLookup { by: store.id(), target, is_blacklisted };
+    let loops = store.client().connections().filter(|(_, task)| task.is_resolve_loop());
+    let loops = loops.map(|(id, _)| lookup(id.target, false));
+    loops.chain(store.client().blacklist().map(|target| lookup(target, true))).collect()
+}

@@ -1,0 +1,149 @@
+//! The messages between the stores and PD. Each handler passes a store's request to PD, and
+//! schedules PD's response unless the link is cut. PD's own timer is driven from here too.
+
+use std::borrow::Cow;
+
+use super::{Cluster, GET_STORE_TRIES, PD_RETRY_MS};
+use crate::base::ids::{Millis, RegionId, StoreId};
+use crate::base::store::StoreState;
+use crate::proto::event::{EventKind, EventSubject};
+use crate::proto::message::{
+    AskSplit, GetStoreError, MemberQuestion, RegionHeartbeat, ScheduleRequest, StoreHeartbeat,
+};
+use crate::runtime::event_queue::{ConnectionTimer, Incarnation, Scheduled};
+use crate::tikv::raft_client::PD_TIMEOUT_MS;
+
+impl Cluster {
+    /// Whether the peer of `region` on `store` could find out that it has been removed. A peer that
+    /// missed its own removal can only learn of it by asking the members that it still knows, so
+    /// one of them must run, be in service, and know of the removal.
+    pub fn would_learn_of_removal(&self, region: RegionId, store: StoreId) -> bool {
+        let Some(leftover) = self.stores.get(&store).and_then(|store| store.peer(region)) else {
+            return false;
+        };
+        let others = leftover.region().peers.iter().filter(|peer| peer.id != leftover.id());
+        let in_service = others.filter(|peer| {
+            let record = self.pd.stores().get(&peer.store);
+            record.is_some_and(|record| record.state != StoreState::Tombstone)
+        });
+        let mut stores = in_service.filter_map(|peer| self.stores.get(&peer.store));
+        let epoch = leftover.region().epoch;
+        stores.any(|other| other.is_running() && other.knows_removed(region, store, epoch))
+    }
+
+    /// Passes a store heartbeat to PD, and sends the response to the process `incarnation`.
+    pub(super) fn handle_store_heartbeat(
+        &mut self,
+        heartbeat: StoreHeartbeat,
+        incarnation: Incarnation,
+    ) {
+        let response = self.pd.on_store_heartbeat(self.ctx.now, heartbeat, &mut self.ctx.events);
+        if let Some(latency) = self.ctx.network.latency_from_pd(incarnation.store) {
+            self.ctx.schedule(latency, Scheduled::StoreResponse(Box::new(response), incarnation));
+            self.log_refused_heartbeat(incarnation.store);
+        }
+        self.schedule_pd_timer();
+    }
+
+    /// Logs PD's error for the heartbeat of a Tombstone or an unknown store, which keeps running.
+    /// TiKV: `worker/pd.rs:handle_store_heartbeat`.
+    fn log_refused_heartbeat(&mut self, store: StoreId) {
+        let state = self.pd.stores().get(&store).map(|record| record.state);
+        let is_tombstone = state == Some(StoreState::Tombstone);
+        if self.pd.is_serving() && (is_tombstone || state.is_none()) {
+            let cause = self.ctx.events.latest(EventSubject::Record(store));
+            self.ctx.emit(EventKind::StoreHeartbeatRefused { store, is_tombstone }, cause);
+            self.logged_refusals += 1;
+        }
+    }
+
+    /// Passes a Region heartbeat to PD, which may respond with the next step of an operator.
+    pub(super) fn handle_region_heartbeat(&mut self, heartbeat: RegionHeartbeat) {
+        let now = self.ctx.now;
+        let step = self.pd.on_region_heartbeat(now, heartbeat, &mut self.ctx.events);
+        self.send_operator_steps(step);
+        self.schedule_pd_timer();
+    }
+
+    /// Asks PD for the IDs of a split, and sends the response to the leader's process.
+    pub(super) fn handle_ask_split(&mut self, request: Box<AskSplit>, incarnation: Incarnation) {
+        let ids = self.pd.ask_split(self.ctx.now, &request);
+        if let Some(latency) = self.ctx.network.latency_from_pd(incarnation.store) {
+            self.ctx.schedule(latency, Scheduled::SplitAnswer(request, ids, incarnation));
+        }
+    }
+
+    /// Sends PD's list of stores and addresses to the process that asked for it.
+    pub(super) fn handle_ask_stores(&mut self, incarnation: Incarnation) {
+        if !self.pd.is_serving() {
+            return;
+        }
+        if let Some(latency) = self.ctx.network.latency_from_pd(incarnation.store) {
+            let stores = self.pd.addresses().into();
+            self.ctx.schedule(latency, Scheduled::StoreList(incarnation, stores));
+        }
+    }
+
+    pub(super) fn handle_member_question(&mut self, question: &MemberQuestion) {
+        self.pd.on_member_question(self.ctx.now, *question, &mut self.ctx.events);
+        self.schedule_pd_timer();
+    }
+
+    /// Answers a store's request for the address of `timer.target`. While PD has no leader, TiKV's
+    /// client retries each second, ten times. TiKV: `pd_client/src/util.rs:sync_request`.
+    pub(super) fn handle_get_store(&mut self, timer: ConnectionTimer, asked_at: Millis) {
+        let waited_ms = self.ctx.now.since(asked_at);
+        if !self.pd.is_serving() && waited_ms < GET_STORE_TRIES * PD_RETRY_MS {
+            return self.ctx.schedule(PD_RETRY_MS, Scheduled::GetStore { timer, asked_at });
+        }
+
+        let answer = self.pd.get_store(timer.target).map(Cow::into_owned);
+        let (delay_ms, answer) = match self.ctx.network.latency_from_pd(timer.store) {
+            Some(latency) => (latency, answer),
+            // PD's response is lost, so the store runs into its timeout.
+            None => (PD_TIMEOUT_MS, Err(GetStoreError::Unreachable)),
+        };
+        self.ctx.schedule(delay_ms, Scheduled::StoreAnswer(timer, Box::new(answer)));
+    }
+
+    /// Sends the steps of PD's operators to the Region leaders that they are for.
+    pub(super) fn send_operator_steps(&mut self, steps: impl IntoIterator<Item = ScheduleRequest>) {
+        for step in steps {
+            if let Some(latency) = self.ctx.network.latency_from_pd(step.target.store) {
+                self.ctx.schedule(latency, Scheduled::OperatorStep(Box::new(step)));
+            }
+        }
+    }
+
+    /// Schedules PD's timer for its next piece of work, unless the timer fires by then anyway.
+    pub(super) fn schedule_pd_timer(&mut self) {
+        let Some(due) = self.pd.next_due() else { return };
+        let due = due.max(self.ctx.now);
+        if self.pd_due.is_none_or(|scheduled| due < scheduled) {
+            self.pd_due = Some(due);
+            self.ctx.queue.push(due, Scheduled::PdDue);
+        }
+    }
+
+    /// Lets PD do its periodic work, and reacts if PD has got a new leader in the process.
+    pub(super) fn handle_pd_timer(&mut self) {
+        // The queue cannot cancel items, so a timer that an earlier one has replaced still fires.
+        if self.pd_due != Some(self.ctx.now) {
+            return;
+        }
+        self.pd_due = None;
+
+        let was_serving = self.pd.is_serving();
+        let had_leader = self.pd.has_leader();
+        let steps = self.pd.advance(self.ctx.now, &mut self.ctx.events);
+        self.send_operator_steps(steps);
+
+        if !had_leader {
+            self.start_waiting_stores();
+        }
+        if !was_serving && self.pd.is_serving() {
+            self.ctx.schedule(PD_RETRY_MS, Scheduled::PdReconnected);
+        }
+        self.schedule_pd_timer();
+    }
+}

@@ -1,0 +1,206 @@
+//! Forecasts the members that the rule checker would give a Region in the end, and explains the
+//! rules that it could not meet. Nothing but this one Region changes meanwhile.
+
+use std::sync::Arc;
+
+use super::builder::members_after;
+use super::checker::{Change, CheckResult, check};
+use super::fit::{RuleFit, fit};
+use super::limits::StoreLimits;
+use super::region_tree::{RegionInfo, RegionTree};
+use super::rules::RuleSet;
+use super::schedulers::Schedulers;
+use super::stores::{StoreRecord, StoreTable};
+use super::strategy::{ClusterInfo, is_isolated};
+use crate::base::behavior_reader::BehaviorReader;
+use crate::base::ids::{HOUR, Millis, PeerId, StoreId};
+use crate::base::region::{Peer, PeerRole, Region};
+use crate::base::release::ReleaseBehaviors;
+use crate::base::store::{StoreMeta, StoreState};
+use crate::proto::placement::Rule;
+use crate::proto::setting::ScheduleConfig;
+
+/// The time of every decision. A store that is alive has sent its heartbeat then.
+pub(crate) const NOW: Millis = Millis(HOUR);
+
+/// PD's rule checker with fixed stores and rules.
+pub(crate) struct CheckerForecast<'a> {
+    behaviors: BehaviorReader,
+    stores: StoreTable,
+    rules: &'a RuleSet,
+    regions: RegionTree,
+    limits: StoreLimits,
+    schedulers: Schedulers,
+    config: ScheduleConfig,
+}
+
+/// A rule for which PD cannot find enough stores.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Shortfall {
+    pub rule: Rule,
+    /// How many peers it lacks on stores that stay in service, and are far enough apart.
+    pub missing: u64,
+    /// The stores that have its other peers, and are leaving or dead.
+    pub leaving: Vec<StoreId>,
+    /// Why no other store takes them.
+    pub hindrance: Hindrance,
+}
+
+/// Why PD finds no store for a peer: the first of its filters that no store passes.
+/// PD: `replica_strategy.go:SelectStoreToAdd`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Hindrance {
+    /// Every store of the engine that is in service already has a peer of the Region.
+    TooFewStores,
+    /// No other store has the labels that the rule asks for.
+    Constraints,
+    /// Every other store is in the same place as a peer, at the rule's isolation level.
+    Isolation,
+    /// Only these stores would do, and they are low on space.
+    LowSpace(Vec<StoreId>),
+    /// A store would do, and the rule checker of this release does not use it.
+    Checker,
+}
+
+/// Keeps one of these stores for each location at the rule's isolation level. PD checks that level
+/// only when it adds a peer, so peers may share a location if labels or the rule have changed
+/// since. A store without the label is always kept, as it may be anywhere.
+pub(crate) fn isolated_stores<'a>(
+    rule: &Rule,
+    stores: impl IntoIterator<Item = &'a StoreMeta>,
+) -> Vec<&'a StoreMeta> {
+    let mut isolated = Vec::new();
+    for store in stores {
+        let is_unlabelled = store.label(&rule.isolation_level).is_empty();
+        if isolated.is_empty() || is_unlabelled || is_isolated(store, rule, &isolated) {
+            isolated.push(store);
+        }
+    }
+    isolated
+}
+
+impl<'a> CheckerForecast<'a> {
+    pub(crate) fn new(
+        behaviors: ReleaseBehaviors,
+        stores: StoreTable,
+        rules: &'a RuleSet,
+    ) -> CheckerForecast<'a> {
+        CheckerForecast {
+            behaviors: BehaviorReader::new(behaviors),
+            stores,
+            rules,
+            regions: RegionTree::default(),
+            limits: StoreLimits::default(),
+            schedulers: Schedulers::default(),
+            config: ScheduleConfig::default(),
+        }
+    }
+
+    /// The Region after every operator that PD would make for it. `down` are the peers that never
+    /// answer. The Region must not cross the boundary of a rule.
+    pub(crate) fn repaired(&self, region: Region, down: &[Peer]) -> RegionInfo {
+        let cluster = ClusterInfo {
+            now: NOW,
+            stores: &self.stores,
+            regions: &self.regions,
+            rules: self.rules,
+            limits: &self.limits,
+            behaviors: &self.behaviors,
+            schedulers: &self.schedulers,
+            config: &self.config,
+        };
+        let rules = self.rules.at(&region.start);
+        // Each peer is added or removed once, and may then change its role and its location.
+        let wanted_peers: u64 = rules.iter().map(|rule| rule.count).sum();
+        let max_repairs = 3 * (region.peers.len() as u64 + wanted_peers);
+        let mut info = RegionInfo::unreported(Arc::new(region), 0);
+        info.down_peers = down.iter().map(|peer| (*peer, HOUR)).collect();
+
+        for round in 0..max_repairs {
+            // The checker needs a leader: keep the last one, or else take a voter that is alive.
+            let stays = |leader: &Peer| info.region.peer(leader.id) == Some(*leader);
+            let can_lead = |peer: &Peer| peer.role != PeerRole::Learner && !info.is_down(peer.id);
+            let successor = || info.region.peers.iter().copied().find(can_lead);
+            info.leader = info.leader.filter(stays).or_else(successor);
+
+            // Apply the repair at once. A new peer gets an id above all real ones.
+            let CheckResult::Repair(repair) = check(&cluster, &info) else { break };
+            let new_peer = PeerId(u64::MAX - max_repairs + round);
+            let mut peers = members_after(&info, repair.change, new_peer);
+            if let Change::TransferLeader(to) = repair.change {
+                info.leader = info.region.peer_on(to);
+            }
+            for peer in &mut peers {
+                peer.role = match peer.role {
+                    PeerRole::Voter | PeerRole::IncomingVoter => PeerRole::Voter,
+                    PeerRole::Learner | PeerRole::DemotingVoter => PeerRole::Learner,
+                };
+            }
+            Arc::make_mut(&mut info.region).peers = peers;
+        }
+        info
+    }
+
+    /// The rules that a repaired Region does not meet with stores that stay in service.
+    pub(crate) fn shortfalls(&self, info: &RegionInfo) -> Vec<Shortfall> {
+        let fits = fit(self.rules, &self.stores, info).map(|fit| fit.rule_fits);
+        fits.iter().flatten().filter_map(|fit| self.shortfall(&info.region, fit)).collect()
+    }
+
+    /// Whether a store stays in service.
+    pub(crate) fn stays_in_service(&self, store: StoreId) -> bool {
+        self.stores
+            .get(&store)
+            .is_some_and(|record| record.state == StoreState::Up && !record.is_down(NOW))
+    }
+
+    /// How many peers a rule lacks on stores that stay in service, and why; `None` if it lacks
+    /// none.
+    fn shortfall(&self, region: &Region, fit: &RuleFit<'_>) -> Option<Shortfall> {
+        let rule = fit.rule;
+        let (staying, leaving): (Vec<&StoreMeta>, Vec<&StoreMeta>) =
+            fit.stores.iter().partition(|store| self.stays_in_service(store.id));
+        let staying = isolated_stores(rule, staying);
+        let missing = rule.count.saturating_sub(staying.len() as u64);
+        if missing == 0 {
+            return None;
+        }
+        let hindrance = self.hindrance(region, rule, &staying);
+        let leaving = leaving.iter().map(|store| store.id).collect();
+        Some(Shortfall { rule: rule.clone(), missing, leaving, hindrance })
+    }
+
+    /// Applies PD's filters in turn, to find the one that leaves no store for another peer of the
+    /// rule. `staying` are the stores of its present peers.
+    fn hindrance(&self, region: &Region, rule: &Rule, staying: &[&StoreMeta]) -> Hindrance {
+        let is_free = |store: &&StoreRecord| {
+            store.meta.engine == rule.engine()
+                && self.stays_in_service(store.meta.id)
+                && region.peer_on(store.meta.id).is_none()
+        };
+        let mut candidates: Vec<&StoreRecord> = self.stores.values().filter(is_free).collect();
+        if candidates.is_empty() {
+            // A new store has to meet the rule, so the rule is the better explanation.
+            return if rule.constraints.iter().any(|constraint| constraint.key != "engine") {
+                Hindrance::Constraints
+            } else if !rule.isolation_level.is_empty() {
+                Hindrance::Isolation
+            } else {
+                Hindrance::TooFewStores
+            };
+        }
+
+        candidates.retain(|store| rule.admits(&store.meta));
+        if candidates.is_empty() {
+            return Hindrance::Constraints;
+        }
+        candidates.retain(|store| staying.is_empty() || is_isolated(&store.meta, rule, staying));
+        if candidates.is_empty() {
+            return Hindrance::Isolation;
+        }
+        if candidates.iter().all(|store| store.is_low_space(|| 0, &self.config)) {
+            return Hindrance::LowSpace(candidates.iter().map(|store| store.meta.id).collect());
+        }
+        Hindrance::Checker
+    }
+}

@@ -1,0 +1,236 @@
+//! The few quick actions that a context menu shows first, because they fit the clicked part of the
+//! cluster in its current state. The full list from `control::actions` is under "More".
+
+use sim::command::MachineCommand;
+use sim::fault::{Links, Node};
+use sim::store::{Engine, StoreStatus};
+use sim::tiup::{NodeSelector, TiupAction, node_id};
+use sim::{AddOperator, Command, PdCommand, RegionId, StoreId, TableId};
+use text::text;
+
+use super::allowed::{ActionKind, AllowedActions};
+use super::quick_action::{
+    self, QuickAction, command_request, matching_stores, usable_store_count,
+};
+use crate::state::cluster_view::{CellRole, StatusInPd, StoreView};
+use crate::state::flags::StoreFault;
+use crate::{ClusterView, EntityRef, Lang};
+
+/// The most actions that a menu shows first.
+const MAX_TOP_ACTIONS: usize = 6;
+/// The highest TiFlash replica count that a table's menu offers.
+const MAX_OFFERED_TIFLASH_REPLICAS: u64 = 2;
+
+/// The top actions in the menu of `entity`, or of the whole cluster if `entity` is `None`.
+pub fn top_actions(
+    view: &ClusterView,
+    entity: Option<EntityRef>,
+    allowed: AllowedActions,
+    lang: Lang,
+) -> Vec<QuickAction> {
+    let mut actions = match entity {
+        None => cluster_actions(view, lang),
+        Some(EntityRef::Pd) => pd_actions(view, lang),
+        Some(EntityRef::Store(store)) => store_actions(view, store, lang),
+        Some(EntityRef::Table(table)) => table_actions(view, table, lang),
+        Some(EntityRef::Region(region)) => region_actions(view, region, lang),
+        Some(EntityRef::Peer(region, store)) => peer_actions(view, region, store, lang),
+    };
+    actions.retain(|action| allowed.contains(action.kind));
+    actions.truncate(MAX_TOP_ACTIONS);
+    actions
+}
+
+/// The actions for a group of stores, such as a zone or a merged card: stop those that are running,
+/// and start those that are stopped.
+pub fn store_group_actions(
+    view: &ClusterView,
+    ids: &[StoreId],
+    allowed: AllowedActions,
+    lang: Lang,
+) -> Vec<QuickAction> {
+    let mut actions = Vec::new();
+    if !allowed.contains(ActionKind::Switch) && !allowed.contains(ActionKind::Fail) {
+        return actions;
+    }
+    if let Some(running) =
+        matching_stores(view, |store| ids.contains(&store.id) && !store.is_stopped())
+    {
+        actions.push(quick_action::stop_stores(view, running, lang));
+    }
+    if let Some(stopped) =
+        matching_stores(view, |store| ids.contains(&store.id) && store.can_return())
+    {
+        actions.push(quick_action::start_stores(view, stopped, lang));
+    }
+    actions
+}
+
+fn cluster_actions(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
+    let mut actions = vec![
+        quick_action::add_stores(view, Engine::TiKv, 1, lang),
+        quick_action::add_stores(view, Engine::TiFlash, 1, lang),
+    ];
+    actions.extend(quick_action::reconnect(view, lang));
+    actions
+}
+
+/// The actions in PD's menu. Unsafe recovery comes first if a store has failed and PD can run it.
+fn pd_actions(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
+    let mut actions = Vec::new();
+    let has_failed_store = view.matrix.stores.iter().any(StoreView::can_return);
+    if has_failed_store && view.pd.is_serving && !view.is_recovering() {
+        actions.extend(quick_action::unsafe_recovery(view, lang));
+    }
+    actions.push(quick_action::toggle_pd(view, lang));
+    actions.extend(quick_action::stop_pd_member(view, lang));
+    actions.extend(quick_action::lose_store_records(view, lang));
+    actions
+}
+
+/// The actions that apply to a store in its current state, in the order of the menu.
+fn store_actions(view: &ClusterView, id: StoreId, lang: Lang) -> Vec<QuickAction> {
+    let Some(store) = view.matrix.store(id) else { return Vec::new() };
+    let is_running = !store.is_stopped();
+
+    let mut actions = Vec::new();
+    if is_running || store.can_return() {
+        actions.extend(quick_action::toggle_stores(view, &[id], lang));
+    }
+    if is_running {
+        actions.push(quick_action::restart_store(view, id, lang));
+    }
+    if store.faults.contains(&StoreFault::Cut) {
+        actions.extend(quick_action::reconnect(view, lang));
+    }
+    if is_running {
+        actions.push(isolate_store(view, id, lang));
+    }
+    if !store.has_lost_disk && !store.is_gone() {
+        actions.push(lose_disk(store, lang));
+    }
+    actions.extend(scale_in_step(store, lang));
+    if is_running {
+        actions.push(fill_or_free_disk(store, lang));
+    }
+    actions
+}
+
+/// The action that cuts a store's links to PD and to all other stores.
+fn isolate_store(view: &ClusterView, id: StoreId, lang: Lang) -> QuickAction {
+    let others = view.matrix.stores.iter().map(|store| store.id).filter(|other| *other != id);
+    let to = others.map(Node::Store).chain([Node::Pd]).collect();
+    let links = Links { from: vec![id.into()], to, both_ways: true };
+    QuickAction::from_command(text!(lang, "choice-isolate"), ActionKind::Fail, Command::Cut(links))
+}
+
+/// The action that destroys a store's data. A running store is stopped first.
+fn lose_disk(store: &StoreView, lang: Lang) -> QuickAction {
+    let mut requests = Vec::new();
+    if !store.is_stopped() {
+        requests.push(command_request(Command::StopStores(vec![store.id])));
+    }
+    requests.push(command_request(Command::LoseDisk(store.id)));
+    QuickAction::new(text!(lang, "choice-lose-disk"), ActionKind::Fail, requests)
+}
+
+/// The scale-in action that fits the store's status in PD: start the scale-in, cancel it, or remove
+/// the tombstone. `None` if PD has no record of the store.
+fn scale_in_step(store: &StoreView, lang: Lang) -> Option<QuickAction> {
+    let (label_key, command): (_, Command) = match store.pd_status {
+        StatusInPd::Unknown => return None,
+        StatusInPd::Known(StoreStatus::Tombstone) => {
+            ("command-remove-tombstone", PdCommand::RemoveTombstone.into())
+        }
+        StatusInPd::Known(StoreStatus::Offline) => {
+            ("choice-cancel-scale-in", PdCommand::CancelDeleteStore(store.id).into())
+        }
+        StatusInPd::Known(_) => {
+            let node = NodeSelector::At(vec![node_id(store.engine, &store.address)]);
+            ("choice-scale-in", TiupAction::ScaleIn { force: false }.on(node))
+        }
+    };
+    Some(QuickAction::from_command(lang.text(label_key).to_owned(), ActionKind::Scale, command))
+}
+
+/// The action that fills a store's disk with other files, or removes them if there are some.
+fn fill_or_free_disk(store: &StoreView, lang: Lang) -> QuickAction {
+    let (label_key, percent) =
+        if store.has_other_files { ("choice-free-disk", 0) } else { ("choice-fill-disk", 100) };
+    let command = Command::Machine(MachineCommand::FillDisk { store: store.id, percent });
+    QuickAction::from_command(lang.text(label_key).to_owned(), ActionKind::Fail, command)
+}
+
+/// The actions in a table's menu. The write and the split go to the table's first Region of rows.
+fn table_actions(view: &ClusterView, id: TableId, lang: Lang) -> Vec<QuickAction> {
+    let Some(table) = view.tables.iter().find(|table| table.id == id) else { return Vec::new() };
+    let first_row = view.matrix.rows.iter().find(|row| row.table_id == Some(id) && !row.is_index);
+
+    let mut actions = Vec::new();
+    if let Some(row) = first_row {
+        actions.extend(quick_action::write_row(view, row.region, lang));
+    }
+    actions.extend(quick_action::remove_dead_learners(view, Some(id), lang));
+    for count in 0..=usable_store_count(view, Engine::TiFlash).min(MAX_OFFERED_TIFLASH_REPLICAS) {
+        if count != table.replica_count {
+            let command = Command::SetTiflashReplica { table: table.name.to_string(), count };
+            let label = text!(lang, "choice-tiflash", count);
+            actions.push(QuickAction::from_command(label, ActionKind::Tiflash, command));
+        }
+    }
+    if let Some(row) = first_row {
+        actions.push(split_region(row.region, lang));
+    }
+    actions
+}
+
+fn region_actions(view: &ClusterView, region: RegionId, lang: Lang) -> Vec<QuickAction> {
+    let mut actions = Vec::new();
+    actions.extend(quick_action::write_row(view, region, lang));
+    actions.push(split_region(region, lang));
+    actions
+}
+
+fn split_region(region: RegionId, lang: Lang) -> QuickAction {
+    let policy = sim::command::SplitPolicy::Scan;
+    let command = PdCommand::SplitRegion { region, policy, keys: Vec::new() };
+    QuickAction::from_command(text!(lang, "choice-split", region), ActionKind::Region, command)
+}
+
+/// The actions in the menu of a Region's replica on one store.
+fn peer_actions(
+    view: &ClusterView,
+    region: RegionId,
+    store: StoreId,
+    lang: Lang,
+) -> Vec<QuickAction> {
+    let Some(row) = view.matrix.row(region) else { return Vec::new() };
+    let member = view.matrix.members(row).find(|(_, store_view)| store_view.id == store);
+    let add_operator = |label_key, operator| {
+        QuickAction::from_command(lang.text(label_key).into(), ActionKind::Region, operator)
+    };
+
+    let mut actions = Vec::new();
+    if let Some((cell, store_view)) = member {
+        let can_lead =
+            cell.role == CellRole::Voter && cell.runs_on(store_view) && row.leader.is_some();
+        if can_lead {
+            let transfer = AddOperator::TransferLeader { region, store };
+            actions.push(add_operator("choice-lead", transfer));
+        }
+        if view.matrix.members(row).count() > 1 {
+            let mut remove =
+                add_operator("choice-remove", AddOperator::RemovePeer { region, store });
+            // In a compared cluster the same peer may be healthy, so remove it only in this one.
+            if cell.is_destroyed() {
+                remove.only_cluster = Some(0);
+            }
+            actions.push(remove);
+        }
+        if cell.is_destroyed() {
+            actions.extend(quick_action::remove_dead_learners(view, row.table_id, lang));
+        }
+    }
+    actions.extend(quick_action::write_row(view, region, lang));
+    actions
+}

@@ -1,0 +1,392 @@
+//! Quick actions: the actions of free play that take one click, and the commands that each runs.
+//!
+//! Most functions here build one action from the cluster's current view, and return `None` if the
+//! action does not apply. Nothing runs until the user clicks.
+
+use commands::{ClusterMeasure, Condition, Request, Wait};
+use sim::command::MachineCommand;
+use sim::fault::{Links, Node};
+use sim::ids::{MINUTE, SECOND};
+use sim::pd::leader::LEASE_MS;
+use sim::store::{Engine, StoreMeta, StoreStatus};
+use sim::{AddOperator, ClientRequest, Command, PdCommand, RegionId, StoreId, TableId, TikvTest};
+use text::text;
+
+use super::allowed::ActionKind;
+use super::verdict::dead_learners;
+use crate::state::cluster_view::{MemberRole, StatusInPd, StoreView};
+use crate::state::links::LinkFault;
+use crate::{ClusterView, Lang};
+
+/// An action that takes one click.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct QuickAction {
+    pub label: String,
+    pub kind: ActionKind,
+    /// The commands and waits to run, in order.
+    pub requests: Vec<Request>,
+    /// The index of the only cluster that the action applies to, among the views that it was built
+    /// from. `None` means all clusters.
+    pub only_cluster: Option<usize>,
+}
+
+impl QuickAction {
+    pub(super) fn new(label: String, kind: ActionKind, requests: Vec<Request>) -> QuickAction {
+        QuickAction { label, kind, requests, only_cluster: None }
+    }
+
+    /// An action that consists of one command.
+    pub(super) fn from_command(
+        label: String,
+        kind: ActionKind,
+        command: impl Into<Command>,
+    ) -> QuickAction {
+        QuickAction::new(label, kind, vec![command_request(command)])
+    }
+}
+
+/// Whether `next` belongs to the same quick action as `before`, which it directly follows.
+///
+/// A saved run has only the requests, so Undo and the timeline use this to regroup them into
+/// actions. The pairs listed here are those that occur within a quick action or a cure.
+pub fn continues_action(before: &Request, next: &Request) -> bool {
+    use Command::{Heal, LoseDisk, Machine, Pd, SetTiflashReplica, StartStores, StopStores, Tiup};
+    use Condition::{NoLearners, RecoveryFinished, Running, TiupFinished, Within};
+    use MachineCommand::{FillDisk, ResizeDisk, Restart};
+    use PdCommand::{
+        CancelDeleteStore, DeleteStore, RecoverPd, RemoveFailedStores, RemoveTombstone, StartPd,
+        StopPd,
+    };
+    let removes_peer = |command: &Command| {
+        matches!(command, Pd(PdCommand::AddOperator(AddOperator::RemovePeer { .. })))
+    };
+    let frees_disk = |command: &Command| {
+        matches!(command, Machine(FillDisk { percent: 0, .. } | ResizeDisk { .. }))
+    };
+
+    match (before, next) {
+        (Request::Command(before), Request::Command(next)) => match (before, next) {
+            (SetTiflashReplica { .. }, SetTiflashReplica { .. })
+            | (Heal(_), Heal(_))
+            | (StopStores(_), LoseDisk(_))
+            | (Pd(RecoverPd), Pd(StopPd))
+            | (Pd(StopPd), Pd(StartPd))
+            | (Pd(RemoveTombstone), StartStores(_))
+            | (Pd(DeleteStore(_)), Pd(DeleteStore(_)))
+            | (Pd(CancelDeleteStore(_)), Pd(CancelDeleteStore(_) | RemoveFailedStores { .. })) => {
+                true
+            }
+            _ => {
+                (removes_peer(before) && removes_peer(next))
+                    || (frees_disk(before) && frees_disk(next))
+            }
+        },
+        // A command, then the wait for its effect.
+        (Request::Command(before), Request::Wait(Wait::Until { condition, .. })) => matches!(
+            (before, condition),
+            (SetTiflashReplica { count: 0, .. }, NoLearners(_))
+                | (Pd(PdCommand::AddOperator(_)), Within(ClusterMeasure::Operators, _))
+                | (Tiup(_), TiupFinished)
+                | (StartStores(_), Running(_))
+                | (Pd(RemoveFailedStores { .. }), RecoveryFinished)
+        ),
+        // A wait, then the command that needed it.
+        (Request::Wait(Wait::Until { condition, .. }), Request::Command(next)) => matches!(
+            (condition, next),
+            (NoLearners(_), SetTiflashReplica { .. })
+                | (Within(ClusterMeasure::Operators, _), Pd(PdCommand::AddOperator(_)))
+                | (TiupFinished, Tiup(_))
+                | (Running(_), Machine(Restart(_)))
+                | (_, Pd(RemoveFailedStores { .. }))
+        ),
+        (Request::Wait(Wait::Until { condition, .. }), Request::Wait(Wait::Until { .. })) => {
+            matches!(condition, NoLearners(_))
+        }
+        // Fixed pauses around restarts.
+        (Request::Command(Pd(StartPd) | Machine(Restart(_))), Request::Wait(Wait::For(_)))
+        | (Request::Wait(Wait::For(_)), Request::Command(Machine(Restart(_)))) => true,
+        _ => false,
+    }
+}
+
+pub(super) fn command_request(command: impl Into<Command>) -> Request {
+    Request::Command(command.into())
+}
+
+/// The IDs of the stores that satisfy `predicate`, or `None` if no store does.
+pub(super) fn matching_stores(
+    view: &ClusterView,
+    predicate: impl Fn(&StoreView) -> bool,
+) -> Option<Vec<StoreId>> {
+    let matching = view.matrix.stores.iter().filter(|store| predicate(store));
+    let ids: Vec<_> = matching.map(|store| store.id).collect();
+    if ids.is_empty() { None } else { Some(ids) }
+}
+
+/// The number of stores of an engine that are running and may receive replicas.
+pub(super) fn usable_store_count(view: &ClusterView, engine: Engine) -> u64 {
+    let is_leaving = |store: &StoreView| {
+        store.is_gone() || store.pd_status == StatusInPd::Known(StoreStatus::Offline)
+    };
+    let running = view.matrix.stores.iter().filter(|store| !store.is_stopped());
+    running.filter(|store| store.engine == engine && !is_leaving(store)).count() as u64
+}
+
+/// A name for a set of stores: `TiKV 5` for one, the zone's name for a whole zone, else `3 stores`.
+pub fn stores_name(view: &ClusterView, ids: &[StoreId], lang: Lang) -> String {
+    let is_whole_zone = |zone: &str| {
+        let mut stores = view.matrix.stores.iter();
+        !zone.is_empty() && stores.all(|store| (store.zone == zone) == ids.contains(&store.id))
+    };
+    match ids.first().and_then(|id| view.matrix.store(*id)) {
+        Some(store) if ids.len() == 1 => format!("{} {}", store.engine.name(), store.id),
+        Some(store) if is_whole_zone(&store.zone) => store.zone.clone(),
+        Some(_) | None => text!(lang, "guide-stores", count = ids.len()),
+    }
+}
+
+pub(super) fn stop_stores(view: &ClusterView, ids: Vec<StoreId>, lang: Lang) -> QuickAction {
+    let label = text!(lang, "choice-stop", stores = stores_name(view, &ids, lang));
+    QuickAction::from_command(label, ActionKind::Switch, Command::StopStores(ids))
+}
+
+pub(super) fn start_stores(view: &ClusterView, ids: Vec<StoreId>, lang: Lang) -> QuickAction {
+    let label = text!(lang, "choice-start", stores = stores_name(view, &ids, lang));
+    QuickAction::from_command(label, ActionKind::Switch, Command::StartStores(ids))
+}
+
+/// The action of the on/off switch on a store card: starts the stores if they are stopped, and
+/// stops them otherwise. The stores of one card are all in the same state.
+pub fn toggle_stores(view: &ClusterView, ids: &[StoreId], lang: Lang) -> Option<QuickAction> {
+    let first = view.matrix.store(*ids.first()?)?;
+    let build_action = if first.is_stopped() { start_stores } else { stop_stores };
+    Some(build_action(view, ids.to_vec(), lang))
+}
+
+/// The action that ends the delays and message faults on a store's links. Cut links stay cut.
+pub fn restore_links(view: &ClusterView, store: StoreId, lang: Lang) -> Option<QuickAction> {
+    let node = Node::Store(store);
+    let unreliable = view.matrix.faulty_links.iter().filter(|link| link.fault != LinkFault::Cut);
+    let other_ends: Vec<Node> = unreliable
+        .filter_map(|link| match link.ends {
+            (end, other) | (other, end) if end == node => Some(other),
+            _ => None,
+        })
+        .collect();
+    if other_ends.is_empty() {
+        return None;
+    }
+    let links = Links { from: vec![node], to: other_ends, both_ways: true };
+    Some(QuickAction::from_command(
+        text!(lang, "choice-restore-link"),
+        ActionKind::Fail,
+        Command::Heal(Some(links)),
+    ))
+}
+
+pub(super) fn restart_store(view: &ClusterView, id: StoreId, lang: Lang) -> QuickAction {
+    let label = text!(lang, "choice-restart", stores = stores_name(view, &[id], lang));
+    QuickAction::from_command(
+        label,
+        ActionKind::Switch,
+        Command::Machine(MachineCommand::Restart(vec![id])),
+    )
+}
+
+/// The action that stops the running stores and PD members of a zone. `None` if no store runs
+/// there.
+pub(super) fn fail_zone(view: &ClusterView, zone: &str, lang: Lang) -> Option<QuickAction> {
+    if zone.is_empty() {
+        return None;
+    }
+    let running_stores = matching_stores(view, |store| store.zone == zone && !store.is_stopped())?;
+    let mut requests = vec![command_request(Command::StopStores(running_stores))];
+
+    let pd_members = view.pd.running_members().filter(|member| *member.zone == *zone);
+    let member_ids: Vec<_> = pd_members.map(|member| member.id).collect();
+    if !member_ids.is_empty() {
+        requests.push(command_request(PdCommand::StopMembers(member_ids)));
+    }
+    Some(QuickAction::new(text!(lang, "choice-fail-zone", zone), ActionKind::Fail, requests))
+}
+
+/// The action that restores all cut links, or `None` if none is cut. Links that are only slow stay
+/// slow.
+pub(super) fn reconnect(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
+    // Consecutive links from the same node share one command.
+    let mut groups: Vec<Links> = Vec::new();
+    for link in view.matrix.live_links().filter(|link| link.fault == LinkFault::Cut) {
+        let (from, to) = link.ends;
+        match groups.last_mut() {
+            Some(group) if group.from == [from] => group.to.push(to),
+            _ => groups.push(Links { from: vec![from], to: vec![to], both_ways: true }),
+        }
+    }
+    if groups.is_empty() {
+        return None;
+    }
+    let requests =
+        groups.into_iter().map(|links| command_request(Command::Heal(Some(links)))).collect();
+    Some(QuickAction::new(text!(lang, "choice-reconnect"), ActionKind::Fail, requests))
+}
+
+/// The action that stops PD if all its members are running, and starts it otherwise.
+pub(super) fn toggle_pd(view: &ClusterView, lang: Lang) -> QuickAction {
+    if view.pd.are_all_members_running() {
+        QuickAction::from_command(text!(lang, "choice-stop-pd"), ActionKind::Pd, PdCommand::StopPd)
+    } else {
+        QuickAction::from_command(
+            text!(lang, "choice-start-pd"),
+            ActionKind::Pd,
+            PdCommand::StartPd,
+        )
+    }
+}
+
+/// The action that stops PD's leader or, if there is none, the first running member.
+pub(super) fn stop_pd_member(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
+    let member =
+        view.pd.running_members().min_by_key(|member| member.role != MemberRole::Leader)?.id;
+    let label = text!(lang, "choice-stop-pd-member", member = member.name());
+    Some(QuickAction::from_command(label, ActionKind::Pd, PdCommand::StopMembers(vec![member])))
+}
+
+/// The action that runs unsafe recovery to remove the stopped stores. `None` if none is stopped.
+pub(super) fn unsafe_recovery(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
+    if !view.matrix.stores.iter().any(StoreView::is_stopped) {
+        return None;
+    }
+    let mut requests = Vec::new();
+
+    // PD refuses the recovery until it considers the failed stores disconnected.
+    let not_yet_disconnected = matching_stores(view, |store| {
+        store.is_stopped()
+            && matches!(store.pd_status, StatusInPd::Known(StoreStatus::Up | StoreStatus::Offline))
+    });
+    if let Some(ids) = not_yet_disconnected {
+        let condition = Condition::Disconnected(ids);
+        requests.push(Request::Wait(Wait::Until { condition, at_most_ms: MINUTE }));
+    }
+
+    // Name the stopped stores that PD has a record of. If there is none, let PD detect them.
+    let known_to_pd =
+        matching_stores(view, |store| store.is_stopped() && store.pd_status != StatusInPd::Unknown);
+    requests.push(command_request(PdCommand::RemoveFailedStores {
+        auto_detect: known_to_pd.is_none(),
+        stores: known_to_pd.unwrap_or_default(),
+        timeout_s: None,
+        options: sim::RecoveryOptions::default(),
+    }));
+    Some(QuickAction::new(text!(lang, "choice-recover"), ActionKind::Recovery, requests))
+}
+
+/// The action that sets the TiFlash replica count of the tables that have TiFlash replicas, or of
+/// all tables if none has.
+pub(super) fn set_tiflash(view: &ClusterView, count: u64, lang: Lang) -> QuickAction {
+    let no_table_has_tiflash = view.totals.tiflash_tables == 0;
+    let tables = view.tables.iter().filter(|table| no_table_has_tiflash || table.wants_tiflash());
+    let requests = tables
+        .map(|table| {
+            command_request(Command::SetTiflashReplica { table: table.name.to_string(), count })
+        })
+        .collect();
+    QuickAction::new(text!(lang, "choice-tiflash", count), ActionKind::Tiflash, requests)
+}
+
+/// The action that sets 0 TiFlash replicas and immediately sets as many as the remaining stores
+/// allow, as the operator in tikv#18440 did.
+pub(super) fn reset_tiflash(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
+    let highest_count = view.tables.iter().map(|table| table.replica_count).max()?;
+    let new_count = highest_count.min(usable_store_count(view, Engine::TiFlash));
+    if new_count == 0 {
+        return None;
+    }
+    let requests = [0, new_count].map(|count| set_tiflash(view, count, lang).requests).concat();
+    Some(QuickAction::new(text!(lang, "choice-tiflash-again"), ActionKind::Tiflash, requests))
+}
+
+/// The action that adds `count` stores to the last zone that has a running store.
+pub(super) fn add_stores(
+    view: &ClusterView,
+    engine: Engine,
+    count: u64,
+    lang: Lang,
+) -> QuickAction {
+    let stores = &view.matrix.stores;
+    let neighbor = stores.iter().rfind(|store| !store.is_stopped() && !store.zone.is_empty());
+
+    // The new IDs follow the engine's highest ID, skipping those that the other engine uses.
+    let same_engine = stores.iter().filter(|store| store.engine == engine);
+    let highest_id = same_engine.map(|store| store.id.0).max().unwrap_or(0);
+    let free_ids = (highest_id + 1..).map(StoreId).filter(|id| view.matrix.store(*id).is_none());
+    let new_stores = free_ids.take(count as usize).map(|id| StoreMeta {
+        id,
+        engine,
+        address: StoreMeta::default_address(id, engine),
+        labels: neighbor.iter().map(|store| ("zone".to_owned(), store.zone.clone())).collect(),
+    });
+
+    let label = text!(lang, "choice-add", count, engine = engine.name());
+    QuickAction::from_command(label, ActionKind::Scale, Command::AddStores(new_stores.collect()))
+}
+
+/// The action that rebuilds PD without its store records. It then restarts the running stores, so
+/// that they register again.
+pub(super) fn lose_store_records(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
+    if !view.pd.is_serving {
+        return None;
+    }
+    let running = matching_stores(view, |store| !store.is_stopped())?;
+    let requests = vec![
+        command_request(PdCommand::RecoverPd),
+        command_request(PdCommand::StopPd),
+        command_request(PdCommand::StartPd),
+        // Give PD time to elect a leader.
+        Request::Wait(Wait::For(LEASE_MS + SECOND)),
+        command_request(Command::Machine(MachineCommand::Restart(running))),
+    ];
+    Some(QuickAction::new(text!(lang, "choice-lose-records"), ActionKind::Pd, requests))
+}
+
+/// The action that removes the destroyed learners of `table`, or of all tables, from their Regions.
+pub(super) fn remove_dead_learners(
+    view: &ClusterView,
+    table: Option<TableId>,
+    lang: Lang,
+) -> Option<QuickAction> {
+    let in_table = dead_learners(view).filter(|(row, _)| table.is_none() || row.table_id == table);
+    let mut learners: Vec<_> = in_table.map(|(row, store)| (row.region, store)).collect();
+    // PD runs one operator per Region at a time.
+    learners.dedup_by_key(|(region, _)| *region);
+    if learners.is_empty() {
+        return None;
+    }
+
+    let remove_peer = |(region, store)| command_request(AddOperator::RemovePeer { region, store });
+    let requests = learners.into_iter().map(remove_peer).collect();
+    let label = text!(lang, "choice-remove-learners");
+    // Only for this cluster: in another one, the same stores may hold working replicas.
+    Some(QuickAction { label, kind: ActionKind::Region, requests, only_cluster: Some(0) })
+}
+
+/// The action that writes one row to a Region. `None` while PD gives TiDB no timestamps, because an
+/// application could not write then.
+pub(super) fn write_row(view: &ClusterView, region: RegionId, lang: Lang) -> Option<QuickAction> {
+    if !view.pd.gives_timestamps {
+        return None;
+    }
+    let put = TikvTest::Request { region, request: ClientRequest::Put };
+    Some(QuickAction::from_command(
+        text!(lang, "choice-write"),
+        ActionKind::Write,
+        Command::TikvTest(put),
+    ))
+}
+
+/// The Region that a request writes one row to.
+pub fn written_region(request: &Request) -> Option<RegionId> {
+    let Request::Command(Command::TikvTest(TikvTest::Request { region, request })) = request else {
+        return None;
+    };
+    (*request == ClientRequest::Put).then_some(*region)
+}

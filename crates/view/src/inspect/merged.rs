@@ -1,0 +1,142 @@
+//! Merges the inspector blocks of the compared clusters. Content that is the same in several
+//! clusters is shown once. Each version of a row, note or tool output is stored as a pair: the
+//! indexes of the clusters that have this version, and the version itself.
+
+use super::{InspectorBlock, InspectorRow};
+
+/// The blocks with the same heading from all clusters, merged.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MergedBlock {
+    pub heading: String,
+    /// The columns after the label; empty where each row is one fact.
+    pub columns: Vec<String>,
+    /// The rows, in the order of the first cluster that has them.
+    pub rows: Vec<MergedRow>,
+    /// Each distinct note, with the indexes of the clusters that have it.
+    pub notes: Vec<(Vec<usize>, String)>,
+    /// Each distinct tool output, with the indexes of the clusters that have it.
+    pub tool_outputs: Vec<(Vec<usize>, String)>,
+}
+
+/// The rows with the same label from all clusters, merged.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MergedRow {
+    /// Each distinct version of the row, with the indexes of the clusters that have it. Never
+    /// empty.
+    pub versions: Vec<(Vec<usize>, InspectorRow)>,
+    /// Whether the row has several versions, or some cluster lacks it.
+    pub differs: bool,
+}
+
+impl MergedRow {
+    fn label(&self) -> &str {
+        let (_, first_version) = &self.versions[0];
+        &first_version.label
+    }
+}
+
+/// Merges the blocks of all clusters. Blocks are matched by heading, and rows by label.
+pub fn merge_blocks(blocks_by_cluster: &[Vec<InspectorBlock>]) -> Vec<MergedBlock> {
+    let mut merged: Vec<MergedBlock> = Vec::new();
+    for (cluster_index, blocks) in blocks_by_cluster.iter().enumerate() {
+        for block in blocks {
+            let existing = merged.iter().position(|other| other.heading == block.heading);
+            let index = existing.unwrap_or_else(|| {
+                merged.push(MergedBlock {
+                    heading: block.heading.clone(),
+                    columns: block.columns.clone(),
+                    rows: Vec::new(),
+                    notes: Vec::new(),
+                    tool_outputs: Vec::new(),
+                });
+                merged.len() - 1
+            });
+            merge_block(&mut merged[index], cluster_index, block);
+        }
+    }
+
+    for row in merged.iter_mut().flat_map(|block| &mut block.rows) {
+        let (clusters_with_first_version, _) = &row.versions[0];
+        row.differs =
+            row.versions.len() > 1 || clusters_with_first_version.len() < blocks_by_cluster.len();
+    }
+    merged
+}
+
+/// Merges one cluster's `block` into `merged`.
+fn merge_block(merged: &mut MergedBlock, cluster_index: usize, block: &InspectorBlock) {
+    // A row with a new label goes right after this cluster's previous row, to preserve its order.
+    let mut insert_at = 0;
+    for row in &block.rows {
+        match merged.rows.iter().position(|other| other.label() == row.label) {
+            Some(index) => {
+                add_version(&mut merged.rows[index].versions, cluster_index, row);
+                insert_at = index + 1;
+            }
+            None => {
+                let forms = vec![(vec![cluster_index], row.clone())];
+                merged.rows.insert(insert_at, MergedRow { versions: forms, differs: false });
+                insert_at += 1;
+            }
+        }
+    }
+
+    if let Some(text) = &block.note {
+        add_version(&mut merged.notes, cluster_index, text);
+    }
+    if let Some(output) = &block.tool_output {
+        add_version(&mut merged.tool_outputs, cluster_index, output);
+    }
+}
+
+/// Records that a cluster has `version`, which is stored only once however many clusters have it.
+fn add_version<T: Clone + PartialEq>(
+    versions: &mut Vec<(Vec<usize>, T)>,
+    cluster_index: usize,
+    version: &T,
+) {
+    match versions.iter_mut().find(|(_, other)| other == version) {
+        Some((clusters, _)) => clusters.push(cluster_index),
+        None => versions.push((vec![cluster_index], version.clone())),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::plain_cell;
+    use super::*;
+
+    fn block(rows: &[(&str, &str)]) -> InspectorBlock {
+        let mut block = InspectorBlock::new("facts");
+        for (label, value) in rows {
+            block.add_fact(*label, plain_cell(value));
+        }
+        block
+    }
+
+    #[test]
+    fn what_is_the_same_is_said_once_and_what_differs_by_each() {
+        let worlds = [
+            vec![block(&[("term", "6"), ("role", "Leader"), ("gone", "1")])],
+            vec![block(&[("term", "6"), ("new", "2"), ("role", "Follower")])],
+        ];
+        let shared = merge_blocks(&worlds);
+        let rows: Vec<(&str, Vec<Vec<usize>>, bool)> = shared[0]
+            .rows
+            .iter()
+            .map(|row| {
+                let worlds = row.versions.iter().map(|(worlds, _)| worlds.clone()).collect();
+                (row.versions[0].1.label.as_str(), worlds, row.differs)
+            })
+            .collect();
+        assert_eq!(
+            rows,
+            [
+                ("term", vec![vec![0, 1]], false),
+                ("new", vec![vec![1]], true),
+                ("role", vec![vec![0], vec![1]], true),
+                ("gone", vec![vec![0]], true),
+            ]
+        );
+    }
+}

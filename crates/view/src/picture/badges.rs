@@ -1,0 +1,230 @@
+//! The fault badges on the stores' cards, and the partitions of the network. A *close-up* is a
+//! scene that shows a single Region. Stores are identified by their index in the matrix.
+
+use std::cmp::Reverse;
+
+use petgraph::unionfind::UnionFind;
+use sim::StoreId;
+use sim::fault::Node;
+use sim::sorted::StableSort;
+use sim::store::StoreStatus;
+
+use crate::ClusterView;
+use crate::scene::{Grade, Layer, Scene};
+use crate::state::cluster_view::{ReplicaMatrix, SpaceState, StatusInPd, StoreView};
+use crate::state::flags::StoreFault;
+use crate::state::links::{FaultyLink, LinkFault};
+
+/// A fault of a store, the worst first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum FaultBadge {
+    DiskLost,
+    /// It is on the smaller side of a partition.
+    CutOff,
+    /// Its disk refuses writes.
+    DiskFull,
+    /// Its process stalls, or has another fault of the machine.
+    Machine(StoreFault),
+    /// The link to this store is cut, although both still reach a third.
+    NoLink(StoreId),
+    /// The link to PD is cut.
+    NoPd,
+    /// PD has this status for it, which PD's bar does not show.
+    PdStatus(StatusInPd),
+    /// It gets no address for this store.
+    NoAddress(StoreId),
+    /// PD places no more replicas on its disk.
+    LowSpace,
+    /// Messages on some of its links are dropped, duplicated or reordered.
+    Unreliable,
+    /// Messages on some of its links take this many milliseconds longer.
+    SlowLink(u64),
+    /// It has failed in a real cluster, and its return would give Regions their majority back.
+    WouldHelp,
+}
+
+impl FaultBadge {
+    /// Red for a fault that stops the store's work, and amber for the other faults.
+    pub fn grade(self) -> Grade {
+        match self {
+            FaultBadge::DiskLost
+            | FaultBadge::CutOff
+            | FaultBadge::DiskFull
+            | FaultBadge::Machine(
+                StoreFault::Paused | StoreFault::WaitsForPd | StoreFault::Unmounted,
+            )
+            | FaultBadge::NoLink(_)
+            | FaultBadge::NoPd
+            | FaultBadge::PdStatus(StatusInPd::Unknown)
+            | FaultBadge::NoAddress(_) => Grade::Broken,
+            FaultBadge::Machine(_)
+            | FaultBadge::PdStatus(_)
+            | FaultBadge::LowSpace
+            | FaultBadge::Unreliable
+            | FaultBadge::SlowLink(_) => Grade::AtRisk,
+            FaultBadge::WouldHelp => Grade::Good,
+        }
+    }
+}
+
+/// The faults that one store's card shows.
+pub(super) struct StoreFaults {
+    /// The worst first.
+    pub(super) badges: Vec<FaultBadge>,
+    /// The number of its network partition; 0 for the largest.
+    pub(super) partition: usize,
+}
+
+/// The faults of each store. A fault that the scene draws anyway gets no badge.
+pub(super) fn store_faults(view: &ClusterView, scene: &Scene) -> Vec<StoreFaults> {
+    let matrix = &view.matrix;
+    let mut faults = Vec::new();
+    for (store, partition) in matrix.stores.iter().zip(partitions(matrix)) {
+        let mut badges = machine_badges(store, view, scene);
+        if partition != 0 {
+            badges.push(FaultBadge::CutOff);
+        }
+        faults.push(StoreFaults { badges, partition });
+    }
+    add_link_badges(&mut faults, matrix, scene);
+
+    for StoreFaults { badges, .. } in &mut faults {
+        // A store that is cut off needs no second badge for its link to PD.
+        if badges.contains(&FaultBadge::CutOff) {
+            badges.retain(|badge| *badge != FaultBadge::NoPd);
+        }
+        badges.stable_sort();
+        badges.dedup();
+    }
+    faults
+}
+
+/// Adds a badge for each faulty link, at the end with more faulty links: that is the likely cause.
+fn add_link_badges(faults: &mut [StoreFaults], matrix: &ReplicaMatrix, scene: &Scene) {
+    // Each link as the store indexes of its ends, where `None` is PD, and its fault.
+    let store_index = |node| match node {
+        Node::Store(id) => matrix.stores.iter().position(|store| store.id == id),
+        Node::Pd => None,
+    };
+    let links: Vec<_> = matrix
+        .live_links()
+        .map(|&FaultyLink { ends: (a, b), fault }| (store_index(a), store_index(b), fault))
+        .collect();
+    let mut link_counts = vec![0; faults.len()];
+    for end in links.iter().flat_map(|(a, b, _)| [a, b]).flatten() {
+        link_counts[*end] += 1;
+    }
+
+    let leader = scene.region().and_then(|region| matrix.row(region)?.leader);
+    for (a, b, fault) in links {
+        let (blamed, other) = match (a, b) {
+            (Some(a), Some(b)) if link_counts[a] > link_counts[b] => (a, Some(b)),
+            (other, Some(blamed)) | (Some(blamed), other @ None) => (blamed, other),
+            (None, None) => continue,
+        };
+
+        // A close-up draws the leader's slow links as arcs with a label of their own.
+        let is_labeled = |end: usize| {
+            let store = matrix.stores[end].id;
+            scene.region().is_some_and(|region| matrix.has_member(region, store))
+                && leader.is_some_and(|leader| matrix.link_fault(leader, store) == Some(fault))
+        };
+        let has_arc = other.is_some_and(|other| is_labeled(blamed) || is_labeled(other));
+        let badge = match (fault, other) {
+            (LinkFault::Cut, None) => FaultBadge::NoPd,
+            // The gap between two partitions already shows this cut.
+            (LinkFault::Cut, Some(other))
+                if faults[other].partition != faults[blamed].partition =>
+            {
+                continue;
+            }
+            (LinkFault::Cut, Some(other)) => FaultBadge::NoLink(matrix.stores[other].id),
+            (LinkFault::Unreliable | LinkFault::Slow(_), _) if has_arc => continue,
+            (LinkFault::Unreliable, _) => FaultBadge::Unreliable,
+            (LinkFault::Slow(ms), _) => FaultBadge::SlowLink(ms),
+        };
+        faults[blamed].badges.push(badge);
+    }
+}
+
+/// The badges for a store's own faults, as opposed to those of its links.
+fn machine_badges(store: &StoreView, view: &ClusterView, scene: &Scene) -> Vec<FaultBadge> {
+    let mut badges = Vec::new();
+    // A lost disk no longer matters once PD has removed the store.
+    if store.has_lost_disk && !store.is_gone() {
+        badges.push(FaultBadge::DiskLost);
+    }
+    // `add_link_badges` covers the faults of links.
+    let faults = store
+        .faults
+        .iter()
+        .filter(|fault| !matches!(fault, StoreFault::Cut | StoreFault::UnreliableLink));
+    badges.extend(faults.copied().map(FaultBadge::Machine));
+
+    // In a close-up, PD's bar lists members instead of the stores' status, so a badge shows it.
+    // The status of a stopped store is obvious, unless the scene is about that store.
+    let is_obvious = store.is_stopped() && !scene.stores.contains(&store.id);
+    let is_up = store.pd_status == StatusInPd::Known(StoreStatus::Up);
+    if scene.region().is_some()
+        && view.pd.is_serving
+        && !is_up
+        && !is_obvious
+        && !scene.shows_both_pd_lists()
+    {
+        badges.push(FaultBadge::PdStatus(store.pd_status));
+    }
+
+    if store.is_stopped() {
+        return badges;
+    }
+    if !scene.layers.has(Layer::Disks) {
+        match store.disk_space {
+            SpaceState::Enough => {}
+            SpaceState::Low => badges.push(FaultBadge::LowSpace),
+            SpaceState::Full => badges.push(FaultBadge::DiskFull),
+        }
+    }
+    // Failing lookups are a subject of their own, which an author shows in another step.
+    if !scene.layers.has(Layer::Caches) && !scene.is_authored {
+        let failing = view.matrix.failing_lookups().filter(|lookup| lookup.from == store.id);
+        if let Some(lookup) = failing.last() {
+            badges.push(FaultBadge::NoAddress(lookup.to));
+        }
+    }
+    badges
+}
+
+/// The partition number of each store. A partition is the running stores that reach each other,
+/// directly or not. Number 0 is the largest; among equals, the one that reaches PD.
+fn partitions(matrix: &ReplicaMatrix) -> Vec<usize> {
+    let stores = &matrix.stores;
+    let mut partitions = vec![0; stores.len()];
+    if !matrix.live_links().any(|link| link.fault == LinkFault::Cut) {
+        return partitions;
+    }
+
+    // Join every two running stores whose link is not cut.
+    let running: Vec<usize> =
+        (0..stores.len()).filter(|index| !stores[*index].is_stopped()).collect();
+    let is_cut = |a: usize, b: Node| matrix.link_fault(stores[a].id, b) == Some(LinkFault::Cut);
+    let mut sets = UnionFind::new(stores.len());
+    for (position, a) in running.iter().enumerate() {
+        for b in &running[..position] {
+            if !sets.equiv(*a, *b) && !is_cut(*a, stores[*b].id.into()) {
+                sets.union(*a, *b);
+            }
+        }
+    }
+
+    // Number the sets from the largest to the smallest.
+    let set_size = |root: usize| running.iter().filter(|index| sets.find(**index) == root).count();
+    let mut roots: Vec<usize> =
+        running.iter().copied().filter(|index| set_size(*index) > 0).collect();
+    roots.stable_sort_by_cached_key(|root| (Reverse(set_size(*root)), is_cut(*root, Node::Pd)));
+    for (number, root) in roots.into_iter().enumerate() {
+        for index in running.iter().filter(|index| sets.find(**index) == root) {
+            partitions[*index] = number;
+        }
+    }
+    partitions
+}

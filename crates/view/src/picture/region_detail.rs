@@ -1,0 +1,205 @@
+//! The close-up of one Region: PD's list of its members, and the Raft state of its replicas.
+//!
+//! An entry of PD's list is *stale* if its replica no longer exists. When clusters are compared,
+//! an entry that is stale in one panel is shown *struck out* in a panel where PD has removed it.
+
+use sim::raftstore::{PeerFsm, RaftRole, Store};
+use sim::region::PeerRole;
+use sim::sorted::{SortedSet, StableSort};
+use sim::store::Engine;
+use sim::{Cluster, RegionId, StoreId};
+
+use super::rows::RowSource;
+use super::{ReplicaState, Row, TableBlock};
+use crate::ClusterView;
+use crate::state::cluster_view::{Cell, PeerCondition, RegionRow, StatusInPd, StoreView};
+
+/// The clients' writes at the end of a log are counted up to this number.
+const MAX_TRAILING_WRITES: usize = 12;
+
+/// The Region of a close-up.
+#[derive(Clone, Debug, PartialEq)]
+pub struct RegionDetail {
+    pub row: Row,
+    /// The status of its table, without rows.
+    pub table: TableBlock,
+    /// PD's list of its members, from left to right.
+    pub pd_entries: Vec<PdEntry>,
+    /// Whether a running voter reaches a majority, and so could lead.
+    pub can_elect: bool,
+    /// The store of a working replica, where another panel's PD still lists a destroyed one.
+    pub replaced_on: Option<StoreId>,
+    /// Whether queries can read it from TiFlash; `None` if no TiFlash replica is wanted.
+    pub serves_analytics: Option<bool>,
+    /// The acknowledged writes that it has lost.
+    pub lost_writes: u64,
+}
+
+/// An entry of PD's list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct PdEntry {
+    /// The card below it.
+    pub column: usize,
+    pub store: StoreId,
+    pub engine: Engine,
+    /// How the entry relates to the replica.
+    pub status: PdEntryStatus,
+    /// The status of its store in PD.
+    pub store_status: StatusInPd,
+}
+
+/// Whether an entry of PD's list matches the replica on the store.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PdEntryStatus {
+    /// The replica exists, even if its store is stopped.
+    Correct,
+    /// The replica is destroyed, or its store is gone.
+    Stale,
+    /// The replica is a member, but PD does not know that.
+    Unlisted,
+    /// PD has removed the entry here, while it is stale in another panel.
+    StruckOut,
+}
+
+/// The Raft log and election state of one replica.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ReplicaLog {
+    pub store: StoreId,
+    pub term: u64,
+    pub last_index: u64,
+    /// The last index that is drawn, because its message's dot has arrived; at most `last_index`.
+    pub drawn_index: u64,
+    /// The index up to which it knows entries to be committed.
+    pub commit_index: u64,
+    /// How many entries at the end of the log are clients' writes, counted up to a dozen.
+    pub trailing_writes: u64,
+    pub is_candidate: bool,
+    /// Whether it hibernates, which stops its timers.
+    pub is_hibernated: bool,
+    /// The ticks of its election timer, and its timeout. Leaders and learners start no election.
+    pub election_timer: Option<(usize, usize)>,
+}
+
+impl RegionDetail {
+    /// The close-up in the panel of `source`; `None` if its cluster lacks the Region. `views` are
+    /// the clusters of all panels.
+    pub(super) fn new(
+        source: &RowSource<'_>,
+        region: RegionId,
+        views: &[&ClusterView],
+    ) -> Option<RegionDetail> {
+        let matrix = &source.view.matrix;
+        let row = matrix.row(region)?;
+
+        let mut entries = Vec::new();
+        let mut replaced_on = None;
+        for (index, (cell, store)) in row.cells.iter().zip(matrix.stores.iter()).enumerate() {
+            let entry = |status| PdEntry {
+                column: source.columns.column_of_store[index],
+                store: store.id,
+                engine: store.engine,
+                status,
+                store_status: store.pd_status,
+            };
+            let stale_in_any_panel =
+                views.iter().find_map(|view| stale_cell(view, region, store.id));
+            match (pd_entry_status(cell, store), stale_in_any_panel) {
+                (Some(PdEntryStatus::Correct), Some(stale))
+                    if stale.member != cell.member && !store.is_stopped() =>
+                {
+                    // A new peer has replaced the stale one. Show both, or the fix leaves no trace.
+                    replaced_on = Some(store.id);
+                    entries.push(entry(PdEntryStatus::StruckOut));
+                    entries.push(entry(PdEntryStatus::Correct));
+                }
+                (Some(status), _) => entries.push(entry(status)),
+                (None, Some(_)) => entries.push(entry(PdEntryStatus::StruckOut)),
+                (None, None) => {}
+            }
+        }
+        entries.stable_sort_by_key(|entry| entry.column);
+
+        Some(RegionDetail {
+            row: source.row(&[row]),
+            table: source.table_status(&SortedSet::from_iter([row.table_id])),
+            pd_entries: entries,
+            can_elect: matrix.can_elect(row),
+            replaced_on,
+            serves_analytics: serves_analytics(row, source.view),
+            lost_writes: source.detail.lost_writes,
+        })
+    }
+}
+
+/// The Region's cell on a store, if PD's entry for it is stale.
+fn stale_cell(view: &ClusterView, region: RegionId, id: StoreId) -> Option<&Cell> {
+    let mut cells = view.matrix.row(region)?.cells.iter().zip(view.matrix.stores.iter());
+    let (cell, _) = cells.find(|(cell, store)| {
+        store.id == id && pd_entry_status(cell, store) == Some(PdEntryStatus::Stale)
+    })?;
+    Some(cell)
+}
+
+/// Whether queries can read the Region from TiFlash; `None` if it needs no TiFlash replica. TiDB
+/// reads from TiFlash only while the table is AVAILABLE, and a learner has to ask the leader for
+/// its read index.
+fn serves_analytics(row: &RegionRow, view: &ClusterView) -> Option<bool> {
+    let table = view.tables.iter().find(|table| Some(table.id) == row.table_id)?;
+    if !table.wants_tiflash() || row.is_index {
+        return None;
+    }
+    let replicas = || ReplicaState::all_in_row(row, &view.matrix);
+    let has_learner = replicas().any(|(index, state)| {
+        state == ReplicaState::Learner && view.matrix.stores[index].engine == Engine::TiFlash
+    });
+    let has_leader = replicas().any(|(_, state)| state == ReplicaState::Leader);
+    Some(table.available && has_learner && has_leader && view.pd.gives_timestamps)
+}
+
+/// Compares PD's entry for a cell with the replica; `None` if neither PD nor the Region lists one.
+fn pd_entry_status(cell: &Cell, store: &StoreView) -> Option<PdEntryStatus> {
+    let is_lost = cell.is_destroyed()
+        || cell.condition == PeerCondition::Missing
+        || store.is_stopped() && (store.is_gone() || store.has_lost_disk);
+    match (cell.in_pd, cell.member) {
+        (None, None) => None,
+        (None, Some(_)) => Some(PdEntryStatus::Unlisted),
+        (Some(_), Some(_)) if !is_lost => Some(PdEntryStatus::Correct),
+        (Some(_), _) => Some(PdEntryStatus::Stale),
+    }
+}
+
+impl ReplicaLog {
+    pub(super) fn for_region(cluster: &Cluster, region: RegionId) -> Vec<ReplicaLog> {
+        cluster.stores().filter_map(|store| ReplicaLog::from_store(store, region)).collect()
+    }
+
+    /// The Raft state of the Region's peer on a store. If the peer does not run, it is read from
+    /// the disk.
+    fn from_store(store: &Store, region: RegionId) -> Option<ReplicaLog> {
+        let disk = store.peer_on_disk(region)?;
+        let peer = store.peer(region);
+        let role = peer.map(PeerFsm::raft_role);
+        let is_hibernated = peer.is_some_and(PeerFsm::is_hibernated);
+        let is_voter =
+            disk.region.peer_on(store.id()).is_some_and(|member| member.role != PeerRole::Learner);
+        let has_timer = is_voter && !is_hibernated && role != Some(RaftRole::Leader);
+
+        let last_index = peer.map_or(disk.last_index, PeerFsm::last_index);
+        let is_write = |index: &u64| peer.is_some_and(|peer| peer.is_write(*index));
+        let trailing_writes =
+            (0..=last_index).rev().take(MAX_TRAILING_WRITES).take_while(is_write).count();
+
+        Some(ReplicaLog {
+            store: store.id(),
+            term: peer.map_or(disk.term, PeerFsm::term),
+            last_index,
+            drawn_index: last_index,
+            commit_index: peer.map_or(disk.commit, PeerFsm::commit_index),
+            trailing_writes: trailing_writes as u64,
+            is_candidate: matches!(role, Some(RaftRole::Candidate | RaftRole::PreCandidate)),
+            is_hibernated,
+            election_timer: if has_timer { peer.map(PeerFsm::election_timer) } else { None },
+        })
+    }
+}

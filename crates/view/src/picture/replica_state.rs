@@ -1,0 +1,153 @@
+//! The state of a replica, and of a whole Region, in the few kinds that a picture tells apart.
+
+use sim::health::Code;
+use sim::store::Engine;
+
+use crate::state::cluster_view::{self, Cell, CellRole, PeerOnDisk, RegionRow, ReplicaMatrix};
+
+/// The role and state of a peer. Each is drawn with its own shape, not only its own colour.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum ReplicaState {
+    /// A leader that reaches a majority.
+    Leader,
+    /// A peer that still considers itself the leader, but cannot commit.
+    StrandedLeader,
+    /// A leader without a majority, forced by unsafe recovery.
+    ForceLeader,
+    /// A voter that does not lead.
+    Follower,
+    Learner,
+    /// A voter in only one half of a joint configuration.
+    Joint,
+    /// A member that waits for a snapshot, or that its leader reports as behind.
+    Pending,
+    /// A voter of a Region without a leader.
+    Leaderless,
+    /// A peer that is no longer a member.
+    Stray,
+    /// A member that runs, but that its leader reports as down.
+    Down,
+    /// A member on a stopped store, which may start again.
+    Stopped,
+    /// A member whose store was removed, or no longer has the peer.
+    Dead,
+}
+
+impl ReplicaState {
+    /// The state of the Region's peer on one store; `None` if there is no peer. The first arm that
+    /// applies wins.
+    fn from_cell(row: &RegionRow, cell: &Cell, matrix: &ReplicaMatrix) -> Option<ReplicaState> {
+        use cluster_view::PeerCondition::{Down, OnStoppedStore, Pending};
+        let is_stranded =
+            || matches!(matrix.outages.get(&row.region), Some(Code::NoMajority | Code::NoLeader));
+        Some(match (cell.role, cell.condition) {
+            (CellRole::Empty | CellRole::Tombstone, _) => return None,
+            (CellRole::Stray, _) => ReplicaState::Stray,
+            (CellRole::Leader, _) if is_stranded() => ReplicaState::StrandedLeader,
+            (CellRole::Leader, _) => ReplicaState::Leader,
+            (CellRole::ForceLeader, _) => ReplicaState::ForceLeader,
+            (_, OnStoppedStore) => ReplicaState::Stopped,
+            (_, condition) if condition.is_dead() || cell.is_destroyed() => ReplicaState::Dead,
+            (_, Down) => ReplicaState::Down,
+            _ if cell.condition == Pending || !matches!(cell.disk, PeerOnDisk::Peer(_)) => {
+                ReplicaState::Pending
+            }
+            (CellRole::Learner, _) => ReplicaState::Learner,
+            _ if row.leader.is_none() => ReplicaState::Leaderless,
+            (CellRole::Incoming | CellRole::Demoting, _) => ReplicaState::Joint,
+            (CellRole::Voter, _) => ReplicaState::Follower,
+        })
+    }
+
+    /// The states of a Region's peers, each with the index of its store in the matrix.
+    pub(super) fn all_in_row(
+        row: &RegionRow,
+        matrix: &ReplicaMatrix,
+    ) -> impl Iterator<Item = (usize, ReplicaState)> {
+        row.occupied_cells.iter().filter_map(|index| {
+            Some((*index, ReplicaState::from_cell(row, &row.cells[*index], matrix)?))
+        })
+    }
+
+    /// Turns a leader into a follower, to compare Regions regardless of which voter leads.
+    #[must_use]
+    pub fn without_leader(self) -> ReplicaState {
+        if self == ReplicaState::Leader { ReplicaState::Follower } else { self }
+    }
+
+    /// Whether the member does not answer its leader.
+    pub fn is_unresponsive(self) -> bool {
+        matches!(self, ReplicaState::Down | ReplicaState::Stopped | ReplicaState::Dead)
+    }
+
+    /// Whether the peer sends entries to the others.
+    pub fn leads(self) -> bool {
+        matches!(
+            self,
+            ReplicaState::Leader | ReplicaState::StrandedLeader | ReplicaState::ForceLeader
+        )
+    }
+
+    /// The value of the attribute `data-mark`.
+    pub fn name(self) -> &'static str {
+        match self {
+            ReplicaState::Leader => "leader",
+            ReplicaState::StrandedLeader => "stranded-leader",
+            ReplicaState::ForceLeader => "force-leader",
+            ReplicaState::Follower => "follower",
+            ReplicaState::Learner => "learner",
+            ReplicaState::Joint => "joint",
+            ReplicaState::Pending => "pending",
+            ReplicaState::Leaderless => "leaderless",
+            ReplicaState::Stray => "stray",
+            ReplicaState::Down => "down",
+            ReplicaState::Stopped => "stopped",
+            ReplicaState::Dead => "dead",
+        }
+    }
+}
+
+/// The health of one Region, the best first.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum RegionHealth {
+    /// It has all its replicas, and they answer.
+    #[default]
+    Healthy,
+    /// It takes writes, but a replica is missing, behind or silent.
+    AtRisk,
+    /// It takes no writes, or has a dead member on a running store, which PD does not replace.
+    Broken,
+}
+
+/// Classifies a Region as healthy, at risk or broken.
+pub fn region_health(row: &RegionRow, matrix: &ReplicaMatrix) -> RegionHealth {
+    if !matrix.accepts_writes(row) {
+        return RegionHealth::Broken;
+    }
+
+    let mut is_at_risk = row.lacks_tiflash_replica;
+    let mut voters = 0;
+    for (index, state) in ReplicaState::all_in_row(row, matrix) {
+        let store = &matrix.stores[index];
+        // PD does not replace a dead member on a running store.
+        if state == ReplicaState::Dead && !store.is_stopped() {
+            return RegionHealth::Broken;
+        }
+        is_at_risk |= state.is_unresponsive();
+        voters += u64::from(state != ReplicaState::Stray && store.engine == Engine::TiKv);
+    }
+    if is_at_risk || voters < matrix.max_replicas {
+        RegionHealth::AtRisk
+    } else {
+        RegionHealth::Healthy
+    }
+}
+
+/// Whether a Region has members on TiFlash, and none of them answers.
+pub(super) fn is_tiflash_unresponsive(row: &RegionRow, matrix: &ReplicaMatrix) -> bool {
+    let is_tiflash_member = |&(index, state): &(usize, ReplicaState)| {
+        matrix.stores[index].engine == Engine::TiFlash && state != ReplicaState::Stray
+    };
+    let mut members = ReplicaState::all_in_row(row, matrix).filter(is_tiflash_member).peekable();
+    members.peek().is_some() && members.all(|(_, state)| state.is_unresponsive())
+}

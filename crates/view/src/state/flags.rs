@@ -1,0 +1,168 @@
+//! The faults of stores and the flags of Regions, which badges, filters and the heatmap show.
+
+use sim::StoreId;
+use sim::fault::{Fault, Links, Node};
+use sim::sorted::StableSort;
+
+/// A current fault of a store's machine or links, the worst first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum StoreFault {
+    /// The process was started, and serves nothing until it reaches PD.
+    WaitsForPd,
+    /// Its disk is not mounted.
+    Unmounted,
+    /// The process stalls.
+    Paused,
+    /// One of its links is cut.
+    Cut,
+    /// It applies no Raft entries.
+    HeldApplier,
+    /// Each write takes this many milliseconds longer.
+    SlowDisk(u64),
+    /// Messages on one of its links are delayed, dropped, duplicated or reordered.
+    UnreliableLink,
+    /// Its wall clock is off by this many milliseconds.
+    ClockOff(i64),
+}
+
+impl StoreFault {
+    /// The faults of one store, the worst first and without duplicates.
+    pub fn all_on_store(store: StoreId, faults: &[Fault]) -> Vec<StoreFault> {
+        let mut store_faults: Vec<StoreFault> =
+            faults.iter().filter_map(|fault| fault_on_store(store, fault)).collect();
+        store_faults.stable_sort();
+        store_faults.dedup();
+        store_faults
+    }
+}
+
+/// The effect of an injected fault on `store`; `None` if it affects other stores.
+fn fault_on_store(store: StoreId, fault: &Fault) -> Option<StoreFault> {
+    let (target, store_fault) = match fault {
+        Fault::Cut(links) => return involves_store(links, store).then_some(StoreFault::Cut),
+        Fault::Delay(links, _) | Fault::MessageFaults(links, ..) => {
+            return involves_store(links, store).then_some(StoreFault::UnreliableLink);
+        }
+        Fault::Stall(target) => (target, StoreFault::Paused),
+        Fault::HeldApplier(target) => (target, StoreFault::HeldApplier),
+        Fault::SlowDisk(target, ms) => (target, StoreFault::SlowDisk(*ms)),
+        Fault::Unmounted(target) => (target, StoreFault::Unmounted),
+        // A full disk shows in the store's disk space instead.
+        Fault::FilledDisk(..) => return None,
+        Fault::Clock(target, ms) => (target, StoreFault::ClockOff(*ms)),
+    };
+    (*target == store).then_some(store_fault)
+}
+
+fn involves_store(links: &Links, store: StoreId) -> bool {
+    links.from.iter().chain(&links.to).any(|end| *end == Node::Store(store))
+}
+
+/// A notable fact about a Region, the worst first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum RegionFlag {
+    /// No peer leads it.
+    Leaderless,
+    /// A member will never answer.
+    DeadPeer,
+    /// It lacks a TiFlash replica.
+    LacksTiFlashReplica,
+    /// The leader has not heard from a member for ten minutes.
+    DownPeer,
+    /// A member can only catch up through a snapshot.
+    PendingPeer,
+    /// PD's cache has other members, or another leader, than the leader's configuration.
+    StaleInPd,
+    /// It is being merged into another.
+    Merging,
+    /// It is being split.
+    Splitting,
+    /// Its configuration is joint.
+    Joint,
+    /// It has a learner.
+    Learner,
+}
+
+impl RegionFlag {
+    pub const ALL: [RegionFlag; 10] = [
+        RegionFlag::Leaderless,
+        RegionFlag::DeadPeer,
+        RegionFlag::LacksTiFlashReplica,
+        RegionFlag::DownPeer,
+        RegionFlag::PendingPeer,
+        RegionFlag::StaleInPd,
+        RegionFlag::Merging,
+        RegionFlag::Splitting,
+        RegionFlag::Joint,
+        RegionFlag::Learner,
+    ];
+
+    /// The word for it in a filter.
+    pub fn name(self) -> &'static str {
+        match self {
+            RegionFlag::Leaderless => "leaderless",
+            RegionFlag::DeadPeer => "dead",
+            RegionFlag::LacksTiFlashReplica => "missing",
+            RegionFlag::DownPeer => "down",
+            RegionFlag::PendingPeer => "pending",
+            RegionFlag::StaleInPd => "misbelieved",
+            RegionFlag::Merging => "merging",
+            RegionFlag::Splitting => "splitting",
+            RegionFlag::Joint => "joint",
+            RegionFlag::Learner => "learner",
+        }
+    }
+}
+
+/// A set of Region flags, one bit each.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct RegionFlags(u16);
+
+impl RegionFlags {
+    /// Adds `flag` if `is_set`.
+    #[must_use]
+    pub fn with(self, flag: RegionFlag, is_set: bool) -> RegionFlags {
+        RegionFlags(self.0 | u16::from(is_set) << flag as u16)
+    }
+
+    pub fn has(self, flag: RegionFlag) -> bool {
+        self.0 >> flag as u16 & 1 == 1
+    }
+
+    /// The worst flag. Having a learner is not a problem, so that flag does not count.
+    pub fn worst(self) -> Option<RegionFlag> {
+        RegionFlag::ALL.into_iter().find(|flag| *flag != RegionFlag::Learner && self.has(*flag))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use sim::fault::{MessageFault, MessageFaults};
+
+    #[test]
+    fn a_store_bears_each_kind_of_mark_once_and_only_its_own() {
+        let (a, b) = (StoreId(1), StoreId(2));
+        let lossy = MessageFaults { message_fault: MessageFault::Drop, kind: None, region: None };
+        let faults = [
+            Fault::Delay(Links::between(&[a], &[b]), 50),
+            Fault::MessageFaults(Links::one_way(&[b], &[a]), lossy, 10),
+            Fault::SlowDisk(a, 30),
+            Fault::Stall(b),
+            Fault::Cut(Links::between(&[a], &[StoreId(3)])),
+        ];
+        let of = |store| StoreFault::all_on_store(store, &faults);
+        assert_eq!(of(a), [StoreFault::Cut, StoreFault::SlowDisk(30), StoreFault::UnreliableLink]);
+        assert_eq!(of(b), [StoreFault::Paused, StoreFault::UnreliableLink]);
+        assert_eq!(of(StoreId(4)), []);
+    }
+
+    #[test]
+    fn the_worst_of_several_states_is_the_gravest_and_a_learner_is_no_trouble() {
+        let learner = RegionFlags::default().with(RegionFlag::Learner, true);
+        assert_eq!(learner.worst(), None);
+        let both = learner.with(RegionFlag::Joint, true).with(RegionFlag::DeadPeer, true);
+        assert_eq!(both.with(RegionFlag::Leaderless, false).worst(), Some(RegionFlag::DeadPeer));
+        assert!(both.has(RegionFlag::Joint) && !both.has(RegionFlag::DownPeer));
+    }
+}

@@ -1,0 +1,168 @@
+//! The lab's inspectors (events, log, Region, metrics and others), of which one is shown at a time,
+//! and the dropdown that chooses it.
+
+use view::Lang;
+use view::inspect::Tab;
+use view::inspect::members_by_source::{MemberBySource, members_by_source};
+use view::words::clock::Elapsed;
+use yew::{Callback, Event, Html, Properties, classes, component, html};
+
+use super::deferred::Deferred;
+use super::inspector_blocks::InspectorBlocks;
+use super::just_happened::JustHappened;
+use super::log::LogPanel;
+use super::members_by_source::Beliefs;
+use super::monitoring::monitoring;
+use super::send_if_some;
+use super::send_on_event;
+use crate::effects;
+use crate::model::side_panel::SidePanelMsg;
+use crate::model::{Model, Msg};
+
+pub(crate) fn inspector_section(model: &Model, send: &Callback<Msg>) -> Html {
+    let lang = model.lang;
+    let open = model.side_panel.tab;
+    html! {
+        <section class="side" id="side" aria-label={lang.text("inspect-inspectors")}
+            data-testid="side">
+            <InspectorPicker {open} pinned={model.side_panel.pinned} {lang} send={send.clone()} />
+            <div class="tab-sheet" id="sheet" data-tab={open.tag()}>
+                <Deferred after=3 content={unless_scrubbing(model, || inspector_content(model, open, send))} />
+            </div>
+        </section>
+    }
+}
+
+/// Computes the content of a [`Deferred`] panel. While the visitor drags the timeline, returns
+/// `None`, which leaves the panel as it is.
+pub(super) fn unless_scrubbing(model: &Model, content: impl FnOnce() -> Html) -> Option<Html> {
+    if model.playback.is_scrubbing() { None } else { Some(content()) }
+}
+
+#[derive(PartialEq, Properties)]
+struct InspectorPickerProps {
+    open: Tab,
+    pinned: bool,
+    lang: Lang,
+    send: Callback<Msg>,
+}
+
+/// The dropdown that chooses the inspector, and the button that pins the open one.
+#[component]
+fn InspectorPicker(props: &InspectorPickerProps) -> Html {
+    let InspectorPickerProps { open, pinned, lang, ref send } = *props;
+    let onchange = send_if_some(send, |event: Event| {
+        let tag = effects::target_value(&event);
+        // An exercise above the inspector can leave it little room. Scroll once it is rendered.
+        effects::defer(0, || effects::scroll_into_view("side"));
+        Tab::ALL
+            .iter()
+            .find(|tab| tab.tag() == tag)
+            .map(|tab| Msg::SidePanel(SidePanelMsg::Open(*tab)))
+    });
+    let hint = lang.text("inspect-pin");
+    html! {
+        <div class="inspector-head">
+            <label for="inspector">{ lang.text("inspect-show") }</label>
+            <select id="inspector" data-testid="inspector" {onchange}>
+                // An option that was once picked ignores `selected`, so the key replaces it.
+                { for Tab::ALL.iter().map(|tab| html! {
+                    <option key={format!("{} {}", tab.tag(), *tab == open)} value={tab.tag()}
+                        selected={*tab == open}>{ lang.text(tab.title_key()) }</option>
+                }) }
+            </select>
+            <button type="button" class={classes!("pin", pinned.then_some("on"))}
+                aria-pressed={pinned.to_string()} aria-label={hint} title={hint}
+                data-testid="pin" onclick={send_on_event(send, Msg::SidePanel(SidePanelMsg::TogglePin))}>
+                <svg viewBox="0 0 12 12" width="12" height="12" aria-hidden="true">
+                    <path class="glyph" d="M4 1h4v4l2 2v1H6.6v3.2L6 12l-.6-.8V8H2V7l2-2z" />
+                </svg>
+            </button>
+        </div>
+    }
+}
+
+/// The content of the open inspector. Most consist only of the model's blocks of rows.
+fn inspector_content(model: &Model, open: Tab, send: &Callback<Msg>) -> Html {
+    let lang = model.lang;
+    let above_blocks = match open {
+        Tab::Story => {
+            return html! {
+                <JustHappened {lang} items={model.side_texts.events.clone()}
+                    nothing={no_events_text(model)}
+                    divergence={model.side_texts.divergence.clone()} send={send.clone()} />
+            };
+        }
+        Tab::Log => return log_panel(model, send),
+        Tab::Region => members_table(model),
+        Tab::Metrics => monitoring(model),
+        _ => Html::default(),
+    };
+    html! { <>{ above_blocks }{ inspector_blocks(model, send) }</> }
+}
+
+/// The text that says what to do while there are no events yet.
+fn no_events_text(model: &Model) -> String {
+    let key = if model.has_steps() { "no-event-yet-incident" } else { "no-event-yet" };
+    model.lang.text(key).to_owned()
+}
+
+/// The inspector's blocks. While the visitor looks at the past, a note says which moment the blocks
+/// describe, if that is not the shown one.
+fn inspector_blocks(model: &Model, send: &Callback<Msg>) -> Html {
+    let lang = model.lang;
+    html! {
+        <>
+            if model.playback.cursor.is_some() && model.side_panel.content_at != model.frame.at {
+                <p class="as-of">
+                    { lang.text("inspect-as-of") }{ " · " }
+                    { Elapsed(model.side_panel.content_at).to_string() }
+                </p>
+            }
+            <InspectorBlocks {lang} blocks={model.side_panel.blocks.clone()} worlds={model.frame.clusters.len()}
+                send={send.clone()} />
+        </>
+    }
+}
+
+fn members_table(model: &Model) -> Html {
+    html! { <Beliefs lang={model.lang} region={model.focused_region()} worlds={members_in_each_cluster(model)} /> }
+}
+
+/// For each cluster, what each source says about the members of the focused Region.
+fn members_in_each_cluster(model: &Model) -> Vec<Vec<MemberBySource>> {
+    let Some(region) = model.focused_region() else {
+        return Vec::new();
+    };
+    let members = |view: &view::ClusterView| match view.matrix.row(region) {
+        Some(row) => members_by_source(&view.matrix, row, model.lang),
+        None => Vec::new(),
+    };
+    model.frame.clusters.iter().map(members).collect()
+}
+
+pub(super) fn log_panel(model: &Model, send: &Callback<Msg>) -> Html {
+    let lines: Vec<_> = model.frame.clusters.iter().map(|view| view.log_lines).collect();
+    html! {
+        <LogPanel lang={model.lang} filter={model.settings.log_filter} {lines}
+            logs={model.side_texts.logs.clone()} send={send.clone()} />
+    }
+}
+
+/// A *Why?* button that asks for the causes of something. `subject` names it for screen readers.
+pub(crate) fn why_button(
+    id: String,
+    asked: crate::model::side_panel::WhyQuestion,
+    subject: &str,
+    lang: Lang,
+    send: &Callback<Msg>,
+) -> Html {
+    let opener = id.clone();
+    html! {
+        <button type="button" class="ask" {id}
+            aria-label={format!("{} {subject}", lang.text("why"))}
+            onclick={send_on_event(send, Msg::SidePanel(SidePanelMsg::AskWhy(asked, opener)))}>
+            { lang.text("why") }
+        </button>
+    }
+}

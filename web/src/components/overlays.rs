@@ -1,0 +1,93 @@
+//! The overlays above the page: the answer to *Why?*, a sheet (modal dialog), the command palette
+//! and the menu of actions. Also the buttons that open the palette and the menu.
+
+use view::Lang;
+use yew::{Callback, Html, html};
+
+use super::cluster::target_letters;
+use super::instruments::has_side_panel;
+use super::lab_history::LabHistory;
+use super::menu::MenuBox;
+use super::palette::PaletteBox;
+use super::send_on_event;
+use super::sheet::sheet;
+use super::why::why_panel;
+use crate::effects;
+use crate::model::menu::MenuMsg;
+use crate::model::palette::PaletteMsg;
+use crate::model::{LayoutMode, Model, Msg, RegionDisplay};
+
+/// The button that opens the command palette. It shows the platform's keyboard shortcut.
+pub(crate) fn palette_button(lang: Lang, send: &Callback<Msg>) -> Html {
+    let keys = if effects::has_command_key() { "⌘K" } else { "Ctrl K" };
+    html! {
+        <button type="button" class="palette-open" data-testid="palette-open"
+            aria-haspopup="dialog" aria-keyshortcuts="Control+K Meta+K"
+            title={lang.text("palette-hint")}
+            onclick={send_on_event(send, PaletteMsg::Toggle.into())}>
+            <span class="unseen">{ lang.text("palette") }</span>
+            <svg width="13" height="13" viewBox="0 0 13 13" aria-hidden="true">
+                <path fill="none" stroke="currentcolor" stroke-width="1.6"
+                    d="M1.5 5.2a3.7 3.7 0 1 0 7.4 0a3.7 3.7 0 1 0-7.4 0M8 8l4 4" />
+            </svg>
+            <small aria-hidden="true">{ keys }</small>
+        </button>
+    }
+}
+
+/// The button that opens the menu of the selected entity, whose name is `selection`.
+pub(crate) fn selection_menu_button(selection: &str, lang: Lang, send: &Callback<Msg>) -> Html {
+    let label = format!("{}: {selection}", lang.text("actions"));
+    html! {
+        <button type="button" class="held-open" id="held-open" data-testid="held-menu"
+            aria-haspopup="menu"
+            aria-label={label.clone()} title={label}
+            onclick={send.reform(|event: yew::MouseEvent| {
+                // The click must not reach what lies under the menu.
+                event.stop_propagation();
+                MenuMsg::OpenForSelection.into()
+            })}>
+            <b aria-hidden="true">{ "⋯" }</b>{ " " }{ selection.to_owned() }
+        </button>
+    }
+}
+
+/// A progress bar that covers the clusters while a run is replayed to the requested moment.
+/// Otherwise the moments in between would be mistaken for the result.
+fn replay_progress(model: &Model) -> Html {
+    let Some(percent) = model.runs.on_screen().replay_percent() else { return Html::default() };
+    let label = model.lang.text("replaying-run");
+    html! {
+        if model.activity().shows_run() && !model.activity().hides_cluster() {
+            <div class="replaying" role="status" data-testid="replaying-run">
+                <p>{ label }</p>
+                <progress max="100" value={percent.to_string()} aria-label={label}></progress>
+            </div>
+        }
+    }
+}
+
+/// All overlays that are currently open.
+pub(crate) fn overlays(model: &Model, send: &Callback<Msg>) -> Html {
+    let lang = model.lang;
+    let target = target_letters(model);
+    html! {
+        <>
+            { replay_progress(model) }
+            if model.region_display() == RegionDisplay::Picture {
+                <p class="key-hint" role="note">{ lang.text("key-hint-picture") }</p>
+            }
+            if model.activity().shows_run() && !has_side_panel(model) { { why_panel(model, send) } }
+            if let Some(menu) = &model.overlays.menu {
+                <MenuBox {lang} menu={menu.clone()} target={target.clone()} send={send.clone()} />
+            }
+            if let Some(palette) = &model.overlays.palette {
+                <PaletteBox {lang} palette={palette.clone()} {target} send={send.clone()} />
+            }
+            { sheet(model, send) }
+            if matches!(model.mode, LayoutMode::Playground | LayoutMode::Lab) {
+                <LabHistory is_lab={model.mode == LayoutMode::Lab} send={send.clone()} />
+            }
+        </>
+    }
+}

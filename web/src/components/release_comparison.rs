@@ -1,0 +1,58 @@
+//! The release comparison: how the visitor's run ends in every release. A worker computes it.
+
+use figure::release_chart::{ReleaseChart, ReleaseClick};
+use scenario::ClusterConfig;
+use sim::Release;
+use yew::{Callback, Html, html};
+
+use super::with_inline_code;
+use crate::model::release_comparison::{COMPARISON_ID, ComparisonMsg, ComparisonState};
+use crate::model::{Model, Msg};
+
+/// The comparison's section: the outcome in each release, or the worker's progress.
+pub(crate) fn release_comparison(model: &Model, send: &Callback<Msg>) -> Html {
+    let lang = model.lang;
+    let session = model.runs.on_screen();
+    let (status_key, content) = match &model.comparison.state {
+        ComparisonState::Waiting => ("releases-outdated", Html::default()),
+        ComparisonState::Running(report) => {
+            let (done, total) =
+                report.map_or((0, 1), |(progress, _)| (progress.done, progress.total));
+            let label = report.map(|(progress, waited_ms)| progress.text(waited_ms, lang));
+            let progress_bar = html! {
+                <p data-testid="releases-progress">
+                    <progress value={done.to_string()} max={total.to_string()}
+                        aria-labelledby="strip-title" />
+                    { label.unwrap_or_default() }
+                </p>
+            };
+            ("releases-working", progress_bar)
+        }
+        ComparisonState::Done(comparison) => {
+            // A cluster with custom behaviors counts as the release that is most like it.
+            let release = |config: &ClusterConfig| {
+                config.release.unwrap_or_else(|| Release::closest_to_behaviors(&config.behaviors))
+            };
+            let shown: Vec<_> = session.behaviors().iter().map(release).collect();
+            let choose = send.reform(|release| ComparisonMsg::Choose(release).into());
+            let on_click = ReleaseClick::Button(choose);
+            let chart = ReleaseChart { on_click, root: library_root(model), lang };
+            let questions = comparison.question_views(session.run().scenario(), &shown, lang);
+            ("releases-hint", chart.html(&questions, ""))
+        }
+        ComparisonState::Failed => ("explore-failed", Html::default()),
+    };
+    html! {
+        <section class="every-release" id={COMPARISON_ID} tabindex="-1" aria-labelledby="strip-title">
+            <h2 id="strip-title">{ lang.text("releases-of-run") }</h2>
+            <p role="status">{ with_inline_code(lang.text(status_key)) }</p>
+            { content }
+        </section>
+    }
+}
+
+/// The path to the site's root, for links to the library's stories. `None` on an author's own site,
+/// which has no stories, not even the playground's.
+pub(super) fn library_root(model: &Model) -> Option<&str> {
+    if model.screen.story.is_some() { model.screen.site_root.as_deref() } else { None }
+}

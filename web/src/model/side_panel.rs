@@ -1,0 +1,290 @@
+//! The lab's side panel: which inspector (tab) is open, its content, and the answer to *Why?*.
+//! Only the open inspector is built, and not in every frame.
+
+use std::rc::Rc;
+
+use sim::{EventId, Millis};
+use view::inspect::{self, InspectorFocus, MergedBlock, Tab};
+use view::why::{CausePath, Question, WhySummary};
+use view::words::narration::TableNames;
+use view::{EntityRef, Lang};
+
+use super::advice::SuggestedFix;
+use super::refresh::Derived;
+use super::side_texts::{LogEntry, connection_log};
+use super::{Effect, LayoutMode, Model, SeekTarget, Update};
+
+/// How often an inspector is rebuilt while time passes, in wall-clock milliseconds.
+const REBUILD_INTERVAL_MS: f64 = 200.0;
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum SidePanelMsg {
+    Open(Tab),
+    ToggleTools,
+    /// Keep the inspector open whatever is selected, or stop doing so.
+    TogglePin,
+    /// Ask *Why?*. The string is the ID of the element to which the focus returns afterwards.
+    AskWhy(WhyQuestion, String),
+    /// Ask the same question about the cluster at this index.
+    AskInCluster(usize),
+    CloseWhy,
+    /// Go to a moment, and select the entity that it is about.
+    Visit(Millis, Option<EntityRef>),
+}
+
+/// A *Why?* question about one of the clusters.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct WhyQuestion {
+    pub(crate) cluster: usize,
+    pub(crate) question: Question,
+}
+
+/// The content of the *Why?* panel.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct WhyAnswer {
+    pub(crate) asked: WhyQuestion,
+    /// The event that was asked about; `None` if it has not happened in this cluster.
+    event: Option<EventId>,
+    /// The state and its cause, in two sentences.
+    pub(crate) summary: Option<WhySummary>,
+    /// The chain of events that led to it.
+    pub(crate) path: Option<CausePath>,
+    pub(crate) fix: Option<SuggestedFix>,
+    /// The log lines about the address, if the question is about an address cache.
+    pub(crate) log: Option<Vec<LogEntry>>,
+    lang: Lang,
+    /// The element to which the focus returns.
+    opener: String,
+}
+
+#[derive(Default)]
+pub(crate) struct SidePanel {
+    pub(crate) tab: Tab,
+    pub(crate) pinned: bool,
+    /// Whether the lab shows its further tools: behaviors, views, the filter and those of time.
+    pub(crate) shows_tools: bool,
+    /// The inspector's content, for all clusters.
+    pub(crate) blocks: Rc<Vec<MergedBlock>>,
+    /// The moment that the content describes.
+    pub(crate) content_at: Millis,
+    pub(crate) why_answer: Option<Rc<WhyAnswer>>,
+    /// The inspector that was open before an entity was selected.
+    tab_before_selection: Option<Tab>,
+    /// What the content was built from. The numbers are the clusters' fingerprints.
+    made_from: Option<(Tab, InspectorFocus, Lang, Vec<u64>)>,
+    /// The wall-clock time since the content was built.
+    waited_ms: f64,
+}
+
+impl SidePanel {
+    /// Drops the answer and the cache key, which belonged to another run.
+    pub(super) fn forget_run(&mut self) {
+        self.why_answer = None;
+        self.made_from = None;
+    }
+
+    /// Lets the next refresh rebuild the inspector, however recently that was done.
+    pub(super) fn skip_throttle(&mut self) {
+        self.waited_ms = REBUILD_INTERVAL_MS;
+    }
+
+    pub(super) fn add_time(&mut self, elapsed_ms: f64) {
+        self.waited_ms += elapsed_ms;
+    }
+
+    /// Closes the *Why?* panel. Returns the effect that restores the focus.
+    pub(super) fn close_why(&mut self) -> Option<Effect> {
+        let answer = self.why_answer.take()?;
+        Some(Effect::Focus(answer.opener.clone()))
+    }
+
+    /// Opens an inspector that the visitor has chosen, in place of the *Why?* panel.
+    fn open(&mut self, tab: Tab) {
+        self.tab = tab;
+        self.tab_before_selection = None;
+        self.why_answer = None;
+    }
+
+    /// Opens the inspector of the selected entity. After a deselection, returns to the one before.
+    pub(super) fn follow_selection(&mut self, selected: Option<EntityRef>) {
+        if self.pinned {
+            return;
+        }
+        match selected {
+            Some(entity) => {
+                self.tab_before_selection = self.tab_before_selection.or(Some(self.tab));
+                self.tab = Tab::for_entity(entity);
+            }
+            None => self.tab = self.tab_before_selection.take().unwrap_or(self.tab),
+        }
+    }
+}
+
+impl Model {
+    /// Handles the side panel's tabs and buttons, and the questions of *Why?*.
+    pub(crate) fn handle_side_panel(&mut self, msg: SidePanelMsg) -> Update {
+        let mut effects = Vec::new();
+        match msg {
+            SidePanelMsg::Open(tab) => {
+                self.side_panel.open(tab);
+                self.side_panel.skip_throttle();
+                self.invalidate(Derived::Inspector);
+            }
+            SidePanelMsg::ToggleTools => self.side_panel.shows_tools = !self.side_panel.shows_tools,
+            SidePanelMsg::TogglePin => self.side_panel.pinned = !self.side_panel.pinned,
+            SidePanelMsg::AskWhy(asked, opener) => {
+                self.answer_why(asked, opener);
+                effects.push(Effect::Focus("why-close".to_owned()));
+            }
+            SidePanelMsg::AskInCluster(cluster) => {
+                if let Some(answer) = self.side_panel.why_answer.clone() {
+                    let asked = WhyQuestion { cluster, ..answer.asked };
+                    self.answer_why(asked, answer.opener.clone());
+                }
+            }
+            SidePanelMsg::CloseWhy => effects.extend(self.side_panel.close_why()),
+            SidePanelMsg::Visit(moment, entity) => {
+                effects.extend(self.seek(SeekTarget::Moment(moment)).effects);
+                if entity.is_some() {
+                    self.select(entity);
+                }
+            }
+        }
+        Update { redraw: true, effects }
+    }
+
+    /// Opens *Why?* for a question that was asked in the picture, to which the focus will return.
+    pub(super) fn open_why(&mut self, asked: WhyQuestion) -> Update {
+        self.handle_side_panel(SidePanelMsg::AskWhy(asked, "worlds".into()))
+    }
+
+    /// The Region, store and table that the inspectors show. Each follows the selected or hovered
+    /// entity, and otherwise is the one that is most likely to be in trouble.
+    fn inspector_focus(&self) -> InspectorFocus {
+        let view = self.cluster_view(0);
+        let entity = self.selected.or(self.hovered);
+
+        let most_lookups =
+            view.matrix.failed_lookups.iter().max_by_key(|arc| arc.count).map(|arc| arc.from);
+        let first_store = view.matrix.stores.first().map(|store| store.id);
+        let store = entity.and_then(EntityRef::store).or(most_lookups).or(first_store);
+
+        let table = match entity {
+            Some(EntityRef::Table(table)) => Some(table),
+            Some(EntityRef::Region(_) | EntityRef::Peer(..)) => self.focused_table(),
+            Some(EntityRef::Store(_) | EntityRef::Pd) | None => None,
+        };
+        let with_tiflash = || view.tables.iter().filter(|table| table.wants_tiflash());
+        let fallback =
+            with_tiflash().find(|table| !table.is_tiflash_ready()).or(with_tiflash().next());
+        InspectorFocus {
+            region: self.focused_region(),
+            store,
+            table: table.or(fallback.map(|table| table.id)),
+        }
+    }
+
+    fn focused_table(&self) -> Option<sim::TableId> {
+        let view = self.cluster_view(0);
+        let name = view.matrix.row(self.focused_region()?)?.table.clone()?;
+        view.tables.iter().find(|table| table.name == name).map(|table| table.id)
+    }
+
+    /// Brings the side panel up to date, unless the visitor is dragging the timeline. The story and
+    /// log tabs are drawn from the recorded views, and need no inspector.
+    pub(super) fn refresh_side_panel(&mut self) {
+        if self.playback.is_scrubbing() {
+            return;
+        }
+        self.translate_why();
+        self.update_past_replay();
+        if self.mode == LayoutMode::Lab && !matches!(self.side_panel.tab, Tab::Story | Tab::Log) {
+            self.rebuild_inspector();
+        }
+    }
+
+    /// Rebuilds the open inspector if its inputs have changed. While time passes, this is
+    /// throttled.
+    fn rebuild_inspector(&mut self) {
+        if self.playback.clock.is_playing() && self.side_panel.waited_ms < REBUILD_INTERVAL_MS {
+            return;
+        }
+        self.side_panel.waited_ms = 0.0;
+        // The old content stays until the replay has reached the shown moment.
+        if self.past_replay.is_under_way() {
+            return;
+        }
+
+        let tab = self.side_panel.tab;
+        let focus = self.inspector_focus();
+        let run = self.past_replay.ready_run().unwrap_or(self.runs.on_screen().run());
+        let clusters = || run.clusters().iter().map(|simulated| &simulated.cluster);
+        let fingerprints = clusters().map(|cluster| cluster.fingerprint()).collect();
+        let inputs = Some((tab, focus, self.lang, fingerprints));
+        if self.side_panel.made_from == inputs {
+            return;
+        }
+        let blocks: Vec<_> =
+            clusters().map(|cluster| inspect::inspect(tab, cluster, focus, self.lang)).collect();
+        self.side_panel.blocks = Rc::new(inspect::merge_blocks(&blocks));
+        self.side_panel.content_at = run.now();
+        self.side_panel.made_from = inputs;
+    }
+
+    /// Answers *Why?* from the events up to the shown moment, and starts the search for a fix.
+    /// `opener` is the ID of the element to which the focus returns.
+    fn answer_why(&mut self, asked: WhyQuestion, opener: String) {
+        let Some(view) = self.frame.clusters.get(asked.cluster) else { return };
+        let events = self.runs.on_screen().events(asked.cluster);
+        let event = asked.question.answer(&events[..view.event_count.min(events.len())]);
+        let run = match self.playback.cursor {
+            None => Some(self.runs.on_screen().run()),
+            Some(_) => self.past_replay.ready_run(),
+        };
+        let fix = self.advice.start_for_question(asked, run);
+        self.build_why_answer(asked, event, fix, opener);
+    }
+
+    /// Rebuilds the answer to *Why?* if the language has changed.
+    fn translate_why(&mut self) {
+        let lang = self.lang;
+        if let Some(answer) =
+            self.side_panel.why_answer.clone().filter(|answer| answer.lang != lang)
+        {
+            let WhyAnswer { asked, event, fix, opener, .. } = &*answer;
+            self.build_why_answer(*asked, *event, fix.clone(), opener.clone());
+        }
+    }
+
+    /// Builds the *Why?* panel for `event`, which is what the question asks about.
+    fn build_why_answer(
+        &mut self,
+        asked: WhyQuestion,
+        event: Option<EventId>,
+        fix: Option<SuggestedFix>,
+        opener: String,
+    ) {
+        let lang = self.lang;
+        let names = TableNames::from_tables(&self.frame.clusters[asked.cluster].tables);
+        let behaviors = self.runs.on_screen().behaviors()[asked.cluster].behaviors;
+        let events = self.runs.on_screen().events(asked.cluster);
+        let path = event.map(|event| CausePath::new(events, event, &behaviors, &names, lang));
+        let summary =
+            path.as_ref().map(|path| WhySummary::new(asked.question, path, events, &names, lang));
+
+        let event_count = self.cluster_view(asked.cluster).event_count;
+        let log = if let Question::Resolve(from, to) = asked.question {
+            Some(connection_log(
+                self.runs.on_screen(),
+                asked.cluster,
+                event_count,
+                (from, to),
+                lang,
+            ))
+        } else {
+            None
+        };
+        self.side_panel.why_answer =
+            Some(Rc::new(WhyAnswer { asked, event, summary, path, fix, log, lang, opener }));
+    }
+}
