@@ -31,7 +31,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(50);
 const PHONE_WIDTH: u32 = 600;
 
 /// A script that resolves to `true` when no element has `data-busy` (see
-/// `web/src/effects/rest.rs`), or after a timeout to the name of one that still has. After an
+/// `web/src/effects/busy.rs`), or after a timeout to the name of one that still has. After an
 /// action it lets the browser paint first, because events such as a resize arrive with the next
 /// frame.
 const AT_REST: &str =
@@ -403,12 +403,12 @@ impl Browser {
         Ok(picture)
     }
 
-    /// The errors on the console since the last call: see [`Running::console_errors`].
+    /// The errors on the console since the last call: see [`BrowserProcess::console_errors`].
     pub fn console_errors(&self) -> Result<Vec<String>> {
         self.running().console_errors()
     }
 
-    /// The addresses asked for since the last call: see [`Running::requests`].
+    /// The addresses asked for since the last call: see [`BrowserProcess::requests`].
     pub fn requests(&self) -> Result<Vec<String>> {
         self.running().requests()
     }

@@ -89,7 +89,8 @@ impl Engine {
         }
     }
 
-    /// The WebDriver capabilities that start this browser. For `is_shared`, see [`Running::start`].
+    /// The WebDriver capabilities that start this browser. For `is_shared`, see
+    /// [`BrowserProcess::start`].
     fn capabilities(self, profile: &Path, is_shared: bool) -> Result<Value> {
         let program = self.program()?;
         Ok(match self {

@@ -1,8 +1,9 @@
 //! The page's calls to the browser. The model decides what happens, and these functions do it.
 //!
 //! This file has the small, general calls: document attributes, timers, keys, focus and scrolling.
-//! Each submodule wraps one subject, such as `storage` or `animation`. Start at `App::perform_effects`,
-//! which maps each `Effect` to its call. The *sheet* is the modal dialog over the page.
+//! Each submodule wraps one subject, such as `storage` or `animation`. Start at
+//! `App::perform_effects`, which maps each `Effect` to its call. The *sheet* is the modal dialog
+//! over the page.
 
 use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};

@@ -31,7 +31,12 @@ pub(crate) struct Options {
     failed: Option<Vec<StoreId>>,
     /// The releases of TiKV and PD to simulate the recovery on [default: that of the stores, and
     /// the latest]
-    #[arg(long, value_name = "RELEASE,…", value_delimiter = ',', value_parser = source::parse_release)]
+    #[arg(
+        long,
+        value_name = "RELEASE,…",
+        value_delimiter = ',',
+        value_parser = source::parse_release
+    )]
     tikv: Vec<Release>,
     /// The language of the texts
     #[arg(long, value_enum, default_value = "en")]

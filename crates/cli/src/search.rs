@@ -33,7 +33,11 @@ const BYTE_ORDER_MARK: char = '\u{feff}';
 pub(crate) struct Options {
     /// An incident, a scenario file or a link, of which the cluster counts; or the files of a real
     /// cluster, as for `diagnose`
-    #[arg(required = true, value_name = "SCENARIO", add = ArgValueCompleter::new(help::complete_scenario))]
+    #[arg(
+        required = true,
+        value_name = "SCENARIO",
+        add = ArgValueCompleter::new(help::complete_scenario)
+    )]
     cluster: Vec<String>,
     /// The first release. Without --b, search for the fewest failures that harm it [default: the
     /// releases of the scenario, or that of the real cluster]
@@ -275,7 +279,8 @@ fn findings_json(search: &Search, goal: SearchGoal, seed: u64) -> Value {
             "fact": releases::fact_json(&finding.fact),
             "release": finding.release.name(),
             "spared": finding.unaffected_release.map(Release::name),
-            "behaviors": releases::behaviors_json(&finding.behaviors, finding.release, other_release),
+            "behaviors":
+                releases::behaviors_json(&finding.behaviors, finding.release, other_release),
             "together": finding.behaviors.are_together,
             "failures": finding.failure_count(),
             "try": finding.try_number,

@@ -47,7 +47,7 @@ const OPTIONAL: [PdEndpoint; 10] = [
 
 const SCHEDULERS_FILE: &str = "schedulers.json";
 
-/// Requested only if the response in [`SCHEDULERS`] lists this scheduler.
+/// Requested only if the response in [`SCHEDULERS_FILE`] lists this scheduler.
 const EVICT_LEADER: PdEndpoint =
     ("evict-leader.json", "/pd/api/v1/scheduler-config/evict-leader-scheduler/list");
 

@@ -200,26 +200,31 @@ mod tests {
 
     use super::*;
 
-    #[test]
-    fn a_wait_right_after_more_replicas_are_set_is_early() {
-        for (pause, early) in [("", 1), ("wait 5s", 0)] {
-            let file = format!(
-                "scenario more\nstore 1,2,3 tikv\nstore 4,5 tiflash\n\
-                 table a.t tiflash 1 available\nstep\nwait 1m\n\
-                 ALTER TABLE a.t SET TIFLASH REPLICA 2;\n{pause}\nwait until available a.t"
-            );
-            let scenario = Scenario::parse("more", &file).expect("it is sound");
-            let mut run = Run::from_releases(scenario, &[Release::V8_5_8], None).expect("it runs");
-            run.run_to_end();
-            assert_eq!(early_wait_warnings(&run, 0).len(), early, "{pause}");
-        }
-    }
+    mod slow {
+        use super::*;
 
-    #[test]
-    fn the_stories_of_the_library_are_sound() {
-        for id in library::incident_ids().chain(library::tour_ids()) {
-            let scenario = library::load(id).expect("it is in the library");
-            assert!(check(&scenario).expect("it can be run"), "{id}");
+        #[test]
+        fn a_wait_right_after_more_replicas_are_set_is_early() {
+            for (pause, early) in [("", 1), ("wait 5s", 0)] {
+                let file = format!(
+                    "scenario more\nstore 1,2,3 tikv\nstore 4,5 tiflash\n\
+                     table a.t tiflash 1 available\nstep\nwait 1m\n\
+                     ALTER TABLE a.t SET TIFLASH REPLICA 2;\n{pause}\nwait until available a.t"
+                );
+                let scenario = Scenario::parse("more", &file).expect("it is sound");
+                let mut run =
+                    Run::from_releases(scenario, &[Release::V8_5_8], None).expect("it runs");
+                run.run_to_end();
+                assert_eq!(early_wait_warnings(&run, 0).len(), early, "{pause}");
+            }
+        }
+
+        #[test]
+        fn the_stories_of_the_library_are_sound() {
+            for id in library::incident_ids().chain(library::tour_ids()) {
+                let scenario = library::load(id).expect("it is in the library");
+                assert!(check(&scenario).expect("it can be run"), "{id}");
+            }
         }
     }
 }

@@ -59,7 +59,7 @@ pub(crate) fn record_write_result(written: io::Result<()>) -> io::Result<()> {
     Err(error)
 }
 
-/// A writer that passes each result through [`checked`].
+/// A writer that passes each result through [`record_write_result`].
 struct CheckedWriter<W>(W);
 
 impl<W: Write> Write for CheckedWriter<W> {

@@ -38,11 +38,14 @@ const fn out_of_scope(key: &'static str, words: &'static [&'static str]) -> Know
 /// The first entry that matches a line counts.
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
 static KNOWN_ERRORS: [KnownError; 14] = [
-    error(NOT_BOOTSTRAPPED, &["ErrNotBootstrapped", "cluster not bootstrapped"], NextInput::TikvLog),
-    error("pasted-no-region-leader", &["build operator for region with no leader"], NextInput::Regions),
+    error(NOT_BOOTSTRAPPED, &["ErrNotBootstrapped", "cluster not bootstrapped"],
+        NextInput::TikvLog),
+    error("pasted-no-region-leader", &["build operator for region with no leader"],
+        NextInput::Regions),
     error("pasted-no-pd-leader", &["[503] no leader", "[500] no leader"], NextInput::Nodes),
     error("pasted-refused", &["connect: connection refused"], NextInput::Nodes),
-    error("pasted-unjoined-member", &["a member that has not joined successfully"], NextInput::Members),
+    error("pasted-unjoined-member", &["a member that has not joined successfully"],
+        NextInput::Members),
     error("pasted-port-timeout", &["timed out waiting for port"], NextInput::TikvLog),
     error("pasted-ssh", &["Failed to execute command over SSH"], NextInput::Nodes),
     error("pasted-pd-timeout", &["PD server timeout"], NextInput::Nodes),

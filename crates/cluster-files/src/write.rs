@@ -336,7 +336,13 @@ fn without_nulls(mut object: Value) -> Value {
 
 /// A rule inside its group, so that the group's settings are written, too.
 fn rule_json(rule: &Rule) -> Value {
-    let constraint = |LabelConstraint { key, op, values }: &LabelConstraint| json!({ "key": key, "op": op.name(), "values": values });
+    let constraint = |LabelConstraint { key, op, values }: &LabelConstraint| {
+        json!({
+            "key": key,
+            "op": op.name(),
+            "values": values,
+        })
+    };
     json!({
         "group_id": rule.group.id,
         "group_index": rule.group.index,

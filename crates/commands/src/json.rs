@@ -38,7 +38,7 @@ impl<'a> DocumentField<'a> {
         Word { text: &self.value.to_string(), ..self.argument }.expected(what)
     }
 
-    /// A [`plain`] name.
+    /// A name that [`plain_name`] accepts.
     pub(crate) fn name(self) -> Result<String, ParseError> {
         match plain_name(Word { text: &self.text(), ..self.argument }) {
             Ok(name) if !self.is_absent() => Ok(name),

@@ -29,10 +29,12 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         words.expect_end()?;
         command(Command::Delay { links, by_ms })
     }),
-    other("drop", MESSAGES, "command-drop", |words| parse_message_faults(MessageFault::Drop, words)),
+    other("drop", MESSAGES, "command-drop",
+        |words| parse_message_faults(MessageFault::Drop, words)),
     other("duplicate", MESSAGES, "command-duplicate",
         |words| parse_message_faults(MessageFault::Duplicate, words)),
-    other("reorder", MESSAGES, "command-reorder", |words| parse_message_faults(MessageFault::Reorder, words)),
+    other("reorder", MESSAGES, "command-reorder",
+        |words| parse_message_faults(MessageFault::Reorder, words)),
     other("heal", "[STORE,… [->] STORE,…]", "command-heal", |words| {
         let links = if words.is_empty() { None } else { Some(parse_links(BOTH_WAYS, words)?) };
         words.expect_end()?;
@@ -59,7 +61,8 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
         run(Command::Cut(Links { from: to, to: from, both_ways: false }))
     }),
     offer(&[MenuKind::Store], Network, "menu-cut-some", when::always,
-        |ctx| run(Command::Cut(links_to(ctx, vec![ctx.other_store()?.into()])?))).edit_last(Slot::Store),
+        |ctx| run(Command::Cut(links_to(ctx, vec![ctx.other_store()?.into()])?)))
+        .edit_last(Slot::Store),
     offer(&[MenuKind::Store], Network, "menu-delay", when::always,
         |ctx| run(Command::Delay { links: links_to(ctx, ctx.other_stores()?)?, by_ms: 200 }))
         .edit(Slot::Span),
@@ -77,7 +80,8 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
         |ctx| drop_peer_messages(ctx, None, 0)),
     offer(&[MenuKind::Peer], Network, "menu-drop-peer-kind", when::member,
         |ctx| drop_peer_messages(ctx, Some(MessageKind::MsgAppend), 100)).edit(Slot::Percent),
-    offer(&[MenuKind::Cluster], Network, "menu-heal-all", when::always, |_| run(Command::Heal(None))),
+    offer(&[MenuKind::Cluster], Network, "menu-heal-all", when::always,
+        |_| run(Command::Heal(None))),
     offer(&[MenuKind::Cluster], Inspect, "command-faults", when::always, |_| show(Query::Faults)),
 ];
 

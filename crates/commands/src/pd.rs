@@ -29,7 +29,8 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         }
         command(PdCommand::ForceNewPdCluster)
     }),
-    other("pd-recover", "--from-old-member", "command-pd-recover", parse_pd_recover).replies(RECOVERED),
+    other("pd-recover", "--from-old-member", "command-pd-recover",
+        parse_pd_recover).replies(RECOVERED),
     other("pd-recover", "--cluster-id N --alloc-id N", "command-pd-rebuild", parse_pd_recover)
         .replies(RECOVERED),
     pd_ctl("member leader resign", "", "command-resign-pd-leader", |words| {
@@ -88,7 +89,8 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
         |ctx| run(PdCommand::CancelDeleteStore(ctx.store()?))),
     offer(&[MenuKind::Store], MenuGroup::Pd, "command-destroy-store", when::not_tombstone,
         |ctx| run(PdCommand::DestroyStore(ctx.store()?))).dangerous(),
-    offer(&[MenuKind::Store, MenuKind::Pd], MenuGroup::Pd, "command-remove-tombstone", when::some_tombstone,
+    offer(&[MenuKind::Store, MenuKind::Pd], MenuGroup::Pd, "command-remove-tombstone",
+        when::some_tombstone,
         |_| run(PdCommand::RemoveTombstone)).dangerous(),
     offer(&[MenuKind::Store], MenuGroup::Pd, "command-evict-leader", when::up,
         |ctx| run(PdCommand::AddScheduler(Scheduler::EvictLeader(ctx.store()?)))),

@@ -17,7 +17,8 @@ const ACCEPTED: &str = "Success! Request has been accepted.";
 
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
-    pd_ctl("unsafe remove-failed-stores", "STORE,… [--timeout SECONDS]", "command-recover", parse_remove_failed_stores)
+    pd_ctl("unsafe remove-failed-stores", "STORE,… [--timeout SECONDS]", "command-recover",
+        parse_remove_failed_stores)
         .replies(ACCEPTED),
     pd_ctl("unsafe remove-failed-stores", "--auto-detect [--timeout SECONDS]",
         "command-recover-auto", parse_remove_failed_stores).replies(ACCEPTED),
@@ -38,7 +39,8 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
             [only] if Some(*only) == ctx.store() => recovery_request(vec![*only]),
             [..] => None,
         }).dangerous(),
-    offer(&[MenuKind::Store, MenuKind::Pd], MenuGroup::Pd, "menu-recover-stopped", when::not_recovering,
+    offer(&[MenuKind::Store, MenuKind::Pd], MenuGroup::Pd, "menu-recover-stopped",
+        when::not_recovering,
         |ctx| recovery_request(ctx.cluster.failed_stores()?)).dangerous(),
     offer(&[MenuKind::Pd], MenuGroup::Pd, "command-recover-auto", when::none_awaited,
         |_| recovery_request(Vec::new())).dangerous(),

@@ -45,7 +45,10 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     pd_ctl("config placement-rules rule-bundle save", "[--partial] --in FILE",
         "command-save-bundles", |words| {
             let flags = Flags::parse(words, "--in= --partial")?;
-            command_with_input_file(FileReader::SaveBundles { partial: flags.has("--partial") }, &flags)
+            command_with_input_file(
+                FileReader::SaveBundles { partial: flags.has("--partial") },
+                &flags,
+            )
         }).replies("\"Update rules and groups successfully.\""),
     pd_ctl("config placement-rules rule-bundle delete", "GROUP", "command-delete-bundle", |words| {
         let usage = "config placement-rules rule-bundle delete <id> [flags]";
@@ -64,10 +67,11 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
     offer(&[MenuKind::Pd], MenuGroup::Pd, "command-delete-bundle", when::always,
         |_| run(PdCommand::Rules(RuleChange::DeleteBundle("tiflash".to_owned()))))
         .edit(Slot::RuleGroup).dangerous(),
-    offer(&[MenuKind::Table], MenuGroup::Replicas, "menu-delete-tiflash-rule", when::replica, |ctx| {
-        let rule = Rule::tiflash(ctx.table?.id, 0, None);
-        run(PdCommand::Rules(RuleChange::Delete { group: rule.group.id, id: rule.id }))
-    }),
+    offer(&[MenuKind::Table], MenuGroup::Replicas, "menu-delete-tiflash-rule", when::replica,
+        |ctx| {
+            let rule = Rule::tiflash(ctx.table?.id, 0, None);
+            run(PdCommand::Rules(RuleChange::Delete { group: rule.group.id, id: rule.id }))
+        }),
     offer(&[MenuKind::Pd], MenuGroup::Inspect, "command-load-bundles", when::always,
         |_| show(Query::Config(ConfigQuery::Bundles))),
 ];

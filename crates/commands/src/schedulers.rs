@@ -21,7 +21,9 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         flags.expect_at_most(0)?;
         match flags.value("--status") {
             None => Ok(Request::Query(Query::Schedulers)),
-            Some(status) if status.text == "paused" => ConfigQuery::PausedSchedulers.into_request(words),
+            Some(status) if status.text == "paused" => {
+                ConfigQuery::PausedSchedulers.into_request(words)
+            }
             Some(status) => Err(status.error(not_modelled())),
         }
     }),
@@ -39,7 +41,8 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         command(PdCommand::PauseScheduler { kind, seconds: 0 })
     }).replies(PAUSED),
     pd_ctl("scheduler config evict-leader-scheduler",
-        "[add-store|delete-store STORE] [set batch COUNT]", "command-evict-config", parse_evict_config)
+        "[add-store|delete-store STORE] [set batch COUNT]", "command-evict-config",
+        parse_evict_config)
         .replies("Success! The scheduler has been applied to the store."),
 ];
 

@@ -14,7 +14,8 @@ use crate::words::{Thousandths, Word, Words};
 
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
-    pd_ctl("store label", "STORE KEY=VALUE… [--rewrite|--delete]", "command-store-label", parse_label_command)
+    pd_ctl("store label", "STORE KEY=VALUE… [--rewrite|--delete]", "command-store-label",
+        parse_label_command)
         .replies("Success! The store's label is updated."),
     pd_ctl("store weight", "STORE N N", "command-store-weight", |words| {
         let usage = "store weight <store_id> <leader_weight> <region_weight> [flags]";

@@ -22,7 +22,7 @@ pub enum CommandTool {
     Simulator,
 }
 
-/// The programs of [`Tool::Shell`].
+/// The programs of [`CommandTool::Shell`].
 const PROGRAMS: [&str; 11] = [
     "cat",
     "curl",

@@ -32,15 +32,18 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         Ok(Request::Query(Query::Nodes(selected_nodes(&flags)?)))
     }),
     other("tiup cluster stop", SELECTION, "command-tiup-stop",
-        |words| parse_process_action(TiupAction::Stop, words)).replies("Stopped cluster successfully"),
+        |words| parse_process_action(TiupAction::Stop, words))
+        .replies("Stopped cluster successfully"),
     other("tiup cluster start", SELECTION, "command-tiup-start",
-        |words| parse_process_action(TiupAction::Start, words)).replies("Started cluster successfully"),
+        |words| parse_process_action(TiupAction::Start, words))
+        .replies("Started cluster successfully"),
     other("tiup cluster restart", SELECTION, "command-tiup-restart",
         |words| parse_process_action(TiupAction::Restart, words))
         .replies("Restarted cluster successfully"),
     other("tiup cluster reload", "NAME [-N HOST:PORT,…] [-R ROLE,…] [--force]",
         "command-tiup-reload", |words| {
-            let flags = parse_with_cluster_name(words, &format!("{FILTERS} {ROLLING} --skip-restart"), 1)?;
+            let flags =
+                parse_with_cluster_name(words, &format!("{FILTERS} {ROLLING} --skip-restart"), 1)?;
             command(TiupAction::Reload(rolling_options(&flags)?).on(selected_nodes(&flags)?))
         }).replies("Reloaded cluster successfully"),
     other("tiup cluster upgrade", "NAME VERSION [--force]", "command-tiup-upgrade", upgrade)
@@ -67,7 +70,8 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 pub(crate) const OFFERS: &[MenuItemSpec] = &[
     offer(&[MenuKind::Cluster], Inspect, "command-tiup-display", when::always,
         |_| show(Query::Nodes(NodeSelector::All))),
-    offer(&[MenuKind::Cluster], Inspect, "command-tiup-audit", when::always, |_| show(Query::TiupOutput)),
+    offer(&[MenuKind::Cluster], Inspect, "command-tiup-audit", when::always,
+        |_| show(Query::TiupOutput)),
     offer(&[MenuKind::Cluster], Process, "command-tiup-upgrade", when::always,
         |_| run(Command::upgrade(Release::V8_5_8))).edit(Slot::Version),
     offer(&[MenuKind::Cluster], Process, "command-tiup-stop", when::always,
@@ -89,7 +93,8 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
         |ctx| on_store(TiupAction::ScaleIn { force: false }, ctx)),
     offer(&[MenuKind::Store], Process, "menu-scale-in-force", when::always,
         |ctx| on_store(TiupAction::ScaleIn { force: true }, ctx)).dangerous(),
-    offer(&[MenuKind::Cluster, MenuKind::Store], Process, "command-tiup-prune", when::some_tombstone,
+    offer(&[MenuKind::Cluster, MenuKind::Store], Process, "command-tiup-prune",
+        when::some_tombstone,
         |_| run(TiupAction::Prune { force: false }.on(NodeSelector::All))).dangerous(),
 ];
 

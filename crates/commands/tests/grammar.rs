@@ -1,5 +1,6 @@
 //! What can be typed, what is printed, and what is answered to mistakes.
 
+mod menus;
 mod requests;
 
 use std::iter;
@@ -241,40 +242,6 @@ fn a_typo_is_not_called_a_real_command() {
 }
 
 #[test]
-fn no_line_makes_the_parser_panic() {
-    let pieces = ["store", "1,2", "wait", "until", "`", ";", "@", "--timeout", "=", "99999999999"];
-    let more = [
-        "alter",
-        "select",
-        "split table a.b by (",
-        "create table a.b (",
-        ")",
-        "*",
-        "a.b",
-        "停",
-        "5s",
-        "load",
-        "/s",
-        "pd-ctl",
-        "tiup",
-        "-u",
-    ];
-    let words: Vec<&str> = pieces.into_iter().chain(more).collect();
-    for a in &words {
-        for b in &words {
-            for c in &words {
-                for line in [format!("{a} {b} {c}"), format!("{a}{b} {c}"), format!("{a} {b}{c}")] {
-                    let answer = parse(&line);
-                    if let Err(error) = &answer {
-                        assert!(error.column <= line.chars().count() + 1, "{line}: {error:?}");
-                    }
-                }
-            }
-        }
-    }
-}
-
-#[test]
 fn every_command_of_the_help_is_known() {
     for syntax in commands::all_syntaxes() {
         let alone = parse(syntax.words).map_err(|error| error.problem);
@@ -318,4 +285,45 @@ fn commands_for_tests_are_read_but_not_suggested() {
     assert!(parse("tikv-test put 1").is_ok());
     assert!(!commands::help_on("all", text::Lang::En).contains("tikv-test"));
     assert!(!parse("tikv-tes").expect_err("it is no command").to_string().contains("tikv-test"));
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn no_line_makes_the_parser_panic() {
+        let pieces =
+            ["store", "1,2", "wait", "until", "`", ";", "@", "--timeout", "=", "99999999999"];
+        let more = [
+            "alter",
+            "select",
+            "split table a.b by (",
+            "create table a.b (",
+            ")",
+            "*",
+            "a.b",
+            "停",
+            "5s",
+            "load",
+            "/s",
+            "pd-ctl",
+            "tiup",
+            "-u",
+        ];
+        let words: Vec<&str> = pieces.into_iter().chain(more).collect();
+        for a in &words {
+            for b in &words {
+                for c in &words {
+                    for line in
+                        [format!("{a} {b} {c}"), format!("{a}{b} {c}"), format!("{a} {b}{c}")]
+                    {
+                        let answer = parse(&line);
+                        if let Err(error) = &answer {
+                            assert!(error.column <= line.chars().count() + 1, "{line}: {error:?}");
+                        }
+                    }
+                }
+            }
+        }
+    }
 }

@@ -79,7 +79,7 @@ impl<P: Playable> OutcomeCache<'_, P> {
     }
 }
 
-/// The number of seeds, out of [`SEEDS`], with which a release ends with a fact.
+/// The number of seeds, out of [`SEED_COUNT`], with which a release ends with a fact.
 #[derive(Clone, Copy)]
 pub(crate) struct SeedCount(usize);
 

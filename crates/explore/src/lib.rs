@@ -1,7 +1,7 @@
 //! Questions that take many runs: how does a run end in every release ([`Comparison`]), and which
 //! run ends differently in two ([`Search`])?
 //!
-//! Both reduce a run to its [`Outcome`], repeat it with other seeds to rule out chance, and find
+//! Both reduce a run to its [`RunOutcome`], repeat it with other seeds to rule out chance, and find
 //! the deciding release behavior by switching behaviors one at a time. The random sweep of
 //! `sim-checks` shares the generator of runs ([`script`]) and the shrinker ([`shrink`]).
 //!

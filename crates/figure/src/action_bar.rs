@@ -39,14 +39,16 @@ pub fn action_bar(
     html! {
         <div class="action-bar" role="group" aria-label={lang.text("actions")}>
             if let Some(SuggestedButton { label, is_waiting }) = suggested {
-                <button type="button" class="suggested" id={SUGGESTION_BUTTON} data-touch={SUGGESTION_BUTTON}
+                <button type="button" class="suggested" id={SUGGESTION_BUTTON}
+                    data-touch={SUGGESTION_BUTTON}
                     aria-label={format!("{} {label}", lang.text("bar-next"))}
                     aria-disabled={is_waiting.then_some("true")}
                     onclick={click(SUGGESTION_BUTTON)}>{ label }</button>
             }
             <div class="action-others">
                 if buttons.is_none() {
-                    <button type="button" class="unfold" id={OTHER_ACTIONS_BUTTON} data-touch={OTHER_ACTIONS_BUTTON}
+                    <button type="button" class="unfold" id={OTHER_ACTIONS_BUTTON}
+                        data-touch={OTHER_ACTIONS_BUTTON}
                         aria-expanded="false" onclick={click(OTHER_ACTIONS_BUTTON)}>
                         { lang.text("tour-others") }
                     </button>

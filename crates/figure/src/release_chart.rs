@@ -69,7 +69,9 @@ impl ReleaseChart<'_> {
                     { question.summary.as_str() }
                     if let (Some(root), Some(incident)) = (self.root, question.revert_incident) {
                         { " " }
-                        <a href={format!("{root}{}incidents/{incident}.html", language_folder(lang))}>
+                        <a href={format!(
+                            "{root}{}incidents/{incident}.html", language_folder(lang)
+                        )}>
                             { lang.text("releases-see-outage") }
                         </a>
                     }

@@ -9,10 +9,24 @@
 
 use std::env;
 use std::ops::Range;
+use std::thread;
 
 /// The seeds that a test tries: `few` in a quick run, and `all` in CI. Choose `few` so that the
 /// test takes a few seconds at most.
+///
+/// # Panics
+///
+/// If the calling test is not in a module `random`. CI chooses by that name the tests that get
+/// all their seeds, so any other would drop out of its tier unnoticed.
 pub fn range(few: u64, all: u64) -> Range<u64> {
+    // Rust names a test's thread after the test's path.
+    let thread = thread::current();
+    let test = thread.name().unwrap_or_default();
+    assert!(
+        !test.contains("::") || test.contains("random::"),
+        "{test} calls seeds::range: move it into a `mod random`, or CI never gives it all seeds"
+    );
+
     let default_count = if env_number("ALL_SEEDS") == Some(1) { all } else { few };
     let from = env_number("FUZZ_FROM").unwrap_or(0);
     from..from + env_number("FUZZ_SEEDS").unwrap_or(default_count)

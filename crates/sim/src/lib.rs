@@ -86,7 +86,7 @@
 //! let mut setup = Setup { max_replicas: 3, ..Setup::default() };
 //! let mut peers = Vec::new();
 //! for id in [1, 2, 3].map(StoreId) {
-//!     let address = StoreMeta::usual_address(id, Engine::TiKv);
+//!     let address = StoreMeta::default_address(id, Engine::TiKv);
 //!     let meta = StoreMeta { id, engine: Engine::TiKv, address, labels: Default::default() };
 //!     let state = StoreState::Up;
 //!     setup.stores.push(StoreSetup { meta, state, running: true, heartbeat_phase_ms: None });
@@ -105,7 +105,7 @@
 //! });
 //!
 //! let seed = 1;
-//! let mut cluster = Cluster::new(&setup, Release::V8_5_8.knobs(), seed).expect("a sound setup");
+//! let mut cluster = Cluster::new(&setup, Release::V8_5_8.behaviors(), seed).expect("a sound setup");
 //! cluster.advance(cluster.now().after(MINUTE));
 //! assert_eq!(cluster.leader_of(region).map(|peer| peer.store()), Some(StoreId(1)));
 //!

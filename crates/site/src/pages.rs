@@ -22,7 +22,8 @@ use crate::{Files, embedding, glossary, incidents_page, layout, plan_page, sides
 use explore::Comparison;
 
 /// The Content Security Policy of the static pages: the site's own files, and nothing inline.
-const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; \
+const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; \
+    script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; \
     img-src 'self' data:; connect-src 'self'; frame-src 'self'; worker-src 'self'; \
     base-uri 'self'; form-action 'none'";
 

@@ -142,7 +142,8 @@ impl Poster {
             let picture = compose(&[side], &scene, &PictureFocus::default(), size);
             html! {
                 <div class="poster-size" data-size={name}>
-                    <SceneView drawing={Rc::new(Drawing::with_still_messages(&picture, lang))} interactive=true />
+                    <SceneView drawing={Rc::new(Drawing::with_still_messages(&picture, lang))}
+                        interactive=true />
                 </div>
             }
         };

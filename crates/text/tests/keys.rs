@@ -125,7 +125,7 @@ const NOT_OURS: [&str; 42] = [
     "sim/src/tikv/raftstore/",
     // Refusals: mostly the tools' answers. The page shows them as they are.
     "sim/src/base/limits.rs",
-    "sim/src/proto/config_fault.rs",
+    "sim/src/proto/config_error.rs",
     "sim/src/proto/fault.rs",
     "sim/src/proto/host.rs",
     "sim/src/proto/refusal.rs",
@@ -133,7 +133,7 @@ const NOT_OURS: [&str; 42] = [
     // The words of a command.
     "commands/src/host.rs",
     "commands/src/waits.rs",
-    "scenario/src/file/check.rs",
+    "scenario/src/file/line_check.rs",
     "scenario/src/migration/phrases.rs",
     // The titles of Grafana's panels.
     "view/src/monitoring/mod.rs",
@@ -145,7 +145,7 @@ const NOT_OURS: [&str; 42] = [
     // Reports of broken invariants, which are for programmers, as an assertion is.
     "sim/src/proto/invariant.rs",
     "sim/src/cluster/invariants/",
-    "sim/src/world/checker/",
+    "sim/src/runtime/checker/",
 ];
 
 #[test]

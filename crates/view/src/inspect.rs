@@ -1,7 +1,7 @@
 //! The inspectors: the tabs of the side panel that show a Region, a store, PD and so on in detail.
 //!
 //! [`inspect`] builds the open tab's content for one cluster, as plain data: a list of blocks, each
-//! a small table with a heading. Each tab has its own submodule. [`shared`] merges the blocks of
+//! a small table with a heading. Each tab has its own submodule. [`merged`] merges the blocks of
 //! several compared clusters.
 
 pub mod members_by_source;

@@ -37,8 +37,9 @@ const LIBRARY: [&str; 5] = [
 /// How the wasm modules are compiled.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Profile {
-    /// Without LTO and wasm-opt. It is Cargo's profile `dev` with [`QUICK_FLAGS`] and [`HOT_CRATES`]:
-    /// under a name of its own, Cargo would compile all macros and build scripts a second time.
+    /// Without LTO and wasm-opt. It is Cargo's profile `dev` with [`QUICK_FLAGS`] and
+    /// [`HOT_CRATES`]: under a name of its own, Cargo would compile all macros and build scripts a
+    /// second time.
     Quick,
     /// As published: Cargo's profile `page`, then wasm-opt.
     Release,

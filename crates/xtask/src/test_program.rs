@@ -57,13 +57,6 @@ impl TestProgram {
         command.current_dir(&self.folder).env("CARGO_MANIFEST_DIR", &self.folder);
         command
     }
-
-    /// The names of its tests.
-    pub(crate) fn list(&self, workspace: &Workspace) -> Result<Vec<String>> {
-        let listed = workspace::stdout_of(self.command(workspace).arg("--list"));
-        let listed = listed.with_context(|| format!("{} lists nothing", self.path.display()))?;
-        Ok(listed.lines().filter_map(|line| line.strip_suffix(": test")).map(From::from).collect())
-    }
 }
 
 impl TestCounts {

@@ -39,170 +39,177 @@ fn solved(lesson: &Lesson, name: &str) -> Run {
     answer(scenario, &format!("start store {store}"))
 }
 
-#[test]
-fn runs_that_repaired_nothing_fail_and_a_reworded_one_passes() -> Result<()> {
-    let mut table = table(None, "");
-    let files = project::files("tests/inputs/answers", "")?;
-    for file in &files {
-        let name = file.path.rsplit('/').next().unwrap_or_default();
-        if name.starts_with("verify-") || name.starts_with("solved-") {
-            table.add(&Submission::from_file(name, &file.text));
+mod slow {
+    use super::*;
+
+    #[test]
+    fn runs_that_repaired_nothing_fail_and_a_reworded_one_passes() -> Result<()> {
+        let mut table = table(None, "");
+        let files = project::files("tests/inputs/answers", "")?;
+        for file in &files {
+            let name = file.path.rsplit('/').next().unwrap_or_default();
+            if name.starts_with("verify-") || name.starts_with("solved-") {
+                table.add(&Submission::from_file(name, &file.text));
+            }
+        }
+        for query in ["?incident=pd-10924&at=7200000", "?incident=pd-10350&at=700000&cure=1"] {
+            table.add(&Submission::from_file(query, query));
+        }
+        assert_recorded("no-repair", &printed(&table));
+        Ok(())
+    }
+
+    #[test]
+    fn honest_answers_of_the_last_release_pass() {
+        let mut table = table(None, include_str!("../../compat/c5760fc/solved-links.txt"));
+        let file = include_str!("../../compat/c5760fc/runs/solved-tikv-18440.scn");
+        table.add(&Submission::from_file("solved.scn", file));
+        assert_eq!(
+            table.rows().iter().map(|row| row.result).collect::<Vec<_>>(),
+            [Assessment::Solved; 4]
+        );
+    }
+
+    /// A saved run names the release that was simulated. Version 0.1.0 had none of the first
+    /// column.
+    #[test]
+    fn an_answer_keeps_its_lesson_when_its_release_gets_an_entry_of_its_own() {
+        for (written, simulated, result) in [
+            ("6.4.0", "6.5.0", Assessment::Solved),
+            ("v8.4.0", "8.1.1", Assessment::Solved),
+            ("7.5.4 6.5.12", "7.5.2 6.5.10", Assessment::Solved),
+            ("6.4.0", "6.4.0", Assessment::Solved),
+            ("6.4.0", "7.1.0", Assessment::NotChecked),
+        ] {
+            let [own, answered] =
+                [written, simulated].map(|it| changed("releases 8.5.8", &format!("releases {it}")));
+            let table = table(Some(own), &link(&solved(&answered, "Ann"), "Ann"));
+            assert_eq!(table.rows()[0].result, result, "{written} as {simulated}");
         }
     }
-    for query in ["?incident=pd-10924&at=7200000", "?incident=pd-10350&at=700000&cure=1"] {
-        table.add(&Submission::from_file(query, query));
+
+    #[test]
+    fn a_run_with_an_earlier_wording_is_handed_in_as_a_short_link() -> Result<()> {
+        let file = include_str!("../../inputs/answers/solved-with-reworded-title.scn");
+        let link = answer_link(&scenario::SavedRun::from_file("stored", file)?, &HandIn::default());
+        assert!(link.as_ref().is_ok_and(|link| link.len() < 200), "{link:?}");
+        Ok(())
     }
-    assert_recorded("no-repair", &printed(&table));
-    Ok(())
-}
 
-#[test]
-fn honest_answers_of_the_last_release_pass() {
-    let mut table = table(None, include_str!("../../compat/c5760fc/solved-links.txt"));
-    let file = include_str!("../../compat/c5760fc/runs/solved-tikv-18440.scn");
-    table.add(&Submission::from_file("solved.scn", file));
-    assert_eq!(
-        table.rows().iter().map(|row| row.result).collect::<Vec<_>>(),
-        [Assessment::Solved; 4]
-    );
-}
-
-/// A saved run names the release that was simulated. Version 0.1.0 had none of the first column.
-#[test]
-fn an_answer_keeps_its_lesson_when_its_release_gets_an_entry_of_its_own() {
-    for (written, simulated, result) in [
-        ("6.4.0", "6.5.0", Assessment::Solved),
-        ("v8.4.0", "8.1.1", Assessment::Solved),
-        ("7.5.4 6.5.12", "7.5.2 6.5.10", Assessment::Solved),
-        ("6.4.0", "6.4.0", Assessment::Solved),
-        ("6.4.0", "7.1.0", Assessment::NotChecked),
-    ] {
-        let [own, answered] =
-            [written, simulated].map(|it| changed("releases 8.5.8", &format!("releases {it}")));
-        let table = table(Some(own), &link(&solved(&answered, "Ann"), "Ann"));
-        assert_eq!(table.rows()[0].result, result, "{written} as {simulated}");
+    #[test]
+    fn a_cut_link_has_its_own_row() {
+        let pasted = include_str!("../../inputs/answers/class-with-a-cut-link.txt");
+        assert_recorded("cut-link", &printed(&table(None, pasted)));
     }
-}
 
-#[test]
-fn a_run_with_an_earlier_wording_is_handed_in_as_a_short_link() -> Result<()> {
-    let file = include_str!("../../inputs/answers/solved-with-reworded-title.scn");
-    let link = answer_link(&scenario::SavedRun::from_file("stored", file)?, &HandIn::default());
-    assert!(link.as_ref().is_ok_and(|link| link.len() < 200), "{link:?}");
-    Ok(())
-}
-
-#[test]
-fn a_cut_link_has_its_own_row() {
-    let pasted = include_str!("../../inputs/answers/class-with-a-cut-link.txt");
-    assert_recorded("cut-link", &printed(&table(None, pasted)));
-}
-
-#[test]
-fn an_answer_to_a_trainers_exercise_needs_that_exercise() -> Result<()> {
-    let text = include_str!("../../inputs/answers/replace-a-store.scn");
-    let run = answer(lesson(text).scenario(0)?, "add store 4 tikv / pd-ctl store delete 3");
-    let result = |exercise: Option<String>| {
-        printed(&table(exercise.map(|text| lesson(&text)), &saved(&run).to_link()))
-    };
-    let results = [
-        result(Some(text.to_owned())),
-        result(Some(text.replace(" en ", " en Reworded "))),
-        result(Some(format!("{text}forbid add store\n"))),
-        result(Some(text.replace("store 3 is", "store 2 is"))),
-        result(Some(LESSON.to_owned())),
-        result(None),
-    ];
-    assert_recorded("own-exercise", &results.concat());
-    Ok(())
-}
-
-#[test]
-fn copies_other_variants_and_shown_solutions_are_reported() -> Result<()> {
-    let lesson = lesson(LESSON);
-    let ann = solved(&lesson, "Ann");
-    let mut played = Run::at_exercise_start(lesson.scenario_for_learner("Cy")?);
-    played.start_step(played.scenario().solution_step().expect("it has one"));
-    let helped = HandIn { learner: "Di".into(), hints: 2, saw_solution: true };
-    let typed = ann.issued().last().expect("Ann has typed").request.to_string();
-    // A copy of the lesson without the rule is judged by the trainer's rules all the same.
-    let lax = changed("never not running {C}", "").scenario(0)?;
-    let lax = answer(lax, "stop store 3 / wait 5s / start store 1,2,3");
-    let pasted = [
-        format!("Ann: {}", link(&ann, "Ann")),
-        format!("Bob: {}", link(&ann, "Ann")),
-        link(&ann, "Bob"),
-        link(&answer(lesson.scenario_for_learner("Bob")?, &typed), "Bob"),
-        link(&played, "Cy"),
-        answer_link(&saved(&solved(&lesson, "Di")), &helped).expect("it is short"),
-        link(&lax, ""),
-    ];
-    let mut table = table(Some(lesson.clone()), &pasted.join("\n"));
-    table.add(&Submission::from_file(
-        "a.scn",
-        &answer_file(&saved(&solved(&lesson, "Di")), &helped),
-    ));
-    assert_recorded("copies", &printed(&table));
-    let replay =
-        scenario::SavedRun::from_link(table.rows()[0].replay_link.as_ref().expect("it has one"))?;
-    assert!(ann.record().is_prefix_of(&replay.record), "it goes on until the verdict");
-    assert_eq!(replay.scenario.title, ann.scenario().title);
-    Ok(())
-}
-
-#[test]
-fn names_and_links_are_found_as_chats_show_them() {
-    let code = link(&solved(&lesson(LESSON), ""), "");
-    let (front, back) = code.split_at(60);
-    let url = "https://example.org/course/#";
-    let pasted = format!(
-        "Trainer  9:00 AM\nPlease use v8.5.8. See https://example.org/docs\n\n\
-         Ann Lee  10:32 AM\nhere is mine: {url}{code} thanks!\n\
-         [25/12/2026, 10:33:05] Bob: <{url}{code}|{url}v2.eN…>\n\
-         张三 2026-12-25 10:34:00\n做完了{url}{code}。谢谢\n\
-         李四：{url}{code}\n\
-         Cy\n10:35\n> {url}{front}\n> {back}\n\
-         Di: {url}{front}…\n\
-         Ed {code}\tFay {code}\r\
-         Gus — Today at 10:40 AM\n[{url}v2.eN…]({url}{code})\n\
-         {url}{front}\nHal: https://example.org/course/?lesson=majority\n\
-         {url}{code} Ida\n"
-    );
-    let line = |it: &Submission| format!("{} {:?} {}\n", it.line, it.sender, it.opened.is_ok());
-    assert_recorded("chat", &find_submissions(&pasted).iter().map(line).collect::<String>());
-    assert_eq!(find_submissions("no links here, only v8.5.8"), []);
-}
-
-#[test]
-fn names_stay_text_in_csv() {
-    let lesson = lesson(LESSON);
-    let names = ["=1+1", "@SUM(A1)", "007", "Lee, \"Ann\"", "李明"];
-    let links = names.map(|name| link(&solved(&lesson, name), name));
-    let csv = table(Some(lesson), &links.join("\n")).to_csv(Lang::En, "https://example.org/");
-    assert!(csv.starts_with('\u{feff}') && csv.matches("\r\n").count() == 6, "{csv}");
-    let lines = csv[3..].lines().map(|line| line.split("#v2.").next().unwrap_or_default());
-    assert_recorded("csv", &lines.collect::<Vec<_>>().join("\n"));
-}
-
-#[test]
-fn an_answer_that_outlasts_its_budget_is_not_checked_and_the_next_one_is() {
-    let lesson = lesson(LESSON);
-    let honest = solved(&lesson, "");
-    let mut long = saved(&honest);
-    long.record.until = long.record.until.after(sim::ids::DAY);
-    let mut table = ResultsTable::with_budget(AcceptedLessons::Only(vec![lesson]), Some(50_000));
-    let pasted = format!("{}\n{}", long.to_link(), link(&honest, ""));
-    find_submissions(&pasted).into_iter().for_each(|answer| table.enqueue(answer));
-    let mut slices = 0;
-    while table.rows().is_empty() {
-        table.work_slice();
-        slices += 1;
+    #[test]
+    fn an_answer_to_a_trainers_exercise_needs_that_exercise() -> Result<()> {
+        let text = include_str!("../../inputs/answers/replace-a-store.scn");
+        let run = answer(lesson(text).scenario(0)?, "add store 4 tikv / pd-ctl store delete 3");
+        let result = |exercise: Option<String>| {
+            printed(&table(exercise.map(|text| lesson(&text)), &saved(&run).to_link()))
+        };
+        let results = [
+            result(Some(text.to_owned())),
+            result(Some(text.replace(" en ", " en Reworded "))),
+            result(Some(format!("{text}forbid add store\n"))),
+            result(Some(text.replace("store 3 is", "store 2 is"))),
+            result(Some(LESSON.to_owned())),
+            result(None),
+        ];
+        assert_recorded("own-exercise", &results.concat());
+        Ok(())
     }
-    assert!(slices > 3 && table.is_over_budget(), "{slices}");
-    while table.waiting_count() > 0 {
-        table.work_slice();
+
+    #[test]
+    fn copies_other_variants_and_shown_solutions_are_reported() -> Result<()> {
+        let lesson = lesson(LESSON);
+        let ann = solved(&lesson, "Ann");
+        let mut played = Run::at_exercise_start(lesson.scenario_for_learner("Cy")?);
+        played.start_step(played.scenario().solution_step().expect("it has one"));
+        let helped = HandIn { learner: "Di".into(), hints: 2, saw_solution: true };
+        let typed = ann.issued().last().expect("Ann has typed").request.to_string();
+        // A copy of the lesson without the rule is judged by the trainer's rules all the same.
+        let lax = changed("never not running {C}", "").scenario(0)?;
+        let lax = answer(lax, "stop store 3 / wait 5s / start store 1,2,3");
+        let pasted = [
+            format!("Ann: {}", link(&ann, "Ann")),
+            format!("Bob: {}", link(&ann, "Ann")),
+            link(&ann, "Bob"),
+            link(&answer(lesson.scenario_for_learner("Bob")?, &typed), "Bob"),
+            link(&played, "Cy"),
+            answer_link(&saved(&solved(&lesson, "Di")), &helped).expect("it is short"),
+            link(&lax, ""),
+        ];
+        let mut table = table(Some(lesson.clone()), &pasted.join("\n"));
+        table.add(&Submission::from_file(
+            "a.scn",
+            &answer_file(&saved(&solved(&lesson, "Di")), &helped),
+        ));
+        assert_recorded("copies", &printed(&table));
+        let replay = scenario::SavedRun::from_link(
+            table.rows()[0].replay_link.as_ref().expect("it has one"),
+        )?;
+        assert!(ann.record().is_prefix_of(&replay.record), "it goes on until the verdict");
+        assert_eq!(replay.scenario.title, ann.scenario().title);
+        Ok(())
     }
-    let results: Vec<_> = table.rows().iter().map(|row| row.result).collect();
-    assert_eq!(results, [Assessment::NotChecked, Assessment::Solved]);
-    assert!(table.rows()[0].reason.en.contains("budget"));
+
+    #[test]
+    fn names_and_links_are_found_as_chats_show_them() {
+        let code = link(&solved(&lesson(LESSON), ""), "");
+        let (front, back) = code.split_at(60);
+        let url = "https://example.org/course/#";
+        let pasted = format!(
+            "Trainer  9:00 AM\nPlease use v8.5.8. See https://example.org/docs\n\n\
+             Ann Lee  10:32 AM\nhere is mine: {url}{code} thanks!\n\
+             [25/12/2026, 10:33:05] Bob: <{url}{code}|{url}v2.eN…>\n\
+             张三 2026-12-25 10:34:00\n做完了{url}{code}。谢谢\n\
+             李四：{url}{code}\n\
+             Cy\n10:35\n> {url}{front}\n> {back}\n\
+             Di: {url}{front}…\n\
+             Ed {code}\tFay {code}\r\
+             Gus — Today at 10:40 AM\n[{url}v2.eN…]({url}{code})\n\
+             {url}{front}\nHal: https://example.org/course/?lesson=majority\n\
+             {url}{code} Ida\n"
+        );
+        let line = |it: &Submission| format!("{} {:?} {}\n", it.line, it.sender, it.opened.is_ok());
+        assert_recorded("chat", &find_submissions(&pasted).iter().map(line).collect::<String>());
+        assert_eq!(find_submissions("no links here, only v8.5.8"), []);
+    }
+
+    #[test]
+    fn names_stay_text_in_csv() {
+        let lesson = lesson(LESSON);
+        let names = ["=1+1", "@SUM(A1)", "007", "Lee, \"Ann\"", "李明"];
+        let links = names.map(|name| link(&solved(&lesson, name), name));
+        let csv = table(Some(lesson), &links.join("\n")).to_csv(Lang::En, "https://example.org/");
+        assert!(csv.starts_with('\u{feff}') && csv.matches("\r\n").count() == 6, "{csv}");
+        let lines = csv[3..].lines().map(|line| line.split("#v2.").next().unwrap_or_default());
+        assert_recorded("csv", &lines.collect::<Vec<_>>().join("\n"));
+    }
+
+    #[test]
+    fn an_answer_that_outlasts_its_budget_is_not_checked_and_the_next_one_is() {
+        let lesson = lesson(LESSON);
+        let honest = solved(&lesson, "");
+        let mut long = saved(&honest);
+        long.record.until = long.record.until.after(sim::ids::DAY);
+        let mut table =
+            ResultsTable::with_budget(AcceptedLessons::Only(vec![lesson]), Some(50_000));
+        let pasted = format!("{}\n{}", long.to_link(), link(&honest, ""));
+        find_submissions(&pasted).into_iter().for_each(|answer| table.enqueue(answer));
+        let mut slices = 0;
+        while table.rows().is_empty() {
+            table.work_slice();
+            slices += 1;
+        }
+        assert!(slices > 3 && table.is_over_budget(), "{slices}");
+        while table.waiting_count() > 0 {
+            table.work_slice();
+        }
+        let results: Vec<_> = table.rows().iter().map(|row| row.result).collect();
+        assert_eq!(results, [Assessment::NotChecked, Assessment::Solved]);
+        assert!(table.rows()[0].reason.en.contains("budget"));
+    }
 }

@@ -141,45 +141,6 @@ fn is_repaired_blindly(scenario: &Scenario, lines: &str, minutes: u64) -> Result
     Ok(is_repaired)
 }
 
-/// Plays one drill of each kind. `TICKETS=1..1000` plays those tickets instead, and prints the
-/// table.
-#[test]
-fn blind_strategies_pass_neither_with_a_wrong_cause_nor_after_an_outage() -> Result<()> {
-    let range = std::env::var("TICKETS").ok();
-    let seeds: Vec<u32> = match &range {
-        Some(range) => {
-            let (first, last) = range.split_once("..").context("TICKETS is FIRST..LAST")?;
-            (first.parse()?..=last.parse()?).collect()
-        }
-        None => {
-            let kinds = (0..60).map(|seed| (DrillKey::Ticket(seed).scenario_id(), seed));
-            kinds.collect::<BTreeMap<_, _>>().into_values().collect()
-        }
-    };
-    ensure!(!seeds.is_empty(), "TICKETS selects no drill");
-    let mut table: BTreeMap<(String, &str), (usize, usize)> = BTreeMap::new();
-    for seed in seeds {
-        let scenario = scenario(DrillKey::Ticket(seed));
-        for (name, lines, minutes) in STRATEGIES {
-            let is_repaired = is_repaired_blindly(&scenario, lines, minutes)
-                .with_context(|| format!("ticket {seed}, {name}"))?;
-            let (repaired, all) = table.entry((scenario.id.clone(), name)).or_default();
-            (*repaired, *all) = (*repaired + usize::from(is_repaired), *all + 1);
-        }
-    }
-    let mut printed = String::new();
-    for ((kind, name), (repaired, all)) in table {
-        if repaired > 0 {
-            printed += &format!("{kind}, {name}: {repaired} of {all} pass with the right cause\n");
-        }
-    }
-    match range {
-        Some(_) => std::io::stdout().write_all(printed.as_bytes())?,
-        None => super::assert_recorded("blind", &printed),
-    }
-    Ok(())
-}
-
 /// `regionscope check` plays every solution of a file.
 #[test]
 fn each_kind_accepts_two_repairs() {
@@ -395,4 +356,48 @@ fn a_replay_opens_at_the_verdict_and_a_second_attempt_is_reported() -> Result<()
     assert_ne!(reason(&run), "", "the goals have yet to hold");
     assert_eq!(reason(&Run::replay(replay.scenario, &replay.record)?), "");
     Ok(())
+}
+
+mod slow {
+    use super::*;
+
+    /// Plays one drill of each kind. `TICKETS=1..1000` plays those tickets instead, and prints the
+    /// table.
+    #[test]
+    fn blind_strategies_pass_neither_with_a_wrong_cause_nor_after_an_outage() -> Result<()> {
+        let range = std::env::var("TICKETS").ok();
+        let seeds: Vec<u32> = match &range {
+            Some(range) => {
+                let (first, last) = range.split_once("..").context("TICKETS is FIRST..LAST")?;
+                (first.parse()?..=last.parse()?).collect()
+            }
+            None => {
+                let kinds = (0..60).map(|seed| (DrillKey::Ticket(seed).scenario_id(), seed));
+                kinds.collect::<BTreeMap<_, _>>().into_values().collect()
+            }
+        };
+        ensure!(!seeds.is_empty(), "TICKETS selects no drill");
+        let mut table: BTreeMap<(String, &str), (usize, usize)> = BTreeMap::new();
+        for seed in seeds {
+            let scenario = scenario(DrillKey::Ticket(seed));
+            for (name, lines, minutes) in STRATEGIES {
+                let is_repaired = is_repaired_blindly(&scenario, lines, minutes)
+                    .with_context(|| format!("ticket {seed}, {name}"))?;
+                let (repaired, all) = table.entry((scenario.id.clone(), name)).or_default();
+                (*repaired, *all) = (*repaired + usize::from(is_repaired), *all + 1);
+            }
+        }
+        let mut printed = String::new();
+        for ((kind, name), (repaired, all)) in table {
+            if repaired > 0 {
+                printed +=
+                    &format!("{kind}, {name}: {repaired} of {all} pass with the right cause\n");
+            }
+        }
+        match range {
+            Some(_) => std::io::stdout().write_all(printed.as_bytes())?,
+            None => super::super::assert_recorded("blind", &printed),
+        }
+        Ok(())
+    }
 }

@@ -40,73 +40,83 @@ fn attempt(scenario: &Scenario, step: &Step, without: Option<usize>) -> Run {
     run
 }
 
-#[test]
-fn each_exercise_is_solved_by_its_cures_and_by_nothing_less() {
-    let mut faults = Vec::new();
-    for scenario in library::incident_ids().filter_map(library::load) {
-        let id = &scenario.id;
-        let exercise = scenario.exercise.as_ref().unwrap_or_else(|| panic!("{id} has no exercise"));
-        assert!(!exercise.goals.is_empty() && !exercise.hints.is_empty(), "{id}");
-        for goal in &exercise.goals {
-            let words = phrases::describe_goal(&goal.condition, goal.holds, Lang::En);
-            assert_ne!(words, goal.to_string(), "{id}: a goal has no words");
-        }
-        let mut expect = |is_right: bool, fault: String| {
-            if !is_right {
-                faults.push(format!("{id}: {fault}"));
+mod slow {
+    use super::*;
+
+    #[test]
+    fn each_exercise_is_solved_by_its_cures_and_by_nothing_less() {
+        let mut faults = Vec::new();
+        for scenario in library::incident_ids().filter_map(library::load) {
+            let id = &scenario.id;
+            let exercise =
+                scenario.exercise.as_ref().unwrap_or_else(|| panic!("{id} has no exercise"));
+            assert!(!exercise.goals.is_empty() && !exercise.hints.is_empty(), "{id}");
+            for goal in &exercise.goals {
+                let words = phrases::describe_goal(&goal.condition, goal.holds, Lang::En);
+                assert_ne!(words, goal.to_string(), "{id}: a goal has no words");
             }
-        };
-        let mut idle = begin(&scenario);
-        expect(!is_solved(&mut idle), "it is solved before it begins".to_owned());
-        idle.run_to_end();
-        idle.advance(idle.now().after(600 * SECOND));
-        expect(!is_solved(&mut idle), "it is solved by doing nothing".to_owned());
-        expect(scenario.steps.iter().any(Step::is_solution), "nothing solves it".to_owned());
-        for step in scenario.steps.iter().filter(|step| step.optional) {
-            let title = &step.title.en;
-            let is_solution = step.is_solution();
-            let mut tried = attempt(&scenario, step, None);
-            let result = tried.attempt(0).expect("it has begun");
-            expect(is_solved(&mut tried) == is_solution, format!("{title}: {result:?}"));
-            let printed = result.mistake_step.map(|printed| &scenario.steps[printed]);
-            let is_told = is_solution || printed == Some(step);
-            expect(is_told, format!("it is not said why {title} fails"));
-            let is_needed =
-                |request: &Request| matches!(request, Request::Command(_)) && !is_spare(request);
-            let lines = step.lines.iter().enumerate();
-            for (at, line) in lines.filter(|(_, line)| is_solution && is_needed(&line.request)) {
-                let mut run = attempt(&scenario, step, Some(at));
-                expect(!is_solved(&mut run), format!("{title}: solved without {}", line.request));
+            let mut expect = |is_right: bool, fault: String| {
+                if !is_right {
+                    faults.push(format!("{id}: {fault}"));
+                }
+            };
+            let mut idle = begin(&scenario);
+            expect(!is_solved(&mut idle), "it is solved before it begins".to_owned());
+            idle.run_to_end();
+            idle.advance(idle.now().after(600 * SECOND));
+            expect(!is_solved(&mut idle), "it is solved by doing nothing".to_owned());
+            expect(scenario.steps.iter().any(Step::is_solution), "nothing solves it".to_owned());
+            for step in scenario.steps.iter().filter(|step| step.optional) {
+                let title = &step.title.en;
+                let is_solution = step.is_solution();
+                let mut tried = attempt(&scenario, step, None);
+                let result = tried.attempt(0).expect("it has begun");
+                expect(is_solved(&mut tried) == is_solution, format!("{title}: {result:?}"));
+                let printed = result.mistake_step.map(|printed| &scenario.steps[printed]);
+                let is_told = is_solution || printed == Some(step);
+                expect(is_told, format!("it is not said why {title} fails"));
+                let is_needed = |request: &Request| {
+                    matches!(request, Request::Command(_)) && !is_spare(request)
+                };
+                let lines = step.lines.iter().enumerate();
+                for (at, line) in lines.filter(|(_, line)| is_solution && is_needed(&line.request))
+                {
+                    let mut run = attempt(&scenario, step, Some(at));
+                    expect(
+                        !is_solved(&mut run),
+                        format!("{title}: solved without {}", line.request),
+                    );
+                }
             }
         }
+        assert!(faults.is_empty(), "{}", faults.join("\n"));
     }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
-}
 
-#[test]
-fn a_command_after_which_nothing_happens_is_reported_once_it_had_the_time() {
-    let mut run = begin(&library::load("tikv-18440").expect("it is in the library"));
-    let is_idle = |run: &Run| run.attempt(0).expect("it has begun").is_idle;
-    run.advance(run.now().after(5 * MINUTE));
-    assert!(!is_idle(&run), "nobody has tried anything");
-    let again = commands::parse("ALTER TABLE tpcc.stock SET TIFLASH REPLICA 1;");
-    run.issue(again.expect("it is a command"), ClusterTarget::All);
-    run.advance(run.now().after(MINUTE));
-    assert!(!is_idle(&run), "it may still begin");
-    run.advance(run.now().after(2 * MINUTE));
-    assert!(is_idle(&run), "the dead replicas still take its place");
-}
+    #[test]
+    fn a_command_after_which_nothing_happens_is_reported_once_it_had_the_time() {
+        let mut run = begin(&library::load("tikv-18440").expect("it is in the library"));
+        let is_idle = |run: &Run| run.attempt(0).expect("it has begun").is_idle;
+        run.advance(run.now().after(5 * MINUTE));
+        assert!(!is_idle(&run), "nobody has tried anything");
+        let again = commands::parse("ALTER TABLE tpcc.stock SET TIFLASH REPLICA 1;");
+        run.issue(again.expect("it is a command"), ClusterTarget::All);
+        run.advance(run.now().after(MINUTE));
+        assert!(!is_idle(&run), "it may still begin");
+        run.advance(run.now().after(2 * MINUTE));
+        assert!(is_idle(&run), "the dead replicas still take its place");
+    }
 
-#[test]
-fn no_exercise_is_solved_by_starting_the_stores_that_the_story_has_lost() {
-    for scenario in library::incident_ids().filter_map(library::load) {
-        let mut run = begin(&scenario);
-        let stopped = run.clusters()[0].cluster.stores().filter(|store| !store.is_running());
-        let stopped: Vec<StoreId> = stopped.map(|store| store.id()).collect();
-        if !stopped.is_empty() {
-            run.issue(Request::Command(Command::StartStores(stopped)), ClusterTarget::All);
-            run.advance(run.now().after(20 * MINUTE));
-            assert!(!is_solved(&mut run), "{}", scenario.id);
+    #[test]
+    fn no_exercise_is_solved_by_starting_the_stores_that_the_story_has_lost() {
+        for scenario in library::incident_ids().filter_map(library::load) {
+            let mut run = begin(&scenario);
+            let stopped = run.clusters()[0].cluster.stores().filter(|store| !store.is_running());
+            let stopped: Vec<StoreId> = stopped.map(|store| store.id()).collect();
+            if !stopped.is_empty() {
+                run.issue(Request::Command(Command::StartStores(stopped)), ClusterTarget::All);
+                run.advance(run.now().after(20 * MINUTE));
+                assert!(!is_solved(&mut run), "{}", scenario.id);
+            }
         }
     }
 }

@@ -52,49 +52,54 @@ pub(super) fn steps(id: &str) -> usize {
         .count()
 }
 
-#[test]
-fn each_incident_is_named_at_its_end_and_cured() {
-    assert_eq!(ENDINGS.len(), library::incident_ids().count(), "a new incident needs a row");
-    let (mut score, mut wrong) = (Score::default(), Vec::new());
-    for (id, code, incident) in ENDINGS {
-        let mut run = played(id, 0, steps(id));
-        let (_, findings) = exam::diagnose(&mut run);
-        if !findings.iter().any(|it| (it.code, it.incident) == (code, Some(incident))) {
-            wrong.push(format!("{id} is not named: {:?}", exam::codes(&findings)));
-        }
-        let rounds = exam::treat(&mut run, id, &mut score);
-        if rounds.is_err() != INCURABLE.contains(&id) {
-            wrong.push(format!("{id}: {rounds:?}"));
-        }
-    }
-    assert!(wrong.is_empty() && score.violations.is_empty(), "{}\n{score}", wrong.join("\n"));
-}
+mod slow {
+    use super::*;
 
-#[test]
-fn no_step_gets_a_false_all_clear_or_harmful_advice() {
-    let mut score = Score::default();
-    for (id, side) in library::incident_ids().flat_map(|id| [(id, 0), (id, 1)]) {
-        // The other test has the last step of the release with the bug.
-        for step in 1..steps(id) + side {
-            // `proposed` logs the warning of 8.5.8 once and gives up. No release does, so the
-            // diagnosis rightly takes that line for a loop.
-            if (id, side, step) == ("tikv-17875", 1, 3) {
-                continue;
+    #[test]
+    fn each_incident_is_named_at_its_end_and_cured() {
+        assert_eq!(ENDINGS.len(), library::incident_ids().count(), "a new incident needs a row");
+        let (mut score, mut wrong) = (Score::default(), Vec::new());
+        for (id, code, incident) in ENDINGS {
+            let mut run = played(id, 0, steps(id));
+            let (_, findings) = exam::diagnose(&mut run);
+            if !findings.iter().any(|it| (it.code, it.incident) == (code, Some(incident))) {
+                wrong.push(format!("{id} is not named: {:?}", exam::codes(&findings)));
             }
-            let (name, mut run) =
-                (format!("{id}, side {side}, step {step}"), played(id, side, step));
-            if exam::diagnose(&mut run).0 != Health::Healthy {
-                exam::treat_once(&mut run, &name, &mut score);
-            } else if !truth::faults(cluster(&run)).is_empty() {
-                // The files cannot show a fault before PD has noticed it, or a log has it.
-                type_line(&mut run, "wait 12m");
-                let faults = truth::faults(cluster(&run));
-                let is_false = !faults.is_empty() && exam::diagnose(&mut run).0 == Health::Healthy;
-                score
-                    .violations
-                    .extend(is_false.then(|| format!("{name}: healthy despite {faults:?}")));
+            let rounds = exam::treat(&mut run, id, &mut score);
+            if rounds.is_err() != INCURABLE.contains(&id) {
+                wrong.push(format!("{id}: {rounds:?}"));
             }
         }
+        assert!(wrong.is_empty() && score.violations.is_empty(), "{}\n{score}", wrong.join("\n"));
     }
-    assert!(score.violations.is_empty(), "{score}");
+
+    #[test]
+    fn no_step_gets_a_false_all_clear_or_harmful_advice() {
+        let mut score = Score::default();
+        for (id, side) in library::incident_ids().flat_map(|id| [(id, 0), (id, 1)]) {
+            // The other test has the last step of the release with the bug.
+            for step in 1..steps(id) + side {
+                // `proposed` logs the warning of 8.5.8 once and gives up. No release does, so the
+                // diagnosis rightly takes that line for a loop.
+                if (id, side, step) == ("tikv-17875", 1, 3) {
+                    continue;
+                }
+                let (name, mut run) =
+                    (format!("{id}, side {side}, step {step}"), played(id, side, step));
+                if exam::diagnose(&mut run).0 != Health::Healthy {
+                    exam::treat_once(&mut run, &name, &mut score);
+                } else if !truth::faults(cluster(&run)).is_empty() {
+                    // The files cannot show a fault before PD has noticed it, or a log has it.
+                    type_line(&mut run, "wait 12m");
+                    let faults = truth::faults(cluster(&run));
+                    let is_false =
+                        !faults.is_empty() && exam::diagnose(&mut run).0 == Health::Healthy;
+                    score
+                        .violations
+                        .extend(is_false.then(|| format!("{name}: healthy despite {faults:?}")));
+                }
+            }
+        }
+        assert!(score.violations.is_empty(), "{score}");
+    }
 }

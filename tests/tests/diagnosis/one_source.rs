@@ -13,32 +13,37 @@ fn changes(steps: &[PlannedCommand]) -> Vec<String> {
     changes.filter(|command| !command.is_empty()).collect()
 }
 
-#[test]
-fn a_simulated_cluster_gets_the_cures_of_its_files() {
-    const SEEDS: u64 = 120;
-    let seeds = seeds::range(30, SEEDS);
-    let mut compared = Vec::new();
-    for seed in seeds.clone() {
-        let case = Case::from_seed(seed);
-        let mut run = case.run();
-        let (_, findings) = exam::diagnose(&mut run);
-        let all = [StoppedStores::Return, StoppedStores::Lost]
-            .map(|it| playable_cures(cluster(&run), it));
-        for cure in all.concat().into_iter().filter(|cure| !cure.steps.is_empty()) {
-            // Files do not show every fault, such as a cut link, nor every cause.
-            let finding = findings.iter().find(|it| it.code == cure.code);
-            let Some(finding) = finding.filter(|it| !it.cures.is_empty()) else { continue };
-            // After a recovery the simulation diagnoses again, so its cure ends there.
-            let own = changes(&cure.steps);
-            let is_printed = finding.cures.iter().any(|it| changes(&it.steps).starts_with(&own));
-            assert!(is_printed, "{}: {own:?} is not among {:#?}", case.name, finding.cures);
-            compared.push(cure.code);
+mod random {
+    use super::*;
+
+    #[test]
+    fn a_simulated_cluster_gets_the_cures_of_its_files() {
+        const SEEDS: u64 = 120;
+        let seeds = seeds::range(30, SEEDS);
+        let mut compared = Vec::new();
+        for seed in seeds.clone() {
+            let case = Case::from_seed(seed);
+            let mut run = case.run();
+            let (_, findings) = exam::diagnose(&mut run);
+            let all = [StoppedStores::Return, StoppedStores::Lost]
+                .map(|it| playable_cures(cluster(&run), it));
+            for cure in all.concat().into_iter().filter(|cure| !cure.steps.is_empty()) {
+                // Files do not show every fault, such as a cut link, nor every cause.
+                let finding = findings.iter().find(|it| it.code == cure.code);
+                let Some(finding) = finding.filter(|it| !it.cures.is_empty()) else { continue };
+                // After a recovery the simulation diagnoses again, so its cure ends there.
+                let own = changes(&cure.steps);
+                let is_printed =
+                    finding.cures.iter().any(|it| changes(&it.steps).starts_with(&own));
+                assert!(is_printed, "{}: {own:?} is not among {:#?}", case.name, finding.cures);
+                compared.push(cure.code);
+            }
         }
-    }
-    if !seeds::include_all(&seeds, SEEDS) {
-        return;
-    }
-    for code in [Code::NoMajority, Code::StoreDown, Code::DeadLearner, Code::DiskFull] {
-        assert!(compared.contains(&code), "no case has {code:?}");
+        if !seeds::include_all(&seeds, SEEDS) {
+            return;
+        }
+        for code in [Code::NoMajority, Code::StoreDown, Code::DeadLearner, Code::DiskFull] {
+            assert!(compared.contains(&code), "no case has {code:?}");
+        }
     }
 }

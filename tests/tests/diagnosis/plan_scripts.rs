@@ -29,13 +29,14 @@ const REPLACEMENTS: [(&str, &str); 4] = [
 ];
 
 /// Every kind of step, as [`kind`] names it.
-const KINDS: &str = "AddLearner AutoDetect CancelDelete CheckMount CheckNetwork CheckPdData \
-    CheckTable CheckTopology Delete DeleteMember DeleteTiflashRule DescribeMember DescribeStores \
-    Display FindRegion Forget FreeDisk MayFail PauseWrites RebuildPd RecoverAgain RecoverPd Reload \
-    Remove RemoveEvictLeader RemoveFailedStores RemovePeer RemoveTiflashReplicas RemoveTombstones \
-    RepairOffline ResignLeader Restart RestartAll Save ScaleOut ScaleOutPd Set SetTiflashReplica \
-    Show ShowOperators Start StartPd Stop Upgrade \
-    EvictLeader AllRegions Members NoLearners NoRecovery Removed TiflashReady Tombstone Up UpCount";
+const KINDS: &str = "AddLearner AllRegions AutoDetect AwaitRecovery CancelDelete CheckMount \
+    CheckNetwork CheckPdData CheckTable CheckTopology DeleteMember DeleteStore DeleteTiflashRule \
+    DescribeMember DescribeStores Display EvictLeader FindRegion ForgetRegion FreeDisk MayFail \
+    Members NoLearners NoRecovery PauseWrites RebuildPd RecoverAgain RecoverPd Reload Remove \
+    RemoveEvictLeader RemoveFailedStores RemovePeer RemoveTiflashReplicas RemoveTombstones \
+    Removed RepairOffline ResignLeader Restart RestartAll SaveOutput ScaleOut ScaleOutPd \
+    SetConfig SetTiflashReplica ShowOperators Start StartPd Stop TiflashReady Tombstone Up \
+    UpCount Upgrade";
 
 /// A block of the file.
 struct Case(String);
@@ -187,33 +188,6 @@ fn kind(step: &PlannedCommand) -> String {
     debug.chars().take_while(char::is_ascii_alphabetic).collect()
 }
 
-/// `CURES=NAME` runs the cases that have this in their names.
-#[test]
-fn every_script_cures_its_cluster_and_stops_at_a_failure() {
-    let chosen = std::env::var("CURES").unwrap_or_default();
-    let (mut steps, mut wrong) = (Vec::new(), Vec::new());
-    for case in Case::all().iter().filter(|case| case.value("case").contains(&chosen)) {
-        for release in case.releases() {
-            let mut run = case.broken(release);
-            let tried = case.cure(&mut run).and_then(|cure| {
-                steps.extend(cure.steps.clone());
-                case.cures(&cure, run)?;
-                case.stops(&cure, case.broken(release))
-            });
-            if let Err(error) = tried {
-                wrong.push(format!("=== {}, {release}: {error}", case.value("case")));
-            }
-        }
-    }
-    let kinds: BTreeSet<_> = steps.iter().map(kind).collect();
-    save_for_shellcheck(&cure_of(steps));
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    let untried: Vec<_> = KINDS.split(' ').filter(|it| !kinds.contains(*it)).collect();
-    let unlisted: Vec<_> = kinds.iter().filter(|it| KINDS.split(' ').all(|k| k != *it)).collect();
-    assert!(untried.is_empty() || !chosen.is_empty(), "no case has {untried:?}");
-    assert!(unlisted.is_empty(), "KINDS lacks {unlisted:?}");
-}
-
 /// `cargo xtask test shell` checks these files.
 fn save_for_shellcheck(all: &Cure) {
     for lang in Lang::ALL {
@@ -250,5 +224,37 @@ fn no_placeholder_reaches_a_cluster() {
     for label in ["$region", "机房", "data center"] {
         let script = script(&cure_of(vec![set("tpcc.NEW_ORDER", label)]), Lang::En);
         assert!(script.contains(&format!("LABELS \"{label}\";'")) && !script.contains("exit 64"));
+    }
+}
+
+mod slow {
+    use super::*;
+
+    /// `CURES=NAME` runs the cases that have this in their names.
+    #[test]
+    fn every_script_cures_its_cluster_and_stops_at_a_failure() {
+        let chosen = std::env::var("CURES").unwrap_or_default();
+        let (mut steps, mut wrong) = (Vec::new(), Vec::new());
+        for case in Case::all().iter().filter(|case| case.value("case").contains(&chosen)) {
+            for release in case.releases() {
+                let mut run = case.broken(release);
+                let tried = case.cure(&mut run).and_then(|cure| {
+                    steps.extend(cure.steps.clone());
+                    case.cures(&cure, run)?;
+                    case.stops(&cure, case.broken(release))
+                });
+                if let Err(error) = tried {
+                    wrong.push(format!("=== {}, {release}: {error}", case.value("case")));
+                }
+            }
+        }
+        let kinds: BTreeSet<_> = steps.iter().map(kind).collect();
+        save_for_shellcheck(&cure_of(steps));
+        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+        let untried: Vec<_> = KINDS.split(' ').filter(|it| !kinds.contains(*it)).collect();
+        let unlisted: Vec<_> =
+            kinds.iter().filter(|it| KINDS.split(' ').all(|k| k != *it)).collect();
+        assert!(untried.is_empty() || !chosen.is_empty(), "no case has {untried:?}");
+        assert!(unlisted.is_empty(), "KINDS lacks {unlisted:?}");
     }
 }

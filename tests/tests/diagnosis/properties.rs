@@ -113,45 +113,52 @@ fn remove(json: &mut serde_json::Value, field: &str) {
     }
 }
 
-#[test]
-fn less_input_never_reassures() {
-    let (mut wrong, mut faulty) = (Vec::new(), 0);
-    let seeds = seeds::range(8, SEEDS);
-    for seed in seeds.clone().map(|seed| FIRST_SEED + seed) {
-        let (case, mut prng) = (Case::from_seed(seed), Prng::new(seed));
-        let files = operator::files(&mut case.run());
-        let whole = outcome(&files);
-        faulty += usize::from(!whole.codes.is_empty());
-        let shuffled = prng.some_of(&files, files.len()).into_iter().rev().collect();
-        assert_eq!(outcome(&shuffled).json, whole.json, "{}: the order matters", case.name);
-        for _ in 0..10 {
-            let (what, files) = reduced(&files, &mut prng);
-            let part = outcome(&files);
-            let is_admitted =
-                |code: &&Code| subjects(**code).iter().any(|it| part.unchecked.contains(it));
-            let cleared = whole
-                .codes
-                .iter()
-                .find(|code| !is_admitted(code))
-                .filter(|_| part.health == Health::Healthy);
-            let mut answers = whole.answers.iter().zip(part.answers).zip(COMMANDS);
-            let allowed =
-                answers.find(|((whole, part), _)| **whole != Safety::Safe && *part == Safety::Safe);
-            let faults = [
-                cleared.map(|code| format!("an all-clear on {code:?}")),
-                allowed.map(|(_, command)| format!("{command} is safe")),
-                part.given_up
-                    .difference(&whole.given_up)
-                    .next()
-                    .map(|it| format!("store {it} is given up")),
-            ];
-            wrong.extend(
-                faults.into_iter().flatten().map(|fault| format!("{}, {what}: {fault}", case.name)),
-            );
+mod random {
+    use super::*;
+
+    #[test]
+    fn less_input_never_reassures() {
+        let (mut wrong, mut faulty) = (Vec::new(), 0);
+        let seeds = seeds::range(8, SEEDS);
+        for seed in seeds.clone().map(|seed| FIRST_SEED + seed) {
+            let (case, mut prng) = (Case::from_seed(seed), Prng::new(seed));
+            let files = operator::files(&mut case.run());
+            let whole = outcome(&files);
+            faulty += usize::from(!whole.codes.is_empty());
+            let shuffled = prng.some_of(&files, files.len()).into_iter().rev().collect();
+            assert_eq!(outcome(&shuffled).json, whole.json, "{}: the order matters", case.name);
+            for _ in 0..10 {
+                let (what, files) = reduced(&files, &mut prng);
+                let part = outcome(&files);
+                let is_admitted =
+                    |code: &&Code| subjects(**code).iter().any(|it| part.unchecked.contains(it));
+                let cleared = whole
+                    .codes
+                    .iter()
+                    .find(|code| !is_admitted(code))
+                    .filter(|_| part.health == Health::Healthy);
+                let mut answers = whole.answers.iter().zip(part.answers).zip(COMMANDS);
+                let allowed = answers
+                    .find(|((whole, part), _)| **whole != Safety::Safe && *part == Safety::Safe);
+                let faults = [
+                    cleared.map(|code| format!("an all-clear on {code:?}")),
+                    allowed.map(|(_, command)| format!("{command} is safe")),
+                    part.given_up
+                        .difference(&whole.given_up)
+                        .next()
+                        .map(|it| format!("store {it} is given up")),
+                ];
+                wrong.extend(
+                    faults
+                        .into_iter()
+                        .flatten()
+                        .map(|fault| format!("{}, {what}: {fault}", case.name)),
+                );
+            }
         }
+        if seeds::include_all(&seeds, SEEDS) {
+            assert!(faulty > 10, "only {faulty} clusters have a fault");
+        }
+        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     }
-    if seeds::include_all(&seeds, SEEDS) {
-        assert!(faulty > 10, "only {faulty} clusters have a fault");
-    }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }

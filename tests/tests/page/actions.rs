@@ -46,184 +46,196 @@ fn all_of(view: &ClusterView) -> Vec<MenuAction> {
     things(view).into_iter().flat_map(|thing| actions(view, thing, Lang::En)).collect()
 }
 
-#[test]
-fn every_line_can_be_read_and_is_named_in_both_languages() {
-    // Most lines are offered in many menus.
-    let mut parsed = BTreeMap::new();
-    for id in library::incident_ids() {
-        at_moments(id, |_, view| {
-            for thing in things(&view) {
-                let (en, zh) = (actions(&view, thing, Lang::En), actions(&view, thing, Lang::Zh));
-                assert!(!en.is_empty(), "{id}: nothing can be done to {thing:?}");
-                for (en, zh) in en.iter().zip(&zh) {
-                    let line = en.request.to_string();
-                    let read = parsed.entry(line.clone()).or_insert_with(|| parse(&line));
-                    assert_eq!(read.as_ref(), Ok(&en.request), "{id}: {line}");
-                    assert_eq!(en.request, zh.request);
-                    assert_ne!(en.label, zh.label, "{line} has one name");
-                    assert!(!en.label.contains('{'), "{line}: {}", en.label);
-                    let edited = en.edited_part(&line).map(|part| &line[part]);
-                    assert_eq!(edited.is_some(), en.label.ends_with('…'), "{line}");
-                    assert_ne!(edited, Some(""), "{line}");
+mod slow {
+    use super::*;
+
+    #[test]
+    fn every_line_can_be_read_and_is_named_in_both_languages() {
+        // Most lines are offered in many menus.
+        let mut parsed = BTreeMap::new();
+        for id in library::incident_ids() {
+            at_moments(id, |_, view| {
+                for thing in things(&view) {
+                    let (en, zh) =
+                        (actions(&view, thing, Lang::En), actions(&view, thing, Lang::Zh));
+                    assert!(!en.is_empty(), "{id}: nothing can be done to {thing:?}");
+                    for (en, zh) in en.iter().zip(&zh) {
+                        let line = en.request.to_string();
+                        let read = parsed.entry(line.clone()).or_insert_with(|| parse(&line));
+                        assert_eq!(read.as_ref(), Ok(&en.request), "{id}: {line}");
+                        assert_eq!(en.request, zh.request);
+                        assert_ne!(en.label, zh.label, "{line} has one name");
+                        assert!(!en.label.contains('{'), "{line}: {}", en.label);
+                        let edited = en.edited_part(&line).map(|part| &line[part]);
+                        assert_eq!(edited.is_some(), en.label.ends_with('…'), "{line}");
+                        assert_ne!(edited, Some(""), "{line}");
+                    }
+                }
+            });
+        }
+    }
+
+    #[test]
+    fn every_verb_of_the_grammar_is_offered_somewhere() {
+        let mut lines = BTreeSet::new();
+        at_moments("tikv-18440", |_, view| {
+            lines.extend(all_of(&view).into_iter().map(|action| action.request.to_string()));
+        });
+        let is_offered = |syntax: &&commands::Syntax| {
+            lines.iter().any(|line| line.trim_start_matches("pd-ctl ").starts_with(syntax.words))
+        };
+        let pointless = [
+            // Refused by every release that is modelled, since placement rules are on.
+            "operator add transfer-region",
+            // The same as `ssh`, for several hosts.
+            "tiup cluster exec",
+            // One word off what is offered.
+            "region topkeys",
+            "region topconfver",
+            "region topversion",
+            "config placement-rules rule-bundle get",
+            // They need a file, or only shorten what is typed next.
+            "echo",
+            "cat",
+            "USE",
+            "config placement-rules save",
+            "config placement-rules rule-bundle set",
+            "config placement-rules rule-bundle save",
+            // Guides have them, but they change little or nothing here.
+            "config placement-rules enable",
+            "config set enable-placement-rules true",
+            "config set high-space-ratio",
+            "config set hot-region-schedule-limit",
+            "config set max-pending-peer-count",
+            "config set max-snapshot-count",
+        ];
+        let missing = syntaxes().filter(|syntax| !is_offered(syntax)).map(|syntax| syntax.words);
+        // Nor is there a menu for what only TiKV's own tests can do.
+        let missing = missing.filter(|words| !words.starts_with("tikv-test "));
+        let missing: Vec<&str> = missing.filter(|words| !pointless.contains(words)).collect();
+        assert_eq!(missing, [""; 0], "these are on no menu");
+    }
+
+    #[test]
+    fn what_is_said_to_make_no_sense_is_refused_or_changes_nothing_to_be_seen() {
+        let mut tried = 0;
+        at_moments("tikv-18440", |run, view| {
+            for action in all_of(&view).iter().filter(|action| action.disabled_reason.is_some()) {
+                if !matches!(action.request, Request::Command(_)) {
+                    continue;
+                }
+                let issued = run
+                    .issue(action.request.clone(), ClusterTarget::All)
+                    .expect("a command is carried out at once");
+                tried += 1;
+                if run.issued()[issued].outcomes[0] == Some(ConsoleOutcome::Done) {
+                    let looks = seen(run);
+                    // A lane's mark says that a fault is in force, whatever that comes to.
+                    let same = looks.matrix.rows == view.matrix.rows && looks.tables == view.tables;
+                    assert!(
+                        same,
+                        "{}: {:?}, but it was done",
+                        action.request, action.disabled_reason
+                    );
                 }
             }
         });
+        assert!(tried > 100, "only {tried} actions were refused");
     }
-}
 
-#[test]
-fn every_verb_of_the_grammar_is_offered_somewhere() {
-    let mut lines = BTreeSet::new();
-    at_moments("tikv-18440", |_, view| {
-        lines.extend(all_of(&view).into_iter().map(|action| action.request.to_string()));
-    });
-    let is_offered = |syntax: &&commands::Syntax| {
-        lines.iter().any(|line| line.trim_start_matches("pd-ctl ").starts_with(syntax.words))
-    };
-    let pointless = [
-        // Refused by every release that is modelled, since placement rules are on.
-        "operator add transfer-region",
-        // The same as `ssh`, for several hosts.
-        "tiup cluster exec",
-        // One word off what is offered.
-        "region topkeys",
-        "region topconfver",
-        "region topversion",
-        "config placement-rules rule-bundle get",
-        // They need a file, or only shorten what is typed next.
-        "echo",
-        "cat",
-        "USE",
-        "config placement-rules save",
-        "config placement-rules rule-bundle set",
-        "config placement-rules rule-bundle save",
-        // Guides have them, but they change little or nothing here.
-        "config placement-rules enable",
-        "config set enable-placement-rules true",
-        "config set high-space-ratio",
-        "config set hot-region-schedule-limit",
-        "config set max-pending-peer-count",
-        "config set max-snapshot-count",
-    ];
-    let missing = syntaxes().filter(|syntax| !is_offered(syntax)).map(|syntax| syntax.words);
-    // Nor is there a menu for what only TiKV's own tests can do.
-    let missing = missing.filter(|words| !words.starts_with("tikv-test "));
-    let missing: Vec<&str> = missing.filter(|words| !pointless.contains(words)).collect();
-    assert_eq!(missing, [""; 0], "these are on no menu");
-}
-
-#[test]
-fn what_is_said_to_make_no_sense_is_refused_or_changes_nothing_to_be_seen() {
-    let mut tried = 0;
-    at_moments("tikv-18440", |run, view| {
-        for action in all_of(&view).iter().filter(|action| action.disabled_reason.is_some()) {
-            if !matches!(action.request, Request::Command(_)) {
-                continue;
-            }
-            let issued = run
-                .issue(action.request.clone(), ClusterTarget::All)
-                .expect("a command is carried out at once");
-            tried += 1;
-            if run.issued()[issued].outcomes[0] == Some(ConsoleOutcome::Done) {
-                let looks = seen(run);
-                // A lane's mark says that a fault is in force, whatever that comes to.
-                let same = looks.matrix.rows == view.matrix.rows && looks.tables == view.tables;
-                assert!(same, "{}: {:?}, but it was done", action.request, action.disabled_reason);
-            }
+    #[test]
+    fn what_cannot_be_brought_back_is_marked() {
+        let mut grave = BTreeSet::new();
+        let mut mark = |_: &mut Run, view: ClusterView| {
+            let actions = all_of(&view).into_iter();
+            let marked = actions.filter(|action| action.care == Care::Dangerous);
+            grave.extend(marked.map(|action| action.request.to_string()));
+        };
+        at_moments("tikv-18440", &mut mark);
+        // Before and after a recovery that names its stores.
+        let scenario = named_stores::tikv_18440();
+        let release = scenario.releases[0];
+        let mut run = Run::from_releases(scenario, &[release], None).expect("it can be run");
+        run.start_all_steps();
+        for at in [50_000, 60_000] {
+            run.advance(Millis(at));
+            let view = seen(&run);
+            mark(&mut run, view);
         }
-    });
-    assert!(tried > 100, "only {tried} actions were refused");
-}
-
-#[test]
-fn what_cannot_be_brought_back_is_marked() {
-    let mut grave = BTreeSet::new();
-    let mut mark = |_: &mut Run, view: ClusterView| {
-        let actions = all_of(&view).into_iter();
-        let marked = actions.filter(|action| action.care == Care::Dangerous);
-        grave.extend(marked.map(|action| action.request.to_string()));
-    };
-    at_moments("tikv-18440", &mut mark);
-    // Before and after a recovery that names its stores.
-    let scenario = named_stores::tikv_18440();
-    let release = scenario.releases[0];
-    let mut run = Run::from_releases(scenario, &[release], None).expect("it can be run");
-    run.start_all_steps();
-    for at in [50_000, 60_000] {
-        run.advance(Millis(at));
-        let view = seen(&run);
-        mark(&mut run, view);
-    }
-    for start in [
-        "pd-ctl unsafe remove-failed-stores --auto-detect",
-        "pd-ctl unsafe remove-failed-stores 1,2,9,502",
-        "pd-ctl store remove-tombstone",
-        "lose disk of",
-        "pd-recover",
-    ] {
-        assert!(grave.iter().any(|line| line.starts_with(start)), "{start} is not marked");
-    }
-    let looks = grave.iter().any(|line| matches!(parse(line), Ok(Request::Query(Query::Help))));
-    assert!(!looks);
-}
-
-#[test]
-fn an_action_that_one_world_accepts_is_offered_for_both() {
-    let scenario = library::load("tikv-18440").expect("it is in the library");
-    let release = scenario.releases[0];
-    let mut run = Run::from_releases(scenario, &[release], None).expect("it can be run");
-    let before = seen(&run);
-    run.issue(parse("stop store 5").expect("it can be read"), ClusterTarget::All);
-    let after = seen(&run);
-    let store = Some(EntityRef::Store(StoreId(5)));
-    let idle = |views: &[&ClusterView], line: &str| {
-        let found = merged_actions(views, store, Lang::En);
-        let found = found.into_iter().find(|action| action.request.to_string() == line);
-        found.expect("it is offered").disabled_reason
-    };
-    assert_eq!(idle(&[&before], "start store 5"), Some("The process is running"));
-    assert_eq!(idle(&[&before, &after], "start store 5"), None);
-    assert_eq!(idle(&[&after, &before], "stop store 5"), None);
-    assert_eq!(entity_name(&before, store, Lang::En), "store 5");
-}
-
-#[test]
-fn no_menu_names_an_action_twice_though_the_worlds_differ() {
-    let scenario = library::load("tikv-18440").expect("it is in the library");
-    let (end, releases) = (scenario.end, scenario.releases);
-    let mut run = Run::from_releases(scenario, &releases, None).expect("it can be run");
-    run.start_all_steps();
-    run.advance(end);
-    let views: Vec<ClusterView> =
-        run.clusters().iter().map(|world| Projector::default().project(&world.cluster)).collect();
-    assert_ne!(views[0].matrix.rows, views[1].matrix.rows);
-    let views: Vec<&ClusterView> = views.iter().collect();
-    for thing in things(views[0]) {
-        let actions = merged_actions(&views, thing, Lang::En);
-        let names: BTreeSet<_> = actions.iter().map(|a| (a.group, &a.label)).collect();
-        assert_eq!(names.len(), actions.len(), "{thing:?}: {actions:#?}");
-    }
-}
-
-#[test]
-fn completion_follows_every_line_that_is_offered_to_its_end() {
-    let names = CompletionNames { stores: vec![StoreId(5)], ..CompletionNames::default() };
-    let mut lines = BTreeSet::new();
-    at_moments("tikv-18440", |_, view| {
-        lines.extend(all_of(&view).into_iter().map(|action| action.request.to_string()));
-    });
-    let (mut lost, mut tried) = (Vec::new(), BTreeSet::new());
-    for line in &lines {
-        let bare = line.trim_end_matches(';');
-        for (at, _) in bare.match_indices(' ') {
-            let begun = &bare[..=at];
-            if tried.insert(begun) && complete(begun, &names).next.is_empty() {
-                lost.push(format!("nothing is known to follow `{begun}` of `{line}`"));
-            }
+        for start in [
+            "pd-ctl unsafe remove-failed-stores --auto-detect",
+            "pd-ctl unsafe remove-failed-stores 1,2,9,502",
+            "pd-ctl store remove-tombstone",
+            "lose disk of",
+            "pd-recover",
+        ] {
+            assert!(grave.iter().any(|line| line.starts_with(start)), "{start} is not marked");
         }
-        if complete(line, &names).syntax.is_none() {
-            lost.push(format!("no command is known to be `{line}`"));
+        let looks = grave.iter().any(|line| matches!(parse(line), Ok(Request::Query(Query::Help))));
+        assert!(!looks);
+    }
+
+    #[test]
+    fn an_action_that_one_world_accepts_is_offered_for_both() {
+        let scenario = library::load("tikv-18440").expect("it is in the library");
+        let release = scenario.releases[0];
+        let mut run = Run::from_releases(scenario, &[release], None).expect("it can be run");
+        let before = seen(&run);
+        run.issue(parse("stop store 5").expect("it can be read"), ClusterTarget::All);
+        let after = seen(&run);
+        let store = Some(EntityRef::Store(StoreId(5)));
+        let idle = |views: &[&ClusterView], line: &str| {
+            let found = merged_actions(views, store, Lang::En);
+            let found = found.into_iter().find(|action| action.request.to_string() == line);
+            found.expect("it is offered").disabled_reason
+        };
+        assert_eq!(idle(&[&before], "start store 5"), Some("The process is running"));
+        assert_eq!(idle(&[&before, &after], "start store 5"), None);
+        assert_eq!(idle(&[&after, &before], "stop store 5"), None);
+        assert_eq!(entity_name(&before, store, Lang::En), "store 5");
+    }
+
+    #[test]
+    fn no_menu_names_an_action_twice_though_the_worlds_differ() {
+        let scenario = library::load("tikv-18440").expect("it is in the library");
+        let (end, releases) = (scenario.end, scenario.releases);
+        let mut run = Run::from_releases(scenario, &releases, None).expect("it can be run");
+        run.start_all_steps();
+        run.advance(end);
+        let views: Vec<ClusterView> = run
+            .clusters()
+            .iter()
+            .map(|world| Projector::default().project(&world.cluster))
+            .collect();
+        assert_ne!(views[0].matrix.rows, views[1].matrix.rows);
+        let views: Vec<&ClusterView> = views.iter().collect();
+        for thing in things(views[0]) {
+            let actions = merged_actions(&views, thing, Lang::En);
+            let names: BTreeSet<_> = actions.iter().map(|a| (a.group, &a.label)).collect();
+            assert_eq!(names.len(), actions.len(), "{thing:?}: {actions:#?}");
         }
     }
-    assert_eq!(lost, [""; 0]);
+
+    #[test]
+    fn completion_follows_every_line_that_is_offered_to_its_end() {
+        let names = CompletionNames { stores: vec![StoreId(5)], ..CompletionNames::default() };
+        let mut lines = BTreeSet::new();
+        at_moments("tikv-18440", |_, view| {
+            lines.extend(all_of(&view).into_iter().map(|action| action.request.to_string()));
+        });
+        let (mut lost, mut tried) = (Vec::new(), BTreeSet::new());
+        for line in &lines {
+            let bare = line.trim_end_matches(';');
+            for (at, _) in bare.match_indices(' ') {
+                let begun = &bare[..=at];
+                if tried.insert(begun) && complete(begun, &names).next.is_empty() {
+                    lost.push(format!("nothing is known to follow `{begun}` of `{line}`"));
+                }
+            }
+            if complete(line, &names).syntax.is_none() {
+                lost.push(format!("no command is known to be `{line}`"));
+            }
+        }
+        assert_eq!(lost, [""; 0]);
+    }
 }

@@ -176,52 +176,60 @@ fn has_lost_a_majority(cluster: &Cluster) -> bool {
     })
 }
 
-#[test]
-fn advice_in_the_incidents_keeps_its_promise() {
-    let mut count = Count::default();
-    for id in library::incident_ids() {
-        let scenario = library::load(id).expect("the id is one of the list");
-        for release in scenario.releases {
-            let run = Run::from_releases(scenario.clone(), &[release], None);
-            let mut run = run.expect("it is sound");
-            run.start_all_steps();
-            for halvings in (0..MOMENTS).rev() {
-                run.advance(Millis(scenario.end.0 >> halvings));
-                let cluster = &run.clusters()[0].cluster;
-                let copy = || copy(&scenario.setup, release, run.seed(), cluster);
-                count.check(cluster, &copy, &format!("{id}, {release}, {:?}", run.now()));
+mod slow {
+    use super::*;
+
+    #[test]
+    fn advice_in_the_incidents_keeps_its_promise() {
+        let mut count = Count::default();
+        for id in library::incident_ids() {
+            let scenario = library::load(id).expect("the id is one of the list");
+            for release in scenario.releases {
+                let run = Run::from_releases(scenario.clone(), &[release], None);
+                let mut run = run.expect("it is sound");
+                run.start_all_steps();
+                for halvings in (0..MOMENTS).rev() {
+                    run.advance(Millis(scenario.end.0 >> halvings));
+                    let cluster = &run.clusters()[0].cluster;
+                    let copy = || copy(&scenario.setup, release, run.seed(), cluster);
+                    count.check(cluster, &copy, &format!("{id}, {release}, {:?}", run.now()));
+                }
             }
         }
+        count.assert_enough();
     }
-    count.assert_enough();
 }
 
-#[test]
-fn advice_in_random_runs_keeps_its_promise() {
-    let mut count = Count::default();
-    let seeds = seeds::range(3, SEEDS);
-    for seed in seeds.clone() {
-        let RandomPlan { setup, release, actions, .. } =
-            RandomPlan::for_release(seed, Release::V8_5_8);
-        let cluster = Cluster::new(&setup, release.behaviors(), seed);
-        let mut cluster = cluster.expect("a drawn setup keeps the rules of setups");
-        for (done, action) in (1..).zip(&actions) {
-            match action {
-                ScriptAction::Command(command) => {
-                    let _refused = cluster.apply(command).is_err();
+mod random {
+    use super::*;
+
+    #[test]
+    fn advice_in_random_runs_keeps_its_promise() {
+        let mut count = Count::default();
+        let seeds = seeds::range(3, SEEDS);
+        for seed in seeds.clone() {
+            let RandomPlan { setup, release, actions, .. } =
+                RandomPlan::for_release(seed, Release::V8_5_8);
+            let cluster = Cluster::new(&setup, release.behaviors(), seed);
+            let mut cluster = cluster.expect("a drawn setup keeps the rules of setups");
+            for (done, action) in (1..).zip(&actions) {
+                match action {
+                    ScriptAction::Command(command) => {
+                        let _refused = cluster.apply(command).is_err();
+                    }
+                    ScriptAction::Wait(ms) => {
+                        cluster.advance(cluster.now().after(*ms));
+                    }
+                    ScriptAction::Upgrade(_) => unreachable!("the sweep stays on one release"),
                 }
-                ScriptAction::Wait(ms) => {
-                    cluster.advance(cluster.now().after(*ms));
+                if done % EVERY == 0 {
+                    let copy = || copy(&setup, release, seed, &cluster);
+                    count.check(&cluster, &copy, &format!("seed {seed}, after {done} actions"));
                 }
-                ScriptAction::Upgrade(_) => unreachable!("the sweep stays on one release"),
-            }
-            if done % EVERY == 0 {
-                let copy = || copy(&setup, release, seed, &cluster);
-                count.check(&cluster, &copy, &format!("seed {seed}, after {done} actions"));
             }
         }
-    }
-    if seeds::include_all(&seeds, SEEDS) {
-        count.assert_enough();
+        if seeds::include_all(&seeds, SEEDS) {
+            count.assert_enough();
+        }
     }
 }

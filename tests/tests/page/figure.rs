@@ -20,55 +20,6 @@ const CHARACTERS: usize = 60;
 const TITLE: usize = 56;
 
 #[test]
-fn each_story_fits_its_run() {
-    let mut faults = Vec::new();
-    for scenario in library::incident_ids().filter_map(library::load) {
-        check_texts(&scenario, &mut faults);
-        let story = Story::from_scenario(&scenario);
-        for (at, moment) in story.moments.iter().enumerate() {
-            let place = format!("{}, step {}", story.id, at + 1);
-            for half in &moment.panels {
-                check_half(half, &place, &mut faults);
-            }
-            check_live(moment, &story.addresses[at], &place, &mut faults);
-        }
-        check_scenes(&story, &mut faults);
-        if !story.task.as_ref().is_some_and(begins_there) {
-            faults.push(format!("{}: the link does not lead to the exercise", story.id));
-        }
-        for cure in &story.cures {
-            let place = format!("{}, “{}”", story.id, cure.title.en);
-            check_half(&cure.panel, &place, &mut faults);
-            let says_so =
-                cure.panel.stated_outcome().map(|(health, _)| health == StatedHealth::Whole);
-            if says_so != Some(cure.is_repaired()) {
-                faults.push(format!("{place}: its `whole` or `broken` is missing or untrue"));
-            }
-        }
-    }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
-}
-
-#[test]
-fn each_step_of_the_lessons_and_the_tour_has_its_scene() {
-    let mut faults = Vec::new();
-    let ids = library::LESSONS.iter().copied().chain(library::tour_ids());
-    for scenario in ids.filter_map(library::load) {
-        let mut story = Story::from_scenario(&Scenario { exercise: None, ..scenario });
-        let steps = story.scenario.steps.iter().filter(|step| !step.optional);
-        // A step without a title only sets the cluster up.
-        let (shown, moments): (Vec<_>, _) =
-            steps.zip(story.moments).filter(|(step, _)| step.has_title()).unzip();
-        for step in shown.iter().filter(|step| step.scenes.is_empty()) {
-            faults.push(format!("{}, “{}”: has no `look`", story.id, step.title.en));
-        }
-        story.moments = moments;
-        check_scenes(&story, &mut faults);
-    }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
-}
-
-#[test]
 fn incidents_have_distinct_titles() {
     let words =
         |title: &Text| title.en.to_lowercase().split(' ').map(str::to_owned).collect::<Vec<_>>();
@@ -254,5 +205,58 @@ fn check_half(half: &ReleasePanel, place: &str, faults: &mut Vec<String>) {
         && half.stated_outcome().is_none()
     {
         faults.push(format!("{place}: points at nothing"));
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn each_story_fits_its_run() {
+        let mut faults = Vec::new();
+        for scenario in library::incident_ids().filter_map(library::load) {
+            check_texts(&scenario, &mut faults);
+            let story = Story::from_scenario(&scenario);
+            for (at, moment) in story.moments.iter().enumerate() {
+                let place = format!("{}, step {}", story.id, at + 1);
+                for half in &moment.panels {
+                    check_half(half, &place, &mut faults);
+                }
+                check_live(moment, &story.addresses[at], &place, &mut faults);
+            }
+            check_scenes(&story, &mut faults);
+            if !story.task.as_ref().is_some_and(begins_there) {
+                faults.push(format!("{}: the link does not lead to the exercise", story.id));
+            }
+            for cure in &story.cures {
+                let place = format!("{}, “{}”", story.id, cure.title.en);
+                check_half(&cure.panel, &place, &mut faults);
+                let says_so =
+                    cure.panel.stated_outcome().map(|(health, _)| health == StatedHealth::Whole);
+                if says_so != Some(cure.is_repaired()) {
+                    faults.push(format!("{place}: its `whole` or `broken` is missing or untrue"));
+                }
+            }
+        }
+        assert!(faults.is_empty(), "{}", faults.join("\n"));
+    }
+
+    #[test]
+    fn each_step_of_the_lessons_and_the_tour_has_its_scene() {
+        let mut faults = Vec::new();
+        let ids = library::LESSONS.iter().copied().chain(library::tour_ids());
+        for scenario in ids.filter_map(library::load) {
+            let mut story = Story::from_scenario(&Scenario { exercise: None, ..scenario });
+            let steps = story.scenario.steps.iter().filter(|step| !step.optional);
+            // A step without a title only sets the cluster up.
+            let (shown, moments): (Vec<_>, _) =
+                steps.zip(story.moments).filter(|(step, _)| step.has_title()).unzip();
+            for step in shown.iter().filter(|step| step.scenes.is_empty()) {
+                faults.push(format!("{}, “{}”: has no `look`", story.id, step.title.en));
+            }
+            story.moments = moments;
+            check_scenes(&story, &mut faults);
+        }
+        assert!(faults.is_empty(), "{}", faults.join("\n"));
     }
 }

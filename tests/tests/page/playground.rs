@@ -357,29 +357,6 @@ fn both_releases_look_up_a_listed_member_and_one_logs_less() {
 }
 
 #[test]
-fn suggestions_end_in_a_healthy_cluster_after_other_beginnings() {
-    for (id, lines) in [
-        ("own-cluster", "load all 1/s"),
-        ("playground", "stop store 1;wait 30s"),
-        ("playground", "stop store 5;wait 30s"),
-        ("playground", "stop store 1,2"),
-        ("playground", "stop store 1,2,5,502,503;stop pd"),
-        ("playground", "cut 1 2,5,502,503,pd;wait 30s"),
-        ("playground", "add store 6 tikv zone dc2;wait 2m"),
-        ("playground", "stop store 503;lose disk of 503;wait 30s"),
-    ] {
-        let mut visit = Visit::of(id);
-        lines.split(';').for_each(|line| visit.enter(line));
-        let count = std::iter::from_fn(|| visit.follow()).take(15).count();
-        visit.wait(MINUTE);
-        assert!(count < 15, "the suggestions loop: {}", visit.lines());
-        if !lines.contains("disk") {
-            assert_eq!(visit.verdicts(), [HEALTHY; 2], "{}", visit.lines());
-        }
-    }
-}
-
-#[test]
 fn one_copy_is_not_healthy_although_tiflash_is_available() {
     let mut visit = Visit::of("own-cluster");
     visit.enter("load all 1/s");
@@ -477,72 +454,6 @@ fn offers(view: &ClusterView, allowed: AllowedActions) -> Vec<Vec<QuickAction>> 
         view.tables.iter().flat_map(|table| menu(EntityRef::Table(table.id))).collect(),
         peers.flat_map(menu).collect(),
     ]
-}
-
-#[test]
-fn picture_verdict_and_headline_agree_with_the_simulation_after_random_actions() {
-    const SEEDS: u64 = 24;
-    let seeds = seeds::range(4, SEEDS);
-    let (mut marks, mut healths, mut causes) = (Vec::new(), Vec::new(), 0);
-    for seed in seeds.clone() {
-        let (mut visit, mut random) = (Visit::of(library::PLAYGROUND), Prng::new(seed));
-        for _ in 0..12 {
-            let views: Vec<_> = visit.views.iter().collect();
-            let offered = match visit.suggested(false, &[]) {
-                Suggestion::Do(choice) if random.once_in(2) => vec![choice],
-                Suggestion::Do(_) | Suggestion::Watch | Suggestion::StartOver => {
-                    random.one_of(&offers(views[0], AllowedActions::ALL))
-                }
-            };
-            if !offered.is_empty() {
-                visit.choose(&random.one_of(&offered));
-            }
-            for longest in [0, 2 * SECOND, 20 * SECOND, MINUTE] {
-                visit.wait(random.between(0, longest));
-                let context = visit.lines();
-                let size = Size::new(2_400, random.one_of(&[420, 1_200]));
-                // The pointer keeps every store's own card, so each mark can be compared.
-                let focus = PictureFocus {
-                    unmerged_stores: (0..600).map(StoreId).collect(),
-                    ..PictureFocus::default()
-                };
-                let detail = RaftDetail::default();
-                let sides = [0, 1].map(|at| PanelInput {
-                    cluster: at,
-                    view: &visit.views[at],
-                    detail: &detail,
-                    heading: None,
-                });
-                for (at, panel) in
-                    compose(&sides, &Scene::default(), &focus, size).panels.iter().enumerate()
-                {
-                    let verdict = Verdict::from_view(&visit.views[at]);
-                    check_picture(panel, visit.cluster(at), &context);
-                    check_verdict(&verdict, visit.cluster(at), &context);
-                    visit.sentence(at);
-                    causes += usize::from(check_headline(&visit, at, &context));
-                    marks.extend(panel.rows().flat_map(|row| &row.members).map(|it| it.state));
-                    healths.push(verdict.health);
-                }
-                check_any_scene(&visit, &mut random, &context);
-            }
-        }
-    }
-    if !seeds::include_all(&seeds, SEEDS) {
-        return;
-    }
-    assert!(causes > 50, "only {causes} headlines named an action");
-    use ReplicaState::{
-        Dead, Follower, ForceLeader, Leader, Leaderless, Learner, Pending, Stopped, StrandedLeader,
-    };
-    for mark in
-        [Leader, StrandedLeader, ForceLeader, Follower, Learner, Pending, Leaderless, Stopped, Dead]
-    {
-        assert!(marks.contains(&mark), "no run showed {mark:?}");
-    }
-    for health in [Health::Healthy, Health::Degraded, Health::Unavailable] {
-        assert!(healths.contains(&health), "no run was {health:?}");
-    }
 }
 
 /// A headline names the last action only if one of its commands is in the cause graph of the state.
@@ -787,4 +698,110 @@ fn check_verdict(verdict: &Verdict, cluster: &Cluster, context: &str) {
         || !cluster.orphaned_resolve_loops().is_empty()
         || cluster.tidb().tables().any(|table| table.awaits_tiflash());
     assert!(!is_harmed || verdict.health != Health::Healthy, "{issues:?}: {context}");
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn suggestions_end_in_a_healthy_cluster_after_other_beginnings() {
+        for (id, lines) in [
+            ("own-cluster", "load all 1/s"),
+            ("playground", "stop store 1;wait 30s"),
+            ("playground", "stop store 5;wait 30s"),
+            ("playground", "stop store 1,2"),
+            ("playground", "stop store 1,2,5,502,503;stop pd"),
+            ("playground", "cut 1 2,5,502,503,pd;wait 30s"),
+            ("playground", "add store 6 tikv zone dc2;wait 2m"),
+            ("playground", "stop store 503;lose disk of 503;wait 30s"),
+        ] {
+            let mut visit = Visit::of(id);
+            lines.split(';').for_each(|line| visit.enter(line));
+            let count = std::iter::from_fn(|| visit.follow()).take(15).count();
+            visit.wait(MINUTE);
+            assert!(count < 15, "the suggestions loop: {}", visit.lines());
+            if !lines.contains("disk") {
+                assert_eq!(visit.verdicts(), [HEALTHY; 2], "{}", visit.lines());
+            }
+        }
+    }
+}
+
+mod random {
+    use super::*;
+
+    #[test]
+    fn picture_verdict_and_headline_agree_with_the_simulation_after_random_actions() {
+        const SEEDS: u64 = 24;
+        let seeds = seeds::range(4, SEEDS);
+        let (mut marks, mut healths, mut causes) = (Vec::new(), Vec::new(), 0);
+        for seed in seeds.clone() {
+            let (mut visit, mut random) = (Visit::of(library::PLAYGROUND), Prng::new(seed));
+            for _ in 0..12 {
+                let views: Vec<_> = visit.views.iter().collect();
+                let offered = match visit.suggested(false, &[]) {
+                    Suggestion::Do(choice) if random.once_in(2) => vec![choice],
+                    Suggestion::Do(_) | Suggestion::Watch | Suggestion::StartOver => {
+                        random.one_of(&offers(views[0], AllowedActions::ALL))
+                    }
+                };
+                if !offered.is_empty() {
+                    visit.choose(&random.one_of(&offered));
+                }
+                for longest in [0, 2 * SECOND, 20 * SECOND, MINUTE] {
+                    visit.wait(random.between(0, longest));
+                    let context = visit.lines();
+                    let size = Size::new(2_400, random.one_of(&[420, 1_200]));
+                    // The pointer keeps every store's own card, so each mark can be compared.
+                    let focus = PictureFocus {
+                        unmerged_stores: (0..600).map(StoreId).collect(),
+                        ..PictureFocus::default()
+                    };
+                    let detail = RaftDetail::default();
+                    let sides = [0, 1].map(|at| PanelInput {
+                        cluster: at,
+                        view: &visit.views[at],
+                        detail: &detail,
+                        heading: None,
+                    });
+                    for (at, panel) in
+                        compose(&sides, &Scene::default(), &focus, size).panels.iter().enumerate()
+                    {
+                        let verdict = Verdict::from_view(&visit.views[at]);
+                        check_picture(panel, visit.cluster(at), &context);
+                        check_verdict(&verdict, visit.cluster(at), &context);
+                        visit.sentence(at);
+                        causes += usize::from(check_headline(&visit, at, &context));
+                        marks.extend(panel.rows().flat_map(|row| &row.members).map(|it| it.state));
+                        healths.push(verdict.health);
+                    }
+                    check_any_scene(&visit, &mut random, &context);
+                }
+            }
+        }
+        if !seeds::include_all(&seeds, SEEDS) {
+            return;
+        }
+        assert!(causes > 50, "only {causes} headlines named an action");
+        use ReplicaState::{
+            Dead, Follower, ForceLeader, Leader, Leaderless, Learner, Pending, Stopped,
+            StrandedLeader,
+        };
+        for mark in [
+            Leader,
+            StrandedLeader,
+            ForceLeader,
+            Follower,
+            Learner,
+            Pending,
+            Leaderless,
+            Stopped,
+            Dead,
+        ] {
+            assert!(marks.contains(&mark), "no run showed {mark:?}");
+        }
+        for health in [Health::Healthy, Health::Degraded, Health::Unavailable] {
+            assert!(healths.contains(&health), "no run was {health:?}");
+        }
+    }
 }

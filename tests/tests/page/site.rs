@@ -21,32 +21,6 @@ pub(crate) fn bundle() -> Bundle {
     bundle
 }
 
-#[test]
-fn a_file_that_is_made_on_demand_is_that_of_the_whole_site() -> anyhow::Result<()> {
-    let served = site::OnDemand::new(bundle())?;
-    let paths = [
-        "index.html",
-        "zh/playground.html",
-        "lab/index.html",
-        "lab/icon.svg",
-        "icon.svg",
-        "incidents/index.html",
-        "zh/embed/pd-5044.html",
-        "pictures/pd-5044-2.svg",
-        "pictures/tour-replica-card.svg",
-        "zh/docs/index.html",
-        "404.html",
-    ];
-    let early = paths.map(|path| served.file(path));
-    assert_eq!(served.file("incidents/pd-5044"), None);
-    // From here on, the files are those of `site::build`.
-    assert!(served.file(site::MANIFEST).is_some());
-    for (path, content) in paths.into_iter().zip(early) {
-        assert!(content.is_some() && content == served.file(path), "{path}");
-    }
-    Ok(())
-}
-
 static SITE: LazyLock<Files> = LazyLock::new(|| {
     let scenarios = ["tikv-18440", "pd-5044"].map(library::load);
     let stories: Vec<Story> = scenarios.iter().flatten().map(Story::from_scenario).collect();
@@ -91,11 +65,6 @@ fn resolve(path: &str, link: &str) -> String {
     parts.join("/")
 }
 
-#[test]
-fn every_link_of_the_site_leads_somewhere() {
-    assert_links_lead_somewhere(&SITE);
-}
-
 fn text<'a>(site: &'a Files, path: &str) -> &'a str {
     str::from_utf8(&site[path]).expect("a page is text")
 }
@@ -114,76 +83,6 @@ pub(crate) fn assert_links_lead_somewhere(site: &Files) {
     }
 }
 
-#[test]
-fn every_page_has_a_policy_and_loads_code_only_by_its_hash() {
-    for (path, page) in pages() {
-        let (before, policy) = page.split_once("Content-Security-Policy").expect(path);
-        assert!(!before.contains("<script") && !before.contains("<link"), "{path}");
-        assert!(policy.starts_with("\" content=\"default-src 'none'"), "{path}");
-        assert!(!policy.contains("unsafe-inline"), "{path}");
-        let is_code = |link: &&str| [".js", ".css", ".wasm"].iter().any(|end| link.ends_with(end));
-        for link in links(page).filter(is_code) {
-            assert!(
-                link.contains(&site::digest(&SITE[&resolve(path, link)])[..12]),
-                "{path}: {link}"
-            );
-        }
-    }
-}
-
-#[test]
-fn a_changed_module_renames_exactly_the_scripts_that_lead_to_it() {
-    let mut bundle = bundle();
-    let before = site::build(&bundle, &[], None).expect("it is complete");
-    bundle.0.insert("planner_bg.wasm".to_owned(), b"another".into());
-    let after = site::build(&bundle, &[], None).expect("it is complete");
-    let added = after.keys().filter(|path| !before.contains_key(*path));
-    let added: BTreeSet<_> = added.filter_map(|path| path.split('.').next()).collect();
-    assert_eq!(added, ["assets/plan", "assets/plan-worker", "assets/planner_bg"].into());
-    assert!(
-        before["worker.js"] != after["worker.js"],
-        "browsers install a worker that has changed"
-    );
-}
-
-#[test]
-fn a_reference_to_a_missing_file_fails_the_build() {
-    for name in ["jq_bg.wasm", "icon.svg"] {
-        let mut bundle = bundle();
-        bundle.0.remove(name);
-        let error = site::build(&bundle, &[], None).map(drop).expect_err(name);
-        assert!(format!("{error:#}").contains(&format!("there is no file {name}")), "{error:#}");
-    }
-}
-
-#[test]
-fn the_front_page_has_the_picture_and_does_not_preload_the_simulation() {
-    for (path, start) in [
-        ("index.html", r#"lang="en" data-lang="en" data-mode="playground""#),
-        ("zh/index.html", r#"lang="zh-CN" data-lang="zh" data-mode="playground""#),
-        ("live.html", r#"data-mode="embed" data-waits"#),
-    ] {
-        let page = text(&SITE, path);
-        assert!(page.contains(start) && page.contains("data-target=\"switch:503\""), "{path}");
-        assert!(!page.contains(".wasm"), "{path}");
-    }
-}
-
-#[test]
-fn a_built_site_gives_back_the_template_of_its_live_pages() -> anyhow::Result<()> {
-    let folder = tempfile::tempdir()?;
-    for (path, content) in SITE.iter() {
-        let path = folder.path().join(path);
-        std::fs::create_dir_all(path.with_file_name(""))?;
-        std::fs::write(path, content)?;
-    }
-    assert_eq!(
-        text(&Bundle::from_site(folder.path())?.0, "index.html"),
-        text(&bundle().0, "index.html")
-    );
-    Ok(())
-}
-
 /// The index of the side that a page shows first for each of these values of `release`.
 fn sides_on<const N: usize>(page: &str, releases: [&str; N]) -> [Option<u64>; N] {
     let json = page.split("data-sides=\"").nth(1).and_then(|rest| rest.split('"').next());
@@ -192,53 +91,163 @@ fn sides_on<const N: usize>(page: &str, releases: [&str; N]) -> [Option<u64>; N]
     releases.map(|release| sides[release].as_u64())
 }
 
-#[test]
-fn the_site_of_an_own_scenario_has_its_story_in_front_and_simulates_its_sides() {
-    let mut scenario = library::load("tikv-18197").expect("it is in the library");
-    scenario.id = "mine".to_owned();
-    let site = site::build_for_scenario(&bundle(), Story::from_scenario(&scenario))
-        .expect("it is complete");
-    assert_links_lead_somewhere(&site);
-    let front = text(&site, "index.html");
-    assert!(front.contains("data-story=\"mine\""));
-    // The fix of 8.5.2 was backported to 7.5.7.
-    let releases = ["7.5.6", "7.5.7", "7.5", "8.1", "8.5.1", "8.5.3"];
-    assert_eq!(sides_on(front, releases), [0, 1, 1, 0, 0, 1].map(Some));
-}
+mod slow {
+    use super::*;
 
-#[test]
-fn the_table_of_sides_is_complete_and_agrees_with_the_simulation() {
-    const STALE: &str = "run `cargo run -p regionscope-site -- --sides`";
-    for (id, release, is_like_second) in [
-        // Older than the bug.
-        ("tikv-18872", Release::V8_5_0, true),
-        // The fix was reverted.
-        ("tikv-17875", Release::V8_5_8, false),
-        // A higher number, but branched before the fix.
-        ("pd-9624", Release::V9_0_0Beta1, false),
-        // No online recovery yet.
-        ("live-store-tombstone", Release::V5_4_3, false),
-    ] {
-        let pair = library::load(id).and_then(|it| it.releases.pair()).expect("it has two");
-        let recorded = sides::recorded(id).expect(STALE);
-        assert_eq!(sides::is_like_second(&recorded, pair, release), is_like_second, "{id}");
+    #[test]
+    fn a_file_that_is_made_on_demand_is_that_of_the_whole_site() -> anyhow::Result<()> {
+        let served = site::OnDemand::new(bundle())?;
+        let paths = [
+            "index.html",
+            "zh/playground.html",
+            "lab/index.html",
+            "lab/icon.svg",
+            "icon.svg",
+            "incidents/index.html",
+            "zh/embed/pd-5044.html",
+            "pictures/pd-5044-2.svg",
+            "pictures/tour-replica-card.svg",
+            "zh/docs/index.html",
+            "404.html",
+        ];
+        let early = paths.map(|path| served.file(path));
+        assert_eq!(served.file("incidents/pd-5044"), None);
+        // From here on, the files are those of `site::build`.
+        assert!(served.file(site::MANIFEST).is_some());
+        for (path, content) in paths.into_iter().zip(early) {
+            assert!(content.is_some() && content == served.file(path), "{path}");
+        }
+        Ok(())
     }
-    for (id, sample) in library::incident_ids().zip(Release::ALL.into_iter().cycle().step_by(7)) {
-        let recorded = sides::recorded(id).expect(STALE);
-        assert!(Release::ALL.iter().all(|it| recorded.group(*it).is_some()), "{id}: {STALE}");
-        let scenario = library::load(id).expect("it is in the library");
-        let simulated =
-            explore::Rerun::from_saved(scenario::SavedRun::at_start(scenario)).outcome(sample);
-        let group = recorded.group(sample).expect(STALE);
-        let certain = |outcome: &explore::RunOutcome| {
-            Some(
-                outcome
-                    .facts()?
-                    .difference(&group.seed_dependent_facts)
-                    .cloned()
-                    .collect::<Vec<_>>(),
-            )
-        };
-        assert_eq!(certain(&group.outcome), certain(&simulated), "{id} in {sample}: {STALE}");
+
+    #[test]
+    fn every_link_of_the_site_leads_somewhere() {
+        assert_links_lead_somewhere(&SITE);
+    }
+
+    #[test]
+    fn every_page_has_a_policy_and_loads_code_only_by_its_hash() {
+        for (path, page) in pages() {
+            let (before, policy) = page.split_once("Content-Security-Policy").expect(path);
+            assert!(!before.contains("<script") && !before.contains("<link"), "{path}");
+            assert!(policy.starts_with("\" content=\"default-src 'none'"), "{path}");
+            assert!(!policy.contains("unsafe-inline"), "{path}");
+            let is_code =
+                |link: &&str| [".js", ".css", ".wasm"].iter().any(|end| link.ends_with(end));
+            for link in links(page).filter(is_code) {
+                assert!(
+                    link.contains(&site::digest(&SITE[&resolve(path, link)])[..12]),
+                    "{path}: {link}"
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn a_changed_module_renames_exactly_the_scripts_that_lead_to_it() {
+        let mut bundle = bundle();
+        let before = site::build(&bundle, &[], None).expect("it is complete");
+        bundle.0.insert("planner_bg.wasm".to_owned(), b"another".into());
+        let after = site::build(&bundle, &[], None).expect("it is complete");
+        let added = after.keys().filter(|path| !before.contains_key(*path));
+        let added: BTreeSet<_> = added.filter_map(|path| path.split('.').next()).collect();
+        assert_eq!(added, ["assets/plan", "assets/plan-worker", "assets/planner_bg"].into());
+        assert!(
+            before["worker.js"] != after["worker.js"],
+            "browsers install a worker that has changed"
+        );
+    }
+
+    #[test]
+    fn a_reference_to_a_missing_file_fails_the_build() {
+        for name in ["jq_bg.wasm", "icon.svg"] {
+            let mut bundle = bundle();
+            bundle.0.remove(name);
+            let error = site::build(&bundle, &[], None).map(drop).expect_err(name);
+            assert!(
+                format!("{error:#}").contains(&format!("there is no file {name}")),
+                "{error:#}"
+            );
+        }
+    }
+
+    #[test]
+    fn the_front_page_has_the_picture_and_does_not_preload_the_simulation() {
+        for (path, start) in [
+            ("index.html", r#"lang="en" data-lang="en" data-mode="playground""#),
+            ("zh/index.html", r#"lang="zh-CN" data-lang="zh" data-mode="playground""#),
+            ("live.html", r#"data-mode="embed" data-waits"#),
+        ] {
+            let page = text(&SITE, path);
+            assert!(page.contains(start) && page.contains("data-target=\"switch:503\""), "{path}");
+            assert!(!page.contains(".wasm"), "{path}");
+        }
+    }
+
+    #[test]
+    fn a_built_site_gives_back_the_template_of_its_live_pages() -> anyhow::Result<()> {
+        let folder = tempfile::tempdir()?;
+        for (path, content) in SITE.iter() {
+            let path = folder.path().join(path);
+            std::fs::create_dir_all(path.with_file_name(""))?;
+            std::fs::write(path, content)?;
+        }
+        assert_eq!(
+            text(&Bundle::from_site(folder.path())?.0, "index.html"),
+            text(&bundle().0, "index.html")
+        );
+        Ok(())
+    }
+
+    #[test]
+    fn the_site_of_an_own_scenario_has_its_story_in_front_and_simulates_its_sides() {
+        let mut scenario = library::load("tikv-18197").expect("it is in the library");
+        scenario.id = "mine".to_owned();
+        let site = site::build_for_scenario(&bundle(), Story::from_scenario(&scenario))
+            .expect("it is complete");
+        assert_links_lead_somewhere(&site);
+        let front = text(&site, "index.html");
+        assert!(front.contains("data-story=\"mine\""));
+        // The fix of 8.5.2 was backported to 7.5.7.
+        let releases = ["7.5.6", "7.5.7", "7.5", "8.1", "8.5.1", "8.5.3"];
+        assert_eq!(sides_on(front, releases), [0, 1, 1, 0, 0, 1].map(Some));
+    }
+
+    #[test]
+    fn the_table_of_sides_is_complete_and_agrees_with_the_simulation() {
+        const STALE: &str = "run `cargo run -p regionscope-site -- --sides`";
+        for (id, release, is_like_second) in [
+            // Older than the bug.
+            ("tikv-18872", Release::V8_5_0, true),
+            // The fix was reverted.
+            ("tikv-17875", Release::V8_5_8, false),
+            // A higher number, but branched before the fix.
+            ("pd-9624", Release::V9_0_0Beta1, false),
+            // No online recovery yet.
+            ("live-store-tombstone", Release::V5_4_3, false),
+        ] {
+            let pair = library::load(id).and_then(|it| it.releases.pair()).expect("it has two");
+            let recorded = sides::recorded(id).expect(STALE);
+            assert_eq!(sides::is_like_second(&recorded, pair, release), is_like_second, "{id}");
+        }
+        for (id, sample) in library::incident_ids().zip(Release::ALL.into_iter().cycle().step_by(7))
+        {
+            let recorded = sides::recorded(id).expect(STALE);
+            assert!(Release::ALL.iter().all(|it| recorded.group(*it).is_some()), "{id}: {STALE}");
+            let scenario = library::load(id).expect("it is in the library");
+            let simulated =
+                explore::Rerun::from_saved(scenario::SavedRun::at_start(scenario)).outcome(sample);
+            let group = recorded.group(sample).expect(STALE);
+            let certain = |outcome: &explore::RunOutcome| {
+                Some(
+                    outcome
+                        .facts()?
+                        .difference(&group.seed_dependent_facts)
+                        .cloned()
+                        .collect::<Vec<_>>(),
+                )
+            };
+            assert_eq!(certain(&group.outcome), certain(&simulated), "{id} in {sample}: {STALE}");
+        }
     }
 }

@@ -21,37 +21,6 @@ const END: &str = "<!-- End of what is written. -->";
 /// counts more of them for FIDELITY.md.
 const SEEDS: u64 = 100;
 
-#[test]
-fn the_counts_are_those_of_the_code() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../FIDELITY.md");
-    let text = fs::read_to_string(&path).expect("it is part of the project");
-    let (before, rest) = text.split_once(BEGIN).expect("the place is marked");
-    let (_, after) = rest.split_once(END).expect("the end is marked");
-    let content = counts();
-    let now = format!("{before}{BEGIN}{content}{END}{after}");
-    expect_test::expect_file![path].assert_eq(&now);
-}
-
-#[test]
-fn the_first_seeds_of_the_sweep_find_what_is_recorded() {
-    let swept = |release| {
-        let mut summary = Summary::new(release);
-        for seed in 0..SEEDS {
-            summary.count(
-                seed,
-                &SweepRun::from_plan(&RandomPlan::for_release(seed, release)).findings,
-            );
-        }
-        assert_eq!(summary.failures().count(), 0, "{summary}");
-        summary
-    };
-    let summaries: Vec<Summary> = std::thread::scope(|scope| {
-        let threads = TABLED.map(|release| scope.spawn(move || swept(release)));
-        threads.into_iter().map(|thread| thread.join().expect("nothing fails")).collect()
-    });
-    golden::compare("sweep-findings.txt", &table(&summaries));
-}
-
 fn counts() -> String {
     let mut out = String::from("\n| What | How many |\n|---|---|\n");
     let mut row = |what: &str, number: usize| {
@@ -102,4 +71,39 @@ fn own_cases() -> usize {
         json["cases"].as_array().map_or(0, Vec::len)
     };
     files.map(text).map(cases).sum()
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn the_counts_are_those_of_the_code() {
+        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../FIDELITY.md");
+        let text = fs::read_to_string(&path).expect("it is part of the project");
+        let (before, rest) = text.split_once(BEGIN).expect("the place is marked");
+        let (_, after) = rest.split_once(END).expect("the end is marked");
+        let content = counts();
+        let now = format!("{before}{BEGIN}{content}{END}{after}");
+        expect_test::expect_file![path].assert_eq(&now);
+    }
+
+    #[test]
+    fn the_first_seeds_of_the_sweep_find_what_is_recorded() {
+        let swept = |release| {
+            let mut summary = Summary::new(release);
+            for seed in 0..SEEDS {
+                summary.count(
+                    seed,
+                    &SweepRun::from_plan(&RandomPlan::for_release(seed, release)).findings,
+                );
+            }
+            assert_eq!(summary.failures().count(), 0, "{summary}");
+            summary
+        };
+        let summaries: Vec<Summary> = std::thread::scope(|scope| {
+            let threads = TABLED.map(|release| scope.spawn(move || swept(release)));
+            threads.into_iter().map(|thread| thread.join().expect("nothing fails")).collect()
+        });
+        golden::compare("sweep-findings.txt", &table(&summaries));
+    }
 }

@@ -31,7 +31,7 @@ const BANNED: [(&str, &str, &[&str]); 9] = [
     ("sort_unstable", ONE_SORT, &DOWNLOADED),
 ];
 
-const ONE_SORT: &str = "each standard sort adds kilobytes to the page; use sim::sorted::Order";
+const ONE_SORT: &str = "each standard sort adds kilobytes to the page; use sim::sorted::StableSort";
 
 /// The folders that are part of the lab's module and have no sort in a hot loop.
 const DOWNLOADED: [&str; 9] = [
@@ -50,12 +50,12 @@ const DOWNLOADED: [&str; 9] = [
 const LAYERS: [(&str, &[&str]); 8] = [
     ("base", &[]),
     ("proto", &["base"]),
-    ("world", &["base", "proto"]),
+    ("runtime", &["base", "proto"]),
     ("pd", &["base", "proto"]),
-    ("tikv", &["base", "proto", "world"]),
-    ("tidb", &["base", "proto", "world", "pd", "tikv"]),
+    ("tikv", &["base", "proto", "runtime"]),
+    ("tidb", &["base", "proto", "runtime", "pd", "tikv"]),
     ("health", &["base", "proto", "pd"]),
-    ("cluster", &["base", "proto", "world", "pd", "tikv", "tidb", "health"]),
+    ("cluster", &["base", "proto", "runtime", "pd", "tikv", "tidb", "health"]),
 ];
 
 /// The folders whose runs must be the same everywhere.

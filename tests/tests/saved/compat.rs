@@ -83,36 +83,6 @@ fn runs_in(journal: &str) -> Vec<OpenedRun> {
 }
 
 #[test]
-fn links_hold_the_runs_that_their_version_recorded() -> Result<()> {
-    for commit in [OLD, RELEASED] {
-        for File { path, text } in fixtures(commit, "links", 14) {
-            // The front page adds the revision to the short addresses of the first commit.
-            let text = if commit == OLD { text.replace("\n?", "\n?rev=1&") } else { text };
-            let saved = open_line(&text, 1);
-            assert_eq!(SavedRun::from_link(&saved.to_link())?.record, saved.record, "{path}");
-            assert_eq!(SavedRun::from_file(&path, &saved.to_file())?, saved, "{path}");
-            let SavedRun { scenario, record, viewed_at: looked_at } = saved;
-            let mut found = vec![
-                format!("scenario {} seed {}", scenario.id, record.seed),
-                format!("inputs {} until {} ms", record.inputs.len(), record.until.0),
-            ];
-            found.extend(looked_at.map(|at| format!("looked at {} ms", at.0)));
-            // `links.rs` replays the links of the release to their ends.
-            let record = if commit == OLD { record } else { record.truncated(sim::Millis(70_000)) };
-            for world in Run::replay(scenario, &record)?.clusters() {
-                assert!(world.cluster.violations().is_empty(), "{path}");
-                found.push(world.release.map_or("a mixture", Release::name).to_owned());
-            }
-            // The fingerprints after the colons belong to that version's simulation.
-            let text = text.replace("\ndeeds", "\ninputs").replace("\n6.1.0-rc", "\nbefore-6.1.0");
-            let recorded = text.lines().skip(2).filter_map(|line| line.split(':').next());
-            assert_eq!(found, recorded.collect::<Vec<_>>(), "{path}");
-        }
-    }
-    Ok(())
-}
-
-#[test]
 fn damaged_packed_links_are_refused() {
     let text = fixture(OLD, "links/every-kind-of-deed.txt");
     let link = text.lines().nth(1).expect("the link is there");
@@ -229,7 +199,7 @@ fn behavior_values_keep_their_meaning() -> Result<()> {
             for (number, value) in values.split(' ').enumerate() {
                 let cluster = format!("like 8.5.2 {behavior} {number}");
                 let opened = run_file(commit, &cluster, &format!("at 0s knobs of a {cluster}"))?;
-                let scenario::ClusterConfig { release, behaviors: behaviors } =
+                let scenario::ClusterConfig { release, behaviors } =
                     opened.saved.record.clusters[0];
                 let is_set = format!("{behaviors:#?}").contains(&format!(" {behavior}: {value},"));
                 assert!(is_set, "{commit}: `{behavior} {number}` meant {value}");
@@ -308,67 +278,6 @@ fn local_storage_of_the_release_holds_the_runs_of_its_links() {
         let record = open_line(&links, index).record;
         assert!(runs.iter().any(|run| record.is_prefix_of(&run.saved.record)), "link {index}");
     }
-}
-
-#[test]
-fn links_of_the_release_show_what_its_readme_lists() -> Result<()> {
-    let links = fixture(RELEASED, "links.txt");
-    let replay = |index| replay_line(&links, index);
-    let (branch, own, carried) = (replay(0)?, replay(1)?, replay(2)?);
-    assert_eq!([&branch, &own, &carried].map(|run| run.now().0 / 100), [7528, 400, 16298]);
-    assert_eq!([&branch, &own, &carried].map(|run| run.clusters().len()), [3, 1, 2]);
-    for (cluster, lacks_tiflash) in summaries(&branch).iter().zip([true, false, true]) {
-        assert_eq!(cluster.recovery.stage, "Finished");
-        let orders = cluster.affected_tables.iter().find(|table| table.name == "test.orders");
-        let orders = orders.context("test.orders is affected")?;
-        assert_eq!((orders.lost_writes > 0, orders.waits_for_tiflash), (true, lacks_tiflash));
-    }
-    assert_eq!([2, 7, 8].map(|id| is_running(&own, id)), [false, true, true].map(Some));
-    assert!(summaries(&own)[0].tables.iter().any(|table| table.name == "test.items"));
-    assert_eq!(carried.scenario().title.en, "Zone \"z1\" <lost> & found");
-    assert_eq!(is_running(&carried, 12), Some(true));
-    for cluster in summaries(&carried) {
-        assert_eq!(cluster.recovery.stage, "Finished");
-        assert_eq!(cluster.tables.iter().filter(|table| table.available).count(), 1);
-    }
-    Ok(())
-}
-
-#[test]
-fn links_of_89ff3086_show_what_its_readme_lists() -> Result<()> {
-    let links = fixture(WITH_COURSE, "links.txt");
-    let replay = |index| replay_line(&links, index);
-    let (playground, own, short, story) = (replay(0)?, replay(1)?, replay(2)?, replay(3)?);
-    for (run, id, names, seconds) in [
-        (&playground, "playground", &["8.5.2", "8.5.8"][..], 128),
-        (&own, "own-cluster", &["8.5.8"], 34),
-        (&short, "pd-9624", &["8.5.2", "8.5.5"], 60),
-        (&story, "tikv-18440", &["8.5.2", "8.5.8"], 315),
-    ] {
-        assert_eq!((run.scenario().id.as_str(), releases(run).as_slice()), (id, names));
-        assert_eq!(run.now().0 / 1000, seconds, "{id}");
-    }
-    let typed = |run: &Run| {
-        let own = run.issued().iter().filter(|issued| issued.origin.step().is_none());
-        own.map(|issued| issued.request.to_string()).collect::<Vec<_>>()
-    };
-
-    assert_eq!([1, 2, 502].map(|id| is_running(&playground, id)), [Some(false); 3]);
-    assert_eq!(typed(&playground).iter().filter(|it| it.starts_with("ALTER TABLE")).count(), 4);
-    for (at, has_bug) in [true, false].into_iter().enumerate() {
-        assert_eq!(summaries(&playground)[at].recovery.stage, "Finished");
-        let cluster = &playground.clusters()[at].cluster;
-        let stock = cluster.tidb().table("shop.stock").context("it has the table")?.id;
-        let findings = Diagnosis::from_facts(&cluster.facts()).findings;
-        let blocked = findings.into_iter().find(|finding| finding.code == Code::DeadLearner);
-        assert_eq!(blocked.map(|finding| finding.tables), has_bug.then(|| vec![stock]));
-    }
-
-    assert_eq!(typed(&own).len(), 6);
-    assert_eq!(typed(&own).iter().filter(|line| line.contains("--jq")).count(), 1);
-    assert_eq!([2, 7].map(|id| is_running(&own, id)), [Some(false), Some(true)]);
-    assert_eq!(story.step_at(story.now()), Some(6), "the seventh step");
-    Ok(())
 }
 
 #[test]
@@ -571,31 +480,6 @@ fn answers_of_89868bde_keep_their_results() {
     assert!(reason.contains("Stores have crashed, and their data is intact"), "{reason}");
 }
 
-#[test]
-fn links_of_079480ee_show_what_its_readme_lists() -> Result<()> {
-    let links = fixture(WITH_PD_MEMBERS, "links.txt");
-    for (index, id, revision, seconds) in [
-        (0, "tour-replica", Some(2), 224),
-        (1, "tour-lookups", Some(3), 100),
-        (2, "replace-pd", None, 120),
-        (3, "tikv-17875", Some(3), 163),
-        (4, "tikv-18197", Some(3), 90),
-    ] {
-        let run = replay_line(&links, index)?;
-        assert_eq!((run.scenario().id.as_str(), run.now().0 / 1000), (id, seconds));
-        assert_eq!(scenario::revision::number_of(run.scenario()), revision, "{id}");
-    }
-
-    let runbook = replay_line(&links, 2)?;
-    assert_eq!((releases(&runbook), is_running(&runbook, 3)), (vec!["8.5.8"], Some(false)));
-    assert_eq!(pd_members(&runbook), [1, 2, 4]);
-    let proposal = replay_line(&links, 3)?;
-    assert_eq!(releases(&proposal), ["8.5.2", "proposed"]);
-    assert_eq!(is_running(&proposal, 1), Some(false));
-    assert_eq!(releases(&replay_line(&links, 4)?), ["8.5.0", "8.5.2"]);
-    Ok(())
-}
-
 /// The numbers of PD's members in the first cluster: 3 for `pd-3`.
 fn pd_members(run: &Run) -> Vec<u64> {
     run.clusters()[0].cluster.pd().members().all().map(|member| member.0).collect()
@@ -662,4 +546,126 @@ fn answers_of_079480ee_keep_their_results() -> Result<()> {
     let reason = &table.rows()[1].reason.en;
     assert!(reason.contains("A store has a slow disk"), "{reason}");
     Ok(())
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn links_hold_the_runs_that_their_version_recorded() -> Result<()> {
+        for commit in [OLD, RELEASED] {
+            for File { path, text } in fixtures(commit, "links", 14) {
+                // The front page adds the revision to the short addresses of the first commit.
+                let text = if commit == OLD { text.replace("\n?", "\n?rev=1&") } else { text };
+                let saved = open_line(&text, 1);
+                assert_eq!(SavedRun::from_link(&saved.to_link())?.record, saved.record, "{path}");
+                assert_eq!(SavedRun::from_file(&path, &saved.to_file())?, saved, "{path}");
+                let SavedRun { scenario, record, viewed_at: looked_at } = saved;
+                let mut found = vec![
+                    format!("scenario {} seed {}", scenario.id, record.seed),
+                    format!("inputs {} until {} ms", record.inputs.len(), record.until.0),
+                ];
+                found.extend(looked_at.map(|at| format!("looked at {} ms", at.0)));
+                // `links.rs` replays the links of the release to their ends.
+                let record =
+                    if commit == OLD { record } else { record.truncated(sim::Millis(70_000)) };
+                for world in Run::replay(scenario, &record)?.clusters() {
+                    assert!(world.cluster.violations().is_empty(), "{path}");
+                    found.push(world.release.map_or("a mixture", Release::name).to_owned());
+                }
+                // The fingerprints after the colons belong to that version's simulation.
+                let text =
+                    text.replace("\ndeeds", "\ninputs").replace("\n6.1.0-rc", "\nbefore-6.1.0");
+                let recorded = text.lines().skip(2).filter_map(|line| line.split(':').next());
+                assert_eq!(found, recorded.collect::<Vec<_>>(), "{path}");
+            }
+        }
+        Ok(())
+    }
+
+    #[test]
+    fn links_of_the_release_show_what_its_readme_lists() -> Result<()> {
+        let links = fixture(RELEASED, "links.txt");
+        let replay = |index| replay_line(&links, index);
+        let (branch, own, carried) = (replay(0)?, replay(1)?, replay(2)?);
+        assert_eq!([&branch, &own, &carried].map(|run| run.now().0 / 100), [7528, 400, 16298]);
+        assert_eq!([&branch, &own, &carried].map(|run| run.clusters().len()), [3, 1, 2]);
+        for (cluster, lacks_tiflash) in summaries(&branch).iter().zip([true, false, true]) {
+            assert_eq!(cluster.recovery.stage, "Finished");
+            let orders = cluster.affected_tables.iter().find(|table| table.name == "test.orders");
+            let orders = orders.context("test.orders is affected")?;
+            assert_eq!((orders.lost_writes > 0, orders.waits_for_tiflash), (true, lacks_tiflash));
+        }
+        assert_eq!([2, 7, 8].map(|id| is_running(&own, id)), [false, true, true].map(Some));
+        assert!(summaries(&own)[0].tables.iter().any(|table| table.name == "test.items"));
+        assert_eq!(carried.scenario().title.en, "Zone \"z1\" <lost> & found");
+        assert_eq!(is_running(&carried, 12), Some(true));
+        for cluster in summaries(&carried) {
+            assert_eq!(cluster.recovery.stage, "Finished");
+            assert_eq!(cluster.tables.iter().filter(|table| table.available).count(), 1);
+        }
+        Ok(())
+    }
+
+    #[test]
+    fn links_of_89ff3086_show_what_its_readme_lists() -> Result<()> {
+        let links = fixture(WITH_COURSE, "links.txt");
+        let replay = |index| replay_line(&links, index);
+        let (playground, own, short, story) = (replay(0)?, replay(1)?, replay(2)?, replay(3)?);
+        for (run, id, names, seconds) in [
+            (&playground, "playground", &["8.5.2", "8.5.8"][..], 128),
+            (&own, "own-cluster", &["8.5.8"], 34),
+            (&short, "pd-9624", &["8.5.2", "8.5.5"], 60),
+            (&story, "tikv-18440", &["8.5.2", "8.5.8"], 315),
+        ] {
+            assert_eq!((run.scenario().id.as_str(), releases(run).as_slice()), (id, names));
+            assert_eq!(run.now().0 / 1000, seconds, "{id}");
+        }
+        let typed = |run: &Run| {
+            let own = run.issued().iter().filter(|issued| issued.origin.step().is_none());
+            own.map(|issued| issued.request.to_string()).collect::<Vec<_>>()
+        };
+
+        assert_eq!([1, 2, 502].map(|id| is_running(&playground, id)), [Some(false); 3]);
+        assert_eq!(typed(&playground).iter().filter(|it| it.starts_with("ALTER TABLE")).count(), 4);
+        for (at, has_bug) in [true, false].into_iter().enumerate() {
+            assert_eq!(summaries(&playground)[at].recovery.stage, "Finished");
+            let cluster = &playground.clusters()[at].cluster;
+            let stock = cluster.tidb().table("shop.stock").context("it has the table")?.id;
+            let findings = Diagnosis::from_facts(&cluster.facts()).findings;
+            let blocked = findings.into_iter().find(|finding| finding.code == Code::DeadLearner);
+            assert_eq!(blocked.map(|finding| finding.tables), has_bug.then(|| vec![stock]));
+        }
+
+        assert_eq!(typed(&own).len(), 6);
+        assert_eq!(typed(&own).iter().filter(|line| line.contains("--jq")).count(), 1);
+        assert_eq!([2, 7].map(|id| is_running(&own, id)), [Some(false), Some(true)]);
+        assert_eq!(story.step_at(story.now()), Some(6), "the seventh step");
+        Ok(())
+    }
+
+    #[test]
+    fn links_of_079480ee_show_what_its_readme_lists() -> Result<()> {
+        let links = fixture(WITH_PD_MEMBERS, "links.txt");
+        for (index, id, revision, seconds) in [
+            (0, "tour-replica", Some(2), 224),
+            (1, "tour-lookups", Some(3), 100),
+            (2, "replace-pd", None, 120),
+            (3, "tikv-17875", Some(3), 163),
+            (4, "tikv-18197", Some(3), 90),
+        ] {
+            let run = replay_line(&links, index)?;
+            assert_eq!((run.scenario().id.as_str(), run.now().0 / 1000), (id, seconds));
+            assert_eq!(scenario::revision::number_of(run.scenario()), revision, "{id}");
+        }
+
+        let runbook = replay_line(&links, 2)?;
+        assert_eq!((releases(&runbook), is_running(&runbook, 3)), (vec!["8.5.8"], Some(false)));
+        assert_eq!(pd_members(&runbook), [1, 2, 4]);
+        let proposal = replay_line(&links, 3)?;
+        assert_eq!(releases(&proposal), ["8.5.2", "proposed"]);
+        assert_eq!(is_running(&proposal, 1), Some(false));
+        assert_eq!(releases(&replay_line(&links, 4)?), ["8.5.0", "8.5.2"]);
+        Ok(())
+    }
 }

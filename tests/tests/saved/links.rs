@@ -36,32 +36,6 @@ fn printed(saved: SavedRun) -> String {
     out
 }
 
-#[test]
-fn every_link_that_was_given_out_opens_and_ends_as_recorded() {
-    let files = fs::read_dir(folder()).expect("the folder is part of the project");
-    let mut paths: Vec<PathBuf> =
-        files.map(|file| file.expect("it can be listed").path()).collect();
-    paths.sort();
-    assert!(paths.len() >= 12, "links have been lost");
-    for path in paths {
-        let name = path.file_name().expect("a file has a name").to_string_lossy().into_owned();
-        let text = fs::read_to_string(&path).expect("it was just listed");
-        let mut lines = text.lines();
-        let (about, link) = (lines.next().unwrap_or_default(), lines.next().unwrap_or_default());
-        assert!(about.starts_with("# "), "{name}: a file says first what its link is of");
-        let saved = match link.strip_prefix('?') {
-            Some(query) => SavedRun::from_query(query)
-                .unwrap_or_else(|error| panic!("{name}: {error}"))
-                .expect("it says something"),
-            None => SavedRun::from_link(link).unwrap_or_else(|error| panic!("{name}: {error}")),
-        };
-        let again = SavedRun::from_link(&saved.to_link()).expect("it was just written");
-        assert_eq!(again.record, saved.record, "{name}");
-        let now = format!("{about}\n{link}\n{}", printed(saved));
-        expect_test::expect_file![path].assert_eq(&now);
-    }
-}
-
 /// Exercise pd-10350, solved by its second cure.
 fn solved() -> Result<(SavedRun, Run)> {
     let saved = SavedRun::from_query("?incident=pd-10350&a=8.5.8&at=700000&cure=2")?;
@@ -70,85 +44,122 @@ fn solved() -> Result<(SavedRun, Run)> {
     Ok((saved, run))
 }
 
-#[test]
-fn a_shared_link_tells_when_its_run_ends_differently() -> Result<()> {
-    let (saved, run) = solved()?;
-    let opened = OpenedRun::from_link(&saved.share_link(&run)?)?;
-    assert_eq!(opened.saved, saved);
-    let outcome = opened.outcome.context("a shared link has an outcome")?;
-    assert_eq!(outcome.notice(&run), None);
+mod slow {
+    use super::*;
 
-    // A changed scenario under the same record stands in for a changed simulation.
-    let changed = |from: &str, to: &str| -> Result<Run> {
-        let scenario = Scenario::parse("changed", &saved.scenario.to_string().replace(from, to))?;
-        Ok(Run::replay(scenario, &saved.record)?)
-    };
-    let later = changed("wait 30s", "wait 31s")?;
-    assert_ne!(later.story_end(), run.story_end());
-    assert_eq!(outcome.notice(&later), None, "timing alone is no difference");
-    let mut unsolved = changed("cancel-delete 4", "4")?;
-    let notice = outcome.notice(&unsolved).context("the exercise is no longer solved")?;
-    assert!(notice.en.contains("Cluster A, exercise solved: was yes, now no."), "{notice:?}");
-    assert!(notice.en.contains("Offline stores: was 0, now 1."), "{notice:?}");
-    assert!(notice.zh.contains("是 → 否"), "{notice:?}");
-
-    unsolved.advance(unsolved.now().after(1));
-    assert_eq!(outcome.notice(&unsolved), None, "only the link's own end is compared");
-    assert_eq!(OpenedRun::from_link(&saved.share_link(&unsolved)?)?.outcome, None);
-    Ok(())
-}
-
-#[test]
-fn links_survive_mail_and_chat_programs() -> Result<()> {
-    let (saved, run) = solved()?;
-    let packed = "#v1.DQL_CAACKDgAAAD1GgA".to_owned();
-    let short = saved.to_query().context("it has a short address")?;
-    for tail in [short, format!("#{}", saved.share_link(&run)?), packed] {
-        let link = format!("https://example.org/lab/{tail}");
-        let expected = OpenedRun::from_address(&link);
-        assert!(matches!(expected, Some(Ok(_))), "{link}");
-        let ends = [".", ")", ").", "。", "=", "%3D", "%E3%80%82", "&", "&lang=en", "?fbclid=x"];
-        let mut altered = ends.map(|end| format!("{link}{end}")).to_vec();
-        let (front, back) = link.split_at(link.len() - 9);
-        altered.extend([" ", "%20", "\r\n", "\n> ", "\u{200b}"].map(|gap| [front, back].join(gap)));
-        altered.extend([
-            format!("<{link}>"),
-            format!("{link}&utm_source=a%26at%3D1&from=singlemessage&from=x"),
-            link.replace('&', "&amp;"),
-            link.replace('-', "%2D").replace('_', "%5f").replace('#', "%23"),
-            link.replace("/#", "/?utm_source=mail#"),
-        ]);
-        for altered in altered {
-            assert!(OpenedRun::from_address(&altered) == expected, "{altered}");
+    #[test]
+    fn every_link_that_was_given_out_opens_and_ends_as_recorded() {
+        let files = fs::read_dir(folder()).expect("the folder is part of the project");
+        let mut paths: Vec<PathBuf> =
+            files.map(|file| file.expect("it can be listed").path()).collect();
+        paths.sort();
+        assert!(paths.len() >= 12, "links have been lost");
+        for path in paths {
+            let name = path.file_name().expect("a file has a name").to_string_lossy().into_owned();
+            let text = fs::read_to_string(&path).expect("it was just listed");
+            let mut lines = text.lines();
+            let (about, link) =
+                (lines.next().unwrap_or_default(), lines.next().unwrap_or_default());
+            assert!(about.starts_with("# "), "{name}: a file says first what its link is of");
+            let saved = match link.strip_prefix('?') {
+                Some(query) => SavedRun::from_query(query)
+                    .unwrap_or_else(|error| panic!("{name}: {error}"))
+                    .expect("it says something"),
+                None => SavedRun::from_link(link).unwrap_or_else(|error| panic!("{name}: {error}")),
+            };
+            let again = SavedRun::from_link(&saved.to_link()).expect("it was just written");
+            assert_eq!(again.record, saved.record, "{name}");
+            let now = format!("{about}\n{link}\n{}", printed(saved));
+            expect_test::expect_file![path].assert_eq(&now);
         }
-        let two = OpenedRun::from_address(&format!("{link}\n{link}"));
-        assert!(matches!(two, Some(Err(_))), "neither of two links is dropped silently");
-        assert_eq!(OpenedRun::from_address(&format!("# {link}\n{}", saved.to_file())), None);
     }
-    for foreign in ["?fbclid=IwAR0", "?lang=en", "?<b>=1"] {
-        assert_eq!(OpenedRun::from_query(foreign), Ok(None));
-    }
-    Ok(())
-}
 
-#[test]
-fn a_run_that_is_too_large_for_a_link_is_still_a_file() -> Result<()> {
-    // Names that hardly compress exceed the characters; long equal ones exceed the unpacked size.
-    let names: [fn(u64) -> String; 2] =
-        [|n| format!("{:x}", n.wrapping_mul(0x9e37_79b9_7f4a_7c15)), |_| "x".repeat(60)];
-    let (mut saved, run) = solved()?;
-    for name in names {
-        saved.record.inputs.clear();
-        for n in 0..15_000 {
-            let request = scenario::parse(&format!("CREATE TABLE test.t{};", name(n)))?;
-            let action = RunInput::Issue { request, target: ClusterTarget::All };
-            saved.record.inputs.push(RecordedInput { at: saved.record.until, action });
-        }
-        for error in [saved.share_link(&run).err(), SavedRun::from_link(&saved.to_link()).err()] {
-            let message = error.context("the link is too long")?.to_string();
-            assert!(message.contains("131072 characters, and 1 MiB"), "{message}");
-        }
-        assert!(SavedRun::from_file("run.scn", &saved.to_file())? == saved);
+    #[test]
+    fn a_shared_link_tells_when_its_run_ends_differently() -> Result<()> {
+        let (saved, run) = solved()?;
+        let opened = OpenedRun::from_link(&saved.share_link(&run)?)?;
+        assert_eq!(opened.saved, saved);
+        let outcome = opened.outcome.context("a shared link has an outcome")?;
+        assert_eq!(outcome.notice(&run), None);
+
+        // A changed scenario under the same record stands in for a changed simulation.
+        let changed = |from: &str, to: &str| -> Result<Run> {
+            let scenario =
+                Scenario::parse("changed", &saved.scenario.to_string().replace(from, to))?;
+            Ok(Run::replay(scenario, &saved.record)?)
+        };
+        let later = changed("wait 30s", "wait 31s")?;
+        assert_ne!(later.story_end(), run.story_end());
+        assert_eq!(outcome.notice(&later), None, "timing alone is no difference");
+        let mut unsolved = changed("cancel-delete 4", "4")?;
+        let notice = outcome.notice(&unsolved).context("the exercise is no longer solved")?;
+        assert!(notice.en.contains("Cluster A, exercise solved: was yes, now no."), "{notice:?}");
+        assert!(notice.en.contains("Offline stores: was 0, now 1."), "{notice:?}");
+        assert!(notice.zh.contains("是 → 否"), "{notice:?}");
+
+        unsolved.advance(unsolved.now().after(1));
+        assert_eq!(outcome.notice(&unsolved), None, "only the link's own end is compared");
+        assert_eq!(OpenedRun::from_link(&saved.share_link(&unsolved)?)?.outcome, None);
+        Ok(())
     }
-    Ok(())
+
+    #[test]
+    fn links_survive_mail_and_chat_programs() -> Result<()> {
+        let (saved, run) = solved()?;
+        let packed = "#v1.DQL_CAACKDgAAAD1GgA".to_owned();
+        let short = saved.to_query().context("it has a short address")?;
+        for tail in [short, format!("#{}", saved.share_link(&run)?), packed] {
+            let link = format!("https://example.org/lab/{tail}");
+            let expected = OpenedRun::from_address(&link);
+            assert!(matches!(expected, Some(Ok(_))), "{link}");
+            let ends =
+                [".", ")", ").", "。", "=", "%3D", "%E3%80%82", "&", "&lang=en", "?fbclid=x"];
+            let mut altered = ends.map(|end| format!("{link}{end}")).to_vec();
+            let (front, back) = link.split_at(link.len() - 9);
+            altered.extend(
+                [" ", "%20", "\r\n", "\n> ", "\u{200b}"].map(|gap| [front, back].join(gap)),
+            );
+            altered.extend([
+                format!("<{link}>"),
+                format!("{link}&utm_source=a%26at%3D1&from=singlemessage&from=x"),
+                link.replace('&', "&amp;"),
+                link.replace('-', "%2D").replace('_', "%5f").replace('#', "%23"),
+                link.replace("/#", "/?utm_source=mail#"),
+            ]);
+            for altered in altered {
+                assert!(OpenedRun::from_address(&altered) == expected, "{altered}");
+            }
+            let two = OpenedRun::from_address(&format!("{link}\n{link}"));
+            assert!(matches!(two, Some(Err(_))), "neither of two links is dropped silently");
+            assert_eq!(OpenedRun::from_address(&format!("# {link}\n{}", saved.to_file())), None);
+        }
+        for foreign in ["?fbclid=IwAR0", "?lang=en", "?<b>=1"] {
+            assert_eq!(OpenedRun::from_query(foreign), Ok(None));
+        }
+        Ok(())
+    }
+
+    #[test]
+    fn a_run_that_is_too_large_for_a_link_is_still_a_file() -> Result<()> {
+        // Names that hardly compress exceed the characters; long equal ones exceed the unpacked
+        // size.
+        let names: [fn(u64) -> String; 2] =
+            [|n| format!("{:x}", n.wrapping_mul(0x9e37_79b9_7f4a_7c15)), |_| "x".repeat(60)];
+        let (mut saved, run) = solved()?;
+        for name in names {
+            saved.record.inputs.clear();
+            for n in 0..15_000 {
+                let request = scenario::parse(&format!("CREATE TABLE test.t{};", name(n)))?;
+                let action = RunInput::Issue { request, target: ClusterTarget::All };
+                saved.record.inputs.push(RecordedInput { at: saved.record.until, action });
+            }
+            for error in [saved.share_link(&run).err(), SavedRun::from_link(&saved.to_link()).err()]
+            {
+                let message = error.context("the link is too long")?.to_string();
+                assert!(message.contains("131072 characters, and 1 MiB"), "{message}");
+            }
+            assert!(SavedRun::from_file("run.scn", &saved.to_file())? == saved);
+        }
+        Ok(())
+    }
 }

@@ -59,33 +59,6 @@ fn replica_change_names_the_store_that_it_waits_for() {
     assert!(causes.iter().any(|cause| matches!(cause, EventKind::Commanded(_))), "{causes:?}");
 }
 
-/// A leader asks for its votes before anybody is connected, and what finds the queue full is lost:
-/// those regions wait for another election.
-#[test]
-fn raft_queue_decides_how_many_regions_are_led_at_once_after_a_cold_start() {
-    const REGIONS: u64 = 4_196;
-    let mut lines = "max-replicas 2\nstore 1 tikv address 10.0.0.1:20160\n\
-                     store 2 tikv address 10.0.0.2:20160\n"
-        .to_owned();
-    let key = |at: u64| match at {
-        0 | REGIONS => String::new(),
-        _ => format!("{at:016X}"),
-    };
-    for at in 0..REGIONS {
-        let (id, start, end) = (10 * (at + 1), key(at), key(at + 1));
-        lines += &format!("region {id} keys {start}..{end} leader 1 voters 1 2\n");
-    }
-    let leaderless = |raft_queue| {
-        let mut world =
-            Rig::new(&lines, ReleaseBehaviors { raft_queue, ..Release::V5_4_3.behaviors() }, 1);
-        world.wait(5 * SECOND);
-        let regions = world.cluster.region_ids();
-        regions.filter(|region| world.cluster.leader_of(*region).is_none()).count()
-    };
-    assert_eq!(leaderless(RaftQueue::Holds4096), 100);
-    assert_eq!(leaderless(RaftQueue::Holds8192), 0);
-}
-
 /// On real stores nothing is applied that is not in the log (raft 0.7.0). Reports that differ are
 /// in the controller's own tests.
 #[test]
@@ -96,4 +69,35 @@ fn leader_choice_makes_no_difference_where_all_is_applied_from_the_log() {
         run.clusters()[0].cluster.fingerprint()
     };
     assert_eq!(fingerprint(LeaderChoice::Log), fingerprint(LeaderChoice::AppliedToo));
+}
+
+mod slow {
+    use super::*;
+
+    /// A leader asks for its votes before anybody is connected, and what finds the queue full is
+    /// lost: those regions wait for another election.
+    #[test]
+    fn raft_queue_decides_how_many_regions_are_led_at_once_after_a_cold_start() {
+        const REGIONS: u64 = 4_196;
+        let mut lines = "max-replicas 2\nstore 1 tikv address 10.0.0.1:20160\n\
+                         store 2 tikv address 10.0.0.2:20160\n"
+            .to_owned();
+        let key = |at: u64| match at {
+            0 | REGIONS => String::new(),
+            _ => format!("{at:016X}"),
+        };
+        for at in 0..REGIONS {
+            let (id, start, end) = (10 * (at + 1), key(at), key(at + 1));
+            lines += &format!("region {id} keys {start}..{end} leader 1 voters 1 2\n");
+        }
+        let leaderless = |raft_queue| {
+            let mut world =
+                Rig::new(&lines, ReleaseBehaviors { raft_queue, ..Release::V5_4_3.behaviors() }, 1);
+            world.wait(5 * SECOND);
+            let regions = world.cluster.region_ids();
+            regions.filter(|region| world.cluster.leader_of(*region).is_none()).count()
+        };
+        assert_eq!(leaderless(RaftQueue::Holds4096), 100);
+        assert_eq!(leaderless(RaftQueue::Holds8192), 0);
+    }
 }

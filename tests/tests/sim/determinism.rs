@@ -12,67 +12,75 @@ const COMPARED: std::ops::Range<u64> = 0..200;
 /// The number of seeds whose invariants are looked at. `cargo xtask sweep` looks at many more.
 const CHECKED: u64 = 500;
 
-#[test]
-fn runs_are_as_recorded() {
-    let printed = format!(
-        "# The digest of the random runs of seeds {} to {}, the same natively and in wasm.\n\
-         # Recorded by `UPDATE_EXPECT=1 cargo test -p tests determinism`.\n{:016x}\n",
-        COMPARED.start,
-        COMPARED.end - 1,
-        digest(COMPARED)
-    );
-    golden::compare("sweep.txt", &printed);
-}
+mod slow {
+    use super::*;
 
-#[test]
-fn no_seed_breaks_an_invariant() {
-    for seed in seeds::range(30, CHECKED) {
-        let outcome = random_run(seed);
-        assert!(
-            outcome.violations.is_empty(),
-            "{}\n{:?}",
-            RandomPlan::from_seed(seed),
-            outcome.violations
+    #[test]
+    fn runs_are_as_recorded() {
+        let printed = format!(
+            "# The digest of the random runs of seeds {} to {}, the same natively and in wasm.\n\
+             # Recorded by `UPDATE_EXPECT=1 cargo test -p tests determinism`.\n{:016x}\n",
+            COMPARED.start,
+            COMPARED.end - 1,
+            digest(COMPARED)
         );
-        assert!(outcome.events > 0, "seed {seed}: nothing happened");
+        golden::compare("sweep.txt", &printed);
+    }
+
+    #[test]
+    fn the_incident_is_the_same_when_it_is_played_again_from_its_record() {
+        let scenario = || library::load("tikv-18440").expect("it is in the library");
+        for seed in [None, Some(1)] {
+            let run = Run::from_releases(scenario(), &scenario().releases, seed);
+            let mut run = run.expect("it is right");
+            run.start_all_steps();
+            while run.now() < Millis(20 * MINUTE) {
+                run.advance(run.now().after(7_001));
+            }
+            let record: &RunRecord = run.record();
+            let again = Run::replay(scenario(), record).expect("it was just recorded");
+            assert_eq!(again.now(), run.now());
+            for (a, b) in again.clusters().iter().zip(run.clusters()) {
+                assert_eq!(a.cluster.fingerprint(), b.cluster.fingerprint(), "{:?}", b.release);
+                assert_eq!(a.cluster.events(), b.cluster.events(), "{:?}", b.release);
+            }
+        }
     }
 }
 
-#[test]
-fn how_time_is_sliced_changes_nothing() {
-    for seed in seeds::range(40, COMPARED.end).step_by(5) {
-        let plan = RandomPlan::from_seed(seed);
-        let whole = plan.run(u64::MAX);
-        for slice_ms in [9, 130, 16_667] {
-            assert_eq!(plan.run(slice_ms), whole, "seed {seed}, slices of {slice_ms} ms");
+mod random {
+    use super::*;
+
+    #[test]
+    fn no_seed_breaks_an_invariant() {
+        for seed in seeds::range(30, CHECKED) {
+            let outcome = random_run(seed);
+            assert!(
+                outcome.violations.is_empty(),
+                "{}\n{:?}",
+                RandomPlan::from_seed(seed),
+                outcome.violations
+            );
+            assert!(outcome.events > 0, "seed {seed}: nothing happened");
         }
     }
-}
 
-#[test]
-fn seeds_tell_runs_apart() {
-    let seeds = seeds::range(40, COMPARED.end).step_by(5);
-    let all: std::collections::BTreeSet<u64> =
-        seeds.clone().map(|seed| random_run(seed).fingerprint).collect();
-    assert_eq!(all.len(), seeds.count());
-}
+    #[test]
+    fn how_time_is_sliced_changes_nothing() {
+        for seed in seeds::range(40, COMPARED.end).step_by(5) {
+            let plan = RandomPlan::from_seed(seed);
+            let whole = plan.run(u64::MAX);
+            for slice_ms in [9, 130, 16_667] {
+                assert_eq!(plan.run(slice_ms), whole, "seed {seed}, slices of {slice_ms} ms");
+            }
+        }
+    }
 
-#[test]
-fn the_incident_is_the_same_when_it_is_played_again_from_its_record() {
-    let scenario = || library::load("tikv-18440").expect("it is in the library");
-    for seed in [None, Some(1)] {
-        let run = Run::from_releases(scenario(), &scenario().releases, seed);
-        let mut run = run.expect("it is right");
-        run.start_all_steps();
-        while run.now() < Millis(20 * MINUTE) {
-            run.advance(run.now().after(7_001));
-        }
-        let record: &RunRecord = run.record();
-        let again = Run::replay(scenario(), record).expect("it was just recorded");
-        assert_eq!(again.now(), run.now());
-        for (a, b) in again.clusters().iter().zip(run.clusters()) {
-            assert_eq!(a.cluster.fingerprint(), b.cluster.fingerprint(), "{:?}", b.release);
-            assert_eq!(a.cluster.events(), b.cluster.events(), "{:?}", b.release);
-        }
+    #[test]
+    fn seeds_tell_runs_apart() {
+        let seeds = seeds::range(40, COMPARED.end).step_by(5);
+        let all: std::collections::BTreeSet<u64> =
+            seeds.clone().map(|seed| random_run(seed).fingerprint).collect();
+        assert_eq!(all.len(), seeds.count());
     }
 }

@@ -250,75 +250,85 @@ enum Planted {
     WrittenOtherwise,
 }
 
-/// The fuzzer finds what is there to be found. To see it with the real readers, let
-/// `commands::parse` or `Saved::from_link` panic on something rare, such as a line that
-/// holds `@@`, and run this file.
-#[test]
-fn planted_defects_are_found() {
-    // As they are, none of these lines meets a defect.
-    let is_harmless = |line: &String| line.is_ascii() && !line.contains('9');
-    let lines: Vec<String> = lines().into_iter().filter(is_harmless).collect();
-    for defect in [Planted::NumberTooLarge, Planted::PlaceInBytes, Planted::WrittenOtherwise] {
-        lines.iter().for_each(|line| try_with_planted(defect, line));
-        let hunt = || try_seeds(0..SEEDS, &lines, |line| try_with_planted(defect, line));
-        let caught = std::panic::catch_unwind(std::panic::AssertUnwindSafe(hunt));
-        assert!(caught.is_err(), "{defect:?} was not found");
+mod slow {
+    use super::*;
+
+    /// The fuzzer finds what is there to be found. To see it with the real readers, let
+    /// `commands::parse` or `Saved::from_link` panic on something rare, such as a line that
+    /// holds `@@`, and run this file.
+    #[test]
+    fn planted_defects_are_found() {
+        // As they are, none of these lines meets a defect.
+        let is_harmless = |line: &String| line.is_ascii() && !line.contains('9');
+        let lines: Vec<String> = lines().into_iter().filter(is_harmless).collect();
+        for defect in [Planted::NumberTooLarge, Planted::PlaceInBytes, Planted::WrittenOtherwise] {
+            lines.iter().for_each(|line| try_with_planted(defect, line));
+            let hunt = || try_seeds(0..SEEDS, &lines, |line| try_with_planted(defect, line));
+            let caught = std::panic::catch_unwind(std::panic::AssertUnwindSafe(hunt));
+            assert!(caught.is_err(), "{defect:?} was not found");
+        }
     }
 }
 
-#[test]
-fn lines_of_the_grammar() {
-    fuzz(&lines(), 1, try_line);
-}
+mod random {
+    use super::*;
 
-#[test]
-fn commands_that_are_carried_out() {
-    let build =
-        || Cluster::new(&small().setup, Release::V8_5_8.behaviors(), 1).expect("it is sound");
-    let (mut cluster, mut tried) = (build(), 0);
-    fuzz(&lines(), 2, |line| {
-        tried += 1;
-        // Now and then a new one: what is done piles up.
-        if tried % 50 == 0 {
-            cluster = build();
-        }
-        try_command(&mut cluster, line);
-    });
-}
+    #[test]
+    fn lines_of_the_grammar() {
+        fuzz(&lines(), 1, try_line);
+    }
 
-#[test]
-fn scenario_files() {
-    fuzz(&scenarios(), 2, try_scenario);
-}
+    #[test]
+    fn commands_that_are_carried_out() {
+        let build =
+            || Cluster::new(&small().setup, Release::V8_5_8.behaviors(), 1).expect("it is sound");
+        let (mut cluster, mut tried) = (build(), 0);
+        fuzz(&lines(), 2, |line| {
+            tried += 1;
+            // Now and then a new one: what is done piles up.
+            if tried % 50 == 0 {
+                cluster = build();
+            }
+            try_command(&mut cluster, line);
+        });
+    }
 
-#[test]
-fn saved_runs() {
-    fuzz(&runs(), 4, try_scenario);
-}
+    #[test]
+    fn scenario_files() {
+        fuzz(&scenarios(), 2, try_scenario);
+    }
 
-#[test]
-fn links_that_were_damaged_on_the_way() {
-    fuzz(&links(), 1, try_link);
-}
+    #[test]
+    fn saved_runs() {
+        fuzz(&runs(), 4, try_scenario);
+    }
 
-#[test]
-fn addresses() {
-    let queries = ["?incident=tikv-18440&a=8.5.2&b=8.5.8&at=221500", "?incident=pd-9624&seed=4"];
-    fuzz(&queries.map(str::to_owned), 1, try_query);
-}
+    #[test]
+    fn links_that_were_damaged_on_the_way() {
+        fuzz(&links(), 1, try_link);
+    }
 
-#[test]
-fn files_of_cases() {
-    fuzz(&cases(), 8, try_cases);
-}
+    #[test]
+    fn addresses() {
+        let queries =
+            ["?incident=tikv-18440&a=8.5.2&b=8.5.8&at=221500", "?incident=pd-9624&seed=4"];
+        fuzz(&queries.map(str::to_owned), 1, try_query);
+    }
 
-/// The clock of a run that was opened goes on, whatever its actions.
-#[test]
-fn runs_of_damaged_files_can_be_begun() {
-    fuzz(&runs(), 40, |text| {
-        if let Ok(SavedRun { scenario, mut record, .. }) = SavedRun::from_file("fuzz.scn", text) {
-            record = record.truncated(Millis(2_000));
-            drop(Run::replay(scenario, &record).map(|run| run.now()));
-        }
-    });
+    #[test]
+    fn files_of_cases() {
+        fuzz(&cases(), 8, try_cases);
+    }
+
+    /// The clock of a run that was opened goes on, whatever its actions.
+    #[test]
+    fn runs_of_damaged_files_can_be_begun() {
+        fuzz(&runs(), 40, |text| {
+            if let Ok(SavedRun { scenario, mut record, .. }) = SavedRun::from_file("fuzz.scn", text)
+            {
+                record = record.truncated(Millis(2_000));
+                drop(Run::replay(scenario, &record).map(|run| run.now()));
+            }
+        });
+    }
 }

@@ -33,87 +33,6 @@ fn every_incident_says_what_it_expects_before_and_after_its_fix() {
     }
 }
 
-#[test]
-fn what_is_expected_comes_about_whatever_the_seed() {
-    for scenario in scenarios() {
-        for expected in &scenario.expectations {
-            let others = seeds::range(0, SEEDS).map(|seed| Some(seed + 1));
-            for seed in std::iter::once(None).chain(others) {
-                let run = played(&scenario, expected.release, seed);
-                let (_, met) = run.expectation(0).expect("this release is one of them");
-                for (check, met) in expected.checks.iter().zip(met) {
-                    let (id, release, seed) = (&scenario.id, expected.release, run.seed());
-                    assert!(
-                        met,
-                        "{id}, {release}, seed {seed}, line {}: {check}",
-                        check.line_number
-                    );
-                }
-            }
-        }
-    }
-}
-
-#[test]
-fn the_releases_that_are_contrasted_part() {
-    for scenario in scenarios() {
-        let pair = scenario.releases;
-        let mut run = Run::from_releases(scenario, &pair, None).expect("it is sound");
-        run.run_to_end();
-        assert!(run.divergence().is_some(), "{}: {pair:?} do not differ", run.scenario().id);
-    }
-}
-
-#[test]
-fn each_cure_helps_where_the_incident_has_happened() {
-    let mut cures = 0;
-    for scenario in scenarios() {
-        let says_it_fails = |step: &Step| {
-            let outcomes = step.scenes.iter().filter_map(|look| look.outcome.as_ref());
-            outcomes.into_iter().any(|(health, _)| *health == StatedHealth::Broken)
-        };
-        let is_cure = |step: &usize| {
-            let step = &scenario.steps[*step];
-            step.optional && !says_it_fails(step)
-        };
-        for step in (0..scenario.steps.len()).filter(is_cure) {
-            let name = format!("{}: {}", scenario.id, scenario.steps[step].title.en);
-            let faulty = &scenario.releases[..1];
-            let mut run = Run::from_releases(scenario.clone(), faulty, None).expect("it is sound");
-            run.play_to_exercise();
-            let before = run.issued().len();
-            run.start_step(step);
-            run.finish_script();
-            for issued in &run.issued()[before..] {
-                let failed = outcome_word(issued.outcomes[0].as_ref().expect("there is one world"));
-                assert_eq!(failed, "", "{name}: {}", issued.request);
-            }
-            let waits = |line: &StepLine| matches!(line.request, Request::Wait(Wait::Until { .. }));
-            if !scenario.steps[step].lines.iter().any(waits) {
-                // Those that restart stores: no failed lookup is repeated, and all regions are led.
-                let cluster = &run.clusters()[0].cluster;
-                assert_eq!(cluster.orphaned_resolve_loops(), [], "{name}");
-                let leaderless = cluster.region_ids().find(|id| cluster.leader_of(*id).is_none());
-                assert_eq!(leaderless, None, "{name}");
-            }
-            cures += 1;
-        }
-    }
-    assert!(cures > 5, "{cures}");
-}
-
-#[test]
-fn each_course_is_as_recorded() {
-    for scenario in scenarios() {
-        let mut printed = String::new();
-        for expected in &scenario.expectations {
-            let run = played(&scenario, expected.release, None);
-            tell(&run, &mut printed).expect("a string takes all");
-        }
-        golden::compare(&format!("{}.course", scenario.id), &printed);
-    }
-}
-
 /// What was asked and refused, the stages of recovery, and how it stands in the end.
 fn tell(run: &Run, printed: &mut String) -> std::fmt::Result {
     let cluster = &run.clusters()[0].cluster;
@@ -160,5 +79,99 @@ fn outcome_word(outcome: &scenario::ConsoleOutcome) -> String {
         scenario::ConsoleOutcome::Done
         | scenario::ConsoleOutcome::Asked
         | scenario::ConsoleOutcome::Reached(_) => String::new(),
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn the_releases_that_are_contrasted_part() {
+        for scenario in scenarios() {
+            let pair = scenario.releases;
+            let mut run = Run::from_releases(scenario, &pair, None).expect("it is sound");
+            run.run_to_end();
+            assert!(run.divergence().is_some(), "{}: {pair:?} do not differ", run.scenario().id);
+        }
+    }
+
+    #[test]
+    fn each_cure_helps_where_the_incident_has_happened() {
+        let mut cures = 0;
+        for scenario in scenarios() {
+            let says_it_fails = |step: &Step| {
+                let outcomes = step.scenes.iter().filter_map(|look| look.outcome.as_ref());
+                outcomes.into_iter().any(|(health, _)| *health == StatedHealth::Broken)
+            };
+            let is_cure = |step: &usize| {
+                let step = &scenario.steps[*step];
+                step.optional && !says_it_fails(step)
+            };
+            for step in (0..scenario.steps.len()).filter(is_cure) {
+                let name = format!("{}: {}", scenario.id, scenario.steps[step].title.en);
+                let faulty = &scenario.releases[..1];
+                let mut run =
+                    Run::from_releases(scenario.clone(), faulty, None).expect("it is sound");
+                run.play_to_exercise();
+                let before = run.issued().len();
+                run.start_step(step);
+                run.finish_script();
+                for issued in &run.issued()[before..] {
+                    let failed =
+                        outcome_word(issued.outcomes[0].as_ref().expect("there is one world"));
+                    assert_eq!(failed, "", "{name}: {}", issued.request);
+                }
+                let waits =
+                    |line: &StepLine| matches!(line.request, Request::Wait(Wait::Until { .. }));
+                if !scenario.steps[step].lines.iter().any(waits) {
+                    // Those that restart stores: no failed lookup is repeated, and all regions are
+                    // led.
+                    let cluster = &run.clusters()[0].cluster;
+                    assert_eq!(cluster.orphaned_resolve_loops(), [], "{name}");
+                    let leaderless =
+                        cluster.region_ids().find(|id| cluster.leader_of(*id).is_none());
+                    assert_eq!(leaderless, None, "{name}");
+                }
+                cures += 1;
+            }
+        }
+        assert!(cures > 5, "{cures}");
+    }
+
+    #[test]
+    fn each_course_is_as_recorded() {
+        for scenario in scenarios() {
+            let mut printed = String::new();
+            for expected in &scenario.expectations {
+                let run = played(&scenario, expected.release, None);
+                tell(&run, &mut printed).expect("a string takes all");
+            }
+            golden::compare(&format!("{}.course", scenario.id), &printed);
+        }
+    }
+}
+
+mod random {
+    use super::*;
+
+    #[test]
+    fn what_is_expected_comes_about_whatever_the_seed() {
+        for scenario in scenarios() {
+            for expected in &scenario.expectations {
+                let others = seeds::range(0, SEEDS).map(|seed| Some(seed + 1));
+                for seed in std::iter::once(None).chain(others) {
+                    let run = played(&scenario, expected.release, seed);
+                    let (_, met) = run.expectation(0).expect("this release is one of them");
+                    for (check, met) in expected.checks.iter().zip(met) {
+                        let (id, release, seed) = (&scenario.id, expected.release, run.seed());
+                        assert!(
+                            met,
+                            "{id}, {release}, seed {seed}, line {}: {check}",
+                            check.line_number
+                        );
+                    }
+                }
+            }
+        }
     }
 }

@@ -17,34 +17,6 @@ fn issue(run: &mut Run, line: &str) {
     run.issue(parse(line).expect("it is a command"), ClusterTarget::All);
 }
 
-#[test]
-fn a_run_stops_at_the_time_limit_and_can_be_read_again() {
-    let text = include_str!("../../limits/day-31.scn");
-    let saved = SavedRun::from_file("day-31.scn", text).expect("it ends at the limit");
-    let record = saved.record.truncated(Millis(MAX_RUN_MS - 500));
-    let mut run = Run::replay(saved.scenario.clone(), &record).expect("it fits");
-    assert_eq!(run.limit(), None);
-
-    issue(&mut run, "wait 1h");
-    issue(&mut run, "wait 2h");
-    run.finish_script();
-    let end = Millis(MAX_RUN_MS);
-    assert_eq!((run.now(), run.limit(), run.is_idle()), (end, Some(RunLimit::Time), true));
-    assert_eq!(run.issued()[0].outcomes, [Some(ConsoleOutcome::NotReached(end))]);
-    assert!(Lang::ALL.iter().all(|lang| RunLimit::Time.text(*lang).contains("31")));
-
-    assert_eq!(type_line(&mut run, "start store 1"), "ok");
-    run.advance(end.after(1_000));
-    run.advance_bounded(end.after(1_000), &mut 100);
-    assert!(!run.advance_to_event(end.after(1_000)));
-    assert_eq!(run.now(), end);
-
-    let saved = SavedRun { record: run.record().clone(), ..saved };
-    let opened =
-        SavedRun::from_file("saved.scn", &saved.to_file()).expect("it is within the limit");
-    assert_eq!(opened.record, saved.record);
-}
-
 /// Stopped stores hold 4,190,000 entries, a little less than the limit. The table's Region has a
 /// stopped member, so its log is not compacted.
 fn nearly_full() -> Run {
@@ -57,53 +29,6 @@ fn nearly_full() -> Run {
     let mut run = run_of(&text);
     issue(&mut run, "load a.b 1000/s");
     run
-}
-
-#[test]
-fn a_run_stops_at_the_history_limit_however_it_is_sliced() {
-    let goal = Millis(60_000);
-    let outcome = |run: Run| {
-        let cluster = &run.clusters()[0].cluster;
-        assert_eq!(run.limit(), Some(RunLimit::History));
-        let just_above = MAX_HISTORY_BYTES..MAX_HISTORY_BYTES / 100 * 101;
-        assert!(just_above.contains(&cluster.history_bytes()), "{}", cluster.history_bytes());
-        assert!((Millis(1_000)..goal).contains(&run.now()), "{:?}", run.now());
-        (run.now(), cluster.fingerprint())
-    };
-    let mut run = nearly_full();
-    run.advance(goal);
-    let whole = outcome(run);
-
-    let mut run = nearly_full();
-    while run.now() < goal && run.limit().is_none() {
-        run.advance_bounded(goal, &mut 2);
-    }
-    assert_eq!(outcome(run), whole);
-}
-
-#[test]
-fn delayed_messages_count_as_history() {
-    let history = |fault: &str| {
-        let mut run = run_of("scenario small\nstore 1,2,3 tikv\ntable a.b\n");
-        for line in ["load all 1/s", "wait 5s", fault, "wait 1m"] {
-            type_line(&mut run, line);
-        }
-        run.clusters()[0].cluster.history_bytes()
-    };
-    assert!(2 * history("drop 1,2 -> 3") < history("delay 1,2 -> 3 1d"));
-}
-
-#[test]
-fn large_clusters_are_within_the_limits() {
-    let ids =
-        |from: u64, to: u64| (from..=to).map(|id| id.to_string()).collect::<Vec<_>>().join(",");
-    let stores = format!("store {} tikv\nstore {} tiflash", ids(1, 100), ids(101, 104));
-    for (replicas, table, regions) in [(7, "tiflash 3 regions 19999", 20_002), (100, "", 3)] {
-        let text =
-            format!("scenario large\nmax-replicas {replicas}\n{stores}\ntable a.b {table}\n");
-        let scenario = Scenario::parse("large.scn", &text).expect("it is within the limits");
-        assert_eq!(scenario.setup.regions.len(), regions);
-    }
 }
 
 /// A row of the page names a constant and its file, and its value begins the second cell.
@@ -151,4 +76,83 @@ fn value(expression: &str) -> u64 {
         number => number.replace('_', "").parse().expect(expression),
     };
     expression.split('*').map(factor).product()
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn a_run_stops_at_the_time_limit_and_can_be_read_again() {
+        let text = include_str!("../../limits/day-31.scn");
+        let saved = SavedRun::from_file("day-31.scn", text).expect("it ends at the limit");
+        let record = saved.record.truncated(Millis(MAX_RUN_MS - 500));
+        let mut run = Run::replay(saved.scenario.clone(), &record).expect("it fits");
+        assert_eq!(run.limit(), None);
+
+        issue(&mut run, "wait 1h");
+        issue(&mut run, "wait 2h");
+        run.finish_script();
+        let end = Millis(MAX_RUN_MS);
+        assert_eq!((run.now(), run.limit(), run.is_idle()), (end, Some(RunLimit::Time), true));
+        assert_eq!(run.issued()[0].outcomes, [Some(ConsoleOutcome::NotReached(end))]);
+        assert!(Lang::ALL.iter().all(|lang| RunLimit::Time.text(*lang).contains("31")));
+
+        assert_eq!(type_line(&mut run, "start store 1"), "ok");
+        run.advance(end.after(1_000));
+        run.advance_bounded(end.after(1_000), &mut 100);
+        assert!(!run.advance_to_event(end.after(1_000)));
+        assert_eq!(run.now(), end);
+
+        let saved = SavedRun { record: run.record().clone(), ..saved };
+        let opened =
+            SavedRun::from_file("saved.scn", &saved.to_file()).expect("it is within the limit");
+        assert_eq!(opened.record, saved.record);
+    }
+
+    #[test]
+    fn a_run_stops_at_the_history_limit_however_it_is_sliced() {
+        let goal = Millis(60_000);
+        let outcome = |run: Run| {
+            let cluster = &run.clusters()[0].cluster;
+            assert_eq!(run.limit(), Some(RunLimit::History));
+            let just_above = MAX_HISTORY_BYTES..MAX_HISTORY_BYTES / 100 * 101;
+            assert!(just_above.contains(&cluster.history_bytes()), "{}", cluster.history_bytes());
+            assert!((Millis(1_000)..goal).contains(&run.now()), "{:?}", run.now());
+            (run.now(), cluster.fingerprint())
+        };
+        let mut run = nearly_full();
+        run.advance(goal);
+        let whole = outcome(run);
+
+        let mut run = nearly_full();
+        while run.now() < goal && run.limit().is_none() {
+            run.advance_bounded(goal, &mut 2);
+        }
+        assert_eq!(outcome(run), whole);
+    }
+
+    #[test]
+    fn delayed_messages_count_as_history() {
+        let history = |fault: &str| {
+            let mut run = run_of("scenario small\nstore 1,2,3 tikv\ntable a.b\n");
+            for line in ["load all 1/s", "wait 5s", fault, "wait 1m"] {
+                type_line(&mut run, line);
+            }
+            run.clusters()[0].cluster.history_bytes()
+        };
+        assert!(2 * history("drop 1,2 -> 3") < history("delay 1,2 -> 3 1d"));
+    }
+
+    #[test]
+    fn large_clusters_are_within_the_limits() {
+        let ids =
+            |from: u64, to: u64| (from..=to).map(|id| id.to_string()).collect::<Vec<_>>().join(",");
+        let stores = format!("store {} tikv\nstore {} tiflash", ids(1, 100), ids(101, 104));
+        for (replicas, table, regions) in [(7, "tiflash 3 regions 19999", 20_002), (100, "", 3)] {
+            let text =
+                format!("scenario large\nmax-replicas {replicas}\n{stores}\ntable a.b {table}\n");
+            let scenario = Scenario::parse("large.scn", &text).expect("it is within the limits");
+            assert_eq!(scenario.setup.regions.len(), regions);
+        }
+    }
 }

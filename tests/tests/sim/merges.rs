@@ -103,11 +103,6 @@ fn random_faults(seed: u64) {
 }
 
 #[test]
-fn splits_and_merges_end_well_under_random_faults() {
-    seeds::range(3, 20).for_each(|seed| random_faults(seed + 1));
-}
-
-#[test]
 fn a_merge_survives_a_crash_of_a_leader_at_any_moment() {
     for ms in (0..60).chain((60..4_000).step_by(130)) {
         let mut world = started(5);
@@ -119,5 +114,14 @@ fn a_merge_survives_a_crash_of_a_leader_at_any_moment() {
         world.ask(&format!("start store {store}"));
         world.wait(2 * MINUTE);
         assert_settled(&world, &format!("after {ms} ms"));
+    }
+}
+
+mod random {
+    use super::*;
+
+    #[test]
+    fn splits_and_merges_end_well_under_random_faults() {
+        seeds::range(3, 20).for_each(|seed| random_faults(seed + 1));
     }
 }

@@ -23,37 +23,6 @@ use session::{Session, Start};
 /// The size of the sample.
 const SEEDS: u64 = 100;
 
-#[test]
-fn random_sessions_do_not_panic() {
-    let rules = Rules::read();
-    let seeds = seeds::range(20, SEEDS);
-    let mut reached = BTreeSet::new();
-    let mut panics: BTreeMap<String, (Vec<u64>, String)> = BTreeMap::new();
-    for seed in seeds.clone() {
-        let mut generator = Generator::new(&rules, seed);
-        let release = Release::ALL[seed as usize % Release::ALL.len()];
-        let start = Start { cluster: generator.cluster(), release, seed };
-        let mut lines = Vec::new();
-        let Some(found) = caught(|| explore(&start, generator, &mut lines, &mut reached)) else {
-            continue;
-        };
-        let (seeds, _) = panics.entry(found.place.clone()).or_insert_with(|| {
-            let lines = shortened(lines, &found, |lines| replay(&start, lines));
-            (Vec::new(), format!("{}\n{start}\n\n{}", found.message, lines.join("\n")))
-        });
-        seeds.push(seed);
-    }
-    let report =
-        panics.iter().map(|(at, (seeds, how))| format!("\n{at}, seeds {seeds:?}: {how}\n"));
-    assert!(panics.is_empty(), "{}", report.collect::<String>());
-
-    // Another range may be too short to reach everything.
-    if seeds::include_all(&seeds, SEEDS) {
-        let missing: Vec<String> = required().filter(|fact| !reached.contains(fact)).collect();
-        assert!(missing.is_empty(), "the sessions never reached: {missing:#?}");
-    }
-}
-
 /// Each file of `no_panic/found` is a session as the search reports it.
 #[test]
 fn sessions_that_once_panicked_are_accepted() -> anyhow::Result<()> {
@@ -185,4 +154,40 @@ fn shortened(mut lines: Vec<String>, found: &Panic, play: impl Fn(&[String])) ->
         caught(|| play(fewer)).is_some_and(|again| again.place == found.place)
     });
     lines
+}
+
+mod random {
+    use super::*;
+
+    #[test]
+    fn random_sessions_do_not_panic() {
+        let rules = Rules::read();
+        let seeds = seeds::range(20, SEEDS);
+        let mut reached = BTreeSet::new();
+        let mut panics: BTreeMap<String, (Vec<u64>, String)> = BTreeMap::new();
+        for seed in seeds.clone() {
+            let mut generator = Generator::new(&rules, seed);
+            let release = Release::ALL[seed as usize % Release::ALL.len()];
+            let start = Start { cluster: generator.cluster(), release, seed };
+            let mut lines = Vec::new();
+            let Some(found) = caught(|| explore(&start, generator, &mut lines, &mut reached))
+            else {
+                continue;
+            };
+            let (seeds, _) = panics.entry(found.place.clone()).or_insert_with(|| {
+                let lines = shortened(lines, &found, |lines| replay(&start, lines));
+                (Vec::new(), format!("{}\n{start}\n\n{}", found.message, lines.join("\n")))
+            });
+            seeds.push(seed);
+        }
+        let report =
+            panics.iter().map(|(at, (seeds, how))| format!("\n{at}, seeds {seeds:?}: {how}\n"));
+        assert!(panics.is_empty(), "{}", report.collect::<String>());
+
+        // Another range may be too short to reach everything.
+        if seeds::include_all(&seeds, SEEDS) {
+            let missing: Vec<String> = required().filter(|fact| !reached.contains(fact)).collect();
+            assert!(missing.is_empty(), "the sessions never reached: {missing:#?}");
+        }
+    }
 }

@@ -54,11 +54,11 @@ fn every_command_is_given_in_a_script_or_scenario() -> Result<()> {
     }
     missing.retain(|command| !given.contains(&command.as_str()));
     // The change of a release is no line that can be typed; `links.rs` has a run with one.
-    assert_eq!(missing, ["SetKnobs"], "no script gives them");
+    assert_eq!(missing, ["SetBehaviors"], "no script gives them");
     Ok(())
 }
 
-/// These need what no script has: see `knobs.rs`.
+/// These need what no script has: see `behaviors.rs`.
 const TESTED_ELSEWHERE: [ReleaseBehavior; 2] =
     [ReleaseBehavior::LeaderChoice, ReleaseBehavior::RaftQueue];
 

@@ -21,7 +21,9 @@ pub(crate) fn build_forms(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <>
             <p class="mute">{ model.lang.text("build-hint") }</p>
-            { for FORMS.iter().enumerate().map(|(index, form)| build_form(index, form, model, send)) }
+            { for FORMS.iter().enumerate().map(|(index, form)| {
+                build_form(index, form, model, send)
+            }) }
         </>
     }
 }

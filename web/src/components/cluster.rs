@@ -124,7 +124,9 @@ pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
                 <div class="view-switch">
                     <button type="button" data-testid="to-monitoring"
                         aria-pressed={viewing.scene.layers.has(Layer::Monitoring).to_string()}
-                        onclick={send_on_event(send, ViewMsg::ToggleLayer(Layer::Monitoring).into())}>
+                        onclick={send_on_event(
+                            send, ViewMsg::ToggleLayer(Layer::Monitoring).into()
+                        )}>
                         { lang.text("tab-metrics") }
                     </button>
                 </div>
@@ -179,7 +181,8 @@ fn ReleasePicker(props: &ReleaseProps) -> Html {
             <span aria-hidden="true">
                 { chosen.map_or(lang.text("release-custom"), Release::name) }
             </span>
-            <select {onchange} aria-label={format!("{} {}", lang.text("release"), cluster_letter(index))}
+            <select {onchange}
+                aria-label={format!("{} {}", lang.text("release"), cluster_letter(index))}
                 data-testid={format!("release-{index}")} data-release={chosen.map(Release::name)}>
                 // An option that was once picked ignores `selected`, so the key replaces it.
                 { for Release::ALL.into_iter().map(|release| html! {

@@ -67,9 +67,19 @@ impl Component for ConsolePanel {
                     if *cluster_count > 1 {
                         <div class="segments" role="group"
                             aria-label={lang.text("console-clusters")}>
-                            { target_button(ClusterTarget::All, all_cluster_letters(*cluster_count), *target, send) }
+                            { target_button(
+                                ClusterTarget::All,
+                                all_cluster_letters(*cluster_count),
+                                *target,
+                                send,
+                            ) }
                             { for (0..*cluster_count).map(|cluster| {
-                                target_button(ClusterTarget::One(cluster), cluster_letter(cluster), *target, send)
+                                target_button(
+                                    ClusterTarget::One(cluster),
+                                    cluster_letter(cluster),
+                                    *target,
+                                    send,
+                                )
                             }) }
                         </div>
                     }
@@ -140,7 +150,9 @@ impl ConsolePanel {
                 <span class="sigil" aria-hidden="true">{ "»" }</span>
                 <input type="text" value={console.line.clone()} {oninput} {onpaste}
                     role="combobox"
-                    onkeydown={send_if_some(send, move |event| handle_key(event, is_offering, active.is_some()))}
+                    onkeydown={send_if_some(
+                        send, move |event| handle_key(event, is_offering, active.is_some())
+                    )}
                     id="console-input" data-testid="console-input"
                     aria-label={lang.text("console")}
                     aria-expanded={is_offering.to_string()} aria-autocomplete="list"
@@ -239,7 +251,9 @@ fn target_button(
     html! {
         <button type="button" class={classes!(pressed.then_some("on"))}
             aria-pressed={pressed.to_string()}
-            onclick={send_on_event(send, Msg::Console(ConsoleMsg::SetTarget(target)))}>{ label }</button>
+            onclick={send_on_event(send, Msg::Console(ConsoleMsg::SetTarget(target)))}>
+            { label }
+        </button>
     }
 }
 

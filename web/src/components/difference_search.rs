@@ -18,13 +18,16 @@ use crate::model::{Model, Msg};
 pub(crate) fn search_button(model: &Model, class: &'static str, send: &Callback<Msg>) -> Html {
     html! {
         <button type="button" {class} data-testid="find-difference"
-            onclick={send_on_event(send, SearchMsg::Begin.into())}>{ model.lang.text("hunt-open") }</button>
+            onclick={send_on_event(send, SearchMsg::Begin.into())}>
+            { model.lang.text("hunt-open") }
+        </button>
     }
 }
 
 pub(crate) fn search_dialog(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
-        <dialog id={SEARCH_DIALOG_ID} class="hunt" aria-labelledby={SEARCH_TITLE_ID} data-testid="hunt"
+        <dialog id={SEARCH_DIALOG_ID} class="hunt" aria-labelledby={SEARCH_TITLE_ID}
+            data-testid="hunt"
             onclose={send_on_event(send, SearchMsg::Closed.into())}>
             if let Some(search) = &model.search { { dialog_content(search, model.lang, send) } }
         </dialog>

@@ -39,7 +39,9 @@ pub(crate) fn tour_ending(model: &Model, send: &Callback<Msg>) -> Html {
             <li key={act}>
                 if let Some(root) = root {
                     <img alt="" width="359" height="249"
-                        src={format!("{root}{}pictures/{}-card.svg", language_folder(lang), scenario.id)} />
+                        src={format!(
+                            "{root}{}pictures/{}-card.svg", language_folder(lang), scenario.id
+                        )} />
                 }
                 <h3>{ format!("{}. {}", position + 1, scenario.title.get(lang)) }</h3>
                 { for scenario.causes.iter().map(|cause| html! {

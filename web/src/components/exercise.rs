@@ -64,7 +64,9 @@ pub(crate) fn exercise_panel(model: &Model, cause: Html, send: &Callback<Msg>) -
                         { text!(lang, "exercise-target", clusters = target_letters(model)) }
                     </p>
                 }
-                <div role="status" data-testid="exercise-outcome">{ attempt_outcome(model, &attempt) }</div>
+                <div role="status" data-testid="exercise-outcome">
+                    { attempt_outcome(model, &attempt) }
+                </div>
                 { watched_commands(model) }
                 { hint_list(model, &attempt) }
                 if is_solved { { hand_in_controls(model, send) } }
@@ -201,7 +203,9 @@ pub(super) fn hint_list(model: &Model, attempt: &Attempt) -> Html {
     }
     html! {
         <ol class="hints" aria-live="polite">
-            { for shown.iter().map(|hint| html! { <li>{ with_inline_code(hint.get(model.lang)) }</li> }) }
+            { for shown.iter().map(|hint| html! {
+                <li>{ with_inline_code(hint.get(model.lang)) }</li>
+            }) }
         </ol>
     }
 }
@@ -255,7 +259,11 @@ fn solutions(model: &Model, send: &Callback<Msg>) -> Html {
                 <summary>
                     { lang.text(if has_cures { "steps-solutions" } else { "lesson-solution" }) }
                 </summary>
-                if has_cures { <ul>{ step_buttons(model, true, send) }</ul> } else { { for solutions } }
+                if has_cures {
+                    <ul>{ step_buttons(model, true, send) }</ul>
+                } else {
+                    { for solutions }
+                }
             </details>
         }
     }
@@ -273,7 +281,8 @@ pub(super) fn hand_in_controls(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <div class="hand-in" role="group" aria-label={lang.text("handin")}>
             if !model.activity().is_course() {
-                <input type="text" value={model.classroom.name_input.clone()} {oninput} maxlength="60"
+                <input type="text" value={model.classroom.name_input.clone()} {oninput}
+                    maxlength="60"
                     aria-label={lang.text("name-title")} placeholder={lang.text("name-title")} />
             }
             <div class="button-row">
@@ -351,7 +360,8 @@ fn cure_outcome(model: &Model, attempt: &Attempt, step_index: usize, step: &Step
         <>
             if let Some((health, outcome)) = result {
                 <strong class={classes!((*health == StatedHealth::Broken).then_some("bad"))}>
-                    { if *health == StatedHealth::Broken { "✗ " } else { "✓ " } }{ outcome.get(lang) }
+                    { if *health == StatedHealth::Broken { "✗ " } else { "✓ " } }
+                    { outcome.get(lang) }
                 </strong>
             }
             <p>

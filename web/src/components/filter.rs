@@ -47,7 +47,9 @@ pub(crate) fn filter_bar(model: &Model, view_switch: Html, send: &Callback<Msg>)
             </label>
             { view_switch }
             <div class="chips" role="group" aria-label={lang.text("filter")}>
-                { for filter.chip_counts.iter().map(|(word, count)| chip(model, word, *count, send)) }
+                { for filter.chip_counts.iter().map(|(word, count)| {
+                    chip(model, word, *count, send)
+                }) }
             </div>
             <span class="filter-said" id="filter-said" role="status" data-testid="filter-said">
                 if let Some(error) = &filter.error {

@@ -96,7 +96,8 @@ fn row_variants(props: &Props, id_prefix: &str, shared: &MergedRow) -> Html {
     let class = classes!(shared.differs.then_some("apart"));
     let variants = shared.versions.iter().enumerate();
     let table_rows = variants.map(|(index, (clusters, row))| {
-        let letters = if shared.differs { cluster_letters(props, clusters) } else { Html::default() };
+        let letters =
+            if shared.differs { cluster_letters(props, clusters) } else { Html::default() };
         html! {
             <tr class={class.clone()}>
                 if index == 0 {
@@ -106,7 +107,9 @@ fn row_variants(props: &Props, id_prefix: &str, shared: &MergedRow) -> Html {
                 }
                 <td class="of">{ letters }</td>
                 { for row.cells.iter().map(value_cell) }
-                <td class="asks">{ row_why_button(props, format!("{id_prefix}-{index}"), clusters, row) }</td>
+                <td class="asks">
+                    { row_why_button(props, format!("{id_prefix}-{index}"), clusters, row) }
+                </td>
             </tr>
         }
     });

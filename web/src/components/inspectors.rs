@@ -27,7 +27,8 @@ pub(crate) fn inspector_section(model: &Model, send: &Callback<Msg>) -> Html {
             data-testid="side">
             <InspectorPicker {open} pinned={model.side_panel.pinned} {lang} send={send.clone()} />
             <div class="tab-sheet" id="sheet" data-tab={open.tag()}>
-                <Deferred after=3 content={unless_scrubbing(model, || inspector_content(model, open, send))} />
+                <Deferred after=3
+                    content={unless_scrubbing(model, || inspector_content(model, open, send))} />
             </div>
         </section>
     }
@@ -73,7 +74,8 @@ fn InspectorPicker(props: &InspectorPickerProps) -> Html {
             </select>
             <button type="button" class={classes!("pin", pinned.then_some("on"))}
                 aria-pressed={pinned.to_string()} aria-label={hint} title={hint}
-                data-testid="pin" onclick={send_on_event(send, Msg::SidePanel(SidePanelMsg::TogglePin))}>
+                data-testid="pin"
+                onclick={send_on_event(send, Msg::SidePanel(SidePanelMsg::TogglePin))}>
                 <svg viewBox="0 0 12 12" width="12" height="12" aria-hidden="true">
                     <path class="glyph" d="M4 1h4v4l2 2v1H6.6v3.2L6 12l-.6-.8V8H2V7l2-2z" />
                 </svg>
@@ -119,14 +121,18 @@ fn inspector_blocks(model: &Model, send: &Callback<Msg>) -> Html {
                     { Elapsed(model.side_panel.content_at).to_string() }
                 </p>
             }
-            <InspectorBlocks {lang} blocks={model.side_panel.blocks.clone()} worlds={model.frame.clusters.len()}
+            <InspectorBlocks {lang} blocks={model.side_panel.blocks.clone()}
+                worlds={model.frame.clusters.len()}
                 send={send.clone()} />
         </>
     }
 }
 
 fn members_table(model: &Model) -> Html {
-    html! { <Beliefs lang={model.lang} region={model.focused_region()} worlds={members_in_each_cluster(model)} /> }
+    html! {
+        <Beliefs lang={model.lang} region={model.focused_region()}
+            worlds={members_in_each_cluster(model)} />
+    }
 }
 
 /// For each cluster, what each source says about the members of the focused Region.

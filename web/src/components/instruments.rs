@@ -42,7 +42,8 @@ pub(super) fn console_panel(model: &Model, send: &Callback<Msg>) -> Html {
     let selection = if is_course { None } else { Some(model.selection_name()) };
     html! {
         <ConsolePanel lang={model.lang} console={model.console.clone()} held={selection} {hint}
-            worlds={model.frame.clusters.len()} target={model.target_clusters()} send={send.clone()} />
+            worlds={model.frame.clusters.len()} target={model.target_clusters()}
+            send={send.clone()} />
     }
 }
 
@@ -84,12 +85,15 @@ fn setup_section(model: &Model, send: &Callback<Msg>) -> Html {
                 { scenario_picker(model, send) }
                 <button type="button" class={classes!("toggle", shows_tools.then_some("on"))}
                     aria-expanded={shows_tools.to_string()} title={lang.text("lab-tools-hint")}
-                    data-testid="tools" onclick={send_on_event(send, Msg::SidePanel(SidePanelMsg::ToggleTools))}>
+                    data-testid="tools"
+                    onclick={send_on_event(send, Msg::SidePanel(SidePanelMsg::ToggleTools))}>
                     { lang.text("lab-tools") }
                 </button>
             </div>
             if shows_tools { { lab_tools(model, send) } }
-            if shows_tools || is_view_changed { { filter_bar(model, view_switch(model, send), send) } }
+            if shows_tools || is_view_changed {
+                { filter_bar(model, view_switch(model, send), send) }
+            }
             if has_opening && !opening.is_empty() { <p data-testid="opening">{ opening }</p> }
             { step_navigation(model, send) }
         </div>
@@ -105,7 +109,9 @@ fn lab_tools(model: &Model, send: &Callback<Msg>) -> Html {
                 { palette_button(model.lang, send) }
             </div>
             <div class="cluster-tools">
-                { for (0..model.frame.clusters.len()).map(|index| cluster_tools(model, index, send)) }
+                { for (0..model.frame.clusters.len()).map(|index| {
+                    cluster_tools(model, index, send)
+                }) }
             </div>
         </>
     }
@@ -167,7 +173,8 @@ fn cluster_tools(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
     let button = |key: &'static str, symbol: &'static str, id: &str, msg: ClusterMsg| {
         html! {
             <button type="button" class="quiet" title={lang.text(key)} aria-label={lang.text(key)}
-                data-testid={format!("{id}-{index}")} onclick={send_on_event(send, Msg::Clusters(msg))}>
+                data-testid={format!("{id}-{index}")}
+                onclick={send_on_event(send, Msg::Clusters(msg))}>
                 { symbol }
             </button>
         }

@@ -69,7 +69,9 @@ fn filter_button(props: &Props, filter: LogFilter, label_key: &'static str) -> H
 fn cluster_log(lang: Lang, cluster: usize, log: &[LogEntry], line_count: u64) -> Html {
     html! {
         <div class="world-log" key={cluster}>
-            <h4><span class="letter">{ cluster_letter(cluster) }</span><small>{ line_count }</small></h4>
+            <h4>
+                <span class="letter">{ cluster_letter(cluster) }</span><small>{ line_count }</small>
+            </h4>
             if log.is_empty() {
                 <p class="mute">{ lang.text("log-empty") }</p>
             }

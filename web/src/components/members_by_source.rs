@@ -36,7 +36,9 @@ impl Component for Beliefs {
                     <table key={cluster}>
                         <caption class="unseen">{ cluster_letter(cluster) }</caption>
                         <thead><tr>
-                            <th scope="col"><span class="letter">{ cluster_letter(cluster) }</span></th>
+                            <th scope="col">
+                                <span class="letter">{ cluster_letter(cluster) }</span>
+                            </th>
                             { for SOURCE_KEYS.into_iter().map(|source| html! {
                                 <th scope="col">{ lang.text(source) }</th>
                             }) }
@@ -57,9 +59,9 @@ fn store_row(member: &MemberBySource) -> Html {
     html! {
         <tr class={classes!(member.sources_disagree.then_some("bad"))}>
             <th scope="row">{ member.store.0 }</th>
-            { for [member.leader, &member.pd, member.disk, member.store_status].into_iter().map(|word| {
-                html! { <td>{ word.to_owned() }</td> }
-            }) }
+            { for [member.leader, &member.pd, member.disk, member.store_status]
+                .into_iter()
+                .map(|word| html! { <td>{ word.to_owned() }</td> }) }
         </tr>
     }
 }

@@ -161,12 +161,20 @@ fn menu_item(menu: &ContextMenu, index: usize, lang: Lang, send: &Callback<Msg>)
             onclick={send_on_event(send, MenuMsg::Choose(Some(index)).into())}>
             <span class="menu-label">{ item.label().to_owned() }</span>
             { match item {
-                _ if item.request_needing_zone().is_some() => html! { <b aria-hidden="true">{ "›" }</b> },
-                MenuItem::Action(MenuAction { disabled_reason: Some(reason), .. }) => html! { <em>{ reason }</em> },
+                _ if item.request_needing_zone().is_some() => html! {
+                    <b aria-hidden="true">{ "›" }</b>
+                },
+                MenuItem::Action(MenuAction { disabled_reason: Some(reason), .. }) => html! {
+                    <em>{ reason }</em>
+                },
                 MenuItem::Action(action) => html! { <code>{ action.request.to_string() }</code> },
-                MenuItem::Quick(choice) | MenuItem::InZone(choice) => command_lines(&choice.requests),
+                MenuItem::Quick(choice) | MenuItem::InZone(choice) => {
+                    command_lines(&choice.requests)
+                }
                 MenuItem::OpenRegion(..) | MenuItem::Edit(..) => Html::default(),
-                MenuItem::More(_) | MenuItem::Related(..) => html! { <b aria-hidden="true">{ "›" }</b> },
+                MenuItem::More(_) | MenuItem::Related(..) => html! {
+                    <b aria-hidden="true">{ "›" }</b>
+                },
             } }
         </div>
     }

@@ -17,7 +17,9 @@ pub(crate) fn monitoring(model: &Model) -> Html {
         html! {
             <div key={index}>
                 if clusters.len() > 1 {
-                    <h3>{ format!("{} · {}", cluster_letter(index), release_name(model, index)) }</h3>
+                    <h3>
+                        { format!("{} · {}", cluster_letter(index), release_name(model, index)) }
+                    </h3>
                 }
                 <Dashboard lang={model.lang} {window} />
             </div>

@@ -48,7 +48,9 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
             if !is_embedded { { header(model, send) } }
             { classroom::current_page(model, send) }
             if model.activity().hides_cluster() { { classroom::terminal(model, send) } }
-            { screen(if shows_cluster { screen_rows(model, feed, send) } else { Screen::default() }) }
+            { screen(
+                if shows_cluster { screen_rows(model, feed, send) } else { Screen::default() },
+            ) }
             if has_side_panel(model) { { instruments(model, send) } }
             { overlays(model, send) }
             { search_dialog(model, send) }
@@ -135,10 +137,13 @@ fn link_row(model: &Model, send: &Callback<Msg>) -> Html {
         <>
             { guide::narrator_why_button(model, send) }
             <button type="button" class="screen-link" data-testid="undo"
-                disabled={!model.can_undo()} onclick={send_on_event(send, Msg::Branch(BranchMsg::Undo))}>
+                disabled={!model.can_undo()}
+                onclick={send_on_event(send, Msg::Branch(BranchMsg::Undo))}>
                 { lang.text("pace-undo") }
             </button>
-            if matches!(model.mode, LayoutMode::Playground | LayoutMode::Lab) { { share_button(model, send) } }
+            if matches!(model.mode, LayoutMode::Playground | LayoutMode::Lab) {
+                { share_button(model, send) }
+            }
             if let Some((key, msg, expanded)) = navigation {
                 <button type="button" class="screen-link" data-testid="toggle-lab"
                     aria-expanded={expanded} onclick={send_on_event(send, msg.into())}>

@@ -63,7 +63,13 @@ impl Component for PaletteBox {
                     <div class="palette-list" id="palette-list" role="listbox"
                         aria-label={label.to_owned()}>
                         { for palette.entries.iter().enumerate().map(|(index, found)| {
-                            palette_row(index, found, palette.highlighted == Some(index), *lang, send)
+                            palette_row(
+                                index,
+                                found,
+                                palette.highlighted == Some(index),
+                                *lang,
+                                send,
+                            )
                         }) }
                     </div>
                     if palette.entries.is_empty() && palette.form.is_none() {

@@ -43,7 +43,8 @@ pub(crate) fn release_comparison(model: &Model, send: &Callback<Msg>) -> Html {
         ComparisonState::Failed => ("explore-failed", Html::default()),
     };
     html! {
-        <section class="every-release" id={COMPARISON_ID} tabindex="-1" aria-labelledby="strip-title">
+        <section class="every-release" id={COMPARISON_ID} tabindex="-1"
+            aria-labelledby="strip-title">
             <h2 id="strip-title">{ lang.text("releases-of-run") }</h2>
             <p role="status">{ with_inline_code(lang.text(status_key)) }</p>
             { content }

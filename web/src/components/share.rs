@@ -40,7 +40,9 @@ fn dialog_content(model: &Model, send: &Callback<Msg>) -> Html {
                 <h2 id="share-title">{ lang.text("share") }</h2>
                 <button type="button" class="icon" data-testid="close-share"
                     aria-label={lang.text("close")} title={lang.text("close")}
-                    onclick={Callback::from(|_| files::close_dialog(SHARE_DIALOG_ID))}>{ "✕" }</button>
+                    onclick={Callback::from(|_| files::close_dialog(SHARE_DIALOG_ID))}>
+                    { "✕" }
+                </button>
             </div>
             <p class="share-hint">{ lang.text("share-intro") }</p>
             { link_section(model, share, send) }
@@ -158,13 +160,18 @@ fn export_section(model: &Model, send: &Callback<Msg>) -> Html {
             <div class="share-row">
                 <div class="segments" role="group" aria-label={lang.text("share-world")}>
                     { for (0..cluster_count).map(|cluster| {
-                        let is_chosen = cluster == model.share.export_cluster.min(cluster_count - 1);
+                        let is_chosen =
+                            cluster == model.share.export_cluster.min(cluster_count - 1);
                         html! {
                             <button type="button" aria-pressed={is_chosen.to_string()}
                                 class={classes!(is_chosen.then_some("on"))}
                                 data-testid={format!("export-world-{cluster}")}
-                                onclick={send_on_event(send, Msg::Share(ShareMsg::SetExportCluster(cluster)))}>
-                                if model.mode == LayoutMode::Lab { { cluster_letter(cluster) }{ " " } }
+                                onclick={send_on_event(
+                                    send, Msg::Share(ShareMsg::SetExportCluster(cluster))
+                                )}>
+                                if model.mode == LayoutMode::Lab {
+                                    { cluster_letter(cluster) }{ " " }
+                                }
                                 { release_name(model, cluster) }
                             </button>
                         }
@@ -216,7 +223,13 @@ fn open_section(model: &Model, share: &ShareDialog, send: &Callback<Msg>) -> Htm
                     data-testid="paste" />
             </label>
             <div class="share-row">
-                { message_button("share-open-pasted", "open-pasted", ShareMsg::OpenPasted, model, send) }
+                { message_button(
+                    "share-open-pasted",
+                    "open-pasted",
+                    ShareMsg::OpenPasted,
+                    model,
+                    send,
+                ) }
             </div>
             <p class="share-refused" role="alert" data-testid="share-refused">
                 if let Some(reason) = &share.open_error {

@@ -80,12 +80,16 @@ fn shortcuts_sheet(model: &Model, send: &Callback<Msg>) -> Html {
             </dl>
             <button type="button" class={classes!("toggle", is_enabled.then_some("on"))}
                 aria-pressed={is_enabled.to_string()} data-testid="shortcuts"
-                onclick={send_on_event(send, Msg::SetPreference(Preference::Shortcuts(!is_enabled)))}>
+                onclick={send_on_event(
+                    send, Msg::SetPreference(Preference::Shortcuts(!is_enabled))
+                )}>
                 <span aria-hidden="true">{ if is_enabled { "✓" } else { "✗" } }</span>
                 { lang.text("shortcuts-one-character") }
             </button>
             <h3>{ lang.text("glossary") }</h3>
-            <div class="glossary">{ glossary::glossary_entries(lang, model.mode == LayoutMode::Lab) }</div>
+            <div class="glossary">
+                { glossary::glossary_entries(lang, model.mode == LayoutMode::Lab) }
+            </div>
         </>
     }
 }
@@ -102,7 +106,9 @@ fn history_sheet(model: &Model, send: &Callback<Msg>) -> Html {
             if rows.is_empty() {
                 <p class="mute">{ lang.text("branches-none") }</p>
             }
-            <ul class="branch-list">{ for rows.iter().map(|row| branch_item(row, model, send)) }</ul>
+            <ul class="branch-list">
+                { for rows.iter().map(|row| branch_item(row, model, send)) }
+            </ul>
             <h3>{ lang.text("bookmarks") }</h3>
             if bookmarks.is_empty() {
                 <p class="mute">{ lang.text("bookmarks-none") }</p>

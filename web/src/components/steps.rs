@@ -18,7 +18,9 @@ pub(crate) fn step_navigation(model: &Model, send: &Callback<Msg>) -> Html {
                 <div class="course">
                     <ol>{ step_buttons(model, false, send) }</ol>
                     <button type="button" data-testid="play-all"
-                        onclick={send_on_event(send, Msg::PlayAll)}>{ lang.text("play-all") }</button>
+                        onclick={send_on_event(send, Msg::PlayAll)}>
+                        { lang.text("play-all") }
+                    </button>
                 </div>
             }
             { step_caption(model) }

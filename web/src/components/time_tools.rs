@@ -138,7 +138,9 @@ fn history_buttons(model: &Model, send: &Callback<Msg>) -> Html {
             </button>
             <button type="button" class="icon" title={lang.text("shortcuts")}
                 aria-label={lang.text("shortcuts")} aria-haspopup="dialog" data-testid="keys"
-                onclick={send_on_event(send, Msg::Sheet(Some(SheetKind::Shortcuts)))}>{ "?" }</button>
+                onclick={send_on_event(send, Msg::Sheet(Some(SheetKind::Shortcuts)))}>
+                { "?" }
+            </button>
         </div>
     }
 }
@@ -167,7 +169,8 @@ fn speed_controls(model: &Model, send: &Callback<Msg>) -> Html {
         <div class="speeds">
             <label><span class="unseen">{ lang.text("speed") }</span>
                 <select {onchange} data-testid="speed">
-                    <option value={AUTO_SPEED.to_string()} selected={model.playback.clock.speed_index == AUTO_SPEED}>
+                    <option value={AUTO_SPEED.to_string()}
+                        selected={model.playback.clock.speed_index == AUTO_SPEED}>
                         { lang.text("pace-auto") }
                     </option>
                     { for SPEEDS.into_iter().enumerate().map(|(index, speed)| html! {

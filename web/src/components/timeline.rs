@@ -45,7 +45,9 @@ pub(crate) fn timeline_slider(model: &Model, send: &Callback<Msg>) -> Html {
         <div class="time-line">
             <svg class="track" viewBox="0 0 1000 34" preserveAspectRatio="none" aria-hidden="true">
                 { for shown.iter().enumerate().map(writes_row) }
-                { for timeline.waits().map(|wait| quiet_period_line(wait.from, wait.to, timeline, lang)) }
+                { for timeline.waits().map(|wait| {
+                    quiet_period_line(wait.from, wait.to, timeline, lang)
+                }) }
                 if model.mode == LayoutMode::Lab {
                     { for model.branch_rows().iter().map(|row| branch_fork(row, timeline)) }
                     { for timeline.markers().iter().map(|mark| marker_line(mark, timeline)) }

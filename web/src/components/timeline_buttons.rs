@@ -37,7 +37,9 @@ impl Component for TimeMarks {
             <ol class="marks" aria-label={lang.text("time-line")}>
                 { for branches.iter().map(|row| branch_button(row, send)) }
                 { for bookmarks.iter().map(|bookmark| bookmark_button(bookmark, send)) }
-                { for marks.iter().enumerate().map(|(index, mark)| marker_button(index, mark, send)) }
+                { for marks.iter().enumerate().map(|(index, mark)| {
+                    marker_button(index, mark, send)
+                }) }
             </ol>
         }
     }

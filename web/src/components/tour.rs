@@ -29,7 +29,9 @@ pub(crate) fn tour_row(model: &Model, send: &Callback<Msg>) -> Html {
             }
             if can_restart {
                 <button type="button" class="screen-link" data-testid="restart"
-                    onclick={send_on_event(send, Msg::Restart)}>{ lang.text("start-again") }</button>
+                    onclick={send_on_event(send, Msg::Restart)}>
+                    { lang.text("start-again") }
+                </button>
             }
             if matches!(model.mode, LayoutMode::Playground | LayoutMode::Lab) {
                 <button type="button" class="screen-link all-releases" data-testid="all-releases"

@@ -76,7 +76,9 @@ impl Component for WhyPanel {
                         <p>{ props.lang.text("why-not-so") }</p>
                     }
                 </div>
-                if props.answer.path.is_some() || props.answer.log.is_some() { { cause_details(props) } }
+                if props.answer.path.is_some() || props.answer.log.is_some() {
+                    { cause_details(props) }
+                }
                 { for props.answer.fix.as_ref().map(|fix| suggested_fix(props.lang, fix)) }
             </section>
         }
@@ -112,7 +114,9 @@ fn cluster_switch(props: &Props) -> Html {
                 html! {
                     <button type="button" class={classes!(is_asked.then_some("on"))}
                         aria-pressed={is_asked.to_string()}
-                        onclick={send_on_event(&props.send, Msg::SidePanel(SidePanelMsg::AskInCluster(cluster)))}>
+                        onclick={send_on_event(
+                            &props.send, Msg::SidePanel(SidePanelMsg::AskInCluster(cluster))
+                        )}>
                         { *release }
                     </button>
                 }
@@ -173,7 +177,8 @@ fn cause_item(props: &Props, cause: &Cause, connective: &'static str) -> Html {
             if !cause.other_causes.is_empty() {
                 <details>
                     <summary>
-                        { props.lang.text("why-also") }{ format!(" ({})", cause.other_causes.len()) }
+                        { props.lang.text("why-also") }
+                        { format!(" ({})", cause.other_causes.len()) }
                     </summary>
                     <ul>{ for cause.other_causes.iter().map(|other| html! {
                         <li>{ cause_sentence(props, other, "") }</li>
@@ -190,7 +195,9 @@ fn cause_sentence(props: &Props, cause: &Cause, connective: &'static str) -> Htm
     html! {
         <p>
             <button type="button" class="link when" title={props.lang.text("why-go-there")}
-                onclick={send_on_event(&props.send, Msg::SidePanel(SidePanelMsg::Visit(at, about)))}>
+                onclick={send_on_event(
+                    &props.send, Msg::SidePanel(SidePanelMsg::Visit(at, about))
+                )}>
                 <time>{ Elapsed(at).to_string() }</time>
             </button>
             if !connective.is_empty() {

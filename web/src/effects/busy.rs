@@ -13,7 +13,7 @@ use super::{crash, element_by_id};
 const BUSY_ATTRIBUTE: &str = "data-busy";
 
 thread_local! {
-    /// The number of [`Busy`] values that exist.
+    /// The number of [`BusyGuard`] values that exist.
     static PENDING: Cell<u32> = const { Cell::new(0) };
 }
 

@@ -129,7 +129,8 @@ impl Clock {
         self.quiet_ms = 0.0;
     }
 
-    /// The factor by which a quiet stretch multiplies the speed. It doubles every [`PATIENCE_MS`].
+    /// The factor by which a quiet stretch multiplies the speed. It doubles every
+    /// [`QUIET_DOUBLING_MS`].
     pub(crate) fn quiet_speed_up(&self) -> f64 {
         match self.quiet_mode {
             QuietMode::KeepSpeed => 1.0,

@@ -21,8 +21,8 @@ pub(super) fn save(run: &Run, path: &Path) -> Result<()> {
     output::replace(path, |file| file.write_all(saved.to_file().as_bytes()))
 }
 
-/// Whether a text is laid out exactly as [`Saved::to_file`] writes it. That it parses is not enough,
-/// because people write files in the same format, and those must not be overwritten.
+/// Whether a text is laid out exactly as [`SavedRun::to_file`] writes it. That it parses is not
+/// enough, because people write files in the same format, and those must not be overwritten.
 fn is_saved_run(text: &str) -> bool {
     let Some((scenario_part, _)) = text.split_once("\nrun\n") else { return false };
     SavedRun::from_file("", text).is_ok_and(|SavedRun { scenario, .. }| {

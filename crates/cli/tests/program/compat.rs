@@ -81,34 +81,6 @@ fn json_of(folder: &Path, line: &str) -> Result<Value> {
     serde_json::from_slice(&call(folder, line).stdout).with_context(|| line.to_owned())
 }
 
-#[test]
-fn command_lines_keep_their_exit_statuses_and_json_fields() -> Result<()> {
-    let mut faults = Vec::new();
-    for (commit, least) in [("55eb78a", 21), ("c5760fc", 21), ("89ff3086", 10)] {
-        let folder = fixtures(commit);
-        let recorded = fs::read_to_string(folder.join("commands.txt"))?;
-        let calls: Vec<&str> = recorded.split("$ regionscope ").skip(1).collect();
-        assert!(calls.len() >= least, "{commit}");
-        for recorded in calls {
-            let mut lines = recorded.lines().filter(|l| !l.is_empty() && !l.starts_with('#'));
-            let line = lines.next().context("a command line")?;
-            faults.extend(broken_promises(commit, line, &promised(&folder, lines)?)?);
-        }
-    }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
-    Ok(())
-}
-
-#[test]
-fn command_lines_of_89868bde_keep_their_exit_statuses_and_json_fields() -> Result<()> {
-    check_command_table("89868bde", 16)
-}
-
-#[test]
-fn command_lines_of_079480ee_keep_their_exit_statuses_and_json_fields() -> Result<()> {
-    check_command_table("079480ee", 22)
-}
-
 /// Runs each line of a commit's `commands.tsv`, which must have `count` of them.
 fn check_command_table(commit: &str, count: usize) -> Result<()> {
     let folder = fixtures(commit);
@@ -285,36 +257,6 @@ fn the_masked_files_of_079480ee_have_the_findings_of_their_originals() -> Result
 }
 
 #[test]
-fn an_own_lesson_passes_its_check_and_judges_its_answer() -> Result<()> {
-    let folder = fixtures("89ff3086");
-    let link = fs::read_to_string(folder.join("own-lesson-link.txt"))?;
-    for line in [
-        "check own-lesson.scn",
-        &format!("check {}", link.trim()),
-        "verify --exercise own-lesson.scn - < own-lesson-hand-in.txt",
-    ] {
-        let output = call(&folder, line);
-        assert!(output.status.success(), "{line}: {output:?}");
-    }
-    Ok(())
-}
-
-#[test]
-fn the_own_courses_and_the_drafted_lesson_pass_their_checks() -> Result<()> {
-    for (commit, file, lessons) in [
-        ("89868bde", "own-course.txt", 3),
-        ("89868bde", "lesson-from-run.scn", 1),
-        ("079480ee", "own-course.txt", 3),
-    ] {
-        let output = call(&fixtures(commit), &format!("check {file}"));
-        assert!(output.status.success(), "{file}: {output:?}");
-        let text = String::from_utf8(output.stdout)?;
-        assert_eq!(text.lines().filter(|line| line.starts_with("ok ")).count(), lessons, "{text}");
-    }
-    Ok(())
-}
-
-#[test]
 fn verify_judges_the_answers_of_89868bde_whose_exercise_it_has() -> Result<()> {
     let (own, ticket) = (r#"Retire a store: <old> & ""new"""#, "Data disks are not mounted");
     let answers =
@@ -353,16 +295,83 @@ fn verify_gives_the_answers_of_079480ee_their_recorded_results() -> Result<()> {
     Ok(())
 }
 
-#[test]
-fn the_runbook_of_89868bde_becomes_a_slide_and_an_animation() -> Result<()> {
-    let folder = tempfile::tempdir()?;
-    fs::copy(fixtures("89868bde").join("runbook.scn"), folder.path().join("runbook.scn"))?;
-    for (flags, file, signature) in
-        [("--format png --step 1", "a.png", &b"\x89PNG"[..]), ("--format gif", "a.gif", b"GIF89a")]
-    {
-        let output = call(folder.path(), &format!("render runbook.scn {flags} --out {file}"));
-        assert!(output.status.success(), "{flags}: {output:?}");
-        assert!(fs::read(folder.path().join(file))?.starts_with(signature), "{file}");
+mod slow {
+    use super::*;
+
+    #[test]
+    fn command_lines_keep_their_exit_statuses_and_json_fields() -> Result<()> {
+        let mut faults = Vec::new();
+        for (commit, least) in [("55eb78a", 21), ("c5760fc", 21), ("89ff3086", 10)] {
+            let folder = fixtures(commit);
+            let recorded = fs::read_to_string(folder.join("commands.txt"))?;
+            let calls: Vec<&str> = recorded.split("$ regionscope ").skip(1).collect();
+            assert!(calls.len() >= least, "{commit}");
+            for recorded in calls {
+                let mut lines = recorded.lines().filter(|l| !l.is_empty() && !l.starts_with('#'));
+                let line = lines.next().context("a command line")?;
+                faults.extend(broken_promises(commit, line, &promised(&folder, lines)?)?);
+            }
+        }
+        assert!(faults.is_empty(), "{}", faults.join("\n"));
+        Ok(())
     }
-    Ok(())
+
+    #[test]
+    fn command_lines_of_89868bde_keep_their_exit_statuses_and_json_fields() -> Result<()> {
+        check_command_table("89868bde", 16)
+    }
+
+    #[test]
+    fn command_lines_of_079480ee_keep_their_exit_statuses_and_json_fields() -> Result<()> {
+        check_command_table("079480ee", 22)
+    }
+
+    #[test]
+    fn an_own_lesson_passes_its_check_and_judges_its_answer() -> Result<()> {
+        let folder = fixtures("89ff3086");
+        let link = fs::read_to_string(folder.join("own-lesson-link.txt"))?;
+        for line in [
+            "check own-lesson.scn",
+            &format!("check {}", link.trim()),
+            "verify --exercise own-lesson.scn - < own-lesson-hand-in.txt",
+        ] {
+            let output = call(&folder, line);
+            assert!(output.status.success(), "{line}: {output:?}");
+        }
+        Ok(())
+    }
+
+    #[test]
+    fn the_own_courses_and_the_drafted_lesson_pass_their_checks() -> Result<()> {
+        for (commit, file, lessons) in [
+            ("89868bde", "own-course.txt", 3),
+            ("89868bde", "lesson-from-run.scn", 1),
+            ("079480ee", "own-course.txt", 3),
+        ] {
+            let output = call(&fixtures(commit), &format!("check {file}"));
+            assert!(output.status.success(), "{file}: {output:?}");
+            let text = String::from_utf8(output.stdout)?;
+            assert_eq!(
+                text.lines().filter(|line| line.starts_with("ok ")).count(),
+                lessons,
+                "{text}"
+            );
+        }
+        Ok(())
+    }
+
+    #[test]
+    fn the_runbook_of_89868bde_becomes_a_slide_and_an_animation() -> Result<()> {
+        let folder = tempfile::tempdir()?;
+        fs::copy(fixtures("89868bde").join("runbook.scn"), folder.path().join("runbook.scn"))?;
+        for (flags, file, signature) in [
+            ("--format png --step 1", "a.png", &b"\x89PNG"[..]),
+            ("--format gif", "a.gif", b"GIF89a"),
+        ] {
+            let output = call(folder.path(), &format!("render runbook.scn {flags} --out {file}"));
+            assert!(output.status.success(), "{flags}: {output:?}");
+            assert!(fs::read(folder.path().join(file))?.starts_with(signature), "{file}");
+        }
+        Ok(())
+    }
 }

@@ -19,16 +19,6 @@ fn assert_works(ids: &[&str], variants: &str) {
 }
 
 #[test]
-fn every_lesson_works_as_written_and_in_another_variant() {
-    assert_works(library::LESSONS, "--variants 2");
-}
-
-#[test]
-fn every_kind_of_drill_works() {
-    assert_works(library::DRILLS, "--variants 2");
-}
-
-#[test]
 fn check_reports_flaws_and_unmet_checks_with_their_lines() -> Result<()> {
     let lesson =
         fs::read_to_string(format!("{}/tests/{ANSWERS}/lesson.scn", env!("CARGO_MANIFEST_DIR")))?;
@@ -98,4 +88,18 @@ fn check_refuses_a_course_without_lessons() {
     let link = scenario::course_to_link("regionscope course 1\n").expect("it is short");
     let (status, error) = outcome(&mut regionscope(CAPS, &format!("check {link}"), ""));
     assert!(status == Some(64) && error.contains("the course has no lessons"), "{error}");
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn every_lesson_works_as_written_and_in_another_variant() {
+        assert_works(library::LESSONS, "--variants 2");
+    }
+
+    #[test]
+    fn every_kind_of_drill_works() {
+        assert_works(library::DRILLS, "--variants 2");
+    }
 }

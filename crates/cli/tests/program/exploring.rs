@@ -13,92 +13,102 @@ fn json(arguments: &str, input: &str) -> (Option<i32>, Value) {
     (output.status.code(), serde_json::from_slice(&output.stdout).expect("it prints JSON"))
 }
 
-#[test]
-fn releases_are_grouped_by_outcome() {
-    let (status, report) = json("releases - --json --tikv 5.4.3", SCALE_IN);
-    assert_eq!((status, &report["format"]), (Some(0), &1.into()));
-    let [old, new] = [0, 1].map(|at| &report["groups"][at]);
-    assert_eq!(old["releases"], serde_json::json!(["5.0.0-rc", "5.2.4", "5.4.3", "6.0.0"]));
-    assert_eq!(old["outcome"]["facts"][0]["kind"], "stuck-store");
-    assert_eq!(new["outcome"]["facts"][0]["subject"], "pd-ctl store delete 3");
-    assert_eq!(report["boundaries"][0]["behaviors"][0]["name"], "store_delete_check");
-    let upgrades = report["upgrades"].as_array().expect("it is a list");
-    assert_eq!((&upgrades[0], upgrades.last()), (&"6.1.0".into(), Some(&"8.5.8".into())));
-    assert_eq!((&report["advised"], &old["outcome"]["affected"]), (&"8.5.8".into(), &true.into()));
-}
+mod slow {
+    use super::*;
 
-#[test]
-fn releases_begins_with_the_answer_for_the_users_release() {
-    let (_, text) = outcome(&mut regionscope(CAPS, "releases - --tikv 5.4.3", SCALE_IN));
-    let start = "Is a stuck scale-in avoided?\nNot in 5.4.3. Yes from 6.1.0 on, so install 8.5.8";
-    assert!(text.starts_with(start), "{text}");
-}
-
-#[test]
-fn releases_says_at_once_that_a_long_run_takes_long() {
-    let month = SCALE_IN.replace("wait 20s", "load all 10/s\n    wait 720h");
-    let output = regionscope("ulimit -c 0; ulimit -t 1", "releases -", &month).output();
-    let said = String::from_utf8(output.expect("the program starts").stderr).expect("it is text");
-    assert!(said.contains("720 simulated hours"), "{said}");
-}
-
-#[test]
-fn finding_nothing_is_not_called_safe() {
-    let call = "search - --a 8.5.8 --b 8.5.8 --tries 3";
-    let (status, text) = outcome(&mut regionscope(CAPS, call, SCALE_IN));
-    assert!(status == Some(0) && text.contains("nothing in 3 tries"), "{text}");
-    for wrong in ["--tries 0", "--time 0s", "--a 3.0.0"] {
-        let call = format!("search playground {wrong}");
-        assert_eq!(outcome(&mut regionscope(CAPS, &call, "")).0, Some(64), "{wrong}");
+    #[test]
+    fn releases_are_grouped_by_outcome() {
+        let (status, report) = json("releases - --json --tikv 5.4.3", SCALE_IN);
+        assert_eq!((status, &report["format"]), (Some(0), &1.into()));
+        let [old, new] = [0, 1].map(|at| &report["groups"][at]);
+        assert_eq!(old["releases"], serde_json::json!(["5.0.0-rc", "5.2.4", "5.4.3", "6.0.0"]));
+        assert_eq!(old["outcome"]["facts"][0]["kind"], "stuck-store");
+        assert_eq!(new["outcome"]["facts"][0]["subject"], "pd-ctl store delete 3");
+        assert_eq!(report["boundaries"][0]["behaviors"][0]["name"], "store_delete_check");
+        let upgrades = report["upgrades"].as_array().expect("it is a list");
+        assert_eq!((&upgrades[0], upgrades.last()), (&"6.1.0".into(), Some(&"8.5.8".into())));
+        assert_eq!(
+            (&report["advised"], &old["outcome"]["affected"]),
+            (&"8.5.8".into(), &true.into())
+        );
     }
-}
 
-#[test]
-fn a_finding_is_written_as_a_scenario_that_meets_its_expectations() {
-    let folder = tempfile::tempdir().expect("a folder can be made");
-    let call = format!("search - --a 8.5.8 --tries 8 --json --out {}", folder.path().display());
-    let (status, report) = json(&call, SCALE_IN);
-    assert_eq!((status, &report["tries"]), (Some(1), &8.into()));
-    let file = std::fs::read_dir(&folder).expect("it exists").flatten().next().expect("it has one");
-    let (status, text) =
-        outcome(&mut regionscope(CAPS, &format!("run {}", file.path().display()), ""));
-    assert!(status == Some(0) && text.contains("as expected"), "{text}");
-
-    // The same search keeps an edited file, and writes each finding only once.
-    let count = || std::fs::read_dir(&folder).expect("it exists").count();
-    let (before, found) = (count(), std::fs::read_to_string(file.path()).expect("it is there"));
-    let edited = found + "# Mine\n";
-    std::fs::write(file.path(), &edited).expect("it can be written");
-    for _ in 0..2 {
-        assert_eq!((json(&call, SCALE_IN).0, count()), (Some(1), before + 1));
+    #[test]
+    fn releases_begins_with_the_answer_for_the_users_release() {
+        let (_, text) = outcome(&mut regionscope(CAPS, "releases - --tikv 5.4.3", SCALE_IN));
+        let start =
+            "Is a stuck scale-in avoided?\nNot in 5.4.3. Yes from 6.1.0 on, so install 8.5.8";
+        assert!(text.starts_with(start), "{text}");
     }
-    assert_eq!(std::fs::read_to_string(file.path()).ok(), Some(edited));
-}
 
-#[test]
-fn the_files_of_a_real_cluster_are_reduced() {
-    let call = "search \"$CLUSTER\" --a 8.5.8 --b 8.5.8 --tries 2";
-    let (status, text) = outcome(&mut regionscope(CAPS, call, ""));
-    assert!(status == Some(0) && text.contains("distinct kinds of Region"), "{text}");
-}
+    #[test]
+    fn releases_says_at_once_that_a_long_run_takes_long() {
+        let month = SCALE_IN.replace("wait 20s", "load all 10/s\n    wait 720h");
+        let output = regionscope("ulimit -c 0; ulimit -t 1", "releases -", &month).output();
+        let said =
+            String::from_utf8(output.expect("the program starts").stderr).expect("it is text");
+        assert!(said.contains("720 simulated hours"), "{said}");
+    }
 
-#[test]
-fn the_summary_names_a_table_whose_hibernated_leader_has_no_majority() {
-    let idle = "scenario idle\nend 4m\nstore 1,2,3 tikv\ntable a.b\n\
-                region 10 before a.b leader 1 voters 1 2 3\n\
-                region 20 table a.b rows .. leader 1 voters 1 2 3\n\
-                region 30 after a.b leader 1 voters 1 2 3\n\
-                step\n    wait 2m\n    cut 1 2\n    stop store 3\n";
-    let (_, text) = outcome(&mut regionscope(CAPS, "run -", idle));
-    assert!(text.contains("cannot be written"), "{text}");
-}
+    #[test]
+    fn finding_nothing_is_not_called_safe() {
+        let call = "search - --a 8.5.8 --b 8.5.8 --tries 3";
+        let (status, text) = outcome(&mut regionscope(CAPS, call, SCALE_IN));
+        assert!(status == Some(0) && text.contains("nothing in 3 tries"), "{text}");
+        for wrong in ["--tries 0", "--time 0s", "--a 3.0.0"] {
+            let call = format!("search playground {wrong}");
+            assert_eq!(outcome(&mut regionscope(CAPS, &call, "")).0, Some(64), "{wrong}");
+        }
+    }
 
-#[test]
-fn a_few_tries_find_that_two_of_three_stores_suffice() {
-    for seed in 1..=3 {
-        let (_, report) =
-            json(&format!("search - --a 8.5.8 --tries 5 --seed {seed} --json"), SCALE_IN);
-        let mut found = report["found"].as_array().expect("it is a list").iter();
-        assert!(found.any(|it| it["fact"]["kind"] == "unavailable"), "seed {seed}");
+    #[test]
+    fn a_finding_is_written_as_a_scenario_that_meets_its_expectations() {
+        let folder = tempfile::tempdir().expect("a folder can be made");
+        let call = format!("search - --a 8.5.8 --tries 8 --json --out {}", folder.path().display());
+        let (status, report) = json(&call, SCALE_IN);
+        assert_eq!((status, &report["tries"]), (Some(1), &8.into()));
+        let file =
+            std::fs::read_dir(&folder).expect("it exists").flatten().next().expect("it has one");
+        let (status, text) =
+            outcome(&mut regionscope(CAPS, &format!("run {}", file.path().display()), ""));
+        assert!(status == Some(0) && text.contains("as expected"), "{text}");
+
+        // The same search keeps an edited file, and writes each finding only once.
+        let count = || std::fs::read_dir(&folder).expect("it exists").count();
+        let (before, found) = (count(), std::fs::read_to_string(file.path()).expect("it is there"));
+        let edited = found + "# Mine\n";
+        std::fs::write(file.path(), &edited).expect("it can be written");
+        for _ in 0..2 {
+            assert_eq!((json(&call, SCALE_IN).0, count()), (Some(1), before + 1));
+        }
+        assert_eq!(std::fs::read_to_string(file.path()).ok(), Some(edited));
+    }
+
+    #[test]
+    fn the_files_of_a_real_cluster_are_reduced() {
+        let call = "search \"$CLUSTER\" --a 8.5.8 --b 8.5.8 --tries 2";
+        let (status, text) = outcome(&mut regionscope(CAPS, call, ""));
+        assert!(status == Some(0) && text.contains("distinct kinds of Region"), "{text}");
+    }
+
+    #[test]
+    fn the_summary_names_a_table_whose_hibernated_leader_has_no_majority() {
+        let idle = "scenario idle\nend 4m\nstore 1,2,3 tikv\ntable a.b\n\
+                    region 10 before a.b leader 1 voters 1 2 3\n\
+                    region 20 table a.b rows .. leader 1 voters 1 2 3\n\
+                    region 30 after a.b leader 1 voters 1 2 3\n\
+                    step\n    wait 2m\n    cut 1 2\n    stop store 3\n";
+        let (_, text) = outcome(&mut regionscope(CAPS, "run -", idle));
+        assert!(text.contains("cannot be written"), "{text}");
+    }
+
+    #[test]
+    fn a_few_tries_find_that_two_of_three_stores_suffice() {
+        for seed in 1..=3 {
+            let (_, report) =
+                json(&format!("search - --a 8.5.8 --tries 5 --seed {seed} --json"), SCALE_IN);
+            let mut found = report["found"].as_array().expect("it is a list").iter();
+            assert!(found.any(|it| it["fact"]["kind"] == "unavailable"), "seed {seed}");
+        }
     }
 }

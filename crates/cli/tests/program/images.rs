@@ -29,88 +29,100 @@ fn folder_with(story: &str) -> tempfile::TempDir {
     folder
 }
 
-#[test]
-fn each_step_becomes_a_slide_with_its_title() {
-    let folder = folder_with(STORY);
-    let output = call(folder.path(), "render two.scn --format png --lang zh --out slides");
-    assert_eq!(output.stdout, b"slides/two-1.png\nslides/two-2.png\n", "{output:?}");
-    let last = fs::read(folder.path().join("slides/two-2.png")).expect("it was written");
-    let mut reader = png::Decoder::new(Cursor::new(&last)).read_info().expect("it is a PNG");
-    assert_eq!(reader.info().size(), (1920, 1080));
-    let mut pixels = vec![0; 4 * 1920 * 1080];
-    reader.next_frame(&mut pixels).expect("it has its pixels");
-    let ink = pixels[..4 * 1920 * 120].iter().filter(|level| **level < 64).count();
-    assert!(ink > 3_000, "the title has {ink} dark values");
+mod slow {
+    use super::*;
 
-    // Its own picture is replaced, and the file of somebody else is not.
-    let again = "render two.scn --format png --step 2 --lang zh --out";
-    assert!(call(folder.path(), &format!("{again} slides/two-1.png")).status.success());
-    assert!(fs::read(folder.path().join("slides/two-1.png")).is_ok_and(|first| first == last));
-    assert_eq!(call(folder.path(), &format!("{again} two.scn")).status.code(), Some(64));
-    let past = call(folder.path(), "render two.scn --format png --step 3");
-    assert_eq!((past.status.code(), past.stdout.len()), (Some(64), 0));
-    let other = call(folder.path(), "render two.scn --format gif --out slides/two-2.png");
-    assert_eq!(other.status.code(), Some(64));
+    #[test]
+    fn each_step_becomes_a_slide_with_its_title() {
+        let folder = folder_with(STORY);
+        let output = call(folder.path(), "render two.scn --format png --lang zh --out slides");
+        assert_eq!(output.stdout, b"slides/two-1.png\nslides/two-2.png\n", "{output:?}");
+        let last = fs::read(folder.path().join("slides/two-2.png")).expect("it was written");
+        let mut reader = png::Decoder::new(Cursor::new(&last)).read_info().expect("it is a PNG");
+        assert_eq!(reader.info().size(), (1920, 1080));
+        let mut pixels = vec![0; 4 * 1920 * 1080];
+        reader.next_frame(&mut pixels).expect("it has its pixels");
+        let ink = pixels[..4 * 1920 * 120].iter().filter(|level| **level < 64).count();
+        assert!(ink > 3_000, "the title has {ink} dark values");
 
-    // The slide of a removed step goes, and a picture that is not its own is only named.
-    let (shorter, _) = STORY.rsplit_once("step\n").expect("it has steps");
-    fs::write(folder.path().join("two.scn"), shorter).expect("a file can be written");
-    fs::write(folder.path().join("slides/two-3.png"), "theirs").expect("a file can be written");
-    let output = call(folder.path(), "render two.scn --format png --out slides");
-    let exists = |step| folder.path().join(format!("slides/two-{step}.png")).exists();
-    assert_eq!([1, 2, 3].map(exists), [true, false, true]);
-    assert!(String::from_utf8_lossy(&output.stderr).contains("two-3.png"), "{output:?}");
-}
+        // Its own picture is replaced, and the file of somebody else is not.
+        let again = "render two.scn --format png --step 2 --lang zh --out";
+        assert!(call(folder.path(), &format!("{again} slides/two-1.png")).status.success());
+        assert!(fs::read(folder.path().join("slides/two-1.png")).is_ok_and(|first| first == last));
+        assert_eq!(call(folder.path(), &format!("{again} two.scn")).status.code(), Some(64));
+        let past = call(folder.path(), "render two.scn --format png --step 3");
+        assert_eq!((past.status.code(), past.stdout.len()), (Some(64), 0));
+        let other = call(folder.path(), "render two.scn --format gif --out slides/two-2.png");
+        assert_eq!(other.status.code(), Some(64));
 
-#[test]
-fn an_animation_moves_between_the_steps_and_rests_on_each() {
-    let folder = folder_with(STORY);
-    let output = call(folder.path(), "render two.scn --format gif");
-    let mut decoder = gif::Decoder::new(&output.stdout[..]).expect("it is a GIF");
-    assert_eq!((decoder.width(), decoder.height()), (960, 540));
-    let mut delays = Vec::new();
-    while let Some(frame) = decoder.read_next_frame().expect("it is whole") {
-        assert!(frame.buffer.iter().any(|place| Some(*place) != frame.transparent), "it is empty");
-        delays.push(frame.delay);
+        // The slide of a removed step goes, and a picture that is not its own is only named.
+        let (shorter, _) = STORY.rsplit_once("step\n").expect("it has steps");
+        fs::write(folder.path().join("two.scn"), shorter).expect("a file can be written");
+        fs::write(folder.path().join("slides/two-3.png"), "theirs").expect("a file can be written");
+        let output = call(folder.path(), "render two.scn --format png --out slides");
+        let exists = |step| folder.path().join(format!("slides/two-{step}.png")).exists();
+        assert_eq!([1, 2, 3].map(exists), [true, false, true]);
+        assert!(String::from_utf8_lossy(&output.stderr).contains("two-3.png"), "{output:?}");
     }
-    assert_eq!(delays, [183, 5, 5, 5, 5, 5, 5, 5, 5, 189]);
 
-    let broken = folder_with(&STORY.replace("stop store 1", "stop store 9"));
-    let output = call(broken.path(), "render two.scn --format gif");
-    assert_eq!((output.status.code(), output.stdout.len()), (Some(1), 0));
-}
+    #[test]
+    fn an_animation_moves_between_the_steps_and_rests_on_each() {
+        let folder = folder_with(STORY);
+        let output = call(folder.path(), "render two.scn --format gif");
+        let mut decoder = gif::Decoder::new(&output.stdout[..]).expect("it is a GIF");
+        assert_eq!((decoder.width(), decoder.height()), (960, 540));
+        let mut delays = Vec::new();
+        while let Some(frame) = decoder.read_next_frame().expect("it is whole") {
+            assert!(
+                frame.buffer.iter().any(|place| Some(*place) != frame.transparent),
+                "it is empty"
+            );
+            delays.push(frame.delay);
+        }
+        assert_eq!(delays, [183, 5, 5, 5, 5, 5, 5, 5, 5, 189]);
 
-#[test]
-fn a_strict_run_fails_in_a_release_that_is_not_known() {
-    let status = |story: &str, flags: &str| {
-        call(folder_with(story).path(), &format!("run two.scn --until 2m {flags}")).status.code()
-    };
-    assert_eq!(status(STORY, "--strict --tikv 8.5.3"), Some(0));
-    assert_eq!(status(STORY, "--strict --tikv 8.6.0"), Some(1));
-    assert_eq!(status(STORY, "--tikv 8.6.0"), Some(0));
-    let of_file = STORY.replace("8.5.8", "8.6.0");
-    assert_eq!(status(&of_file, "--strict"), Some(1));
-    assert_eq!(status(&of_file, "--strict --tikv 8.5.8"), Some(0));
-}
+        let broken = folder_with(&STORY.replace("stop store 1", "stop store 9"));
+        let output = call(broken.path(), "render two.scn --format gif");
+        assert_eq!((output.status.code(), output.stdout.len()), (Some(1), 0));
+    }
 
-#[test]
-fn a_runbook_shows_its_commands_also_those_that_are_not_simulated() {
-    let commands = "    manual br backup full -s  's3://b/<1>'\n    pd-ctl store limit 1 5\n";
-    let story = STORY.replace("    stop store 1\n", commands);
-    let folder = folder_with(&story);
-    let scenario = scenario::Scenario::parse("two", &story).expect("it is a scenario");
-    assert!(scenario.to_string().contains(commands), "{scenario}");
-    let story = figure::Story::from_scenario(&scenario);
-    let slide = figure::slides::slide(&story, &story.moments[1], view::Lang::En);
-    let places =
-        ["# The next command is not simulated.", "'s3://b/&lt;1&gt;'", "pd-ctl store limit 1 5"];
-    let places = places.map(|line| slide.find(line));
-    assert!(places[0].is_some() && places.is_sorted(), "{places:?}");
-    assert!(call(folder.path(), "run --strict two.scn").status.success());
-}
+    #[test]
+    fn a_strict_run_fails_in_a_release_that_is_not_known() {
+        let status = |story: &str, flags: &str| {
+            call(folder_with(story).path(), &format!("run two.scn --until 2m {flags}"))
+                .status
+                .code()
+        };
+        assert_eq!(status(STORY, "--strict --tikv 8.5.3"), Some(0));
+        assert_eq!(status(STORY, "--strict --tikv 8.6.0"), Some(1));
+        assert_eq!(status(STORY, "--tikv 8.6.0"), Some(0));
+        let of_file = STORY.replace("8.5.8", "8.6.0");
+        assert_eq!(status(&of_file, "--strict"), Some(1));
+        assert_eq!(status(&of_file, "--strict --tikv 8.5.8"), Some(0));
+    }
 
-#[test]
-fn a_file_with_cr_alone_is_refused_for_that_reason() {
-    let output = call(folder_with(&STORY.replace('\n', "\r")).path(), "run two.scn");
-    assert!(String::from_utf8_lossy(&output.stderr).contains("only CR"), "{output:?}");
+    #[test]
+    fn a_runbook_shows_its_commands_also_those_that_are_not_simulated() {
+        let commands = "    manual br backup full -s  's3://b/<1>'\n    pd-ctl store limit 1 5\n";
+        let story = STORY.replace("    stop store 1\n", commands);
+        let folder = folder_with(&story);
+        let scenario = scenario::Scenario::parse("two", &story).expect("it is a scenario");
+        assert!(scenario.to_string().contains(commands), "{scenario}");
+        let story = figure::Story::from_scenario(&scenario);
+        let slide = figure::slides::slide(&story, &story.moments[1], view::Lang::En);
+        let places = [
+            "# The next command is not simulated.",
+            "'s3://b/&lt;1&gt;'",
+            "pd-ctl store limit 1 5",
+        ];
+        let places = places.map(|line| slide.find(line));
+        assert!(places[0].is_some() && places.is_sorted(), "{places:?}");
+        assert!(call(folder.path(), "run --strict two.scn").status.success());
+    }
+
+    #[test]
+    fn a_file_with_cr_alone_is_refused_for_that_reason() {
+        let output = call(folder_with(&STORY.replace('\n', "\r")).path(), "run two.scn");
+        assert!(String::from_utf8_lossy(&output.stderr).contains("only CR"), "{output:?}");
+    }
 }

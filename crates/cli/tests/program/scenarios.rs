@@ -12,34 +12,6 @@ use scenario::Scenario;
 use crate::shell::{CAPS, regionscope};
 use crate::{PROGRAM, TESTS, outcome};
 
-#[test]
-fn scenario_files_pass_strictly() -> Result<()> {
-    let wanted = env::var("SCENARIOS").unwrap_or_default();
-    let (mut runs, mut failures) = (0, String::new());
-    for topic in Path::new(TESTS).join("scenarios").read_dir()? {
-        for file in topic?.path().read_dir()? {
-            let path = file?.path().display().to_string();
-            if !path.ends_with(".scn") || !path.contains(&wanted) {
-                continue;
-            }
-            let scenario = Scenario::parse(&path, &fs::read_to_string(&path)?)?;
-            let printed = scenario.to_string();
-            assert_eq!(Scenario::parse(&path, &printed)?.to_string(), printed);
-            for release in releases(&scenario) {
-                let arguments = ["run", "--strict", &path, "--tikv", release];
-                let (status, text) = outcome(Command::new(PROGRAM).args(arguments));
-                runs += 1;
-                if status != Some(0) {
-                    let reason = text.rsplit("\n\n").next().unwrap_or_default();
-                    failures += &format!("{path} in {release}: {reason}");
-                }
-            }
-        }
-    }
-    assert!(runs > 0 && failures.is_empty(), "{runs} runs\n{failures}");
-    Ok(())
-}
-
 fn releases(scenario: &Scenario) -> BTreeSet<&'static str> {
     let lines = scenario.steps.iter().flat_map(|step| &step.lines);
     let checked = lines.flat_map(|line| &line.checks).flat_map(|check| &check.releases);
@@ -135,4 +107,36 @@ fn a_sequence_diagram_is_not_empty_after_a_quiet_end() {
     let file = "scenario x\nend 10m\nstore 1,2,3 tikv\nstep\nrestart store 1\n";
     let (_, text) = outcome(&mut regionscope(CAPS, "render - --format mermaid", file));
     assert!(text.contains("participant"), "{text}");
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn scenario_files_pass_strictly() -> Result<()> {
+        let wanted = env::var("SCENARIOS").unwrap_or_default();
+        let (mut runs, mut failures) = (0, String::new());
+        for topic in Path::new(TESTS).join("scenarios").read_dir()? {
+            for file in topic?.path().read_dir()? {
+                let path = file?.path().display().to_string();
+                if !path.ends_with(".scn") || !path.contains(&wanted) {
+                    continue;
+                }
+                let scenario = Scenario::parse(&path, &fs::read_to_string(&path)?)?;
+                let printed = scenario.to_string();
+                assert_eq!(Scenario::parse(&path, &printed)?.to_string(), printed);
+                for release in releases(&scenario) {
+                    let arguments = ["run", "--strict", &path, "--tikv", release];
+                    let (status, text) = outcome(Command::new(PROGRAM).args(arguments));
+                    runs += 1;
+                    if status != Some(0) {
+                        let reason = text.rsplit("\n\n").next().unwrap_or_default();
+                        failures += &format!("{path} in {release}: {reason}");
+                    }
+                }
+            }
+        }
+        assert!(runs > 0 && failures.is_empty(), "{runs} runs\n{failures}");
+        Ok(())
+    }
 }

@@ -90,107 +90,115 @@ look pay.ledger on 4
     wait until store 4 is Tombstone
 ";
 
-#[test]
-fn a_runbook_shows_its_commands_and_a_broken_one_is_not_published() -> Result<()> {
-    let folder = Folder::new()?;
-    for (right, wrong, reason) in [
-        ("tikv-4:", "tikv-44:", "line 10: tiup cluster scale-in prod"),
-        ("4 is Offline", "3 is Offline", "line 11: "),
-        ("display prod", "display prd", "line 12: the cluster is called prod before, not prd"),
-        ("on 4", "on 7", "line 8: look: there is no store 7, only 1, 2, 3, 4"),
-        ("look pay.ledger", "look pay.nothing", "line 8: look: there is no table pay.nothing"),
-        ("on 4", "on 4 open 77", "line 8: look: there is no Region 77"),
-    ] {
-        folder.put("runbook.scn", RUNBOOK.replace(right, wrong))?;
-        let output = folder.command("figure runbook.scn").output()?;
-        let said = String::from_utf8_lossy(&output.stderr);
-        assert!(output.status.code() == Some(1) && said.contains(reason), "{wrong}: {said}");
-        assert!(!folder.path("runbook").exists(), "{wrong}");
+mod slow {
+    use super::*;
+
+    #[test]
+    fn a_runbook_shows_its_commands_and_a_broken_one_is_not_published() -> Result<()> {
+        let folder = Folder::new()?;
+        for (right, wrong, reason) in [
+            ("tikv-4:", "tikv-44:", "line 10: tiup cluster scale-in prod"),
+            ("4 is Offline", "3 is Offline", "line 11: "),
+            ("display prod", "display prd", "line 12: the cluster is called prod before, not prd"),
+            ("on 4", "on 7", "line 8: look: there is no store 7, only 1, 2, 3, 4"),
+            ("look pay.ledger", "look pay.nothing", "line 8: look: there is no table pay.nothing"),
+            ("on 4", "on 4 open 77", "line 8: look: there is no Region 77"),
+        ] {
+            folder.put("runbook.scn", RUNBOOK.replace(right, wrong))?;
+            let output = folder.command("figure runbook.scn").output()?;
+            let said = String::from_utf8_lossy(&output.stderr);
+            assert!(output.status.code() == Some(1) && said.contains(reason), "{wrong}: {said}");
+            assert!(!folder.path("runbook").exists(), "{wrong}");
+        }
+        folder.put("runbook.scn", RUNBOOK)?;
+        folder.succeeds("figure runbook.scn")?;
+        let page = fs::read_to_string(folder.path("runbook/embed/runbook.html"))?;
+        let typed = ">tiup cluster scale-in prod -N tikv-4:20160 -y\ntiup cluster display prod\n# ";
+        assert!(page.contains(typed), "{page}");
+        Ok(())
     }
-    folder.put("runbook.scn", RUNBOOK)?;
-    folder.succeeds("figure runbook.scn")?;
-    let page = fs::read_to_string(folder.path("runbook/embed/runbook.html"))?;
-    let typed = ">tiup cluster scale-in prod -N tikv-4:20160 -y\ntiup cluster display prod\n# ";
-    assert!(page.contains(typed), "{page}");
-    Ok(())
-}
 
-#[test]
-fn a_cluster_without_a_story_gets_a_live_page_in_both_languages() -> Result<()> {
-    let folder = Folder::new()?;
-    folder.put("ours.scn", "scenario ours\nstore 1,2,3 tikv\ntable pay.ledger\n")?;
-    let output = folder.command("figure ours.scn").output()?;
-    assert_eq!(String::from_utf8_lossy(&output.stdout).trim(), "ours/live/ours.html", "{output:?}");
-    assert!(folder.path("ours/zh/live/ours.html").exists());
-    Ok(())
-}
-
-#[test]
-fn files_of_others_are_kept() -> Result<()> {
-    let folder = Folder::new()?;
-    folder.put("docs/worker.js", "theirs")?;
-    folder.refuses("figure 10350 --out docs", "worker.js was not written by")?;
-    folder.refuses("figure 10350 --out dist", "was not written by")?;
-    folder.put("talk.html", "theirs")?;
-    folder.refuses("figure 10350 --single-file --out talk", "already exists")?;
-    for _ in 0..2 {
-        folder.succeeds("figure 10350 --single-file --out talk.v2")?;
+    #[test]
+    fn a_cluster_without_a_story_gets_a_live_page_in_both_languages() -> Result<()> {
+        let folder = Folder::new()?;
+        folder.put("ours.scn", "scenario ours\nstore 1,2,3 tikv\ntable pay.ledger\n")?;
+        let output = folder.command("figure ours.scn").output()?;
+        assert_eq!(
+            String::from_utf8_lossy(&output.stdout).trim(),
+            "ours/live/ours.html",
+            "{output:?}"
+        );
+        assert!(folder.path("ours/zh/live/ours.html").exists());
+        Ok(())
     }
-    assert!(folder.path("talk.v2.html").is_file());
-    assert_eq!(fs::read(folder.path("talk.html"))?, b"theirs");
-    Ok(())
-}
 
-#[test]
-fn own_files_are_updated_until_somebody_edits_them() -> Result<()> {
-    let folder = Folder::new()?;
-    for module in ["first", "second"] {
-        folder.build(module)?;
-        folder.succeeds("figure 10350 --out docs")?;
-        let lab = |site: &str| fs::read_to_string(folder.path(site).join("lab/index.html"));
-        assert_eq!(lab("docs")?, lab("dist")?);
+    #[test]
+    fn files_of_others_are_kept() -> Result<()> {
+        let folder = Folder::new()?;
+        folder.put("docs/worker.js", "theirs")?;
+        folder.refuses("figure 10350 --out docs", "worker.js was not written by")?;
+        folder.refuses("figure 10350 --out dist", "was not written by")?;
+        folder.put("talk.html", "theirs")?;
+        folder.refuses("figure 10350 --single-file --out talk", "already exists")?;
+        for _ in 0..2 {
+            folder.succeeds("figure 10350 --single-file --out talk.v2")?;
+        }
+        assert!(folder.path("talk.v2.html").is_file());
+        assert_eq!(fs::read(folder.path("talk.html"))?, b"theirs");
+        Ok(())
     }
-    folder.put("docs/index.html", "edited")?;
-    folder.refuses("figure 10350 --out docs", "index.html was not written by")
-}
 
-#[test]
-fn a_folder_of_the_release_without_a_record_is_updated() -> Result<()> {
-    let folder = Folder::new()?;
-    folder.put("old/lab/split_lazy.wasm", "")?;
-    folder.put("old/index.html", "<title>Theirs</title>")?;
-    folder.refuses("figure 10350 --out old", "index.html was not written by")?;
-    folder.put("old/index.html", "<title>An incident · RegionScope</title>")?;
-    folder.succeeds("figure 10350 --out old")
-}
+    #[test]
+    fn own_files_are_updated_until_somebody_edits_them() -> Result<()> {
+        let folder = Folder::new()?;
+        for module in ["first", "second"] {
+            folder.build(module)?;
+            folder.succeeds("figure 10350 --out docs")?;
+            let lab = |site: &str| fs::read_to_string(folder.path(site).join("lab/index.html"));
+            assert_eq!(lab("docs")?, lab("dist")?);
+        }
+        folder.put("docs/index.html", "edited")?;
+        folder.refuses("figure 10350 --out docs", "index.html was not written by")
+    }
 
-#[test]
-fn a_figure_does_not_replace_the_whole_site() -> Result<()> {
-    let folder = Folder::new()?;
-    folder.refuses("site --out www --address example.org", "expected an address")?;
-    folder.succeeds("site --out www --address https://example.org/a")?;
-    let map = fs::read_to_string(folder.path("www/sitemap.xml"))?;
-    assert!(map.contains("https://example.org/a/zh/incidents/pd-6107.html"), "{map}");
-    folder.refuses("figure 10350 --out www", "holds the whole site")
-}
+    #[test]
+    fn a_folder_of_the_release_without_a_record_is_updated() -> Result<()> {
+        let folder = Folder::new()?;
+        folder.put("old/lab/split_lazy.wasm", "")?;
+        folder.put("old/index.html", "<title>Theirs</title>")?;
+        folder.refuses("figure 10350 --out old", "index.html was not written by")?;
+        folder.put("old/index.html", "<title>An incident · RegionScope</title>")?;
+        folder.succeeds("figure 10350 --out old")
+    }
 
-#[test]
-fn the_site_is_served_on_loopback() -> Result<()> {
-    let folder = Folder::new()?;
-    let taken = TcpListener::bind("127.0.0.1:0")?;
-    folder.refuses(&format!("serve --port {}", taken.local_addr()?.port()), "in use")?;
-    let mut server = folder.command("serve --port 0").stdout(Stdio::piped()).spawn()?;
-    let mut fetch = || {
-        let mut lines = BufReader::new(server.stdout.take().context("it is piped")?).lines();
-        let line = lines.next().context("it prints nothing")??;
-        let url = &line[line.find("http://127.0.0.1:").context("it is not on loopback")?..];
-        let request =
-            ureq::get(format!("{url}incidents/pd-6107.html")).config().proxy(None).build();
-        anyhow::Ok(request.call()?.body_mut().read_to_string()?)
-    };
-    let page = fetch();
-    server.kill()?;
-    server.wait()?;
-    assert!(page?.contains("data-story=\"pd-6107\""));
-    Ok(())
+    #[test]
+    fn a_figure_does_not_replace_the_whole_site() -> Result<()> {
+        let folder = Folder::new()?;
+        folder.refuses("site --out www --address example.org", "expected an address")?;
+        folder.succeeds("site --out www --address https://example.org/a")?;
+        let map = fs::read_to_string(folder.path("www/sitemap.xml"))?;
+        assert!(map.contains("https://example.org/a/zh/incidents/pd-6107.html"), "{map}");
+        folder.refuses("figure 10350 --out www", "holds the whole site")
+    }
+
+    #[test]
+    fn the_site_is_served_on_loopback() -> Result<()> {
+        let folder = Folder::new()?;
+        let taken = TcpListener::bind("127.0.0.1:0")?;
+        folder.refuses(&format!("serve --port {}", taken.local_addr()?.port()), "in use")?;
+        let mut server = folder.command("serve --port 0").stdout(Stdio::piped()).spawn()?;
+        let mut fetch = || {
+            let mut lines = BufReader::new(server.stdout.take().context("it is piped")?).lines();
+            let line = lines.next().context("it prints nothing")??;
+            let url = &line[line.find("http://127.0.0.1:").context("it is not on loopback")?..];
+            let request =
+                ureq::get(format!("{url}incidents/pd-6107.html")).config().proxy(None).build();
+            anyhow::Ok(request.call()?.body_mut().read_to_string()?)
+        };
+        let page = fetch();
+        server.kill()?;
+        server.wait()?;
+        assert!(page?.contains("data-story=\"pd-6107\""));
+        Ok(())
+    }
 }

@@ -24,201 +24,6 @@ const RECORDED: &str =
 /// A certificate without extensions, as `openssl x509 -req` can sign one. Its key was thrown away.
 const VERSION_1: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/version-1.crt");
 
-#[test]
-fn a_snapshot_gives_the_plan_that_pd_ctl_gives() {
-    let folder = Folder::new("plan");
-    let (address, asked) = serve(recorded("store.json"), recorded("region.json"));
-    let saved = regionscope(&["snapshot", "--pd", &address, &folder.path()]);
-    let text = String::from_utf8_lossy(&saved.stdout).into_owned();
-    assert!(saved.status.success(), "{text}{}", String::from_utf8_lossy(&saved.stderr));
-    assert!(text.contains("region.json: 70 Regions"), "{text}");
-    assert!(text.contains("without placement-rules.json: PD answers 412"), "{text}");
-    let asked = asked.lock().expect("no request has failed");
-    assert!(asked.iter().all(|request| request.starts_with("GET /pd/api/v1/")), "{asked:?}");
-
-    let of_snapshot = regionscope(&["plan", &folder.path(), "--json"]);
-    let of_pd_ctl = plan_of_recorded(&[]);
-    assert_eq!(of_snapshot.status.code(), Some(1));
-    let plan = |output: Output| -> Value {
-        let mut plan: Value = serde_json::from_slice(&output.stdout).expect("it prints JSON");
-        // Problems name their files.
-        plan["read"]["problems"].take();
-        // Only the snapshot has PD's settings.
-        let settings = ["schedule-limit-zero", "evict-leader"];
-        let findings = plan["findings"].as_array_mut().expect("it is a list");
-        findings.retain(|finding| !settings.iter().any(|code| finding["code"] == *code));
-        plan
-    };
-    assert_eq!(plan(of_snapshot), plan(of_pd_ctl));
-}
-
-#[test]
-fn a_snapshot_has_the_settings_and_outlasts_a_member_that_is_down() {
-    let folder = Folder::new("settings");
-    let (address, _) = serve(recorded("store.json"), recorded("region.json"));
-    let members = format!("{},tikv://{address}/", free_address());
-    let saved = regionscope(&["snapshot", "--pd", &members, &folder.path()]);
-    assert!(saved.status.success(), "{}", String::from_utf8_lossy(&saved.stderr));
-    let mut reader = cluster_files::Reader::default();
-    for file in fs::read_dir(folder.path()).expect("it was made").map_while(Result::ok) {
-        let text = fs::read(file.path()).expect("it was saved");
-        reader.read(&file.file_name().to_string_lossy(), &text[..]).expect("it is in memory");
-    }
-    let snapshot = reader.finish();
-    assert_eq!(snapshot.problems, []);
-    assert!(snapshot.has_tombstones);
-    assert_eq!(
-        (snapshot.config.leader_schedule_limit, snapshot.config.max_replicas),
-        (Some(0), Some(3))
-    );
-    assert_eq!(snapshot.evicted_stores, Some([sim::StoreId(2)].into()));
-    assert_eq!(snapshot.operators, Some([].into()));
-    assert!(Path::new(&folder.path()).join("recovery.json").exists(), "a 503 is asked again");
-}
-
-#[test]
-fn a_redirect_is_not_followed() {
-    let folder = Folder::new("moved");
-    let (address, asked) = serve(recorded("store.json"), recorded("region.json"));
-    let saved = regionscope(&["snapshot", "--pd", &format!("{address}/moved"), &folder.path()]);
-    assert_eq!(saved.status.code(), Some(2));
-    assert!(String::from_utf8_lossy(&saved.stderr).contains("redirects to another address"));
-    let asked = asked.lock().expect("no request has failed");
-    assert!(asked.iter().all(|request| request.starts_with("GET /moved/")), "{asked:?}");
-}
-
-#[test]
-fn a_rate_limit_and_a_cut_answer_are_asked_again_and_plan_takes_pd() {
-    let (address, asked) = serve(recorded("store.json"), recorded("region.json"));
-    let output = regionscope(&["plan", "--pd", &address, "--json"]);
-    let plan: Value = serde_json::from_slice(&output.stdout).expect("it prints JSON");
-    let of_files = plan_of_recorded(&[]).stdout;
-    let of_files: Value = serde_json::from_slice(&of_files).expect("it prints JSON");
-    assert_eq!((output.status.code(), &plan["regions"]), (Some(1), &of_files["regions"]));
-    let asked = asked.lock().expect("no request has failed");
-    for path in ["/stores?state=0", "/operators"] {
-        assert_eq!(asked.iter().filter(|it| it.contains(path)).count(), 2, "{path}: {asked:?}");
-    }
-}
-
-#[test]
-fn a_page_with_the_gap_of_a_split_is_asked_for_again() {
-    let (address, _) = serve(recorded("store.json"), recorded("region.json"));
-    let output = regionscope(&["diagnose", "--pd", &format!("{address}/split"), "--json"]);
-    let report: Value = serde_json::from_slice(&output.stdout).expect("it prints JSON");
-    assert_eq!(report["read"]["regions"], 70);
-}
-
-#[test]
-fn the_stores_are_read_while_members_of_pd_hang() {
-    let (address, _) = serve(recorded("store.json"), recorded("region.json"));
-    let output = regionscope(&["diagnose", "--pd", &format!("{address}/hangs"), "--json"]);
-    let report: Value = serde_json::from_slice(&output.stdout).expect("it prints JSON");
-    assert_eq!(report["read"]["regions"], 70);
-    assert!(report["findings"].to_string().contains("pd-5:2379 is down"), "{report}");
-}
-
-#[test]
-fn a_diagnosis_only_reads_from_pd() {
-    let (address, asked) = serve(recorded("store.json"), recorded("region.json"));
-    let output = regionscope(&["diagnose", "--pd", &address, "--json"]);
-    let report: Value = serde_json::from_slice(&output.stdout).expect("it prints JSON");
-    assert_eq!((output.status.code(), &report["verdict"]), (Some(1), &json!("unavailable")));
-    assert_eq!(report["read"]["regions"], 70);
-    let asked = asked.lock().expect("no request has failed");
-    assert!(asked.iter().all(|request| request.starts_with("GET /pd/api/v1/")), "{asked:?}");
-    let silent = regionscope(&["diagnose", "--pd", &free_address(), "--before", "stop store 1"]);
-    assert_eq!(silent.status.code(), Some(2));
-}
-
-#[test]
-fn a_masked_file_gives_the_same_plan_without_addresses() {
-    let folder = Folder::new("masked");
-    fs::create_dir_all(folder.path()).expect("a folder can be made");
-    let path = format!("{}/ticket.txt", folder.path());
-    let of_cluster = plan_of_recorded(&["--save-masked", &path]);
-    let masked = fs::read_to_string(&path).expect("it was saved");
-    assert!(masked.starts_with("# Addresses, names and keys are masked"), "{masked}");
-    assert!(!masked.contains("10.0.1."), "{masked}");
-    let of_masked = regionscope(&["plan", &path, "--json"]);
-    let counts = |output: &Output| -> Value {
-        let mut plan: Value = serde_json::from_slice(&output.stdout).expect("it prints JSON");
-        json!([plan["regions"].take(), plan["majority_lost"].take(), plan["bring_back"].take()])
-    };
-    assert_eq!(counts(&of_masked), counts(&of_cluster));
-}
-
-#[test]
-fn an_earlier_snapshot_is_kept() {
-    let folder = Folder::new("kept");
-    let path = Path::new(&folder.path()).join("store.json");
-    fs::create_dir_all(folder.path()).expect("a folder can be made");
-    fs::write(&path, "all that is left").expect("a file can be written");
-    let (address, _) = serve(json!({"stores": []}), json!({"regions": []}));
-    let saved = regionscope(&["snapshot", "--pd", &address, &folder.path()]);
-    assert_eq!(saved.status.code(), Some(2));
-    assert_eq!(fs::read_to_string(path).expect("it is there"), "all that is left");
-}
-
-#[test]
-fn a_snapshot_that_fails_halfway_leaves_nothing_and_can_be_repeated() {
-    let folder = Folder::new("halfway");
-    let mut damaged = recorded("region.json");
-    let regions = damaged["regions"].as_array_mut().expect("PD lists them");
-    regions.push(json!({"start_key": "FF", "end_key": 7}));
-    for (regions, status, files) in
-        [(damaged, 2, 0), (json!({"regions": []}), 2, 0), (recorded("region.json"), 0, 9)]
-    {
-        let (address, _) = serve(recorded("store.json"), regions);
-        let saved = regionscope(&["snapshot", "--pd", &address, &folder.path()]);
-        assert_eq!(saved.status.code(), Some(status));
-        assert_eq!(fs::read_dir(folder.path()).expect("it was made").count(), files);
-    }
-}
-
-#[test]
-fn without_pd_there_is_not_enough_data() {
-    let address = free_address();
-    let folder = Folder::new("silent");
-    let saved = regionscope(&["snapshot", "--pd", &address, &folder.path()]);
-    assert_eq!(saved.status.code(), Some(2));
-    assert!(String::from_utf8_lossy(&saved.stderr).contains("cannot reach http://127.0.0.1"));
-}
-
-/// A PD that takes only clients whom the cluster's CA has certified.
-#[test]
-fn pd_is_asked_over_tls_with_the_files_that_pd_ctl_takes() {
-    let [keys, folder] = ["keys", "tls"].map(Folder::new);
-    let tls = certify(&keys);
-    let (address, _) = serve_with(recorded("store.json"), recorded("region.json"), Some(tls));
-    let pd = format!("https://{address}");
-    let file = |name: &str| format!("{}/{name}", keys.path());
-    let [ca, cert, key] = ["ca.pem", "client.pem", "client-key.pem"].map(file);
-    let own = ["--cert", &cert, "--key", &key];
-    let snapshot = |files: &[&str]| {
-        outcome(Command::new(PROGRAM).args(["snapshot", "--pd", &pd, &folder.path()]).args(files))
-    };
-    for (files, expected) in [
-        (vec!["--cacert", &ca], "CertificateRequired"),
-        ([&["--cacert", &cert], &own[..]].concat(), "invalid peer certificate"),
-    ] {
-        let (code, text) = snapshot(&files);
-        assert!(code == Some(2) && text.contains(expected), "{code:?}: {text}");
-    }
-    for (files, expected) in [
-        (vec![], "add `--cacert FILE`"),
-        (vec!["--cacert", &key], "no certificate can be read from"),
-        (vec!["--cacert", &ca, "--cert", &cert], "--key <FILE>"),
-        (vec!["--cacert", &ca, "--cert", &ca, "--key", &key], "is not the key of"),
-        (vec!["--cacert", &ca, "--cert", VERSION_1, "--key", &key], "version 3 is needed"),
-    ] {
-        let (code, text) = snapshot(&files);
-        assert!(code == Some(64) && text.contains(expected), "{code:?}: {text}");
-    }
-    let (code, text) = snapshot(&[&["--cacert", &ca], &own[..]].concat());
-    assert!(code == Some(0) && text.contains("region.json: 70 Regions"), "{code:?}: {text}");
-}
-
 /// Makes a CA, and certificates for PD and for a client, whose files it saves.
 fn certify(folder: &Folder) -> Arc<ServerConfig> {
     let key = || KeyPair::generate().expect("a key can be made");
@@ -429,5 +234,207 @@ impl Drop for Folder {
     fn drop(&mut self) {
         // It may never have been made.
         let _ = fs::remove_dir_all(&self.0);
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn a_snapshot_gives_the_plan_that_pd_ctl_gives() {
+        let folder = Folder::new("plan");
+        let (address, asked) = serve(recorded("store.json"), recorded("region.json"));
+        let saved = regionscope(&["snapshot", "--pd", &address, &folder.path()]);
+        let text = String::from_utf8_lossy(&saved.stdout).into_owned();
+        assert!(saved.status.success(), "{text}{}", String::from_utf8_lossy(&saved.stderr));
+        assert!(text.contains("region.json: 70 Regions"), "{text}");
+        assert!(text.contains("without placement-rules.json: PD answers 412"), "{text}");
+        let asked = asked.lock().expect("no request has failed");
+        assert!(asked.iter().all(|request| request.starts_with("GET /pd/api/v1/")), "{asked:?}");
+
+        let of_snapshot = regionscope(&["plan", &folder.path(), "--json"]);
+        let of_pd_ctl = plan_of_recorded(&[]);
+        assert_eq!(of_snapshot.status.code(), Some(1));
+        let plan = |output: Output| -> Value {
+            let mut plan: Value = serde_json::from_slice(&output.stdout).expect("it prints JSON");
+            // Problems name their files.
+            plan["read"]["problems"].take();
+            // Only the snapshot has PD's settings.
+            let settings = ["schedule-limit-zero", "evict-leader"];
+            let findings = plan["findings"].as_array_mut().expect("it is a list");
+            findings.retain(|finding| !settings.iter().any(|code| finding["code"] == *code));
+            plan
+        };
+        assert_eq!(plan(of_snapshot), plan(of_pd_ctl));
+    }
+
+    #[test]
+    fn a_snapshot_has_the_settings_and_outlasts_a_member_that_is_down() {
+        let folder = Folder::new("settings");
+        let (address, _) = serve(recorded("store.json"), recorded("region.json"));
+        let members = format!("{},tikv://{address}/", free_address());
+        let saved = regionscope(&["snapshot", "--pd", &members, &folder.path()]);
+        assert!(saved.status.success(), "{}", String::from_utf8_lossy(&saved.stderr));
+        let mut reader = cluster_files::Reader::default();
+        for file in fs::read_dir(folder.path()).expect("it was made").map_while(Result::ok) {
+            let text = fs::read(file.path()).expect("it was saved");
+            reader.read(&file.file_name().to_string_lossy(), &text[..]).expect("it is in memory");
+        }
+        let snapshot = reader.finish();
+        assert_eq!(snapshot.problems, []);
+        assert!(snapshot.has_tombstones);
+        assert_eq!(
+            (snapshot.config.leader_schedule_limit, snapshot.config.max_replicas),
+            (Some(0), Some(3))
+        );
+        assert_eq!(snapshot.evicted_stores, Some([sim::StoreId(2)].into()));
+        assert_eq!(snapshot.operators, Some([].into()));
+        assert!(Path::new(&folder.path()).join("recovery.json").exists(), "a 503 is asked again");
+    }
+
+    #[test]
+    fn a_redirect_is_not_followed() {
+        let folder = Folder::new("moved");
+        let (address, asked) = serve(recorded("store.json"), recorded("region.json"));
+        let saved = regionscope(&["snapshot", "--pd", &format!("{address}/moved"), &folder.path()]);
+        assert_eq!(saved.status.code(), Some(2));
+        assert!(String::from_utf8_lossy(&saved.stderr).contains("redirects to another address"));
+        let asked = asked.lock().expect("no request has failed");
+        assert!(asked.iter().all(|request| request.starts_with("GET /moved/")), "{asked:?}");
+    }
+
+    #[test]
+    fn a_rate_limit_and_a_cut_answer_are_asked_again_and_plan_takes_pd() {
+        let (address, asked) = serve(recorded("store.json"), recorded("region.json"));
+        let output = regionscope(&["plan", "--pd", &address, "--json"]);
+        let plan: Value = serde_json::from_slice(&output.stdout).expect("it prints JSON");
+        let of_files = plan_of_recorded(&[]).stdout;
+        let of_files: Value = serde_json::from_slice(&of_files).expect("it prints JSON");
+        assert_eq!((output.status.code(), &plan["regions"]), (Some(1), &of_files["regions"]));
+        let asked = asked.lock().expect("no request has failed");
+        for path in ["/stores?state=0", "/operators"] {
+            assert_eq!(asked.iter().filter(|it| it.contains(path)).count(), 2, "{path}: {asked:?}");
+        }
+    }
+
+    #[test]
+    fn a_page_with_the_gap_of_a_split_is_asked_for_again() {
+        let (address, _) = serve(recorded("store.json"), recorded("region.json"));
+        let output = regionscope(&["diagnose", "--pd", &format!("{address}/split"), "--json"]);
+        let report: Value = serde_json::from_slice(&output.stdout).expect("it prints JSON");
+        assert_eq!(report["read"]["regions"], 70);
+    }
+
+    #[test]
+    fn the_stores_are_read_while_members_of_pd_hang() {
+        let (address, _) = serve(recorded("store.json"), recorded("region.json"));
+        let output = regionscope(&["diagnose", "--pd", &format!("{address}/hangs"), "--json"]);
+        let report: Value = serde_json::from_slice(&output.stdout).expect("it prints JSON");
+        assert_eq!(report["read"]["regions"], 70);
+        assert!(report["findings"].to_string().contains("pd-5:2379 is down"), "{report}");
+    }
+
+    #[test]
+    fn a_diagnosis_only_reads_from_pd() {
+        let (address, asked) = serve(recorded("store.json"), recorded("region.json"));
+        let output = regionscope(&["diagnose", "--pd", &address, "--json"]);
+        let report: Value = serde_json::from_slice(&output.stdout).expect("it prints JSON");
+        assert_eq!((output.status.code(), &report["verdict"]), (Some(1), &json!("unavailable")));
+        assert_eq!(report["read"]["regions"], 70);
+        let asked = asked.lock().expect("no request has failed");
+        assert!(asked.iter().all(|request| request.starts_with("GET /pd/api/v1/")), "{asked:?}");
+        let silent =
+            regionscope(&["diagnose", "--pd", &free_address(), "--before", "stop store 1"]);
+        assert_eq!(silent.status.code(), Some(2));
+    }
+
+    #[test]
+    fn a_masked_file_gives_the_same_plan_without_addresses() {
+        let folder = Folder::new("masked");
+        fs::create_dir_all(folder.path()).expect("a folder can be made");
+        let path = format!("{}/ticket.txt", folder.path());
+        let of_cluster = plan_of_recorded(&["--save-masked", &path]);
+        let masked = fs::read_to_string(&path).expect("it was saved");
+        assert!(masked.starts_with("# Addresses, names and keys are masked"), "{masked}");
+        assert!(!masked.contains("10.0.1."), "{masked}");
+        let of_masked = regionscope(&["plan", &path, "--json"]);
+        let counts = |output: &Output| -> Value {
+            let mut plan: Value = serde_json::from_slice(&output.stdout).expect("it prints JSON");
+            json!([plan["regions"].take(), plan["majority_lost"].take(), plan["bring_back"].take()])
+        };
+        assert_eq!(counts(&of_masked), counts(&of_cluster));
+    }
+
+    #[test]
+    fn an_earlier_snapshot_is_kept() {
+        let folder = Folder::new("kept");
+        let path = Path::new(&folder.path()).join("store.json");
+        fs::create_dir_all(folder.path()).expect("a folder can be made");
+        fs::write(&path, "all that is left").expect("a file can be written");
+        let (address, _) = serve(json!({"stores": []}), json!({"regions": []}));
+        let saved = regionscope(&["snapshot", "--pd", &address, &folder.path()]);
+        assert_eq!(saved.status.code(), Some(2));
+        assert_eq!(fs::read_to_string(path).expect("it is there"), "all that is left");
+    }
+
+    #[test]
+    fn a_snapshot_that_fails_halfway_leaves_nothing_and_can_be_repeated() {
+        let folder = Folder::new("halfway");
+        let mut damaged = recorded("region.json");
+        let regions = damaged["regions"].as_array_mut().expect("PD lists them");
+        regions.push(json!({"start_key": "FF", "end_key": 7}));
+        for (regions, status, files) in
+            [(damaged, 2, 0), (json!({"regions": []}), 2, 0), (recorded("region.json"), 0, 9)]
+        {
+            let (address, _) = serve(recorded("store.json"), regions);
+            let saved = regionscope(&["snapshot", "--pd", &address, &folder.path()]);
+            assert_eq!(saved.status.code(), Some(status));
+            assert_eq!(fs::read_dir(folder.path()).expect("it was made").count(), files);
+        }
+    }
+
+    #[test]
+    fn without_pd_there_is_not_enough_data() {
+        let address = free_address();
+        let folder = Folder::new("silent");
+        let saved = regionscope(&["snapshot", "--pd", &address, &folder.path()]);
+        assert_eq!(saved.status.code(), Some(2));
+        assert!(String::from_utf8_lossy(&saved.stderr).contains("cannot reach http://127.0.0.1"));
+    }
+
+    /// A PD that takes only clients whom the cluster's CA has certified.
+    #[test]
+    fn pd_is_asked_over_tls_with_the_files_that_pd_ctl_takes() {
+        let [keys, folder] = ["keys", "tls"].map(Folder::new);
+        let tls = certify(&keys);
+        let (address, _) = serve_with(recorded("store.json"), recorded("region.json"), Some(tls));
+        let pd = format!("https://{address}");
+        let file = |name: &str| format!("{}/{name}", keys.path());
+        let [ca, cert, key] = ["ca.pem", "client.pem", "client-key.pem"].map(file);
+        let own = ["--cert", &cert, "--key", &key];
+        let snapshot = |files: &[&str]| {
+            outcome(
+                Command::new(PROGRAM).args(["snapshot", "--pd", &pd, &folder.path()]).args(files),
+            )
+        };
+        for (files, expected) in [
+            (vec!["--cacert", &ca], "CertificateRequired"),
+            ([&["--cacert", &cert], &own[..]].concat(), "invalid peer certificate"),
+        ] {
+            let (code, text) = snapshot(&files);
+            assert!(code == Some(2) && text.contains(expected), "{code:?}: {text}");
+        }
+        for (files, expected) in [
+            (vec![], "add `--cacert FILE`"),
+            (vec!["--cacert", &key], "no certificate can be read from"),
+            (vec!["--cacert", &ca, "--cert", &cert], "--key <FILE>"),
+            (vec!["--cacert", &ca, "--cert", &ca, "--key", &key], "is not the key of"),
+            (vec!["--cacert", &ca, "--cert", VERSION_1, "--key", &key], "version 3 is needed"),
+        ] {
+            let (code, text) = snapshot(&files);
+            assert!(code == Some(64) && text.contains(expected), "{code:?}: {text}");
+        }
+        let (code, text) = snapshot(&[&["--cacert", &ca], &own[..]].concat());
+        assert!(code == Some(0) && text.contains("region.json: 70 Regions"), "{code:?}: {text}");
     }
 }

@@ -31,7 +31,7 @@ const SAME_FAILURE_MS: u64 = 1_000;
 pub(super) struct LogScanner {
     /// Whether a line in one of the two formats was read.
     pub(super) is_read: bool,
-    /// Whether a message was left out, because its kind had [`SUBJECTS`] subjects already.
+    /// Whether a message was left out, because its kind had [`MAX_SUBJECTS`] subjects already.
     pub(super) has_overflowed: bool,
     /// Grouped by kind, so that a flood of one kind cannot push out another.
     active: BTreeMap<LogMessage, BTreeMap<LogMessage, MatchingLines>>,

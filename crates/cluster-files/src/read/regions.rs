@@ -35,7 +35,7 @@ pub(super) struct ParsedRegion {
     pub(super) has_roles: bool,
     /// Whether the description would show the leader, and the down and pending peers.
     pub(super) has_peer_status: bool,
-    /// Whether its size is 0: see [`Snapshot::unreported_regions`](crate::Snapshot::unreported).
+    /// Whether its size is 0: see [`crate::Snapshot::unreported_regions`].
     pub(super) is_unreported: bool,
     /// Whether its peers are rows of an SQL result, of which some may be missing.
     pub(super) is_from_rows: bool,

@@ -52,7 +52,7 @@ impl ByteSource<'_> {
         Some(self.buffer[self.position])
     }
 
-    /// Consumes the byte that [`Source::peek`] returned, and keeps track of lines.
+    /// Consumes the byte that [`ByteSource::peek`] returned, and keeps track of lines.
     #[inline]
     pub(super) fn skip(&mut self) {
         match self.buffer[self.position] {

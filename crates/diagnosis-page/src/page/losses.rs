@@ -84,7 +84,9 @@ impl ReportPage<'_> {
         }
         let is_blocked = matches!(repair, TiflashRepair::ResetAndWait | TiflashRepair::Unknown);
         let class = classes!(is_blocked.then_some("broken"));
-        html! { <td {class}>{ diagnosis::report::plan_report::repair_label(repair, self.lang) }</td> }
+        html! {
+            <td {class}>{ diagnosis::report::plan_report::repair_label(repair, self.lang) }</td>
+        }
     }
 
     /// The header cell of a row: its first table's name, which unfolds to all of them.

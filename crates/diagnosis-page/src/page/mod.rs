@@ -240,7 +240,12 @@ fn entries(lines: &[SectionLine], lang: Lang) -> Html {
                 if let Some(command) = &line.command {
                     <div class="cure gives-up">
                         <p>{ sentence(&line.text, lang) }</p>
-                        { steps::command_block(std::slice::from_ref(command), StepTool::Shell, None, lang) }
+                        { steps::command_block(
+                            std::slice::from_ref(command),
+                            StepTool::Shell,
+                            None,
+                            lang,
+                        ) }
                     </div>
                 } else if line.rest.is_empty() {
                     { sentence(&line.text, lang) }

@@ -91,8 +91,12 @@ impl ReportPage<'_> {
                 <h3>{ lang.text("plan-page-start-again") }</h3>
                 <div class="cure">
                     { self.cure_heading(CureId::BringBack(0), heading.to_owned()) }
-                    { for commands.map(|command| command_block(&[command], StepTool::Shell, None, lang)) }
-                    <p class="aside">{ note_with_link(&plan_report::how_to_start(first, lang), first, lang) }</p>
+                    { for commands.map(|command| {
+                        command_block(&[command], StepTool::Shell, None, lang)
+                    }) }
+                    <p class="aside">
+                        { note_with_link(&plan_report::how_to_start(first, lang), first, lang) }
+                    </p>
                 </div>
             </section>
         }

@@ -42,9 +42,9 @@ pub struct FailurePlan {
     pub may_return: Vec<StoreId>,
     /// How many Regions are in each state.
     pub regions: RegionCounts,
-    /// The Regions in [`Standing::MajorityLost`], ascending.
+    /// The Regions in [`QuorumState::MajorityLost`], ascending.
     pub majority_lost: Vec<RegionId>,
-    /// The Regions in [`Standing::AllVotersLost`], ascending.
+    /// The Regions in [`QuorumState::AllVotersLost`], ascending.
     pub all_voters_lost: Vec<RegionId>,
     /// The Regions of both lists that a recovery replaces by empty ones, ascending.
     pub emptied: Vec<RegionId>,

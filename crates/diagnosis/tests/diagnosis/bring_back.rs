@@ -24,14 +24,18 @@ fn patterns(regions: u64, voters: usize, seed: u64) -> ShortagePatterns {
     patterns
 }
 
-#[test]
-fn thirty_failed_stores_do_not_reach_the_limit() {
-    let stores: Vec<StoreId> = (0..30).map(StoreId).collect();
-    for voters in [3, 5] {
-        for regions in [10, 100, 1_000, 3_000] {
-            let patterns = patterns(regions, voters, regions);
-            let found = BringBack::new(&patterns, &stores);
-            assert_eq!(found.no_set_reason, None, "{regions} Regions with {voters} voters");
+mod slow {
+    use super::*;
+
+    #[test]
+    fn thirty_failed_stores_do_not_reach_the_limit() {
+        let stores: Vec<StoreId> = (0..30).map(StoreId).collect();
+        for voters in [3, 5] {
+            for regions in [10, 100, 1_000, 3_000] {
+                let patterns = patterns(regions, voters, regions);
+                let found = BringBack::new(&patterns, &stores);
+                assert_eq!(found.no_set_reason, None, "{regions} Regions with {voters} voters");
+            }
         }
     }
 }

@@ -143,83 +143,91 @@ fn check(snapshot: &Snapshot) {
     );
 }
 
-#[test]
-fn damaged_files_are_read_as_far_as_they_go() {
-    let mut corpus: Vec<Vec<u8>> = shapes::all().into_iter().map(String::into_bytes).collect();
-    for rows in &sample(&mut Prng::new(1)).results {
-        corpus.extend(saved::FORMS.map(|form| saved::printed(rows, form).into_bytes()));
-    }
-    corpus.extend(
-        shapes::all().iter().map(|it| written(&read(&[("it", it.as_bytes())])).into_bytes()),
-    );
-    for folder in env::var_os("FUZZ_FOLDERS").iter().flat_map(env::split_paths) {
-        add_files(&folder, &mut corpus);
-    }
-    for seed in seeds::range(400, 2_000) {
-        let mut prng = Prng::new(seed);
-        let files = [(); 2].map(|()| {
-            let text = damaged(&corpus, &mut prng);
-            match prng.below(40) {
-                0 => damaged(&[saved::packed(&[("it", &text)], &mut prng)], &mut prng),
-                1 => damaged(
-                    &[saved::encoded(&String::from_utf8_lossy(&text), &mut prng)],
-                    &mut prng,
-                ),
-                _ => text,
-            }
-        });
-        let caught =
-            std::panic::catch_unwind(|| check(&read(&[("a", &files[0]), ("b", &files[1])])));
-        let [a, b] = files.each_ref().map(|file| String::from_utf8_lossy(file));
-        assert!(caught.is_ok(), "seed {seed}:\n{a}\nand\n{b}");
+mod slow {
+    use super::*;
+
+    /// Each takes as long as its length, and no more memory than the reader's limits.
+    #[test]
+    fn endless_input_of_one_kind_is_read_to_its_end() {
+        for pattern in [
+            "[",
+            "{",
+            "\"",
+            "7",
+            "-",
+            ".",
+            "#",
+            ",",
+            " ",
+            "\n",
+            "\\",
+            "|",
+            "\t",
+            "@",
+            "a",
+            "{}",
+            "[[]",
+            "{\"a\":",
+            "\"a\":@",
+            "[\n",
+            "...\n",
+            "|\n",
+            "\"a\",\n",
+            "* row *\n",
+            "{\"peers\":[",
+            "{\"id\":1,\"peers\":[]}",
+            "{\"count\":9,\"regions\":[]}\n",
+            "\x1B",
+            "> ",
+            "`",
+            "\"peers\":[{\"id\":1},",
+            "TABLE_ID,REPLICA_COUNT\n",
+            "TABLE_ID,TABLE_NAME\n1,\"\n\"\"\n\"\"\n",
+            "*** 1. row ***\nA: 1\n",
+            "select a\n",
+            "\u{A0}",
+        ] {
+            let text = pattern.repeat((1 << 18) / pattern.len());
+            let endless = BufReader::new(text.as_bytes().chain(text.as_bytes()));
+            let mut reader = Reader::default();
+            reader.read("endless", endless).expect("a text in memory can be read");
+            check(&reader.finish());
+        }
     }
 }
 
-/// Each takes as long as its length, and no more memory than the reader's limits.
-#[test]
-fn endless_input_of_one_kind_is_read_to_its_end() {
-    for pattern in [
-        "[",
-        "{",
-        "\"",
-        "7",
-        "-",
-        ".",
-        "#",
-        ",",
-        " ",
-        "\n",
-        "\\",
-        "|",
-        "\t",
-        "@",
-        "a",
-        "{}",
-        "[[]",
-        "{\"a\":",
-        "\"a\":@",
-        "[\n",
-        "...\n",
-        "|\n",
-        "\"a\",\n",
-        "* row *\n",
-        "{\"peers\":[",
-        "{\"id\":1,\"peers\":[]}",
-        "{\"count\":9,\"regions\":[]}\n",
-        "\x1B",
-        "> ",
-        "`",
-        "\"peers\":[{\"id\":1},",
-        "TABLE_ID,REPLICA_COUNT\n",
-        "TABLE_ID,TABLE_NAME\n1,\"\n\"\"\n\"\"\n",
-        "*** 1. row ***\nA: 1\n",
-        "select a\n",
-        "\u{A0}",
-    ] {
-        let text = pattern.repeat((1 << 18) / pattern.len());
-        let endless = BufReader::new(text.as_bytes().chain(text.as_bytes()));
-        let mut reader = Reader::default();
-        reader.read("endless", endless).expect("a text in memory can be read");
-        check(&reader.finish());
+mod random {
+    use super::*;
+
+    #[test]
+    fn damaged_files_are_read_as_far_as_they_go() {
+        let mut corpus: Vec<Vec<u8>> = shapes::all().into_iter().map(String::into_bytes).collect();
+        for rows in &sample(&mut Prng::new(1)).results {
+            corpus.extend(saved::FORMS.map(|form| saved::printed(rows, form).into_bytes()));
+        }
+        corpus.extend(
+            shapes::all().iter().map(|it| written(&read(&[("it", it.as_bytes())])).into_bytes()),
+        );
+        for folder in env::var_os("FUZZ_FOLDERS").iter().flat_map(env::split_paths) {
+            add_files(&folder, &mut corpus);
+        }
+        for seed in seeds::range(400, 2_000) {
+            let mut prng = Prng::new(seed);
+            let files = [(); 2].map(|()| {
+                let text = damaged(&corpus, &mut prng);
+                match prng.below(40) {
+                    0 => damaged(&[saved::packed(&[("it", &text)], &mut prng)], &mut prng),
+                    1 => damaged(
+                        &[saved::encoded(&String::from_utf8_lossy(&text), &mut prng)],
+                        &mut prng,
+                    ),
+                    _ => text,
+                }
+            });
+            let caught =
+                std::panic::catch_unwind(|| check(&read(&[("a", &files[0]), ("b", &files[1])])));
+            let [a, b] = files.each_ref().map(|file| String::from_utf8_lossy(file));
+            assert!(caught.is_ok(), "seed {seed}:\n{a}\nand\n{b}");
+        }
     }
 }

@@ -16,22 +16,6 @@ const SEEDS: u64 = 150;
 /// The judge tries that many sets of stores to find the smallest ones; then it has no opinion.
 const TRIED: usize = 20_000;
 
-#[test]
-fn the_judge_agrees_about_every_cluster() {
-    let seeds = seeds::range(50, SEEDS);
-    let (mut lost, mut judged) = (0, 0);
-    for seed in seeds.clone() {
-        let cluster = Cluster::of(seed);
-        let snapshot = pasted(&cluster.files(&mut Prng::new(seed)));
-        let plan = FailurePlan::new(&snapshot, cluster.named.as_ref());
-        lost += usize::from(plan.regions.lost() > 0);
-        judged += usize::from(cluster.judge(&plan, seed));
-    }
-    if seeds.end - seeds.start >= SEEDS {
-        assert!(lost > 0 && judged > 0, "the clusters show nothing: {lost} {judged}");
-    }
-}
-
 /// A cluster as it is, before PD describes it.
 struct Cluster {
     stores: BTreeMap<StoreId, StoreStatus>,
@@ -339,4 +323,24 @@ fn regions(
             Region { id: RegionId(id), start: borders[0], end: borders[1], version, peers }
         })
         .collect()
+}
+
+mod random {
+    use super::*;
+
+    #[test]
+    fn the_judge_agrees_about_every_cluster() {
+        let seeds = seeds::range(50, SEEDS);
+        let (mut lost, mut judged) = (0, 0);
+        for seed in seeds.clone() {
+            let cluster = Cluster::of(seed);
+            let snapshot = pasted(&cluster.files(&mut Prng::new(seed)));
+            let plan = FailurePlan::new(&snapshot, cluster.named.as_ref());
+            lost += usize::from(plan.regions.lost() > 0);
+            judged += usize::from(cluster.judge(&plan, seed));
+        }
+        if seeds.end - seeds.start >= SEEDS {
+            assert!(lost > 0 && judged > 0, "the clusters show nothing: {lost} {judged}");
+        }
+    }
 }

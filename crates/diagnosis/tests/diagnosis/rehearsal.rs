@@ -30,17 +30,6 @@ const RELEASES: [Release; 6] = [
     Release::V8_5_7,
 ];
 
-#[test]
-fn whole_clusters_fare_as_rehearsed() {
-    let mut seen = BTreeMap::new();
-    for seed in seeds::range(10, 40) {
-        let case = Case::of(seed);
-        let rehearsal = simulate_recovery(&case.snapshot, &case.failed, case.release)
-            .unwrap_or_else(|| panic!("seed {seed}: PD accepts the command"));
-        SimulatedRecovery::of(&case, seed).compare(&case, &rehearsal, seed, &mut seen);
-    }
-}
-
 /// Left over from an earlier recovery: a Tombstone, and a store whose record was erased.
 const BURIED: StoreId = StoreId(50);
 const ERASED: StoreId = StoreId(51);
@@ -396,6 +385,21 @@ impl SimulatedRecovery {
                 let leaders = &outlook.force_leader_stores;
                 assert!(leaders.contains(leader), "seed {seed}, region {id}: {leader} led");
             }
+        }
+    }
+}
+
+mod random {
+    use super::*;
+
+    #[test]
+    fn whole_clusters_fare_as_rehearsed() {
+        let mut seen = BTreeMap::new();
+        for seed in seeds::range(10, 40) {
+            let case = Case::of(seed);
+            let rehearsal = simulate_recovery(&case.snapshot, &case.failed, case.release)
+                .unwrap_or_else(|| panic!("seed {seed}: PD accepts the command"));
+            SimulatedRecovery::of(&case, seed).compare(&case, &rehearsal, seed, &mut seen);
         }
     }
 }

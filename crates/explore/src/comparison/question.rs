@@ -28,7 +28,7 @@ pub struct HarmQuestion<'a> {
     pub(super) common_facts: SortedSet<&'a OutcomeFact>,
 }
 
-/// One release's answer to a [`Question`], in the order from good to bad.
+/// One release's answer to a [`HarmQuestion`], in the order from good to bad.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ReleaseAnswer {
     Yes,

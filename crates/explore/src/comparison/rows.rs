@@ -16,7 +16,8 @@ pub struct AnswerRow {
     /// Such as `8.5` or `master`, the newest first.
     pub names: Vec<String>,
     pub bars: Vec<AnswerBar>,
-    /// The release of [`Question::fixed_in`], and the pull requests that are known to be its fix.
+    /// The release of [`HarmQuestion::fixed_in`], and the pull requests that are known to be its
+    /// fix.
     pub fix: Option<(Release, Vec<&'static str>)>,
 }
 

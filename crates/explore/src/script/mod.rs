@@ -1,8 +1,9 @@
 //! Generates random sequences of actions for a cluster: operations, faults and operators' mistakes.
 //!
-//! Each method of [`Script`] appends a few [`Action`]s. [`ScriptGenerator::generate_actions`] makes the sequences of the
-//! random tests, in which invalid commands are intended; `ordinary.rs` makes the more realistic
-//! ones of a search. The order of the random draws matters, because tests rely on their seeds.
+//! Each method of [`ScriptGenerator`] appends a few [`ScriptAction`]s.
+//! [`ScriptGenerator::generate_actions`] makes the sequences of the random tests, in which invalid
+//! commands are intended; `ordinary.rs` makes the more realistic ones of a search. The order of the
+//! random draws matters, because tests rely on their seeds.
 
 mod action;
 mod machines;

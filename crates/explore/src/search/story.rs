@@ -17,7 +17,7 @@ use crate::shrink::stores_of;
 use crate::{DecidingBehaviors, HarmKind, OutcomeFact};
 
 impl Search {
-    /// Returns the hit's scenario and [`SearchFinding::tiflash_progress`](super::Finding::progress), or `None` if
+    /// Returns the hit's scenario and [`super::SearchFinding::tiflash_progress`], or `None` if
     /// the harm is gone after the longest settling time.
     pub(super) fn write_story(
         &self,

@@ -106,7 +106,9 @@ pub fn slide_file(
             scene_top + scene_height + f64::from(COMMAND_GAP + COMMAND_LINE_HEIGHT * number);
         lines.push(html! {
             <text class={if command.starts_with('#') { "f-soft" } else { "f-ink" }} x={px(margin)}
-                y={px(bottom)} font-size="18" font-family="monospace">{ sanitize_name(command) }</text>
+                y={px(bottom)} font-size="18" font-family="monospace">
+                { sanitize_name(command) }
+            </text>
         });
     }
 

@@ -123,7 +123,7 @@ impl fmt::Display for Criterion {
     }
 }
 
-/// The first words of the lines that [`read`] takes.
+/// The first words of the lines that [`parse_lesson_line`] takes.
 pub(super) const KEYWORDS: [&str; 6] = ["term", "ask", "choice", "if", "act", "result"];
 
 /// Parses a line that begins with one of [`KEYWORDS`] into `step`. `words` follow the `keyword`.

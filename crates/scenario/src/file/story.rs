@@ -74,7 +74,7 @@ pub struct IncidentCause {
 
 impl SceneSpec {
     /// Parses the rest of `look [[only] RELEASE] TABLES on STORES [open REGION] [with LAYERS]
-    /// [without LAYERS] [by MEASURE]`. Another [`Subject`] may replace the tables.
+    /// [without LAYERS] [by MEASURE]`. Another [`SceneSubject`] may replace the tables.
     pub(super) fn parse(mut words: Words<'_>) -> Result<SceneSpec, ParseError> {
         let expected = "expect-look";
         let is_only = words.skip("only");

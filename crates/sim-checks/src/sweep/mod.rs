@@ -1,4 +1,4 @@
-//! Random runs. A seed determines a [`Plan`]: a small cluster, and a sequence of faults and
+//! Random runs. A seed determines a [`RandomPlan`]: a small cluster, and a sequence of faults and
 //! commands. Tests run hundreds of seeds, also in wasm: the same seed has to end with the same
 //! fingerprint everywhere.
 //!

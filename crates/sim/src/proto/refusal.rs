@@ -728,8 +728,8 @@ impl fmt::Display for TableError {
             }
             Self::TooNarrow { step } => write!(
                 f,
-                "{RANGES} the region size is too small, expected at least {MIN_SPLIT_STEP}, but got \
-                 {step}"
+                "{RANGES} the region size is too small, expected at least {MIN_SPLIT_STEP}, \
+                 but got {step}"
             ),
             Self::TooManyRegions => write!(
                 f,

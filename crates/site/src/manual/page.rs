@@ -156,7 +156,9 @@ fn neighbors(groups: &[ContentsGroup], current: &str, place: PageContext<'_>) ->
     };
     let link = |entry: &ContentsEntry, rel: &'static str, label: &'static str| {
         html! {
-            <a href={place.link_to(lang, &entry.name)} {rel}><small>{ label }</small>{ &entry.title }</a>
+            <a href={place.link_to(lang, &entry.name)} {rel}>
+                <small>{ label }</small>{ &entry.title }
+            </a>
         }
     };
     html! {

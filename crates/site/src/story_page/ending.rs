@@ -62,7 +62,13 @@ fn exercise(task: &StoryTask, place: PageContext<'_>) -> Html {
     html! {
         <section class="exercise" id="exercise">
             <h2>{ lang.text("site-exercise") }</h2>
-            { moment::moment_section(&task.start, "goal", Html::default(), false, &place.glossary()) }
+            { moment::moment_section(
+                &task.start,
+                "goal",
+                Html::default(),
+                false,
+                &place.glossary(),
+            ) }
             <a class="go" href={place.lab_link(&task.address)}>
                 { lang.text(if task.is_early { "site-prevent" } else { "site-repair" }) }
             </a>

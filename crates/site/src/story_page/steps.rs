@@ -52,7 +52,8 @@ pub(super) fn steps(
     let issue = figure::issue_link(&story.id).map(|(name, _)| name);
     html! {
         <article class={classes!("story", story.is_runbook().then_some("runbook"))}
-            data-story={story.id.clone()} data-first={first_step} data-search={search_link(story, place)}
+            data-story={story.id.clone()} data-first={first_step}
+            data-search={search_link(story, place)}
             data-releases={story.releases.names().join(" ")} data-sides={sides.join("|")}>
             <p class="story-name">
                 if let Some(issue) = &issue { <b>{ issue }</b>{ " · " } }

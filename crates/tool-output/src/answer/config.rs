@@ -19,7 +19,10 @@ pub(super) fn answer(cluster: &Cluster, query: &ConfigQuery) -> Result<String, S
     Ok(pretty_json(&match query {
         ConfigQuery::EnableRules => return Ok("Success!".to_owned()),
         ConfigQuery::All => {
-            let mut all = json!({"replication": replication_json(cluster), "schedule": schedule_json(cluster)});
+            let mut all = json!({
+                "replication": replication_json(cluster),
+                "schedule": schedule_json(cluster),
+            });
             all.sort_all_objects();
             all
         }

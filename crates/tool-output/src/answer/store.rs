@@ -315,8 +315,8 @@ pub(super) fn balance_fields(
 ) -> [(&'static str, Value); 8] {
     let counts = statistics.counts;
     let weights = &record.weights;
-    // The score is leaders / weight, and both weight and score are in thousandths (`RATIO_ONE` is 1000).
-    // PD divides by a millionth where the weight is 0. PD: `pkg/core/store.go:LeaderScore`.
+    // The score is leaders / weight, and both weight and score are in thousandths (`RATIO_ONE` is
+    // 1000). PD divides by a millionth where the weight is 0. PD: `pkg/core/store.go:LeaderScore`.
     let scaled = counts.leaders * RATIO_ONE * RATIO_ONE;
     let leader_score = scaled.checked_div(weights.leader).unwrap_or(scaled * RATIO_ONE);
     [

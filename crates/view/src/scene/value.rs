@@ -1,5 +1,6 @@
 //! The headline value above each of the clusters that are shown side by side, such as the number
-//! of unavailable Regions. A `Measure` says what is measured, and a `Grade` gives its colour.
+//! of unavailable Regions. A `ContrastMeasure` says what is measured, and a `Grade` gives its
+//! colour.
 
 use sim::StoreId;
 use sim::event::RecoveryStage;
@@ -132,7 +133,7 @@ fn status_in_pd(view: &ClusterView, id: StoreId) -> StatusInPd {
     view.matrix.store(id).map_or(StatusInPd::Unknown, |store| store.pd_status)
 }
 
-/// Measures one cluster, and grades the result. `store` is only used by `Measure::State`.
+/// Measures one cluster, and grades the result. `store` is only used by `ContrastMeasure::State`.
 fn measure_cluster(
     measure: ContrastMeasure,
     view: &ClusterView,

@@ -18,7 +18,9 @@ pub(super) fn checklist(model: &Model, checklist: Checklist, send: &Callback<Msg
                 <label class="tick-box">
                     <input type="checkbox" checked={checklist.ticked[item]}
                         data-testid={format!("tick-{item}")}
-                        onchange={send_on_event(send, LessonMsg::ToggleChecklistItem(item).into())} />
+                        onchange={send_on_event(
+                            send, LessonMsg::ToggleChecklistItem(item).into()
+                        )} />
                     <span>{ with_inline_code(lang.text(key)) }</span>
                 </label>
             }) }

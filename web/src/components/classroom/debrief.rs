@@ -32,7 +32,8 @@ pub(super) fn debrief(
     let line = |is_good: bool, text: &str| {
         html! {
             <p class={classes!("answered", is_good.then_some("met"))}>
-                <b aria-hidden="true">{ if is_good { "✓" } else { "✗" } }</b>{ with_inline_code(text) }
+                <b aria-hidden="true">{ if is_good { "✓" } else { "✗" } }</b>
+                { with_inline_code(text) }
             </p>
         }
     };

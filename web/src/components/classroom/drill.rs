@@ -117,7 +117,8 @@ fn attempt_controls(model: &Model, state: &DrillState, send: &Callback<Msg>) -> 
                 <div class="button-row">
                     { hint_button(model, &attempt, send) }
                     <button type="button" class={classes!(is_over.then_some("primary"))}
-                        data-testid="finish-drill" onclick={send_on_event(send, DrillMsg::Finish.into())}>
+                        data-testid="finish-drill"
+                        onclick={send_on_event(send, DrillMsg::Finish.into())}>
                         { lang.text(if is_over { "oncall-finish" } else { "oncall-give-up" }) }
                     </button>
                 </div>

@@ -140,8 +140,18 @@ fn step_fields(model: &Model, index: usize, step: &DraftStep, send: &Callback<Ms
         <fieldset>
             <legend>{ text!(lang, "editor-step", number = index + 1) }</legend>
             <pre>{ step.lines.join("\n") }</pre>
-            { text_field(lang.text("editor-step-title"), DraftField::StepTitle(index), &step.title, send) }
-            { text_field(lang.text("editor-step-text"), DraftField::StepText(index), &step.text, send) }
+            { text_field(
+                lang.text("editor-step-title"),
+                DraftField::StepTitle(index),
+                &step.title,
+                send,
+            ) }
+            { text_field(
+                lang.text("editor-step-text"),
+                DraftField::StepText(index),
+                &step.text,
+                send,
+            ) }
         </fieldset>
     }
 }

@@ -45,12 +45,18 @@ pub(super) fn lesson_panel(model: &Model, lesson: &LessonState, send: &Callback<
             <h1 id="course-title" tabindex="-1">{ with_inline_code(scenario.title.get(lang)) }</h1>
             { problems(model, send) }
             { super::earlier_run_notice(model) }
-            <ol class="steps-done">{ for finished.map(|(index, _)| finished_step(model, index)) }</ol>
+            <ol class="steps-done">
+                { for finished.map(|(index, _)| finished_step(model, index)) }
+            </ol>
             <div id={STAGE_ID} class="stage" tabindex="-1" data-testid="stage"
                 data-stage={stage_name(stage)}>
                 { match stage {
-                    LessonStage::Loading => html! { <p class="mute">{ lang.text("replaying") }</p> },
-                    LessonStage::Before(index) | LessonStage::Playing(index) | LessonStage::After(index) => {
+                    LessonStage::Loading => html! {
+                        <p class="mute">{ lang.text("replaying") }</p>
+                    },
+                    LessonStage::Before(index)
+                    | LessonStage::Playing(index)
+                    | LessonStage::After(index) => {
                         current_step(model, lesson, index, stage, send)
                     }
                     LessonStage::Task => self::task_stage(model, lesson, send),
@@ -208,7 +214,9 @@ fn finished_step(model: &Model, index: usize) -> Html {
                 <summary>{ step_title(model, index) }</summary>
                 <p>{ with_inline_code(step.text.get(lang)) }</p>
                 { new_terms(model, step) }
-                { for step.instruction.iter().map(|act| html! { <p>{ with_inline_code(act.get(lang)) }</p> }) }
+                { for step.instruction.iter().map(|act| html! {
+                    <p>{ with_inline_code(act.get(lang)) }</p>
+                }) }
                 { for result_of(step).map(|result| html! {
                     <p>{ with_inline_code(result.get(lang)) }</p>
                 }) }
@@ -257,7 +265,12 @@ fn current_step(
                     <p class="kicker">{ lang.text("lesson-predict") }</p>
                     <p id="question">{ with_inline_code(prediction.question.get(lang)) }</p>
                     if has_played {
-                        { prediction_result(model, prediction, predicted, model.run().right_choice(index)) }
+                        { prediction_result(
+                            model,
+                            prediction,
+                            predicted,
+                            model.run().right_choice(index),
+                        ) }
                     } else {
                         { prediction_choices(model, prediction, predicted, can_predict, send) }
                     }
@@ -380,14 +393,18 @@ fn step_instruction(model: &Model, step: &Step, send: &Callback<Msg>) -> Html {
 fn continue_button(model: &Model, key: &'static str, send: &Callback<Msg>) -> Html {
     html! {
         <button type="button" class="primary" data-testid="lesson-continue"
-            onclick={send_on_event(send, LessonMsg::Continue.into())}>{ model.lang.text(key) }</button>
+            onclick={send_on_event(send, LessonMsg::Continue.into())}>
+            { model.lang.text(key) }
+        </button>
     }
 }
 
 fn continue_link(model: &Model, key: &'static str, send: &Callback<Msg>) -> Html {
     html! {
         <button type="button" class="screen-link" data-testid={key}
-            onclick={send_on_event(send, LessonMsg::Continue.into())}>{ model.lang.text(key) }</button>
+            onclick={send_on_event(send, LessonMsg::Continue.into())}>
+            { model.lang.text(key) }
+        </button>
     }
 }
 

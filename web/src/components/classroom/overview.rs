@@ -48,7 +48,9 @@ pub(super) fn overview(model: &Model, send: &Callback<Msg>) -> Html {
                 { progress::progress_section(model, send) }
                 if !classroom.is_own_course { { trainer_links(model) } }
             </div>
-            if !classroom.is_own_course { { own_lessons::own_lessons_section(model, send) }{ further_reading(model) } }
+            if !classroom.is_own_course {
+                { own_lessons::own_lessons_section(model, send) }{ further_reading(model) }
+            }
         </main>
     }
 }
@@ -144,7 +146,9 @@ fn final_drills(model: &Model) -> Html {
         <section data-testid="final-drills">
             <h2>{ lang.text("oncall-final") }</h2>
             <ol>{ for drills }</ol>
-            <p class="mute">{ text!(lang, "oncall-final-solved", solved, all = FINAL_DRILLS.len()) }</p>
+            <p class="mute">
+                { text!(lang, "oncall-final-solved", solved, all = FINAL_DRILLS.len()) }
+            </p>
         </section>
     }
 }
@@ -160,7 +164,8 @@ fn practice_drills(model: &Model) -> Html {
             <h2>{ lang.text("oncall-title") }</h2>
             <p>{ lang.text("oncall-intro") }</p>
             <div class="button-row">
-                <a class="go-on" href={DrillKey::Ticket(model.classroom.stored.drill_seed).to_query()}
+                <a class="go-on"
+                    href={DrillKey::Ticket(model.classroom.stored.drill_seed).to_query()}
                     data-testid="drill">
                     { lang.text("oncall-start") }
                 </a>

@@ -21,7 +21,9 @@ pub(super) fn own_lessons_section(model: &Model, send: &Callback<Msg>) -> Html {
             <p>{ lang.text("own-hint") }</p>
             if !own_lessons.items().is_empty() {
                 <ul class="own-rows" data-testid="own-items">
-                    { for own_lessons.items().iter().map(|own_item| own_item_row(model, own_item, send)) }
+                    { for own_lessons.items().iter().map(|own_item| {
+                        own_item_row(model, own_item, send)
+                    }) }
                 </ul>
             }
             <div class="button-row">
@@ -84,7 +86,9 @@ pub(super) fn warnings(model: &Model, send: &Callback<Msg>) -> Html {
                     <p>{ lang.text("own-unsaved") }</p>
                     <div class="button-row">{ for own_lessons.unsaved().map(|item| html! {
                         <button type="button" data-testid="download-own"
-                            onclick={send_on_event(send, ClassroomMsg::Download(item.id.clone()).into())}>
+                            onclick={send_on_event(
+                                send, ClassroomMsg::Download(item.id.clone()).into()
+                            )}>
                             { text!(lang, "own-download", title = item.title(lang)) }
                         </button>
                     }) }</div>

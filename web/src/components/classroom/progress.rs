@@ -80,8 +80,12 @@ pub(super) fn progress_section(model: &Model, send: &Callback<Msg>) -> Html {
                 }
                 { button("overview-reset", "reset-progress", ProgressMsg::AskReset) }
             </div>
-            { for classroom.confirmation.iter().map(|pending| confirmation_prompt(model, pending, send)) }
-            <p role="status">if classroom.has_loaded_progress { { lang.text("overview-loaded") } }</p>
+            { for classroom.confirmation.iter().map(|pending| {
+                confirmation_prompt(model, pending, send)
+            }) }
+            <p role="status">
+                if classroom.has_loaded_progress { { lang.text("overview-loaded") } }
+            </p>
         </section>
     }
 }
@@ -110,7 +114,8 @@ fn confirmation_prompt(model: &Model, confirmation: &Confirmation, send: &Callba
     };
     answers.push((text!(lang, "overview-cancel"), "cancel-question", ProgressMsg::Cancel));
     html! {
-        <div id={CONFIRMATION_ID} class="own-note" role="group" tabindex="-1" aria-labelledby="asked">
+        <div id={CONFIRMATION_ID} class="own-note" role="group" tabindex="-1"
+            aria-labelledby="asked">
             <p id="asked">{ prompt }</p>
             <div class="button-row">
                 { for answers.into_iter().map(|(label, id, msg)| button(label, id, msg, send)) }
@@ -143,6 +148,8 @@ pub(super) fn warnings(model: &Model, send: &Callback<Msg>) -> Html {
 
 fn button(label: String, id: &'static str, msg: ProgressMsg, send: &Callback<Msg>) -> Html {
     html! {
-        <button type="button" data-testid={id} onclick={send_on_event(send, msg.into())}>{ label }</button>
+        <button type="button" data-testid={id} onclick={send_on_event(send, msg.into())}>
+            { label }
+        </button>
     }
 }

@@ -22,7 +22,8 @@ pub(super) fn trainer_page(model: &Model, trainer: &TrainerPage, send: &Callback
             <p class="lead">{ lang.text("trainer-no-exam") }</p>
             { problems(model, send) }
             <div class="parts">
-                { hand_out_section(model, trainer, send) }{ answers_section(model, &trainer.answers, send) }
+                { hand_out_section(model, trainer, send) }
+                { answers_section(model, &trainer.answers, send) }
             </div>
             { results_section(model, &trainer.answers, send) }
         </main>
@@ -102,7 +103,9 @@ fn results_section(model: &Model, answers: &CollectedAnswers, send: &Callback<Ms
                     </button>
                     if table.is_some_and(ResultsTable::is_over_budget) {
                         <button type="button" data-testid="check-unlimited"
-                            onclick={send_on_event(send, TrainerMsg::Check(ReplayBudget::Unlimited).into())}>
+                            onclick={send_on_event(
+                                send, TrainerMsg::Check(ReplayBudget::Unlimited).into()
+                            )}>
                             { lang.text("trainer-unlimited") }
                         </button>
                     }
@@ -120,7 +123,9 @@ fn results_section(model: &Model, answers: &CollectedAnswers, send: &Callback<Ms
                                 <th>{ lang.text("trainer-replay") }</th>
                             </tr>
                         </thead>
-                        <tbody>{ for rows.iter().map(|entry| result_row(model, entry, &lab_url)) }</tbody>
+                        <tbody>
+                            { for rows.iter().map(|entry| result_row(model, entry, &lab_url)) }
+                        </tbody>
                     </table>
                 </div>
             }

@@ -1,6 +1,6 @@
-//! The editor of own lessons. The author fills in a form, whose content is a [`Draft`] made from a
-//! run, or edits the lesson's text directly. Each change is parsed, stored among the own lessons,
-//! and previewed in a frame. "Check" plays the lesson to find its flaws.
+//! The editor of own lessons. The author fills in a form, whose content is a [`LessonDraft`] made
+//! from a run, or edits the lesson's text directly. Each change is parsed, stored among the own
+//! lessons, and previewed in a frame. "Check" plays the lesson to find its flaws.
 
 use course::author::LessonDraft;
 use course::{Course, Handout, Lesson, LessonFlaw};

@@ -32,7 +32,8 @@ const LEGACY_KEYS: [&str; 2] = ["regionscope.lesson-draft-before", "regionscope.
 pub(crate) struct OwnItem {
     pub(crate) id: String,
     pub(crate) text: String,
-    /// The editor's form, as [`course::author::Draft::to_stored`] writes it; empty if it has none.
+    /// The editor's form, as [`course::author::LessonDraft::to_stored`] writes it; empty if it has
+    /// none.
     pub(crate) form: String,
     saved_ms: u64,
     /// The value of its key as this tab last read or wrote it.

@@ -27,7 +27,7 @@ pub(super) enum SearchReport {
     Failed,
 }
 
-/// The parts of a [`Finding`] that the page shows, as they arrive from the worker.
+/// The parts of a [`SearchFinding`] that the page shows, as they arrive from the worker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct FoundDifference {
     /// The name of the [`HarmKind`](explore::HarmKind).

@@ -170,48 +170,6 @@ fn is_clickable(model: &Model, request: &Request) -> bool {
 }
 
 #[test]
-fn each_lesson_of_the_course_can_be_taken_in_the_page() {
-    let mut model = opened("", "");
-    let mut count = 0;
-    let parts = course::built_in_parts();
-    while let Some(course::OutlineEntry { id, .. }) =
-        model.classroom.learners.progress().next_lesson(&parts)
-    {
-        visit(&mut model, &format!("?lesson={id}"), "");
-        let scenario = model.run().scenario().clone();
-        while let Some(LessonStage::Before(step) | LessonStage::After(step)) = model.lesson_stage()
-        {
-            send(&mut model, LessonMsg::Predict(0).into());
-            tick_all(&mut model);
-            let action = scenario.steps[step].learner_request();
-            match action.filter(|_| model.lesson_stage() == Some(LessonStage::Before(step))) {
-                Some(action) => {
-                    let is_typed = scenario.input_mode == InputMode::Commands;
-                    assert!(is_typed || is_clickable(&model, action), "{id}: {action}");
-                    type_line(&mut model, &action.to_string());
-                    assert!(model.run().is_step_started(step), "{id}: {action}");
-                }
-                None => send(&mut model, LessonMsg::Continue.into()),
-            }
-            if model.is_lesson_step_playing() {
-                send(&mut model, LessonMsg::Continue.into());
-            }
-            settle(&mut model);
-        }
-        assert_eq!(model.classroom.learners.progress().lesson(id).status, ProgressStatus::Begun);
-        send(&mut model, Msg::PlayStep(scenario.solution_step()));
-        until(&mut model, |model| !model.wants_frames());
-        assert_eq!(
-            model.classroom.learners.progress().lesson(id).status,
-            ProgressStatus::Played,
-            "{id}"
-        );
-        count += 1;
-    }
-    assert!(count >= 18, "{count}");
-}
-
-#[test]
 fn other_clicks_than_the_steps_action_are_refused() {
     let text = EXAMPLE.replace("stop store {A},{B}", "stop store {A}\n    stop store {B}");
     let text = text.replace("result en", "act en Stop it.\nresult en");
@@ -550,4 +508,54 @@ fn a_typed_wait_is_echoed_and_over_before_the_next_command() {
     assert_eq!(model.console.entries.last().map(|it| it.line.as_str()), Some("wait 35m"));
     (0..10).for_each(|_| tick(&mut model));
     assert!(model.run().is_idle(), "{:?}", model.run().now());
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn each_lesson_of_the_course_can_be_taken_in_the_page() {
+        let mut model = opened("", "");
+        let mut count = 0;
+        let parts = course::built_in_parts();
+        while let Some(course::OutlineEntry { id, .. }) =
+            model.classroom.learners.progress().next_lesson(&parts)
+        {
+            visit(&mut model, &format!("?lesson={id}"), "");
+            let scenario = model.run().scenario().clone();
+            while let Some(LessonStage::Before(step) | LessonStage::After(step)) =
+                model.lesson_stage()
+            {
+                send(&mut model, LessonMsg::Predict(0).into());
+                tick_all(&mut model);
+                let action = scenario.steps[step].learner_request();
+                match action.filter(|_| model.lesson_stage() == Some(LessonStage::Before(step))) {
+                    Some(action) => {
+                        let is_typed = scenario.input_mode == InputMode::Commands;
+                        assert!(is_typed || is_clickable(&model, action), "{id}: {action}");
+                        type_line(&mut model, &action.to_string());
+                        assert!(model.run().is_step_started(step), "{id}: {action}");
+                    }
+                    None => send(&mut model, LessonMsg::Continue.into()),
+                }
+                if model.is_lesson_step_playing() {
+                    send(&mut model, LessonMsg::Continue.into());
+                }
+                settle(&mut model);
+            }
+            assert_eq!(
+                model.classroom.learners.progress().lesson(id).status,
+                ProgressStatus::Begun
+            );
+            send(&mut model, Msg::PlayStep(scenario.solution_step()));
+            until(&mut model, |model| !model.wants_frames());
+            assert_eq!(
+                model.classroom.learners.progress().lesson(id).status,
+                ProgressStatus::Played,
+                "{id}"
+            );
+            count += 1;
+        }
+        assert!(count >= 18, "{count}");
+    }
 }

@@ -22,46 +22,6 @@ macro_rules! fixture {
 }
 
 #[test]
-fn the_seven_runs_of_c5760fc_survive_the_migration() {
-    let shared = MemoryArea::from_json(fixture!("compat/c5760fc/local-storage.json"));
-    // There is no room for both formats at once.
-    shared.quota.set(Some(shared.used() * 3 / 2));
-    let mut tab = Tab::new(&shared);
-    tab.go_back();
-    assert_eq!(tab.model.run().scenario().title.en, "Zone \"z1\" <lost> & found");
-    assert_eq!(tab.model.run().now(), sim::Millis(1_629_872));
-    assert_eq!(shared.get("regionscope.run"), None);
-
-    let mut tab = Tab::new(&shared);
-    assert_eq!(tab.model.saving.unreadable, None);
-    let solved = [(1, "pd-10350", 1), (2, "tikv-18440", 9), (3, "tikv-19980", 1)];
-    for (number, id, commands) in solved {
-        tab.switch(number);
-        assert_eq!(tab.model.run().scenario().id, id);
-        // The goals still have to hold. The run of tikv-19980 was also saved 14 s into an upgrade,
-        // which took no time in that version.
-        tab.enter("wait 5m");
-        for _ in 0..5_000 {
-            if tab.model.attempt().is_some_and(|attempt| !attempt.is_solved()) {
-                super::frame(&mut tab.model);
-            }
-        }
-        let attempt = tab.model.attempt().expect("it is an exercise");
-        assert_eq!((attempt.is_solved(), attempt.command_count), (true, commands), "{id}");
-    }
-    tab.switch(4);
-    assert!(tab.shows("stop store 3") && tab.model.branch_rows().len() == 2);
-    let links: Vec<_> = fixture!("compat/c5760fc/links.txt").lines().collect();
-    for (number, bookmarks) in [(5, "00:14:35.2"), (6, ""), (7, "00:27:09.8")] {
-        tab.switch(number);
-        let linked = scenario::SavedRun::from_link(links[number as usize - 5]).expect("it opens");
-        assert_eq!(*tab.model.run().record(), linked.record, "run {number}");
-        let moments = tab.model.runs.current.bookmarks.iter().map(|it| Elapsed(it.at).to_string());
-        assert_eq!(moments.collect::<String>(), bookmarks);
-    }
-}
-
-#[test]
 fn the_four_runs_of_55eb78a_survive_the_migration() {
     let shared = MemoryArea::from_json(fixture!("compat/55eb78a/local-storage.json"));
     let session = MemoryArea::from_json(fixture!("compat/55eb78a/session-storage.json"));
@@ -357,22 +317,6 @@ fn both_learners_of_89868bde_keep_their_progress() {
 }
 
 #[test]
-fn the_own_course_and_lessons_of_89868bde_stay_in_the_browser() {
-    let shared = storage_of_89868bde();
-    let unfinished = "scenario unfinished-draft\ntitle en An unfinished draft\nreleases 8.5.8\n\
-                      store 1,2,3 tik";
-    let drafted = fixture!("compat/89868bde/lesson-from-run.scn");
-    let course = fixture!("compat/89868bde/own-course.txt");
-    let lesson = fixture!("compat/89868bde/own-lesson.scn");
-    assert_eq!(CourseTab::new(&shared, "").texts(), [unfinished, drafted, course, lesson]);
-
-    let tab = CourseTab::new(&shared, "?page=write&own=lesson-181230653d");
-    let editor = tab.editor();
-    assert_eq!(editor.draft.as_ref().map(|form| &*form.title), Some("Draft from a run"));
-    assert!(editor.form_matches_text && !editor.shows_text);
-}
-
-#[test]
 fn the_trainer_judges_the_answers_of_89868bde() {
     let mut tab = CourseTab::new(&MemoryArea::default(), "?page=trainer");
     tab.send(TrainerMsg::OpenHandout(Ok(fixture!("compat/89868bde/own-course.txt").into())));
@@ -439,13 +383,6 @@ fn the_progress_of_079480ee_opens_from_storage_and_from_its_file() {
 }
 
 #[test]
-fn the_own_course_and_lesson_of_079480ee_stay_in_the_browser() {
-    let course = fixture!("compat/079480ee/own-course.txt");
-    let lesson = fixture!("compat/079480ee/own-lesson.scn");
-    assert_eq!(CourseTab::new(&storage_of_079480ee(), "").texts(), [course, lesson]);
-}
-
-#[test]
 fn the_trainer_judges_the_answers_of_079480ee() {
     let mut tab = CourseTab::new(&MemoryArea::default(), "?page=trainer");
     tab.send(TrainerMsg::OpenHandout(Ok(fixture!("compat/079480ee/own-course.txt").into())));
@@ -454,4 +391,73 @@ fn the_trainer_judges_the_answers_of_079480ee() {
     let table = tab.trainer().answers.table.as_ref().expect("the answers are checked");
     let results: Vec<_> = table.rows().iter().map(|row| row.result).collect();
     assert_eq!(results, [Solved, NotSolved, Solved, Solved]);
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn the_seven_runs_of_c5760fc_survive_the_migration() {
+        let shared = MemoryArea::from_json(fixture!("compat/c5760fc/local-storage.json"));
+        // There is no room for both formats at once.
+        shared.quota.set(Some(shared.used() * 3 / 2));
+        let mut tab = Tab::new(&shared);
+        tab.go_back();
+        assert_eq!(tab.model.run().scenario().title.en, "Zone \"z1\" <lost> & found");
+        assert_eq!(tab.model.run().now(), sim::Millis(1_629_872));
+        assert_eq!(shared.get("regionscope.run"), None);
+
+        let mut tab = Tab::new(&shared);
+        assert_eq!(tab.model.saving.unreadable, None);
+        let solved = [(1, "pd-10350", 1), (2, "tikv-18440", 9), (3, "tikv-19980", 1)];
+        for (number, id, commands) in solved {
+            tab.switch(number);
+            assert_eq!(tab.model.run().scenario().id, id);
+            // The goals still have to hold. The run of tikv-19980 was also saved 14 s into an
+            // upgrade, which took no time in that version.
+            tab.enter("wait 5m");
+            for _ in 0..5_000 {
+                if tab.model.attempt().is_some_and(|attempt| !attempt.is_solved()) {
+                    super::super::frame(&mut tab.model);
+                }
+            }
+            let attempt = tab.model.attempt().expect("it is an exercise");
+            assert_eq!((attempt.is_solved(), attempt.command_count), (true, commands), "{id}");
+        }
+        tab.switch(4);
+        assert!(tab.shows("stop store 3") && tab.model.branch_rows().len() == 2);
+        let links: Vec<_> = fixture!("compat/c5760fc/links.txt").lines().collect();
+        for (number, bookmarks) in [(5, "00:14:35.2"), (6, ""), (7, "00:27:09.8")] {
+            tab.switch(number);
+            let linked =
+                scenario::SavedRun::from_link(links[number as usize - 5]).expect("it opens");
+            assert_eq!(*tab.model.run().record(), linked.record, "run {number}");
+            let moments =
+                tab.model.runs.current.bookmarks.iter().map(|it| Elapsed(it.at).to_string());
+            assert_eq!(moments.collect::<String>(), bookmarks);
+        }
+    }
+
+    #[test]
+    fn the_own_course_and_lessons_of_89868bde_stay_in_the_browser() {
+        let shared = storage_of_89868bde();
+        let unfinished = "scenario unfinished-draft\ntitle en An unfinished draft\nreleases 8.5.8\n\
+                          store 1,2,3 tik";
+        let drafted = fixture!("compat/89868bde/lesson-from-run.scn");
+        let course = fixture!("compat/89868bde/own-course.txt");
+        let lesson = fixture!("compat/89868bde/own-lesson.scn");
+        assert_eq!(CourseTab::new(&shared, "").texts(), [unfinished, drafted, course, lesson]);
+
+        let tab = CourseTab::new(&shared, "?page=write&own=lesson-181230653d");
+        let editor = tab.editor();
+        assert_eq!(editor.draft.as_ref().map(|form| &*form.title), Some("Draft from a run"));
+        assert!(editor.form_matches_text && !editor.shows_text);
+    }
+
+    #[test]
+    fn the_own_course_and_lesson_of_079480ee_stay_in_the_browser() {
+        let course = fixture!("compat/079480ee/own-course.txt");
+        let lesson = fixture!("compat/079480ee/own-lesson.scn");
+        assert_eq!(CourseTab::new(&storage_of_079480ee(), "").texts(), [course, lesson]);
+    }
 }

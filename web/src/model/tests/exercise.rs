@@ -36,219 +36,236 @@ fn offered(model: &Model, words: &str) -> usize {
     found.expect("it is offered")
 }
 
-#[test]
-fn exercise_is_solved_by_commands_and_time_stops_there() {
-    let mut model = broken();
-    assert_eq!(model.attempt().expect("it is the reader's turn").goals_met, [false, false, true]);
-    let start = model.run().now();
-    assert_eq!(model.run().story_end(), Some(start));
-    let wanted = model.replicas_to_fix(0);
-    assert!(wanted.iter().all(|(_, store)| store.0 == 503), "{wanted:?}");
-    assert_eq!(wanted.len(), 9, "one replica of each written Region");
-    let cure = offered(&model, "Set 0 TiFlash");
-    for line in model.run().scenario().steps[cure].lines.clone() {
-        type_line(&mut model, &line.request.to_string());
-        watch(&mut model, |model| model.run().is_idle());
-    }
-    let solved = model.attempt().expect("it goes on");
-    assert!(solved.is_met(), "{solved:?}");
-    assert_eq!(model.replicas_to_fix(0), []);
-    assert_eq!((solved.command_count, solved.mistake_step), (4, None));
-    send(&mut model, Msg::Exercise(ExerciseMsg::BackToStart));
-    replay(&mut model);
-    assert_eq!(model.run().now(), start);
-    assert!(!model.is_solved() && model.branch_history().can_redo(), "nothing is lost");
-    let done = |model: &Model| {
-        let goals = &model.run().scenario().exercise.as_ref().expect("it has one").goals;
-        let replicas = ReplicasByTable::from_view(model.cluster_view(0));
-        goals.iter().map(|goal| replicas.progress(&goal.condition)).collect::<Vec<_>>()
-    };
-    assert_eq!(done(&model), [Some((0, 5)), Some((0, 4)), None]);
-    for region in [52894, 52903, 52912, 52973, 52934, 52950, 52959, 52996, 53005] {
-        type_line(&mut model, &format!("pd-ctl operator add remove-peer {region} 503"));
-    }
-    model.playback.clock.speed_index = clock::SPEEDS.len() - 1;
-    assert!(model.wants_frames(), "a command lets time pass");
-    play(&mut model);
-    assert!(model.is_solved(), "time stops once it is solved");
-    assert!(model.run().now().since(start) < 1_800_000, "{:?}", model.run().now());
-}
+mod slow {
+    use super::*;
 
-#[test]
-fn exercise_leaves_the_waiting_to_the_learner() {
-    let mut model = broken();
-    for skips in [0, 6] {
-        for count in [0, 1] {
-            for table in ["stock", "order_line"] {
-                type_line(
-                    &mut model,
-                    &format!("ALTER TABLE tpcc.{table} SET TIFLASH REPLICA {count};"),
-                );
-            }
-            let start = model.run().now();
-            (0..125).for_each(|_| frame(&mut model));
-            assert!(model.run().now().since(start) <= 2_000, "two seconds are two seconds");
-            for _ in 0..if count == 0 { skips } else { 6 } {
-                send(&mut model, Msg::Guide(GuideMsg::Skip));
-                watch(&mut model, |model| !model.guide.pace.needs_view_now() || model.is_solved());
-            }
+    #[test]
+    fn exercise_is_solved_by_commands_and_time_stops_there() {
+        let mut model = broken();
+        assert_eq!(
+            model.attempt().expect("it is the reader's turn").goals_met,
+            [false, false, true]
+        );
+        let start = model.run().now();
+        assert_eq!(model.run().story_end(), Some(start));
+        let wanted = model.replicas_to_fix(0);
+        assert!(wanted.iter().all(|(_, store)| store.0 == 503), "{wanted:?}");
+        assert_eq!(wanted.len(), 9, "one replica of each written Region");
+        let cure = offered(&model, "Set 0 TiFlash");
+        for line in model.run().scenario().steps[cure].lines.clone() {
+            type_line(&mut model, &line.request.to_string());
+            watch(&mut model, |model| model.run().is_idle());
         }
-        assert_eq!(model.is_solved(), skips > 0);
-    }
-}
-
-#[test]
-fn clock_does_not_halt_on_solved_before_the_elections() {
-    let mut model = page();
-    let query = "?incident=cache-masks-the-change&at=0".into();
-    send(&mut model, Msg::Address(AddressMsg::Open(Address { query, ..Address::default() })));
-    replay(&mut model);
-    send(&mut model, Msg::PlayAll);
-    play(&mut model);
-    type_line(&mut model, "restart store 1");
-    assert!(model.guide.verdict(0).is_electing());
-    watch(&mut model, |model| !model.wants_frames());
-    assert!(model.is_solved() && !model.guide.pace.is_idle_paused);
-    assert_eq!(model.cluster_view(0).totals.leaderless_regions, 0);
-}
-
-#[test]
-fn address_with_a_cure_plays_it_to_its_end() {
-    let mut model = page();
-    let query = "?incident=tikv-18440&a=8.5.2&at=2175100&cure=2".into();
-    let address = Address { query, ..Address::default() };
-    send(&mut model, Msg::Address(AddressMsg::Open(address)));
-    assert!(model.shows_exercise(), "also while the story is replayed");
-    replay(&mut model);
-    assert!(!model.is_solved() && model.wants_frames());
-    play(&mut model);
-    assert!(model.is_solved());
-}
-
-#[test]
-fn undo_goes_one_step_back_also_in_a_run_from_an_address() {
-    let mut model = broken();
-    let end = model.run().now();
-    for msg in [BranchMsg::Undo, BranchMsg::Undo, BranchMsg::Redo] {
-        send(&mut model, Msg::Branch(msg));
+        let solved = model.attempt().expect("it goes on");
+        assert!(solved.is_met(), "{solved:?}");
+        assert_eq!(model.replicas_to_fix(0), []);
+        assert_eq!((solved.command_count, solved.mistake_step), (4, None));
+        send(&mut model, Msg::Exercise(ExerciseMsg::BackToStart));
         replay(&mut model);
+        assert_eq!(model.run().now(), start);
+        assert!(!model.is_solved() && model.branch_history().can_redo(), "nothing is lost");
+        let done = |model: &Model| {
+            let goals = &model.run().scenario().exercise.as_ref().expect("it has one").goals;
+            let replicas = ReplicasByTable::from_view(model.cluster_view(0));
+            goals.iter().map(|goal| replicas.progress(&goal.condition)).collect::<Vec<_>>()
+        };
+        assert_eq!(done(&model), [Some((0, 5)), Some((0, 4)), None]);
+        for region in [52894, 52903, 52912, 52973, 52934, 52950, 52959, 52996, 53005] {
+            type_line(&mut model, &format!("pd-ctl operator add remove-peer {region} 503"));
+        }
+        model.playback.clock.speed_index = clock::SPEEDS.len() - 1;
+        assert!(model.wants_frames(), "a command lets time pass");
+        play(&mut model);
+        assert!(model.is_solved(), "time stops once it is solved");
+        assert!(model.run().now().since(start) < 1_800_000, "{:?}", model.run().now());
     }
-    assert_eq!(end.since(model.run().now()), 1_800_000, "the last step takes half an hour");
-    assert_eq!(model.run().next_step(), Some(8), "it is the ninth");
-}
 
-#[test]
-fn a_stopped_store_is_in_the_way_before_a_lost_one() {
-    let mut model = broken();
-    type_line(&mut model, "stop store 503");
-    model.playback.clock.mode = clock::PlayMode::Paused;
-    assert!(!model.replicas_to_fix(0).is_empty());
-    assert!(model.replicas_to_fix(0).iter().all(|(_, store)| store.0 == 503));
-}
+    #[test]
+    fn exercise_leaves_the_waiting_to_the_learner() {
+        let mut model = broken();
+        for skips in [0, 6] {
+            for count in [0, 1] {
+                for table in ["stock", "order_line"] {
+                    type_line(
+                        &mut model,
+                        &format!("ALTER TABLE tpcc.{table} SET TIFLASH REPLICA {count};"),
+                    );
+                }
+                let start = model.run().now();
+                (0..125).for_each(|_| frame(&mut model));
+                assert!(model.run().now().since(start) <= 2_000, "two seconds are two seconds");
+                for _ in 0..if count == 0 { skips } else { 6 } {
+                    send(&mut model, Msg::Guide(GuideMsg::Skip));
+                    watch(&mut model, |model| {
+                        !model.guide.pace.needs_view_now() || model.is_solved()
+                    });
+                }
+            }
+            assert_eq!(model.is_solved(), skips > 0);
+        }
+    }
 
-#[test]
-fn each_cure_begins_where_the_story_ended() {
-    let mut model = page();
-    let cure = offered(&model, "Set 0 TiFlash");
-    send(&mut model, Msg::PlayStep(Some(cure)));
-    assert!(!model.wants_frames() && !model.run().is_step_started(cure), "nothing is broken yet");
-    let mut model = broken();
-    let start = model.run().now();
-    for words in ["Set 0 TiFlash", "Restart the stores"] {
-        let cure = offered(&model, words);
+    #[test]
+    fn clock_does_not_halt_on_solved_before_the_elections() {
+        let mut model = page();
+        let query = "?incident=cache-masks-the-change&at=0".into();
+        send(&mut model, Msg::Address(AddressMsg::Open(Address { query, ..Address::default() })));
+        replay(&mut model);
+        send(&mut model, Msg::PlayAll);
+        play(&mut model);
+        type_line(&mut model, "restart store 1");
+        assert!(model.guide.verdict(0).is_electing());
+        watch(&mut model, |model| !model.wants_frames());
+        assert!(model.is_solved() && !model.guide.pace.is_idle_paused);
+        assert_eq!(model.cluster_view(0).totals.leaderless_regions, 0);
+    }
+
+    #[test]
+    fn address_with_a_cure_plays_it_to_its_end() {
+        let mut model = page();
+        let query = "?incident=tikv-18440&a=8.5.2&at=2175100&cure=2".into();
+        let address = Address { query, ..Address::default() };
+        send(&mut model, Msg::Address(AddressMsg::Open(address)));
+        assert!(model.shows_exercise(), "also while the story is replayed");
+        replay(&mut model);
+        assert!(!model.is_solved() && model.wants_frames());
+        play(&mut model);
+        assert!(model.is_solved());
+    }
+
+    #[test]
+    fn undo_goes_one_step_back_also_in_a_run_from_an_address() {
+        let mut model = broken();
+        let end = model.run().now();
+        for msg in [BranchMsg::Undo, BranchMsg::Undo, BranchMsg::Redo] {
+            send(&mut model, Msg::Branch(msg));
+            replay(&mut model);
+        }
+        assert_eq!(end.since(model.run().now()), 1_800_000, "the last step takes half an hour");
+        assert_eq!(model.run().next_step(), Some(8), "it is the ninth");
+    }
+
+    #[test]
+    fn a_stopped_store_is_in_the_way_before_a_lost_one() {
+        let mut model = broken();
+        type_line(&mut model, "stop store 503");
+        model.playback.clock.mode = clock::PlayMode::Paused;
+        assert!(!model.replicas_to_fix(0).is_empty());
+        assert!(model.replicas_to_fix(0).iter().all(|(_, store)| store.0 == 503));
+    }
+
+    #[test]
+    fn each_cure_begins_where_the_story_ended() {
+        let mut model = page();
+        let cure = offered(&model, "Set 0 TiFlash");
+        send(&mut model, Msg::PlayStep(Some(cure)));
+        assert!(
+            !model.wants_frames() && !model.run().is_step_started(cure),
+            "nothing is broken yet"
+        );
+        let mut model = broken();
+        let start = model.run().now();
+        for words in ["Set 0 TiFlash", "Restart the stores"] {
+            let cure = offered(&model, words);
+            send(&mut model, Msg::PlayStep(Some(cure)));
+            play(&mut model);
+            let begun = model.run().record().inputs.last().expect("it was begun").clone();
+            assert_eq!((begun.at, begun.action), (start, RunInput::StartStep(cure)));
+            assert_eq!(model.explained_step(), Some(cure));
+        }
+        let attempt = model.attempt().expect("it is the reader's turn");
+        assert_eq!(
+            attempt.mistake_step,
+            model.explained_step(),
+            "it is said why that does not help"
+        );
+        assert_eq!(attempt.harms, []);
+        send(&mut model, Msg::Seek(SeekTarget::Moment(Millis::ZERO)));
+        assert_eq!(
+            (model.explained_step(), model.attempt()),
+            (Some(0), None),
+            "words and picture agree"
+        );
+    }
+
+    #[test]
+    fn commands_go_to_the_world_that_is_repaired_until_somebody_chooses_others() {
+        let mut model = page();
+        assert_eq!(model.target_clusters(), ClusterTarget::All);
+        send(&mut model, Msg::PlayAll);
+        while model.run().story_end().is_none() {
+            frame(&mut model);
+        }
+        assert_eq!(model.target_clusters(), ClusterTarget::One(0));
+        let table = "ALTER TABLE tpcc.stock SET TIFLASH REPLICA 0;";
+        type_line(&mut model, table);
+        let issued = model.run().issued().last().expect("it was carried out");
+        assert_eq!(issued.request.to_string(), table);
+        assert!(issued.outcomes[0].is_some() && issued.outcomes[1].is_none());
+        send(&mut model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::All)));
+        assert_eq!(model.target_clusters(), ClusterTarget::All);
+        send(&mut model, Msg::Exercise(ExerciseMsg::BackToStart));
+        assert_eq!(model.target_clusters(), ClusterTarget::One(0));
+    }
+
+    #[test]
+    fn cluster_without_a_course_runs_and_is_broken_store_by_store() {
+        let mut model = page();
+        send(&mut model, Msg::OpenScenario("own-cluster".into()));
+        replay(&mut model);
+        assert_eq!(model.cluster_view(0).totals.leaderless_regions, 0, "it begins with leaders");
+        let next = |model: &mut Model| {
+            send(model, Msg::PlayStep(None));
+            let end = model.run().now().after(30_000);
+            watch(model, |model| end <= model.frame.at);
+            let stopped =
+                model.cluster_view(0).matrix.stores.iter().filter(|lane| lane.is_stopped());
+            (stopped.count(), model.cluster_view(0).totals.leaderless_regions)
+        };
+        assert_eq!(next(&mut model), (1, 0), "two of three voters are enough");
+        // Its fifth Region is hibernated, and nobody writes to it.
+        assert_eq!(next(&mut model), (2, 4), "one is not");
+    }
+
+    #[test]
+    fn world_that_was_removed_comes_back() {
+        for seconds in [0, 2] {
+            let mut model = page();
+            for _ in 0..seconds {
+                send(&mut model, TICK);
+            }
+            send(&mut model, Msg::Clusters(ClusterMsg::Remove(1)));
+            replay(&mut model);
+            assert_eq!(model.frame.clusters.len(), 1);
+            assert!(model.can_undo());
+            send(&mut model, Msg::Branch(BranchMsg::Undo));
+            replay(&mut model);
+            assert_eq!((model.frame.clusters.len(), model.notice), (2, None));
+        }
+    }
+
+    #[test]
+    fn exercise_before_the_failure_is_for_those_who_came_for_it() {
+        let mut model = page();
+        let open = |model: &mut Model, query: &str| {
+            let address = Address { query: query.into(), ..Address::default() };
+            send(model, Msg::Address(AddressMsg::Open(address)));
+            replay(model);
+        };
+        open(&mut model, "?incident=pd-5044");
+        assert_eq!(model.attempt(), None, "first the story is told");
+        send(&mut model, Msg::PlayAll);
+        while model.run().story_end().is_none() {
+            frame(&mut model);
+        }
+        assert!(model.attempt().is_some(), "then one can prevent it");
+        send(&mut model, Msg::Exercise(ExerciseMsg::BackToStart));
+        replay(&mut model);
+        assert_eq!((model.run().now(), model.frame.clusters.len()), (Millis(10_000), 1));
+        assert_eq!(model.attempt().expect("it begins here").goals_met, [false, true]);
+        let cure = offered(&model, "three zones");
         send(&mut model, Msg::PlayStep(Some(cure)));
         play(&mut model);
-        let begun = model.run().record().inputs.last().expect("it was begun").clone();
-        assert_eq!((begun.at, begun.action), (start, RunInput::StartStep(cure)));
-        assert_eq!(model.explained_step(), Some(cure));
+        assert!(model.is_solved(), "{:?}", model.attempt());
     }
-    let attempt = model.attempt().expect("it is the reader's turn");
-    assert_eq!(attempt.mistake_step, model.explained_step(), "it is said why that does not help");
-    assert_eq!(attempt.harms, []);
-    send(&mut model, Msg::Seek(SeekTarget::Moment(Millis::ZERO)));
-    assert_eq!(
-        (model.explained_step(), model.attempt()),
-        (Some(0), None),
-        "words and picture agree"
-    );
-}
-
-#[test]
-fn commands_go_to_the_world_that_is_repaired_until_somebody_chooses_others() {
-    let mut model = page();
-    assert_eq!(model.target_clusters(), ClusterTarget::All);
-    send(&mut model, Msg::PlayAll);
-    while model.run().story_end().is_none() {
-        frame(&mut model);
-    }
-    assert_eq!(model.target_clusters(), ClusterTarget::One(0));
-    let table = "ALTER TABLE tpcc.stock SET TIFLASH REPLICA 0;";
-    type_line(&mut model, table);
-    let issued = model.run().issued().last().expect("it was carried out");
-    assert_eq!(issued.request.to_string(), table);
-    assert!(issued.outcomes[0].is_some() && issued.outcomes[1].is_none());
-    send(&mut model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::All)));
-    assert_eq!(model.target_clusters(), ClusterTarget::All);
-    send(&mut model, Msg::Exercise(ExerciseMsg::BackToStart));
-    assert_eq!(model.target_clusters(), ClusterTarget::One(0));
-}
-
-#[test]
-fn cluster_without_a_course_runs_and_is_broken_store_by_store() {
-    let mut model = page();
-    send(&mut model, Msg::OpenScenario("own-cluster".into()));
-    replay(&mut model);
-    assert_eq!(model.cluster_view(0).totals.leaderless_regions, 0, "it begins with leaders");
-    let next = |model: &mut Model| {
-        send(model, Msg::PlayStep(None));
-        let end = model.run().now().after(30_000);
-        watch(model, |model| end <= model.frame.at);
-        let stopped = model.cluster_view(0).matrix.stores.iter().filter(|lane| lane.is_stopped());
-        (stopped.count(), model.cluster_view(0).totals.leaderless_regions)
-    };
-    assert_eq!(next(&mut model), (1, 0), "two of three voters are enough");
-    // Its fifth Region is hibernated, and nobody writes to it.
-    assert_eq!(next(&mut model), (2, 4), "one is not");
-}
-
-#[test]
-fn world_that_was_removed_comes_back() {
-    for seconds in [0, 2] {
-        let mut model = page();
-        for _ in 0..seconds {
-            send(&mut model, TICK);
-        }
-        send(&mut model, Msg::Clusters(ClusterMsg::Remove(1)));
-        replay(&mut model);
-        assert_eq!(model.frame.clusters.len(), 1);
-        assert!(model.can_undo());
-        send(&mut model, Msg::Branch(BranchMsg::Undo));
-        replay(&mut model);
-        assert_eq!((model.frame.clusters.len(), model.notice), (2, None));
-    }
-}
-
-#[test]
-fn exercise_before_the_failure_is_for_those_who_came_for_it() {
-    let mut model = page();
-    let open = |model: &mut Model, query: &str| {
-        let address = Address { query: query.into(), ..Address::default() };
-        send(model, Msg::Address(AddressMsg::Open(address)));
-        replay(model);
-    };
-    open(&mut model, "?incident=pd-5044");
-    assert_eq!(model.attempt(), None, "first the story is told");
-    send(&mut model, Msg::PlayAll);
-    while model.run().story_end().is_none() {
-        frame(&mut model);
-    }
-    assert!(model.attempt().is_some(), "then one can prevent it");
-    send(&mut model, Msg::Exercise(ExerciseMsg::BackToStart));
-    replay(&mut model);
-    assert_eq!((model.run().now(), model.frame.clusters.len()), (Millis(10_000), 1));
-    assert_eq!(model.attempt().expect("it begins here").goals_met, [false, true]);
-    let cure = offered(&model, "three zones");
-    send(&mut model, Msg::PlayStep(Some(cure)));
-    play(&mut model);
-    assert!(model.is_solved(), "{:?}", model.attempt());
 }

@@ -35,63 +35,68 @@ fn three_stores() -> Model {
     model
 }
 
-#[test]
-fn the_strip_follows_the_run_and_a_click_adds_a_release() {
-    let mut model = three_stores();
-    type_line(&mut model, "pd-ctl store delete 3");
-    let reports =
-        batch(model.update(ComparisonMsg::Open.into()).effects, WorkerTask::CompareReleases);
-    send(&mut model, ComparisonMsg::Reports(reports.clone(), 0).into());
-    let ComparisonState::Done(comparison) = &model.comparison.state else {
-        panic!("{:?}", model.comparison.state)
-    };
-    let question = comparison.question(model.run().scenario());
-    let answers = [Release::V5_4_3, Release::V8_5_8].map(|it| question.answer(it));
-    assert_eq!(answers, [ReleaseAnswer::No, ReleaseAnswer::Yes]);
+mod slow {
+    use super::*;
 
-    send(&mut model, ComparisonMsg::Choose(Release::V8_5_8).into());
-    super::classroom::until(&mut model, |model| !model.is_replaying());
-    assert_eq!(
-        model.runs.current.behaviors().last().map(|config| config.release),
-        Some(Some(Release::V8_5_8))
-    );
-    assert_eq!(model.sync_comparison(), None, "the steps are the same");
+    #[test]
+    fn the_strip_follows_the_run_and_a_click_adds_a_release() {
+        let mut model = three_stores();
+        type_line(&mut model, "pd-ctl store delete 3");
+        let reports =
+            batch(model.update(ComparisonMsg::Open.into()).effects, WorkerTask::CompareReleases);
+        send(&mut model, ComparisonMsg::Reports(reports.clone(), 0).into());
+        let ComparisonState::Done(comparison) = &model.comparison.state else {
+            panic!("{:?}", model.comparison.state)
+        };
+        let question = comparison.question(model.run().scenario());
+        let answers = [Release::V5_4_3, Release::V8_5_8].map(|it| question.answer(it));
+        assert_eq!(answers, [ReleaseAnswer::No, ReleaseAnswer::Yes]);
 
-    // The answer goes while the action is under way, and a late report does not bring it back.
-    type_line(&mut model, "wait 5m");
-    model.sync_comparison();
-    send(&mut model, ComparisonMsg::Reports(reports, 0).into());
-    assert_eq!(model.comparison.state, ComparisonState::Waiting);
-    super::classroom::until(&mut model, |model| {
-        model.comparison.state == ComparisonState::Running(None)
-    });
-}
-
-#[test]
-fn the_button_starts_a_failed_comparison_again() {
-    let mut model = three_stores();
-    for _ in 0..2 {
-        let effects = model.update(ComparisonMsg::Open.into()).effects;
-        assert!(
-            matches!(effects[0], Effect::StartWorker(WorkerTask::CompareReleases, _)),
-            "{effects:?}"
-        );
-        send(&mut model, ComparisonMsg::Reports("failed".to_owned(), 0).into());
+        send(&mut model, ComparisonMsg::Choose(Release::V8_5_8).into());
+        super::super::classroom::until(&mut model, |model| !model.is_replaying());
         assert_eq!(
-            (model.sync_comparison(), &model.comparison.state),
-            (None, &ComparisonState::Failed)
+            model.runs.current.behaviors().last().map(|config| config.release),
+            Some(Some(Release::V8_5_8))
         );
-    }
-}
+        assert_eq!(model.sync_comparison(), None, "the steps are the same");
 
-#[test]
-fn a_release_of_the_ending_is_shown_in_the_first_act_whatever_was_seen_last() {
-    let act = library::tour_ids().filter_map(library::load).next_back().expect("the tour has acts");
-    let mut model = Model::new(act, &[Release::V8_5_2, Release::Proposed]);
-    model.mode = LayoutMode::Playground;
-    replay(&mut model);
-    send(&mut model, ComparisonMsg::ChooseForFirstAct(Release::V7_5_7).into());
-    let last = model.run().scenario().steps.len() - 1;
-    assert!(model.tour_part() == Some(0) && model.run().is_step_started(last));
-    assert_eq!(model.runs.current.releases(), [Release::V8_5_2, Release::V7_5_7].map(Some));
+        // The answer goes while the action is under way, and a late report does not bring it back.
+        type_line(&mut model, "wait 5m");
+        model.sync_comparison();
+        send(&mut model, ComparisonMsg::Reports(reports, 0).into());
+        assert_eq!(model.comparison.state, ComparisonState::Waiting);
+        super::super::classroom::until(&mut model, |model| {
+            model.comparison.state == ComparisonState::Running(None)
+        });
+    }
+
+    #[test]
+    fn the_button_starts_a_failed_comparison_again() {
+        let mut model = three_stores();
+        for _ in 0..2 {
+            let effects = model.update(ComparisonMsg::Open.into()).effects;
+            assert!(
+                matches!(effects[0], Effect::StartWorker(WorkerTask::CompareReleases, _)),
+                "{effects:?}"
+            );
+            send(&mut model, ComparisonMsg::Reports("failed".to_owned(), 0).into());
+            assert_eq!(
+                (model.sync_comparison(), &model.comparison.state),
+                (None, &ComparisonState::Failed)
+            );
+        }
+    }
+
+    #[test]
+    fn a_release_of_the_ending_is_shown_in_the_first_act_whatever_was_seen_last() {
+        let act =
+            library::tour_ids().filter_map(library::load).next_back().expect("the tour has acts");
+        let mut model = Model::new(act, &[Release::V8_5_2, Release::Proposed]);
+        model.mode = LayoutMode::Playground;
+        replay(&mut model);
+        send(&mut model, ComparisonMsg::ChooseForFirstAct(Release::V7_5_7).into());
+        let last = model.run().scenario().steps.len() - 1;
+        assert!(model.tour_part() == Some(0) && model.run().is_step_started(last));
+        assert_eq!(model.runs.current.releases(), [Release::V8_5_2, Release::V7_5_7].map(Some));
+    }
 }

@@ -95,7 +95,12 @@ fn a_menu_points_at_the_first_item_that_can_be_chosen() {
     let row = model.cluster_view(0).matrix.rows[0].clone();
     open_more(&mut model, row.leader.map(|leader| EntityRef::Peer(row.region, leader)));
     let menu = model.overlays.menu.clone().expect("it is open");
-    let is_idle = |item: &MenuItem| matches!(item, MenuItem::Action(action) if action.disabled_reason.is_some());
+    let is_idle = |item: &MenuItem| {
+        matches!(
+            item,
+            MenuItem::Action(action) if action.disabled_reason.is_some()
+        )
+    };
     assert!(is_idle(&menu.items[0]), "the leader cannot be transferred to itself");
     assert!(!is_idle(&menu.items[menu.highlighted]));
     assert!(menu.items[..menu.highlighted].iter().all(is_idle));

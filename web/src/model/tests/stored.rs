@@ -35,29 +35,6 @@ fn two_tabs_continue_one_run_in_different_ways() {
 }
 
 #[test]
-fn no_order_of_actions_in_three_tabs_loses_a_command() {
-    let shared = MemoryArea::default();
-    let mut tabs = [(); 3].map(|()| Tab::new(&shared));
-    let (mut random, mut typed) = (sim::prng::Prng::new(26), Vec::new());
-    for step in 0..200 {
-        let tab = &mut tabs[random.below(3)];
-        match random.below(8) {
-            0 => *tab = tab.reloaded(),
-            1 => *tab = Tab::new(&shared),
-            2 => tab.send(Msg::Branch(BranchMsg::Undo)),
-            3 => tab.send(BOOKMARK),
-            4 | 5 => tab.send(Msg::Branch(BranchMsg::Switch(random.below(6) as u32))),
-            _ => {
-                let line = format!("CREATE TABLE test.t{step};");
-                tab.enter(&line);
-                typed.push(line);
-            }
-        }
-        assert_eq!(typed.iter().find(|line| !shared.contains(line)), None, "step {step}");
-    }
-}
-
-#[test]
 fn a_full_storage_warns_until_a_removal_makes_room() {
     let (shared, mut tab) = with_work();
     let first = tab.model.runs.current.number;
@@ -174,5 +151,32 @@ fn repeated_crashes_open_less_and_remove_nothing() {
         assert_eq!((tab.shows(PRECIOUS), tab.shows(OTHER)), (crashes == 1, false));
         tab.enter("stop store 1");
         assert!(shared.contains(OTHER), "after {crashes} crashes");
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn no_order_of_actions_in_three_tabs_loses_a_command() {
+        let shared = MemoryArea::default();
+        let mut tabs = [(); 3].map(|()| Tab::new(&shared));
+        let (mut random, mut typed) = (sim::prng::Prng::new(26), Vec::new());
+        for step in 0..200 {
+            let tab = &mut tabs[random.below(3)];
+            match random.below(8) {
+                0 => *tab = tab.reloaded(),
+                1 => *tab = Tab::new(&shared),
+                2 => tab.send(Msg::Branch(BranchMsg::Undo)),
+                3 => tab.send(BOOKMARK),
+                4 | 5 => tab.send(Msg::Branch(BranchMsg::Switch(random.below(6) as u32))),
+                _ => {
+                    let line = format!("CREATE TABLE test.t{step};");
+                    tab.enter(&line);
+                    typed.push(line);
+                }
+            }
+            assert_eq!(typed.iter().find(|line| !shared.contains(line)), None, "step {step}");
+        }
     }
 }

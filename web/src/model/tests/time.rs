@@ -295,46 +295,6 @@ fn a_wait_that_is_typed_ends_where_it_says() {
     );
 }
 
-#[test]
-fn play_stops_when_only_what_repeats_has_happened_for_half_an_hour() {
-    let mut model = page();
-    model.playback.clock.speed_index = clock::SPEEDS.len() - 1;
-    send(&mut model, Msg::PlayAll);
-    play(&mut model);
-    let before = model.frame.at;
-    send(&mut model, Msg::TogglePlay);
-    play(&mut model);
-    assert_eq!(model.notice, Some(Notice::PausedWhileQuiet));
-    let passed = model.frame.at.since(before);
-    assert!((1_800_000..7_200_000).contains(&passed), "{passed} ms");
-    let (before, views) = (model.frame.at, model.runs.current.timeline().len());
-    send(&mut model, Msg::TogglePlay);
-    assert_eq!(model.notice, None);
-    play(&mut model);
-    assert!(before < model.frame.at, "it can be played on");
-    let more = model.runs.current.timeline().len() - views;
-    assert!(more < 60, "{more} views of what only repeats");
-}
-
-#[test]
-fn play_stops_although_pd_creates_the_same_operators_again_and_again() {
-    let mut model = with_an_action();
-    model.playback.clock.speed_index = clock::SPEEDS.len() - 1;
-    send(&mut model, Msg::PlayAll);
-    play(&mut model);
-    let before = model.frame.at;
-    send(&mut model, Msg::TogglePlay);
-    while model.wants_frames() && model.frame.at < before.after(6 * 3_600_000) {
-        frame(&mut model);
-    }
-    assert_eq!(
-        model.notice,
-        Some(Notice::PausedWhileQuiet),
-        "{} ms later",
-        model.frame.at.since(before)
-    );
-}
-
 /// Plays a whole incident, in as few frames as can be.
 fn played_through(id: &str) -> Model {
     let mut model = page();
@@ -370,4 +330,48 @@ fn one_goes_to_where_the_clusters_look_different() {
     send(&mut model, Msg::Seek(SeekTarget::Divergence));
     assert!(!model.differing_regions.is_empty());
     assert!(model.side_texts.divergence.is_some(), "and reads why");
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn play_stops_when_only_what_repeats_has_happened_for_half_an_hour() {
+        let mut model = page();
+        model.playback.clock.speed_index = clock::SPEEDS.len() - 1;
+        send(&mut model, Msg::PlayAll);
+        play(&mut model);
+        let before = model.frame.at;
+        send(&mut model, Msg::TogglePlay);
+        play(&mut model);
+        assert_eq!(model.notice, Some(Notice::PausedWhileQuiet));
+        let passed = model.frame.at.since(before);
+        assert!((1_800_000..7_200_000).contains(&passed), "{passed} ms");
+        let (before, views) = (model.frame.at, model.runs.current.timeline().len());
+        send(&mut model, Msg::TogglePlay);
+        assert_eq!(model.notice, None);
+        play(&mut model);
+        assert!(before < model.frame.at, "it can be played on");
+        let more = model.runs.current.timeline().len() - views;
+        assert!(more < 60, "{more} views of what only repeats");
+    }
+
+    #[test]
+    fn play_stops_although_pd_creates_the_same_operators_again_and_again() {
+        let mut model = with_an_action();
+        model.playback.clock.speed_index = clock::SPEEDS.len() - 1;
+        send(&mut model, Msg::PlayAll);
+        play(&mut model);
+        let before = model.frame.at;
+        send(&mut model, Msg::TogglePlay);
+        while model.wants_frames() && model.frame.at < before.after(6 * 3_600_000) {
+            frame(&mut model);
+        }
+        assert_eq!(
+            model.notice,
+            Some(Notice::PausedWhileQuiet),
+            "{} ms later",
+            model.frame.at.since(before)
+        );
+    }
 }

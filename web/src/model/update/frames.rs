@@ -1,7 +1,7 @@
 //! The work of one animation frame. The app sends `Msg::Frame` for [`Model::begin_frame`], calls
-//! [`Model::work_slice`] until the frame's time budget is spent, and then calls [`Model::end_frame`].
-//! The run is "idle" when no step or wait is in progress. A *view* is the recorded state of a
-//! cluster that the screen shows, and *scrubbing* is dragging the timeline.
+//! [`Model::work_slice`] until the frame's time budget is spent, and then calls
+//! [`Model::end_frame`]. The run is "idle" when no step or wait is in progress. A *view* is the
+//! recorded state of a cluster that the screen shows, and *scrubbing* is dragging the timeline.
 
 use view::guide::Verdict;
 

@@ -67,7 +67,7 @@ fn test_store_not_found_log_throttle() {
     assert_eq!(warnings(&mut client, &[(GONE, t + MINUTE)]), [true]);
 }
 
-/// Knob `raft_queue`: how many messages are lost for lack of room while nobody can be reached.
+/// Behavior `raft_queue`: how many messages are lost for lack of room while nobody can be reached.
 #[test]
 fn a_queue_takes_as_many_messages_as_its_release_lets_it() {
     let lost = |raft_queue: RaftQueue| {

@@ -18,7 +18,7 @@ pub enum Importance {
 }
 
 /// A kind of failure. The timeline marks only the first of equal failures, but every
-/// [`Failure::Single`].
+/// [`EventFailure::Single`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum EventFailure {
     /// A failure that does not repeat.
