@@ -1,7 +1,8 @@
 //! The root component. It owns the [`Model`], passes it the browser's events as messages, carries
 //! out the [`Effect`]s that it returns, and schedules the animation frames in which time passes.
 //! A *picture* is the drawing of the clusters; it is published through a feed, outside Yew's
-//! redraw.
+//! redraw. The *static picture* is the one in the HTML, shown until the app has loaded. The page is
+//! marked as *busy* while work is pending, so that browser tests can wait for it.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -114,6 +115,7 @@ impl Component for App {
         let shortcuts = Rc::new(Cell::new(shortcut_settings(&model)));
         // These gestures would bypass the choice of actions in an embedded cluster.
         let gestures = if model.mode == LayoutMode::Embed { None } else { listen_to_gestures(ctx) };
+        // Only the course shows stored data that another page may change.
         let is_course = model.mode == LayoutMode::Course;
 
         let mut app = App {
@@ -140,6 +142,7 @@ impl Component for App {
             is_ready: false,
         };
         app.perform_effects(ctx, Update { redraw: true, effects });
+        // The first picture: no time has passed, and nothing moves.
         app.feed.publish(app.model.draw_scene(0.0, false));
         app
     }
@@ -159,13 +162,14 @@ impl Component for App {
         let mut elapsed_ms = 0.0;
         let update = if let Msg::Frame(timestamp) = msg {
             elapsed_ms = self.note_frame(timestamp);
-            if self.model.has_work() { self.frame(elapsed_ms) } else { Update::default() }
+            if self.model.has_work() { self.simulate_frame(elapsed_ms) } else { Update::default() }
         } else {
             self.model.update(msg)
         };
 
         let redraw = self.perform_effects(ctx, update);
         if redraw {
+            // A redraw may replace the focused element of the picture: `rendered` restores it.
             self.focused_part = effects::SavedFocus::in_picture().or(self.focused_part.take());
             // A running clock redraws all the time, and must not keep the page busy.
             if !is_clock_frame {
@@ -237,15 +241,15 @@ impl App {
     }
 
     /// Lets the model simulate one frame, `elapsed_ms` after the last, within the time budget.
-    fn frame(&mut self, elapsed_ms: f64) -> Update {
+    fn simulate_frame(&mut self, elapsed_ms: f64) -> Update {
         let mut update = self.model.update(Msg::Frame(elapsed_ms));
         let budget_ms = if self.model.is_replaying() { REPLAY_BUDGET_MS } else { WORK_BUDGET_MS };
         let deadline = effects::now_ms() + budget_ms;
         while self.model.work_slice() && effects::now_ms() < deadline {}
 
-        let result = self.model.end_frame();
-        update.redraw |= result.redraw;
-        update.effects.extend(result.effects);
+        let end_of_frame = self.model.end_frame();
+        update.redraw |= end_of_frame.redraw;
+        update.effects.extend(end_of_frame.effects);
         update
     }
 
@@ -255,6 +259,7 @@ impl App {
         let Some(run_storage) = &mut self.storage else { return };
         let is_stored = run_storage.save(runs, storage::unix_ms());
         crash::hold_runs(journal::FILE_NAME, runs, is_stored);
+        // The page has got this far, so a later crash is not one in a row.
         crash::reset_crash_count();
         self.send.emit(Msg::Saving(SavingMsg::Stored(is_stored)));
     }
@@ -265,8 +270,10 @@ impl App {
         if self.storage.is_none() {
             return;
         }
-        let (shared, tab) = (storage::local(), storage::session());
-        let update = self.model.classroom.sync_storage(effect, &shared, &tab, storage::unix_ms());
+        let shared_area = storage::local();
+        let tab_area = storage::session();
+        let update =
+            self.model.classroom.sync_storage(effect, &shared_area, &tab_area, storage::unix_ms());
         self.perform_effects(ctx, update);
 
         if !self.model.classroom.has_unsaved_work() {
@@ -347,7 +354,8 @@ impl App {
         }
     }
 
-    /// Starts the worker for a task on a run file. Its reports come back as messages.
+    /// Starts the worker for a task on a run file. Its reports come back as messages; those of a
+    /// release comparison also say how many milliseconds it has taken so far.
     fn start_worker(&self, task: WorkerTask, run_file: &str) {
         let start_ms = effects::now_ms();
         let on_reports = self.send.reform(move |batch| match task {
@@ -408,6 +416,7 @@ impl App {
                 Effect::PostToParent(line) => screen::post_to_parent(&line),
                 Effect::SetBarHeight(height) => screen::set_bar_height(height),
                 Effect::OpenTab(address) => screen::open_tab(&address),
+                // An embedded cluster stores nothing.
                 Effect::PersistValue(..) if self.storage.is_none() => {}
                 Effect::PersistValue(stored, value) => {
                     storage::save_preference(stored.name(), &value)

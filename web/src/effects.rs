@@ -132,7 +132,7 @@ pub(crate) fn is_tab_hidden() -> bool {
     document().is_some_and(|document| document.hidden())
 }
 
-/// Calls back after `ms` milliseconds. The page counts as busy until then (see `rest`).
+/// Calls back after `ms` milliseconds. Until then the page is marked as busy, for browser tests.
 pub(crate) fn defer(ms: u32, callback: impl FnOnce() + 'static) {
     let busy = busy::BusyGuard::begin();
     let timeout = Timeout::new(ms, move || {
@@ -179,6 +179,7 @@ fn document_has(selector: &str) -> bool {
 /// Closes the `<details>` panels that are open over or beside the page, and returns whether there
 /// were any. If the focus was inside a panel, it moves to that panel's summary.
 fn close_open_details() -> bool {
+    // The behaviors, the layers, the last action's commands, and an exercise's solutions.
     let selector = "details:is(.knobs, .layers, .ran, .turn .to-try)[open]";
     let first_open = || document()?.query_selector(selector).ok()?;
     let was_open = first_open().is_some();
@@ -197,6 +198,7 @@ fn is_key_used_by_target(event: &Event, key: &str) -> bool {
     let Some(target) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) else {
         return false;
     };
+    // An open dialog or popover takes all keys.
     if target.closest("dialog, [popover]").ok().flatten().is_some() {
         return true;
     }

@@ -473,6 +473,7 @@ impl Model {
         ))
     }
 
+    /// A page that shows the run of `session`, with every other part in its default state.
     pub(crate) fn from_session(session: Session) -> Model {
         let runs = Runs::new(session);
         let frame = runs.current.timeline().newest().expect("its beginning is recorded").clone();
@@ -552,6 +553,7 @@ impl Model {
         let exists = |wanted: &RegionId| regions().any(|region| region == *wanted);
         let differs = |region: &RegionId| self.differing_regions.contains(region);
         let queried = self.queried_region().filter(exists);
+        // Of several differing Regions, the one that the scenario is about comes first.
         if queried.as_ref().is_some_and(differs) {
             return queried;
         }

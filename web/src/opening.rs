@@ -73,6 +73,7 @@ fn replay_then_show(mut opened: StartedPage, deadline: f64) {
             return show_app(opened);
         }
         while model.work_slice() && effects::now_ms() < start + TURN_MS {}
+        // Ending the frame updates the views, which gets a turn of its own.
         next_turn(move || {
             opened.effects.extend(opened.model.end_frame().effects);
             replay_then_show(opened, deadline);
@@ -85,11 +86,12 @@ fn show_app(mut opened: StartedPage) {
     if opened.model.mode != LayoutMode::Playground {
         return app::show(opened);
     }
-    // Parse the tour's scenarios now.
+    // The tour parses its scenarios on first use, so let that happen in this turn.
     opened.model.tour.parts();
     next_turn(move || {
         // The static picture has the room that the live one will get.
         opened.model.screen.scene_box = screen::scene_size();
+        // Lay the picture out once in advance, with no time passed and no motion.
         opened.model.draw_scene(0.0, false);
         next_turn(move || app::show(opened));
     });
@@ -127,6 +129,7 @@ fn configure_and_open(mut model: Model, mode: LayoutMode, lang: Lang) -> Started
     };
     opened.send(Msg::SetPreference(Preference::Lang(lang)));
 
+    // The embedding page may choose the cluster to show (else the first), and a Region to enlarge.
     let model = &mut opened.model;
     model.viewing.single_cluster =
         root_attribute("data-side").and_then(|side| side.parse().ok()).unwrap_or(0);
@@ -136,6 +139,7 @@ fn configure_and_open(mut model: Model, mode: LayoutMode, lang: Lang) -> Started
         model.open_region(region);
         model.refresh();
     }
+    // Messages that need the scenario library are queued until it has been downloaded.
     if !effects::library::is_loaded() {
         model.awaiting_library = Some(Vec::new());
     }
@@ -144,6 +148,7 @@ fn configure_and_open(mut model: Model, mode: LayoutMode, lang: Lang) -> Started
 
 /// Opens the address of an embedded cluster, which uses no browser storage.
 fn open_embedded(model: Model) -> StartedPage {
+    // There are no stored preferences, so contrast and motion follow the system's settings.
     let effects = vec![Effect::SetContrast(false), Effect::SetMotion(false)];
     let mut opened = StartedPage { model, effects, storage: None };
     opened.send(Msg::Address(AddressMsg::Open(share::address())));
@@ -153,10 +158,15 @@ fn open_embedded(model: Model) -> StartedPage {
 /// Adds the stored runs and preferences, then opens the address.
 fn open_with_storage(model: Model) -> StartedPage {
     let mut storage = RunStorage::new(storage::local(), storage::session());
-    let (runs, ended) = storage.load();
-    crash::hold_runs(journal::FILE_NAME, &runs, true);
+    let (runs, stored_exit) = storage.load();
+    let is_stored = true;
+    crash::hold_runs(journal::FILE_NAME, &runs, is_stored);
+    // `None` on a first visit, and 0 after a reload without a crash.
     let crashes = crash::crash_count();
-    let ended = crashes.filter(|count| *count > 0).map_or(ended, PreviousExit::Crashed);
+    let previous_exit = match crashes {
+        Some(count) if count > 0 => PreviousExit::Crashed(count),
+        Some(_) | None => stored_exit,
+    };
 
     // A reload continues the run. To follow the same link again is a first visit, and opens it.
     // The course finds the run of its lesson by itself.
@@ -168,22 +178,23 @@ fn open_with_storage(model: Model) -> StartedPage {
         address = Address { page: address.page, ..Address::default() };
     }
 
-    // The playground must match its static picture, so it only offers the tab's last run.
+    // The playground must match its static picture, so it only offers the tab's last run, as it
+    // does with the run of a closed tab.
     let is_new_playground = model.mode == LayoutMode::Playground && !is_reload;
-    let only_offers = ended == PreviousExit::Left && (is_new_playground || is_course);
-    let model =
-        model.with_restored_runs(&runs, if only_offers { PreviousExit::TabClosed } else { ended });
+    let only_offers = previous_exit == PreviousExit::Left && (is_new_playground || is_course);
+    let restore_as = if only_offers { PreviousExit::TabClosed } else { previous_exit };
+    let model = model.with_restored_runs(&runs, restore_as);
     let mut opened = StartedPage { model, effects: Vec::new(), storage: Some(storage) };
     opened.restore_preferences();
 
-    opened.send(Msg::Address(match ended {
+    opened.send(Msg::Address(match previous_exit {
         PreviousExit::Crashed(_) => AddressMsg::AfterCrash(address),
         PreviousExit::Left | PreviousExit::TabClosed => AddressMsg::Open(address),
     }));
     if let Some(text) = storage::take_passed_file() {
         opened.send(Msg::Share(ShareMsg::FileChosen("my-cluster.scn".into(), Ok(text))));
     }
-    if ended == PreviousExit::Left {
+    if previous_exit == PreviousExit::Left {
         // Some of this tab's runs may be unsaved: try again, and warn again.
         opened.effects.push(opened.model.persist_runs());
     }

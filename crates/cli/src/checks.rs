@@ -161,6 +161,7 @@ fn claims_outage(run: &Run, steps: &[&Step]) -> bool {
             claims.push((condition, check.holds));
         }
     }
+    // The `expect` lines of the first cluster come last, since they describe the end of the run.
     if let Some((expectation, _)) = run.expectation(0) {
         claims.extend(expectation.checks.iter().map(|check| (&check.condition, check.holds)));
     }

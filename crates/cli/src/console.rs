@@ -88,6 +88,7 @@ fn cut_off_at(saved: SavedRun, at: Millis) -> Result<SavedRun> {
         return Ok(SavedRun { record: run.record().clone(), ..saved });
     }
 
+    // Waits and queries are left out: each command is recorded with its own time.
     let commands =
         run.issued().iter().filter(|issued| matches!(issued.request, Request::Command(_)));
     let inputs = commands.map(|issued| RecordedInput {
@@ -146,6 +147,7 @@ impl Console {
                 };
             self.is_interrupted.store(false, Ordering::Relaxed);
 
+            // Tell the user why a command after `#` does nothing.
             if scenario::is_commented_command(&lines) {
                 writeln!(terminal::stdout(), "{}", view::Lang::En.text("console-comment"))?;
             }
@@ -174,7 +176,8 @@ impl Console {
             if terminal::is_closed() {
                 return Ok(ExitReason::OutputClosed);
             }
-            if self.execute_line(&line, true)? == AfterLine::Exit {
+            let should_echo = true;
+            if self.execute_line(&line, should_echo)? == AfterLine::Exit {
                 break;
             }
         }
@@ -196,6 +199,7 @@ impl Console {
         match words.as_slice() {
             ["exit" | "quit" | "\\q"] => return Ok(AfterLine::Exit),
             ["clear"] if io::stdout().is_terminal() => write!(io::stdout(), "{CLEAR_SCREEN}")?,
+            // A file or a pipe has no screen to clear.
             ["clear"] => {}
             ["summary"] => {
                 let SimulatedCluster { cluster, release, .. } = &self.run.clusters()[0];
@@ -211,12 +215,14 @@ impl Console {
             _ => match parse(line) {
                 Ok(request) => self.issue_request(&mut out, request)?,
                 Err(error) => {
+                    // Point a caret at the error's column in the line above, and add a hint.
                     let padding = " ".repeat(prompt.len() + error.column - 1);
                     self.print_failure(&mut out, &format!("{padding}^\n{error}"))?;
                     if let Some(hint) =
                         full_width_hint(line).or(error.problem.hint_key().map(command_hint))
                     {
-                        writeln!(out, "{DIM}{}{DIM:#}", hint.text(true, Lang::En))?;
+                        let has_console = true;
+                        writeln!(out, "{DIM}{}{DIM:#}", hint.text(has_console, Lang::En))?;
                     }
                 }
             },
@@ -249,7 +255,8 @@ impl Console {
         }
 
         self.run.issue(request, ClusterTarget::All);
-        self.finish_script();
+        self.advance_until_idle();
+        // Time passes while a command is typed on a real cluster. A wait has its own duration.
         if !is_wait {
             self.run.advance(self.run.now().after(COMMAND_DURATION_MS));
         }
@@ -258,8 +265,9 @@ impl Console {
             exchange.print_answer(out)?;
             self.has_failed |= exchange.is_unexpected();
         }
+        // A wait ends early if the run reaches one of the simulation's limits, so say why.
         if is_wait {
-            self.report_limit(out)?;
+            self.print_reached_limit(out)?;
         }
         if is_help {
             writeln!(out, "Only in this console")?;
@@ -272,7 +280,7 @@ impl Console {
 
     /// Advances time until all queued lines are done, like [`Run::finish_script`], but shows the
     /// progress and stops at Ctrl-C.
-    fn finish_script(&mut self) {
+    fn advance_until_idle(&mut self) {
         let deadline = self.run.active_wait().map(|waiting| waiting.deadline);
         let until = deadline.unwrap_or(self.run.now());
         let mut progress = ProgressLine::new();
@@ -308,17 +316,17 @@ impl Console {
         };
 
         self.run.start_step(number - 1);
-        self.finish_script();
+        self.advance_until_idle();
         let mut last_step = None;
         for exchange in self.transcript.take() {
             exchange.print(out, &self.run, &mut last_step)?;
             self.has_failed |= exchange.is_unexpected();
         }
-        Ok(self.report_limit(out)?)
+        Ok(self.print_reached_limit(out)?)
     }
 
     /// Says why no more time passes, if the run has reached a limit.
-    fn report_limit(&mut self, out: &mut impl Write) -> io::Result<()> {
+    fn print_reached_limit(&mut self, out: &mut impl Write) -> io::Result<()> {
         let Some(limit) = self.run.limit() else { return Ok(()) };
         self.print_failure(out, &limit.text(Lang::En))
     }

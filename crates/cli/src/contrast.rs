@@ -109,6 +109,7 @@ pub(crate) fn contrast(options: &Options) -> Result<ExitReason> {
         ExpectationResult::print(&expected, &run, &mut out)?;
     }
     out.flush()?;
+    // A run that was cut short has its own exit reason. Otherwise the `expect` lines decide.
     Ok(cut_short.unwrap_or(ExpectationResult::exit_reason(&expected)))
 }
 
@@ -134,8 +135,9 @@ fn describe_divergence(run: &Run, divergence: &Divergence) -> DivergenceReport {
     }
 }
 
-/// Describes what one cluster did at the divergence: its `event`, if it has one. If `other_event`
-/// left a learner behind in the other cluster, this says how this cluster treats the learner.
+/// Describes what the cluster with `cluster_index` (0 or 1) did at the divergence: its `event`, if
+/// it has one. If `other_event` left a learner behind in the other cluster, this says instead how
+/// this cluster treats the learner.
 fn describe_side(
     run: &Run,
     cluster_index: usize,
@@ -174,6 +176,8 @@ fn describe_event(run: &Run, cluster_index: usize, EventId(event_index): EventId
 fn print_outcome_table(out: &mut impl Write, summaries: &[ClusterSummary]) -> io::Result<()> {
     let [left, right] = summaries else { unreachable!("two worlds were run") };
     let rows = table_rows(left, right);
+
+    // The two value columns share the width that the names leave. A's is no wider than it needs.
     let widest = |column: fn(&[String; 3]) -> &String| {
         rows.iter().map(|row| column(row).chars().count()).max().unwrap_or(0)
     };
@@ -183,7 +187,8 @@ fn print_outcome_table(out: &mut impl Write, summaries: &[ClusterSummary]) -> io
     let a_width = widest(|[_, a, _]| a).min(max_value_width);
 
     for (index, [name, a, b]) in rows.iter().enumerate() {
-        let style = if index == 0 || a != b { BOLD } else { Style::new() };
+        let is_header = index == 0;
+        let style = if is_header || a != b { BOLD } else { Style::new() };
         let a_lines = textwrap::wrap(a, a_width);
         let b_lines = textwrap::wrap(b, max_value_width);
         for line in 0..a_lines.len().max(b_lines.len()) {
@@ -225,20 +230,20 @@ fn table_rows(left: &ClusterSummary, right: &ClusterSummary) -> Vec<[String; 3]>
 }
 
 /// Prints when the clusters diverge, what each did then, and the causes.
-fn print_divergence(out: &mut impl Write, difference: Option<&DivergenceReport>) -> io::Result<()> {
-    let Some(difference) = difference else {
+fn print_divergence(out: &mut impl Write, divergence: Option<&DivergenceReport>) -> io::Result<()> {
+    let Some(divergence) = divergence else {
         writeln!(out, "\nThe clusters do not differ.")?;
         return Ok(());
     };
 
-    let DivergenceReport { at_ms, topic, .. } = difference;
+    let DivergenceReport { at_ms, topic, .. } = divergence;
     let at = Elapsed(Millis(*at_ms));
     writeln!(out, "\n{BOLD}The clusters diverge at {at}{BOLD:#} ({at_ms} ms), in: {topic}")?;
     let or_nothing =
         |text: &Option<String>| text.clone().unwrap_or_else(|| "nothing then".to_string());
-    writeln!(out, "  A  {}", or_nothing(&difference.a))?;
-    writeln!(out, "  B  {}", or_nothing(&difference.b))?;
-    for cause in &difference.because {
+    writeln!(out, "  A  {}", or_nothing(&divergence.a))?;
+    writeln!(out, "  B  {}", or_nothing(&divergence.b))?;
+    for cause in &divergence.because {
         writeln!(out, "     because: {cause}")?;
     }
     Ok(())

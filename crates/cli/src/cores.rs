@@ -76,6 +76,7 @@ impl Host for ParallelHost {
     /// Shows the progress of a comparison or of a search on the terminal's progress line.
     fn report_progress(&self, progress: explore::ExploreProgress<'_>) {
         let text = match progress {
+            // A comparison words its own progress, including the time.
             explore::ExploreProgress::Played(comparison) => {
                 self.progress_line()
                     .show_throttled(|waited_ms| comparison.text(waited_ms as u64, Lang::En));

@@ -69,6 +69,8 @@ pub(crate) struct Options {
 /// of `--before`.
 pub(crate) fn diagnose(options: &Options) -> Result<ExitReason> {
     let lang = options.lang.lang();
+
+    // Parse `--before` first, so that a mistake in it is reported before the cluster is read.
     let mut proposed_command = None;
     if let Some(line) = &options.before {
         let mut command =
@@ -77,6 +79,7 @@ pub(crate) fn diagnose(options: &Options) -> Result<ExitReason> {
         proposed_command = Some(command);
     }
 
+    // `unread` has a message for each input that could not be read.
     let earlier = earlier_sample(options)?;
     let reader = earlier.as_ref().map_or_else(Reader::default, Reader::for_later_sample);
     let (snapshot, unread) =

@@ -39,6 +39,7 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
         has_story || !options.single_file,
         "a single file tells a story, and no step has a `look`"
     );
+    // This prints whatever does not happen as the scenario says. Such a scenario gets no figure.
     if !soundness::check(&scenario)? {
         return Ok(ExitReason::NotAsExpected);
     }
@@ -59,6 +60,7 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
         }
     } else {
         folder::write(&out, &site::build_for_scenario(&bundle, story)?, FolderKind::Figure)?;
+        // Without a story, the page to open is the scenario's live cluster.
         out.push(if has_story { "index.html".to_owned() } else { site::live_page(&scenario) });
     }
     writeln!(terminal::stdout(), "{}", out.display())?;

@@ -114,6 +114,7 @@ pub(crate) fn write(folder: &Path, files: &Files, kind: FolderKind) -> Result<()
 
 /// Whether RegionScope wrote this file of a legacy folder, judging by its name and content.
 fn is_legacy_file(name: &str, content: &[u8]) -> bool {
+    // Most files are recognized by a text that they contain, and the rest by their folder.
     let signature = match name {
         "embed.js" => "// For a page of documentation:",
         "worker.js" => "// Keeps the static pages that were read",

@@ -162,6 +162,8 @@ impl Completions {
         let shells = Shells::builtins();
         let shell = shells.completer(name.get_name()).context("this shell cannot complete")?;
 
+        // The program's name is the script's name, the command to complete, and the one to call.
+        // `COMPLETE` is the environment variable by which the script asks for candidates.
         let program = env!("CARGO_BIN_NAME");
         let mut script = Vec::new();
         shell.write_registration("COMPLETE", program, program, program, &mut script)?;
@@ -180,6 +182,7 @@ pub(crate) struct Man {
 impl Man {
     /// Prints the manual page of the program or of one subcommand, in roff.
     pub(crate) fn print(&self) -> Result<ExitReason> {
+        // Building gives the subcommands their full names and the global options.
         let mut command = Arguments::command().disable_help_subcommand(true);
         command.build();
         if let Some(name) = &self.command {

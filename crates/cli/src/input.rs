@@ -59,6 +59,7 @@ fn read_files(reader: &mut Reader, paths: &[PathBuf]) -> Vec<String> {
         }
     }
 
+    // The sizes serve only the progress line, so an unknown one counts as 0.
     let size = |file: &PathBuf| fs::metadata(file).map_or(0, |metadata| metadata.len());
     let total_bytes = files.iter().map(size).sum();
     let mut reading = ReadProgress { progress: ProgressLine::new(), read_bytes: 0, total_bytes };

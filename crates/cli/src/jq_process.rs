@@ -20,6 +20,8 @@ const CHILD_ARGUMENT: &str = "--internal-jq";
 /// How often the child checks its time and memory.
 const CHECK_INTERVAL: Duration = Duration::from_millis(10);
 
+const BYTES_PER_MIB: usize = 1 << 20;
+
 /// Applies a jq filter to `json`. Returns its output, or the message why it failed or was stopped.
 pub(crate) fn filter(json: &str, filter: &str) -> Result<String, String> {
     let Output { status, stdout, stderr } = run_child(json, filter)
@@ -27,6 +29,7 @@ pub(crate) fn filter(json: &str, filter: &str) -> Result<String, String> {
     let errors = String::from_utf8_lossy(&stderr);
     match status.code() {
         Some(0) => Ok(String::from_utf8_lossy(&stdout).into_owned()),
+        // `child_main` has printed the error as its last line.
         Some(1) => Err(errors.lines().last().unwrap_or_default().to_owned()),
         // Rust aborts on a stack overflow and on a failed allocation alike, and only its message
         // tells them apart.
@@ -64,7 +67,7 @@ pub(crate) fn child_main() -> ExitCode {
 fn evaluate_within_limits() -> Result<()> {
     let (json, filter): (String, String) = serde_json::from_reader(io::stdin().lock())?;
     let (sender, receiver) = mpsc::channel();
-    let evaluator = thread::Builder::new().stack_size(MAX_STACK_MIB << 20);
+    let evaluator = thread::Builder::new().stack_size(MAX_STACK_MIB * BYTES_PER_MIB);
     evaluator.spawn(move || sender.send(jq::evaluate(&json, &filter)))?;
 
     #[expect(clippy::disallowed_types, reason = "the limit is real time, not simulated time")]
@@ -76,7 +79,8 @@ fn evaluate_within_limits() -> Result<()> {
             Err(RecvTimeoutError::Disconnected) => bail!("jq: error: the filter crashed"),
             Err(RecvTimeoutError::Timeout) => {}
         }
-        if memory_stats().is_some_and(|used| used.physical_mem > MAX_MEMORY_MIB << 20) {
+        let max_bytes = MAX_MEMORY_MIB * BYTES_PER_MIB;
+        if memory_stats().is_some_and(|used| used.physical_mem > max_bytes) {
             break Limit::Memory;
         }
         if started_at.elapsed().as_secs() >= u64::from(MAX_SECONDS) {

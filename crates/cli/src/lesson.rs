@@ -45,19 +45,20 @@ pub(crate) fn check(options: &Options) -> Result<ExitReason> {
     let mut out = terminal::stdout();
     let mut all_work = true;
     for (name, lesson, mut variants) in options.open_selected()? {
+        // A lesson without variants is the same for every number, so it is played once.
         if !lesson.has_variants() {
             variants.truncate(1);
         }
         let flaws = find_flaws(&lesson, &variants);
 
-        let count = match variants.len() {
+        let variant_count = match variants.len() {
             1 => String::new(),
-            count => format!(", {count} variants"),
+            variant_count => format!(", {variant_count} variants"),
         };
         if flaws.is_empty() {
-            writeln!(out, "{GOOD}ok{GOOD:#}      {name}{count}")?;
+            writeln!(out, "{GOOD}ok{GOOD:#}      {name}{variant_count}")?;
         } else {
-            writeln!(out, "{BAD}FAILED{BAD:#}  {name}{count}")?;
+            writeln!(out, "{BAD}FAILED{BAD:#}  {name}{variant_count}")?;
         }
         for (variant, flaw) in &flaws {
             let variant =
@@ -74,6 +75,7 @@ pub(crate) fn check(options: &Options) -> Result<ExitReason> {
 /// the first variant that has any.
 fn find_flaws(lesson: &Lesson, variants: &[u32]) -> Vec<(u32, String)> {
     let mut flaws = Vec::new();
+    // The lesson's own check runs without the tools' answers. `failed_lines` adds what needs them.
     for finding in course::check_lesson(lesson, variants) {
         flaws.push((finding.variant, format!("line {}: {}", finding.line, finding.message.en)));
     }
@@ -149,6 +151,7 @@ fn read_course(name: &str) -> Result<Option<Course>> {
 /// Plays a variant's story and its first solution, and returns the failures that `run --strict`
 /// would report. These depend on the tools' answers, which `course::check` does not have.
 fn failed_lines(lesson: &Lesson, variant: u32) -> Vec<(u32, String)> {
+    // `course::check_lesson` reports a variant that cannot be parsed.
     let Ok(scenario) = lesson.scenario(variant) else { return Vec::new() };
     let release = scenario.releases[0];
     let solution = scenario.solution_step();
@@ -160,7 +163,9 @@ fn failed_lines(lesson: &Lesson, variant: u32) -> Vec<(u32, String)> {
         run.start_step(step);
     }
     run.finish_script();
-    run::failed_lines(&transcript.take(), true).into_iter().map(|line| (variant, line)).collect()
+    let strict = true;
+    let failures = run::failed_lines(&transcript.take(), strict);
+    failures.into_iter().map(|line| (variant, line)).collect()
 }
 
 /// Opens a lesson with its variants: a file, a link, or the ID of one that is built in.
@@ -170,6 +175,7 @@ pub(crate) fn open(name: &str) -> Result<Lesson> {
         _ if Path::new(name).is_file() => source::read_file_text(name)?,
         _ if SavedRun::is_link(name) && !name.ends_with(".scn") => name.to_owned(),
         _ => {
+            // Resolve the name as for any scenario, so that an incident's number works too.
             let id = source::open_without_notices(name)?.saved.scenario.id;
             return Lesson::built_in(&id).with_context(|| format!("there is no lesson {name}"));
         }

@@ -144,6 +144,7 @@ const WRONG_USAGE: u8 = 64;
 /// The status that a shell reports for a program that SIGPIPE has ended.
 const OUTPUT_CLOSED: u8 = 141;
 
+/// Runs the subcommand, and converts its result into the exit code.
 fn main() -> ExitCode {
     // The console runs `--jq` filters in a child process of this same program.
     if jq_process::is_child() {
@@ -169,6 +170,7 @@ fn main() -> ExitCode {
             .map_err(Into::into),
     };
 
+    // A failure to write the output takes precedence over the command's own result.
     match terminal::finish().and(result) {
         Ok(ExitReason::AsExpected) => ExitCode::SUCCESS,
         Ok(ExitReason::NotAsExpected) => ExitCode::FAILURE,
@@ -182,6 +184,7 @@ fn main() -> ExitCode {
 }
 
 impl CliCommand {
+    /// Calls the function that implements this subcommand.
     fn perform(&self) -> Result<ExitReason> {
         // The console and the search handle Ctrl-C themselves.
         if !matches!(self, CliCommand::Console(_) | CliCommand::Search(_)) {

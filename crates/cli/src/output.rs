@@ -87,6 +87,7 @@ pub(crate) fn ensure_absent(path: &Path) -> Result<()> {
     Ok(())
 }
 
+/// Creates a hidden temporary file in the folder of `path`, from where it can be renamed to `path`.
 fn temporary_beside(path: &Path) -> io::Result<NamedTempFile> {
     let folder = path.parent().unwrap_or(Path::new("."));
     // `tempfile_in` would make the file private, and a web server could not read it.

@@ -80,6 +80,7 @@ impl PdConnection {
         }
         ensure!(!addresses.is_empty(), "`--pd` needs an address, such as http://10.0.1.10:2379");
 
+        // Talk only to the given addresses. `read_response` handles HTTP errors itself.
         let config =
             Agent::config_builder().http_status_as_error(false).proxy(None).max_redirects(0);
         let config = config.timeout_connect(Some(Duration::from_secs(CONNECT_SECONDS)));
@@ -99,6 +100,7 @@ impl PdConnection {
     fn to_url(&self, address: &str) -> Result<String> {
         let expected_scheme = if self.cacert.is_some() { "https" } else { "http" };
         let (scheme, host) = match address.split_once("://") {
+            // pd-ctl treats `tikv://` like an address without a scheme.
             Some(("tikv", host)) => (expected_scheme, host),
             Some(parts) => parts,
             None => (expected_scheme, address),
@@ -188,10 +190,10 @@ impl PdHttpClient {
     ///
     /// # Errors
     /// If no member can be reached.
-    pub(crate) fn get(&self, path: &str, patience: RetryPolicy) -> Result<Result<Vec<u8>, String>> {
-        let mut pauses = patience.pauses_ms.iter();
+    pub(crate) fn get(&self, path: &str, policy: RetryPolicy) -> Result<Result<Vec<u8>, String>> {
+        let mut pauses = policy.pauses_ms.iter();
         loop {
-            match (self.try_members(path, patience.timeout_seconds)?, pauses.next()) {
+            match (self.try_members(path, policy.timeout_seconds)?, pauses.next()) {
                 (AttemptOutcome::Answered(body), _) => return Ok(Ok(body)),
                 (AttemptOutcome::Retryable(_), Some(pause_ms)) => {
                     self.switch_to_next_member();
@@ -270,6 +272,7 @@ fn read_response(url: &str, mut response: ureq::http::Response<ureq::Body>) -> A
         300..400 => AttemptOutcome::Refused(format!(
             "{url} redirects to another address, which is not followed"
         )),
+        // Too Many Requests and server errors can be temporary.
         429 | 500.. => AttemptOutcome::Retryable(error_message()),
         _ => AttemptOutcome::Refused(error_message()),
     }

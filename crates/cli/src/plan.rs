@@ -53,6 +53,7 @@ pub(crate) struct Options {
 /// its majority.
 pub(crate) fn plan(options: &Options) -> Result<ExitReason> {
     let lang = options.lang.lang();
+    // `unread` has a message for each input that could not be read.
     let (snapshot, unread) =
         input::read_cluster(Reader::default(), &options.files, Some(&options.connection))?;
     if let Some(path) = &options.save_masked {

@@ -43,6 +43,7 @@ pub(crate) fn precheck(options: &Options) -> Result<ExitReason> {
         .map_err(|_| anyhow!("there is no table {table}; {}", list_tables(cluster)))?;
     let mut progress = ProgressLine::new();
     precheck.add_advice(cluster, || progress.show_advice_search());
+    // Dropping the progress line erases it, before the result is printed.
     drop(progress);
 
     let mut out = terminal::stdout();
@@ -53,6 +54,7 @@ pub(crate) fn precheck(options: &Options) -> Result<ExitReason> {
         writeln!(out, "{}", precheck.text(Lang::En))?;
     }
     out.flush()?;
+    // A run that a limit has cut short has its own exit reason, in place of the verdict.
     Ok(cut_short.unwrap_or(ExitReason::from_expectation(precheck.healthy)))
 }
 

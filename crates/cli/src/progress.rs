@@ -35,11 +35,11 @@ impl ProgressLine {
         });
     }
 
-    /// Shows that `done` of `all` bytes of the input files have been read.
-    pub(crate) fn show_reading(&mut self, done: u64, all: u64) {
+    /// Shows that `read_bytes` of `total_bytes` bytes of the input files have been read.
+    pub(crate) fn show_reading(&mut self, read_bytes: u64, total_bytes: u64) {
         self.show_throttled(|_| {
-            let percent = done * 100 / all.max(done).max(1);
-            format!("{percent:3}%  of {} MB read", all / 1_000_000)
+            let percent = read_bytes * 100 / total_bytes.max(read_bytes).max(1);
+            format!("{percent:3}%  of {} MB read", total_bytes / 1_000_000)
         });
     }
 

@@ -63,7 +63,9 @@ pub(crate) fn releases(options: &Options) -> Result<ExitReason> {
     }
     let comparison = Comparison::from_rerun(&rerun, &ParallelHost::new());
     let questions = comparison.questions(&scenario);
-    let (main_question, other_questions) = (&questions[0], &questions[1..]);
+    // There is always a first question. It gets the full answer, and the others a summary.
+    let main_question = &questions[0];
+    let other_questions = &questions[1..];
 
     let mut out = terminal::stdout();
     if options.json {
@@ -223,6 +225,7 @@ fn group_json(group: &ReleaseGroup, is_common: impl Fn(&OutcomeFact) -> bool) ->
         is_affected |= outcome_fact.is_harm() && !is_common(outcome_fact);
     }
 
+    // A run is not applicable to releases that lack one of its commands.
     let unsupported_command = match &group.outcome {
         RunOutcome::NotApplicable(command) => Some(command),
         RunOutcome::Ends(_) => None,

@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, ensure};
 use clap::{Args, ValueEnum};
 use figure::drawing::{export, export_slide};
-use figure::{Story, slides};
+use figure::{Moment, Story, slides};
 use scenario::{Releases, SavedRun};
 use sim::{Millis, Release};
 use view::export::itf::itf;
@@ -93,6 +93,7 @@ pub(crate) fn render(options: &Options) -> Result<ExitReason> {
     let is_for_terminal = options.out.is_none() && io::stdout().is_terminal();
     ensure!(!is_image || !is_for_terminal, "a terminal cannot show an image: add `--out FILE`");
     ensure!(options.step.is_none() || options.format == Format::Png, "--step is only for png");
+    // Reject a file name that has the extension of another format.
     if let Some(out) = &options.out {
         for (format, extension) in
             [(Format::Png, "png"), (Format::Gif, "gif"), (Format::Svg, "svg")]
@@ -130,9 +131,11 @@ fn render_story(saved: SavedRun, options: &Options) -> Result<ExitReason> {
     let lang = options.lang.lang();
     let mut scenario = saved.scenario;
     scenario.seed = saved.record.seed;
+    // A picture of a failed step would mislead, so a scenario with flaws is reported instead.
     if !soundness::check(&scenario)? {
         return Ok(ExitReason::NotAsExpected);
     }
+    // With `--tikv`, both sides of the story play that release, so no other one is shown.
     if let Some(release) = options.tikv {
         scenario.releases = Releases::two(release, release);
     }
@@ -141,39 +144,49 @@ fn render_story(saved: SavedRun, options: &Options) -> Result<ExitReason> {
     let painter = Painter::new(lang)?;
     let out = options.out.as_deref();
     if options.format == Format::Gif {
-        write_output(
-            &animation::encode_gif(&slides::animation_frames(&story, lang), &painter)?,
-            out,
-        )?;
+        let gif = animation::encode_gif(&slides::animation_frames(&story, lang), &painter)?;
+        write_output(&gif, out)?;
         return Ok(ExitReason::AsExpected);
     }
 
-    let png = |moment| {
+    // A story has one moment for each step. A path that does not end in `.png` is a folder.
+    let slide_png = |moment: &Moment| {
         raster::encode_png(&painter.paint(&slides::slide(&story, moment, lang), PNG_WIDTH)?)
     };
-    let step_count = story.moments.len();
-    // A path that does not end in `.png` is a folder for all steps.
     if let Some(folder) = out
         && !has_extension(folder, "png")
         && options.step.is_none()
     {
-        fs::create_dir_all(folder)
-            .with_context(|| format!("cannot create {}", folder.display()))?;
-        let slide_path = |number: usize| folder.join(format!("{}-{number}.png", story.id));
-        for (moment, number) in story.moments.iter().zip(1..) {
-            write_output(&png(moment)?, Some(&slide_path(number)))?;
-        }
-        // An earlier version of the story may have had more steps.
-        for path in (step_count + 1..).map(slide_path).take_while(|path| path.exists()) {
-            remove_stale_slide(&path)?;
-        }
+        write_all_slides(&story, folder, slide_png)?;
     } else {
+        // Steps are numbered from 1, and the default is the last.
+        let step_count = story.moments.len();
         let number = options.step.unwrap_or(step_count);
         let moment = number.checked_sub(1).and_then(|index| story.moments.get(index));
         let moment = moment.with_context(|| format!("the steps are 1 to {step_count}"))?;
-        write_output(&png(moment)?, out)?;
+        write_output(&slide_png(moment)?, out)?;
     }
     Ok(ExitReason::AsExpected)
+}
+
+/// Writes a numbered PNG for each step of the story into `folder`. `slide_png` renders one.
+fn write_all_slides(
+    story: &Story,
+    folder: &Path,
+    slide_png: impl Fn(&Moment) -> Result<Vec<u8>>,
+) -> Result<()> {
+    fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()))?;
+    let slide_path = |number: usize| folder.join(format!("{}-{number}.png", story.id));
+    for (moment, number) in story.moments.iter().zip(1..) {
+        write_output(&slide_png(moment)?, Some(&slide_path(number)))?;
+    }
+
+    // An earlier version of the story may have had more steps.
+    let step_count = story.moments.len();
+    for path in (step_count + 1..).map(slide_path).take_while(|path| path.exists()) {
+        remove_stale_slide(&path)?;
+    }
+    Ok(())
 }
 
 /// Removes the slide of a step that the story no longer has. If RegionScope did not make the file,
@@ -239,6 +252,7 @@ fn render_moment(saved: SavedRun, options: &Options) -> Result<ExitReason> {
 
     let content = match options.format {
         Format::Svg => export(view, &title, lang).into_bytes(),
+        // `render` has rejected a GIF of a single moment, so only PNG gets here.
         Format::Png | Format::Gif => {
             let pixels = Painter::new(lang)?.paint(&export_slide(view, &title, lang), PNG_WIDTH)?;
             raster::encode_png(&pixels)?

@@ -47,7 +47,8 @@ pub(crate) fn facts(summary: &ClusterSummary) -> Vec<ReportFact> {
         let value = format!("{split_brain_count} {regions} had two leaders: {cause}");
         facts.push(fact("split brain", value));
     }
-    for (harm, tables) in affected::describe_harms(&summary.affected_tables, usize::MAX, Lang::En) {
+    let max_tables = usize::MAX;
+    for (harm, tables) in affected::describe_harms(&summary.affected_tables, max_tables, Lang::En) {
         facts.push(fact(harm, tables));
     }
     // "No lost writes" means something only if a recovery has finished, and there were clients.
@@ -67,6 +68,7 @@ pub(crate) fn facts(summary: &ClusterSummary) -> Vec<ReportFact> {
     if !summary.clients.is_empty() {
         facts.push(fact("clients", summary.clients.clone()));
     }
+    // Only the first broken invariant is named, and the others are counted.
     if let [first, rest @ ..] = summary.invariants.broken.as_slice() {
         let more = if rest.is_empty() { String::new() } else { format!(" (+{})", rest.len()) };
         facts.push(fact("broken invariant", format!("{first}{more}: a defect of regionscope")));
@@ -95,6 +97,7 @@ fn outage_facts(summary: &ClusterSummary) -> Vec<ReportFact> {
     // lost its majority still counts as one.
     let mut unwritable = summary.unwritable.clone();
     unwritable.retain(|table| !summary.leaderless.contains_key(table));
+    // Without timestamps no table can be written, which the first fact has said already.
     if summary.pd.gives_timestamps && !unwritable.is_empty() {
         facts.push(fact("cannot be written", unwritable.join(", ")));
     }

@@ -94,6 +94,7 @@ pub(crate) fn run(options: &Options) -> Result<ExitReason> {
         if let Some(violation) = summary.invariants.broken.first() {
             failures.push(format!("broken invariant: {violation}"));
         }
+        // A run to which none of the scenario's checks applied must not pass as checked.
         let is_checked =
             !expected.is_empty() || commands.iter().any(|exchange| !exchange.checks.is_empty());
         if has_checks(&run) && !is_checked {
@@ -121,7 +122,8 @@ pub(crate) fn run(options: &Options) -> Result<ExitReason> {
             writeln!(out, "\n{BAD}Failed{BAD:#}\n  {}", failures.join("\n  "))?;
         }
         if options.metrics {
-            let text = tool_output::metrics::text(&simulated.cluster, None, Lang::En);
+            let only_store = None;
+            let text = tool_output::metrics::text(&simulated.cluster, only_store, Lang::En);
             writeln!(out, "\n{}", text.unwrap_or_default())?;
         }
     }
@@ -132,6 +134,7 @@ pub(crate) fn run(options: &Options) -> Result<ExitReason> {
     {
         terminal::print_note(&warning);
     }
+    // A run that a limit has cut short has its own exit reason, in place of the verdict.
     Ok(match cut_short {
         Some(reason) => reason,
         None if !failures.is_empty() => ExitReason::NotAsExpected,
@@ -228,6 +231,7 @@ fn print_transcript(
             print_log_line(out, &line.with_clock_skew(cluster))?;
         }
     }
+    // Then the commands after the last event, which are all of them if no log is wanted.
     exchanges.try_for_each(|exchange| exchange.print(out, run, &mut last_step))
 }
 

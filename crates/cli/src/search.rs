@@ -153,6 +153,7 @@ fn run_until_limit(search: &mut Search, options: &Options) -> io::Result<()> {
     let mut host = ParallelHost::new();
     host.limit_ms = match (options.time, options.tries) {
         (Some(Millis(time_ms)), _) => Some(time_ms),
+        // With only `--tries`, there is no time limit, so that the findings are repeatable.
         (None, Some(_)) => None,
         (None, None) => Some(DEFAULT_TIME_MS),
     };
@@ -183,6 +184,7 @@ fn load_cluster(names: &[String]) -> Result<(Scenario, Option<Vec<Command>>)> {
 
 /// Whether an argument names data of a real cluster: a folder, or a file that is not a scenario.
 fn is_real_cluster_input(name: &str) -> bool {
+    // A scenario of the library wins over a file or folder of the same name.
     if library::source_text(name).is_some() {
         return false;
     }
@@ -207,6 +209,7 @@ fn load_real_cluster(files: &[PathBuf]) -> Result<(Scenario, Option<Vec<Command>
         "a search needs a scenario, or all stores and all Regions of a cluster without keyspaces. \
          `regionscope diagnose` says what these files lack",
     )?;
+    // If the files suggest no release to simulate, 8.5.8 is assumed.
     let release =
         diagnosis::releases_to_simulate(&snapshot).first().copied().unwrap_or(Release::V8_5_8);
     Ok((Scenario::from_setup("cluster", setup, Releases::one(release)), Some(commands)))
@@ -238,6 +241,8 @@ fn print_findings(out: &mut impl Write, search: &Search, goal: SearchGoal) -> io
     for (number, finding) in (1..).zip(search.found()) {
         let title = format!("{number}. {}", finding.scenario.opening.en);
         writeln!(out, "{BOLD}{}{BOLD:#}", wrapped(&title, "", "   "))?;
+        // A difference between two releases is explained by behaviors. A search in one release has
+        // no unaffected release, and reports how few failures suffice.
         if let Some(unaffected) = finding.unaffected_release {
             releases::print_behaviors(out, &finding.behaviors, finding.release, unaffected)?;
         } else {

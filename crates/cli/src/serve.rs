@@ -33,6 +33,7 @@ pub(crate) struct Options {
 pub(crate) fn serve(options: &Options) -> Result<ExitReason> {
     let bundle = options.source.read()?;
     let ports = options.port.map_or(DEFAULT_PORTS, |port| port..=port);
+    // An IPv6 address may be given in brackets, as in a URL.
     let listener = server::listen(options.host.trim_matches(['[', ']']), ports.clone())
         .with_context(|| format!("cannot listen on {}, port {}", options.host, ports.start()))?;
     let address = listener.local_addr()?;

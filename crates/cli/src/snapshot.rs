@@ -144,10 +144,12 @@ impl Download {
         })
     }
 
+    /// Requests the members' health, the stores, the optional responses and the Regions, in turn.
     fn fetch_all(&mut self, pd: &PdHttpClient, folder: &Path) -> Result<()> {
         let health_error = self.fetch_health(pd)?;
 
         let (name, path) = STORES;
+        // The outer error says that no member was reached, and the inner one that PD refused.
         let stores = pd.get(path, RetryPolicy::LONG)?.map_err(anyhow::Error::msg)?;
         self.add_response(name, Ok(stores));
         // The missing health is worth reporting only now that PD has proved to be reachable.
@@ -167,6 +169,7 @@ impl Download {
             Ok(response) => (response, None),
             Err(error) => (Err(error.to_string()), Some(error.to_string())),
         };
+        // Without a readable list, no member is known to be down, and the download goes on.
         let members: Vec<Member> = match &response {
             Ok(body) => serde_json::from_slice(body).unwrap_or_default(),
             Err(_) => Vec::new(),
@@ -175,7 +178,9 @@ impl Download {
 
         let down: Vec<&str> =
             members.iter().filter(|member| !member.health).map(|member| &*member.name).collect();
-        if !down.is_empty() && 2 * down.len() >= members.len() {
+        let has_lost_majority = !down.is_empty() && 2 * down.len() >= members.len();
+        if has_lost_majority {
+            // The names come from the network, and must not control the terminal.
             let down = down.join(", ").replace(char::is_control, " ");
             bail!("PD has no majority without these members: {down}");
         }
@@ -190,6 +195,7 @@ impl Download {
         while let Some((name, path)) = requests.pop_front() {
             let response =
                 pd.get(path, RetryPolicy::SHORT).unwrap_or_else(|error| Err(error.to_string()));
+            // This scheduler's configuration can be requested only if the scheduler exists.
             if name == SCHEDULERS_FILE && response.as_ref().is_ok_and(lists_evict_leader) {
                 requests.push_front(EVICT_LEADER);
             }
@@ -261,6 +267,7 @@ fn has_gap(from: &str, regions: &[Region]) -> bool {
 
 /// Downloads the Regions page by page, and writes each page as one line of `file`. Returns the
 /// number of Regions, and whether they reach the end of the key space.
+/// `cannot_write` makes the message for a failed write.
 fn save_regions(
     pd: &PdHttpClient,
     file: &mut File,
@@ -268,18 +275,18 @@ fn save_regions(
 ) -> Result<(usize, bool)> {
     let (_, base_path) = REGIONS;
     let mut count = 0;
-    let mut key = String::new();
+    let mut start_key = String::new();
     let mut retried_keys = Vec::new();
     loop {
-        let path = format!("{base_path}{}", percent_encoded(&key));
+        let path = format!("{base_path}{}", percent_encoded(&start_key));
         let body = pd.get(&path, RetryPolicy::LONG)?.map_err(anyhow::Error::msg)?;
         let page: Page = serde_json::from_slice(&body).context("PD's Regions are no JSON")?;
         let regions = page.regions.unwrap_or_default();
 
         // A gap may come from a split in progress, so request the page once more after a pause.
-        let may_retry = retried_keys.len() < MAX_PAGE_RETRIES && !retried_keys.contains(&key);
-        if has_gap(&key, &regions) && may_retry {
-            retried_keys.push(key.clone());
+        let may_retry = retried_keys.len() < MAX_PAGE_RETRIES && !retried_keys.contains(&start_key);
+        if has_gap(&start_key, &regions) && may_retry {
+            retried_keys.push(start_key.clone());
             thread::sleep(SPLIT_PAUSE);
             continue;
         }
@@ -291,8 +298,8 @@ fn save_regions(
         if last.end_key.is_empty() {
             return Ok((count, true));
         }
-        ensure!(last.end_key > key, "PD's Regions do not go on after the key {key}");
-        key.clone_from(&last.end_key);
+        ensure!(last.end_key > start_key, "PD's Regions do not go on after the key {start_key}");
+        start_key.clone_from(&last.end_key);
     }
 }
 

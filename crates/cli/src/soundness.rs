@@ -123,6 +123,7 @@ impl Flaws {
         let request = run.issued().iter().rfind(|issued| issued.origin == exchange.origin);
         let is_refused = request
             .is_some_and(|issued| matches!(issued.outcomes[0], Some(ConsoleOutcome::Refused(_))));
+        // Strict messages include the command's own failure, which is a flaw only for a refusal.
         let messages = |is_strict| failed_lines(std::slice::from_ref(exchange), is_strict);
         self.messages.extend(messages(is_refused));
         if !exchange.fails_unexpectedly() {
@@ -145,6 +146,7 @@ impl Flaws {
 /// next poll.
 fn early_wait_warnings(run: &Run, step_index: usize) -> Vec<String> {
     let mut warnings = Vec::new();
+    // The table and the time of each change of TiFlash replicas so far.
     let mut changes = Vec::new();
     for issued in run.issued() {
         if let Request::Command(Command::SetTiflashReplica { table, .. }) = &issued.request {
@@ -186,8 +188,9 @@ fn missing_subjects(spec: &SceneSpec, cluster: &Cluster) -> Vec<String> {
 
     if let Some(id) = spec.open_region {
         let is_in_setup = cluster.setup().regions.iter().any(|setup| setup.region.id == id);
-        if !is_in_setup && cluster.newest_region(id).is_none() && cluster.pd().region(id).is_none()
-        {
+        let exists_now =
+            || cluster.newest_region(id).is_some() || cluster.pd().region(id).is_some();
+        if !is_in_setup && !exists_now() {
             missing.push(format!("there is no Region {id}"));
         }
     }

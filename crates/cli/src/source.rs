@@ -107,6 +107,9 @@ impl Playback {
             let next_input_at = self.replay.perform_due_inputs(&mut self.run);
             observe(&self.run);
             progress.show_run(self.run.now(), self.replay.until());
+
+            // Advance by at most a second: towards the next recorded input or, after the last one,
+            // for as long as the scenario's own lines still wait.
             let next_second = self.run.now().after(SECOND);
             match next_input_at {
                 Some(time) => self.run.advance(time.min(next_second)),
@@ -211,6 +214,7 @@ pub(crate) fn open_without_notices(name: &str) -> Result<OpenedRun> {
     }
 
     ensure!(!Path::new(name).is_dir(), "{name} is a folder. Give a scenario, a run file or a link");
+    // A name that looks like a path gets the error of the missing file, not the list of incidents.
     if exists || name.ends_with(".scn") || name.contains(['/', '\\']) {
         return parse_file(name, &read_file_text(name)?);
     }

@@ -74,6 +74,7 @@ impl Exchange {
     fn new(issued: &IssuedRequest, cluster: &Cluster, checks: &LineChecks) -> Exchange {
         let lang = Lang::En;
         let request = &issued.request;
+        // The outcome in the run's first cluster.
         let outcome = issued.outcomes[0].as_ref();
         // Full-width characters, as a Chinese keyboard types them, may be why a command failed.
         let full_width_hint = || full_width_hint(&request.to_string());
@@ -100,10 +101,11 @@ impl Exchange {
             },
         };
 
+        let has_console = true;
         Exchange {
             at_ms: issued.at.0,
             command: request.to_string(),
-            hint: hint.map(|hint| hint.text(true, lang)),
+            hint: hint.map(|hint| hint.text(has_console, lang)),
             checks: checks.evaluate_after(issued, &answer, failed, cluster),
             answer,
             failed,

@@ -50,6 +50,7 @@ pub(crate) fn verify(options: &Options) -> Result<ExitReason> {
     for name in &options.exercise {
         handed_out_lessons.extend(open_lessons(name)?);
     }
+    // Without `--exercise`, an answer to any built-in lesson is accepted.
     let lessons = if options.exercise.is_empty() {
         AcceptedLessons::WithLibrary(handed_out_lessons)
     } else {
@@ -69,6 +70,7 @@ pub(crate) fn verify(options: &Options) -> Result<ExitReason> {
         bail!("{}", reason.en);
     }
 
+    // The budget limits how long each answer is replayed.
     let budget = if options.no_budget { None } else { Some(class::ANSWER_BUDGET) };
     let mut table = ResultsTable::with_budget(lessons, budget);
     for submission in &submissions {
@@ -123,6 +125,7 @@ fn open_lessons(name: &str) -> Result<Vec<Lesson>> {
 /// run). Its line number is 0, since it does not come from a text.
 fn open_submission(name: &str) -> Submission {
     let is_file = Path::new(name).exists();
+    // A link is opened in the same way as one that is found in a chat.
     if !is_file
         && OpenedRun::from_address(name).is_some()
         && let [link] = class::find_submissions(name).as_slice()
@@ -141,6 +144,7 @@ fn open_submission(name: &str) -> Submission {
 /// Finds the submissions in a text, such as a chat, in the order of their lines. A line either
 /// lists only files and incidents, or is searched for links.
 fn find_submissions(text: &str) -> Vec<Submission> {
+    // A word names a run if it is a file, or the ID or number of an incident.
     let names_run = |word: &str| {
         word.ends_with(".scn")
             || Path::new(word).is_file()
@@ -178,6 +182,7 @@ fn print_table(table: &ResultsTable, lang: Lang, out: &mut impl Write) -> io::Re
         lines.push((style, row.cells(lang).map(sanitize)));
     }
 
+    // The index and the width of each column that has content below its heading.
     let mut column_widths = Vec::new();
     for column in 0..COLUMNS {
         let has_content = lines[1..].iter().any(|(_, cells)| !cells[column].is_empty());

@@ -72,6 +72,7 @@ impl KnownError {
         KNOWN_ERRORS.iter().find(|known| known.message() == message)
     }
 
+    /// The log message under which a snapshot records this error.
     pub(crate) fn message(&self) -> LogMessage {
         match self.next_input {
             _ if self.key == NOT_BOOTSTRAPPED => LogMessage::NotBootstrapped,

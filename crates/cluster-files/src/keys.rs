@@ -24,6 +24,7 @@ pub(crate) fn keyspace_and_table(key: &Key) -> Option<(u32, TableId)> {
     // comes after three of them.
     let [b'x', a, b, c, b't', 0x80, 0, 0, 0xFF, rest @ ..] = key.bytes() else { return None };
     let keyspace = u32::from_be_bytes([0, *a, *b, *c]);
+    // The table ID's remaining five bytes, in big-endian order.
     let table = rest.get(..5)?.iter().fold(0, |id, byte| id << 8 | u64::from(*byte));
     (table < 1 << TABLE_BITS).then_some((keyspace, TableId(table)))
 }
@@ -34,6 +35,7 @@ fn keyspace_prefix(keyspace: u32) -> Vec<u8> {
 
 /// Puts an encoded key into a keyspace. The prefix shifts all bytes, so the key is encoded anew.
 pub(crate) fn in_keyspace(keyspace: u32, key: &Key) -> Key {
+    // Decode the key behind the prefix, by dropping each group's padding and marker.
     let mut raw = keyspace_prefix(keyspace);
     for group in key.bytes().chunks_exact(GROUP_BYTES + 1) {
         let padding = usize::from(0xFF - group[GROUP_BYTES]);
@@ -97,6 +99,7 @@ impl Snapshot {
         let range = |keyspace: Option<u32>| {
             let prefix = keyspace.map(keyspace_prefix).unwrap_or_default();
             let key = |first_byte: &[u8]| Key::new(&[&prefix[..], first_byte].concat());
+            // `n` is the first key after all those that begin with `m`.
             (key(b"m"), key(b"n"))
         };
         keyspaces.into_iter().map(range).collect()

@@ -51,6 +51,7 @@ fn masked_addresses(stores: &BTreeMap<StoreId, Store>) -> Vec<String> {
             let first_store = first_store_on.entry(host).or_insert(*id);
             masked.push(format!("HOST_OF_STORE_{first_store}:{port}"));
         } else {
+            // Without a valid `host:port`, there is no host to share.
             masked.push(address_placeholder(*id));
         }
     }
@@ -66,6 +67,7 @@ impl Snapshot {
         // The first two steps need the stores' real addresses.
         self.mask_recovery();
         self.mask_nodes();
+        // These IDs are addresses, and a masked file does not store them.
         self.tombstone_nodes.clear();
         self.mask_stores();
         self.mask_keys();
@@ -128,6 +130,7 @@ impl Snapshot {
                     return format!("HOST_OF_STORE_{}:{port}", store.meta.id);
                 }
             }
+            // Any other address is numbered by its position in the sorted set.
             let role = if self.nodes.contains_key(address) { "NODE" } else { "PD" };
             let number = addresses.iter().filter(|other| *other <= address).count();
             format!("HOST_OF_{role}_{number}:{port}")
@@ -149,29 +152,32 @@ impl Snapshot {
     /// Renames tables to `db.table_ID`. A table and its partitions keep a common name, which has
     /// the table's ID if that is known, and otherwise that of the first partition.
     fn mask_tables(&mut self) {
-        let named =
+        let named_tables =
             || self.table_names.keys().filter_map(|id| Some((*id, self.database_and_name(*id)?)));
-        // For each name, the least `(is_partition, id)`.
+
+        // Choose one ID for each real name. A table sorts before its partitions, so its ID wins.
         let mut best_ids: BTreeMap<(&str, &str), (bool, TableId)> = BTreeMap::new();
-        for (id, name) in named() {
-            let candidate = (self.partitions.contains_key(&id), id);
+        for (id, name) in named_tables() {
+            let is_partition = self.partitions.contains_key(&id);
+            let candidate = (is_partition, id);
             let best = best_ids.entry(name).or_insert(candidate);
             *best = candidate.min(*best);
         }
-        let mut tables = Vec::new();
-        for (id, name) in named() {
-            let (_, table) = best_ids[&name];
-            tables.push((id, table));
+        let mut renames = Vec::new();
+        for (id, name) in named_tables() {
+            let (_, id_in_name) = best_ids[&name];
+            renames.push((id, id_in_name));
         }
 
-        for (id, table) in tables {
-            let mut name = format!("db.table_{table}");
+        for (id, id_in_name) in renames {
+            let mut name = format!("db.table_{id_in_name}");
             if let Some(partition) = self.partitions.get_mut(&id) {
                 *partition = format!("partition_{id}");
                 name = format!("{name} {partition}");
             }
             self.table_names.insert(id, name);
         }
+        // The masked database name has no dot.
         self.dotted_databases.clear();
     }
 
@@ -209,6 +215,7 @@ impl Snapshot {
         let label_values = self.label_values();
         let mask_label = |label: &str, value: &mut String| {
             if let Some(values) = label_values.get(label) {
+                // Number the values in their sorted order.
                 let index = values.range(..value.clone()).count();
                 *value = format!("{label}-{}", index + 1);
             }
@@ -287,6 +294,7 @@ fn mask_recovery_line(line: &mut String, replacements: &[(String, String)]) {
         *line = line.replace(address, masked);
     }
 
+    // A long word of hexadecimal digits is a key.
     let is_key = |word: &&str| {
         word.len() >= MIN_KEY_DIGITS && word.bytes().all(|byte| byte.is_ascii_hexdigit())
     };
@@ -316,6 +324,7 @@ fn mask_key(key: &Key, rank: u64, has_keyspaces: bool) -> Key {
         Some(_) | None => (None, key.table()),
     };
     let Some(table) = table else {
+        // Outside tables, the unbounded key and the bounds of keyspaces reveal nothing, and stay.
         let prefix = kept_prefix(key, has_keyspaces);
         let is_keyspace_bound =
             has_keyspaces && prefix.starts_with(b"x") && prefix.len() < KEYSPACE_PREFIX_BYTES;
@@ -344,6 +353,7 @@ fn mask_key(key: &Key, rank: u64, has_keyspaces: bool) -> Key {
 fn is_host_or_table_name(word: &&str) -> bool {
     let parts = word.trim_matches('.').split('.');
     let has_letter = word.contains(char::is_alphabetic);
+    // A name has at least one dot, and an IP address three, unlike a version such as `8.5.2`.
     let min_parts = if has_letter { 2 } else { 4 };
     parts.count() >= min_parts
 }

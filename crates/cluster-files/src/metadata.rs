@@ -96,6 +96,7 @@ fn named_messages(id: u64) -> [(&'static str, LogMessage); 25] {
 }
 
 impl StoredLogMatch {
+    /// Converts a log match to its stored form, in which the message is a name and a subject's ID.
     pub(crate) fn from_log_match(log_match: &LogMatch) -> StoredLogMatch {
         let LogMatch { message, file, count, last_ms, log_end_ms, details } = log_match.clone();
         let id = if let LogMessage::TiflashNotReady(TableId(id)) = message {
@@ -105,9 +106,11 @@ impl StoredLogMatch {
         } else if let Some(RegionId(id)) = message.region() {
             id
         } else {
+            // The message is not about a store, Region or table.
             0
         };
 
+        // A message without a name of its own is a common error, and is stored under its key.
         let name = match named_messages(id).into_iter().find(|(_, named)| *named == message) {
             Some((name, _)) => Some(name),
             None => KnownError::from_message(message).map(|error| error.key),

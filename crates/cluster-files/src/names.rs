@@ -71,6 +71,7 @@ impl Snapshot {
     pub fn database_and_name(&self, id: TableId) -> Option<(&str, &str)> {
         let full_name = self.base_table_name(id)?;
         match self.dotted_databases.get(&id) {
+            // The database's name has a dot itself, so the first dot is not the separator.
             Some(database) => {
                 Some((database, full_name.strip_prefix(database)?.strip_prefix('.')?))
             }
@@ -86,7 +87,8 @@ impl Snapshot {
         (!sql.contains(char::REPLACEMENT_CHARACTER)).then_some(sql)
     }
 
-    /// The IDs of the tables with this name, and of their partitions. Case does not matter.
+    /// The IDs of the tables with this name, and of their partitions. Case does not matter. Without
+    /// a `database`, all databases are searched.
     pub fn find_tables(&self, database: Option<&str>, name: &str) -> Vec<TableId> {
         let database = database.map(str::to_lowercase);
         let name = name.to_lowercase();

@@ -249,6 +249,7 @@ impl Snapshot {
         let is_voter =
             |peer: &&Peer| matches!(peer.role, PeerRole::Voter | PeerRole::IncomingVoter);
         let mut regions_by_voters: BTreeMap<u64, usize> = BTreeMap::new();
+        // Sample at even intervals across the key space.
         for region in self.regions.iter().step_by(1 + self.regions.len() / SAMPLED_REGIONS) {
             let voters = region.peers.iter().filter(is_voter).count() as u64;
             *regions_by_voters.entry(voters).or_default() += 1;

@@ -30,6 +30,7 @@ impl Snapshot {
         }
 
         write_list(out, "stores", self.stores.values().map(|store| self.store_json(store)))?;
+        // The Regions whose key ranges are known come first.
         let regions_with_ranges = self.regions_with_ranges().len();
         let regions = self.regions.iter().enumerate();
         let regions =
@@ -83,6 +84,7 @@ impl Snapshot {
         for id in ids.chain(self.tiflash_progress.keys()).collect::<BTreeSet<_>>() {
             let name = self.database_and_name(*id);
             let progress = self.tiflash_progress.get(id);
+            // The progress is kept in ten-thousandths, and TiDB prints it as a fraction.
             let fraction = |points: u64| format!("{}.{:04}", points / 10_000, points % 10_000);
             let row = json!({
                 "TABLE_ID": id.0,
@@ -102,7 +104,8 @@ impl Snapshot {
     /// A Region as `pd-ctl region` prints it. `has_range` says that its keys and epoch are known.
     fn region_json(&self, region: &Region, has_range: bool) -> RegionJson {
         let RegionId(id) = region.id;
-        // If only the stores of its peers were given, do not write guessed roles as facts.
+        // If only the stores of its peers were given, the peers have the ID 0 and guessed roles.
+        // Do not write those as facts.
         let has_only_stores = !has_range
             && region.peers.iter().all(|peer| peer.id == PeerId(0))
             && self.problems.iter().any(|problem| matches!(problem, Problem::NoRoles { .. }));
@@ -134,6 +137,7 @@ impl Snapshot {
                 })
                 .collect(),
             pending_peers: peers_among(&self.pending_peers),
+            // The size 0 is how PD shows a Region that has not reported to its current leader.
             approximate_size: self.unreported_regions.contains(&region.id).then_some(0),
         }
     }
@@ -180,6 +184,7 @@ impl Snapshot {
             "labels": Value::Array(labels),
             "engine_assumed": (!store.has_labels).then_some(true),
             "version": store.version,
+            // PD gives the heartbeat in nanoseconds, and the start in seconds.
             "last_heartbeat": heartbeat_ms.map(|millis| millis.saturating_mul(1_000_000)),
             "local_heartbeat_ms": local_heartbeat_ms,
             "start_timestamp": store.started_ms.map(|millis| millis / 1_000),
@@ -191,6 +196,7 @@ impl Snapshot {
 
         let size =
             |mib: fn(DiskSpace) -> u64| store.space.map(|space| format!("{}MiB", mib(space)));
+        // `0B` is how PD shows a store that has not reported to its current leader.
         let capacity = if store.is_unreported {
             Some("0B".to_owned())
         } else {

@@ -6,7 +6,7 @@ use sim::limits::MAX_PER_MINUTE;
 use crate::error::{ParseError, Problem};
 use crate::menu::{MenuGroup::Table, MenuItemSpec, MenuKind, offer, run, when};
 use crate::pattern::Slot;
-use crate::request::command;
+use crate::request::ok_command;
 use crate::syntax::{Syntax, other};
 use crate::words::{Word, Words, digits, table_name};
 
@@ -15,17 +15,17 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     other("load", "TABLE,…|all RATE|off", "command-load", |words| {
         let (tables, writes_per_minute) =
             parse_tables_and_rate("expect-load", words)?;
-        command(Command::SetLoad { tables, writes_per_minute })
+        ok_command(Command::SetLoad { tables, writes_per_minute })
     }),
     other("read", "TABLE,…|all RATE|off", "command-read", |words| {
         let (tables, reads_per_minute) =
             parse_tables_and_rate("expect-read", words)?;
-        command(Command::SetReads { tables, reads_per_minute })
+        ok_command(Command::SetReads { tables, reads_per_minute })
     }),
     other("query", "TABLE,…|all RATE|off", "command-query", |words| {
         let (tables, queries_per_minute) =
             parse_tables_and_rate("expect-query", words)?;
-        command(Command::SetQueries { tables, queries_per_minute })
+        ok_command(Command::SetQueries { tables, queries_per_minute })
     }),
 ];
 
@@ -60,12 +60,13 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
         |ctx| run(Command::SetQueries { tables: vec![ctx.table()?], queries_per_minute: 0 })),
 ];
 
-/// Parses tables and a rate per minute. An empty list means all tables.
+/// Parses `TABLES RATE`, `all RATE` or `off` into tables and a rate per minute. An empty list means
+/// all tables. `expected_key` is the text key that says what was expected.
 fn parse_tables_and_rate(
-    what: &'static str,
+    expected_key: &'static str,
     words: &mut Words<'_>,
 ) -> Result<(Vec<String>, u64), ParseError> {
-    let word = words.next_word(what)?;
+    let word = words.next_word(expected_key)?;
     let clients = match word.text {
         "off" => (Vec::new(), 0),
         "all" => (Vec::new(), parse_rate(words)?),
@@ -93,16 +94,16 @@ fn parse_tables(word: Word<'_>) -> Result<Vec<String>, ParseError> {
 
 /// Parses `1/s`, `60/min` or `off` into requests per minute.
 fn parse_rate(words: &mut Words<'_>) -> Result<u64, ParseError> {
-    let what = "expect-rate";
-    let word = words.next_word(what)?;
-    let (amount, factor) = match word.text.split_once('/') {
+    let expected_key = "expect-rate";
+    let word = words.next_word(expected_key)?;
+    let (amount, per_minute_factor) = match word.text.split_once('/') {
         Some((amount, "s")) => (amount, 60),
         Some((amount, "min")) => (amount, 1),
         None if word.text == "off" => return Ok(0),
-        Some(_) | None => return Err(word.expected(what)),
+        Some(_) | None => return Err(word.expected(expected_key)),
     };
-    digits(word, amount, what)?
-        .and_then(|amount| amount.checked_mul(factor))
+    digits(word, amount, expected_key)?
+        .and_then(|amount| amount.checked_mul(per_minute_factor))
         .ok_or_else(|| word.too_large(format!("{MAX_PER_MINUTE}/min")))
 }
 

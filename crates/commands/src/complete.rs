@@ -67,6 +67,7 @@ pub fn complete(line: &str, names: &CompletionNames) -> Completion {
             continue;
         }
 
+        // The command stays possible if it offers a candidate, or accepts the word as it is.
         let next_words = pattern.next_words(&typed);
         let mut texts = Vec::new();
         for expected in &next_words {
@@ -78,6 +79,7 @@ pub fn complete(line: &str, names: &CompletionNames) -> Completion {
             completion.next.extend(next_words.iter().map(|word| word.text));
         }
 
+        // A candidate that completes a command's name carries that command, for its help.
         let is_last_fixed_word = typed.len() + 1 == syntax.words.split_whitespace().count();
         let syntax = if is_last_fixed_word { Some(syntax) } else { None };
         completion.words.extend(texts.into_iter().map(|text| Candidate { text, syntax }));

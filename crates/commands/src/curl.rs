@@ -10,7 +10,7 @@ use crate::error::{ParseError, Problem};
 use crate::files;
 use crate::flags::{Flags, plain_name};
 use crate::json::{self, DocumentField};
-use crate::request::{Query, Request, command};
+use crate::request::{Query, Request, ok_command};
 use crate::rule_json::{parse_bundle, parse_group, parse_rule};
 use crate::syntax::{Syntax, other};
 use crate::words::{Word, Words, number};
@@ -99,8 +99,8 @@ fn delete(words: &mut Words<'_>) -> Result<Request, ParseError> {
     parse_curl(Some("DELETE"), words)
 }
 
-/// Parses curl's arguments. `method` is the HTTP method if the row's fixed words have consumed
-/// `-X`.
+/// Parses curl's arguments into the request that the call makes of PD. `method` is the HTTP method
+/// if `-X METHOD` has already been consumed as part of the command's name.
 fn parse_curl(method: Option<&str>, words: &mut Words<'_>) -> Result<Request, ParseError> {
     let flags = Flags::parse(words, FLAGS)?;
     flags.expect_at_most(1)?;
@@ -119,6 +119,7 @@ fn parse_curl(method: Option<&str>, words: &mut Words<'_>) -> Result<Request, Pa
         return Err(file.error(Problem::NotModelled("curl -X POST … -d '{…}'".to_owned())));
     }
 
+    // As in curl, a call without a method is a POST if it has a body, and otherwise a GET.
     let method = flags.value("--request").map(|word| word.text).or(method);
     let method = method.unwrap_or(if data.is_some() { "POST" } else { "GET" });
     let value = &data.map_or(Ok(Value::Null), json::parse)?;
@@ -145,26 +146,26 @@ impl ApiCall<'_> {
         // PD looks only at the presence of these parameters, not at their values.
         let has = |name| query.split('&').any(|part| part.split('=').next() == Some(name));
         let id = |text| number(self.url, text, "expect-curl");
-        let rules = |change| command(PdCommand::Rules(change));
+        let rules = |change| ok_command(PdCommand::Rules(change));
         let body = self.body;
 
         match (self.method, &path.split('/').collect::<Vec<_>>()[..]) {
             ("GET", ["replication_mode", "status"]) => Ok(Request::Query(Query::ReplicationStatus)),
             ("GET", ["stores"]) if !query.is_empty() => self.stores_by_state(query),
             ("DELETE", ["store", store]) if has("force") => {
-                command(PdCommand::DestroyStore(StoreId(id(store)?)))
+                ok_command(PdCommand::DestroyStore(StoreId(id(store)?)))
             }
-            ("DELETE", ["store", store]) => command(PdCommand::DeleteStore(StoreId(id(store)?))),
+            ("DELETE", ["store", store]) => ok_command(PdCommand::DeleteStore(StoreId(id(store)?))),
             ("DELETE", ["store", store, "label"]) => self.parse_as_pd_ctl(&format!(
                 "store label {} {} --delete",
                 id(store)?,
                 body.name()?
             )),
             ("DELETE", ["admin", "storage", "region", region]) => {
-                command(PdCommand::DeleteRegionStorage(RegionId(id(region)?)))
+                ok_command(PdCommand::DeleteRegionStorage(RegionId(id(region)?)))
             }
             ("DELETE", ["admin", "cache", "region", region]) => {
-                command(PdCommand::DeleteRegionCache(RegionId(id(region)?)))
+                ok_command(PdCommand::DeleteRegionCache(RegionId(id(region)?)))
             }
             ("DELETE", ["config", "rule", group, id]) => rules(RuleChange::Delete {
                 group: self.plain_name(group)?,
@@ -174,10 +175,10 @@ impl ApiCall<'_> {
                 rules(RuleChange::DeleteGroup(self.plain_name(id)?))
             }
             ("POST", ["store", store, "state"]) if query == "state=Up" => {
-                command(PdCommand::UpStore(StoreId(id(store)?)))
+                ok_command(PdCommand::UpStore(StoreId(id(store)?)))
             }
             ("POST", ["config", "rule"]) => rules(RuleChange::Set(Box::new(parse_rule(body, "")?))),
-            ("POST", ["config", "rules"]) => self.rule_batch(|_| false),
+            ("POST", ["config", "rules"]) => self.rule_batch(|_rule| false),
             ("POST", ["config", "rules", "batch"]) => {
                 self.rule_batch(|rule| rule["action"] == "del")
             }
@@ -238,8 +239,9 @@ impl ApiCall<'_> {
                 && parts(route).all(|(known, part)| known == part || known == "*")
         });
         let Some((route, template)) = matching_route else {
-            let family = ["store", "region", "operator", "scheduler", "config"];
-            return Err(match family.into_iter().find(|name| self.target.starts_with(name)) {
+            // Suggest the pd-ctl command that shows the same kind of object.
+            let objects = ["store", "region", "operator", "scheduler", "config"];
+            return Err(match objects.into_iter().find(|name| self.target.starts_with(name)) {
                 Some(name @ ("store" | "region")) => self.not_modelled(&format!("pd-ctl {name}")),
                 Some(name) => self.not_modelled(&format!("pd-ctl {name} show")),
                 None => self.not_modelled("tiup cluster display"),
@@ -251,6 +253,8 @@ impl ApiCall<'_> {
             return Err(self.not_modelled("help"));
         }
 
+        // In the template, `*` takes the next wildcard of the path, `$name` a field of the body,
+        // and `$name?` a field that may be absent.
         let mut wildcard_values =
             parts(route).filter(|(known, _)| *known == "*").map(|(_, part)| part);
         let words = template.split(' ').map(|word| match word.strip_prefix('$') {
@@ -293,7 +297,7 @@ impl ApiCall<'_> {
             }
             Ok(rule)
         })?;
-        command(PdCommand::Rules(RuleChange::Batch(rules)))
+        ok_command(PdCommand::Rules(RuleChange::Batch(rules)))
     }
 
     /// Translates `POST config`. Only one option per call is supported, as in pd-ctl.

@@ -139,7 +139,7 @@ impl From<&'static str> for Expected {
 }
 
 impl Expected {
-    /// The error message. Messages of the real tools are not translated.
+    /// Describes what was expected, for use in an error message.
     fn text(&self, lang: Lang) -> String {
         match self {
             Expected::Text(key) => lang.text(key).to_owned(),
@@ -200,11 +200,11 @@ impl Problem {
         match self {
             Self::Empty => lang.text("problem-empty").to_owned(),
             Self::UnknownCommand { word, of, near } => {
-                let more = match near.is_empty() {
+                let suggestions = match near.is_empty() {
                     true => String::new(),
                     false => format!("\n\nDid you mean this?\n\t{}", near.join("\n\t")),
                 };
-                format!("unknown command \"{word}\" for \"{of}\"{more}")
+                format!("unknown command \"{word}\" for \"{of}\"{suggestions}")
             }
             Self::NoCommand { word, near } if near.is_empty() => {
                 text!(lang, "problem-no-command", word)

@@ -8,7 +8,7 @@ use sim::file::{FileCommand, FileContent, FileReader};
 use crate::error::{ParseError, Problem};
 use crate::flags::{Flags, plain_name};
 use crate::json::{self, DocumentField};
-use crate::request::{Request, command};
+use crate::request::{Request, ok_command};
 use crate::rule_json::{bundle_json, parse_bundle, parse_rule, rule_json};
 use crate::syntax::{Syntax, other};
 use crate::words::{Word, Words};
@@ -26,16 +26,18 @@ pub(crate) const INLINE: &str = "<(echo";
 fn parse_echo(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let flags = Flags::parse(words, "-e -n")?;
     let (content, name) = match flags.positional.as_slice() {
-        [content, mark, name] if mark.text == ">" => (content, name.word()),
+        [content, redirect, name] if redirect.text == ">" => (content, name.word()),
+        // `>FILE`, without a space.
         [content, name] if name.text.starts_with('>') => {
             (content, Word { text: &name.text[1..], ..name.word() })
         }
         _ => return Err(words.error_at_end(Problem::NotModelled("echo '…' > …".to_owned()))),
     };
+    // With `-e`, echo turns `\n` into a line break.
     let text =
         if flags.has("-e") { content.text.replace("\\n", "\n") } else { content.text.clone() };
     let document = parse_document(Word { text: &text, ..content.word() })?;
-    command(Command::File(FileCommand::Write(file_name(name)?, Box::new(document))))
+    ok_command(Command::File(FileCommand::Write(file_name(name)?, Box::new(document))))
 }
 
 /// The last part of a path, since simulated files have no directories.
@@ -43,14 +45,23 @@ pub(crate) fn file_name(path: Word<'_>) -> Result<String, ParseError> {
     plain_name(Word { text: path.text.rsplit('/').next().unwrap_or_default(), ..path })
 }
 
-/// The request in which `reader` gets `file`, which is a file name or inline content.
+/// The request that gives `file` to `reader`, the tool that reads it (`scale-out`, or one of
+/// pd-ctl's commands for placement rules). `file` is a file name, or `<(echo CONTENT)`.
 pub(crate) fn command_with_file(reader: FileReader, file: Word<'_>) -> Result<Request, ParseError> {
-    let Some(text) = file.text.strip_prefix(INLINE).and_then(|rest| rest.strip_suffix(')')) else {
-        return command(Command::File(FileCommand::Read(file_name(file)?, reader)));
+    let inline_text = file.text.strip_prefix(INLINE).and_then(|rest| rest.strip_suffix(')'));
+    let Some(inline_text) = inline_text else {
+        // A named file is only read when the command is carried out.
+        let read = FileCommand::Read(file_name(file)?, reader);
+        return Ok(Request::Command(Command::File(read)));
     };
-    let what = if reader == FileReader::ScaleOut { "expect-topology" } else { "expect-rules" };
-    let document = parse_document(Word { text: text.trim(), ..file })?;
-    command(reader.command(document).ok_or_else(|| file.expected(what))?)
+
+    let content = parse_document(Word { text: inline_text.trim(), ..file })?;
+    match reader.command(content) {
+        Some(accepted) => ok_command(accepted),
+        // The content is of the wrong kind for this reader.
+        None if reader == FileReader::ScaleOut => Err(file.expected("expect-topology")),
+        None => Err(file.expected("expect-rules")),
+    }
 }
 
 /// Parses a file's content as JSON or YAML, and infers from its shape whether it holds rules,
@@ -73,6 +84,7 @@ fn parse_document(file: Word<'_>) -> Result<FileContent, ParseError> {
         Some(list) if list.iter().any(is_bundle) => FileContent::Bundles(field.list(parse_bundle)?),
         Some(_) => FileContent::Rules(field.list(|rule| parse_rule(rule, ""))?),
         None if is_bundle(value) => FileContent::Bundle(parse_bundle(field)?),
+        // A single rule is refused, since a file of rules has to be a list.
         None if value.get("group_id").is_some() => return Err(field.expected("expect-rules")),
         None => topology::parse(field)?,
     })

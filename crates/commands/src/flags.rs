@@ -43,6 +43,8 @@ impl Flags {
                 flags.positional.push(argument);
                 continue;
             };
+
+            // Find the flag's entry in `known`, such as `--node|-N=`.
             let has_name = |spec: &&str| spec.split(['|', '=']).any(|alias| alias == name);
             let unknown = || argument.word().error(Problem::UnknownFlag(name.to_owned()));
             let spec = known.split(' ').find(has_name).ok_or_else(unknown)?;

@@ -6,6 +6,8 @@ use crate::flags::Flags;
 use crate::shell;
 use crate::words::Words;
 
+const MAX_PATTERN_BYTES: usize = 200;
+
 /// A filter for the lines of an answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Grep {
@@ -27,6 +29,7 @@ impl Grep {
         let name = words.next().filter(|name| ["grep", "egrep"].contains(&name.text))?;
         let flags = Flags::parse(&mut words, "-i -v -c -E -A= -B= -C= -e=").ok()?;
         let pattern = match (flags.value("-e"), flags.positional.as_slice()) {
+            // Only one `-e` is supported. `list` has the comma-separated parts of all of them.
             (Some(pattern), []) if pattern.text.split(',').count() == flags.list("-e").len() => {
                 pattern.text
             }
@@ -43,21 +46,26 @@ impl Grep {
             pattern.replace("\\|", "|")
         };
 
-        let context = |name| {
+        // `-B` and `-A` default to `-C`, and that to no lines of context.
+        let context_lines = |name| {
             flags.value(name).or(flags.value("-C")).map_or(Some(0), |word| word.text.parse().ok())
         };
-        let before = context("-B")?;
-        let after = context("-A")?;
+        let before = context_lines("-B")?;
+        let after = context_lines("-A")?;
         let [ignore_case, invert, counts] = ["-i", "-v", "-c"].map(|name| flags.has(name));
-        let is_simple = pattern.len() <= 200 && !pattern.contains(|c| "\\^$*+?[](){}".contains(c));
+
+        let has_regex_syntax = pattern.contains(|c| "\\^$*+?[](){}".contains(c));
+        let is_simple = pattern.len() <= MAX_PATTERN_BYTES && !has_regex_syntax;
         is_simple.then_some(Grep { pattern, ignore_case, invert, counts, before, after })
     }
 
     /// Whether grep prints the line: it contains an alternative, or with `-v` none.
     fn selects(&self, line: &str) -> bool {
         let is_same = |(wanted, actual): (u8, &u8)| {
-            [b'.', *actual].contains(&wanted)
-                || self.ignore_case && wanted.eq_ignore_ascii_case(actual)
+            let is_wildcard = wanted == b'.';
+            is_wildcard
+                || wanted == *actual
+                || (self.ignore_case && wanted.eq_ignore_ascii_case(actual))
         };
         let occurs = |wanted: &str| {
             let is_here = |part: &[u8]| wanted.bytes().zip(part).all(is_same);
@@ -97,6 +105,7 @@ impl fmt::Display for Grep {
             (self.before > 0, &*format!(" -B {}", self.before)),
             (self.after > 0, &*format!(" -A {}", self.after)),
             (self.pattern.contains('|'), " -E"),
+            // Without `-e`, such a pattern would be read as a flag.
             (self.pattern.starts_with('-'), " -e"),
         ];
         let flags: String =

@@ -16,20 +16,25 @@ const REAL: [(CommandTool, &str); 4] = [
     (CommandTool::Shell, "shell"),
 ];
 
+/// Further words of a topic are ignored.
+const MAX_TOPIC_WORDS: usize = 8;
+
 /// Parses the topic after `help` or before `--help`. Trailing words that match no command, such as
 /// IDs, are dropped.
 pub(crate) fn parse_topic(words: &Words<'_>) -> Result<Request, ParseError> {
     let Some(first) = words.peek() else { return Ok(Request::Query(Query::Help)) };
     let mut topic: Vec<String> =
-        words.rest().take(8).map(|word| word.text.to_lowercase()).collect();
+        words.rest().take(MAX_TOPIC_WORDS).map(|word| word.text.to_lowercase()).collect();
     while !topic.is_empty() && commands_matching(&topic.join(" ")).is_empty() {
         topic.pop();
     }
 
-    // The words may name a longer command that only the real tool has.
+    // The words may name a longer command that only the real tool has. That check does not count
+    // `pd-ctl` as a word.
     let mut command = words.clone();
-    let known = topic.len().saturating_sub(usize::from(command.skip("pd-ctl")));
-    not_modelled::check(&command, known)?;
+    let has_pd_ctl = command.skip("pd-ctl");
+    let matched_words = topic.len().saturating_sub(usize::from(has_pd_ctl));
+    not_modelled::check(&command, matched_words)?;
     if topic.is_empty() {
         return Err(first.error(Problem::NoCommand { word: first.text.to_owned(), near: vec![] }));
     }
@@ -39,21 +44,22 @@ pub(crate) fn parse_topic(words: &Words<'_>) -> Result<Request, ParseError> {
 /// The commands of the tool that `topic` names, or else those whose usage contains its words in a
 /// row.
 fn commands_matching(topic: &str) -> Vec<&'static Syntax> {
-    let words = format!(" {topic} ");
+    // The spaces make the topic match whole words only.
+    let padded_topic = format!(" {topic} ");
     let is_meant = |syntax: &&Syntax| match topic {
         "all" => true,
         "sql" => syntax.tool() == CommandTool::Sql,
         "shell" => syntax.tool() == CommandTool::Shell,
         "simulator" => syntax.tool() == CommandTool::Simulator,
         _ => {
-            // Slots such as `STORE` are placeholders, and not words of the command.
-            let is_value = |word: &&str| word.starts_with(|c: char| c.is_ascii_uppercase());
+            // Words in capitals, such as `STORE`, are placeholders. In SQL they are also keywords.
+            let is_placeholder = |word: &&str| word.starts_with(|c: char| c.is_ascii_uppercase());
             let usage = syntax.usage().replace(['[', ']', '|', ';'], " ");
             let mut parts: Vec<&str> = usage.split_whitespace().collect();
             if syntax.tool() != CommandTool::Sql {
-                parts.retain(|word| !is_value(word));
+                parts.retain(|word| !is_placeholder(word));
             }
-            format!(" {} ", parts.join(" ")).to_lowercase().contains(&words)
+            format!(" {} ", parts.join(" ")).to_lowercase().contains(&padded_topic)
         }
     };
     syntaxes().filter(is_meant).collect()

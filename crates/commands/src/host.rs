@@ -9,7 +9,7 @@ use sim::tiup::host_and_port;
 use crate::error::{Expected, ParseError, Problem};
 use crate::flags::{Flags, plain_name};
 use crate::menu::{MenuContext, MenuGroup::Inspect, MenuItemSpec, MenuKind, offer, show, when};
-use crate::request::{Query, Request, command};
+use crate::request::{Query, Request, ok_command};
 use crate::syntax::{Syntax, other};
 use crate::tikv_ctl::TikvCtlTarget;
 use crate::words::{Word, Words};
@@ -80,7 +80,8 @@ pub(crate) fn parse_local(words: &mut Words<'_>) -> Option<Result<Request, Parse
     Some(program(words))
 }
 
-fn ask(query: HostQuery) -> Result<Request, ParseError> {
+/// The request for a query whose host is not named. `ssh` and `tiup cluster exec` fill it in later.
+fn query_on_unnamed_host(query: HostQuery) -> Result<Request, ParseError> {
     Ok(Request::Query(Query::Host(HostSelector::Unnamed, query)))
 }
 
@@ -95,6 +96,7 @@ fn parse_flags(words: &mut Words<'_>, known: &str, nearest: &str) -> Result<Flag
     })
 }
 
+/// Parses a path, and removes its trailing slashes unless it is the root.
 fn parse_path(word: Word<'_>) -> Result<String, ParseError> {
     let path = plain_name(word)?;
     let trimmed = path.trim_end_matches('/');
@@ -104,7 +106,7 @@ fn parse_path(word: Word<'_>) -> Result<String, ParseError> {
 fn parse_df(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let flags = parse_flags(words, "--human-readable|-h", "ssh HOST df -h")?;
     flags.expect_at_most(1)?;
-    ask(HostQuery::Df(
+    query_on_unnamed_host(HostQuery::Df(
         flags.positional.first().map(|directory| parse_path(directory.word())).transpose()?,
     ))
 }
@@ -112,7 +114,7 @@ fn parse_df(words: &mut Words<'_>) -> Result<Request, ParseError> {
 fn parse_lsblk(words: &mut Words<'_>) -> Result<Request, ParseError> {
     match words.peek() {
         Some(word) => Err(word.error(Problem::NotModelled("ssh HOST lsblk".to_owned()))),
-        None => ask(HostQuery::Lsblk),
+        None => query_on_unnamed_host(HostQuery::Lsblk),
     }
 }
 
@@ -125,7 +127,7 @@ fn parse_mount(words: &mut Words<'_>) -> Result<Request, ParseError> {
         return Err(words.error_at_end(Problem::NotModelled("ssh HOST df -h".to_owned())));
     }
     let names = flags.positional.iter().map(|name| parse_path(name.word()));
-    command(HostAction::Mount(names.collect::<Result<_, _>>()?).on(HostSelector::Unnamed))
+    ok_command(HostAction::Mount(names.collect::<Result<_, _>>()?).on(HostSelector::Unnamed))
 }
 
 /// Parses `VERB UNIT`. `status` is a query, and the other verbs are commands.
@@ -142,19 +144,20 @@ fn parse_systemctl(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let unit = flags.positional.get(1).ok_or_else(|| words.expected("expect-unit"))?.word();
     let unit = plain_name(Word { text: unit.text.trim_end_matches(".service"), ..unit })?;
     match change {
-        Some(verb) => command(HostAction::Systemctl(verb, unit).on(HostSelector::Unnamed)),
-        None => ask(HostQuery::Status(unit)),
+        Some(verb) => ok_command(HostAction::Systemctl(verb, unit).on(HostSelector::Unnamed)),
+        None => query_on_unnamed_host(HostQuery::Status(unit)),
     }
 }
 
-/// `cat`, of a host's `/etc/fstab` or of a simulated file.
+/// Parses the argument of `cat`: a host's `/etc/fstab`, or a simulated file.
 pub(crate) fn cat(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let file = words.next_word("expect-file-name")?;
+    // Writing with `cat > FILE`, and reading several files, are not simulated.
     if file.text == ">" || !words.is_empty() {
         return Err(file.error(Problem::NotModelled("echo '…' > FILE".to_owned())));
     }
     if file.text == "/etc/fstab" {
-        return ask(HostQuery::Fstab);
+        return query_on_unnamed_host(HostQuery::Fstab);
     }
     Ok(Request::Query(Query::File(files::file_name(file)?)))
 }
@@ -164,6 +167,7 @@ fn parse_ssh(words: &mut Words<'_>) -> Result<Request, ParseError> {
     // ssh's own flags stand before the host.
     while let Some(flag) = words.peek().filter(|word| word.text.starts_with('-')) {
         words.next();
+        // These flags take a value: key file, login, option and port.
         if ["-i", "-l", "-o", "-p"].contains(&flag.text) {
             words.next_word("expect-flag-value")?;
         }
@@ -178,9 +182,10 @@ fn parse_ssh(words: &mut Words<'_>) -> Result<Request, ParseError> {
     parse_remote(HostSelector::Ssh(host), Word { text: &arguments.join(" "), ..first })
 }
 
+/// Parses `tiup cluster exec NAME --command '…'`, which runs a shell command on the selected nodes.
 fn parse_tiup_exec(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let flags =
-        tiup::parse_with_cluster_name(words, &format!("{} --command= --sudo", tiup::FILTERS), 1)?;
+    let known = format!("{} --command= --sudo", tiup::NODE_FLAGS);
+    let flags = tiup::parse_with_cluster_name(words, &known, tiup::NAME_ONLY)?;
     let example = "tiup cluster exec prod -N tikv-1 --command 'df -h'".to_owned();
     let missing = || words.expected(Expected::OneOf(vec!["--command".to_owned()], example));
     parse_remote(
@@ -224,7 +229,8 @@ pub(crate) fn line(hosts: &HostSelector, command: &str) -> String {
         HostSelector::Unnamed => command.to_owned(),
         HostSelector::Ssh(host) => format!("ssh {host} {command}"),
         HostSelector::Exec(nodes) => {
-            let (filters, command) = (tiup::node_flags(nodes), shell::quoted(command));
+            let filters = tiup::node_flags(nodes);
+            let command = shell::quoted(command);
             format!("tiup cluster exec regionscope{filters} --command {command}")
         }
     }

@@ -9,14 +9,15 @@ const FLAG: &str = "--jq";
 /// If the line has `--jq`, returns the line without it, and the filter. Spaces replace the flag, so
 /// that errors keep their columns.
 pub(crate) fn split_off_filter(line: &str) -> Option<(String, String)> {
-    let flag_start = line.find(" --jq").map(|flag_start| flag_start + 1)?;
-    let after = &line[flag_start + FLAG.len()..];
-    let value = after.strip_prefix('=').or_else(|| after.strip_prefix(' '))?;
-    let start = line.len() - value.len();
-    let (filter, length) = shell::first_word(value);
-    let end = start + length;
-    let blank = " ".repeat(line[flag_start..end].chars().count());
-    Some((format!("{}{blank}{}", &line[..flag_start], &line[end..]), filter))
+    let flag_start = line.find(" --jq")? + 1;
+    let after_flag = &line[flag_start + FLAG.len()..];
+    let value = after_flag.strip_prefix('=').or_else(|| after_flag.strip_prefix(' '))?;
+    let value_start = line.len() - value.len();
+    let (filter, value_length) = shell::first_word(value);
+    let value_end = value_start + value_length;
+
+    let blank = " ".repeat(line[flag_start..value_end].chars().count());
+    Some((format!("{}{blank}{}", &line[..flag_start], &line[value_end..]), filter))
 }
 
 /// Attaches a `--jq` filter to a query. Fails if pd-ctl has no such flag for the request.
@@ -40,11 +41,13 @@ pub(crate) fn line(query: &Query, filter: &str) -> String {
 /// Pipes the query's answer into `program`. Fails unless that is jq, and the answer is JSON and not
 /// filtered yet.
 pub(crate) fn pipe_into_jq(query: Query, program: &str) -> Result<Query, Problem> {
+    // If the pipe is refused, the error suggests the query without it.
     let unfiltered = Problem::NotModelled(crate::queries::line(&query));
     if let Query::Jq { .. } = query {
         return Err(unfiltered);
     }
 
+    // Split the program into words, as the shell does.
     let mut rest = program;
     let mut words = std::iter::from_fn(|| {
         rest = rest.trim_start();
@@ -64,6 +67,7 @@ pub(crate) fn pipe_into_jq(query: Query, program: &str) -> Result<Query, Problem
             None => unfiltered,
         });
     }
+    // Without a filter, jq prints its input.
     let filter = filter.unwrap_or_else(|| ".".to_owned());
     Ok(Query::Jq { query: Box::new(query), filter })
 }

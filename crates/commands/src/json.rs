@@ -34,8 +34,8 @@ impl<'a> DocumentField<'a> {
         self.value.as_str().map_or_else(|| self.value.to_string(), str::to_owned)
     }
 
-    pub(crate) fn expected(self, what: &'static str) -> ParseError {
-        Word { text: &self.value.to_string(), ..self.argument }.expected(what)
+    pub(crate) fn expected(self, expected_key: &'static str) -> ParseError {
+        Word { text: &self.value.to_string(), ..self.argument }.expected(expected_key)
     }
 
     /// A name that [`plain_name`] accepts.
@@ -50,10 +50,12 @@ impl<'a> DocumentField<'a> {
         if self.is_absent() || self.value == "" { Ok(String::new()) } else { self.name() }
     }
 
+    /// The field as a count, or `default` if it is absent.
     pub(crate) fn number_or(self, default: u64) -> Result<u64, ParseError> {
         if self.is_absent() {
             return Ok(default);
         }
+        // An error shows the value as it is in the document, with any quotation marks.
         let shown = Word { text: &self.value.to_string(), ..self.argument };
         number_up_to(MAX_COUNT, shown, &self.text(), "expect-number")
     }

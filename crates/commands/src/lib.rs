@@ -161,6 +161,7 @@ fn is_visible_for(line: &str) -> impl Fn(&&Syntax) -> bool + use<> {
 
 /// The real tool's output after it has accepted a command. Empty for SQL.
 pub fn reply(command: &sim::Command) -> &'static str {
+    // One row of the grammar sets the limit of one store or of all, but the replies differ.
     if let sim::Command::Pd(sim::PdCommand::SetStoreLimit { store: None, .. }) = command {
         return "Success! Set store limit successfully.";
     }
@@ -175,19 +176,27 @@ pub fn parse(line: &str) -> Result<Request, ParseError> {
     parse_line(1, line)
 }
 
-/// Reads one line which is number `number` of a file.
+/// Parses the line with this `line_number` of a file.
 ///
 /// # Errors
 /// As [`parse`].
-pub fn parse_line(number: usize, line: &str) -> Result<Request, ParseError> {
-    Words::check_line(number, line)?;
-    let request = parse_request(number, line)?;
-    // A document is printed with all its fields, and a saved run must be readable again.
-    if line.contains('{') || line.contains("_servers") {
-        Words::check_line(number, &request.to_string())
+pub fn parse_line(line_number: usize, line: &str) -> Result<Request, ParseError> {
+    // Refuse a line that is too long, or has invisible characters.
+    Words::check_line(line_number, line)?;
+    let request = parse_request(line_number, line)?;
+
+    // Inline JSON or YAML is printed with all its fields, so it can outgrow the typed line. Saved
+    // runs hold the printed line, which therefore has to pass the same check.
+    if may_contain_json_or_yaml(line) {
+        Words::check_line(line_number, &request.to_string())
             .map_err(|error| ParseError { column: 1, ..error })?;
     }
     Ok(request)
+}
+
+/// Whether the line has a JSON object, or a key of a TiUP topology such as `tikv_servers`.
+fn may_contain_json_or_yaml(line: &str) -> bool {
+    line.contains('{') || line.contains("_servers")
 }
 
 /// Decides whether the line is SQL, a pipeline, a request for help, a shell command or another row
@@ -239,13 +248,14 @@ fn parse_request(number: usize, line: &str) -> Result<Request, ParseError> {
         return request;
     }
 
-    let known =
+    // A real command that is not simulated wins if it matches more words than any simulated one.
+    let candidates =
         syntaxes_for(line).filter(|syntax| !is_for_pd_ctl || syntax.tool() == CommandTool::PdCtl);
-    let known: Vec<&Syntax> = known.collect();
-    let length =
-        syntax::longest_match(&words, known.iter().copied()).map_or(0, |(length, _)| length);
-    not_modelled::check(&words, length)?;
-    syntax::parse_command(&mut words, &known, is_for_pd_ctl)
+    let candidates: Vec<&Syntax> = candidates.collect();
+    let matched_words =
+        syntax::longest_match(&words, candidates.iter().copied()).map_or(0, |(length, _)| length);
+    not_modelled::check(&words, matched_words)?;
+    syntax::parse_command(&mut words, &candidates, is_for_pd_ctl)
 }
 
 /// If the line asks a tool for help (`--help`, `pd-ctl help`, or `pd-ctl` alone), returns the words
@@ -256,7 +266,7 @@ fn help_topic(words: &Words<'_>) -> Option<String> {
     let has_help_command = is_for_pd_ctl && (rest.is_empty() || rest.skip("help"));
     let mut topic: Vec<&str> = rest.rest().map(|word| word.text).collect();
 
-    // To `df`, `-h` means something else.
+    // `-h` asks only these tools for help. To `df`, for example, it means human-readable sizes.
     let has_short_flag = is_for_pd_ctl || matches!(topic[..], ["tiup" | "tikv-ctl", ..]);
     let help_flag = topic.pop_if(|last| *last == "--help" || has_short_flag && *last == "-h");
     if !has_help_command && help_flag.is_none() {
@@ -302,7 +312,7 @@ fn skip_pd_ctl(words: &mut Words<'_>) -> Result<bool, ParseError> {
 
     words.drop_flags(&["-u", "--pd"], "expect-pd-address")?;
     words.drop_flags(&["--cacert", "--cert", "--key"], "expect-flag-value")?;
-    // These belong to pd-ctl itself, and none of its commands takes them.
+    // These flags belong to pd-ctl itself. With nothing else after it, the line has no command.
     let global_flags = ["-i", "--interact", "-d", "--detach", "-h", "--help"];
     if words.rest().all(|word| global_flags.contains(&word.text)) {
         while words.next().is_some() {}

@@ -55,7 +55,7 @@ pub enum Bound {
 impl Bound {
     pub fn contains(self, value: u64) -> bool {
         match self {
-            Bound::AtLeast(least) => least <= value,
+            Bound::AtLeast(least) => value >= least,
             Bound::AtMost(most) => value <= most,
             Bound::Exactly(wanted) => value == wanted,
         }
@@ -63,16 +63,16 @@ impl Bound {
 
     /// Parses `at least N`, `at most N` or `exactly N`.
     pub(crate) fn parse(words: &mut Words<'_>) -> Result<Bound, ParseError> {
-        let what = "expect-bound";
+        let expected_key = "expect-bound";
         if words.skip("exactly") {
             return words.count("expect-number").map(Bound::Exactly);
         }
-        words.expect_word("at", what)?;
-        let word = words.next_word(what)?;
+        words.expect_word("at", expected_key)?;
+        let word = words.next_word(expected_key)?;
         let bound = match word.text {
             "least" => Bound::AtLeast,
             "most" => Bound::AtMost,
-            _ => return Err(word.expected(what)),
+            _ => return Err(word.expected(expected_key)),
         };
         words.count("expect-number").map(bound)
     }

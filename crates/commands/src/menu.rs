@@ -113,14 +113,16 @@ pub(crate) struct MenuItemSpec {
     care: Care,
 }
 
+/// Defines a menu item that is in `menus`, under the heading of `group`. `label` is a text key, and
+/// `when` says why the item is disabled, if it is.
 pub(crate) const fn offer(
     menus: &'static [MenuKind],
     group: MenuGroup,
     label: &'static str,
     when: DisabledReasonFn,
-    make: fn(&MenuContext<'_>) -> Option<Request>,
+    make_request: fn(&MenuContext<'_>) -> Option<Request>,
 ) -> MenuItemSpec {
-    MenuItemSpec { menus, group, label, when, make_request: make, edit: None, care: Care::Ordinary }
+    MenuItemSpec { menus, group, label, when, make_request, edit: None, care: Care::Ordinary }
 }
 
 impl MenuItemSpec {
@@ -152,18 +154,22 @@ impl MenuItemSpec {
     /// The menu item for `ctx`. `None` if the cluster lacks something that the request needs.
     fn to_action(&self, ctx: &MenuContext<'_>, lang: Lang) -> Option<MenuAction> {
         let request = (self.make_request)(ctx)?;
+
+        // The ID 0 is never shown: a label names a store or a neighbour only where there is one.
         let store = ctx.store.map_or(StoreId(0), |store| store.id);
         let neighbour = ctx.neighbour.unwrap_or(RegionId(0));
         let mut label = lang.format(self.label, &[("store", &store), ("neighbour", &neighbour)]);
         if self.edit.is_some() {
             label.push('…');
         }
-        let idle = (self.when)(ctx).map(|key| lang.text(key));
+
+        let disabled_reason = (self.when)(ctx).map(|key| lang.text(key));
         let MenuItemSpec { group, edit, care, .. } = *self;
-        Some(MenuAction { group, label, request, edit, care, disabled_reason: idle })
+        Some(MenuAction { group, label, request, edit, care, disabled_reason })
     }
 }
 
+/// The items of one kind of menu, for the part of the cluster that `ctx` describes.
 pub fn actions(menu: MenuKind, ctx: &MenuContext<'_>, lang: Lang) -> Vec<MenuAction> {
     let offers = OFFERS.iter().flat_map(|family| family.iter());
     let of_menu = offers.filter(|offer| offer.menus.contains(&menu));
@@ -191,7 +197,7 @@ impl MenuAction {
         let syntax = self.request.syntax()?;
         let pattern = patterns().iter().find(|pattern| pattern.syntax == syntax)?;
 
-        // Patterns begin after `pd-ctl`.
+        // The command's argument pattern does not include a leading `pd-ctl`.
         let skipped = usize::from(words.first() == Some(&"pd-ctl"));
         let words = &words[skipped..];
         let matched: Vec<&ArgWord> = pattern.match_words(words)?;
@@ -333,7 +339,7 @@ impl MenuContext<'_> {
         non_empty(others.map(|peer| Node::Store(peer.store)))
     }
 
-    /// A running store of the same kind that the region has no peer on.
+    /// A running store with the engine of the menu's store, on which the Region has no peer.
     pub(crate) fn free_store(&self) -> Option<StoreId> {
         let engine = self.store?.engine;
         let peers = &self.region?.peers;

@@ -10,7 +10,7 @@ use crate::menu::{
     when,
 };
 use crate::pattern::Slot;
-use crate::request::{Query, Request, command};
+use crate::request::{Query, Request, ok_command};
 use crate::syntax::{Syntax, other};
 use crate::words::{List, Span, Words, number};
 
@@ -21,13 +21,13 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     other("cut", "STORE,… [->] STORE,…|pd", "command-cut", |words| {
         let links = parse_links(BOTH_WAYS, words)?;
         words.expect_end()?;
-        command(Command::Cut(links))
+        ok_command(Command::Cut(links))
     }),
     other("delay", "STORE,… [<->] STORE,… SPAN", "command-delay", |words| {
         let links = parse_links(ONE_WAY, words)?;
         let by_ms = words.span()?;
         words.expect_end()?;
-        command(Command::Delay { links, by_ms })
+        ok_command(Command::Delay { links, by_ms })
     }),
     other("drop", MESSAGES, "command-drop",
         |words| parse_message_faults(MessageFault::Drop, words)),
@@ -38,7 +38,7 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     other("heal", "[STORE,… [->] STORE,…]", "command-heal", |words| {
         let links = if words.is_empty() { None } else { Some(parse_links(BOTH_WAYS, words)?) };
         words.expect_end()?;
-        command(Command::Heal(links))
+        ok_command(Command::Heal(links))
     }),
     other("faults", "", "command-faults", |words| {
         words.expect_end()?;
@@ -107,6 +107,8 @@ fn faulty_links_request(ctx: &MenuContext<'_>, message_fault: MessageFault) -> O
     run(Command::SetMessageFaults { links, message_faults, percent: 10 })
 }
 
+/// A request that drops `percent` of the Region's messages between the menu's peer and the other
+/// members. If `kind` is `None`, it applies to all kinds of message.
 fn drop_peer_messages(
     ctx: &MenuContext<'_>,
     kind: Option<MessageKind>,
@@ -118,11 +120,11 @@ fn drop_peer_messages(
     run(Command::SetMessageFaults { links, message_faults, percent })
 }
 
-/// Parses two groups of nodes: `1,2 -> 5,6` or `1,2 <-> 5,6`. `both_ways` applies if there is no
-/// arrow.
-fn parse_links(both_ways: bool, words: &mut Words<'_>) -> Result<Links, ParseError> {
+/// Parses two groups of nodes: `1,2 -> 5,6` or `1,2 <-> 5,6`. `default_both_ways` applies if there
+/// is no arrow.
+fn parse_links(default_both_ways: bool, words: &mut Words<'_>) -> Result<Links, ParseError> {
     let from = words.nodes()?;
-    let both_ways = !words.skip("->") && (words.skip("<->") || both_ways);
+    let both_ways = if words.skip("->") { false } else { words.skip("<->") || default_both_ways };
     let to = words.nodes()?;
     Ok(Links { from, to, both_ways })
 }
@@ -132,14 +134,15 @@ fn parse_message_faults(
     message_fault: MessageFault,
     words: &mut Words<'_>,
 ) -> Result<Request, ParseError> {
-    let what = "expect-messages";
+    let expected_key = "expect-messages";
     let percent = match words.peek() {
         Some(word) if word.text.ends_with('%') => {
             words.next();
-            number(word, word.text.trim_end_matches('%'), what)?
+            number(word, word.text.trim_end_matches('%'), expected_key)?
         }
         Some(_) | None => 100,
     };
+    // Only the name of a message kind begins with a capital.
     let kind = match words.peek() {
         Some(word) if word.text.starts_with(|c: char| c.is_ascii_uppercase()) => {
             words.next();
@@ -150,13 +153,14 @@ fn parse_message_faults(
         Some(_) | None => None,
     };
     let region = if words.skip("region") { Some(words.region()?) } else { None };
+
     if words.is_empty() {
-        return Err(words.expected(what));
+        return Err(words.expected(expected_key));
     }
     let links = parse_links(ONE_WAY, words)?;
     words.expect_end()?;
     let message_faults = MessageFaults { message_fault, kind, region };
-    command(Command::SetMessageFaults { links, message_faults, percent })
+    ok_command(Command::SetMessageFaults { links, message_faults, percent })
 }
 
 pub(crate) fn cut(links: &Links) -> String {
@@ -201,10 +205,10 @@ pub(crate) fn describe_message_faults(
 ) -> String {
     let kind = faults.kind.map_or(String::new(), |kind| format!("{}, ", kind.name()));
     let region = faults.region.map_or(String::new(), |region| format!("region {region}, "));
-    let of = format!("{kind}{region}{links}");
+    let messages = format!("{kind}{region}{links}");
     match faults.message_fault {
-        MessageFault::Drop => text!(lang, "messages-dropped", percent, of),
-        MessageFault::Duplicate => text!(lang, "messages-duplicated", percent, of),
-        MessageFault::Reorder => text!(lang, "messages-reordered", percent, of),
+        MessageFault::Drop => text!(lang, "messages-dropped", percent, of = messages),
+        MessageFault::Duplicate => text!(lang, "messages-duplicated", percent, of = messages),
+        MessageFault::Reorder => text!(lang, "messages-reordered", percent, of = messages),
     }
 }

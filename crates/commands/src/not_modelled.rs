@@ -101,9 +101,10 @@ fn reads_log(typed: &[String]) -> bool {
     program == "journalctl" || READERS.contains(&program.as_str()) && names_log
 }
 
-/// Fails if the line reads a log file, or matches an entry of `NEAREST` with more than `known`
-/// words. `known` is the number of words that match a simulated command.
-pub(crate) fn check(words: &Words<'_>, known: usize) -> Result<(), ParseError> {
+/// Fails if the line reads a log file, or is a real command that is not simulated (an entry of
+/// `NEAREST`). A simulated command wins if its `simulated_words` matching words are at least as
+/// many as the entry's.
+pub(crate) fn check(words: &Words<'_>, simulated_words: usize) -> Result<(), ParseError> {
     let typed = words.rest().map(|word| word.text.trim_end_matches(';').to_ascii_lowercase());
     let typed: Vec<String> = typed.collect();
     if let Some(program) = words.peek()
@@ -121,7 +122,7 @@ pub(crate) fn check(words: &Words<'_>, known: usize) -> Result<(), ParseError> {
         is_match.then_some((length, nearest))
     });
     match (matching_entries.max_by_key(|(length, _)| *length), words.peek()) {
-        (Some((length, nearest)), Some(word)) if length > known => {
+        (Some((length, nearest)), Some(word)) if length > simulated_words => {
             Err(word.error(Problem::NotModelled((*nearest).to_owned())))
         }
         _ => Ok(()),

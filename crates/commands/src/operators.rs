@@ -10,9 +10,9 @@ use crate::error::{ParseError, Problem};
 use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, when};
 use crate::pattern::Slot;
 use crate::pd::{go_number, next_argument, numbers, usage_error};
-use crate::request::{Request, command};
+use crate::request::{Request, ok_command};
 use crate::syntax::{Syntax, pd_ctl};
-use crate::words::{Word, Words, hex};
+use crate::words::{Words, hex};
 
 /// What pd-ctl prints when PD has accepted an operator.
 const CREATED: &str = "Success! The operator is created.";
@@ -27,7 +27,7 @@ macro_rules! operators {
             pd_ctl(concat!("operator add ", $name), $arguments, $help, |words| {
                 let usage = concat!("operator add ", $name, " ", $usage, " [flags]");
                 let [$($field),+] = numbers(words, usage)?;
-                command(AddOperator::$variant { $($field: $id($field)),+ })
+                ok_command(AddOperator::$variant { $($field: $id($field)),+ })
             })
             .replies(CREATED)
         ),+];
@@ -79,13 +79,13 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         while let Some(word) = words.next() {
             stores.push(StoreId(go_number(word)?));
         }
-        command(PdCommand::TransferRegion { region, stores })
+        ok_command(PdCommand::TransferRegion { region, stores })
     }),
     pd_ctl("operator add split-region", "REGION [--policy=scan|approximate|usekey] [--keys=HEX,…]",
         "command-split-region", parse_split_region).replies(CREATED),
     pd_ctl("operator remove", "REGION", "command-remove-operator", |words| {
         let [region] = numbers(words, "operator remove <region_id> [flags]")?;
-        command(PdCommand::RemoveOperator(RegionId(region)))
+        ok_command(PdCommand::RemoveOperator(RegionId(region)))
     }),
 ];
 
@@ -104,8 +104,8 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
     offer(&[MenuKind::Replica], MenuGroup::Replicas, "menu-add-learner", when::no_member,
         |ctx| run(AddOperator::AddLearner { region: ctx.region()?, store: ctx.store()? })),
     offer(&[MenuKind::Region], MenuGroup::Ranges, "menu-split-region", when::led, |ctx| {
-        let (region, policy) = (ctx.region()?, SplitPolicy::Scan);
-        run(PdCommand::SplitRegion { region, policy, keys: Vec::new() })
+        let region = ctx.region()?;
+        run(PdCommand::SplitRegion { region, policy: SplitPolicy::Scan, keys: Vec::new() })
     }),
     offer(&[MenuKind::Neighbour], MenuGroup::Ranges, "menu-merge-region", when::led,
         |ctx| run(AddOperator::MergeRegion { source: ctx.region()?, target: ctx.neighbour? })),
@@ -130,17 +130,18 @@ fn parse_split_region(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let mut policy = SplitPolicy::Scan;
     let mut keys = Vec::new();
     while let Some(word) = words.next() {
-        let (flag, value) = match word.text.split_once('=') {
-            Some((flag, value)) => (flag, Some(Word { text: value, ..word })),
+        // A flag's value follows its `=`, or is the next word.
+        let (flag, attached_value) = match word.text.split_once('=') {
+            Some((flag, value)) => (flag, Some(value)),
             None => (word.text, None),
         };
-        let value = |words: &mut Words<'_>| match value.map(|value| value.text.to_owned()) {
-            Some(value) => Ok(value),
+        let take_value = |words: &mut Words<'_>| match attached_value {
+            Some(value) => Ok(value.to_owned()),
             None => words.next_word("expect-flag-value").map(|word| word.text.to_owned()),
         };
         match flag {
             "--policy" => {
-                policy = match value(words)?.as_str() {
+                policy = match take_value(words)?.as_str() {
                     "scan" => SplitPolicy::Scan,
                     "approximate" => SplitPolicy::Approximate,
                     "usekey" => SplitPolicy::UseKey,
@@ -148,9 +149,8 @@ fn parse_split_region(words: &mut Words<'_>) -> Result<Request, ParseError> {
                 }
             }
             "--keys" => {
-                let what = "expect-hex-keys";
-                let read: Option<Vec<Key>> = value(words)?.split(',').map(hex).collect();
-                keys = read.ok_or_else(|| word.expected(what))?;
+                let parsed: Option<Vec<Key>> = take_value(words)?.split(',').map(hex).collect();
+                keys = parsed.ok_or_else(|| word.expected("expect-hex-keys"))?;
             }
             _ if flag.starts_with('-') => {
                 return Err(word.error(Problem::UnknownFlag(flag.to_owned())));
@@ -161,10 +161,10 @@ fn parse_split_region(words: &mut Words<'_>) -> Result<Request, ParseError> {
 
     match (policy, keys.is_empty()) {
         (SplitPolicy::UseKey, true) => Err(words.expected("expect-split-keys")),
-        (SplitPolicy::UseKey, false) => command(PdCommand::SplitRegion { region, policy, keys }),
+        (SplitPolicy::UseKey, false) => ok_command(PdCommand::SplitRegion { region, policy, keys }),
         // PD ignores the keys unless the policy is `usekey`.
         (SplitPolicy::Scan | SplitPolicy::Approximate, _) => {
-            command(PdCommand::SplitRegion { region, policy, keys: Vec::new() })
+            ok_command(PdCommand::SplitRegion { region, policy, keys: Vec::new() })
         }
     }
 }

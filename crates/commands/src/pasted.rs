@@ -57,6 +57,7 @@ fn join_continued_lines(
     iter::from_fn(move || {
         let mut command = String::new();
         while let Some(line) = lines.next() {
+            // Inside quotation marks, nothing is a prompt or a comment.
             let line = if has_open_quote(&command) {
                 line.as_ref().trim()
             } else {
@@ -79,17 +80,20 @@ fn join_continued_lines(
             command += if command.is_empty() { "" } else { " " };
             command += line;
 
-            let is_sql = tables::is_sql(&Words::new(1, &command));
-            let is_ended = [";", "\\G", "\\g"].iter().any(|end| command.ends_with(end));
-            // The MySQL client needs no semicolon after `USE`.
-            let is_ended =
-                is_ended || command.get(..4).is_some_and(|s| s.eq_ignore_ascii_case("use "));
-            if !is_continued && !has_open_quote(&command) && (!is_sql || is_ended) {
+            if !is_continued && !has_open_quote(&command) && !awaits_sql_terminator(&command) {
                 break;
             }
         }
         (!command.is_empty()).then_some(command)
     })
+}
+
+/// Whether `command` is an SQL statement that has not been ended with `;` or `\G` yet.
+fn awaits_sql_terminator(command: &str) -> bool {
+    let is_terminated = [";", "\\G", "\\g"].iter().any(|end| command.ends_with(end));
+    // The MySQL client needs no semicolon after `USE`.
+    let is_use = command.get(..4).is_some_and(|start| start.eq_ignore_ascii_case("use "));
+    tables::is_sql(&Words::new(1, command)) && !is_terminated && !is_use
 }
 
 /// Whether the body of a `curl` request goes on in the next line.
@@ -114,9 +118,9 @@ fn here_document(line: &str) -> Option<(String, String)> {
 fn without_prompt(line: &str) -> &str {
     // `[tidb@host ~]$`, `[root@host data]#`, or the end of such a prompt.
     if let Some(end) = line.find("]$").into_iter().chain(line.find("]#")).min() {
-        let inside = &line[..end];
-        let is_whole = inside.starts_with('[') && inside.contains('@');
-        if is_whole || inside.starts_with('~') {
+        let prompt = &line[..end];
+        let is_whole_prompt = prompt.starts_with('[') && prompt.contains('@');
+        if is_whole_prompt || prompt.starts_with('~') {
             return &line[end + 2..];
         }
     }
@@ -131,10 +135,9 @@ fn without_prompt(line: &str) -> &str {
 
     // These prompts need no space after them. But `$PD_CTL` is a variable.
     let rest = ["»", "$", "mysql>"].iter().find_map(|prompt| line.strip_prefix(prompt));
-    match rest {
-        Some(rest) if !line.starts_with('$') || !rest.starts_with(char::is_uppercase) => rest,
-        Some(_) | None => line,
-    }
+    let Some(rest) = rest else { return line };
+    let is_variable = line.starts_with('$') && rest.starts_with(char::is_uppercase);
+    if is_variable { line } else { rest }
 }
 
 /// A line without the prompt before it and the comment after it.

@@ -386,7 +386,7 @@ impl Alternative {
 }
 
 impl SlotWord {
-    /// `before` and `after` are the pattern's text on either side of the slot, within its word.
+    /// Describes a word with a slot, from the pattern's text `before` and `after` that slot.
     fn new(before: &'static str, slot: Slot, after: &'static str) -> SlotWord {
         let prefix = match before.strip_prefix(ANY_HOST) {
             Some(path) => SlotPrefix::Url(path),
@@ -407,6 +407,7 @@ impl SlotWord {
     /// Whether the typed `word` looks like this slot with its prefix.
     fn accepts(&self, word: &str, tool: CommandTool) -> bool {
         let value = match self.prefix {
+            // A flag, a path or a URL is recognized without looking at its value.
             SlotPrefix::FlagOrPath(prefix) => return word.starts_with(prefix),
             SlotPrefix::Url(_) => return true,
             SlotPrefix::OptionalMinus => word.trim_start_matches('-'),
@@ -439,15 +440,15 @@ fn is_in_slot_name(c: char) -> bool {
 
 /// Finds the first slot in a word of a pattern. Returns it with the text before and after it.
 fn split_at_slot(text: &'static str) -> Option<(&'static str, Slot, &'static str)> {
-    let mut searched = 0;
+    let mut search_from = 0;
     loop {
-        let start = searched + text[searched..].find(is_in_slot_name)?;
+        let start = search_from + text[search_from..].find(is_in_slot_name)?;
         let length = text[start..].find(|c| !is_in_slot_name(c));
         let end = length.map_or(text.len(), |length| start + length);
         if let Some(slot) = Slot::parse(&text[start..end]) {
             return Some((&text[..start], slot, &text[end..]));
         }
-        searched = end;
+        search_from = end;
     }
 }
 

@@ -12,7 +12,7 @@ use crate::error::{ParseError, Problem};
 use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, when};
 use crate::pattern::Slot;
 use crate::pd_config::{self, line as set};
-use crate::request::{Request, command};
+use crate::request::{Request, ok_command};
 use crate::syntax::{Syntax, other, pd_ctl};
 use crate::words::{List, Thousandths, Word, Words};
 use crate::{operators, pd_members, recovery, rules, schedulers, store_config};
@@ -24,10 +24,11 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     other("lose pd disks", "", "command-lose-pd-disks",
         |words| without_arguments(PdCommand::LosePdDisks, words)),
     other("pd-server --force-new-cluster", "", "command-force-new-cluster", |words| {
+        // The server's other flags are accepted, and have no effect here.
         while let Some(word) = words.next() {
             flag_and_value(word, words)?;
         }
-        command(PdCommand::ForceNewPdCluster)
+        ok_command(PdCommand::ForceNewPdCluster)
     }),
     other("pd-recover", "--from-old-member", "command-pd-recover",
         parse_pd_recover).replies(RECOVERED),
@@ -35,31 +36,31 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         .replies(RECOVERED),
     pd_ctl("member leader resign", "", "command-resign-pd-leader", |words| {
         expect_no_more(words, "member leader resign [flags]")?;
-        command(PdCommand::ResignPdLeader)
+        ok_command(PdCommand::ResignPdLeader)
     }),
     pd_ctl("store delete", "STORE", "command-delete-store", |words| {
-        let store = store_id(words, "store delete <store_id> [flags]")?;
-        command(PdCommand::DeleteStore(store))
+        let store = parse_store_id(words, "store delete <store_id> [flags]")?;
+        ok_command(PdCommand::DeleteStore(store))
     }),
     pd_ctl("store cancel-delete", "STORE", "command-cancel-delete", |words| {
-        let store = store_id(words, "store cancel-delete <store_id> [flags]")?;
-        command(PdCommand::CancelDeleteStore(store))
+        let store = parse_store_id(words, "store cancel-delete <store_id> [flags]")?;
+        ok_command(PdCommand::CancelDeleteStore(store))
     }),
     pd_ctl("store remove-tombstone", "", "command-remove-tombstone", |words| {
         expect_no_more(words, "store remove-tombstone [flags]")?;
-        command(PdCommand::RemoveTombstone)
+        ok_command(PdCommand::RemoveTombstone)
     }),
     pd_ctl("scheduler add balance-leader-scheduler", "", "command-balance-leader", |words| {
         expect_no_more(words, "scheduler add balance-leader-scheduler [flags]")?;
-        command(PdCommand::AddScheduler(Scheduler::BalanceLeader))
+        ok_command(PdCommand::AddScheduler(Scheduler::BalanceLeader))
     }).replies(SCHEDULED),
     pd_ctl("scheduler add balance-region-scheduler", "", "command-balance-region", |words| {
         expect_no_more(words, "scheduler add balance-region-scheduler [flags]")?;
-        command(PdCommand::AddScheduler(Scheduler::BalanceRegion))
+        ok_command(PdCommand::AddScheduler(Scheduler::BalanceRegion))
     }).replies(SCHEDULED),
     pd_ctl("scheduler add evict-leader-scheduler", "STORE", "command-evict-leader", |words| {
         let [store] = numbers(words, "scheduler add evict-leader-scheduler <store_id> [flags]")?;
-        command(PdCommand::AddScheduler(Scheduler::EvictLeader(StoreId(store))))
+        ok_command(PdCommand::AddScheduler(Scheduler::EvictLeader(StoreId(store))))
     }).replies(SCHEDULED),
     pd_ctl("scheduler remove",
         "balance-leader-scheduler|balance-region-scheduler|evict-leader-scheduler-STORE",
@@ -224,35 +225,38 @@ fn parse_remove_scheduler(words: &mut Words<'_>) -> Result<Request, ParseError> 
     let name = next_argument(words, usage)?;
     expect_no_more(words, usage)?;
     if name.text == "balance-leader-scheduler" {
-        return command(PdCommand::RemoveScheduler(Scheduler::BalanceLeader));
+        return ok_command(PdCommand::RemoveScheduler(Scheduler::BalanceLeader));
     }
     if name.text == "balance-region-scheduler" {
-        return command(PdCommand::RemoveScheduler(Scheduler::BalanceRegion));
+        return ok_command(PdCommand::RemoveScheduler(Scheduler::BalanceRegion));
     }
     if name.text == "evict-leader-scheduler" {
-        return command(PdCommand::RemoveEvictLeader);
+        return ok_command(PdCommand::RemoveEvictLeader);
     }
 
-    let store = name.text.strip_prefix("evict-leader-scheduler-");
-    let Some(text) = store else {
-        return Err(name.error(match name.text.ends_with("-scheduler") {
-            true => Problem::NotModelled("pd-ctl scheduler show".to_owned()),
-            false => Problem::PdAnswer(Refusal::SchedulerNotFound.to_string()),
-        }));
+    let Some(text) = name.text.strip_prefix("evict-leader-scheduler-") else {
+        // A name that looks real may be one of PD's schedulers that are not simulated.
+        let problem = if name.text.ends_with("-scheduler") {
+            Problem::NotModelled("pd-ctl scheduler show".to_owned())
+        } else {
+            Problem::PdAnswer(Refusal::SchedulerNotFound.to_string())
+        };
+        return Err(name.error(problem));
     };
     let store = StoreId(go_number(Word { text, ..name })?);
-    command(PdCommand::RemoveScheduler(Scheduler::EvictLeader(store)))
+    ok_command(PdCommand::RemoveScheduler(Scheduler::EvictLeader(store)))
 }
 
 /// Parses pd-recover's flags. `--from-old-member` repairs the data on PD's disks. Without it, PD is
 /// rebuilt, which needs `--cluster-id` and `--alloc-id`.
 fn parse_pd_recover(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let what = "expect-pd-recover";
+    let expected_key = "expect-pd-recover";
     if words.peek().is_none() {
-        return Err(words.expected(what));
+        return Err(words.expected(expected_key));
     }
 
     let mut from_old_member = false;
+    // As in pd-recover, 0 means that an ID was not given.
     let mut cluster_id = 0;
     let mut alloc_id = 0;
     while let Some(word) = words.next() {
@@ -262,21 +266,22 @@ fn parse_pd_recover(words: &mut Words<'_>) -> Result<Request, ParseError> {
             continue;
         }
         if !word.text.starts_with('-') {
-            return Err(word.expected(what));
+            return Err(word.expected(expected_key));
         }
         let (name, value) = flag_and_value(word, words)?;
         match name.trim_start_matches('-') {
             "cluster-id" => cluster_id = go_number(value)?,
             "alloc-id" => alloc_id = go_number(value)?,
+            // Other flags, such as the endpoints, have no effect here.
             _ => {}
         }
     }
 
     match (from_old_member, cluster_id, alloc_id) {
-        (true, _, _) => command(PdCommand::RecoverPd),
+        (true, _, _) => ok_command(PdCommand::RecoverPd),
         (false, 0, _) => Err(words.error_at_end(Problem::PdCtl("please specify safe cluster-id"))),
         (false, _, 0) => Err(words.error_at_end(Problem::PdCtl("please specify safe alloc-id"))),
-        (false, cluster_id, alloc_id) => command(PdCommand::RebuildPd { cluster_id, alloc_id }),
+        (false, cluster_id, alloc_id) => ok_command(PdCommand::RebuildPd { cluster_id, alloc_id }),
     }
 }
 
@@ -312,14 +317,14 @@ pub(crate) fn usage_error(word: Word<'_>, usage: &'static str) -> ParseError {
     word.error(Problem::Usage { message: None, usage: usage.to_owned() })
 }
 
-/// Fails if an argument is left: with pd-ctl's error for an unknown flag, or with the usage `text`.
-pub(crate) fn expect_no_more(words: &Words<'_>, text: &'static str) -> Result<(), ParseError> {
+/// Fails if an argument is left: with pd-ctl's error for an unknown flag, or with the `usage`.
+pub(crate) fn expect_no_more(words: &Words<'_>, usage: &'static str) -> Result<(), ParseError> {
     match words.peek() {
         None => Ok(()),
         Some(word) if word.text.starts_with('-') => {
             Err(word.error(Problem::UnknownFlag(word.text.to_owned())))
         }
-        Some(word) => Err(usage_error(word, text)),
+        Some(word) => Err(usage_error(word, usage)),
     }
 }
 
@@ -333,6 +338,7 @@ pub(crate) fn numbers<const COUNT: usize>(
         arguments.push(next_argument(words, usage)?);
     }
     expect_no_more(words, usage)?;
+
     let mut numbers = [0; COUNT];
     for (number, argument) in numbers.iter_mut().zip(arguments) {
         *number = go_number(argument)?;
@@ -340,7 +346,8 @@ pub(crate) fn numbers<const COUNT: usize>(
     Ok(numbers)
 }
 
-fn store_id(words: &mut Words<'_>, usage: &'static str) -> Result<StoreId, ParseError> {
+/// Parses a store ID that is the command's only argument.
+fn parse_store_id(words: &mut Words<'_>, usage: &'static str) -> Result<StoreId, ParseError> {
     let word = next_argument(words, usage)?;
     let store = number_or_message(word, "store_id should be a number")?;
     expect_no_more(words, usage)?;
@@ -349,7 +356,7 @@ fn store_id(words: &mut Words<'_>, usage: &'static str) -> Result<StoreId, Parse
 
 fn without_arguments(pd_command: PdCommand, words: &Words<'_>) -> Result<Request, ParseError> {
     words.expect_end()?;
-    command(pd_command)
+    ok_command(pd_command)
 }
 
 pub(crate) fn is_number(text: &str) -> bool {

@@ -10,7 +10,7 @@ use crate::error::{ParseError, Problem};
 use crate::menu::{MenuGroup::Pd, MenuItemSpec, MenuKind, offer, run, when};
 use crate::pattern::Slot;
 use crate::pd::{expect_no_more, is_number, next_argument};
-use crate::request::{Request, command};
+use crate::request::{Request, ok_command};
 use crate::syntax::{Syntax, pd_ctl};
 use crate::words::{Span, Thousandths, Word, Words};
 
@@ -21,12 +21,12 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         finish_set(PdCommand::SetMaxReplicas(count), words)
     }),
     pd_ctl("config set location-labels", "KEY,…", "set-location-labels", |words| {
-        let labels = label(words)?;
+        let labels = parse_label(words)?;
         let labels = labels.split(',').filter(|key| !key.is_empty());
         finish_set(PdCommand::SetLocationLabels(labels.map(str::to_owned).collect()), words)
     }),
     pd_ctl("config set isolation-level", "KEY", "set-isolation-level", |words| {
-        let level = label(words)?;
+        let level = parse_label(words)?;
         finish_set(PdCommand::SetIsolationLevel(level), words)
     }),
     pd_ctl("config set strictly-match-label", "true|false", "set-strictly-match-label", |words| {
@@ -141,9 +141,10 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
 const USAGE: &str = "config set <option> <value>, set label-property <type> <key> <value>, \
                      set cluster-version <version> [flags]";
 
-fn finish_set(asked: PdCommand, words: &Words<'_>) -> Result<Request, ParseError> {
+/// Returns the `config set` command as a request, or fails if an argument is left.
+fn finish_set(change: PdCommand, words: &Words<'_>) -> Result<Request, ParseError> {
     expect_no_more(words, USAGE)?;
-    command(asked)
+    ok_command(change)
 }
 
 /// PD's error for an invalid option or value.
@@ -161,7 +162,7 @@ fn parse_number(field: &str, words: &mut Words<'_>) -> Result<u64, ParseError> {
     words.quantity("expect-number")
 }
 
-/// `true` or `false`.
+/// Parses `true` or `false`. Anything else gets the error of PD's JSON decoder.
 fn parse_bool(words: &mut Words<'_>) -> Result<bool, ParseError> {
     let value = next_argument(words, USAGE)?;
     value.text.parse().map_err(|_| {
@@ -186,15 +187,16 @@ pub(crate) fn unknown_option_error(words: &Words<'_>) -> ParseError {
     let Some(option) = words.peek() else {
         return words.error_at_end(Problem::Usage { message: None, usage: USAGE.to_owned() });
     };
-    let is_real = OTHERS.split(' ').any(|other| other == option.text);
-    match is_real {
-        true => option.error(Problem::NotModelled("pd-ctl config show".to_owned())),
-        false => config_error(option, format!("config item {} not found", option.text)),
+    let is_real = UNSIMULATED_OPTIONS.split(' ').any(|name| name == option.text);
+    if is_real {
+        option.error(Problem::NotModelled("pd-ctl config show".to_owned()))
+    } else {
+        config_error(option, format!("config item {} not found", option.text))
     }
 }
 
 /// PD's other options for scheduling and replication.
-const OTHERS: &str = "\
+const UNSIMULATED_OPTIONS: &str = "\
     affinity-schedule-limit enable-cross-table-merge enable-debug-metrics enable-diagnostic \
     enable-heartbeat-breakdown-metrics enable-heartbeat-concurrent-runner enable-joint-consensus \
     enable-location-replacement enable-make-up-replica enable-one-way-merge \
@@ -215,30 +217,31 @@ pub(crate) fn line(option: &str, value: impl Display) -> String {
 
 /// Parses the arguments of `config set replication-mode`: a mode, or `dr-auto-sync OPTION VALUE`.
 fn parse_replication_mode(words: &mut Words<'_>) -> Result<ReplicationOption, ParseError> {
-    let what = "expect-replication-mode";
-    let mode = words.next_word(what)?;
+    let expected_key = "expect-replication-mode";
+    let mode = words.next_word(expected_key)?;
     match mode.text {
         "majority" => return Ok(ReplicationOption::Mode(ReplicationMode::Majority)),
         "dr-auto-sync" => {}
-        _ => return Err(mode.expected(what)),
+        _ => return Err(mode.expected(expected_key)),
     }
-    let what = "expect-dr-option";
+
+    // Without an option, the command only switches the mode on.
     let Some(option) = words.next() else {
         return Ok(ReplicationOption::Mode(ReplicationMode::DrAutoSync));
     };
-    let replicas = "expect-dr-replicas";
+    let parse_replicas = |words: &mut Words<'_>| words.quantity("expect-dr-replicas");
     Ok(match option.text {
-        "label-key" => ReplicationOption::LabelKey(label(words)?),
-        "primary" => ReplicationOption::Primary(label(words)?),
-        "dr" => ReplicationOption::Dr(label(words)?),
-        "primary-replicas" => ReplicationOption::PrimaryReplicas(words.quantity(replicas)?),
-        "dr-replicas" => ReplicationOption::DrReplicas(words.quantity(replicas)?),
+        "label-key" => ReplicationOption::LabelKey(parse_label(words)?),
+        "primary" => ReplicationOption::Primary(parse_label(words)?),
+        "dr" => ReplicationOption::Dr(parse_label(words)?),
+        "primary-replicas" => ReplicationOption::PrimaryReplicas(parse_replicas(words)?),
+        "dr-replicas" => ReplicationOption::DrReplicas(parse_replicas(words)?),
         "wait-store-timeout" => ReplicationOption::WaitStoreTimeout(words.span()?),
-        _ => return Err(option.expected(what)),
+        _ => return Err(option.expected("expect-dr-option")),
     })
 }
 
-fn label(words: &mut Words<'_>) -> Result<String, ParseError> {
+fn parse_label(words: &mut Words<'_>) -> Result<String, ParseError> {
     Ok(words.next_word("expect-label")?.text.to_owned())
 }
 

@@ -7,7 +7,7 @@ use crate::error::{ParseError, Problem};
 use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, show, when};
 use crate::pattern::Slot;
 use crate::pd::{expect_no_more, go_number, next_argument};
-use crate::request::{Query, Request, command};
+use crate::request::{Query, Request, ok_command};
 use crate::syntax::{Syntax, other, pd_ctl};
 use crate::words::Words;
 
@@ -27,7 +27,7 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         let usage = "member delete id <member_id> [flags]";
         let id = go_number(next_argument(words, usage)?)?;
         expect_no_more(words, usage)?;
-        command(PdCommand::DeleteMember(MemberKey::Id(id)))
+        ok_command(PdCommand::DeleteMember(MemberKey::Id(id)))
     }),
     pd_ctl("health", "", "command-health",
         |words| MemberQuery::Health.read(words, "health [flags]")),
@@ -84,11 +84,11 @@ impl MemberQuery {
 }
 
 fn stop(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    command(parse_optional_members(words)?.map_or(PdCommand::StopPd, PdCommand::StopMembers))
+    ok_command(parse_optional_members(words)?.map_or(PdCommand::StopPd, PdCommand::StopMembers))
 }
 
 fn start(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    command(parse_optional_members(words)?.map_or(PdCommand::StartPd, PdCommand::StartMembers))
+    ok_command(parse_optional_members(words)?.map_or(PdCommand::StartPd, PdCommand::StartMembers))
 }
 
 /// Parses the argument of `member delete name`, with PD's 404 for an unknown name.
@@ -101,7 +101,7 @@ fn delete_by_name(words: &mut Words<'_>) -> Result<Request, ParseError> {
         let answer = format!("Failed to delete member {name}: [404] \"not found, pd: {name}\"");
         return Err(word.error(Problem::PdAnswer(answer)));
     };
-    command(PdCommand::DeleteMember(MemberKey::Name(member)))
+    ok_command(PdCommand::DeleteMember(MemberKey::Name(member)))
 }
 
 /// The text of `member delete`.

@@ -11,6 +11,8 @@ use crate::words::Words;
 use crate::{jq, shell};
 
 const MOST_FILTERS: usize = 8;
+/// The number of lines that `head` and `tail` print by default.
+const DEFAULT_LINE_COUNT: usize = 10;
 
 /// A program that reads lines and prints lines.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,15 +38,16 @@ impl LineFilter {
     /// Parses one program of a pipeline. `None` for an unsupported program or flag.
     fn parse(program: &str) -> Option<LineFilter> {
         let words: Vec<&str> = Words::new(1, program).rest().map(|word| word.text).collect();
-        let count = || match words[1..] {
-            [] => Some(10),
+        // The argument of `head` or `tail`: none, `-n 5`, `-n5` or `-5`.
+        let line_count = || match words[1..] {
+            [] => Some(DEFAULT_LINE_COUNT),
             ["-n", count] => parse_line_count(count),
             [flag] => parse_line_count(flag.strip_prefix("-n").or(flag.strip_prefix('-'))?),
             _ => None,
         };
         match words[..] {
-            ["head", ..] => count().map(LineFilter::Head),
-            ["tail", ..] => count().map(LineFilter::Tail),
+            ["head", ..] => line_count().map(LineFilter::Head),
+            ["tail", ..] => line_count().map(LineFilter::Tail),
             ["wc", "-l"] => Some(LineFilter::Count),
             ["sort"] => Some(LineFilter::Sort),
             ["uniq"] => Some(LineFilter::Uniq { counts: false }),
@@ -53,6 +56,7 @@ impl LineFilter {
         }
     }
 
+    /// The program's output for these lines of input.
     fn apply(&self, mut lines: Vec<String>) -> Vec<String> {
         match self {
             LineFilter::Grep(grep) => return grep.filter(&lines),
@@ -63,14 +67,15 @@ impl LineFilter {
             LineFilter::Uniq { counts: false } => lines.dedup(),
             LineFilter::Uniq { counts: true } => {
                 let runs = lines.chunk_by(|a, b| a == b);
+                // `uniq -c` right-aligns each count in seven columns.
                 return runs.map(|run| format!("{:>7} {}", run.len(), run[0])).collect();
             }
         }
         lines
     }
 
-    /// A text after it has passed all filters. An error of jq is no part of jq's output, and is
-    /// shown as it is.
+    /// Passes `text` through all filters in turn. An error message of jq is returned unfiltered,
+    /// because it would not go through the pipe.
     pub fn apply_all(filters: &[LineFilter], text: &str) -> String {
         if filters.is_empty() || text.lines().any(|line| line.starts_with("jq: ")) {
             return text.to_owned();

@@ -6,7 +6,7 @@ use sim::policy::{PlacementPolicy, PolicyOption};
 use crate::error::ParseError;
 use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, when};
 use crate::pattern::Slot;
-use crate::request::{Request, command};
+use crate::request::{Request, ok_command};
 use crate::statement::Statement;
 use crate::syntax::{Syntax, sql};
 
@@ -43,23 +43,26 @@ fn example() -> PlacementPolicy {
 pub(crate) fn parse_policy(statement: &mut Statement<'_>) -> Result<PlacementPolicy, ParseError> {
     let name = statement.name()?;
     let mut options = Vec::new();
-    let next = |statement: &mut Statement<'_>| {
+    let next_option = |statement: &mut Statement<'_>| {
         PolicyOption::ALL.into_iter().find(|option| statement.skip_keyword(option.name()))
     };
     let mut needs_option = true;
-    while let Some(option) = next(statement) {
+    while let Some(option) = next_option(statement) {
+        // Both the `=` and the comma are optional.
         statement.skip_keyword("=");
-        let value = match option.is_number() {
-            true => statement.count()?.to_string(),
-            false => statement.quoted_string()?,
+        let value = if option.is_number() {
+            statement.count()?.to_string()
+        } else {
+            statement.quoted_string()?
         };
         options.push((option, value));
         needs_option = statement.skip_keyword(",");
     }
-    match needs_option {
-        true => Err(statement.syntax_error()),
-        false => Ok(PlacementPolicy { name, options }),
+
+    if needs_option {
+        return Err(statement.syntax_error());
     }
+    Ok(PlacementPolicy { name, options })
 }
 
 /// Parses the policy name after `ALTER TABLE t PLACEMENT POLICY`. `DEFAULT` removes the table's
@@ -69,6 +72,7 @@ pub(crate) fn parse_table_policy(
     statement: &mut Statement<'_>,
 ) -> Result<Request, ParseError> {
     statement.skip_keyword("=");
-    let policy = Some(statement.name()?).filter(|policy| policy != "default");
-    command(TableCommand::Place { table, policy })
+    let name = statement.name()?;
+    let policy = if name == "default" { None } else { Some(name) };
+    ok_command(TableCommand::Place { table, policy })
 }

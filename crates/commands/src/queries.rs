@@ -16,7 +16,7 @@ use crate::flags::plain_name;
 use crate::menu::{MenuGroup::Inspect, MenuItemSpec, MenuKind, offer, show, when};
 use crate::pattern::Slot;
 use crate::pd::{expect_no_more, is_number, next_argument, number_or_message, numbers};
-use crate::request::{Request, command};
+use crate::request::{Request, ok_command};
 use crate::select::Select;
 use crate::syntax::{Syntax, other, pd_ctl, unknown_command};
 use crate::tikv_ctl::{self, TikvCtlTarget};
@@ -26,13 +26,13 @@ use crate::{ConfigQuery, HostQuery, LineFilter, MemberQuery, help, host, jq, tab
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     pd_ctl("store", "[STORE] [--state=STATE,…]", "command-store",
-        |words| ask(parse_store_query(words)?)),
+        |words| ok_query(parse_store_query(words)?)),
     pd_ctl("store limit", "[STORE|all] [KEY VALUE] [N] [add-peer|remove-peer]",
         "command-store-limit", parse_store_limit)
         .replies("Success! The store's limit is updated."),
     pd_ctl("store check", "up|offline|tombstone|disconnected|down", "command-store-check",
-        |words| ask(parse_store_check(words)?)),
-    pd_ctl("region", "[REGION]", "command-region", |words| ask(parse_region_query(words)?)),
+        |words| ok_query(parse_store_check(words)?)),
+    pd_ctl("region", "[REGION]", "command-region", |words| ok_query(parse_region_query(words)?)),
     pd_ctl("region key", "[--format=hex] KEY", "command-region-key", |words| {
         let usage = "region key [--format=raw|encode|hex] <key> [flags]";
         if words.peek().is_some_and(|word| word.text.starts_with('-')) {
@@ -43,23 +43,24 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         }
         let word = next_argument(words, usage)?;
         expect_no_more(words, usage)?;
-        ask(Query::RegionOfKey(hex_key(word)?))
+        ok_query(Query::RegionOfKey(parse_hex_key(word)?))
     }),
     pd_ctl("region store", "STORE", "command-region-store", |words| {
         let usage = "region store <store_id> [flags]";
         let word = next_argument(words, usage)?;
         expect_no_more(words, usage)?;
-        ask(Query::RegionsOnStore(parse_region_store_id(word)?))
+        ok_query(Query::RegionsOnStore(parse_region_store_id(word)?))
     }),
     pd_ctl("region sibling", "REGION", "command-region-sibling", |words| {
         let usage = "region sibling <region_id> [flags]";
         let word = next_argument(words, usage)?;
         expect_no_more(words, usage)?;
-        ask(Query::Siblings(RegionId(number_or_message(word, "region_id should be a number")?)))
+        let region = RegionId(number_or_message(word, "region_id should be a number")?);
+        ok_query(Query::Siblings(region))
     }),
     pd_ctl("region scan", "", "command-region-scan", |words| {
         expect_no_more(words, "region scan [flags]")?;
-        ask(Query::RegionsByKey)
+        ok_query(Query::RegionsByKey)
     }),
     pd_ctl("region topsize", "[COUNT]", "command-region-topsize",
         |words| parse_top_regions(TopRegionsBy::Size, words)),
@@ -70,24 +71,24 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     pd_ctl("region topversion", "[COUNT]", "command-region-topversion",
         |words| parse_top_regions(TopRegionsBy::Version, words)),
     pd_ctl("region check", "miss-peer|extra-peer|down-peer|pending-peer|…", "command-region-check",
-        |words| ask(region_check(words)?)),
+        |words| ok_query(parse_region_check(words)?)),
     pd_ctl("operator show", "[admin|leader|region]", "command-operator-show",
-        |words| ask(parse_operator_show(words)?)),
+        |words| ok_query(parse_operator_show(words)?)),
     pd_ctl("operator check", "REGION", "command-operator-check", |words| {
         let [region] = numbers(words, "operator check [region_id] [flags]")?;
-        ask(Query::Operator(RegionId(region)))
+        ok_query(Query::Operator(RegionId(region)))
     }),
     pd_ctl("config show replication", "", "command-config-show", |words| {
         expect_no_more(words, "config show replication [flags]")?;
-        ask(Query::Replication)
+        ok_query(Query::Replication)
     }),
     other("alerts", "", "command-alerts", |words| {
         words.expect_end()?;
-        ask(Query::Alerts)
+        ok_query(Query::Alerts)
     }),
     other("metrics pd", "", "command-metrics-pd", |words| {
         words.expect_end()?;
-        ask(Query::PdMetrics)
+        ok_query(Query::PdMetrics)
     }),
     other("metrics", "[store STORE]", "command-metrics", |words| {
         let mut store = None;
@@ -96,12 +97,12 @@ pub(crate) const SYNTAX: &[Syntax] = &[
             store = Some(words.store()?);
         }
         words.expect_end()?;
-        ask(Query::Metrics(store))
+        ok_query(Query::Metrics(store))
     }),
     other("precheck", "TABLE", "command-precheck", |words| {
         let table = table_name(words.next_word("expect-table")?)?;
         words.expect_end()?;
-        ask(Query::Precheck(table))
+        ok_query(Query::Precheck(table))
     }),
     other("help", "[TEXT…]", "command-help", |words| help::parse_topic(words)),
 ];
@@ -422,13 +423,14 @@ impl TopRegionsBy {
 /// How many regions `region topsize` shows unless told. PD: `defaultRegionLimit`.
 const TOP_COUNT: u64 = 16;
 
+/// Parses the optional count after `region topsize` and its siblings.
 fn parse_top_regions(by: TopRegionsBy, words: &mut Words<'_>) -> Result<Request, ParseError> {
     let count = match words.next() {
         Some(word) => number(word, word.text, "expect-number")?,
         None => TOP_COUNT,
     };
     expect_no_more(words, "region topsize <limit> [--jq=\"<query string>\"] [flags]")?;
-    ask(Query::TopRegions(by, count))
+    ok_query(Query::TopRegions(by, count))
 }
 
 /// Parses the arguments of `store limit`, which sets a limit if a rate is given, and otherwise
@@ -436,16 +438,18 @@ fn parse_top_regions(by: TopRegionsBy, words: &mut Words<'_>) -> Result<Request,
 fn parse_store_limit(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let target = words.next();
 
-    // `all` may be followed by pairs of a label's key and value, before the rate.
+    // `all` may be followed by pairs of a label's key and value. At most two words come after
+    // them: the rate and the kind of limit.
+    let is_for_all = target.is_some_and(|word| word.text == "all");
     let mut labels = Vec::new();
-    while target.is_some_and(|word| word.text == "all") && words.rest().nth(2).is_some() {
+    while is_for_all && words.rest().nth(2).is_some() {
         labels.push((
             plain_name(words.next_word("expect-label")?)?,
             plain_name(words.next_word("expect-label")?)?,
         ));
     }
     let (Some(target), Some(rate)) = (target, words.next()) else {
-        return ask(Query::StoreLimits);
+        return ok_query(Query::StoreLimits);
     };
 
     let Ok(per_minute @ 1..=MOST_PER_MINUTE) = rate.text.parse::<u64>() else {
@@ -455,6 +459,7 @@ fn parse_store_limit(words: &mut Words<'_>) -> Result<Request, ParseError> {
         "all" => None,
         _ => Some(StoreId(number_or_message(target, "store_id should be a number")?)),
     };
+    // Without `add-peer` or `remove-peer`, both limits are set.
     let load = match words.next() {
         None => None,
         Some(word) => {
@@ -463,13 +468,13 @@ fn parse_store_limit(words: &mut Words<'_>) -> Result<Request, ParseError> {
         }
     };
     expect_no_more(words, "store limit [all|<store_id>] <rate> [add-peer|remove-peer] [flags]")?;
-    command(PdCommand::SetStoreLimit { store, labels, per_minute, load })
+    ok_command(PdCommand::SetStoreLimit { store, labels, per_minute, load })
 }
 
 /// PD: `maxStoreLimit`.
 const MOST_PER_MINUTE: u64 = 200;
 
-fn ask(query: Query) -> Result<Request, ParseError> {
+fn ok_query(query: Query) -> Result<Request, ParseError> {
     Ok(Request::Query(query))
 }
 
@@ -490,7 +495,7 @@ fn parse_store_query(words: &mut Words<'_>) -> Result<Query, ParseError> {
     Err(word.error(Problem::PdCtl(message)))
 }
 
-/// `--state=Up,Offline`, after `store`.
+/// Parses `--state=Up,Offline`, after `store`.
 fn parse_store_states(words: &mut Words<'_>) -> Result<Query, ParseError> {
     let value = flag_value(words, "--state", "expect-states")?;
     let mut states = Vec::new();
@@ -501,7 +506,7 @@ fn parse_store_states(words: &mut Words<'_>) -> Result<Query, ParseError> {
             let word = Word { text: part, column, ..value };
             word.error(Problem::PdAnswer(format!("Unknown state: {part}")))
         })?;
-        // PD keeps what is in any of the states, in its own order.
+        // PD returns the stores in any of the states, so a repeated state adds nothing.
         if !states.contains(&state) {
             states.push(state);
         }
@@ -529,7 +534,8 @@ fn parse_region_query(words: &mut Words<'_>) -> Result<Query, ParseError> {
     Ok(Query::Region(region))
 }
 
-fn region_check(words: &mut Words<'_>) -> Result<Query, ParseError> {
+/// Parses the kind of problem after `region check`, such as `miss-peer`.
+fn parse_region_check(words: &mut Words<'_>) -> Result<Query, ParseError> {
     let usage = "region check [miss-peer|extra-peer|down-peer|learner-peer|pending-peer|\
                  offline-peer|empty-region] [flags]";
     let word = next_argument(words, usage)?;
@@ -554,23 +560,28 @@ fn parse_operator_show(words: &mut Words<'_>) -> Result<Query, ParseError> {
 fn flag_value<'a>(
     words: &mut Words<'a>,
     name: &str,
-    what: &'static str,
+    expected_key: &'static str,
 ) -> Result<Word<'a>, ParseError> {
-    let word = words.next_word(what)?;
+    let word = words.next_word(expected_key)?;
     let (flag, value) = match word.text.split_once('=') {
         Some((flag, value)) => {
             let column = word.column + flag.chars().count() + 1;
             (flag, Word { text: value, column, ..word })
         }
-        None if word.text == name => (word.text, words.next_word(what)?),
+        None if word.text == name => (word.text, words.next_word(expected_key)?),
+        // Any other word is refused below, and must not consume a value.
         None => (word.text, word),
     };
     let value = value.unquoted();
-    match flag {
-        _ if flag == name && !value.text.is_empty() => Ok(value),
-        _ if flag == name => Err(value.error(Problem::Expected { what: what.into(), found: None })),
-        _ if flag.starts_with('-') => Err(word.error(Problem::UnknownFlag(flag.to_owned()))),
-        _ => Err(word.expected(what)),
+    if flag == name {
+        if value.text.is_empty() {
+            return Err(value.error(Problem::Expected { what: expected_key.into(), found: None }));
+        }
+        Ok(value)
+    } else if flag.starts_with('-') {
+        Err(word.error(Problem::UnknownFlag(flag.to_owned())))
+    } else {
+        Err(word.expected(expected_key))
     }
 }
 
@@ -589,8 +600,8 @@ fn parse_region_store_id(word: Word<'_>) -> Result<StoreId, ParseError> {
     ))))
 }
 
-/// An encoded key in hexadecimal, with Go's errors.
-fn hex_key(word: Word<'_>) -> Result<Key, ParseError> {
+/// Parses an encoded key in hexadecimal, with the errors of Go's `encoding/hex`.
+fn parse_hex_key(word: Word<'_>) -> Result<Key, ParseError> {
     let error = |why: String| word.error(Problem::PdAnswer(format!("Error:  encoding/hex: {why}")));
     if let Some(invalid) = word.text.chars().find(|c| !c.is_ascii_hexdigit()) {
         return Err(error(format!("invalid byte: U+{:04X} '{invalid}'", u32::from(invalid))));

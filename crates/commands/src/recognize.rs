@@ -1,6 +1,7 @@
 //! Finds the row of the grammar ([`Syntax`]) that a request belongs to.
 //!
 //! A row is identified by the key of its help text, which no other row has. The matches here are
+//! Each `…_key` function returns that key, or `None` if no row describes the request.
 //! exhaustive, so that the compiler asks for the row of each new command.
 
 use sim::clients::ReadFrom;

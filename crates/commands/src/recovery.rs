@@ -9,7 +9,7 @@ use sim::{PdCommand, RecoveryOptions, StoreId};
 use crate::error::{ParseError, Problem};
 use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, show, when};
 use crate::pd::{expect_no_more, go_number};
-use crate::request::{Query, Request, command};
+use crate::request::{Query, Request, ok_command};
 use crate::syntax::{Syntax, pd_ctl};
 use crate::words::{List, Word, Words, number_up_to};
 
@@ -28,7 +28,7 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     }),
     pd_ctl("unsafe remove-failed-stores abort", "", "command-recovery-abort", |words| {
         expect_no_more(words, "unsafe remove-failed-stores abort [flags]")?;
-        command(PdCommand::AbortRecovery)
+        ok_command(PdCommand::AbortRecovery)
     }).replies(ACCEPTED),
 ];
 
@@ -66,6 +66,9 @@ fn wrong_usage(message: &'static str) -> Problem {
 /// of 600 s applies (`unsafe_command.go:removeFailedStoresCommandFunc`).
 const UNSENT_TIMEOUT_S: u64 = 300;
 
+/// The default of `--plan-execution-timeout`, which pd-ctl does not send either.
+const DEFAULT_PLAN_TIMEOUT_S: u64 = 60;
+
 /// Parses the flags and the list of failed stores. Exactly one of the list and `--auto-detect` is
 /// required.
 fn parse_remove_failed_stores(words: &mut Words<'_>) -> Result<Request, ParseError> {
@@ -83,10 +86,11 @@ fn parse_remove_failed_stores(words: &mut Words<'_>) -> Result<Request, ParseErr
             "--disable-paranoid-check" if value.is_none() => options.disable_paranoid_check = true,
             "--timeout" => {
                 let seconds = parse_seconds(value, words, "expect-timeout")?;
+                // pd-ctl does not send its flag's default, so PD uses its own.
                 timeout_s = (seconds != UNSENT_TIMEOUT_S).then_some(seconds);
             }
             "--plan-execution-timeout" => {
-                options.plan_timeout_s = plan_timeout(value.unwrap_or(word), value, words)?;
+                options.plan_timeout_s = parse_plan_timeout(value.unwrap_or(word), value, words)?;
             }
             _ if flag.starts_with('-') => {
                 return Err(word.error(Problem::UnknownFlag(flag.to_owned())));
@@ -94,7 +98,7 @@ fn parse_remove_failed_stores(words: &mut Words<'_>) -> Result<Request, ParseErr
             _ if stores.is_some() => {
                 return Err(word.error(wrong_usage("More arguments than expected")));
             }
-            _ => stores = Some((word, failed_stores(word)?)),
+            _ => stores = Some((word, parse_failed_stores(word)?)),
         }
     }
 
@@ -105,14 +109,14 @@ fn parse_remove_failed_stores(words: &mut Words<'_>) -> Result<Request, ParseErr
         (None, false) => Err(words.error_at_end(wrong_usage("Failed store ids are not specified"))),
         (stores, auto_detect) => {
             let stores = stores.map(|(_, ids)| ids).unwrap_or_default();
-            command(PdCommand::RemoveFailedStores { stores, auto_detect, timeout_s, options })
+            ok_command(PdCommand::RemoveFailedStores { stores, auto_detect, timeout_s, options })
         }
     }
 }
 
 /// Parses `--plan-execution-timeout` in seconds. `None` for the default. `value` is the part after
-/// `=`, if any.
-fn plan_timeout(
+/// `=`, if any, and an error points at `flag`.
+fn parse_plan_timeout(
     flag: Word<'_>,
     value: Option<Word<'_>>,
     words: &mut Words<'_>,
@@ -122,8 +126,7 @@ fn plan_timeout(
             "plan-execution-timeout must be a positive integer number of seconds no greater than \
              4611686018",
         ))),
-        // The flag's default, which is not sent and changes nothing.
-        60 => Ok(None),
+        DEFAULT_PLAN_TIMEOUT_S => Ok(None),
         seconds => Ok(Some(seconds)),
     }
 }
@@ -132,16 +135,18 @@ fn plan_timeout(
 fn parse_seconds(
     value: Option<Word<'_>>,
     words: &mut Words<'_>,
-    what: &'static str,
+    expected_key: &'static str,
 ) -> Result<u64, ParseError> {
     let Some(word) = value.or_else(|| words.next()) else {
-        return Err(words.error_at_end(Problem::Expected { what: what.into(), found: None }));
+        return Err(
+            words.error_at_end(Problem::Expected { what: expected_key.into(), found: None })
+        );
     };
-    number_up_to(MAX_SPAN_MS / SECOND, word, word.text, what)
+    number_up_to(MAX_SPAN_MS / SECOND, word, word.text, expected_key)
 }
 
-/// `1,2,9,502`, read as Go reads it. PD keeps a set, so a store named twice counts once.
-fn failed_stores(word: Word<'_>) -> Result<Vec<StoreId>, ParseError> {
+/// Parses a list such as `1,2,9,502`. PD keeps a set, so a store named twice counts once.
+fn parse_failed_stores(word: Word<'_>) -> Result<Vec<StoreId>, ParseError> {
     let mut stores = Vec::new();
     let mut column = word.column;
     for part in word.text.split(',') {

@@ -47,7 +47,7 @@ impl Request {
 }
 
 /// Wraps a command as a parser's successful result.
-pub(crate) fn command(command: impl Into<Command>) -> Result<Request, ParseError> {
+pub(crate) fn ok_command(command: impl Into<Command>) -> Result<Request, ParseError> {
     Ok(Request::Command(command.into()))
 }
 
@@ -123,8 +123,8 @@ pub fn describe_command(command: &Command, lang: Lang) -> String {
             lang.text("queries-stopped").to_owned()
         }
         Command::SetQueries { .. } => lang.text("queries-started").to_owned(),
-        Command::Pd(asked) => {
-            pd::describe(asked, lang).unwrap_or_else(|| quote_command(command, lang))
+        Command::Pd(pd_command) => {
+            pd::describe(pd_command, lang).unwrap_or_else(|| quote_command(command, lang))
         }
         Command::SetBehaviors(_) => lang.text("behavior-changed").to_owned(),
         Command::SetTiflashReplica { .. }

@@ -13,6 +13,7 @@ pub(crate) fn parse_rule(field: DocumentField<'_>, group: &str) -> Result<Rule, 
     if !field.value.is_object() {
         return Err(field.expected("expect-json-object"));
     }
+    // Witnesses, and deleting rules by a prefix, are not simulated.
     if field.get("is_witness").is_true()? || field.get("delete_by_id_prefix").is_true()? {
         let nearest = "pd-ctl config placement-rules show".to_owned();
         return Err(field.argument.error(Problem::NotModelled(nearest)));
@@ -23,10 +24,10 @@ pub(crate) fn parse_rule(field: DocumentField<'_>, group: &str) -> Result<Rule, 
     };
     let count = field.get("count").number_or(0)?;
     let role = field.get("role");
-    let mut known = RuleRole::ALL.into_iter().find(|known| role.value == known.name());
+    let mut known_role = RuleRole::ALL.into_iter().find(|known| role.value == known.name());
     // A count of 0 deletes the rule, which then needs no valid role.
-    if known.is_none() && count == 0 {
-        known = Some(RuleRole::Voter);
+    if known_role.is_none() && count == 0 {
+        known_role = Some(RuleRole::Voter);
     }
     let group_id = field.get("group_id").name_or_empty()?;
 
@@ -37,7 +38,7 @@ pub(crate) fn parse_rule(field: DocumentField<'_>, group: &str) -> Result<Rule, 
         overrides: field.get("override").is_true()?,
         start: key(field.get("start_key"))?,
         end: key(field.get("end_key"))?,
-        role: known.ok_or_else(|| role.expected("expect-rule-role"))?,
+        role: known_role.ok_or_else(|| role.expected("expect-rule-role"))?,
         constraints: field.get("label_constraints").list(parse_constraint)?,
         location_labels: field.get("location_labels").list(DocumentField::name)?,
         isolation_level: field.get("isolation_level").name_or_empty()?,
@@ -72,11 +73,12 @@ pub fn bundle_json(RuleBundle { group, rules }: &RuleBundle) -> Value {
         "group_id": group.id,
         "group_index": group.index,
         "group_override": group.overrides,
+        // Go prints a nil slice as `null`.
         "rules": if rules.is_empty() { Value::Null } else { rules.iter().map(rule_json).collect() },
     })
 }
 
-/// A rule as PD prints it.
+/// A rule as PD prints it: optional fields are left out if they have their zero value.
 pub fn rule_json(rule: &Rule) -> Value {
     let mut fields = json!({"group_id": rule.group.id, "id": rule.id});
     if rule.index != 0 {

@@ -11,7 +11,7 @@ use crate::flags::{Flags, plain_name};
 use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, show, when};
 use crate::pattern::Slot;
 use crate::pd::{expect_no_more, next_argument, number_or_message};
-use crate::request::{Query, Request, command};
+use crate::request::{Query, Request, ok_command};
 use crate::rule_json::rule_json;
 use crate::syntax::{Syntax, pd_ctl};
 use crate::words::{Word, Words, number_up_to};
@@ -54,7 +54,7 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         let usage = "config placement-rules rule-bundle delete <id> [flags]";
         let group = plain_name(next_argument(words, usage)?)?;
         expect_no_more(words, usage)?;
-        command(PdCommand::Rules(RuleChange::DeleteBundle(group)))
+        ok_command(PdCommand::Rules(RuleChange::DeleteBundle(group)))
     }).replies("\"Delete group and rules successfully.\""),
 ];
 
@@ -82,6 +82,7 @@ const STDOUT: &str = "/dev/stdout";
 fn parse_show(words: &mut Words<'_>) -> Result<Query, ParseError> {
     let flags = Flags::parse(words, "--group= --id= --region= --detail")?;
     flags.expect_at_most(0)?;
+    // `--detail` is a real flag, but not simulated.
     if let Some(flag) = flags.value("--detail") {
         return Err(
             flag.error(Problem::NotModelled(crate::queries::line(&Query::PlacementRules(None))))
@@ -120,13 +121,12 @@ fn expect_stdout(
     }
 }
 
+/// The request that gives `reader` the file of `--in`, or else the file that pd-ctl defaults to.
 fn command_with_input_file(reader: FileReader, flags: &Flags) -> Result<Request, ParseError> {
     flags.expect_at_most(0)?;
-    let text = if reader == FileReader::SetBundle { "group.json" } else { "rules.json" };
-    files::command_with_file(
-        reader,
-        flags.value("--in").unwrap_or(Word { text, line: 1, column: 1 }),
-    )
+    let default_name = if reader == FileReader::SetBundle { "group.json" } else { "rules.json" };
+    let default_file = Word { text: default_name, line: 1, column: 1 };
+    files::command_with_file(reader, flags.value("--in").unwrap_or(default_file))
 }
 
 /// Parses the arguments of `rule-group set`.
@@ -134,19 +134,23 @@ fn parse_set_group(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let usage = "config placement-rules rule-group set <id> <index> <override> [flags]";
     let id = next_argument(words, usage)?;
     let index = next_argument(words, usage)?;
-    let word = next_argument(words, usage)?;
+    let override_word = next_argument(words, usage)?;
     expect_no_more(words, usage)?;
+
     let index = number_up_to(sim::limits::MAX_COUNT, index, index.text, "expect-number")?;
-    let overrides =
-        word.text.to_lowercase().parse().map_err(|_| word.expected("expect-boolean"))?;
-    command(PdCommand::Rules(RuleChange::SetGroup(RuleGroup {
+    let overrides = override_word
+        .text
+        .to_lowercase()
+        .parse()
+        .map_err(|_| override_word.expected("expect-boolean"))?;
+    ok_command(PdCommand::Rules(RuleChange::SetGroup(RuleGroup {
         id: plain_name(id)?,
         index,
         overrides,
     })))
 }
 
-/// The text of a change of the rules.
+/// Prints a change of the placement rules as a pd-ctl command, or as a call of PD's HTTP API.
 pub(crate) fn line(change: &RuleChange) -> String {
     match change {
         RuleChange::Set(rule) => {
@@ -167,6 +171,7 @@ pub(crate) fn line(change: &RuleChange) -> String {
             files::inline_line(FileReader::SaveRules, &FileContent::Rules(rules.clone()))
         }
         RuleChange::SetBundles { bundles, partial } => match (bundles.as_slice(), *partial) {
+            // Replacing one bundle and keeping the others is `rule-bundle set`.
             ([bundle], true) => {
                 files::inline_line(FileReader::SetBundle, &FileContent::Bundle(bundle.clone()))
             }

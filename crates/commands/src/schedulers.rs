@@ -10,7 +10,7 @@ use crate::flags::Flags;
 use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, show, when};
 use crate::pattern::Slot;
 use crate::pd::{expect_no_more, next_argument, numbers};
-use crate::request::{Query, Request, command};
+use crate::request::{Query, Request, ok_command};
 use crate::syntax::{Syntax, pd_ctl};
 use crate::words::Words;
 
@@ -32,13 +32,13 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         let kind = parse_scheduler(words, usage)?;
         let seconds = words.quantity("expect-number")?;
         expect_no_more(words, usage)?;
-        command(PdCommand::PauseScheduler { kind, seconds })
+        ok_command(PdCommand::PauseScheduler { kind, seconds })
     }).replies(PAUSED),
     pd_ctl("scheduler resume", "SCHEDULER", "command-resume-scheduler", |words| {
         let usage = "scheduler resume <scheduler> [flags]";
         let kind = parse_scheduler(words, usage)?;
         expect_no_more(words, usage)?;
-        command(PdCommand::PauseScheduler { kind, seconds: 0 })
+        ok_command(PdCommand::PauseScheduler { kind, seconds: 0 })
     }).replies(PAUSED),
     pd_ctl("scheduler config evict-leader-scheduler",
         "[add-store|delete-store STORE] [set batch COUNT]", "command-evict-config",
@@ -85,17 +85,17 @@ fn parse_scheduler(
 fn parse_evict_config(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let usage = "scheduler config evict-leader-scheduler [command]";
     let Some(word) = words.next() else { return ConfigQuery::EvictLeader.into_request(words) };
-    let change: fn(u64) -> PdCommand = match word.text {
+    let make_command: fn(u64) -> PdCommand = match word.text {
         "add-store" => |id| PdCommand::AddScheduler(Scheduler::EvictLeader(StoreId(id))),
         "delete-store" => |id| PdCommand::RemoveScheduler(Scheduler::EvictLeader(StoreId(id))),
         "set" if words.skip("batch") => PdCommand::SetEvictBatch,
         _ => return Err(crate::pd::usage_error(word, usage)),
     };
     let [number] = numbers(words, usage)?;
-    command(change(number))
+    ok_command(make_command(number))
 }
 
-/// The text that pauses or resumes a scheduler.
+/// The command line that pauses a scheduler, or resumes it if `seconds` is 0.
 pub(crate) fn pause_line(kind: SchedulerKind, seconds: u64) -> String {
     match seconds {
         0 => format!("pd-ctl scheduler resume {}", kind.name()),

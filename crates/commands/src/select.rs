@@ -108,6 +108,7 @@ impl SqlComparison {
 }
 
 impl Select {
+    /// `SELECT * FROM` the table, without any clause.
     pub fn all(table: InfoTable) -> Select {
         Select {
             table,
@@ -212,7 +213,7 @@ pub(crate) fn parse_select(
         parse_select_list(statement, &mut select)?;
     }
     statement.expect_keyword("from")?;
-    statement.token()?;
+    statement.token()?; // The table's name.
 
     if statement.skip_keyword("where") {
         parse_condition(statement, &mut select)?;
@@ -229,22 +230,21 @@ pub(crate) fn parse_select(
             grouped.push(parse_column(statement, table)?);
         }
         let is_selected = |column: &usize| select.columns.contains(column);
-        if !select.count
-            || select.columns.len() != grouped.len()
-            || !grouped.iter().all(is_selected)
-        {
+        let groups_by_selection =
+            select.columns.len() == grouped.len() && grouped.iter().all(is_selected);
+        if !select.count || !groups_by_selection {
             return Err(statement.last_read().expected("expect-group-columns"));
         }
     }
 
     if statement.skip_keyword("order") {
         statement.expect_keyword("by")?;
-        let by = parse_column(statement, table)?;
+        let column = parse_column(statement, table)?;
         let is_descending = statement.skip_keyword("desc");
         if !is_descending {
             statement.skip_keyword("asc");
         }
-        select.order = Some((by, is_descending));
+        select.order = Some((column, is_descending));
     }
     if statement.skip_keyword("limit") {
         select.limit = Some(statement.count()?);
@@ -273,12 +273,16 @@ fn parse_select_list(statement: &mut Statement<'_>, select: &mut Select) -> Resu
 /// Parses a column's name, and returns its index. A function call is a syntax error.
 fn parse_column(statement: &mut Statement<'_>, table: InfoTable) -> Result<usize, ParseError> {
     let token = statement.token()?;
-    let named = name(token.text).ok_or_else(|| statement.syntax_error_at(token))?;
-    let column = table.column(named);
-    column.ok_or_else(|| match statement.skip_keyword("(") {
-        true => statement.syntax_error_at(token),
-        false => token.error(Problem::UnknownColumn(named.to_owned())),
-    })
+    let column_name = name(token.text).ok_or_else(|| statement.syntax_error_at(token))?;
+    if let Some(column) = table.column(column_name) {
+        return Ok(column);
+    }
+
+    let is_function_call = statement.skip_keyword("(");
+    if is_function_call {
+        return Err(statement.syntax_error_at(token));
+    }
+    Err(token.error(Problem::UnknownColumn(column_name.to_owned())))
 }
 
 /// Parses `column = value` or another comparison, and adds it to `select`. The values of `IN` are
@@ -305,14 +309,14 @@ fn parse_condition(statement: &mut Statement<'_>, select: &mut Select) -> Result
 /// Parses a comparison operator. Those with two characters are two tokens.
 fn parse_comparison(statement: &mut Statement<'_>) -> Result<SqlComparison, ParseError> {
     let token = statement.token()?;
-    let is_equal = |statement: &mut Statement<'_>| statement.skip_keyword("=");
+    let skip_equals_sign = |statement: &mut Statement<'_>| statement.skip_keyword("=");
     Ok(match token.text.to_ascii_lowercase().as_str() {
         "=" => SqlComparison::Equal,
-        "!" if is_equal(statement) => SqlComparison::NotEqual,
+        "!" if skip_equals_sign(statement) => SqlComparison::NotEqual,
         "<" if statement.skip_keyword(">") => SqlComparison::NotEqual,
-        "<" if is_equal(statement) => SqlComparison::AtMost,
+        "<" if skip_equals_sign(statement) => SqlComparison::AtMost,
         "<" => SqlComparison::Less,
-        ">" if is_equal(statement) => SqlComparison::AtLeast,
+        ">" if skip_equals_sign(statement) => SqlComparison::AtLeast,
         ">" => SqlComparison::Greater,
         "like" => SqlComparison::Like,
         "in" => SqlComparison::In,

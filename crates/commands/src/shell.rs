@@ -15,6 +15,7 @@ pub(crate) fn first_word(text: &str) -> (String, usize) {
             (Some('"'), '\\') if !text[offset + 1..].starts_with(['"', '\\', '$', '`']) => {
                 word.push('\\')
             }
+            // Otherwise it escapes the next character, except within single quotes.
             (None | Some('"'), '\\') => word.extend(characters.next().map(|(_, next)| next)),
             _ => word.push(character),
         }
@@ -38,6 +39,7 @@ pub(crate) fn quoted_if_needed(text: &str) -> String {
 
 /// Whether a line ends inside quotation marks.
 pub(crate) fn ends_inside_quotes(line: &str) -> bool {
+    // A marker after the line is found only if all quotation marks before it are closed.
     split_at(&format!("{line} \0"), '\0').is_none()
 }
 

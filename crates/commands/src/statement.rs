@@ -11,7 +11,7 @@ const PUNCTUATION: [char; 10] = [';', '=', '(', ')', '[', ']', ',', '<', '>', '!
 pub(crate) struct Statement<'a> {
     tokens: Vec<Word<'a>>,
     next: usize,
-    /// Fails if anything but `\G` or `;` is left.
+    /// The error for a statement that ends too early.
     end: ParseError,
 }
 
@@ -36,7 +36,7 @@ impl<'a> Statement<'a> {
             }
         }
 
-        // The error for a statement that ends too early.
+        // TiDB reports a statement that ends too early at its last character, with nothing quoted.
         let mut end = words.error_at_end(Problem::Empty);
         let column = end.column - 1;
         end.problem = Problem::SqlSyntax { column, near: String::new() };
@@ -71,6 +71,7 @@ impl<'a> Statement<'a> {
         Statement { tokens, next, end: self.end.clone() }.syntax_error()
     }
 
+    /// Parses a whole number. Anything else is TiDB's syntax error.
     pub(crate) fn count(&mut self) -> Result<u64, ParseError> {
         let Some(token) = self.tokens.get(self.next).copied() else {
             return Err(self.syntax_error());
@@ -96,7 +97,7 @@ impl<'a> Statement<'a> {
         name(token.text).map(str::to_ascii_lowercase).ok_or_else(|| self.syntax_error_at(token))
     }
 
-    /// `db.table` or `table`, in lower case: TiDB compares names without case.
+    /// Parses `db.table` or `table`, in lower case: TiDB compares names without case.
     pub(crate) fn table(&mut self) -> Result<String, ParseError> {
         let Some(token) = self.tokens.get(self.next).copied() else {
             return Err(self.syntax_error());
@@ -113,12 +114,13 @@ impl<'a> Statement<'a> {
 
     /// Skips a list of column definitions, whose `(` has been consumed, up to its matching `)`.
     pub(crate) fn skip_columns(&mut self) -> Result<(), ParseError> {
-        let mut open = 1;
-        while open > 0 {
+        let mut open_parentheses = 1;
+        while open_parentheses > 0 {
             match self.token()?.text {
-                "(" => open += 1,
-                ")" => open -= 1,
+                "(" => open_parentheses += 1,
+                ")" => open_parentheses -= 1,
                 ";" => {
+                    // Step back, so that the error points at the `;`.
                     self.next -= 1;
                     return Err(self.syntax_error());
                 }
@@ -133,9 +135,11 @@ impl<'a> Statement<'a> {
     pub(crate) fn row_handle(&mut self, which: &'static str) -> Result<i64, ParseError> {
         self.expect_keyword("(")?;
         let token = self.token()?;
+        // TiDB wants exactly one value: neither none, nor (below) several.
         if token.text == ")" {
             return Err(token.error(Problem::SplitValues(which)));
         }
+
         let digits = token.text.strip_prefix('-').unwrap_or(token.text);
         let is_number = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
         if !is_number {
@@ -143,6 +147,7 @@ impl<'a> Statement<'a> {
         }
         let too_large = |_| token.error(Problem::OutOfRange(token.text.to_owned()));
         let row = token.text.parse().map_err(too_large)?;
+
         if self.skip_keyword(",") {
             return Err(token.error(Problem::SplitValues(which)));
         }
@@ -170,7 +175,7 @@ impl<'a> Statement<'a> {
         Some((token, parts?.join(".").to_ascii_lowercase()))
     }
 
-    /// A value: a number, or a text in quotation marks. Any other word is a column's name to TiDB.
+    /// Parses a number, or a text in quotation marks. To TiDB, any other word is a column's name.
     pub(crate) fn value(&mut self) -> Result<String, ParseError> {
         let token = self.token()?;
         let value = unquoted(token.text).or_else(|| is_decimal(token.text).then_some(token.text));
@@ -213,6 +218,8 @@ impl<'a> Statement<'a> {
         let Some(token) = self.tokens.get(self.next) else {
             return self.end.clone();
         };
+
+        // Join the remaining tokens, and restore the spaces from their columns.
         let mut near = String::new();
         let mut column = token.column;
         for token in &self.tokens[self.next..] {

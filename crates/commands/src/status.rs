@@ -1,5 +1,7 @@
 //! Evaluates the conditions of `wait until` against a cluster, without changing it.
 
+use std::sync::Arc;
+
 use sim::clients::{ReadFrom, RequestKind};
 use sim::event::RecoveryStage;
 use sim::fault::Fault;
@@ -36,11 +38,12 @@ pub fn wait_status(wait: &Wait, cluster: &Cluster) -> ConditionStatus {
     }
 }
 
+/// Whether a condition holds now, may come to hold, or never will.
 fn condition_status(condition: &Condition, cluster: &Cluster) -> ConditionStatus {
     match condition {
         Condition::RecoveryFinished => recovery_finished(cluster.pd().recovery().stage()),
-        Condition::Available(table) => available(cluster, table),
-        Condition::NoLearners(table) => no_learners(cluster, table),
+        Condition::Available(table) => available_status(cluster, table),
+        Condition::NoLearners(table) => no_learners_status(cluster, table),
         Condition::Disconnected(stores) => {
             all_records(cluster, stores, StoreRecord::is_disconnected)
         }
@@ -49,7 +52,7 @@ fn condition_status(condition: &Condition, cluster: &Cluster) -> ConditionStatus
             let runs = |id: &StoreId| cluster.store(*id).is_some_and(Store::is_running);
             ConditionStatus::from_bool(stores.iter().all(runs))
         }
-        Condition::Writable(table) => writable(cluster, table),
+        Condition::Writable(table) => writable_status(cluster, table),
         Condition::PdHasLeader => ConditionStatus::from_bool(cluster.pd().is_serving()),
         Condition::PdMembersRun(members) => ConditionStatus::from_bool(
             members.iter().all(|id| cluster.pd().members().is_running(*id)),
@@ -80,13 +83,13 @@ fn condition_status(condition: &Condition, cluster: &Cluster) -> ConditionStatus
             )
         }
         Condition::DeadPeers { at_least } => {
-            ConditionStatus::from_bool(*at_least <= count_dead_peers(cluster) as u64)
+            ConditionStatus::from_bool(count_dead_peers(cluster) as u64 >= *at_least)
         }
         Condition::FailedResolves { at_least } => {
-            ConditionStatus::from_bool(*at_least <= cluster.failed_resolves())
+            ConditionStatus::from_bool(cluster.failed_resolves() >= *at_least)
         }
         Condition::OrphanedResolveLoops { at_least } => {
-            ConditionStatus::from_bool(*at_least <= cluster.orphaned_resolve_loops().len() as u64)
+            ConditionStatus::from_bool(cluster.orphaned_resolve_loops().len() as u64 >= *at_least)
         }
     }
 }
@@ -106,10 +109,10 @@ pub fn measure_value(measure: &ClusterMeasure, cluster: &Cluster) -> Option<u64>
         }
         ClusterMeasure::Regions(store) => {
             cluster.store(*store)?;
-            let leaders = cluster.region_ids().filter_map(|id| cluster.leader_of(id));
-            let regions = leaders.map(|leader| leader.region().clone()).chain(cluster.leaderless());
+            let regions = all_regions(cluster);
             regions.filter(|region| region.peer_on(*store).is_some()).count() as u64
         }
+        // The progress is kept in basis points, and the measure is in percent.
         ClusterMeasure::Progress(table) => cluster.tidb().table(table)?.progress_bp / 100,
         ClusterMeasure::TiflashReplicas(table) => cluster.tidb().table(table)?.replica_count,
         ClusterMeasure::SlowLeaders => {
@@ -145,6 +148,12 @@ pub fn measure_value(measure: &ClusterMeasure, cluster: &Cluster) -> Option<u64>
     })
 }
 
+/// Every Region: as its leader has it, followed by those without a leader.
+fn all_regions(cluster: &Cluster) -> impl Iterator<Item = Arc<Region>> {
+    let leaders = cluster.region_ids().filter_map(move |id| cluster.leader_of(id));
+    leaders.map(|leader| leader.region().clone()).chain(cluster.leaderless())
+}
+
 /// For each Region of the table, counts the distinct values of `key` (such as the zone) among the
 /// stores of its running voters. Returns the smallest count, or `None` if the table does not exist.
 fn fewest_distinct<K: Ord>(
@@ -153,9 +162,7 @@ fn fewest_distinct<K: Ord>(
     key: impl Fn(&Store) -> Option<K>,
 ) -> Option<u64> {
     let table = cluster.tidb().table(table)?.id;
-    let leaders = cluster.region_ids().filter_map(|id| cluster.leader_of(id));
-    let regions = leaders.map(|leader| leader.region().clone()).chain(cluster.leaderless());
-    let counts = regions.filter(|region| has_rows(region, table)).map(|region| {
+    let counts = all_regions(cluster).filter(|region| has_rows(region, table)).map(|region| {
         let voters = region.peers.iter().filter(|peer| peer.role != PeerRole::Learner);
         let stores = voters.filter_map(|voter| {
             let store = cluster.store(voter.store).filter(|store| store.is_running())?;
@@ -168,23 +175,27 @@ fn fewest_distinct<K: Ord>(
     Some(counts.min().unwrap_or(0))
 }
 
-/// Counts the peers that will never answer. A peer that still exists on its store does not count
-/// just because PD has lost the store's record. All peers of a Region count if none of them runs.
+/// Counts the peers that will never answer.
 fn count_dead_peers(cluster: &Cluster) -> usize {
+    // A peer that still exists on its store is not dead just because PD has lost the store's
+    // record, unless the store has been given up.
     let mut dead = cluster.dead_peers();
     dead.retain(|(region, peer, reason)| {
         let stored_peer = cluster.store(peer.store).and_then(|store| store.peer(*region));
-        *reason != DeadReason::StoreErased
-            || stored_peer.is_none_or(|stored_peer| stored_peer.id() != peer.id)
-            || cluster.given_up_stores().any(|store| store == peer.store)
+        let still_exists = stored_peer.is_some_and(|stored_peer| stored_peer.id() == peer.id);
+        let is_only_unrecorded = *reason == DeadReason::StoreErased && still_exists;
+        !is_only_unrecorded || cluster.given_up_stores().any(|store| store == peer.store)
     });
-    let stopped = cluster.leaderless().filter(|region| cluster.newest_region(region.id).is_none());
-    dead.len() + stopped.map(|region| region.peers.len()).sum::<usize>()
+
+    // If none of a Region's peers runs, they all count.
+    let stopped_regions =
+        cluster.leaderless().filter(|region| cluster.newest_region(region.id).is_none());
+    dead.len() + stopped_regions.map(|region| region.peers.len()).sum::<usize>()
 }
 
 /// Holds if TiKV serves all rows of the table, and none of its Regions refuses writes for lack of
 /// disk space.
-fn writable(cluster: &Cluster, name: &str) -> ConditionStatus {
+fn writable_status(cluster: &Cluster, name: &str) -> ConditionStatus {
     let Some(table) = cluster.tidb().table(name) else { return ConditionStatus::Never };
     let start = Key::record_prefix(table.id);
     let end = Key::table_prefix(TableId(table.id.0 + 1));
@@ -195,6 +206,7 @@ fn writable(cluster: &Cluster, name: &str) -> ConditionStatus {
     )
 }
 
+/// Whether unsafe recovery has failed. One that has finished or was not started never will.
 fn recovery_failed(stage: RecoveryStage) -> ConditionStatus {
     match recovery_finished(stage) {
         ConditionStatus::Never if stage == RecoveryStage::Failed => ConditionStatus::Holds,
@@ -218,7 +230,8 @@ fn recovery_finished(stage: RecoveryStage) -> ConditionStatus {
     }
 }
 
-fn available(cluster: &Cluster, table: &str) -> ConditionStatus {
+/// Holds if the table's TiFlash replica is available, and its progress is 100%.
+fn available_status(cluster: &Cluster, table: &str) -> ConditionStatus {
     match cluster.tidb().table(table) {
         Some(table) => ConditionStatus::from_bool(table.available && table.progress_bp == 10_000),
         None => ConditionStatus::Never,
@@ -227,13 +240,13 @@ fn available(cluster: &Cluster, table: &str) -> ConditionStatus {
 
 /// Holds if no Region of the table has a learner. Asks the leaders and not PD, whose cache is empty
 /// after a recovery. A Region without a leader may still have learners.
-fn no_learners(cluster: &Cluster, table: &str) -> ConditionStatus {
+fn no_learners_status(cluster: &Cluster, table: &str) -> ConditionStatus {
     let Some(table) = cluster.tidb().table(table).map(|table| table.id) else {
         return ConditionStatus::Never;
     };
-    let none_has = cluster.region_ids().all(|id| has_no_learner(cluster, id, table));
+    let has_no_learners = cluster.region_ids().all(|id| has_no_learner(cluster, id, table));
     ConditionStatus::from_bool(
-        none_has && !cluster.leaderless().any(|region| has_rows(&region, table)),
+        has_no_learners && !cluster.leaderless().any(|region| has_rows(&region, table)),
     )
 }
 

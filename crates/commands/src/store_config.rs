@@ -8,7 +8,7 @@ use crate::flags::{Argument, Flags, plain_name};
 use crate::menu::{MenuGroup::Pd, MenuItemSpec, MenuKind, offer, run, when};
 use crate::pattern::Slot;
 use crate::pd::{expect_no_more, next_argument, number_or_message};
-use crate::request::{Request, command};
+use crate::request::{Request, ok_command};
 use crate::syntax::{Syntax, pd_ctl};
 use crate::words::{Thousandths, Word, Words};
 
@@ -19,11 +19,11 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         .replies("Success! The store's label is updated."),
     pd_ctl("store weight", "STORE N N", "command-store-weight", |words| {
         let usage = "store weight <store_id> <leader_weight> <region_weight> [flags]";
-        let store = store(next_argument(words, usage)?)?;
+        let store = parse_store(next_argument(words, usage)?)?;
         let leader = Thousandths::read(next_argument(words, usage)?)?;
         let region = Thousandths::read(next_argument(words, usage)?)?;
         expect_no_more(words, usage)?;
-        command(PdCommand::SetStoreWeight { store, leader, region })
+        ok_command(PdCommand::SetStoreWeight { store, leader, region })
     }).replies("Success! The store's weight is updated."),
 ];
 
@@ -38,7 +38,7 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
         .edit(Slot::Number),
 ];
 
-fn store(word: Word<'_>) -> Result<StoreId, ParseError> {
+fn parse_store(word: Word<'_>) -> Result<StoreId, ParseError> {
     number_or_message(word, "store_id should be a number").map(StoreId)
 }
 
@@ -46,21 +46,21 @@ fn store(word: Word<'_>) -> Result<StoreId, ParseError> {
 fn parse_label_command(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let flags = Flags::parse(words, "--rewrite|-r|--force|-f --delete|-d")?;
     let arguments: Vec<Word<'_>> = flags.positional.iter().map(Argument::word).collect();
-    let [id, labels @ ..] = &arguments[..] else { return Err(usage(words)) };
+    let [id, labels @ ..] = &arguments[..] else { return Err(label_usage_error(words)) };
     let change = match (labels, flags.has("--delete")) {
-        ([], _) => return Err(usage(words)),
+        ([], _) => return Err(label_usage_error(words)),
         ([key], true) => LabelChange::Delete(plain_name(*key)?),
-        ([_, more, ..], true) => {
+        ([_, second_key, ..], true) => {
             let answer = "Failed: not allow to delete multiple labels at a time";
-            return Err(more.error(Problem::PdCtl(answer)));
+            return Err(second_key.error(Problem::PdCtl(answer)));
         }
         (_, false) if flags.has("--rewrite") => LabelChange::Rewrite(parse_labels(labels)?),
         (_, false) => LabelChange::Merge(parse_labels(labels)?),
     };
-    command(PdCommand::SetStoreLabels { store: store(*id)?, change })
+    ok_command(PdCommand::SetStoreLabels { store: parse_store(*id)?, change })
 }
 
-fn usage(words: &Words<'_>) -> ParseError {
+fn label_usage_error(words: &Words<'_>) -> ParseError {
     let usage = "store label <store_id> <key>=<value> [<key>=<value>] [flags]".to_owned();
     words.error_at_end(Problem::Usage { message: None, usage })
 }
@@ -81,12 +81,13 @@ fn parse_labels(words: &[Word<'_>]) -> Result<Vec<(String, String)>, ParseError>
             None => first.text.split_once('=').ok_or_else(|| first.error(Problem::PdCtl(error)))?,
         };
         let name = |text| plain_name(Word { text, ..first });
+        // A label's value may be empty, unlike its key.
         Ok((name(key)?, if value.is_empty() { String::new() } else { name(value)? }))
     };
     words.chunks(words_per_label).map(parse_label).collect()
 }
 
-/// The text of `store label`. Every release knows `--rewrite` by its older name.
+/// Prints `store label`. For `--rewrite` it uses the older name `--force`, which all releases know.
 pub(crate) fn label_line(store: StoreId, change: &LabelChange) -> String {
     let (labels, flag) = match change {
         LabelChange::Merge(labels) => (labels, ""),

@@ -11,7 +11,7 @@ use text::{Lang, text};
 use crate::error::ParseError;
 use crate::menu::{MenuContext, MenuGroup::Process, MenuItemSpec, MenuKind, offer, run, when};
 use crate::pattern::Slot;
-use crate::request::{Request, command};
+use crate::request::{Request, ok_command};
 use crate::syntax::{Syntax, other};
 use crate::words::{List, Size, Span, Words, number_up_to};
 use crate::{host, tikv_ctl};
@@ -19,53 +19,53 @@ use crate::{host, tikv_ctl};
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     other("stop store", "STORE,…", "command-stop-store",
-        |words| command(Command::StopStores(stores(words)?))),
+        |words| ok_command(Command::StopStores(parse_stores(words)?))),
     other("start store", "STORE,…", "command-start-store",
-        |words| command(Command::StartStores(stores(words)?))),
+        |words| ok_command(Command::StartStores(parse_stores(words)?))),
     other("restart store", "STORE,…", "command-restart-store",
-        |words| machine(MachineCommand::Restart(stores(words)?))),
+        |words| ok_machine(MachineCommand::Restart(parse_stores(words)?))),
     other("add store", "STORE,… tikv|tiflash [zone ZONE] [address HOST:PORT]", "command-add-store",
-        |words| command(Command::AddStores(parse_add_stores(words)?))),
+        |words| ok_command(Command::AddStores(parse_add_stores(words)?))),
     other("lose disk of", "STORE", "command-lose-disk",
-        |words| command(Command::LoseDisk(store(words)?))),
+        |words| ok_command(Command::LoseDisk(parse_store(words)?))),
     other("unmount disk of", "STORE", "command-unmount-disk",
-        |words| machine(MachineCommand::UnmountDisk(store(words)?))),
+        |words| ok_machine(MachineCommand::UnmountDisk(parse_store(words)?))),
     other("mount disk of", "STORE,…", "command-mount-disk",
-        |words| machine(MachineCommand::MountDisks(stores(words)?))),
+        |words| ok_machine(MachineCommand::MountDisks(parse_stores(words)?))),
     other("fill disk of", "STORE [to RATE%]", "command-fill-disk", |words| {
         let store = words.store()?;
-        let percent = if words.skip("to") { percent(words)? } else { 100 };
+        let percent = if words.skip("to") { parse_percent(words)? } else { 100 };
         words.expect_end()?;
-        machine(MachineCommand::FillDisk { store, percent })
+        ok_machine(MachineCommand::FillDisk { store, percent })
     }),
     other("resize disk of", "STORE to SIZE", "command-resize-disk", |words| {
         let store = words.store()?;
         words.expect_keywords("to", "resize disk of 502 to 500GiB")?;
         let mib = words.size()?;
         words.expect_end()?;
-        machine(MachineCommand::ResizeDisk { store, mib })
+        ok_machine(MachineCommand::ResizeDisk { store, mib })
     }),
     other("pause store", "STORE,…", "command-pause-store",
-        |words| machine(MachineCommand::Pause(stores(words)?))),
+        |words| ok_machine(MachineCommand::Pause(parse_stores(words)?))),
     other("resume store", "STORE,…", "command-resume-store",
-        |words| machine(MachineCommand::Resume(stores(words)?))),
+        |words| ok_machine(MachineCommand::Resume(parse_stores(words)?))),
     other("pause apply of", "STORE", "command-pause-apply",
-        |words| machine(MachineCommand::PauseApply(store(words)?))),
+        |words| ok_machine(MachineCommand::PauseApply(parse_store(words)?))),
     other("resume apply of", "STORE", "command-resume-apply",
-        |words| machine(MachineCommand::ResumeApply(store(words)?))),
+        |words| ok_machine(MachineCommand::ResumeApply(parse_store(words)?))),
     other("slow disk of", "STORE by SPAN", "command-slow-disk", |words| {
         let store = words.store()?;
         words.expect_keywords("by", "slow disk of 502 by 200ms")?;
         let by_ms = words.span()?;
         words.expect_end()?;
-        machine(MachineCommand::SlowDisk { store, by_ms })
+        ok_machine(MachineCommand::SlowDisk { store, by_ms })
     }),
     other("skew clock of", "STORE by [-]SPAN", "command-skew-clock", |words| {
         let store = words.store()?;
         words.expect_keywords("by", "skew clock of 502 by -30s")?;
         let by_ms = words.signed_span()?;
         words.expect_end()?;
-        machine(MachineCommand::SkewClock { store, by_ms })
+        ok_machine(MachineCommand::SkewClock { store, by_ms })
     }),
 ];
 
@@ -119,6 +119,7 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
         |ctx| new_store(ctx, Engine::TiFlash, None)).edit(Slot::Store),
 ];
 
+/// A menu's request to add a store with an unused ID and address.
 fn new_store(ctx: &MenuContext<'_>, engine: Engine, zone: Option<&str>) -> Option<Request> {
     let labels = zone.map(|zone| ("zone".to_owned(), zone.to_owned())).into_iter().collect();
     let id = ctx.cluster.unused_store_id();
@@ -126,26 +127,26 @@ fn new_store(ctx: &MenuContext<'_>, engine: Engine, zone: Option<&str>) -> Optio
     run(Command::AddStores(vec![StoreMeta { id, engine, address, labels }]))
 }
 
-fn machine(machine_command: MachineCommand) -> Result<Request, ParseError> {
-    command(Command::Machine(machine_command))
+fn ok_machine(machine_command: MachineCommand) -> Result<Request, ParseError> {
+    ok_command(Command::Machine(machine_command))
 }
 
-fn stores(words: &mut Words<'_>) -> Result<Vec<StoreId>, ParseError> {
+fn parse_stores(words: &mut Words<'_>) -> Result<Vec<StoreId>, ParseError> {
     let stores = words.stores()?;
     words.expect_end()?;
     Ok(stores)
 }
 
-fn store(words: &mut Words<'_>) -> Result<StoreId, ParseError> {
+fn parse_store(words: &mut Words<'_>) -> Result<StoreId, ParseError> {
     let store = words.store()?;
     words.expect_end()?;
     Ok(store)
 }
 
-fn percent(words: &mut Words<'_>) -> Result<u64, ParseError> {
-    let what = "expect-disk-percent";
-    let word = words.next_word(what)?;
-    number_up_to(100, word, word.text.strip_suffix('%').unwrap_or_default(), what)
+fn parse_percent(words: &mut Words<'_>) -> Result<u64, ParseError> {
+    let expected_key = "expect-disk-percent";
+    let word = words.next_word(expected_key)?;
+    number_up_to(100, word, word.text.strip_suffix('%').unwrap_or_default(), expected_key)
 }
 
 /// Parses the arguments of `add store`: IDs, an engine, and optional labels and address.
@@ -204,13 +205,15 @@ pub(crate) fn lose_disk(store: StoreId) -> String {
     format!("lose disk of {store}")
 }
 
-/// The text of `add store`.
+/// Prints `add store`. The stores of one command share their engine and labels, and only a single
+/// store can be given an address.
 pub(crate) fn add(stores: &[StoreMeta]) -> String {
     let ids: Vec<StoreId> = stores.iter().map(|meta| meta.id).collect();
     let mut line = format!("add store {}", List(&ids));
     if let Some(StoreMeta { engine, labels, .. }) = stores.first() {
         line += &format!(" {}", engine.name().to_ascii_lowercase());
         for (key, value) in labels {
+            // `zone` has a keyword of its own. Other labels are typed as `label KEY VALUE`.
             let label = if key == "zone" { "" } else { "label " };
             line += &format!(" {label}{key} {value}");
         }
@@ -252,8 +255,10 @@ pub(crate) fn line(command: &MachineCommand, path: Option<&str>) -> String {
             format!("tikv-ctl --data-dir {directory} recreate-region -p pd:2379 -r {region}")
         }
         MachineCommand::Tombstone { store, regions, force } => {
+            // With `-p`, tikv-ctl would ask PD in spite of `--force`, so only one is printed.
             let (pd, force) = if *force { ("", " --force") } else { (" -p pd:2379", "") };
-            let (directory, regions) = (directory(*store), List(regions));
+            let directory = directory(*store);
+            let regions = List(regions);
             format!("tikv-ctl --data-dir {directory} tombstone{pd} -r {regions}{force}")
         }
         MachineCommand::RemoveFailStores(removal) => {

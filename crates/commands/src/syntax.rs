@@ -84,22 +84,17 @@ impl PartialEq for Syntax {
 
 impl Eq for Syntax {}
 
+/// A row for a command of pd-ctl.
 pub(crate) const fn pd_ctl(
     words: &'static str,
     arguments: &'static str,
     help: &'static str,
-    read: ParseFn,
+    parse: ParseFn,
 ) -> Syntax {
-    Syntax {
-        tool: Some(CommandTool::PdCtl),
-        words,
-        arguments,
-        help,
-        reply: "Success!",
-        parse: read,
-    }
+    Syntax { tool: Some(CommandTool::PdCtl), words, arguments, help, reply: "Success!", parse }
 }
 
+/// A row for an SQL statement. One parser reads all statements.
 pub(crate) const fn sql(
     words: &'static str,
     arguments: &'static str,
@@ -120,9 +115,9 @@ pub(crate) const fn other(
     words: &'static str,
     arguments: &'static str,
     help: &'static str,
-    read: ParseFn,
+    parse: ParseFn,
 ) -> Syntax {
-    Syntax { tool: None, words, arguments, help, reply: "ok", parse: read }
+    Syntax { tool: None, words, arguments, help, reply: "ok", parse }
 }
 
 impl Syntax {
@@ -196,17 +191,17 @@ pub(crate) fn longest_match<'a>(
 /// The error for a line that matches no row. Consumes words while they still begin some command, so
 /// that the error points at the first wrong one.
 fn unknown_command_error(words: &mut Words<'_>, known: &[&Syntax]) -> ParseError {
-    let mut group = String::new();
+    let mut matched_words = String::new();
     let mut candidates = known.to_vec();
     for index in 0.. {
         let next = fixed_words_at(&candidates, index);
         let Some(word) = words.peek().filter(|word| next.iter().any(|next| next == word.text))
         else {
-            return wrong_word_error(&group, next, &candidates, words);
+            return wrong_word_error(&matched_words, next, &candidates, words);
         };
         candidates.retain(|syntax| syntax.words.split(' ').nth(index) == Some(word.text));
-        group += if group.is_empty() { "" } else { " " };
-        group += word.text;
+        matched_words += if matched_words.is_empty() { "" } else { " " };
+        matched_words += word.text;
         words.next();
     }
     unreachable!("a line has an end")
@@ -264,13 +259,16 @@ fn wrong_word_error(
         _ if group == "config set" => unknown_option_error(words),
         Some(word) if is_pd_ctl => unknown_command(word, &format!("pd-ctl {group}"), &next),
         None if is_pd_ctl => {
-            let what = match group {
+            let placeholder = match group {
                 "member leader" => "<subcommand>",
                 "operator add" => "<operator>",
                 "scheduler add" => "<scheduler>",
                 _ => "[command]",
             };
-            words.error_at_end(Problem::Usage { message: None, usage: format!("{group} {what}") })
+            words.error_at_end(Problem::Usage {
+                message: None,
+                usage: format!("{group} {placeholder}"),
+            })
         }
         Some(word) if group == "tikv-test" => unknown_command(word, group, &next),
         Some(_) | None => {
@@ -295,7 +293,8 @@ pub(crate) fn similar_words(word: &str, known: &[impl AsRef<str>]) -> Vec<String
     let names = known.iter().map(AsRef::as_ref);
     let distances: Vec<(usize, &str)> = names.map(|name| (distance_to(name), name)).collect();
 
-    // Keep only the closest words, so that weaker matches do not bury them.
+    // Keep only the closest words, so that weaker matches do not bury them. A short word allows
+    // fewer edits, since replacing all of it would match anything.
     let limit = word.len().min(3);
     let smallest = distances.iter().map(|(distance, _)| *distance).min();
     let nearest =
@@ -303,10 +302,13 @@ pub(crate) fn similar_words(word: &str, known: &[impl AsRef<str>]) -> Vec<String
     nearest.map(|(_, name)| (*name).to_owned()).collect()
 }
 
-/// The Levenshtein distance, capped: words of very different length are not compared.
+/// The Levenshtein distance. A much longer `a` is cut short first, because only distances below 3
+/// matter.
 fn edit_distance(a: &str, b: &str) -> usize {
     let b: Vec<char> = b.chars().collect();
     let a: Vec<char> = a.chars().take(b.len() + 3).collect();
+
+    // `row[j]` is the distance between the part of `a` read so far and the first `j` chars of `b`.
     let mut row: Vec<usize> = (0..=b.len()).collect();
     for (i, from) in a.iter().enumerate() {
         let mut diagonal = row[0];

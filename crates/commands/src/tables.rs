@@ -10,7 +10,7 @@ use crate::error::{ParseError, Problem};
 use crate::menu::{MenuGroup, MenuItemSpec, MenuKind, offer, run, show, when};
 use crate::pattern::Slot;
 use crate::policies;
-use crate::request::{Query, Request, command};
+use crate::request::{Query, Request, ok_command};
 use crate::select::{self, Select};
 use crate::statement::{Statement, name};
 use crate::syntax::{Syntax, sql};
@@ -69,11 +69,13 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
 pub(crate) fn is_sql(words: &Words<'_>) -> bool {
     let mut words = words.rest();
     let mut next = || words.next().map_or("", |word| word.text.trim_end_matches(';'));
-    let (first, second) = (next(), next());
-    let verbs = ["alter", "create", "select", "show", "split", "use"];
-    verbs.iter().any(|verb| first.eq_ignore_ascii_case(verb))
-        || first.eq_ignore_ascii_case("drop")
-            && ["table", "placement"].iter().any(|what| second.eq_ignore_ascii_case(what))
+    let first = next();
+    let second = next();
+
+    let is_one_of =
+        |word: &str, keywords: &[&str]| keywords.iter().any(|key| word.eq_ignore_ascii_case(key));
+    let is_sql_drop = is_one_of(first, &["drop"]) && is_one_of(second, &["table", "placement"]);
+    is_sql_drop || is_one_of(first, &["alter", "create", "select", "show", "split", "use"])
 }
 
 /// Reads one statement; `words` are all its words.
@@ -86,7 +88,7 @@ pub(crate) fn parse_statement(words: &mut Words<'_>) -> Result<Request, ParseErr
     } else if statement.skip_keyword("drop") {
         parse_drop(&mut statement)?
     } else if statement.skip_keyword("use") {
-        command(TableCommand::Use(statement.name()?))?
+        ok_command(TableCommand::Use(statement.name()?))?
     } else if statement.skip_keyword("split") {
         parse_split(&mut statement)?
     } else if statement.skip_keyword("show") {
@@ -96,6 +98,7 @@ pub(crate) fn parse_statement(words: &mut Words<'_>) -> Result<Request, ParseErr
         let vertical = statement.skip_vertical();
         Request::Query(Query::TableRegions { table, vertical })
     } else {
+        // What is left is `SELECT`, where a syntax error may be valid SQL that is not simulated.
         let query =
             parse_select(&mut statement).and_then(|query| statement.expect_end().map(|()| query));
         return query
@@ -110,21 +113,23 @@ pub(crate) fn parse_statement(words: &mut Words<'_>) -> Result<Request, ParseErr
 fn parse_alter(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
     if statement.skip_keywords(POLICY)? {
         let if_exists = statement.skip_keywords(IF_EXISTS)?;
-        return command(TableCommand::AlterPolicy {
+        return ok_command(TableCommand::AlterPolicy {
             policy: policies::parse_policy(statement)?,
             if_exists,
         });
     }
+
     statement.expect_keyword("table")?;
     let table = statement.table()?;
     if statement.skip_keywords(POLICY)? {
         return policies::parse_table_policy(table, statement);
     }
+
     statement.expect_keyword("set")?;
     statement.expect_keyword("tiflash")?;
     statement.expect_keyword("replica")?;
     let count = statement.count()?;
-    command(Command::SetTiflashReplica { table, count })
+    ok_command(Command::SetTiflashReplica { table, count })
 }
 
 const POLICY: &[&str] = &["placement", "policy"];
@@ -139,31 +144,35 @@ fn parse_create(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
         statement.expect_keyword("table")?;
     }
     let if_not_exists = statement.skip_keywords(IF_NOT_EXISTS)?;
+
     if is_policy {
         let policy = policies::parse_policy(statement)?;
-        return command(TableCommand::CreatePolicy { policy, if_not_exists });
+        return ok_command(TableCommand::CreatePolicy { policy, if_not_exists });
     }
     if is_database {
         let name = statement.name()?;
-        return command(TableCommand::CreateDatabase { name, if_not_exists });
+        return ok_command(TableCommand::CreateDatabase { name, if_not_exists });
     }
+
     let table = statement.table()?;
     if statement.skip_keyword("(") {
         statement.skip_columns()?;
     }
-    command(TableCommand::Create { table, if_not_exists })
+    ok_command(TableCommand::Create { table, if_not_exists })
 }
 
+/// Parses a placement policy or a table after `DROP`.
 fn parse_drop(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
     let is_policy = statement.skip_keywords(POLICY)?;
     if !is_policy {
         statement.expect_keyword("table")?;
     }
     let if_exists = statement.skip_keywords(IF_EXISTS)?;
-    command(match is_policy {
-        true => TableCommand::DropPolicy { name: statement.name()?, if_exists },
-        false => TableCommand::Drop { table: statement.table()?, if_exists },
-    })
+    if is_policy {
+        ok_command(TableCommand::DropPolicy { name: statement.name()?, if_exists })
+    } else {
+        ok_command(TableCommand::Drop { table: statement.table()?, if_exists })
+    }
 }
 
 /// Parses the rest of `SPLIT TABLE t BY …` or `SPLIT TABLE t BETWEEN …`, after `SPLIT`.
@@ -175,7 +184,7 @@ fn parse_split(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
         while statement.skip_keyword(",") {
             rows.push(statement.row_handle("value")?);
         }
-        return command(TableCommand::Split { table, at: SplitPoints::By(rows) });
+        return ok_command(TableCommand::Split { table, at: SplitPoints::By(rows) });
     }
     statement.expect_keyword("between")?;
     let lower = statement.row_handle("lower value")?;
@@ -183,7 +192,7 @@ fn parse_split(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
     let upper = statement.row_handle("upper value")?;
     statement.expect_keyword("regions")?;
     let regions = statement.count()?;
-    command(TableCommand::Split { table, at: SplitPoints::Between { lower, upper, regions } })
+    ok_command(TableCommand::Split { table, at: SplitPoints::Between { lower, upper, regions } })
 }
 
 /// The text of a statement about a table.
@@ -229,12 +238,12 @@ pub(crate) fn set_tiflash_replica(table: &str, count: u64) -> String {
     format!("ALTER TABLE {table} SET TIFLASH REPLICA {count};")
 }
 
-fn if_not_exists_clause(exists: bool) -> &'static str {
-    if exists { "IF NOT EXISTS " } else { "" }
+fn if_not_exists_clause(has_clause: bool) -> &'static str {
+    if has_clause { "IF NOT EXISTS " } else { "" }
 }
 
-fn if_exists_clause(exists: bool) -> &'static str {
-    if exists { "IF EXISTS " } else { "" }
+fn if_exists_clause(has_clause: bool) -> &'static str {
+    if has_clause { "IF EXISTS " } else { "" }
 }
 
 /// The text of a query that counts rows.
@@ -251,12 +260,14 @@ pub(crate) fn count_rows(table: &str, from: ReadFrom) -> String {
 /// are simulated.
 fn parse_select(statement: &mut Statement<'_>) -> Result<Query, ParseError> {
     statement.expect_keyword("select")?;
+    // `/*+` begins an optimizer hint.
     if statement.skip_keyword("/*+") {
         return count_from_tiflash(statement);
     }
     if let Some(table) = select::table_of(statement) {
         return select::parse_select(statement, table).map(Query::Select);
     }
+    // Of a user's table, only the count is simulated.
     if !statement.skip_keyword("count")
         && let Some((token, source)) = statement.source_table()
     {
@@ -314,10 +325,11 @@ fn not_modelled(source: &str, table: Option<InfoTable>) -> Problem {
     if let Some(table) = table {
         return Problem::NotModelled(Select::all(table).to_string());
     }
-    let is_data =
+    let is_user_table =
         source.split_once('.').is_none_or(|(schema, _)| !SYSTEM_SCHEMAS.contains(&schema));
-    Problem::NotModelled(match is_data {
-        true => format!("SELECT COUNT(*) FROM {source};"),
-        false => "SELECT * FROM information_schema.tikv_store_status;".to_owned(),
+    Problem::NotModelled(if is_user_table {
+        format!("SELECT COUNT(*) FROM {source};")
+    } else {
+        "SELECT * FROM information_schema.tikv_store_status;".to_owned()
     })
 }

@@ -15,7 +15,7 @@ use crate::menu::{
     MenuGroup::{Inspect, Replicas},
     MenuItemSpec, MenuKind, offer, run, show, when,
 };
-use crate::request::{Query, Request, command};
+use crate::request::{Query, Request, ok_command};
 use crate::syntax::{Syntax, other};
 use crate::words::{List, Word, Words, id};
 
@@ -59,13 +59,14 @@ pub enum TikvCtlTarget {
 
 /// Parses tikv-ctl's global flags, which select the store, and then a subcommand.
 pub(crate) fn parse(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let mut place = None;
+    let mut target = None;
     while let Some(word) = words.peek().filter(|word| word.text.starts_with('-')) {
         words.next();
         let (flag, value) = flag_and_value(word, words)?;
         match flag {
-            "--data-dir" | "--db" => place = Some(directory(value)?),
-            "--host" => place = Some(TikvCtlTarget::Host(value.text.to_owned())),
+            "--data-dir" | "--db" => target = Some(parse_data_dir(value)?),
+            "--host" => target = Some(TikvCtlTarget::Host(value.text.to_owned())),
+            // These flags have no effect in the simulation.
             "--config" | "--pd" | "--log-level" | "--ca-path" | "--cert-path" | "--key-path" => {}
             _ => return Err(word.error(Problem::UnknownFlag(flag.to_owned()))),
         }
@@ -79,32 +80,32 @@ pub(crate) fn parse(words: &mut Words<'_>) -> Result<Request, ParseError> {
         return Err(word.error(Problem::NotModelled(nearest.to_owned())));
     }
 
-    let place = place.ok_or_else(|| words.expected("expect-data-dir"))?;
+    let target = target.ok_or_else(|| words.expected("expect-data-dir"))?;
     if words.skip("raft") && words.skip("region") {
-        return parse_raft_region(place, words);
+        return parse_raft_region(target, words);
     }
     if words.skip("unsafe-recover") && words.skip("remove-fail-stores") {
-        return parse_remove_fail_stores(place, words);
+        return parse_remove_fail_stores(target, words);
     }
     if words.skip("recreate-region") {
-        let store = local_store(&place, words)?;
+        let store = local_store(&target, words)?;
         let flags = Flags::parse(words, "-p= -r=")?;
         flags.value("-p").ok_or_else(|| words.expected("expect-pd-flag"))?;
-        let [region] = regions(&flags, words)?[..] else {
+        let [region] = required_regions(&flags, words)?[..] else {
             return Err(words.expected("expect-region-flag"));
         };
-        return change_request(place, MachineCommand::RecreateRegion { store, region });
+        return change_request(target, MachineCommand::RecreateRegion { store, region });
     }
     if words.skip("tombstone") {
-        let store = local_store(&place, words)?;
+        let store = local_store(&target, words)?;
         let flags = Flags::parse(words, "-p= -r= --force")?;
         // With `-p`, tikv-ctl asks PD in spite of `--force`. TiKV: `cmd/tikv-ctl/src/main.rs`.
         let force = flags.value("-p").is_none();
-        let regions = regions(&flags, words)?;
+        let regions = required_regions(&flags, words)?;
         if force && !flags.has("--force") {
             return Err(words.expected("expect-pd-flag"));
         }
-        return change_request(place, MachineCommand::Tombstone { store, regions, force });
+        return change_request(target, MachineCommand::Tombstone { store, regions, force });
     }
     match words.peek() {
         Some(word) => Err(word.error(Problem::NotModelled(nearest.to_owned()))),
@@ -114,15 +115,16 @@ pub(crate) fn parse(words: &mut Words<'_>) -> Result<Request, ParseError> {
 
 /// The store whose disk is changed, which tikv-ctl cannot do through `--host`. For a path without
 /// an ID, the cluster later replaces `ANY_STORE`.
-fn local_store(place: &TikvCtlTarget, words: &Words<'_>) -> Result<StoreId, ParseError> {
-    match place {
+fn local_store(target: &TikvCtlTarget, words: &Words<'_>) -> Result<StoreId, ParseError> {
+    match target {
         TikvCtlTarget::Store(store) => Ok(*store),
         TikvCtlTarget::Directory(..) => Ok(ANY_STORE),
         TikvCtlTarget::Host(_) => Err(words.expected("expect-data-dir")),
     }
 }
 
-fn regions(flags: &Flags, words: &Words<'_>) -> Result<Vec<RegionId>, ParseError> {
+/// The Regions of the required flag `-r`. Fails if there is a positional argument.
+fn required_regions(flags: &Flags, words: &Words<'_>) -> Result<Vec<RegionId>, ParseError> {
     flags.expect_at_most(0)?;
     flags.value("-r").ok_or_else(|| words.expected("expect-region-flag"))?;
     flags
@@ -133,9 +135,10 @@ fn regions(flags: &Flags, words: &Words<'_>) -> Result<Vec<RegionId>, ParseError
 }
 
 /// Parses the flags of `raft region`.
-fn parse_raft_region(at: TikvCtlTarget, words: &mut Words<'_>) -> Result<Request, ParseError> {
+fn parse_raft_region(target: TikvCtlTarget, words: &mut Words<'_>) -> Result<Request, ParseError> {
     let mut region = None;
     while let Some(word) = words.next() {
+        // Without `-r` all Regions are shown anyway, and `--skip-tombstone` is ignored.
         if word.text == "--all-regions" || word.text == "--skip-tombstone" {
             continue;
         }
@@ -149,26 +152,28 @@ fn parse_raft_region(at: TikvCtlTarget, words: &mut Words<'_>) -> Result<Request
             _ => return Err(word.error(Problem::UnknownFlag(flag.to_owned()))),
         }
     }
-    Ok(Request::Query(Query::RaftRegion { at, region }))
+    Ok(Request::Query(Query::RaftRegion { at: target, region }))
 }
 
 /// Parses the flags of `unsafe-recover remove-fail-stores`.
 fn parse_remove_fail_stores(
-    place: TikvCtlTarget,
+    target: TikvCtlTarget,
     words: &mut Words<'_>,
 ) -> Result<Request, ParseError> {
-    let store = local_store(&place, words)?;
+    let store = local_store(&target, words)?;
     let mut failed = Vec::new();
     let mut regions = Vec::new();
-    let mut all = false;
+    let mut all_regions = false;
     let mut promote_learner = false;
     while let Some(word) = words.next() {
         match word.text {
-            "--all-regions" => all = true,
+            "--all-regions" => all_regions = true,
             "--promote-learner" => promote_learner = true,
             _ => {
                 let (flag, value) = flag_and_value(word, words)?;
-                let ids = |what| value.text.split(',').map(|part| id(value, part, what)).collect();
+                let ids = |expected_key| {
+                    value.text.split(',').map(|part| id(value, part, expected_key)).collect()
+                };
                 match flag {
                     "-s" | "--stores" => {
                         let ids: Result<Vec<u64>, _> = ids("expect-stores");
@@ -188,25 +193,26 @@ fn parse_remove_fail_stores(
         return Err(words.expected("expect-fail-stores"));
     }
     // Exactly one of `--all-regions` and `-r` is required.
-    if all != regions.is_empty() {
+    let names_regions = !regions.is_empty();
+    if all_regions == names_regions {
         return Err(words.expected("expect-all-regions"));
     }
     let removal = RemoveFailStores { store, failed, regions, promote_learner };
-    change_request(place, MachineCommand::RemoveFailStores(removal))
+    change_request(target, MachineCommand::RemoveFailStores(removal))
 }
 
 /// The request for a change of a disk. With a path that has no store ID, it goes to the host, which
 /// finds the store.
-fn change_request(place: TikvCtlTarget, change: MachineCommand) -> Result<Request, ParseError> {
-    match place {
+fn change_request(target: TikvCtlTarget, change: MachineCommand) -> Result<Request, ParseError> {
+    match target {
         TikvCtlTarget::Directory(hosts, path) => {
-            command(HostAction::TikvCtl(path, change.into()).on(hosts))
+            ok_command(HostAction::TikvCtl(path, change.into()).on(hosts))
         }
-        TikvCtlTarget::Store(_) | TikvCtlTarget::Host(_) => command(Command::Machine(change)),
+        TikvCtlTarget::Store(_) | TikvCtlTarget::Host(_) => ok_command(Command::Machine(change)),
     }
 }
 
-/// A flag with its value, in one word or two.
+/// Parses `word` as a flag whose value is attached or is the next word. Returns both.
 fn flag_and_value<'a>(
     word: Word<'a>,
     words: &mut Words<'a>,
@@ -220,8 +226,8 @@ fn flag_and_value<'a>(
     }
 }
 
-/// The store whose ID is in a path, or else the path itself.
-fn directory(path: Word<'_>) -> Result<TikvCtlTarget, ParseError> {
+/// The store whose ID is the last all-digit part of a path, or else the path itself.
+fn parse_data_dir(path: Word<'_>) -> Result<TikvCtlTarget, ParseError> {
     let ids = path.text.split('/').filter(|part| part.bytes().all(|byte| byte.is_ascii_digit()));
     match ids.rev().find(|part| !part.is_empty()) {
         Some(text) => Ok(TikvCtlTarget::Store(StoreId(id(path, text, "expect-data-dir")?))),
@@ -229,11 +235,11 @@ fn directory(path: Word<'_>) -> Result<TikvCtlTarget, ParseError> {
     }
 }
 
-/// The text of a question about a store's disk.
-pub(crate) fn raft_region_line(place: &TikvCtlTarget, region: Option<RegionId>) -> String {
+/// Prints `tikv-ctl … raft region` for one Region, or for all if `region` is `None`.
+pub(crate) fn raft_region_line(target: &TikvCtlTarget, region: Option<RegionId>) -> String {
     let regions = region.map_or("--all-regions".to_owned(), |region| format!("-r {region}"));
-    let line = |place: String| format!("tikv-ctl {place} raft region {regions}");
-    match place {
+    let line = |target: String| format!("tikv-ctl {target} raft region {regions}");
+    match target {
         TikvCtlTarget::Store(store) => line(format!("--data-dir {}", data_dir(*store))),
         TikvCtlTarget::Directory(hosts, path) => {
             host::line(hosts, &line(format!("--data-dir {path}")))
@@ -250,6 +256,6 @@ pub(crate) fn line(removal: &RemoveFailStores, directory: &str) -> String {
     };
     let promote = if removal.promote_learner { " --promote-learner" } else { "" };
     let failed = List(&removal.failed);
-    let place = format!("--data-dir {directory}");
-    format!("tikv-ctl {place} unsafe-recover remove-fail-stores -s {failed} {regions}{promote}")
+    let target = format!("--data-dir {directory}");
+    format!("tikv-ctl {target} unsafe-recover remove-fail-stores -s {failed} {regions}{promote}")
 }

@@ -9,7 +9,7 @@ use sim::region::{Peer, PeerRole, Region, RegionEpoch};
 use sim::{ClientRequest, Command, PeerId, RegionId, StoreId, TikvTest};
 
 use crate::error::{ParseError, Problem};
-use crate::request::{Request, command};
+use crate::request::{Request, ok_command};
 use crate::syntax::{Syntax, other};
 use crate::words::{self, List, Word, Words, number};
 
@@ -21,63 +21,64 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         |words| request(ClientRequest::ReadIndex, words)),
     other("tikv-test compact-log", "REGION", "test-compact-log", |words| {
         let region = words.region()?;
-        end(TikvTest::CompactLog(region), words)
+        finish(TikvTest::CompactLog(region), words)
     }),
     other("tikv-test leave-joint", "REGION", "test-leave-joint", |words| {
         let region = words.region()?;
-        end(TikvTest::ChangePeers { region, changes: Vec::new() }, words)
+        finish(TikvTest::ChangePeers { region, changes: Vec::new() }, words)
     }),
     other("tikv-test change-peer", "REGION add-voter|add-learner|remove PEER@STORE …",
         "test-change-peer", |words| {
             let region = words.region()?;
-            end(TikvTest::ChangePeers { region, changes: parse_peer_changes(words)? }, words)
+            finish(TikvTest::ChangePeers { region, changes: parse_peer_changes(words)? }, words)
         }),
     other("tikv-test exit-force-leader", "REGION STORE", "test-exit-force-leader", |words| {
         let (region, store) = (words.region()?, words.store()?);
-        end(TikvTest::ExitForceLeader { region, store }, words)
+        finish(TikvTest::ExitForceLeader { region, store }, words)
     }),
     other("tikv-test plan", "STORE [step N] [force-leader REGION,…|none failed STORE,…|none] \
             [create REGION HEX..HEX N] [tombstone REGION,…] [demote REGION PEER@STORE,…|none]",
         "test-plan", |words| {
             let store = words.store()?;
-            end(TikvTest::HandPlan { store, plan: parse_plan(store, words)? }, words)
+            finish(TikvTest::HandPlan { store, plan: parse_plan(store, words)? }, words)
         }),
 ];
 
-fn end(action: TikvTest, words: &Words<'_>) -> Result<Request, ParseError> {
+/// Returns the action as a request, or fails if any word is left.
+fn finish(action: TikvTest, words: &Words<'_>) -> Result<Request, ParseError> {
     words.expect_end()?;
-    command(Command::TikvTest(action))
+    ok_command(Command::TikvTest(action))
 }
 
 fn request(request: ClientRequest, words: &mut Words<'_>) -> Result<Request, ParseError> {
     let region = words.region()?;
-    end(TikvTest::Request { region, request }, words)
+    finish(TikvTest::Request { region, request }, words)
 }
 
 /// Parses the parts of a recovery plan for `store`, in any order.
 fn parse_plan(store: StoreId, words: &mut Words<'_>) -> Result<RecoveryPlan, ParseError> {
-    let what = "expect-plan-part";
+    let expected_key = "expect-plan-part";
     let mut plan = RecoveryPlan::default();
     while let Some(word) = words.next() {
         match word.text {
             "step" => plan.step = words.count("expect-plan-step")?,
             "force-leader" if plan.force_leader.is_none() => {
                 let enter_force_leaders =
-                    if words.skip("none") { Vec::new() } else { regions(words)? };
+                    if words.skip("none") { Vec::new() } else { parse_regions(words)? };
                 words.expect_word("failed", "expect-failed")?;
                 let failed_stores = if words.skip("none") { Vec::new() } else { words.stores()? };
                 plan.force_leader = Some(ForceLeaderPlan { failed_stores, enter_force_leaders });
             }
             "create" => plan.creates.push(parse_created_region(store, words)?),
-            "tombstone" if plan.tombstones.is_empty() => plan.tombstones = regions(words)?,
+            "tombstone" if plan.tombstones.is_empty() => plan.tombstones = parse_regions(words)?,
             "demote" => {
                 let region = words.region()?;
-                plan.demotes.push(DemotePlan { region, failed_voters: peers(words)? });
+                plan.demotes.push(DemotePlan { region, failed_voters: parse_peers(words)? });
             }
             "force-leader" | "tombstone" => {
                 return Err(word.error(Problem::Twice(format!("`{}`", word.text))));
             }
-            _ => return Err(word.expected(what)),
+            _ => return Err(word.expected(expected_key)),
         }
     }
     Ok(plan)
@@ -97,9 +98,9 @@ fn parse_created_region(store: StoreId, words: &mut Words<'_>) -> Result<Region,
         return Err(word.expected("expect-key-order"));
     }
 
-    let what = "expect-new-peer";
-    let word = words.next_word(what)?;
-    let peer = PeerId(words::id(word, word.text, what)?);
+    let expected_key = "expect-new-peer";
+    let word = words.next_word(expected_key)?;
+    let peer = PeerId(words::id(word, word.text, expected_key)?);
     Ok(Region {
         id,
         start,
@@ -109,16 +110,16 @@ fn parse_created_region(store: StoreId, words: &mut Words<'_>) -> Result<Region,
     })
 }
 
-fn regions(words: &mut Words<'_>) -> Result<Vec<RegionId>, ParseError> {
-    let what = "expect-regions";
-    let word = words.next_word(what)?;
-    let regions = word.text.split(',').map(|text| number(word, text, what).map(RegionId));
+fn parse_regions(words: &mut Words<'_>) -> Result<Vec<RegionId>, ParseError> {
+    let expected_key = "expect-regions";
+    let word = words.next_word(expected_key)?;
+    let regions = word.text.split(',').map(|text| number(word, text, expected_key).map(RegionId));
     regions.collect()
 }
 
 const PEERS: &str = "expect-peers";
 
-fn peers(words: &mut Words<'_>) -> Result<Vec<Peer>, ParseError> {
+fn parse_peers(words: &mut Words<'_>) -> Result<Vec<Peer>, ParseError> {
     if words.skip("none") {
         return Ok(Vec::new());
     }
@@ -139,18 +140,19 @@ fn parse_peer(word: Word<'_>, text: &str) -> Result<Peer, ParseError> {
 
 /// Parses one or more pairs of a verb and a peer, up to the end of the line.
 fn parse_peer_changes(words: &mut Words<'_>) -> Result<Vec<PeerChange>, ParseError> {
-    let what = "expect-change";
+    let expected_key = "expect-change";
     let mut changes = Vec::new();
     loop {
-        let verb = words.next_word(what)?;
+        let verb = words.next_word(expected_key)?;
         let word = words.next_word("expect-peer")?;
         let peer = parse_peer(word, word.text)?;
         let learner = Peer { role: PeerRole::Learner, ..peer };
         changes.push(match verb.text {
             "add-voter" => PeerChange::AddVoter(Peer { role: PeerRole::Voter, ..peer }),
             "add-learner" => PeerChange::AddLearner(learner),
+            // The line does not say which role a removed peer has, so it is taken as a learner.
             "remove" => PeerChange::Remove(learner),
-            _ => return Err(verb.expected(what)),
+            _ => return Err(verb.expected(expected_key)),
         });
         if words.is_empty() {
             return Ok(changes);
@@ -158,7 +160,7 @@ fn parse_peer_changes(words: &mut Words<'_>) -> Result<Vec<PeerChange>, ParseErr
     }
 }
 
-/// The text of what a test does.
+/// Prints a `tikv-test` command.
 pub(crate) fn line(action: &TikvTest) -> String {
     match action {
         TikvTest::HandPlan { store, plan } => format!("tikv-test plan {store}{}", plan_line(plan)),
@@ -189,17 +191,19 @@ pub(crate) fn line(action: &TikvTest) -> String {
     }
 }
 
+/// Prints the parts of a recovery plan that are not empty, each after a space.
 fn plan_line(plan: &RecoveryPlan) -> String {
     let mut line = String::new();
     if plan.step != 0 {
         line += &format!(" step {}", plan.step);
     }
-    if let Some(order) = &plan.force_leader {
-        let regions = or_none(List(&order.enter_force_leaders).to_string());
-        let stores = or_none(List(&order.failed_stores).to_string());
+    if let Some(force_leader) = &plan.force_leader {
+        let regions = or_none(List(&force_leader.enter_force_leaders).to_string());
+        let stores = or_none(List(&force_leader.failed_stores).to_string());
         line += &format!(" force-leader {regions} failed {stores}");
     }
     for region in &plan.creates {
+        // A created Region has exactly one peer, so the ID 0 is never printed.
         let peer = region.peers.first().map_or(PeerId(0), |peer| peer.id);
         line += &format!(" create {} {}..{} {peer}", region.id, region.start, region.end);
     }

@@ -18,7 +18,7 @@ use crate::menu::{
     MenuItemSpec, MenuKind, offer, run, show, when,
 };
 use crate::pattern::Slot;
-use crate::request::{Query, Request, command};
+use crate::request::{Query, Request, ok_command};
 use crate::shell;
 use crate::syntax::{Syntax, other};
 use crate::words::{Word, Words, number_up_to};
@@ -28,7 +28,7 @@ const SELECTION: &str = "NAME [-N HOST:PORT,…] [-R ROLE,…]";
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     other("tiup cluster display", "[NAME] [-R ROLE,…]", "command-tiup-display", |words| {
-        let flags = parse_flags(words, &format!("{FILTERS} --status-timeout="))?;
+        let flags = parse_flags(words, &format!("{NODE_FLAGS} --status-timeout="))?;
         Ok(Request::Query(Query::Nodes(selected_nodes(&flags)?)))
     }),
     other("tiup cluster stop", SELECTION, "command-tiup-stop",
@@ -42,23 +42,23 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         .replies("Restarted cluster successfully"),
     other("tiup cluster reload", "NAME [-N HOST:PORT,…] [-R ROLE,…] [--force]",
         "command-tiup-reload", |words| {
-            let flags =
-                parse_with_cluster_name(words, &format!("{FILTERS} {ROLLING} --skip-restart"), 1)?;
-            command(TiupAction::Reload(rolling_options(&flags)?).on(selected_nodes(&flags)?))
+            let known = format!("{NODE_FLAGS} {ROLLING} --skip-restart");
+            let flags = parse_with_cluster_name(words, &known, NAME_ONLY)?;
+            ok_command(TiupAction::Reload(rolling_options(&flags)?).on(selected_nodes(&flags)?))
         }).replies("Reloaded cluster successfully"),
     other("tiup cluster upgrade", "NAME VERSION [--force]", "command-tiup-upgrade", upgrade)
         .replies("Upgraded cluster successfully"),
     other("tiup cluster scale-out", "NAME FILE", "command-tiup-scale-out", |words| {
         let known = "--user|-u= --identity_file|-i= --password|-p --skip-create-user --no-labels";
-        let flags = parse_with_cluster_name(words, known, 2)?;
+        let flags = parse_with_cluster_name(words, known, NAME_AND_ARGUMENT)?;
         let file = flags.positional.get(1).ok_or_else(|| words.expected("expect-topology-file"))?;
         files::command_with_file(FileReader::ScaleOut, file.word())
     }).replies("Scaled cluster out successfully"),
     other("tiup cluster scale-in", "NAME -N HOST:PORT,… [--force]", "command-tiup-scale-in",
         scale_in).replies("Scaled cluster in successfully"),
     other("tiup cluster prune", "NAME [--force]", "command-tiup-prune", |words| {
-        let force = parse_with_cluster_name(words, "--force", 1)?.has("--force");
-        command(TiupAction::Prune { force }.on(NodeSelector::All))
+        let force = parse_with_cluster_name(words, "--force", NAME_ONLY)?.has("--force");
+        ok_command(TiupAction::Prune { force }.on(NodeSelector::All))
     }).replies("Destroy success"),
     other("tiup cluster audit", "", "command-tiup-audit", |words| {
         words.expect_end()?;
@@ -106,7 +106,12 @@ fn on_store(action: TiupAction, ctx: &MenuContext<'_>) -> Option<Request> {
     run(action.on(NodeSelector::At(vec![node_id(ctx.store?.engine, ctx.store?.address)])))
 }
 
-pub(crate) const FILTERS: &str = "--node|-N= --role|-R=";
+/// The positional arguments of a subcommand that takes only the cluster's name.
+pub(crate) const NAME_ONLY: usize = 1;
+/// The positional arguments of a subcommand that also takes a version or a file.
+const NAME_AND_ARGUMENT: usize = 2;
+
+pub(crate) const NODE_FLAGS: &str = "--node|-N= --role|-R=";
 const ROLLING: &str = "--force --transfer-timeout= --ignore-config-check";
 /// Flags of every subcommand, which have no effect here.
 const GLOBAL: &str = "--yes|-y --ssh= --ssh-timeout= --wait-timeout= --concurrency|-c=";
@@ -125,15 +130,15 @@ fn parse_flags(words: &mut Words<'_>, known: &str) -> Result<Flags, ParseError> 
     })
 }
 
-/// Parses the flags of a command with at most `count` positional arguments, of which the first is
-/// the cluster's name.
+/// Parses the flags of a command with at most `max_positional` positional arguments, of which the
+/// first is the cluster's name.
 pub(crate) fn parse_with_cluster_name(
     words: &mut Words<'_>,
     known: &str,
-    count: usize,
+    max_positional: usize,
 ) -> Result<Flags, ParseError> {
     let flags = parse_flags(words, known)?;
-    flags.expect_at_most(count)?;
+    flags.expect_at_most(max_positional)?;
     // Saved scenarios may omit the name if they select nodes.
     if flags.positional.is_empty() && selected_nodes(&flags)? == NodeSelector::All {
         return Err(words.expected("expect-cluster-name"));
@@ -158,21 +163,25 @@ pub(crate) fn selected_nodes(flags: &Flags) -> Result<NodeSelector, ParseError> 
     })
 }
 
-/// Parses the arguments of `start`, `stop` or `restart`. Starting or stopping exactly PD becomes
-/// `start pd` or `stop pd`.
+/// Parses the arguments of `start`, `stop` or `restart`. Starting or stopping all of PD and nothing
+/// else becomes `start pd` or `stop pd`.
 fn parse_process_action(action: TiupAction, words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let nodes = selected_nodes(&parse_with_cluster_name(words, FILTERS, 1)?)?;
+    let flags = parse_with_cluster_name(words, NODE_FLAGS, NAME_ONLY)?;
+    let nodes = selected_nodes(&flags)?;
+
+    // PD is selected by `-R pd`, or by a node ID that stands for all of its members.
     let is_only_pd = match nodes.filters() {
         ([], roles) => roles == [TiupRole::Pd],
         (ids, roles) => roles.is_empty() && ids.iter().all(|id| is_whole_pd(id)),
     };
     match (is_only_pd, action) {
-        (true, TiupAction::Stop) => command(PdCommand::StopPd),
-        (true, TiupAction::Start) => command(PdCommand::StartPd),
-        (_, action) => command(action.on(nodes)),
+        (true, TiupAction::Stop) => ok_command(PdCommand::StopPd),
+        (true, TiupAction::Start) => ok_command(PdCommand::StartPd),
+        (_, action) => ok_command(action.on(nodes)),
     }
 }
 
+/// The options of a rolling `reload` or `upgrade`. `--offline` is `upgrade`'s `--skip-restart`.
 fn rolling_options(flags: &Flags) -> Result<Rolling, ParseError> {
     let transfer_timeout_s = match flags.value("--transfer-timeout") {
         Some(word) => number_up_to(MAX_COUNT, word, word.text, "expect-number")?,
@@ -182,19 +191,24 @@ fn rolling_options(flags: &Flags) -> Result<Rolling, ParseError> {
     Ok(Rolling { force: flags.has("--force"), transfer_timeout_s, skip_restart })
 }
 
+/// Parses the arguments of `upgrade`: the cluster's name, the version, and flags.
 fn upgrade(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let flags =
-        parse_with_cluster_name(words, &format!("{ROLLING} --offline --ignore-version-check"), 2)?;
-    let what = "expect-listed-release";
-    let version = flags.positional.get(1).ok_or_else(|| words.expected(what))?.word();
-    let release = Release::from_name(version.text).ok_or_else(|| version.expected(what))?;
-    command(TiupAction::Upgrade(release, rolling_options(&flags)?).on(NodeSelector::All))
+    let flags = parse_with_cluster_name(
+        words,
+        &format!("{ROLLING} --offline --ignore-version-check"),
+        NAME_AND_ARGUMENT,
+    )?;
+    let expected_key = "expect-listed-release";
+    let version = flags.positional.get(1).ok_or_else(|| words.expected(expected_key))?.word();
+    let release = Release::from_name(version.text).ok_or_else(|| version.expected(expected_key))?;
+    ok_command(TiupAction::Upgrade(release, rolling_options(&flags)?).on(NodeSelector::All))
 }
 
 fn scale_in(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let flags = parse_with_cluster_name(words, "--node|-N= --force --transfer-timeout=", 1)?;
+    let flags =
+        parse_with_cluster_name(words, "--node|-N= --force --transfer-timeout=", NAME_ONLY)?;
     flags.value("--node").ok_or_else(|| words.expected("expect-node-addresses"))?;
-    command(TiupAction::ScaleIn { force: flags.has("--force") }.on(selected_nodes(&flags)?))
+    ok_command(TiupAction::ScaleIn { force: flags.has("--force") }.on(selected_nodes(&flags)?))
 }
 
 /// The flags that select these nodes, each after a space.
@@ -211,24 +225,29 @@ pub(crate) fn node_flags(nodes: &NodeSelector) -> String {
     flags
 }
 
-/// The text of a command of TiUP.
+/// Prints a TiUP command as it is typed. The simulated cluster's name is `regionscope`.
 pub(crate) fn line(TiupCommand { action, nodes }: &TiupCommand) -> String {
-    if let TiupAction::ScaleOut(new) = action {
-        return files::inline_line(FileReader::ScaleOut, &FileContent::Topology(new.clone()));
+    // A scale-out carries its topology as an inline file.
+    if let TiupAction::ScaleOut(new_nodes) = action {
+        return files::inline_line(FileReader::ScaleOut, &FileContent::Topology(new_nodes.clone()));
     }
     if let TiupAction::ScaleOutPd(hosts) = action {
         return files::inline_line(FileReader::ScaleOut, &FileContent::PdTopology(hosts.clone()));
     }
 
     let mut line = format!("tiup cluster {} regionscope{}", action.name(), node_flags(nodes));
-    let mut skip_restart = " --skip-restart";
     if let TiupAction::Upgrade(release, _) = action {
         line += &format!(" v{}", release.name());
-        skip_restart = " --offline";
     }
-    line += if action.is_forced() { " --force" } else { "" };
+    if action.is_forced() {
+        line += " --force";
+    }
     if let TiupAction::Reload(rolling) | TiupAction::Upgrade(_, rolling) = action {
-        line += if rolling.skip_restart { skip_restart } else { "" };
+        // The two subcommands have different flags for not restarting the nodes.
+        if rolling.skip_restart {
+            let is_upgrade = matches!(action, TiupAction::Upgrade(..));
+            line += if is_upgrade { " --offline" } else { " --skip-restart" };
+        }
         if rolling.transfer_timeout_s != Rolling::default().transfer_timeout_s {
             line += &format!(" --transfer-timeout {}", rolling.transfer_timeout_s);
         }
@@ -250,8 +269,9 @@ pub fn cluster_name(line: &str) -> Option<&str> {
     (takes_name && is_plain && name != "regionscope").then_some(name)
 }
 
-/// A text in which printed commands of TiUP call the cluster by this name.
+/// Puts `name` as the cluster's name into all printed TiUP commands in `text`.
 pub fn with_cluster_name(text: &str, name: &str) -> String {
+    // `display` is printed without a name.
     let mut text = text.replace("tiup cluster display", &format!("tiup cluster display {name}"));
     for action in NAMED {
         let command = format!("tiup cluster {action}");

@@ -17,23 +17,27 @@ const SECTIONS: [(Engine, &str, &str, &str, u64); 2] = [
 /// Parses a topology that adds either TiKV and TiFlash stores, or members of PD. Other components
 /// are not simulated.
 pub(crate) fn parse(file: DocumentField<'_>) -> Result<FileContent, ParseError> {
-    let mut lists: Vec<_> = file.entries()?.into_iter().map(|(key, _)| key).collect();
-    lists.retain(|key| key.ends_with("_servers"));
-    if lists == ["pd_servers"] {
+    // Each component has a section, such as `tikv_servers`.
+    let mut section_names: Vec<_> = file.entries()?.into_iter().map(|(key, _)| key).collect();
+    section_names.retain(|key| key.ends_with("_servers"));
+    let is_store_section = |key: &String| SECTIONS.iter().any(|(_, section, ..)| section == key);
+    if section_names == ["pd_servers"] {
         let hosts = file.get("pd_servers").list(host)?;
         if !hosts.is_empty() {
             return Ok(FileContent::PdTopology(hosts));
         }
-    } else if lists.iter().any(|key| SECTIONS.iter().all(|(_, section, ..)| section != key)) {
+    } else if !section_names.iter().all(is_store_section) {
         let nearest = "echo 'tikv_servers: [{host: …}]' > scale-out.yml".to_owned();
         return Err(file.argument.error(Problem::NotModelled(nearest)));
     }
 
     let mut nodes = Vec::new();
-    for (engine, section, port, config, default_port) in SECTIONS {
+    for (engine, section, port_key, config_key, default_port) in SECTIONS {
         nodes.extend(file.get(section).list(|node| {
-            let config = node.get(config);
-            let address = format!("{}:{}", host(node)?, node.get(port).number_or(default_port)?);
+            let config = node.get(config_key);
+            let host = host(node)?;
+            let port = node.get(port_key).number_or(default_port)?;
+            let address = format!("{host}:{port}");
 
             // YAML can nest the key `server.labels.NAME` in three ways.
             let mut labels = config.get("server.labels").entries()?;
@@ -59,6 +63,7 @@ fn host(node: DocumentField<'_>) -> Result<String, ParseError> {
     if host.is_absent() { Err(node.expected("expect-topology")) } else { host.name() }
 }
 
+/// Prints a YAML scalar, in quotation marks if it has a character that YAML would interpret.
 fn scalar(text: &str) -> String {
     if text.contains(['[', ']', ':']) { format!("\"{text}\"") } else { text.to_owned() }
 }
@@ -73,17 +78,17 @@ pub(crate) fn pd_text(hosts: &[String]) -> String {
 /// Prints a topology of stores as YAML on one line, without default ports.
 pub(crate) fn text(nodes: &[NewNode]) -> String {
     let mut sections = Vec::new();
-    for (engine, section, port_name, config, default_port) in SECTIONS {
+    for (engine, section, port_key, config_key, default_port) in SECTIONS {
         let entry = |node: &NewNode| {
             let (host, port) = host_and_port(&node.address);
             let mut fields = format!("host: {}", scalar(host));
             if port != default_port.to_string() {
-                fields += &format!(", {port_name}: {port}");
+                fields += &format!(", {port_key}: {port}");
             }
             let labels = node.labels.iter().map(|(k, v)| format!("{}: {}", scalar(k), scalar(v)));
             let labels = labels.collect::<Vec<_>>().join(", ");
             if !labels.is_empty() {
-                fields += &format!(", {config}: {{ server.labels: {{ {labels} }} }}");
+                fields += &format!(", {config_key}: {{ server.labels: {{ {labels} }} }}");
             }
             format!("{{ {fields} }}")
         };

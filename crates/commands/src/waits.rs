@@ -112,7 +112,7 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
 pub enum Wait {
     /// `wait 60s`: this many milliseconds.
     For(u64),
-    /// `wait until …`: until it holds in every world, or the limit has passed.
+    /// `wait until …`: until the condition holds in every cluster, or the limit has passed.
     Until {
         condition: Condition,
         /// Milliseconds after which the wait is given up and the script goes on.
@@ -179,20 +179,21 @@ pub enum Condition {
 
 /// Parses the arguments of `wait`: a duration, or `until CONDITION [for at most SPAN]`.
 fn parse_wait(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let what = "expect-wait";
+    let expected_key = "expect-wait";
     if words.is_empty() {
-        return Err(words.expected(what));
+        return Err(words.expected(expected_key));
     }
     if !words.skip("until") {
         let looks_like_a_span =
             words.peek().is_some_and(|word| word.text.starts_with(|c: char| c.is_ascii_digit()));
         if !looks_like_a_span {
-            return Err(words.expected(what));
+            return Err(words.expected(expected_key));
         }
         let ms = words.span()?;
         words.expect_end()?;
         return Ok(Request::Wait(Wait::For(ms)));
     }
+
     let condition = parse_condition(words)?;
     let at_most_ms = if words.skip("for") {
         words.expect_keywords("at most", "for at most 10m")?;
@@ -212,13 +213,14 @@ const STATE: &str = "expect-state";
 /// # Errors
 /// Where the line goes wrong and what would be right.
 pub fn parse_condition(words: &mut Words<'_>) -> Result<Condition, ParseError> {
-    let what = "expect-condition";
+    let expected_key = "expect-condition";
+    // Only `STORE blacklists STORE` begins with a number.
     if words.peek().is_some_and(|word| word.text.starts_with(|c: char| c.is_ascii_digit())) {
-        return blacklisted(words);
+        return parse_blacklisted(words);
     }
-    let word = words.next_word(what)?;
+    let word = words.next_word(expected_key)?;
     match word.text {
-        "recovery" => recovery(words),
+        "recovery" => parse_recovery_end(words),
         "available" => Ok(Condition::Available(table_name(words.next_word(TABLE)?)?)),
         "no" => {
             words.expect_keywords("learners", "no learners tpcc.stock")?;
@@ -233,7 +235,7 @@ pub fn parse_condition(words: &mut Words<'_>) -> Result<Condition, ParseError> {
         "store" => parse_store_state(words),
         "dead" => {
             words.expect_keywords("peers", "dead peers at least 1")?;
-            Ok(Condition::DeadPeers { at_least: at_least(words)? })
+            Ok(Condition::DeadPeers { at_least: parse_at_least(words)? })
         }
         "running" => Ok(Condition::Running(words.stores()?)),
         "down" => Ok(Condition::Down(words.stores()?)),
@@ -242,7 +244,7 @@ pub fn parse_condition(words: &mut Words<'_>) -> Result<Condition, ParseError> {
         "tiup" => {
             words.expect_keywords("finished", "tiup finished").map(|()| Condition::TiupFinished)
         }
-        "pd" if words.skip("members") => within(ClusterMeasure::PdMembers, words),
+        "pd" if words.skip("members") => parse_bounded(ClusterMeasure::PdMembers, words),
         "pd" if words.skip("member") => {
             let members = words.pd_members()?;
             words
@@ -252,82 +254,93 @@ pub fn parse_condition(words: &mut Words<'_>) -> Result<Condition, ParseError> {
         "pd" => {
             words.expect_keywords("has leader", "pd has leader").map(|()| Condition::PdHasLeader)
         }
-        "alert" => alert(words),
-        "errors" => within(ClusterMeasure::Errors(error_code(words)?), words),
-        "replicas" => within(ClusterMeasure::Replicas(table_name(words.next_word(TABLE)?)?), words),
-        "zones" => within(ClusterMeasure::Zones(table_name(words.next_word(TABLE)?)?), words),
+        "alert" => parse_alert(words),
+        "errors" => parse_bounded(ClusterMeasure::Errors(parse_error_code(words)?), words),
+        "replicas" => {
+            parse_bounded(ClusterMeasure::Replicas(table_name(words.next_word(TABLE)?)?), words)
+        }
+        "zones" => {
+            parse_bounded(ClusterMeasure::Zones(table_name(words.next_word(TABLE)?)?), words)
+        }
         "starts" => {
             words.expect_keywords("of", "starts of 1 at least 1")?;
-            within(ClusterMeasure::Starts(words.store()?), words)
+            parse_bounded(ClusterMeasure::Starts(words.store()?), words)
         }
-        "operators" => within(ClusterMeasure::Operators, words),
+        "operators" => parse_bounded(ClusterMeasure::Operators, words),
         "evicted" => {
             words.expect_keywords("stores", "evicted stores at most 0")?;
-            within(ClusterMeasure::EvictedStores, words)
+            parse_bounded(ClusterMeasure::EvictedStores, words)
         }
         "leaders" => {
             words.expect_keywords("on", "leaders on 1 at most 0")?;
-            within(ClusterMeasure::Leaders(words.store()?), words)
+            parse_bounded(ClusterMeasure::Leaders(words.store()?), words)
         }
         "regions" => {
             words.expect_keywords("on", "regions on 1 at most 0")?;
-            within(ClusterMeasure::Regions(words.store()?), words)
+            parse_bounded(ClusterMeasure::Regions(words.store()?), words)
         }
         "disk" => {
             words.expect_keywords("of", "disk of 1 at most 80")?;
-            within(ClusterMeasure::Disk(words.store()?), words)
+            parse_bounded(ClusterMeasure::Disk(words.store()?), words)
         }
-        "progress" => within(ClusterMeasure::Progress(table_name(words.next_word(TABLE)?)?), words),
+        "progress" => {
+            parse_bounded(ClusterMeasure::Progress(table_name(words.next_word(TABLE)?)?), words)
+        }
         "tiflash" => {
             words.expect_keywords("replicas", "tiflash replicas tpcc.stock at least 2")?;
-            within(ClusterMeasure::TiflashReplicas(table_name(words.next_word(TABLE)?)?), words)
+            parse_bounded(
+                ClusterMeasure::TiflashReplicas(table_name(words.next_word(TABLE)?)?),
+                words,
+            )
         }
         "slow" => {
             words.expect_keywords("leaders", "slow leaders at most 0")?;
-            within(ClusterMeasure::SlowLeaders, words)
+            parse_bounded(ClusterMeasure::SlowLeaders, words)
         }
         "lost" => {
             words.expect_keywords("writes", "lost writes at least 1")?;
-            within(ClusterMeasure::LostWrites, words)
+            parse_bounded(ClusterMeasure::LostWrites, words)
         }
-        "failed" if words.skip("writes") => within(ClusterMeasure::FailedWrites, words),
+        "failed" if words.skip("writes") => parse_bounded(ClusterMeasure::FailedWrites, words),
         "failed" => {
             words.expect_keywords("resolves", "failed resolves at least 100")?;
-            Ok(Condition::FailedResolves { at_least: at_least(words)? })
+            Ok(Condition::FailedResolves { at_least: parse_at_least(words)? })
         }
         "orphaned" => {
             words.expect_keywords("resolve loops", "orphaned resolve loops at least 1")?;
-            Ok(Condition::OrphanedResolveLoops { at_least: at_least(words)? })
+            Ok(Condition::OrphanedResolveLoops { at_least: parse_at_least(words)? })
         }
-        _ => Err(word.expected(what)),
+        _ => Err(word.expected(expected_key)),
     }
 }
 
-fn within(measure: ClusterMeasure, words: &mut Words<'_>) -> Result<Condition, ParseError> {
+/// Parses the bound after a measure, such as `at least 3`.
+fn parse_bounded(measure: ClusterMeasure, words: &mut Words<'_>) -> Result<Condition, ParseError> {
     Ok(Condition::Within(measure, Bound::parse(words)?))
 }
 
-fn alert(words: &mut Words<'_>) -> Result<Condition, ParseError> {
+fn parse_alert(words: &mut Words<'_>) -> Result<Condition, ParseError> {
     let word = words.next_word("expect-alert")?;
     let rule = AlertRule::ALL.iter().find(|rule| rule.name() == word.text);
     Ok(Condition::Alert(*rule.ok_or_else(|| word.expected("expect-alert"))?))
 }
 
-/// The code of an error that clients can get from TiDB.
-fn error_code(words: &mut Words<'_>) -> Result<u64, ParseError> {
+/// Parses the code of an error that clients can get from TiDB.
+fn parse_error_code(words: &mut Words<'_>) -> Result<u64, ParseError> {
     let word = words.next_word("expect-error-code")?;
     let code =
         [9001, 9002, 9005, 1105].into_iter().find(|code: &u64| code.to_string() == word.text);
     code.ok_or_else(|| word.expected("expect-error-code"))
 }
 
-fn recovery(words: &mut Words<'_>) -> Result<Condition, ParseError> {
-    let what = "expect-recovery-end";
-    let word = words.next_word(what)?;
+/// Parses `finished` or `failed`, after `recovery`.
+fn parse_recovery_end(words: &mut Words<'_>) -> Result<Condition, ParseError> {
+    let expected_key = "expect-recovery-end";
+    let word = words.next_word(expected_key)?;
     match word.text {
         "finished" => Ok(Condition::RecoveryFinished),
         "failed" => Ok(Condition::RecoveryFailed),
-        _ => Err(word.expected(what)),
+        _ => Err(word.expected(expected_key)),
     }
 }
 
@@ -343,13 +356,13 @@ fn parse_store_state(words: &mut Words<'_>) -> Result<Condition, ParseError> {
     Ok(Condition::StoreIs { store, state })
 }
 
-fn blacklisted(words: &mut Words<'_>) -> Result<Condition, ParseError> {
+fn parse_blacklisted(words: &mut Words<'_>) -> Result<Condition, ParseError> {
     let by = words.store()?;
     words.expect_keywords("blacklists", "5 blacklists 502")?;
     Ok(Condition::Blacklisted { by, store: words.store()? })
 }
 
-fn at_least(words: &mut Words<'_>) -> Result<u64, ParseError> {
+fn parse_at_least(words: &mut Words<'_>) -> Result<u64, ParseError> {
     words.expect_keywords("at least", "at least 100")?;
     words.count("expect-number")
 }

@@ -1,7 +1,7 @@
 //! The tokenizer of the console. [`Words`] is a cursor over the words of a line, which keep their
 //! positions for errors. It parses common values: IDs, lists, durations ("spans") and sizes.
 //!
-//! A parameter `what` is the text key that describes the expected input in an error.
+//! A parameter `expected_key` is the text key that describes the expected input in an error.
 
 use std::fmt;
 
@@ -62,8 +62,11 @@ impl Word<'_> {
     }
 
     /// The error that something else should stand here.
-    pub fn expected(&self, what: impl Into<Expected>) -> ParseError {
-        self.error(Problem::Expected { what: what.into(), found: Some(self.text.to_owned()) })
+    pub fn expected(&self, expected_key: impl Into<Expected>) -> ParseError {
+        self.error(Problem::Expected {
+            what: expected_key.into(),
+            found: Some(self.text.to_owned()),
+        })
     }
 }
 
@@ -74,8 +77,10 @@ pub struct Words<'a> {
     next: usize,
     /// The first line, with its quotation marks.
     text: &'a str,
-    /// Where the text ends: line, and the column after its last character.
-    end: (usize, usize),
+    /// The number of the last line.
+    end_line: usize,
+    /// The column after the last character of the last line.
+    end_column: usize,
 }
 
 impl<'a> Words<'a> {
@@ -96,7 +101,7 @@ impl<'a> Words<'a> {
 
     /// Splits `text` at whitespace. `line` is its line number.
     pub fn new(line: usize, text: &'a str) -> Words<'a> {
-        let mut words = Words { words: Vec::new(), next: 0, text, end: (line, 1) };
+        let mut words = Words { words: Vec::new(), next: 0, text, end_line: line, end_column: 1 };
         words.extend(line, text);
         words
     }
@@ -108,6 +113,7 @@ impl<'a> Words<'a> {
 
     /// Reduces `sudo /usr/local/bin/pd-ctl` to the program's name.
     pub(crate) fn strip_path(&mut self) {
+        // `sudo` with flags of its own, or without a command, is left as the program.
         if self.rest().nth(1).is_some_and(|word| !word.text.starts_with('-')) {
             self.skip("sudo");
         }
@@ -120,18 +126,20 @@ impl<'a> Words<'a> {
     pub(crate) fn drop_flags(
         &mut self,
         names: &[&str],
-        what: &'static str,
+        expected_key: &'static str,
     ) -> Result<(), ParseError> {
         let mut remaining = Vec::new();
         while let Some(word) = self.next() {
             match flags::split_flag(word.text).filter(|(name, _)| names.contains(name)) {
                 // The value is the next word.
-                Some((_, "")) => _ = self.next_word(what)?,
+                Some((_, "")) => _ = self.next_word(expected_key)?,
+                // The value is attached to the flag.
                 Some(_) => {}
                 None => remaining.push(word),
             }
         }
-        (self.words, self.next) = (remaining, 0);
+        self.words = remaining;
+        self.next = 0;
         Ok(())
     }
 
@@ -152,12 +160,14 @@ impl<'a> Words<'a> {
                 .iter()
                 .any(|start| unread_columns.binary_search(start).is_ok());
             if length > 0 && is_unread {
+                // The content after `<(echo` belongs to the same argument.
                 match arguments.last_mut().filter(|last| last.text.ends_with(files::INLINE)) {
                     Some(inline_file) => inline_file.text += &format!(" {text}"),
-                    None => arguments.push(Argument { text, line: self.end.0, column }),
+                    None => arguments.push(Argument { text, line: self.end_line, column }),
                 }
             }
 
+            // A space or a pipe is a word of length 0, and is skipped.
             let (consumed, remainder) = rest.split_at(length.max(next.len_utf8()));
             rest = remainder;
             column += consumed.chars().count();
@@ -168,7 +178,8 @@ impl<'a> Words<'a> {
     /// Appends the words of a continuation line.
     pub fn extend(&mut self, line: usize, text: &'a str) {
         let mut rest = text.trim_end();
-        self.end = (line, rest.chars().count() + 1);
+        self.end_line = line;
+        self.end_column = rest.chars().count() + 1;
         let mut column = 1;
         while let Some(start) = rest.find(|c: char| !c.is_whitespace()) {
             column += rest[..start].chars().count();
@@ -209,20 +220,20 @@ impl<'a> Words<'a> {
 
     /// The error that `problem` is after the last word.
     pub fn error_at_end(&self, problem: Problem) -> ParseError {
-        ParseError { line: self.end.0, column: self.end.1, problem }
+        ParseError { line: self.end_line, column: self.end_column, problem }
     }
 
-    /// The error that `what` should stand next.
-    pub fn expected(&self, what: impl Into<Expected>) -> ParseError {
+    /// The error that `expected_key` should stand next.
+    pub fn expected(&self, expected_key: impl Into<Expected>) -> ParseError {
         match self.peek() {
-            Some(word) => word.expected(what),
-            None => self.error_at_end(Problem::Expected { what: what.into(), found: None }),
+            Some(word) => word.expected(expected_key),
+            None => self.error_at_end(Problem::Expected { what: expected_key.into(), found: None }),
         }
     }
 
     /// Consumes the next word, or fails at the end of the line.
-    pub fn next_word(&mut self, what: &'static str) -> Result<Word<'a>, ParseError> {
-        self.next().ok_or_else(|| self.expected(what))
+    pub fn next_word(&mut self, expected_key: &'static str) -> Result<Word<'a>, ParseError> {
+        self.next().ok_or_else(|| self.expected(expected_key))
     }
 
     /// Consumes the words of `text`, or fails with an error that shows `example`.
@@ -237,8 +248,12 @@ impl<'a> Words<'a> {
     }
 
     /// Consumes the next word, which must be `text`.
-    pub fn expect_word(&mut self, text: &str, what: impl Into<Expected>) -> Result<(), ParseError> {
-        if self.skip(text) { Ok(()) } else { Err(self.expected(what)) }
+    pub fn expect_word(
+        &mut self,
+        text: &str,
+        expected_key: impl Into<Expected>,
+    ) -> Result<(), ParseError> {
+        if self.skip(text) { Ok(()) } else { Err(self.expected(expected_key)) }
     }
 
     /// Fails if any word is left.
@@ -248,55 +263,55 @@ impl<'a> Words<'a> {
 
     /// `502`.
     pub fn store(&mut self) -> Result<StoreId, ParseError> {
-        let what = "expect-store";
-        let word = self.next_word(what)?;
-        id(word, word.text, what).map(StoreId)
+        let expected_key = "expect-store";
+        let word = self.next_word(expected_key)?;
+        id(word, word.text, expected_key).map(StoreId)
     }
 
     /// `52973`.
     pub fn region(&mut self) -> Result<RegionId, ParseError> {
-        let what = "expect-region";
-        let word = self.next_word(what)?;
-        id(word, word.text, what).map(RegionId)
+        let expected_key = "expect-region";
+        let word = self.next_word(expected_key)?;
+        id(word, word.text, expected_key).map(RegionId)
     }
 
-    /// A whole number; `what` says of what, with an example.
-    pub fn count(&mut self, what: &'static str) -> Result<u64, ParseError> {
-        let word = self.next_word(what)?;
-        number(word, word.text, what)
+    /// Parses a whole number.
+    pub fn count(&mut self, expected_key: &'static str) -> Result<u64, ParseError> {
+        let word = self.next_word(expected_key)?;
+        number(word, word.text, expected_key)
     }
 
     /// Parses a whole number of at most `MAX_COUNT`, so that sums cannot overflow.
-    pub fn quantity(&mut self, what: &'static str) -> Result<u64, ParseError> {
-        let word = self.next_word(what)?;
-        number_up_to(MAX_COUNT, word, word.text, what)
+    pub fn quantity(&mut self, expected_key: &'static str) -> Result<u64, ParseError> {
+        let word = self.next_word(expected_key)?;
+        number_up_to(MAX_COUNT, word, word.text, expected_key)
     }
 
-    /// `1,2,9,502`: one store at least, none twice.
+    /// Parses a list such as `1,2,9,502`: at least one store, and none twice.
     pub fn stores(&mut self) -> Result<Vec<StoreId>, ParseError> {
-        let what = "expect-stores";
-        self.comma_list(what, |word, part| {
-            let store = StoreId(id(word, part, what)?);
+        let expected_key = "expect-stores";
+        self.comma_list(expected_key, |word, part| {
+            let store = StoreId(id(word, part, expected_key)?);
             Ok((store, format!("store {store}")))
         })
     }
 
-    /// `1,3`: members of PD, each once.
+    /// Parses a list of PD's members such as `1,3`, with none twice.
     pub fn pd_members(&mut self) -> Result<Vec<PdMemberId>, ParseError> {
-        let what = "expect-pd-members";
-        self.comma_list(what, |word, part| {
+        let expected_key = "expect-pd-members";
+        self.comma_list(expected_key, |word, part| {
             let known = PdMemberId::possible().find(|member| member.to_string() == part);
-            Ok((known.ok_or_else(|| word.expected(what))?, format!("pd {part}")))
+            Ok((known.ok_or_else(|| word.expected(expected_key))?, format!("pd {part}")))
         })
     }
 
-    /// `1,2,pd`: stores, and PD may be among them.
+    /// Parses a list of stores that may include PD, such as `1,2,pd`.
     pub fn nodes(&mut self) -> Result<Vec<Node>, ParseError> {
-        let what = "expect-nodes";
-        self.comma_list(what, |word, part| match part {
+        let expected_key = "expect-nodes";
+        self.comma_list(expected_key, |word, part| match part {
             "pd" => Ok((Node::Pd, "pd".to_owned())),
             _ => {
-                let store = StoreId(id(word, part, what)?);
+                let store = StoreId(id(word, part, expected_key)?);
                 Ok((Node::Store(store), format!("store {store}")))
             }
         })
@@ -306,13 +321,14 @@ impl<'a> Words<'a> {
     /// and also returns its name for the error about a duplicate.
     fn comma_list<T: PartialEq>(
         &mut self,
-        what: &'static str,
+        expected_key: &'static str,
         read: impl Fn(Word<'_>, &str) -> Result<(T, String), ParseError>,
     ) -> Result<Vec<T>, ParseError> {
-        let word = self.next_word(what)?;
+        let word = self.next_word(expected_key)?;
         let mut items = Vec::new();
         let mut column = word.column;
         for part in word.text.split(',') {
+            // An error about an empty item quotes the whole list.
             let text = if part.is_empty() { word.text } else { part };
             let part_word = Word { text, column, ..word };
             let (item, name) = read(part_word, part)?;
@@ -325,28 +341,28 @@ impl<'a> Words<'a> {
         Ok(items)
     }
 
-    /// `HEX..HEX` as pd-ctl prints keys; an end left out is unbounded.
+    /// Parses a key range, `HEX..HEX`. An end that is left out is unbounded.
     pub fn keys(&mut self) -> Result<(Key, Key), ParseError> {
-        let what = "expect-key-range";
-        let word = self.next_word(what)?;
+        let expected_key = "expect-key-range";
+        let word = self.next_word(expected_key)?;
         let ends = word.text.split_once("..").and_then(|(a, b)| Some((hex(a)?, hex(b)?)));
-        ends.ok_or_else(|| word.expected(what))
+        ends.ok_or_else(|| word.expected(expected_key))
     }
 
-    /// `500ms`, `60s`, `10m`, `2h`, `30d` or several such in a row, as in `1h30m`; in milliseconds.
+    /// Parses a duration such as `500ms`, `60s`, `30d` or `1h30m`, into milliseconds.
     pub fn span(&mut self) -> Result<u64, ParseError> {
         let word = self.next_word(SPAN)?;
         parse_span(word, word.text)
     }
 
-    /// `512MiB`, `100GiB` or `2TiB`; in MiB.
+    /// Parses a size such as `512MiB`, `100GiB` or `2TiB`, into MiB.
     pub fn size(&mut self) -> Result<u64, ParseError> {
-        let what = "expect-disk-size";
-        let word = self.next_word(what)?;
+        let expected_key = "expect-disk-size";
+        let word = self.next_word(expected_key)?;
         let amount_and_unit =
             SIZE_UNITS.iter().find_map(|(name, mib)| Some((word.text.strip_suffix(name)?, mib)));
-        let (amount, unit) = amount_and_unit.ok_or_else(|| word.expected(what))?;
-        Ok(number_up_to(MAX_COUNT / unit, word, amount, what)? * unit)
+        let (amount, unit) = amount_and_unit.ok_or_else(|| word.expected(expected_key))?;
+        Ok(number_up_to(MAX_COUNT / unit, word, amount, expected_key)? * unit)
     }
 
     /// Parses a duration that may have a `-` in front, in milliseconds.
@@ -370,10 +386,11 @@ fn parse_span(word: Word<'_>, text: &str) -> Result<u64, ParseError> {
     let mut rest = text;
     let mut total: u64 = 0;
     while !rest.is_empty() {
+        // Split off the next amount and its unit.
         let length = rest.find(|c: char| !c.is_ascii_digit()).unwrap_or(rest.len());
         let (amount, unit) = rest.split_at(length);
         let unit_length = unit.find(|c: char| c.is_ascii_digit()).unwrap_or(unit.len());
-        let in_ms = match &unit[..unit_length] {
+        let unit_ms = match &unit[..unit_length] {
             "ms" => 1,
             "s" => SECOND,
             "m" => MINUTE,
@@ -383,7 +400,7 @@ fn parse_span(word: Word<'_>, text: &str) -> Result<u64, ParseError> {
         };
 
         total = digits(word, amount, SPAN)?
-            .and_then(|amount| amount.checked_mul(in_ms))
+            .and_then(|amount| amount.checked_mul(unit_ms))
             .and_then(|part| total.checked_add(part))
             .filter(|total| *total <= MAX_SPAN_MS)
             .ok_or_else(|| word.too_large(Span(MAX_SPAN_MS)))?;
@@ -395,8 +412,8 @@ fn parse_span(word: Word<'_>, text: &str) -> Result<u64, ParseError> {
 const SPAN: &str = "expect-span";
 
 /// Reads `text`, which is `word` or a part of it, as a whole number.
-pub fn number(word: Word<'_>, text: &str, what: &'static str) -> Result<u64, ParseError> {
-    number_up_to(u64::MAX, word, text, what)
+pub fn number(word: Word<'_>, text: &str, expected_key: &'static str) -> Result<u64, ParseError> {
+    number_up_to(u64::MAX, word, text, expected_key)
 }
 
 /// Reads a whole number that is at most `most`.
@@ -404,29 +421,30 @@ pub(crate) fn number_up_to(
     most: u64,
     word: Word<'_>,
     text: &str,
-    what: &'static str,
+    expected_key: &'static str,
 ) -> Result<u64, ParseError> {
-    let number = digits(word, text, what)?.filter(|number| *number <= most);
+    let number = digits(word, text, expected_key)?.filter(|number| *number <= most);
     number.ok_or_else(|| Word { text, ..word }.too_large(most))
 }
 
-/// Reads digits; `None` if their value has more than 64 bits.
+/// Parses `text`, which is `word` or a part of it, as decimal digits. Returns `None` if their value
+/// has more than 64 bits.
 pub(crate) fn digits(
     word: Word<'_>,
     text: &str,
-    what: &'static str,
+    expected_key: &'static str,
 ) -> Result<Option<u64>, ParseError> {
     if text.is_empty() || !text.bytes().all(|byte| byte.is_ascii_digit()) {
-        return Err(word.expected(what));
+        return Err(word.expected(expected_key));
     }
     Ok(text.parse().ok())
 }
 
 /// Reads the id of a store, region, peer or table. PD counts from 1, and Raft takes 0 for "no
 /// peer"; TiDB keeps ids in signed numbers.
-pub fn id(word: Word<'_>, text: &str, what: &'static str) -> Result<u64, ParseError> {
-    match number_up_to(MAX_ID, word, text, what)? {
-        0 => Err(word.expected(what)),
+pub fn id(word: Word<'_>, text: &str, expected_key: &'static str) -> Result<u64, ParseError> {
+    match number_up_to(MAX_ID, word, text, expected_key)? {
+        0 => Err(word.expected(expected_key)),
         id => Ok(id),
     }
 }
@@ -437,7 +455,7 @@ pub(crate) fn is_name(text: &str) -> bool {
     !text.is_empty() && text.chars().all(is_allowed)
 }
 
-/// A word read as `db.name`; TiDB compares names without case.
+/// Parses a word as `db.name`, in lower case, because TiDB compares names without case.
 pub fn table_name(word: Word<'_>) -> Result<String, ParseError> {
     match word.text.split_once('.') {
         Some((schema, name)) if is_name(schema) && is_name(name) => {
@@ -486,14 +504,19 @@ impl fmt::Display for Size {
 pub struct Thousandths(pub u64);
 
 impl Thousandths {
+    /// Parses a decimal number with at most three decimal places, into thousandths.
     pub(crate) fn read(word: Word<'_>) -> Result<u64, ParseError> {
-        let what = "expect-decimal";
+        const MAX_WHOLE_PART: u64 = 1_000_000;
+        let expected_key = "expect-decimal";
         let (whole, fraction) = word.text.split_once('.').unwrap_or((word.text, ""));
+        // Pad the fraction to three digits, so that `.5` reads as 500.
         let fraction = format!("{:0<3}", fraction.trim_end_matches('0'));
         if fraction.len() > 3 {
-            return Err(word.expected(what));
+            return Err(word.expected(expected_key));
         }
-        Ok(number_up_to(1_000_000, word, whole, what)? * RATIO_ONE + number(word, &fraction, what)?)
+
+        let whole = number_up_to(MAX_WHOLE_PART, word, whole, expected_key)?;
+        Ok(whole * RATIO_ONE + number(word, &fraction, expected_key)?)
     }
 }
 

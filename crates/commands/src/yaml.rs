@@ -9,6 +9,7 @@ const MAX_DEPTH: usize = 16;
 
 /// Reads a document; `None` if it is not understood.
 pub(crate) fn parse(text: &str) -> Option<Value> {
+    // Drop the comments, and measure each line's indentation.
     let lines = text.lines().map(|line| shell::split_at(line, '#').map_or(line, |(line, _)| line));
     let lines = lines.map(|line| (line.len() - line.trim_start().len(), line.trim()));
     // A stack of each line's indentation and text, with the next line on top.
@@ -39,6 +40,7 @@ fn parse_block(lines: &mut Vec<(usize, &str)>, depth: usize) -> Option<Value> {
         return Some(items.into());
     }
 
+    // A line that is no `key: value` entry is a value of its own.
     if first.starts_with(['{', '[']) || split_entry(first).is_none() {
         let (_, line) = lines.pop()?;
         return parse_inline(line, depth);
@@ -47,12 +49,14 @@ fn parse_block(lines: &mut Vec<(usize, &str)>, depth: usize) -> Option<Value> {
     let mut map = Map::new();
     while let Some((_, line)) = lines.pop_if(|(line_indent, _)| *line_indent == indent) {
         let (key, value) = split_entry(line)?;
-        let is_inside = |(line_indent, line): &(usize, &str)| {
-            indent < *line_indent || indent == *line_indent && is_item(line)
+        // A key without a value owns the deeper lines below it. A list may also be level with it.
+        let is_nested = |(line_indent, line): &(usize, &str)| {
+            *line_indent > indent || (*line_indent == indent && is_item(line))
         };
-        let value = match value.is_empty() && lines.last().is_some_and(is_inside) {
-            true => parse_block(lines, depth + 1)?,
-            false => parse_inline(value, depth)?,
+        let value = if value.is_empty() && lines.last().is_some_and(is_nested) {
+            parse_block(lines, depth + 1)?
+        } else {
+            parse_inline(value, depth)?
         };
         map.insert(key, value);
     }
@@ -65,24 +69,28 @@ fn parse_inline(text: &str, depth: usize) -> Option<Value> {
         return None;
     }
     if let Some(list) = text.strip_prefix('[') {
-        return items(list.strip_suffix(']')?).map(|item| parse_inline(item, depth + 1)).collect();
+        return split_items(list.strip_suffix(']')?)
+            .map(|item| parse_inline(item, depth + 1))
+            .collect();
     }
     let Some(map) = text.strip_prefix('{') else { return Some(scalar(text).into()) };
-    let read = |item| {
+    let parse_entry = |item| {
         split_entry(item).and_then(|(key, value)| Some((key, parse_inline(value, depth + 1)?)))
     };
-    items(map.strip_suffix('}')?).map(read).collect()
+    split_items(map.strip_suffix('}')?).map(parse_entry).collect()
 }
 
 /// Splits at the commas outside of brackets and quotes.
-fn items(text: &str) -> impl Iterator<Item = &str> {
-    let (mut depth, mut quote) = (0, None);
+fn split_items(text: &str) -> impl Iterator<Item = &str> {
+    let mut depth = 0;
+    let mut quote = None;
     let parts = text.split(move |character| {
         match (quote, character) {
             (None, '"' | '\'') => quote = Some(character),
             (None, '[' | '{') => depth += 1,
             (None, ']' | '}') => depth -= 1,
-            _ => quote = quote.filter(|quote| *quote != character),
+            _ if quote == Some(character) => quote = None,
+            _ => {}
         }
         character == ',' && depth == 0 && quote.is_none()
     });

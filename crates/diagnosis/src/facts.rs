@@ -22,15 +22,19 @@ use crate::RecoveryProgress;
 use crate::recovery::tables::TableIds;
 use cluster_files::{Problem, Snapshot, Store};
 
-/// The facts that the rules read.
+/// A Region count too high for PD's exception from `low-space-ratio` for stores with few Regions.
+const MANY_REGIONS: u64 = u64::MAX;
+
+/// Converts a snapshot into the facts that the health rules read.
 pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
-    let has_answers = !snapshot.stores.is_empty() || !snapshot.regions.is_empty();
+    // Any list of stores or Regions proves that PD serves. Their absence proves nothing.
+    let has_pd_answered = !snapshot.stores.is_empty() || !snapshot.regions.is_empty();
     let tables = table_facts(snapshot);
     // The latest heartbeat stands for the present, unless every store is silent.
     let is_any_up = snapshot.stores.values().any(|store| store.status == Some(StoreStatus::Up));
     let heartbeats = snapshot.stores.values().filter_map(|store| store.last_heartbeat);
     let latest_heartbeat = if is_any_up { heartbeats.max() } else { None };
-    let has_sightings = snapshot.logs_read > 0 || !snapshot.log_matches.is_empty();
+    let has_log_input = snapshot.logs_read > 0 || !snapshot.log_matches.is_empty();
 
     Facts {
         // A release too old to be known is treated like the oldest known one.
@@ -38,7 +42,7 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
             .version()
             .map(|_| snapshot.release().unwrap_or(Release::V5_0_0Rc).behaviors()),
         now_ms: snapshot.now_ms,
-        is_pd_serving: has_answers.then_some(true),
+        is_pd_serving: has_pd_answered.then_some(true),
         is_pd_handing_over: false,
         pd_members: pd_member_counts(snapshot),
         // Only a PD with a leader lists its members without their health.
@@ -58,7 +62,7 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
             && snapshot.problems.iter().all(is_gap_or_harmless),
         peers: peer_facts(snapshot),
         knows_tiflash: snapshot.has_all_rules
-            || snapshot.has_tiflash_replicas && !has_unexplained_learners(snapshot, &tables),
+            || (snapshot.has_tiflash_replicas && !has_unexplained_learners(snapshot, &tables)),
         rules: Cow::Owned(rule_set(snapshot, &tables)),
         knows_rules: knows_rules(snapshot),
         metadata_ranges: snapshot.schema_key_ranges(tables.iter().map(|table| table.id)),
@@ -67,9 +71,10 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
         is_isolation_ignored: is_isolation_ignored(snapshot),
         scheduling: scheduling_facts(snapshot),
         recovery: RecoveryProgress::facts(snapshot),
+        // Only a simulation knows these two. A real cluster shows them in its logs.
         cut_links: SortedSet::new(),
         failed_lookups: Vec::new(),
-        log_matches: has_sightings.then_some(&snapshot.log_matches),
+        log_matches: has_log_input.then_some(&snapshot.log_matches),
         knows_logs: snapshot.logs_read > 0,
     }
 }
@@ -97,7 +102,8 @@ fn pd_member_counts(snapshot: &Snapshot) -> Option<(usize, usize)> {
     (unstarted > 0).then_some((listed, listed + unstarted))
 }
 
-/// Before 6.5.6, 7.1.2 and 7.4, PD does not copy the setting into the default rule (pd#7121).
+/// Whether `isolation-level` is set, but missing from the default placement rule. Before 6.5.6,
+/// 7.1.2 and 7.4, PD does not copy the setting there (pd#7121).
 fn is_isolation_ignored(snapshot: &Snapshot) -> bool {
     snapshot.config.has_placement_rules != Some(false)
         && snapshot.config.isolation_level.as_ref().is_some_and(|level| !level.is_empty())
@@ -160,13 +166,14 @@ fn store_facts<'a>(
     let is_heard = match store.status {
         Some(StoreStatus::Up) => Some(true),
         Some(StoreStatus::Disconnected | StoreStatus::Down) => Some(false),
+        // PD shows an Offline store as Offline whether it is dead or alive.
         Some(StoreStatus::Offline) => snapshot.has_recent_heartbeat(store),
         Some(StoreStatus::Tombstone) | None => None,
     };
 
     let space = |disk: DiskSpace| {
-        // PD makes an exception for a store with few Regions. That must not be assumed.
-        let regions = || store.region_count.unwrap_or(u64::MAX);
+        // PD makes an exception for a store with few Regions, so an unknown count is taken as many.
+        let regions = || store.region_count.unwrap_or(MANY_REGIONS);
         let is_low = is_low_space(disk, low_space_ratio(snapshot), regions);
         // TiKV's default reserve of 5 GiB would take most of so small a disk, so assume that it was
         // lowered, as long as over 5% are free.
@@ -176,7 +183,8 @@ fn store_facts<'a>(
         SpaceState::from_disk(disk, store.meta.engine, is_low)
     };
 
-    let is_past_ratio = |disk| is_low_space(disk, low_space_ratio(snapshot), || u64::MAX);
+    let is_past_ratio = |disk| is_low_space(disk, low_space_ratio(snapshot), || MANY_REGIONS);
+    // A time of 0 means that the store has no heartbeat on record.
     let heartbeat = store.last_heartbeat.filter(|ms| *ms > 0);
     StoreFacts {
         meta: &store.meta,
@@ -224,6 +232,7 @@ fn region_facts(snapshot: &Snapshot) -> Vec<RegionFacts<'_>> {
 fn peer_facts(snapshot: &Snapshot) -> SortedMap<PeerId, PeerFacts> {
     let mut peers: BTreeMap<PeerId, PeerFacts> = BTreeMap::new();
     for peer in &snapshot.down_peers {
+        // A peer is down even if the files do not say for how long.
         let seconds = snapshot.down_seconds.get(peer).copied().unwrap_or(0);
         peers.entry(*peer).or_default().down_s = Some(seconds);
     }
@@ -286,6 +295,7 @@ fn table_facts(snapshot: &Snapshot) -> Vec<TableFacts> {
     };
 
     let mut tables: Vec<TableFacts> = ids.into_iter().map(table).collect();
+    // Drop a table whose ID is so large that the next one, and so its key range, wraps around.
     tables.retain(|table| table.start < table.end);
     tables.stable_sort_by(|a, b| a.start.cmp(&b.start));
     tables
@@ -337,6 +347,7 @@ fn scheduling_facts(snapshot: &Snapshot) -> SchedulingFacts {
         region_limit: snapshot.config.region_schedule_limit,
         replica_limit: snapshot.config.replica_schedule_limit,
         is_halted: snapshot.config.is_halted,
+        // `None < Some(false) < Some(true)`, so this is unknown only if both sources are.
         has_evict_leader: is_eviction_listed.max(is_eviction_configured),
         evicted_stores: snapshot.evicted_stores.iter().flatten().copied().collect(),
     }

@@ -48,7 +48,9 @@ impl<P: Playable> OutcomeCache<'_, P> {
         candidates.retain(|behavior| behavior.get(&from_behaviors) != behavior.get(&to_behaviors));
 
         let has_fact = |behaviors, seed_index| self.outcome(behaviors, seed_index).has(fact);
+        // Switching behaviors has to reproduce how `to` ends with the run's own seed (index 0).
         let target = has_fact(to_behaviors, 0);
+        // The second seed proves nothing if `from` already ends that way with it.
         let is_second_seed_useless = has_fact(from_behaviors, 1) == target;
 
         // Try each behavior alone. A second seed rules out behaviors that only shift the timing.

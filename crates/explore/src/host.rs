@@ -64,6 +64,7 @@ impl ComparisonProgress {
     /// The count of finished plays, and the time left, extrapolated from the `waited_ms` so far.
     pub fn text(self, waited_ms: u64, lang: Lang) -> String {
         let ComparisonProgress { stage, done, total: of } = self;
+        // `waited_ms` also covers the first stage, which plays each release once.
         let (count, earlier_plays) = match stage {
             ComparisonStage::Releases => (text!(lang, "releases-played", done, of), 0),
             ComparisonStage::Seeds => {

@@ -66,7 +66,7 @@ impl HarmKind {
     }
 
     pub(crate) fn from_name(name: &str) -> Option<HarmKind> {
-        HarmKind::ALL.into_iter().find(|aspect| aspect.name() == name)
+        HarmKind::ALL.into_iter().find(|kind| kind.name() == name)
     }
 
     /// Whether applications notice it, and not only operators.
@@ -111,6 +111,12 @@ pub struct OutcomeFact {
 }
 
 impl OutcomeFact {
+    /// Whether the fact is about dead members on stopped or removed stores. Such a fact has no
+    /// subject, unlike one about a running store that lacks its replica.
+    pub(crate) fn is_about_members_on_lost_stores(&self) -> bool {
+        self.kind == HarmKind::DeadMembers && self.subject.is_empty()
+    }
+
     /// Whether the fact is bad in itself.
     pub fn is_harm(&self) -> bool {
         self.kind != HarmKind::Refused
@@ -148,6 +154,7 @@ impl OutcomeFact {
         }
     }
 
+    /// The key of the translated clause that states the fact.
     fn text_key(&self) -> &'static str {
         match self.kind {
             HarmKind::LostWrites => "fact-lost-writes",
@@ -157,7 +164,7 @@ impl OutcomeFact {
             HarmKind::TiflashMissing => "fact-tiflash-missing",
             HarmKind::StuckStore => "fact-stuck-store",
             HarmKind::LaggingMembers => "fact-lagging-members",
-            HarmKind::DeadMembers if self.subject.is_empty() => "fact-dead-members",
+            HarmKind::DeadMembers if self.is_about_members_on_lost_stores() => "fact-dead-members",
             HarmKind::DeadMembers => "fact-destroyed-members",
             HarmKind::Lookups => "fact-failing-lookups",
             HarmKind::Refused => "fact-refused",
@@ -217,7 +224,7 @@ pub(crate) struct Settling {
 }
 
 impl Settling {
-    /// Begins after the last action of a run.
+    /// Starts to watch a cluster, after the last action of its run.
     pub(crate) fn begin(cluster: &Cluster) -> Settling {
         let failed_resolves = cluster.failed_resolves();
         let began = cluster.now();
@@ -274,9 +281,10 @@ fn is_recovering(cluster: &Cluster) -> bool {
 /// of scenario files.
 fn current_harms(cluster: &Cluster, have_lookups_failed: bool) -> SortedSet<OutcomeFact> {
     let mut facts = SortedSet::new();
-    let mut add_if = |aspect, subject: &str, is_present| {
+    let whole_cluster = ""; // The subject of a fact that names no table or store.
+    let mut add_if = |kind, subject: &str, is_present| {
         if is_present {
-            facts.insert(OutcomeFact { kind: aspect, subject: subject.to_owned() });
+            facts.insert(OutcomeFact { kind, subject: subject.to_owned() });
         }
     };
 
@@ -290,27 +298,30 @@ fn current_harms(cluster: &Cluster, have_lookups_failed: bool) -> SortedSet<Outc
     }
 
     let pd = cluster.pd();
-    add_if(HarmKind::RecoveryStuck, "", is_recovering(cluster));
-    add_if(HarmKind::RecoveryFailed, "", holds(&Condition::RecoveryFailed, cluster));
+    add_if(HarmKind::RecoveryStuck, whole_cluster, is_recovering(cluster));
+    add_if(HarmKind::RecoveryFailed, whole_cluster, holds(&Condition::RecoveryFailed, cluster));
     let has_offline_store = pd.stores().values().any(|store| store.state == StoreState::Offline);
-    add_if(HarmKind::StuckStore, "", has_offline_store);
+    add_if(HarmKind::StuckStore, whole_cluster, has_offline_store);
+
+    // A pending peer that is dead counts as a dead member below, and not as lagging.
     let is_lagging = pd.regions().any(|info| {
         info.pending_peers.iter().any(|peer| cluster.dead_reason(info.region.id, *peer).is_none())
     });
-    add_if(HarmKind::LaggingMembers, "", is_lagging);
+    add_if(HarmKind::LaggingMembers, whole_cluster, is_lagging);
 
     if holds(&Condition::DeadPeers { at_least: 1 }, cluster) {
         let dead = cluster.dead_peers();
+        // A destroyed member is missing from a running store. The others were lost with theirs.
         let (destroyed, lost): (Vec<_>, Vec<_>) =
             dead.iter().partition(|(_, _, reason)| *reason == DeadReason::NoPeerOnStore);
         for (_, peer, _) in &destroyed {
             add_if(HarmKind::DeadMembers, &peer.store.to_string(), true);
         }
         // The condition also counts the members of a Region whose stores have all stopped.
-        add_if(HarmKind::DeadMembers, "", !lost.is_empty() || destroyed.is_empty());
+        add_if(HarmKind::DeadMembers, whole_cluster, !lost.is_empty() || destroyed.is_empty());
     }
 
-    add_if(HarmKind::Lookups, "", have_lookups_failed);
+    add_if(HarmKind::Lookups, whole_cluster, have_lookups_failed);
     facts
 }
 

@@ -77,13 +77,14 @@ pub(crate) fn reduce(setup: &Setup) -> (Setup, usize) {
     (reduced, kinds.len())
 }
 
-/// Gives the chosen Regions new key ranges, and fills the gaps between their tables. Returns `None`
-/// if no Region was chosen.
+/// Gives the chosen Regions new key ranges, and fills the gaps between their tables. `by_table` has
+/// the chosen Regions that hold rows. Returns `None` if no Region was chosen.
 fn lay_out(
     setup: &Setup,
     by_table: &BTreeMap<TableId, Vec<&RegionSetup>>,
     without_rows: &[&RegionSetup],
 ) -> Option<RegionLayout> {
+    // The Regions that fill gaps copy the first chosen one, and get IDs above all existing ones.
     let template = *by_table.values().flatten().chain(without_rows).next()?;
     let regions = || setup.regions.iter().map(|region_setup| &region_setup.region);
     let peer_ids = regions().flat_map(|region| region.peers.iter().map(|peer| peer.id.0));
@@ -101,7 +102,8 @@ fn lay_out(
         }
     }
 
-    // Regions without rows go after the last table.
+    // Regions without rows go after the last table. Its Regions end where the next table ID begins,
+    // so the first of these ends one ID later.
     let first_end_id = by_table.keys().last().map_or(0, |table| table.0) + 2;
     for (id, region) in (first_end_id..).zip(without_rows) {
         layout.append_region((*region).clone(), Key::table_prefix(TableId(id)));
@@ -128,7 +130,9 @@ impl RegionLayout {
     fn append_filler(&mut self, template: &RegionSetup, end: Key) {
         let mut setup = template.clone();
         setup.region.peers.retain(|peer| peer.role != PeerRole::Learner);
+        // A filler is healthy, whatever damage the template has.
         (setup.tombstones, setup.missing, setup.ahead) = Default::default();
+
         setup.region.id = RegionId(self.last_id + 1);
         self.last_id += 1;
         for peer in &mut setup.region.peers {

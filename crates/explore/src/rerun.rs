@@ -61,7 +61,8 @@ impl Rerun {
         Rerun::from_saved(saved)
     }
 
-    /// The minimum simulated time that the run takes in each release.
+    /// The minimum simulated time that the run takes in each release: its recorded length, or the
+    /// sum of its steps' fixed waits if they are still to be played and take longer.
     pub fn min_duration(&self) -> Millis {
         let mut waited = Millis::ZERO;
         if self.awaits_script {
@@ -137,6 +138,7 @@ impl Playable for Rerun {
     }
 }
 
+/// The requests that the run's only cluster has refused, each with the reason.
 fn refusals(run: &Run) -> impl Iterator<Item = (&Request, &Refusal)> {
     run.issued().iter().filter_map(|issued| {
         let Some(scenario::ConsoleOutcome::Refused(refusal)) = &issued.outcomes[0] else {
@@ -146,6 +148,7 @@ fn refusals(run: &Run) -> impl Iterator<Item = (&Request, &Refusal)> {
     })
 }
 
+/// The first command of the run that the release lacks, or that is not simulated in it.
 fn unsupported_command(run: &Run) -> Option<String> {
     refusals(run)
         .find(|(_, refusal)| is_unsupported(refusal))
@@ -175,7 +178,8 @@ pub(crate) struct Sequence<'a> {
 }
 
 impl Playable for Sequence<'_> {
-    /// A refusal is not itself part of the outcome here, since random commands are often refused.
+    /// Applies the actions, lets the cluster settle, and returns its lasting harms. A refusal is
+    /// not itself part of the outcome here, since random commands are often refused.
     fn play(&self, behaviors: ReleaseBehaviors, seed_index: u64) -> PlayResult {
         let cluster = Cluster::new(self.setup, behaviors, self.seed.wrapping_add(seed_index));
         let mut cluster = cluster.expect("the search has checked its cluster");

@@ -12,13 +12,14 @@ use view::words::phrases;
 pub(crate) fn scene_for_goals(exercise: &Exercise, replicas: &ReplicasByTable) -> SceneSpec {
     let mut tables = Vec::new();
     let mut stores = Vec::new();
+    // The scene is about tables, unless a goal concerns the states of stores or address lookups.
     let mut other_subject = None;
     for goal in &exercise.goals {
         match &goal.condition {
             Condition::Available(table)
             | Condition::Healthy(table)
             | Condition::NoLearners(table) => tables.push(table.clone()),
-            Condition::Disconnected(failed) => stores.extend(failed),
+            Condition::Disconnected(disconnected) => stores.extend(disconnected),
             // A goal that a lost store stays away needs no repair, so there is nothing to show.
             Condition::StoreIs { state: None, .. } => {}
             Condition::StoreIs { store, .. } => {
@@ -60,6 +61,7 @@ fn relevant_stores(
 ) -> Vec<StoreId> {
     let goals: Vec<&Condition> = exercise.goals.iter().map(|goal| &goal.condition).collect();
     let replicas_to_fix = replicas.replicas_to_fix(&goals);
+    // `Available` is the state of a table's TiFlash replica. Such a goal shows only TiFlash stores.
     let is_about_tiflash = goals.iter().any(|goal| matches!(goal, Condition::Available(_)));
     let holds_replicas = |store_index: usize| {
         let goal_tables =

@@ -32,6 +32,7 @@ impl SiteSection {
             Self::Incidents => "incidents/index.html",
             Self::Plan => "plan.html",
             Self::Manual => "docs/index.html",
+            // The lab is one page for both languages, and takes a two-letter language code.
             Self::Lab => return format!("lab/?lang={}", &lang.tag()[..2]),
         };
         format!("{}{page}", language_folder(lang))

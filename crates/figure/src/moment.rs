@@ -29,6 +29,7 @@ impl SceneFormat {
     pub const ALL: [SceneFormat; 4] =
         [SceneFormat::Wide, SceneFormat::Medium, SceneFormat::Low, SceneFormat::Narrow];
 
+    /// The width and height in pixels that the scene is laid out for.
     pub fn size(self) -> Size {
         match self {
             SceneFormat::Wide => Size { width: 1140, height: 500, font: 18 },

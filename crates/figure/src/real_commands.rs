@@ -40,6 +40,7 @@ pub(crate) fn step_commands(step: &Step, scenario: &Scenario) -> Text {
             // A wait is of interest only after a command.
             let waits_after_command =
                 matches!(request, Request::Wait(Wait::Until { .. })) && !shown.is_empty();
+            // A line that is not real as written may still have a real equivalent.
             if is_real(written) {
                 shown.push(written.clone());
             } else if is_real(&request.to_string()) || waits_after_command {
@@ -54,6 +55,7 @@ pub(crate) fn step_commands(step: &Step, scenario: &Scenario) -> Text {
 fn request_line(request: &Request, scenario: &Scenario, lang: Lang) -> String {
     let text = match request {
         Request::Wait(Wait::Until { condition, .. }) => wait_instruction(condition, lang),
+        // Short waits are given in seconds, and longer ones in minutes.
         Request::Wait(Wait::For(ms)) if *ms < 2 * MINUTE => {
             text!(lang, "cure-wait-seconds", count = ms.div_ceil(SECOND))
         }
@@ -81,13 +83,15 @@ fn wait_instruction(condition: &Condition, lang: Lang) -> String {
         let stores = lang.list(&ids.iter().map(StoreId::to_string).collect::<Vec<_>>());
         lang.format(key, &[("count", &ids.len()), ("stores", &stores)])
     };
-    let goal = phrases::describe_goal(condition, true, lang);
+    let should_hold = true;
+    let goal = phrases::describe_goal(condition, should_hold, lang);
     match condition {
         Condition::Running(ids) => with_stores("cure-wait-running", ids),
         Condition::Down(ids) => with_stores("cure-wait-down", ids),
         Condition::Disconnected(ids) => with_stores("cure-wait-disconnected", ids),
         Condition::Within(measure, bound) => {
             let bound = match *bound {
+                // A count cannot be negative, so "at most 0" is simply "0".
                 Bound::AtMost(0) => 0.to_string(),
                 Bound::Exactly(count) => count.to_string(),
                 Bound::AtMost(count) => text!(lang, "goal-at-most", count),

@@ -33,6 +33,7 @@ impl ReleaseChart<'_> {
     /// question in its heading.
     pub fn html(&self, questions: &[QuestionView], intro: &str) -> Html {
         let lang = self.lang;
+        // Chinese has no spaces between sentences.
         let space = if intro.is_empty() || lang == Lang::Zh { "" } else { " " };
         let headings = questions.iter().enumerate().map(|(index, question)| {
             let text = &question.text;
@@ -85,7 +86,8 @@ impl ReleaseChart<'_> {
         }
     }
 
-    /// One release line: its name, a bar for each answer, and the release that has the fix.
+    /// Renders the row of one release line, such as 8.5: its name, a bar for each range of releases
+    /// with the same answer, and the release that has the fix.
     fn row(&self, row: &RowView) -> Html {
         let lang = self.lang;
         let bars = row.bars.iter().map(|bar| {
@@ -116,7 +118,8 @@ impl ReleaseChart<'_> {
         }
     }
 
-    /// The folded part: each single release, and the behaviors that decide the answer.
+    /// Renders the folded details of a question: all releases grouped by their answer, and the
+    /// changes of behavior that decide the answer.
     fn details(&self, question: &QuestionView) -> Html {
         let lang = self.lang;
         let semicolon = if lang == Lang::Zh { "；" } else { "; " };
@@ -151,7 +154,8 @@ impl ReleaseChart<'_> {
         }
     }
 
-    /// The button or link that shows `release` beside the present one.
+    /// Renders the button or link that shows `release` beside the present one. On a static page, a
+    /// release without an address is plain text.
     fn release_control(&self, release: Release, answer: AnswerKind, content: Html) -> Html {
         let class = classes!("strip-release", answer_class(answer));
         match &self.on_click {

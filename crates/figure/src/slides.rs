@@ -55,6 +55,7 @@ fn command_lines(story: &Story, moment: &Moment, lang: Lang) -> Vec<String> {
         None => line.to_owned(),
     };
     let mut lines: Vec<String> = moment.commands.get(lang).lines().map(shortened).collect();
+    // If there are too many lines, the last one that is shown becomes an ellipsis.
     if lines.len() > line_count {
         lines[line_count - 1] = "…".to_owned();
     }

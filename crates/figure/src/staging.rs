@@ -88,7 +88,8 @@ pub fn panel_heading(
     cluster_release: Option<Release>,
     lang: Lang,
 ) -> Heading {
-    // Two releases are a bug and its fix only if the scenario expects something of them.
+    // Two releases are a bug and its fix only if the scenario expects something of them, or is
+    // the playground or a tour, which are the scenarios with a warm-up.
     let has_bug = !scenario.expectations.is_empty() || scenario.warm_up_end().is_some();
     let stated_outcome = spec.and_then(|spec| spec.outcome.as_ref());
     let role = match (stated_outcome, scenario.releases.pair()) {
@@ -103,6 +104,7 @@ pub fn panel_heading(
         (None, _) => "",
     };
 
+    // A cluster without a release has a custom set of behaviors.
     let name = match cluster_release {
         Some(cluster_release) => release_label(cluster_release, lang),
         None => text!(lang, "release-custom"),
@@ -130,6 +132,7 @@ pub fn step_sentence<'a>(specs: impl Iterator<Item = &'a SceneSpec>, lang: Lang)
 }
 
 /// The name of a release on the screen: `TiKV 8.5.2`, or a description if it has no version number.
+/// A release named `before-X` is described by the release X that follows it.
 pub fn release_label(release: Release, lang: Lang) -> String {
     match (release, release.name().strip_prefix("before-")) {
         (Release::Proposed, _) => lang.text("figure-proposed").to_owned(),

@@ -123,6 +123,7 @@ impl Story {
     /// Plays the scenario in each of its releases, and each of its cures in the faulty release.
     pub fn from_scenario(scenario: &Scenario) -> Story {
         let mut run = new_run(scenario, &scenario.releases);
+        // A story has at most two releases. Each needs its own projector, which makes its views.
         let mut projectors = [Projector::default(), Projector::default()];
         let mut moments = Vec::new();
         let mut addresses = Vec::new();
@@ -145,6 +146,7 @@ impl Story {
         }
         clear_redundant_causes(&mut moments);
 
+        // The optional steps are the cures.
         let cure_steps = (0..scenario.steps.len()).filter(|step| scenario.steps[*step].optional);
         Story {
             scenario: scenario.clone(),
@@ -180,6 +182,7 @@ impl Moment {
         let views: Vec<&ClusterView> = views.iter().collect();
         let releases: Vec<Option<Release>> =
             run.clusters().iter().map(|simulated| simulated.release).collect();
+        // A step without a `look` line shows the whole cluster.
         let scene = staging::scene_for_step(run.scenario(), step)
             .unwrap_or_else(|| Scene::for_free_play(&views, ZoomLevel::Cluster));
         let panel = |index: usize| {
@@ -193,8 +196,8 @@ impl Moment {
         let is_as_expected = (!results.is_empty()).then(|| !results.contains(&false));
 
         // Keep only the panels that are shown.
-        let sides = staging::sides_for_step(step, &releases, &views);
-        match sides {
+        let shown_panels = staging::sides_for_step(step, &releases, &views);
+        match shown_panels {
             ShownPanels::Shared => {
                 panels.truncate(1);
                 panels[0].releases = releases.into_iter().flatten().collect();
@@ -211,7 +214,7 @@ impl Moment {
             commands: real_commands::step_commands(step, run.scenario()),
             scene,
             panels,
-            is_shared: sides == ShownPanels::Shared,
+            is_shared: shown_panels == ShownPanels::Shared,
             is_as_expected,
         }
     }
@@ -226,20 +229,21 @@ impl Moment {
 
     /// Lays out the scene of all panels for `size`.
     pub fn picture(&self, size: Size, lang: Lang) -> Picture {
-        let mut sides = Vec::new();
+        let mut inputs = Vec::new();
         for ReleasePanel { cluster_index: cluster, view, detail, headings, .. } in &self.panels {
             let (_, heading) = headings
                 .iter()
                 .find(|(heading_lang, _)| *heading_lang == lang)
                 .expect("each language has a heading");
+            // A panel that stands for all releases has no heading.
             let heading = (!self.is_shared).then(|| heading.clone());
-            sides.push(PanelInput { cluster: *cluster, view, detail, heading });
+            inputs.push(PanelInput { cluster: *cluster, view, detail, heading });
         }
         let focus = PictureFocus {
             replicas_to_fix: self.panels[0].replicas_to_fix.clone(),
             ..PictureFocus::default()
         };
-        compose(&sides, &self.scene, &focus, size)
+        compose(&inputs, &self.scene, &focus, size)
     }
 
     /// The scene as shapes, including the messages in flight.
@@ -313,6 +317,7 @@ impl ReleasePanel {
                 let mut cells = row.cells.iter().zip(&self.replicas.stores);
                 cells.any(|(cell, summary)| is_mentioned(summary) && cell.is_stale_in_pd())
             }),
+            // A store's state in PD is a fact to show, and not a failure in itself.
             SceneSubject::States => false,
         }
     }
@@ -333,7 +338,8 @@ impl ReleasePanel {
         })
     }
 
-    /// The question behind the "Why?" link: about the worst problem that the sentence mentions.
+    /// The question behind the "Why?" link, about the worst problem that the step's sentence
+    /// mentions. `None` if it mentions no problem that has such a question.
     fn why_question(&self) -> Option<Question> {
         let spec = self.scene_spec.as_ref()?;
         let store = *spec.stores.first()?;
@@ -343,6 +349,7 @@ impl ReleasePanel {
                     self.mentioned_replicas().max_by_key(|(.., status)| *status)?;
                 Some(match worst {
                     ReplicaStatus::Dead => Question::Member(region, store),
+                    // A blacklisted store, if there is one, is the more specific cause to explain.
                     ReplicaStatus::Leaderless => {
                         self.blacklist_question().unwrap_or(Question::Leader(region))
                     }
@@ -391,6 +398,7 @@ impl ReleasePanel {
         let translations = causes_in(Lang::En).into_iter().zip(causes_in(Lang::Zh));
         let mut causes: Vec<Text> =
             translations.map(|(en, zh)| Text { en: en.text, zh: zh.text }).collect();
+        // A `CausePath` leads from the effect back to the first cause.
         causes.reverse();
         causes
     }
@@ -413,6 +421,7 @@ impl TriedCure {
         let mut run = new_run(scenario, &[faulty]);
         run.play_to_exercise();
 
+        // Take the address right after the cure starts, so that the lab plays the cure itself.
         let started_at = run.now();
         let earlier_request_count = run.issued().len();
         run.start_step(step_index);
@@ -481,6 +490,7 @@ fn lab_address(scenario: &Scenario, record: &RunRecord) -> String {
         input.at = Millis::ZERO;
     }
     let saved = SavedRun { scenario: scenario.clone(), record, viewed_at: None };
+    // Not every run can be written as a short query. The fragment holds any run in full.
     saved.to_query().unwrap_or_else(|| format!("#{}", saved.to_link()))
 }
 

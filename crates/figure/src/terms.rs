@@ -148,10 +148,10 @@ fn find_word(text: &str, term: &str) -> Option<(usize, usize)> {
         }
 
         let after = &text[start + term.len()..];
-        let suffix_length = usize::from(after.starts_with('s'));
+        let plural_s_length = usize::from(after.starts_with('s'));
         let is_word =
-            !text[..start].ends_with(is_letter) && !after[suffix_length..].starts_with(is_letter);
-        is_word.then_some((start, term.len() + suffix_length))
+            !text[..start].ends_with(is_letter) && !after[plural_s_length..].starts_with(is_letter);
+        is_word.then_some((start, term.len() + plural_s_length))
     })
 }
 

@@ -190,6 +190,7 @@ fn earlier_difference(
 /// A copy of the event with the fields cleared that the comparison ignores.
 fn normalize(kind: &EventKind) -> EventKind {
     let mut kind = kind.clone();
+    // A recovery's step number is only a counter, which an operator would not notice.
     if let EventKind::RecoveryStage { step, .. }
     | EventKind::PlanSent { step, .. }
     | EventKind::StoreReported { step, .. } = &mut kind
@@ -200,6 +201,7 @@ fn normalize(kind: &EventKind) -> EventKind {
     if let EventKind::RecoveryStage { output, .. } = &mut kind {
         *output = None;
     }
+    // Each connection asks separately, and `LookupResult` already tracks whether a store retries.
     if let EventKind::ResolveFailed { conn, attempt, verdict, .. } = &mut kind {
         *conn = 0;
         *attempt = 0;

@@ -88,6 +88,7 @@ impl Scenario {
     /// The end of the warm-up of the playground or of a tour file; `None` for other scenarios.
     /// The warm-up is the first step, and is played before the cluster is shown.
     pub fn warm_up_end(&self) -> Option<Millis> {
+        // With more steps, the playground has been extended into a story of its own.
         let is_playground = self.id == PLAYGROUND && self.steps.len() == 1;
         if !is_playground && !self.is_tour() {
             return None;

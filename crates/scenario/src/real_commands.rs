@@ -59,6 +59,7 @@ impl Scenario {
 fn taught_requests(step: &Step) -> Vec<Request> {
     let mut requests: Vec<Request> = step.learner_request().cloned().into_iter().collect();
     for text in [&step.text, &step.result] {
+        // Splitting at backticks puts the quoted parts at the odd indices.
         let code_spans = text.en.split('`').skip(1).step_by(2);
         requests
             .extend(code_spans.filter(|code| is_real(code)).filter_map(|code| parse(code).ok()));

@@ -47,6 +47,7 @@ pub fn is_unknown_release(name: &str) -> bool {
         Some((_, ReleaseMatch::Newer)) => true,
         Some((_, ReleaseMatch::NotRecorded)) => {
             let numbers: Vec<_> = name.trim_start_matches('v').split('.').collect();
+            // Anything but `MAJOR.MINOR.PATCH` is a special build.
             let [major, minor, patch] = numbers[..] else { return true };
             let has_series = |(known_major, last_minor): &(&str, u32)| {
                 *known_major == major && minor.parse().is_ok_and(|minor: u32| minor <= *last_minor)

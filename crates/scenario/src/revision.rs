@@ -45,6 +45,7 @@ pub fn load_variant(id: &str, revision: u64, variant: u32) -> Option<Scenario> {
     if !(1..=current(id)).contains(&revision) {
         return None;
     }
+    // The current revision is the library's own file.
     let Some(file) = earlier_file(id, revision) else { return library::load_variant(id, variant) };
     let scenario = Scenario::parse(id, &with_variant(library::file_text(file)?, variant)).ok()?;
     // Scenario equality includes line numbers. Print and parse it again, so that it equals the

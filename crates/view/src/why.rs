@@ -48,11 +48,13 @@ impl WhyGraph {
         // that leadership, follow the failure instead.
         if let Some(failure) = election::failure_before(events, event) {
             let node = graph.add_node(failure);
-            graph.add_edge(root, node, edge_cost(events, failure, 0));
+            let position_among_causes = 0;
+            graph.add_edge(root, node, edge_cost(events, failure, position_among_causes));
             nodes.insert(failure, node);
             to_visit = vec![failure];
         }
 
+        // Add each cause once, and an edge to it from every effect.
         while let Some(effect) = to_visit.pop() {
             let effect_node = nodes[&effect];
             let causes = &events[event_index(effect)].causes;

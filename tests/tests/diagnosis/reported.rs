@@ -110,30 +110,69 @@ fn cure_steps(name: &str) -> String {
         for cure in &finding.cures {
             text += &format!("{:?}:\n", finding.code);
             for step in &cure.steps {
-                text += &format!("  {step:?}\n");
+                text += &match step.task() {
+                    Some(task) => format!("  {task:?}\n"),
+                    None => format!("  {step:?}\n"),
+                };
             }
         }
     }
-    text
+    text.replace("NewStore ", "")
 }
 
 /// Starting the node on another port would register an empty store beside the one with the data.
 #[test]
 fn a_node_with_a_duplicated_address_first_gets_its_disk_back() {
     assert!(printed(&case("duplicated-address")).contains("check that the data disk is mounted"));
-    expect![[""]].assert_eq(&cure_steps("duplicated-address"));
+    expect![[r#"
+        NoMajority:
+          Start([StoreId(2), StoreId(3)])
+          Await(Up([StoreId(2), StoreId(3)]))
+        NoMajority:
+          ShowOperators
+          RemoveFailedStores([StoreId(2), StoreId(3)])
+          AwaitRecovery(Capitals)
+          Remove { stores: [StoreId(2), StoreId(3)], members: [] }
+          DescribeStores([{ engine: TiKv, labels: {} }, { engine: TiKv, labels: {} }])
+          ScaleOut(TiKv, 2)
+          Await(UpCount(3))
+        StoreDown:
+          Start([StoreId(2), StoreId(3)])
+          Await(Up([StoreId(2), StoreId(3)]))
+        StartRefused:
+          CheckMount
+    "#]].assert_eq(&cure_steps("duplicated-address"));
 }
 
 #[test]
 fn a_store_with_an_erased_disk_is_deleted() {
     assert!(printed(&case("erased-disks")).contains("pd-ctl store delete 6"));
-    expect![[""]].assert_eq(&cure_steps("erased-disks"));
+    expect![[r#"
+        StoreDown:
+          Start([StoreId(1), StoreId(6)])
+          Await(Up([StoreId(1), StoreId(6)]))
+        StoreDown:
+          DeleteStore(StoreId(1))
+          DeleteStore(StoreId(6))
+          Await(Tombstone(StoreId(1)))
+          Await(Tombstone(StoreId(6)))
+          Remove { stores: [StoreId(1), StoreId(6)], members: [] }
+        StartRefused:
+          CheckMount
+        StartRefused:
+          DeleteStore(StoreId(6))
+          Await(Tombstone(StoreId(6)))
+          Start([StoreId(6)])
+    "#]].assert_eq(&cure_steps("erased-disks"));
 }
 
 #[test]
 fn a_full_disk_is_freed_before_its_store_starts() {
     assert!(printed(&case("tikv-10708")).contains("space_placeholder_file"));
-    expect![[""]].assert_eq(&cure_steps("tikv-10708"));
+    expect![[r#"
+        DiskFull:
+          FreeDisk([StoreId(1), StoreId(4), StoreId(5)])
+    "#]].assert_eq(&cure_steps("tikv-10708"));
 }
 
 #[test]

@@ -35,6 +35,7 @@ fn build_form(form_index: usize, form: &Form, model: &Model, send: &Callback<Msg
         event.prevent_default();
         Msg::Build(BuildMsg::Submit(form_index))
     });
+    // While the fields make no valid command, none is shown.
     let command = match model.form_request(form_index, form) {
         Ok(request) => request.to_string(),
         Err(_) => String::new(),

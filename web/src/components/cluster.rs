@@ -112,7 +112,7 @@ pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
 
     let both_checkbox =
         checkbox("show-both", "layer-both", viewing.wants_both, ViewMsg::ToggleBoth);
-    let press = send.reform(|name| Msg::Guide(GuideMsg::ClickButton(name, None)));
+    let on_zoom = send.reform(|name| Msg::Guide(GuideMsg::ClickButton(name, None)));
     html! {
         <>
             if model.has_cluster_switch() {
@@ -140,12 +140,13 @@ pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
                     }
                 </div>
             </details>
-            { zoom_switch(viewing.scene.zoom, lang, Some(&press)) }
+            { zoom_switch(viewing.scene.zoom, lang, Some(&on_zoom)) }
         </>
     }
 }
 
-/// A dropdown for each cluster's release. A lesson's release is fixed, and is only named.
+/// A dropdown for each cluster's release. A lesson's release is fixed, and is only named. The
+/// dropdowns are hidden while the action bar is collapsed to its suggested action.
 pub(crate) fn release_pickers(model: &Model, send: &Callback<Msg>) -> Html {
     if model.activity().is_course() {
         return html! { <span>{ "TiKV " }{ release_name(model, 0) }</span> };

@@ -52,10 +52,11 @@ impl Component for ConsolePanel {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { lang, console, worlds: cluster_count, target, send, held, .. } = ctx.props();
+        let Props { lang, console, worlds: cluster_count, target, send, held: selection, .. } =
+            ctx.props();
         // The entries of the last command go into a status region, which screen readers announce.
-        let latest_start =
-            console.last_answer_start.unwrap_or(usize::MAX).min(console.entries.len());
+        let entry_count = console.entries.len();
+        let latest_start = console.last_answer_start.unwrap_or(entry_count).min(entry_count);
         let entry = |index: usize| {
             console_entry(&console.entries[index], format!("why-entry-{index}"), *lang, send)
         };
@@ -83,7 +84,7 @@ impl Component for ConsolePanel {
                             }) }
                         </div>
                     }
-                    { for held.iter().map(|held| selection_menu_button(held, *lang, send)) }
+                    { for selection.iter().map(|name| selection_menu_button(name, *lang, send)) }
                     <button type="button" class="quiet" data-testid="console-size"
                         onclick={ctx.link().callback(|_| ())}>
                         { lang.text(if self.is_large { "console-shrink" } else { "console-grow" }) }
@@ -112,18 +113,18 @@ impl Component for ConsolePanel {
         }
     }
 
-    /// Scrolls to the latest output, and to the highlighted completion.
+    /// Scrolls to the latest output (to its start if it is read from the top, otherwise to its
+    /// end), and to the highlighted completion.
     fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
-        let Console { entries, last_answer_start: answered_from, completions: offers, .. } =
-            &ctx.props().console;
-        let latest_entry = answered_from.and_then(|index| entries.get(index));
+        let Console { entries, last_answer_start, completions, .. } = &ctx.props().console;
+        let latest_entry = last_answer_start.and_then(|index| entries.get(index));
         if latest_entry.is_some_and(|entry| entry.is_read_from_top) {
             effects::scroll_to_child("answers", "last-answer");
         } else {
             effects::scroll_to_end("answers");
         }
 
-        if let Some(index) = offers.as_ref().and_then(|offers| offers.highlighted) {
+        if let Some(index) = completions.as_ref().and_then(|list| list.highlighted) {
             effects::scroll_into_view(&completion_id(index));
         }
     }
@@ -142,20 +143,21 @@ impl ConsolePanel {
             event.prevent_default();
             Some(Msg::Console(ConsoleMsg::Paste(text)))
         });
-        let offers = console.completions.as_ref();
-        let is_offering = offers.is_some_and(|offers| !offers.completion.words.is_empty());
-        let active = offers.and_then(|offers| offers.highlighted);
+        let completions = console.completions.as_ref();
+        let has_completions =
+            completions.is_some_and(|completions| !completions.completion.words.is_empty());
+        let active = completions.and_then(|completions| completions.highlighted);
         html! {
             <>
                 <span class="sigil" aria-hidden="true">{ "»" }</span>
                 <input type="text" value={console.line.clone()} {oninput} {onpaste}
                     role="combobox"
                     onkeydown={send_if_some(
-                        send, move |event| handle_key(event, is_offering, active.is_some())
+                        send, move |event| handle_key(event, has_completions, active.is_some())
                     )}
                     id="console-input" data-testid="console-input"
                     aria-label={lang.text("console")}
-                    aria-expanded={is_offering.to_string()} aria-autocomplete="list"
+                    aria-expanded={has_completions.to_string()} aria-autocomplete="list"
                     aria-controls="console-offers" aria-activedescendant={active.map(completion_id)}
                     spellcheck="false" autocomplete="off" autocapitalize="off"
                     placeholder={lang.text(props.hint)} />
@@ -169,23 +171,23 @@ fn completion_id(index: usize) -> String {
 }
 
 /// The completions of the word being typed, above the command's help line.
-fn completion_popup(offers: &CompletionList, lang: Lang, send: &Callback<Msg>) -> Html {
-    let words = &offers.completion.words;
+fn completion_popup(completions: &CompletionList, lang: Lang, send: &Callback<Msg>) -> Html {
+    let words = &completions.completion.words;
     html! {
         <div class="offers" data-testid="offers">
             if !words.is_empty() {
                 <div class="offer-list" id="console-offers" role="listbox"
                     aria-label={lang.text("complete-next")}>
                     { for words.iter().enumerate().map(|(index, word)| {
-                        let is_active = offers.highlighted == Some(index);
-                        let take = Msg::Console(ConsoleMsg::Complete(Some(index)));
+                        let is_active = completions.highlighted == Some(index);
+                        let complete = Msg::Console(ConsoleMsg::Complete(Some(index)));
                         html! {
                             <div class={classes!("offer", is_active.then_some("active"))}
                                 id={completion_id(index)} role="option" key={word.text.clone()}
                                 aria-selected={is_active.to_string()}
                                 // The field keeps the focus.
                                 onmousedown={|event: yew::MouseEvent| event.prevent_default()}
-                                onclick={send_on_event(send, take.clone())}>
+                                onclick={send_on_event(send, complete.clone())}>
                                 <b>{ &word.text }</b>
                                 { for word.syntax.map(|syntax| html! {
                                     <span>{ lang.text(syntax.help) }</span>
@@ -195,7 +197,7 @@ fn completion_popup(offers: &CompletionList, lang: Lang, send: &Callback<Msg>) -
                     }) }
                 </div>
             }
-            { help_line(&offers.completion, lang) }
+            { help_line(&completions.completion, lang) }
         </div>
     }
 }
@@ -221,10 +223,12 @@ pub(super) fn help_line(completion: &Completion, lang: Lang) -> Html {
 /// The message for a key press in the command line, or `None` to leave the key to the browser.
 /// Without completions, Tab moves the focus as usual.
 fn handle_key(event: KeyboardEvent, has_completions: bool, has_highlighted: bool) -> Option<Msg> {
+    // Without an index, `Complete` leaves the choice of the completion to the model.
+    let complete = ConsoleMsg::Complete(None);
     let msg = match event.key().as_str() {
-        "Enter" if has_highlighted => ConsoleMsg::Complete(None),
+        "Enter" if has_highlighted => complete,
         "Enter" => ConsoleMsg::Submit,
-        "Tab" if has_completions && !event.shift_key() => ConsoleMsg::Complete(None),
+        "Tab" if has_completions && !event.shift_key() => complete,
         "ArrowUp" => ConsoleMsg::Older,
         "ArrowDown" => ConsoleMsg::Newer,
         "Escape" => {
@@ -286,6 +290,7 @@ fn entry_output(entry: &ConsoleEntry) -> Html {
         return html! { <pre class="columns" tabindex="0">{ &entry.text }</pre> };
     }
     let lines = entry.text.split_inclusive('\n');
+    // A single line needs no blocks, and very many would be slow to render at each key press.
     if !(2..=MAX_LINE_BLOCKS).contains(&lines.clone().count()) {
         return html! { <pre>{ &entry.text }</pre> };
     }

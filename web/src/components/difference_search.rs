@@ -36,6 +36,7 @@ pub(crate) fn search_dialog(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// The headline for the search's phase, its progress, and its result with the buttons to go on.
 fn dialog_content(search: &DifferenceSearch, lang: Lang, send: &Callback<Msg>) -> Html {
+    // The texts call the two compared releases `a` and `b`.
     let [a, b] = search.releases;
     let (headline, sentence) = match &search.phase {
         SearchPhase::Trying => (text!(lang, "hunt-trying"), text!(lang, "hunt-trying-how", a, b)),
@@ -89,7 +90,8 @@ fn dialog_content(search: &DifferenceSearch, lang: Lang, send: &Callback<Msg>) -
     }
 }
 
-/// A mark for each try, and a sentence that lists the hits that were dropped again.
+/// A mark for each random run that was tried, and a sentence that lists the *dropped* tries: those
+/// in which the releases differed only by luck, or only for a while.
 fn try_marks(search: &DifferenceSearch, lang: Lang) -> Html {
     let try_count = search.tries.len();
     let mark = |result: &TryResult| match result {
@@ -146,8 +148,8 @@ fn step_cards(search: &DifferenceSearch, lang: Lang) -> Html {
     }
 }
 
-/// How the run ends in the affected release and in the spared one, and the known incident and fixes
-/// that match the difference.
+/// How the run ends in the affected release (the first) and in the one that is spared the harm (the
+/// second), and the known incident and fixes that match the difference.
 fn release_outcomes(found: &FoundDifference, lang: Lang) -> Html {
     let spared_keys = [
         (HarmKind::LostWrites, "hunt-spared-lost-writes"),

@@ -19,18 +19,19 @@ pub(crate) fn tour_ending(model: &Model, send: &Callback<Msg>) -> Html {
     let tour = &model.tour;
     let root = model.screen.site_root.as_deref();
     let seen_count = tour.acts().filter(|(act, _)| tour.has_seen(*act)).count();
-    let next = tour.acts().map(|(act, _)| act).find(|act| !tour.has_seen(*act));
-    let (title, sentence) = match next {
+    let next_unseen = tour.acts().map(|(act, _)| act).find(|act| !tour.has_seen(*act));
+    let (title, sentence) = match next_unseen {
         Some(_) => (text!(lang, "tour-ending"), text!(lang, "tour-seen", count = seen_count)),
         None => (text!(lang, "tour-ending-all"), text!(lang, "tour-seen-all")),
     };
 
     let card = |(position, (act, scenario)): (usize, (usize, &Scenario))| {
-        let (key, msg) = if next == Some(act) {
+        let (key, msg) = if next_unseen == Some(act) {
             ("tour-next", TourMsg::Open(act))
         } else if !tour.has_seen(act) {
             ("tour-see", TourMsg::Open(act))
         } else if act == 0 && model.tour_part() == Some(0) {
+            // The first act is still on the screen, so the visitor can leave the tour to repair it.
             ("tour-repair", TourMsg::Leave)
         } else {
             ("tour-again", TourMsg::Open(act))
@@ -47,7 +48,8 @@ pub(crate) fn tour_ending(model: &Model, send: &Callback<Msg>) -> Html {
                 { for scenario.causes.iter().map(|cause| html! {
                     <p>{ cause.text.get(lang) }</p>
                 }) }
-                <button type="button" class={classes!((next == Some(act)).then_some("primary"))}
+                <button type="button"
+                    class={classes!((next_unseen == Some(act)).then_some("primary"))}
                     data-testid={format!("act-{act}")} onclick={send_on_event(send, msg.into())}>
                     { lang.text(key) }
                 </button>
@@ -69,7 +71,7 @@ pub(crate) fn tour_ending(model: &Model, send: &Callback<Msg>) -> Html {
             <ol>{ for tour.acts().enumerate().map(card) }</ol>
             { chart.html(&questions, lang.text("releases-of-first-cause")) }
             <div class="tour-links">
-                { search_button(model, if next.is_none() { "primary" } else { "" }, send) }
+                { search_button(model, if next_unseen.is_none() { "primary" } else { "" }, send) }
                 <button type="button" data-testid="without-slow-link"
                     onclick={send_on_event(send, TourMsg::WithoutSlowLink.into())}>
                     { lang.text("tour-without-link") }

@@ -1,6 +1,8 @@
 //! The “Your turn” panel: the exercise of a lesson or an incident, with its goals, hints and
 //! solutions. An `Attempt` is the judge's assessment of what the learner has done so far. A *cure*
-//! is an optional step of an incident that the learner can watch being played.
+//! is an optional step of an incident that the learner can watch being played. A *drill* is an
+//! exercise whose cause the learner has to find and name. An attempt is *met* while its goals hold,
+//! and *lost* once it can no longer be solved. The exercise is judged in the first cluster.
 
 use scenario::story::{Exercise, StatedHealth, StepRole};
 use scenario::{Attempt, Condition, Step, StepLine};
@@ -97,7 +99,8 @@ pub(crate) fn exercise_panel(model: &Model, cause: Html, send: &Callback<Msg>) -
     }
 }
 
-/// Whether the judge passes the run, and no Region is still electing a leader.
+/// Whether the judge passes the run, the learner has named the right cause if a drill asks for it,
+/// and no Region is still electing a leader.
 fn is_solved_and_settled(model: &Model, attempt: &Attempt) -> bool {
     attempt.is_solved()
         && course::diagnosis_failure(model.runs.on_screen().run()).is_none()
@@ -143,6 +146,7 @@ fn goal_items(model: &Model, exercise: &Exercise, attempt: &Attempt) -> Html {
             return checklist_item(model, "open", "○", "goal-open", &label);
         }
 
+        // Add how many of the goal's replicas are in place, or that the table has none to count.
         match (replicas.progress(&goal.condition), &goal.condition) {
             (Some((done, all)), _) if done < all => {
                 label = format!("{label} · {}", text!(lang, "goal-progress", done, all));
@@ -192,6 +196,7 @@ pub(super) fn hint_list(model: &Model, attempt: &Attempt) -> Html {
     let requested_count = model.exercise.hints_shown;
     let hints = exercise.iter().flat_map(|exercise| &exercise.hints).take(requested_count);
     let mut shown = Vec::new();
+    // Once the goals hold, hints have nothing to add.
     if !attempt.is_met() {
         shown.extend(hints);
         // Responses say what to do next. A drill withholds them until the first hint, and they
@@ -233,6 +238,7 @@ pub(super) fn hint_button(model: &Model, attempt: &Attempt, send: &Callback<Msg>
 fn solutions(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let steps = &model.runs.on_screen().run().scenario().steps;
+    // An optional step without a role (solution or mistake) is a cure.
     let has_cures = steps.iter().any(|step| step.optional && step.role == StepRole::Plain);
     let solutions = steps.iter().enumerate().filter(|(_, step)| step.role == StepRole::Solution);
     let solutions: Vec<_> = solutions
@@ -336,12 +342,14 @@ fn watched_commands(model: &Model) -> Html {
 /// The status below the checklist: the result of a watched cure, the verdict on a solved exercise,
 /// or else guidance on how to go on.
 fn attempt_outcome(model: &Model, attempt: &Attempt) -> Html {
+    // A watched step without a role is a cure.
     if let Some((step_index, step)) = watched_step(model)
         && step.role == StepRole::Plain
     {
         return cure_outcome(model, attempt, step_index, step);
     }
     let run = model.runs.on_screen().run();
+    // The cluster is repaired, but the learner has not named the right cause.
     if attempt.is_met() && course::diagnosis_failure(run).is_some() {
         return html! { <strong class="bad">{ model.lang.text("oncall-repaired-only") }</strong> };
     }
@@ -404,6 +412,8 @@ fn guidance(model: &Model, attempt: &Attempt) -> Html {
     let mistake = attempt.mistake_step.map(|index| steps[index].text.get(lang));
     let shown_mistake = if attempt.is_met() { None } else { mistake };
 
+    // The learner is stuck if nothing is under way, there is no other advice to give, and the
+    // cluster is waiting for nothing that ends soon.
     let is_stuck = attempt.is_idle
         && mistake.is_none()
         && attempt.conditional_hints.is_empty()

@@ -86,8 +86,8 @@ fn chip(model: &Model, word: &'static str, count: usize, send: &Callback<Msg>) -
 
 /// The translated label of a filter word.
 fn chip_label(word: &str, lang: Lang) -> &'static str {
-    match RegionFlag::ALL.into_iter().find(|state| state.name() == word) {
-        Some(state) => words::region_flag_name(state, lang),
+    match RegionFlag::ALL.into_iter().find(|flag| flag.name() == word) {
+        Some(flag) => words::region_flag_name(flag, lang),
         None if word == DIFFERS => lang.text("region-differs"),
         None => lang.text("region"),
     }

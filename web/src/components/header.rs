@@ -35,6 +35,7 @@ struct Props {
 fn Header(props: &Props) -> Html {
     let Props { lang, current, is_playground, ref root, ref send } = *props;
     let onsection = send_if_some(send, move |(section, event): (SiteSection, MouseEvent)| {
+        // Links that cannot keep the run, or that leave the course, are followed as usual.
         let can_show_run =
             section == SiteSection::Lab || (section == SiteSection::Playground && is_playground);
         let opens_new_tab = event.ctrl_key() || event.meta_key() || event.shift_key();

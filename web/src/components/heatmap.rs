@@ -75,6 +75,7 @@ impl Component for Heatmap {
     fn create(ctx: &Context<Self>) -> Heatmap {
         let mut heatmap = Heatmap {
             cells: Vec::new(),
+            // A placeholder, which `lay_out` replaces.
             layout: HeatLayout::new(1.0, 1.0, 1),
             cursor: 0,
             hovered: None,
@@ -130,7 +131,7 @@ impl Component for Heatmap {
                     onmouseleave={ctx.link().callback(|_| HeatmapMsg::Hover(None))}
                     onwheel={self.on_wheel(ctx, &id)}>
                     { for (0..2).map(|hue| self.table_background(hue)) }
-                    { for RegionFlag::ALL.into_iter().map(|state| self.flagged_cells(state)) }
+                    { for RegionFlag::ALL.into_iter().map(|flag| self.flagged_cells(flag)) }
                     <path class="heat-differs" d={self.left_edges_path(|cell| cell.differs)} />
                     { self.cell_labels(props) }
                     { self.cursor(props, &id) }
@@ -155,8 +156,9 @@ impl Heatmap {
     fn header(&self, props: &Props) -> Html {
         let shown = self.hovered.unwrap_or(self.cursor);
         let description = self.cells.get(shown).map(|cell| cell.text(&props.rows, props.lang));
+        // The range counts from 0 and excludes its end. Readers count from 1.
         let range =
-            props.stretch.map_or(String::new(), |(first, last)| format!("{} – {last}", first + 1));
+            props.stretch.map_or(String::new(), |(start, end)| format!("{} – {end}", start + 1));
         let zoom_out = send_on_event(&props.send, Msg::Filter(FilterMsg::SetRange(None)));
         let shown_count = props.rows.len();
         html! {
@@ -240,26 +242,31 @@ impl Heatmap {
         if side < MIN_SIDE_FOR_REGION_ID {
             return Html::default();
         }
-        let name = |(index, cell): (usize, &HeatCell)| {
+        // Pixels from the cell's left edge, and of the baselines from its top and its bottom.
+        const LEFT: f64 = 5.0;
+        const TOP: f64 = 15.0;
+        const BOTTOM: f64 = 8.0;
+        let label = |(index, cell): (usize, &HeatCell)| {
             let (region, table) = cell.name(&props.rows)?;
             let (x, y) = self.layout.corner(index);
-            let is_on_fill = cell.worst.is_some_and(|flag| flag_class(flag) != "plain");
+            let is_colored = cell.worst.is_some_and(|flag| flag_class(flag) != "plain");
             Some(html! {
-                <g class={classes!("heat-name", is_on_fill.then_some("on-fill"))}>
-                    <text x={px(x + 5.0)} y={px(y + 15.0)}>{ region.to_string() }</text>
+                <g class={classes!("heat-name", is_colored.then_some("on-fill"))}>
+                    <text x={px(x + LEFT)} y={px(y + TOP)}>{ region.to_string() }</text>
                     if side >= MIN_SIDE_FOR_TABLE_NAME {
-                        <text x={px(x + 5.0)} y={px(y + side - 8.0)}>{ table }</text>
+                        <text x={px(x + LEFT)} y={px(y + side - BOTTOM)}>{ table }</text>
                     }
                 </g>
             })
         };
         html! {
-            <g aria-hidden="true">{ for self.cells.iter().enumerate().filter_map(name) }</g>
+            <g aria-hidden="true">{ for self.cells.iter().enumerate().filter_map(label) }</g>
         }
     }
 
     /// The outline around the cursor's cell. For screen readers it is the listbox's active option.
     fn cursor(&self, props: &Props, id: &str) -> Html {
+        // The outline lies half a pixel outside the cell's square, on each side.
         let (x, y) = self.layout.corner(self.cursor);
         let side = px(self.layout.side - 0.5);
         let cell = self.cells.get(self.cursor);
@@ -286,6 +293,7 @@ impl Heatmap {
             let region = props.rows.get(cell.first).map(|row| EntityRef::Region(row.region));
             props.send.emit(Msg::Select(region));
         } else {
+            // The cell counts within the zoomed range, but the model counts among all Regions.
             let range_start = props.stretch.map_or(0, |(first, _)| first);
             let center = range_start + cell.first + cell.count / 2;
             props.send.emit(Msg::Filter(FilterMsg::ZoomHeatmap(center, CLICK_ZOOM)));
@@ -309,6 +317,7 @@ impl Heatmap {
         let layout = self.layout;
         let send = props.send.clone();
         let first_rows: Vec<usize> = self.cells.iter().map(|cell| cell.first).collect();
+        // A cell counts within the zoomed range, but the model counts among all Regions.
         let range_start = props.stretch.map_or(0, |(first, _)| first);
         let is_zoomed_in = props.stretch.is_some();
 
@@ -360,6 +369,7 @@ fn on_key_down(ctx: &Context<Heatmap>) -> Callback<yew::KeyboardEvent> {
             "ArrowUp" => (Some(HeatmapMsg::MoveCursor(0, -1)), None),
             "ArrowDown" => (Some(HeatmapMsg::MoveCursor(0, 1)), None),
             "Enter" | "+" | "=" => (Some(HeatmapMsg::Activate), None),
+            // Without a range, the heatmap zooms out completely.
             "Escape" | "0" | "Backspace" | "-" => (None, Some(FilterMsg::SetRange(None))),
             "PageUp" => (None, Some(FilterMsg::PanHeatmap(-pan_step))),
             "PageDown" => (None, Some(FilterMsg::PanHeatmap(pan_step))),
@@ -393,6 +403,7 @@ pub(super) fn legend(lang: Lang) -> Html {
             </li>
         }
     };
+    // Having a learner is ordinary, so that flag has no color to explain.
     let flags = RegionFlag::ALL.into_iter().filter(|flag| *flag != RegionFlag::Learner);
     html! { <ul class="heat-legend">{ for flags.map(item) }</ul> }
 }

@@ -90,18 +90,18 @@ fn column_headings(block: &MergedBlock) -> Html {
     }
 }
 
-/// A table row for each variant of `shared`, under one label. `id_prefix` begins the IDs of their
+/// A table row for each variant of `merged`, under one label. `id_prefix` begins the IDs of their
 /// *Why?* buttons.
-fn row_variants(props: &Props, id_prefix: &str, shared: &MergedRow) -> Html {
-    let class = classes!(shared.differs.then_some("apart"));
-    let variants = shared.versions.iter().enumerate();
+fn row_variants(props: &Props, id_prefix: &str, merged: &MergedRow) -> Html {
+    let class = classes!(merged.differs.then_some("apart"));
+    let variants = merged.versions.iter().enumerate();
     let table_rows = variants.map(|(index, (clusters, row))| {
         let letters =
-            if shared.differs { cluster_letters(props, clusters) } else { Html::default() };
+            if merged.differs { cluster_letters(props, clusters) } else { Html::default() };
         html! {
             <tr class={class.clone()}>
                 if index == 0 {
-                    <th scope="row" rowspan={shared.versions.len().to_string()}>
+                    <th scope="row" rowspan={merged.versions.len().to_string()}>
                         { row_label(props, row) }
                     </th>
                 }
@@ -116,6 +116,7 @@ fn row_variants(props: &Props, id_prefix: &str, shared: &MergedRow) -> Html {
     table_rows.collect()
 }
 
+/// A table cell with the value's text. A good, bad or busy value also has a color and a symbol.
 fn value_cell(value: &view::inspect::InspectorCell) -> Html {
     let tone_class = match value.tone {
         Tone::Plain => "",

@@ -11,7 +11,7 @@ use super::deferred::Deferred;
 use super::inspector_blocks::InspectorBlocks;
 use super::just_happened::JustHappened;
 use super::log::LogPanel;
-use super::members_by_source::Beliefs;
+use super::members_by_source::MembersTable;
 use super::monitoring::monitoring;
 use super::send_if_some;
 use super::send_on_event;
@@ -19,6 +19,7 @@ use crate::effects;
 use crate::model::side_panel::SidePanelMsg;
 use crate::model::{Model, Msg};
 
+/// The inspector's dropdown, and below it the open inspector.
 pub(crate) fn inspector_section(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let open = model.side_panel.tab;
@@ -27,6 +28,7 @@ pub(crate) fn inspector_section(model: &Model, send: &Callback<Msg>) -> Html {
             data-testid="side">
             <InspectorPicker {open} pinned={model.side_panel.pinned} {lang} send={send.clone()} />
             <div class="tab-sheet" id="sheet" data-tab={open.tag()}>
+                // Rendered three frames late, so that opening the page stays responsive.
                 <Deferred after=3
                     content={unless_scrubbing(model, || inspector_content(model, open, send))} />
             </div>
@@ -130,7 +132,7 @@ fn inspector_blocks(model: &Model, send: &Callback<Msg>) -> Html {
 
 fn members_table(model: &Model) -> Html {
     html! {
-        <Beliefs lang={model.lang} region={model.focused_region()}
+        <MembersTable lang={model.lang} region={model.focused_region()}
             worlds={members_in_each_cluster(model)} />
     }
 }

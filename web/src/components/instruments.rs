@@ -71,7 +71,8 @@ pub(crate) fn instruments(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// The top of the lab's panel: the scenario picker, the tools, the filter and the scenario's steps.
 fn setup_section(model: &Model, send: &Callback<Msg>) -> Html {
-    // A user's scenario may state a limit in its opening, such as being a sample of a real cluster.
+    // The scenario's opening text is shown before the run starts. A user's own scenario keeps it,
+    // as it may state a limit, such as being a sample of a real cluster.
     let has_opening = model.is_paused_at_start() || model.custom_title().is_some();
     let opening = model.run().scenario().opening.get(model.lang);
     let lang = model.lang;
@@ -208,13 +209,14 @@ fn invariant_lamp(model: &Model, cluster_index: usize) -> Html {
 
 /// The buttons that show the Regions as a picture, a heatmap or a table.
 fn view_switch(model: &Model, send: &Callback<Msg>) -> Html {
-    let button = |form: RegionDisplay| {
-        let is_on = form == model.region_display();
+    let button = |display: RegionDisplay| {
+        let is_on = display == model.region_display();
+        let choose = Msg::SetPreference(Preference::RegionDisplay(display));
         html! {
             <button type="button" class={classes!(is_on.then_some("on"))}
-                aria-pressed={is_on.to_string()} data-testid={format!("form-{}", form.name())}
-                onclick={send_on_event(send, Msg::SetPreference(Preference::RegionDisplay(form)))}>
-                { model.lang.text(form.label_key()) }
+                aria-pressed={is_on.to_string()} data-testid={format!("form-{}", display.name())}
+                onclick={send_on_event(send, choose)}>
+                { model.lang.text(display.label_key()) }
             </button>
         }
     };

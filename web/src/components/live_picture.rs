@@ -67,6 +67,7 @@ impl Component for LivePicture {
         LivePicture { shown: ctx.props().feed.shown.borrow().clone(), ..LivePicture::default() }
     }
 
+    /// Takes the feed's newest frame. A new drawing cancels the animations of the old one.
     fn update(&mut self, ctx: &Context<Self>, (): ()) -> bool {
         let shown = ctx.props().feed.shown.borrow().clone();
         if !Rc::ptr_eq(&shown.drawing, &self.shown.drawing) {
@@ -87,7 +88,8 @@ impl Component for LivePicture {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let send = &ctx.props().send;
-        let SceneFrame { drawing, messages: flying, .. } = &self.shown;
+        let SceneFrame { drawing, messages, .. } = &self.shown;
+        // Only a mouse hovers. A finger enters and leaves the picture with each tap.
         let on_hover = |is_inside| {
             send_if_some(send, move |event: PointerEvent| {
                 (event.pointer_type() == "mouse").then(|| ViewMsg::MouseOver(is_inside).into())
@@ -100,7 +102,7 @@ impl Component for LivePicture {
                 onpointerenter={on_hover(true)} onpointerleave={on_hover(false)}>
                 if !drawing.items.is_empty() {
                     <SceneView drawing={drawing.clone()} interactive=true />
-                    { message_layer(drawing, flying) }
+                    { message_layer(drawing, messages) }
                 }
             </div>
         }
@@ -125,6 +127,7 @@ fn handle_key(event: &KeyboardEvent) -> Option<Msg> {
     let key = event.key();
     if matches!(key.as_str(), "Enter" | " ") {
         event.prevent_default();
+        // A key that is held down clicks only once.
         if event.repeat() {
             return None;
         }

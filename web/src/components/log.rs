@@ -54,6 +54,7 @@ impl Component for LogPanel {
     }
 }
 
+/// The toggle button that sets the log's filter to `filter`.
 fn filter_button(props: &Props, filter: LogFilter, label_key: &'static str) -> Html {
     let pressed = props.filter == filter;
     html! {

@@ -16,23 +16,23 @@ pub(crate) struct Props {
     pub(crate) worlds: Vec<Vec<MemberBySource>>,
 }
 
-pub(crate) struct Beliefs;
+pub(crate) struct MembersTable;
 
-impl Component for Beliefs {
+impl Component for MembersTable {
     type Message = ();
     type Properties = Props;
 
-    fn create(_ctx: &Context<Self>) -> Beliefs {
-        Beliefs
+    fn create(_ctx: &Context<Self>) -> MembersTable {
+        MembersTable
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { lang, region, worlds } = ctx.props();
+        let Props { lang, region, worlds: members_by_cluster } = ctx.props();
         let region = region.map(|region| format!(" · Region {region}")).unwrap_or_default();
         html! {
             <section class="panel beliefs" data-testid="beliefs">
                 <h3>{ lang.text("beliefs") }{ region }</h3>
-                { for worlds.iter().enumerate().map(|(cluster, members)| html! {
+                { for members_by_cluster.iter().enumerate().map(|(cluster, members)| html! {
                     <table key={cluster}>
                         <caption class="unseen">{ cluster_letter(cluster) }</caption>
                         <thead><tr>

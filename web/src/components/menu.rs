@@ -52,6 +52,7 @@ impl Component for MenuBox {
                     aria-label={label.clone()}>
                     <p class="menu-name">
                         <b>{ &menu.title }</b>
+                        // A menu of actions names the clusters that they are sent to.
                         if matches!(menu.items.first(), Some(MenuItem::Action(_))) {
                             <span class="tag">{ target }</span>
                         }
@@ -105,6 +106,7 @@ fn item_id(index: usize) -> String {
 fn group_ranges(menu: &ContextMenu) -> Vec<std::ops::Range<usize>> {
     let is_same_group = |a: &MenuItem, b: &MenuItem| match (a, b) {
         (MenuItem::Action(a), MenuItem::Action(b)) => a.group == b.group,
+        // "Open the Region" is listed together with the quick actions before it.
         (MenuItem::Quick(_), MenuItem::OpenRegion(..)) => true,
         _ => std::mem::discriminant(a) == std::mem::discriminant(b),
     };
@@ -161,6 +163,7 @@ fn menu_item(menu: &ContextMenu, index: usize, lang: Lang, send: &Callback<Msg>)
             onclick={send_on_event(send, MenuMsg::Choose(Some(index)).into())}>
             <span class="menu-label">{ item.label().to_owned() }</span>
             { match item {
+                // The item opens a submenu of zones.
                 _ if item.request_needing_zone().is_some() => html! {
                     <b aria-hidden="true">{ "›" }</b>
                 },
@@ -168,8 +171,8 @@ fn menu_item(menu: &ContextMenu, index: usize, lang: Lang, send: &Callback<Msg>)
                     <em>{ reason }</em>
                 },
                 MenuItem::Action(action) => html! { <code>{ action.request.to_string() }</code> },
-                MenuItem::Quick(choice) | MenuItem::InZone(choice) => {
-                    command_lines(&choice.requests)
+                MenuItem::Quick(action) | MenuItem::InZone(action) => {
+                    command_lines(&action.requests)
                 }
                 MenuItem::OpenRegion(..) | MenuItem::Edit(..) => Html::default(),
                 MenuItem::More(_) | MenuItem::Related(..) => html! {
@@ -189,7 +192,9 @@ fn command_lines(requests: &[Request]) -> Html {
 }
 
 /// A note in place of the items: a refused command with its error, a text, and a *Why?* button.
+/// `name` is the menu's title, for screen readers.
 fn menu_note(note: &MenuNote, name: &str, lang: Lang, send: &Callback<Msg>) -> Html {
+    // No key may reach the page's shortcuts while the note is open.
     let onkeydown = send_if_some(send, |event: KeyboardEvent| {
         event.stop_propagation();
         (event.key() == "Escape").then(|| MenuMsg::Close.into())
@@ -220,6 +225,7 @@ fn handle_key(event: KeyboardEvent) -> Option<Msg> {
         "ArrowUp" | "ArrowLeft" => MenuMsg::MoveHighlight(HighlightMove::Previous),
         "Home" | "PageUp" => MenuMsg::MoveHighlight(HighlightMove::First),
         "End" | "PageDown" => MenuMsg::MoveHighlight(HighlightMove::Last),
+        // Without an index, the highlighted item is chosen.
         "Enter" => MenuMsg::Choose(None),
         "Escape" | "Tab" => MenuMsg::Close,
         _ if has_browser_modifier(&event) => return None,

@@ -1,5 +1,6 @@
 //! The cluster's messages, drawn over the scene. They have their own SVG element, so that adding or
-//! removing a message does not repaint the scene.
+//! removing a message does not repaint the scene. A message's *leg* is the stretch of its way that
+//! it is travelling now; one that stands still has none.
 
 use std::rc::Rc;
 
@@ -11,7 +12,7 @@ use crate::effects::animation::{self, RunningAnimation};
 /// The SVG layer with all messages. One that is moving is animated; any other is drawn in place.
 pub(super) fn message_layer(drawing: &Drawing, messages: &[Rc<DrawnMessage>]) -> Html {
     let draw = |message: &Rc<DrawnMessage>| {
-        // The same ID can occur in each of up to four clusters.
+        // The same ID can occur in each of up to four clusters, so two bits hold the cluster.
         let key = message.id << 2 | message.panel_index as u64;
         match message.leg {
             Some(_) => html! { <MovingMessage {key} message={message.clone()} /> },
@@ -54,6 +55,7 @@ impl Component for MovingMessage {
         html! { <g ref={self.group.clone()} opacity="0">{ for shapes }</g> }
     }
 
+    /// Starts the browser's animation of the message along its leg, in place of any earlier one.
     fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
         let message = &ctx.props().message;
         if let (Some(group), Some(leg)) = (self.group.cast(), message.leg) {

@@ -64,6 +64,7 @@ impl Component for Dashboard {
                     }) }
                     <div>
                         { chart(&dashboard.latency, edges) }
+                        // A low strip that shares the time axis of the latency chart.
                         { chart(&dashboard.errors, None) }
                     </div>
                 </div>

@@ -60,6 +60,7 @@ pub(crate) fn notices(model: &Model, send: &Callback<Msg>) -> Html {
 }
 
 /// The text of the model's notice and the button that it offers, or `None` if there is no banner.
+/// A button is its test ID, the text key of its label, and its message.
 fn notice_content(model: &Model) -> Option<(String, NoticeButton)> {
     let lang = model.lang;
     let plain = |key| lang.text(key).to_owned();
@@ -75,6 +76,7 @@ fn notice_content(model: &Model) -> Option<(String, NoticeButton)> {
         // This notice appears beside the clock instead, so that the page does not shift.
         Notice::PausedWhileQuiet => return None,
         Notice::ExerciseNeedsRelease(release) => {
+            // The exercise is judged in the first cluster.
             let resume = ("resume-exercise", "exercise-resume", Msg::SetRelease(0, release));
             (text!(lang, "exercise-needs-release", release), resume)
         }

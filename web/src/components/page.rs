@@ -84,6 +84,7 @@ fn fingerprints(model: &Model) -> Html {
 /// The offered actions. In an incident, a button for its next step replaces the suggested action.
 fn action_row(model: &Model, send: &Callback<Msg>) -> Html {
     let is_playground_or_lab = matches!(model.mode, LayoutMode::Playground | LayoutMode::Lab);
+    // An exercise on a single cluster needs no such button: it is the learner's turn.
     let is_exercise = model.frame.clusters.len() == 1 && model.shows_exercise();
     html! {
         <>
@@ -128,6 +129,7 @@ fn link_row(model: &Model, send: &Callback<Msg>) -> Html {
         LayoutMode::Playground => Some(("header-lab", ScreenMsg::ToggleLab, Some("false"))),
         LayoutMode::Lab => Some(("lab-close", ScreenMsg::ToggleLab, Some("true"))),
         LayoutMode::Course if has_site => Some(("header-lab", ScreenMsg::OpenInLab, None)),
+        // An author who restricts the actions of an embedded cluster offers no way to the lab.
         LayoutMode::Embed if has_site && model.allowed_actions == AllowedActions::default() => {
             Some(("header-lab", ScreenMsg::OpenInLab, None))
         }
@@ -154,8 +156,9 @@ fn link_row(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// Each cluster's health, for screen readers. The finding is added only while the clock is paused,
-/// because its counts change too often to be read out.
+/// The status that screen readers announce: each cluster's health, on the tour after the narrator's
+/// text. The main finding is added only while the clock is paused, because its counts change too
+/// often to be read out. Empty during a replay.
 fn announcement(model: &Model) -> String {
     if model.runs.current.is_replaying() {
         return String::new();

@@ -62,10 +62,10 @@ impl Component for PaletteBox {
                     { syntax_error(palette) }
                     <div class="palette-list" id="palette-list" role="listbox"
                         aria-label={label.to_owned()}>
-                        { for palette.entries.iter().enumerate().map(|(index, found)| {
+                        { for palette.entries.iter().enumerate().map(|(index, entry)| {
                             palette_row(
                                 index,
-                                found,
+                                entry,
                                 palette.highlighted == Some(index),
                                 *lang,
                                 send,
@@ -167,6 +167,7 @@ fn handle_key(event: KeyboardEvent) -> Option<Msg> {
         "ArrowUp" => PaletteMsg::MoveHighlight(HighlightMove::Previous),
         "PageDown" => PaletteMsg::MoveHighlight(HighlightMove::Last),
         "PageUp" => PaletteMsg::MoveHighlight(HighlightMove::First),
+        // Without an index, the highlighted entry is chosen.
         "Enter" => PaletteMsg::Choose(None),
         "Tab" => PaletteMsg::Complete,
         "Escape" => PaletteMsg::Close,

@@ -64,6 +64,7 @@ impl Component for RegionTable {
                         }) }
                     </tbody>
                     if hidden_count > 0 {
+                        // The note spans the stores' columns, and those of Region and table.
                         <tfoot><tr><td colspan={(columns.len() + 2).to_string()}>
                             { text!(lang, "filter-more", count = hidden_count) }
                         </td></tr></tfoot>
@@ -113,6 +114,7 @@ impl Component for RegionTableRow {
                 <td>{ row.table.as_deref().unwrap_or("–") }</td>
                 { for columns.iter().copied().map(|store_index| {
                     let cell = &row.cells[store_index];
+                    // The Region still lists a member that will never answer.
                     let is_dead_peer = cell.condition.is_dead() && cell.member.is_some();
                     html! {
                         <td key={store_index} class={classes!(is_dead_peer.then_some("bad"))}>

@@ -16,6 +16,7 @@ pub(crate) fn release_comparison(model: &Model, send: &Callback<Msg>) -> Html {
     let (status_key, content) = match &model.comparison.state {
         ComparisonState::Waiting => ("releases-outdated", Html::default()),
         ComparisonState::Running(report) => {
+            // Until the worker's first report, the bar is empty.
             let (done, total) =
                 report.map_or((0, 1), |(progress, _)| (progress.done, progress.total));
             let label = report.map(|(progress, waited_ms)| progress.text(waited_ms, lang));
@@ -38,7 +39,8 @@ pub(crate) fn release_comparison(model: &Model, send: &Callback<Msg>) -> Html {
             let on_click = ReleaseClick::Button(choose);
             let chart = ReleaseChart { on_click, root: library_root(model), lang };
             let questions = comparison.question_views(session.run().scenario(), &shown, lang);
-            ("releases-hint", chart.html(&questions, ""))
+            let no_intro = "";
+            ("releases-hint", chart.html(&questions, no_intro))
         }
         ComparisonState::Failed => ("explore-failed", Html::default()),
     };

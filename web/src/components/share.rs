@@ -31,6 +31,7 @@ pub(crate) fn share_dialog(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// The open dialog's heading, and a section for each way to share or open a run.
 fn dialog_content(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let share = &model.share;
@@ -96,8 +97,10 @@ fn link_section(model: &Model, share: &ShareDialog, send: &Callback<Msg>) -> Htm
     }
 }
 
-/// The button for the site's embed dialog, which reads the run from its attributes.
+/// The button for the site's embed dialog, which reads the run and its static preview pictures
+/// (`posters`) from the button's attributes. Empty if the run has no link.
 fn embed_section(model: &Model) -> Html {
+    // The link's fragment holds the run.
     let Some((_, run)) = model.share.link.split_once('#') else { return Html::default() };
     let lang = model.lang;
     let scenario = model.run().scenario();
@@ -137,6 +140,7 @@ fn lesson_section(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// The section with the button that downloads the run as a file.
 fn file_section(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     html! {
@@ -160,6 +164,7 @@ fn export_section(model: &Model, send: &Callback<Msg>) -> Html {
             <div class="share-row">
                 <div class="segments" role="group" aria-label={lang.text("share-world")}>
                     { for (0..cluster_count).map(|cluster| {
+                        // The chosen cluster may have been removed since.
                         let is_chosen =
                             cluster == model.share.export_cluster.min(cluster_count - 1);
                         html! {
@@ -240,6 +245,7 @@ fn open_section(model: &Model, share: &ShareDialog, send: &Callback<Msg>) -> Htm
     }
 }
 
+/// A button that sends `msg` when it is clicked.
 fn message_button(
     label_key: &'static str,
     test_id: &'static str,

@@ -1,5 +1,6 @@
 //! The *sheet*, a modal dialog that shows the keyboard shortcuts, the history (branches, bookmarks
-//! and other saved runs), or the forms that build a cluster.
+//! and other saved runs), or the forms that build a cluster. A *branch* is another continuation of
+//! the run, which forks from it at some moment.
 
 use view::Lang;
 use view::guide::Verdict;
@@ -99,7 +100,7 @@ fn history_sheet(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let rows = model.branch_rows();
     let bookmarks = &model.runs.on_screen().bookmarks;
-    let others = model.runs.other_scenarios().concat();
+    let other_runs = model.runs.other_scenarios().concat();
     html! {
         <>
             <h3>{ lang.text("branches") }</h3>
@@ -116,10 +117,10 @@ fn history_sheet(model: &Model, send: &Callback<Msg>) -> Html {
             <ul class="bookmark-list">
                 { for bookmarks.iter().map(|bookmark| bookmark_item(bookmark, lang, send)) }
             </ul>
-            if !others.is_empty() {
+            if !other_runs.is_empty() {
                 <h3>{ lang.text("runs-of-other-scenarios") }</h3>
                 <ul class="branch-list">
-                    { for others.into_iter().map(|run| other_run_item(run, lang, send)) }
+                    { for other_runs.into_iter().map(|run| other_run_item(run, lang, send)) }
                 </ul>
             }
             <h3>{ lang.text("share-files") }</h3>
@@ -165,6 +166,7 @@ fn run_buttons(number: u32, lang: Lang, send: &Callback<Msg>) -> Html {
 fn branch_item(row: &BranchRow, model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let number = row.number;
+    // A branch without a recorded last frame is shown as ending where it forks.
     let end = model.runs.last_frame(number).map_or(row.forks_at, |end| end.at);
     let span = format!("{} – {}", Elapsed(row.forks_at), Elapsed(end));
     html! {

@@ -36,11 +36,15 @@ pub(crate) fn step_navigation(model: &Model, send: &Callback<Msg>) -> Html {
 pub(super) fn next_step_button(model: &Model, send: &Callback<Msg>) -> Html {
     let run = model.runs.on_screen().run();
     let is_over = model.next_played_step().is_none() && run.next_step().is_none();
-    let label = model.lang.text(match is_over {
-        false if model.is_paused_at_start() => "steps-begin",
-        true if run.is_idle() => "steps-done",
-        true | false => "next-step",
-    });
+    let label_key = if !is_over && model.is_paused_at_start() {
+        "steps-begin"
+    } else if is_over && run.is_idle() {
+        // The last step has not only started, but also finished its commands.
+        "steps-done"
+    } else {
+        "next-step"
+    };
+    let label = model.lang.text(label_key);
     html! {
         // Only `aria-disabled` at the end, because a disabled button would lose the focus.
         <button type="button" class="primary next-step" data-testid="next-step"
@@ -102,13 +106,16 @@ fn step_button(model: &Model, index: usize, step: &Step, send: &Callback<Msg>) -
         is_current.then_some("current"),
         step.optional.then_some("optional"),
     );
+    // An optional step, such as a cure, says in advance how it ends.
     let outcome = if step.optional { step.outcome() } else { None };
     // A numbered step can be played only in its turn. A finished one goes back to its moment.
     let is_enabled = step.optional || is_done || run.next_step() == Some(index);
-    let symbol = match (is_done && !is_current, step.optional) {
-        (true, _) => "✓".to_owned(),
-        (false, true) => "▸".to_owned(),
-        (false, false) => (index + 1).to_string(),
+    let symbol = if is_done && !is_current {
+        "✓".to_owned()
+    } else if step.optional {
+        "▸".to_owned()
+    } else {
+        (index + 1).to_string()
     };
     html! {
         <li key={index}>

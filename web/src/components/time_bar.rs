@@ -9,6 +9,7 @@ use super::{guide, send_on_event};
 use crate::model::guide::GuideMsg;
 use crate::model::{LayoutMode, Model, Msg, Notice, SeekTarget};
 
+/// The whole bar. The lab has a row of extra time controls below it.
 pub(crate) fn time_bar(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <div class="time-bar">
@@ -33,6 +34,7 @@ pub(super) fn clock_bar(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// The button that plays or pauses the simulation, and the time of the shown moment.
 fn play_button_and_clock(model: &Model, send: &Callback<Msg>) -> Html {
     let at = model.shown_at();
     let (label_key, icon_path) = match model.playback.clock.is_playing() {
@@ -70,7 +72,8 @@ fn pace_status(model: &Model, send: &Callback<Msg>) -> Html {
 
     // A button is its text key, its test ID and its message.
     let skip = |key| Some((key, "skip", Msg::Guide(GuideMsg::Skip)));
-    let (text, button) = if model.playback.cursor.is_some() {
+    let is_in_past = model.playback.cursor.is_some();
+    let (text, button) = if is_in_past {
         (
             lang.text("looking-back").into(),
             Some(("to-newest", "to-now", Msg::Seek(SeekTarget::Newest))),
@@ -82,6 +85,7 @@ fn pace_status(model: &Model, send: &Callback<Msg>) -> Html {
     } else if model.is_between_lesson_steps() {
         (lang.text("lesson-clock-stands").into(), None)
     } else if model.is_lesson_step_playing() {
+        // Say what the cluster is waiting for. The lesson's panel has its own link to skip.
         (pace.awaited.map(|awaited| awaited.text(now, lang)).unwrap_or_default(), None)
     } else if let Some(awaited) = pace.awaited
         && !model.is_paused_at_start()

@@ -4,7 +4,7 @@ use tool_output::WallClock;
 use view::Lang;
 use yew::{Callback, Event, Html, classes, html};
 
-use super::timeline_buttons::TimeMarks;
+use super::timeline_buttons::TimelineButtons;
 use super::{send_if_some, send_on_event};
 use crate::effects;
 use crate::model::clock::{AUTO_SPEED, QuietMode, SPEEDS};
@@ -26,13 +26,17 @@ pub(super) fn time_tools(model: &Model, send: &Callback<Msg>) -> Html {
     }
     let on_redo = send_on_event(send, Msg::Branch(BranchMsg::Redo));
     let can_redo = model.branch_history().can_redo();
+    // Hours, minutes, seconds and tenths.
+    const TIME_LENGTH: usize = "00:00:00.0".len();
     html! {
         <div class="time-tools">
             { step_controls(model, send) }
             { speed_controls(model, send) }
             { history_buttons(model, send) }
-            <time class="mute">{ &WallClock::at(model.shown_at()).time_of_day()[..10] }</time>
-            <TimeMarks lang={model.lang} marks={model.side_texts.markers.clone()}
+            <time class="mute">
+                { &WallClock::at(model.shown_at()).time_of_day()[..TIME_LENGTH] }
+            </time>
+            <TimelineButtons lang={model.lang} marks={model.side_texts.markers.clone()}
                 branches={model.branch_rows()} bookmarks={model.runs.on_screen().bookmarks.to_vec()}
                 send={send.clone()} />
             { icon_button("redo", model.lang, REDO_ICON, ("redo", can_redo), on_redo) }
@@ -40,6 +44,7 @@ pub(super) fn time_tools(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// A button that shows only an icon. Its label is the tooltip, and is read by screen readers.
 fn icon_button(
     label_key: &'static str,
     lang: Lang,
@@ -162,9 +167,10 @@ fn speed_controls(model: &Model, send: &Callback<Msg>) -> Html {
             AUTO_SPEED => Some(Msg::Guide(GuideMsg::FollowEvents)),
             speed => Some(Msg::SetSpeed(speed)),
         });
-    let skips = model.playback.clock.quiet_mode == QuietMode::SpeedUp;
-    let is_sped_up =
-        model.playback.clock.quiet_speed_up() > 1.5 && model.playback.clock.is_playing();
+    const NOTICEABLE_SPEED_UP: f64 = 1.5;
+    let clock = &model.playback.clock;
+    let skips = clock.quiet_mode == QuietMode::SpeedUp;
+    let is_sped_up = clock.quiet_speed_up() > NOTICEABLE_SPEED_UP && clock.is_playing();
     html! {
         <div class="speeds">
             <label><span class="unseen">{ lang.text("speed") }</span>

@@ -122,6 +122,7 @@ fn Writes(WritesProps { bars, cluster, row, rows }: &WritesProps) -> Html {
         let add_rect = |path: &mut String, top: u64, height: u64| {
             let _ = write!(path, "M{} {top}h7v{height}h-7z", 10 * index + 1);
         };
+        // The height differs, too: full for failures, 3/4 for successes, and 1/4 for no writes.
         match (bar.has_succeeded, bar.has_failed) {
             (true, true) => {
                 add_rect(&mut failed, top, height / 2);
@@ -155,6 +156,7 @@ fn x_coordinate(moment: Millis, timeline: &Timeline) -> String {
 /// A vertical line at a marker's moment. Its class and height show the marker's kind.
 fn marker_line(marker: &TimelineMarker, timeline: &Timeline) -> Html {
     let x = x_coordinate(marker.at, timeline);
+    // A line starts at `top` and ends at the track's baseline, so a smaller `top` is taller.
     let (class, top) = match marker.kind {
         MarkerKind::Command => ("tick command", "6"),
         MarkerKind::Refusal => ("tick refusal", "6"),

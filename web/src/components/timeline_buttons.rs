@@ -21,14 +21,14 @@ pub(crate) struct Props {
     pub(crate) send: Callback<Msg>,
 }
 
-pub(crate) struct TimeMarks;
+pub(crate) struct TimelineButtons;
 
-impl Component for TimeMarks {
+impl Component for TimelineButtons {
     type Message = ();
     type Properties = Props;
 
-    fn create(_ctx: &Context<Self>) -> TimeMarks {
-        TimeMarks
+    fn create(_ctx: &Context<Self>) -> TimelineButtons {
+        TimelineButtons
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {

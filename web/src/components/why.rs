@@ -73,6 +73,7 @@ impl Component for WhyPanel {
                         <p><b>{ &summary.state }</b></p>
                         <p>{ with_inline_code(&summary.root_cause) }</p>
                     } else {
+                        // No event in this cluster answers the question.
                         <p>{ props.lang.text("why-not-so") }</p>
                     }
                 </div>
@@ -127,6 +128,7 @@ fn cluster_switch(props: &Props) -> Html {
 
 /// The causes from the event back to its origin, joined by "because", and the number of events.
 fn cause_chain(props: &Props, path: &CausePath) -> Html {
+    // The first entry is the event that was asked about. It has no connective, and is not counted.
     let last = path.causes.len().saturating_sub(1);
     html! {
         <>
@@ -191,12 +193,12 @@ fn cause_item(props: &Props, cause: &Cause, connective: &'static str) -> Html {
 
 /// A cause's sentence after `connective` (such as "because"), with a button to go to its moment.
 fn cause_sentence(props: &Props, cause: &Cause, connective: &'static str) -> Html {
-    let Cause { at, subject: about, .. } = *cause;
+    let Cause { at, subject, .. } = *cause;
     html! {
         <p>
             <button type="button" class="link when" title={props.lang.text("why-go-there")}
                 onclick={send_on_event(
-                    &props.send, Msg::SidePanel(SidePanelMsg::Visit(at, about))
+                    &props.send, Msg::SidePanel(SidePanelMsg::Visit(at, subject))
                 )}>
                 <time>{ Elapsed(at).to_string() }</time>
             </button>

@@ -37,6 +37,7 @@ pub(crate) fn animate_message(
     poses: &[Pose],
     motion: DotMotion,
 ) -> RunningAnimation {
+    // `to` is the fraction of the way at which this motion ends.
     let stops_midway = motion.to < 1.0;
     let timing = js_object(&[
         ("delay", motion.delay_ms.into()),

@@ -31,6 +31,7 @@ pub(crate) fn show_preview(request: &str) {
         Some(theme) if theme != "auto" => format!("&theme={theme}"),
         _ => String::new(),
     };
+    // The theme goes at the end of the query, just before the fragment.
     let request = request.replacen('#', &format!("{theme_parameter}#"), 1);
     let _ = window.location().replace(&(share::address().page + &request));
 }
@@ -52,6 +53,7 @@ pub(crate) fn select_line(line: usize) {
     if let Some(line_element) =
         query_selector(&format!(".source-lines > :nth-child({})", line.max(1)))
     {
-        line_element.scroll_into_view_with_bool(false);
+        let aligns_to_top = false;
+        line_element.scroll_into_view_with_bool(aligns_to_top);
     }
 }

@@ -172,7 +172,8 @@ fn is_within(event: &web_sys::Event, selector: &str) -> bool {
     target.is_some_and(|target| target.closest(selector).ok().flatten().is_some())
 }
 
-/// The store, Region, peer, table or PD at a point of a picture.
+/// The store, Region, peer, table or PD at a point of a picture. A store's power switch, cache or
+/// link counts as the store. `None` for a part that stands for several stores or Regions.
 fn entity_at((x, y): (i32, i32)) -> Option<EntityRef> {
     let element = document()?.element_from_point(x as f32, y as f32)?;
     let (target, _part) = enclosing_part(&element)?;
@@ -188,6 +189,8 @@ fn entity_at((x, y): (i32, i32)) -> Option<EntityRef> {
 const CLEARANCE_PX: i32 = 24;
 /// The least distance between a menu and the window's edges.
 const WINDOW_MARGIN_PX: i32 = 8;
+/// The element ID of the button that opens the menu of the selected entity.
+const SELECTION_MENU_BUTTON_ID: &str = "held-open";
 
 /// Positions the popup element `id` inside the window, at the first of these that exists: beside
 /// `point`, above `button`, beside `entity` (without one, above the selection's menu button), or
@@ -211,7 +214,7 @@ pub(crate) fn position_popup(
         |(x, y)| (start_beside(x, width, window_width), start_beside(y, height, window_height));
     let near_entity = || match entity {
         Some(entity) => center_of_target(&ClickTarget::Entity(entity)).map(beside),
-        None => point_above("held-open", height),
+        None => point_above(SELECTION_MENU_BUTTON_ID, height),
     };
     let centered = ((window_width - width) / 2, (window_height - height) / 2);
     let (x, y) = point
@@ -220,6 +223,7 @@ pub(crate) fn position_popup(
         .or_else(near_entity)
         .unwrap_or(centered);
 
+    // Keep the popup inside the window. The stylesheet reads the position from two variables.
     let x = x.min(window_width - width - WINDOW_MARGIN_PX).max(WINDOW_MARGIN_PX);
     let y = y.min(window_height - height - WINDOW_MARGIN_PX).max(WINDOW_MARGIN_PX);
     for (name, value) in [("--x", x), ("--y", y)] {
@@ -252,13 +256,15 @@ impl SavedFocus {
     /// Saves the element that has the focus now, and its selectors if it is a part of the picture.
     pub(crate) fn current() -> SavedFocus {
         let element = document().and_then(|document| document.active_element());
-        let part = element.as_ref().and_then(|element| {
+        let part_selectors = element.as_ref().and_then(|element| {
             let target = element.get_attribute("data-target")?;
+            // `data-world` is the index of the cluster that a picture shows.
             let cluster = element.closest("[data-world]").ok()??.get_attribute("data-world")?;
             let same_part = format!("[data-world='{cluster}'] [data-target='{target}']");
-            Some([same_part, ".picture-box [data-target]".to_owned()])
+            let first_part = ".picture-box [data-target]".to_owned();
+            Some([same_part, first_part])
         });
-        SavedFocus { element, part_selectors: part }
+        SavedFocus { element, part_selectors }
     }
 
     /// Saves the current focus, if it is on a part of the picture.

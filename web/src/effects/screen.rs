@@ -59,6 +59,7 @@ pub(crate) fn watch_scene_size(callback: impl Fn(Size) + 'static) {
 /// Reports whenever the app enters or leaves the top window's viewport, for the life of the page.
 pub(crate) fn watch_visibility(callback: impl Fn(bool) + 'static) {
     let report = Closure::<dyn Fn(js_sys::Array)>::new(move |entries: js_sys::Array| {
+        // The last entry is the newest.
         let is_visible = js_sys::Reflect::get(&entries.at(-1), &"isIntersecting".into());
         callback(is_visible.is_ok_and(|value| value.is_truthy()));
     });

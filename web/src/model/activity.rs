@@ -1,5 +1,7 @@
-//! What the visitor is doing, and what that allows. Every message passes [`Activity::filter`], and
-//! every input for the run passes [`Activity::admit`]. The layout is a separate matter: see `Mode`.
+//! The visitor's activity (free play, the tour, a lesson or a drill), and what it allows. Every
+//! message passes [`Activity::filter`], and every input for the run passes [`Activity::admit`].
+//! Drills and `find out` tasks *hide* the cluster: the learner has only the real tools to inspect
+//! it. The layout is a separate matter: see `LayoutMode`.
 
 use scenario::story::InputMode;
 use scenario::{Request, RunInput};
@@ -60,18 +62,22 @@ impl Activity<'_> {
             return Some(msg);
         }
         let is_allowed = match msg {
+            // In the course, these two controls act on the open lesson or drill.
             Msg::PlayStep(None) => return Some(LessonMsg::Continue.into()),
             Msg::Restart if matches!(self, Activity::Lesson(..)) => {
                 return Some(LessonMsg::Restart.into());
             }
             Msg::Restart => return Some(DrillMsg::Restart.into()),
+            // These would skip a lesson's steps, or change the run from outside the course.
             Msg::PlayAll
             | Msg::SetRelease(..)
             | Msg::Bookmark(_)
             | Msg::Sheet(Some(SheetKind::History | SheetKind::Build))
             | Msg::Overlays(OverlayMsg::Palette(_))
             | Msg::Branch(BranchMsg::Switch(_) | BranchMsg::Delete(_)) => false,
+            // Undo and Redo are only for the learner's own repair.
             Msg::Branch(_) => !self.hides_cluster() && is_in_exercise(),
+            // The timeline, panels, menus and filters all show the cluster's state.
             Msg::Seek(_) | Msg::SidePanel(_) | Msg::Overlays(_) | Msg::Filter(_) => {
                 !self.hides_cluster()
             }
@@ -93,6 +99,7 @@ impl Activity<'_> {
             Activity::Free | Activity::Tour | Activity::Story | Activity::CoursePage => {
                 Admission::Accept
             }
+            // The lesson's own rules come first, and then those of a hidden cluster.
             Activity::Lesson(lesson, session) => match lesson.admit(&requests, session) {
                 Admission::Accept => self.admit_while_hidden(&requests, session),
                 other @ (Admission::PlayStep | Admission::Hold(_) | Admission::Refuse(..)) => other,

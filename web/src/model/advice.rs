@@ -59,8 +59,8 @@ impl AdviceSearch {
             let Some(scope) = unhealthy_scope(request, outcome, cluster) else { continue };
             let advisor = Advisor::new(cluster, scope);
             if advisor.has_more_to_try() {
-                let pending = (EntryKind::Done, lang.text("advice-pending").to_owned());
-                let entry = ConsoleEntry::from_cluster(index, &request.to_string(), pending);
+                let pending_answer = (EntryKind::Done, lang.text("advice-pending").to_owned());
+                let entry = ConsoleEntry::from_cluster(index, &request.to_string(), pending_answer);
                 searches
                     .push(AdviceSearch { advisor, destination: AdviceDestination::Console(entry) });
             }
@@ -130,22 +130,24 @@ impl AdviceQueue {
         answer: Option<&mut Rc<WhyAnswer>>,
         lang: Lang,
     ) -> bool {
-        let Some(AdviceSearch { advisor, destination: place }) = self.searches.front_mut() else {
+        let Some(AdviceSearch { advisor, destination }) = self.searches.front_mut() else {
             return false;
         };
 
         // A search for a *Why?* panel that has been closed is dropped unfinished.
-        let answer = answer.filter(
-            |answer| matches!(place, AdviceDestination::WhyPanel(asked) if *asked == answer.asked),
-        );
-        let is_wanted = matches!(place, AdviceDestination::Console(_)) || answer.is_some();
-        if is_wanted && advisor.work(SLICE_ITEMS) {
+        let answer = answer.filter(|answer| {
+            matches!(destination, AdviceDestination::WhyPanel(asked) if *asked == answer.asked)
+        });
+        let is_wanted = matches!(destination, AdviceDestination::Console(_)) || answer.is_some();
+        let is_unfinished = is_wanted && advisor.work(SLICE_ITEMS);
+        if is_unfinished {
             return false;
         }
 
+        // The search has ended: its result replaces the "pending" text.
         let advice: Vec<AdviceText> =
             advisor.advice().iter().map(AdviceText::from_advice).collect();
-        match place {
+        match destination {
             AdviceDestination::Console(entry) => {
                 let entries = Rc::make_mut(&mut console.entries);
                 if let Some(pending) = entries.iter_mut().rfind(|other| *other == entry) {

@@ -78,7 +78,8 @@ pub(super) enum PageRequest {
     Drill(Box<Drill>),
 }
 
-/// A key of `sessionStorage`. Its value is the page's query and, on a second line, the learner.
+/// A key of `sessionStorage`. Its value is the page's query and, on a second line, the learner's
+/// name.
 pub(crate) const TAB_LEARNER_KEY: &str = "regionscope.tab-learner";
 
 /// The values that the pages read from the browser when they open.
@@ -180,6 +181,7 @@ impl Classroom {
         match (effect, &mut self.page) {
             (Effect::SyncProgress, _) => {
                 self.learners.sync(shared);
+                // Remember this tab's page and learner, for `restore_tab_learner` after a reload.
                 tab.set(
                     TAB_LEARNER_KEY,
                     &format!("{}\n{}", self.address.query, self.learners.name()),
@@ -259,7 +261,8 @@ impl Classroom {
         Update { redraw: true, effects }
     }
 
-    /// Adds a trainer's file to the own lessons. Returns the class link to it, on this `page`.
+    /// Adds a trainer's file to the own lessons. Returns the address on `page` that opens it as a
+    /// class link, which asks the learner for a name.
     pub(super) fn import_handout(&mut self, text: FileText, page: &str) -> Result<Address, Text> {
         let handout = Handout::from_file_or_link(&text?)?;
         let id = self.own_lessons.add(handout.to_file());
@@ -292,12 +295,15 @@ impl Classroom {
         })
     }
 
-    /// If `query` reloads this tab's lesson, continues as its learner, even if another tab has
-    /// selected somebody else since.
+    /// After a reload of a lesson, selects the learner who was working on it in this tab, even if
+    /// another tab has selected somebody else since. `query` is that of the address being opened.
     fn restore_tab_learner(&mut self, query: &str) {
+        // The tab stores two lines: the query of its page, and the learner's name.
         let Some(stored) = self.stored.tab_learner.take() else { return };
         let Some((stored_query, name)) = stored.split_once('\n') else { return };
-        if stored_query == query && query.contains("lesson=") && !name.is_empty() {
+
+        let is_reloaded_lesson = stored_query == query && query.contains("lesson=");
+        if is_reloaded_lesson && !name.is_empty() {
             self.learners.continue_as(name);
             self.name_input = name.to_owned();
         }
@@ -340,6 +346,7 @@ impl Classroom {
             (Some(Handout::Course(course)), key) => self.open_course(&course, key),
             (Some(Handout::Lesson(lesson)), _) => self.open_lesson(&lesson, None),
             (None, Some(id)) => match Lesson::built_in(&id) {
+                // A drill is opened with `drill=` or `ticket=`, never as a lesson.
                 Some(lesson) if !course::drill::is_drill(&id) => {
                     self.open_lesson(&lesson, Some(id))
                 }
@@ -389,9 +396,11 @@ impl Classroom {
     fn open_course(&mut self, course: &Course, key: Option<String>) -> Result<PageRequest, Text> {
         self.parts = vec![course.to_part()];
         self.is_own_course = true;
-        let carried = course.migrate_progress(self.learners.progress());
-        if !carried.is_empty() {
-            self.learners.update_progress(|progress| progress.merge(carried));
+
+        // Carry over the results that version 0.1.0 recorded under other lesson keys.
+        let migrated = course.migrate_progress(self.learners.progress());
+        if !migrated.is_empty() {
+            self.learners.update_progress(|progress| progress.merge(migrated));
         }
 
         let Some(key) = key else {
@@ -432,6 +441,7 @@ impl Classroom {
             CoursePage::Trainer(_) => lang.text("trainer-title"),
             CoursePage::Editor(_) => lang.text("editor-title"),
         };
+        // A tab's title is plain text, so the backticks around code are dropped.
         Some(format!("{} · RegionScope", name.replace('`', "")))
     }
 }

@@ -135,6 +135,7 @@ impl Clock {
         match self.quiet_mode {
             QuietMode::KeepSpeed => 1.0,
             QuietMode::SpeedUp => {
+                // The first interval of a quiet stretch passes at the chosen speed.
                 let doublings = (self.quiet_ms / QUIET_DOUBLING_MS - 1.0).clamp(0.0, MAX_DOUBLINGS);
                 // Between two doublings the speed grows evenly.
                 let whole = doublings.floor();

@@ -31,6 +31,7 @@ impl Model {
             ClusterMsg::Remove(cluster) if cluster < count && count > 1 => {
                 record.clusters.remove(cluster);
                 remove_cluster_inputs(&mut record, cluster);
+                // The console's target is an index, which may now mean another cluster.
                 self.console.target = None;
 
                 // The run with the cluster is saved, so that Undo can bring it back.
@@ -131,7 +132,8 @@ fn remove_cluster_inputs(record: &mut RunRecord, removed: usize) {
     });
 }
 
-/// The index of the one cluster that an input is for. `None` if it is for all.
+/// The index of the one cluster that an input is for, to be changed in place. `None` if the input
+/// is for all clusters.
 fn single_cluster(input: &mut RunInput) -> Option<&mut usize> {
     match input {
         RunInput::Issue { target: ClusterTarget::One(cluster), .. }

@@ -102,10 +102,12 @@ impl Console {
             ConsoleMsg::Paste(text) => {
                 return Some(ConsoleRequest::Submit(self.take_line() + &text));
             }
+            // Up and Down move in the list of completions while it is open.
             ConsoleMsg::Older if self.move_highlight(HighlightMove::Previous) => {}
             ConsoleMsg::Newer if self.move_highlight(HighlightMove::Next) => {}
             ConsoleMsg::Older => self.recall_older(),
             ConsoleMsg::Newer => self.recall_newer(),
+            // A target that does not exist is ignored.
             ConsoleMsg::SetTarget(ClusterTarget::One(cluster)) if cluster >= cluster_count => {}
             ConsoleMsg::SetTarget(target) => self.target = Some(target),
             ConsoleMsg::Complete(candidate) => {
@@ -140,6 +142,7 @@ impl Console {
         lang: Lang,
     ) -> Vec<RunInput> {
         let mut inputs = Vec::new();
+        // A command that was copied with the `#` of root's prompt would be skipped as a comment.
         if scenario::is_commented_command(text) {
             let hint = lang.text("console-comment").to_owned();
             self.show_answer([ConsoleEntry::from_page(text.trim(), EntryKind::Refused, hint)]);
@@ -317,6 +320,7 @@ impl Console {
 fn shorten_jq_output(output: &str, lang: Lang) -> String {
     let lines = output.split_inclusive('\n').take(MAX_JQ_LINES);
     let shown: String = lines.flat_map(str::chars).take(MAX_JQ_CHARS).collect();
+    // Nothing was cut off if no line is left over.
     let Some(last_line) = output[shown.len()..].lines().next_back() else { return shown };
 
     let note = text!(lang, "jq-shortened", lines = MAX_JQ_LINES, characters = MAX_JQ_CHARS);

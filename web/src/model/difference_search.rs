@@ -135,8 +135,8 @@ impl DifferenceSearch {
         None
     }
 
-    /// Ends the last try. If that was a hit, it is marked as dropped, since it has led to no
-    /// result.
+    /// Ends the last try, and enters `next_phase`. A hit that ends here has led to no result, so it
+    /// is marked as dropped.
     fn end_try(&mut self, next_phase: SearchPhase) {
         if let Some(last @ TryResult::Hit) = self.tries.last_mut() {
             *last = TryResult::Dropped;
@@ -150,6 +150,7 @@ impl DifferenceSearch {
     /// sequence of the same length has only lost a store from one command.
     fn shorten(&mut self, shrunk: Vec<Command>) {
         if shrunk.len() < self.steps.len() {
+            // Shrinking keeps the order, so one pass over both sequences finds the removed ones.
             let mut remaining = shrunk.iter().peekable();
             for command in &self.steps {
                 if remaining.next_if_eq(&command).is_none() {
@@ -197,6 +198,7 @@ impl Model {
                     Effect::StopWorker(WorkerTask::Search),
                     Effect::CloseDialog(SEARCH_DIALOG_ID),
                 ]);
+                // The embedding page is told when a search begins and ends.
                 if self.mode == LayoutMode::Embed {
                     effects.push(Effect::PostToParent("back".into()));
                 }
@@ -243,13 +245,13 @@ impl Model {
     }
 
     /// The scenario and the two releases to search: the current scenario, in the releases on the
-    /// screen if they differ, or else in its own. The tour's ending always searches the first act.
+    /// screen if they differ, or else in its own. At the tour's end, it is its first scenario.
     fn search_subject(&self) -> (Scenario, [Release; 2]) {
         if self.shows_ending()
-            && let Some(first_act) = library::tour_ids().next().and_then(library::load)
+            && let Some(first_scenario) = library::tour_ids().next().and_then(library::load)
         {
-            let releases = first_act.releases.comparison_pair();
-            return (first_act, releases);
+            let releases = first_scenario.releases.comparison_pair();
+            return (first_scenario, releases);
         }
 
         let scenario = self.run().scenario().clone();

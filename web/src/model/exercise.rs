@@ -93,9 +93,8 @@ impl Model {
         let last_step = run.issued().last().and_then(|issued| issued.origin.step());
         let is_solution_played =
             last_step.is_some_and(|step| run.scenario().steps[step].is_solution());
-        (attempt.is_met() || is_solution_played && !attempt.is_idle)
-            && !attempt.is_solved()
-            && !attempt.is_lost()
+        let is_solution_at_work = is_solution_played && !attempt.is_idle;
+        (attempt.is_met() || is_solution_at_work) && !attempt.is_solved() && !attempt.is_lost()
     }
 
     /// Whether the exercise has begun, or a replay is heading into it.
@@ -107,8 +106,8 @@ impl Model {
     fn is_replaying_to_exercise(&self) -> bool {
         let session = &self.runs.current;
         let scenario = &session.scenario;
-        if !session.is_replaying() || scenario.exercise.is_none() || self.frame.clusters.len() != 1
-        {
+        let has_one_cluster = self.frame.clusters.len() == 1;
+        if !session.is_replaying() || scenario.exercise.is_none() || !has_one_cluster {
             return false;
         }
 
@@ -173,12 +172,15 @@ impl Model {
         let Some(start) = turn_start(self.run()) else { return Update::nothing() };
         let mut record = self.runs.current.record().into_owned();
         let scenario = self.run().scenario();
+        // If the exercise begins before the story's end, it leaves the comparison of releases, and
+        // continues with the first cluster alone.
         if scenario.exercise_step() < scenario.steps.len() {
             record.keep_clusters(1);
         }
 
         let story_inputs = self.story_input_count(&record.inputs, start);
         let is_at_start = record.inputs.len() == story_inputs && record.until == start;
+        // If nothing has happened since the start, no branch is needed.
         if is_at_start {
             let update = self.seek(SeekTarget::Newest);
             return if inputs.is_empty() {

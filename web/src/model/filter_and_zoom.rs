@@ -113,6 +113,7 @@ fn chip_count(word: &str, views: &[ClusterView], differing: &SortedSet<RegionId>
 }
 
 impl Model {
+    /// Handles the filter's field and chips, and the zooming and panning of the heatmap.
     pub(super) fn handle_filter(&mut self, msg: FilterMsg) -> Update {
         let (match_count, _) = self.filter.matches_and_total;
         match msg {
@@ -124,6 +125,7 @@ impl Model {
                 self.set_filter_text(filter::toggle_word(&self.filter.text, word))
             }
             FilterMsg::FocusFilter => {
+                // The field is among the lab's tools, which have to be open to take the focus.
                 self.open_lab();
                 self.side_panel.shows_tools = true;
                 return Update {

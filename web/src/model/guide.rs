@@ -1,6 +1,7 @@
 //! The guide: the texts and buttons around the picture that explain the shown moment. They are the
 //! narrator's headline and sentence, each cluster's verdict on its health, and the action bar with
 //! its suggestion. Start at [`Model::refresh_guide`]. `history` groups commands into actions,
+//! The *narrator* makes its texts from the events. A *cure* is a repair proposed by the diagnosis.
 //! `acting` tracks the action in progress, and `pace` adapts the speed to the events.
 
 pub(super) mod acting;
@@ -87,6 +88,7 @@ impl Model {
         let has_new_actions = self.guide.history.update(self.runs.on_screen(), self.lang);
         self.guide.last_action = self.guide.history.last_action_at(self.shown_at());
 
+        // `sides` says which clusters have a panel in the picture.
         let old_sides = self.viewing.sides;
         self.choose_scene();
         self.mark_act_seen();
@@ -107,16 +109,17 @@ impl Model {
 
     /// The commands of the last action. Of a lesson's step, only the learner's own command counts.
     pub(crate) fn last_action_lines(&self) -> &[String] {
-        let Some(last) = &self.guide.last_action else { return &[] };
+        let Some(last_action) = &self.guide.last_action else { return &[] };
         let steps = &self.runs.on_screen().run().scenario().steps;
-        match last.step.and_then(|index| steps.get(index)) {
+        match last_action.step.and_then(|index| steps.get(index)) {
             Some(step) if self.activity().is_course() && !step.optional => {
-                let own_command = step.learner_request().map(ToString::to_string);
-                let has_succeeded =
-                    own_command.is_some() && own_command.as_ref() == last.lines.first();
-                if has_succeeded { &last.lines[..1] } else { &[] }
+                // The learner's command comes first, and is listed only if it has succeeded.
+                let learner_command = step.learner_request().map(ToString::to_string);
+                let has_succeeded = learner_command.is_some()
+                    && learner_command.as_ref() == last_action.lines.first();
+                if has_succeeded { &last_action.lines[..1] } else { &[] }
             }
-            Some(_) | None => &last.lines,
+            Some(_) | None => &last_action.lines,
         }
     }
 
@@ -144,6 +147,8 @@ impl Model {
         let (cluster, narration) = self.narration();
         let mut headline = narration.headline;
         let mut sentence = narration.sentence.text;
+
+        // While a write is shown in slow motion, the sentence reports its progress.
         if self.is_live()
             && let Some(write) = self.guide.pace.reported_write(cluster, self.frame.at)
             && let Some(progress) = write.sentence(&self.run().clusters()[cluster].cluster, lang)
@@ -151,8 +156,8 @@ impl Model {
             sentence = progress.text;
         }
 
-        if let Some(staged) = self.scene_step() {
-            self.apply_step_texts(staged, &mut headline, &mut sentence);
+        if let Some(scene_step) = self.scene_step() {
+            self.apply_step_texts(scene_step, &mut headline, &mut sentence);
         } else if self.guide.last_action.is_none() && !self.is_tour_scenario() {
             // Before the first action, the headline introduces the scenario.
             let scenario = self.runs.on_screen().run().scenario();
@@ -171,9 +176,14 @@ impl Model {
     }
 
     /// Replaces the narrator's `headline` and `sentence` with the current step's texts, if any.
-    fn apply_step_texts(&self, staged: SceneStep, headline: &mut String, sentence: &mut String) {
+    fn apply_step_texts(
+        &self,
+        scene_step: SceneStep,
+        headline: &mut String,
+        sentence: &mut String,
+    ) {
         let lang = self.lang;
-        let step = staged.step_in(self.runs.on_screen());
+        let step = scene_step.step_in(self.runs.on_screen());
         if step.has_title() {
             *headline = step.title.get(lang).to_owned();
         }
@@ -183,7 +193,7 @@ impl Model {
             if !self.is_lesson_step_playing() {
                 sentence.clear();
             }
-        } else if staged.is_done {
+        } else if scene_step.is_done {
             // The result covers all clusters, even if they take turns on a narrow screen.
             let releases = self.runs.on_screen().releases();
             let clusters = if self.has_cluster_switch() {
@@ -207,14 +217,15 @@ impl Model {
         }
     }
 
-    /// Narrates the events of the shown clusters. Also returns the index of the cluster that the
-    /// narration is about.
+    /// Narrates the events of the shown clusters. Returns the narration after the index, within the
+    /// run, of the cluster that it is about.
     fn narration(&self) -> (usize, Narration) {
-        let shown = self.shown_clusters();
-        let names: Vec<String> = shown.iter().map(|cluster| self.cluster_name(*cluster)).collect();
-        let mut clusters = Vec::new();
-        for (&cluster, name) in shown.iter().zip(&names) {
-            clusters.push(NarratedCluster {
+        let shown_clusters = self.shown_clusters();
+        let names: Vec<String> =
+            shown_clusters.iter().map(|cluster| self.cluster_name(*cluster)).collect();
+        let mut narrated = Vec::new();
+        for (&cluster, name) in shown_clusters.iter().zip(&names) {
+            narrated.push(NarratedCluster {
                 view: self.cluster_view(cluster),
                 verdict: self.guide.verdict(cluster),
                 events: self.runs.on_screen().events(cluster),
@@ -223,17 +234,21 @@ impl Model {
             });
         }
 
-        // The narrator mentions the visitor's own last action, but not a step of the scenario.
-        let last = self.guide.last_action.as_ref().filter(|action| action.step.is_none());
-        let count_in = |cluster: &usize| last.map_or(0, |action| action.commands_before[*cluster]);
-        let commands_before: Vec<usize> = shown.iter().map(count_in).collect();
-        let action = last.map(|action| LastAction {
+        // The narrator mentions the visitor's own last action, but not a step of the scenario. To
+        // find its events, it skips the commands of earlier actions at the same moment.
+        let visitor_action = self.guide.last_action.as_ref().filter(|action| action.step.is_none());
+        let earlier_commands_in =
+            |cluster: &usize| visitor_action.map_or(0, |action| action.commands_before[*cluster]);
+        let earlier_commands: Vec<usize> = shown_clusters.iter().map(earlier_commands_in).collect();
+        let last_action = visitor_action.map(|action| LastAction {
             label: &action.label,
             at: action.at,
-            commands_before: &commands_before,
+            commands_before: &earlier_commands,
         });
-        let narration = Narration::new(&clusters, action, self.lang);
-        (shown[narration.cluster_index], narration)
+
+        // The narration numbers only the shown clusters, so its index has to be mapped back.
+        let narration = Narration::new(&narrated, last_action, self.lang);
+        (shown_clusters[narration.cluster_index], narration)
     }
 
     /// The action bar's filled button: the next step on the tour, or else the bar's suggestion.
@@ -247,6 +262,7 @@ impl Model {
             (Some(TourNext::Step(step)), _) => label_of(&steps[step]),
             (Some(TourNext::Part(part)), _) => label_of(self.tour.parts()[part].steps.first()?),
             (Some(TourNext::Skip), _) => lang.text("tour-skip").to_owned(),
+            // Only the front page has the tour's closing section, to which this button leads.
             (Some(TourNext::Ending), _) if self.mode != LayoutMode::Playground => return None,
             (Some(TourNext::Ending), _) if self.tour_part() == Some(0) => {
                 lang.text("tour-to-ending").to_owned()
@@ -282,6 +298,7 @@ impl Model {
     /// Updates the cures from which the suggestion is chosen. The diagnosis needs the simulated
     /// cluster itself, so an earlier moment gets none.
     fn update_cures(&mut self) {
+        // Taking the cures out leaves none behind if there is nothing to suggest.
         let mut cures = std::mem::take(&mut self.guide.cures);
         if !self.has_suggestions() || !self.is_live() {
             return;
@@ -303,6 +320,7 @@ impl Model {
         }
 
         let is_busy = self.guide.pace.is_busy() || views.iter().any(|view| view.is_recovering());
+        // A clicked action that still has commands to issue is watched to its end first.
         let suggestion = if self.guide.current_action.is_pending() {
             Suggestion::Watch
         } else {

@@ -19,7 +19,8 @@ impl ExerciseState {
         )
     }
 
-    /// Restores the help that was taken from its `stored` text, if that is about this scenario.
+    /// Restores the help that was taken from its `stored` text, if that is about this scenario. The
+    /// text is the scenario's prefix, the number of hints, and whether the solution was seen.
     pub(super) fn restore_help(&mut self, stored: &str, scenario: &Scenario) {
         let help = stored.strip_prefix(&help_prefix(scenario));
         if let Some((hints, saw_solution)) = help.and_then(|help| help.split_once(' ')) {
@@ -50,6 +51,7 @@ impl Model {
             effects.extend(self.classroom.record_status(status, &self.runs));
             return effects;
         }
+        // A drill's result is recorded in its debrief.
         if self.activity().is_course() {
             return Vec::new();
         }
@@ -63,6 +65,7 @@ impl Model {
         self.mode != LayoutMode::Embed && (has_name || !self.activity().is_course())
     }
 
+    /// The lab's address with the whole run as an answer to hand in, or why it has no link.
     fn answer_link(&mut self) -> Result<String, scenario::Text> {
         self.runs.current.capture();
         let saved = self.runs.current.to_saved_run(None);
@@ -75,6 +78,7 @@ impl Model {
         let link = self.answer_link();
         let mut effects = vec![self.persist_runs()];
         if let Ok(link) = &link {
+            // In the course, the address has to keep naming the lesson.
             if !self.activity().is_course() {
                 effects.push(Effect::SetAddress(link.clone()));
             }
@@ -92,11 +96,11 @@ impl Model {
         let saved = self.runs.current.to_saved_run(None);
         let hand_in = self.classroom.hand_in(&self.exercise);
         let letters = hand_in.learner.chars().filter(|c| c.is_alphanumeric());
-        let ending = format!("-answer-{}.scn", letters.take(MAX_NAME_CHARS).collect::<String>());
+        let suffix = format!("-answer-{}.scn", letters.take(MAX_NAME_CHARS).collect::<String>());
         let name = match self.classroom.drill() {
             // A drill's ID would reveal its cause.
-            Some(on_call) => format!("regionscope {}{ending}", on_call.drill.key).replace(' ', "-"),
-            None => file_name(&saved.scenario, &ending),
+            Some(on_call) => format!("regionscope {}{suffix}", on_call.drill.key).replace(' ', "-"),
+            None => file_name(&saved.scenario, &suffix),
         };
         Effect::Download { name, kind: "text/plain", text: course::answer_file(&saved, &hand_in) }
     }

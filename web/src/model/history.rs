@@ -64,12 +64,13 @@ impl BranchHistory<'_> {
         self.redo_branch().is_some()
     }
 
-    /// The run just before the last action.
+    /// The target of Undo: a branch that ends just before the last action. `None` if no action can
+    /// be undone.
     pub(super) fn undo(&self) -> Option<UndoTarget> {
         let record = self.runs.current.record().into_owned();
-        let inputs = self.last_action_start(&record.inputs)?;
-        let until = self.runs.current.run().begun_at(&record.inputs[inputs]);
-        Some(UndoTarget::Branch { record, inputs, until })
+        let kept_inputs = self.last_action_start(&record.inputs)?;
+        let until = self.runs.current.run().begun_at(&record.inputs[kept_inputs]);
+        Some(UndoTarget::Branch { record, inputs: kept_inputs, until })
     }
 
     /// The run that has one more action than the current one, taken from the branch that Undo has
@@ -87,6 +88,8 @@ impl BranchHistory<'_> {
             // Only one action is left, so the saved branch is the result.
             return Some(UndoTarget::Saved(*number));
         }
+
+        // Several actions are left: redo the first, in a branch that does not go back in time.
         let until = record.inputs[first_end].at.max(current.until);
         Some(UndoTarget::Branch { record: record.clone(), inputs: first_end + 1, until })
     }
@@ -102,6 +105,7 @@ impl BranchHistory<'_> {
     fn fixed_input_count(&self, inputs: &[RecordedInput]) -> usize {
         let scenario = self.runs.current.run().scenario();
         if !self.is_in_course {
+            // The warm-up is a single input: the start of the first step.
             let warm_up_inputs = usize::from(scenario.warm_up_end().is_some());
             return warm_up_inputs.max(self.embedded_input_count(inputs));
         }
@@ -120,6 +124,8 @@ impl BranchHistory<'_> {
         let undoable = self.fixed_input_count(inputs)..inputs.len();
         let results = command_results(self.runs.current.run(), inputs);
 
+        // Go through the actions from the last to the first. A result is `Some(true)` for a command
+        // that was carried out, and `Some(false)` for a refused one.
         let mut end = inputs.len();
         for start in undoable.rev().filter(|index| !continues_action(inputs, *index)) {
             let action = &results[start..end];
@@ -139,10 +145,10 @@ impl BranchHistory<'_> {
         self.runs.branches().rfind(|branch| {
             let record = &branch.record;
             let has_same_start = record.seed == current.seed && record.clusters == current.clusters;
-            let Some(further) = record.inputs.strip_prefix(current.inputs.as_slice()) else {
+            let Some(further_inputs) = record.inputs.strip_prefix(current.inputs.as_slice()) else {
                 return false;
             };
-            has_same_start && further.iter().any(|input| !is_query(&input.action))
+            has_same_start && further_inputs.iter().any(|input| !is_query(&input.action))
         })
     }
 
@@ -159,15 +165,16 @@ impl BranchHistory<'_> {
 
         let mut rows = Vec::new();
         for &(number, record) in &branches {
+            // A branch is described by how it differs from the one that it shares most inputs with.
             let others = branches.iter().filter(|(other_number, _)| *other_number != number);
             let nearest = others
                 .map(|(_, other)| *other)
                 .max_by_key(|other| record.common_input_count(other));
-            let (from, name) = self.fork(record, nearest, lang);
+            let (forks_at, name) = self.fork(record, nearest, lang);
             rows.push(BranchRow {
                 number,
                 is_shown: number == self.runs.current.number,
-                forks_at: from,
+                forks_at,
                 name,
             });
         }

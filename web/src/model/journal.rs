@@ -101,6 +101,7 @@ pub(super) fn split(text: &str) -> Vec<JournalSection> {
 
     let header_lines = usize::from(is_journal(text));
     let mut sections = Vec::new();
+    // Runs are numbered from 1, so 0 marks the text before the first run.
     let mut current = JournalSection { number: 0, body: String::new() };
     for line in text.lines().skip(header_lines) {
         match line.strip_prefix(RUN_PREFIX).and_then(|number| number.parse().ok()) {

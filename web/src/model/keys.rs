@@ -33,6 +33,7 @@ pub(crate) fn key_msg(stroke: &Keystroke, mode: LayoutMode, has_shortcuts: bool)
     let may_scroll =
         matches!(mode, LayoutMode::Playground | LayoutMode::Course) && !stroke.is_full_screen;
     match key {
+        // In an embed, the paging keys return to the page around it.
         "PageUp" | "PageDown" if mode == LayoutMode::Embed => Some(ScreenMsg::Leave.into()),
         // An embedded cluster has no steps, bookmarks, history or filter.
         "n" | "b" | "h" | "/" if mode == LayoutMode::Embed => None,
@@ -104,6 +105,8 @@ pub(crate) fn next_point(
     /// How much more a sideways distance counts than one in the direction.
     const SIDEWAYS_WEIGHT: i32 = 3;
 
+    // `ahead` is the distance along the direction, and `sideways` the distance across it. The
+    // tuples sort aligned points first, and then by weighted distance.
     let candidates = points.iter().enumerate().filter_map(|(index, (x, y))| {
         let (offset_x, offset_y) = (x - from_x, y - from_y);
         let ahead = offset_x * dx + offset_y * dy;

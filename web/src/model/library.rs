@@ -20,15 +20,17 @@ pub(crate) enum LibraryMsg {
 /// Hands the content of `library.txt` to the crates that it belongs to. Each of its files is a form
 /// feed, the file's name on a line, and its content.
 pub(crate) fn unpack(packed: &'static str) {
+    const FORM_FEED: char = '\u{c}';
     let mut chinese = String::new();
     let mut scenarios = Vec::new();
-    for (name, content) in packed.split('\u{c}').filter_map(|file| file.split_once('\n')) {
+    for (name, content) in packed.split(FORM_FEED).filter_map(|file| file.split_once('\n')) {
         if let Some(name) = name.strip_suffix(".scn") {
             scenarios.push((name, content));
         } else if name.ends_with(".ftl") {
             chinese.push_str(content);
         }
     }
+    // The texts are needed for as long as the page lives.
     text::provide_chinese(chinese.leak());
     library::provide(scenarios);
 }

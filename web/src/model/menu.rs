@@ -1,5 +1,6 @@
 //! The context menu of an entity (a store, Region, peer, table or PD) or of the whole cluster. It
 //! first offers the quick actions that fit the entity's state, and all others under "More".
+//! A *note* is a refusal or an explanation that is shown in place of a menu's items.
 
 use std::rc::Rc;
 
@@ -75,9 +76,10 @@ impl MenuNote {
     /// The note for a console entry that refuses a click. It names no command to type: the page may
     /// have no console, and if it has one, the refusal stands there in full.
     pub(super) fn from_refusal(entry: &ConsoleEntry, lang: Lang) -> MenuNote {
+        let can_type_commands = false;
         MenuNote {
             refused: Some((entry.line.clone(), entry.text.clone())),
-            text: entry.hint.map(|hint| hint.text(false, lang)).unwrap_or_default(),
+            text: entry.hint.map(|hint| hint.text(can_type_commands, lang)).unwrap_or_default(),
             why: entry.why,
         }
     }
@@ -120,7 +122,7 @@ impl MenuItem {
     pub(crate) fn label(&self) -> &str {
         match self {
             MenuItem::Action(action) => &action.label,
-            MenuItem::Quick(choice) | MenuItem::InZone(choice) => &choice.label,
+            MenuItem::Quick(action) | MenuItem::InZone(action) => &action.label,
             MenuItem::OpenRegion(_, label) | MenuItem::More(label) | MenuItem::Edit(_, label) => {
                 label
             }
@@ -143,7 +145,7 @@ impl MenuItem {
     /// The item's command, if the visitor has to choose a zone for it first.
     pub(crate) fn request_needing_zone(&self) -> Option<&Request> {
         let request = match self {
-            MenuItem::Quick(choice) if choice.requests.len() == 1 => &choice.requests[0],
+            MenuItem::Quick(action) if action.requests.len() == 1 => &action.requests[0],
             MenuItem::Action(action) if action.disabled_reason.is_none() => &action.request,
             MenuItem::Quick(_)
             | MenuItem::Action(_)
@@ -192,11 +194,13 @@ impl Overlays {
         let lang = context.lang;
         let quick_actions = top_actions(view, entity, context.allowed, lang);
         let mut items: Vec<MenuItem> = quick_actions.into_iter().map(MenuItem::Quick).collect();
+        // Offer to enlarge the entity's Region, unless the picture shows it enlarged already.
         if let Some(region) = entity.and_then(EntityRef::region)
             && Some(region) != context.open_region
         {
             items.push(MenuItem::OpenRegion(region, lang.text("guide-open-region")));
         }
+        // "More" is left out if it would list only related entities, and no action.
         if all_items(entity, context).iter().any(|item| matches!(item, MenuItem::Action(_))) {
             items.push(MenuItem::More(lang.text("guide-more")));
         }
@@ -281,7 +285,8 @@ impl Overlays {
         Some(InputSubmission::Click { requests: action.requests, only: None, place })
     }
 
-    /// Opens the menu of zones if the item needs one. Returns whether it has.
+    /// Opens a menu with the item's action for each zone, if the item needs a zone. Returns whether
+    /// that menu was opened.
     fn ask_for_zone(
         &mut self,
         item: &MenuItem,
@@ -295,6 +300,7 @@ impl Overlays {
             return false;
         };
         let mut items: Vec<MenuItem> = per_zone.into_iter().map(MenuItem::InZone).collect();
+        // Only the lab has the palette, in which the command can be edited instead.
         if context.is_lab
             && let MenuItem::Action(action) = item
         {
@@ -322,6 +328,7 @@ impl Overlays {
 
         match item {
             MenuItem::Quick(action) | MenuItem::InZone(action) => {
+                // An action for a single cluster goes to the one whose picture was clicked.
                 let only = action.only_cluster.is_some().then_some(place.cluster);
                 MenuRequest::Submit(InputSubmission::Click {
                     requests: action.requests,
@@ -340,6 +347,7 @@ impl Overlays {
                 let requests = vec![action.request];
                 MenuRequest::Submit(InputSubmission::Click { requests, only: None, place })
             }
+            // Any other action counts as typed. If its form opens first, the menu just closes.
             MenuItem::Action(action) | MenuItem::Edit(action, _) => self
                 .prepare_request(action, context)
                 .map_or(MenuRequest::Close, MenuRequest::Submit),
@@ -392,6 +400,7 @@ fn related_entities(entity: Option<EntityRef>, view: &ClusterView) -> Vec<Option
     {
         related.push(Some(EntityRef::Table(table.id)));
     }
+    // Every menu leads to those of PD and of the whole cluster, except to itself.
     related.extend([Some(EntityRef::Pd), None].into_iter().filter(|other| *other != entity));
     related
 }

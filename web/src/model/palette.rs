@@ -176,11 +176,11 @@ impl Overlays {
     ) -> PaletteRequest {
         match (msg, &mut self.palette) {
             (PaletteMsg::Toggle, None) => {
-                let found = context.search("", &self.recent);
+                let all_entries = context.search("", &self.recent);
                 self.menu = None;
                 self.palette = Some(Palette {
                     typed: String::new(),
-                    entries: found,
+                    entries: all_entries,
                     highlighted: Some(0),
                     form: None,
                 });
@@ -193,8 +193,9 @@ impl Overlays {
                 palette.highlight(movement.apply(palette.highlighted, palette.entries.len()));
             }
             (PaletteMsg::Choose(index), _) => return self.choose_entry(index, context),
-            (PaletteMsg::Complete, Some(Palette { form: Some(_), highlighted: active, .. })) => {
-                let index = active.unwrap_or(0);
+            (PaletteMsg::Complete, Some(Palette { form: Some(_), highlighted, .. })) => {
+                // Without a highlight, the first completion is taken.
+                let index = highlighted.unwrap_or(0);
                 return self.choose_entry(Some(index), context);
             }
             (PaletteMsg::Input(_) | PaletteMsg::MoveHighlight(_) | PaletteMsg::Complete, _) => {}
@@ -268,6 +269,8 @@ impl PaletteContext<'_> {
         let page = &self.page;
         let query = typed.trim().to_ascii_lowercase();
         let words: Vec<&str> = query.split_whitespace().collect();
+
+        // Score the actions on each entity, and then the page's own functions.
         let mut matches: Vec<(i32, PaletteEntry)> = Vec::new();
         let mut add_if_matching = |mut entry: PaletteEntry, bonus: i32| {
             if let Some(score) = entry.rank(&words, recent) {
@@ -293,6 +296,8 @@ impl PaletteContext<'_> {
             seen_keys.push(entry.key());
             is_new
         });
+
+        // A typed text that is a valid command comes before all matches.
         let typed_command = PaletteEntry::for_typed_command(typed, page.lang).into_iter();
         typed_command.chain(matches.into_iter().map(|(_, entry)| entry)).take(MAX_SHOWN).collect()
     }
@@ -308,6 +313,7 @@ impl PaletteContext<'_> {
 
         let is_searched = |region: &RegionId| {
             let id = region.to_string();
+            // A single digit would match too many Regions.
             let is_typed = words.iter().any(|word| word.len() > 1 && id.starts_with(word));
             is_typed || Some(*region) == self.focused_region
         };
@@ -317,6 +323,7 @@ impl PaletteContext<'_> {
             entities.push(Some(EntityRef::Region(region)));
         }
 
+        // Drop duplicates, but keep the order.
         let mut distinct = Vec::new();
         for entity in entities {
             if !distinct.contains(&entity) {
@@ -446,6 +453,7 @@ impl PaletteEntry {
     /// ones. Returns `None` if the entry does not match.
     fn rank(&mut self, words: &[&str], recent: &[String]) -> Option<i32> {
         let line = self.line.to_ascii_lowercase();
+        // The searched text also has other words for the command, such as "learner" for "replica".
         let synonyms =
             SYNONYMS.iter().find(|(part, _)| line.contains(part)).map_or("", |(_, words)| words);
         let text = format!("{} {} {line} {synonyms}", self.group, self.label).to_ascii_lowercase();
@@ -455,6 +463,7 @@ impl PaletteEntry {
         }
 
         let mut total = score(words, &text)?;
+        // The more recently an entry was chosen, the larger its bonus. `age` is 0 for the last one.
         if let Some(age) = recent.iter().position(|key| *key == self.key()) {
             self.is_recent = true;
             total += RECENT_BONUS - i32::try_from(age).unwrap_or(RECENT_BONUS);

@@ -42,7 +42,8 @@ fn word_score(word: &str, text: &str) -> Option<i32> {
         return Some(SUBSTRING_SCORE);
     }
 
-    // A number is an ID, and must match without gaps.
+    // Last, try the letters with gaps, from the start of a word. A number is an ID and must match
+    // without gaps, and a very short word would match almost anything.
     let has_digit = word.chars().any(|c| c.is_ascii_digit());
     if has_digit || !word.is_ascii() || word.len() < MIN_FUZZY_LETTERS {
         return None;

@@ -1,6 +1,7 @@
 //! Animates the picture. A `Picture` is the layout of a scene, and a `Drawing` its shapes. When the
 //! drawing changes, a `Movement` leads from the old one to the new, while messages fly over both as
-//! dots. Start at [`Model::draw_scene`].
+//! dots. A movement may have *tracks*, with which the browser plays it without further frames. A
+//! *panel* is one cluster's part of the picture. Start at [`Model::draw_scene`].
 
 use std::rc::Rc;
 
@@ -112,9 +113,11 @@ impl PictureAnimator {
             // A movement that is interrupted continues from where it is.
             let current = self.movement.as_ref().map(ActiveMovement::frame);
             let path = Movement::between(current.as_ref().unwrap_or(&self.target), &drawing);
-            let glide = path.tracks().map(|tracks| (Rc::new(path.frame(0.0)), tracks.into()));
+            let first_frame = || Rc::new(path.frame(0.0));
+            let glide = path.tracks().map(|tracks| (first_frame(), tracks.into()));
             self.movement = Some(ActiveMovement { path, glide, age_ms: 0.0, is_eventful });
         }
+        // Keep the `Rc` of an equal drawing: the component compares by pointer to skip a redraw.
         if drawing != *self.target {
             self.target = Rc::new(drawing);
         }
@@ -152,6 +155,7 @@ impl Model {
     pub(crate) fn draw_scene(&mut self, wall_ms: f64, has_motion: bool) -> SceneFrame {
         let size = if self.shows_scene() { self.screen.scene_size() } else { None };
         let Some(size) = size else {
+            // The picture is hidden or not laid out yet, so there is nothing to animate.
             self.pictures = PictureAnimator::default();
             return SceneFrame::default();
         };
@@ -161,7 +165,9 @@ impl Model {
         }
         // The time of this frame belongs to the movement that was under way, not to a new one.
         self.pictures.advance(wall_ms);
-        self.compose_picture(size, has_motion && !self.playback.is_scrubbed);
+        // After a drag on the timeline, the picture jumps to the chosen moment.
+        let may_move = has_motion && !self.playback.is_scrubbed;
+        self.compose_picture(size, may_move);
         let (drawing, tracks) = self.pictures.frame();
         let messages = self.message_dots(has_motion);
         SceneFrame { drawing, tracks, messages }
@@ -189,7 +195,8 @@ impl Model {
             && !activity.hides_cluster()
     }
 
-    /// Moves the messages on. Returns whether they fly, which they do while time passes.
+    /// Advances the dots of the messages by `wall_ms`. Returns whether the dots are flying, which
+    /// they do only while time passes and the shown moment's simulation is available.
     fn fly_messages(&mut self, wall_ms: f64) -> bool {
         let mut traffic = std::mem::take(&mut self.pictures.traffic);
         if !self.playback.clock.is_playing() || self.runs.current.is_replaying() {
@@ -212,6 +219,7 @@ impl Model {
     /// change is animated.
     fn compose_picture(&mut self, size: Size, may_move: bool) {
         let run = self.run_at(self.frame.at);
+        // Only an enlarged Region shows Raft logs, and so needs the entries that are in flight.
         let mut in_flight = Vec::new();
         if self.viewing.scene.region().is_some() {
             in_flight.extend(self.pictures.traffic.iter().map(Traffic::entries_in_flight));
@@ -228,7 +236,7 @@ impl Model {
                 && old.in_flight == in_flight;
             let is_eventful =
                 self.pictures.movement.as_ref().is_some_and(|moving| moving.is_eventful);
-            if is_same || may_move && is_eventful {
+            if is_same || (may_move && is_eventful) {
                 return;
             }
         }
@@ -241,6 +249,7 @@ impl Model {
             drawing.controls = self.pictures.target.controls.clone();
         }
 
+        // A change of size or language is not animated.
         let event_count =
             |frame: &Frame| frame.clusters.iter().map(|view| view.event_count).sum::<usize>();
         let has_new_events =
@@ -260,17 +269,16 @@ impl Model {
 
     /// Collects the visitor's current settings for a picture of this size.
     fn picture_options(&self, size: Size) -> PictureOptions {
-        // The replicas that an exercise has to fix take long to find, and depend on the state
-        // alone.
-        let replicas_to_fix = match &self.pictures.source {
-            Some(old)
-                if Rc::ptr_eq(&old.frame, &self.frame)
-                    && self.shows_exercise()
-                    && !old.options.focus.replicas_to_fix.is_empty() =>
-            {
-                old.options.focus.replicas_to_fix.clone()
-            }
-            Some(_) | None => self.replicas_to_fix(0),
+        // The replicas that an exercise has to fix take long to find, so the last result is reused
+        // while the frame is the same. Only the first cluster has an exercise.
+        let is_reusable = |old: &&PictureSource| {
+            Rc::ptr_eq(&old.frame, &self.frame)
+                && self.shows_exercise()
+                && !old.options.focus.replicas_to_fix.is_empty()
+        };
+        let replicas_to_fix = match self.pictures.source.as_ref().filter(is_reusable) {
+            Some(old) => old.options.focus.replicas_to_fix.clone(),
+            None => self.replicas_to_fix(0),
         };
         PictureOptions {
             scene: self.viewing.scene.clone(),
@@ -295,6 +303,8 @@ impl Model {
         in_flight: &[Vec<(StoreId, u64)>],
     ) -> Picture {
         let scene = &self.viewing.scene;
+
+        // Raft logs and messages are not recorded in the views: they need the simulation.
         let mut details = vec![RaftDetail::default(); clusters.len()];
         for (panel, (detail, cluster)) in details.iter_mut().zip(clusters).enumerate() {
             if let Some(run) = run {
@@ -313,20 +323,23 @@ impl Model {
         let session = self.runs.on_screen();
         let scenario = session.run().scenario();
         let releases = session.releases();
-        let step =
-            self.scene_step().filter(|staged| staged.is_done).map(|staged| staged.step_in(session));
-        let side = |(&cluster, detail)| {
-            let look = step.and_then(|step| staging::spec_for_release(step, releases[cluster]));
-            let mut heading = staging::panel_heading(scenario, look, releases[cluster], self.lang);
+        let ended_step = self.scene_step().filter(|step| step.is_done);
+        let ended_step = ended_step.map(|step| step.step_in(session));
+        let panel_input = |(&cluster, detail)| {
+            let release = releases[cluster];
+            let spec = ended_step.and_then(|step| staging::spec_for_release(step, release));
+            let mut heading = staging::panel_heading(scenario, spec, release, self.lang);
             // The console tells the clusters apart by letters.
             if self.mode == LayoutMode::Lab && clusters.len() > 1 {
                 heading.release =
                     format!("{} · {}", char::from(b'A' + cluster as u8), heading.release);
             }
+            // A panel that stands for all clusters names no release.
             let heading = (self.viewing.sides != ShownPanels::Shared).then_some(heading);
             PanelInput { cluster, view: self.cluster_view(cluster), detail, heading }
         };
-        compose(&clusters.iter().zip(&details).map(side).collect::<Vec<_>>(), scene, focus, size)
+        let panels: Vec<_> = clusters.iter().zip(&details).map(panel_input).collect();
+        compose(&panels, scene, focus, size)
     }
 
     /// The current scene in another size, for a file. It shows one cluster unless all fit.
@@ -335,13 +348,10 @@ impl Model {
         let fits_all = self.viewing.sides == ShownPanels::All && size.fits_panels(count);
         let clusters =
             if fits_all { (0..count).collect() } else { self.shown_clusters()[..1].to_vec() };
-        let picture = self.compose(
-            &clusters,
-            &PictureFocus::default(),
-            size,
-            self.run_at(self.frame.at),
-            &[],
-        );
+        let no_entries_in_flight = &[];
+        let run = self.run_at(self.frame.at);
+        let picture =
+            self.compose(&clusters, &PictureFocus::default(), size, run, no_entries_in_flight);
         Drawing::with_still_messages(&picture, self.lang)
     }
 
@@ -349,12 +359,14 @@ impl Model {
     fn picture_focus(&self) -> PictureFocus {
         let is_lab = self.mode == LayoutMode::Lab;
         let mut focus = PictureFocus::default();
+        // Outside the lab, a selection matters only while its menu is open.
         if is_lab || self.overlays.menu.is_some() {
             focus.selected = self.hovered.or(self.selected);
         }
         if is_lab {
             focus.filtered_regions = self.filter.shown_regions.clone();
         }
+        // In free play, the stores under the mouse keep their own cards, so that nothing moves.
         if self.scene_step().is_none() {
             focus.unmerged_stores = self.viewing.pinned_stores.clone().unwrap_or_default();
         }

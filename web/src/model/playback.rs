@@ -59,7 +59,8 @@ impl Playback {
         self.scrub_rest_ms > 0.0
     }
 
-    /// Starts, prolongs or ends scrubbing according to `msg`. Returns whether it has just ended.
+    /// Starts, prolongs or ends scrubbing (dragging the timeline) according to `msg`. Any other
+    /// input but a move of the mouse ends it. Returns whether scrubbing has just ended.
     pub(super) fn track_scrubbing(&mut self, msg: &Msg) -> bool {
         let was_scrubbing = self.is_scrubbing();
         if let Msg::Frame(elapsed_ms) = msg {
@@ -88,6 +89,7 @@ impl Playback {
     /// Plays the recorded part of a run: moves the cursor from `from` on by `simulated_ms`.
     pub(super) fn play_back(&mut self, from: Millis, simulated_ms: u64, session: &Session) {
         let to = from.after(simulated_ms);
+        // A stop on the timeline is a notable event, after which time no longer speeds up.
         if session.timeline().next_stop(from).is_some_and(|stop| stop <= to) {
             self.clock.end_quiet_stretch();
         }
@@ -110,10 +112,13 @@ impl Playback {
         is_urgent: bool,
         is_animating: bool,
     ) -> bool {
+        // During a pause, a view takes no time away from the simulation.
         if !self.clock.is_playing() {
             return true;
         }
         let run = session.run();
+
+        // A large cluster gets views the more rarely, the more Regions it has.
         if is_large(frame) {
             let regions = frame.clusters[0].matrix.rows.len() as f64;
             let interval_ms = VIEW_INTERVAL_PER_1000_REGIONS_MS * regions / 1_000.0;
@@ -128,16 +133,16 @@ impl Playback {
             return true;
         }
         // During a movement the view stays, so that the texts match the picture.
-        if self.since_view_ms < MIN_VIEW_INTERVAL_MS
-            || is_animating && self.since_view_ms < MOVEMENT_MS
-        {
+        let is_in_movement = is_animating && self.since_view_ms < MOVEMENT_MS;
+        if self.since_view_ms < MIN_VIEW_INTERVAL_MS || is_in_movement {
             return false;
         }
 
         // In real time, a view changes with its events and with the seconds of the clock. The Raft
         // logs in the picture follow the messages instead.
         let second = |Millis(ms): Millis| ms / SECOND;
-        self.clock.last_speed != 1.0
+        let is_real_time = self.clock.last_speed == 1.0;
+        !is_real_time
             || second(frame.at) != second(run.now())
             || self.seen_events != session.notable_count()
     }
@@ -191,12 +196,16 @@ pub(super) fn recorded_moment(
     let mut bookmarks = session.bookmarks.iter().map(|bookmark| bookmark.at);
     match (unit, direction) {
         (StepUnit::Event, TimeDirection::Back) => {
+            // Before the first notable event, a step back leads to the beginning of the run.
             let start = if is_at_start { None } else { Some(Millis::ZERO) };
             timeline.previous_stop(from).or(start)
         }
         (StepUnit::Event, TimeDirection::Forward) => timeline.next_stop(from),
         (StepUnit::Second, TimeDirection::Back) if is_at_start => None,
-        (StepUnit::Second, TimeDirection::Back) => Some(Millis(from.0.saturating_sub(SECOND))),
+        (StepUnit::Second, TimeDirection::Back) => {
+            let Millis(from_ms) = from;
+            Some(Millis(from_ms.saturating_sub(SECOND)))
+        }
         (StepUnit::Second, TimeDirection::Forward) => {
             Some(from.after(SECOND)).filter(|to| *to < session.run().now())
         }

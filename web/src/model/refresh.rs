@@ -108,6 +108,8 @@ impl Model {
 
         let marker_count = self.runs.current.timeline().markers().len();
         let old_marker_count = self.side_texts.seen_marker_count.replace(marker_count);
+        // With the same views and markers, only the inspector may be stale: it reads the simulated
+        // cluster itself.
         if frame == self.frame && old_marker_count == Some(marker_count) {
             self.invalidate(Derived::Inspector);
         } else {
@@ -124,6 +126,7 @@ impl Model {
             for other in others {
                 differing.append(&mut differing_rows(&first.matrix, &other.matrix));
             }
+            // An equal set keeps its `Rc`.
             if differing != *self.differing_regions {
                 self.differing_regions = Rc::new(differing);
             }
@@ -138,6 +141,7 @@ impl Model {
             return;
         }
         let is_lab = self.mode == LayoutMode::Lab;
+        // The lab has a tab for the log. Elsewhere, the log comes with the console.
         let shows_log = if is_lab { self.side_panel.tab == Tab::Log } else { self.has_console() };
         let session = self.runs.on_screen();
         if is_lab && self.side_panel.shows_tools {

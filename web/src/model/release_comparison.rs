@@ -1,5 +1,6 @@
 //! The release comparison: how the visitor's run ends in every release. A worker simulates it again
 //! whenever the visitor has acted. The tour's ending shows a recorded comparison of its first act.
+//! An *act* is one incident of the front page's tour.
 
 use std::cell::OnceCell;
 
@@ -94,8 +95,8 @@ impl Model {
                     // Reports that arrive after the worker was stopped are outdated.
                     let ComparisonState::Running(_) = self.comparison.state else { break };
                     self.comparison.state = match report {
-                        ComparisonReport::Progress(played) => {
-                            ComparisonState::Running(Some((played, waited_ms)))
+                        ComparisonReport::Progress(progress) => {
+                            ComparisonState::Running(Some((progress, waited_ms)))
                         }
                         ComparisonReport::Compared(comparison) => ComparisonState::Done(comparison),
                         ComparisonReport::Failed => ComparisonState::Failed,
@@ -154,9 +155,13 @@ impl Model {
                 && compared.inputs == record.inputs
                 && compared.intervals == intervals;
             let is_waiting = self.comparison.state == ComparisonState::Waiting;
-            if is_waiting && is_acting || !is_waiting && is_unchanged {
+            let keeps_waiting = is_waiting && is_acting;
+            let is_up_to_date = !is_waiting && is_unchanged;
+            if keeps_waiting || is_up_to_date {
                 return None;
             }
+
+            // The run has changed, and goes on changing until the action is over.
             if is_acting {
                 self.comparison.state = ComparisonState::Waiting;
                 return Some(Effect::StopWorker(WorkerTask::CompareReleases));

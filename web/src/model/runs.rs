@@ -1,6 +1,8 @@
 //! All runs of the page. Only the current one is simulated, in a `Session`. The others are saved as
 //! their scenario and inputs, and are replayed to be shown again. Runs of the same scenario are
 //! *branches*, and the text in which browser storage keeps all runs is the *journal*.
+//! A run is *untouched* if nothing was done in it, *viewed* if it only came from a link, and the
+//! visitor's *own* otherwise.
 
 use std::rc::Rc;
 
@@ -26,6 +28,9 @@ const MAX_VIEWED_RUNS: usize = 24;
 /// Saving a large journal takes longer than a frame. So the next periodic save is put off by a
 /// millisecond for this many bytes.
 const SAVED_BYTES_PER_MS: f64 = 30.0;
+
+/// The number of a run that has not been given one yet. Runs are numbered from 1.
+pub(super) const UNNUMBERED: u32 = 0;
 
 /// All runs of the page. Each has a number of its own.
 pub(crate) struct Runs {
@@ -61,6 +66,7 @@ impl RunKind {
         bookmarks: &[Bookmark],
         is_viewed: bool,
     ) -> RunKind {
+        // A bookmark is the visitor's work, even in a run without inputs.
         if !bookmarks.is_empty() {
             RunKind::Own
         } else if !is_begun(scenario, record) && library::contains(scenario) {
@@ -139,7 +145,8 @@ impl Runs {
         self.saved.iter().filter(|run| Rc::ptr_eq(&run.scenario, &self.current.scenario))
     }
 
-    /// The runs of each scenario that is not on the screen. The one that was left last comes last.
+    /// The saved runs of all other scenarios than the current one, grouped by scenario. The most
+    /// recently shown scenario comes last.
     pub(crate) fn other_scenarios(&self) -> Vec<Vec<&StoredRun>> {
         let mut groups: Vec<Vec<&StoredRun>> = Vec::new();
         for run in
@@ -212,6 +219,7 @@ impl Runs {
             notices: Vec::new(),
             scenario: scenario.clone(),
             bookmarks: bookmarks.clone(),
+            // During a replay, the newest view is not that of the run's end.
             last_frame: if self.current.is_replaying() {
                 None
             } else {
@@ -225,10 +233,10 @@ impl Runs {
     /// The journal of all runs, the current one first. It includes the inputs that are to be
     /// performed `next`, so that after a crash the page knows which input caused it.
     pub(super) fn journal(&mut self, next: &[RunInput]) -> String {
-        let shown = self.current_as_stored(next);
+        let current = self.current_as_stored(next);
         // Unreadable text counts as oldest, or it would displace the run that a new tab offers.
         let sections =
-            [JournalSection::from_run(&shown)].into_iter().chain(self.unreadable.iter().cloned());
+            [JournalSection::from_run(&current)].into_iter().chain(self.unreadable.iter().cloned());
         let text = journal::join(sections.chain(self.saved.iter().map(JournalSection::from_run)));
         self.since_save_ms = -(text.len() as f64 / SAVED_BYTES_PER_MS);
         text
@@ -255,7 +263,7 @@ impl Runs {
         self.previous = (is_alike && self.current.is_replaying()).then_some(previous);
 
         self.merge_duplicates();
-        if self.current.number == 0 {
+        if self.current.number == UNNUMBERED {
             self.current.number = self.free_number();
         }
     }
@@ -272,7 +280,7 @@ impl Runs {
     }
 
     fn is_free(&self, number: u32) -> bool {
-        number != 0 && number != self.current.number && self.saved(number).is_none()
+        number != UNNUMBERED && number != self.current.number && self.saved(number).is_none()
     }
 
     pub(super) fn free_number(&self) -> u32 {
@@ -325,6 +333,7 @@ impl Runs {
         let mut distinct: Vec<StoredRun> = Vec::new();
         for mut run in std::mem::take(&mut self.saved) {
             if run.is_prefix_of(&self.current.scenario, &current) {
+                // If the current run contains an own run, it is no longer merely viewed.
                 self.current.is_viewed &= run.kind != RunKind::Own;
                 self.current.bookmarks.merge(run.bookmarks);
                 continue;
@@ -342,6 +351,7 @@ impl Runs {
             }
         }
 
+        // Own runs all stay. The list is oldest first, so the oldest of the others are dropped.
         let mut viewed_count = distinct.iter().filter(|run| run.kind != RunKind::Own).count();
         distinct.retain(|run| {
             let is_dropped = run.kind != RunKind::Own && viewed_count > MAX_VIEWED_RUNS;
@@ -386,6 +396,7 @@ impl Model {
             self.viewing.forget_cluster();
             self.exercise = ExerciseState::default();
         }
+        // While the previous run stays on the screen, its texts and its layout stay, too.
         if self.runs.previous.is_none() {
             self.side_texts = SideTexts::default();
             self.viewing.split = SplitSearch::default();

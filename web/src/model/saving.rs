@@ -5,7 +5,7 @@ use course::drill::is_drill;
 use scenario::Text;
 
 use super::journal::{self, UnreadableSection};
-use super::runs::RunKind;
+use super::runs::{RunKind, UNNUMBERED};
 use super::session::AfterReplay;
 use super::share::text_for_key;
 use super::{Effect, Model, Notice, PreviousExit, Update};
@@ -77,7 +77,8 @@ impl Model {
     }
 
     /// Takes over the runs of the stored journal `text`. A reloaded tab continues the first run; a
-    /// new tab only offers it. Each crash in a row makes the page try less, but removes no run.
+    /// new tab only offers it. After one crash, the run continues without its last input; after two
+    /// in a row, no run is opened; after three, none is even read. No run is removed.
     pub(crate) fn with_restored_runs(mut self, text: &str, ended: PreviousExit) -> Model {
         if let PreviousExit::Crashed(3..) = ended {
             // No run was open at the last crash, so reading them may be the cause.
@@ -88,7 +89,7 @@ impl Model {
         }
 
         // The stored runs keep their numbers, and the opening run takes a free one.
-        self.runs.current.number = 0;
+        self.runs.current.number = UNNUMBERED;
         let first = self.add_journal(text).and_then(|number| self.runs.saved(number)).cloned();
         self.runs.current.number = self.runs.free_number();
         self.notice =

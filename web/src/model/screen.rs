@@ -1,5 +1,6 @@
 //! The screen around the picture: its layout mode, its size, and clicks on the picture, including
 //! the *early clicks* on the static picture that is shown while the app loads.
+//! The *instruments* are the lab's console, inspectors and other tools.
 
 use figure::header::SiteSection;
 use scenario::library::PLAYGROUND;
@@ -117,10 +118,10 @@ impl Model {
             ScreenMsg::EarlyClick(click) => {
                 effects.push(Effect::Send(self.parse_early_click(&click)))
             }
-            ScreenMsg::Resized(room) if self.screen.scene_box == Some(room) => {
+            ScreenMsg::Resized(size) if self.screen.scene_box == Some(size) => {
                 return Update::nothing();
             }
-            ScreenMsg::Resized(room) => self.screen.scene_box = Some(room),
+            ScreenMsg::Resized(size) => self.screen.scene_box = Some(size),
             ScreenMsg::InSight(is_in_sight) => self.screen.is_out_of_sight = !is_in_sight,
             ScreenMsg::ToggleLab if self.mode == LayoutMode::Lab => {
                 self.mode = LayoutMode::Playground
@@ -141,6 +142,7 @@ impl Model {
     /// The message for an early click, `NAME` or `NAME@CLUSTER`, on the picture or the action bar.
     fn parse_early_click(&self, click: &str) -> Msg {
         let (name, cluster) = click.split_once('@').unwrap_or((click, ""));
+        // Without a valid index, the click is for the first cluster that is shown.
         let cluster = cluster.parse().ok().filter(|index| *index < self.frame.clusters.len());
         let cluster = cluster.unwrap_or(self.shown_clusters()[0]);
         match ClickTarget::parse(name) {
@@ -152,6 +154,7 @@ impl Model {
     /// Takes over from the static picture: starts the clock, unless the visitor came for a
     /// particular moment, and queues the early `clicks`.
     fn take_over_static_picture(&self, clicks: &str) -> Vec<Effect> {
+        // Over a story, the story page decides what plays, and only has to know that the app runs.
         if self.screen.story_frame.is_some() {
             return vec![Effect::PostToParent("loaded".into())];
         }
@@ -161,6 +164,7 @@ impl Model {
             effects.push(Effect::PostToParent("ready".into()));
         }
 
+        // The clock starts by itself only in an embed, or in a playground that is still untouched.
         let session = &self.runs.current;
         let is_fresh = self.is_playground() && !is_begun(&session.scenario, &session.record());
         let is_paused_at_newest =
@@ -180,6 +184,8 @@ impl Model {
         if self.side_panel.why_answer.is_some() {
             return self.side_panel.close_why();
         }
+
+        // A Region that the embedding page had open already was not opened by the visitor.
         let has_opened_region = matches!(
             self.viewing.overrides.zoom,
             Some(ZoomLevel::Region(region)) if Some(region) != self.screen.host_open_region

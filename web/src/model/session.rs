@@ -23,6 +23,7 @@ use view::{ClusterView, Projector, Timeline};
 use super::StepUnit;
 use super::clock::PlayMode;
 use super::history::Bookmarks;
+use super::runs::UNNUMBERED;
 
 /// The most simulated time in one slice.
 const SLICE_MS: u64 = 500;
@@ -117,12 +118,13 @@ impl Session {
         on_ready: AfterReplay,
     ) -> Session {
         let cluster_count = record.clusters.len();
+        // A run without inputs or elapsed time has nothing to replay.
         let is_new =
             record.until == Millis::ZERO && record.inputs.is_empty() && on_ready.inputs.is_empty();
         let (run, replay) = Replay::begin((*scenario).clone(), record)
             .expect("a scenario and its record are checked when they are read");
         Session {
-            number: 0,
+            number: UNNUMBERED,
             bookmarks: Bookmarks::default(),
             is_viewed: false,
             notices: Vec::new(),
@@ -161,8 +163,9 @@ impl Session {
     /// The run as it is stored and shared, with the timeline's `cursor`.
     pub(super) fn to_saved_run(&self, cursor: Option<Millis>) -> SavedRun {
         let record = self.record().into_owned();
-        let looked_at = cursor.filter(|at| *at < record.until);
-        SavedRun { scenario: (*self.scenario).clone(), record, viewed_at: looked_at }
+        // A cursor at the end of the run is the default, and is not stored.
+        let viewed_at = cursor.filter(|at| *at < record.until);
+        SavedRun { scenario: (*self.scenario).clone(), record, viewed_at }
     }
 
     /// The branch that has the first `inputs` of a record and ends at `until`.
@@ -185,7 +188,9 @@ impl Session {
         match &self.state {
             RunState::Ready => None,
             RunState::Replaying(replay, _) => {
-                Some(100 * self.run.now().0 / replay.until().0.max(1))
+                let Millis(replayed_ms) = self.run.now();
+                let Millis(total_ms) = replay.until();
+                Some(100 * replayed_ms / total_ms.max(1))
             }
         }
     }
@@ -212,6 +217,7 @@ impl Session {
         };
         let old_input_count = self.run.record().inputs.len();
         let Some(until) = replay.perform_due_inputs(&mut self.run) else {
+            // The replay has reached the record's end.
             let on_ready = std::mem::take(on_ready);
             self.state = RunState::Ready;
             self.capture();
@@ -228,10 +234,13 @@ impl Session {
     /// Simulates one slice towards `goal`. Returns whether there is more to do. With
     /// [`PlayMode::UntilStepEnd`], it stops as soon as no step or wait is in progress.
     pub(crate) fn work_slice(&mut self, goal: Millis, playing: PlayMode) -> bool {
-        let is_done = self.advance_slice(goal, playing);
-        !is_done
-            || self.can_advance_to(goal)
-                && !(playing == PlayMode::UntilStepEnd && self.run.is_idle())
+        let is_moment_complete = self.advance_slice(goal, playing);
+        !is_moment_complete || (self.can_advance_to(goal) && !self.has_step_ended(playing))
+    }
+
+    /// Whether the clock only runs until the end of a step or wait, and that end is reached.
+    fn has_step_ended(&self, playing: PlayMode) -> bool {
+        playing == PlayMode::UntilStepEnd && self.run.is_idle()
     }
 
     /// Whether `goal` is ahead, and no limit has stopped the clock.
@@ -244,11 +253,9 @@ impl Session {
     fn advance_slice(&mut self, goal: Millis, playing: PlayMode) -> bool {
         let now = self.run.now();
         let until = goal.min(now.after(SLICE_MS)).max(now);
-        let was_under_way = self.run.is_mid_moment();
+        let began_mid_moment = self.run.is_mid_moment();
         let mut item_budget = SLICE_ITEMS;
-        while self.can_advance_to(until)
-            && !(playing == PlayMode::UntilStepEnd && self.run.is_idle())
-        {
+        while self.can_advance_to(until) && !self.has_step_ended(playing) {
             self.run.advance_bounded(until, &mut item_budget);
             if self.run.is_mid_moment() {
                 return false;
@@ -257,7 +264,7 @@ impl Session {
                 self.capture();
             }
             // After a millisecond that took several slices, give the caller a chance to draw.
-            if was_under_way {
+            if began_mid_moment {
                 break;
             }
         }
@@ -289,6 +296,7 @@ impl Session {
                 let goal = self.run.now().after(SECOND);
                 while self.work_slice(goal, PlayMode::Freely) {}
             }
+            // Only a step or wait in progress issues further requests by itself.
             StepUnit::Command => {
                 let request_count = self.run.issued().len();
                 while !self.run.is_idle()
@@ -342,6 +350,8 @@ impl Session {
 
     /// Sets `changed_at` to now if the new `views` show a lasting change or a new operator.
     fn note_changes(&mut self, views: &[ClusterView]) {
+        // PD creates an operator again after it has timed out, so an operator counts only once
+        // between two lasting changes.
         let old_views = self.timeline.newest().map_or(&[][..], |frame| &frame.clusters);
         let mut is_changed = old_views.iter().zip(views).any(|(old, new)| has_changed(old, new));
         if is_changed {
@@ -396,6 +406,7 @@ impl Session {
     fn mark_failure(&mut self, cluster: usize, index: usize) {
         let events = |cluster: usize| self.run.clusters()[cluster].cluster.events();
         let event = &events(cluster)[index];
+        // A `Single` failure always gets a marker, and any other kind only the first time.
         let is_new = match significance(&event.kind).failure {
             None => false,
             Some(EventFailure::Single) => true,
@@ -405,9 +416,9 @@ impl Session {
             let other = &events(other_cluster)[other_index];
             other.at == event.at && other.kind == event.kind
         };
-        if is_new
-            && !self.timeline.markers_at(event.at).filter_map(|marker| marker.event).any(is_same)
-        {
+        let is_marked_already =
+            || self.timeline.markers_at(event.at).filter_map(|marker| marker.event).any(is_same);
+        if is_new && !is_marked_already() {
             self.timeline.add_marker(TimelineMarker {
                 at: event.at,
                 kind: MarkerKind::Failure,
@@ -441,8 +452,8 @@ impl Session {
         }
     }
 
-    /// Whether the last lasting view is old enough for a new one. In a quiet stretch the interval
-    /// grows with the stretch's length.
+    /// Whether a new view is due. Temporary views, which the next one replaces, do not count. In a
+    /// quiet stretch the interval grows with the stretch's length.
     fn is_capture_due(&self) -> bool {
         let now = self.run.now();
         let interval_ms = if self.is_quiet() {
@@ -451,9 +462,9 @@ impl Session {
         } else {
             RECORD_EVERY_MS
         };
-        let last_lasting =
-            self.timeline.frames().iter().rev().nth(usize::from(self.is_newest_temporary));
-        now.since(last_lasting.map_or(Millis::ZERO, |frame| frame.at)) >= interval_ms
+        let temporary_views = usize::from(self.is_newest_temporary);
+        let last_permanent = self.timeline.frames().iter().rev().nth(temporary_views);
+        now.since(last_permanent.map_or(Millis::ZERO, |frame| frame.at)) >= interval_ms
     }
 
     /// Adds timeline markers for the new commands, and for the clusters' first visible difference.
@@ -495,8 +506,8 @@ impl Session {
             return None;
         }
         let (left, right, _) = self.run.first_divergence()?;
-        let Frame { at, clusters: worlds, .. } = &**self.timeline.newest()?;
-        let differing = differing_rows(&worlds[left].matrix, &worlds[right].matrix);
+        let Frame { at, clusters, .. } = &**self.timeline.newest()?;
+        let differing = differing_rows(&clusters[left].matrix, &clusters[right].matrix);
         (!differing.is_empty()).then_some(*at)
     }
 

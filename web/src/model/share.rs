@@ -132,6 +132,7 @@ impl ShareDialog {
             }
             ShareMsg::Closed => self.is_open = false,
             ShareMsg::CopyLink => {
+                // An open dialog has made its link already.
                 if !self.is_open {
                     self.make_link(context);
                 }
@@ -208,8 +209,8 @@ impl ShareDialog {
 
     /// Closes and empties the dialog, after the update that has opened a run from it.
     pub(super) fn close_after(&mut self, mut update: Update) -> Update {
-        let ShareDialog { page, run_notices: notes, .. } = std::mem::take(self);
-        *self = ShareDialog { page, run_notices: notes, ..ShareDialog::default() };
+        let ShareDialog { page, run_notices, .. } = std::mem::take(self);
+        *self = ShareDialog { page, run_notices, ..ShareDialog::default() };
         update.effects.push(Effect::CloseDialog(SHARE_DIALOG_ID));
         update
     }
@@ -224,6 +225,7 @@ fn read_pasted(text: &str) -> Result<ShareRequest, Text> {
         Some(opened) if !journal::is_journal(text) => {
             Ok(ShareRequest::OpenRun(Box::new(opened?), RunKind::Viewed))
         }
+        // The content of a file. Its error messages call it "text", for lack of a file name.
         Some(_) | None => read_file("text", text),
     }
 }

@@ -105,7 +105,8 @@ impl SidePanel {
         self.why_answer = None;
     }
 
-    /// Opens the inspector of the selected entity. After a deselection, returns to the one before.
+    /// Opens the inspector of the selected entity, and after a deselection returns to the one that
+    /// was open before. A pinned inspector stays open.
     pub(super) fn follow_selection(&mut self, selected: Option<EntityRef>) {
         if self.pinned {
             return;
@@ -155,6 +156,7 @@ impl Model {
 
     /// Opens *Why?* for a question that was asked in the picture, to which the focus will return.
     pub(super) fn open_why(&mut self, asked: WhyQuestion) -> Update {
+        // "worlds" is the ID of the picture's element.
         self.handle_side_panel(SidePanelMsg::AskWhy(asked, "worlds".into()))
     }
 
@@ -164,16 +166,18 @@ impl Model {
         let view = self.cluster_view(0);
         let entity = self.selected.or(self.hovered);
 
-        let most_lookups =
-            view.matrix.failed_lookups.iter().max_by_key(|arc| arc.count).map(|arc| arc.from);
+        // The default store is the one that has failed most often to look an address up.
+        let failed_lookups = view.matrix.failed_lookups.iter();
+        let most_failing = failed_lookups.max_by_key(|arc| arc.count).map(|arc| arc.from);
         let first_store = view.matrix.stores.first().map(|store| store.id);
-        let store = entity.and_then(EntityRef::store).or(most_lookups).or(first_store);
+        let store = entity.and_then(EntityRef::store).or(most_failing).or(first_store);
 
         let table = match entity {
             Some(EntityRef::Table(table)) => Some(table),
             Some(EntityRef::Region(_) | EntityRef::Peer(..)) => self.focused_table(),
             Some(EntityRef::Store(_) | EntityRef::Pd) | None => None,
         };
+        // The default table has a TiFlash replica, preferably one that is not ready.
         let with_tiflash = || view.tables.iter().filter(|table| table.wants_tiflash());
         let fallback =
             with_tiflash().find(|table| !table.is_tiflash_ready()).or(with_tiflash().next());
@@ -237,6 +241,8 @@ impl Model {
         let Some(view) = self.frame.clusters.get(asked.cluster) else { return };
         let events = self.runs.on_screen().events(asked.cluster);
         let event = asked.question.answer(&events[..view.event_count.min(events.len())]);
+
+        // The search for a fix needs the simulation, which an earlier moment gets by a replay.
         let run = match self.playback.cursor {
             None => Some(self.runs.on_screen().run()),
             Some(_) => self.past_replay.ready_run(),
@@ -272,6 +278,7 @@ impl Model {
         let summary =
             path.as_ref().map(|path| WhySummary::new(asked.question, path, events, &names, lang));
 
+        // A question about an address lookup also shows the store's log lines about it.
         let event_count = self.cluster_view(asked.cluster).event_count;
         let log = if let Question::Resolve(from, to) = asked.question {
             Some(connection_log(

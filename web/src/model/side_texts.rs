@@ -176,9 +176,10 @@ fn recent_events(session: &Session, frame: &Frame, lang: Lang) -> Vec<EventItem>
         let events = session.events(cluster);
         let names = TableNames::from_tables(&view.tables);
         let newest_first = session.notable(cluster, view.event_count).iter().rev().copied();
-        for index in
-            newest_first.filter(|index| !repeats_command(events, *index)).take(MAX_EVENT_ITEMS * 2)
-        {
+        // The events that a command causes at once add nothing to it. More events than are listed
+        // are taken from each cluster; the list is cut after merging.
+        let candidates = newest_first.filter(|index| !repeats_command(events, *index));
+        for index in candidates.take(MAX_EVENT_ITEMS * 2) {
             let event = &events[index];
             let is_same = |(other, _): &&mut (&Event, EventItem)| {
                 other.at == event.at && other.kind == event.kind
@@ -243,13 +244,16 @@ fn divergence_text(
     lang: Lang,
 ) -> Option<DivergenceText> {
     let (left, right, divergence) = session.first_divergence()?;
+
+    // Describes one cluster's side. Each argument is a cluster's index and its diverging event.
     let side = |(cluster, event_id): (usize, Option<EventId>),
                 (other_cluster, other_id): (usize, Option<EventId>)| {
         let event_id = event_id?;
         let names = TableNames::from_tables(&frame.clusters[cluster].tables);
         let sentence = describe(event_by_id(session.events(cluster), event_id)?, &names, lang);
         let text = if sentence.importance == Importance::Routine {
-            // The other cluster left a learner behind. This one has no event for not doing so.
+            // A routine event says nothing about the difference, and a cluster has no event for a
+            // bug that it avoids. So describe how it avoids the other cluster's event.
             let other_event = event_by_id(session.events(other_cluster), other_id?)?;
             let behaviors = session.behaviors()[cluster].behaviors;
             describe_fixed(&other_event.kind, &behaviors, lang)?

@@ -72,7 +72,8 @@ impl<A: StorageArea> RunStorage<A> {
         let previous_exit =
             if tab_runs.is_some() { PreviousExit::Left } else { PreviousExit::TabClosed };
 
-        // The tab's run is usually among the shared entries too, so duplicates are dropped.
+        // The order is: this tab's runs or else the newest entry, the legacy value, and the other
+        // entries. The tab's run is usually among the entries too, so duplicates are dropped.
         let first = tab_runs.as_deref().or_else(|| entries.pop().map(|(_, text)| text));
         let texts = first.into_iter().chain(self.legacy.as_deref());
         let texts = texts.chain(entries.into_iter().map(|(_, text)| text));
@@ -95,7 +96,8 @@ impl<A: StorageArea> RunStorage<A> {
         // The tab keeps its current run, and each run that `localStorage` does not have.
         let mut tab_runs = Vec::new();
         for (index, (key, run)) in runs.into_iter().enumerate() {
-            if index == 0 || !self.known_keys.contains(&key) {
+            let is_current = index == 0;
+            if is_current || !self.known_keys.contains(&key) {
                 tab_runs.push(run);
             }
         }
@@ -115,6 +117,7 @@ impl<A: StorageArea> RunStorage<A> {
         let mut wanted_keys = BTreeSet::new();
         let mut writes = Vec::new();
         for (index, (key, run)) in runs.iter().enumerate() {
+            // An untouched run is just a scenario of the library, and is not worth an entry.
             if run.kind() == RunKind::Untouched {
                 continue;
             }
@@ -132,6 +135,7 @@ impl<A: StorageArea> RunStorage<A> {
             }
         }
 
+        // Remove the entries that this tab knows and no longer has. `None` removes a key.
         let mut removals: Vec<(&str, Option<String>)> =
             self.known_keys.difference(&wanted_keys).map(|key| (key.as_str(), None)).collect();
         // A tab of an earlier version may have written the legacy value again since it was read.

@@ -48,6 +48,7 @@ impl Model {
                 }
             }
             "open" => {
+                // Start afresh: drop all that the reader has chosen or opened, but keep the size.
                 *frame = StoryFrame { size: frame.size, ..StoryFrame::default() };
                 let (query, fragment) = arguments.split_once('#').unwrap_or((arguments, ""));
                 let page = self.share.page.clone();
@@ -93,7 +94,8 @@ impl Model {
         }
 
         // Until the reader acts, the story keeps the step's own text.
-        if !frame.is_live || shows_step && frame.last_say_line.is_empty() {
+        let keeps_step_text = shows_step && frame.last_say_line.is_empty();
+        if !frame.is_live || keeps_step_text {
             return None;
         }
         let line =

@@ -1,6 +1,7 @@
 //! The tour of the front page. It has several *acts*, each of one or more *parts*; a part is a
 //! scenario file. Each click plays the next step. Any other action leaves the tour for free play,
 //! and one click returns to it. Below the picture, the *ending* sums up the acts that were seen.
+//! The *filled button* is the action bar's highlighted one, which continues the tour.
 
 use std::cell::OnceCell;
 
@@ -92,6 +93,7 @@ impl Model {
     /// The index of the part that is on the screen, if the scenario belongs to the tour.
     pub(crate) fn tour_part(&self) -> Option<usize> {
         let scenario = self.runs.on_screen().run().scenario();
+        // Every part of the tour has a warm-up, so any other scenario needs no search.
         scenario.warm_up_end()?;
         library::tour_ids().position(|id| id == scenario.id)
     }
@@ -140,11 +142,11 @@ impl Model {
     /// The meaning of the filled button, while the visitor is on the tour.
     pub(crate) fn next_on_tour(&self) -> Option<TourNext> {
         let part = self.tour_part()?;
-        let staged = self.scene_step()?;
-        Some(if !staged.is_done {
+        let scene_step = self.scene_step()?;
+        Some(if !scene_step.is_done {
             TourNext::Skip
-        } else if staged.step + 1 < self.runs.on_screen().scenario.steps.len() {
-            TourNext::Step(staged.step + 1)
+        } else if scene_step.step + 1 < self.runs.on_screen().scenario.steps.len() {
+            TourNext::Step(scene_step.step + 1)
         } else {
             self.tour.continuation(part).map_or(TourNext::Ending, TourNext::Part)
         })
@@ -215,11 +217,11 @@ impl Model {
     /// Opens a part at the end of its first step. The visitor's layers and zoom level stay.
     fn open_part(&mut self, part: usize) -> Update {
         let Some(id) = library::tour_ids().nth(part) else { return Update::nothing() };
-        let choice = self.viewing.overrides;
+        let visitor_choices = self.viewing.overrides;
         let update = self.open_scenario(id);
         // The first step is short. Without it the old cluster would stay on the screen for a frame.
         self.finish_replay();
-        self.viewing.overrides = choice;
+        self.viewing.overrides = visitor_choices;
         self.notice = None;
         self.invalidate(Derived::Guide);
         update
@@ -228,9 +230,10 @@ impl Model {
     /// Restores the slow link with which the first act begins, as a click on that link would.
     fn restore_slow_link(&mut self) -> Update {
         let view = self.cluster_view(0);
-        let slow =
+        let slow_link =
             view.matrix.faulty_links.iter().find(|link| matches!(link.fault, LinkFault::Slow(_)));
-        let Some((_, sim::fault::Node::Store(store))) = slow.map(|link| link.ends) else {
+        // The link leads to a store, which is its second end.
+        let Some((_, sim::fault::Node::Store(store))) = slow_link.map(|link| link.ends) else {
             return Update::nothing();
         };
         let restore = restore_links(view, store, self.lang);
@@ -241,10 +244,10 @@ impl Model {
     /// Goes back to the moment before the visitor's first own action, in the tour's own releases.
     /// The run so far stays as a branch.
     fn return_to_tour(&mut self) -> Update {
-        let shown = &self.runs.current;
+        let current = &self.runs.current;
         let record = RunRecord {
-            clusters: compared_clusters(&shown.scenario),
-            ..shown.record().into_owned()
+            clusters: compared_clusters(&current.scenario),
+            ..current.record().into_owned()
         };
         let is_step =
             |input: &&scenario::RecordedInput| matches!(input.action, RunInput::StartStep(_));
@@ -252,7 +255,8 @@ impl Model {
         let until = record.inputs.get(step_count).map_or(record.until, |input| input.at);
 
         self.tour.has_left = false;
-        if *shown.record() != record || step_count < record.inputs.len() {
+        // A branch is needed only if the visitor has changed the releases or has acted.
+        if *current.record() != record || step_count < record.inputs.len() {
             self.show_branch(&record, step_count, until, AfterReplay::default());
         }
         self.playback.cursor = None;

@@ -170,16 +170,18 @@ impl Model {
                 self.settings.less_motion = less;
                 vec![Effect::SetMotion(less), persist_or_auto(StoredValue::Motion, less, "less")]
             }
+            // The log's filter lasts only for this visit.
             Preference::LogFilter(filter) => {
                 self.settings.log_filter = filter;
                 Vec::new()
             }
-            Preference::RegionDisplay(form) => {
-                self.settings.region_display = form;
-                if form != RegionDisplay::Picture {
+            Preference::RegionDisplay(display) => {
+                self.settings.region_display = display;
+                // Only the lab has the heatmap and the table.
+                if display != RegionDisplay::Picture {
                     self.open_lab();
                 }
-                vec![Effect::PersistValue(StoredValue::RegionDisplay, form.name().to_owned())]
+                vec![Effect::PersistValue(StoredValue::RegionDisplay, display.name().to_owned())]
             }
             Preference::Shortcuts(are_enabled) => {
                 self.settings.shortcuts = are_enabled;

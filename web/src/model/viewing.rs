@@ -2,6 +2,8 @@
 //! clusters get a panel). While the run follows its scenario, the `look` line of the current step
 //! decides, and in free play the events do. The visitor's choices override both. Start at
 //! [`SceneChooser::choose_scene`].
+//!
+//! A *measure* is a quantity in which the clusters differ. The picture shows it in large type.
 
 use figure::staging::{self, ShownPanels};
 use scenario::{Scenario, Step};
@@ -84,6 +86,7 @@ impl SplitSearch {
             }
             self.searched_to = frame.at;
 
+            // A difference counts only if the picture shows it and a measure expresses it.
             let views: Vec<_> = frame.clusters.iter().collect();
             if are_alike(frame) || differing_measure(&views, &Scene::default()).is_none() {
                 self.differ_since = None;
@@ -124,16 +127,19 @@ impl SceneStep {
         &session.run().scenario().steps[self.step]
     }
 
-    /// The clusters that the step shows. While it plays, those of the step before stay, so that a
-    /// difference between the clusters is revealed only when the step has ended.
+    /// Which clusters get a panel for this step, judged by their views at the step's end. While the
+    /// step plays, the previous step decides, so that a difference is revealed only at the end.
     fn sides_in(self, session: &Session) -> ShownPanels {
-        let step = if self.is_done { self.step } else { self.step.saturating_sub(1) };
-        let Some(end) = session.run().last_moment_of_step(step) else {
+        let deciding_step = if self.is_done { self.step } else { self.step.saturating_sub(1) };
+
+        // A step that has not been played has no views to compare.
+        let end = session.run().last_moment_of_step(deciding_step);
+        let Some(frame) = end.and_then(|end| session.timeline().frame_at(end)) else {
             return ShownPanels::default();
         };
-        let Some(frame) = session.timeline().frame_at(end) else { return ShownPanels::default() };
         let views: Vec<&ClusterView> = frame.clusters.iter().collect();
-        staging::sides_for_step(&session.run().scenario().steps[step], &session.releases(), &views)
+        let step = &session.run().scenario().steps[deciding_step];
+        staging::sides_for_step(step, &session.releases(), &views)
     }
 }
 
@@ -168,6 +174,7 @@ impl SceneChooser {
 
         match msg {
             ViewMsg::OneRegion => {
+                // Prefer the Region of the scene or step, then the selected one, then the worst.
                 let selected_region = selected.and_then(EntityRef::region);
                 let worst = || worst_region(&frame.clusters.iter().collect::<Vec<_>>(), None);
                 let region = self.scene.region().or(self.base_scene.region()).or(selected_region);
@@ -224,11 +231,14 @@ impl SceneChooser {
     /// suggest, and then with the visitor's choices.
     pub(super) fn choose_scene(&mut self, session: &Session, frame: &Frame, cues: &SceneCues) {
         let views: Vec<&ClusterView> = frame.clusters.iter().collect();
+
+        // A step with a `look` line decides. Otherwise the events do, unless the mouse is over the
+        // live scene, where `pinned_stores` is set.
         let scene_step = cues.staged.filter(|staged| !staged.step_in(session).scenes.is_empty());
         if let Some(scene_step) = scene_step {
             self.follow_step(scene_step, session, cues.is_in_course);
         } else if self.pinned_stores.is_none() || cues.is_looking_back {
-            // Events must not change the scene under the mouse.
+            // An earlier moment follows its events even under the mouse.
             self.follow_events(&views, frame.at, session, cues);
         }
 
@@ -238,6 +248,8 @@ impl SceneChooser {
             scene.layers = scene.layers.with(Layer::Raft, cues.is_writing);
         }
         scene = self.overrides.apply_to(scene);
+
+        // The number of clusters and the visitor's wish override the step's choice of panels.
         self.sides = match self.sides {
             _ if views.len() == 1 => ShownPanels::Shared,
             _ if self.wants_both || views.len() > 2 => ShownPanels::All,
@@ -282,6 +294,7 @@ impl SceneChooser {
         let zoom = if cues.is_in_course { ZoomLevel::Cluster } else { self.base_scene.zoom };
         self.base_scene = Scene::for_free_play(views, zoom);
 
+        // Clusters that have once been shown side by side stay so.
         let have_split = self.split.split_at.is_some_and(|split_at| shown_at >= split_at);
         let last_step_showed_all = cues.last_step.is_some_and(|step| {
             SceneStep { step, is_done: true }.sides_in(session) == ShownPanels::All

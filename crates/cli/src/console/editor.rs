@@ -47,14 +47,14 @@ impl Editor {
         let on_tab = vec![ReedlineEvent::Menu(MENU.to_owned()), ReedlineEvent::MenuNext];
         keys.add_binding(KeyModifiers::NONE, KeyCode::Tab, ReedlineEvent::UntilFound(on_tab));
 
-        let words = CommandCompleter::default();
+        let completer = CommandCompleter::default();
         let menu = Box::new(ColumnarMenu::default().with_name(MENU));
         let has_colors = anstream::AutoStream::choice(&std::io::stdout()) != ColorChoice::Never;
         let mut editor = Reedline::create()
             .with_edit_mode(Box::new(Emacs::new(keys)))
             .with_menu(ReedlineMenu::EngineCompleter(menu))
-            .with_completer(Box::new(words.clone()))
-            .with_hinter(Box::new(words.clone()))
+            .with_completer(Box::new(completer.clone()))
+            .with_hinter(Box::new(completer.clone()))
             .with_quick_completions(true)
             .with_partial_completions(true)
             .with_ansi_colors(has_colors)
@@ -66,7 +66,7 @@ impl Editor {
         {
             editor = editor.with_history(Box::new(history));
         }
-        Editor { editor, completer: words }
+        Editor { editor, completer }
     }
 
     /// Shows the prompt and reads the input. Completion offers the names in `cluster`.

@@ -24,6 +24,7 @@ pub(super) fn save(run: &Run, path: &Path) -> Result<()> {
 /// Whether a text is laid out exactly as [`SavedRun::to_file`] writes it. That it parses is not
 /// enough, because people write files in the same format, and those must not be overwritten.
 fn is_saved_run(text: &str) -> bool {
+    // A saved run is its scenario, followed by a `run` line and the record.
     let Some((scenario_part, _)) = text.split_once("\nrun\n") else { return false };
     SavedRun::from_file("", text).is_ok_and(|SavedRun { scenario, .. }| {
         // A library scenario is saved in full, in the wording of the version that saved it. So its

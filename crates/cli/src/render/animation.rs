@@ -36,6 +36,7 @@ pub(super) fn encode_gif(frames: &[SlideFrame], painter: &Painter) -> Result<Vec
     encoder.set_repeat(gif::Repeat::Infinite)?;
     encoder.write_raw_extension(gif::Extension::Comment.into(), &[WATERMARK.as_bytes()])?;
 
+    // No pixel has the index `UNCHANGED`, so the first frame is stored in full.
     let mut on_screen = vec![UNCHANGED; usize::from(WIDTH) * usize::from(HEIGHT)];
     for frame in frames {
         // Make the pixels that are already on the screen transparent.

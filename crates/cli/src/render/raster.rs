@@ -59,6 +59,7 @@ impl Painter {
         let family = family.or(installed.first().copied());
         let family = family.with_context(|| format!("no font was found. {INSTALL_HINT}"))?;
         let monospace = MONOSPACE.into_iter().find(|name| installed.contains(name));
+        // Only a slide's commands have a `font-family` attribute, and they get the monospace font.
         let style_sheet = format!(
             "text {{ font-family: '{family}' }} text[font-family] {{ font-family: '{}' }}",
             monospace.unwrap_or(family)
@@ -87,7 +88,8 @@ impl Painter {
         let resolvers = usvg::Resolvers { font: self, ..usvg::Resolvers::default() };
         let tree = usvg::Tree::from_data(svg.as_bytes(), &options, &resolvers)?;
 
-        // While the text was laid out, `select_fallback` has recorded the missing characters.
+        // While the text was laid out, `select_fallback` has recorded the missing characters. The
+        // error message quotes the first ten.
         let missing = self.missing_characters.lock().expect("nothing panics with the lock");
         let missing: String = missing.iter().take(10).collect();
         ensure!(missing.is_empty(), "no font of this machine has “{missing}”. {INSTALL_HINT}");

@@ -89,8 +89,10 @@ impl Unpacker<'_> {
         input.take(HEAD_BYTES).read_to_end(&mut head)?;
         let input = &mut head.as_slice().chain(input);
 
+        // A tar header is padded with zero bytes, unlike a text that happens to contain `ustar`.
         let is_tar =
             matches!(head.get(TAR_SIGNATURE), Some(b"ustar\0" | b"ustar ")) && head.contains(&0);
+        // gzip and zip begin with their magic numbers.
         let unpack = match head.as_slice() {
             [0x1F, 0x8B, ..] => Self::read_gzip,
             [b'P', b'K', 3, 4, ..] => Self::read_zip,
@@ -139,6 +141,7 @@ impl Unpacker<'_> {
             if kind.is_gnu_longname() {
                 long_path.clear();
                 entry.take(MAX_PATH_BYTES).read_to_end(&mut long_path)?;
+                // The path ends with a NUL byte.
                 long_path.pop_if(|last| *last == 0);
                 continue;
             }

@@ -1,4 +1,6 @@
 //! Checks the merged snapshot for missing or stale input that no single file shows.
+//!
+//! A peer is *down* or *pending* if its Region's leader has reported it so to PD.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -64,6 +66,7 @@ pub(super) fn find_problems(snapshot: &Snapshot) -> Vec<Problem> {
     let unlisted: BTreeSet<StoreId> = unlisted.map(|peer| peer.store).collect();
     if !snapshot.stores.is_empty() && !unlisted.is_empty() {
         let stores = unlisted.into_iter().collect();
+        // If even the list of Tombstones lacks these stores, PD has erased their records.
         problems.push(if snapshot.has_tombstones {
             Problem::ErasedStores { stores }
         } else {
@@ -98,6 +101,7 @@ fn check_reported_down(snapshot: &Snapshot) -> Option<Problem> {
             *down_voters.entry(peer.store).or_default() += 1;
         }
     }
+    // One down voter proves nothing, and a store that only its peers cannot reach is really Up.
     down_voters.retain(|store, down| *down > 1 && !is_cut_off_from_stores(snapshot, *store));
     if down_voters.is_empty() {
         return None;
@@ -135,8 +139,8 @@ fn count_suspect_voters(
         // A Region that has lost its majority has no leader to report down peers, so its silence
         // proves nothing.
         let voters = || region.peers.iter().filter(is_voter);
-        let can_report =
-            voters().any(is_down) || 2 * voters().filter(is_suspect).count() < voters().count();
+        let has_majority = 2 * voters().filter(is_suspect).count() < voters().count();
+        let can_report = has_majority || voters().any(is_down);
         for peer in voters().filter(is_suspect) {
             let count = counts.entry(peer.store).or_default();
             count.total += 1;
@@ -188,15 +192,18 @@ fn check_region_counts(snapshot: &Snapshot) -> Option<Problem> {
 }
 
 /// Checks that no row of `tikv_region_peers` is missing, since one peer can decide about a
-/// majority. Only the sum of the stores' Region counts shows that, as moving peers leave it equal.
+/// majority. It compares the number of rows with the sum of the Region counts that the stores
+/// report, because that sum stays the same while peers move between stores.
 pub(super) fn check_peer_rows(snapshot: &Snapshot) -> Option<Problem> {
     let listed = peers_by_store(snapshot);
-    let mut reported = 0_u64;
-    let mut read = 0;
+    let mut reported_peers = 0_u64;
+    let mut listed_peers = 0;
+    // A store without a known state has no reliable count either.
     for (id, store) in snapshot.stores.iter().filter(|(_, store)| store.status.is_some()) {
         let Some(count) = store.region_count else { return Some(Problem::UncheckedRows) };
-        reported = reported.saturating_add(count);
-        read += listed.get(id).copied().unwrap_or(0);
+        reported_peers = reported_peers.saturating_add(count);
+        listed_peers += listed.get(id).copied().unwrap_or(0);
     }
-    (read < reported).then(|| Problem::MissingRows { count: reported - read })
+    (listed_peers < reported_peers)
+        .then(|| Problem::MissingRows { count: reported_peers - listed_peers })
 }

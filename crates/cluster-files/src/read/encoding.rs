@@ -47,10 +47,12 @@ pub(super) struct DecodingReader<'a> {
 }
 
 impl DecodingReader<'_> {
-    /// `head` is the beginning of `input`.
+    /// Creates a reader for `input`. `head` is a copy of its first bytes, which show whether it is
+    /// UTF-16, and how its lines end.
     pub(super) fn new<'a>(head: &[u8], input: &'a mut dyn Read) -> DecodingReader<'a> {
         let decoder = Encoding::utf16(head).map(new_decoder);
-        // The line feed may be just beyond the head.
+        // Ignore a carriage return in the last three bytes. Its line feed may lie beyond the head,
+        // since the pair takes four bytes in UTF-16.
         let has_bare_returns =
             head[..head.len().saturating_sub(3)].contains(&b'\r') && !head.contains(&b'\n');
         DecodingReader {
@@ -71,6 +73,7 @@ impl DecodingReader<'_> {
             self.decoder.get_or_insert_with(|| new_decoder(Encoding::utf8_or_gbk(&bytes)));
         let capacity = decoder.max_utf8_buffer_length(bytes.len()).expect("a chunk is small");
         let mut text = String::with_capacity(capacity);
+        // The capacity suffices, and invalid bytes are replaced, so the result is of no interest.
         let _ = decoder.decode_to_string(&bytes, &mut text, self.has_ended);
 
         if !text.is_ascii() {
@@ -100,6 +103,7 @@ impl Read for DecodingReader<'_> {
             self.decode_chunk(buffer[..length].to_vec())?;
         }
 
+        // Return the decoded text, and decode further chunks when it runs out.
         loop {
             let length = self.text.read(buffer)?;
             if length != 0 || self.has_ended || buffer.is_empty() {

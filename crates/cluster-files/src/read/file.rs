@@ -2,6 +2,8 @@
 //!
 //! An *answer* is the output of one command, and a paste may have several. A list is *cut* if a
 //! part of it is missing. A file is *used* if it adds anything to the snapshot.
+//! A *masked* file is an anonymised export that this crate has written. The parser's `origin` is
+//! the command, or else the file name, that says what the current answer is about.
 
 use std::collections::BTreeMap;
 use std::io::{self, Read};
@@ -82,6 +84,7 @@ pub(super) fn read(
 
     let last_line = source.line();
     let result = source.finish();
+    // After a read error, the rest of the file is missing.
     if result.is_err() {
         file.note_cut(last_line);
     }
@@ -132,6 +135,7 @@ impl<'a> FileParser<'a> {
         let mut tape = Tape::default();
         let mut table = TableParser::default();
         while let Some(next_byte) = source.peek() {
+            // The rest of a masked file from a later version could be misunderstood.
             if self.masked_state == MaskedState::NewerFormat {
                 break;
             }
@@ -146,6 +150,7 @@ impl<'a> FileParser<'a> {
             let is_query = !table.is_open()
                 && self.origin.is_in_query()
                 && looks_like_query_columns(source.peek_line());
+            // Only a JSON value can end in the middle of a line.
             let kind = if !is_at_start {
                 line::classify_after_value(next_byte)
             } else if !is_query && table.claims_line(source.peek_line(), is_last) {
@@ -157,10 +162,13 @@ impl<'a> FileParser<'a> {
             match kind {
                 LineKind::Blank => source.skip_line(),
                 LineKind::Json(offset) => {
+                    // JSON ends an open table, which then has no row count. `offset` bytes of
+                    // other text precede the value.
                     self.end_table(&mut table, None, line);
                     (0..offset).for_each(|_| source.skip());
                     self.read_json(source, &mut tape);
                 }
+                // tikv-ctl's text form of a Region is read by converting it to JSON.
                 LineKind::RegionInfo(offset) => {
                     (0..offset).for_each(|_| source.skip());
                     match tikv_ctl::region_info_to_json(&source.take_line()) {
@@ -170,6 +178,7 @@ impl<'a> FileParser<'a> {
                         None => self.note_unreadable(ListKind::Regions, line),
                     }
                 }
+                // `...` stands for lines that were left out.
                 LineKind::Ellipsis => {
                     self.note_cut(line);
                     source.skip_line();
@@ -190,18 +199,20 @@ impl<'a> FileParser<'a> {
                 }
             }
         }
-        self.end_table(&mut table, None, source.line().saturating_sub(1).max(1));
+        // After a final line feed, the source counts one line more than the input has.
+        let last_line = source.line().saturating_sub(1).max(1);
+        self.end_table(&mut table, None, last_line);
     }
 
     /// Ends the open table, if any, and with it the answer to the last command. `row_count` is
     /// from the client's line `3 rows in set`.
     fn end_table(&mut self, table: &mut TableParser, row_count: Option<u64>, line: u64) {
-        let mut has_ended = false;
+        let mut was_open = false;
         table.end(row_count, &mut |event| {
-            has_ended = true;
+            was_open = true;
             self.handle_table_event(event, line);
         });
-        if has_ended {
+        if was_open {
             self.origin.end_answer();
         }
     }
@@ -213,7 +224,8 @@ impl<'a> FileParser<'a> {
         if source.is_next(b"]") || source.is_next(b"}") {
             self.note_cut(line);
         }
-        if !json::read(source, tape, &mut |value| self.handle_value(value)) {
+        let is_within_limits = json::read(source, tape, &mut |value| self.handle_value(value));
+        if !is_within_limits {
             self.note_unused(ContentKind::Json);
             self.note_cut(line);
         }
@@ -232,6 +244,7 @@ impl<'a> FileParser<'a> {
         line: u64,
     ) {
         let text = &line::without_colours(text);
+        // A table of `tiup cluster display` that lacks its footer was cut.
         if tiup::is_table_header(text) || tiup::is_table_footer(text) {
             self.is_in_node_table = tiup::is_table_header(text);
         }
@@ -309,6 +322,7 @@ impl<'a> FileParser<'a> {
         if self.is_cut || self.is_in_node_table {
             Some(ExportFault::Cut)
         } else if self.is_used || !self.damage_lines.is_empty() {
+            // Damage is reported as a problem of its own.
             None
         } else if self.has_error {
             Some(ExportFault::Error)
@@ -325,6 +339,7 @@ impl<'a> FileParser<'a> {
         for (&of, &(count, line)) in &self.unreadable {
             problems.push(Problem::Unreadable { of, place: self.file_line(line), count });
         }
+        // A cut matters only if something of the file went into the snapshot.
         if self.is_used {
             for (&of, &line) in &self.cut_lines {
                 problems.push(Problem::Cut { of, place: self.file_line(line) });
@@ -343,10 +358,13 @@ impl<'a> FileParser<'a> {
             if pd::are_valid_peers(&parsed.region.peers) {
                 self.reader.regions.push(parsed);
             } else {
+                // A Region's rows can be anywhere in the file, so point at the first line.
                 self.note_unreadable(ListKind::Regions, 1);
             }
         }
         self.is_used |= self.log.is_read;
+
+        // A missing replica or rule means something only if its list is known to be complete.
         let has_replicas = self.has_tiflash_replicas && self.is_intact(ListKind::Tables);
         let has_rules =
             self.is_intact(ListKind::Rules) && rules::cover_all_keys(&self.listed_rules);

@@ -144,6 +144,7 @@ impl<'a> Value<'a> {
                 return None;
             }
             let child = Value { tape: self.tape, index };
+            // The next sibling follows the child's descendants.
             index = child.node().subtree_end as usize;
             Some(child)
         })
@@ -166,9 +167,9 @@ impl<'a> Value<'a> {
 
     /// The bytes of a string, without its quotes, or of a literal. `None` for an object or array.
     pub(super) fn text(self) -> Option<&'a [u8]> {
-        let TapeNode { json_type: shape, value_start: value, value_end, .. } = self.node();
-        let is_scalar = matches!(shape, JsonType::String | JsonType::Literal);
-        is_scalar.then(|| &self.tape.text[*value as usize..*value_end as usize])
+        let TapeNode { json_type, value_start, value_end, .. } = self.node();
+        let is_scalar = matches!(json_type, JsonType::String | JsonType::Literal);
+        is_scalar.then(|| &self.tape.text[*value_start as usize..*value_end as usize])
     }
 
     /// A number, also one in quotes.
@@ -219,6 +220,7 @@ impl Parser<'_, '_> {
     fn parse_value(&mut self) -> bool {
         while let Some(byte) = self.source.peek() {
             match byte {
+                // Commas and colons are treated as white space, so missing ones do no harm.
                 b' ' | b'\t' | b'\r' | b'\n' | b',' | b':' => self.source.skip(),
                 b'"' => self.parse_string(),
                 b'{' => self.open_container(JsonType::Object),
@@ -255,7 +257,7 @@ impl Parser<'_, '_> {
     /// Closes all open objects and arrays as incomplete.
     fn close_all(&mut self) {
         while !self.open_nodes.is_empty() {
-            self.close_innermost(false);
+            self.close_innermost_as_incomplete();
         }
     }
 
@@ -265,13 +267,13 @@ impl Parser<'_, '_> {
 
     /// Adds a node and returns its index. Its value is the tape's text from `value_start` on, and
     /// it takes the pending member name, if there is one.
-    fn push_node(&mut self, shape: JsonType, value_start: u32, is_complete: bool) -> usize {
+    fn push_node(&mut self, json_type: JsonType, value_start: u32, is_complete: bool) -> usize {
         let name_start = self.name_start.take().unwrap_or(value_start);
         let value_end = self.tape.text.len() as u32;
         let subtree_end = self.tape.nodes.len() as u32 + 1;
         let line = self.source.line().try_into().unwrap_or(u32::MAX);
         self.tape.nodes.push(TapeNode {
-            json_type: shape,
+            json_type,
             is_complete,
             has_beginning: true,
             is_listed_region: false,
@@ -286,24 +288,26 @@ impl Parser<'_, '_> {
     }
 
     /// Adds a string or a literal, and offers it if it is the top-level value.
-    fn push_scalar(&mut self, shape: JsonType, value_start: u32, is_complete: bool) {
-        let index = self.push_node(shape, value_start, is_complete);
+    fn push_scalar(&mut self, json_type: JsonType, value_start: u32, is_complete: bool) {
+        let index = self.push_node(json_type, value_start, is_complete);
         if self.open_nodes.is_empty() {
             self.offer(index);
         }
     }
 
     /// Handles `{` or `[`.
-    fn open_container(&mut self, shape: JsonType) {
+    fn open_container(&mut self, json_type: JsonType) {
         // A member without a name means that the object was cut, and the next element begins.
         if self.name_start.is_none() && self.innermost_type() == Some(JsonType::Object) {
             while self.innermost_type() == Some(JsonType::Object) {
-                self.close_innermost(false);
+                self.close_innermost_as_incomplete();
             }
             self.mark_incomplete();
         }
 
-        let index = self.push_node(shape, self.tape.text.len() as u32, true);
+        // A container counts as complete until something turns out to be missing.
+        let is_complete = true;
+        let index = self.push_node(json_type, self.tape.text.len() as u32, is_complete);
         let parent = self.open_nodes.last().map(|parent| Value { tape: self.tape, index: *parent });
         self.tape.nodes[index].is_listed_region =
             parent.is_some_and(|list| list.name() == b"regions");
@@ -320,22 +324,27 @@ impl Parser<'_, '_> {
 
     /// Handles `}` or `]`: closes the innermost value of that type. Values that are still open
     /// inside it are incomplete. A bracket that matches nothing is ignored.
-    fn parse_closing_bracket(&mut self, shape: JsonType) {
+    fn parse_closing_bracket(&mut self, json_type: JsonType) {
         self.source.skip();
-        if self.open_nodes.iter().any(|index| self.tape.nodes[*index].json_type == shape) {
-            while self.innermost_type() != Some(shape) {
-                self.close_innermost(false);
+        if self.open_nodes.iter().any(|index| self.tape.nodes[*index].json_type == json_type) {
+            while self.innermost_type() != Some(json_type) {
+                self.close_innermost_as_incomplete();
             }
-            self.close_innermost(true);
+            self.close_innermost();
         }
     }
 
-    /// Closes the innermost open value and offers it. `has_end` says that its bracket was read.
-    fn close_innermost(&mut self, has_end: bool) {
+    /// Closes the innermost open value, whose closing bracket is missing, and offers it.
+    fn close_innermost_as_incomplete(&mut self) {
+        self.mark_incomplete();
+        self.close_innermost();
+    }
+
+    /// Closes the innermost open value and offers it.
+    fn close_innermost(&mut self) {
         let Some(index) = self.open_nodes.pop() else { return };
         self.name_start = None;
         self.tape.nodes[index].subtree_end = self.tape.nodes.len() as u32;
-        self.tape.nodes[index].is_complete &= has_end;
         self.offer(index);
     }
 
@@ -344,7 +353,8 @@ impl Parser<'_, '_> {
     fn offer(&mut self, index: usize) {
         let value = Value { tape: self.tape, index };
         let is_member = self.innermost_type().is_some_and(|parent| parent != JsonType::Array);
-        if is_member && !value.name().first().is_some_and(u8::is_ascii_digit) {
+        let is_keyed_by_id = value.name().first().is_some_and(u8::is_ascii_digit);
+        if is_member && !is_keyed_by_id {
             return;
         }
 
@@ -381,7 +391,8 @@ impl Parser<'_, '_> {
 
         // Make up for the missing opening brace.
         if self.open_nodes.is_empty() {
-            let index = self.push_node(JsonType::Object, start, true);
+            let is_complete = true;
+            let index = self.push_node(JsonType::Object, start, is_complete);
             self.tape.nodes[index].has_beginning = false;
             self.open_nodes.push(index);
         }
@@ -413,6 +424,7 @@ impl Parser<'_, '_> {
     fn is_wrapped(&mut self) -> bool {
         let next_line = self.source.peek_next_line();
         let quote = next_line.iter().position(|byte| *byte == b'"');
+        // A closing quote is followed by JSON's punctuation or the end of the line.
         quote.is_some_and(|quote| {
             matches!(next_line.get(quote + 1), None | Some(b':' | b',' | b'}' | b']' | b'\r'))
         })
@@ -434,6 +446,7 @@ impl Parser<'_, '_> {
                 self.source.skip();
                 return self.parse_unicode_escape();
             }
+            // The string was cut after the backslash.
             Some(b'\n') | None => return,
             Some(byte) => byte,
         };
@@ -463,9 +476,11 @@ impl Parser<'_, '_> {
             |byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'+' | b'.'),
             |part| append_within_limit(text, part),
         );
+
         let word = &text[start..];
         let is_number = !word.first().is_some_and(u8::is_ascii_alphabetic);
         let is_json = is_number || matches!(word, b"true" | b"false" | b"null");
+        // A literal cannot stand where a member's name is due.
         let expects_name =
             self.name_start.is_none() && self.innermost_type() == Some(JsonType::Object);
         if is_json && !expects_name {
@@ -513,7 +528,9 @@ impl Parser<'_, '_> {
         match line::classify(self.source.peek_line()) {
             // Another answer begins, so the open values were cut.
             LineKind::Row | LineKind::RegionInfo(_) => self.close_all(),
+            // Skip a whole line of prose or of a log.
             LineKind::Other(_) => self.source.skip_line(),
+            // JSON may follow in this line, so skip only one byte.
             LineKind::Blank | LineKind::Json(_) | LineKind::Ellipsis => self.source.skip(),
         }
     }

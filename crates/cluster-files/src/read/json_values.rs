@@ -3,6 +3,9 @@
 //! The parser offers list elements one by one, and last the top-level value: the *answer* to one
 //! command. Each `handle_...` method returns whether it *consumed* its value, which then is no
 //! longer among its parent's children. A list is *cut* if a part of it is missing.
+//!
+//! `self.origin` is the command, or else the file name, that says what an answer is about. A
+//! *masked* file is an anonymised export that this crate has written.
 
 use sim::placement::Rule;
 use sim::store::StoreStatus;
@@ -89,16 +92,16 @@ impl FileParser<'_> {
         // A partial list of PD members says nothing about their majority.
         if value.is_complete() {
             members.into_iter().for_each(|member| self.reader.pd_members.add(member));
-        } else if !members.is_empty()
-            || (self.current_list.is_none() && self.origin.is_named_like_export())
-        {
-            self.is_cut = true;
+        } else {
+            // An exported answer that ends before any list begins is a failed export, too.
+            let is_cut_export = self.current_list.is_none() && self.origin.is_named_like_export();
+            self.is_cut |= !members.is_empty() || is_cut_export;
         }
 
         // Check children, too: an exporter may put the rows into a member named after the query.
         let is_complete = value.is_complete() && value.children().all(Value::is_complete);
-        let is_list = !is_consumed && (has_rows || !rules.is_empty());
-        if is_list && !is_complete {
+        let is_row_or_rule_list = !is_consumed && (has_rows || !rules.is_empty());
+        if is_row_or_rule_list && !is_complete {
             self.note_cut(value.line());
         }
 
@@ -125,6 +128,7 @@ impl FileParser<'_> {
         let has_no_elements = value.children().next().is_none() && value.consumed_count() == 0;
         let is_empty_array = value.is_array() && value.is_complete() && has_no_elements;
         let is_empty = is_empty_array || value.text() == Some(b"null");
+        // An empty `tiflash_replica` says that no table has replicas, unless the query filters it.
         if is_empty && self.origin.mentions("tiflash") && self.origin.mentions("replica") {
             self.has_tiflash_replicas |= !self.origin.is_filtered_query();
             return true;
@@ -136,7 +140,8 @@ impl FileParser<'_> {
             return true;
         }
 
-        // `pd-ctl hot read` and `hot write` have this field. curl prints errors as JSON strings.
+        // `as_leader` marks the output of `pd-ctl hot read` and `hot write`, which is about load
+        // and outside the simulation. curl prints errors as JSON strings.
         let known = match value.get("as_leader") {
             Some(_) => KnownError::from_key("outside-load"),
             None => value.string().and_then(|text| KnownError::find_in_line(&text)),
@@ -161,9 +166,11 @@ impl FileParser<'_> {
         self.current_list = Some(ListKind::Regions);
         match pd::parse_region(value) {
             Some(mut parsed) => {
-                // A masked file stores a problem of its own for Regions that lacked a peer status.
+                // For a masked file, a lack of peer status was already recorded as a problem when
+                // the file was written, so do not report it again.
                 parsed.is_masked = self.masked_state == MaskedState::Open;
                 parsed.has_peer_status |= parsed.is_masked;
+                // The current file is the last one. Its index tells exports of two moments apart.
                 parsed.pd_file_index = u32::try_from(self.reader.file_names.len() - 1).ok();
                 self.reader.regions.push(parsed);
             }
@@ -195,6 +202,7 @@ impl FileParser<'_> {
         }
         let Some(store) = pd::parse_store(value) else { return false };
         self.current_list = Some(ListKind::Stores);
+        // The states in a list show which list it is: that of all stores, or that of Tombstones.
         if !value.is_outermost() {
             self.current_answer.has_store_up |= store.status == Some(StoreStatus::Up);
             self.current_answer.has_tombstone |= store.status == Some(StoreStatus::Tombstone);
@@ -211,6 +219,7 @@ impl FileParser<'_> {
         // Go prints an empty list as `null`, so only the count shows it.
         let mut is_list = count == Some(0);
         if is_list && self.is_tombstone_answer(value) {
+            // The list of Tombstones is known, although it is empty.
             self.reader.snapshot.has_tombstones = true;
         }
 
@@ -220,6 +229,7 @@ impl FileParser<'_> {
             ("region_infos", ListKind::Regions),
         ];
         for (name, kind) in lists {
+            // A string or number under this name is no list.
             let Some(list) = value.get(name).filter(|list| list.text().is_none()) else { continue };
             is_list = true;
             self.current_list = Some(kind);
@@ -244,6 +254,7 @@ impl FileParser<'_> {
     /// Whether an answer with the count 0 is taken for that of `store check Tombstone`. Any empty
     /// list of stores is, unless its command or file names another state.
     fn is_tombstone_answer(&self, value: Value<'_>) -> bool {
+        // `state=1` is Offline in PD's HTTP API.
         let other_states = ["offline", "down", "disconnected", "state=1"];
         let names_other_state = other_states.iter().any(|state| self.origin.mentions(state));
         value.children().any(|member| member.name() == b"stores")
@@ -251,8 +262,8 @@ impl FileParser<'_> {
             && (self.origin.mentions("tomb") || !names_other_state)
     }
 
-    /// Notes whether a list can be that of all stores, or of all Tombstones. Entries that are still
-    /// in it were not consumed, and so are unreadable.
+    /// Notes whether a list is the complete list of stores, or of Tombstones. Entries that are
+    /// still in it were not consumed, and so are unreadable. `count` is the list's stated length.
     fn check_store_list(&mut self, list: Value<'_>, count: Option<u64>) {
         let mut is_complete = list.is_complete() && count.is_none_or(|count| count <= list.len());
         for entry in list.children().filter(|entry| entry.text().is_none() && entry.is_complete()) {
@@ -262,6 +273,8 @@ impl FileParser<'_> {
 
         let AnswerContents { has_store_up, has_tombstone, .. } =
             std::mem::take(&mut self.current_answer);
+        // A list without an Up store was filtered by state. A masked file says in its end line
+        // whether the Tombstones are complete.
         self.reader.stores.has_complete_list |= has_store_up && is_complete;
         self.reader.snapshot.has_tombstones |=
             has_tombstone && is_complete && self.masked_state == MaskedState::Unmasked;
@@ -270,12 +283,14 @@ impl FileParser<'_> {
     /// Adds an element of tikv-ctl's `region_infos`: a Region as one store knows it, and its log.
     fn handle_replica(&mut self, value: Value<'_>) -> bool {
         self.current_list = Some(ListKind::Regions);
+        // The store has no replica of this Region, which is not an error.
         if tikv_ctl::has_no_replica(value) {
             return true;
         }
         match tikv_ctl::parse_replica(value) {
             Some(replica) => {
                 self.dump.add(&replica);
+                // Only PD knows which peers are down or pending.
                 self.reader.regions.push(ParsedRegion { has_peer_status: false, ..replica.parsed });
             }
             None => self.note_unreadable(ListKind::Regions, value.line()),
@@ -342,7 +357,8 @@ impl FileParser<'_> {
         if !value.is_complete() || !line.contains(" demotes peers ") {
             return false;
         }
-        if self.recovery.last().is_none_or(|stage| !stage.info.is_empty()) {
+        let has_untitled_stage = self.recovery.last().is_some_and(|stage| stage.info.is_empty());
+        if !has_untitled_stage {
             self.recovery.push(RecoveryStage::default());
         }
         self.recovery.last_mut().expect("one was added").details.push(line);
@@ -397,6 +413,7 @@ impl FileParser<'_> {
                 return false;
             }
             Ok(MetadataLine::Notice(problem)) => snapshot.problems.push(problem),
+            // A message that was found in a log before masking.
             Ok(MetadataLine::Sighting(stored)) => {
                 snapshot.log_matches.extend(stored.into_log_match())
             }
@@ -426,6 +443,7 @@ impl FileParser<'_> {
             }
         }
 
+        // PD members of known health, members of unknown health, and those that never started.
         for (address, is_up) in end.pd_members {
             self.reader.pd_members.add(PdMemberEntry::Started(address, Some(is_up)));
         }

@@ -105,8 +105,10 @@ pub(super) fn classify(line: &[u8]) -> LineKind {
             [..] if text.ends_with(']') => LineKind::Other(ContentKind::Toml),
             [..] => LineKind::Other(ContentKind::Text),
         },
+        // A quoted key alone in its line, such as `"name":`, is YAML's.
         [b'"', rest @ ..] if !rest.ends_with(b"\":") => json,
         _ if text.starts_with("...") || text.starts_with('…') => LineKind::Ellipsis,
+        // MySQL's client separates cells with tabs when its output is not a terminal.
         _ if text.contains('\t') => LineKind::Row,
         _ => find_embedded_value(line).unwrap_or_else(|| LineKind::Other(text_kind(text))),
     }
@@ -117,7 +119,8 @@ fn is_timestamped_json(text: &str) -> bool {
     let is_time_char = |c: char| c.is_ascii_digit() || "-/:.+TZ[] ".contains(c);
     let rest = text.trim_start_matches(is_time_char);
     let time = &text[..text.len() - rest.len()];
-    let is_json = rest == "{" || rest.starts_with('"') && rest.contains("\": ");
+    let is_json = rest == "{" || (rest.starts_with('"') && rest.contains("\": "));
+    // A time of day has two colons.
     is_json && time.matches(':').count() >= 2
 }
 
@@ -134,6 +137,7 @@ fn log_kind(text: &str) -> Option<ContentKind> {
     // Kubernetes wraps each line in JSON, and `log.format = "json"` makes each an object.
     let is_log_object =
         ["{\"log\"", "{\"level\"", "{\"time\""].iter().any(|prefix| text.starts_with(prefix));
+    // Other JSON may quote a log level in its strings, and is still no log.
     if text.starts_with(['{', '"']) && !is_log_object {
         return None;
     }
@@ -178,10 +182,12 @@ pub(super) fn without_colours(line: &str) -> String {
 /// release lacks the feature, or it is switched off.
 pub(super) fn is_error(line: &str) -> bool {
     let line = line.trim_start();
+    // `[5` begins PD's HTTP errors, such as `[500]`.
     let prefixes = ["Failed", "Error", "ERROR ", "curl: (", "[5"];
-    (prefixes.iter().any(|prefix| line.starts_with(prefix)) || line.contains("command not found"))
-        && !line.contains("[404]")
-        && !line.contains("[412]")
+    let looks_like_error = prefixes.iter().any(|prefix| line.starts_with(prefix))
+        || line.contains("command not found");
+    let is_answer = line.contains("[404]") || line.contains("[412]");
+    looks_like_error && !is_answer
 }
 
 /// Classifies a line without data: a message of tikv-ctl, YAML, TOML or prose.
@@ -197,6 +203,7 @@ fn text_kind(text: &str) -> ContentKind {
         let is_key_char = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-' | '.');
         !key.is_empty() && key.chars().all(is_key_char)
     };
+    // YAML has `key: value` or `key:`, possibly as a list item. TOML has `key = value`.
     let item = text.strip_prefix("- ").unwrap_or(text);
     let key_before = |separator: &str| item.split_once(separator).map(|(key, _)| key);
     if key_before(": ").or(item.strip_suffix(':')).is_some_and(is_key) {
@@ -216,6 +223,7 @@ pub(super) fn binary_kind(head: &[u8]) -> Option<ContentKind> {
     if COMPRESSED.iter().any(|magic| head.starts_with(magic)) {
         return Some(ContentKind::Compressed);
     }
+    // Text has no zero bytes.
     let first_line = head.split(|byte| *byte == b'\n').next().unwrap_or_default();
     first_line.contains(&0).then_some(ContentKind::Binary)
 }

@@ -1,8 +1,10 @@
 //! Scans logs, in the unified log format or as JSON, and the errors of tools for known messages.
 //!
 //! A message is *active* until a later line shows that its cause has ended. Its *subject* is the
-//! store, Region or table that it is about, and its *kind* is the same message with the ID 0.
-//! Handlers that return `Option<()>` stop with `None` at a line that lacks an expected part.
+//! store, Region or table that it is about, and its *kind* is the same message with a placeholder
+//! such as `ANY_STORE` as the subject. A *lookup hint* is a line that accompanies a failed lookup
+//! of a store's address. Handlers that return `Option<()>` stop with `None` at a line that lacks an
+//! expected part.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,6 +15,11 @@ use super::line::ContentKind;
 use super::{pd_members, to_printable};
 use crate::errors::KnownError;
 use crate::{LogMatch, LogMessage};
+
+// The subjects in a message's kind. No real store, Region or table has the ID 0.
+const ANY_STORE: StoreId = StoreId(0);
+const ANY_REGION: RegionId = RegionId(0);
+const ANY_TABLE: TableId = TableId(0);
 
 /// How many stores, Regions or tables are kept for each kind of message in one file.
 const MAX_SUBJECTS: usize = 1_000;
@@ -63,7 +70,7 @@ const LOOKUP_FAILURES: [fn(StoreId) -> LogMessage; 3] =
 
 /// The kinds of messages that a successful start of TiKV clears.
 const FAILED_STARTS: [LogMessage; 11] = [
-    LogMessage::AddressHeld(StoreId(0)),
+    LogMessage::AddressHeld(ANY_STORE),
     LogMessage::RefusedForLabels,
     LogMessage::RefusedForRelease,
     LogMessage::RefusedWithoutRules,
@@ -94,6 +101,7 @@ impl LogScanner {
     /// Handles a line of TiFlash's own log, or a line outside any log, which may be a tool's error.
     /// Returns whether the line was recognised.
     pub(super) fn handle_other_line(&mut self, kind: ContentKind, line: &str) -> bool {
+        // Outside a log, only the known errors of tools are of interest.
         if kind != ContentKind::Log {
             let Some(error) = KnownError::find_in_line(line) else { return false };
             self.add_without_subject(error.message(), None);
@@ -111,6 +119,7 @@ impl LogScanner {
     fn handle_tiflash_message(&mut self, message: &str, time_ms: Option<u64>) -> Option<()> {
         let (before, after) = message.split_once("wait learner index")?;
         let is_behind = if before.ends_with("need to ") {
+            // The message gives the applied index before these words, and the awaited one after.
             let (_, applied) = before.rsplit_once("index")?;
             let applied = leading_number(applied.trim_start_matches([' ', '=']))?;
             let awaited = leading_number(after.trim_start_matches([':', ' ']))?;
@@ -149,9 +158,9 @@ impl LogScanner {
                 LogMessage::ResolveFailed
             };
             // A line that was cut before its last field still names the store in the error.
-            self.add(kind, store().or_else(store_in_error)?, StoreId(0), time_ms);
+            self.add(kind, store().or_else(store_in_error)?, ANY_STORE, time_ms);
         } else if starts_with("store is not found in PD, retrying resolve") {
-            self.add(LogMessage::StoreNotFound, store()?, StoreId(0), time_ms);
+            self.add(LogMessage::StoreNotFound, store()?, ANY_STORE, time_ms);
         } else if starts_with("request failed") && line.contains("duplicated store address") {
             self.add_duplicate_address(line, time_ms);
         } else if starts_with("store heartbeat failed") && line.contains(" not found") {
@@ -160,27 +169,29 @@ impl LogScanner {
             self.add(
                 LogMessage::HeartbeatRefused,
                 StoreId(store.parse().ok()?),
-                StoreId(0),
+                ANY_STORE,
                 time_ms,
             );
         } else if starts_with("resolve store not found") || starts_with("request failed") {
+            // Only the error text of a failed request names the store.
             let store = if starts_with("request failed") { store_in_error() } else { store() }?;
             self.add_lookup_hint(store, time_ms);
         } else if starts_with("resolve store address ok") {
             let store = store()?;
             self.lookup_hints.remove(&store);
             for kind in LOOKUP_FAILURES {
-                self.clear(kind(StoreId(0)), kind(store));
+                self.clear(kind(ANY_STORE), kind(store));
             }
         } else if starts_with("wait connect timeout") || starts_with("connection abort") {
             self.add_failed_connection(store()?, time_ms);
         } else if starts_with("connection established") {
-            self.clear(LogMessage::ConnectFailed(StoreId(0)), LogMessage::ConnectFailed(store()?));
+            self.clear(LogMessage::ConnectFailed(ANY_STORE), LogMessage::ConnectFailed(store()?));
         } else if starts_with("tombstone peer receives a stale message") {
-            self.add(LogMessage::DestroyedPeer, region()?, RegionId(0), time_ms);
+            self.add(LogMessage::DestroyedPeer, region()?, ANY_REGION, time_ms);
         } else if starts_with("canceled generating snap") {
-            self.add(LogMessage::SnapshotCanceled, region()?, RegionId(0), time_ms);
+            self.add(LogMessage::SnapshotCanceled, region()?, ANY_REGION, time_ms);
         } else if starts_with("disk usage ") {
+            // The message names the old and the new level, as in `Normal->AlmostFull`.
             let (_, new_usage) = message.split_once("->")?;
             if new_usage.starts_with("Normal") {
                 self.active.remove(&LogMessage::DiskFull);
@@ -191,6 +202,7 @@ impl LogScanner {
         } else if starts_with("validate PD endpoints failed") {
             self.add_without_subject(LogMessage::PdUnreachable, time_ms);
         } else if starts_with("failed to connect to PD member") {
+            // The address is in the field `endpoints`, whose quoting depends on the log format.
             let (_, url) = line.rsplit_once("endpoints")?;
             let url = url.trim_start_matches(['=', ':', '"', '\\']);
             let address = url.split(['"', '\\', ' ']).next()?.trim_end().trim_end_matches(']');
@@ -239,6 +251,7 @@ impl LogScanner {
         let detail = if message == LogMessage::DamagedFile {
             words.map(|word| word.trim_end_matches('.')).find(|word| word.ends_with(".sst"))
         } else if message == LogMessage::ClusterIdMismatch {
+            // The store's own ID follows the word `local`.
             let next_word = words.skip_while(|word| *word != "local").nth(1);
             next_word.filter(|id| id.parse::<u64>().is_ok())
         } else {
@@ -259,20 +272,20 @@ impl LogScanner {
         let table = || number_field(line, "tableID").map(TableId);
         if starts_with("operator timeout") {
             let region = RegionId(number_field(line, "region-id")?);
-            self.add(LogMessage::OperatorTimeout, region, RegionId(0), time_ms);
+            self.add(LogMessage::OperatorTimeout, region, ANY_REGION, time_ms);
         } else if starts_with("skip removing tombstone") {
             let (_, rest) = message.split_once("id:")?;
             let store = StoreId(leading_number(rest)?);
-            self.add(LogMessage::TombstoneKept, store, StoreId(0), time_ms);
+            self.add(LogMessage::TombstoneKept, store, ANY_STORE, time_ms);
         } else if starts_with("tikv reports `DiskFull`") {
             let (_, rest) = line.split_once("store_id:")?;
             let store = StoreId(leading_number(rest)?);
-            self.add(LogMessage::WriteRefused, store, StoreId(0), time_ms);
+            self.add(LogMessage::WriteRefused, store, ANY_STORE, time_ms);
         } else if starts_with("Tiflash replica is not available") {
-            self.add(LogMessage::TiflashNotReady, table()?, TableId(0), time_ms);
+            self.add(LogMessage::TiflashNotReady, table()?, ANY_TABLE, time_ms);
         } else if starts_with("Tiflash replica is available") {
             self.clear(
-                LogMessage::TiflashNotReady(TableId(0)),
+                LogMessage::TiflashNotReady(ANY_TABLE),
                 LogMessage::TiflashNotReady(table()?),
             );
         } else if is_fatal(line) || starts_with("Welcome to ") {
@@ -283,15 +296,15 @@ impl LogScanner {
     }
 
     /// Counts a line with the message `variant(subject)`, unless its kind has too many subjects.
-    /// `zero` is the ID 0 of the subject's type.
+    /// `placeholder` is the subject that stands for the whole kind, such as `ANY_STORE`.
     fn add<T>(
         &mut self,
         variant: impl Fn(T) -> LogMessage,
         subject: T,
-        zero: T,
+        placeholder: T,
         time_ms: Option<u64>,
     ) {
-        let same_kind = self.active.entry(variant(zero)).or_default();
+        let same_kind = self.active.entry(variant(placeholder)).or_default();
         let message = variant(subject);
         if same_kind.len() < MAX_SUBJECTS || same_kind.contains_key(&message) {
             same_kind.entry(message).or_default().add(time_ms);
@@ -303,11 +316,9 @@ impl LogScanner {
     /// Records that PD refused a store's address as a duplicate. The refusal names the store that
     /// holds the address, unless the line was cut before that.
     fn add_duplicate_address(&mut self, line: &str, time_ms: Option<u64>) {
-        match line
-            .split_once("already registered by id:")
-            .and_then(|(_, rest)| leading_number(rest))
-        {
-            Some(holder) => self.add(LogMessage::AddressHeld, StoreId(holder), StoreId(0), time_ms),
+        let holder = line.split_once("already registered by id:");
+        match holder.and_then(|(_, rest)| leading_number(rest)) {
+            Some(holder) => self.add(LogMessage::AddressHeld, StoreId(holder), ANY_STORE, time_ms),
             None => self.add_without_subject(LogMessage::DuplicateAddress, time_ms),
         }
     }
@@ -315,13 +326,13 @@ impl LogScanner {
     /// Counts a failed connection to a store. One failure is logged for each connection, and by
     /// some releases twice. Retries are 5 s apart, so lines within a second count once.
     fn add_failed_connection(&mut self, store: StoreId, time_ms: Option<u64>) {
-        let failures = self.active.get(&LogMessage::ConnectFailed(StoreId(0)));
+        let failures = self.active.get(&LogMessage::ConnectFailed(ANY_STORE));
         let last_ms =
             failures.and_then(|lines| lines.get(&LogMessage::ConnectFailed(store))?.last_ms);
         let is_repeat =
             last_ms.zip(time_ms).is_some_and(|(last, now)| now.abs_diff(last) < SAME_FAILURE_MS);
         if !is_repeat {
-            self.add(LogMessage::ConnectFailed, store, StoreId(0), time_ms);
+            self.add(LogMessage::ConnectFailed, store, ANY_STORE, time_ms);
         }
     }
 
@@ -351,7 +362,7 @@ impl LogScanner {
         self.active.remove(&LogMessage::PdConnectFailed);
         let others: [fn(_) -> _; 2] = [LogMessage::ConnectFailed, LogMessage::HeartbeatRefused];
         for kind in LOOKUP_FAILURES.into_iter().chain(others) {
-            self.active.remove(&kind(StoreId(0)));
+            self.active.remove(&kind(ANY_STORE));
         }
     }
 
@@ -385,6 +396,7 @@ fn message_text(line: &str) -> Option<&str> {
     let is_json = line.trim_start().starts_with('{');
     let rest = if is_json
         && let Some((_, rest)) =
+            // The second form is a JSON log that Kubernetes has wrapped in JSON again.
             line.split_once("\"message\":").or_else(|| line.split_once("\\\"message\\\":"))
     {
         rest

@@ -108,32 +108,32 @@ impl Reader {
 
     /// Merges everything that was read into a snapshot, whose `problems` say what is missing.
     pub fn finish(mut self) -> Snapshot {
+        // Stores and Regions depend on each other. Merging Regions needs the stores' engines and
+        // states, so the stores are merged first, and completed once the Regions are known.
         std::mem::take(&mut self.pd_members).finish(&mut self.snapshot);
         self.stores.merge(&mut self.snapshot);
-        let has_rows = self.finish_regions();
+        let has_peers_from_sql = self.finish_regions();
         self.stores.finish(&mut self.snapshot);
-        self.finish_dumps();
+        self.add_log_positions();
 
-        let Reader { mut snapshot, mut recoveries, .. } = self;
+        let Reader { mut snapshot, recoveries, .. } = self;
         self.rules.finish(&mut snapshot);
         self.settings.finish(&mut snapshot);
-        // The file with the latest recovery stage comes last.
-        let latest = |stages: &[RecoveryStage]| stages.iter().map(|stage| stage.time.clone()).max();
-        recoveries.sort_by_cached_key(|stages| (latest(stages), stages.len(), stages.clone()));
-        recoveries.dedup();
-        snapshot.recovery = recoveries.concat();
+        snapshot.recovery = join_recovery_stages(recoveries);
         snapshot.log_matches.sort();
 
+        // Tables are known from SQL results, from the Regions' keys, and from placement rules.
         add_table_names(&mut snapshot, self.table_names);
         find_keyspaces(&mut snapshot);
         add_tiflash_replicas_from_rules(&mut snapshot);
         inherit_tiflash_replicas(&mut snapshot);
 
-        let new_leader =
+        // Last, report what is doubtful, missing or unused.
+        let new_leader_problems =
             new_leader::discard_doubtful_states(&mut snapshot, self.earlier_sample.as_ref());
-        snapshot.problems.extend(new_leader);
+        snapshot.problems.extend(new_leader_problems);
         snapshot.problems.extend(cross_checks::find_problems(&snapshot));
-        if has_rows {
+        if has_peers_from_sql {
             snapshot.problems.extend(cross_checks::check_peer_rows(&snapshot));
         }
         for (kind, mut files) in self.unused_files {
@@ -163,9 +163,10 @@ impl Reader {
 
         let without_roles = parsed.iter().filter(|region| !region.has_roles).count();
         let without_status = parsed.iter().filter(|region| !region.has_peer_status).count();
-        let has_rows = parsed.iter().any(|region| region.is_from_rows);
+        let has_peers_from_sql = parsed.iter().any(|region| region.is_from_rows);
         add_regions(snapshot, parsed);
 
+        // Report where the files contradict each other.
         if !differing.is_empty() {
             snapshot.problems.push(Problem::RegionsDiffer { regions: differing });
         }
@@ -179,6 +180,8 @@ impl Reader {
         if !outdated.is_empty() {
             snapshot.problems.push(Problem::Outdated { regions: outdated });
         }
+
+        // Report the details that no file gives.
         if without_roles > 0 {
             snapshot.problems.push(Problem::NoRoles { count: without_roles });
         }
@@ -188,11 +191,12 @@ impl Reader {
         if snapshot.rangeless_region_count > 0 {
             snapshot.problems.push(Problem::NoRanges { count: snapshot.rangeless_region_count });
         }
-        has_rows
+        has_peers_from_sql
     }
 
-    /// Adds the Raft log positions from tikv-ctl, or a problem if a file's store is ambiguous.
-    fn finish_dumps(&mut self) {
+    /// Adds the Raft log positions that tikv-ctl printed. Its output does not say on which store it
+    /// ran, so a file whose store cannot be inferred becomes a problem instead.
+    fn add_log_positions(&mut self) {
         for (file, dump) in std::mem::take(&mut self.dumps) {
             match dump.identify_store(&file) {
                 Some(store) => {
@@ -207,6 +211,16 @@ impl Reader {
             }
         }
     }
+}
+
+/// Joins the unsafe recovery stages of all files, without duplicate files. The file with the latest
+/// stage comes last, whatever the order in which the files were read.
+fn join_recovery_stages(mut stages_by_file: Vec<Vec<RecoveryStage>>) -> Vec<RecoveryStage> {
+    let latest_time =
+        |stages: &[RecoveryStage]| stages.iter().map(|stage| stage.time.clone()).max();
+    stages_by_file.sort_by_cached_key(|stages| (latest_time(stages), stages.len(), stages.clone()));
+    stages_by_file.dedup();
+    stages_by_file.concat()
 }
 
 /// Moves the merged Regions into the snapshot, which keeps their leaders and the status of their
@@ -285,7 +299,8 @@ fn add_table_names(snapshot: &mut Snapshot, names: BTreeMap<TableId, ParsedTable
     }
 }
 
-/// Finds the keyspaces that have tables. PD 8.x has Regions at the bounds of keyspaces without any.
+/// Records in the snapshot whether its tables are in keyspaces (the key prefixes that separate
+/// tenants). Only keyspaces with tables count: PD 8.x also has Regions at the bounds of empty ones.
 fn find_keyspaces(snapshot: &mut Snapshot) {
     let start_keys = || snapshot.regions_with_ranges().iter().map(|region| &region.start);
     let keyspaces: Vec<u32> =
@@ -301,6 +316,7 @@ fn find_keyspaces(snapshot: &mut Snapshot) {
         let regions = snapshot.regions_with_ranges().iter();
         let ids: BTreeSet<TableId> =
             regions.filter_map(|region| snapshot.table_of(&region.start)).collect();
+        // This has to be set already, because `keyspace_of` depends on it.
         snapshot.has_keyspaces = true;
         for id in ids {
             if let (Some(keyspace), table) = snapshot.keyspace_of(id) {

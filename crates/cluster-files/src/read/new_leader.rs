@@ -3,6 +3,9 @@
 //! Such a leader shows the capacity `0B` for each store that has not reported to it, and the size 0
 //! for each such Region. Dead stores and Regions without a majority stay so for good, so neither
 //! sign alone shows that the leader is new. `tests/recorded/in-motion` has samples of a real PD.
+//!
+//! A store or Region is *unreported* while PD's leader has no report from it. A *sample* is one
+//! export of PD's state: what is unreported in two samples is really silent, not just slow.
 
 use std::collections::BTreeSet;
 
@@ -55,7 +58,9 @@ struct RegionReports {
 }
 
 impl RegionReports {
-    /// A Region that had not reported in the `earlier` sample either is silent, and not late.
+    /// Counts the Regions that are *late*: they have a majority on Up stores, so they can report to
+    /// PD's leader, but have not done so yet. A Region that was also unreported in the `earlier`
+    /// sample has had enough time, so it does not hint at a new leader and is not counted.
     fn new(snapshot: &Snapshot, earlier: Option<&EarlierSample>) -> RegionReports {
         let (with_majority, without_majority): (Vec<&Region>, Vec<&Region>) = snapshot
             .regions
@@ -107,10 +112,11 @@ pub(super) fn discard_doubtful_states(
     earlier: Option<&EarlierSample>,
 ) -> Option<Problem> {
     // The earlier sample counts only if a report was due between the two samples.
-    let older_than =
+    let sample_older_than =
         |ms: u64| earlier.filter(|sample| snapshot.now_ms >= Some(sample.time_ms + ms));
-    let store_sample = older_than(DISCONNECTED_AFTER);
-    let reports = RegionReports::new(snapshot, older_than(REGION_REPORT_MS));
+    let store_sample = sample_older_than(DISCONNECTED_AFTER);
+    let reports = RegionReports::new(snapshot, sample_older_than(REGION_REPORT_MS));
+    // An awaited store has not reported yet, and no earlier sample shows that it never will.
     let is_awaited = |store: &Store| {
         store.is_unreported
             && store_sample.is_none_or(|sample| !sample.unreported_stores.contains(&store.meta.id))
@@ -133,7 +139,9 @@ pub(super) fn discard_doubtful_states(
     let doubts_all_stores = (reports.are_many_late || has_no_report) && store_sample.is_none();
     let latest_heartbeat = snapshot.stores.values().filter_map(|store| store.last_heartbeat).max();
 
-    let mut stores = Vec::new();
+    // A store with a recent enough heartbeat may be running. Without a heartbeat time, only a
+    // leader that is known to be new is a reason for doubt.
+    let mut doubtful_stores = Vec::new();
     for store in snapshot.stores.values_mut() {
         let age_ms = latest_heartbeat.zip(store.last_heartbeat).map(|(now, then)| now - then);
         // In a masked file, this function has already reset the status.
@@ -141,9 +149,9 @@ pub(super) fn discard_doubtful_states(
             && age_ms.map_or(is_leader_new, |ms| ms <= OLDEST_HEARTBEAT_MS);
         if may_be_running && (doubts_all_stores || is_awaited(store)) {
             store.status = None;
-            stores.push(store.meta.id);
+            doubtful_stores.push(store.meta.id);
         }
     }
-    (is_leader_new || !stores.is_empty())
-        .then_some(Problem::NewLeader { stores, regions: reports.late })
+    (is_leader_new || !doubtful_stores.is_empty())
+        .then_some(Problem::NewLeader { stores: doubtful_stores, regions: reports.late })
 }

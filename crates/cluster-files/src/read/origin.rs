@@ -62,7 +62,8 @@ impl AnswerOrigin {
     }
 }
 
-/// Whether a line is a prompt, or a command of pd-ctl, curl or SQL.
+/// Whether a line is a prompt, or a command of pd-ctl, curl or SQL. `»` is pd-ctl's prompt, `]> `
+/// ends that of MariaDB's client, and `]# ` and `]$ ` end those of a shell.
 pub(super) fn is_command(line: &str) -> bool {
     let line = line.trim_start().to_ascii_lowercase();
     let prefixes = ["»", "$ ", "select ", "mysql ", "curl "];

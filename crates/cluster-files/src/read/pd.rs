@@ -1,7 +1,8 @@
 //! Parses PD's JSON for stores, Regions, placement rules and unsafe recovery, in the forms of all
 //! releases since 4.0 and those that people make with `--jq`. The input may be cut anywhere.
 //!
-//! A Region's *peer status* is its leader, and its down and pending peers.
+//! A Region's *peer status* is its leader, and its down and pending peers. A *masked* file is an
+//! anonymised export that this crate has written in PD's form, with a few fields of its own.
 
 use std::collections::BTreeMap;
 
@@ -36,6 +37,7 @@ fn string_field(value: Value<'_>, names: &[&str]) -> String {
 
 /// Parses an element of `stores`, or the answer about one store. It needs an ID and an address.
 pub(super) fn parse_store(value: Value<'_>) -> Option<Store> {
+    // PD nests the fields under `store` and `status`, and `--jq` may have flattened them.
     let store = value.get("store").unwrap_or(value);
     let status = value.get("status").unwrap_or(value);
     let id = StoreId(number_field(store, &["id", "store_id"])?);
@@ -61,6 +63,7 @@ pub(super) fn parse_store(value: Value<'_>) -> Option<Store> {
         region_count: number_field(status, &["region_count"]),
         leader_count: number_field(status, &["leader_count"]),
         slow_score: number_field(status, &["slow_score"]),
+        // PD shows this capacity until the store's first heartbeat to the current leader.
         is_unreported: string_field(status, &["capacity"]) == "0B",
         is_busy: is_true(status, "is_busy"),
         peer_address: non_empty("peer_address"),
@@ -93,6 +96,7 @@ pub(super) fn disk_space(
     const MAX_MIB: u64 = 1 << 40;
     let capacity_mib = capacity_mib.filter(|mib| (1..MAX_MIB).contains(mib))?;
     let available_mib = available_mib?.min(capacity_mib);
+    // Without a figure for the used space, all that is not available counts as used.
     let used_mib = used_mib.unwrap_or(capacity_mib - available_mib).min(MAX_MIB);
     Some(DiskSpace { capacity_mib, used_mib, available_mib })
 }
@@ -157,6 +161,7 @@ pub(super) fn parse_region(value: Value<'_>) -> Option<ParsedRegion> {
         parsed.detail = RegionDetailLevel::Range;
     }
 
+    // PD shows the size 0 until the Region's first heartbeat to the current leader.
     parsed.is_unreported = number_field(value, &["approximate_size"]) == Some(0);
     let peer_values = value.get("peers").into_iter().flat_map(Value::children);
     let witnesses = peer_values.filter(|peer| is_true(*peer, "is_witness"));
@@ -170,6 +175,7 @@ fn region_from_peer_stores(id: RegionId, stores: Value<'_>) -> Option<ParsedRegi
     let voter_on = |store: Value<'_>| {
         Some(Peer { id: PeerId(0), store: StoreId(store.number()?), role: PeerRole::Voter })
     };
+    // One peer beyond the limit is enough for the check below to reject the list.
     let peers =
         stores.children().take(MAX_PEERS + 1).map(voter_on).collect::<Option<Vec<Peer>>>()?;
     if !are_valid_peers(&peers) {
@@ -187,25 +193,33 @@ fn with_peer_status(mut parsed: ParsedRegion, value: Value<'_>) -> Option<Parsed
     // A Region without a leader has no such field, or one without an ID.
     parsed.leader = value.get("leader").and_then(peer_id);
 
-    // An unreadable entry must not make its peer look healthy, so it fails the whole Region. One
-    // that was cut before its ID is skipped: the cut is a problem of its own.
-    let listed_peers = |list_name: &str| {
-        let entries = value.get(list_name).into_iter().flat_map(Value::children);
-        let id = |entry: Value<'_>| peer_id(entry.get("peer").unwrap_or(entry));
-        let entries = entries.filter(move |entry| entry.is_complete() || id(*entry).is_some());
-        entries.map(move |entry| Some((id(entry)?, number_field(entry, &["down_seconds"]))))
-    };
-    parsed.down = listed_peers("down_peers").collect::<Option<_>>()?;
+    parsed.down = parse_reported_peers(value, "down_peers")?;
     // Spare capacity adds up over a million Regions.
     parsed.down.shrink_to_fit();
-    let pending = listed_peers("pending_peers").map(|entry| entry.map(|(id, _)| id));
-    parsed.pending = pending.collect::<Option<_>>()?;
+    let pending = parse_reported_peers(value, "pending_peers")?;
+    parsed.pending = pending.iter().map(|(id, _)| *id).collect();
     parsed.has_peer_status = shows_peer_status(value, parsed.detail);
 
     // Peers and status come from one heartbeat, so an unknown ID means that peers are missing.
     let down = parsed.down.iter().map(|(id, _)| id);
     let mut reported = parsed.leader.iter().chain(down).chain(&parsed.pending);
     reported.all(|peer| parsed.region.peer(*peer).is_some()).then_some(parsed)
+}
+
+/// Parses a Region's `down_peers` or `pending_peers` into each peer's ID and its `down_seconds`, if
+/// given. `None` if an entry is unreadable, since leaving it out would make its peer look healthy.
+fn parse_reported_peers(region: Value<'_>, list_name: &str) -> Option<Vec<(PeerId, Option<u64>)>> {
+    let mut peers = Vec::new();
+    for entry in region.get(list_name).into_iter().flat_map(Value::children) {
+        // A down entry wraps its peer, and a pending entry is the peer itself.
+        match peer_id(entry.get("peer").unwrap_or(entry)) {
+            Some(id) => peers.push((id, number_field(entry, &["down_seconds"]))),
+            None if entry.is_complete() => return None,
+            // The entry was cut before its ID, and the cut is reported as a problem of its own.
+            None => {}
+        }
+    }
+    Some(peers)
 }
 
 fn peer_id(peer: Value<'_>) -> Option<PeerId> {
@@ -261,6 +275,7 @@ pub(super) fn are_valid_peers(peers: &[Peer]) -> bool {
 /// Parses a peer's role. 4.0 has only `is_learner`, 5.0 only `role`, later releases `role_name`,
 /// too. A voter's `role` is 0 and left out. `tikv-ctl` writes `role` as a name.
 fn parse_role(peer: Value<'_>) -> Option<PeerRole> {
+    // In the order of their numbers in kvproto.
     const ROLES: [PeerRole; 4] =
         [PeerRole::Voter, PeerRole::Learner, PeerRole::IncomingVoter, PeerRole::DemotingVoter];
     if let Some(role) = first_field(peer, &["role_name", "role"]) {
@@ -326,6 +341,7 @@ pub(super) fn parse_rule(value: Value<'_>) -> Option<Rule> {
         constraints: constraints?,
         location_labels: string_list(rule, "location_labels"),
         isolation_level: string_field(rule, &["isolation_level"]),
+        // A rule belongs to the table in which it starts. No simulated event has set it.
         table: start.table(),
         start,
         set_by: None,

@@ -46,6 +46,7 @@ pub(super) struct PdMemberMerger {
 }
 
 impl PdMemberMerger {
+    /// Records an entry of pd-ctl. A member counts as Up only while all its entries say so.
     pub(super) fn add(&mut self, member: PdMemberEntry) {
         match member {
             PdMemberEntry::Started(address, Some(is_up)) => {
@@ -69,19 +70,19 @@ impl PdMemberMerger {
 
     /// Moves the members into the snapshot. TiUP's rows stand in if `pd-ctl health` is missing.
     pub(super) fn finish(self, snapshot: &mut Snapshot) {
-        let PdMemberMerger { mut health, listed, unstarted, tiup_rows: mut rows, has_leader_row } =
-            self;
+        let PdMemberMerger { mut health, listed, unstarted, mut tiup_rows, has_leader_row } = self;
         if health.is_empty() {
             // Drop the nodes that PD does not list, unless TiUP knows the members under other
             // addresses.
-            if !listed.is_empty() && listed.iter().all(|id| rows.contains_key(id)) {
-                rows.retain(|id, _| listed.contains(id));
+            if !listed.is_empty() && listed.iter().all(|id| tiup_rows.contains_key(id)) {
+                tiup_rows.retain(|id, _| listed.contains(id));
             }
-            health = rows;
+            health = tiup_rows;
             snapshot.shows_pd_leader |= has_leader_row;
         } else {
+            // Both tools have to agree that a member is Up.
             for (address, is_up) in &mut health {
-                if rows.get(address) == Some(&false) {
+                if tiup_rows.get(address) == Some(&false) {
                     *is_up = false;
                 }
             }

@@ -1,5 +1,6 @@
 //! Merges the descriptions of Regions from all files. As when PD loads Regions, the newest epoch
 //! wins. A Region's *peer status* is its leader, and its down and pending peers.
+//! A *masked* file is an anonymised export that this crate has written.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -73,6 +74,7 @@ impl ParsedRegion {
     /// are still in the Region.
     fn inherit_peer_status(&mut self, older: &ParsedRegion) {
         let is_member = |peer: &PeerId| self.region.peer(*peer).is_some();
+        // A description with a peer status of its own is right even if it shows no leader.
         if !self.has_peer_status {
             self.leader = self.leader.or(older.leader.filter(is_member));
         }
@@ -144,6 +146,7 @@ pub(super) fn keep_newest(
         if is_same_version && newer.has_other_peers_than(older) {
             contradictions.differing.push(newer.region.id);
         }
+        // A newer epoch in another file of PD shows that the two were saved at different moments.
         if let (Some(older_file), Some(newer_file)) = (older.pd_file_index, newer.pd_file_index)
             && older_file != newer_file
             && older.region.epoch < newer.region.epoch
@@ -232,6 +235,7 @@ pub(super) fn compact_copies(regions: &[ParsedRegion]) -> Vec<Region> {
 
 /// How many key ranges belong to none of the Regions, which must be sorted by key.
 pub(super) fn count_gaps(regions: &[Region]) -> usize {
+    // An empty key is unbounded, so a complete list begins and ends with one.
     let is_gap = |pair: &&[Region]| pair[0].end != pair[1].start;
     let has_gap_before = regions.first().is_some_and(|region| !region.start.is_empty());
     let has_gap_after = regions.last().is_some_and(|region| !region.end.is_empty());

@@ -2,6 +2,9 @@
 //!
 //! The columns tell which query a row is from. The `read_...` methods return `None` if a cell that
 //! they need cannot be read.
+//!
+//! A row or table is *cut* if a part of it is missing. A *masked* file is an anonymised export that
+//! this crate has written, with tables in the same form.
 
 use sim::region::{Peer, PeerRole, RegionEpoch};
 use sim::{PeerId, RegionId, StoreId, TableId};
@@ -96,6 +99,7 @@ impl FileParser<'_> {
                     Some(_) => self.note_tiflash_replica_result(header),
                     None => self.note_unused(ContentKind::Table),
                 }
+                // Even a `tiflash_replica` without rows is of use: no table has replicas.
                 self.is_used |= self.has_tiflash_replicas;
             }
         }
@@ -122,20 +126,21 @@ impl FileParser<'_> {
         self.current_list = Some(kind.list_kind());
         self.is_used = true;
 
-        let entry = match kind {
+        let entry_result = match kind {
             SqlResultKind::Peers => self.read_peer_row(row),
             SqlResultKind::Ranges => self.read_range_row(row),
             SqlResultKind::Stores => self.read_store_row(row),
             SqlResultKind::Logs => self.read_log_position_row(row),
+            // A list of tables has only the columns that are read below.
             SqlResultKind::Tables => Some(()),
         };
         // Results about Regions may name tables, too.
-        let table = self.read_table_columns(row, line);
+        let table_result = self.read_table_columns(row, line);
 
         if !row.is_complete() {
             self.note_cut(line);
-        } else if entry.is_none() || table.is_none() {
-            let list = if entry.is_none() { kind.list_kind() } else { ListKind::Tables };
+        } else if entry_result.is_none() || table_result.is_none() {
+            let list = if entry_result.is_none() { kind.list_kind() } else { ListKind::Tables };
             self.note_unreadable(list, line);
             if row.cells.iter().any(|cell| units::has_exponent(cell)) {
                 self.note_damage(DamageCause::Exponent, line);
@@ -154,15 +159,18 @@ impl FileParser<'_> {
         };
         let id = units::parse_integer(id)?;
         let is_view = row.get("TABLE_TYPE").is_some_and(|kind| kind != "BASE TABLE");
+        // Views and in-memory tables have no keys, and so no Regions.
         if is_view || id >= FIRST_IN_MEMORY_TABLE_ID {
             return Some(());
         }
 
         let database = row.string("TABLE_SCHEMA").or_else(|| row.string("DB_NAME"));
         if let (Some(database), Some(table)) = (database, row.string("TABLE_NAME")) {
+            // A replacement character shows that the file was saved in a wrong encoding.
             if [&database, &table].iter().any(|name| name.contains(char::REPLACEMENT_CHARACTER)) {
                 self.note_damage(DamageCause::Garbled, line);
             }
+            // A masked file has made-up names, which must not replace real ones.
             let is_real = self.masked_state == MaskedState::Unmasked;
             let name = ParsedTableName {
                 is_real,
@@ -196,6 +204,7 @@ impl FileParser<'_> {
         if row.get("AVAILABLE").is_some()
             && let Some(fraction) = row.get("PROGRESS")
         {
+            // Basis points are ten-thousandths, so this limits the progress to 100%.
             let progress_bp = units::parse_basis_points(fraction)?.min(10_000);
             let progress = TiflashProgress { is_available: row.flag("AVAILABLE")?, progress_bp };
             // Of several rows for one table, the worst counts.
@@ -236,6 +245,7 @@ impl FileParser<'_> {
             return Some(());
         }
 
+        // The Region's roles and peer status are known only if each of its rows has the columns.
         parsed.has_roles &= is_learner.is_some();
         parsed.has_peer_status &= is_leader.is_some() && status.is_some();
         let role = if is_learner == Some(true) { PeerRole::Learner } else { PeerRole::Voter };
@@ -255,6 +265,7 @@ impl FileParser<'_> {
     /// for each table and index in a Region.
     fn read_range_row(&mut self, row: PrintedRow<'_>) -> Option<()> {
         let key = |name: &str| pd::parse_hex_key(row.cell(name)?.as_bytes());
+        // A query may leave out the epoch, and then the Region gets the lowest one.
         let number_or_zero =
             |name: &str| if row.has_column(name) { row.number(name) } else { Some(0) };
         let version = number_or_zero("EPOCH_VERSION")?;
@@ -274,6 +285,7 @@ impl FileParser<'_> {
     fn read_store_row(&mut self, row: PrintedRow<'_>) -> Option<()> {
         let id = StoreId(row.number("STORE_ID")?);
         let address = row.string("ADDRESS")?;
+        // Begin without labels, and rebuild the store below if the row has some.
         let mut store = pd::store_with_labels(id, address.clone(), None);
 
         // `LABEL` is a JSON list, or `null` for a store that is known to have no labels.
@@ -296,6 +308,7 @@ impl FileParser<'_> {
         let size = |name: &str| row.get(name).and_then(units::parse_mib);
         store.space =
             pd::disk_space(size("CAPACITY"), size("AVAILABLE"), row.number("REGION_SIZE"));
+        // PD shows this capacity until the store's first heartbeat to the current leader.
         store.is_unreported = row.get("CAPACITY") == Some("0B");
         self.reader.stores.add(store, row.datetime_ms("LAST_HEARTBEAT_TS"));
         Some(())

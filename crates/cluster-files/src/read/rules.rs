@@ -46,11 +46,20 @@ impl RuleMerger {
 /// A group's index and override flag where they were not given, as by `placement-rules show`. TiDB
 /// gives its own groups fixed ones: a table's placement policy replaces PD's default rule.
 fn default_group_settings(group: &str) -> (u64, bool) {
-    match group.strip_prefix("TiDB_DDL_") {
-        Some(table) if table.parse::<u64>().is_ok() => (40, true),
-        _ if group == "tiflash" => (120, false),
-        Some(_) | None => (0, false),
-    }
+    const PLACEMENT_POLICY_INDEX: u64 = 40;
+    const TIFLASH_INDEX: u64 = 120;
+    // The group of a table's placement policy is named after the table's ID.
+    let table_id = group.strip_prefix("TiDB_DDL_");
+    let is_placement_policy = table_id.is_some_and(|id| id.parse::<u64>().is_ok());
+    let index = if is_placement_policy {
+        PLACEMENT_POLICY_INDEX
+    } else if group == "tiflash" {
+        TIFLASH_INDEX
+    } else {
+        0
+    };
+    let overrides = is_placement_policy;
+    (index, overrides)
 }
 
 /// Whether each key has a rule with voters. PD refuses any set of rules where one has none.
@@ -63,6 +72,7 @@ pub(super) fn cover_all_keys(rules: &[Rule]) -> bool {
         if rule.start > *covered_until {
             return false;
         }
+        // An empty end key means the end of the key space.
         if rule.end.is_empty() {
             return true;
         }

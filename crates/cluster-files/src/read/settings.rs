@@ -1,5 +1,7 @@
 //! Parses and merges PD's configuration, schedulers and operators. An *evicted* store is one that
 //! the evict-leader scheduler keeps leaders off.
+//!
+//! An *answer* is the output of one command. Its `origin` is that command, or else the file name.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -135,6 +137,7 @@ pub(super) fn parse_settings(value: Value<'_>, origin: &AnswerOrigin) -> Option<
 /// scheduler, which means that no store is evicted.
 pub(super) fn parse_no_evict_leader(line: &str, origin: &AnswerOrigin) -> Option<ParsedSettings> {
     let line = line.trim().trim_start_matches("[404] ");
+    // PD gives the same answer for any missing scheduler.
     let is_other_scheduler = origin.command_contains_any(&["scheduler"])
         && !origin.command_contains_any(&[EVICT_LEADER]);
     (line == "scheduler not found" && !is_other_scheduler)
@@ -163,6 +166,7 @@ fn parse_config(value: Value<'_>) -> Config {
 
     Config {
         is_dr_auto_sync: mode.and_then(Value::string).map(|mode| mode == "dr-auto-sync"),
+        // Implausible values count as not given.
         max_replicas: number(replication, "max-replicas")
             .filter(|count| *count <= super::pd::MAX_PEERS as u64),
         location_labels: replication.get("location-labels").and_then(parse_location_labels),
@@ -172,6 +176,7 @@ fn parse_config(value: Value<'_>) -> Config {
         leader_schedule_limit: number(schedule, "leader-schedule-limit"),
         region_schedule_limit: number(schedule, "region-schedule-limit"),
         replica_schedule_limit: number(schedule, "replica-schedule-limit"),
+        // The ratio is kept in thousandths.
         low_space_ratio: text(schedule, "low-space-ratio")
             .and_then(|ratio| units::parse_scaled(&ratio, 1_000))
             .filter(|ratio| *ratio <= 1_000),
@@ -223,6 +228,7 @@ fn parse_schedulers(value: Value<'_>, origin: &AnswerOrigin) -> Option<BTreeSet<
     let is_scheduler_name = |name: &String| {
         !name.contains(' ') && (name.contains("-scheduler") || name.starts_with("scatter-range"))
     };
+    // `scheduler config …` and files about evict-leader mention schedulers, but are not this list.
     let is_asked_for =
         origin.mentions("scheduler") && !origin.mentions("evict") && !origin.mentions("config");
     let looks_unfiltered = names.contains(EVICT_LEADER)
@@ -230,8 +236,8 @@ fn parse_schedulers(value: Value<'_>, origin: &AnswerOrigin) -> Option<BTreeSet<
             .iter()
             .all(|name| names.contains(*name));
     let is_filtered = ["status", "paused", "disabled"].iter().any(|word| origin.mentions(word));
-    (names.iter().all(is_scheduler_name) && (is_asked_for || looks_unfiltered) && !is_filtered)
-        .then_some(names)
+    let is_full_list = (is_asked_for || looks_unfiltered) && !is_filtered;
+    (names.iter().all(is_scheduler_name) && is_full_list).then_some(names)
 }
 
 /// Parses `operator show` into the name of each Region's operator. `None` for a list of only one

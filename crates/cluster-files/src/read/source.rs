@@ -90,6 +90,7 @@ impl ByteSource<'_> {
 
     /// The rest of the current line, up to a kilobyte, without consuming it.
     pub(super) fn peek_line(&mut self) -> &[u8] {
+        // Read ahead until the buffer holds the end of the line, or enough of the line.
         while self.end - self.position < LOOKAHEAD_BYTES
             && !self.buffer[self.position..self.end].contains(&b'\n')
         {

@@ -11,6 +11,15 @@ use super::pd;
 use super::tiup::DisplayedNode;
 use crate::{Problem, Snapshot, Store};
 
+/// The stores on whose state `tiup cluster display` disagrees with PD.
+#[derive(Default)]
+struct TiupDisagreements {
+    /// One of the two takes the store for alive, and the other for unreachable.
+    about_liveness: BTreeSet<StoreId>,
+    /// The states differ in any other way.
+    other: BTreeSet<StoreId>,
+}
+
 /// The stores of all files so far.
 #[derive(Default)]
 pub(super) struct StoreMerger {
@@ -32,14 +41,15 @@ impl StoreMerger {
     /// Moves the stores into the snapshot, and reports where the files disagree about them.
     pub(super) fn merge(&mut self, snapshot: &mut Snapshot) {
         let mut differing = self.merge_descriptions(snapshot);
-        let conflicting = self.merge_tiup_nodes(&mut snapshot.stores, &mut differing);
+        let disagreements = self.apply_tiup_nodes(&mut snapshot.stores);
+        differing.extend(disagreements.other);
         self.add_unmatched_tiup_nodes(snapshot);
         let removed =
             self.tiup_nodes.iter().filter(|node| node.status == Some(StoreStatus::Tombstone));
         snapshot.tombstone_nodes.extend(removed.map(|node| node.id.clone()));
 
-        if !conflicting.is_empty() {
-            let stores = conflicting.into_iter().collect();
+        if !disagreements.about_liveness.is_empty() {
+            let stores = disagreements.about_liveness.into_iter().collect();
             snapshot.problems.push(Problem::StatesConflict { stores });
         }
         if !differing.is_empty() {
@@ -54,6 +64,7 @@ impl StoreMerger {
     fn merge_descriptions(&mut self, snapshot: &mut Snapshot) -> BTreeSet<StoreId> {
         // The debug text only breaks ties, so that the order of the files does not.
         self.descriptions.sort_by_cached_key(|(store, local_heartbeat)| {
+            // An anonymised export has placeholders for addresses. Prefer a real description.
             let is_masked = store.meta.address.contains("_OF_STORE_");
             (store.last_heartbeat, *local_heartbeat, store.status, !is_masked, format!("{store:?}"))
         });
@@ -78,37 +89,34 @@ impl StoreMerger {
         differing
     }
 
-    /// Matches TiUP's rows to stores by address. Returns the stores that only one of PD and TiUP
-    /// takes for alive: the rows have no time, so nothing tells which is right. Stores whose states
-    /// differ in another way are added to `differing`.
-    fn merge_tiup_nodes(
-        &self,
-        stores: &mut BTreeMap<StoreId, Store>,
-        differing: &mut BTreeSet<StoreId>,
-    ) -> BTreeSet<StoreId> {
+    /// Completes each store from the TiUP row with its address: the node's ID, and the engine and
+    /// state if those are unknown. Returns the stores on whose state the row disagrees. The rows
+    /// have no time, so nothing tells which side is right, and PD's state is kept.
+    fn apply_tiup_nodes(&self, stores: &mut BTreeMap<StoreId, Store>) -> TiupDisagreements {
         use StoreStatus::{Disconnected, Down, Up};
-        let mut conflicting = BTreeSet::new();
+        let mut disagreements = TiupDisagreements::default();
         let is_tombstone = |status| status == Some(StoreStatus::Tombstone);
         for node in &self.tiup_nodes {
-            // A new store may have the address of a Tombstone.
+            // A new store may have the address of a Tombstone, so prefer any other store.
             let candidates =
                 stores.values_mut().filter(|store| node.has_address(&store.meta.address));
             let store = candidates.max_by_key(|store| (!is_tombstone(store.status), store.meta.id));
             let Some(store) = store else { continue };
             store.node = Some(node.id.clone());
+            // PD gives the engine as a label, so without the labels only TiUP knows it.
             if !store.has_labels {
                 store.meta.engine = node.engine;
             }
 
             let states = store.status.zip(node.status);
             if let Some((Up, Disconnected | Down) | (Disconnected | Down, Up)) = states {
-                conflicting.insert(store.meta.id);
+                disagreements.about_liveness.insert(store.meta.id);
             } else if states.is_some_and(|(in_pd, in_tiup)| in_pd != in_tiup) {
-                differing.insert(store.meta.id);
+                disagreements.other.insert(store.meta.id);
             }
             store.status = store.status.or(node.status);
         }
-        conflicting
+        disagreements
     }
 
     /// Records the TiUP nodes that are not Up and match no store. A complete list of stores makes
@@ -148,6 +156,7 @@ impl StoreMerger {
 
 /// Fills in what the newer description of a store lacks from an older one.
 fn fill_missing_fields(store: &mut Store, older: Store) {
+    // The engine is one of the labels, so they are taken over together.
     if older.has_labels && !store.has_labels {
         store.meta.engine = older.meta.engine;
         store.meta.labels = older.meta.labels;
@@ -163,6 +172,7 @@ fn fill_missing_fields(store: &mut Store, older: Store) {
     store.leader_count = store.leader_count.or(older.leader_count);
     store.peer_address = store.peer_address.take().or(older.peer_address);
     store.node = store.node.take().or(older.node);
+    // A store that has not reported to PD's leader has no disk space on purpose.
     if store.space.is_none() && !store.is_unreported {
         store.space = older.space;
         store.is_unreported = older.is_unreported;

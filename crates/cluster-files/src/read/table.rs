@@ -135,8 +135,9 @@ pub(super) struct TableParser {
 }
 
 impl TableParser {
-    /// Whether a line that begins with `head` is a header or a row, whatever else it looks like.
-    /// Drawn lines need no claim, as `|` shows them. `is_last` says that the input ends there.
+    /// Whether a line belongs to a separated or vertical table, although it may look like something
+    /// else. Lines of drawn tables need no such test, as their `|` shows them. `head` is the
+    /// beginning of the line, and `is_last` says that the input ends in it.
     pub(super) fn claims_line(&mut self, head: &[u8], is_last: bool) -> bool {
         let first_byte = head.trim_ascii_start().first();
         let claims = match &self.format {
@@ -151,6 +152,7 @@ impl TableParser {
             {
                 true
             }
+            // Another row, or the header of the next table.
             TableFormat::Separated { separator, .. } => {
                 self.is_separated_row(head, *separator, is_last)
                     || parse_separated_header(head).is_some()
@@ -175,6 +177,7 @@ impl TableParser {
         if cells < self.columns.len() && !may_be_cut_row {
             return false;
         }
+        // A command or a footer may contain the separator, too.
         let line = String::from_utf8_lossy(head);
         !super::origin::is_command(&line) && parse_row_count(&line).is_none()
     }
@@ -220,11 +223,13 @@ impl TableParser {
         if let Some((separator, columns)) = parse_separated_header(line.as_bytes()) {
             let csv = Box::new(ReaderBuilder::new().delimiter(separator).build());
             let is_spaced = line.contains(", ");
-            let form = TableFormat::Separated { separator, csv, is_spaced, record: String::new() };
-            self.begin(form, columns, emit);
+            let format =
+                TableFormat::Separated { separator, csv, is_spaced, record: String::new() };
+            self.begin(format, columns, emit);
             // If the input ends in the header, more columns and rows may have followed.
             self.is_cut = is_last;
         } else if is_unknown_header || !matches!(self.format, TableFormat::Separated { .. }) {
+            // The line belongs to an unknown table, and is reported as a row without columns.
             self.end(None, emit);
             emit(TableEvent::Row(PrintedRow { columns: &[], cells: &[] }));
         } else {
@@ -239,6 +244,7 @@ impl TableParser {
         let has_end = match &self.format {
             TableFormat::None => return,
             TableFormat::Drawn { borders, is_boxed: true, .. } => self.has_bottom_border(*borders),
+            // Without a box, nothing marks the end. A header alone may have been cut.
             TableFormat::Drawn { is_markdown, .. } => *is_markdown || self.row_count > 0,
             TableFormat::Separated { record, .. } => record.is_empty(),
             TableFormat::Vertical(_) => true,
@@ -266,6 +272,7 @@ impl TableParser {
         self.row_count += 1;
         let row = PrintedRow { columns: &self.columns, cells };
         self.is_cut |= !row.is_complete();
+        // Surplus cells are harmless if they are empty.
         let is_too_long = cells.iter().skip(self.columns.len()).any(|cell| !cell.is_empty());
         emit(if is_too_long { TableEvent::Unreadable(row) } else { TableEvent::Row(row) });
     }
@@ -290,8 +297,8 @@ impl TableParser {
             if let TableFormat::Drawn { borders, .. } = &mut self.format {
                 *borders = borders.saturating_sub(1);
             }
-            let form = TableFormat::Drawn { borders: 0, is_boxed: false, is_markdown: false };
-            return self.begin(form, cells, emit);
+            let format = TableFormat::Drawn { borders: 0, is_boxed: false, is_markdown: false };
+            return self.begin(format, cells, emit);
         }
 
         let TableFormat::Drawn { borders, .. } = &mut self.format else {
@@ -309,6 +316,7 @@ impl TableParser {
     /// Whether the cells of a drawn line are a header. While a drawn table is open, they must look
     /// like known column names, as they could also be one of its rows.
     fn is_drawn_header(&self, cells: &[String]) -> bool {
+        // No column name begins with a digit, and almost every row has an ID.
         if cells.iter().any(|cell| cell.starts_with(|c: char| c.is_ascii_digit())) {
             return false;
         }
@@ -349,6 +357,7 @@ impl TableParser {
         let is_record = result == ReadRecordResult::Record && bytes_read == record.len();
         record.clear();
         if !is_record {
+            // The record is too long, or has too many cells.
             self.row_count += 1;
             return emit(TableEvent::Unreadable(PrintedRow { columns: &self.columns, cells: &[] }));
         }
@@ -431,6 +440,7 @@ fn parse_separated_header(line: &[u8]) -> Option<(u8, Vec<String>)> {
     let line = str::from_utf8(line).ok()?.trim_end_matches('\r');
     let separator = SEPARATORS.into_iter().find(|byte| line.trim().as_bytes().contains(byte))?;
     let columns = || line.split(char::from(separator)).map(|name| name.trim().trim_matches('"'));
+    // A number or a command among the cells shows that the line is no header.
     let is_header = columns().any(is_id_column)
         && columns().count() <= MAX_CELLS
         && !columns().any(|name| name.parse::<u64>().is_ok() || super::origin::is_command(name));

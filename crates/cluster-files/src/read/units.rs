@@ -28,6 +28,7 @@ pub(super) fn parse_integer(text: &str) -> Option<u64> {
 /// A fraction such as `0.25` or `2.5e-05` in ten-thousandths. Unlike an ID, it may be rounded.
 pub(super) fn parse_basis_points(text: &str) -> Option<u64> {
     let (number, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
+    // The exponent moves the point to the left. A positive one is rejected.
     let places = u32::try_from(-exponent.parse::<i16>().map(i32::from).ok()?).ok()?;
     parse_scaled(number, 10_000).map(|points| points / 10_u64.saturating_pow(places))
 }
@@ -37,6 +38,7 @@ pub(super) fn parse_mib(text: &str) -> Option<u64> {
     let (number, unit) = text.split_at(text.find(|c: char| c.is_ascii_alphabetic())?);
     let units = ["B", "KiB", "MiB", "GiB", "TiB", "PiB"];
     let power = units.iter().position(|known| *known == unit)?;
+    // Each unit is 2^10 times the previous one. The result is rounded to the nearest MiB.
     let bytes = parse_scaled(number.trim_end(), 1 << (10 * power))?;
     const MIB: u64 = 1 << 20;
     Some(bytes.checked_add(MIB / 2)? / MIB)

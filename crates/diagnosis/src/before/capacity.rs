@@ -66,23 +66,26 @@ pub(crate) fn capacity_by_group<'a>(
         groups.entry((store.meta.engine, value)).or_insert((store, label));
     }
 
-    let room = |((engine, value), (example, label)): (_, (&StoreFacts<'a>, Option<String>))| {
-        let is_in_group = |store: &&StoreFacts<'_>| {
-            store.meta.engine == engine && label.as_ref().map(|key| store.meta.label(key)) == value
+    // A group's sums are `None` if the size of any of its disks is unknown.
+    let capacity_of_group =
+        |((engine, value), (example, label)): (_, (&StoreFacts<'a>, Option<String>))| {
+            let is_in_group = |store: &&StoreFacts<'_>| {
+                store.meta.engine == engine
+                    && label.as_ref().map(|key| store.meta.label(key)) == value
+            };
+            let sources = facts.stores.values().filter(is_drained).filter(is_in_group);
+            let targets =
+                facts.up_stores(engine).filter(|store| !is_drained(store)).filter(is_in_group);
+            let free = |disk: DiskSpace| disk.available_mib.saturating_sub(reserved_mib(disk));
+            GroupCapacity {
+                example: example.meta,
+                needed_mib: sources.map(|store| Some(disk(store)?.used_mib)).sum(),
+                free_mib: targets.map(|store| disk(store).map(free)).sum(),
+                per_new_store_mib: disk(example).map(|disk| disk.capacity_mib - reserved_mib(disk)),
+                label,
+            }
         };
-        let sources = facts.stores.values().filter(is_drained).filter(is_in_group);
-        let targets =
-            facts.up_stores(engine).filter(|store| !is_drained(store)).filter(is_in_group);
-        let free = |disk: DiskSpace| disk.available_mib.saturating_sub(reserved_mib(disk));
-        GroupCapacity {
-            example: example.meta,
-            needed_mib: sources.map(|store| Some(disk(store)?.used_mib)).sum(),
-            free_mib: targets.map(|store| disk(store).map(free)).sum(),
-            per_new_store_mib: disk(example).map(|disk| disk.capacity_mib - reserved_mib(disk)),
-            label,
-        }
-    };
-    groups.into_iter().map(room).collect()
+    groups.into_iter().map(capacity_of_group).collect()
 }
 
 /// The location label, such as `zone`, within whose value a TiKV store's replicas have to stay.

@@ -51,7 +51,8 @@ pub(super) fn mark_doubtful_peers(
     unreliable_stores
 }
 
-/// The running stores that a finding blames.
+/// The running stores that a finding blames. For a network fault or a blacklisted store, they are
+/// narrowed down to those with down peers, if any has some.
 fn stores_at_fault(facts: &Facts<'_>, finding: &Finding) -> BTreeSet<StoreId> {
     let running = finding.stores.iter().filter(|store| facts.is_running(**store) == Some(true));
     let named: BTreeSet<_> = running.copied().collect();

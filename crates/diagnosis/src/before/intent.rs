@@ -64,8 +64,8 @@ impl ProposedCommand {
     /// Returns a translated message if the line is not a supported command.
     pub fn parse(line: &str, lang: Lang) -> Result<ProposedCommand, String> {
         let text = line.trim().to_owned();
-        let (action, upgrades_to) = match parse_non_console_command(&text) {
-            Some(action) => (action, None),
+        let (effect, upgrades_to) = match parse_non_console_command(&text) {
+            Some(effect) => (effect, None),
             None => {
                 let command = parse_console_equivalent(&text, lang)?;
                 let upgrades_to = command.upgraded_to();
@@ -73,7 +73,7 @@ impl ProposedCommand {
                 (effect, upgrades_to)
             }
         };
-        Ok(ProposedCommand { text, effect: action, upgrades_to, accepts_tiflash_pause: false })
+        Ok(ProposedCommand { text, effect, upgrades_to, accepts_tiflash_pause: false })
     }
 
     /// Whether it is a TiUP command for another cluster than the one called `name`.
@@ -106,7 +106,8 @@ fn parse_non_console_command(line: &str) -> Option<CommandEffect> {
 /// commands with the same effect on the nodes.
 fn parse_console_equivalent(line: &str, lang: Lang) -> Result<Command, String> {
     let line = match line.split_whitespace().collect::<Vec<_>>()[..] {
-        // The console does not keep which members of PD `stop` selects.
+        // The console's `stop` does not record which members of PD it selects. `restart` does, and
+        // takes the same nodes away.
         ["tiup", "cluster", "stop", ref rest @ ..] => {
             format!("tiup cluster restart {}", rest.join(" "))
         }
@@ -222,11 +223,13 @@ impl NodeSelection {
                 for id in node_ids.iter().filter(|id| !is_pd_node_id(id)) {
                     let is_selected = |store: &&Store| has_role(store) && has_node_id(store, id);
                     let mut matches: Vec<_> = in_service().filter(is_selected).collect();
+                    // Only if no store in service has this ID can it mean a Tombstone.
                     if matches.is_empty() {
                         matches.extend(snapshot.stores.values().filter(is_selected));
                     }
                     add_matches(id.clone(), matches);
                 }
+                // Without `-N`, the command takes every store of the selected roles.
                 if node_ids.is_empty() {
                     stores.extend(in_service().filter(has_role).map(|store| store.meta.id));
                 }
@@ -239,6 +242,7 @@ impl NodeSelection {
         matches!(self, NodeSelection::Nodes(nodes) if nodes.includes_pd())
     }
 
+    /// Whether it selects PD as a whole, and not by the IDs of single members.
     pub(super) fn is_all_of_pd(&self) -> bool {
         matches!(self, NodeSelection::Nodes(nodes) if nodes.includes(TiupRole::Pd, |_| false))
     }

@@ -1,10 +1,9 @@
 //! `regionscope diagnose --before COMMAND`: whether a command is safe to run on the cluster now.
 //!
 //! [`ProposedCommand`] is the parsed command. [`SafetyVerdict::new`] runs the checks for its kind,
-//! and is the place to
-//! start reading. Each check adds *reasons*, which say safe, unknown or unsafe, and the worst
-//! reason is the verdict. "Safe" needs complete files from the cluster; "unsafe" needs only what
-//! they do show.
+//! and is the place to start reading. Each check adds *reasons*, which say safe, unknown or unsafe,
+//! and the worst reason is the verdict. A safe reason can thus carry a remark without changing the
+//! verdict. "Safe" needs complete files from the cluster; "unsafe" needs only what they do show.
 
 mod doubt;
 mod intent;
@@ -88,11 +87,11 @@ impl SafetyVerdict {
     pub fn new(report: &Report<'_>, intent: &ProposedCommand) -> SafetyVerdict {
         let Report { snapshot, lang, .. } = *report;
         let mut facts = crate::facts::from_snapshot(snapshot);
-        let unfit = doubt::mark_doubtful_peers(&mut facts, &report.findings);
+        let unreliable_stores = doubt::mark_doubtful_peers(&mut facts, &report.findings);
         let mut check = SafetyCheck {
             snapshot,
             facts: &facts,
-            unreliable_stores: unfit,
+            unreliable_stores,
             accepts_tiflash_pause: intent.accepts_tiflash_pause,
             lang,
             reasons: Vec::new(),
@@ -152,8 +151,7 @@ impl SafetyVerdict {
 }
 
 /// Whether the tables `ids` already ask for `count` TiFlash replicas, and all of them work. The
-/// statement then changes nothing. If a replica is missing, the operator has to be told why
-/// instead.
+/// statement then changes nothing. If a replica is missing, the operator has to be told why.
 fn has_tiflash_replicas_already(facts: &Facts<'_>, ids: &[TableId], count: u64) -> bool {
     let is_named = |table: &TableFacts| ids.contains(&table.id);
     let is_ready = |table: &&TableFacts| {
@@ -165,11 +163,13 @@ fn has_tiflash_replicas_already(facts: &Facts<'_>, ids: &[TableId], count: u64) 
         return false;
     }
 
+    // TiDB calls every table ready. Confirm that with the peers of each of their Regions.
     let mut regions =
         facts.regions.iter().filter(|region| facts.tiflash_tables_of(region).any(is_named));
     regions.all(|region| {
         let serving = region.region.peers.iter().filter(|peer| facts.serves_tiflash(**peer));
-        serving.count() as u64 >= count && has_healthy_majority(facts, region, &[])
+        let stopped_stores = [];
+        serving.count() as u64 >= count && has_healthy_majority(facts, region, &stopped_stores)
     })
 }
 
@@ -185,7 +185,8 @@ struct SafetyCheck<'a> {
 }
 
 impl SafetyCheck<'_> {
-    /// The checks that apply to every command.
+    /// Runs the checks that apply to every command: that the files are complete and of this
+    /// cluster, that no recovery runs, that it is no downgrade, and that PD has a majority.
     fn check_preconditions(&mut self, report: &Report<'_>, intent: &ProposedCommand) {
         let SafetyCheck { snapshot, facts, lang, .. } = *self;
         let knows_liveness = facts.stores.values().all(|store| store.is_running().is_some());
@@ -281,8 +282,8 @@ impl SafetyCheck<'_> {
         }
     }
 
-    /// Names the running stores that the checks did not rely on, except those that go `away`
-    /// anyway.
+    /// Adds a reason for each running store that a finding makes unreliable, to explain why the
+    /// checks did not count on it. The stores that the command takes `away` anyway are left out.
     fn mention_unreliable_stores(&mut self, safety: Safety, away: &[StoreId]) {
         for (id, code) in
             self.unreliable_stores.clone().into_iter().filter(|(id, _)| !away.contains(id))
@@ -313,7 +314,8 @@ impl SafetyCheck<'_> {
         }
     }
 
-    /// Unsafe recovery is never safe: no file shows that the data of a store is lost for good.
+    /// Checks an unsafe recovery that gives up the `stores`. It is unsafe if one of them runs, or
+    /// no majority is lost. It is never safe: no file shows that a store's data is lost for good.
     fn check_unsafe_recovery(&mut self, stores: &[StoreId], majorities: MajorityVerdict) {
         let SafetyCheck { facts, lang, .. } = *self;
         let living = stores.iter().copied().filter(|store| facts.is_running(*store) == Some(true));
@@ -333,8 +335,8 @@ impl SafetyCheck<'_> {
         }
     }
 
-    /// Erasing the records of Tombstones is unsafe while Regions have peers on them: other stores
-    /// would look up their addresses without end.
+    /// Checks `store remove-tombstone`. Erasing the records of Tombstones is unsafe while Regions
+    /// have peers on them: other stores would look up their addresses without end.
     fn check_tombstone_removal(&mut self) {
         let SafetyCheck { facts, lang, .. } = *self;
         // A store without a record may be a Tombstone that `pd-ctl store` leaves out.
@@ -376,6 +378,7 @@ impl SafetyCheck<'_> {
             Some((database, name)) => snapshot.find_tables(Some(database), name),
             None => snapshot.find_tables(None, table),
         };
+        // The name has to match exactly one table, whose partitions all have its base name.
         let names: BTreeSet<_> = ids.iter().map(|id| snapshot.base_table_name(*id)).collect();
         if names.len() != 1 {
             return self.add_reason(
@@ -431,12 +434,13 @@ impl SafetyCheck<'_> {
         }
     }
 
-    /// Each of `count` replicas needs a TiFlash store of its own with free space.
+    /// Checks that each of `count` replicas finds a TiFlash store of its own with free space.
     fn check_tiflash_space(&mut self, count: u64) {
         let SafetyCheck { facts, lang, .. } = *self;
         let spaces = || facts.up_stores(Engine::TiFlash).map(|store| store.space);
-        // A store with unknown space (`None`) counts as usable here.
-        let stores = spaces().filter(|space| *space <= Some(SpaceState::Enough)).count() as u64;
+        // A store with unknown space counts as usable here, and makes the answer unknown below.
+        let has_space = |space: &Option<SpaceState>| *space <= Some(SpaceState::Enough);
+        let stores = spaces().filter(has_space).count() as u64;
         if stores < count && facts.knows_stores {
             self.add_reason(
                 Safety::Unsafe,

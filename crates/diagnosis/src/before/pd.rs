@@ -8,10 +8,12 @@ use super::{Safety, SafetyCheck};
 
 /// Checks a command that stops the selected members at the same time.
 pub(super) fn check_stop(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
+    // Stopping all of PD is unsafe even if the files do not list its members.
     if nodes.is_all_of_pd() && check.snapshot.pd_members.is_empty() {
         return check.add_reason(Safety::Unsafe, text!(check.lang, "before-all-of-pd"));
     }
-    check_majority(check, nodes, usize::MAX);
+    let all_at_once = usize::MAX;
+    check_majority(check, nodes, all_at_once);
 }
 
 /// Checks a command that stops one member at a time.
@@ -46,6 +48,7 @@ fn check_majority(check: &mut SafetyCheck<'_>, nodes: &NodeSelection, at_once: u
         return;
     }
 
+    // `members` says for each member whether it is up. Only stopping one that is up costs a vote.
     let leaving = away.iter().filter(|id| members[**id]).count().min(at_once);
     let left = members.values().filter(|is_up| **is_up).count() - leaving;
     let all = members.len() + check.snapshot.unstarted_pd_members.len();

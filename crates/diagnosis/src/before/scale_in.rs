@@ -15,6 +15,9 @@ use super::{Safety, SafetyCheck, capacity_by_group, has_healthy_majority, stop};
 use crate::facts::regions_on;
 use crate::findings::placement::{PlacementBlockers, with_status};
 
+/// PD's default `max-store-down-time`.
+const DEFAULT_MAX_STORE_DOWN_MS: u64 = 30 * MINUTE;
+
 /// Checks that the `stores` would become Tombstone if they were taken offline.
 pub(super) fn check_scale_in(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
     let SafetyCheck { snapshot, lang, .. } = *check;
@@ -39,10 +42,12 @@ pub(super) fn check_scale_in(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
     let may_have_labels =
         snapshot.stores.values().any(|store| !store.has_labels || !store.meta.labels.is_empty());
     let has_tiflash = stores.iter().any(|store| facts.engine(*store) == Some(Engine::TiFlash));
-    if !facts.knows_rules && (may_have_labels || has_tiflash && !facts.knows_tiflash) {
+    let may_have_tiflash_rules = has_tiflash && !facts.knows_tiflash;
+    if !facts.knows_rules && (may_have_labels || may_have_tiflash_rules) {
         check.add_reason(Safety::Unknown, text!(lang, "before-rules-unknown"));
     }
 
+    // These checks are about moving replicas, which empty stores do not need.
     if regions_on(&facts, stores).next().is_some() {
         check_target_stores(check, stores);
         check_unfinished_moves(check, stores);
@@ -77,6 +82,7 @@ fn mention_blockers(check: &mut SafetyCheck<'_>, facts: &Facts<'_>, stores: &[St
         let blockage = PlacementBlockers::check_regions(facts, regions_on(facts, stores))
             .retain_shortfalls(|shortfall| shortfall.leaving.iter().any(is_leaving));
         causes.extend(blockage.causes(facts, lang));
+        // A peer that PD never removes is named only if nothing else explains the blockage.
         if causes.is_empty() && blockage.kept_peers.iter().any(|(_, store)| is_leaving(store)) {
             causes.push(text!(lang, "cause-kept"));
         }
@@ -139,7 +145,7 @@ pub(super) fn check_forced_scale_in(check: &mut SafetyCheck<'_>, stores: &[Store
 
     // A store that is not Down yet may only fail to reach PD. An Offline store never shows Down, so
     // its last heartbeat has to tell.
-    let down_ms = check.snapshot.config.max_store_down_ms.unwrap_or(30 * MINUTE);
+    let down_ms = check.snapshot.config.max_store_down_ms.unwrap_or(DEFAULT_MAX_STORE_DOWN_MS);
     let is_not_down_yet = |id: &StoreId| {
         let Some(store) = facts.stores.get(id) else { return false };
         match store.status() {
@@ -191,7 +197,7 @@ fn check_target_stores(check: &mut SafetyCheck<'_>, leaving: &[StoreId]) {
         let is_awaited = store.is_silent() && moving_regions().any(waits_for_store);
         let is_unfit =
             store.space == Some(SpaceState::Full) || check.unreliable_stores.contains_key(&id);
-        is_awaited || is_unfit && moving_regions().next().is_some()
+        is_awaited || (is_unfit && moving_regions().next().is_some())
     };
 
     let stores: Vec<_> =

@@ -88,7 +88,8 @@ fn check_unreported_regions(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
     }
 }
 
-/// Whether the TiKV stores can be restarted one by one.
+/// Whether the TiKV stores can be restarted one by one. Harm to TiFlash replicas does not count,
+/// since only stopping a TiFlash store causes it.
 pub(crate) fn is_rolling_restart_safe(facts: &Facts<'_>) -> bool {
     facts.knows_stores
         && facts.knows_regions
@@ -135,6 +136,7 @@ fn harm_to_region(
     away: &[StoreId],
 ) -> Option<StopHarm> {
     let peers = || region.region.peers.iter().copied();
+    // Stopping a store that is known to be dead takes nothing away.
     let leaves =
         |peer: &Peer| away.contains(&peer.store) && facts.is_running(peer.store) != Some(false);
     // A silent store may only fail to reach PD, and serve unless its leader reports it down.
@@ -203,6 +205,7 @@ fn report_harm(check: &mut SafetyCheck<'_>, harm: StopHarm, away: &[StoreId], id
         StopHarm::Unsettled => (Safety::Unknown, text!(lang, "before-changing", regions)),
     };
     check.add_reason_about(safety, text, away, ids);
+    // The loss may come from not counting on an unreliable store, so name those stores.
     if matches!(harm, StopHarm::LosesMajority | StopHarm::LosesTiflash) {
         check.mention_unreliable_stores(safety, away);
     }

@@ -11,7 +11,8 @@ use text::{short_list, text};
 
 use super::{Safety, SafetyCheck};
 
-/// The checks for any command that takes these stores away, for a while or for good.
+/// Checks what else the stores `away` are needed for, whether they go for a while or for good: DR
+/// Auto-Sync, leading in place of busy stores, compute nodes, and learners on TiKV.
 pub(super) fn check_special_roles(check: &mut SafetyCheck<'_>, away: &[StoreId]) {
     let SafetyCheck { snapshot, facts, lang, .. } = *check;
     let has_tikv = away.iter().any(|store| facts.engine(*store) == Some(Engine::TiKv));
@@ -50,6 +51,7 @@ pub(super) fn check_special_roles(check: &mut SafetyCheck<'_>, away: &[StoreId])
 /// a rule with the role leader or voter admits. PD: `operator/builder.go:allowLeader`.
 pub(super) fn check_leader_transfer(check: &mut SafetyCheck<'_>, store: StoreId) {
     let may_lead = |rule: &Rule| matches!(rule.role, RuleRole::Leader | RuleRole::Voter);
+    // Only a rule for followers can keep a voter from leading.
     if check.facts.rules.all().iter().all(|rule| rule.role != RuleRole::Follower) {
         return;
     }

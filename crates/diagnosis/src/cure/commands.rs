@@ -190,8 +190,8 @@ impl PlannedCommand {
         let up =
             snapshot.stores.values().filter(|store| store.status == Some(StoreStatus::Up)).count();
         let wait = StepWait::UpCount(up + stores.len()).into();
-        // TiUP adds the stores of all engines from one topology file.
 
+        // TiUP adds the stores of all engines from one topology file, so any engine will do here.
         if !is_kubernetes(snapshot) {
             let add = DeployTask::ScaleOut(stores[0].engine, stores.len()).into_step(snapshot);
             return vec![PlannedCommand::DescribeStores(stores), add, wait];
@@ -217,6 +217,7 @@ impl PlannedCommand {
         tables: &[NamedTable],
         store_count: u64,
     ) -> Vec<PlannedCommand> {
+        // Without a TiFlash store, the replicas can only be removed.
         if store_count == 0 {
             return tables.iter().map(|table| table.set_tiflash_step(snapshot, 0)).collect();
         }
@@ -365,10 +366,11 @@ impl PlannedCommand {
                 format!("pd-recover --endpoints http://PD_ADDRESS:2379 {ids}")
             }
             Self::RepairOffline { store, failed, has_data_dir } => {
-                let (flag, below) =
+                // Older releases take the RocksDB directory inside the data directory.
+                let (flag, subdirectory) =
                     if *has_data_dir { ("--data-dir", "") } else { ("--db", "/db") };
                 format!(
-                    "tikv-ctl {flag} DATA_DIR_OF_STORE_{store}{below} unsafe-recover \
+                    "tikv-ctl {flag} DATA_DIR_OF_STORE_{store}{subdirectory} unsafe-recover \
                      remove-fail-stores -s {} --all-regions",
                     List(failed)
                 )
@@ -505,6 +507,7 @@ fn location_labels_clause(labels: &[String]) -> String {
         return String::new();
     }
     let quoted = |label: &String| {
+        // U+FFFD stands for bytes that could not be decoded, so the real label is unknown.
         if label.contains(|c: char| c.is_control() || "\"\\\u{fffd}".contains(c)) {
             "\"LABEL\"".to_owned()
         } else {
@@ -612,12 +615,13 @@ pub fn list_commands(steps: &[PlannedCommand], lang: Lang) -> Vec<ListedCommand>
     let mut commands = Vec::new();
     let mut must_pause = false;
     for step in steps {
-        let is_held = must_pause || step.is_destructive() || step.tool() != StepTool::Shell;
+        let is_commented_out =
+            must_pause || step.is_destructive() || step.tool() != StepTool::Shell;
         must_pause |= step.until().is_some() || step.is_destructive();
 
         let tool = if step.tool() == StepTool::Sql { "[SQL] " } else { "" };
         let note = format!("{tool}{}", step.instruction(lang));
-        commands.push(ListedCommand { command: step.command(), note, is_commented_out: is_held });
+        commands.push(ListedCommand { command: step.command(), note, is_commented_out });
     }
     commands
 }

@@ -113,6 +113,7 @@ impl DeployTask {
     /// The TiUP command line for the task.
     fn tiup_command(&self, snapshot: &Snapshot) -> String {
         let name = shell::cluster_name(snapshot);
+        // A command for single nodes: stores, and members of PD.
         let on_nodes = |verb: &str, stores: &[StoreId], members: &[String]| {
             format!("tiup cluster {verb} {name} -N {}", shell::node_ids(snapshot, stores, members))
         };
@@ -170,6 +171,7 @@ impl DeployTask {
             }
         };
 
+        // Build the commands that show the result, or the state of the Pods in each namespace.
         let mut by_namespace: SortedMap<&str, Vec<&str>> = SortedMap::new();
         for pod in &pods {
             by_namespace.entry(pod.namespace).or_default().push(pod.name);
@@ -205,11 +207,15 @@ impl<'a> Pod<'a> {
         let ([name, service, namespace] | [name, service, namespace, "svc", ..]) = parts[..] else {
             return None;
         };
-        let services = ["-tikv-peer", "-tiflash-peer", "-pd-peer"];
-        services.iter().any(|end| service.ends_with(end)).then(|| Pod {
+        let peer_services = ["-tikv-peer", "-tiflash-peer", "-pd-peer"];
+        if !peer_services.iter().any(|suffix| service.ends_with(suffix)) {
+            return None;
+        }
+        let has_svc = parts.get(3) == Some(&"svc");
+        Some(Pod {
             name: shell::plain_or(name, "POD"),
             namespace: shell::plain_or(namespace, "NAMESPACE"),
-            is_operator_v2: parts.len() == 3,
+            is_operator_v2: !has_svc,
         })
     }
 

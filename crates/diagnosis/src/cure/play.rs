@@ -40,6 +40,7 @@ impl StepTranslator<'_> {
                 | DeployTask::Remove { .. }
                 | DeployTask::ScaleOutPd => Vec::new(),
                 DeployTask::Reload(..) | DeployTask::Upgrade(_) | DeployTask::ScaleOut(..) => {
+                    // The simulation has only TiUP.
                     if step.is_for_tidb_operator() {
                         return None;
                     }
@@ -90,13 +91,15 @@ impl StepTranslator<'_> {
         })
     }
 
-    /// The `wait until` conditions that end a wait; `None` if it cannot be simulated.
+    /// Translates a wait into the conditions of the console's `wait until`: none if there is
+    /// nothing left to wait for, and `None` if it cannot be simulated.
     fn conditions(&self, wait: &StepWait) -> Option<Vec<String>> {
         Some(match wait {
             StepWait::Up(stores) => vec![format!("running {}", List(stores))],
-            // The step before it has waited for its nodes.
+            // These follow a scale-out, whose own console lines wait for any new nodes.
             StepWait::UpCount(_) | StepWait::Members(_) => Vec::new(),
             StepWait::Tombstone(store) => vec![format!("store {store} is Tombstone")],
+            // An operator removes the peer, so the peer is gone once no operator runs.
             StepWait::Removed(..) => vec!["operators at most 0".to_owned()],
             StepWait::AllRegions => vec!["all regions led".to_owned()],
             StepWait::NoLearners { tables, .. } => {

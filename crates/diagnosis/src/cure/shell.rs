@@ -7,6 +7,9 @@ use sim::{RegionId, StoreId};
 
 use cluster_files::{Problem, Snapshot, Store, mask};
 
+/// The end of a TiFlash store's address in PD, if it has the default port.
+const TIFLASH_DEFAULT_PORT_SUFFIX: &str = ":3930";
+
 /// Whether the text is one word to a shell, and no option. IPv6 addresses need the brackets.
 fn is_plain(text: &str) -> bool {
     let is_allowed = |c: char| c.is_ascii_alphanumeric() || ".-_:[]".contains(c);
@@ -38,7 +41,7 @@ pub(super) fn node_ids(snapshot: &Snapshot, stores: &[StoreId], members: &[Strin
         // that only `tiup cluster display` shows. If TiFlash has its default port in PD, assume the
         // default for that one too.
         let meta = &store.meta;
-        if meta.engine == Engine::TiKv || meta.address.ends_with(":3930") {
+        if meta.engine == Engine::TiKv || meta.address.ends_with(TIFLASH_DEFAULT_PORT_SUFFIX) {
             address_or_placeholder(*id, &node_id(meta.engine, &meta.address))
         } else {
             mask::address_placeholder(*id)

@@ -45,6 +45,15 @@ pub enum StepWait {
     NoRecovery,
 }
 
+// How long a script waits for a condition, in minutes.
+const SHORT_TIMEOUT_MIN: u64 = 15;
+const LONG_TIMEOUT_MIN: u64 = 6 * 60;
+const DAY_TIMEOUT_MIN: u64 = 24 * 60;
+
+// How long a script pauses between two queries, in seconds.
+const SHORT_INTERVAL_S: u64 = 10;
+const LONG_INTERVAL_S: u64 = 60;
+
 /// The answer that ends a wait.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ExpectedAnswer {
@@ -179,13 +188,13 @@ impl StepWait {
             | StepWait::UpCount(_)
             | StepWait::Members(_)
             | StepWait::Removed(..)
-            | StepWait::NoRecovery => (15, 10),
-            StepWait::AllRegions => (15, 60),
-            StepWait::NoLearners { .. } => (6 * 60, 60),
+            | StepWait::NoRecovery => (SHORT_TIMEOUT_MIN, SHORT_INTERVAL_S),
+            StepWait::AllRegions => (SHORT_TIMEOUT_MIN, LONG_INTERVAL_S),
+            StepWait::NoLearners { .. } => (LONG_TIMEOUT_MIN, LONG_INTERVAL_S),
             StepWait::Restarted(..)
             | StepWait::Upgraded(..)
             | StepWait::Tombstone(_)
-            | StepWait::TiflashReady(_) => (24 * 60, 60),
+            | StepWait::TiflashReady(_) => (DAY_TIMEOUT_MIN, LONG_INTERVAL_S),
         }
     }
 

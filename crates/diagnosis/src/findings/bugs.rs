@@ -140,6 +140,7 @@ impl KnownBug {
         if let Some(fixed) = self.fixed_in_line(snapshot) {
             return Some(text!(lang, "bug-fixed", issue, fixed));
         }
+        // The cluster's line has no fix. Name the first release of a later line that has one.
         let Some(fixed) = self.fixed_releases_after(current).next() else {
             return Some(text!(lang, "bug-open", issue));
         };
@@ -175,7 +176,8 @@ fn release_line(version: &str) -> &str {
     version.match_indices('.').nth(1).map_or(version, |(second_dot, _)| &version[..second_dot])
 }
 
-/// The bug that has made the `latest` recovery go wrong, and would do so again.
+/// The known bug that has made the `latest` recovery go wrong, and would do so again. `None` if
+/// there was no recovery, or no bug of the cluster's release fits its course.
 pub(crate) fn bug_in_recovery(
     snapshot: &Snapshot,
     latest: Option<&RecoveryFacts>,
@@ -190,7 +192,8 @@ pub(crate) fn bug_in_recovery(
             snapshot.stores.values().any(|store| store.meta.engine == Engine::TiFlash);
         return if has_tiflash { TIFLASH_SKIPPED.if_affects(snapshot) } else { None };
     }
-    // It destroys TiFlash learners that are ahead, and only then can it meet tikv#18197.
+    // A running or failed recovery can have met tikv#18197 only if it has destroyed TiFlash
+    // learners that were ahead.
     if recovery.destroyed_learner_regions.is_empty() {
         None
     } else {

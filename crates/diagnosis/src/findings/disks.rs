@@ -23,9 +23,9 @@ pub(super) fn explain_full_disk(
         |disk: DiskSpace| 4 * disk.used_mib < disk.capacity_mib - disk.available_mib;
     let mut disks =
         observation.stores.iter().map(|id| snapshot.stores.get(id).and_then(|store| store.space));
-    let cause = if !observation.stores.is_empty()
-        && disks.all(|disk| disk.is_some_and(is_mostly_other_files))
-    {
+    let are_other_files_to_blame =
+        !observation.stores.is_empty() && disks.all(|disk| disk.is_some_and(is_mostly_other_files));
+    let cause = if are_other_files_to_blame {
         text!(lang, "cause-other-files")
     } else {
         text!(lang, "cause-own-data")
@@ -55,7 +55,7 @@ pub(super) fn explain_slow_store(
         let leads =
             facts.regions.iter().any(|region| region.leader == LeaderState::Reported(*store));
         facts.scheduling.evicted_stores.contains(store)
-            || facts.scheduling.has_evict_leader == Some(true) && !leads
+            || (facts.scheduling.has_evict_leader == Some(true) && !leads)
     };
     let may_lead =
         |store: &StoreId| facts.engine(*store) == Some(Engine::TiKv) && !is_evicted(store);

@@ -74,6 +74,7 @@ pub(super) fn collect_evidence(
             first_lines(details.cloned(), MAX_EXAMPLES, lang)
         }
         Code::StoreDown | Code::StoreOffline => {
+            // Each finding quotes its own nodes of `tiup cluster display`: Offline ones, or others.
             let matches_code = |(_, state): &(&String, &StoreStatus)| {
                 (**state == StoreStatus::Offline) == (observation.code == Code::StoreOffline)
             };
@@ -256,9 +257,9 @@ fn tiflash_progress_lines<'a>(
 }
 
 /// Says which message a log file contains, and how often.
-fn describe_log_match(snapshot: &Snapshot, sighting: &LogMatch, lang: Lang) -> String {
-    let details = short_list(lang, &sighting.details);
-    let message = match sighting.message {
+fn describe_log_match(snapshot: &Snapshot, log_match: &LogMatch, lang: Lang) -> String {
+    let details = short_list(lang, &log_match.details);
+    let message = match log_match.message {
         LogMessage::StoreNotFound(store) => text!(lang, "log-store-not-found", store),
         LogMessage::StoreTombstone(store) => text!(lang, "log-store-tombstone", store),
         LogMessage::ResolveFailed(store) => text!(lang, "log-resolve-failed", store),
@@ -282,8 +283,8 @@ fn describe_log_match(snapshot: &Snapshot, sighting: &LogMatch, lang: Lang) -> S
         LogMessage::DamagedFile => text!(lang, "log-damaged-file", files = details),
         LogMessage::TiflashBehind => text!(lang, "log-tiflash-behind"),
         LogMessage::NotBootstrapped | LogMessage::CommonError(_) | LogMessage::OutOfScope(_) => {
-            let known =
-                KnownError::from_message(sighting.message).expect("its table has made the message");
+            let known = KnownError::from_message(log_match.message)
+                .expect("its table has made the message");
             lang.text(known.key).to_owned()
         }
         LogMessage::Panic => text!(lang, "log-panic"),
@@ -293,5 +294,5 @@ fn describe_log_match(snapshot: &Snapshot, sighting: &LogMatch, lang: Lang) -> S
             text!(lang, "log-tiflash-not-ready", table = snapshot.table_label(table, lang))
         }
     };
-    text!(lang, "evidence-log", file = sighting.file, count = sighting.count, message)
+    text!(lang, "evidence-log", file = log_match.file, count = log_match.count, message)
 }

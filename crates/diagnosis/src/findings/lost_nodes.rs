@@ -17,6 +17,7 @@ pub(super) fn lost_stores_cure(
     lost: &[StoreId],
 ) -> Vec<PlannedCommand> {
     let ExplainContext { snapshot, facts, .. } = context;
+    // A store that is Offline already, or that PD does not list, needs no `store delete`.
     let is_in_service = |id: &StoreId| {
         facts.stores.get(id).is_some_and(|store| store.status() != Some(StoreStatus::Offline))
     };
@@ -29,22 +30,24 @@ pub(super) fn lost_stores_cure(
     [before_drain, drain, after_drain].concat()
 }
 
-/// Combines the steps that add `new` stores with the removal of the `lost` nodes and the
-/// replacement of PD's dead members. Returns the steps to run now, and those that can wait until
-/// the end of the cure. Removal comes as late as possible, since it deletes what is left of the
-/// data.
+/// Combines the steps that add new stores (`scale_out`) with the removal of the `lost` nodes and
+/// the replacement of PD's dead members. Returns the steps to run now, and those that can wait
+/// until the end of the cure. Removal comes as late as possible, since it deletes what is left of
+/// the data.
 pub(crate) fn replacement_steps(
     snapshot: &Snapshot,
     lost: &[StoreId],
-    new: Vec<PlannedCommand>,
+    scale_out: Vec<PlannedCommand>,
 ) -> (Vec<PlannedCommand>, Vec<PlannedCommand>) {
     // PD refuses the empty store of a new Pod until the old one at its address is Tombstone.
     if is_kubernetes(snapshot) {
-        return (new, removal_steps(snapshot, lost, Vec::new()));
+        let no_pd_members = Vec::new();
+        return (scale_out, removal_steps(snapshot, lost, no_pd_members));
     }
 
     let dead_members = pd_members::replaceable_members(snapshot);
-    let additions = [pd_members::add_member_steps(snapshot, dead_members.len()), new].concat();
+    let additions =
+        [pd_members::add_member_steps(snapshot, dead_members.len()), scale_out].concat();
     let removal = removal_steps(snapshot, lost, dead_members);
     if additions.is_empty() {
         return (Vec::new(), removal);
@@ -79,8 +82,8 @@ pub(super) fn removal_steps(
     steps
 }
 
-/// Removes the lost nodes and replaces PD's dead members, since TiUP's upgrade has to reach every
-/// machine.
+/// The steps that remove the `lost` nodes and replace PD's dead members, since TiUP's upgrade has
+/// to reach every machine. None with TiDB Operator.
 pub(crate) fn steps_before_upgrade(snapshot: &Snapshot, lost: &[StoreId]) -> Vec<PlannedCommand> {
     if is_kubernetes(snapshot) {
         return Vec::new();

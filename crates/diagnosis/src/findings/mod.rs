@@ -123,24 +123,24 @@ impl Cure {
         self.steps.chunk_by(is_alike).collect()
     }
 
-    /// The cure's heading, which says when to use it. `index` is its position among the finding's
-    /// cures.
+    /// The cure's heading, which says when to use it: the loss that it is meant for, or else
+    /// whether it is the first choice. `index` is its position among the finding's cures.
     pub fn heading(&self, index: usize, lang: Lang) -> String {
         let replaces_pd_members = self.steps.iter().any(|step| {
             matches!(step.task(), Some(DeployTask::ScaleOutPd))
                 || *step == PlannedCommand::RebuildPd
         });
-        let count = self.gives_up.len();
+        let given_up_count = self.gives_up.len();
         let stores = short_list(lang, &self.gives_up);
 
         if self.is_retry {
             text!(lang, "cure-again")
         } else if matches!(self.steps[0], PlannedCommand::RecoverPd(_)) {
             text!(lang, "cure-if-pd-empty")
-        } else if count > 0 && replaces_pd_members {
+        } else if given_up_count > 0 && replaces_pd_members {
             text!(lang, "cure-if-machines-lost", stores)
-        } else if count > 0 {
-            text!(lang, "cure-if-lost", count, stores)
+        } else if given_up_count > 0 {
+            text!(lang, "cure-if-lost", count = given_up_count, stores)
         } else if replaces_pd_members {
             text!(lang, "cure-if-pd-lost")
         } else {
@@ -227,8 +227,8 @@ impl<'a> ExplainContext<'a> {
             cures.clear();
         }
 
-        // TiUP would fail at the machine of a Tombstone that is still in its topology, if that is
-        // dead.
+        // Warn of Tombstones that are still in TiUP's topology: a command that reaches all machines
+        // would fail at one whose machine is dead.
         let mut tasks = cures.iter().flat_map(|cure| &cure.steps).filter_map(PlannedCommand::task);
         if tasks.any(DeployTask::reaches_all_machines) {
             causes.extend(tombstone_warning(self.snapshot, self.lang));
@@ -244,6 +244,7 @@ impl<'a> ExplainContext<'a> {
         Finding {
             code: observation.code,
             lost_zones,
+            // `order_by_cause` sets this once all findings are known.
             follows_from: None,
             stores: observation.stores.clone(),
             regions,
@@ -299,6 +300,7 @@ impl<'a> ExplainContext<'a> {
             Code::DiskFull | Code::LowSpace => disks::explain_full_disk(self, observation),
             Code::StoreSlow => disks::explain_slow_store(self, observation),
             Code::UnevenStores => disks::explain_uneven_stores(self),
+            // The files do not tell which stores are down, so ask for PD's lists.
             Code::StoreDown if observation.stores.is_empty() => {
                 Explanation::new(Prognosis::Unknown).cured_by(self.save_missing_lists())
             }

@@ -60,6 +60,7 @@ pub(crate) fn order_by_cause(mut findings: Vec<Finding>) -> Vec<Finding> {
         // Lower codes are more important.
         let first_code = family().min();
         let is_consequence = finding.follows_from.is_some();
+        // Families sort by severity, lost zone and importance; within one, the cause comes first.
         (Reverse(worst_severity), !is_lost_zone, first_code, is_consequence, finding.code)
     });
     findings
@@ -77,9 +78,10 @@ fn link_to_causes(findings: &mut [Finding]) {
         let needs_same_store =
             matches!(finding.code, Code::DownPeer | Code::PendingPeer | Code::EvictLeader);
         let explains = |cause: &Finding| {
-            !needs_same_store
-                || cause.code == Code::StoreOffline && finding.code == Code::PendingPeer
-                || cause.stores.iter().any(|store| finding.stores.contains(store))
+            let is_pending_by_scale_in =
+                cause.code == Code::StoreOffline && finding.code == Code::PendingPeer;
+            let shares_store = || cause.stores.iter().any(|store| finding.stores.contains(store));
+            !needs_same_store || is_pending_by_scale_in || shares_store()
         };
         let is_present =
             |code: &Code| findings.iter().any(|cause| cause.code == *code && explains(cause));

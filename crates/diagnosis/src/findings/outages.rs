@@ -22,8 +22,8 @@ use crate::recovery::plan::TABLE_NAMES_QUERY;
 use crate::recovery::steps::{is_retry, retry_step};
 use crate::recovery::warning::PlanWarning;
 
-/// The first cure starts the failed stores again. The second, an unsafe recovery, is only for the
-/// case that their data is lost.
+/// Explains Regions without a majority. The first cure starts the failed stores again. The second,
+/// an unsafe recovery, is only for the case that their data is lost.
 pub(super) fn explain_no_majority(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
@@ -33,7 +33,7 @@ pub(super) fn explain_no_majority(
         let is_destroyed = snapshot.stores.get(store).is_some_and(|store| store.is_destroyed);
         // TiUP's rows have no IDs, so any store that PD does not list may be one of its Tombstones.
         let may_return = plan.may_return.contains(store) && snapshot.tombstone_nodes.is_empty();
-        plan.failed.contains(store) && !is_destroyed || may_return
+        (plan.failed.contains(store) && !is_destroyed) || may_return
     };
     let returning: Vec<StoreId> = observation.stores.iter().filter(can_return).copied().collect();
 
@@ -110,11 +110,9 @@ fn tombstones_by_mistake(facts: &Facts<'_>, stores: &[StoreId]) -> Vec<StoreId> 
 /// obstacle. It needs a surviving voter in each Region, and access to the data directories.
 fn offline_repair_steps(context: ExplainContext<'_>) -> Vec<PlannedCommand> {
     let ExplainContext { snapshot, facts, plan, .. } = context;
-    if plan.recovery.obstacles != [RecoveryObstacle::NoRecovery]
-        || !plan.all_voters_lost.is_empty()
-        || !facts.knows_regions
-        || is_kubernetes(snapshot)
-    {
+    let lacks_only_online_recovery = plan.recovery.obstacles == [RecoveryObstacle::NoRecovery];
+    let has_surviving_voters = facts.knows_regions && plan.all_voters_lost.is_empty();
+    if !lacks_only_online_recovery || !has_surviving_voters || is_kubernetes(snapshot) {
         return Vec::new();
     }
 
@@ -156,6 +154,7 @@ pub(super) fn explain_unreported_regions(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Explanation {
+    // The observation names stores only if it suspects such Tombstones.
     if observation.stores.is_empty() {
         return Explanation::new(Prognosis::Unknown).cured_by([StepWait::AllRegions.into()]);
     }
@@ -164,14 +163,12 @@ pub(super) fn explain_unreported_regions(
     let cause = text!(context.lang, "cause-maybe-tombstone-by-mistake", stores);
     // Without a refused start, these may be the Tombstones of an earlier scale-in.
     let is_confirmed = context.has_finding(Code::StartRefused) && observation.stores.len() == 1;
-    Explanation::new(if is_confirmed { Prognosis::Stays } else { Prognosis::Unknown })
-        .because([cause])
-        .cured_by(if is_confirmed {
-            readmit_steps(context, &observation.stores)
-        } else {
-            Vec::new()
-        })
-        .with_bug(&bugs::LIVE_TOMBSTONE)
+    let explanation = if is_confirmed {
+        Explanation::new(Prognosis::Stays).cured_by(readmit_steps(context, &observation.stores))
+    } else {
+        Explanation::new(Prognosis::Unknown)
+    };
+    explanation.because([cause]).with_bug(&bugs::LIVE_TOMBSTONE)
 }
 
 /// The steps that let Tombstones register again: erase their records, start them, and restart the
@@ -270,6 +267,7 @@ pub(super) fn explain_hanging_recovery(
     }
 
     let Some(bug) = bugs::bug_in_recovery(snapshot, context.facts.recovery.as_ref()) else {
+        // The cause is unknown. Some releases have a bug by which a store never reports.
         return Explanation::new(Prognosis::Unknown)
             .with_bug(bugs::NEVER_REPORTS.if_affects(snapshot));
     };
@@ -303,6 +301,7 @@ fn explain_wait_for_dead_stores(context: ExplainContext<'_>, dead: Vec<StoreId>)
     let mut start = PlannedCommand::start_stores(snapshot, &dead);
     start.push(PlannedCommand::await_recovery(snapshot));
 
+    // Another recovery is advised only if nothing rules it out.
     let mut recover_again = Vec::new();
     if plan.recovery.obstacles.is_empty() {
         recover_again = vec![
@@ -313,11 +312,9 @@ fn explain_wait_for_dead_stores(context: ExplainContext<'_>, dead: Vec<StoreId>)
             PlannedCommand::await_recovery(snapshot),
             StepWait::AllRegions.into(),
         ];
-        recover_again.extend(lost_nodes::removal_steps(
-            snapshot,
-            &plan.recovery.named_stores,
-            Vec::new(),
-        ));
+        let no_pd_members = Vec::new();
+        let named_stores = &plan.recovery.named_stores;
+        recover_again.extend(lost_nodes::removal_steps(snapshot, named_stores, no_pd_members));
     }
 
     Explanation::new(Prognosis::Stays)
@@ -340,5 +337,6 @@ pub(super) fn explain_failed_recovery(context: ExplainContext<'_>) -> Explanatio
     if bug.is_some() {
         explanation.causes.push(text!(context.lang, "cause-tiflash-ahead"));
     }
+    // If no bug fits the recovery's course, mention the one by which a store never reports.
     explanation.with_bug(bug.or(bugs::NEVER_REPORTS.if_affects(context.snapshot)))
 }

@@ -79,7 +79,8 @@ pub(super) fn add_member_steps(snapshot: &Snapshot, count: usize) -> Vec<Planned
     for number in 1..=count {
         steps.push(PlannedCommand::DescribeMember(number));
         steps.push(DeployTask::ScaleOutPd.into_step(snapshot));
-        steps.push(StepWait::Members(snapshot.pd_members.len() - count + number).into());
+        let members_left = snapshot.pd_members.len() - count;
+        steps.push(StepWait::Members(members_left + number).into());
     }
     steps
 }

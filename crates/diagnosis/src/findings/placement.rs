@@ -38,13 +38,16 @@ impl PlacementBlockers {
     ) -> PlacementBlockers {
         let mut placement =
             RepairForecast::new(facts, facts.behaviors.unwrap_or(LATEST.behaviors()));
+        // The worst shortfall for each rule group, rule ID and set of leaving stores.
         let mut worst: BTreeMap<(String, String, Vec<StoreId>), Shortfall> = BTreeMap::new();
-        let mut kept = Vec::new();
+        let mut kept_peers = Vec::new();
         for region in regions {
             // The checker can end in several ways, and all of them count.
             for ending in placement.outcomes(region) {
+                // With every rule met, a dead or leaving peer that remains is one that PD keeps.
                 if ending.shortfalls.is_empty() {
-                    kept.extend(ending.stuck_stores.iter().map(|store| (region.region.id, *store)));
+                    let stuck_stores = ending.stuck_stores.iter();
+                    kept_peers.extend(stuck_stores.map(|store| (region.region.id, *store)));
                 }
                 for shortfall in &ending.shortfalls {
                     let rule = &shortfall.rule;
@@ -56,8 +59,8 @@ impl PlacementBlockers {
                 }
             }
         }
-        kept.dedup();
-        PlacementBlockers { shortfalls: worst.into_values().collect(), kept_peers: kept }
+        kept_peers.dedup();
+        PlacementBlockers { shortfalls: worst.into_values().collect(), kept_peers }
     }
 
     /// Only the shortfalls that `keep` accepts.
@@ -150,12 +153,14 @@ fn labels_for_new_store(facts: &Facts<'_>, shortfall: &Shortfall, nth: usize) ->
         rule.location_labels.split_at(isolation_index.map_or(0, |index| index + 1));
     let mut required: Labels = isolating.iter().map(location).collect();
 
-    // So are the labels that the rule's constraints ask for.
+    // So are the labels that the rule's constraints ask for. `engine` follows from the kind of
+    // store, and a negative constraint is met by having no such label.
     for LabelConstraint { key, op, values } in
         rule.constraints.iter().filter(|constraint| constraint.key != "engine")
     {
         let (key, default_value) = location(key);
         let value = match op {
+            // The rule does not allow that value, so spread the new stores over those that it does.
             LabelOp::In if !values.contains(&default_value) => {
                 values.get(nth).or(values.first()).cloned()
             }
@@ -188,7 +193,7 @@ fn describe_shortfall(shortfall: &Shortfall, lang: Lang) -> String {
                 .to_owned()
             };
             // TiDB adds a constraint on `engine` to every placement policy, so that one explains
-            // nothing.
+            // nothing, unless it is the only one.
             let relevant = constraints
                 .iter()
                 .filter(|constraint| constraint.key != "engine" || constraints.len() == 1);
@@ -231,8 +236,8 @@ pub(crate) fn stores_needed_after_recovery(
     }
 
     let lost = plan.given_up();
-    let blockage = PlacementBlockers::check_regions(&facts, regions_on(&facts, &lost));
-    blockage
+    let blockers = PlacementBlockers::check_regions(&facts, regions_on(&facts, &lost));
+    blockers
         .retain_shortfalls(|shortfall| shortfall.rule.engine() == Engine::TiKv)
         .new_stores(&facts)
 }

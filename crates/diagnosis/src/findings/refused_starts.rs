@@ -22,9 +22,10 @@ pub(super) fn explain_refused_start(
     let mut explanation = Explanation::new(Prognosis::Stays);
     let mut messages =
         observation.log_matches.iter().map(|index| snapshot.log_matches[*index].message);
-    if !messages
-        .any(|message| matches!(message, LogMessage::DuplicateAddress | LogMessage::AddressHeld(_)))
-    {
+    let is_address_taken = messages.any(|message| {
+        matches!(message, LogMessage::DuplicateAddress | LogMessage::AddressHeld(_))
+    });
+    if !is_address_taken {
         return explanation.cured_by([DeployTask::Display.into_step(snapshot)]);
     }
 
@@ -50,6 +51,7 @@ pub(super) fn explain_refused_start(
     if !facts.knows_stores || !facts.knows_regions || context.has_finding(Code::NoMajority) {
         return explanation;
     }
+    // If the data is lost, retire the old store. That frees its address for the node's new start.
     let mut steps = super::stores::scale_out_to_replace(context, &silent);
     steps.extend(silent.iter().copied().map(PlannedCommand::DeleteStore));
     steps.extend(silent.iter().map(|store| StepWait::Tombstone(*store).into()));

@@ -24,6 +24,7 @@ pub(super) fn explain_dead_learner(
 ) -> Explanation {
     let ExplainContext { snapshot, facts, lang, .. } = context;
     let mut explanation = Explanation::new(Prognosis::Stays).with_bug(&bugs::DEAD_LEARNERS);
+    // No cure is given during an outage, which has to be cured first.
     if has_outage(context) {
         return explanation;
     }
@@ -113,14 +114,14 @@ pub(super) fn explain_missing_tiflash(
             .tiflash_tables_of(region)
             .any(|table| observation.tables.binary_search(&table.id).is_ok())
     };
-    let blockage =
+    let blockers =
         PlacementBlockers::check_regions(facts, facts.regions.iter().filter(is_of_tables))
             .retain_shortfalls(|shortfall| {
                 shortfall.rule.engine() == Engine::TiFlash
                     && !is_met_by_silent_stores(context, shortfall)
             });
-    if !blockage.shortfalls.is_empty() {
-        return explain_too_few_tiflash_stores(context, &blockage, &named);
+    if !blockers.shortfalls.is_empty() {
+        return explain_too_few_tiflash_stores(context, &blockers, &named);
     }
 
     let has_rule = |id: &TableId| {
@@ -228,20 +229,22 @@ pub(super) fn explain_missing_voters(
     if !facts.knows_stores {
         return Explanation::new(Prognosis::Unknown);
     }
-    let blockage = PlacementBlockers::check_regions(facts, context.regions_of(observation))
+    let blockers = PlacementBlockers::check_regions(facts, context.regions_of(observation))
         .retain_shortfalls(|shortfall| {
             shortfall.rule.engine() == Engine::TiKv && !is_met_by_silent_stores(context, shortfall)
         });
-    if !blockage.shortfalls.is_empty() && !has_outage(context) {
+    // Advice on stores would be premature during an outage, whose cure changes what is needed.
+    if !blockers.shortfalls.is_empty() && !has_outage(context) {
         return Explanation::new(Prognosis::Stays)
-            .because(blockage.causes(facts, lang))
-            .cured_by(blockage.free_disks_step())
-            .cured_by(PlannedCommand::scale_out(snapshot, blockage.new_stores(facts)));
+            .because(blockers.causes(facts, lang))
+            .cured_by(blockers.free_disks_step())
+            .cured_by(PlannedCommand::scale_out(snapshot, blockers.new_stores(facts)));
     }
 
     if let Some(explanation) = waiting_for_others(context, &silent_stores(context, Engine::TiKv)) {
         return explanation;
     }
+    // Down peers can hold the repair up, and have a cure of their own.
     if context.has_finding(Code::DownPeer) {
         return Explanation::new(Prognosis::WithOthers);
     }
@@ -258,29 +261,30 @@ pub(super) fn explain_dead_peer(
     if !facts.knows_stores || !facts.knows_regions {
         return Explanation::new(Prognosis::Unknown).cured_by(context.save_missing_lists());
     }
-    if let Some(explanation) = waiting_for_others(context, &[]) {
+    let no_silent_stores = [];
+    if let Some(explanation) = waiting_for_others(context, &no_silent_stores) {
         return explanation;
     }
 
     // PD cannot repair a Region with a dead learner, which has a cure of its own.
-    let PlacementBlockers { shortfalls, kept_peers: mut kept } =
+    let PlacementBlockers { shortfalls, mut kept_peers } =
         PlacementBlockers::check_regions(facts, context.regions_of(observation));
     let dead_learners = context.diagnosis.finding(Code::DeadLearner);
     let blocked: BTreeSet<RegionId> =
         dead_learners.into_iter().flat_map(|other| &other.regions).copied().collect();
     let is_blocked =
-        !shortfalls.is_empty() || kept.iter().any(|(region, _)| blocked.contains(region));
+        !shortfalls.is_empty() || kept_peers.iter().any(|(region, _)| blocked.contains(region));
 
     // A store without a record may run, and its peers with it.
     let is_surely_dead =
         |store: &StoreId| facts.stores.contains_key(store) || !context.has_finding(Code::NoLeader);
-    kept.retain(|(region, store)| {
+    kept_peers.retain(|(region, store)| {
         observation.stores.contains(store) && !blocked.contains(region) && is_surely_dead(store)
     });
-    if !kept.is_empty() {
+    if !kept_peers.is_empty() {
         return Explanation::new(Prognosis::Stays)
             .because([text!(lang, "cause-kept")])
-            .cured_by(PlannedCommand::remove_peers(context.snapshot, kept));
+            .cured_by(PlannedCommand::remove_peers(context.snapshot, kept_peers));
     }
     Explanation::new(if is_blocked { Prognosis::WithOthers } else { repair_prognosis(context) })
 }
@@ -369,7 +373,8 @@ fn waiting_for_others(context: ExplainContext<'_>, silent: &[StoreId]) -> Option
     Some(Explanation::new(Prognosis::WithOthers).because(causes))
 }
 
-/// Whether Regions lack a leader. That is cured first, and changes what else is needed.
+/// Whether Regions lack a leader. That is cured first, and changes what else is needed. Refused
+/// writes are as severe, but their Regions still have leaders.
 fn has_outage(context: ExplainContext<'_>) -> bool {
     let mut codes = context.diagnosis.findings.iter().map(|finding| finding.code);
     codes.any(|code| code.severity() == Severity::Unavailable && code != Code::WritesRefused)

@@ -45,8 +45,8 @@ pub(super) fn refine_start_cure(context: ExplainContext<'_>, explanation: &mut E
             Some(StartObstacle::NotDeployed) => {
                 causes.push(text!(lang, "cause-not-deployed", store))
             }
-            Some(StartObstacle::Damaged(sighting)) => {
-                causes.push(text!(lang, "cause-damaged", store, log = sighting.file));
+            Some(StartObstacle::Damaged(log_match)) => {
+                causes.push(text!(lang, "cause-damaged", store, log = log_match.file));
             }
             Some(StartObstacle::Starting) => {
                 causes.push(text!(lang, "cause-starting", store));
@@ -62,6 +62,7 @@ pub(super) fn refine_start_cure(context: ExplainContext<'_>, explanation: &mut E
         return;
     }
 
+    // If every store is starting already, the finding may end without any action.
     if to_await.len() == stores.len() {
         explanation.prognosis = Prognosis::Unknown;
     }
@@ -118,7 +119,8 @@ fn start_obstacle(context: ExplainContext<'_>, id: StoreId) -> Option<StartObsta
         return Some(StartObstacle::NotDeployed);
     }
 
-    // Only lines from after its last heartbeat can tell why a store is silent.
+    // Only lines from after its last heartbeat can tell why a store is silent. A line without a
+    // time gets the benefit of the doubt.
     let logged = |message: LogMessage| {
         let is_later =
             |line: &LogMatch| line.last_ms.is_none_or(|ms| Some(ms) >= store.last_heartbeat);
@@ -127,8 +129,10 @@ fn start_obstacle(context: ExplainContext<'_>, id: StoreId) -> Option<StartObsta
     let is_member = |address: &String| {
         snapshot.pd_members.contains_key(address) || snapshot.listed_pd_members.contains(address)
     };
+    // The store looks for PD only at addresses where no member is.
+    let knows_members = !snapshot.pd_members.is_empty() || !snapshot.listed_pd_members.is_empty();
     if let Some(LogMatch { details, .. }) = logged(LogMessage::PdConnectFailed)
-        && snapshot.pd_members.len() + snapshot.listed_pd_members.len() > 0
+        && knows_members
         && !details.iter().any(is_member)
     {
         return Some(StartObstacle::StalePdAddresses(details));
@@ -137,12 +141,13 @@ fn start_obstacle(context: ExplainContext<'_>, id: StoreId) -> Option<StartObsta
     // A log does not name its store, so these messages count only if this is the one silent TiKV
     // store.
     let silent = facts.stores.values().filter(|other| other.is_silent());
-    if !silent.filter(|other| other.meta.engine == Engine::TiKv).map(|other| other.meta.id).eq([id])
-    {
+    let silent_tikv = silent.filter(|other| other.meta.engine == Engine::TiKv);
+    let is_only_silent_tikv = silent_tikv.map(|other| other.meta.id).eq([id]);
+    if !is_only_silent_tikv {
         return None;
     }
-    if let Some(sighting) = logged(LogMessage::DamagedFile) {
-        return Some(StartObstacle::Damaged(sighting));
+    if let Some(log_match) = logged(LogMessage::DamagedFile) {
+        return Some(StartObstacle::Damaged(log_match));
     }
 
     // A process that has started several times, or long ago, was killed or hangs.

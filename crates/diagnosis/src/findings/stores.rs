@@ -25,8 +25,8 @@ pub(super) fn explain_network_fault(observation: &HealthFinding) -> Explanation 
         .cured_by([PlannedCommand::CheckNetwork(observation.stores.clone())])
 }
 
-/// The first cure starts the stores. The second, for stores that are lost for good, lets PD replace
-/// their replicas.
+/// Explains stores that are down. The first cure starts them. The second, for stores that are lost
+/// for good, lets PD replace their replicas.
 pub(super) fn explain_down_stores(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
@@ -192,11 +192,11 @@ fn explain_blocked_scale_in(
 
 /// The tables whose TiFlash placement rules block a scale-in although `tiflash_replica` is empty.
 /// If it had any row, the rules might belong to the partitions of that table.
-fn leftover_rules(context: ExplainContext<'_>, blockage: &PlacementBlockers) -> Vec<TableId> {
+fn leftover_rules(context: ExplainContext<'_>, blockers: &PlacementBlockers) -> Vec<TableId> {
     if !context.snapshot.has_tiflash_replicas || !context.snapshot.tiflash_progress.is_empty() {
         return Vec::new();
     }
-    let rules = blockage.shortfalls.iter().map(|shortfall| &shortfall.rule);
+    let rules = blockers.shortfalls.iter().map(|shortfall| &shortfall.rule);
     let tables = rules.filter(|rule| rule.group.id == "tiflash").filter_map(|rule| rule.table);
     tables.collect::<BTreeSet<_>>().into_iter().collect()
 }
@@ -241,6 +241,7 @@ pub(super) fn explain_address_lookups(
     };
     let is_erased = is_looked_up(StoreRecordState::Missing)
         || messages().any(|message| matches!(message, LogMessage::StoreNotFound(_)));
+    // A plain failure to resolve does not say why. The finding's other messages name the record.
     let is_tombstone = is_looked_up(StoreRecordState::Status(StoreStatus::Tombstone))
         || messages().any(|message| !matches!(message, LogMessage::ResolveFailed(_)));
     if !is_erased && !is_tombstone {
@@ -319,7 +320,7 @@ impl<'a> ExplainContext<'a> {
 
     /// The steps that save PD's lists of stores and Regions, where the files lack them.
     pub(super) fn save_missing_lists(self) -> Vec<PlannedCommand> {
-        // Such a PD has neither list.
+        // A PD that is not bootstrapped has neither list.
         if self.has_finding(Code::PdNotBootstrapped) {
             return Vec::new();
         }

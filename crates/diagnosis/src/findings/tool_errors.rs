@@ -68,8 +68,8 @@ pub(super) fn explain_not_bootstrapped(
 /// The ID of the cluster that refused stores belong to, if their logs agree on it.
 fn old_cluster_id(context: ExplainContext<'_>) -> Option<u64> {
     let refusals = context.snapshot.log_matches.iter();
-    let refusals = refusals.filter(|sighting| sighting.message == LogMessage::ClusterIdMismatch);
-    let mut ids = refusals.flat_map(|sighting| &sighting.details);
+    let refusals = refusals.filter(|log_match| log_match.message == LogMessage::ClusterIdMismatch);
+    let mut ids = refusals.flat_map(|log_match| &log_match.details);
     let first = ids.next()?;
     if ids.all(|id| id == first) { first.parse().ok() } else { None }
 }

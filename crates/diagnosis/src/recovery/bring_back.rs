@@ -46,8 +46,8 @@ pub enum NoSetReason {
 pub type ShortagePatterns = BTreeMap<Vec<VoterShortage>, usize>;
 
 impl BringBack {
-    /// Searches for Regions with these shortages. `returnable` are the failed stores that can come
-    /// back, ascending.
+    /// Finds the stores to bring back for Regions with these shortages of voters. `returnable` are
+    /// the failed stores that can come back, ascending.
     pub fn new(patterns: &ShortagePatterns, returnable: &[StoreId]) -> BringBack {
         // A store helps a Region alone if the Region lacks one voter, and has one on that store.
         let regained = |store: StoreId| {
@@ -56,13 +56,13 @@ impl BringBack {
             let regained = patterns.iter().filter(|(shortages, _)| shortages.iter().all(helps));
             regained.map(|(_, regions)| regions).sum()
         };
-        let alone = returnable.iter().map(|store| (*store, regained(*store))).collect();
+        let regained_by_store = returnable.iter().map(|store| (*store, regained(*store))).collect();
 
-        let (sets, without_set) = match smallest_sets(patterns, returnable) {
+        let (sets, no_set_reason) = match smallest_sets(patterns, returnable) {
             Ok(sets) => (sets, None),
             Err(reason) => (Vec::new(), Some(reason)),
         };
-        BringBack { sets, no_set_reason: without_set, regained_by_store: alone }
+        BringBack { sets, no_set_reason, regained_by_store }
     }
 }
 
@@ -95,7 +95,7 @@ fn smallest_sets(
     // Only stores that some Region lacks can be part of a smallest set.
     let lacked = |store: &&StoreId| demands.iter().any(|shortage| shortage.dead.contains(store));
     let stores: Vec<StoreId> = returnable.iter().filter(lacked).copied().collect();
-    if StoreSet::BITS as usize <= stores.len() {
+    if stores.len() >= StoreSet::BITS as usize {
         return Err(NoSetReason::SearchTooLarge);
     }
 
@@ -135,6 +135,16 @@ impl Demand {
         let count = self.count.checked_sub((self.stores & back).count_ones())?;
         (count > 0).then_some(Demand { stores: self.stores & !back & !away, count })
     }
+
+    /// The rest of the demand if the `stores` return; `None` if that meets it.
+    fn if_back(self, stores: StoreSet) -> Option<Demand> {
+        self.remaining_after(stores, 0)
+    }
+
+    /// The rest of the demand if the `stores` stay away.
+    fn if_away(self, stores: StoreSet) -> Option<Demand> {
+        self.remaining_after(0, stores)
+    }
 }
 
 fn distinct(demands: impl Iterator<Item = Demand>) -> Vec<Demand> {
@@ -151,19 +161,22 @@ struct SetSearch {
 }
 
 impl SetSearch {
-    /// Finds the smallest size that is enough, and lists the first sets of that size.
+    /// Finds the smallest number of stores that can meet the demands, and lists the first sets of
+    /// that size. `None` if the search runs out of effort.
     fn smallest_sets(&mut self, demands: &[Demand]) -> Option<Vec<StoreSet>> {
         let mut size = 0;
         while !self.can_meet(demands, size)? {
             size += 1;
         }
         let mut sets = Vec::new();
-        self.collect_sets(demands, 0, 0, size, &mut sets)?;
+        let no_stores = 0;
+        let first_index = 0;
+        self.collect_sets(demands, no_stores, first_index, size, &mut sets)?;
         Some(sets)
     }
 
     /// Adds to `sets` each way to meet the demands by extending `chosen` with `more` stores, from
-    /// the store with the index `next` on.
+    /// the store with the index `next` on. `None` if the search runs out of effort.
     fn collect_sets(
         &mut self,
         demands: &[Demand],
@@ -183,15 +196,15 @@ impl SetSearch {
         // Try with the next store, then without it, so that the sets come out sorted.
         let store = 1 << next;
         if more > 0 {
-            let rest =
-                distinct(demands.iter().filter_map(|demand| demand.remaining_after(store, 0)));
+            let rest = distinct(demands.iter().filter_map(|demand| demand.if_back(store)));
             self.collect_sets(&rest, chosen | store, next + 1, more - 1, sets)?;
         }
-        let rest = distinct(demands.iter().filter_map(|demand| demand.remaining_after(0, store)));
+        let rest = distinct(demands.iter().filter_map(|demand| demand.if_away(store)));
         self.collect_sets(&rest, chosen, next + 1, more, sets)
     }
 
-    /// Whether the return of at most `budget` stores can meet the demands.
+    /// Whether the return of at most `budget` stores can meet the demands. `None` if the search
+    /// runs out of effort, which counts the demands that it has looked at.
     fn can_meet(&mut self, demands: &[Demand], budget: u32) -> Option<bool> {
         self.effort_left = self.effort_left.checked_sub(1 + demands.len())?;
         if demands.is_empty() {
@@ -201,26 +214,22 @@ impl SetSearch {
         // A demand that needs all of its stores forces them to return.
         let is_tight = |demand: &&Demand| demand.stores.count_ones() <= demand.count;
         let forced = demands.iter().filter(is_tight).fold(0, |set, demand| set | demand.stores);
-        if demands.iter().any(|demand| demand.stores.count_ones() < demand.count)
-            || lower_bound(demands).max(forced.count_ones()) > budget
-        {
+        let is_impossible = demands.iter().any(|demand| demand.stores.count_ones() < demand.count);
+        if is_impossible || lower_bound(demands).max(forced.count_ones()) > budget {
             return Some(false);
         }
         if forced != 0 {
-            let rest =
-                distinct(demands.iter().filter_map(|demand| demand.remaining_after(forced, 0)));
+            let rest = distinct(demands.iter().filter_map(|demand| demand.if_back(forced)));
             return self.can_meet(&rest, budget - forced.count_ones());
         }
 
         // Otherwise branch: the most demanded store either returns or stays away.
         let store = most_demanded_store(demands);
-        let if_back =
-            distinct(demands.iter().filter_map(|demand| demand.remaining_after(store, 0)));
+        let if_back = distinct(demands.iter().filter_map(|demand| demand.if_back(store)));
         if self.can_meet(&if_back, budget - 1)? {
             return Some(true);
         }
-        let if_away =
-            distinct(demands.iter().filter_map(|demand| demand.remaining_after(0, store)));
+        let if_away = distinct(demands.iter().filter_map(|demand| demand.if_away(store)));
         self.can_meet(&if_away, budget)
     }
 }

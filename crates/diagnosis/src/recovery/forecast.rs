@@ -33,8 +33,7 @@ pub struct Forecast {
     pub unsimulated_regions: Vec<RegionId>,
     pub tables: BTreeMap<TableId, TableForecast>,
     /// The TiFlash stores whose logs decide which repair the TiFlash replicas need: it takes more
-    /// if
-    /// one of them is ahead of all running TiKV stores.
+    /// if one of them is ahead of all running TiKV stores.
     pub deciding_tiflash_stores: BTreeSet<StoreId>,
 }
 
@@ -84,8 +83,7 @@ pub struct TableForecast {
 
 impl Forecast {
     /// Simulates the plan's recovery. `None` if none is needed, PD refuses it, the live stores are
-    /// not
-    /// known, or a witness may become leader, which the simulation does not model.
+    /// not known, or a witness may become leader, which the simulation does not model.
     pub fn simulate(snapshot: &Snapshot, plan: &FailurePlan, release: Release) -> Option<Forecast> {
         let has_witness = !plan.only_witnesses.is_empty() || !plan.with_witness.is_empty();
         let are_stores_in_doubt = || plan.recovery.obstacles.iter().any(RecoveryObstacle::is_doubt);
@@ -97,8 +95,8 @@ impl Forecast {
         let simulation = simulation::simulate_recovery(snapshot, &named, release)?;
 
         let mut regions = LossCounts::default();
-        let mut unusual = Vec::new();
-        let mut tiflash_decides = BTreeSet::new();
+        let mut unsimulated_regions = Vec::new();
+        let mut deciding_tiflash_stores = BTreeSet::new();
         let mut tables: BTreeMap<TableId, TableForecast> = BTreeMap::new();
         let table_ids = TableIds::from_snapshot(snapshot);
         let with_ranges = snapshot.regions_with_ranges().len();
@@ -110,14 +108,14 @@ impl Forecast {
             let forecast =
                 if is_in_doubt { None } else { simulation.forecast_region(snapshot, region) };
             if forecast.is_none() && !is_in_doubt && simulation.fails != Chance::Always {
-                unusual.push(region.id);
+                unsimulated_regions.push(region.id);
             }
             regions.add(forecast.as_ref());
             if let Some(forecast) = &forecast
                 && let Chance::Sometimes(LogCondition::TiflashAhead(stores)) =
                     &forecast.tiflash_stuck
             {
-                tiflash_decides.extend(stores);
+                deciding_tiflash_stores.extend(stores);
             }
 
             // Only Regions with a known key range, which come first, belong to tables.
@@ -133,20 +131,21 @@ impl Forecast {
             }
         }
 
+        // The simulation has only PD's and TiFlash's rules, so it cannot speak for other rules.
         for (id, table) in &mut tables {
             if table.tiflash.is_some() && has_own_rules(snapshot, *id) {
                 table.tiflash = Some(TiflashRepair::NotSimulated);
             }
         }
-        let RecoverySimulation { fails, duration_s: takes_s, .. } = simulation;
+        let RecoverySimulation { fails, duration_s, .. } = simulation;
         Some(Forecast {
             release,
             fails,
-            duration_s: takes_s,
+            duration_s,
             regions,
-            unsimulated_regions: unusual,
+            unsimulated_regions,
             tables,
-            deciding_tiflash_stores: tiflash_decides,
+            deciding_tiflash_stores,
         })
     }
 }
@@ -171,15 +170,14 @@ impl Forecast {
         } else {
             Vec::new()
         };
-        let fixed = match bugs::FORCED_COMMIT.upgrade_target(snapshot) {
+        // Recommend the fix for the cluster's own release. If another release was simulated, or no
+        // fix is known for this one, recommend the latest.
+        let fixed_in = match bugs::FORCED_COMMIT.upgrade_target(snapshot) {
             Some(fixed) if snapshot.release() == Some(self.release) => fixed,
             Some(_) | None => LATEST,
         };
-        Some(FailureRisk {
-            release: snapshot.release_name(self.release).to_owned(),
-            stores,
-            fixed_in: fixed,
-        })
+        let release = snapshot.release_name(self.release).to_owned();
+        Some(FailureRisk { release, stores, fixed_in })
     }
 
     /// Whether the forecast covers any table with TiFlash replicas.

@@ -37,8 +37,7 @@ pub struct FailurePlan {
     /// Tombstones and unlisted stores on which Regions have members. Ascending.
     pub gone_stores: Vec<StoreId>,
     /// Unlisted stores that [`FailurePlan::bring_back`] counts on, because the listed ones are not
-    /// enough.
-    /// PD lets a store without a record register again. Ascending. PD: `checkStore`.
+    /// enough. PD lets a store without a record register again. Ascending. PD: `checkStore`.
     pub may_return: Vec<StoreId>,
     /// How many Regions are in each state.
     pub regions: RegionCounts,
@@ -107,7 +106,8 @@ pub const PARTITION_NAMES_QUERY: &str = "SELECT TABLE_SCHEMA, TABLE_NAME, PARTIT
     TIDB_PARTITION_ID FROM information_schema.partitions";
 
 impl FailurePlan {
-    /// The command whose output would improve the plan most, if any would.
+    /// The command whose output would improve the plan most, if any would: first one that repairs a
+    /// problem in the files, then the query for table names, then the one for the stores' logs.
     pub fn next_command(&self, snapshot: &Snapshot) -> Option<String> {
         if let Some(command) = snapshot.problems.iter().find_map(Problem::suggested_command) {
             return Some(command.to_owned());
@@ -200,8 +200,8 @@ impl FailurePlan {
         patterns
     }
 
-    /// Adds the snapshot's Region with this `index` to each list that its leader, its peers and its
-    /// fate in the recovery call for.
+    /// Adds the Region to the plan's lists that apply to it: by its leader, by its down or pending
+    /// voters, and by the recovery's action for it. `index` is its position in the snapshot.
     fn list_region(
         &mut self,
         snapshot: &Snapshot,
@@ -216,6 +216,7 @@ impl FailurePlan {
         let is_down = |peer: &Peer| snapshot.down_peers.contains(&peer.id);
         let is_behind = |peer: &Peer| is_down(peer) || snapshot.pending_peers.contains(&peer.id);
 
+        // Regions with a known key range come first. Only they are checked for a missing leader.
         let has_range = index < snapshot.regions_with_ranges().len();
         if has_range
             && !snapshot.leaders.contains_key(&region.id)
@@ -231,10 +232,11 @@ impl FailurePlan {
         if voters_behind().any(is_down) {
             self.with_down_voter.push(region.id);
         }
-        if !voters_behind().all(is_down) {
+        if voters_behind().any(|voter| !is_down(voter)) {
             self.with_pending_voter.push(region.id);
         }
 
+        // The candidates are the peers that the recovery could make the leader.
         let candidates = || region.peers.iter().filter(|peer| recovery.can_lead(facts, **peer));
         match recovery.actions[index] {
             RecoveryAction::None if candidates().any(is_down) => {
@@ -342,8 +344,7 @@ impl FailurePlan {
     }
 
     /// Whether every Region has its majority once the stores in [`FailurePlan::assumed_to_return`]
-    /// are
-    /// back. Until then the verdict is [`MajorityVerdict::NotEnoughData`].
+    /// are back. Until then the verdict is [`MajorityVerdict::NotEnoughData`].
     pub fn has_majorities_after_return(&self, snapshot: &Snapshot) -> bool {
         !self.assumed_to_return.is_empty()
             && self.regions.lost() == 0

@@ -96,6 +96,7 @@ impl RecoveryProgress {
         // Every recovery begins by collecting reports.
         let begins_recovery =
             |entry: &RecoveryStage| parse_stage(entry) == Some(Stage::CollectReport);
+        // If that entry was not pasted, all entries are taken as one recovery.
         let start = snapshot.recovery.iter().rposition(begins_recovery).unwrap_or(0);
         let entries = &snapshot.recovery[start..];
 
@@ -105,7 +106,7 @@ impl RecoveryProgress {
         let last = entries.last()?;
         let lasted_s = match (parse_time_s(&stage_entry.time), parse_time_s(&last.time)) {
             (Some(from), Some(to)) => to.saturating_sub(from),
-            _ => 0,
+            _ => 0, // Without both times, the stage is not reported as slow.
         };
 
         let actions =
@@ -117,6 +118,7 @@ impl RecoveryProgress {
             unheard: stores_in_line(&last.details, "not dispatched plan"),
             busy: stores_in_line(&last.details, "not reported to PD"),
             lasted_s,
+            // `compare_with_plan` fills in these two and the deviations.
             tiflash_ahead: Vec::new(),
             has_given_up: false,
             affected: sorted_ids(last, "affected table ids").into_iter().map(TableId).collect(),
@@ -131,6 +133,7 @@ impl RecoveryProgress {
 
     /// Compares PD's `actions` with the plan for the same stores, and records the deviations.
     fn compare_with_plan(&mut self, snapshot: &Snapshot, actions: &RegionActions) {
+        // With `--auto-detect` no store is named, and the plan takes the silent ones.
         let named = if self.failed.is_empty() { None } else { Some(&self.failed) };
         let plan = FailurePlan::new(snapshot, named);
         let lost: BTreeSet<RegionId> =
@@ -143,6 +146,7 @@ impl RecoveryProgress {
             let store = snapshot.stores.get(store);
             store.is_none_or(|store| store.status == Some(StoreStatus::Tombstone))
         };
+        // PD makes named stores Tombstone at once, so files that show one as alive are older.
         self.has_given_up = self.failed.iter().any(|store| !is_gone(store));
         self.record_awaited_stores(snapshot);
 
@@ -161,6 +165,7 @@ impl RecoveryProgress {
                 .push(Deviation::UnexpectedForceLeader(unexpected.into_iter().collect()));
         }
 
+        // A force leader counts as missing only once PD's list of them is complete.
         let knows_all_force_leaders =
             self.stage > Stage::ForceLeader && self.error.is_none() && !actions.is_truncated;
         let missing = &needs_force_leader - &actions.forced;
@@ -353,17 +358,20 @@ fn stores_in_line(details: &[String], phrase: &str) -> Vec<StoreId> {
 
 /// The numbers at the end of a line, such as `34, 44`. A number that is cut off by `…` is left out.
 fn trailing_numbers(line: &str) -> Vec<u64> {
-    let is_list = |c: char| c.is_ascii_digit() || ", …".contains(c);
-    let begin = line.trim_end_matches(is_list).len();
+    let is_list_char = |c: char| c.is_ascii_digit() || ", …".contains(c);
+    let begin = line.trim_end_matches(is_list_char).len();
     line[begin..].split(", ").filter_map(|number| number.trim().parse().ok()).collect()
 }
 
 /// Parses a time such as `2026-12-17 10:45:07.924` into seconds. Only differences are meaningful.
 fn parse_time_s(text: &str) -> Option<u64> {
     // jiff's parser would add ten kilobytes to the page's download.
-    let field = |offset: usize| text.get(offset..offset + 2)?.parse().ok();
-    let day = jiff::civil::Date::new(text.get(..4)?.parse().ok()?, field(5)?, field(8)?).ok()?;
-    let moment =
-        day.to_datetime(jiff::civil::Time::new(field(11)?, field(14)?, field(17)?, 0).ok()?);
+    let two_digits_at = |offset: usize| text.get(offset..offset + 2)?.parse().ok();
+    let year = text.get(..4)?.parse().ok()?;
+    let (month, day) = (two_digits_at(5)?, two_digits_at(8)?);
+    let (hour, minute, second) = (two_digits_at(11)?, two_digits_at(14)?, two_digits_at(17)?);
+
+    let date = jiff::civil::Date::new(year, month, day).ok()?;
+    let moment = date.to_datetime(jiff::civil::Time::new(hour, minute, second, 0).ok()?);
     u64::try_from(moment.duration_since(jiff::civil::DateTime::MIN).as_secs()).ok()
 }

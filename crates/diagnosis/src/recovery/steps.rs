@@ -31,7 +31,9 @@ impl PlannedCommand {
         let is_over =
             progress.as_ref().is_some_and(|progress| progress.stage == RecoveryStage::Finished);
         let has_given_up = progress.as_ref().is_some_and(|progress| progress.has_given_up);
-        if plan.regions.lost() == 0 || is_over && has_given_up {
+        // Files from before a finished recovery still show the Regions as lost.
+        let is_recovered = plan.regions.lost() == 0 || (is_over && has_given_up);
+        if is_recovered {
             return check_table_steps(
                 snapshot,
                 progress.into_iter().flat_map(|progress| progress.affected),
@@ -89,15 +91,17 @@ impl PlannedCommand {
         earlier: Option<&RecoveryFacts>,
     ) -> Vec<PlannedCommand> {
         let mut steps = Vec::new();
+        // The recovery waits for every store that it does not give up, so these must run first.
         if !plan.assumed_to_return.is_empty() {
             steps.extend(PlannedCommand::start_stores(snapshot, &plan.assumed_to_return));
         }
 
-        let mut show = PlannedCommand::await_recovery(snapshot);
+        // The wait looks for PD's words for the end of a recovery, which depend on the release.
+        let mut await_recovery = PlannedCommand::await_recovery(snapshot);
         if let Some(release) = required_upgrade(snapshot, earlier) {
             steps.extend(lost_nodes::steps_before_upgrade(snapshot, &plan.given_up()));
             steps.push(DeployTask::Upgrade(release).into_step(snapshot));
-            show = PlannedCommand::AwaitRecovery(release.behaviors().show_words);
+            await_recovery = PlannedCommand::AwaitRecovery(release.behaviors().show_words);
         }
 
         for step in &plan.recovery.steps {
@@ -115,7 +119,7 @@ impl PlannedCommand {
             if !steps.contains(&PlannedCommand::ShowOperators) {
                 steps.push(PlannedCommand::ShowOperators);
             }
-            steps.extend([command, show.clone()]);
+            steps.extend([command, await_recovery.clone()]);
         }
         steps
     }
@@ -126,6 +130,7 @@ pub(super) fn required_upgrade(
     snapshot: &Snapshot,
     earlier: Option<&RecoveryFacts>,
 ) -> Option<Release> {
+    // The bug in `--auto-detect` is known in advance, without an earlier failure.
     if bugs::auto_detect_fails(snapshot) {
         return Some(Release::V6_5_11);
     }
@@ -169,15 +174,18 @@ fn tiflash_repair_steps(
     let stores_left = plan.stores_left(Engine::TiFlash);
     let resets = TiflashResets::new(snapshot, plan, forecast);
     let with_replicas = snapshot.tiflash_replicas.iter().filter(|(_, wanted)| **wanted > 0);
+    // Without any TiFlash store left, every table has to give up its replicas.
     let (to_reset, others): (Vec<NamedTable>, Vec<NamedTable>) =
         NamedTable::from_ids(snapshot, with_replicas.map(|(id, _)| *id))
             .into_iter()
             .partition(|table| stores_left == 0 || table.ids.iter().any(|id| resets.contains(id)));
 
     let mut steps = PlannedCommand::reset_tiflash(snapshot, &to_reset, stores_left);
-    let too_many =
-        others.iter().filter(|table| table.tiflash_replicas(snapshot) > Some(stores_left));
-    steps.extend(too_many.map(|table| table.set_tiflash_step(snapshot, stores_left)));
+    for table in &others {
+        if table.tiflash_replicas(snapshot).is_some_and(|count| count > stores_left) {
+            steps.push(table.set_tiflash_step(snapshot, stores_left));
+        }
+    }
     steps
 }
 
@@ -193,6 +201,7 @@ pub fn bring_back_sets<'a>(snapshot: &Snapshot, plan: &'a FailurePlan) -> &'a [V
 /// that set, together with the stores that the plan assumes to come back.
 pub fn bring_back_steps(snapshot: &Snapshot, plan: &FailurePlan) -> Vec<PlannedCommand> {
     let mut sets = bring_back_sets(snapshot, plan).to_vec();
+    // Even if no failed store has to return, the assumed ones still have to be started.
     if sets.is_empty() && !plan.assumed_to_return.is_empty() {
         sets.push(Vec::new());
     }

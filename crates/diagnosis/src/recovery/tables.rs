@@ -59,6 +59,7 @@ pub(crate) fn count_losses(
             outside.emptied += emptied;
         }
         for table in &mut tables[range] {
+            // The Region is shared if it begins before this table does.
             let shared = usize::from(snapshot.table_of(&region.start) != Some(table.id));
             table.regions += 1;
             table.hit += hit;
@@ -100,6 +101,7 @@ impl TableIds {
             }
         }
 
+        // Sort by ID to remove duplicates, then by key, as `index_range` needs.
         ids.stable_sort();
         ids.dedup();
         ids.stable_sort_by_cached_key(|id| snapshot.table_prefix(*id));

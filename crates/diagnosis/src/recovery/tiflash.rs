@@ -25,7 +25,8 @@ pub(crate) struct TiflashResets {
 }
 
 impl TiflashResets {
-    /// Takes the `forecast`'s word where it covers a table, and assumes the worst elsewhere.
+    /// Finds the tables to reset: by the `forecast` where it covers a table, and by assuming the
+    /// worst elsewhere.
     pub(crate) fn new(
         snapshot: &Snapshot,
         plan: &FailurePlan,
@@ -44,7 +45,9 @@ impl TiflashResets {
                 Some(TiflashRepair::Reset | TiflashRepair::ResetAndWait) => {
                     resets.simulated.insert(table.id);
                 }
+                // The simulation shows that a reset is not needed, or would not help.
                 Some(TiflashRepair::Nothing | TiflashRepair::Unknown) if is_fully_simulated => {}
+                // Otherwise only a table with a Region that needs the recovery can be affected.
                 Some(_) | None => {
                     if table.hit > 0 {
                         resets.assumed.insert(table.id);

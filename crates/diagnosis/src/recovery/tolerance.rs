@@ -166,6 +166,7 @@ fn group_stores(
             groups.insert(id, id.to_string());
             continue;
         };
+        // A store without the narrowest label belongs to no group of this level.
         if !store.meta.label(narrowest).is_empty() {
             let values = path.iter().map(|label| store.meta.label(label));
             let values: Vec<&str> = values.filter(|value| !value.is_empty()).collect();
@@ -176,6 +177,7 @@ fn group_stores(
 }
 
 /// Finds the Regions that lose their majority with each group, and with each pair of groups.
+/// `groups` has the group of each store.
 fn evaluate_level(
     label: Option<String>,
     group_count: usize,
@@ -183,9 +185,11 @@ fn evaluate_level(
     recovery: &RecoveryAssessment,
     patterns: &[VoterPattern<'_>],
 ) -> FailureLevel {
-    let mut one = BTreeMap::new();
-    let mut two = BTreeMap::new();
+    let mut single_losses = BTreeMap::new();
+    let mut pair_losses = BTreeMap::new();
     for pattern in patterns {
+        // Whether these Regions lose their majority if the groups `lost` fail. A store outside
+        // all groups is dead only if it has failed already.
         let loses_majority = |lost: &[&String]| {
             let is_dead = |store| {
                 pattern.down.contains(&store)
@@ -209,15 +213,16 @@ fn evaluate_level(
         region_groups.stable_sort_by_key(|group| (group.len(), *group));
         region_groups.dedup();
 
+        // A pair is only of interest if neither of its groups is fatal alone.
         let (fatal, others): (Vec<&String>, Vec<&String>) =
             region_groups.into_iter().partition(|group| loses_majority(&[group]));
         for group in fatal {
-            add_loss(&mut one, vec![group], pattern);
+            add_loss(&mut single_losses, vec![group], pattern);
         }
         for (index, first) in others.iter().enumerate() {
             for second in &others[index + 1..] {
                 if loses_majority(&[first, second]) {
-                    add_loss(&mut two, vec![first, second], pattern);
+                    add_loss(&mut pair_losses, vec![first, second], pattern);
                 }
             }
         }
@@ -225,8 +230,8 @@ fn evaluate_level(
     FailureLevel {
         label,
         groups: group_count,
-        single_losses: worst_first(one),
-        pair_losses: worst_first(two),
+        single_losses: worst_first(single_losses),
+        pair_losses: worst_first(pair_losses),
     }
 }
 

@@ -80,6 +80,7 @@ impl PlanWarning {
             Some(NoSetReason::SearchTooLarge) => warnings.push(PlanWarning::SearchStopped),
             None => {}
         }
+        // Some releases blacklist a store without a record. An unknown release may be one of them.
         let may_blacklist =
             snapshot.release().is_none() || bugs::BLACKLIST.if_affects(snapshot).is_some();
         if may_blacklist && !plan.may_return.is_empty() {
@@ -170,6 +171,7 @@ impl PlanWarning {
 fn add_store_warnings(warnings: &mut Vec<PlanWarning>, snapshot: &Snapshot, plan: &FailurePlan) {
     let has_record = |store: &StoreId| snapshot.stores.contains_key(store);
     warn_if_any(warnings, PlanWarning::NotNamed, &plan.assumed_to_return);
+    // Without a list of stores, every store would seem to lack a record.
     if !snapshot.stores.is_empty() {
         let unrecorded: Vec<StoreId> =
             plan.failed.iter().copied().filter(|id| !has_record(id)).collect();
@@ -185,12 +187,18 @@ fn add_store_warnings(warnings: &mut Vec<PlanWarning>, snapshot: &Snapshot, plan
             continue;
         }
         let has_failed = plan.failed.contains(&id);
-        let is_heard = snapshot.has_recent_heartbeat(store);
-        let is_dead = is_heard == Some(false) || is_heard.is_none() && store.is_destroyed;
-        if has_failed && is_dead && !plan.is_explicit {
+        let (is_dead, is_alive) = match snapshot.has_recent_heartbeat(store) {
+            Some(true) => (false, !store.is_destroyed),
+            Some(false) => (true, false),
+            // Without heartbeat times, only the mark as destroyed tells anything.
+            None => (store.is_destroyed, false),
+        };
+        // The operator needs no warning about stores that they named as failed themselves.
+        let is_failed_by_default = has_failed && !plan.is_explicit;
+        if is_failed_by_default && is_dead {
             dead_offline.push(id);
         }
-        if !has_failed && is_heard == Some(true) && !store.is_destroyed {
+        if !has_failed && is_alive {
             live_offline.push(id);
         }
     }

@@ -85,6 +85,7 @@ pub(crate) fn findings(report: &Report<'_>) -> Value {
     report.findings.iter().map(|each| finding_json(each, report)).collect()
 }
 
+/// One finding, with its evidence, its causes and all its cures.
 fn finding_json(finding: &Finding, report: &Report<'_>) -> Value {
     let lang = report.lang;
     // Scripts may run `commands` unseen, so it never holds a cure that gives up a store.

@@ -23,6 +23,20 @@ const MAX_PRINTED_STEPS: usize = 60;
 /// How many stores the line of a finding names.
 const MAX_NAMED_STORES: usize = 3;
 
+// The indentations of lines, in columns.
+const NO_INDENT: usize = 0;
+/// The body of a section.
+const BODY_INDENT: usize = 2;
+/// An item below a line of the body.
+const ITEM_INDENT: usize = 4;
+/// A command below a line of the body.
+const COMMAND_INDENT: usize = 6;
+/// A command below a numbered step, in line with the step's text.
+const STEP_COMMAND_INDENT: usize = 7;
+
+/// The space between the headings and the text of a table, in columns.
+const COLUMN_GAP: usize = 2;
+
 /// A line of text. Its [`fmt::Display`] has neither colors nor line breaks.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
@@ -78,8 +92,8 @@ impl Lines {
     }
 
     fn heading(&mut self, text: impl Into<String>) {
-        self.add(0, LineStyle::Prose, "");
-        self.add(0, LineStyle::Heading, text);
+        self.add(NO_INDENT, LineStyle::Prose, "");
+        self.add(NO_INDENT, LineStyle::Heading, text);
     }
 
     fn bullet(&mut self, indent: usize, text: &str) {
@@ -87,7 +101,7 @@ impl Lines {
     }
 
     fn labeled(&mut self, label: &str, text: &str) {
-        self.add(2, LineStyle::Prose, format!("{label}: {text}"));
+        self.add(BODY_INDENT, LineStyle::Prose, format!("{label}: {text}"));
     }
 
     /// Adds a label with its only item on the same line, or with several items as bullets.
@@ -96,9 +110,9 @@ impl Lines {
             [] => {}
             [only] => self.labeled(label, only),
             _ => {
-                self.add(2, LineStyle::Prose, format!("{label}:"));
+                self.add(BODY_INDENT, LineStyle::Prose, format!("{label}:"));
                 for item in items {
-                    self.bullet(4, item);
+                    self.bullet(ITEM_INDENT, item);
                 }
             }
         }
@@ -109,16 +123,16 @@ impl Lines {
 pub fn diagnosis(report: &Report<'_>) -> Vec<Line> {
     let lang = report.lang;
     let mut lines = Lines::default();
-    lines.add(0, LineStyle::Heading, report.headline());
+    lines.add(NO_INDENT, LineStyle::Heading, report.headline());
     let sources =
         [report.origin(), plan_report::input_summary(report.snapshot, &report.plan, lang)].concat();
-    lines.add(0, LineStyle::Prose, sources.join(" · "));
+    lines.add(NO_INDENT, LineStyle::Prose, sources.join(" · "));
     if report.keeps_majorities() {
-        lines.add(0, LineStyle::Prose, text!(lang, "diagnosis-has-majority"));
+        lines.add(NO_INDENT, LineStyle::Prose, text!(lang, "diagnosis-has-majority"));
     }
     if report.health == Health::Healthy {
         for line in plan_report::tolerance_summary(report) {
-            lines.add(0, LineStyle::Prose, line);
+            lines.add(NO_INDENT, LineStyle::Prose, line);
         }
     }
     add_summary(&mut lines, report);
@@ -127,10 +141,10 @@ pub fn diagnosis(report: &Report<'_>) -> Vec<Line> {
     if let Some(diff) = &report.sample_diff {
         lines.heading(text!(lang, "motion-heading", time = rough_duration(diff.elapsed_ms)));
         for change in &diff.changes {
-            lines.bullet(2, &change.text);
+            lines.bullet(BODY_INDENT, &change.text);
         }
         if diff.changes.is_empty() {
-            lines.add(2, LineStyle::Prose, text!(lang, "motion-nothing"));
+            lines.add(BODY_INDENT, LineStyle::Prose, text!(lang, "motion-nothing"));
         }
     }
 
@@ -147,7 +161,7 @@ fn add_missing_input(lines: &mut Lines, report: &Report<'_>) {
         lines.heading(text!(lang, "diagnosis-problems"));
     }
     for problem in &report.problems {
-        lines.bullet(2, problem);
+        lines.bullet(BODY_INDENT, problem);
     }
 
     if !report.unchecked.is_empty() {
@@ -158,8 +172,8 @@ fn add_missing_input(lines: &mut Lines, report: &Report<'_>) {
         if unchecked.is_essential {
             subject = format!("{subject} ({})", text!(lang, "diagnosis-needed"));
         }
-        lines.bullet(2, &subject);
-        lines.add(6, LineStyle::Command, unchecked.command());
+        lines.bullet(BODY_INDENT, &subject);
+        lines.add(COMMAND_INDENT, LineStyle::Command, unchecked.command());
     }
 }
 
@@ -168,12 +182,13 @@ fn add_missing_input(lines: &mut Lines, report: &Report<'_>) {
 fn add_summary(lines: &mut Lines, report: &Report<'_>) {
     let lang = report.lang;
     if report.faults().next().is_some() {
-        lines.add(0, LineStyle::Prose, "");
+        lines.add(NO_INDENT, LineStyle::Prose, "");
     }
     for finding in report.faults() {
-        let indent = if finding.follows_from.is_some() { 4 } else { 2 };
+        let indent = if finding.follows_from.is_some() { ITEM_INDENT } else { BODY_INDENT };
         let mut line = format!("- {}", finding.summary(lang));
         let mut details = Vec::new();
+        // Only a cause names its stores.
         if finding.follows_from.is_none() {
             let stores = finding.stores.iter().take(MAX_NAMED_STORES);
             details.extend(stores.map(|store| report.snapshot.describe_store(*store, lang)));
@@ -207,7 +222,11 @@ fn add_next_step(lines: &mut Lines, report: &Report<'_>) {
         if let Some((finding, cure)) = cures.clone().next() {
             let stores = short_list(lang, &cure.gives_up);
             let code = finding.code.name();
-            lines.add(2, LineStyle::Prose, text!(lang, "diagnosis-next-if-lost", stores, code));
+            lines.add(
+                BODY_INDENT,
+                LineStyle::Prose,
+                text!(lang, "diagnosis-next-if-lost", stores, code),
+            );
         }
         return;
     };
@@ -215,14 +234,14 @@ fn add_next_step(lines: &mut Lines, report: &Report<'_>) {
     let step = &cure.steps[0];
     let note = step.instruction(lang);
     lines.add(
-        2,
+        BODY_INDENT,
         LineStyle::Prose,
         text!(lang, "diagnosis-next", finding = finding.summary(lang), note),
     );
     // SQL is not shown here: the first statement of a TiFlash reset must not be run without the
     // rest.
     if step.tool() == StepTool::Shell {
-        lines.add(6, LineStyle::Command, step.command());
+        lines.add(COMMAND_INDENT, LineStyle::Command, step.command());
     }
 
     // Stores and members of PD that are down together are started together.
@@ -231,7 +250,7 @@ fn add_next_step(lines: &mut Lines, report: &Report<'_>) {
         | (Some(DeployTask::StartPd(_)), Some(DeployTask::Start(_))) =
             (step.task(), other.task())
         {
-            return lines.add(6, LineStyle::Command, other.command());
+            return lines.add(COMMAND_INDENT, LineStyle::Command, other.command());
         }
     }
 }
@@ -252,7 +271,8 @@ pub fn plan(report: &Report<'_>) -> Vec<Line> {
     let mut lines = Lines::default();
 
     // The opening facts are a table, with their headings in the left column.
-    let column = plan_report.facts.iter().map(|fact| fact.heading.width()).max().unwrap_or(0) + 2;
+    let widest_heading = plan_report.facts.iter().map(|fact| fact.heading.width()).max();
+    let column = widest_heading.unwrap_or(0) + COLUMN_GAP;
     for PlanSection { heading, lines: entries } in &plan_report.facts {
         for (index, entry) in entries.iter().enumerate() {
             let heading = if index == 0 { heading.clone() } else { String::new() };
@@ -265,7 +285,7 @@ pub fn plan(report: &Report<'_>) -> Vec<Line> {
     {
         lines.heading(heading);
         for entry in entries {
-            let indent = if entry.text.is_empty() { 0 } else { 2 };
+            let indent = if entry.text.is_empty() { NO_INDENT } else { BODY_INDENT };
             lines.add(indent, LineStyle::Prose, entry.folded(lang));
         }
     }
@@ -275,15 +295,15 @@ pub fn plan(report: &Report<'_>) -> Vec<Line> {
         lines.heading(plan_report.commands_heading);
     }
     if plan_report.commands.iter().any(|command| command.is_commented_out) {
-        lines.add(2, LineStyle::Comment, lang.text("commands-wait"));
+        lines.add(BODY_INDENT, LineStyle::Comment, lang.text("commands-wait"));
     }
-    for ListedCommand { command, note, is_commented_out: is_held } in plan_report.commands {
+    for ListedCommand { command, note, is_commented_out } in plan_report.commands {
         if command.is_empty() {
-            lines.add(2, LineStyle::Comment, note);
+            lines.add(BODY_INDENT, LineStyle::Comment, note);
             continue;
         }
-        let command = if is_held { format!("# {command}") } else { command };
-        lines.add(2, LineStyle::CommandWith { note }, command);
+        let command = if is_commented_out { format!("# {command}") } else { command };
+        lines.add(BODY_INDENT, LineStyle::CommandWith { note }, command);
     }
     lines.lines
 }
@@ -292,27 +312,27 @@ pub fn plan(report: &Report<'_>) -> Vec<Line> {
 pub fn verdict(verdict: &SafetyVerdict, report: &Report<'_>) -> Vec<Line> {
     let lang = report.lang;
     let mut lines = Lines::default();
-    lines.add(0, LineStyle::Heading, verdict.headline(lang));
+    lines.add(NO_INDENT, LineStyle::Heading, verdict.headline(lang));
     for reason in &verdict.reasons {
-        lines.bullet(2, &reason.text);
+        lines.bullet(BODY_INDENT, &reason.text);
         if !reason.tables.is_empty() {
             let tables = short_list(lang, &reason.tables);
             lines.add(
-                4,
+                ITEM_INDENT,
                 LineStyle::Prose,
                 format!("{}: {tables}", text!(lang, "diagnosis-tables")),
             );
         }
     }
     for problem in &report.problems {
-        lines.bullet(2, problem);
+        lines.bullet(BODY_INDENT, problem);
     }
 
-    lines.add(0, LineStyle::Prose, "");
-    lines.add(0, LineStyle::Prose, report.headline());
+    lines.add(NO_INDENT, LineStyle::Prose, "");
+    lines.add(NO_INDENT, LineStyle::Prose, report.headline());
     let origin = report.origin();
     if !origin.is_empty() {
-        lines.add(0, LineStyle::Prose, origin.join(" · "));
+        lines.add(NO_INDENT, LineStyle::Prose, origin.join(" · "));
     }
     lines.lines
 }
@@ -323,7 +343,7 @@ fn add_finding(lines: &mut Lines, finding: &Finding, lang: Lang) {
     let is_note = code.severity() == Severity::Note;
     let note = if is_note { format!("{}: ", text!(lang, "severity-note")) } else { String::new() };
     lines.heading(format!("[{}] {note}{}", code.name(), finding.summary(lang)));
-    lines.add(2, LineStyle::Prose, code_meaning(*code, lang));
+    lines.add(BODY_INDENT, LineStyle::Prose, code_meaning(*code, lang));
 
     if !stores.is_empty() {
         lines.labeled(lang.text("diagnosis-stores"), &short_list(lang, stores));
@@ -355,22 +375,27 @@ fn add_finding(lines: &mut Lines, finding: &Finding, lang: Lang) {
         add_cure(lines, *code, cure, index, lang);
     }
     if *code == Code::NoMajority {
-        lines.add(2, LineStyle::Prose, text!(lang, "diagnosis-see-plan"));
+        lines.add(BODY_INDENT, LineStyle::Prose, text!(lang, "diagnosis-see-plan"));
     }
 }
 
 /// Adds the cure with this `index` among those of a finding, as numbered steps. Consecutive
 /// commands of one kind share a number.
 fn add_cure(lines: &mut Lines, code: Code, cure: &Cure, index: usize, lang: Lang) {
-    lines.add(2, LineStyle::Heading, format!("{}:", cure.heading(index, lang)));
+    lines.add(BODY_INDENT, LineStyle::Heading, format!("{}:", cure.heading(index, lang)));
+    // A cure that is too long to print is replaced by the command that writes it as a script.
     if cure.steps.len() > MAX_PRINTED_STEPS {
         lines.add(
-            4,
+            ITEM_INDENT,
             LineStyle::Prose,
             text!(lang, "diagnosis-long-cure", count = cure.steps.len()),
         );
         let script = format!("--script {}:{} > cure.sh", code.name(), index + 1);
-        return lines.add(7, LineStyle::Command, format!("regionscope diagnose FILES {script}"));
+        return lines.add(
+            STEP_COMMAND_INDENT,
+            LineStyle::Command,
+            format!("regionscope diagnose FILES {script}"),
+        );
     }
 
     for (steps, number) in cure.numbered_steps(lang).into_iter().zip(1..) {
@@ -380,10 +405,14 @@ fn add_cure(lines: &mut Lines, code: Code, cure: &Cure, index: usize, lang: Lang
             StepTool::Sql => "[SQL] ",
             StepTool::Manual => "",
         };
-        lines.add(4, LineStyle::Prose, format!("{number}. {tool}{}", first.instruction(lang)));
+        lines.add(
+            ITEM_INDENT,
+            LineStyle::Prose,
+            format!("{number}. {tool}{}", first.instruction(lang)),
+        );
         for command in steps.iter().map(PlannedCommand::command) {
             if !command.is_empty() {
-                lines.add(7, LineStyle::Command, command);
+                lines.add(STEP_COMMAND_INDENT, LineStyle::Command, command);
             }
         }
     }

@@ -115,7 +115,7 @@ impl<'a> Report<'a> {
         let is_unread = |problem: &Problem| {
             matches!(problem, Problem::Dropped { .. } | Problem::FailedExport { .. })
         };
-        let is_whole = options.unread.is_empty() && !snapshot.problems.iter().any(is_unread);
+        let read_all_files = options.unread.is_empty() && !snapshot.problems.iter().any(is_unread);
 
         let mut report = Report {
             snapshot,
@@ -124,7 +124,7 @@ impl<'a> Report<'a> {
             findings,
             unchecked: unchecked.collect(),
             problems: describe_problems(snapshot, options, &plan, is_bootstrapped),
-            read_all_files: is_whole,
+            read_all_files,
             is_old: false,
             plan,
             forecasts,
@@ -192,6 +192,7 @@ impl<'a> Report<'a> {
             .map(|finding| finding.code.severity());
         let knows_enough =
             self.allows_all_clear() && self.unchecked.iter().all(|subject| !subject.is_essential);
+        // Muting can only improve the health, which is ordered from best to worst.
         self.health.min(match severities.max() {
             Some(Severity::Unavailable) => Health::Unavailable,
             Some(Severity::Degraded) => Health::Degraded,
@@ -204,7 +205,7 @@ impl<'a> Report<'a> {
     pub fn is_muted(&self, finding: &Finding) -> bool {
         let is_outage = finding.code.severity() == Severity::Unavailable;
         self.muted.contains(&finding.code)
-            || !is_outage && finding.follows_from.is_some_and(|cause| self.muted.contains(&cause))
+            || (!is_outage && finding.follows_from.is_some_and(|cause| self.muted.contains(&cause)))
     }
 
     /// Whether a finding says that this peer will never answer although its store runs.
@@ -218,6 +219,7 @@ impl<'a> Report<'a> {
         let names_peer = |finding: &Finding| {
             finding.stores.contains(&peer.store) && finding.regions.binary_search(&region).is_ok()
         };
+        // A store that is gone does not run, so its peers do not count here.
         is_behind && !plan.gone_stores.contains(&peer.store) && dead_peer_findings.any(names_peer)
     }
 

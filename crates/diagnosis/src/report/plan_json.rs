@@ -14,6 +14,9 @@ use crate::recovery::warning::PlanWarning;
 use crate::report::json;
 use crate::{MajorityVerdict, RecoveryProgress, Report};
 
+/// The version of the JSON format.
+const FORMAT: u32 = 1;
+
 /// The whole output.
 #[derive(Serialize)]
 pub struct PlanJson<'a> {
@@ -198,7 +201,7 @@ impl PlanJson<'_> {
         let withheld = PlanWarning::blocking_recovery(plan);
 
         PlanJson {
-            format: 1,
+            format: FORMAT,
             verdict: match report.plan_verdict() {
                 MajorityVerdict::NoMajorityLost => "no-majority-lost",
                 MajorityVerdict::MajorityLost => "majority-lost",
@@ -263,13 +266,7 @@ fn store_ids(ids: &[StoreId]) -> Vec<u64> {
 impl ForecastJson {
     fn from_forecast(forecast: &Forecast) -> ForecastJson {
         let Forecast {
-            release,
-            fails,
-            duration_s: takes_s,
-            regions,
-            tables,
-            deciding_tiflash_stores: tiflash_decides,
-            ..
+            release, fails, duration_s, regions, tables, deciding_tiflash_stores, ..
         } = forecast;
         let LossCounts { never, sometimes, always, unknown } = *regions;
         let tables = tables.iter().map(|(id, table)| TableForecastJson {
@@ -288,10 +285,10 @@ impl ForecastJson {
         ForecastJson {
             release: release.name(),
             fails: Frequency::from_chance(fails).name(),
-            takes_seconds: *takes_s,
+            takes_seconds: *duration_s,
             writes_lost: LossCountsJson { never, sometimes, always, unknown },
             tables: tables.collect(),
-            tiflash_decides: tiflash_decides.iter().map(|store| store.0).collect(),
+            tiflash_decides: deciding_tiflash_stores.iter().map(|store| store.0).collect(),
         }
     }
 }

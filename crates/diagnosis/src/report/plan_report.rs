@@ -1,6 +1,7 @@
 //! The recovery plan as sections of translated text, in the order in which an operator needs them.
 //! The terminal prints them all, and the HTML page takes some. The *plan* says what the failed
-//! stores cost; a *forecast* is the simulated recovery on one release.
+//! stores cost; a *forecast* is the simulated recovery on one release. A *what-if* is a plan for
+//! stores that the operator named as failed although they are alive.
 
 pub mod advice;
 
@@ -115,6 +116,7 @@ impl PlanReport {
         }
 
         let commands = commands::list_commands(steps, lang);
+        // The heading warns that the commands give up stores, unless a failed recovery has already.
         let gives_up =
             steps.iter().any(PlannedCommand::gives_up_stores) && !is_retry(snapshot, plan);
         let commands_heading =
@@ -193,7 +195,8 @@ pub fn remarks(report: &Report<'_>) -> Vec<PlanSection> {
     if report.plan.regions.lost() == 0 {
         sections.extend(builder.tolerance_sections());
     } else if !advice::is_only_what_if(report) {
-        sections.extend(builder.tiflash_section(Vec::new()));
+        let no_repair_notes = Vec::new();
+        sections.extend(builder.tiflash_section(no_repair_notes));
     }
     sections
 }
@@ -214,7 +217,8 @@ pub fn how_to_start(step: &PlannedCommand, lang: Lang) -> String {
     if step.is_for_tidb_operator() { step.note(lang) } else { text!(lang, "plan-start-again") }
 }
 
-/// Says that living stores were named as failed, so that the plan does not read as an outage.
+/// The section that says that living stores were named as failed, so that the plan does not read as
+/// an outage; `None` if none was.
 fn what_if_section(report: &Report<'_>) -> Option<PlanSection> {
     let lang = report.lang;
     let living = advice::live_failed_stores(report);
@@ -224,6 +228,7 @@ fn what_if_section(report: &Report<'_>) -> Option<PlanSection> {
 
     let mut lines = Vec::new();
     let count = report.plan.regions.lost();
+    // A count of 0 is given only if the files prove it.
     if count > 0 || report.plan_verdict() == MajorityVerdict::NoMajorityLost {
         lines.push(text!(lang, "report-what-if-alive", count).into());
     }
@@ -420,13 +425,17 @@ impl SectionBuilder<'_> {
     /// The section on which stores to bring back instead of a recovery.
     fn bring_back_section(&self) -> PlanSection {
         let SectionBuilder { plan, lang, .. } = *self;
-        let all = plan.regions.lost();
-        let BringBack { sets, regained_by_store: alone, .. } = &plan.bring_back;
-        let mut alone = alone.clone();
-        alone.stable_sort_by_key(|(_, regained)| std::cmp::Reverse(*regained));
-        let heading = match sets.first().map(Vec::len) {
+        let lost_regions = plan.regions.lost();
+        let BringBack { sets, regained_by_store, .. } = &plan.bring_back;
+        let mut regained_by_store = regained_by_store.clone();
+        regained_by_store.stable_sort_by_key(|(_, regained)| std::cmp::Reverse(*regained));
+
+        // The heading depends on how many stores have to return; `None` if no set is enough.
+        let stores_needed = sets.first().map(Vec::len);
+        let helps_alone = regained_by_store.iter().any(|(_, regained)| *regained > 0);
+        let heading = match stores_needed {
             _ if !plan.may_return.is_empty() => "report-bring-back-unlisted",
-            None if alone.iter().any(|(_, regained)| *regained > 0) => "report-bring-back-some",
+            None if helps_alone => "report-bring-back-some",
             None => "report-bring-back-none",
             Some(1) => "report-bring-back-one",
             Some(_) => "report-bring-back-group",
@@ -443,13 +452,14 @@ impl SectionBuilder<'_> {
         }
 
         // Then a table of how many Regions each store would save alone.
-        let rows = alone.into_iter().map(|(id, count)| {
+        let rows = regained_by_store.into_iter().map(|(id, count)| {
             let address = self.snapshot.stores.get(&id).map(|store| store.meta.address.clone());
-            let regained = text!(lang, "report-regained", count, all);
+            let regained = text!(lang, "report-regained", count, all = lost_regions);
             vec![self.store_name(id), address.unwrap_or_default(), regained]
         });
         lines.extend(self.align_rows(rows.collect()));
 
+        // Last, after an empty line, the commands that start them.
         let start_again = crate::bring_back_steps(self.snapshot, plan);
         if !start_again.is_empty() {
             lines.extend([SectionLine::default(), how_to_start(&start_again[0], lang).into()]);
@@ -461,6 +471,8 @@ impl SectionBuilder<'_> {
     /// The section on what a recovery does to the Regions and the tables.
     fn losses_section(&self) -> PlanSection {
         let SectionBuilder { plan, lang, .. } = *self;
+        // Count the Regions that keep their majority, are emptied, have only witnesses left, or get
+        // a force leader.
         let kept = plan.regions.untouched + plan.regions.degraded;
         let emptied = plan.emptied.len();
         let without_data = plan.only_witnesses.len();
@@ -475,6 +487,7 @@ impl SectionBuilder<'_> {
         let mut lines: Vec<String> = counts.map(|(_, line)| line).collect();
 
         lines.extend(forecast_summaries(self.snapshot, plan, self.forecasts, lang));
+        // Without a forecast, the steps are given even if the simulated recovery always fails.
         let steps = PlannedCommand::for_recovery(self.snapshot, plan, None);
         if steps.contains(&PlannedCommand::AutoDetect) {
             lines.push(lang.text("report-auto-detect").to_owned());
@@ -515,16 +528,15 @@ impl SectionBuilder<'_> {
     /// Says whether the recovery finishes on one release, which tables stay unavailable, and which
     /// Regions were not simulated.
     fn forecast_summary(&self, forecast: &Forecast) -> Vec<String> {
-        let Forecast { fails, duration_s: takes_s, unsimulated_regions: unusual, tables, .. } =
-            forecast;
+        let Forecast { fails, duration_s, unsimulated_regions, tables, .. } = forecast;
         let lang = self.lang;
         let release = self.snapshot.release_name(forecast.release);
         let mut lines = vec![match forecast.failure_risk(self.snapshot) {
             Some(risk) => risk.text(lang),
             None if *fails == Chance::Always => {
-                text!(lang, "report-fails", release, seconds = takes_s)
+                text!(lang, "report-fails", release, seconds = duration_s)
             }
-            None => text!(lang, "report-finishes", release, seconds = takes_s),
+            None => text!(lang, "report-finishes", release, seconds = duration_s),
         }];
 
         let unavailable = tables.iter().filter(|(_, table)| Frequency::Never < table.unavailable);
@@ -534,9 +546,9 @@ impl SectionBuilder<'_> {
             lines.push(text!(lang, "report-unavailable", release, tables));
         }
 
-        if !unusual.is_empty() {
-            let count = unusual.len();
-            let regions = short_list(lang, unusual);
+        if !unsimulated_regions.is_empty() {
+            let count = unsimulated_regions.len();
+            let regions = short_list(lang, unsimulated_regions);
             lines.push(text!(lang, "report-not-simulated", release, count, regions));
         }
         lines
@@ -599,7 +611,7 @@ impl SectionBuilder<'_> {
     fn tiflash_section(&self, repairs: Vec<String>) -> Option<PlanSection> {
         let SectionBuilder { snapshot, plan, lang, .. } = *self;
         let left = plan.stores_left(Engine::TiFlash);
-        let with_too_many = snapshot.tiflash_replicas.iter().filter(|(_, wanted)| left < **wanted);
+        let with_too_many = snapshot.tiflash_replicas.iter().filter(|(_, wanted)| **wanted > left);
         let tables: Vec<TableId> = with_too_many.map(|(table, _)| *table).collect();
         let mut lines = Vec::new();
         if !tables.is_empty() {
@@ -612,6 +624,7 @@ impl SectionBuilder<'_> {
         }
         lines.extend(repairs);
 
+        // Name the tables that are reset without a simulation. Without a recovery, none is.
         let simulated_repairs = tiflash_repairs(self.forecasts);
         let resets = match plan.regions.lost() {
             0 => TiflashResets::default(),
@@ -668,6 +681,7 @@ impl SectionBuilder<'_> {
         };
         let is_after_recovery = self.finished_recovery().is_some();
         let mut lines = Vec::new();
+        // After a recovery, the advice for afterwards takes the place of this count.
         if plan.regions.degraded > 0 && !is_after_recovery {
             lines.push(text!(lang, "report-degraded", count = plan.regions.degraded));
         }
@@ -676,7 +690,8 @@ impl SectionBuilder<'_> {
         if is_after_recovery {
             sections.push(self.afterwards_section().in_capitals());
         }
-        sections.extend(self.tiflash_section(Vec::new()).map(PlanSection::in_capitals));
+        let no_repair_notes = Vec::new();
+        sections.extend(self.tiflash_section(no_repair_notes).map(PlanSection::in_capitals));
         sections.extend(self.tolerance_sections().into_iter().map(PlanSection::in_capitals));
         sections
     }

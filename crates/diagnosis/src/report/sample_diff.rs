@@ -77,8 +77,8 @@ impl ChangePace {
         }
     }
 
-    /// Extrapolates from the work that was left `before` and is `left` now. Leaders report once a
-    /// minute, so no progress in a shorter time means nothing.
+    /// Estimates a change's pace from the work that was left `before` and is `left` now. Leaders
+    /// report once a minute, so no progress in a shorter time means nothing.
     fn estimate(before: u64, left: u64, elapsed_ms: u64) -> ChangePace {
         match before.saturating_sub(left) {
             0 if elapsed_ms >= MINUTE => ChangePace::Stuck,
@@ -185,6 +185,7 @@ impl SampleDiff {
         }
     }
 
+    /// Records a change. `what` describes it, and its sentence adds the `pace`.
     fn add(
         &mut self,
         kind: OngoingChangeKind,

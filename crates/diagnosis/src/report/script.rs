@@ -97,15 +97,16 @@ fn step_lines(step: &PlannedCommand, lang: Lang) -> Vec<String> {
     if step.tool() == StepTool::Sql {
         command = format!("sql {}", shell_quote(&command));
     }
-    // A wait repeats its query until the answer matches. A second pattern means failure.
 
+    // A wait repeats its query until the answer matches. A second pattern means failure.
     if let Some(until) = step.until() {
         let mut patterns = shell_quote(match until {
             ExpectedAnswer::True => "^true$",
             ExpectedAnswer::Row => ".",
             ExpectedAnswer::Says(words) => words,
         });
-        // Releases differ in the capital. A new leader of PD knows of no recovery.
+        // Releases differ in the capital of "failed". "No on-going recovery" means that PD has a
+        // new leader, which has forgotten the recovery.
         if matches!(step, PlannedCommand::AwaitRecovery(_)) {
             patterns += " 'recovery [Ff]ailed|No on-going recovery'";
         }
@@ -116,15 +117,18 @@ fn step_lines(step: &PlannedCommand, lang: Lang) -> Vec<String> {
         ];
     }
 
-    vec![if let Some(pattern) = expected_output(step) {
+    let line = if let Some(pattern) = expected_output(step) {
         format!("expect {} {command}", shell_quote(pattern))
     } else if matches!(step.task(), Some(DeployTask::Remove { .. })) {
+        // The removal fails if the nodes are gone already, so the operator may go on.
         format!("{command} || confirm {}", shell_quote(lang.text("script-removed-already")))
     } else if command.starts_with("echo ") {
+        // The command is redirected to a file, which would also catch what `run` prints.
         format!("{command} || stop \"$failed\"")
     } else {
         format!("run {command}")
-    }]
+    };
+    vec![line]
 }
 
 /// The pattern that a step's output must match, for a tool whose exit status does not show failure.
@@ -150,7 +154,7 @@ fn expected_output(step: &PlannedCommand) -> Option<&'static str> {
 fn is_run_by_script(step: &PlannedCommand) -> bool {
     use PlannedCommand::{CheckTable, RepairOffline, SaveOutput};
     let is_shown = matches!(step, CheckTable(_) | RepairOffline { .. } | SaveOutput(_))
-        || step.is_for_tidb_operator() && step.until().is_none();
+        || (step.is_for_tidb_operator() && step.until().is_none());
     step.tool() != StepTool::Manual && !is_shown
 }
 
@@ -179,7 +183,7 @@ fn placeholders(step: &PlannedCommand) -> Vec<String> {
             return word.starts_with("db.table_") || *word == "LABEL";
         }
         PLACEHOLDERS.iter().any(|placeholder| {
-            word == placeholder || placeholder.ends_with('_') && word.starts_with(placeholder)
+            word == placeholder || (placeholder.ends_with('_') && word.starts_with(placeholder))
         })
     };
     let words = command.split(|c: char| !c.is_ascii_alphanumeric() && !"_.".contains(c));

@@ -50,10 +50,12 @@ impl Advisor {
     /// Starts a search for advice on the issues within `scope` that the cluster has now.
     pub fn new(cluster: &Cluster, scope: HealthScope) -> Advisor {
         let replay = Replay::from_cluster(cluster);
+        // A stopped store may be lost or not, unless its disk is gone or it was replaced already.
         let is_loss_possible = cluster.stores().any(|store| {
             let is_replaced = cluster.replaced_stores().any(|id| id == store.id());
             !store.has_process() && !store.has_lost_disk() && !is_replaced
         });
+        // A healthy cluster needs no attempt.
         let mut attempt = None;
         if !cluster.health_of(scope).is_empty() {
             attempt = Some(CureAttempt::new(replay.clone(), scope, StoppedStores::Return));

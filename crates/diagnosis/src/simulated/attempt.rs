@@ -99,6 +99,7 @@ impl CureAttempt {
                 }
             } else {
                 let issues = self.cluster.health_of(self.scope);
+                // Advice must not pass as a success if it has cost a live store's data.
                 if issues.is_empty() && !self.is_about_to_change() {
                     return Some(!self.has_lost_a_live_store());
                 }
@@ -152,9 +153,12 @@ impl CureAttempt {
         self.cluster.pd().recovery().progress().all(|(store, _)| runs(store))
     }
 
-    /// Whether a cure is for one of the issues. Other faults of the cluster are left alone.
+    /// Whether a cure is for one of the issues, or for a fault that holds the whole cluster back.
+    /// Other faults of the cluster are left alone.
     fn concerns(&self, cure: &PlayableCure, issues: &[HealthIssue]) -> bool {
         let addresses = |issue: &HealthIssue| {
+            // Futile address lookups have exactly one cure, which helps no other issue. Ending a
+            // leader eviction helps none at all.
             if let HealthIssue::LookedUpInVain { .. } = issue {
                 return cure.code == Code::AddressLookup;
             }
@@ -170,7 +174,7 @@ impl CureAttempt {
                 |store: &StoreId| region.is_some_and(|region| region.peer_on(*store).is_some());
             region_id.is_some_and(|id| cure.regions.binary_search(&id).is_ok())
                 || issue.store().is_some_and(|store| cure.stores.contains(&store))
-                || cure.restores() && cure.stores.iter().any(has_peer)
+                || (cure.restores() && cure.stores.iter().any(has_peer))
         };
 
         let is_cluster_wide = matches!(

@@ -21,6 +21,7 @@ pub(super) fn snapshot_from_cluster(cluster: &Cluster, facts: &Facts<'_>) -> Sna
     snapshot.pd_members =
         members.all().map(|member| (member.address(), members.is_running(member))).collect();
 
+    // Cures look bugs up by the stores' version, so give the release that behaves most alike.
     let version = Release::closest_to_behaviors(&cluster.behaviors()).name();
     for (id, record) in cluster.pd().stores() {
         let store = Store {

@@ -55,6 +55,7 @@ pub fn playable_cures(cluster: &Cluster, stopped: StoppedStores) -> Vec<Playable
     if cluster.tiup().is_busy() {
         return Vec::new();
     }
+    // Most cures go through PD, so a PD without a majority has to be started first.
     if !cluster.pd().members().has_majority() {
         return vec![PlayableCure::simulation_only(
             Code::PdUnavailable,
@@ -76,10 +77,10 @@ pub fn playable_cures(cluster: &Cluster, stopped: StoppedStores) -> Vec<Playable
     }
     let snapshot = input::snapshot_from_cluster(cluster, &facts);
 
-    let player = requests::CureTranslator { cluster, snapshot: &snapshot, stopped };
+    let translator = requests::CureTranslator { cluster, snapshot: &snapshot, stopped };
     for Finding { code, stores, regions, cures, .. } in explain_faults(&snapshot, &facts) {
         for cure in cures {
-            if let Some(requests) = player.requests(&cure) {
+            if let Some(requests) = translator.requests(&cure) {
                 let Cure { gives_up, steps, .. } = cure;
                 playable_cures.push(PlayableCure {
                     code,

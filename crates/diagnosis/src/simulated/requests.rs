@@ -36,6 +36,7 @@ impl CureTranslator<'_> {
         for step in &cure.steps {
             requests.extend(self.step_requests(step)?);
         }
+        // Queries only show something, and neighboring steps may translate to the same request.
         requests.retain(|request| !matches!(request, Request::Query(_)));
         requests.dedup();
         requests.iter().any(|request| matches!(request, Request::Command(_))).then_some(requests)

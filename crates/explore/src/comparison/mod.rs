@@ -90,6 +90,8 @@ impl Comparison {
         let outcomes = Release::ALL.map(|release| (release, cache.outcome(release.behaviors(), 0)));
         let applicable: Vec<_> =
             outcomes.iter().filter(|(_, outcome)| outcome.facts().is_some()).collect();
+
+        // Where neighbors differ, play the other seeds too, to rule out chance.
         play_all(&cache, ComparisonStage::Seeds, &confirmation_jobs(&applicable), host);
 
         // Trace each fact separately: the seed may decide one fact, and a behavior another.
@@ -226,7 +228,9 @@ impl Comparison {
     }
 
     /// The later production releases that avoid the worst avoidable harm of `present`, and add no
-    /// harm that is as bad. Not all of them are good advice: see [`HarmQuestion::advised_upgrade`].
+    /// harm that is as bad. `present` is the release that the reader runs.
+    ///
+    /// Not all of them are good advice: see [`HarmQuestion::advised_upgrade`].
     pub fn helpful_upgrades(&self, present: Release) -> Vec<Release> {
         let harms = |release| {
             let facts = self.group(release)?.outcome.facts()?;

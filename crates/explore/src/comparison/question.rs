@@ -97,7 +97,8 @@ impl Comparison {
             playable.any(|group| !question.group_answer(group).is_affected())
         });
 
-        // A story's own harm moves to the front.
+        // A story with a cause contrasts a faulty release with a fixed one. The question that tells
+        // the two apart moves to the front.
         if let Some([faulty, fixed]) = scenario.releases.pair()
             && !scenario.causes.is_empty()
             && let Some(index) = questions.iter().position(|question| {
@@ -131,6 +132,8 @@ impl Comparison {
 }
 
 impl<'a> HarmQuestion<'a> {
+    /// The answer of one release. A Yes does not count if it is owed to the one fix that was later
+    /// reverted: blacklisting the stores that PD does not know.
     pub fn answer(&self, release: Release) -> ReleaseAnswer {
         let Some(group) = self.comparison.group(release) else { return ReleaseAnswer::NotPlayable };
         let answer = self.group_answer(group);
@@ -148,15 +151,8 @@ impl<'a> HarmQuestion<'a> {
         let Some(facts) = group.outcome.facts() else { return ReleaseAnswer::NotPlayable };
         let (asked, others): (Vec<&OutcomeFact>, Vec<&OutcomeFact>) =
             facts.iter().partition(|fact| self.asked_facts.contains(fact));
-        let worst_other = others.into_iter().find(|fact| !self.common_facts.contains(fact));
-
-        // When asking whether a recovery ends, one that ends by failing is no plain Yes either.
-        let is_worse = |kind: &HarmKind| {
-            Some(*kind) < self.harm_kind
-                || (*kind == HarmKind::RecoveryFailed
-                    && self.harm_kind == Some(HarmKind::RecoveryStuck))
-        };
-        let worse_harm = worst_other.map(|fact| fact.kind).filter(is_worse);
+        // A harm that is worse than the one in question qualifies the answer.
+        let worse_harm = self.worse_harm_among(&others);
 
         if asked.is_empty() {
             return worse_harm.map_or(ReleaseAnswer::Yes, ReleaseAnswer::YesBut);
@@ -170,6 +166,18 @@ impl<'a> HarmQuestion<'a> {
         }
     }
 
+    /// The worst kind of harm in `sorted_facts` that not all releases have, if it is worse than the
+    /// harm in question.
+    fn worse_harm_among(&self, sorted_facts: &[&OutcomeFact]) -> Option<HarmKind> {
+        let asked_kind = self.harm_kind?;
+        let worst = sorted_facts.iter().copied().find(|fact| !self.common_facts.contains(fact))?;
+
+        // When asking whether a recovery ends, one that ends by failing is no plain Yes either.
+        let ends_by_failing =
+            asked_kind == HarmKind::RecoveryStuck && worst.kind == HarmKind::RecoveryFailed;
+        (worst.kind < asked_kind || ends_by_failing).then_some(worst.kind)
+    }
+
     /// The release that fixed the harm in the line of `release`: the one before it has the harm,
     /// and from it on, the whole line answers Yes.
     pub fn fixed_in(&self, release: Release) -> Option<Release> {
@@ -178,6 +186,7 @@ impl<'a> HarmQuestion<'a> {
             Release::ALL.into_iter().filter(|release| release.line() == Some(line)).collect();
         let last_bad =
             releases.iter().rposition(|release| self.answer(*release) != ReleaseAnswer::Yes)?;
+        // A release that is merely unplayable, or answers a qualified Yes, had nothing to fix.
         if !self.answer(releases[last_bad]).is_affected() {
             return None;
         }
@@ -195,8 +204,10 @@ impl<'a> HarmQuestion<'a> {
             let facts = self.comparison.group(*release).and_then(|group| group.outcome.facts());
             let mut new_facts =
                 facts.into_iter().flatten().filter(|fact| !present_outcome.has(fact));
-            matches!(self.answer(*release), ReleaseAnswer::Yes | ReleaseAnswer::YesBut(_))
-                && new_facts.all(|fact| self.harm_kind < Some(fact.kind))
+            let says_yes =
+                matches!(self.answer(*release), ReleaseAnswer::Yes | ReleaseAnswer::YesBut(_));
+            let is_milder = |fact: &OutcomeFact| Some(fact.kind) > self.harm_kind;
+            says_yes && new_facts.all(is_milder)
         };
         upgrade_candidates(present).find(helps)
     }
@@ -205,18 +216,19 @@ impl<'a> HarmQuestion<'a> {
     /// why. Only one fix was: treating a store that PD does not know as removed (tikv#19980).
     pub fn reverted_fix(&self) -> Option<(Release, &'static str)> {
         let is_reverted_fix = |boundary: &&Boundary| {
-            boundary.to.line().is_some()
-                && blacklists_unknown_stores(boundary.to)
-                && boundary.behaviors.behaviors.contains(&ReleaseBehavior::NotFound)
-                && self
-                    .comparison
-                    .group(boundary.to)
-                    .is_some_and(|to| !self.group_answer(to).is_affected())
+            let is_in_a_line = boundary.to.line().is_some();
+            let starts_blacklisting = blacklists_unknown_stores(boundary.to)
+                && boundary.behaviors.behaviors.contains(&ReleaseBehavior::NotFound);
+            let ends_harm = |group: &ReleaseGroup| !self.group_answer(group).is_affected();
+            is_in_a_line
+                && starts_blacklisting
+                && self.comparison.group(boundary.to).is_some_and(ends_harm)
         };
         self.boundaries().find(is_reverted_fix).map(|boundary| (boundary.to, REVERT_INCIDENT_ID))
     }
 
-    /// The boundaries at which the harm in question begins or ends.
+    /// The boundaries (changes of outcome from one release to the next) at which the harm in
+    /// question begins or ends.
     pub(super) fn boundaries(&self) -> impl Iterator<Item = &'a Boundary> {
         let is_affected = |release| {
             self.comparison.group(release).map(|group| self.group_answer(group).is_affected())

@@ -1,4 +1,7 @@
-//! Converts a comparison into the plain data that pages render.
+//! Converts a comparison of releases into the plain data that pages render.
+//!
+//! A comparison is presented as yes-or-no *questions*, such as "Does the table stay writable?". A
+//! *boundary* lies between two neighboring releases in which the run ends differently.
 
 use scenario::Scenario;
 use sim::Release;
@@ -30,20 +33,27 @@ impl Comparison {
     }
 }
 
+/// One question with its table of answers. `shown` are the releases on the screen, of which the
+/// summary and the advice are about the first.
 fn question_view(question: &HarmQuestion<'_>, shown: &[Release], lang: Lang) -> QuestionView {
+    let main_release = shown[0];
     let rows = question.rows(shown).into_iter().map(|row| row_view(row, lang));
     let groups = question.releases_by_answer().into_iter();
     let groups = groups.map(|(answer, releases)| (answer_view(answer, lang), releases));
+    // The places where the answer changes from one release to the next.
     let boundaries = question.deciding_boundaries().into_iter();
+    // If a fix of this harm was later reverted, the page links to the incident that shows why.
+    let revert_incident = question.reverted_fix().map(|(_release, incident)| incident);
+
     QuestionView {
         text: question.text(lang),
-        summary: question.summary(shown[0], lang),
-        revert_incident: question.reverted_fix().map(|(_release, incident)| incident),
+        summary: question.summary(main_release, lang),
+        revert_incident,
         common_harm: question.common_facts_sentence(lang),
         rows: rows.collect(),
         releases_by_answer: groups.collect(),
         changes: boundaries.map(|boundary| change_view(question, boundary, lang)).collect(),
-        advises_upgrade: question.advised_upgrade(shown[0]).is_some(),
+        advises_upgrade: question.advised_upgrade(main_release).is_some(),
     }
 }
 

@@ -51,7 +51,7 @@ impl<'a> HarmQuestion<'a> {
         let is_same_lts_line =
             |release: &Release, next: &Release| is_lts(release) && release.line() == next.line();
         let mut rows: Vec<AnswerRow> = Vec::new();
-        let mut is_above_lts = false;
+        let mut is_previous_row_lts = false;
         for line in releases.chunk_by(is_same_lts_line).rev() {
             let oldest = line[0];
             let name = oldest.line().unwrap_or(oldest.name()).to_owned();
@@ -59,7 +59,7 @@ impl<'a> HarmQuestion<'a> {
 
             // Adjacent LTS lines share a row if all of their releases give the same answer.
             if let Some(above) = rows.last_mut()
-                && is_above_lts
+                && is_previous_row_lts
                 && is_lts(&oldest)
                 && let ([bar_above], [bar]) = (&above.bars[..], &bars[..])
                 && bar_above.answer == bar.answer
@@ -69,7 +69,7 @@ impl<'a> HarmQuestion<'a> {
                 let fix = self.fixed_in(oldest).map(|fix| (fix, self.pull_requests(fix)));
                 rows.push(AnswerRow { names: vec![name], bars, fix });
             }
-            is_above_lts = is_lts(&oldest);
+            is_previous_row_lts = is_lts(&oldest);
         }
         rows
     }

@@ -26,14 +26,14 @@ impl fmt::Display for Comparison {
         let fact_line = |keyword, fact: &OutcomeFact| {
             format!("{keyword} {} {}", fact.kind.name(), fact.subject).trim_end().to_owned()
         };
-        for ReleaseGroup { releases, outcome, seed_dependent_facts: by_luck } in &self.groups {
+        for ReleaseGroup { releases, outcome, seed_dependent_facts } in &self.groups {
             let names: Vec<_> = releases.iter().map(|release| release.name()).collect();
             writeln!(f, "group {}", names.join(" "))?;
             if let RunOutcome::NotApplicable(command) = outcome {
                 writeln!(f, "lacks {command}")?;
             }
             for fact in outcome.facts().into_iter().flatten() {
-                let keyword = if by_luck.contains(fact) { "luck" } else { "fact" };
+                let keyword = if seed_dependent_facts.contains(fact) { "luck" } else { "fact" };
                 writeln!(f, "{}", fact_line(keyword, fact))?;
             }
         }
@@ -96,6 +96,6 @@ impl Comparison {
 }
 
 fn parse_fact(text: &str) -> Option<OutcomeFact> {
-    let (aspect, subject) = text.split_once(' ').unwrap_or((text, ""));
-    Some(OutcomeFact { kind: HarmKind::from_name(aspect)?, subject: subject.to_owned() })
+    let (kind, subject) = text.split_once(' ').unwrap_or((text, ""));
+    Some(OutcomeFact { kind: HarmKind::from_name(kind)?, subject: subject.to_owned() })
 }

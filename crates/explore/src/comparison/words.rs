@@ -44,6 +44,7 @@ impl HarmQuestion<'_> {
     pub fn text(&self, lang: Lang) -> String {
         let facts: Vec<_> = self.asked_facts.iter().copied().collect();
         let subject = OutcomeFact::list_subjects(&facts, lang);
+        // A TiFlash replica that was available at the start has to come back, not to be built.
         let had_replica = |fact: &&OutcomeFact| {
             self.scenario
                 .setup
@@ -62,7 +63,9 @@ impl HarmQuestion<'_> {
             Some(HarmKind::TiflashMissing) => text!(lang, "ask-tiflash-missing", subject),
             Some(HarmKind::StuckStore) => text!(lang, "ask-stuck-store"),
             Some(HarmKind::LaggingMembers) => text!(lang, "ask-lagging-members"),
-            Some(HarmKind::DeadMembers) if facts.iter().any(|fact| fact.subject.is_empty()) => {
+            Some(HarmKind::DeadMembers)
+                if facts.iter().any(|fact| fact.is_about_members_on_lost_stores()) =>
+            {
                 text!(lang, "ask-dead-members")
             }
             Some(HarmKind::DeadMembers) => text!(lang, "ask-destroyed-members", subject),
@@ -113,6 +116,7 @@ impl HarmQuestion<'_> {
             let yes = self.yes_range_text(advised, lang);
             sentences.push(text!(lang, "releases-install", yes, advised = advised.last_patch()));
         } else if let Some((early, _)) = self.reverted_fix() {
+            // `early` is the release that had a fix, which a later one of its series reverted.
             let newest = early.newest_of_line().unwrap_or(early).last_patch();
             sentences.push(text!(lang, "releases-taken-back", early, newest));
         } else if self.answer(present).is_affected() {
@@ -126,6 +130,7 @@ impl HarmQuestion<'_> {
         let has_same_answer = |release: &Release| self.answer(*release) == self.answer(newest);
         let backwards = Release::ALL.into_iter().rev().skip_while(|release| *release != newest);
         let range = backwards.take_while(has_same_answer);
+        // Interim builds are not for production, so the range does not start at one.
         let first = range.filter(|release| !release.is_interim()).last().unwrap_or(newest);
 
         // A later line can lack a fix that was backported to this one, or begin without it.
@@ -178,7 +183,7 @@ impl HarmQuestion<'_> {
         Some(text!(lang, "releases-common-several", facts, last))
     }
 
-    /// The facts that end at a boundary, and those that begin there, in clauses.
+    /// Clauses for the facts that end at a boundary between two releases, and those that begin.
     pub fn describe_change(&self, boundary: &Boundary, lang: Lang) -> Vec<String> {
         let is_in_newer_release = |fact: &&OutcomeFact| {
             self.comparison.group(boundary.to).is_some_and(|group| group.outcome.has(fact))
@@ -221,7 +226,7 @@ pub(super) fn format_span(first: Release, last: Release, lang: Lang) -> String {
     text!(lang, "releases-span", first, last = last.last_patch())
 }
 
-/// The name of a release within a sentence.
+/// The name of a release within a sentence. A name such as `before-X` is translated.
 fn release_name(release: Release, lang: Lang) -> String {
     match release.name().strip_prefix("before-") {
         Some(next) => text!(lang, "releases-before", next),

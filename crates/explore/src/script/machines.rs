@@ -24,6 +24,7 @@ impl ScriptGenerator<'_> {
         let stores = self.random_stores();
         let by_ms = self.prng.one_of(&[50, 200, 1_000, 5_000]);
         let skew_ms = self.prng.one_of(&[-3_600_000, -30_000, 500, 90_000]);
+        // Each choice is a fault and its undoing. A stall is listed twice, to make it likelier.
         let stall = (Pause(stores.clone()), Resume(stores));
         let (fault, undo) = self.prng.one_of(&[
             stall.clone(),
@@ -44,7 +45,8 @@ impl ScriptGenerator<'_> {
     /// same one on an empty disk. PD refuses both unless the old store was destroyed or removed.
     pub(super) fn replace_machine(&mut self) {
         let store = self.random_store();
-        if self.stopped.insert(store) {
+        let was_running = self.stopped.insert(store);
+        if was_running {
             self.push_command(Command::StopStores(vec![store]));
             self.wait_between(SECOND, 30 * SECOND);
         }

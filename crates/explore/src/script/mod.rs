@@ -49,20 +49,21 @@ impl<'a> ScriptGenerator<'a> {
         prng: &'a mut Prng,
         setup: &'a Setup,
         seed: u64,
-        upgrades: bool,
+        allows_upgrades: bool,
     ) -> Vec<ScriptAction> {
-        let mut script = ScriptGenerator::new(prng, setup, upgrades);
-        script.push_all_actions(seed.is_multiple_of(2));
+        let mut script = ScriptGenerator::new(prng, setup, allows_upgrades);
+        let with_everyday_operations = seed.is_multiple_of(2);
+        script.push_all_actions(with_everyday_operations);
         script.actions
     }
 
-    fn new(prng: &'a mut Prng, setup: &'a Setup, upgrades: bool) -> ScriptGenerator<'a> {
+    fn new(prng: &'a mut Prng, setup: &'a Setup, allows_upgrades: bool) -> ScriptGenerator<'a> {
         ScriptGenerator {
             prng,
             setup,
             stopped: SortedSet::new(),
             added: Vec::new(),
-            allows_upgrades: upgrades,
+            allows_upgrades,
             actions: Vec::new(),
         }
     }
@@ -232,7 +233,8 @@ impl<'a> ScriptGenerator<'a> {
         }
     }
 
-    /// Rebuilds PD while all stores are down, and then starts the stores one by one.
+    /// Rebuilds PD (`pd-recover`, then `--force-new-cluster`) while all stores are down, and then
+    /// starts the stores one by one.
     fn start_cold(&mut self) {
         let running = self.running_stores();
         for store in &running {
@@ -261,6 +263,7 @@ impl<'a> ScriptGenerator<'a> {
         }
     }
 
+    /// Sets a random write load on one table, or on all tables (an empty list).
     fn set_write_load(&mut self) {
         let table = self.random_table();
         let tables = self.prng.one_of(&[vec![], vec![table]]);
@@ -281,6 +284,7 @@ impl<'a> ScriptGenerator<'a> {
             self.wait_between(20 * SECOND, 40 * SECOND);
         }
 
+        // With `--auto-detect`, PD finds the failed stores itself, so none is named.
         let auto_detect = self.prng.once_in(8);
         let stores = if auto_detect { Vec::new() } else { stores };
         let timeout_s = self.prng.one_of(&[None, None, Some(60), Some(120)]);
@@ -319,7 +323,7 @@ impl<'a> ScriptGenerator<'a> {
 
         // The recovery has to name every store that is gone, including those removed earlier.
         let stores = self.stopped.iter().copied().collect();
-        self.push_command(remove_failed_stores(stores, false, None));
+        self.push_command(recover_without(stores));
         self.wait_between(50 * SECOND, 3 * MINUTE);
 
         // Afterwards: remove the tombstones, restart a removed store, or rebuild TiFlash replicas.
@@ -333,6 +337,7 @@ impl<'a> ScriptGenerator<'a> {
             self.push_command(Command::StartStores(vec![store]));
         }
         if self.prng.once_in(2) {
+            // Setting the count to 0 and back to 1 builds the TiFlash replicas anew.
             let tables: Vec<String> =
                 self.setup.tables.iter().map(|table| table.name.clone()).collect();
             for count in [0, 1] {
@@ -434,4 +439,16 @@ pub fn remove_failed_stores(
 ) -> Command {
     let options = RecoveryOptions::default();
     Command::Pd(PdCommand::RemoveFailedStores { stores, auto_detect, timeout_s, options })
+}
+
+/// The start of an unsafe recovery that removes `failed_stores`, with PD's default timeout.
+fn recover_without(failed_stores: Vec<StoreId>) -> Command {
+    let auto_detect = false;
+    remove_failed_stores(failed_stores, auto_detect, None)
+}
+
+/// The start of an unsafe recovery in which PD detects the failed stores, with its default timeout.
+fn recover_with_auto_detect() -> Command {
+    let auto_detect = true;
+    remove_failed_stores(Vec::new(), auto_detect, None)
 }

@@ -37,6 +37,7 @@ impl ScriptGenerator<'_> {
         let (store, node) = self.random_node();
         let force = self.prng.once_in(3);
         self.push_command(TiupAction::ScaleIn { force }.on(node));
+        // A forced scale-in destroys the node at once, without waiting for its Regions to move.
         if force {
             self.stopped.insert(store);
         }
@@ -77,7 +78,7 @@ impl ScriptGenerator<'_> {
     fn fill_disks(&mut self) {
         for store in self.random_stores() {
             if self.prng.once_in(4) {
-                let mib = self.prng.one_of(&[100 << 10, 4 << 20]);
+                let mib = self.prng.one_of(&[100 << 10, 4 << 20]); // 100 GiB or 4 TiB
                 self.push_command(Command::Machine(MachineCommand::ResizeDisk { store, mib }));
             }
             let percent = self.prng.one_of(&[0, 85, 96, 100]);
@@ -91,6 +92,7 @@ impl ScriptGenerator<'_> {
         let limit = self.prng.one_of(&[0, 1, 8]);
         let zone = ("zone".to_owned(), self.prng.one_of(&["dc1", "dc2"]).to_owned());
         let kind = self.prng.one_of(&SchedulerKind::ALL);
+        // Ratios and weights are in thousandths.
         let command = self.prng.one_of(&[
             PdCommand::Set(Setting::LeaderScheduleLimit(limit)),
             PdCommand::Set(Setting::RegionScheduleLimit(limit)),
@@ -126,6 +128,7 @@ impl ScriptGenerator<'_> {
             MachineCommand::RecreateRegion { store, region },
         ]);
         self.push_command(Command::Machine(edit));
+        // Restart the store, unless an earlier action has left it stopped.
         if !self.stopped.contains(&store) {
             self.push_command(Command::StartStores(vec![store]));
         }

@@ -12,7 +12,7 @@ use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreMeta, StoreState};
 use sim::{Command, PdCommand, PdMemberId, Setup, StoreId, TableCommand};
 
-use super::{ScriptAction, ScriptGenerator, remove_failed_stores};
+use super::{ScriptAction, ScriptGenerator, recover_with_auto_detect, recover_without};
 
 const SHORT_WAITS_MS: [u64; 3] = [2 * SECOND, 5 * SECOND, 10 * SECOND];
 /// PD sees a store as Disconnected after 20 s, and a Region reports once a minute.
@@ -21,7 +21,8 @@ const LONG_WAITS_MS: [u64; 4] = [30 * SECOND, 30 * SECOND, 70 * SECOND, 3 * MINU
 impl<'a> ScriptGenerator<'a> {
     /// A generator that treats the setup's stopped and Tombstone stores as stopped.
     fn for_search(prng: &'a mut Prng, setup: &'a Setup) -> ScriptGenerator<'a> {
-        let mut script = ScriptGenerator::new(prng, setup, false);
+        let allows_upgrades = false;
+        let mut script = ScriptGenerator::new(prng, setup, allows_upgrades);
         let gone = setup
             .stores
             .iter()
@@ -69,6 +70,7 @@ impl<'a> ScriptGenerator<'a> {
             1..=4 => self.retire_store(),
             5 | 6 => self.rebuild_pd(),
             7 => {
+                // Stop one or two of PD's three members.
                 let count = self.prng.between(1, 2) as usize;
                 let members: SortedSet<_> =
                     self.prng.some_of(&PdMemberId::ALL, count).into_iter().collect();
@@ -97,6 +99,7 @@ impl<'a> ScriptGenerator<'a> {
         others.retain(|other| *other != store);
 
         match self.prng.between(1, 10) {
+            // A disturbance needs another running TiKV store.
             _ if others.is_empty() => return,
             1..=3 => self
                 .push_command(Command::Delay { links: Links::one_way(&others, &[store]), by_ms }),
@@ -114,6 +117,7 @@ impl<'a> ScriptGenerator<'a> {
             8 => self.push_command(PdCommand::DeleteStore(store).into()),
             9 => {
                 let Some(table) = self.random_existing_table() else { return };
+                // Split at one of the rows 150, 250, ..., 3050.
                 let at = SplitPoints::By(vec![self.prng.between(1, 30) as i64 * 100 + 50]);
                 self.push_command(TableCommand::Split { table, at }.into());
             }
@@ -141,6 +145,7 @@ impl<'a> ScriptGenerator<'a> {
         }
 
         self.push_command(Command::StopStores(failed.clone()));
+        // Usually the network recovers from all earlier faults at this point.
         if !self.prng.once_in(4) {
             self.push_command(Command::Heal(None));
         }
@@ -188,6 +193,7 @@ impl<'a> ScriptGenerator<'a> {
             }
         };
         failed.retain(|store| !self.stopped.contains(store));
+        // Sort the stores, and drop duplicates.
         failed.into_iter().collect::<SortedSet<_>>().into_iter().collect()
     }
 
@@ -201,7 +207,7 @@ impl<'a> ScriptGenerator<'a> {
         if stores.len() > 1 && self.prng.once_in(8) {
             stores.remove(self.prng.below(stores.len()));
         }
-        self.push_command(remove_failed_stores(stores, false, None));
+        self.push_command(recover_without(stores));
         self.wait_one_of(&[70 * SECOND]);
     }
 
@@ -224,8 +230,10 @@ impl<'a> ScriptGenerator<'a> {
     fn rebuild_pd(&mut self) {
         let lost = if self.prng.once_in(2) { self.random_failure_domain() } else { Vec::new() };
         self.push_command(Command::StopStores(self.running_stores()));
+        // Only the lost stores stay stopped, so from here on `running_stores` are the survivors.
         self.stopped.extend(lost.iter().copied());
 
+        // Start a new PD cluster, run `pd-recover`, and restart PD as that tool requires.
         self.push_command(PdCommand::StopPd.into());
         self.push_command(PdCommand::ForceNewPdCluster.into());
         self.wait_one_of(&[10 * SECOND]);
@@ -234,6 +242,7 @@ impl<'a> ScriptGenerator<'a> {
         }
         self.wait_one_of(&[10 * SECOND]);
 
+        // The survivors start one by one, or all at once.
         let running = self.running_stores();
         let batch_size = if self.prng.once_in(2) { 1 } else { running.len().max(1) };
         for stores in running.chunks(batch_size) {
@@ -241,7 +250,7 @@ impl<'a> ScriptGenerator<'a> {
             self.wait_one_of(&[20 * SECOND, 40 * SECOND]);
         }
         if !lost.is_empty() {
-            self.push_command(remove_failed_stores(Vec::new(), true, None));
+            self.push_command(recover_with_auto_detect());
             self.wait_one_of(&LONG_WAITS_MS);
         }
     }

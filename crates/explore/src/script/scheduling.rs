@@ -65,7 +65,8 @@ impl ScriptGenerator<'_> {
             return (self.random_region(), self.random_region());
         }
         let index = self.prng.between(1, last as u64) as usize;
-        let (left, right) = (regions[index - 1].id, regions[index].id);
+        let left = regions[index - 1].id;
+        let right = regions[index].id;
         if self.prng.once_in(2) { (left, right) } else { (right, left) }
     }
 
@@ -126,8 +127,10 @@ impl ScriptGenerator<'_> {
             self.push_pd_command(command);
         }
         self.wait_between(6 * SECOND, 40 * SECOND);
-        let cluster_id = if self.prng.once_in(8) { 42 } else { CLUSTER_ID };
+        let wrong_cluster_id = 42;
+        let cluster_id = if self.prng.once_in(8) { wrong_cluster_id } else { CLUSTER_ID };
         self.push_pd_command(PdCommand::RebuildPd { cluster_id, alloc_id: ALLOC_ID });
+        // `pd-recover` asks for a restart of PD.
         self.push_pd_command(PdCommand::StopPd);
         self.push_pd_command(PdCommand::StartPd);
         self.wait_between(6 * SECOND, 20 * SECOND);
@@ -143,6 +146,7 @@ impl ScriptGenerator<'_> {
     /// Sets a random rate of reads, or of queries that only TiFlash may answer.
     pub(super) fn set_read_load(&mut self) {
         let table = self.random_table();
+        // An empty list means all tables.
         let tables = self.prng.one_of(&[vec![], vec![table]]);
         let per_minute = self.prng.one_of(&[0, 6, 60, 120]);
         let command = self.prng.one_of(&[

@@ -38,20 +38,21 @@ impl Search {
         }
 
         let behaviors = match hit.unaffected_release {
-            Some(spared) => cache.deciding_behaviors(&hit.fact, [hit.release, spared], host),
+            Some(unaffected) => {
+                cache.deciding_behaviors(&hit.fact, [hit.release, unaffected], host)
+            }
             None => DecidingBehaviors::default(),
         };
-        let (scenario, progress) = self.write_story(&hit, &behaviors)?;
-        let SearchHit { fact, release, unaffected_release: spared, actions, try_number: number } =
-            hit;
+        let (scenario, tiflash_progress) = self.write_story(&hit, &behaviors)?;
+        let SearchHit { fact, release, unaffected_release, actions, try_number } = hit;
         Some(SearchFinding {
             fact,
             release,
-            unaffected_release: spared,
+            unaffected_release,
             behaviors,
             actions,
-            try_number: number,
-            tiflash_progress: progress,
+            try_number,
+            tiflash_progress,
             scenario,
         })
     }

@@ -114,8 +114,9 @@ impl Search {
         Search::with_region_limit(MAX_REGIONS, cluster, goal, seed)
     }
 
-    /// Searches for a demonstration: one try at a time, up to the first difference between two
-    /// releases. The result depends on the arguments alone, so it can be rehearsed.
+    /// Returns the first difference that a search finds between two releases, for a live
+    /// demonstration. It plays one try at a time, and the result depends on the arguments alone, so
+    /// it can be rehearsed.
     ///
     /// # Errors
     /// If the cluster cannot be built.
@@ -131,14 +132,15 @@ impl Search {
             SearchGoal::Difference(a, b),
             seed,
         )?;
-        for number in 1..=MAX_DEMO_TRIES {
-            // Prefer a harm that applications notice, and settle for a milder one later.
-            search.mildest_harm = if number <= STRICT_DEMO_TRIES {
+        for try_number in 1..=MAX_DEMO_TRIES {
+            // Prefer a harm that applications notice, of which a missing TiFlash replica is the
+            // mildest. Later, settle for any harm.
+            search.mildest_harm = if try_number <= STRICT_DEMO_TRIES {
                 HarmKind::TiflashMissing
             } else {
                 HarmKind::Lookups
             };
-            search.run_round(number, host);
+            search.run_round(try_number, host);
             if !search.found.is_empty() {
                 break;
             }
@@ -213,7 +215,7 @@ impl Search {
             mildest_harm: HarmKind::Lookups,
         };
 
-        // Harms that the untouched cluster already has do not count as damage.
+        // Only an unavailable table or worse is damage, and not if the untouched cluster has it.
         if let SearchGoal::Damage(_) = goal {
             search.baseline = search.sequence(&[]).play(release.behaviors(), 0).outcome;
             search.mildest_harm = HarmKind::Unavailable;
@@ -277,6 +279,7 @@ impl Search {
     /// Generates and plays the sequence of try `number`. Returns a hit unless the sequence is
     /// harmless, or an earlier finding covers it.
     fn run_try(&self, number: u64, host: &impl Host) -> Option<SearchHit> {
+        // Each try has its own generator, so that its sequence does not depend on other tries.
         let mut prng = Prng::new(split_mix64(split_mix64(self.seed) ^ number));
         let setup = &self.base_scenario.setup;
         let actions = match self.goal {
@@ -291,9 +294,8 @@ impl Search {
 
         let harm = self.worst_harm(&actions);
         host.report_progress(ExploreProgress::Tried { actions: &actions, is_hit: harm.is_some() });
-        let (fact, release, spared) = harm?;
-        let hit =
-            SearchHit { fact, release, unaffected_release: spared, actions, try_number: number };
+        let (fact, release, unaffected_release) = harm?;
+        let hit = SearchHit { fact, release, unaffected_release, actions, try_number: number };
         (!self.is_covered(&hit)).then_some(hit)
     }
 
@@ -315,6 +317,7 @@ impl Search {
                 let [in_a, in_b] = [a, b].map(outcome_in);
                 let only_a = self.worst_extra_harm(&in_a, &in_b).map(|fact| (fact, a, Some(b)));
                 let only_b = self.worst_extra_harm(&in_b, &in_a).map(|fact| (fact, b, Some(a)));
+                // Facts are ordered worst first.
                 only_a.into_iter().chain(only_b).min()
             }
         }

@@ -17,14 +17,14 @@ use crate::shrink::stores_of;
 use crate::{DecidingBehaviors, HarmKind, OutcomeFact};
 
 impl Search {
-    /// Returns the hit's scenario and [`super::SearchFinding::tiflash_progress`], or `None` if
-    /// the harm is gone after the longest settling time.
+    /// Returns the hit's scenario and, if the harm is a missing TiFlash replica, the table's
+    /// `PROGRESS` in each release. Returns `None` if the harm is gone after the cluster settles.
     pub(super) fn write_story(
         &self,
         hit: &SearchHit,
         behaviors: &DecidingBehaviors,
     ) -> Option<(Scenario, Vec<u64>)> {
-        let SearchHit { fact, release, unaffected_release: spared, .. } = hit;
+        let SearchHit { fact, release, unaffected_release: unaffected, .. } = hit;
         let mut story = self.draft_story(hit)?;
 
         // The ending is written from a run of the story itself, so the file cannot claim more.
@@ -35,10 +35,11 @@ impl Search {
         let clusters: Vec<_> = run.clusters().iter().map(|simulated| &simulated.cluster).collect();
         story.expectations = verified_expectations(fact, story.releases, &clusters)?;
 
+        // The last step shows the harm and, in a search for differences, explains its cause.
         let last_step = story.steps.len() - 1;
         story.steps[last_step].scenes = final_scenes(hit, clusters[0]);
-        if let Some(spared) = spared {
-            let text = Text::from_fn(|lang| cause_text(behaviors, *release, *spared, lang));
+        if let Some(unaffected) = unaffected {
+            let text = Text::from_fn(|lang| cause_text(behaviors, *release, *unaffected, lang));
             story.steps[last_step].text = text.clone();
             story.causes.push(IncidentCause { text, step: last_step });
         }
@@ -49,13 +50,14 @@ impl Search {
             tiflash_progress
                 .extend(clusters.iter().filter_map(|cluster| measure_value(&measure, cluster)));
         }
+        // Return the scenario as it will be read back from its file.
         Some((Scenario::parse(&story.id, &story.to_string()).ok()?, tiflash_progress))
     }
 
     /// The hit's scenario without its ending: the prelude, a step for each command with the waits
     /// that follow it, and a last step in which the cluster settles.
     fn draft_story(&self, hit: &SearchHit) -> Option<Scenario> {
-        let SearchHit { fact, release, unaffected_release: spared, .. } = hit;
+        let SearchHit { fact, release, unaffected_release, .. } = hit;
         let mut steps = vec![scenario_step(text_for_key("found-start"), &self.prelude)];
         for actions in hit.actions.chunk_by(|_, next| matches!(next, ScriptAction::Wait(_))) {
             match &actions[0] {
@@ -67,6 +69,7 @@ impl Search {
                         ..scenario_step(title, actions)
                     });
                 }
+                // Waits before the first command belong to the prelude's step.
                 ScriptAction::Wait(_) | ScriptAction::Upgrade(_) => {
                     steps[0].lines.extend(scenario_lines(actions))
                 }
@@ -76,10 +79,10 @@ impl Search {
         steps.push(scenario_step(harm.clone(), &[ScriptAction::Wait(LONGEST_SETTLING_MS)]));
 
         let releases = match self.goal {
-            SearchGoal::Difference(..) => Releases::two(*release, (*spared)?),
+            SearchGoal::Difference(..) => Releases::two(*release, (*unaffected_release)?),
             SearchGoal::Damage(_) => Releases::one(*release),
         };
-        let opening = Text::from_fn(|lang| match spared {
+        let opening = Text::from_fn(|lang| match unaffected_release {
             Some(spared) => {
                 text!(lang, "found-difference", fact = fact.text(lang), release, spared)
             }
@@ -110,6 +113,8 @@ fn verified_expectations(
     clusters: &[&Cluster],
 ) -> Option<Vec<Expectation>> {
     let affected_checks = checks_for_fact(fact, clusters[0], clusters.get(1).copied());
+
+    // In the unaffected release, the first of these checks has to give the opposite result.
     let first_check = affected_checks.first()?;
     let unaffected_checks =
         vec![ConditionCheck { holds: !first_check.holds, ..first_check.clone() }];
@@ -140,15 +145,14 @@ fn sentence_case(clause: &str) -> String {
     }
 }
 
+/// The cause of a difference as a sentence: how the deciding behaviors change between two releases.
 fn cause_text(behaviors: &DecidingBehaviors, from: Release, to: Release, lang: Lang) -> String {
-    let changes = behaviors.describe_changes(from, to, lang).join(if lang == Lang::Zh {
-        "；"
-    } else {
-        "; "
-    });
+    let separator = if lang == Lang::Zh { "；" } else { "; " };
+    let changes = behaviors.describe_changes(from, to, lang).join(separator);
     format!("{} {changes}", behaviors.heading(lang))
 }
 
+/// The actions as lines of a step. They come from no file, so they have no line number or text.
 fn scenario_lines(actions: &[ScriptAction]) -> Vec<StepLine> {
     let line = |request: Request| StepLine {
         line_number: 0,
@@ -181,6 +185,7 @@ fn checks_for_fact(
     let table = fact.subject.clone();
     match fact.kind {
         HarmKind::LostWrites => {
+            // At least one more lost write than the unaffected cluster has.
             let least = unaffected.map_or(0, |unaffected| unaffected.client_stats().lost()) + 1;
             vec![is(Condition::Within(ClusterMeasure::LostWrites, Bound::AtLeast(least)))]
         }
@@ -224,8 +229,8 @@ fn offline_stores(cluster: &Cluster) -> impl Iterator<Item = StoreId> {
 
 /// The scenes of the last step, which show the harm: one scene, or one for each of two releases.
 fn final_scenes(hit: &SearchHit, cluster: &Cluster) -> Vec<SceneSpec> {
-    let SearchHit { fact, release, unaffected_release: spared, .. } = hit;
-    let running = |engine| {
+    let SearchHit { fact, release, unaffected_release: unaffected, .. } = hit;
+    let running_stores = |engine| {
         let stores = cluster.stores().filter(|store| store.is_running());
         stores
             .filter(|store| cluster.store_meta(store).engine == engine)
@@ -234,10 +239,11 @@ fn final_scenes(hit: &SearchHit, cluster: &Cluster) -> Vec<SceneSpec> {
     };
     let table = || SceneSubject::Tables(vec![fact.subject.clone()]);
     let (subject, mut stores) = match fact.kind {
-        HarmKind::LostWrites | HarmKind::Unavailable => (table(), running(Engine::TiKv)),
-        HarmKind::TiflashMissing => (table(), running(Engine::TiFlash)),
+        HarmKind::LostWrites | HarmKind::Unavailable => (table(), running_stores(Engine::TiKv)),
+        HarmKind::TiflashMissing => (table(), running_stores(Engine::TiFlash)),
         HarmKind::StuckStore => (SceneSubject::States, offline_stores(cluster).collect()),
         HarmKind::Lookups => {
+            // One store that keeps looking up an address is enough to show the harm.
             let loops = cluster.orphaned_resolve_loops();
             (SceneSubject::Lookups, loops.iter().take(1).map(|(store, ..)| *store).collect())
         }
@@ -247,19 +253,20 @@ fn final_scenes(hit: &SearchHit, cluster: &Cluster) -> Vec<SceneSpec> {
         | HarmKind::DeadMembers
         | HarmKind::Refused => (SceneSubject::default(), Vec::new()),
     };
+    // If the harm points at no store in particular, show them all.
     if stores.is_empty() {
         stores = cluster.stores().map(|store| store.id()).collect();
     }
 
-    let look = SceneSpec { subject, stores, ..SceneSpec::default() };
-    let Some(spared) = spared else { return vec![look] };
+    let scene = SceneSpec { subject, stores, ..SceneSpec::default() };
+    let Some(unaffected) = unaffected else { return vec![scene] };
     let scene_in = |release: &Release, health, key| SceneSpec {
         release: Some(*release),
         outcome: Some((health, text_for_key(key))),
-        ..look.clone()
+        ..scene.clone()
     };
     vec![
         scene_in(release, StatedHealth::Broken, "found-affected"),
-        scene_in(spared, StatedHealth::Whole, "found-spared"),
+        scene_in(unaffected, StatedHealth::Whole, "found-spared"),
     ]
 }

@@ -3,6 +3,7 @@
 //!
 //! The box stands in the *gutter*, the margin left of the store cards. A narrow panel has no
 //! gutter, and gets a one-line box above the cards. Lengths are multiples of `em`, the text size.
+//! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
 use text::text;
 use view::EntityRef;
@@ -41,6 +42,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
         );
     }
 
+    // Writes go to the leader, so their path is drawn only while they succeed.
     let leader = detail.row.members.iter().find(|member| member.state == ReplicaState::Leader);
     if can_write && let Some(leader) = leader {
         let path = Shape::Curve(write_path(area, pen.layout, body, leader.column));
@@ -52,6 +54,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
         );
     }
 
+    // Without a gutter, the box has room for only one line.
     if pen.layout.gutter.width == 0.0 {
         let (color, text) = one_line_label(pen, detail);
         pen.draw_text(("app", 0, 2), &text, area.center(), Font::small(color).bold());
@@ -143,6 +146,8 @@ pub(super) fn write_path(
         let box_bottom = app.band.bottom();
         return [(app.span.middle(), box_bottom), (leader_x, box_bottom), (leader_x, symbol_top)];
     }
+
+    // A leader in the first card is next to the box, so a straight line reaches it.
     if leader_column == 0 {
         let symbol_left = leader_x - 1.15 * body.radius;
         return straight_curve((app.span.right(), body.symbol_y), (symbol_left, body.symbol_y));
@@ -161,6 +166,7 @@ fn draw_notes(pen: &mut Pen<'_>, detail: &RegionDetail, area: Area, body: Replic
     let mut lines = Vec::new();
     if !pen.picture.scene.shows_both_pd_lists() {
         lines.push((Font::small(Color::Soft), vec![labels::region_name(&detail.row, lang)]));
+        // Lost writes are listed here only if no replica's card shows them.
         let shows_losses = region_detail::lost_writes_member(pen, detail, body).is_none();
         // Skip the first status, about writes, which is in the box.
         for status in labels::table_status(&detail.table, shows_losses, lang).into_iter().skip(1) {

@@ -3,6 +3,7 @@
 //!
 //! The *gutter* is the margin left of the cards, and the *lane* the space between PD and the cards.
 //! *Wordings* are alternative texts, longest first. Lengths are multiples of `em`, the text size.
+//! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
 use sim::sorted::StableSort;
 use text::text;
@@ -17,6 +18,7 @@ use super::item::{Area, Color, ControlRole, Depth, Paint, Point, Shape, Stroke};
 use super::labels;
 use super::movement::point_on_curve;
 use super::pen::{Font, Pen};
+use super::stores::card_id;
 
 /// Draws the caches and the lookup, if the panel shows them. A scene about lookups gets details.
 pub(super) fn draw(pen: &mut Pen<'_>) {
@@ -34,8 +36,10 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
         pen.draw_first_fitting(("caches", 0, 0), &cache_heading(pen), position, font, max_width);
     }
 
+    // A scene about lookups leaves dimmed stores blank, and says why a stopped one has no cache.
     for (_, column, card) in pen.cards() {
-        if column.is_running && !(is_about_lookups && column.is_dimmed) {
+        let is_left_blank = is_about_lookups && column.is_dimmed;
+        if column.is_running && !is_left_blank {
             draw_cache(pen, column, card);
         } else if is_about_lookups && !column.is_running && !column.is_lost_zone {
             draw_stopped_label(pen, column, card);
@@ -62,7 +66,7 @@ fn cache_heading(pen: &Pen<'_>) -> [&'static str; 2] {
 /// Draws "stopped" or "removed" in place of the cache of a store that does not run.
 fn draw_stopped_label(pen: &mut Pen<'_>, column: &Column, card: Span) {
     let key = if labels::can_return(column) { "picture-stopped" } else { "picture-removed" };
-    let name = ("gone", column.stores[0].0, 0);
+    let name = ("gone", card_id(column), 0);
     let position = (card.middle(), pen.layout.caches.middle());
     let max_width = card.width - 0.2 * pen.em;
     pen.draw_first_fitting(
@@ -77,7 +81,7 @@ fn draw_stopped_label(pen: &mut Pen<'_>, column: &Column, card: Span) {
 /// Draws as many entries of a store's cache as fit into its card.
 fn draw_cache(pen: &mut Pen<'_>, column: &Column, card: Span) {
     let em = pen.em;
-    let card_id = column.stores[0].0;
+    let card_id = card_id(column);
     let max_width = card.width - 0.5 * em;
     let top = draw_cache_heading(pen, card_id, card, max_width);
 
@@ -85,11 +89,13 @@ fn draw_cache(pen: &mut Pen<'_>, column: &Column, card: Span) {
     let height = pen.layout.caches.bottom() - top;
     let is_tall = is_about_lookups(pen) && height > 6.0 * em;
     let has_large_text = is_tall && card.width > 13.0 * em;
-    let line_height = match (has_large_text, is_tall) {
-        (true, _) => 2.3 * em,
-        (false, true) => 1.7 * em,
-        (false, false) => PanelLayout::LINE_HEIGHT * em,
+    let line_height_ems = match (has_large_text, is_tall) {
+        (true, _) => 2.3,
+        (false, true) => 1.7,
+        (false, false) => PanelLayout::LINE_HEIGHT,
     };
+    let line_height = line_height_ems * em;
+    // A line that lacks only a twentieth of its height still counts as fitting.
     let max_lines = ((height / line_height + 0.05) as usize).max(1);
 
     // The entry that is being looked up comes first.
@@ -100,10 +106,14 @@ fn draw_cache(pen: &mut Pen<'_>, column: &Column, card: Span) {
     for (index, entry) in entries.into_iter().take(max_lines).enumerate() {
         let center = (card.middle(), top + (index as f64 + 0.5) * line_height);
         let area = Area::centered_at(center, max_width + 0.2 * em, 0.9 * line_height);
+
+        // An entry with a problem gets a tinted background.
         let color = entry_color(entry, Some(entry.target) == looked_up);
-        if matches!(color, Color::Broken | Color::Warn) {
-            let name = ("entry-ground", card_id, entry.target.0);
-            pen.draw_rect(name, Depth::Mark, area, 0.3, Paint::fill(color.tint()));
+        let has_problem = matches!(color, Color::Broken | Color::Warn);
+        if has_problem {
+            let background = ("entry-ground", card_id, entry.target.0);
+            let rounding = 0.3;
+            pen.draw_rect(background, Depth::Mark, area, rounding, Paint::fill(color.tint()));
         }
 
         let font = Font::small_label(color);
@@ -114,7 +124,8 @@ fn draw_cache(pen: &mut Pen<'_>, column: &Column, card: Span) {
         pen.draw_text(("entry", card_id, entry.target.0), text, center, font);
 
         // Only the first entry and the highlighted ones can be clicked.
-        if index == 0 || color != Color::Soft {
+        let is_highlighted = color != Color::Soft;
+        if index == 0 || is_highlighted {
             let label = format!("{}: {}", labels::cache_name(column, pen.lang), wordings[0]);
             pen.add_control(
                 ControlRole::Button,
@@ -155,6 +166,7 @@ fn draw_cache_heading(pen: &mut Pen<'_>, card_id: u64, card: Span, max_width: f6
 fn entry_color(entry: &CacheEntry, is_looked_up: bool) -> Color {
     match entry.state {
         CacheState::Retrying(_) | CacheState::Asking => Color::Broken,
+        // Blacklisting a store is a fault only if that store runs.
         CacheState::Blacklisted if entry.is_target_running => Color::Broken,
         CacheState::Dialing | CacheState::Stale => Color::Warn,
         CacheState::Healthy | CacheState::Blacklisted | CacheState::GivenUp => {
@@ -208,6 +220,7 @@ fn draw_arrow(pen: &mut Pen<'_>, id: u64, path: [Point; 3], color: Color) {
     let paint = Paint::outline(color, Stroke::Thick);
     pen.add_shape(("lookup", id, 0), Depth::Line, Shape::Curve(path), paint);
 
+    // The head is two short lines that run back from the tip, half a radian to either side.
     let [_, (control_x, control_y), (tip_x, tip_y)] = path;
     let backwards = (control_y - tip_y).atan2(control_x - tip_x);
     let barb_length = 0.55 * pen.em;
@@ -239,10 +252,14 @@ fn draw_arrow_label(
     let left = arrow_xs.into_iter().fold(f64::MAX, f64::min) - 0.6 * em;
     let right = arrow_xs.into_iter().fold(f64::MIN, f64::max) + 0.6 * em;
 
+    // The candidate places, as an x and the width available there. The arrow's own side is first.
     let mut places = [(left, left - layout.content.left), (right, layout.content.right() - right)];
-    if middle_x > other_middle_x {
+    let is_right_arrow = middle_x > other_middle_x;
+    if is_right_arrow {
         places.reverse();
     }
+
+    // A tall lane allows larger text. A longer wording is preferred to a better place or size.
     let sizes: &[f64] = if layout.pd_gap.height > 4.0 * em {
         &[1.25, 1.0, Grid::SMALL_TEXT]
     } else {

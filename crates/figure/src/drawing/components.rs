@@ -1,5 +1,6 @@
 //! Draws the row of boxes above PD's bar: TiDB, where applications connect, and PD's own members.
 //! Lengths are multiples of `em`, the text size.
+//! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
 use sim::sorted::StableSort;
 use text::text;
@@ -28,7 +29,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     let is_large = content.width >= 44.0 * em && band.height >= TWO_LINE_HEIGHT * em;
     let link = Span { left: tidb.right(), width: if is_large { 7.0 * em } else { 1.5 * gap } };
 
-    // The members share the remaining width.
+    // The members share the remaining width, but none gets more than a third of it.
     let slots = components.members.len().max(3) as f64;
     let width = ((content.right() - link.right() - (slots - 1.0) * gap) / slots).min(10.0 * em);
     let mut members: Vec<_> = components.members.iter().collect();
@@ -62,6 +63,7 @@ fn draw_timestamp_link(pen: &mut Pen<'_>, link: Span, y: f64) {
 
 /// Draws TiDB's box. It is red and shows the error if clients get one.
 fn draw_tidb(pen: &mut Pen<'_>, components: &Components, area: Area) {
+    // The notes are alternative texts for the line below the name, longest first.
     let (paint, notes, note_color) = match components.error {
         None => (
             Paint::outline(Color::Line, Stroke::Thin).with_fill(Color::Paper),
@@ -81,6 +83,7 @@ fn draw_tidb(pen: &mut Pen<'_>, components: &Components, area: Area) {
 
 /// Draws the box of a PD member, with its name, role and zone.
 fn draw_member(pen: &mut Pen<'_>, member: &PdMember, area: Area) {
+    // The text colors are those of the name and of the note below it.
     let (paint, text_colors) = match member.role {
         MemberRole::Leader => (
             Paint::outline(Color::Ink, Stroke::Thick).with_fill(Color::Sunk),
@@ -111,6 +114,7 @@ fn draw_member(pen: &mut Pen<'_>, member: &PdMember, area: Area) {
 }
 
 /// Draws a box's name with the first of `notes` that fits: below it or, in a short box, beside it.
+/// `part` and `id` identify the box.
 fn draw_label(
     pen: &mut Pen<'_>,
     (part, id): (&'static str, u64),
@@ -130,6 +134,7 @@ fn draw_label(
         return;
     }
 
+    // The name moves up only if a note fits below it.
     let note_font = Font::small(note_color);
     let has_note =
         pen.draw_first_fitting((part, id, 2), notes, (x, y + 0.55 * em), note_font, max_width);

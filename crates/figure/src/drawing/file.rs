@@ -13,6 +13,7 @@ use super::{Drawing, PICTURE_CSS, TOKENS_CSS};
 
 /// An SVG file of a whole cluster, headed by its time and its most important finding.
 pub fn export(view: &ClusterView, title: &str, lang: Lang) -> String {
+    // The file grows with the number of Regions, up to 20 rows.
     let rows = view.matrix.rows.len().min(20) as u32;
     let size = Size::new(1040, 300 + 26 * rows);
     svg_file(title, &state_line(view, lang), &draw_whole_cluster(view, size, lang))
@@ -28,11 +29,12 @@ pub fn export_slide(view: &ClusterView, title: &str, lang: Lang) -> String {
     )
 }
 
+/// Draws one cluster with all of its Regions, in the scene that free play starts with.
 fn draw_whole_cluster(view: &ClusterView, size: Size, lang: Lang) -> Drawing {
     let scene = Scene::for_free_play(&[view], Scene::default().zoom);
-    let side = PanelInput { cluster: 0, view, detail: &RaftDetail::default(), heading: None };
+    let panel = PanelInput { cluster: 0, view, detail: &RaftDetail::default(), heading: None };
     let focus = PictureFocus { shows_all_regions: true, ..PictureFocus::default() };
-    Drawing::from_picture(&compose(&[side], &scene, &focus, size), lang)
+    Drawing::from_picture(&compose(&[panel], &scene, &focus, size), lang)
 }
 
 /// The simulated time and the cluster's most important finding.
@@ -100,6 +102,7 @@ pub fn slide_file(
     let em = [24.0, 22.0, 20.0, 17.0].into_iter().find(fits).unwrap_or(14.0);
     let (mut lines, _) = heading_in(em);
 
+    // The commands go below the scene. Shell comments among them are gray.
     let scene_height = f64::from(slide_scene_size(commands.len()).height);
     for (number, command) in (1..).zip(commands) {
         let bottom =
@@ -112,11 +115,12 @@ pub fn slide_file(
         });
     }
 
-    // A scene with many stores is too large, and has to be scaled down.
+    // A scene with many stores is too large, and has to be scaled down. The scale is written as
+    // three decimals after "0.", so it ends at 0.999.
     let zoom = (scene_width / drawing.width).min(scene_height / drawing.height).min(1.0);
     let left = px((width - zoom * drawing.width) / 2.0);
-    let transform =
-        format!("translate({left} {}) scale(0.{:03})", px(scene_top), (zoom * 999.0) as u32);
+    let thousandths = (zoom * 999.0) as u32;
+    let transform = format!("translate({left} {}) scale(0.{thousandths:03})", px(scene_top));
     let [light, _] = theme_styles();
     svg_document(headline, (width, height), light, lines, drawing, transform)
 }
@@ -130,17 +134,23 @@ fn heading_lines(
     max_width: f64,
     (left, mut top): (f64, f64),
 ) -> (Vec<Html>, f64) {
+    /// The share of the width that a line may fill, since text widths are only estimated.
+    const USABLE_WIDTH: f64 = 0.97;
+    /// The height of a line, and the part of it below the baseline, relative to the font size.
+    const LINE_HEIGHT: f64 = 1.35;
+    const DESCENT: f64 = 0.3;
+
+    // The headline is large and bold, and the sentence smaller and gray.
+    let paragraphs = [(headline, 1.6 * em, true), (sentence, 1.05 * em, false)];
     let mut lines = Vec::new();
-    for (text, ems, color, weight) in
-        [(headline, 1.6, "f-ink", Some("700")), (sentence, 1.05, "f-soft", None)]
-    {
-        let size = ems * em;
-        for line in
-            wrap(&sanitize_name(&text.replace('`', "")), 0.97 * max_width / size, weight.is_some())
-        {
-            top += 1.35 * size;
+    for (text, size, is_headline) in paragraphs {
+        let (class, weight) = if is_headline { ("f-ink", Some("700")) } else { ("f-soft", None) };
+        // Backticks mark code in a page, but would be shown literally in SVG.
+        let plain_text = sanitize_name(&text.replace('`', ""));
+        for line in wrap(&plain_text, USABLE_WIDTH * max_width / size, is_headline) {
+            top += LINE_HEIGHT * size;
             lines.push(html! {
-                <text class={color} x={px(left)} y={px(top - 0.3 * size)} font-size={px(size)}
+                <text class={class} x={px(left)} y={px(top - DESCENT * size)} font-size={px(size)}
                     font-weight={weight}>{ line }</text>
             });
         }
@@ -185,6 +195,7 @@ fn theme_styles() -> [String; 2] {
     let rules: String = rules.lines().filter(|line| line.starts_with('.')).collect();
     let [mut light, mut dark] = [rules.clone(), rules];
 
+    // A variable is a line `--name: value;`. Its value may be `light-dark(light, dark)`.
     let tokens =
         TOKENS_CSS.lines().filter_map(|line| line.trim().strip_suffix(';')?.split_once(": "));
     for (name, value) in tokens {

@@ -66,6 +66,7 @@ impl ItemKey {
         let (first_id, second_id) = self.ids;
         let parts =
             self.part.bytes().map(u64::from).chain([self.panel_index as u64, first_id, second_id]);
+        // Multiplicative hashing with the golden ratio, whose high bits are the best mixed.
         let mixed = parts.fold(0, |hash: u64, part| {
             (hash.rotate_left(5) ^ part).wrapping_mul(0x9E37_79B9_7F4A_7C15)
         });
@@ -146,6 +147,7 @@ impl TextShape {
             Anchor::Middle => x - width / 2.0,
             Anchor::End => x - width,
         };
+        // Letters are about 0.8 of the font size tall.
         Area::centered_at((left + width / 2.0, y), width, 0.8 * self.size)
     }
 }

@@ -45,8 +45,8 @@ fn describe_panel(panel: &Panel, lang: Lang) -> Vec<String> {
     if let Some(heading) = &panel.heading {
         parts.push(format!("{} {}", heading.release, heading.role));
     }
-    if let Some(large_value) = panel.measurement {
-        let (amount, label) = value_and_label(large_value, lang);
+    if let Some(measurement) = panel.measurement {
+        let (amount, label) = value_and_label(measurement, lang);
         parts.push(format!("{label}: {amount}"));
     }
 
@@ -69,7 +69,8 @@ fn describe_panel(panel: &Panel, lang: Lang) -> Vec<String> {
 
 /// The text of the large value by which panels are compared, and the label below it.
 pub(super) fn value_and_label(value: Measurement, lang: Lang) -> (String, String) {
-    // `count` is the number that the label needs: for its plural form, or as a store's ID.
+    // `count` is the number that the label needs: for its plural form, or as a store's ID. It is 0
+    // where the label needs none.
     let (amount, count) = match value.amount {
         Amount::Count(count) => (count.to_string(), count),
         Amount::Percent(percent) => (format!("{percent}%"), 0),
@@ -116,16 +117,16 @@ pub(super) fn verdict(health: Health, lang: Lang) -> String {
 }
 
 /// The wordings for the number of Regions that have no row.
-pub(super) fn hidden_regions(rest: HiddenRegions, lang: Lang) -> [String; 2] {
-    [text!(lang, "picture-rest", count = rest.regions), format!("+{}", rest.regions)]
+pub(super) fn hidden_regions(hidden: HiddenRegions, lang: Lang) -> [String; 2] {
+    [text!(lang, "picture-rest", count = hidden.regions), format!("+{}", hidden.regions)]
 }
 
 /// The worst problem among the Regions that have no row, if there is one.
-pub(super) fn hidden_regions_problem(rest: HiddenRegions, lang: Lang) -> Option<(Grade, String)> {
-    if rest.broken > 0 {
-        Some((Grade::Broken, text!(lang, "picture-rest-broken", count = rest.broken)))
-    } else if rest.at_risk > 0 {
-        Some((Grade::AtRisk, text!(lang, "picture-rest-at-risk", count = rest.at_risk)))
+pub(super) fn hidden_regions_problem(hidden: HiddenRegions, lang: Lang) -> Option<(Grade, String)> {
+    if hidden.broken > 0 {
+        Some((Grade::Broken, text!(lang, "picture-rest-broken", count = hidden.broken)))
+    } else if hidden.at_risk > 0 {
+        Some((Grade::AtRisk, text!(lang, "picture-rest-at-risk", count = hidden.at_risk)))
     } else {
         None
     }
@@ -198,6 +199,7 @@ fn operator_key(name: OperatorName) -> &'static str {
     }
 }
 
+/// The text key that names a stage of unsafe recovery.
 fn stage_key(stage: RecoveryStage) -> &'static str {
     match stage {
         RecoveryStage::Idle | RecoveryStage::CollectReport => "picture-stage-collect",
@@ -214,13 +216,13 @@ fn stage_key(stage: RecoveryStage) -> &'static str {
 
 /// "PD", with its remark if it has one.
 pub(super) fn describe_pd(panel: &Panel, lang: Lang) -> String {
-    let Some(remark) = panel.pd_activity else { return "PD".to_owned() };
-    let (_, wordings) = pd_remark(remark, lang);
+    let Some(activity) = panel.pd_activity else { return "PD".to_owned() };
+    let (_, wordings) = pd_remark(activity, lang);
     format!("PD: {}", wordings[0])
 }
 
-fn status_name(standing: StatusInPd, lang: Lang) -> &'static str {
-    match standing {
+fn status_name(pd_status: StatusInPd, lang: Lang) -> &'static str {
+    match pd_status {
         StatusInPd::Known(status) => status.name(),
         StatusInPd::Unknown => lang.text("picture-no-record"),
     }
@@ -241,6 +243,7 @@ pub(super) fn store_status(
     is_subject: bool,
     lang: Lang,
 ) -> Option<(Color, Vec<String>)> {
+    // A missing report in an unsafe recovery is shown in place of the state.
     if column.is_report_overdue {
         return Some((
             Color::Warn,
@@ -286,6 +289,7 @@ pub(super) fn status_with_store_names(columns: &[Column], state: &str, lang: Lan
             (counted, format!("×{}", stores.len()))
         }
     };
+    // A store that PD does not know has no state, and gets a sentence of its own.
     let named = |stores: String| match columns[0].pd_status {
         Some(StatusInPd::Unknown) => text!(lang, "picture-no-record-of", stores),
         _ => text!(lang, "picture-state-of", stores, state),
@@ -301,13 +305,14 @@ pub(super) fn describe_store(column: &Column, lang: Lang) -> String {
         facts.push(text!(lang, "picture-in-pd", state = status_name(status, lang)));
     }
     facts.push(text!(lang, "picture-disk", percent = column.disk_percent));
-    facts.extend(column.badges.iter().map(|badge| fault_badge(*badge, lang).swap_remove(0)));
+    let longest_wording = |badge: &FaultBadge| fault_badge(*badge, lang).swap_remove(0);
+    facts.extend(column.badges.iter().map(longest_wording));
     format!("{}: {}", column.name(), lang.list(&facts))
 }
 
 /// The wordings of a fault badge on a store's card.
-pub(super) fn fault_badge(sign: FaultBadge, lang: Lang) -> Vec<String> {
-    match sign {
+pub(super) fn fault_badge(badge: FaultBadge, lang: Lang) -> Vec<String> {
+    match badge {
         FaultBadge::DiskLost => texts(&["picture-disk-lost", "picture-disk-lost-short"], lang),
         FaultBadge::CutOff => texts(&["picture-cut-off", "picture-cut-off-short"], lang),
         FaultBadge::DiskFull => texts(&["picture-disk-full", "picture-disk-full-short"], lang),
@@ -323,14 +328,14 @@ pub(super) fn fault_badge(sign: FaultBadge, lang: Lang) -> Vec<String> {
             let state = status_name(state, lang);
             vec![text!(lang, "picture-in-pd", state), state.to_owned()]
         }
-        FaultBadge::Machine(mark @ StoreFault::SlowDisk(_)) => {
+        FaultBadge::Machine(fault @ StoreFault::SlowDisk(_)) => {
             let short = texts(&["store-mark-slow-disk", "picture-slow-disk-short"], lang);
-            [vec![store_fault_name(mark, lang)], short].concat()
+            [vec![store_fault_name(fault, lang)], short].concat()
         }
         FaultBadge::Machine(StoreFault::Unmounted) => {
             texts(&["store-mark-unmounted", "picture-unmounted-short"], lang)
         }
-        FaultBadge::Machine(mark) => vec![store_fault_name(mark, lang)],
+        FaultBadge::Machine(fault) => vec![store_fault_name(fault, lang)],
         FaultBadge::Unreliable => link_fault(LinkFault::Unreliable, lang),
         FaultBadge::SlowLink(ms) => link_fault(LinkFault::Slow(ms), lang),
         FaultBadge::WouldHelp => texts(&["picture-would-help", "picture-would-help-short"], lang),
@@ -394,6 +399,8 @@ pub(super) fn role_note(
         return Some((false, if log.is_hibernated { vec![asleep, term] } else { vec![term] }));
     }
 
+    // The long wordings say "cannot lead", which matters only while writes fail, and "a voter",
+    // which a learner is not. A leader "takes the writes" only if the Region does.
     let keys: &[&'static str] = match (log_offset, member.state) {
         (Some(LogOffset::Ahead), _) if row.accepts_writes => &["picture-ahead-short"],
         (Some(LogOffset::Ahead), _) => &["picture-ahead", "picture-ahead-short"],
@@ -486,6 +493,7 @@ fn tiflash_status(block: &TableBlock, lang: Lang) -> Option<StatusLine> {
         return None;
     }
 
+    // A replica that is not available is broken at 0% of progress, and otherwise only at risk.
     let (grade, long) = match (is_available, percent) {
         (true, _) if block.is_tiflash_unresponsive => {
             (Grade::Broken, text!(lang, "picture-tiflash-fails"))
@@ -574,8 +582,8 @@ pub(super) fn lookup(lookup: &ShownLookup, with_count: bool, lang: Lang) -> [Vec
 
     // The longest wording adds that the store has stopped asking, or how often it has failed.
     let mut answers = vec![answer.clone()];
-    if let Some(end) = lookup.final_state {
-        let state = match end {
+    if let Some(final_state) = lookup.final_state {
+        let state = match final_state {
             CacheState::Blacklisted => lang.text("picture-cache-blacklisted"),
             _ => lang.text("picture-cache-given-up"),
         };

@@ -4,6 +4,7 @@
 //! In a *contrast* (clusters side by side), each panel has a header with one large *value*, the
 //! figure to compare. Other texts go into the *gutter*, the left margin, or else into a footer.
 //! Lengths are multiples of `em`, the text size.
+//! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
 use sim::health::Health;
 use view::picture::{Band, ClickTarget, PanelLayout, Span};
@@ -13,6 +14,7 @@ use super::item::{Area, Color, ControlRole, Depth, Paint};
 use super::labels;
 use super::pen::{Font, Pen};
 
+/// Draws the header if the panel has a value, and the other texts in the footer or the gutter.
 pub(super) fn draw(pen: &mut Pen<'_>) {
     if let Some(value) = pen.panel.measurement {
         draw_background(pen, value.grade);
@@ -35,6 +37,7 @@ fn draw_background(pen: &mut Pen<'_>, grade: Grade) {
 
     let (width, height) = pen.picture.grid.panel_size;
     let area = Area::new(Span { left: 0.0, width }, Band { top: 0.0, height });
+    // The amber tint is toned down to half its strength.
     let background = pen.draw_rect(("panel", 0, 0), Depth::Panel, area, 1.0, Paint::fill(tint));
     background.opacity = if tint == Color::WarnTint { 0.5 } else { 1.0 };
 }
@@ -60,6 +63,7 @@ fn draw_header(pen: &mut Pen<'_>, value: Measurement) {
     let max_width = content.width - value_width - 0.5 * em;
     let lines = pen.wrapped(&heading.role, font, max_width, 2);
     let lines = lines.unwrap_or_else(|| vec![pen.ellipsized(&heading.role, font, max_width)]);
+    // In a short header, two lines start a little higher than one. Both lengths are in ems.
     let first_offset = if is_tall { 2.25 } else { 1.95 - 0.25 * (lines.len() as f64 - 1.0) };
     let line_height = if is_tall { 1.15 } else { 0.98 };
     for (index, line) in lines.iter().enumerate() {
@@ -108,6 +112,7 @@ fn draw_gutter(pen: &mut Pen<'_>) {
     // From the bottom up: the worst problem of the hidden Regions, their number, and the release.
     let mut y = layout.names.through(layout.zones).bottom() - 0.7 * em;
     if let Some(hidden) = pen.panel.hidden_regions {
+        // Both lines about the hidden Regions form one button, which shows them all.
         let bottom = y + 0.6 * em;
         if let Some((grade, problem)) = labels::hidden_regions_problem(hidden, lang) {
             let font = Font::small(grade.into()).align_left();
@@ -148,6 +153,7 @@ fn draw_footer(pen: &mut Pen<'_>) {
         left += pen.text_width(&note, font) + 0.7 * em;
     }
 
+    // The hidden Regions' worst problem is rightmost. Their number takes the width that remains.
     let Some(hidden) = pen.panel.hidden_regions else { return };
     let mut right = layout.content.right();
     if let Some((grade, problem)) = labels::hidden_regions_problem(hidden, lang) {
@@ -182,6 +188,7 @@ fn footer_notes(pen: &Pen<'_>) -> Vec<(&'static str, Color, String)> {
         if pen.is_contrast() && verdict.health == Health::Degraded {
             let finding =
                 format!("{} {}", labels::grade_sign(Grade::AtRisk), verdict.finding_text(lang));
+            // Leave room for the number of hidden Regions on the right.
             let reserved = if pen.panel.hidden_regions.is_some() { 6.0 * em } else { 0.0 };
             let max_width = layout.content.width - reserved;
             text = pen.ellipsized(&finding, Font::small(color).bold(), max_width);
@@ -189,6 +196,8 @@ fn footer_notes(pen: &Pen<'_>) -> Vec<(&'static str, Color, String)> {
         notes.push(("verdict", color, text));
     }
 
+    // In a contrast, the footer of a Region's close view says whether writes fail. The Region's
+    // name only fills a footer that would be empty.
     if let Some(detail) = &pen.panel.region_detail {
         let can_write = detail.row.accepts_writes && pen.panel.has_timestamps;
         if pen.is_contrast() && !can_write {

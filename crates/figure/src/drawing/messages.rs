@@ -30,6 +30,7 @@ pub struct DrawnMessage {
     pub id: u64,
     /// Its shapes, around the origin.
     pub shapes: Vec<DrawingItem>,
+    /// How the message moves on from here; `None` in a still picture.
     pub leg: Option<DotMotion>,
     curve: [Point; 3],
     progress: f64,
@@ -55,16 +56,17 @@ impl DrawnMessage {
 
     /// Whether the two are the same flight at the same pace, though perhaps at different moments.
     pub fn is_same_flight(&self, other: &DrawnMessage) -> bool {
-        let is_same_leg = match (self.leg, other.leg) {
-            (Some(leg), Some(other_leg)) => {
-                leg.to == other_leg.to && leg.pace_changes == other_leg.pace_changes
+        let has_same_motion = match (self.leg, other.leg) {
+            (Some(motion), Some(other_motion)) => {
+                motion.to == other_motion.to && motion.pace_changes == other_motion.pace_changes
             }
+            // Messages that stand still must be at the same point.
             (None, None) => self.progress == other.progress,
             (Some(_), None) | (None, Some(_)) => false,
         };
         self.id == other.id
             && self.curve == other.curve
-            && is_same_leg
+            && has_same_motion
             && self.shapes == other.shapes
     }
 }
@@ -86,9 +88,11 @@ pub(super) struct MessagePaths {
 }
 
 impl MessagePaths {
+    /// Copies the geometry of the pen's panel, so that messages can be drawn later without a pen.
     pub(super) fn new(pen: &Pen<'_>) -> MessagePaths {
         let body = ReplicaLayout::new(pen);
         let rows = rows::block_bands(pen.panel, pen.em).into_iter().flat_map(|(_, rows)| rows);
+        let lookup = pen.panel.lookup.as_ref();
         MessagePaths {
             panel_index: pen.panel_index,
             corner: pen.corner,
@@ -97,11 +101,7 @@ impl MessagePaths {
             body,
             app: application::box_area(pen, body),
             row_ys: rows.map(|band| band.middle()).collect(),
-            lookup_paths: pen
-                .panel
-                .lookup
-                .as_ref()
-                .map(|lookup| (lookup.column, caches::lookup_paths(pen, lookup))),
+            lookup_paths: lookup.map(|lookup| (lookup.column, caches::lookup_paths(pen, lookup))),
             shows_indexes: pen.picture.scene.layers.has(Layer::Raft),
         }
     }
@@ -154,6 +154,8 @@ pub(super) fn draw(
     for dot in dots {
         let Some(curve) = paths.curve(dot.route) else { continue };
 
+        // Only the close view of one Region has log indexes in its labels. At most `MAX_LABELS`
+        // messages get a label.
         let is_close_view = matches!(dot.route, DotRoute::Arc(..) | DotRoute::FromApp(_));
         let label = if labels_left > 0 {
             labels::message_label(dot.content, paths.shows_indexes && is_close_view, lang)
@@ -203,7 +205,9 @@ fn message_shapes(
         });
     };
 
-    let color = if matches!(dot.content, TrafficContent::NoAddress | TrafficContent::Rejected) {
+    // A failure is red. A slow message is amber, and outlined instead of filled.
+    let is_failure = matches!(dot.content, TrafficContent::NoAddress | TrafficContent::Rejected);
+    let color = if is_failure {
         Color::Broken
     } else if dot.is_slow {
         Color::Warn
@@ -217,7 +221,8 @@ fn message_shapes(
     let origin = (0.0, 0.0);
     if let Some(label) = label {
         let font = Font::small(if dot.is_slow { color } else { Color::Paper }).bold();
-        let width = (width_in_ems(&label, true) * font.ems + 0.9) * em;
+        let is_bold = true;
+        let width = (width_in_ems(&label, is_bold) * font.ems + 0.9) * em;
         add(Shape::Box(Area::centered_at(origin, width, 1.3 * em), 0.65 * em), background);
         add(font.text(&label, origin, em), Paint::fill(font.color));
     } else if let TrafficContent::Entries(_) = dot.content {

@@ -57,7 +57,8 @@ pub struct Pose {
 impl Movement {
     /// Matches the items of two drawings by key. `before` may itself be a frame of a movement.
     pub fn between(before: &Drawing, after: &Drawing) -> Movement {
-        // Each old item, and whether a new item continues it.
+        // Each old item, and whether a new item continues it. Items that were already leaving in
+        // an interrupted movement are dropped.
         let remaining = before.items.iter().filter(|item| !item.is_leaving);
         let mut old_items: SortedMap<ItemKey, (&DrawingItem, bool)> =
             remaining.map(|item| (item.key, (item, false))).collect();
@@ -73,6 +74,7 @@ impl Movement {
                 transitions.push(Transition::Appears(item.clone()));
                 continue;
             };
+            // A copy in a new panel does not continue the original, which may still have to leave.
             *is_continued |= !is_in_new_panel;
             transitions.push(if *old == item {
                 Transition::Stays(item.clone())
@@ -97,6 +99,7 @@ impl Movement {
         if progress >= 1.0 {
             return self.after.clone();
         }
+        // The spare capacity is for transitions that draw several items, such as a cross-fade.
         let mut items = Vec::with_capacity(self.transitions.len() + 16);
         for transition in &self.transitions {
             transition.draw(&mut items, progress.max(0.0), self.after.em);
@@ -132,6 +135,7 @@ impl Movement {
             }
             let items_per_pose = items.len() / POSES_PER_TRACK;
 
+            // Each item of the first pose gets a track of its offsets in all poses.
             for (index, first) in items[..items_per_pose].iter().enumerate() {
                 let mut poses = Vec::new();
                 for item in items[index..].iter().step_by(items_per_pose) {
@@ -152,6 +156,7 @@ impl Movement {
 impl Transition {
     /// Appends the items that show this transition at `progress`.
     fn draw(&self, items: &mut Vec<DrawingItem>, progress: f64, em: f64) {
+        // Cubic ease-out: motion starts fast and slows down.
         let eased = 1.0 - (1.0 - progress).powi(3);
         match self {
             Transition::Stays(item) => items.push(item.clone()),
@@ -168,17 +173,17 @@ impl Drawing {
     /// Whether the change to `after` needs an animation. A counter or a timer that has merely
     /// advanced does not.
     pub fn needs_movement_to(&self, after: &Drawing) -> bool {
-        let is_unmoved = |(a, b): (&DrawingItem, &DrawingItem)| {
-            let has_same_shape = match (&a.shape, &b.shape) {
-                (Shape::Text(a), Shape::Text(b)) => {
-                    a.position == b.position && differ_only_in_digits(a, b)
+        let is_unmoved = |(old, new): (&DrawingItem, &DrawingItem)| {
+            let has_same_shape = match (&old.shape, &new.shape) {
+                (Shape::Text(old), Shape::Text(new)) => {
+                    old.position == new.position && differ_only_in_digits(old, new)
                 }
-                (Shape::Glyph(Glyph::Timer(_), a, _), Shape::Glyph(Glyph::Timer(_), b, _)) => {
-                    a == b
+                (Shape::Glyph(Glyph::Timer(_), old, _), Shape::Glyph(Glyph::Timer(_), new, _)) => {
+                    old == new
                 }
-                (a, b) => a == b,
+                (old, new) => old == new,
             };
-            (a.key, a.paint, a.opacity) == (b.key, b.paint, b.opacity) && has_same_shape
+            (old.key, old.paint, old.opacity) == (new.key, new.paint, new.opacity) && has_same_shape
         };
         self.items.len() != after.items.len()
             || !self.items.iter().zip(&after.items).all(is_unmoved)
@@ -212,6 +217,7 @@ fn draw_changing(
     // Otherwise both items move together, while one fades into the other.
     let old_shape = old.shape.interpolated_from(&new.shape, 1.0 - eased);
     let leaving = DrawingItem { shape: old_shape, is_leaving: true, ..old.clone() };
+    // A dashed outline stands for a replica that is not there.
     let becomes_dead = new.paint.stroke.is_some_and(|(_, stroke)| stroke == Stroke::Dashed);
     let (old_opacity, new_opacity) = if old.exit == ExitAnimation::Break && becomes_dead {
         draw_shards(items, &leaving, progress);
@@ -264,6 +270,7 @@ fn draw_shards(items: &mut Vec<DrawingItem>, replica: &DrawingItem, progress: f6
 
 /// Appends an item that the next drawing no longer has, at `progress` of its exit animation.
 fn draw_leaving(items: &mut Vec<DrawingItem>, item: &DrawingItem, progress: f64, em: f64) {
+    // Lengths are in ems. A factor above 1 on `progress` ends a fade before the movement ends.
     let late_fade = 1.0 - progress.powi(3);
     let (offset, opacity) = match item.exit {
         ExitAnimation::Fade | ExitAnimation::Break => ((0.0, 0.0), (1.0 - 1.6 * progress).max(0.0)),
@@ -374,6 +381,7 @@ impl Shape {
                 let size = text.size + ((old.size - text.size) * (1.0 - share)).round();
                 Shape::Text(TextShape { position, size, ..text.clone() })
             }
+            // Shapes of different kinds have nothing in between.
             _ => self.clone(),
         }
     }

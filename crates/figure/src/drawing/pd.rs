@@ -3,6 +3,7 @@
 //!
 //! A *contrast* shows clusters side by side, and the *gutter* is the margin left of the cards. One
 //! card (or *column*) may stand for several stores. Lengths are multiples of `em`, the text size.
+//! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
 use sim::store::Engine;
 use text::text;
@@ -13,6 +14,7 @@ use view::scene::SceneSubject;
 use super::item::{Area, Color, ControlRole, Depth, ExitAnimation, Paint, Point, Stroke};
 use super::pen::{BOX_ROUNDING, Font, Pen};
 use super::replica_symbols::engine_color;
+use super::stores::card_id;
 use super::{labels, pd_lists, pd_records, region_detail};
 
 /// The width of the name `PD` within the bar, in ems.
@@ -22,13 +24,13 @@ const NAME_WIDTH: f64 = 2.3;
 pub(super) fn draw(pen: &mut Pen<'_>) {
     let Pen { layout, lang, .. } = *pen;
     let scene = &pen.picture.scene;
-    let is_silent = pen.panel.pd_activity == Some(PdActivity::Unavailable);
+    let is_unavailable = pen.panel.pd_activity == Some(PdActivity::Unavailable);
 
     // With two lists, the bar extends over the gutter to make room for their names.
     let left =
         if scene.shows_both_pd_lists() { layout.content.left } else { layout.gutter.right() };
     let bar = Area::new(Span { left, width: layout.content.right() - left }, layout.pd);
-    let background = if is_silent {
+    let background = if is_unavailable {
         Paint::fill(Color::Dark)
     } else if pen.is_contrast() {
         Paint::outline(Color::Line, Stroke::Thin).with_fill(Color::Paper)
@@ -39,13 +41,15 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     let label = labels::describe_pd(pen.panel, lang);
     pen.add_control(ControlRole::Button, ClickTarget::Entity(EntityRef::Pd), label, bar);
 
-    let available = draw_name(pen, bar.span, is_silent);
-    if is_silent {
+    let available = draw_name(pen, bar.span, is_unavailable);
+    if is_unavailable {
         let center = (available.middle(), layout.pd.middle());
         let font = Font::small(Color::OnDark).bold();
         pen.draw_text(("pd-silent", 0, 0), lang.text("picture-pd-silent"), center, font);
         return;
     }
+
+    // The close view of a Region lists its members. Other views list PD's records of the stores.
     match &pen.panel.region_detail {
         Some(detail) if scene.shows_both_pd_lists() => pd_lists::draw(pen, detail, available),
         Some(detail) => draw_members(pen, detail, available),
@@ -59,7 +63,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
 
 /// Draws "PD" and, where there is room, a caption such as "the scheduler, lists the members".
 /// Returns the part of `bar` that remains free.
-fn draw_name(pen: &mut Pen<'_>, bar: Span, is_silent: bool) -> Span {
+fn draw_name(pen: &mut Pen<'_>, bar: Span, is_unavailable: bool) -> Span {
     let Pen { em, layout, lang, .. } = *pen;
     let font = Font::normal(Color::Ink).bold();
     let caption_font = Font::small(Color::Soft).align_left();
@@ -81,7 +85,7 @@ fn draw_name(pen: &mut Pen<'_>, bar: Span, is_silent: bool) -> Span {
         pen.draw_text(("pd", 0, 2), &caption, (after_name, y), caption_font);
     } else if bar.left == left {
         // No gutter is free, so the name goes inside the bar.
-        let font = if is_silent { Font::normal(Color::OnDark).bold() } else { font };
+        let font = if is_unavailable { Font::normal(Color::OnDark).bold() } else { font };
         pen.draw_text(("pd", 0, 1), "PD", (left + 0.55 * em, y), font.align_left());
         return Span { left: left + NAME_WIDTH * em, width: bar.width - NAME_WIDTH * em };
     } else if pen.panel.region_detail.is_some() || is_about_lookups {
@@ -133,6 +137,8 @@ enum ListEntry<'a> {
 fn draw_members(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
     let em = pen.em;
     let entries = list_entries(pen, detail, available);
+
+    // Each entry may take an equal slot of the bar. Narrow slots get a smaller font.
     let slot_width = available.width / entries.len().max(1) as f64;
     let font =
         if slot_width < 3.0 * em { Font::small(Color::Ink) } else { Font::normal(Color::Ink) };
@@ -147,13 +153,14 @@ fn draw_members(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
         let center = (span.middle(), y);
         match entry {
             ListEntry::Count { column, count } => {
+                // Members that are only counted: "×3" on running stores, a gray "+3" on stopped.
                 let column = &pen.panel.columns[*column];
                 let (text, color) = if column.is_running {
                     (format!("×{count}"), Color::Kv)
                 } else {
                     (format!("+{count}"), Color::Soft)
                 };
-                pen.draw_text(("quiet", column.stores[0].0, 0), &text, center, Font::small(color));
+                pen.draw_text(("quiet", card_id(column), 0), &text, center, Font::small(color));
             }
             ListEntry::Member(listed) => {
                 draw_member(
@@ -175,10 +182,12 @@ fn list_entries<'a>(
     detail: &'a RegionDetail,
     available: Span,
 ) -> Vec<ListEntry<'a>> {
-    // A lost zone is the exception: its members get entries if the bar has room in all panels.
+    // A lost zone (one card for a zone of stopped stores) is the exception: its members get entries
+    // if the bar has room in all panels.
+    let min_entry_width = 2.9;
     let mut details = pen.picture.panels.iter().filter_map(|panel| panel.region_detail.as_ref());
-    let has_room =
-        details.all(|detail| detail.pd_entries.len() as f64 * 2.9 * pen.em <= available.width);
+    let has_room = details
+        .all(|detail| detail.pd_entries.len() as f64 * min_entry_width * pen.em <= available.width);
 
     let mut entries = Vec::new();
     for members in detail.pd_entries.chunk_by(|a, b| a.column == b.column) {
@@ -217,9 +226,11 @@ fn preferred_place(
         }
     };
 
+    // An entry is most of its card's width, at least that of its text, and never exceeds its slot.
     let card = pen.layout.cards[listed.column];
     let text_width = pen.text_width(&listed.store.to_string(), font);
     let width = (4.0 * em).min(0.7 * card.width).max(text_width + 0.9 * em).min(slot_width - gap);
+    // The members of a lost zone share one card, so their entries are kept narrow.
     if pen.panel.columns[listed.column].is_lost_zone {
         return (card.middle(), width.min(text_width + 1.1 * em));
     }
@@ -243,6 +254,7 @@ fn draw_member(
     let store = listed.store.0;
     let is_running = pen.panel.columns[listed.column].is_running;
     let engine_color = engine_color(listed.engine);
+    // The entry of a stopped TiKV store is gray instead of red while the Region still takes writes.
     let is_harmless = !is_running && listed.engine == Engine::TiKv && detail.row.accepts_writes;
     let (paint, color) = match listed.status {
         PdEntryStatus::Correct => (Paint::fill(engine_color.tint()), engine_color),
@@ -324,7 +336,9 @@ fn draw_remark(pen: &mut Pen<'_>) {
     };
     let mut x = subject_column.map_or(f64::midpoint(left, right), |column| pen.column_x(column));
     let width = pen.text_width(&text, font) + 1.4 * em;
-    if subject_column.is_some() && pen.panel.region_detail.is_some() && x - width >= left {
+    let has_pointer_line = subject_column.is_some() && pen.panel.region_detail.is_some();
+    let has_room_on_left = x - width >= left;
+    if has_pointer_line && has_room_on_left {
         x -= width / 2.0;
     }
 

@@ -1,6 +1,7 @@
 //! Draws two of PD's lists in its bar, one above the other: the members of a Region, and the stores
 //! that PD knows. Each member forms a *pair* with its store's record, so a missing record shows.
 //! Lengths are multiples of `em`, the text size.
+//! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
 use sim::store::{Engine, StoreStatus};
 use text::text;
@@ -16,12 +17,15 @@ use super::replica_symbols::engine_color;
 pub(super) fn draw(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
     let em = pen.em;
     let bar = pen.layout.pd;
+
+    // The rows are near a quarter and three quarters of the height. Their names are on the left.
     let row_ys = [0.26, 0.74].map(|share| bar.top + share * bar.height);
     let names_width = (0.22 * available.width).clamp(4.0 * em, 6.2 * em);
     let names = Span { left: available.left, width: names_width };
     draw_names(pen, detail, names, row_ys);
 
-    // Leave out the voters of a lost zone: they would only repeat what its learner shows.
+    // Leave out the voters of a lost zone (a zone of stopped stores): they would only repeat what
+    // its learner shows.
     let is_shown = |listed: &&PdEntry| {
         let is_lost_voter =
             pen.panel.columns[listed.column].is_lost_zone && listed.engine == Engine::TiKv;
@@ -29,6 +33,7 @@ pub(super) fn draw(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
     };
     let members: Vec<_> = detail.pd_entries.iter().filter(is_shown).collect();
 
+    // A tall bar with enough width per member gets larger text and boxes.
     let entries = Span { left: names.right(), width: available.width - names.width };
     let is_large = bar.height > 5.0 * em && entries.width > 5.5 * em * members.len() as f64;
     let font = if is_large { Font::normal(Color::Ink) } else { Font::small(Color::Ink) }.bold();
@@ -53,6 +58,8 @@ fn lay_out_pairs(
 ) -> (Vec<String>, Vec<Span>) {
     let gap = 0.4 * pen.em;
     let box_width = |text: &str| pen.text_width(text, font) + 0.7 * pen.em;
+
+    // Each pair needs at least the width of its store's ID. The rest is spare.
     let id_widths: Vec<_> =
         members.iter().map(|listed| box_width(&listed.store.to_string())).collect();
     let mut spare =
@@ -81,6 +88,7 @@ fn draw_names(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span, row_ys:
         [text!(lang, "picture-list-stores"), text!(lang, "picture-list-stores-short")],
     ];
 
+    // A tall bar has room for two lines per name.
     let max_lines = if pen.layout.pd.height > 5.0 * pen.em { 2 } else { 1 };
     for (row, ([long, short], row_y)) in names.into_iter().zip(row_ys).enumerate() {
         let lines = pen.wrapped(&long, font, available.width, max_lines).unwrap_or(vec![short]);
@@ -143,6 +151,7 @@ fn draw_pair(
         (x, lower.band.top),
         connector,
     );
+    // The line down to the card needs both of its ends: a record in PD, and a running store.
     if pen.panel.columns[listed.column].is_running && listed.store_status != StatusInPd::Unknown {
         let card_top = (pen.column_x(listed.column), pen.layout.body.top);
         pen.draw_line(("list-joint", store, 1), (x, lower.band.bottom()), card_top, thin_line);

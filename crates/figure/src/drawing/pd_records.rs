@@ -3,6 +3,7 @@
 //! Each entry lies above its store's card (or *column*, which may stand for several stores). A card
 //! is *dimmed* if the scene is about other stores. *Wordings* are alternative texts, longest first.
 //! Lengths are multiples of `em`, the text size.
+//! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
 use sim::store::StoreStatus;
 use view::picture::{Column, Span};
@@ -14,6 +15,7 @@ use super::labels;
 use super::pd::{place_without_overlap, strike_out};
 use super::pen::{Font, Pen, equal_ranges};
 use super::replica_symbols::engine_color;
+use super::stores::card_id;
 
 /// Draws an entry for each card, which is struck out if PD has no address for its stores.
 pub(super) fn draw_addresses(pen: &mut Pen<'_>, available: Span) {
@@ -21,6 +23,8 @@ pub(super) fn draw_addresses(pen: &mut Pen<'_>, available: Span) {
     let slot_width = available.width / pen.panel.columns.len() as f64;
     let font =
         if slot_width < 3.4 * em { Font::small(Color::Ink) } else { Font::normal(Color::Ink) };
+
+    // Each entry would like to be above its card, and is at most as wide as an equal slot.
     let mut preferred = Vec::new();
     for (_, column, card) in pen.cards() {
         let min_width = pen.text_width(&column.id_label(), font.bold()) + 0.9 * em;
@@ -33,6 +37,7 @@ pub(super) fn draw_addresses(pen: &mut Pen<'_>, available: Span) {
     for ((_, column, _), span) in
         pen.cards().zip(place_without_overlap(&preferred, available, 0.15 * em))
     {
+        // PD has the address of every store that it knows and has not made a Tombstone.
         let has_address = labels::can_return(column);
         let (paint, color) = if has_address {
             let color = column.engine.map_or(Color::Kv, engine_color);
@@ -41,7 +46,7 @@ pub(super) fn draw_addresses(pen: &mut Pen<'_>, available: Span) {
             (Paint::outline(Color::Dim, Stroke::Thin), Color::Soft)
         };
 
-        let card_id = column.stores[0].0;
+        let card_id = card_id(column);
         let area = Area::centered_at((span.middle(), y), span.width, height);
         let font = Font::normal(color).sized(font.ems).bold();
         let text = pen.ellipsized(&column.id_label(), font, span.width);
@@ -72,6 +77,7 @@ impl StateLabel {
 /// Draws the stores' states that are worth mentioning, or "All stores are Up".
 pub(super) fn draw_states(pen: &mut Pen<'_>, available: Span) {
     let labels = state_labels(pen);
+    // A card without a status has stores in different states, so not all of them are Up.
     if labels.is_empty() && pen.panel.columns.iter().all(|column| column.pd_status.is_some()) {
         let center = (available.middle(), pen.layout.pd.middle());
         let text = pen.lang.text("picture-all-up");
@@ -102,7 +108,8 @@ fn state_labels(pen: &Pen<'_>) -> Vec<StateLabel> {
         if is_healthy && !is_highlighted(pen, column) {
             return None;
         }
-        labels::store_status(column, is_about_states || pen.panel.lookup.is_some(), pen.lang)
+        let is_about_records = is_about_states || pen.panel.lookup.is_some();
+        labels::store_status(column, is_about_records, pen.lang)
     };
 
     let mut labels = Vec::new();
@@ -115,6 +122,7 @@ fn state_labels(pen: &Pen<'_>) -> Vec<StateLabel> {
         if !is_highlighted(pen, column) && !column.is_report_overdue {
             let named =
                 labels::status_with_store_names(&columns[first..=last], &wordings[0], pen.lang);
+            // The bare state is the last resort, except for a removed store in a side-by-side view.
             let allows_bare_state = !pen.is_contrast() || labels::can_return(column);
             wordings = if allows_bare_state { [named, wordings].concat() } else { named };
         }
@@ -138,6 +146,7 @@ fn lay_out_labels(
     let total_width = |level: usize| -> f64 {
         labels.iter().map(|label| pen.text_width(label.wording(level), label.font) + padding).sum()
     };
+    // A label has at most three wordings: with long store names, with short ones, and bare.
     let level = (0..3).find(|level| total_width(*level) <= available.width - gap);
     let equal_share = (available.width - gap) / labels.len().max(1) as f64 - padding;
 
@@ -146,7 +155,10 @@ fn lay_out_labels(
     for label in labels {
         let text = match level {
             Some(level) => label.wording(level).to_owned(),
-            None => pen.ellipsized(label.wording(usize::MAX), label.font, equal_share),
+            None => {
+                let shortest = label.wording(usize::MAX);
+                pen.ellipsized(shortest, label.font, equal_share)
+            }
         };
         // A short label is widened to cover its cards, as far as its share allows.
         let min_width = pen.text_width(&text, label.font) + 0.55 * em;
@@ -165,7 +177,7 @@ fn lay_out_labels(
 fn draw_state_label(pen: &mut Pen<'_>, label: &StateLabel, text: &str, span: Span) {
     let layout = pen.layout;
     let column = &pen.panel.columns[label.first_column];
-    let card_id = column.stores[0].0;
+    let card_id = card_id(column);
     let color = label.font.color;
     let center = (span.middle(), layout.pd.middle());
     let area = Area::centered_at(center, span.width, (0.72 * layout.pd.height).max(1.4 * pen.em));
@@ -173,6 +185,7 @@ fn draw_state_label(pen: &mut Pen<'_>, label: &StateLabel, text: &str, span: Spa
     if is_highlighted(pen, column) {
         let frame = Paint::tinted(color, Stroke::Thick);
         pen.draw_rect(("state", card_id, 0), Depth::Mark, area, 0.4, frame);
+        // An address lookup's arrows take the space between PD and the cards.
         if pen.panel.lookup.is_none() {
             let from = (span.middle(), area.band.bottom());
             let to = (label.cards.middle(), layout.body.top);

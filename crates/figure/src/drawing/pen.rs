@@ -3,6 +3,8 @@
 //! Static pages cannot measure text, so widths are estimated. A label comes as *wordings*,
 //! alternative texts from long to short, of which the first that fits is drawn. `em` is the size of
 //! ordinary text in pixels.
+//!
+//! An `ItemName` identifies a shape from one drawing to the next, so that it can be animated.
 
 use std::rc::Rc;
 
@@ -274,6 +276,7 @@ impl<'a> Pen<'a> {
         }
         // Each step measures the whole prefix, so a very long text is cut down first.
         let mut prefix: String = text.chars().take(120).collect();
+        // Two dots stand in for the ellipsis, which `width_in_ems` would take for a wide character.
         while prefix.chars().count() > 1
             && self.text_width(&format!("{prefix}.."), font) > max_width
         {
@@ -329,6 +332,7 @@ pub(super) fn width_in_ems(text: &str, is_bold: bool) -> f64 {
         'm' | 'w' | 'M' | 'W' | '%' => 0.85,
         'A'..='Z' | '×' | '−' => 0.63,
         '\0'..='\u{7f}' => 0.55,
+        // Other characters, such as Chinese ones, are as wide as they are tall.
         _ => 1.0,
     };
     let weight = |c: char| if is_bold && c.is_ascii() { 1.05 } else { 1.0 };
@@ -338,8 +342,10 @@ pub(super) fn width_in_ems(text: &str, is_bold: bool) -> f64 {
 /// Breaks a text into lines at most `max_ems` wide, since SVG does not wrap. Chinese may break
 /// after any character, but not before punctuation.
 pub(super) fn wrap(text: &str, max_ems: f64, is_bold: bool) -> Vec<String> {
+    // The CJK blocks of Unicode, with their punctuation, begin at U+3000.
+    let can_break_after = |c: char| c == ' ' || c > '\u{2fff}';
     let mut lines: Vec<String> = Vec::new();
-    for word in text.split_inclusive(|c| c == ' ' || c > '\u{2fff}') {
+    for word in text.split_inclusive(can_break_after) {
         let is_punctuation = word.starts_with(['，', '。', '、', '；', '：']);
         let fits =
             |line: &str| width_in_ems(&format!("{line}{}", word.trim_end()), is_bold) <= max_ems;
@@ -356,10 +362,11 @@ pub(super) fn equal_ranges<T, K: PartialEq>(
     items: &[T],
     key: impl Fn(&T) -> K,
 ) -> Vec<(usize, usize)> {
-    let mut next = 0;
-    let run = |chunk: &[T]| {
-        next += chunk.len();
-        (next - chunk.len(), next - 1)
+    let mut end = 0;
+    let index_range = |chunk: &[T]| {
+        let first = end;
+        end += chunk.len();
+        (first, end - 1)
     };
-    items.chunk_by(|a, b| key(a) == key(b)).map(run).collect()
+    items.chunk_by(|a, b| key(a) == key(b)).map(index_range).collect()
 }

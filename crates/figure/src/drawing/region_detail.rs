@@ -3,6 +3,7 @@
 //!
 //! A *contrast* shows clusters side by side. The *lane* is the space between PD and the cards, and
 //! the *gutter* the margin left of the cards. Lengths are multiples of `em`, the text size.
+//! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
 use text::text;
 use view::EntityRef;
@@ -45,10 +46,12 @@ impl ReplicaLayout {
         // A small panel of a contrast needs its height for the symbols.
         let has_logs = pen.picture.scene.layers.has(Layer::Logs)
             && (!pen.is_contrast() || body.height > 7.0 * em || has_remarks(pen));
+        // All symbols have one size, which must fit the narrowest card that the Region uses.
         let relevant =
             pen.cards().filter(|(_, column, _)| column.is_running && !column.is_bystander);
         let narrowest_card = relevant.map(|(.., card)| card.width).fold(9.0 * em, f64::min);
 
+        // The symbol takes about a third of the height with logs, and nearly two thirds without.
         let (symbol_share, max_symbol_ems) = if has_logs { (0.32, 4.5) } else { (0.62, 5.5) };
         let symbol_height = (symbol_share * body.height)
             .clamp(2.2 * em, max_symbol_ems * em)
@@ -56,6 +59,7 @@ impl ReplicaLayout {
             .min(body.height);
         let role_height = if body.height - symbol_height >= 1.15 * em { 1.15 * em } else { 0.0 };
 
+        // Notes get their full height or none. Logs get the rest, if that is enough to read.
         let free = body.height - symbol_height - role_height;
         let reserved_for_logs = if has_logs { 2.9 * em } else { 0.0 };
         let wanted = note_line_count(pen, narrowest_card) * NOTE_LINE_HEIGHT * em;
@@ -84,6 +88,7 @@ fn note_line_count(pen: &Pen<'_>, card_width: f64) -> f64 {
     if pen.is_contrast() && !has_remarks(pen) {
         return 0.0;
     }
+    // By the card's width in ems: a note fits one line of a wide card, and two of a narrower one.
     match card_width / pen.em {
         8.6.. => 1.0,
         4.3.. => 2.0,
@@ -113,7 +118,8 @@ pub(super) struct LogSummary {
     reference_index: Option<u64>,
     /// Under a working leader, the column of the one learner that the scene is about.
     focused_learner: Option<usize>,
-    term: u64,
+    /// The highest term of any replica that answers.
+    highest_term: u64,
 }
 
 /// A log that differs from the others in a way that matters.
@@ -136,7 +142,7 @@ impl LogSummary {
         let stopped = all().filter(|(member, _)| member.state == ReplicaState::Stopped);
         let heights =
             live().map(|(_, log)| log.drawn_index).chain(stopped.map(|(_, log)| log.commit_index));
-        let top = match leader.and_then(|leader| leader.log) {
+        let top_index = match leader.and_then(|leader| leader.log) {
             Some(log) => log.drawn_index,
             None => heights.max().unwrap_or(0),
         };
@@ -144,27 +150,24 @@ impl LogSummary {
         // Under a leader, a learner counts as ahead only if the scene is about it alone.
         let in_focus: Vec<_> =
             members.iter().filter(|member| !columns[member.column].is_dimmed).collect();
-        let singled_out = match in_focus[..] {
+        let focused_learner = match in_focus[..] {
             [only] if only.is_learner && leader.is_some() => Some(only.column),
             _ => None,
         };
+
+        // Without a leader, learners are compared with the best voter, which could lead next. Under
+        // a leader, the focused learner is compared with the slowest voter.
         let voter_ends =
             live().filter(|(member, _)| !member.is_learner).map(|(_, log)| log.last_index);
-        let rival = match leader {
+        let reference_index = match leader {
             None => voter_ends.max(),
-            Some(_) if singled_out.is_some() => voter_ends.min(),
+            Some(_) if focused_learner.is_some() => voter_ends.min(),
             Some(_) => None,
         };
 
         let committed = all().map(|(_, log)| log.commit_index).max().unwrap_or(0);
-        let term = live().map(|(_, log)| log.term).max().unwrap_or(0);
-        LogSummary {
-            top_index: top,
-            committed,
-            reference_index: rival,
-            focused_learner: singled_out,
-            term,
-        }
+        let highest_term = live().map(|(_, log)| log.term).max().unwrap_or(0);
+        LogSummary { top_index, committed, reference_index, focused_learner, highest_term }
     }
 
     /// The voter's last index with which `member` is compared, if the scene compares it at all.
@@ -176,19 +179,25 @@ impl LogSummary {
         }
     }
 
-    /// The index above which a member's entries are at risk: no voter that could lead has them, or
-    /// a deposed leader has appended them alone.
+    /// The last index of a member's log that is not at risk of being discarded. Entries are at risk
+    /// if no voter that could lead has them, or if a deposed leader has appended them alone.
     fn safe_up_to(&self, member: &RowMember, log: &ReplicaLog) -> u64 {
+        const WHOLE_LOG: u64 = u64::MAX;
         if member.is_learner {
-            self.reference_index_for(member).unwrap_or(u64::MAX)
-        } else if member.state == ReplicaState::StrandedLeader || log.term < self.term {
-            log.commit_index
-        } else {
-            u64::MAX
+            // A learner that is not compared with a voter has nothing marked as at risk.
+            let voter_last_index = self.reference_index_for(member);
+            return voter_last_index.unwrap_or(WHOLE_LOG);
         }
+
+        // A newer leader may overwrite the uncommitted entries of a leader that is cut off from its
+        // majority, or of any voter in an older term.
+        let may_be_overwritten =
+            member.state == ReplicaState::StrandedLeader || log.term < self.highest_term;
+        if may_be_overwritten { log.commit_index } else { WHOLE_LOG }
     }
 
-    /// Whether a member is ahead or behind in a way that the scene should remark on.
+    /// Whether a member's log is ahead (a learner has more than the voter that it is compared with)
+    /// or behind (it lacks committed entries). `None` if neither, or if it does not answer.
     pub(super) fn log_offset(&self, member: &RowMember) -> Option<LogOffset> {
         let log = member.log?;
         let voter_index = self.reference_index_for(member)?;
@@ -233,7 +242,9 @@ fn draw_replica(
     let region = detail.row.regions[0];
     let store = member.store;
     let center = (card.middle(), body.symbol_y);
-    replica_symbols::draw(pen, region.0, member, center, body.radius.min(0.42 * card.width), 1.0);
+    let radius = body.radius.min(0.42 * card.width);
+    let opacity = 1.0;
+    replica_symbols::draw(pen, region.0, member, center, radius, opacity);
 
     // A dotted circle marks a replica that the exercise wants changed.
     if detail.row.columns_to_fix.contains(&member.column) {
@@ -259,7 +270,8 @@ fn draw_replica(
         return;
     }
 
-    // The election timer is only shown once it matters: when heartbeats are overdue.
+    // The election timer is only shown once it matters: when heartbeats are overdue, which is after
+    // more than two ticks, and an election could succeed.
     if let Some((ticks, timeout)) = member.log.and_then(|log| log.election_timer)
         && ticks > 2
         && detail.can_elect
@@ -288,13 +300,10 @@ fn draw_role(
     let position = (pen.column_x(member.column), band.middle());
     let color = replica_symbols::color(pen, member);
     let wordings = labels::role(member, detail.replaced_on == Some(member.store), pen.lang);
-    if !pen.draw_first_fitting(
-        name,
-        &wordings[..1],
-        position,
-        Font::normal(color).bold(),
-        max_width,
-    ) {
+    let full_wording = &wordings[..1];
+    let normal = Font::normal(color).bold();
+    let fits_in_full = pen.draw_first_fitting(name, full_wording, position, normal, max_width);
+    if !fits_in_full {
         let small = Font::small(color).bold();
         pen.draw_first_fitting(name, &wordings, position, small, max_width + 0.3 * pen.em);
     }
@@ -341,6 +350,7 @@ fn stack_size(pen: &Pen<'_>, body: ReplicaLayout) -> (u64, f64) {
     // A block that shows its index has to be as tall as a line of text.
     let shows_indexes = pen.picture.scene.layers.has(Layer::Raft);
     let min_pitch_ems = if shows_indexes { 1.15 } else { 0.62 };
+    // A contrast shows at most five blocks. Otherwise six, or more if they can be 1.6 ems apart.
     let max_count =
         if pen.is_contrast() { 5.0 } else { (height / (1.6 * pen.em)).floor().max(6.0) };
     let count = (height / (min_pitch_ems * pen.em)).floor().clamp(1.0, max_count);
@@ -368,6 +378,8 @@ fn draw_log_stack(
     let last_safe_index = logs.safe_up_to(member, &log);
     for index in first_index..=logs.top_index {
         let is_missing = index > log.last_index;
+        // A missing entry is dashed, one at risk amber, an uncommitted one hollow, and a committed
+        // one filled.
         let (paint, exit) = if is_missing {
             (Paint::outline(Color::Warn, Stroke::Dashed), ExitAnimation::Fade)
         } else if index > log.drawn_index {
@@ -378,10 +390,9 @@ fn draw_log_stack(
         } else if index > logs.committed {
             (Paint::outline(color, Stroke::Thin), ExitAnimation::Fade)
         } else {
-            (
-                Paint::fill(color.tint()),
-                if index == first_index { ExitAnimation::Sink } else { ExitAnimation::Fade },
-            )
+            // The lowest block sinks out of the stack when a new entry arrives on top.
+            let exit = if index == first_index { ExitAnimation::Sink } else { ExitAnimation::Fade };
+            (Paint::fill(color.tint()), exit)
         };
 
         // The ID includes the Region, so that blocks are not animated into another Region's.
@@ -407,7 +418,8 @@ pub(super) fn lost_writes_member<'a>(
     detail: &'a RegionDetail,
     body: ReplicaLayout,
 ) -> Option<&'a RowMember> {
-    if detail.lost_writes == 0 || pen.is_contrast() || body.logs.height < 2.6 * pen.em {
+    let has_room = body.logs.height >= 2.6 * pen.em;
+    if detail.lost_writes == 0 || pen.is_contrast() || !has_room {
         return None;
     }
     let mut members = detail.row.members.iter();
@@ -419,6 +431,7 @@ fn draw_lost_writes(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayou
     let Some(member) = lost_writes_member(pen, detail, body) else { return };
     let em = pen.em;
     let (_, pitch) = stack_size(pen, body);
+    // Draw as many blocks as fit below one line of text.
     let count = detail.lost_writes.min(((body.logs.height - 1.4 * em) / pitch) as u64);
     let overhang = 0.3 * em;
     for level in 0..count {
@@ -473,6 +486,7 @@ pub(super) fn replica_path(
     let symbol_top = body.symbol_y - body.radius;
     let lowest_apex = (layout.body.top - 0.25 * em).max(symbol_top - 1.5 * em);
     let highest_apex = (layout.pd_gap.top + 0.35 * layout.pd_gap.height).max(symbol_top - 3.6 * em);
+    // From 0 between neighbors to 1 across all cards.
     let relative_length = (columns_apart - 1) as f64 / (layout.cards.len().max(4) - 2) as f64;
     let apex = lowest_apex + (highest_apex - lowest_apex) * relative_length.min(1.0);
 
@@ -494,6 +508,7 @@ fn draw_leader_link(
     };
     let columns = &pen.panel.columns;
     let is_partitioned = columns[leader.column].is_cut_from(&columns[member.column]);
+    // A stray replica is no longer a member of the Region, so the leader sends it nothing.
     let is_running_member =
         columns[member.column].is_running && member.state != ReplicaState::Stray;
     if leader.column == member.column || is_partitioned || !is_running_member {
@@ -567,7 +582,8 @@ fn draw_block_legend(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayo
     let Some(log) = first.log else { return };
     let has_stack =
         first.column == 0 && !first.state.is_unresponsive() && log.last_index > INIT_LOG_INDEX;
-    let status = labels::table_status(&detail.table, true, lang);
+    let shows_losses = true;
+    let status = labels::table_status(&detail.table, shows_losses, lang);
     let is_healthy = status.iter().all(|line| line.grade == Grade::Good);
     if !has_stack || !is_healthy || body.logs.height < 4.5 * em {
         return;
@@ -580,6 +596,7 @@ fn draw_block_legend(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayo
         if log.trailing_writes > visible { "picture-block-write" } else { "picture-block-entry" };
     let font = Font::small(Color::Soft).align_right();
     if layout.gutter.width == 0.0 {
+        // The right of the footer is free unless it counts hidden Regions.
         if !pen.is_contrast() && pen.panel.hidden_regions.is_none() {
             let legend = [text!(lang, "picture-block-is", what = lang.text(key))];
             let position = (layout.content.right(), layout.footer.bottom() - 0.5 * em);

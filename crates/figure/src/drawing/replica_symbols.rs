@@ -1,5 +1,6 @@
 //! Draws the symbol of a replica. A voter is a circle and a learner a diamond, a leader has a ring,
 //! and a dashed outline stands for a replica that is not there.
+//! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
 use sim::store::Engine;
 use view::picture::{ReplicaState, RowMember};
@@ -20,6 +21,7 @@ pub(super) fn engine_color(engine: Engine) -> Color {
 /// The colour of a member's symbol and label.
 pub(super) fn color(pen: &Pen<'_>, member: &RowMember) -> Color {
     match member.state {
+        // A missing or unresponsive replica is red only if it harms its Region.
         ReplicaState::Dead | ReplicaState::Down if member.is_harmful => {
             pen.color_on_card(member.column, Color::Broken)
         }
@@ -61,6 +63,7 @@ pub(super) fn draw(
     let store = member.store.0;
     let body = pen.draw_glyph(("replica", region, store), glyph, center, radius, paint);
     body.opacity = if member.state == ReplicaState::Stopped { 0.6 } else { opacity };
+    // A working replica shatters if it is destroyed.
     if !member.state.is_unresponsive() {
         body.exit = ExitAnimation::Break;
     }

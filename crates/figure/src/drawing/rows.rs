@@ -3,6 +3,7 @@
 //!
 //! The rows of a table form a *block*, whose name and status are in the *gutter*, the left margin.
 //! A *contrast* shows clusters side by side. Lengths are multiples of `em`, the text size.
+//! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
 use sim::sorted::StableSort;
 use text::text;
@@ -39,10 +40,11 @@ pub(super) fn block_bands(panel: &Panel, em: f64) -> Vec<(Band, Vec<Band>)> {
     let total_height = |row_height, text_lines| -> f64 {
         blocks.iter().map(|block| block_height(block, row_height, text_lines) + MIN_TABLE_GAP).sum()
     };
+    // A table gets up to three lines for its name and status, as far as they fit with compact rows.
     let fits = |text_lines: &f64| total_height(COMPACT_ROW_HEIGHT, *text_lines) <= available;
     let text_lines = [3.0, 2.0].into_iter().find(fits).unwrap_or(1.0);
 
-    // Taller rows need wider gaps, too.
+    // Shrink the rows in small steps until all fit. Taller rows need wider gaps, too.
     let extra_gaps =
         |row_height: f64| blocks.len() as f64 * 0.4 * (row_height - COMPACT_ROW_HEIGHT).max(0.0);
     let mut row_height = MAX_ROW_HEIGHT;
@@ -72,6 +74,7 @@ pub(super) fn block_bands(panel: &Panel, em: f64) -> Vec<(Band, Vec<Band>)> {
 
 /// The height of a block in ems: enough for its rows, and for `text_lines` of name and status.
 fn block_height(block: &TableBlock, row_height: f64, text_lines: f64) -> f64 {
+    // A captioned block has a name and at most one fault. A block without tables has no status.
     let needed_lines = match block.caption {
         Some(_) => f64::min(text_lines, 2.0),
         None if block.tables.is_empty() => 1.0,
@@ -128,6 +131,8 @@ fn draw_table_status(
     let differs = |panel: &Panel| panel.blocks[block_index].lost_writes != block.lost_writes;
     let shows_losses = !pen.is_contrast() || pen.picture.panels.iter().any(differs);
     let mut status = labels::table_status(block, shows_losses, lang);
+
+    // The block of a single table is a button that selects it.
     if let [(table, name)] = &block.tables[..] {
         let full_status: Vec<_> = status.iter().map(|line| line.wordings[0].clone()).collect();
         let label = format!("{name}: {}", lang.list(&full_status));
@@ -142,8 +147,10 @@ fn draw_table_status(
     status.stable_sort_by_key(|line| std::cmp::Reverse(line.grade));
     let worst = status.first().map_or(Grade::Good, |line| line.grade);
     let max_lines = ((band.height + 0.3 * em) / (PanelLayout::LINE_HEIGHT * em)).max(1.0) as usize;
+    // The name takes one of the lines.
     status.truncate(max_lines - 1);
 
+    // A block without tables counts its ID down from the maximum, to stay clear of tables' IDs.
     let id = block.tables.first().map_or(u64::MAX - block_index as u64, |(table, _)| table.0);
     let name_y = band.middle() - status.len() as f64 * PanelLayout::LINE_HEIGHT * em / 2.0;
     // Without a line of status, the name itself shows the worst grade.
@@ -176,6 +183,7 @@ fn table_title(pen: &Pen<'_>, block: &TableBlock, grade: Grade, max_width: f64) 
 }
 
 /// Draws a row's Region ID, or its number of Regions. A click on it opens the close view.
+/// `width` is 0 if the gutter leaves the IDs out.
 fn draw_row_id(pen: &mut Pen<'_>, row: &Row, band: Band, width: f64) {
     if width == 0.0 {
         return;
@@ -202,6 +210,7 @@ fn draw_row_id(pen: &mut Pen<'_>, row: &Row, band: Band, width: f64) {
 fn draw_row_line(pen: &mut Pen<'_>, row: &Row, band: Band, is_dimmed: bool) {
     let y = band.middle();
     let columns = &pen.panel.columns;
+    // Only the line of a broken Region is at full strength.
     let opacity = if is_dimmed {
         0.25
     } else if row.health == RegionHealth::Broken {
@@ -209,12 +218,14 @@ fn draw_row_line(pen: &mut Pen<'_>, row: &Row, band: Band, is_dimmed: bool) {
     } else {
         0.45
     };
+    // Dead here means that the store runs, but its replica does not answer and harms the Region.
     let is_dead = |member: &RowMember| member.is_harmful && columns[member.column].is_running;
 
     for (left, right) in row.members.iter().zip(row.members.iter().skip(1)) {
         if left.column == right.column || columns[left.column].is_cut_from(&columns[right.column]) {
             continue;
         }
+        // Cut links are marked only in partition 0, the largest. The others lie behind a zigzag.
         let is_cut =
             right.link_fault == Some(LinkFault::Cut) && columns[right.column].partition == 0;
         let paint = if !row.accepts_writes || is_dead(left) || is_dead(right) || is_cut {
@@ -259,6 +270,7 @@ fn draw_replicas(
             let center = (card.middle() + slots_from_middle * 2.05 * radius, band.middle());
             draw_symbol(pen, row, member, center, radius, is_dimmed);
 
+            // The clickable area grows to a finger's size, as far as the symbol's slot allows.
             let click_width = slot_width.min(3.0 * radius).max(slot_width.min(MIN_CONTROL_PX));
             let area = Area::centered_at(center, click_width, band.height);
             let target = ClickTarget::Entity(EntityRef::Peer(row.regions[0], member.store));
@@ -355,10 +367,12 @@ fn label_once(
         let count = member.leader_count;
         vec![text!(lang, "picture-leads", count), text!(lang, "picture-leads-short", count)]
     } else {
-        labels::role(member, false, lang)
+        let is_renewed = false;
+        labels::role(member, is_renewed, lang)
     };
 
-    // Labels that differ only in a number explain the same symbol.
+    // Labels that differ only in a number explain the same symbol. A contrast labels only the
+    // unusual ones.
     let kind = wordings[0].replace(char::is_numeric, "");
     if used_labels.contains(&kind) || (is_ordinary && pen.is_contrast()) {
         return;
@@ -425,6 +439,7 @@ fn draw_small_stack(pen: &mut Pen<'_>, row: &Row, member: &RowMember, band: Band
         return;
     }
 
+    // The top block is the highest index of any replica that answers.
     let live = row.members.iter().filter(|other| !other.state.is_unresponsive());
     let top_index = live.filter_map(|other| Some(other.log?.last_index)).max().unwrap_or(0);
     let x = card.middle() + radius + 0.25 * pen.em + width / 2.0;

@@ -4,6 +4,7 @@
 //! A `Column` is the content of a card: one store, several merged ones, or a *lost zone*, a whole
 //! zone of stopped stores. *Wordings* are alternative texts, longest first. Lengths are multiples
 //! of `em`, the text size.
+//! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
 use text::text;
 use view::EntityRef;
@@ -42,7 +43,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
 
 /// The ID in the keys of a card's items. A merged card has that of its first store, so that the
 /// store's own card is animated into it.
-fn card_id(column: &Column) -> u64 {
+pub(super) fn card_id(column: &Column) -> u64 {
     column.stores[0].0
 }
 
@@ -51,6 +52,7 @@ fn card_id(column: &Column) -> u64 {
 fn draw_zone(pen: &mut Pen<'_>, first: usize, last: usize) -> bool {
     let Pen { em, layout, .. } = *pen;
     let columns = &pen.panel.columns[first..=last];
+    // Stores without a zone get no background, and a lost zone is drawn as a card.
     if columns[0].zone.is_empty() || columns[0].is_lost_zone {
         return false;
     }
@@ -75,6 +77,8 @@ fn draw_zone(pen: &mut Pen<'_>, first: usize, last: usize) -> bool {
     let name = &columns[0].zone;
     let has_prefix = pen.picture.is_from_files && name.to_lowercase().starts_with("zone");
     let full_name = if has_prefix { name.clone() } else { text!(pen.lang, "picture-zone", name) };
+
+    // If the full name is too wide, the bare name is shown, cut short if necessary.
     let font = Font::small(text_color).bold().align_left();
     let wordings = [full_name.clone(), pen.ellipsized(name, font, cards.width)];
     let position = (cards.left + (0.35 * em).min(0.03 * cards.width), layout.zones.middle());
@@ -96,6 +100,7 @@ fn draw_zone(pen: &mut Pen<'_>, first: usize, last: usize) -> bool {
 /// Draws a card's box: dark if stopped, red if cut off, and bold if the scene singles it out.
 fn draw_card(pen: &mut Pen<'_>, column: &Column, card: Span, is_in_stopped_zone: bool) {
     let is_in_focus = !pen.picture.scene.stores.is_empty() && !column.is_dimmed;
+    // A card stands out only against running stores that the scene is not about.
     let has_dimmed = pen.panel.columns.iter().any(|other| other.is_dimmed && other.is_running);
     let paint = if is_in_stopped_zone {
         Paint::outline(Color::Dim, Stroke::Dashed).with_fill(Color::Dark)
@@ -134,6 +139,7 @@ fn draw_lost_zone(pen: &mut Pen<'_>, column: &Column, card: Span) {
         );
         draw_switch(pen, column, (x, switch_y), card);
     } else if layout.name_layout != NameLayout::Beside {
+        // Narrow cards have the name above the switch.
         let y = layout.names.bottom() - 0.85 * em;
         pen.draw_text(name_item, &name, (x, y - 1.2 * em), font);
         draw_switch(pen, column, (x, y), card);
@@ -181,6 +187,8 @@ fn draw_name_beside_switch(pen: &mut Pen<'_>, column: &Column, card: Span, color
     let band = pen.layout.names;
     let font = Font::normal(color).bold();
     let name = column.name();
+
+    // The switch takes about 2.2 ems. What it and the name leave free is split into two margins.
     let margin = ((card.width - pen.text_width(&name, font) - 2.3 * em) / 2.0).min(0.7 * em);
     let switch_span = Span { left: card.right() - margin - 2.2 * em, width: 2.2 * em + margin };
     let name_span = Span { left: card.left, width: switch_span.left - card.left };
@@ -221,6 +229,7 @@ fn draw_name_above_switch(pen: &mut Pen<'_>, column: &Column, card: Span, color:
         );
         pen.draw_text(name_item, &number, (x, y), small);
     } else if !pen.draw_first_fitting(name_item, &[column.name()], (x, y), normal, max_width) {
+        // The name is too wide at normal size: set it small, or show only the store's number.
         let wordings = [column.name(), number];
         pen.draw_first_fitting(name_item, &wordings, (x, y), small, max_width.max(1.5 * em));
     }
@@ -249,8 +258,10 @@ fn draw_switch(pen: &mut Pen<'_>, column: &Column, (x, y): Point, click_span: Sp
     let em = pen.em;
     let width = (2.1 * em).min(0.86 * click_span.width);
     let height = 1.1 * em;
+
+    // The knob is on the right of its track while the store runs, and on the left otherwise.
     let travel = (width - height) / 2.0;
-    let (track_paint, behavior_color, behavior_x) = if column.is_running {
+    let (track_paint, knob_color, knob_x) = if column.is_running {
         (Paint::fill(Color::Soft), Color::Paper, x + travel)
     } else {
         (
@@ -261,13 +272,13 @@ fn draw_switch(pen: &mut Pen<'_>, column: &Column, (x, y): Point, click_span: Sp
     };
     let track = Area::centered_at((x, y), width, height);
     pen.draw_rect(("switch", card_id(column), 0), Depth::Line, track, 1.0, track_paint);
-    let behavior_paint = Paint::fill(behavior_color);
+    let knob_paint = Paint::fill(knob_color);
     pen.draw_glyph(
         ("knob", card_id(column), 0),
         Glyph::Circle,
-        (behavior_x, y),
+        (knob_x, y),
         0.38 * height,
-        behavior_paint,
+        knob_paint,
     );
 
     let label = if column.is_lost_zone {
@@ -315,8 +326,8 @@ fn draw_fault_badge(pen: &mut Pen<'_>, column: &Column, card: Span) {
 /// Draws a gauge of how full a store's disk is, with the percentage below it.
 fn draw_disk(pen: &mut Pen<'_>, column_index: usize, card: Span) {
     let column = &pen.panel.columns[column_index];
-    if !pen.picture.scene.layers.has(Layer::Disks) || column.badges.contains(&FaultBadge::DiskLost)
-    {
+    let has_lost_disk = column.badges.contains(&FaultBadge::DiskLost);
+    if !pen.picture.scene.layers.has(Layer::Disks) || has_lost_disk {
         return;
     }
     let color = match column.disk_space {
@@ -326,6 +337,7 @@ fn draw_disk(pen: &mut Pen<'_>, column_index: usize, card: Span) {
     };
     let color = pen.color_on_card(column_index, color);
 
+    // The gauge is a track with the used share drawn over it.
     let em = pen.em;
     let band = pen.layout.disks;
     let percent = column.disk_percent;
@@ -359,6 +371,7 @@ fn draw_counts(pen: &mut Pen<'_>, column_index: usize, card: Span) {
         return;
     }
     let Column { replicas, leaders, .. } = pen.panel.columns[column_index];
+    // Each line has its number, its text with the unit, and the text key of its heading.
     let lines = [
         (replicas, text!(lang, "picture-replicas", count = replicas), "picture-all-replicas"),
         (leaders, text!(lang, "picture-leaders", count = leaders), "picture-all-leaders"),

@@ -56,7 +56,8 @@ impl Component for SceneView {
 fn keyed_elements(items: &[DrawingItem]) -> impl Iterator<Item = Html> {
     let mut used_keys = SortedSet::new();
     items.iter().map(move |item| {
-        // During an animation, items can share a key, such as the shards of a replica.
+        // During an animation, items can share a key, such as the shards of a replica. A leaving
+        // item has its top bit flipped to differ from its successor; others take the next free key.
         let mut key = item.key.hash_u32() ^ (u32::from(item.is_leaving) << 31);
         while !used_keys.insert(key) {
             key = key.wrapping_add(1);
@@ -88,6 +89,7 @@ fn Controls(props: &ControlsProps) -> Html {
 
 /// A focusable rectangle with a tooltip. The page finds out what was clicked from `data-target`.
 fn control_element(control: &Control) -> Html {
+    // Replicas are too many for the Tab key, so they get `tabindex` -1. The arrow keys reach them.
     let (role, checked, replica_state) = match control.role {
         ControlRole::Button => ("button", None, None),
         ControlRole::Replica(replica_state) => ("button", None, Some(replica_state.name())),
@@ -121,11 +123,13 @@ pub fn element(item: &DrawingItem) -> Html {
         };
         classes.extend([" s-", color.name(), " ", stroke]);
     }
+    // The opacity is written with two decimals, and left out if the item is all but opaque.
     let opacity = (item.opacity < 0.995).then(|| format!("0.{:02}", (item.opacity * 100.0) as u32));
     let Shape::Text(text) = &item.shape else {
         return html! { <path class={classes} d={path_data(&item.shape)} {opacity} /> };
     };
 
+    // `start` is SVG's default anchor. SVG places a text by its baseline, below the middle.
     let anchor = match text.anchor {
         Anchor::Start => None,
         Anchor::Middle => Some("middle"),
@@ -160,6 +164,7 @@ fn path_data(shape: &Shape) -> String {
             path.add('M', &[from_x, from_y]).add('Q', &[via_x, via_y, to_x, to_y]);
         }
         Shape::Tear(Area { span, band }) => {
+            // A zigzag of at least two strokes, each about 1.6 times as tall as it is wide.
             let teeth = (band.height / (1.6 * span.width)).ceil().max(2.0);
             path.add('M', &[span.left, band.top]);
             for tooth in 0..teeth as usize {

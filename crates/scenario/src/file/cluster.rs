@@ -17,6 +17,10 @@
 //! than the Region's for the first peer, as PD allocates IDs when a Region splits.
 //!
 //! A file lists all Regions or none. If it lists none, `layout` generates them from the tables.
+//!
+//! The parse functions take a line's first word as `keyword`, and the rest as `words`. Strings such
+//! as `"expect-zone"` are the text keys of error messages. A field named `…_at` holds the position
+//! in the file at which an item was defined, for errors that are found later.
 
 use sim::sorted::{SortedMap, SortedSet};
 
@@ -84,8 +88,8 @@ impl SetupParser {
         Ok(())
     }
 
-    /// Parses the rest of `cores COUNT`: the CPU cores of each TiKV machine. The default is so low
-    /// that TiKV opens a single connection.
+    /// Parses the rest of `cores COUNT`: the CPU cores of each TiKV machine. From 8.5.4 on, TiKV
+    /// derives from them the number of connections that it opens to each other store.
     pub(super) fn parse_cores(
         &mut self,
         keyword: Word<'_>,
@@ -128,6 +132,7 @@ impl SetupParser {
 
     /// Parses the rest of `store ID,… tikv|tiflash [PROPERTY]…`, and adds one store for each ID.
     pub(super) fn parse_store(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
+        // Errors about the whole line are reported at its first word.
         let first_word = words.clone().next_word("expect-store")?;
         let ids = words.stores()?;
         let engine_word = words.next_word("expect-engine")?;
@@ -137,12 +142,14 @@ impl SetupParser {
             _ => return Err(engine_word.expected("expect-engine")),
         };
 
-        // All stores of the line share these properties.
+        // All stores of the line share these properties. Each gets its own ID below, and an empty
+        // address stands for the store's default address.
         let meta =
             StoreMeta { id: ids[0], engine, address: String::new(), labels: SortedMap::new() };
         let mut template =
             StoreSetup { meta, state: StoreState::Up, running: true, heartbeat_phase_ms: None };
         while let Some(word) = words.next() {
+            // The setup keeps capacities apart from the stores' other properties.
             if word.text == "capacity" {
                 let mib = words.size()?;
                 self.setup.capacities_mib.extend(ids.iter().map(|id| (*id, mib)));
@@ -168,15 +175,14 @@ impl SetupParser {
     pub(super) fn parse_table(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
         let first_word = words.clone().next_word("expect-table")?;
         let has_id = first_word.text.bytes().all(|byte| byte.is_ascii_digit());
-        let first_id = match (has_id, self.setup.tables.last()) {
-            (true, _) => TableId(words::id(
-                words.next_word("expect-table")?,
-                first_word.text,
-                "expect-table",
-            )?),
-            (false, Some(table)) => next_table_id(table.id),
-            (false, None) => FIRST_TABLE,
+        let first_id = if has_id {
+            let id_word = words.next_word("expect-table")?;
+            TableId(words::id(id_word, id_word.text, "expect-table")?)
+        } else {
+            // Without an ID, the numbering continues after the previous table.
+            self.setup.tables.last().map_or(FIRST_TABLE, |table| next_table_id(table.id))
         };
+
         let list = words.next_word("expect-table")?;
         let names = list.text.split(',').map(|text| table_name(Word { text, ..list }));
         let names: Vec<String> = names.collect::<Result<_, _>>()?;
@@ -216,6 +222,7 @@ impl SetupParser {
         self.regions_at.insert(id, position_of(id_word));
         let (start, end) = self.parse_range(&mut words)?;
 
+        // Begin with the defaults, which the properties then override.
         let size_mib = region_size_mib(&start, &self.region_sizes);
         let epoch = RegionEpoch { version: 1, conf_ver: 1 };
         let region = Region { id, start, end, epoch, peers: Vec::new() };
@@ -285,6 +292,7 @@ impl SetupParser {
             "voters" => self.parse_peers(&mut setup.region, PeerRole::Voter, words)?,
             "learners" => self.parse_peers(&mut setup.region, PeerRole::Learner, words)?,
             "missing" => setup.missing = words.stores()?.into_iter().collect(),
+            // A peer that this store has destroyed, and of which it keeps a tombstone.
             "destroyed" => {
                 let word = words.next_word(EXPECT_PEER)?;
                 let (id, store) = parse_peer(word)?;
@@ -293,6 +301,7 @@ impl SetupParser {
                     return Err(word.error(Problem::Twice(format!("store {store}"))));
                 }
             }
+            // A store whose Raft log has more writes than the others.
             "ahead" => {
                 let word = words.next_word("expect-ahead")?;
                 let (writes, store) = parse_writes_ahead(word)?;
@@ -316,6 +325,7 @@ impl SetupParser {
         let mut word = words.next_word(EXPECT_PEER)?;
         loop {
             let (id, store) = parse_peer(word)?;
+            // A peer without an ID gets the one after the previous peer's, or after the Region's.
             let previous_id = region.peers.last().map_or(region.id.0, |peer| peer.id.0);
             let id = id.unwrap_or(PeerId(previous_id.saturating_add(1)));
             self.peers_at.insert(id, position_of(word));
@@ -363,6 +373,7 @@ impl SetupParser {
     }
 
     /// The position of the definition that `error` is about; the later one if two conflict.
+    /// `None` if no single line is at fault.
     fn error_position(&self, error: &SetupError) -> Option<Position> {
         match error {
             SetupError::DuplicateStore(store) | SetupError::HeartbeatPhase(store) => {

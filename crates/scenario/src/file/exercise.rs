@@ -8,10 +8,16 @@
 //! when refused
 //! hint en Three replicas need three stores.
 //!     store 3 is Tombstone
+//! say en Store 3 has left the cluster.
 //! forbid pd-ctl config set max-replicas
 //! text en Keep three replicas.
 //! within 20m
 //! ```
+//!
+//! A bare condition is a *goal*, and `say` gives the wording in which the learner sees it. `when`
+//! makes the next hint conditional. `forbid` bans a command, and `never` a state. `allow` permits a
+//! loss, and `find out` hides the picture, so that the learner has to diagnose with real tools.
+//! Strings such as `"expect-goal"` are the text keys of error messages.
 
 use std::fmt;
 
@@ -112,8 +118,9 @@ pub(super) struct ExerciseParser {
 }
 
 impl ExerciseParser {
-    pub(super) fn new(before: Option<usize>) -> ExerciseParser {
-        let exercise = Exercise { before_step: before, ..Exercise::default() };
+    /// Begins an exercise that starts before the step with this index, or else after the story.
+    pub(super) fn new(before_step: Option<usize>) -> ExerciseParser {
+        let exercise = Exercise { before_step, ..Exercise::default() };
         ExerciseParser {
             exercise,
             pending_criteria: Vec::new(),
@@ -122,14 +129,14 @@ impl ExerciseParser {
         }
     }
 
-    /// Parses one line. `words` is the rest of the line after `keyword`.
+    /// Parses one line of the exercise. `words` is the rest of the line after `keyword`.
     pub(super) fn parse_line(
         &mut self,
         keyword: Word<'_>,
         line: &str,
         mut words: Words<'_>,
     ) -> Result<(), ParseError> {
-        let Exercise { title, text, goals, wordings, rules, .. } = &mut self.exercise;
+        let Exercise { title, text, goals, rules, .. } = &mut self.exercise;
         match keyword.text {
             "title" => append_text(title, line, words),
             // After `forbid` or `never`, `text` gives the reason for that ban.
@@ -137,29 +144,21 @@ impl ExerciseParser {
                 Some((_, reason)) => append_text(reason, line, words),
                 None => append_text(text, line, words),
             },
-            "say" => {
-                let last_goal =
-                    goals.len().checked_sub(1).ok_or_else(|| keyword.expected("expect-goal"))?;
-                if wordings.last().is_none_or(|(goal, _)| *goal != last_goal) {
-                    wordings.push((last_goal, Text::default()));
-                }
-                let (_, wording) = wordings.last_mut().expect("it was added");
-                append_text(wording, line, words)
-            }
+            "say" => self.parse_goal_wording(keyword, line, words),
             "hint" => Text::parse(line, words).map(|hint| self.add_hint(hint)),
             "when" => {
                 self.pending_criteria.push(Criterion::parse(keyword.line, line, words)?);
                 self.last_when_line = keyword.line;
                 Ok(())
             }
-            "forbid" | "never" => {
-                let ban = match keyword.text {
-                    "forbid" => {
-                        Ban::Command(rest_of_line(line, words.next_word("expect-command")?))
-                    }
-                    _ => Ban::State(parse_condition_check(keyword.line, words)?),
-                };
-                rules.bans.push((ban, Text::default()));
+            "forbid" => {
+                let command = rest_of_line(line, words.next_word("expect-command")?);
+                rules.bans.push((Ban::Command(command), Text::default()));
+                Ok(())
+            }
+            "never" => {
+                let state = parse_condition_check(keyword.line, words)?;
+                rules.bans.push((Ban::State(state), Text::default()));
                 Ok(())
             }
             "find" => self.parse_find_out(words),
@@ -180,7 +179,29 @@ impl ExerciseParser {
         }
     }
 
-    /// Parses the rest of `find out [DRILL]`.
+    /// Parses the rest of a `say` line, and appends it to the wording of the preceding goal.
+    fn parse_goal_wording(
+        &mut self,
+        keyword: Word<'_>,
+        line: &str,
+        words: Words<'_>,
+    ) -> Result<(), ParseError> {
+        let Exercise { goals, wordings, .. } = &mut self.exercise;
+        let Some(goal_index) = goals.len().checked_sub(1) else {
+            return Err(keyword.expected("expect-goal"));
+        };
+
+        // Further `say` lines continue or translate the wording that the first one begins.
+        let is_first_line = wordings.last().is_none_or(|(index, _)| *index != goal_index);
+        if is_first_line {
+            wordings.push((goal_index, Text::default()));
+        }
+        let (_, wording) = wordings.last_mut().expect("it was added");
+        append_text(wording, line, words)
+    }
+
+    /// Parses the rest of `find out [DRILL]`. DRILL is the ID of the library's drill (a practice
+    /// scenario) whose fault is the cause that the learner has to name.
     fn parse_find_out(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
         words.expect_keywords("out", "find out")?;
         self.exercise.is_without_picture = true;
@@ -196,16 +217,16 @@ impl ExerciseParser {
     /// Adds a hint, which is conditional if `when` lines precede it. A hint in the language that
     /// the previous hint lacks is that hint's translation.
     fn add_hint(&mut self, text: Text) {
-        let Exercise { hints, conditional_hints: responses, .. } = &mut self.exercise;
+        let Exercise { hints, conditional_hints, .. } = &mut self.exercise;
         let criteria = std::mem::take(&mut self.pending_criteria);
         if !criteria.is_empty() {
             self.is_last_hint_conditional = true;
-            responses.push(ConditionalHint { criteria, text });
+            conditional_hints.push(ConditionalHint { criteria, text });
             return;
         }
 
         let previous_hint = if self.is_last_hint_conditional {
-            responses.last_mut().map(|hint| &mut hint.text)
+            conditional_hints.last_mut().map(|hint| &mut hint.text)
         } else {
             hints.last_mut()
         };
@@ -241,6 +262,7 @@ impl ExerciseRules {
                 words.expect_keywords("at most", "outage at most 5s")?;
                 (&mut self.max_outage_ms, words.span()?)
             }
+            // The only keyword left is `failures`.
             _ => {
                 words.expect_keywords("at most", "failures at most 0")?;
                 (&mut self.max_failed_writes, words.count("expect-number")?)
@@ -260,6 +282,7 @@ impl ExerciseRules {
         match word.text {
             "lost" => {
                 words.expect_keywords("writes", "allow lost writes")?;
+                // Without `at most`, any number of writes may be lost.
                 self.max_lost_writes = u64::MAX;
                 if !words.is_empty() {
                     words.expect_keywords("at most", "at most 10")?;
@@ -281,6 +304,7 @@ impl ExerciseRules {
 impl fmt::Display for Exercise {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.before_step {
+            // Steps are numbered from 1 in the file.
             Some(step) => writeln!(f, "exercise {}", step + 1)?,
             None => writeln!(f, "exercise")?,
         }
@@ -311,6 +335,7 @@ impl fmt::Display for Exercise {
 impl fmt::Display for ExerciseRules {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.max_lost_writes {
+            // By default no write may be lost, and `u64::MAX` stands for any number.
             0 => {}
             u64::MAX => writeln!(f, "allow lost writes")?,
             max => writeln!(f, "allow lost writes {}", commands::Bound::AtMost(max))?,

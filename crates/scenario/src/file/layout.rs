@@ -28,16 +28,19 @@ pub(super) fn generate_regions(
     let tikv_stores = usable_stores(setup, Engine::TiKv);
     let tiflash_stores = usable_stores(setup, Engine::TiFlash);
     if tikv_stores.is_empty() {
+        // No Region can be placed. The caller's validation of the setup comes later.
         return Ok(());
     }
 
     let split_keys = split_keys(&setup.tables, counts);
+    // The empty key leaves the first Region's start and the last Region's end unbounded.
     let starts = std::iter::once(Key::default()).chain(split_keys.iter().cloned());
     let ends = split_keys.iter().cloned().chain([Key::default()]);
 
     let tables: SortedMap<TableId, &TableSetup> =
         setup.tables.iter().map(|table| (table.id, table)).collect();
     let voter_count = setup.max_replicas.min(tikv_stores.len() as u64);
+    // Only the Regions that hold a table's rows get TiFlash learners.
     let learner_count = |start: &Key| match start.table().and_then(|id| tables.get(&id)) {
         Some(table) if holds_rows(table, start) => {
             table.tiflash_replicas.min(tiflash_stores.len() as u64)
@@ -135,6 +138,7 @@ fn spread_over_zones(
         chosen_in_zone: u32,
     }
 
+    // `max(1)` avoids a division by zero if there are no stores.
     let rotated = stores.iter().cycle().skip(region_index % stores.len().max(1)).take(stores.len());
     let mut candidates: Vec<_> =
         rotated.map(|(store, zone)| Candidate { store: *store, zone, chosen_in_zone: 0 }).collect();

@@ -14,6 +14,10 @@
 //!     stop store 1
 //!     wait 30s
 //! ```
+//!
+//! `ask` poses the question, and a `choice` is right if its `if` lines hold after the step. `act`
+//! asks the learner to issue the step's first command, and `result` explains what happened.
+//! Strings such as `"expect-ask"` are the text keys of error messages.
 
 use std::fmt;
 
@@ -111,6 +115,7 @@ pub(crate) fn rest_of_line(line: &str, from: Word<'_>) -> String {
     rest.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
+/// Prints the criterion as it is written after `if` or `when`.
 impl fmt::Display for Criterion {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (holds, keyword, text) = match self {
@@ -119,6 +124,7 @@ impl fmt::Display for Criterion {
             Criterion::Tried { holds, words } => (holds, "tried", words),
         };
         let not = if *holds { "" } else { "not " };
+        // The text of `refused` may be empty, which would leave a trailing space.
         f.write_str(format!("{not}{keyword} {text}").trim_end())
     }
 }
@@ -170,6 +176,7 @@ pub(super) fn parse_lesson_line(
             Ok(())
         }
         "act" => append_text(step.instruction.get_or_insert_default(), line, words),
+        // The only keyword left is `result`.
         _ => append_text(&mut step.result, line, words),
     }
 }
@@ -210,7 +217,7 @@ impl Step {
 
     /// The first outcome (`broken` or `whole`) that the step's scenes state.
     pub fn outcome(&self) -> Option<&(StatedHealth, Text)> {
-        self.scenes.iter().find_map(|look| look.outcome.as_ref())
+        self.scenes.iter().find_map(|scene| scene.outcome.as_ref())
     }
 
     /// Whether the step is a `solution`, or a cure that helps.
@@ -225,7 +232,7 @@ impl Step {
 
     /// Whether this is an `optional step` with a scene that states `outcome`.
     fn is_cure(&self, outcome: StatedHealth) -> bool {
-        let mut outcomes = self.scenes.iter().filter_map(|look| look.outcome.as_ref());
+        let mut outcomes = self.scenes.iter().filter_map(|scene| scene.outcome.as_ref());
         self.optional
             && self.role == StepRole::Plain
             && outcomes.any(|(health, _)| *health == outcome)

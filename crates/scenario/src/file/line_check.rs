@@ -6,6 +6,8 @@
 //! check [in RELEASE,…] [not] answer has TEXT
 //! check [in RELEASE,…] [not] log of STORE|pd|tidb has TEXT
 //! ```
+//!
+//! Strings such as `"expect-searched-text"` are the text keys of error messages.
 
 use std::fmt;
 
@@ -46,28 +48,31 @@ pub enum Claim {
 pub(super) fn parse_line_check(
     step: &mut Step,
     keyword: Word<'_>,
-    text: &str,
+    line: &str,
     mut words: Words<'_>,
 ) -> Result<(), ParseError> {
-    let line = step.lines.last_mut().ok_or_else(|| keyword.expected("expect-line-before-check"))?;
+    let Some(checked_line) = step.lines.last_mut() else {
+        return Err(keyword.expected("expect-line-before-check"));
+    };
     let releases = if words.skip("in") {
         parse_releases(words.next_word(EXPECT_RELEASE)?)?
     } else {
+        // An empty list means all releases.
         Vec::new()
     };
     let holds = !words.skip("not");
 
     // A wait has no answer, and cannot be refused.
     let needs_answer = words.peek().is_some_and(|word| ["refused", "answer"].contains(&word.text));
-    if needs_answer && matches!(line.request, Request::Wait(_)) {
+    if needs_answer && matches!(checked_line.request, Request::Wait(_)) {
         return Err(words.expected("expect-command-before-check"));
     }
 
-    line.checks.push(LineCheck {
+    checked_line.checks.push(LineCheck {
         line_number: keyword.line,
         releases,
         holds,
-        claim: parse_claim(text, words)?,
+        claim: parse_claim(line, words)?,
     });
     Ok(())
 }
@@ -82,6 +87,7 @@ fn parse_releases(word: Word<'_>) -> Result<Vec<Release>, ParseError> {
 fn parse_claim(line: &str, mut words: Words<'_>) -> Result<Claim, ParseError> {
     let text_from = |from: Word<'_>| super::lesson::rest_of_line(line, from);
     if words.skip("refused") {
+        // Without a text, any refusal matches.
         return Ok(Claim::Refused(words.peek().map(text_from).unwrap_or_default()));
     }
     if words.skip("answer") {

@@ -189,13 +189,12 @@ impl Scenario {
             });
             Step { optional, role, lines: lines.collect(), ..Step::default() }
         };
-        let exercise =
-            self.exercise.map(|Exercise { before_step: before, goals, rules, .. }| Exercise {
-                before_step: before,
-                goals,
-                rules,
-                ..Exercise::default()
-            });
+        let exercise = self.exercise.map(|Exercise { before_step, goals, rules, .. }| Exercise {
+            before_step,
+            goals,
+            rules,
+            ..Exercise::default()
+        });
 
         Scenario {
             title: Text::default(),

@@ -37,25 +37,26 @@ pub(crate) fn check_file_text(text: &str) -> Result<(), ParseError> {
 /// Parses a whole file of the current format.
 pub(crate) fn parse_scenario(text: &str) -> Result<Scenario, ParseError> {
     check_file_text(text)?;
+    // A file with `vary` lines describes several variants. Substitute the values of the chosen one.
     let (expanded, variant) = variant::expand(text)?;
 
     let mut parser = ScenarioParser { variant, ..ScenarioParser::default() };
     let mut lines = content_lines(&expanded).peekable();
-    while let Some((number, line)) = lines.next() {
-        check_characters(number, line)?;
-        let mut words = Words::new(number, line);
+    while let Some((line_number, line)) = lines.next() {
+        check_characters(line_number, line)?;
+        let mut words = Words::new(line_number, line);
         // A definition continues on the indented lines after it.
         while is_definition(line) {
-            let Some((number, continuation)) =
+            let Some((line_number, continuation)) =
                 lines.next_if(|(_, line)| line.starts_with([' ', '\t']))
             else {
                 break;
             };
-            Words::check_line(number, continuation)?;
-            words.extend(number, continuation);
+            Words::check_line(line_number, continuation)?;
+            words.extend(line_number, continuation);
         }
-        parser.parse_line(number, line, words)?;
-        parser.record_written_names(number, line);
+        parser.parse_line(line_number, line, words)?;
+        parser.record_written_names(line_number, line);
     }
 
     let end_of_file = (text.lines().count().max(1), 1);
@@ -64,17 +65,20 @@ pub(crate) fn parse_scenario(text: &str) -> Result<Scenario, ParseError> {
 
 /// Rejects invisible characters. Prose may contain the zero-width joiner and non-joiner, which
 /// emoji and some scripts need.
-pub(super) fn check_characters(number: usize, line: &str) -> Result<(), ParseError> {
-    match line.split_whitespace().nth(1) {
-        Some("en" | "zh") => {
-            Words::check_line(number, &line.replace(['\u{200c}', '\u{200d}'], " "))
-        }
-        Some(_) | None => Words::check_line(number, line),
+pub(super) fn check_characters(line_number: usize, line: &str) -> Result<(), ParseError> {
+    // Prose lines name their language second, as in `title en …`.
+    let is_prose = matches!(line.split_whitespace().nth(1), Some("en" | "zh"));
+    if is_prose {
+        let without_joiners = line.replace(['\u{200c}', '\u{200d}'], " ");
+        Words::check_line(line_number, &without_joiners)
+    } else {
+        Words::check_line(line_number, line)
     }
 }
 
 /// The lines that are neither empty nor comments, with their numbers.
 fn content_lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
+    // Some editors begin a file with a byte order mark.
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let numbered = text.lines().enumerate().map(|(index, line)| (index + 1, line));
     numbered.filter(|(_, line)| {
@@ -122,7 +126,7 @@ impl ScenarioParser {
     /// Parses one non-empty line, whose meaning depends on the section that has been reached.
     fn parse_line(
         &mut self,
-        number: usize,
+        line_number: usize,
         line: &str,
         mut words: Words<'_>,
     ) -> Result<(), ParseError> {
@@ -130,22 +134,22 @@ impl ScenarioParser {
         let is_after_steps =
             !self.causes.is_empty() || self.exercise.is_some() || !self.expectations.is_empty();
         if is_after_steps {
-            return self.parse_line_after_steps(number, keyword, line, words);
+            return self.parse_line_after_steps(line_number, keyword, line, words);
         }
 
         match keyword.text {
             "step" => {
                 words.expect_end()?;
-                self.begin_step(number, false);
+                self.steps.push((line_number, Step::default()));
                 Ok(())
             }
             "optional" => {
                 words.expect_keywords("step", "optional step")?;
                 words.expect_end()?;
-                self.begin_step(number, true);
+                self.steps.push((line_number, Step { optional: true, ..Step::default() }));
                 Ok(())
             }
-            "expect" => self.begin_expectation(number, words),
+            "expect" => self.begin_expectation(line_number, words),
             "title" | "text" | "opening" => self.parse_text_line(keyword, line, words),
             _ => match (keyword.text, self.steps.last_mut()) {
                 ("exercise", _) => self.begin_exercise(keyword, words),
@@ -158,7 +162,7 @@ impl ScenarioParser {
         }
     }
 
-    /// Parses the rest of `cause STEP`.
+    /// Parses the rest of `cause STEP`: a cause of the incident, with the step that shows it.
     fn parse_cause(&mut self, words: Words<'_>) -> Result<(), ParseError> {
         let step = self.parse_step_index(words)?;
         self.causes.push(IncidentCause { text: Text::default(), step });
@@ -178,7 +182,11 @@ impl ScenarioParser {
     }
 
     /// Parses the rest of `expect RELEASE`, and begins that release's expectation.
-    fn begin_expectation(&mut self, number: usize, mut words: Words<'_>) -> Result<(), ParseError> {
+    fn begin_expectation(
+        &mut self,
+        line_number: usize,
+        mut words: Words<'_>,
+    ) -> Result<(), ParseError> {
         let word = words.next_word(EXPECT_RELEASE)?;
         let release = Release::from_name(word.text).ok_or_else(|| word.expected(EXPECT_RELEASE))?;
         words.expect_end()?;
@@ -186,7 +194,7 @@ impl ScenarioParser {
             return Err(duplicate_error(word));
         }
         let expectation = Expectation { release, text: Text::default(), checks: Vec::new() };
-        self.expectations.push((number, expectation));
+        self.expectations.push((line_number, expectation));
         Ok(())
     }
 
@@ -194,19 +202,20 @@ impl ScenarioParser {
     /// mistake, exercise, or cause, whichever is the first of these to exist.
     fn parse_line_after_steps(
         &mut self,
-        number: usize,
+        line_number: usize,
         keyword: Word<'_>,
         line: &str,
         words: Words<'_>,
     ) -> Result<(), ParseError> {
         if keyword.text == "expect" {
-            return self.begin_expectation(number, words);
+            return self.begin_expectation(line_number, words);
         }
 
         if let Some((_, expectation)) = self.expectations.last_mut() {
             return parse_expectation_line(expectation, keyword, line, words);
         }
 
+        // Before the exercise begins, only causes can follow the steps.
         let Some(exercise) = &mut self.exercise else {
             return match keyword.text {
                 "cause" => self.parse_cause(words),
@@ -220,6 +229,7 @@ impl ScenarioParser {
             };
         };
 
+        // The exercise's own lines last until its first solution or mistake, which are steps.
         let last_step = self.steps.last_mut().map(|(_, step)| step);
         let solution_or_mistake = last_step.filter(|step| step.role != StepRole::Plain);
         match (keyword.text, solution_or_mistake) {
@@ -227,7 +237,7 @@ impl ScenarioParser {
                 words.expect_end()?;
                 let role =
                     if keyword.text == "solution" { StepRole::Solution } else { StepRole::Mistake };
-                self.steps.push((number, Step { optional: true, role, ..Step::default() }));
+                self.steps.push((line_number, Step { optional: true, role, ..Step::default() }));
                 Ok(())
             }
             ("step" | "optional" | "opening" | "cause" | "exercise", _) => {
@@ -247,6 +257,7 @@ impl ScenarioParser {
             self.cluster_name = commands::cluster_name(line).map(str::to_owned);
         }
         let words: Vec<_> = line.split_whitespace().collect();
+        // Releases are named by `releases NAME…` and by `tiup cluster upgrade CLUSTER NAME`.
         if let ["releases", names @ ..] | ["tiup", "cluster", "upgrade", _, names @ ..] = &words[..]
         {
             let unknown = names.iter().filter(|name| crate::is_unknown_release(name));
@@ -254,18 +265,14 @@ impl ScenarioParser {
         }
     }
 
-    /// Parses the rest of `exercise [STEP]`.
+    /// Parses the rest of `exercise [STEP]`. Without STEP, the exercise begins after all steps.
     fn begin_exercise(&mut self, keyword: Word<'_>, words: Words<'_>) -> Result<(), ParseError> {
-        let before =
+        let before_step =
             if words.peek().is_some() { Some(self.parse_step_index(words)?) } else { None };
-        match self.exercise.replace(exercise::ExerciseParser::new(before)) {
+        match self.exercise.replace(exercise::ExerciseParser::new(before_step)) {
             Some(_) => Err(duplicate_error(keyword)),
             None => Ok(()),
         }
-    }
-
-    fn begin_step(&mut self, number: usize, optional: bool) {
-        self.steps.push((number, Step { optional, ..Step::default() }));
     }
 
     /// Parses a line before the first step: a setting, which may appear once, or a part of the
@@ -275,13 +282,14 @@ impl ScenarioParser {
         keyword: Word<'_>,
         mut words: Words<'_>,
     ) -> Result<(), ParseError> {
-        let is_new = match keyword.text {
+        let is_first_occurrence = match keyword.text {
             "scenario" => self.id.replace(parse_scenario_id(&mut words)?).is_none(),
             "seed" => self.seed.replace(words.count("expect-seed")?).is_none(),
             "end" => self.end.replace(Millis(words.span()?)).is_none(),
             "minutes" => self.minutes.replace(words.quantity("expect-number")?).is_none(),
             "input" => self.input.replace(parse_input_mode(&mut words)?).is_none(),
             "releases" => self.releases.replace(Releases::parse(&mut words)?).is_none(),
+            // The cluster's parser checks for duplicates and for the end of the line itself.
             "max-replicas" => return self.cluster.parse_max_replicas(keyword, words),
             "cores" => return self.cluster.parse_cores(keyword, words),
             "raft-log-gc-count-limit" => {
@@ -294,7 +302,7 @@ impl ScenarioParser {
             _ => return Err(keyword.expected(EXPECT_HEADER)),
         };
         words.expect_end()?;
-        if is_new { Ok(()) } else { Err(duplicate_error(keyword)) }
+        if is_first_occurrence { Ok(()) } else { Err(duplicate_error(keyword)) }
     }
 
     /// Parses a `title`, `text` or `opening` line into the current step, or into the scenario if
@@ -312,6 +320,7 @@ impl ScenarioParser {
             ("title", None) => &mut self.title,
             ("opening", None) => &mut self.opening,
             ("text", None) => return Err(keyword.expected("expect-step-first")),
+            // An `opening` line belongs to the header, not to a step.
             _ => return Err(keyword.expected("expect-opening")),
         };
         append_text(text, line, words)
@@ -363,9 +372,11 @@ fn parse_expectation_line(
 ) -> Result<(), ParseError> {
     match keyword.text {
         "text" => append_text(&mut expectation.text, line, words),
+        // These keywords belong to earlier sections.
         "step" | "optional" | "opening" | "cause" | "exercise" | "title" | "hint" => {
             Err(keyword.expected("expect-after-steps"))
         }
+        // Any other line is a condition, which includes the line's first word.
         _ => {
             expectation
                 .checks
@@ -384,11 +395,13 @@ fn parse_step_line(
     mut words: Words<'_>,
 ) -> Result<(), ParseError> {
     match keyword.text {
+        // A command that is only shown, not simulated. Its text is kept as written.
         "manual" => {
             let start = words.next_word("expect-command")?.column - 1;
             let command = line.trim_end().chars().skip(start).collect();
             step.manual_commands.push((step.lines.len(), command));
         }
+        // A scene that the figure shows after the step, and then the texts of that scene.
         "look" => step.scenes.push(SceneSpec { line: keyword.line, ..SceneSpec::parse(words)? }),
         "say" | "broken" | "whole" => story::parse_scene_text(step, keyword, line, words)?,
         "check" => super::line_check::parse_line_check(step, keyword, line, words)?,
@@ -421,13 +434,13 @@ fn parse_input_mode(words: &mut Words<'_>) -> Result<InputMode, ParseError> {
 
 /// Parses `[not] CONDITION` up to the end of the line.
 pub(super) fn parse_condition_check(
-    number: usize,
+    line_number: usize,
     mut words: Words<'_>,
 ) -> Result<ConditionCheck, ParseError> {
     let holds = !words.skip("not");
     let condition = parse_condition(&mut words)?;
     words.expect_end()?;
-    Ok(ConditionCheck { line_number: number, holds, condition })
+    Ok(ConditionCheck { line_number, holds, condition })
 }
 
 /// Parses `en …` or `zh …`, and appends the rest of the line to that language of `text`.

@@ -18,6 +18,8 @@
 //! cause 5                        # after the steps: a cause, and the step that shows it
 //! text en …
 //! ```
+//!
+//! Strings such as `"expect-look"` are the text keys of error messages.
 
 use std::fmt;
 
@@ -77,6 +79,7 @@ impl SceneSpec {
     /// [without LAYERS] [by MEASURE]`. Another [`SceneSubject`] may replace the tables.
     pub(super) fn parse(mut words: Words<'_>) -> Result<SceneSpec, ParseError> {
         let expected = "expect-look";
+        // The release is optional, except after `only`.
         let is_only = words.skip("only");
         let release = words.peek().and_then(|word| Release::from_name(word.text));
         if release.is_some() {
@@ -87,6 +90,7 @@ impl SceneSpec {
 
         let word = words.next_word(expected)?;
         let subject = match word.text {
+            // An empty list stands for all tables.
             "all" => SceneSubject::Tables(Vec::new()),
             "states" => SceneSubject::States,
             "routes" => SceneSubject::Routes,
@@ -99,29 +103,24 @@ impl SceneSpec {
         words.expect_word("on", expected)?;
         let stores = words.stores()?;
 
-        let open = if words.skip("open") { Some(words.region()?) } else { None };
-        let mut look = SceneSpec {
-            release,
-            is_only,
-            subject,
-            stores,
-            open_region: open,
-            ..SceneSpec::default()
-        };
+        // The remaining parts are optional, but their order is fixed.
+        let open_region = if words.skip("open") { Some(words.region()?) } else { None };
+        let mut scene =
+            SceneSpec { release, is_only, subject, stores, open_region, ..SceneSpec::default() };
         if words.skip("with") {
-            look.added_layers = parse_layers(&mut words)?;
+            scene.added_layers = parse_layers(&mut words)?;
         }
         if words.skip("without") {
-            look.hidden_layers = parse_layers(&mut words)?;
+            scene.hidden_layers = parse_layers(&mut words)?;
         }
         if words.skip("by") {
             let word = words.next_word("expect-measure")?;
             let measure =
                 ContrastMeasure::ALL.into_iter().find(|measure| measure.name() == word.text);
-            look.measure = Some(measure.ok_or_else(|| word.expected("expect-measure"))?);
+            scene.measure = Some(measure.ok_or_else(|| word.expected("expect-measure"))?);
         }
         words.expect_end()?;
-        Ok(look)
+        Ok(scene)
     }
 }
 
@@ -131,7 +130,9 @@ fn parse_layers(words: &mut Words<'_>) -> Result<Layers, ParseError> {
     let mut layers = Layers::default();
     for name in word.text.split(',') {
         let layer = Layer::ALL.into_iter().find(|layer| layer.name() == name);
-        layers = layers.with(layer.ok_or_else(|| word.expected("expect-layers"))?, true);
+        let layer = layer.ok_or_else(|| word.expected("expect-layers"))?;
+        let is_included = true;
+        layers = layers.with(layer, is_included);
     }
     Ok(layers)
 }
@@ -146,12 +147,13 @@ pub(super) fn parse_scene_text(
     let Some(scene) = step.scenes.last_mut() else {
         return Err(keyword.expected("expect-look-first"));
     };
-    let outcome = match keyword.text {
+    let health = match keyword.text {
         "broken" => StatedHealth::Broken,
         "whole" => StatedHealth::Whole,
+        // `say` gives the caption.
         _ => return append_text(&mut scene.sentence, line, words),
     };
-    let (_, text) = scene.outcome.get_or_insert((outcome, Text::default()));
+    let (_, text) = scene.outcome.get_or_insert((health, Text::default()));
     append_text(text, line, words)
 }
 

@@ -8,6 +8,7 @@
 //! ```
 //!
 //! Saved answers name their variant by its number, so the choice of values must never change.
+//! Strings such as `"expect-variant"` are the text keys of error messages.
 
 use std::borrow::Cow;
 
@@ -26,6 +27,7 @@ const MAX_VALUE_BYTES: usize = 120;
 
 /// Returns the text of a scenario file with a `variant` line that selects `variant`.
 pub fn with_variant(text: &str, variant: u32) -> String {
+    // Variant 0 is the default, and needs a line only to override an existing one.
     if variant == 0 && !text.lines().any(|line| starts_with_keyword("variant", line)) {
         return text.to_owned();
     }
@@ -46,36 +48,46 @@ fn starts_with_keyword(keyword: &str, line: &str) -> bool {
 /// `vary`, `variant` and comment lines become empty, so that each line keeps its number.
 pub(super) fn expand(text: &str) -> Result<(Cow<'_, str>, u32), ParseError> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
-    let mut variant = None;
-    for (line, number) in
-        text.lines().zip(1..).filter(|(line, _)| starts_with_keyword("variant", line))
-    {
-        let mut words = Words::new(number, line);
-        words.next();
-        variant = Some(parse_variant_number(&mut words)?);
-        words.expect_end()?;
-    }
-    if variant.is_none() && !has_variants(text) {
-        return Ok((text.into(), 0));
+    let selected = selected_variant(text)?;
+    let variant = selected.unwrap_or(0);
+    if selected.is_none() && !has_variants(text) {
+        return Ok((text.into(), variant));
     }
 
-    let variant = variant.unwrap_or(0);
-    let mut bindings =
-        VariantBindings { variant, draw_counter: u64::from(variant) << 32, bindings: Vec::new() };
+    // Each variant draws from its own range of the counter.
+    let draw_counter = u64::from(variant) << 32;
+    let mut bindings = VariantBindings { variant, draw_counter, bindings: Vec::new() };
     let mut expanded = String::new();
-    for (line, number) in text.lines().zip(1..) {
+    for (line, line_number) in text.lines().zip(1..) {
         if !is_comment(line) {
-            check_characters(number, line)?;
+            check_characters(line_number, line)?;
         }
         if starts_with_keyword("vary", line) {
-            bindings.declare(Words::new(number, &bindings.substitute(line)))?;
+            // The values of a declaration can refer to earlier names.
+            bindings.declare(Words::new(line_number, &bindings.substitute(line)))?;
         } else if !starts_with_keyword("variant", line) && !is_comment(line) {
             expanded.push_str(&bindings.substitute(line));
         }
         expanded.push('\n');
+        // Substitution can make the text grow beyond the size limit.
         check_file_text(&expanded)?;
     }
     Ok((expanded.into(), variant))
+}
+
+/// The number on the file's last `variant` line; `None` if there is no such line.
+fn selected_variant(text: &str) -> Result<Option<u32>, ParseError> {
+    let mut variant = None;
+    for (line, line_number) in text.lines().zip(1..) {
+        if starts_with_keyword("variant", line) {
+            let mut words = Words::new(line_number, line);
+            // Skip the keyword.
+            words.next();
+            variant = Some(parse_variant_number(&mut words)?);
+            words.expect_end()?;
+        }
+    }
+    Ok(variant)
 }
 
 fn is_comment(line: &str) -> bool {
@@ -102,12 +114,15 @@ impl VariantBindings {
     /// Parses `vary NAMES from VALUES [in order|in a row]`, and binds each name to a different one
     /// of the values. `in order` keeps the order of VALUES; `in a row` takes adjacent ones.
     fn declare(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
+        // Skip the keyword.
         words.next();
         let names_word = words.next_word("expect-vary-names")?;
         let names: Vec<&str> = names_word.text.split(',').collect();
         words.expect_keywords("from", "vary A,B from 1..9")?;
         let values_word = words.next_word("expect-vary-values")?;
         let candidates = parse_values(values_word)?;
+
+        // Both `in order` and `in a row` keep the order of the values.
         let is_ordered = words.skip("in");
         let is_adjacent = is_ordered && words.skip("a");
         if is_ordered {
@@ -122,7 +137,8 @@ impl VariantBindings {
         }
 
         let mut indices = if is_adjacent {
-            let first = self.choose_indices(1, candidates.len() - names.len() + 1)[0];
+            let possible_starts = candidates.len() - names.len() + 1;
+            let first = self.choose_indices(1, possible_starts)[0];
             (first..first + names.len()).collect()
         } else {
             self.choose_indices(names.len(), candidates.len())
@@ -133,9 +149,9 @@ impl VariantBindings {
 
         for (name, index) in names.into_iter().zip(indices) {
             let is_name_char = |c: char| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_';
-            if !name.starts_with(|c: char| c.is_ascii_uppercase())
-                || !name.chars().all(is_name_char)
-            {
+            let is_valid_name = name.starts_with(|c: char| c.is_ascii_uppercase())
+                && name.chars().all(is_name_char);
+            if !is_valid_name {
                 return Err(names_word.expected("expect-vary-names"));
             }
             if self.get(name).is_some() {
@@ -175,9 +191,12 @@ impl VariantBindings {
         let mut parts = line.split('{');
         let mut result = parts.next().unwrap_or_default().to_owned();
         for part in parts {
-            match part.split_once('}').and_then(|(name, rest)| Some([self.get(name)?, rest])) {
-                Some(value_and_rest) => result.extend(value_and_rest),
-                None => result.extend(["{", part]),
+            if let Some((name, rest)) = part.split_once('}')
+                && let Some(value) = self.get(name)
+            {
+                result.extend([value, rest]);
+            } else {
+                result.extend(["{", part]);
             }
         }
         result
@@ -192,6 +211,7 @@ fn parse_values(word: Word<'_>) -> Result<Vec<String>, ParseError> {
         match part.split_once("..") {
             Some((first, last)) => {
                 let range = number(word, first, expected)?..=number(word, last, expected)?;
+                // One value beyond the limit is enough to reject a huge range below.
                 values.extend(range.take(MAX_VALUES + 1).map(|value| value.to_string()));
             }
             None if (1..=MAX_VALUE_BYTES).contains(&part.len()) => values.push(part.to_owned()),

@@ -19,6 +19,7 @@ impl fmt::Display for Scenario {
         writeln!(f, "seed {}", self.seed)?;
         writeln!(f, "end {}", Span(self.end.0))?;
         writeln!(f, "releases {}", self.releases.names().join(" "))?;
+        // These settings are printed only if they differ from the defaults.
         if self.variant != 0 {
             writeln!(f, "variant {}", self.variant)?;
         }
@@ -32,6 +33,7 @@ impl fmt::Display for Scenario {
         writeln!(f)?;
         write_setup(f, &self.setup)?;
 
+        // The story's steps and its causes, which name a step by its number from 1.
         for step in self.steps.iter().filter(|step| step.role == StepRole::Plain) {
             writeln!(f)?;
             write_step(f, step, self)?;
@@ -71,6 +73,8 @@ pub(super) fn write_text(f: &mut fmt::Formatter<'_>, keyword: &str, text: &Text)
     Ok(())
 }
 
+/// Prints a step: its keyword, its texts, the scenes that the figure shows, and then its commands
+/// with their checks. `scenario` provides the cluster name for TiUP commands.
 fn write_step(f: &mut fmt::Formatter<'_>, step: &Step, scenario: &Scenario) -> fmt::Result {
     f.write_str(match step.role {
         StepRole::Plain if step.optional => "optional step\n",
@@ -101,6 +105,7 @@ fn write_step(f: &mut fmt::Formatter<'_>, step: &Step, scenario: &Scenario) -> f
     Ok(())
 }
 
+/// Prints the lines that define the initial cluster.
 fn write_setup(f: &mut fmt::Formatter<'_>, setup: &Setup) -> fmt::Result {
     writeln!(f, "max-replicas {}", setup.max_replicas)?;
     if setup.cores != Setup::default().cores {
@@ -117,6 +122,7 @@ fn write_setup(f: &mut fmt::Formatter<'_>, setup: &Setup) -> fmt::Result {
     setup.regions.iter().try_for_each(|region| write_region(f, setup, region))
 }
 
+/// Prints a `store` line. `setup` provides the store's capacity.
 fn write_store(f: &mut fmt::Formatter<'_>, setup: &Setup, store: &StoreSetup) -> fmt::Result {
     let engine = match store.meta.engine {
         Engine::TiKv => "tikv",
@@ -152,6 +158,7 @@ fn write_table(f: &mut fmt::Formatter<'_>, table: &TableSetup) -> fmt::Result {
     writeln!(f, "{}", if table.available { " available" } else { "" })
 }
 
+/// Prints a `region` definition, which takes two lines. `setup` provides the names of the tables.
 fn write_region(f: &mut fmt::Formatter<'_>, setup: &Setup, region: &RegionSetup) -> fmt::Result {
     let RegionSetup { region, leader, missing, tombstones, ahead, size_mib } = region;
     write!(f, "region {} {}", region.id, format_range(setup, &region.start, &region.end))?;
@@ -173,6 +180,7 @@ fn write_region(f: &mut fmt::Formatter<'_>, setup: &Setup, region: &RegionSetup)
         write!(f, " {}@{}", peer.id, peer.store)?;
     }
 
+    // The stores that lack their peer, keep the tombstone of one, or have a longer Raft log.
     if !missing.is_empty() {
         let missing: Vec<StoreId> = missing.iter().copied().collect();
         write!(f, " missing {}", List(&missing))?;
@@ -223,5 +231,6 @@ fn row_number(table: TableId, key: &Key) -> Option<String> {
     let decoded = key.bytes().chunks(9).flat_map(|group| group.iter().take(8));
     let row_bytes: Vec<u8> = decoded.skip(PREFIX_LEN).take(8).copied().collect();
     let row = u64::from_be_bytes(row_bytes.try_into().ok()?) ^ SIGN_BIT;
+    // Encoding the number again verifies the table and the rest of the key.
     (*key == Key::record(table, row)).then(|| row.to_string())
 }

@@ -24,6 +24,7 @@ pub(super) fn describe_cluster(config: &ClusterConfig) -> ClusterSpec {
         values.filter(|(behavior, value)| *value != behavior.get(&base.behaviors())).collect()
     };
     let closest = || Release::ALL.into_iter().min_by_key(|release| overrides(*release).len());
+    // The last fallback is never used, because `Release::ALL` is not empty.
     let base = config.release.or_else(closest).unwrap_or(Release::V8_5_2);
     ClusterSpec { is_release: config.release.is_some(), base, overrides: overrides(base) }
 }

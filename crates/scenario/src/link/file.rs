@@ -20,6 +20,8 @@
 //!
 //! A file without a `run` section is a new run of its scenario. A library scenario can be given by
 //! a single line, as in links: `scenario tikv-18440 revision 2`.
+//!
+//! Strings such as `"expect-revision"` are the text keys of error messages.
 
 use sim::limits::MAX_RUN_MS;
 use sim::{Millis, Release};
@@ -65,6 +67,7 @@ impl SavedRun {
     pub fn to_short_file(&self) -> String {
         let Scenario { id, variant, .. } = &self.scenario;
         self.append_run_section(match revision::number_of(&self.scenario) {
+            // Variant 0 is the default.
             Some(revision) if *variant == 0 => format!("scenario {id} revision {revision}\n"),
             Some(revision) => format!("scenario {id} revision {revision} variant {variant}\n"),
             None => self.scenario.to_string(),
@@ -85,6 +88,7 @@ impl SavedRun {
         for RecordedInput { at, action } in &record.inputs {
             out.push_str(&format!("    at {} ", Span(at.0)));
             match action {
+                // Steps are numbered from 1 in the file.
                 RunInput::StartStep(step) => out.push_str(&format!("step {}\n", step + 1)),
                 RunInput::Issue { request, target: ClusterTarget::All } => {
                     out.push_str(&format!("{request}\n"));
@@ -144,13 +148,17 @@ fn parse_run_file(text: &str) -> Result<OpenedRun, ParseError> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let lines = || text.split_inclusive('\n').enumerate();
     let Some((run_index, _)) = lines().find(|(_, line)| line.trim_end() == RUN) else {
+        // Without recorded inputs, a reference to the library means the current revision.
         return parse_scenario_part(text, None);
     };
 
     // Recorded inputs depend on the steps, so a run without a revision gets a fixed one.
     let scenario_len: usize = lines().take(run_index).map(|(_, line)| line.len()).sum();
     let mut opened = parse_scenario_part(&text[..scenario_len], Some(revision::DEFAULT_REVISION))?;
-    RunSectionParser::default().parse(&mut opened, run_index + 1, lines().skip(run_index + 1))?;
+
+    let run_line_number = run_index + 1;
+    let run_section = lines().skip(run_line_number);
+    RunSectionParser::default().parse(&mut opened, run_line_number, run_section)?;
     Ok(opened)
 }
 
@@ -158,7 +166,8 @@ fn parse_run_file(text: &str) -> Result<OpenedRun, ParseError> {
 /// to the library. An omitted revision is `default_revision`, or else the current one.
 fn parse_scenario_part(text: &str, default_revision: Option<u64>) -> Result<OpenedRun, ParseError> {
     let line = text.trim();
-    if !line.starts_with("scenario ") || line.contains('\n') {
+    let is_library_reference = line.starts_with("scenario ") && !line.contains('\n');
+    if !is_library_reference {
         return Ok(SavedRun::at_start(reader::parse_scenario(text)?).into());
     }
 
@@ -183,7 +192,8 @@ fn parse_scenario_part(text: &str, default_revision: Option<u64>) -> Result<Open
     Ok(OpenedRun { notices, ..SavedRun::at_start(scenario).into() })
 }
 
-/// Formats a cluster's release and differing behaviors: `8.5.2`, or `like 8.5.2 not_found 3`.
+/// Formats a cluster's release and differing behaviors: `8.5.2`, or `like 8.5.2 not_found 3` for a
+/// mixture of behaviors that is only closest to that release.
 fn format_cluster(config: &ClusterConfig) -> String {
     let ClusterSpec { is_release, base, overrides } = describe_cluster(config);
     let prefix = if is_release { "" } else { "like " };
@@ -239,6 +249,7 @@ impl RunSectionParser {
             inputs: self.inputs,
             until,
         };
+        // Viewing the end of the run is the default, and is stored as `None`.
         saved.viewed_at = self.viewed_at.filter(|at| *at < until);
         validate_record(&saved.scenario, &saved.record).map_err(|problem| ParseError {
             line: line_number,
@@ -250,13 +261,14 @@ impl RunSectionParser {
     /// Parses one line of the section that is neither empty nor a comment.
     fn parse_line(
         &mut self,
-        number: usize,
+        line_number: usize,
         line: &str,
         mut words: Words<'_>,
     ) -> Result<(), ParseError> {
         let expected = "expect-run-part";
         let keyword = words.next_word(expected)?;
-        let is_new = match keyword.text {
+        // Each arm says whether the line is allowed here: most may appear only once.
+        let is_allowed = match keyword.text {
             "seed" => self.seed.replace(words.count("expect-run-seed")?).is_none(),
             "cluster" => {
                 if self.clusters.len() == MAX_CLUSTERS {
@@ -265,7 +277,8 @@ impl RunSectionParser {
                 self.clusters.push(parse_cluster(&mut words)?);
                 true
             }
-            "at" => return self.parse_input(number, line, words),
+            "at" => return self.parse_input(line_number, line, words),
+            // The next three lines belong to a hand-in: a learner's answer to an exercise.
             "learner" => {
                 self.hand_in.learner = normalize_learner_name(&lesson::rest_of_line(
                     line,
@@ -289,14 +302,14 @@ impl RunSectionParser {
             _ => return Err(keyword.expected(expected)),
         };
         words.expect_end()?;
-        if is_new { Ok(()) } else { Err(reader::duplicate_error(keyword)) }
+        if is_allowed { Ok(()) } else { Err(reader::duplicate_error(keyword)) }
     }
 
     /// Parses the rest of an input line: `at SPAN step N`, `at SPAN cause ID`,
     /// `at SPAN knobs of CLUSTER …`, or `at SPAN [in CLUSTER] COMMAND`.
     fn parse_input(
         &mut self,
-        number: usize,
+        line_number: usize,
         line: &str,
         mut words: Words<'_>,
     ) -> Result<(), ParseError> {
@@ -310,7 +323,8 @@ impl RunSectionParser {
                 let index =
                     step_number.checked_sub(1).ok_or_else(|| number_word.expected(expected))?;
                 words.expect_end()?;
-                // An index that is out of range is rejected later, with the whole record.
+                // An index that is out of range is rejected later, with the whole record. The
+                // fallback leaves room to add 1, which turns it back into a step number.
                 RunInput::StartStep(usize::try_from(index).unwrap_or(usize::MAX - 1))
             }
             CAUSE => {
@@ -328,10 +342,10 @@ impl RunSectionParser {
             "in" => {
                 let target = ClusterTarget::One(parse_cluster_letter(&mut words)?);
                 let first = words.next_word("expect-command")?;
-                RunInput::Issue { request: parse_request_from(number, line, first)?, target }
+                RunInput::Issue { request: parse_request_from(line_number, line, first)?, target }
             }
             _ => RunInput::Issue {
-                request: parse_request_from(number, line, word)?,
+                request: parse_request_from(line_number, line, word)?,
                 target: ClusterTarget::All,
             },
         };
@@ -343,13 +357,13 @@ impl RunSectionParser {
 /// Parses the request that begins at the word `first`. The text before it is replaced by spaces, so
 /// that errors keep their columns.
 fn parse_request_from(
-    number: usize,
+    line_number: usize,
     line: &str,
     first: Word<'_>,
 ) -> Result<commands::Request, ParseError> {
     let indent = first.column - 1;
     let rest: String = line.trim_end().chars().skip(indent).collect();
-    parse_line(number, &(" ".repeat(indent) + &rest))
+    parse_line(line_number, &(" ".repeat(indent) + &rest))
 }
 
 /// Parses a cluster's letter into its index.
@@ -361,7 +375,8 @@ fn parse_cluster_letter(words: &mut Words<'_>) -> Result<usize, ParseError> {
         .ok_or_else(|| word.expected(EXPECT_CLUSTER))
 }
 
-/// Parses `[like] RELEASE [BEHAVIOR VALUE]…` up to the end of the line.
+/// Parses `[like] RELEASE [BEHAVIOR VALUE]…` up to the end of the line. `like` marks a mixture that
+/// is only based on the release, and VALUE is the index of one of the behavior's values.
 fn parse_cluster(words: &mut Words<'_>) -> Result<ClusterConfig, ParseError> {
     let is_release = !words.skip("like");
     let release_word = words.next_word(EXPECT_RELEASE)?;

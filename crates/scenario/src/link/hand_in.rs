@@ -73,6 +73,7 @@ impl HandIn {
             // scenario that only differs in its prose.
             let original =
                 revision::original(&saved.scenario).filter(|original| saved.record.fits(original));
+            // Otherwise keep only the title, by which the reader recognizes the exercise.
             let title = saved.scenario.title.clone();
             saved.scenario =
                 original.unwrap_or_else(|| Scenario { title, ..saved.scenario.without_prose() });

@@ -147,6 +147,7 @@ impl OpenedRun {
     /// The first error in the link.
     pub fn from_link(text: &str) -> Result<OpenedRun, LinkError> {
         let text = decode_run_link(text)?;
+        // The run's outcome, if the link has one, follows the run file.
         let (file, outcome) = match text.rsplit_once(outcome::SEPARATOR) {
             Some((file, outcome)) => (file, Some(outcome)),
             None => (text.as_str(), None),
@@ -171,6 +172,7 @@ impl OpenedRun {
         if SavedRun::is_link(text) {
             return Some(OpenedRun::from_link(text).map_err(|error| error.text()));
         }
+        // A short address is the query of a URL.
         let (_, query) = text.split_once('?')?;
         OpenedRun::from_query(query).map_err(|error| error.text()).transpose()
     }
@@ -219,6 +221,7 @@ fn compress_to_link(version: u64, text: &str) -> String {
 fn decode_run_link(link: &str) -> Result<String, LinkError> {
     let (version, code) = address::find_link(link).ok_or(LinkError::NotALink)?;
     match version {
+        // Versions start at 1.
         0 => Err(LinkError::NotALink),
         1..=VERSION | CAUSE_VERSION => decompress_link(version, &code),
         COURSE_VERSION => Err(LinkError::Course),
@@ -228,6 +231,7 @@ fn decode_run_link(link: &str) -> Result<String, LinkError> {
 
 /// Decodes and decompresses `code`, the part of a link after its version, within the size limits.
 fn decompress_link(version: u64, code: &str) -> Result<String, LinkError> {
+    // The limit applies to the whole link, including a version prefix of this length.
     if "v2.".len() + code.len() > MAX_LINK_CHARS {
         return Err(LinkError::TooLong);
     }

@@ -47,7 +47,9 @@ impl RecordedOutcome {
             while let Some(name) = words.next() {
                 measures.insert(name.to_owned(), words.next()?.parse().ok()?);
             }
-            measures.entry(TIMESTAMPS.to_owned()).or_insert(1);
+            // Links from before this measure existed come from a simulator whose clients never
+            // lacked timestamps.
+            measures.entry(TIMESTAMPS.to_owned()).or_insert(u64::from(true));
             clusters.push(measures);
         }
         (clusters.len() == record.clusters.len())
@@ -64,6 +66,7 @@ impl RecordedOutcome {
         let mut changes = Vec::new();
         for ((cluster_index, recorded), letter) in self.clusters.iter().enumerate().zip('A'..) {
             for measure in measure_cluster(run, cluster_index) {
+                // A measure that the link lacks was added later, and cannot be compared.
                 if let Some(&before) = recorded.get(measure.name)
                     && before != measure.value
                 {
@@ -83,6 +86,7 @@ impl RecordedOutcome {
                     [*before, measure.value].map(|value| measure.format_value(value, lang));
                 sentences.push(text!(lang, "outcome-change", cluster, what, before, now));
             }
+            // Chinese puts no space between sentences.
             sentences.join(if lang == Lang::Zh { "" } else { " " })
         }))
     }
@@ -128,16 +132,16 @@ impl OutcomeMeasure {
 
 /// The current value of every measure in one cluster of the run.
 fn measure_cluster(run: &Run, cluster_index: usize) -> Vec<OutcomeMeasure> {
-    let flag = |name, label, on: bool| OutcomeMeasure {
+    let flag = |name, label_key, is_set: bool| OutcomeMeasure {
         name,
-        label_key: label,
-        value: on.into(),
+        label_key,
+        value: is_set.into(),
         is_flag: true,
     };
-    let count = |name, label, n: usize| OutcomeMeasure {
+    let count = |name, label_key, count: usize| OutcomeMeasure {
         name,
-        label_key: label,
-        value: n as u64,
+        label_key,
+        value: count as u64,
         is_flag: false,
     };
 
@@ -146,7 +150,12 @@ fn measure_cluster(run: &Run, cluster_index: usize) -> Vec<OutcomeMeasure> {
     let stats = cluster.client_stats();
     let is_solved = run.attempt(cluster_index).is_some_and(|attempt| attempt.is_met());
     let tables = || cluster.tidb().tables();
-    let stores =
+    let tables_with_lost_writes =
+        tables().filter(|table| stats.lost_in_table(table.id) > 0).count();
+    let regions_created_empty: usize = tables().map(|table| stats.created_empty_in(table.id)).sum();
+    let tables_awaiting_tiflash = tables().filter(|table| table.awaits_tiflash()).count();
+    let running_stores = cluster.stores().filter(|store| store.is_running()).count();
+    let stores_in =
         |state| cluster.pd().stores().values().filter(|store| store.state == state).count();
     let answers = run.issued().iter().map(|issued| &issued.outcomes[cluster_index]);
     let refused = answers.filter(|answer| matches!(answer, Some(ConsoleOutcome::Refused(_))));
@@ -156,30 +165,14 @@ fn measure_cluster(run: &Run, cluster_index: usize) -> Vec<OutcomeMeasure> {
         flag("recovered", "outcome-recovered", stage == RecoveryStage::Finished),
         flag("failed", "outcome-recovery-failed", stage == RecoveryStage::Failed),
         count("leaderless", "outcome-leaderless", cluster.leaderless().count()),
-        count(
-            "lost",
-            "outcome-lost",
-            tables().filter(|table| stats.lost_in_table(table.id) > 0).count(),
-        ),
-        count(
-            "empty",
-            "outcome-empty",
-            tables().map(|table| stats.created_empty_in(table.id)).sum(),
-        ),
-        count(
-            "tiflash",
-            "outcome-tiflash",
-            tables().filter(|table| table.awaits_tiflash()).count(),
-        ),
+        count("lost", "outcome-lost", tables_with_lost_writes),
+        count("empty", "outcome-empty", regions_created_empty),
+        count("tiflash", "outcome-tiflash", tables_awaiting_tiflash),
         count("dead", "outcome-dead-peers", cluster.dead_peers().len()),
         count("loops", "outcome-loops", cluster.orphaned_resolve_loops().len()),
-        count(
-            "running",
-            "outcome-running",
-            cluster.stores().filter(|store| store.is_running()).count(),
-        ),
-        count("offline", "outcome-offline", stores(StoreState::Offline)),
-        count("tombstone", "outcome-tombstone", stores(StoreState::Tombstone)),
+        count("running", "outcome-running", running_stores),
+        count("offline", "outcome-offline", stores_in(StoreState::Offline)),
+        count("tombstone", "outcome-tombstone", stores_in(StoreState::Tombstone)),
         count("refused", "outcome-refused", refused.count()),
         flag(TIMESTAMPS, "outcome-timestamps", cluster.pd().gives_timestamps()),
     ]

@@ -66,13 +66,19 @@ impl QueryError {
             Self::UnknownIncident(id) => {
                 text!(lang, "query-unknown-incident", id = quoted(id), incidents = incidents())
             }
-            Self::UnknownRelease { parameter: world, found } => {
+            Self::UnknownRelease { parameter, found } => {
                 let found = quoted(found);
-                text!(lang, "query-unknown-release", world, found, releases = releases())
+                text!(
+                    lang,
+                    "query-unknown-release",
+                    world = parameter,
+                    found,
+                    releases = releases()
+                )
             }
-            Self::Gap(world) => text!(lang, "query-gap", world),
-            Self::InvalidNumber { name, found, max: most } => {
-                text!(lang, "query-not-a-number", name, found = quoted(found), most)
+            Self::Gap(parameter) => text!(lang, "query-gap", world = parameter),
+            Self::InvalidNumber { name, found, max } => {
+                text!(lang, "query-not-a-number", name, found = quoted(found), most = max)
             }
         })
     }
@@ -99,9 +105,10 @@ impl OpenedRun {
         }
 
         let id = parameters.incident.ok_or(QueryError::MissingIncident)?;
+        let plays_steps = parameters.at.is_some() || parameters.cure.is_some();
         let revision = match parameters.revision {
             Some(revision) => parse_number("rev", revision, u64::MAX)?,
-            None => default_revision(id, parameters.at.is_some() || parameters.cure.is_some()),
+            None => default_revision(id, plays_steps),
         };
         let scenario =
             revision::load(id, revision).ok_or_else(|| match library::source_text(id) {
@@ -109,6 +116,7 @@ impl OpenedRun {
                 None => QueryError::UnknownIncident(id.to_owned()),
             })?;
 
+        // Start from the scenario's defaults, and let each parameter override its part.
         let mut saved = SavedRun::at_start(scenario);
         let releases = parameters.releases()?;
         if !releases.is_empty() {
@@ -126,6 +134,7 @@ impl OpenedRun {
             saved.record.inputs = inputs_for_cure(&saved.scenario, step);
         }
 
+        // Tell the user if another release stands in for a named one, or the revision is old.
         let notices = parameters.release_names.into_iter().flatten().filter_map(release_note);
         let notices = notices.chain(revision::notice(id, revision)).collect();
         Ok(Some(OpenedRun { notices, ..saved.into() }))
@@ -147,8 +156,9 @@ impl SavedRun {
         matches!(last, Some(RunInput::StartStep(step)) if self.scenario.steps[*step].optional)
     }
 
-    /// The run as a short address. `None` unless it is a library incident in unmodified releases,
-    /// which is either untouched or has played its story, or a cure, from the start.
+    /// The run as a short address; `None` if an address cannot express it. An address can express a
+    /// library scenario in unmodified releases, which is either untouched or has played its
+    /// non-optional steps, or a cure, from the start.
     pub fn to_query(&self) -> Option<String> {
         let SavedRun { scenario, record, viewed_at } = self;
         let cure =
@@ -156,10 +166,12 @@ impl SavedRun {
         let is_played = record.inputs == inputs_for_all_steps(scenario) || cure.is_some();
         let is_untouched = record.inputs.is_empty() && record.until == Millis::ZERO;
         let revision = revision::number_of(scenario)?;
-        if scenario.variant != 0
-            || record.clusters.len() > MAX_CLUSTERS
-            || !(is_played || is_untouched)
-        {
+        // There are no parameters for a variant, for further clusters, or for other inputs.
+        let has_default_variant = scenario.variant == 0;
+        let is_expressible = has_default_variant
+            && record.clusters.len() <= MAX_CLUSTERS
+            && (is_played || is_untouched);
+        if !is_expressible {
             return None;
         }
 
@@ -177,6 +189,7 @@ impl SavedRun {
             query.push_str(&format!("&at={at}"));
         }
         if let Some(cure) = cure {
+            // The parameter counts from 1.
             query.push_str(&format!("&cure={}", cure + 1));
         }
         if revision != default_revision(&scenario.id, is_played) {
@@ -265,7 +278,8 @@ impl<'a> QueryParameters<'a> {
             CLUSTER_PARAMETERS.iter().zip(self.release_names).enumerate()
         {
             let Some(name) = name else { continue };
-            if index > releases.len() {
+            let is_earlier_one_missing = index > releases.len();
+            if is_earlier_one_missing {
                 return Err(QueryError::Gap(parameter));
             }
             let unknown = || QueryError::UnknownRelease { parameter, found: name.to_owned() };

@@ -13,6 +13,7 @@ use crate::file::{MAX_FILE_BYTES, Text};
 /// Converts a file to the current format, and returns it with the notices to show. `None` if it has
 /// no old word to replace.
 pub(super) fn convert_to_current_format(text: &str) -> Option<(String, Vec<Text>)> {
+    // The parser would reject such a file in any format.
     if text.len() > MAX_FILE_BYTES {
         return None;
     }
@@ -28,9 +29,11 @@ pub(super) fn convert_to_current_format(text: &str) -> Option<(String, Vec<Text>
     for line in text.lines() {
         let mut words: Vec<&str> = line.split_whitespace().collect();
         updater.update_line(&mut words);
+        let is_line_unchanged = words.iter().copied().eq(line.split_whitespace());
         if is_old_run && let Some(command) = command_with_id_zero(&words) {
+            // The old parser accepted the ID 0, and the current one would reject the whole run.
             dropped_commands.push(command);
-        } else if words.iter().copied().eq(line.split_whitespace()) {
+        } else if is_line_unchanged {
             updated.push_str(line);
         } else {
             is_changed = true;
@@ -78,6 +81,7 @@ impl WordUpdater {
                 *keyword = "cluster";
                 self.update_cluster(cluster);
             }
+            // `at TIME knobs of CLUSTER …` switches a cluster to other behaviors.
             ["at", _, "knobs", "of", _, cluster @ ..] if self.is_old_run => {
                 self.update_cluster(cluster)
             }
@@ -108,6 +112,7 @@ impl WordUpdater {
 /// Replaces the old name of a condition, which stands alone or follows `wait until` or `not`.
 fn update_condition(words: &mut [&str]) {
     let (["wait", "until", condition @ ..] | ["not", condition @ ..] | condition) = words;
+    // Now `dead peers at least N`, `orphaned resolve loops …` and `STORE blacklists …`.
     match condition {
         [word @ "ghosts", "at", "least", ..] => *word = "dead peers",
         [word @ "needless", "loops", ..] => *word = "orphaned resolve",

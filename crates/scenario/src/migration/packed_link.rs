@@ -114,12 +114,15 @@ impl PackedLinkReader<'_> {
     /// Decodes a user input into the words after `at TIME`. A tag byte gives its kind.
     fn read_input(&mut self) -> Option<String> {
         Some(match usize::from(self.read_byte()?) {
+            // A step's index, which a run file counts from 1.
             0 => format!("step {}", self.read_varint()?.checked_add(1)?),
+            // A cluster's index, and the behaviors that it switches to.
             1 => {
                 format!("knobs of {} {}", cluster_letter(self.read_usize()?)?, self.read_cluster()?)
             }
-            // A command for all clusters, or for one.
+            // A command for all clusters.
             2 => self.read_counted_text()?,
+            // A command for one cluster, whose index is in the tag.
             tag @ 3..128 => {
                 format!("in {} {}", cluster_letter(tag - 3)?, self.read_counted_text()?)
             }
@@ -194,10 +197,13 @@ impl PackedLinkReader<'_> {
     /// Decodes a number that takes one byte below 16, two bytes below 57,360, and otherwise the
     /// byte 240 and a varint.
     fn read_wide_number(&mut self) -> Option<u64> {
+        // The first byte of the two-byte form has 224 values, and the second 256.
+        const TWO_BYTE_LIMIT: u64 = 16 + 224 * 256;
         match u64::from(self.read_byte()?) {
             small @ 0..16 => Some(small),
+            // Each longer form counts on from where the shorter one ends.
             high @ 16..240 => Some(16 + ((high - 16) << 8) + u64::from(self.read_byte()?)),
-            240 => self.read_varint()?.checked_add(57_360),
+            240 => self.read_varint()?.checked_add(TWO_BYTE_LIMIT),
             _ => None,
         }
     }
@@ -208,6 +214,7 @@ impl PackedLinkReader<'_> {
         let mut number = 0;
         for shift in (0..64).step_by(7) {
             let byte = self.read_byte()?;
+            // Multiplying instead of shifting detects bits that do not fit into 64.
             number |= u64::from(byte & 0x7f).checked_mul(1 << shift)?;
             if byte & 0x80 == 0 {
                 return Some(number);

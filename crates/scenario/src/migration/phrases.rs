@@ -62,13 +62,16 @@ pub(super) const PHRASES: &[&str] = &[
     "SELECT COUNT(*) FROM ", "SELECT /*+ READ_FROM_STORAGE(TIFLASH[", "]) */ COUNT(*) FROM ",
 ];
 
-/// The number of text pieces that follow `phrase` when it is the verb of a command's short form.
+/// The number of arguments that follow the verb `phrase` when a link stores a command in its short
+/// form, without a length. An argument is one piece: a number, a word or a phrase.
 pub(super) fn arity(phrase: &str) -> u64 {
     match phrase {
+        // The table, ` SET TIFLASH REPLICA `, the count, and `;`.
         "ALTER TABLE " => 4,
         "pd-ctl operator add transfer-peer " => 3,
         "cut " => 2,
         _ if phrase.starts_with("pd-ctl operator add ") => 2,
+        // A verb that ends in a space takes one argument, and any other takes none.
         _ => u64::from(phrase.ends_with(' ')),
     }
 }

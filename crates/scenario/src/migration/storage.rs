@@ -14,8 +14,8 @@
 
 use super::{behaviors, cluster_letter, library_scenario_line};
 
-/// Converts stored runs to the lab's journal: for each run a line `== run NUMBER`, a line
-/// `== bookmark MS NAME` per bookmark, and its run file.
+/// Converts stored runs to a journal, the format in which the page keeps its runs now: for each run
+/// a line `== run NUMBER`, a line `== bookmark MS NAME` per bookmark, and its run file.
 ///
 /// Returns `None` for any other text, including damaged text of this format.
 pub fn convert_to_journal(stored: &str) -> Option<String> {
@@ -24,8 +24,8 @@ pub fn convert_to_journal(stored: &str) -> Option<String> {
     runs.map(|stored| convert_run(stored, &mut scenario)).collect()
 }
 
-/// Converts one stored run to its journal entry. `scenario` carries the scenario's text from one
-/// run to the next, for `same`.
+/// Converts one stored run to an entry of the current format (see `convert_to_journal`). `scenario`
+/// carries the scenario's text from one run to the next, for `same`.
 fn convert_run(stored: &str, scenario: &mut String) -> Option<String> {
     let mut lines = stored.lines().peekable();
     let header: Vec<&str> = lines.next()?.split(' ').collect();
@@ -37,6 +37,7 @@ fn convert_run(stored: &str, scenario: &mut String) -> Option<String> {
         while let Some(line) = lines.next_if(|line| line.starts_with("text ")) {
             scenario.extend([&line["text ".len()..], "\n"]);
         }
+        // A run without `text` lines is of a library scenario.
         if scenario.is_empty() {
             *scenario = library_scenario_line(id);
         }
@@ -103,6 +104,7 @@ fn convert_cluster(stored: &str) -> Option<String> {
         overrides
     };
     let is_mixture = name == "custom";
+    // A named release matches only itself. A mixture takes the release with the fewest overrides.
     let (release, overrides) = behaviors::RELEASES
         .iter()
         .filter(|(release, _)| is_mixture || *release == name)

@@ -18,8 +18,10 @@ impl Run {
         let wait = &mut self.issued[active.request_index];
         wait.request = Request::Wait(Wait::For(now.since(active.since)));
         wait.outcomes.fill(Some(ConsoleOutcome::Reached(now)));
+        // `None` for a wait that the user typed.
         let step = wait.origin.step();
 
+        // Replace the interrupted input with one input for each of its lines that had begun.
         let (position, executed_count) = self.remove_unfinished_inputs();
         let newest_first = self.issued[..=active.request_index].iter_mut().rev();
         for line in newest_first.filter(|line| line.origin.step() == step).take(executed_count) {
@@ -50,6 +52,7 @@ impl Run {
             let line_count = match self.record.inputs[position].action {
                 RunInput::StartStep(step) => self.scenario.steps[step].lines.len(),
                 RunInput::Issue { request: Request::Wait(_), .. } => 1,
+                // These inputs take effect at once, and never enter the queue.
                 RunInput::Issue { .. } | RunInput::SetBehaviors { .. } | RunInput::NameCause(_) => {
                     continue;
                 }

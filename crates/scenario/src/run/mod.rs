@@ -6,6 +6,7 @@
 //! The *script* is the queue of lines (commands, queries and waits) of the steps that were started.
 //! A line is executed as soon as the previous one is done. Only a wait takes time: it ends when its
 //! condition holds in every cluster, or when it times out, and the script continues either way.
+//! The *judge* samples the clusters while an exercise runs, in order to grade the learner.
 //! The *story* consists of the steps that are not optional. A *moment* is a simulated millisecond.
 //!
 //! Every cluster gets each command at the same moment. How the caller slices the time changes
@@ -202,6 +203,7 @@ impl Run {
         };
         let clusters =
             clusters.iter().map(build).collect::<Result<Vec<SimulatedCluster>, Problem>>()?;
+        // Each further cluster is compared with the first.
         let comparisons = clusters.iter().skip(1).map(|_| DivergenceFinder::default()).collect();
 
         let mut run = Run {
@@ -257,6 +259,7 @@ impl Run {
     /// As [`Run::at_exercise_start`].
     pub fn with_story_queued(scenario: Scenario) -> Run {
         let release = scenario.releases[0];
+        // Without a seed of its own, the run uses the scenario's.
         let mut run =
             Run::from_releases(scenario, &[release], None).expect("the reader checked it");
         while run.next_step().is_some_and(|step| step < run.scenario.exercise_step()) {
@@ -307,6 +310,7 @@ impl Run {
     fn story_done_before(&self, step: usize) -> Option<Millis> {
         let steps = &self.scenario.steps;
         let Some(last_step) = steps[..step].iter().rposition(|step| !step.optional) else {
+            // There is nothing to play first.
             return Some(Millis::ZERO);
         };
         let are_all_started = self.next_step().is_none_or(|next| next > last_step);
@@ -389,9 +393,12 @@ impl Run {
         let RunInput::StartStep(step) = input.action else { return input.at };
         let first_line = self.scenario.steps[step].lines.first().map(|line| line.line_number);
         let is_first_line = |issued: &&IssuedRequest| match issued.origin {
-            RequestOrigin::Step { step: other, line } => other == step && Some(line) == first_line,
+            RequestOrigin::Step { step: issuing_step, line } => {
+                issuing_step == step && Some(line) == first_line
+            }
             RequestOrigin::Console => false,
         };
+        // A step without lines, or one that is still queued, has only the time of its input.
         self.issued.iter().rfind(is_first_line).map_or(input.at, |issued| issued.at)
     }
 
@@ -421,12 +428,11 @@ impl Run {
         let request_index = match action {
             RunInput::StartStep(step) => {
                 self.started_steps.insert(step);
-                for StepLine { line_number: number, request, .. } in
-                    &self.scenario.steps[step].lines
-                {
-                    let origin = RequestOrigin::Step { step, line: *number };
+                for StepLine { line_number, request, .. } in &self.scenario.steps[step].lines {
+                    let origin = RequestOrigin::Step { step, line: *line_number };
                     self.queue.push_back((origin, request.clone()));
                 }
+                // The step is done once all lines that are queued now have been executed.
                 self.unfinished_steps.push_back((step, self.dequeued_lines + self.queue.len()));
                 None
             }
@@ -536,6 +542,7 @@ impl Run {
         let events_before = self.event_count();
         let was_idle = self.is_idle();
 
+        // With an unlimited budget, each call simulates one whole moment.
         let mut budget = usize::MAX;
         while self.can_advance_towards(limit)
             && self.event_count() == events_before
@@ -556,6 +563,7 @@ impl Run {
     /// With 10,000 Regions one moment can be more work than fits into a frame, so it may take
     /// several calls. Until it is complete, [`Run::now`] remains the previous moment.
     pub fn advance_bounded(&mut self, limit: Millis, budget: &mut usize) {
+        // The clock of a run that has reached its maximum time or history size stands still.
         if self.limit().is_some() {
             return;
         }
@@ -596,6 +604,7 @@ impl Run {
         let poll = self.active_wait.as_ref().map(|wait| wait.next_poll(self.now()));
         let sample = self.judge.as_ref().map(|judge| judge.next_sample_at);
         let earliest = event.into_iter().chain(poll).chain(sample).min().unwrap_or(limit);
+        // Time has to move by at least a millisecond, but not beyond the longest possible run.
         earliest.max(self.now().after(1)).min(limit).min(Millis(MAX_RUN_MS))
     }
 
@@ -649,6 +658,7 @@ impl Run {
             self.work += 1 + event_count as u64;
             self.record.until = moment;
         }
+        // `dispatch_due` skips the costly check of the invariants, so run it once at the end.
         self.finish_moment(self.now());
     }
 
@@ -669,8 +679,10 @@ impl Run {
     /// Ends the active wait if it is over, and executes the queued lines up to the next wait.
     fn execute_due_lines(&mut self) {
         loop {
-            if self.active_wait.is_some() && !self.poll_wait() {
-                // At a limit the clock stands still, so the wait would never end.
+            let is_still_waiting = self.active_wait.is_some() && !self.poll_wait();
+            if is_still_waiting {
+                // At the run's time or history limit the clock stands still, so the wait would
+                // never end. Give up the rest of the script.
                 if self.limit().is_some() {
                     self.queue.clear();
                     self.close_wait(vec![
@@ -692,10 +704,12 @@ impl Run {
         self.compare_clusters();
     }
 
-    /// Marks the steps whose last line is done as finished, and decides their predictions.
+    /// Marks the steps whose last line is done as finished, and records the right answers to their
+    /// predictions (the questions that a lesson asks about a step's result).
     fn finish_steps(&mut self) {
-        while let Some((step, _)) =
-            self.unfinished_steps.pop_front_if(|(_, end)| *end <= self.dequeued_lines)
+        while let Some((step, _)) = self
+            .unfinished_steps
+            .pop_front_if(|(_, lines_when_done)| *lines_when_done <= self.dequeued_lines)
         {
             self.right_choices.insert(step, self.right_choices_now(step));
             self.start_judge_if_due();
@@ -735,6 +749,7 @@ impl Run {
             }
         }
 
+        // The observer hears of a wait only when the wait ends.
         let is_done = !matches!(request, Request::Wait(_));
         self.issued.push(IssuedRequest { at, origin, request, outcomes });
         if is_done {

@@ -111,12 +111,13 @@ impl RunRecord {
     /// Whether `other` continues this run: it starts alike, has the same inputs at the same times,
     /// and gets as far as this one before its next input.
     pub fn is_prefix_of(&self, other: &RunRecord) -> bool {
-        let same_until = other.inputs.get(self.inputs.len()).map_or(other.until, |next| next.at);
+        let next_input = other.inputs.get(self.inputs.len());
+        let identical_until = next_input.map_or(other.until, |input| input.at);
         self.scenario_id == other.scenario_id
             && self.seed == other.seed
             && self.clusters == other.clusters
             && other.inputs.starts_with(&self.inputs)
-            && self.until <= same_until
+            && self.until <= identical_until
     }
 
     /// This record's first input after those that it has in common with `other`.

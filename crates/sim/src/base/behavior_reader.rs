@@ -52,13 +52,12 @@ impl BehaviorReader {
         let result = decision(B::ALL[own_index]);
         let differing = &self.differing[B::BEHAVIOR as usize];
 
-        // Mark each other value that would have decided differently.
-        let known_to_differ = differing.load(Ordering::Relaxed);
+        // Mark each other value that would have decided differently. One that is already marked
+        // need not be tried again.
+        let marked = differing.load(Ordering::Relaxed);
         for (index, other) in B::ALL.iter().enumerate() {
-            if index != own_index
-                && known_to_differ & (1 << index) == 0
-                && decision(*other) != result
-            {
+            let is_marked = marked & (1 << index) != 0;
+            if index != own_index && !is_marked && decision(*other) != result {
                 differing.fetch_or(1 << index, Ordering::Relaxed);
             }
         }

@@ -42,6 +42,7 @@ impl DiskSpace {
     /// Compares the available space with TiKV's reserve.
     /// TiKV: `components/server/src/common.rs:DiskUsageChecker`.
     pub fn usage(self) -> DiskUsage {
+        // The reserve is 5% of the capacity, but at least `RESERVE_MIB`.
         let reserve = RESERVE_MIB.max(self.capacity_mib / 20);
         if self.available_mib <= reserve / 2 {
             DiskUsage::AlreadyFull

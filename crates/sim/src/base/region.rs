@@ -54,8 +54,8 @@ impl Key {
 
     /// The table whose data this key belongs to, if it is a table key.
     pub fn table(&self) -> Option<TableId> {
-        // The first group holds `t` and seven bytes of the ID. The eighth byte follows the group's
-        // marker.
+        // Keys are encoded in groups of eight bytes, each followed by a marker byte. The first
+        // group holds `t` and seven bytes of the ID, whose eighth byte follows the marker.
         let first_group = self.0.get(..8)?;
         let last_id_byte = *self.0.get(9)?;
         if first_group[0] != b't' {

@@ -64,12 +64,12 @@ macro_rules! behaviors {
                 match self { $(ReleaseBehavior::$name => $name::ALL.len(),)+ }
             }
 
-            /// The index of this behavior's value in `knobs`, counted from the oldest value.
+            /// The index of this behavior's value in `behaviors`, counted from the oldest value.
             pub fn get(self, behaviors: &ReleaseBehaviors) -> usize {
                 match self { $(ReleaseBehavior::$name => behaviors.$field as usize,)+ }
             }
 
-            /// `knobs` with this behavior set to the value at `index`; unchanged if there is none.
+            /// `behaviors` with this one set to the value at `index`; unchanged if there is none.
             pub fn set(self, behaviors: ReleaseBehaviors, index: usize) -> ReleaseBehaviors {
                 let mut new = behaviors;
                 match self {
@@ -993,19 +993,19 @@ impl Release {
         Release::ALL.into_iter().rev().min_by_key(difference_count).expect("there are releases")
     }
 
-    /// The release of the table that represents the one of this name, and how well it matches.
-    /// `None` if the name is no version, or one that is too old to simulate.
+    /// The known release that represents the one of this name, and how well it matches. `None` if
+    /// the name is no version, or one that is too old to simulate.
     pub fn closest(name: &str) -> Option<(Release, ReleaseMatch)> {
         let name = name.strip_prefix('v').unwrap_or(name);
-        // Links from earlier editions use this name.
+        // Links saved by earlier versions of this program use this name.
         let name = if name == "6.1.0-rc" { Release::Before6_1_0.name() } else { name };
         if let Some(exact) = Release::ALL.into_iter().find(|release| release.name() == name) {
             return Some((exact, ReleaseMatch::Same));
         }
-        if let Some((_, release, likeness)) =
+        if let Some((_, release, release_match)) =
             SUBSTITUTES.into_iter().find(|(other, ..)| *other == name)
         {
-            return Some((release, likeness));
+            return Some((release, release_match));
         }
 
         let (number, suffix) = split_suffix(name)?;
@@ -1024,14 +1024,14 @@ impl Release {
         let (_, release) = Release::numbered()
             .rfind(|(version, _)| version.line == wanted.line && *version <= wanted)?;
         let is_in_table = Version::parse(release.last_patch()).is_some_and(|last| wanted <= last);
-        let likeness = if !is_in_table {
+        let release_match = if !is_in_table {
             ReleaseMatch::Newer
         } else if has_suffix {
             ReleaseMatch::NotRecorded
         } else {
             ReleaseMatch::Same
         };
-        Some((release, likeness))
+        Some((release, release_match))
     }
 
     /// The substitute for a version that has none in its own line: the first release of the line

@@ -66,6 +66,7 @@ impl StoreMeta {
 
     /// The value of a label; empty if it has none. PD: `GetLabelValue`.
     pub fn label(&self, key: &str) -> &str {
+        // `labels` leaves out the engine, which PD records as a label of TiFlash stores.
         if self.engine == Engine::TiFlash && key == "engine" {
             return "tiflash";
         }

@@ -174,6 +174,7 @@ impl Cluster {
                 && current.replica_count == count
                 && current.held_replica_count.is_none()
         });
+        // A count of 0 always goes through, so that a leftover rule is deleted.
         if count > 0 && is_unchanged {
             return;
         }
@@ -215,23 +216,23 @@ impl Cluster {
         }
     }
 
-    /// TiDB only writes a placement rule: PD adds the learners that it asks for.
-    /// TiDB: `infosync.ConfigureTiFlashPDForTable`.
+    /// Sets a table's number of TiFlash replicas in TiDB, and the matching placement rule in PD,
+    /// which then adds or removes the learners. TiDB: `infosync.ConfigureTiFlashPDForTable`.
     pub(super) fn write_tiflash_rule(&mut self, table: TableId, count: u64, cause: EventId) {
         self.tidb.set_replica_count(table, count);
         let cause = self.ctx.emit(EventKind::ReplicaRuleSet { table, count }, [cause]);
         self.pd.set_tiflash_rule(self.ctx.now, table, count, cause);
     }
 
-    /// Checks the rate and the tables of a client load. `what` names its requests in the error.
+    /// Checks the rate and the tables of a client load. `requests` names its kind in the error.
     fn check_client_rate(
         &self,
-        what: &'static str,
+        requests: &'static str,
         tables: &[String],
         per_minute: u64,
     ) -> Result<(), Refusal> {
         if per_minute > MAX_PER_MINUTE {
-            return Err(Refusal::LoadTooHigh { what, per_minute });
+            return Err(Refusal::LoadTooHigh { what: requests, per_minute });
         }
         tables.iter().try_for_each(|table| self.require_table(table).map(drop))
     }

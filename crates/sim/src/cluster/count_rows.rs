@@ -30,6 +30,7 @@ impl Cluster {
             let region = first_region.filter(|region| region.contains(&next_key));
             let region = region.ok_or(SqlError::RegionUnavailable)?;
             rows += self.rows_in(&region, table, from)?;
+            // An empty end key is unbounded: this is the last Region.
             if region.end.is_empty() {
                 break;
             }
@@ -40,6 +41,7 @@ impl Cluster {
 
     /// Counts the table's rows in one Region, or fails as a read from TiKV or TiFlash would.
     fn rows_in(&self, region: &Region, table: TableId, from: ReadFrom) -> Result<u64, SqlError> {
+        // A force leader serves no reads.
         let rows_at_leader = |region: RegionId| {
             let leader = self.leader_of(region).filter(|peer| peer.force_leader().is_none());
             leader.map(|peer| peer.rows_of(table)).ok_or(SqlError::RegionUnavailable)
@@ -50,6 +52,7 @@ impl Cluster {
                 None if self.is_leader_stalled(region.id) => Err(SqlError::TikvServerTimeout),
                 None => Err(SqlError::RegionUnavailable),
             },
+            // TiFlash catches up with the leader before it answers, so it has the leader's rows.
             ReadFrom::TiFlash if tiflash::is_served(region, &self.stores, &self.ctx) => {
                 rows_at_leader(region.id)
             }

@@ -1,5 +1,6 @@
-//! Describes the simulated cluster as [`Facts`], the input of the health rules. Unlike the files of
-//! a real cluster, the simulation knows every fact.
+//! Describes the simulated cluster as [`Facts`], the input of the health rules. Facts can also be
+//! read from the files and logs of a real cluster. The simulation sees its state directly, so the
+//! fields that only serve to interpret such files stay empty or false.
 
 use std::borrow::Cow;
 
@@ -51,37 +52,42 @@ impl Cluster {
         let members = self.pd.members();
         Facts {
             behaviors: Some(self.behaviors()),
-            now_ms: None,
             is_pd_serving: Some(self.pd.is_serving()),
             is_pd_handing_over: self.pd.gives_timestamps() && !self.pd.is_serving(),
             pd_members: Some((members.running().count(), members.all().count())),
-            has_pd_leader: false,
-            is_pd_new: false,
             stores: self
                 .stores
                 .values()
                 .map(|store| (store.id(), self.store_facts(store)))
                 .collect(),
-            knows_stores: true,
-            knows_tombstones: true,
-            node_states: SortedSet::new(),
             regions,
-            knows_regions: true,
-            has_region_gaps: false,
             metadata_ranges,
             peers,
             tables,
-            knows_tiflash: true,
             rules: Cow::Borrowed(self.pd.rule_set()),
-            knows_rules: true,
             max_replicas: Some(self.pd.max_replicas()),
-            is_isolation_ignored: false,
             scheduling: self.scheduling_facts(),
             recovery: Some(self.recovery_facts()),
             cut_links: self.cut_link_ends(),
             failed_lookups: self.stores.values().flat_map(failed_lookups).collect(),
-            log_matches: Some(&[]),
+
+            // All lists are complete, and no evidence has to come from logs.
+            knows_stores: true,
+            knows_tombstones: true,
+            knows_regions: true,
+            knows_tiflash: true,
+            knows_rules: true,
             knows_logs: true,
+            log_matches: Some(&[]),
+
+            // Only for a real cluster's files. `now_ms` dates log lines, and `has_pd_leader`
+            // overrides a wrong count of PD's members.
+            now_ms: None,
+            has_pd_leader: false,
+            is_pd_new: false,
+            node_states: SortedSet::new(),
+            has_region_gaps: false,
+            is_isolation_ignored: false,
         }
     }
 
@@ -107,19 +113,20 @@ impl Cluster {
         let is_past_space_ratio = is_low_space(disk, self.pd.config().low_space_ratio, || u64::MAX);
         StoreFacts {
             meta: self.store_meta(store),
-            is_compute: false,
             record: record.map_or(StoreRecordState::Missing, |record| {
                 StoreRecordState::Status(record.status(now))
             }),
             is_connected: Some(record.is_some_and(|record| !record.is_disconnected(now))),
             silent_ms: record.and_then(|record| record.last_heartbeat).map(|time| now.since(time)),
-            started_ms: None,
             is_destroyed: record.is_some_and(|record| record.physically_destroyed),
             process: Some(process),
             space: Some(self.space(store)),
             is_past_space_ratio,
-            region_count: None,
             slow_score: Some(self.slow_score(id)),
+            // Only a real cluster's files give these.
+            is_compute: false,
+            started_ms: None,
+            region_count: None,
             version: None,
         }
     }
@@ -153,11 +160,14 @@ impl Cluster {
         for info in self.pd.regions() {
             let has_running_peer =
                 running.binary_search_by_key(&info.id(), |peer| peer.region_id()).is_ok();
-            if !has_running_peer && (info.leader.is_some() || !self.has_leader_in(&info.region)) {
+            // PD knows no leader of a Region that it has only loaded.
+            let is_obsolete = || info.leader.is_none() && self.has_leader_in(&info.region);
+            if !has_running_peer && !is_obsolete() {
                 regions.push(self.describe_region(&[], Some(info), &mut members));
             }
         }
 
+        // Regions that have only uninitialized peers have no range yet, and come last.
         regions
             .stable_sort_by_key(|facts| (!facts.has_range, &facts.region.start, facts.region.id));
         members.stable_sort_by_key(|(peer, _)| *peer);
@@ -218,6 +228,7 @@ impl Cluster {
         is_changing: bool,
     ) -> PeerFacts {
         let peer = running.iter().find(|peer| peer.id() == member.id);
+        // A member is absent only if its store runs without it: a stopped one may still have it.
         let store_without_peer = match peer {
             Some(_) => None,
             None => self.stores.get(&member.store).filter(|store| store.is_running()),
@@ -234,10 +245,11 @@ impl Cluster {
         PeerFacts {
             down_s: down.map(|(_, seconds)| *seconds),
             is_pending: info.is_some_and(|info| info.is_pending(member.id)),
-            is_witness: false,
             is_empty: is_being_added || peer.is_some_and(|peer| !peer.is_initialized()),
             is_absent,
             is_destroyed,
+            // The simulation has no witnesses, and no doubt about its own state.
+            is_witness: false,
             is_in_doubt: false,
         }
     }
@@ -290,10 +302,11 @@ impl Cluster {
             recovery.progress().filter(|(_, progress)| *progress != StoreProgress::Reported);
         RecoveryFacts {
             stage: recovery.stage(),
-            elapsed_ms: None,
-            // Only files need this: in the simulation, PD's records show which stores can be named.
-            named_stores: Vec::new(),
             awaited_stores: awaited.map(|(store, _)| store).collect(),
+            // The rest is only filled in from a real cluster's files. In the simulation, PD's
+            // records show which stores can be named.
+            elapsed_ms: None,
+            named_stores: Vec::new(),
             destroyed_learner_regions: Vec::new(),
             affected_tables: Vec::new(),
         }
@@ -324,8 +337,11 @@ fn failed_lookups(store: &Store) -> Vec<FailedLookup> {
     if !store.is_running() {
         return Vec::new();
     }
-    let lookup = |target, is_blacklisted| FailedLookup { by: store.id(), target, is_blacklisted };
+    let by = store.id();
     let loops = store.client().connections().filter(|(_, task)| task.is_resolve_loop());
-    let loops = loops.map(|(id, _)| lookup(id.target, false));
-    loops.chain(store.client().blacklist().map(|target| lookup(target, true))).collect()
+    let retried =
+        loops.map(|(id, _)| FailedLookup { by, target: id.target, is_blacklisted: false });
+    let blacklist = store.client().blacklist();
+    let blacklisted = blacklist.map(|target| FailedLookup { by, target, is_blacklisted: true });
+    retried.chain(blacklisted).collect()
 }

@@ -74,10 +74,14 @@ impl Cluster {
     pub(super) fn check_machine_command(&self, command: &MachineCommand) -> Result<(), Refusal> {
         match command {
             MachineCommand::Restart(stores) => self.check_stop(stores),
-            MachineCommand::Pause(stores) => self.check_pause(stores, true),
-            MachineCommand::Resume(stores) => self.check_pause(stores, false),
-            MachineCommand::PauseApply(store) => self.check_pause_apply(*store, true),
-            MachineCommand::ResumeApply(store) => self.check_pause_apply(*store, false),
+            MachineCommand::Pause(stores) | MachineCommand::Resume(stores) => {
+                let is_pause = matches!(command, MachineCommand::Pause(_));
+                self.check_pause(stores, is_pause)
+            }
+            MachineCommand::PauseApply(store) | MachineCommand::ResumeApply(store) => {
+                let is_pause = matches!(command, MachineCommand::PauseApply(_));
+                self.check_pause_apply(*store, is_pause)
+            }
             MachineCommand::FillDisk { store, percent } => self.check_fill_disk(*store, *percent),
             MachineCommand::ResizeDisk { store, mib } => self.check_resize_disk(*store, *mib),
             MachineCommand::UnmountDisk(store) => self.check_unmount(*store),
@@ -167,6 +171,7 @@ impl Cluster {
 
     /// Ends all faults of the network and the machines. Stopped stores stay stopped.
     pub(super) fn heal_all(&mut self, cause: EventId) {
+        // Without a list of links, all of them are healed.
         self.ctx.network.heal(None);
         self.ctx.machines.reset_disks_and_clocks(self.ctx.now);
         self.stores.values_mut().for_each(|store| store.unmounted = false);
@@ -174,7 +179,8 @@ impl Cluster {
             self.resume_store(store, cause);
         }
         for store in self.ctx.disks.filled_stores() {
-            self.fill_disk(store, 0, cause);
+            let filled_percent = 0;
+            self.fill_disk(store, filled_percent, cause);
         }
         for store in self.ctx.machines.apply_paused_stores() {
             self.resume_apply(store);

@@ -2,7 +2,7 @@
 //!
 //! A command such as `config set max-replicas` adds nothing at once: PD adds the peers later. Files
 //! and commands are therefore judged by the size at which all splits are done and all rules met.
-//! [`ReplicaDemand`] predicts that size.
+//! [`ReplicaDemand`] predicts that size. The *size* of a Region here is its number of peers.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -131,7 +131,9 @@ impl ReplicaDemand {
         let unchanged = regions.filter(|(start, _)| !self.planned.has_region_starting_at(start));
         RegionTotals::from_replica_counts(unchanged.chain(self.planned.iter()).map(
             |(start, peers)| {
+                // Without boundaries no table has rules of its own, so the key need not be decoded.
                 let table = if boundaries.is_empty() { None } else { start.table() };
+                // A Region that has more peers than the rules ask for counts with all of them.
                 peers.max(self.replicas(table, start))
             },
         ))
@@ -147,7 +149,8 @@ impl Setup {
         Limit::Stores.check(self.stores.len() as u64)?;
         Limit::Tables.check(self.tables.len() as u64)?;
         let writes: u64 = self.regions.iter().flat_map(|region| region.ahead.values()).sum();
-        Limit::History.check((writes * ENTRY_BYTES).div_ceil(1 << 20))?;
+        let history_mib = (writes * ENTRY_BYTES).div_ceil(1 << 20);
+        Limit::History.check(history_mib)?;
 
         let tiflash = self.tables.iter().map(|table| (table.id, table.tiflash_replicas)).collect();
         let mut demand =
@@ -162,7 +165,8 @@ impl Cluster {
     /// creates or widens.
     pub(super) fn check_growth(&self, command: &Command) -> Result<RegionSizes, Limit> {
         let Some(demand) = self.demand_after(command)? else { return Ok(RegionSizes::default()) };
-        if demand.stores() > self.stores.len() as u64 {
+        let adds_stores = demand.stores() > self.stores.len() as u64;
+        if adds_stores {
             Limit::Stores.check(demand.stores())?;
         }
         let totals = demand.totals(&self.sizes);
@@ -188,6 +192,7 @@ impl Cluster {
             } else if rule.is_custom() {
                 demand.custom.push(rule.clone());
             }
+            // A table's rule comes from its placement policy, or from its TiFlash replicas.
             let Some(table) = rule.table else { continue };
             let counts = match rule.engine() {
                 Engine::TiKv => &mut demand.policies,
@@ -260,6 +265,7 @@ impl Cluster {
         match command {
             TableCommand::Create { table, .. } if self.tidb.table(table).is_none() => {
                 Limit::Tables.check(self.tidb.tables().count() as u64 + 1)?;
+                // TiDB splits off a Region for each new table.
                 demand.planned =
                     self.sizes_after_split([Key::table_prefix(self.tidb.next_table_id())]);
             }
@@ -301,6 +307,7 @@ impl Cluster {
 
 /// The number of replicas that a placement policy asks for.
 fn policy_replicas(policy: &PlacementPolicy) -> Result<u64, Limit> {
+    // The counts are the same for every table, so table 0 stands in for any.
     let rules = policy.rules(TableId(0), None).unwrap_or_default();
     rules.iter().map(|rule| Limit::RuleCount.check(rule.count).map(|()| rule.count)).sum()
 }

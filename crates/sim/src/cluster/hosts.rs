@@ -147,6 +147,7 @@ impl Cluster {
     pub fn store_in_directory(&self, hosts: &HostSelector, path: &str) -> Result<StoreId, Refusal> {
         let mut services = self.services_on(hosts)?;
         services.retain(|service| service.role == TiupRole::Tikv);
+        // A directory in the path may be named like a unit, such as `tikv-20160`.
         let is_named = |service: &Service<'_>| path.split('/').any(|part| part == service.unit());
         if services.iter().any(is_named) {
             services.retain(is_named);
@@ -174,6 +175,7 @@ impl Cluster {
             HostAction::TikvCtl(path, command) => {
                 let mut command = MachineCommand::clone(command);
                 let target = self.store_in_directory(hosts, path)?;
+                // The command was parsed without a store: fill in the one that the path names.
                 if let MachineCommand::RemoveFailStores(request) = &mut command {
                     request.store = target;
                 } else if let MachineCommand::RecreateRegion { store, .. }
@@ -202,6 +204,7 @@ impl Cluster {
 
         check_one_host(hosts, disks.iter().map(|(host, ..)| host.as_str()).collect())?;
         match disks.as_slice() {
+            // The arguments match no disk.
             [] if !names.is_empty() => Err(HostError::NotInFstab(names.join(" ")).into()),
             // Mounting a mounted disk by name is an error, but `mount -a` skips it.
             [(_, device, store)] if !names.is_empty() && !store.is_unmounted() => {
@@ -233,15 +236,16 @@ impl Cluster {
             ServiceVerb::Stop => service.is_running,
             ServiceVerb::Restart => true,
         };
+        // If the verb changes no unit, all are kept, so that there is still a command to check.
         if services.iter().any(is_changed) {
             services.retain(is_changed);
         }
         check_one_host(hosts, services.iter().map(|service| host_of(&service.id)).collect())?;
 
-        let ids: Vec<_> =
+        let store_ids: Vec<_> =
             services.iter().filter_map(|service| service.store).map(Store::id).collect();
         // For PD and TiDB, TiUP does no more than to run the same `systemctl`.
-        if ids.is_empty() {
+        if store_ids.is_empty() {
             let action = match verb {
                 ServiceVerb::Start => TiupAction::Start,
                 ServiceVerb::Stop => TiupAction::Stop,
@@ -252,9 +256,12 @@ impl Cluster {
         }
         let is_running = services.iter().any(|service| service.is_running);
         Ok(match verb {
-            ServiceVerb::Stop => Command::StopStores(ids),
-            ServiceVerb::Restart if is_running => Command::Machine(MachineCommand::Restart(ids)),
-            ServiceVerb::Start | ServiceVerb::Restart => Command::StartStores(ids),
+            ServiceVerb::Stop => Command::StopStores(store_ids),
+            ServiceVerb::Restart if is_running => {
+                Command::Machine(MachineCommand::Restart(store_ids))
+            }
+            // Restarting a stopped unit just starts it.
+            ServiceVerb::Start | ServiceVerb::Restart => Command::StartStores(store_ids),
         })
     }
 

@@ -34,6 +34,7 @@ impl Cluster {
         regions.extend(
             self.origin.setup.regions.iter().map(|initial| Arc::new(initial.region.clone())),
         );
+        // Keep each Region that covers keys which no newer Region has covered.
         regions.retain(|region| fill_gaps(&mut gaps, region));
         regions
     }

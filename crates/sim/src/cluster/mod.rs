@@ -157,10 +157,11 @@ impl Cluster {
             let shared = Arc::new(region.region.clone());
             for peer in &region.region.peers {
                 let Some(store) = self.stores.get_mut(&peer.store) else { continue };
-                if !region.missing.contains(&peer.store)
-                    && !region.tombstones.contains_key(&peer.store)
-                {
+                let has_replica = !region.missing.contains(&peer.store)
+                    && !region.tombstones.contains_key(&peer.store);
+                if has_replica {
                     store.place_peer(shared.clone(), peer.id, region.size_mib);
+                    // A replica may start with writes in its log that the others lack.
                     if let Some(writes) = region.ahead.get(&peer.store) {
                         store.place_writes(shared.id, *writes, committed);
                     }
@@ -187,16 +188,16 @@ impl Cluster {
 
     /// Starts the stores that run at the beginning, with their heartbeats spread over time.
     fn start_stores(&mut self, setup: &Setup) {
-        for setup in setup.stores.iter().filter(|store| store.running) {
-            // Draw in any case, so that one store's fixed phase does not shift the others.
-            let drawn = self.ctx.prng.between(0, STORE_HEARTBEAT_MS - 1);
-            let phase = setup.heartbeat_phase_ms.unwrap_or(drawn);
-            let store = self.stores.get_mut(&setup.meta.id).expect("it was just placed");
-            store.start(phase, None, &mut self.ctx);
+        for store_setup in setup.stores.iter().filter(|store| store.running) {
+            // Draw in any case, so that one store's fixed offset does not shift the others.
+            let random_ms = self.ctx.prng.between(0, STORE_HEARTBEAT_MS - 1);
+            let first_heartbeat_ms = store_setup.heartbeat_phase_ms.unwrap_or(random_ms);
+            let store = self.stores.get_mut(&store_setup.meta.id).expect("it was just placed");
+            store.start(first_heartbeat_ms, None, &mut self.ctx);
         }
     }
 
-    /// Lets the peers campaign at once that the setup names as leaders.
+    /// Starts an election at once on each peer that the setup names as its Region's leader.
     fn elect_named_leaders(&mut self, setup: &Setup) {
         for region in &setup.regions {
             let Some(store) = region.leader.and_then(|id| self.stores.get_mut(&id)) else {
@@ -385,9 +386,11 @@ impl Cluster {
 
     /// A hash of the run so far: equal for runs that went the same way, natively and in wasm.
     /// Recorded runs depend on it, so the order and the packing of the values must not change.
+    /// Shifts pack two values into one number, and `u64::MAX` stands for `None`.
     pub fn fingerprint(&self) -> u64 {
         let mut digest = self.ctx.trace;
         digest.add_number(self.ctx.now.0);
+        // A refused start or heartbeat is only logged, and changes nothing.
         digest.add_number((self.events().len() - self.logged_refusals) as u64);
         for store in self.stores.values() {
             store.digest(&mut |number| digest.add_number(number));
@@ -434,7 +437,7 @@ impl Cluster {
         Ok(&self.ctx.events.all()[first_new..])
     }
 
-    /// Checks a command, and reserves the room that it needs.
+    /// Checks a command, and counts the Regions that it will create towards the size limits.
     fn admit_command(&mut self, command: &Command) -> Result<(), Refusal> {
         self.check_command(command).inspect_err(|_| self.log_refused_start(command))?;
         let planned = self.check_growth(command).map_err(Refusal::Limit)?;
@@ -460,8 +463,9 @@ impl Cluster {
         is_done
     }
 
-    /// [`Cluster::advance_bounded`] without the closing check of the invariants, which is costly.
-    /// A caller that takes many short steps ends them with [`Cluster::advance`].
+    /// Dispatches the items due by `until`, at most `budget`, and returns whether `until` was
+    /// reached. Unlike [`Cluster::advance_bounded`] it skips the costly closing check of the
+    /// invariants, so a caller that takes many short steps ends them with [`Cluster::advance`].
     pub fn dispatch_due(&mut self, until: Millis, budget: &mut usize) -> bool {
         while *budget > 0 {
             let Some((due_at, item)) = self.ctx.queue.pop(until) else {
@@ -470,6 +474,7 @@ impl Cluster {
                 return true;
             };
             *budget -= 1;
+            // The simulated Prometheus takes its due samples before the clock moves on.
             self.scrape_before(due_at);
             self.ctx.now = due_at;
             self.dispatch(item);
@@ -493,6 +498,7 @@ impl Cluster {
         for event in &self.ctx.events.all()[self.checked_events..] {
             self.ctx.checker.record_event(&event.kind);
             self.sizes.record_event(&event.kind);
+            // Once a recovery changes peers, the stores that do not report to it count as replaced.
             if let EventKind::RecoveryStage { stage, .. } = event.kind
                 && stage.changes_peers()
             {
@@ -702,7 +708,7 @@ impl Cluster {
         self.with_running_store(to, |store, ctx| store.on_envelope(envelope, ctx));
     }
 
-    /// Adds a delivered message to the run's fingerprint.
+    /// Adds a delivered message to the run's fingerprint. The shifts mix several ids into a number.
     fn trace_message(&mut self, envelope: &Envelope) {
         let trace = &mut self.ctx.trace;
         trace.add_number(self.ctx.now.0);
@@ -732,6 +738,7 @@ impl Cluster {
     /// Ends a store's process, whether it runs or still waits for PD. Without a `cause`, the latest
     /// event of the process, such as a panic, is the cause.
     pub(crate) fn stop_store(&mut self, id: StoreId, cause: Option<EventId>) {
+        // A process that still waits for PD has no peers or connections to end.
         if self.end_wait_for_pd(id).is_some() {
             self.ctx.emit(EventKind::StoreStopped(id), cause);
         }
@@ -754,6 +761,7 @@ impl Cluster {
 }
 
 /// Adds PD's state to a fingerprint: its configuration, recovery, stores, Regions and operators.
+/// Shifts pack two values into one number, and `u64::MAX` or 0 stands for `None`.
 fn digest_pd(pd: &Pd, digest: &mut Fingerprint) {
     pd.digest_lost_stores(&mut |number| digest.add_number(number));
     pd.replication().digest(&mut |number| digest.add_number(number));

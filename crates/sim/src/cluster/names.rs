@@ -24,6 +24,7 @@ impl Cluster {
             return self.resolve_on_hosts(hosts, action).map(Cow::Owned);
         }
 
+        // Of the other commands, only SQL statements name a table.
         if !matches!(command, Command::Table(_) | Command::SetTiflashReplica { .. }) {
             return Ok(Cow::Borrowed(command));
         }

@@ -53,6 +53,7 @@ impl Cluster {
         if self.pd.is_serving() && (is_tombstone || state.is_none()) {
             let cause = self.ctx.events.latest(EventSubject::Record(store));
             self.ctx.emit(EventKind::StoreHeartbeatRefused { store, is_tombstone }, cause);
+            // The event changes nothing, so the run's fingerprint leaves it out.
             self.logged_refusals += 1;
         }
     }
@@ -138,9 +139,11 @@ impl Cluster {
         let steps = self.pd.advance(self.ctx.now, &mut self.ctx.events);
         self.send_operator_steps(steps);
 
+        // Stores that were started without a PD leader may be able to register now.
         if !had_leader {
             self.start_waiting_stores();
         }
+        // The stores' PD clients find the new leader at their next retry.
         if !was_serving && self.pd.is_serving() {
             self.ctx.schedule(PD_RETRY_MS, Scheduled::PdReconnected);
         }

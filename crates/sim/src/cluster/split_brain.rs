@@ -57,12 +57,14 @@ impl Cluster {
     fn following_majority(&self, leader: &PeerFsm) -> Option<Vec<StoreId>> {
         let follows = |store: &StoreId| {
             let peer = self.store(*store).and_then(|store| store.peer(leader.region_id()));
+            // A peer in the leader's term follows it, even if it has not heard from it yet.
             peer.is_some_and(|peer| {
                 peer.term() == leader.term() && peer.leader_id().is_none_or(|id| id == leader.id())
             })
         };
         let members = leader.region().peers.iter().map(|peer| peer.store);
         let (following, others): (Vec<StoreId>, Vec<StoreId>) = members.partition(follows);
-        (leader.is_leader() && has_quorum_without(leader.region(), &others)).then_some(following)
+        let has_majority = leader.is_leader() && has_quorum_without(leader.region(), &others);
+        has_majority.then_some(following)
     }
 }

@@ -23,6 +23,7 @@ impl Cluster {
             }
 
             let mut meta = store.meta().clone();
+            // A store's ID is kept on its disk, so on an empty one it registers under a new ID.
             if store.finds_no_data() {
                 meta.id = self.pd.next_store_id();
             }
@@ -34,9 +35,10 @@ impl Cluster {
             store.check_voters()?;
 
             // Of two stores with the same address, the first would take the port.
-            for by in stores[..index].iter().filter(|other| *other != id) {
-                if self.require_store(*by)?.meta().address == meta.address {
-                    return Err(StartError::AddressInUse { address: meta.address, by: *by }.into());
+            for earlier in stores[..index].iter().filter(|other| *other != id) {
+                if self.require_store(*earlier)?.meta().address == meta.address {
+                    let error = StartError::AddressInUse { address: meta.address, by: *earlier };
+                    return Err(error.into());
                 }
             }
         }
@@ -48,6 +50,7 @@ impl Cluster {
         if self.stores.contains_key(&meta.id) || self.pd.stores().contains_key(&meta.id) {
             return Err(StartError::Exists(meta.id).into());
         }
+        // A store that cannot reach PD is not refused: it starts, and waits.
         if self.reaches_pd(meta.id) {
             self.check_register(meta)?;
         }
@@ -94,6 +97,7 @@ impl Cluster {
             if let Some(subject) = refusal_subject(&error) {
                 let cause = self.ctx.events.latest(subject);
                 self.ctx.emit(EventKind::StoreStartFailed { store, error: Box::new(error) }, cause);
+                // The event changes nothing, so the run's fingerprint leaves it out.
                 self.logged_refusals += 1;
             }
         }
@@ -133,6 +137,7 @@ impl Cluster {
         for &id in stores {
             match self.check_register(self.stores[&id].meta()) {
                 Err(error) if self.reaches_pd(id) => self.fail_start(id, error, cause),
+                // A store that cannot reach PD hears no refusal: it starts, and waits.
                 Ok(()) | Err(_) => self.start_store(id, cause),
             }
         }
@@ -154,7 +159,8 @@ impl Cluster {
             return self.start_on_empty_disk(id, cause);
         }
 
-        // A store that was given up may still hold majorities that a recovery has replaced.
+        // A store that was left out of a recovery or made a Tombstone may still hold majorities
+        // that were replaced since. The invariant checker has to expect that.
         if self.ctx.checker.given_up().contains(&id) || self.pd.once_tombstone().contains(&id) {
             self.ctx.checker.record_return(id, store.regions_on_disk().into_iter());
         }
@@ -209,7 +215,8 @@ impl Cluster {
         self.pd
             .put_store(self.ctx.now, &meta, &mut self.ctx.events, Some(cause))
             .expect("PD was just asked");
-        store.start(0, Some(cause), &mut self.ctx);
+        let first_heartbeat_ms = 0;
+        store.start(first_heartbeat_ms, Some(cause), &mut self.ctx);
         // PD's answer to the registration carries the status of DR Auto-Sync.
         store.on_replication(self.pd.replication().status().cloned(), &mut self.ctx);
     }

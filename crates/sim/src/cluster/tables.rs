@@ -181,6 +181,7 @@ impl Cluster {
             match first_region.filter(|info| info.region.contains(&key)) {
                 Some(info) if info.region.start == key => {}
                 Some(info) => by_region.entry(info.region.id).or_default().push(key),
+                // PD knows no Region for the key yet, so it waits for the retry.
                 None => unfinished.push(key),
             }
         }
@@ -291,6 +292,7 @@ impl Cluster {
         let dropped_at = self.ctx.events.latest(EventSubject::Table(table));
         let replicas = dropped.replica_count;
         let destroyed = self.ctx.emit(EventKind::TableDestroyed { table, replicas }, dropped_at);
+        // No replicas and no policy: this deletes both kinds of the table's rules.
         self.pd.set_tiflash_rule(self.ctx.now, table, 0, destroyed);
         self.apply_policy(table, None, destroyed);
     }

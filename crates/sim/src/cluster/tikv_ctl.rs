@@ -44,6 +44,7 @@ impl Cluster {
         let disk = self.open_disk(store)?;
         let lost =
             self.region_at_pd(lost)?.ok_or(refused(TikvCtlError::NothingToRecreate(lost)))?;
+        // PD takes all IDs from one counter: the Region gets the next, its peer the one after.
         let id = self.pd.next_store_id().0;
         let new = Region {
             id: RegionId(id),
@@ -52,6 +53,7 @@ impl Cluster {
             ..Region::clone(lost)
         };
 
+        // tikv-ctl refuses if a Region on this disk still has any of the keys.
         match disk.local_regions().find(|existing| existing.overlaps(&new)) {
             Some(existing) if (&existing.start, &existing.end) == (&new.start, &new.end) => {
                 Err(refused(TikvCtlError::StillExists(new.id)))
@@ -68,11 +70,12 @@ impl Cluster {
         let peer = new.peers[0].id;
         self.pd.reserve_id(peer.0);
         let disk = self.stores.get_mut(&store).expect("the command was checked");
-        disk.place_peer(new.clone(), peer, 1);
+        let empty_size_mib = 1;
+        disk.place_peer(new.clone(), peer, empty_size_mib);
         self.ctx.checker.check_epoch(new.id, store, peer, new.epoch);
 
         // tikv-ctl does not check whether other stores still have these keys, so Regions may now
-        // overlap.
+        // overlap. Marking those as edited tells the invariant checker to expect that.
         let everywhere = self.stores.values().flat_map(Store::local_regions);
         for region in everywhere.filter(|old| !old.peers.is_empty() && old.overlaps(&new)) {
             self.ctx.checker.record_edit(region.id, cause);
@@ -93,12 +96,14 @@ impl Cluster {
         let disk = self.open_disk(store)?;
         let local_peer = |region: &Region| region.peer_on(store).map(|local_peer| local_peer.id);
         for &region in regions {
+            // With `force`, tikv-ctl does not ask PD.
             let at_pd = if force { None } else { self.region_at_pd(region)? };
             match (disk.region_on_disk(region), at_pd) {
                 (_, None) if !force => return refused(TikvCtlError::NotInPd(region)),
                 (None, _) if disk.tombstone_of(region).is_none() => {
                     return refused(TikvCtlError::NoLocalState { region, force });
                 }
+                // PD's members have to be newer than the disk's, and no longer include this peer.
                 (Some(on_disk), Some(at_pd)) if at_pd.epoch.conf_ver <= on_disk.epoch.conf_ver => {
                     return refused(TikvCtlError::SameMembers(region));
                 }
@@ -121,8 +126,10 @@ impl Cluster {
     ) {
         let disk = self.stores.get_mut(&store).expect("the command was checked");
         for &region in regions {
+            // The tombstone gets PD's members, or with `force` those on the disk.
             let at_pd = if force { None } else { self.pd.region(region) };
             disk.set_tombstone(region, at_pd.map(|info| info.region.clone()));
+            // A forced tombstone may destroy a current member, which ends Raft's guarantees.
             if force {
                 self.ctx.checker.record_edit(region, cause);
             }

@@ -296,6 +296,7 @@ impl StoreFacts<'_> {
                 Some(true)
             }
             Some(ProcessState::WaitingForPd | ProcessState::Stopped) => Some(false),
+            // Files do not show the process. A store that PD has given up counts as stopped.
             None if self.is_removed() || self.is_destroyed => Some(false),
             None => self.is_connected,
         }
@@ -370,10 +371,11 @@ impl<'a> Facts<'a> {
         // simulation, it decides instead.
         let knows_process =
             || self.stores.get(&peer.store).is_some_and(|store| store.process.is_some());
+        let is_known_down = || facts.down_s.is_some() && !knows_process();
         self.is_running(peer.store) != Some(false)
             && !facts.is_absent
             && !facts.is_destroyed
-            && (facts.down_s.is_none() || knows_process())
+            && !is_known_down()
     }
 
     /// Whether a peer is a TiFlash learner that can serve queries.
@@ -406,6 +408,7 @@ impl<'a> Facts<'a> {
         facts: &'s RegionFacts<'_>,
     ) -> impl Iterator<Item = &'s TableFacts> + Clone {
         self.tables_of(facts).iter().filter(|table| {
+            // Without a count, the table may want a replica unless the input lists all that do.
             table.has_rows_in(facts.region)
                 && table.tiflash_replicas.map_or(!self.knows_tiflash, |count| count > 0)
         })

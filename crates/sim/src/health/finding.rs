@@ -268,16 +268,19 @@ impl Diagnosis {
             builders.into_iter().map(|(code, builder)| builder.finish(code)).collect();
         let unchecked = unchecked_subjects(cluster);
 
-        // Logs alone show the past, so they allow no verdict on the cluster's current state.
+        // Logs alone show the past, so they allow no verdict on the cluster's current state. Any
+        // answer of PD, TiUP's list of PD members, or TiDB's TiFlash status shows the present.
         let is_only_logs = cluster.is_pd_serving.is_none()
             && cluster.pd_members.is_none()
             && findings.iter().all(|finding| finding.code != Code::PdNotBootstrapped)
             && cluster.tables.iter().all(|table| table.is_tiflash_ready.is_none());
-        let health = match findings.iter().map(|finding| finding.code.severity()).max() {
+        let lacks_essentials = unchecked.iter().any(|(_, is_essential)| *is_essential);
+        let worst = findings.iter().map(|finding| finding.code.severity()).max();
+        let health = match worst {
             _ if is_only_logs => Health::Unknown,
             Some(Severity::Unavailable) => Health::Unavailable,
             Some(Severity::Degraded) => Health::Degraded,
-            _ if unchecked.iter().any(|(_, is_essential)| *is_essential) => Health::Unknown,
+            _ if lacks_essentials => Health::Unknown,
             Some(Severity::Note) | None => Health::Healthy,
         };
         Diagnosis { health, findings, unchecked }
@@ -324,6 +327,7 @@ impl FindingBuilder {
         }
     }
 
+    /// The finding of the kind `code`, from all cases that were added.
     fn finish(mut self, code: Code) -> HealthFinding {
         // Regions from log lines are listed only if the rules found none in PD's data.
         if self.regions.is_empty() {
@@ -346,16 +350,20 @@ const DEFAULT_MAX_REPLICAS: usize = 3;
 /// The subjects that the facts do not cover, each with whether it is essential: without an
 /// essential subject, the cluster cannot be called healthy.
 fn unchecked_subjects(cluster: &Facts<'_>) -> Vec<(CheckSubject, bool)> {
+    const ESSENTIAL: bool = true;
+    const OPTIONAL: bool = false;
+
     let stores = || cluster.stores.values().filter(|store| !store.is_removed());
     let mut unchecked = Vec::new();
 
     if !cluster.knows_stores || stores().any(|store| store.is_running().is_none()) {
-        unchecked.push((CheckSubject::Stores, true));
+        unchecked.push((CheckSubject::Stores, ESSENTIAL));
     }
     if !cluster.knows_regions {
-        unchecked.push((CheckSubject::Regions, true));
+        unchecked.push((CheckSubject::Regions, ESSENTIAL));
     }
     if !cluster.knows_tiflash {
+        // TiFlash replicas are essential only if a store could hold one.
         let has_tiflash =
             stores().any(|store| store.meta.engine == Engine::TiFlash && !store.is_compute);
         unchecked.push((CheckSubject::Tiflash, has_tiflash));
@@ -373,21 +381,21 @@ fn unchecked_subjects(cluster: &Facts<'_>) -> Vec<(CheckSubject, bool)> {
 
     // The remaining subjects are never essential.
     if cluster.stores.is_empty() || stores().any(|store| store.is_up() && store.space.is_none()) {
-        unchecked.push((CheckSubject::Disks, false));
+        unchecked.push((CheckSubject::Disks, OPTIONAL));
     }
     let scheduling = &cluster.scheduling;
     let limits = [scheduling.leader_limit, scheduling.region_limit, scheduling.replica_limit];
     if limits.contains(&None) {
-        unchecked.push((CheckSubject::Limits, false));
+        unchecked.push((CheckSubject::Limits, OPTIONAL));
     }
     if scheduling.has_evict_leader.is_none() {
-        unchecked.push((CheckSubject::Schedulers, false));
+        unchecked.push((CheckSubject::Schedulers, OPTIONAL));
     }
     if cluster.pd_members.is_none() {
-        unchecked.push((CheckSubject::PdMembers, false));
+        unchecked.push((CheckSubject::PdMembers, OPTIONAL));
     }
     if !cluster.knows_logs {
-        unchecked.push((CheckSubject::Logs, false));
+        unchecked.push((CheckSubject::Logs, OPTIONAL));
     }
     unchecked
 }

@@ -24,6 +24,7 @@ impl Facts<'_> {
         scope: HealthScope,
         partitions: &[TableId],
     ) -> Vec<HealthIssue> {
+        // Without PD nothing else can be checked.
         if self.is_pd_serving == Some(false) {
             return vec![HealthIssue::PdSilent];
         }
@@ -48,16 +49,20 @@ impl Facts<'_> {
         rules::check_all(self, &mut |case| {
             let Case { issue: Some(issue), region, table, .. } = case else { return };
             let is_in_scope = match (&issue, scope) {
+                // Set aside: it is reported only if there is no other issue (see below).
                 (HealthIssue::LookedUpInVain { store, .. }, _) => {
                     if scope == HealthScope::Store(*store) {
                         first_failed_lookup.get_or_insert(issue);
                     }
                     return;
                 }
+                // A store's check lists only the issues that this store causes.
                 (_, HealthScope::Store(store)) if !issue.is_caused_by(store) => false,
+                // In a Region's check, a silent store shows as an issue of the member on it.
                 (HealthIssue::HeartbeatStale { .. }, HealthScope::Region(_)) => false,
                 (HealthIssue::RowsWithoutRegion, _) => table.is_some_and(is_table_in_scope),
                 (HealthIssue::DiskFull(store), _) => has_members_in_scope(*store),
+                // An issue without a Region concerns the whole cluster.
                 _ => region.is_none_or(is_region_in_scope),
             };
             if is_in_scope {

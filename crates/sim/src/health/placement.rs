@@ -21,7 +21,7 @@ const MAX_PARTS: usize = 16;
 /// PD's rule checker for the facts of a cluster, or for a variation of them.
 pub struct RepairForecast<'a> {
     cluster: &'a Facts<'a>,
-    outlook: CheckerForecast<'a>,
+    checker: CheckerForecast<'a>,
     /// Regions with the same rules and members have the same outcome, and there may be a million.
     cache: BTreeMap<CacheKey, Rc<RepairOutcome>>,
 }
@@ -39,13 +39,14 @@ pub struct RepairOutcome {
 }
 
 impl<'a> RepairForecast<'a> {
+    /// A forecast for this cluster, by the rule checker of the release with these `behaviors`.
     pub fn new(cluster: &'a Facts<'a>, behaviors: ReleaseBehaviors) -> RepairForecast<'a> {
         let stores = cluster
             .stores
             .iter()
             .filter_map(|(id, store)| Some((*id, store_record_for_checker(store)?)));
-        let outlook = CheckerForecast::new(behaviors, stores.collect(), &cluster.rules);
-        RepairForecast { cluster, outlook, cache: BTreeMap::new() }
+        let checker = CheckerForecast::new(behaviors, stores.collect(), &cluster.rules);
+        RepairForecast { cluster, checker, cache: BTreeMap::new() }
     }
 
     /// Predicts the result of PD's repairs of a Region, provided that it has a leader. PD first
@@ -55,6 +56,7 @@ impl<'a> RepairForecast<'a> {
         let mut boundaries = vec![region.start.clone()];
         boundaries.extend(self.cluster.rules.split_keys(region));
         boundaries.push(region.end.clone());
+        // Without a known range, the Region cannot be divided at the rules' boundaries.
         let max_parts = if facts.has_range { MAX_PARTS } else { 1 };
         boundaries
             .windows(2)
@@ -66,7 +68,7 @@ impl<'a> RepairForecast<'a> {
     /// The outcome of PD's repairs for the part of `region` from `start` to `end`. It is cached by
     /// the part's rules and members.
     fn part_outcome(&mut self, region: &Region, start: &Key, end: &Key) -> Rc<RepairOutcome> {
-        let RepairForecast { cluster, outlook: checker, cache } = self;
+        let RepairForecast { cluster, checker, cache } = self;
         let is_down = |peer: &Peer| {
             !cluster.may_answer(*peer) || cluster.peer_facts(peer.id).down_s.is_some()
         };
@@ -144,6 +146,7 @@ fn store_record_for_checker(store: &StoreFacts<'_>) -> Option<StoreRecord> {
         started: Millis::ZERO,
         physically_destroyed: store.is_destroyed,
         down_after_ms: DOWN_AFTER,
+        // A heartbeat at the forecast's time keeps a store Up; without one it counts as Down.
         last_heartbeat: (store.is_running() != Some(false)).then_some(NOW),
         region_count: 0,
         space: DiskSpace { capacity_mib: TIB, used_mib: 0, available_mib },

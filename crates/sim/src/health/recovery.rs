@@ -142,6 +142,7 @@ impl Facts<'_> {
 impl RecoveryAssessment {
     /// Assesses the recovery that gives up exactly the stores in `failed`.
     pub fn new(cluster: &Facts<'_>, failed: &BTreeSet<StoreId>) -> RecoveryAssessment {
+        // Of the stores that are out of the cluster, only those with members matter.
         let members = cluster.regions.iter().flat_map(|facts| &facts.region.peers);
         let mut gone = BTreeSet::new();
         gone.extend(members.map(|peer| peer.store).filter(|store| cluster.is_gone(*store)));
@@ -154,6 +155,7 @@ impl RecoveryAssessment {
             steps: Vec::new(),
         };
 
+        // The obstacles depend on the actions, and the steps on everything else.
         let regions = cluster.regions.iter();
         recovery.actions =
             regions.map(|facts| recovery.action_for(cluster, facts.region)).collect();
@@ -166,11 +168,10 @@ impl RecoveryAssessment {
                 .stores
                 .get(id)
                 .is_some_and(|store| store.record != StoreRecordState::Missing);
-            is_listed
-                || cluster
-                    .recovery
-                    .as_ref()
-                    .is_some_and(|earlier| earlier.named_stores.contains(id))
+            let was_named_earlier = || {
+                cluster.recovery.as_ref().is_some_and(|earlier| earlier.named_stores.contains(id))
+            };
+            is_listed || was_named_earlier()
         };
         let given_up: BTreeSet<StoreId> = failed.iter().chain(&recovery.gone).copied().collect();
         recovery.named_stores = given_up.into_iter().filter(has_record).collect();
@@ -215,6 +216,7 @@ impl RecoveryAssessment {
         let candidates = || region.peers.iter().filter(|peer| self.can_lead(cluster, **peer));
         if candidates().next().is_none() {
             RecoveryAction::CreateEmpty
+            // A witness votes, but has no data that it could serve.
         } else if candidates().all(|peer| cluster.peer_facts(peer.id).is_witness) {
             RecoveryAction::Fail
         } else {
@@ -239,7 +241,8 @@ impl RecoveryAssessment {
             obstacles.push(RecoveryObstacle::OfflineInDoubt { lost: lost.count(), stores });
         }
 
-        // Can a recovery produce a working cluster?
+        // Can a recovery produce a working cluster? An unknown store list or release is no obstacle
+        // here.
         let has_tikv =
             cluster.stores.is_empty() || self.remaining_stores(cluster, Engine::TiKv).count() > 0;
         if is_needed && !has_tikv {
@@ -280,6 +283,7 @@ impl RecoveryAssessment {
         for (&id, store) in &cluster.stores {
             // An Offline store keeps its state when it dies, so only its heartbeats can tell.
             let is_offline = store.status() == Some(StoreStatus::Offline);
+            // A store that the recovery keeps must be alive, and one that it gives up must be dead.
             if self.is_alive(id) {
                 let is_surely_alive = store.is_connected == Some(true) && !store.is_destroyed;
                 if is_offline && !is_surely_alive {
@@ -288,6 +292,7 @@ impl RecoveryAssessment {
             } else if store.status() == Some(StoreStatus::Up) {
                 suspect.still_up.push(id);
             } else {
+                // Without data on heartbeats, only a forced deletion shows that the store is dead.
                 let may_be_alive = store.is_connected.unwrap_or(!store.is_destroyed);
                 if is_offline && may_be_alive {
                     suspect.offline_named.push(id);

@@ -103,8 +103,10 @@ impl Pd {
         }
         sources.stable_sort_by_key(|(score, store)| (Reverse(*score), *store));
         targets.stable_sort_by_key(|target| *target);
+        // The evict-leader scheduler would move the leader away again.
         targets.retain(|(_, store)| !self.schedulers.evicts(*store));
 
+        // A move is worthwhile only to a store with a lower score than the source's.
         for &(source_score, from) in &sources {
             for &(_, to) in targets.iter().take_while(|(score, _)| *score < source_score) {
                 if let Some(region) = self.movable_region(from, to) {
@@ -118,20 +120,24 @@ impl Pd {
     /// The number of leaders on a store once the running leader transfers are done.
     pub(super) fn expected_leader_count(&self, store: StoreId) -> u64 {
         let mut count = self.regions.leaders_on(store).len() as u64;
-        for operator in
-            self.operators.iter().filter(|operator| operator.kind == OperatorKind::Leader)
-        {
+        let transfers =
+            self.operators.iter().filter(|operator| operator.kind == OperatorKind::Leader);
+        for operator in transfers {
             for step in &operator.steps {
-                if let OpStep::TransferLeader { from, to } = step {
-                    count += u64::from(*to == store);
-                    count -= u64::from(*from == store).min(count);
+                let OpStep::TransferLeader { from, to } = step else { continue };
+                if *to == store {
+                    count += 1;
+                }
+                if *from == store {
+                    count = count.saturating_sub(1);
                 }
             }
         }
         count
     }
 
-    /// The next region by id, wrapping around, whose leader can move from `from` to `to`.
+    /// The first region whose leader can move from `from` to `to`, and which has no operator. The
+    /// search goes by id, starts after the region that was moved last, and wraps around.
     fn movable_region(&self, from: StoreId, to: StoreId) -> Option<RegionId> {
         let leaders = self.regions.leaders_on(from);
         let after = leaders.range(RegionId(self.balance_leader.last_region.0 + 1)..);

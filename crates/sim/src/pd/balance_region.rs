@@ -34,6 +34,8 @@ const FAST_MS: u64 = 10 * SECOND;
 const INFLUENCE: i64 = 5;
 /// With fewer regions than these, PD moves empty ones as well. PD: `InitClusterRegionThreshold`.
 const FEW_REGIONS: usize = 100;
+/// Above this many peers on a store, the tolerated difference grows. PD: 1 / `adjustRatio`.
+const PEERS_PER_TOLERATED_REGION: u64 = 200;
 
 /// The scheduler's timer, and its position among the regions.
 #[derive(Clone, Debug)]
@@ -122,7 +124,8 @@ impl Pd {
                 .is_below_schedule_limit(OperatorKind::Region, self.config.region_schedule_limit);
         let moved = may_run && self.move_region(now, events, out).is_some();
         if may_run && !moved {
-            // The next run starts after the regions that this one has considered.
+            // Nothing could be moved, so the next run starts after the regions that this one has
+            // considered. After the last region it starts over, from id 0.
             let ids = self.regions.iter().map(RegionInfo::id);
             let mut later_ids = ids.filter(|id| *id > self.balance_region.last_region);
             self.balance_region.last_region = later_ids.nth(TRIES).unwrap_or(RegionId(0));
@@ -154,22 +157,24 @@ impl Pd {
     /// suitable region. A store that became a Tombstone with peers may be a source, too.
     /// PD: `balanceRegionScheduler.Schedule`, `transferPeer`.
     fn region_to_move(&self, now: Millis) -> Option<(RegionId, Peer, StoreId)> {
-        let has_room = |scores: &StoreScores, load: StoreLimitType| {
+        // The region is not chosen yet, so ask the store limit for the largest possible size.
+        let is_within_limit = |scores: &StoreScores, load: StoreLimitType| {
             let engine = self.stores[&scores.store].meta.engine;
             self.limits.available_at(now, scores.store, engine, load, u64::MAX) <= now
         };
         let can_receive = |scores: &&StoreScores| {
             let record = &self.stores[&scores.store];
             let is_up = record.state == StoreState::Up && !record.is_disconnected(now);
-            is_up && has_room(scores, StoreLimitType::Add)
+            is_up && is_within_limit(scores, StoreLimitType::Add)
         };
 
         let tolerated = self.tolerated_mib();
         let stores = self.stores.keys().map(|store| self.store_scores(now, *store, tolerated));
         let mut stores: Vec<StoreScores> =
-            stores.filter(|scores| has_room(scores, StoreLimitType::Remove)).collect();
+            stores.filter(|scores| is_within_limit(scores, StoreLimitType::Remove)).collect();
         stores.stable_sort_by_key(|scores| (Reverse(scores.expected), scores.store));
 
+        // `stores` is sorted by descending score, so a source's targets are those after it.
         stores.iter().enumerate().find_map(|(index, from)| {
             // The source has to hold more than the target afterwards, too.
             let is_worthwhile = |to: &&StoreScores| to.as_target < from.as_source;
@@ -186,7 +191,8 @@ impl Pd {
         let score_with = |change_mib| {
             record.region_score(mib.checked_add_signed(change_mib).unwrap_or(mib), &self.config)
         };
-        // Moving data widens the margin of a source and a target alike, in whichever direction.
+        // The margin handicaps a move on both sides, so that peers do not bounce back. Data that is
+        // being moved widens it, whether it comes to the store or leaves it.
         let moving_mib = self.moving_mib(now, store);
         let margin = INFLUENCE * moving_mib.abs() + tolerated_mib;
         StoreScores {
@@ -236,7 +242,8 @@ impl Pd {
             most_peers = most_peers.max(peers);
         }
         let mean_mib = total_mib / total_peers.max(1);
-        (mean_mib * most_peers.max(200) / 200).cast_signed()
+        let scaled_peers = most_peers.max(PEERS_PER_TOLERATED_REGION);
+        (mean_mib * scaled_peers / PEERS_PER_TOLERATED_REGION).cast_signed()
     }
 
     /// The next region by id whose peer on `from` can move to one of `targets`, with that peer and
@@ -251,6 +258,8 @@ impl Pd {
         if targets.is_empty() {
             return None;
         }
+
+        // The peers on `from`, by region id, starting after the last region and wrapping around.
         let last = self.balance_region.last_region;
         let after = self.regions.iter().filter(move |info| info.id() > last);
         let before = self.regions.iter().filter(move |info| info.id() <= last);
@@ -260,11 +269,12 @@ impl Pd {
             let mut has_healthy = false;
             let of_kind = peers.clone().filter(|(info, peer)| kind.includes(info, *peer));
             for (info, peer) in of_kind.take(TRIES) {
+                // A region with a pending peer is moved only in the round for pending peers.
                 if kind != MovablePeerKind::Pending && !info.pending_peers.is_empty() {
                     continue;
                 }
-                // Fitting a region to its rules is slow. For one without a free target it could
-                // only show that the kind has a healthy region.
+                // A target is free if it has no peer of the region. Without one, the slow fit is
+                // needed only to learn whether the kind has a healthy region.
                 let is_free = |to: &&StoreId| info.region.peer_on(**to).is_none();
                 let mut free = targets.iter().filter(is_free).peekable();
                 if has_healthy && free.peek().is_none() {
@@ -287,11 +297,13 @@ impl Pd {
     /// and no operator. PD: `NewRegionDownFilter`, `NewRegionReplicatedFilter`,
     /// `NewRegionEmptyFilter`.
     fn fit_of_movable(&self, info: &RegionInfo) -> Option<RegionFit<'_>> {
-        let is_empty = info.approximate_size_mib <= 1 && self.regions.iter().len() >= FEW_REGIONS;
+        // A region of at most 1 MiB counts as empty. Only small clusters balance empty regions.
+        let is_skipped_as_empty =
+            info.approximate_size_mib <= 1 && self.regions.iter().len() >= FEW_REGIONS;
         let is_idle = info.leader.is_some()
             && info.down_peers.is_empty()
             && self.operators.get(info.id()).is_none();
-        if is_empty || !is_idle {
+        if is_skipped_as_empty || !is_idle {
             return None;
         }
         self.fit(info).filter(RegionFit::is_satisfied)

@@ -20,6 +20,7 @@ struct MemberDiff {
 }
 
 impl MemberDiff {
+    /// The additions, removals and role changes that turn `members` into `target`.
     fn between(members: &[Peer], target: &[Peer]) -> MemberDiff {
         let find =
             |peers: &[Peer], peer: &Peer| peers.iter().copied().find(|other| other.id == peer.id);
@@ -88,6 +89,7 @@ pub(super) fn members_after(info: &RegionInfo, change: Change, new_peer: PeerId)
         Change::Add { store, role } | Change::Replace { store, role, .. } => {
             members.push(Peer { id: new_peer, store, role });
         }
+        // An orphan that takes over gets the role of the member that it replaces.
         Change::SetRole(peer, role) | Change::TakeOver { orphan: peer, old: Peer { role, .. } } => {
             for member in members.iter_mut().filter(|member| member.id == peer.id) {
                 member.role = role;
@@ -105,12 +107,12 @@ pub(super) fn steps_toward(
     info: &RegionInfo,
     target: &[Peer],
 ) -> Option<Vec<OpStep>> {
-    let leads = info.leader?.store;
+    let leader_store = info.leader?.store;
     if info.region.in_joint_state() || cluster.rules.for_region(&info.region).is_none() {
         return None;
     }
     let difference = MemberDiff::between(&info.region.peers, target);
-    let mut builder = Builder { cluster, info, target, leader_store: leads, steps: Vec::new() };
+    let mut builder = Builder { cluster, info, target, leader_store, steps: Vec::new() };
     if difference.is_simple(target.len()) {
         builder.without_joint_consensus(&difference)?;
     } else {
@@ -159,17 +161,20 @@ impl Builder<'_> {
     /// store that is being drained.
     /// PD: `buildStepsWithoutJointConsensus`.
     fn without_joint_consensus(&mut self, difference: &MemberDiff) -> Option<()> {
+        // First choose who leads during the change: not the peer that is added or removed.
         let added = difference.add.first();
         if let Some(changed) = added.or(difference.remove.first()) {
             let members = self.info.region.peers.iter();
             let candidates = members.filter(|peer| peer.id != changed.id && self.may_lead(peer));
             let leader = candidates.min_by_key(|peer| {
-                let is_leaving = added.is_some() && !is_up(self.cluster, peer.store);
-                (is_leaving, peer.store != self.leader_store, peer.store)
+                let would_send_snapshot_while_draining =
+                    added.is_some() && !is_up(self.cluster, peer.store);
+                (would_send_snapshot_while_draining, peer.store != self.leader_store, peer.store)
             });
             self.transfer_leader(leader?.store);
         }
 
+        // A new voter joins as a learner, so that it has no vote while it waits for its snapshot.
         for peer in &difference.add {
             let learner = Peer { role: PeerRole::Learner, ..*peer };
             self.steps.push(OpStep::AddLearner(learner));
@@ -198,6 +203,7 @@ impl Builder<'_> {
                 promote.push(learner);
             }
         }
+        // A voter that leaves is demoted in the joint configuration, and removed afterwards.
         demote.extend(remove.iter().filter(|peer| peer.role == PeerRole::Voter));
         sort_by_store(&mut promote);
         sort_by_store(&mut demote);
@@ -206,6 +212,7 @@ impl Builder<'_> {
         let has_voter = |peers: &[Peer], store: StoreId| {
             peers.iter().any(|peer| peer.store == store && peer.role == PeerRole::Voter)
         };
+        // If the next leader is a voter already, it takes over before the roles change.
         if has_voter(&self.info.region.peers, next_leader) {
             self.transfer_leader(next_leader);
         }
@@ -226,6 +233,7 @@ impl Builder<'_> {
             }
         }
 
+        // Unless it has happened above, the leader moves now, before the old members leave.
         self.transfer_leader(next_leader);
         let removal = |peer: &Peer| OpStep::RemovePeer(Peer { role: PeerRole::Learner, ..*peer });
         self.steps.extend(remove.iter().map(removal));
@@ -258,6 +266,7 @@ fn steps_out_of_joint(cluster: &ClusterInfo<'_>, info: &RegionInfo) -> Option<Ve
             matches!(peer.role, PeerRole::Voter | PeerRole::IncomingVoter)
                 && cluster.stores.contains_key(&peer.store)
         });
+        // Prefer a store that is Up and connected, then one that is Up, then an existing voter.
         let to = staying_voters.min_by_key(|peer| {
             let is_disconnected = cluster.stores[&peer.store].is_disconnected(cluster.now);
             let is_up = is_up(cluster, peer.store);

@@ -4,6 +4,8 @@
 //! The order is PD's: first a left-over joint state, then members that no rule wants (orphans),
 //! then each rule. A `Repair` is a change that PD wants to make. Where PD cannot make one, it only
 //! logs at debug level; here the reason is returned as a `Blockage`, so that it can be shown.
+//! A "fit" assigns a region's members to its rules. `behaviors` tells how the simulated PD release
+//! acts where releases differ. A `rule_set_by` is the event that wrote a rule, shown as the cause.
 
 use std::cmp::Reverse;
 
@@ -171,10 +173,12 @@ impl<'a> RuleChecker<'a> {
     /// then the last one is kept, since it may be the only copy that is alive.
     /// PD: `fixOrphanPeers`.
     fn fix_orphans(&mut self) -> Option<Repair> {
-        let first = *self.fit.orphans.first()?;
+        let first_orphan = *self.fit.orphans.first()?;
         let behaviors = self.cluster.behaviors;
         match self.fit_health() {
-            FitHealth::Healthy => return self.remove_member(OperatorName::RemoveOrphanPeer, first),
+            FitHealth::Healthy => {
+                return self.remove_member(OperatorName::RemoveOrphanPeer, first_orphan);
+            }
             // A healthy orphan can save a copy: it takes the place of a member that is lost
             // (pd#6831).
             FitHealth::Pinned(lost) if self.is_lost(&lost) => {
@@ -187,6 +191,7 @@ impl<'a> RuleChecker<'a> {
             FitHealth::Pinned(_) | FitHealth::Unhealthy => {}
         }
 
+        // With several orphans, one can go even now. The oldest releases wait for health instead.
         if self.fit.orphans.len() >= 2
             && let Some(repair) = self.remove_surplus_orphan()
             && !behaviors.is(OrphanRules::WhenHealthy)
@@ -194,6 +199,7 @@ impl<'a> RuleChecker<'a> {
             return Some(repair);
         }
 
+        // No orphan can be removed: record that each is kept.
         let why = BlockedReason::OrphanKeptWhileUnhealthy;
         for peer in &self.fit.orphans {
             let rule_set_by = self.rule_that_left_out(*peer);
@@ -220,7 +226,8 @@ impl<'a> RuleChecker<'a> {
         FitHealth::Healthy
     }
 
-    /// Lets a healthy orphan take the place of a lost member, which saves copying the data.
+    /// Lets a healthy orphan take the place of a lost member, which saves copying the data. `None`
+    /// if no orphan is healthy and on a store that the member's rule allows.
     fn replace_with_orphan(&self, lost: Peer) -> Option<Repair> {
         for orphan in &self.fit.orphans {
             let is_unhealthy = self.is_unhealthy(orphan) || self.is_on_silent_store(orphan);
@@ -230,6 +237,7 @@ impl<'a> RuleChecker<'a> {
             }
             let takes_over = Change::TakeOver { orphan: *orphan, old: lost };
             return match (orphan.role, lost.role) {
+                // The orphan needs the other role: one operator changes it and removes the member.
                 (PeerRole::Learner, PeerRole::Voter) | (PeerRole::Voter, PeerRole::Learner) => self
                     .buildable_repair(
                         OperatorName::ReplaceDownPeerWithOrphanPeer,
@@ -237,6 +245,7 @@ impl<'a> RuleChecker<'a> {
                         None,
                     ),
                 // The orphan has the right role already, so removing the lost member is enough.
+                // Only releases that look at disconnected stores have this shortcut.
                 _ if orphan.role == lost.role && self.sees_disconnected() => {
                     self.remove_member(OperatorName::RemoveReplacedOrphanPeer, lost)
                 }
@@ -249,6 +258,7 @@ impl<'a> RuleChecker<'a> {
     /// Of two or more orphans, removes an unhealthy one even though the Region is not healthy.
     /// Later releases also remove a second healthy one.
     fn remove_surplus_orphan(&self) -> Option<Repair> {
+        // The checks are closures, so that a behavior is read only where it decides something.
         let behaviors = self.cluster.behaviors;
         let counts_surplus = || behaviors.is(OrphanRules::SurplusToo);
         let removes_healthy = || {
@@ -259,6 +269,7 @@ impl<'a> RuleChecker<'a> {
         let mut has_healthy = false;
         for orphan in &self.fit.orphans {
             if self.is_unhealthy(orphan) {
+                // The same removal either way: only the operator's name depends on the release.
                 let name = if counts_surplus() && self.sees_disconnected() {
                     OperatorName::RemoveUnhealthyOrphanPeer
                 } else {
@@ -267,10 +278,11 @@ impl<'a> RuleChecker<'a> {
                 return self.remove_member(name, *orphan);
             }
             // One healthy orphan is kept: it can take the place of a lost member.
+            // Of the others, one on a disconnected store goes first.
             if has_healthy && removes_healthy() {
                 let silent = self.fit.orphans.iter().find(|peer| self.is_on_silent_store(peer));
-                return self
-                    .remove_member(OperatorName::RemoveOrphanPeer, *silent.unwrap_or(orphan));
+                let surplus = *silent.unwrap_or(orphan);
+                return self.remove_member(OperatorName::RemoveOrphanPeer, surplus);
             }
             has_healthy = true;
         }
@@ -323,6 +335,7 @@ impl<'a> RuleChecker<'a> {
             fit.rule.engine() == Engine::TiFlash && (fit.peers.len() as u64) < fit.rule.count
         };
         let rule_fit = self.fit.rule_fits.iter().find(lacks_learner)?;
+        // Releases without this fix add the learner only once the Offline peer has moved.
         if self.cluster.behaviors.is(MissingLearner::AfterOfflinePeer) {
             return None;
         }
@@ -389,7 +402,8 @@ impl<'a> RuleChecker<'a> {
         let rule = rule_fit.rule;
         let mut other_stores = rule_fit.stores.clone();
         // The new store is compared with the rule's other stores, or with the old one if there is
-        // no other. PD: `SelectStoreToFix`.
+        // no other. Releases that get stuck with a single replica drop the old store even then.
+        // PD: `SelectStoreToFix`.
         if other_stores.len() > 1 || self.cluster.behaviors.is(SingleReplica::Stuck) {
             other_stores.retain(|store| store.id != old.store);
         }
@@ -408,7 +422,8 @@ impl<'a> RuleChecker<'a> {
     }
 
     /// Gives a member the role that its rule asks for, by a promotion, a demotion or a leader
-    /// transfer. PD: `fixLooseMatchPeer`.
+    /// transfer. `None` if the member to promote is unhealthy, or no peer can take the leadership.
+    /// PD: `fixLooseMatchPeer`.
     fn fix_role(&self, rule_fit: &RuleFit<'_>, peer: Peer) -> Option<Repair> {
         let rule = rule_fit.rule;
         let can_lead = |peer: &&Peer| {
@@ -417,9 +432,11 @@ impl<'a> RuleChecker<'a> {
                 && self.cluster.allows_leader(self.info, peer.store)
         };
         let (name, change) = match rule.role {
+            // A voter that should be a learner.
             RuleRole::Learner => {
                 (OperatorName::FixDemoteVoter, Change::SetRole(peer, PeerRole::Learner))
             }
+            // A learner that should vote.
             RuleRole::Voter | RuleRole::Leader | RuleRole::Follower
                 if peer.role == PeerRole::Learner =>
             {
@@ -428,12 +445,14 @@ impl<'a> RuleChecker<'a> {
                 }
                 (OperatorName::FixPeerRole, Change::SetRole(peer, PeerRole::Voter))
             }
+            // A follower that should lead.
             RuleRole::Leader => {
                 if !can_lead(&&peer) {
                     return None;
                 }
                 (OperatorName::FixLeaderRole, Change::TransferLeader(peer.store))
             }
+            // The leader should be a follower: any voter that may lead takes over.
             RuleRole::Voter | RuleRole::Follower => {
                 let to = self.info.region.peers.iter().find(can_lead)?.store;
                 (OperatorName::FixFollowerRole, Change::TransferLeader(to))
@@ -454,30 +473,31 @@ impl<'a> RuleChecker<'a> {
         // the fullest store.
         let ClusterInfo { now, limits, stores, rules, .. } = *self.cluster;
         let size = self.info.approximate_size_mib;
-        let nearest = rule_fit.stores.iter().min_by_key(|store| {
-            let room_at =
+        let least_isolated = rule_fit.stores.iter().min_by_key(|store| {
+            let removable_at =
                 limits.available_at(now, store.id, store.engine, StoreLimitType::Remove, size);
             let distance = distinct_score(store, rule, &rule_fit.stores);
             let score = self.cluster.region_score(&stores[&store.id]);
-            (distance, now < room_at, Reverse(score), store.id)
+            (distance, now < removable_at, Reverse(score), store.id)
         });
-        let nearest = *nearest?;
+        let least_isolated = *least_isolated?;
 
         // The new store is compared with the members of the same engine, under rules of this role.
         let rules = rules.for_region(&self.info.region)?;
         let is_comparable = |store: &&StoreMeta| {
             let mut same_role = rules.iter().filter(|other| other.role == rule.role);
-            store.engine == nearest.engine
-                && store.id != nearest.id
+            store.engine == least_isolated.engine
+                && store.id != least_isolated.id
                 && same_role.any(|other| other.admits(store))
         };
         let members = self.info.region.peers.iter().filter_map(|peer| self.store(peer));
         let other_stores: Vec<_> = members.map(|store| &store.meta).filter(is_comparable).collect();
-        let min_distance = 1 + distinct_score(nearest, rule, &other_stores);
+        // The new store must be strictly better isolated than the old one.
+        let min_distance = 1 + distinct_score(least_isolated, rule, &other_stores);
 
         match self.cluster.select_distant_store(self.info, rule, &other_stores, min_distance) {
             StoreChoice::Store(store) => {
-                let old = self.info.region.peer_on(nearest.id)?;
+                let old = self.info.region.peer_on(least_isolated.id)?;
                 let change = Change::Replace { old, store, role: rule.role.peer_role() };
                 self.buildable_repair(OperatorName::MoveToBetterLocation, change, rule.set_by)
             }
@@ -496,15 +516,17 @@ impl<'a> RuleChecker<'a> {
         self.buildable_repair(name, Change::Remove(peer), self.rule_that_left_out(peer))
     }
 
-    /// The repair, if an operator can be built for it. Otherwise the checker tries the next thing.
+    /// The repair, or `None` if no operator can be built for it; the checker then goes on looking.
     fn buildable_repair(
         &self,
         name: OperatorName,
         change: Change,
-        rule: Option<EventId>,
+        rule_set_by: Option<EventId>,
     ) -> Option<Repair> {
-        build_steps(self.cluster, self.info, change, PeerId(0))?;
-        Some(Repair { name, change, rule_set_by: rule })
+        // The steps are discarded, so a new peer needs no real id yet.
+        let placeholder_id = PeerId(0);
+        build_steps(self.cluster, self.info, change, placeholder_id)?;
+        Some(Repair { name, change, rule_set_by })
     }
 
     /// The latest write of a rule that admits this member's store: it made the member an orphan.
@@ -527,7 +549,8 @@ impl<'a> RuleChecker<'a> {
         self.cluster.behaviors.is(DisconnectedPeers::Unhealthy)
     }
 
-    /// Whether an orphan may take the place of this member.
+    /// Whether this member counts as lost, so that an orphan may take its place. Depending on the
+    /// release, its store has to be disconnected (silent for 20 s) or down (for 30 minutes).
     fn is_lost(&self, peer: &Peer) -> bool {
         self.cluster.behaviors.decide(|peers| match peers {
             DisconnectedPeers::Unhealthy => self.is_disconnected(peer),

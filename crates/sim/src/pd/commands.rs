@@ -1,6 +1,8 @@
 //! The commands that users give PD. Each is checked in full (`Pd::check`) before anything changes
 //! (`Pd::carry_out`), so that a refusal leaves no trace.
 //! PD: `server/handler.go`, `server/cluster/cluster.go`.
+//!
+//! A `cause` is the event that new events name as their reason: here, the command's own.
 
 use super::Pd;
 use super::builder::build_steps;
@@ -341,6 +343,7 @@ impl Pd {
                 let change = Change::Replace { old, store: to, role: old.role };
                 (region, OperatorName::AdminMovePeer, change)
             }
+            // These two change no members of one region, and so build their operators themselves.
             AddOperator::TransferLeader { region, store } => {
                 return self.transfer_leader(now, region, store, cause, events);
             }
@@ -392,6 +395,7 @@ impl Pd {
         let info = self.region_info(region)?;
         let peer = self.member(region, from)?;
         self.check_target(now, to, peer.role)?;
+        // The target store must have no other peer of the region.
         if to != from
             && let Some(there) = info.region.peer_on(to)
         {
@@ -409,13 +413,17 @@ impl Pd {
         info: &RegionInfo,
         change: Change,
     ) -> Result<(), Refusal> {
-        let fault = match info.leader {
-            None => OperatorBuildError::NoLeader,
-            Some(_) if info.region.in_joint_state() => OperatorBuildError::InJointState,
-            Some(_) => match build_steps(&self.cluster_info(now), info, change, PeerId(0)) {
-                None => OperatorBuildError::NoVoterLeft,
-                Some(_) => return Ok(()),
-            },
+        let fault = if info.leader.is_none() {
+            OperatorBuildError::NoLeader
+        } else if info.region.in_joint_state() {
+            OperatorBuildError::InJointState
+        } else {
+            // The steps are discarded, so a new peer needs no real id yet.
+            let placeholder_id = PeerId(0);
+            if build_steps(&self.cluster_info(now), info, change, placeholder_id).is_some() {
+                return Ok(());
+            }
+            OperatorBuildError::NoVoterLeft
         };
         Err(Refusal::CannotBuild { region: info.id(), fault })
     }
@@ -435,7 +443,8 @@ impl Pd {
         }
     }
 
-    /// Checks `operator add transfer-leader`.
+    /// Checks `operator add transfer-leader`: `store` must have a healthy voter that does not lead
+    /// already.
     fn check_transfer_leader(&self, region: RegionId, store: StoreId) -> Result<(), Refusal> {
         let info = self.region_info(region)?;
         let voter = info.region.peer_on(store).filter(|peer| peer.role != PeerRole::Learner);

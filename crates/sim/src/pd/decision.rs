@@ -32,7 +32,8 @@ pub struct CheckerInput {
 }
 
 impl CheckerInput {
-    /// The operator that PD makes next for the region, if any; a new peer has the id 1.
+    /// The name and steps of the operator that PD makes next for the region; `None` unless the rule
+    /// checker finds a repair that it can make now. A new peer has the id 1.
     pub fn next_operator(&self, info: &RegionInfo) -> Option<(OperatorName, Vec<OpStep>)> {
         // Store sizes are read from the region cache, so give each store one region of its size.
         let mut regions = RegionTree::default();
@@ -49,6 +50,7 @@ impl CheckerInput {
             regions.put(RegionInfo::unreported(Arc::new(region), *mib));
         }
 
+        // Store limits, schedulers and settings are at their defaults.
         let cluster = ClusterInfo {
             now: self.now,
             stores: &self.stores,

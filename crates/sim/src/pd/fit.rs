@@ -62,16 +62,18 @@ impl<'a> RegionFit<'a> {
     /// lowering the members' isolation. PD: `RegionFit.Replace`.
     pub(super) fn can_replace(&self, old: StoreId, new: &StoreMeta) -> bool {
         let Some(fit) = self.rule_on(old) else { return false };
+        // `new` has a member that counts in the same role already, so no location is added.
         if self.rule_on(new.id).is_some_and(|other| other.rule.role == fit.rule.role) {
             return true;
         }
 
-        let replace = |store: &&'a StoreMeta| if store.id == old { new } else { *store };
-        let labels = &fit.rule.location_labels;
-        fit.rule.admits(new) && {
-            let stores_after: Vec<&StoreMeta> = fit.stores.iter().map(replace).collect();
-            isolation_score(&stores_after, labels) >= isolation_score(&fit.stores, labels)
+        if !fit.rule.admits(new) {
+            return false;
         }
+        let replace = |store: &&'a StoreMeta| if store.id == old { new } else { *store };
+        let stores_after: Vec<&StoreMeta> = fit.stores.iter().map(replace).collect();
+        let labels = &fit.rule.location_labels;
+        isolation_score(&stores_after, labels) >= isolation_score(&fit.stores, labels)
     }
 }
 
@@ -110,6 +112,8 @@ pub(super) fn fit<'a>(
     info: &RegionInfo,
 ) -> Option<RegionFit<'a>> {
     let rules = rules.for_region(&info.region)?;
+
+    // Healthy members come first, so that the rules prefer them and unhealthy ones are left over.
     let mut peers = info.region.peers.clone();
     peers.stable_sort_by_key(|peer| (Reverse(state_score(info, peer)), peer.id));
     let candidates = peers.iter().map(|peer| FitCandidate {
@@ -119,6 +123,7 @@ pub(super) fn fit<'a>(
     });
     let members = FitCandidates(candidates.collect());
 
+    // Choose the members for each rule. A set of members is a bit mask of their indexes.
     let choices = members.best_choices(rules, members.all(), &mut BestChoices::new());
     let rule_fits = rules.iter().zip(&choices).map(|(rule, choice)| {
         let has_role = |peer: &Peer| rule.role.accepts(peer.role, info.is_leader(peer.id));
@@ -132,6 +137,7 @@ pub(super) fn fit<'a>(
     });
     let rule_fits = rule_fits.collect();
 
+    // The members that no rule has taken are the orphans.
     let taken = choices.iter().fold(0, |taken, choice| taken | choice.members);
     let orphans = members.in_set(!taken).map(|member| member.peer).collect();
     Some(RegionFit { rule_fits, orphans })
@@ -176,9 +182,9 @@ impl<'a> FitCandidates<'a> {
         members.filter(move |(index, _)| set >> index & 1 == 1).map(|(_, member)| member)
     }
 
-    /// The best choice for each rule from the set `free`, by backtracking. An earlier rule's score
-    /// outweighs all later ones; of equal choices, the first is taken.
-    /// PD: `fitRule`, `compareBest`.
+    /// The best choice of members for each rule from the bit mask `free`, by backtracking. An
+    /// earlier rule's score outweighs all later ones; of equal choices, the first is taken.
+    /// `solved` memoizes the results. PD: `fitRule`, `compareBest`.
     fn best_choices(
         &self,
         rules: &[Arc<Rule>],
@@ -190,6 +196,7 @@ impl<'a> FitCandidates<'a> {
             return best.clone();
         }
 
+        // The free members on stores that this rule admits.
         let mut suitable = 0;
         for (index, member) in self.0.iter().take(MAX_FITTED_MEMBERS).enumerate() {
             let is_free = free >> index & 1 == 1;
@@ -198,9 +205,11 @@ impl<'a> FitCandidates<'a> {
             }
         }
 
+        // Try each combination of them for this rule, and leave the rest to the later rules.
         let mut best: Vec<RuleChoice> = Vec::new();
         for members in combinations(suitable, rule.count) {
             let choice = self.score_choice(rule, members);
+            // The later rules cannot make up for a worse score on this one.
             if best.first().is_some_and(|best_first| choice.score < best_first.score) {
                 continue;
             }
@@ -210,13 +219,16 @@ impl<'a> FitCandidates<'a> {
                 best = choices;
             }
         }
+
+        // The last two rules are cheap enough to solve again.
         if rules.len() > 2 {
             solved.insert((rules.len(), free), best.clone());
         }
         best
     }
 
-    /// Scores the set `members` for a rule.
+    /// Scores the bit mask `members` for a rule: by their number, then by how many have the rule's
+    /// role, then by how far apart their location labels put them.
     fn score_choice(&self, rule: &Rule, members: u64) -> RuleChoice {
         let has_role =
             |member: &&FitCandidate| rule.role.accepts(member.peer.role, member.is_leader);
@@ -248,6 +260,7 @@ fn combinations(members: u64, count: u64) -> impl Iterator<Item = u64> {
         first &= !(1 << first.ilog2());
     }
 
+    // Trying every subset of many members would take too long, so they get only the first.
     let limit = if members.count_ones() <= MAX_COMBINED_MEMBERS { usize::MAX } else { 1 };
     // The next larger number whose bits are all in `members`; it wraps to 0 after the last.
     let next = move |set: &u64| Some(set.wrapping_sub(members) & members).filter(|set| *set != 0);

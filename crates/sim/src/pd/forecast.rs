@@ -109,10 +109,13 @@ impl<'a> CheckerForecast<'a> {
             schedulers: &self.schedulers,
             config: &self.config,
         };
+        // Bound the loop: each peer is added or removed once, and may then change its role and its
+        // location, which makes three repairs.
         let rules = self.rules.at(&region.start);
-        // Each peer is added or removed once, and may then change its role and its location.
         let wanted_peers: u64 = rules.iter().map(|rule| rule.count).sum();
         let max_repairs = 3 * (region.peers.len() as u64 + wanted_peers);
+
+        // With size 0 no store limit delays a repair.
         let mut info = RegionInfo::unreported(Arc::new(region), 0);
         info.down_peers = down.iter().map(|peer| (*peer, HOUR)).collect();
 
@@ -130,6 +133,7 @@ impl<'a> CheckerForecast<'a> {
             if let Change::TransferLeader(to) = repair.change {
                 info.leader = info.region.peer_on(to);
             }
+            // Every operator ends outside a joint state.
             for peer in &mut peers {
                 peer.role = match peer.role {
                     PeerRole::Voter | PeerRole::IncomingVoter => PeerRole::Voter,
@@ -180,7 +184,8 @@ impl<'a> CheckerForecast<'a> {
         };
         let mut candidates: Vec<&StoreRecord> = self.stores.values().filter(is_free).collect();
         if candidates.is_empty() {
-            // A new store has to meet the rule, so the rule is the better explanation.
+            // No store is free, so the user has to add one. If the rule restricts where that store
+            // may be, the restriction is the more useful explanation.
             return if rule.constraints.iter().any(|constraint| constraint.key != "engine") {
                 Hindrance::Constraints
             } else if !rule.isolation_level.is_empty() {
@@ -198,9 +203,12 @@ impl<'a> CheckerForecast<'a> {
         if candidates.is_empty() {
             return Hindrance::Isolation;
         }
-        if candidates.iter().all(|store| store.is_low_space(|| 0, &self.config)) {
+        // The forecast has no region cache, so it counts no regions on any store.
+        let no_regions = || 0;
+        if candidates.iter().all(|store| store.is_low_space(no_regions, &self.config)) {
             return Hindrance::LowSpace(candidates.iter().map(|store| store.meta.id).collect());
         }
+        // A store passes every filter, so it is this release's checker that fails to use it.
         Hindrance::Checker
     }
 }

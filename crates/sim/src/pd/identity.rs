@@ -64,6 +64,7 @@ impl Pd {
 
     /// Checks `pd-recover`: it needs an empty PD, and an `alloc_id` that covers all ids in use.
     pub(super) fn check_rebuild(&self, alloc_id: u64) -> Result<(), Refusal> {
+        // The highest id that has been allocated.
         let least = self.ids.peek() - 1;
         if self.storage.identity != Identity::New {
             Err(Refusal::Pd(PdError::AlreadyBootstrapped))
@@ -94,11 +95,13 @@ impl Pd {
     pub(super) fn load_identity(&mut self) {
         match self.storage.identity {
             Identity::Own => {}
+            // A PD with empty disks starts a cluster of its own.
             Identity::New => {
                 self.forget_configuration();
                 self.cluster_id = NEW_CLUSTER_ID;
                 self.state = PdState::ClusterIdMismatch;
             }
+            // `pd-recover` has run. It helps only if it was given the stores' cluster id.
             Identity::Given { cluster_id, alloc_id } => {
                 self.cluster_id = cluster_id;
                 if cluster_id == CLUSTER_ID {

@@ -159,7 +159,7 @@ impl Pd {
 
     /// Checks that PD can take a command. Those about its processes and disks need no leader.
     pub(super) fn check_available(&self, command: &PdCommand) -> Result<(), Refusal> {
-        let Some(fault) = self.unavailable_reason() else { return Ok(()) };
+        let Some(error) = self.unavailable_reason() else { return Ok(()) };
         let needs_no_leader = matches!(
             command,
             PdCommand::StartPd
@@ -168,10 +168,11 @@ impl Pd {
                 | PdCommand::ForceNewPdCluster
                 | PdCommand::LosePdDisks
         );
-        let is_possible = needs_no_leader
-            || (*command == PdCommand::StopPd && self.state != PdState::Stopped)
-            || (command.is_recovery_tool() && self.has_leader());
-        if is_possible { Ok(()) } else { Err(Refusal::Pd(fault)) }
+        let stops_running_pd = *command == PdCommand::StopPd && self.state != PdState::Stopped;
+        // `pd-recover` is meant for a leader with the wrong cluster id, which serves nothing else.
+        let can_recover = command.is_recovery_tool() && self.has_leader();
+        let is_possible = needs_no_leader || stops_running_pd || can_recover;
+        if is_possible { Ok(()) } else { Err(Refusal::Pd(error)) }
     }
 
     /// Puts PD into the leaderless state `next`. Running followers keep the Regions' leaders.
@@ -182,17 +183,20 @@ impl Pd {
         cause: EventId,
         events: &mut EventLog,
     ) {
-        // The next election follows from the loss of the leader, or else from the start of PD.
-        self.election_cause = Some(cause);
+        // Only running members remember the Regions' leaders, as PD last served them.
         if next == PdState::Stopped {
             self.inherited_leaders = SortedMap::new();
         } else if self.is_serving() {
             let leaders = self.regions().filter_map(|info| Some((info.region.id, info.leader?)));
             self.inherited_leaders = leaders.collect();
         }
+
+        // The next election follows from the loss of the leader, or else from the start of PD.
+        self.election_cause = Some(cause);
         if self.is_serving() {
             self.election_cause = Some(events.emit(now, EventKind::PdLeaderLost, [cause]));
         }
+
         self.state = next;
         self.is_synced = false;
         self.is_handover = false;
@@ -201,7 +205,8 @@ impl Pd {
     /// Lets the member that is being elected know the Regions' leaders, as a follower does that is
     /// fully synchronized. PD: `pkg/syncer`.
     pub(crate) fn sync_next_leader(&mut self) {
-        (self.is_synced, self.is_handover) = (true, true);
+        self.is_synced = true;
+        self.is_handover = true;
         self.members.choose_next_candidate();
     }
 
@@ -236,10 +241,12 @@ impl Pd {
         self.load_stores(now, events);
         self.load_regions();
         self.load_identity();
+        // The new leader does not schedule until most regions have sent it a heartbeat.
         self.collecting = Some(Collecting { since: now, next_check: now.after(COLLECT_CHECK_MS) });
     }
 
     /// Drops all that only the last leader's memory held, including a running unsafe recovery.
+    /// `elected` is the event of the new leader's election.
     fn forget_memory(&mut self, now: Millis, elected: EventId, events: &mut EventLog) {
         if self.recovery.stage() != RecoveryStage::Idle {
             let stage = RecoveryStage::Idle;
@@ -253,6 +260,7 @@ impl Pd {
         self.balance_leader = BalanceLeader::new(now);
         self.balance_region = BalanceRegion::new(now);
         self.merge_checker = MergeChecker::for_new_leader(now);
+        // The new leader knows of no blocked repair until it has checked the regions itself.
         for region in self.patrol.clear() {
             events.emit(now, EventKind::RepairUnblocked(region), [elected]);
         }
@@ -263,6 +271,7 @@ impl Pd {
     fn load_stores(&mut self, now: Millis, events: &mut EventLog) {
         if let Some(deleted_by) = self.storage.stores_deleted_by.take() {
             for (store, record) in std::mem::take(&mut self.stores) {
+                // Only the simulator remembers this, to notice if such a store comes back.
                 if record.state == StoreState::Tombstone {
                     self.once_tombstone.insert(store);
                 }
@@ -271,6 +280,8 @@ impl Pd {
             self.storage.heartbeats.clear();
         }
 
+        // What heartbeats had reported is gone; only the last persisted time remains. Some releases
+        // count a store's regions again only once a region heartbeat names the store.
         self.last_status.clear();
         self.uncounted = match self.behaviors.read() {
             StoreCounting::OnRegionHeartbeat => self.stores.keys().copied().collect(),
@@ -287,11 +298,13 @@ impl Pd {
     fn load_regions(&mut self) {
         let old_cache = std::mem::take(&mut self.regions);
         // Unsafe recovery clears the cache, not the storage: regions that it replaced come back.
+        // Whether a heartbeat with an older version may replace them depends on the release.
         let replaceable = self.behaviors.is(StoredRegions::Replaceable);
         for region in self.storage.regions.values() {
             let info = match old_cache.get(region.id) {
                 Some(synced) if self.is_synced => synced.clone(),
                 Some(_) | None => {
+                    // The storage has no region sizes, hence 0.
                     RegionInfo { replaceable, ..RegionInfo::unreported(region.clone(), 0) }
                 }
             };
@@ -300,7 +313,8 @@ impl Pd {
         }
     }
 
-    /// Ends the wait for heartbeats if enough have come. PD: `prepare_checker.go:check`.
+    /// Ends a new leader's wait for region heartbeats if enough have come, or the wait has timed
+    /// out. Scheduling then begins. PD: `prepare_checker.go:check`.
     pub(super) fn check_prepared(&mut self, now: Millis) {
         let Some(collecting) = self.collecting else { return };
         if now < collecting.next_check {
@@ -319,6 +333,7 @@ impl Pd {
     fn has_heard_enough(&self) -> bool {
         let mut reported = 0;
         let mut reported_on: SortedMap<StoreId, u64> = SortedMap::new();
+        // PD learns a region's leader only from its heartbeat.
         for info in self.regions.iter().filter(|info| info.leader.is_some()) {
             reported += 1;
             for peer in &info.region.peers {
@@ -341,7 +356,8 @@ impl Pd {
         &self.once_tombstone
     }
 
-    /// Feeds PD's leadership, settings and storage into the run's fingerprint.
+    /// Feeds PD's leadership, settings and storage into the run's fingerprint, a hash by which two
+    /// runs are compared. The numbers and shifts only keep different states apart.
     pub(crate) fn digest_leadership(&self, fold: &mut impl FnMut(u64)) {
         fold(match self.state {
             PdState::Serving => 0,

@@ -27,7 +27,7 @@ fn default_per_minute(engine: Engine) -> u64 {
     }
 }
 
-/// A bucket that was last changed at `at`, and held `units` then.
+/// A bucket that held `units` at the time `updated_at`.
 #[derive(Clone, Copy, Debug)]
 struct Bucket {
     units: u64,
@@ -73,6 +73,7 @@ impl StoreLimits {
         if load == StoreLimitType::Remove && self.unlimited.contains(&store) {
             return now;
         }
+        // The time that the bucket needs to gain the missing units.
         let missing = cost(size_mib).saturating_sub(self.units(now, store, engine, load));
         now.after(missing.div_ceil(self.per_minute(store, engine, load)))
     }
@@ -88,8 +89,8 @@ impl StoreLimits {
         size_mib: u64,
     ) {
         let has_room = self.available_at(now, store, engine, load, size_mib) <= now;
-        let is_free = load == StoreLimitType::Remove && self.unlimited.contains(&store);
-        if !has_room || is_free || cost(size_mib) == 0 {
+        let is_unlimited = load == StoreLimitType::Remove && self.unlimited.contains(&store);
+        if !has_room || is_unlimited || cost(size_mib) == 0 {
             return;
         }
         let units = self.units(now, store, engine, load) - cost(size_mib);
@@ -106,7 +107,8 @@ impl StoreLimits {
         self.unlimited.remove(&store);
     }
 
-    /// The units in a store's bucket at `now`.
+    /// The units in a store's bucket at `now`, refilled since its last use. It is full at
+    /// `PEER_COST`, and so is a bucket that was never used.
     fn units(&self, now: Millis, store: StoreId, engine: Engine, load: StoreLimitType) -> u64 {
         match self.buckets.get(&(store, load)) {
             None => PEER_COST,

@@ -69,8 +69,9 @@ impl Pd {
             return;
         }
         let has_epoch = |info: &super::RegionInfo| info.region.epoch == epoch;
-        if !self.regions.get(region).is_some_and(has_epoch) || self.operators.get(region).is_some()
-        {
+        let is_up_to_date = self.regions.get(region).is_some_and(has_epoch);
+        let has_operator = self.operators.get(region).is_some();
+        if !is_up_to_date || has_operator {
             return;
         }
 

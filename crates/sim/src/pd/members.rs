@@ -89,6 +89,7 @@ impl PdMembers {
         };
         let member = self.all().find(matches_key).ok_or(PdError::NoMemberToDelete(key))?;
         let others_running = self.running().filter(|other| *other != member).count();
+        // The same as: those that run are at most half of the members that remain.
         if 2 * others_running < self.all.len() {
             return Err(PdError::MemberNeeded(key));
         }
@@ -116,6 +117,7 @@ impl PdMembers {
     /// Feeds the members into the run's fingerprint, as far as PD's state does not imply them:
     /// unusual member lists, and the stopped members while others run.
     pub(super) fn digest(&self, fold: &mut impl FnMut(u64)) {
+        // The usual lists are the initial three members, and one after `force-new-cluster`.
         let is_usual = self.all == PdMemberId::ALL || self.all.len() == 1;
         if !is_usual || self.deployed != self.all {
             self.all().for_each(|member| fold(member.0 << 8));
@@ -174,6 +176,7 @@ impl Pd {
         events: &mut EventLog,
     ) {
         self.members.stopped.extend(members);
+        // The candidate is the member that leads, or is about to.
         let is_leader_gone = members.contains(&self.members.candidate);
         if is_leader_gone {
             self.members.choose_next_candidate();
@@ -186,6 +189,7 @@ impl Pd {
         } else if is_leader_gone {
             PdState::Electing(now.after(FAILOVER_MS))
         } else {
+            // Only followers have stopped, and enough members remain.
             return;
         };
         self.lose_leader(now, next, cause, events);
@@ -201,6 +205,7 @@ impl Pd {
     ) {
         let had_majority = self.members.has_majority();
         self.members.stopped.retain(|member| !members.contains(member));
+        // PD has a leader, or is electing one, already.
         if had_majority {
             return;
         }

@@ -54,7 +54,8 @@ impl MergeChecker {
         self.since.max(split).after(config.split_merge_interval_ms)
     }
 
-    /// Feeds the merge settings and split times into the run's fingerprint, unless they are unused.
+    /// Feeds the merge settings and split times into the run's fingerprint, a hash by which runs
+    /// are compared. Settings at their defaults are left out; a size limit of 0 turns merging off.
     pub(super) fn digest(&self, config: &ScheduleConfig, fold: &mut impl FnMut(u64)) {
         if config.max_merge_region_keys > 0 {
             fold(config.max_merge_region_keys);
@@ -87,6 +88,7 @@ fn is_small(region: &RegionInfo, config: &ScheduleConfig) -> bool {
 /// of the merged region would not leave a small part to be merged again.
 /// PD: `StoreConfig.{CheckRegionSize, CheckRegionKeys}`.
 fn fit_together(source: &RegionInfo, target: &RegionInfo, config: &ScheduleConfig) -> bool {
+    // One test serves both measures: `per_mib` is 1 for sizes, and the keys in a MiB for keys.
     let fits = |merged: u64, target: u64, per_mib: u64, merge_limit: u64| {
         let stays_whole = merged < REGION_MAX_MIB * per_mib;
         let last_part = merged % (REGION_SPLIT_MIB * per_mib);
@@ -114,6 +116,7 @@ impl Pd {
         region: &Region,
         cause: Option<EventId>,
     ) {
+        // A limit of 0 turns merging off.
         if self.config.max_merge_region_mib > 0 {
             let [before, after] = self.regions.neighbours(region);
             for neighbour in before.into_iter().chain(after) {
@@ -131,7 +134,8 @@ impl Pd {
         events: &mut EventLog,
     ) -> Option<ScheduleRequest> {
         let info = self.regions.get(region)?;
-        if self.config.max_merge_region_mib == 0 || !is_small(info, &self.config) {
+        let is_merging_on = self.config.max_merge_region_mib > 0;
+        if !is_merging_on || !is_small(info, &self.config) {
             return None;
         }
 
@@ -149,7 +153,8 @@ impl Pd {
             }
         };
 
-        // Both operators of a merge count. PD: `checker_controller.go:CheckRegion`.
+        // At `merge-schedule-limit`, try again in a second. Both operators of a merge count toward
+        // the limit. PD: `checker_controller.go:CheckRegion`.
         if !self.is_below_schedule_limit(OperatorKind::Merge, self.config.merge_schedule_limit) {
             self.patrol.recheck_at(region, now.after(SECOND));
             return None;
@@ -179,6 +184,7 @@ impl Pd {
     /// Whether `target` is idle and healthy, has the same rules as `source`, and can receive it.
     /// PD: `checkTarget`, `AllowMerge`, `checkPeerStore`.
     fn may_merge(&self, now: Millis, source: &RegionInfo, target: &RegionInfo) -> bool {
+        // The range after the merge, which must contain no boundary of a rule.
         let last = if source.region.start < target.region.start { target } else { source };
         let merged = Region {
             start: source.region.start.clone().min(target.region.start.clone()),

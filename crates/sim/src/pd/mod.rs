@@ -151,6 +151,7 @@ impl Pd {
             .map(|store| (store.meta.id, initial_record(store)))
             .collect::<SortedMap<_, _>>();
 
+        // The initial rules: `pd/default`, and one for each table with TiFlash replicas.
         let with_tiflash = setup.tables.iter().filter(|table| table.tiflash_replicas > 0);
         let tiflash =
             with_tiflash.map(|table| Rule::tiflash(table.id, table.tiflash_replicas, None));
@@ -164,22 +165,23 @@ impl Pd {
                 .expect("the ranges of a checked setup do not overlap");
         }
 
+        // A store's used space is the size of its regions.
         let default_mib = setup.default_capacity_mib();
         for (id, record) in &mut stores {
             let capacity_mib = setup.capacities_mib.get(id).copied().unwrap_or(default_mib);
             record.space = DiskSpace::new(capacity_mib, regions.size_on(*id), 0);
         }
 
-        let disk = PdStorage::from_cache(&stores, &regions);
-        let shown = stores.iter().map(|(id, store)| (*id, store.status(Millis::ZERO)));
-        let shown: SortedMap<_, _> = shown.collect();
+        let storage = PdStorage::from_cache(&stores, &regions);
+        let statuses = stores.iter().map(|(id, store)| (*id, store.status(Millis::ZERO)));
+        let statuses: SortedMap<_, _> = statuses.collect();
         Pd {
             behaviors: behaviors.clone(),
             config: ScheduleConfig::default(),
             state: PdState::Serving,
             members: PdMembers::default(),
             cluster_id: identity::CLUSTER_ID,
-            storage: disk,
+            storage,
             is_synced: false,
             is_handover: false,
             elected_at: None,
@@ -189,7 +191,7 @@ impl Pd {
             once_tombstone: SortedSet::new(),
             ids: IdAllocator::starting_at(next_id),
             stores,
-            last_status: shown,
+            last_status: statuses,
             uncounted: SortedSet::new(),
             next_store_check: Millis::ZERO.after(STORE_CHECK_MS),
             lost_stores: LostStores::default(),
@@ -238,9 +240,12 @@ impl Pd {
         rules: Vec<Rule>,
         cause: EventId,
     ) {
-        if !self.rules.set_policy(table, rules) {
+        let has_changed = self.rules.set_policy(table, rules);
+        if !has_changed {
             return;
         }
+
+        // Every region of the table has to be checked against the new rules.
         let start = Key::table_prefix(table);
         let end = Key::table_prefix(TableId(table.0 + 1));
         for info in self.regions.in_range(&start, &end) {
@@ -342,11 +347,13 @@ impl Pd {
             return None;
         };
 
+        // A store that a region heartbeat names has its counts again (see `uncounted`).
         self.uncounted.retain(|store| reported.peer_on(*store).is_none());
         if change.meta {
             self.storage.save_region(reported.clone(), &change.evicted);
         }
 
+        // Announce a new leader and newly down peers. The last event is the cause of the check.
         if change.needs_check() {
             let mut last_event = cause;
             if change.leader {
@@ -366,6 +373,7 @@ impl Pd {
             self.recheck_neighbours(now, &reported, last_event);
         }
 
+        // Regions that this one has pushed out of the cache are checked, too.
         for evicted in change.evicted {
             self.patrol.queue_check(now, evicted, cause);
         }
@@ -377,13 +385,14 @@ impl Pd {
         if !self.is_serving() {
             return self.leadership_due();
         }
-        let always = [
+        // Some timers always run; those of the patrol and the schedulers only if they may act.
+        let constant_timers = [
             Some(self.next_store_check),
             self.replication.next_due(),
             self.leadership_due(),
             self.operators.next_push(),
         ];
-        let scheduling = if self.may_patrol() {
+        let scheduling_timers = if self.may_patrol() {
             [
                 self.patrol.next_due(self.may_schedule()),
                 self.schedulers.balances_leaders().then_some(self.balance_leader.due),
@@ -393,7 +402,7 @@ impl Pd {
         } else {
             [None; 4]
         };
-        always.into_iter().chain(scheduling).flatten().min()
+        constant_timers.into_iter().chain(scheduling_timers).flatten().min()
     }
 
     /// Runs PD's periodic work that is due at `now`: its election, the store check, operator
@@ -405,6 +414,7 @@ impl Pd {
             return out;
         }
 
+        // Bring PD's picture of the cluster up to date first: scheduling depends on it.
         self.check_prepared(now);
         while now >= self.next_store_check {
             self.next_store_check = self.next_store_check.after(STORE_CHECK_MS);

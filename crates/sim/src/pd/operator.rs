@@ -1,6 +1,9 @@
 //! Operators: the changes that PD has decided on for a region, as lists of steps. PD dispatches an
 //! operator, which sends its current step to the leader, at each heartbeat and on a timer (a push).
 //! PD: `pkg/schedule/operator/operator.go`, `operator_controller.go`.
+//!
+//! An operator's `delivery` is normally `AtOnce`. The other values model releases that never push
+//! the removal of a peer whose store PD does not know.
 
 use crate::base::sorted::{SortedMap, SortedSet};
 
@@ -142,6 +145,7 @@ pub(super) enum DispatchSource {
 }
 
 impl Operator {
+    /// An operator at its first step, due for a push at once. `brief` is its summary in PD's words.
     pub(super) fn new(
         info: &RegionInfo,
         name: OperatorName,
@@ -172,7 +176,8 @@ impl Operator {
     /// How many milliseconds it may take: the sum of what its steps may take.
     pub fn timeout_ms(&self) -> u64 {
         if self.delivery == LostPeerRemoval::TimesOut {
-            // PD 6.1.0: `step.go:fastStepWaitDuration`.
+            // PD 6.1.0 allows a second for every 10 MiB, and at least 10 s.
+            // PD: `step.go:fastStepWaitDuration`.
             return (self.size_mib / 10).max(10) * SECOND;
         }
         self.steps.iter().map(|step| step.timeout_ms(self.size_mib)).sum()
@@ -238,7 +243,7 @@ impl Operator {
         now: Millis,
         info: &RegionInfo,
         stores: &StoreTable,
-        occasion: DispatchSource,
+        source: DispatchSource,
     ) -> OperatorProgress {
         // Nobody reports that a step is done: PD sees it in the region's members. Several steps may
         // be done at once.
@@ -252,13 +257,14 @@ impl Operator {
         if now.since(self.created_at) >= self.timeout_ms() {
             return OperatorProgress::Ended(OperatorEnd::Timeout);
         }
-        // After another change the steps may no longer lead to the goal. The region is
-        // checked anew.
+        // After a change that the operator did not make, its steps may no longer lead to the goal.
+        // It is canceled, and the region is checked anew.
         let is_stale = !step.can_go_on(info, stores, now) || self.has_foreign_conf_change(info);
-        if occasion == DispatchSource::Heartbeat && is_stale {
+        if source == DispatchSource::Heartbeat && is_stale {
             return OperatorProgress::Ended(OperatorEnd::Canceled);
         }
 
+        // Nothing is sent if the step only waits, or the region has no leader.
         let schedule = step.command(info).zip(info.leader).map(|(step, target)| ScheduleRequest {
             region: self.region,
             epoch: info.epoch(),
@@ -273,7 +279,7 @@ impl Operator {
         self.steps.get(self.current_step)
     }
 
-    /// Whether members changed in a way that is not this operator's doing.
+    /// Whether members changed in a way that is not this operator's doing, or `conf_ver` went back.
     fn has_foreign_conf_change(&self, info: &RegionInfo) -> bool {
         let steps = &self.steps[..self.steps.len().min(self.current_step + 1)];
         // `conf_ver` grows by one for each member that changes. More than its own steps explain
@@ -346,6 +352,7 @@ impl Operators {
         self.pushes.first().filter(|(push_at, _)| *push_at <= now).map(|(_, region)| *region)
     }
 
+    /// Adds a running operator, and schedules its first push unless this release never pushes it.
     pub(super) fn add(&mut self, operator: Operator) {
         if operator.delivery == LostPeerRemoval::AtOnce {
             self.pushes.insert((operator.push_at, operator.region));
@@ -370,15 +377,15 @@ impl Operators {
         now: Millis,
         info: &RegionInfo,
         stores: &StoreTable,
-        occasion: DispatchSource,
+        source: DispatchSource,
     ) -> Option<OperatorProgress> {
         let operator = self.running.get_mut(&info.id())?;
-        if occasion == DispatchSource::Push && operator.delivery != LostPeerRemoval::AtOnce {
+        if source == DispatchSource::Push && operator.delivery != LostPeerRemoval::AtOnce {
             return None;
         }
-        let progress = operator.advance(now, info, stores, occasion);
+        let progress = operator.advance(now, info, stores, source);
         if let Some(step) = operator.step()
-            && occasion == DispatchSource::Push
+            && source == DispatchSource::Push
         {
             self.pushes.remove(&(operator.push_at, operator.region));
             operator.push_at = now.after(step.push_interval_ms());

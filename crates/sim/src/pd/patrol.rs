@@ -1,7 +1,9 @@
 //! The queue of regions that PD has yet to check against their rules. The real PD patrols all
 //! regions in an endless loop. A check can only come out differently after a change, so here only
-//! the regions that a change concerns are visited. A blockage is a reason why PD cannot repair a
-//! region. PD: `checker/checker_controller.go`, `coordinator.go:PatrolRegions`.
+//! the regions that a change concerns are visited; they are "dirty". A "waiting" region is checked
+//! at a set time, and a "parked" one once `replica-schedule-limit` allows another operator. A
+//! blockage is a reason why PD cannot repair a region.
+//! PD: `checker/checker_controller.go`, `coordinator.go:PatrolRegions`.
 
 use crate::base::sorted::{SortedMap, SortedSet};
 
@@ -90,7 +92,8 @@ impl Patrol {
         Some(earliest.max(self.not_before))
     }
 
-    /// Takes the regions to check at `now` off the queues, at most 128.
+    /// Takes the regions to check at `now` off the queues, at most 128: dirty ones first, then
+    /// waiting ones that are due, then parked ones if `may_schedule` allows another operator.
     pub(super) fn take_batch(&mut self, now: Millis, may_schedule: bool) -> SortedSet<RegionId> {
         // Taken in one go: removing them one by one would shift thousands of entries each time.
         let mut batch = self.dirty.take_first(PATROL_REGIONS);
@@ -109,6 +112,7 @@ impl Patrol {
             batch.insert(region);
         }
 
+        // The next patrol follows after one interval, if any work is left.
         self.not_before = now.after(PATROL_MS);
         self.due = Some(self.not_before);
         if self.dirty.is_empty() && self.parked.is_empty() {

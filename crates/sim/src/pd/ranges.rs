@@ -27,8 +27,10 @@ impl Pd {
             peers: (0..peers).map(|_| PeerId(ids.allocate())).collect(),
         };
         let parts: Vec<SplitId> = request.keys.iter().map(|_| allocate_part()).collect();
-        let new = parts.iter().map(|part| part.region);
-        self.merge_checker.note_split(now, new.chain([request.region.id]));
+
+        // Neither the new regions nor the old one may be merged again at once.
+        let new_regions = parts.iter().map(|part| part.region);
+        self.merge_checker.note_split(now, new_regions.chain([request.region.id]));
         Some(parts)
     }
 
@@ -40,7 +42,7 @@ impl Pd {
         self.check_replaceable(info)
     }
 
-    /// `operator add split-region`.
+    /// Carries out `operator add split-region`: starts the split in place of any running operator.
     pub(super) fn split_region(
         &mut self,
         now: Millis,
@@ -79,7 +81,8 @@ impl Pd {
         }
 
         // A merge needs both regions on the same stores, so it must be possible to move the source
-        // there.
+        // there. New peers need no real id for this check. Every failure to create the operators
+        // gets the same refusal, `OperatorExists`.
         let moved_members = matched_members(source, target, || PeerId(0));
         if source.leader.is_none() || target.leader.is_none() {
             return Err(Refusal::OperatorExists(source.id()));
@@ -93,7 +96,8 @@ impl Pd {
         self.check_replaceable(target)
     }
 
-    /// `operator add merge-region`.
+    /// Carries out `operator add merge-region`, in place of the running operators of both regions.
+    /// `pair` is the source and the target.
     pub(super) fn merge_regions(
         &mut self,
         now: Millis,
@@ -127,16 +131,18 @@ impl Pd {
             steps_toward(&cluster, from, &members).expect("checked: a member can lead")
         });
 
-        let merge = |is_passive| OpStep::MergeRegion {
+        // Only the source's leader is asked to merge. TiKV does the rest, and PD sees the result in
+        // the target's range.
+        let merge_step = |is_passive| OpStep::MergeRegion {
             from: from.region.clone(),
             to: to.region.clone(),
             is_passive,
         };
-        // Only the source's leader is asked to merge. TiKV does the rest, and PD sees the result in
-        // the target's range.
-        steps.push(merge(false));
+        let ask_to_merge = merge_step(false);
+        let wait_for_merge = merge_step(true);
+        steps.push(ask_to_merge);
 
-        let plans = [(source, steps), (target, vec![merge(true)])];
+        let plans = [(source, steps), (target, vec![wait_for_merge])];
         for (region, steps) in plans {
             let brief = format!("merge: region {source} to {target}");
             let plan = OperatorPlan { name, brief, steps, change: None };

@@ -92,7 +92,8 @@ impl Pd {
         for info in self.regions() {
             let Some(wanted) = self.wanted_members(info) else { continue };
             for check in RegionCheck::ALL {
-                // Only this check looks up the store of each member, which takes most of the time.
+                // The offline check is slow, as it looks up each member's store. Skip it if no
+                // store is Offline.
                 let may_match = has_offline || check != RegionCheck::OfflinePeer;
                 counts.0[check as usize] +=
                     u64::from(may_match && self.matches_check(info, wanted, check));

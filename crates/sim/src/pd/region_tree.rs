@@ -152,7 +152,8 @@ impl RegionTree {
     /// Whether some key belongs to no region that PD knows of. PD: `GetRangeHoles`.
     pub(super) fn has_hole(&self) -> bool {
         let first = Key::default();
-        // Where the next region has to start; `None` behind the last key.
+        // Where the next region has to start. `None` after a region with an empty end key, which
+        // reaches to the end of the key space.
         let mut next = Some(&first);
         for (start, id) in &self.by_start {
             if next != Some(start) {
@@ -209,14 +210,14 @@ impl RegionTree {
     /// `None` if the report is stale. PD: `region.go:PreCheckPutRegion`.
     pub(super) fn put(&mut self, info: RegionInfo) -> Option<RegionChange> {
         let overlapped = self.overlapped(&info.region);
-        let origin = self.by_id.get(&info.id());
+        let cached = self.by_id.get(&info.id());
         // Unsafe recovery creates regions with the smallest epoch. They replace regions that are
         // lost for good, so PD lets them in.
-        if self.is_stale(&info, origin, &overlapped) && !info.recreated {
+        if self.is_stale(&info, cached, &overlapped) && !info.recreated {
             return None;
         }
 
-        let mut change = differences(origin, &info);
+        let mut change = differences(cached, &info);
         for id in &overlapped {
             self.forget(*id);
         }
@@ -244,15 +245,18 @@ impl RegionTree {
         overlapped: &[RegionId],
     ) -> bool {
         let epoch = info.epoch();
-        // A replaceable region gives way to any leader's heartbeat.
+        // A region that was only loaded from storage may be `replaceable`: it then gives way to any
+        // leader's heartbeat.
         let can_refuse = |cached: &RegionInfo| !cached.replaceable || info.leader.is_none();
         if let Some(origin) = origin
             && can_refuse(origin)
         {
+            // Term 0 means that no leader has reported the region, so there is none to compare.
             let has_older_term = info.term > 0 && info.term < origin.term;
             let cached = origin.epoch();
-            if has_older_term || epoch.version < cached.version || epoch.conf_ver < cached.conf_ver
-            {
+            let has_older_epoch =
+                epoch.version < cached.version || epoch.conf_ver < cached.conf_ver;
+            if has_older_term || has_older_epoch {
                 return true;
             }
         }
@@ -260,8 +264,9 @@ impl RegionTree {
         others.any(|other| can_refuse(other) && epoch.version < other.epoch().version)
     }
 
-    /// The region, only loaded from storage, because of which a heartbeat was refused. Each such
-    /// region is returned only once, so that the refusal is emitted once.
+    /// For a refused heartbeat, the newer overlapping region that caused the refusal, if PD has
+    /// only loaded that region from storage (it has no leader). Each such region is returned only
+    /// once, so that the refusal is emitted once.
     pub(super) fn first_refusal(&mut self, reported: &Region) -> Option<RegionId> {
         let is_in_the_way = |id: &RegionId| {
             let cached = &self.by_id[id];
@@ -317,9 +322,9 @@ impl RegionTree {
     /// Adds a region to the indexes by id and range, and to its stores' totals.
     fn insert(&mut self, info: RegionInfo) {
         for peer in &info.region.peers {
-            let held = self.totals.entry(peer.store).or_default();
-            held.regions += 1;
-            held.mib += info.approximate_size_mib;
+            let totals = self.totals.entry(peer.store).or_default();
+            totals.regions += 1;
+            totals.mib += info.approximate_size_mib;
         }
         let displaced = self.by_start.insert(info.region.start.clone(), info.id());
         assert!(displaced.is_none(), "region {} starts where {displaced:?} does", info.id());
@@ -333,16 +338,16 @@ impl RegionTree {
         };
         self.by_start.remove(&info.region.start);
         for peer in &info.region.peers {
-            let held = self.totals.get_mut(&peer.store).expect("counted when it was inserted");
-            assert!(held.regions > 0, "store {} holds no region", peer.store);
-            held.regions -= 1;
-            held.mib -= info.approximate_size_mib;
+            let totals = self.totals.get_mut(&peer.store).expect("counted when it was inserted");
+            assert!(totals.regions > 0, "store {} holds no region", peer.store);
+            totals.regions -= 1;
+            totals.mib -= info.approximate_size_mib;
         }
     }
 }
 
-/// Compares a heartbeat with the cached region: PD persists and rechecks only what has changed.
-/// PD: `region.go:GenerateRegionGuideFunc`.
+/// Compares a heartbeat with `origin`, the cached region if there is one: PD persists and rechecks
+/// only what has changed. The caller fills in `evicted`. PD: `region.go:GenerateRegionGuideFunc`.
 fn differences(origin: Option<&RegionInfo>, info: &RegionInfo) -> RegionChange {
     let Some(origin) = origin else {
         return RegionChange {
@@ -359,7 +364,8 @@ fn differences(origin: Option<&RegionInfo>, info: &RegionInfo) -> RegionChange {
         .map(|(peer, _)| *peer)
         .filter(|peer| !origin.is_down(peer.id))
         .collect();
-    let some_recovered = info.down_peers.len() < origin.down_peers.len() + newly_down.len();
+    let still_down = info.down_peers.len() - newly_down.len();
+    let some_recovered = still_down < origin.down_peers.len();
     RegionChange {
         meta: origin.region != info.region,
         leader: origin.leader.map(|peer| peer.id) != info.leader.map(|peer| peer.id),

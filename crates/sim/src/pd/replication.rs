@@ -116,6 +116,7 @@ impl Replication {
                 self.mode = ReplicationMode::Majority;
                 self.status = None;
             }
+            // The mode begins in SyncRecover: no region has confirmed both data centres yet.
             ReplicationOption::Mode(ReplicationMode::DrAutoSync) if self.status.is_none() => {
                 self.mode = ReplicationMode::DrAutoSync;
                 self.next_tick = self.next_tick.max(now.after(TICK_MS));
@@ -153,26 +154,29 @@ impl Replication {
         let Some(status) = self.status.clone() else { return };
         self.next_tick = now.after(TICK_MS);
 
-        let census = self.count_stores(now, stores, regions);
-        let can_sync = self.can_sync(&census);
-        let up = census.primary_up.clone();
-        let is_centre_lost = !can_sync && self.has_majority(&census);
+        let counts = self.count_stores(now, stores, regions);
+        let can_sync = self.can_sync(&counts);
+        let primary_up = counts.primary_up.clone();
+        let is_centre_lost = !can_sync && self.has_majority(&counts);
         // The next state, with the stores that are available in it. The primary goes on alone only
         // once all its stores know to which stores they may send (AsyncWait).
         let next = match status.state {
-            DrState::Sync if is_centre_lost => Some((DrState::AsyncWait, up)),
+            DrState::Sync if is_centre_lost => Some((DrState::AsyncWait, primary_up)),
             DrState::AsyncWait if can_sync => Some((DrState::Sync, Vec::new())),
-            DrState::AsyncWait if status.available_stores != up => Some((DrState::AsyncWait, up)),
-            DrState::AsyncWait if self.have_all_confirmed(&up, &status) => {
-                Some((DrState::Async, up))
+            DrState::AsyncWait if status.available_stores != primary_up => {
+                Some((DrState::AsyncWait, primary_up))
+            }
+            DrState::AsyncWait if self.have_all_confirmed(&primary_up, &status) => {
+                Some((DrState::Async, primary_up))
             }
             DrState::Async if can_sync => Some((DrState::SyncRecover, Vec::new())),
             DrState::Async
-                if status.available_stores != up && self.have_all_confirmed(&up, &status) =>
+                if status.available_stores != primary_up
+                    && self.have_all_confirmed(&primary_up, &status) =>
             {
-                Some((DrState::Async, up))
+                Some((DrState::Async, primary_up))
             }
-            DrState::SyncRecover if is_centre_lost => Some((DrState::Async, up)),
+            DrState::SyncRecover if is_centre_lost => Some((DrState::Async, primary_up)),
             // The second data centre is back, but lacks what was written meanwhile. The state is
             // Sync again once every region has reported that nothing is missing there.
             DrState::SyncRecover if !is_centre_lost && self.has_recovered(regions) => {
@@ -182,9 +186,11 @@ impl Replication {
         };
 
         if let Some((state, available)) = next {
-            let records =
+            // The causes are the latest change of any store's record, and the previous switch.
+            let store_changes =
                 stores.keys().filter_map(|store| events.latest(EventSubject::Record(*store)));
-            let causes: Vec<EventId> = records.max().into_iter().chain([status.cause]).collect();
+            let causes: Vec<EventId> =
+                store_changes.max().into_iter().chain([status.cause]).collect();
             self.switch(now, state, available, causes, ids, events);
         }
     }
@@ -216,38 +222,41 @@ impl Replication {
         stores: &StoreTable,
         regions: &RegionTree,
     ) -> DrStoreCounts {
-        let mut census = DrStoreCounts::default();
-        let counts = |store: &&StoreRecord| {
+        let mut counts = DrStoreCounts::default();
+        let has_voters = |store: &&StoreRecord| {
             store.state != StoreState::Tombstone
                 && store.meta.engine == Engine::TiKv
                 && regions.count_on(store.meta.id) > 0
         };
-        for store in stores.values().filter(counts) {
+        for store in stores.values().filter(has_voters) {
             let is_down = store.silence_ms(now) >= self.wait_store_ms;
             let centre = store.meta.labels.get(&self.label_key).map_or("", String::as_str);
-            match (centre == self.primary, centre == self.dr, is_down) {
-                (true, _, false) => census.primary_up.push(store.meta.id),
-                (true, _, true) => census.primary_down += 1,
-                (false, true, false) => census.dr_up += 1,
-                (false, true, true) => census.dr_down += 1,
+            let is_in_primary = centre == self.primary;
+            let is_in_dr = centre == self.dr;
+            match (is_in_primary, is_in_dr, is_down) {
+                (true, _, false) => counts.primary_up.push(store.meta.id),
+                (true, _, true) => counts.primary_down += 1,
+                (false, true, false) => counts.dr_up += 1,
+                (false, true, true) => counts.dr_down += 1,
+                // A store in neither data centre does not count.
                 (false, false, _) => {}
             }
         }
-        census
+        counts
     }
 
     /// Whether every region has a voter in each data centre.
-    fn can_sync(&self, census: &DrStoreCounts) -> bool {
-        census.primary_down < self.primary_replicas
-            && census.dr_down < self.dr_replicas
-            && !census.primary_up.is_empty()
-            && census.dr_up > 0
+    fn can_sync(&self, counts: &DrStoreCounts) -> bool {
+        counts.primary_down < self.primary_replicas
+            && counts.dr_down < self.dr_replicas
+            && !counts.primary_up.is_empty()
+            && counts.dr_up > 0
     }
 
     /// Whether every region has a majority of its voters. If not, nothing PD says would help.
-    fn has_majority(&self, census: &DrStoreCounts) -> bool {
-        let up = self.primary_replicas.saturating_sub(census.primary_down)
-            + self.dr_replicas.saturating_sub(census.dr_down);
+    fn has_majority(&self, counts: &DrStoreCounts) -> bool {
+        let up = self.primary_replicas.saturating_sub(counts.primary_down)
+            + self.dr_replicas.saturating_sub(counts.dr_down);
         2 * up > self.primary_replicas + self.dr_replicas
     }
 
@@ -273,6 +282,7 @@ impl Replication {
                 break;
             }
             scanned_to = info.region.end.clone();
+            // An empty end key is the end of the key space.
             complete = scanned_to.is_empty();
         }
         self.recovered_to = scanned_to;

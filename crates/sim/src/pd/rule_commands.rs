@@ -27,12 +27,14 @@ impl Pd {
     pub(super) fn check_rules(&self, change: &RuleChange) -> Result<(), Refusal> {
         match change {
             RuleChange::Set(rule) => {
+                // Writing `pd/default` also sets `max-replicas`.
                 if rule.is_default() {
                     self.check_replication_config(|config| config.count = rule.count)?;
                 }
                 self.check_rule(&rule.group.id, rule)?;
             }
             RuleChange::Batch(rules) => {
+                // In a batch, a count of 0 deletes the rule, so there is nothing to check.
                 let mut written = rules.iter().filter(|rule| rule.count > 0);
                 written.try_for_each(|rule| self.check_rule(&rule.group.id, rule))?;
             }
@@ -50,7 +52,8 @@ impl Pd {
         Ok(self.rules.with_change(change, None).check()?)
     }
 
-    /// Checks one rule by itself. PD: `RuleManager.AdjustRule`.
+    /// Checks one rule by itself, as a member of `group`. The error texts are PD's; two further
+    /// refusals are limits of the simulator. PD: `RuleManager.AdjustRule`.
     fn check_rule(&self, group: &str, rule: &Rule) -> Result<(), Refusal> {
         let Rule { id, start, end, count, .. } = rule;
         let has_store = self.stores.values().any(|store| rule.admits(&store.meta));
@@ -97,9 +100,13 @@ impl Pd {
         if !new.isolation_level.is_empty() && !new.location_labels.contains(&new.isolation_level) {
             return Err(Refusal::IsolationLevel);
         }
+        if new == *old {
+            return Ok(());
+        }
+
+        // The change is copied to `pd/default`, which must still cover all keys, and be unedited.
         let covers_all = |rule: &&Rule| rule.start.is_empty() && rule.end.is_empty();
         match self.rules.default_rule().filter(covers_all) {
-            _ if new == *old => Ok(()),
             None => Err(ConfigError::NoDefaultRule.into()),
             Some(rule) if !matches_config(rule, old) => Err(ConfigError::DefaultRuleDiffers.into()),
             Some(_) => Ok(()),

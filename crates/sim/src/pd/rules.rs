@@ -37,13 +37,14 @@ impl RuleSet {
     /// These rules, of which one has to cover each key.
     pub fn new(rules: Vec<Rule>) -> RuleSet {
         let config = rules.iter().find(|rule| rule.is_default()).cloned();
-        // TiDB configures this group when it starts, before it has any rule.
-        let tiflash = Rule::tiflash(TableId(0), 0, None).group;
+        // TiDB configures the group `tiflash` when it starts, before it has any rule. Any table's
+        // TiFlash rule carries that group.
+        let tiflash_group = Rule::tiflash(TableId(0), 0, None).group;
         let mut set = RuleSet {
             config: config.unwrap_or_else(|| Rule::pd_default(DEFAULT_MAX_REPLICAS)),
             rules: rules.into_iter().map(Arc::new).collect(),
             ranges: Vec::new(),
-            groups: [(tiflash.id.clone(), tiflash)].into(),
+            groups: [(tiflash_group.id.clone(), tiflash_group)].into(),
         };
         set.rebuild_ranges();
         set
@@ -68,7 +69,8 @@ impl RuleSet {
         groups
     }
 
-    /// The rules after a change, unchecked. PD: `ruleConfigPatch`.
+    /// The rules as they would be after a change, which is not checked here. `cause` is the event
+    /// that written rules record as their origin. PD: `ruleConfigPatch`.
     pub(super) fn with_change(&self, change: &RuleChange, cause: Option<EventId>) -> RuleSet {
         let mut new = RuleSet { groups: self.groups(), ..self.clone() };
         // Replaces the rule of the same name; a count of 0 only deletes it.
@@ -82,6 +84,7 @@ impl RuleSet {
         match change {
             RuleChange::Set(rule) => {
                 write(&mut new, &rule.group.id, rule);
+                // `max-replicas` follows the count of `pd/default`.
                 if rule.is_default() {
                     new.config.count = rule.count;
                 }
@@ -99,6 +102,8 @@ impl RuleSet {
                 new.groups.remove(id);
             }
             RuleChange::SetBundles { bundles, partial } => {
+                // A bundle is a group with its rules. A partial write replaces only the groups that
+                // it names; a full one replaces all.
                 new.delete_groups(|id| {
                     !partial || bundles.iter().any(|bundle| bundle.group.id == id)
                 });
@@ -129,11 +134,14 @@ impl RuleSet {
 
     /// The table that a written rule belongs to, if it has the name and range of one of TiDB's.
     fn table_of(&self, rule: &Rule) -> Option<TableId> {
+        // A table's range ends where the next table's begins, so the highest id has no range.
         let table = rule.start.table().filter(|table| table.0 < u64::MAX)?;
         let tiflash = Rule::tiflash(table, rule.count, None);
-        let mut existing = self.rules.iter().map(|existing| &**existing).chain([&tiflash]);
-        let same = existing.find(|existing| existing.name() == rule.name())?;
-        if same.start == rule.start && same.end == rule.end { same.table } else { None }
+        // TiDB's rules are the existing ones, and the TiFlash rule that the table may get.
+        let mut known = self.rules.iter().map(|existing| &**existing).chain([&tiflash]);
+        let namesake = known.find(|known| known.name() == rule.name())?;
+        let has_same_range = namesake.start == rule.start && namesake.end == rule.end;
+        if has_same_range { namesake.table } else { None }
     }
 
     /// Checks that every key can have one leader. PD: `buildRuleList`, `checkApplyRules`.

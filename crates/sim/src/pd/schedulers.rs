@@ -87,7 +87,8 @@ impl Schedulers {
         }
     }
 
-    /// Feeds the changes that users have made into the run's fingerprint.
+    /// Feeds the changes that users have made into the run's fingerprint, a hash by which two runs
+    /// are compared. The two flags are odd numbers and store ids are made even, to keep them apart.
     pub(super) fn digest(&self, fold: &mut impl FnMut(u64)) {
         if self.without_balance_leader {
             fold(1);
@@ -262,6 +263,7 @@ impl Pd {
         out: &mut Vec<ScheduleRequest>,
     ) -> bool {
         let mut moved = false;
+        // The stores take turns, one leader each, until `leader-schedule-limit` is reached.
         for _ in 0..self.evict_batch() {
             for (from, cause) in self.schedulers.evicting.clone() {
                 if !self.is_below_schedule_limit(
@@ -308,8 +310,8 @@ impl Pd {
                 && !info.is_pending(peer.id)
         });
         let stores = voters.map(|peer| peer.store);
-        let stores =
+        let allowed =
             stores.filter(|store| can_lead(*store) && self.may_replace(info, from, *store));
-        stores.min_by_key(|store| (self.expected_leader_count(*store), *store))
+        allowed.min_by_key(|store| (self.expected_leader_count(*store), *store))
     }
 }

@@ -1,5 +1,8 @@
 //! Runs the patrol, which checks the queued regions against their rules, and starts, dispatches and
 //! ends the operators that repair them. A blockage is a reason why PD cannot repair a region.
+//!
+//! To dispatch an operator is to send its current step to the region's leader; a push does so
+//! without waiting for a heartbeat. A `cause` is an event that a later one names as its reason.
 
 use super::Pd;
 use super::builder::build_steps;
@@ -98,12 +101,13 @@ impl Pd {
         &mut self,
         now: Millis,
         region: RegionId,
-        occasion: DispatchSource,
+        source: DispatchSource,
         cause: Option<EventId>,
         events: &mut EventLog,
     ) -> Option<ScheduleRequest> {
         let progress = match self.regions.get(region) {
-            Some(info) => self.operators.advance(now, info, &self.stores, occasion)?,
+            Some(info) => self.operators.advance(now, info, &self.stores, source)?,
+            // The region has left the cache, as after a merge.
             None => OperatorProgress::Ended(OperatorEnd::Canceled),
         };
         match progress {
@@ -141,8 +145,10 @@ impl Pd {
         let causes = cause.into_iter().chain([operator.created_by]);
         let ended = events.emit(now, kind, causes);
         self.patrol.queue_check(now, region, Some(ended));
+
         let merges_with = operator.merges_with();
         if status == OperatorEnd::Success {
+            // balance-region goes on counting a fast operator for a while after its end.
             self.balance_region.record_success(now, &operator);
         }
         self.operators.remember(now, status, operator);
@@ -171,6 +177,7 @@ impl Pd {
             return None;
         }
         let Some(info) = self.regions.get(region) else {
+            // The region has left the cache, so it is no longer blocked.
             self.emit_blockages(now, region, Vec::new(), events);
             return None;
         };
@@ -178,7 +185,8 @@ impl Pd {
         // `replica-schedule-limit` does not hold back leaving a joint state, as that blocks every
         // other change.
         let is_limited = !self.may_schedule() && !info.region.in_joint_state();
-        // Under a limit of 0 the Region's turn never comes, and splits and merges must go on.
+        // At the limit, the region is parked until an operator ends. Under a limit of 0 that never
+        // happens, so it is checked all the same: splits and merges must go on.
         if is_limited && self.config.replica_schedule_limit > 0 {
             self.patrol.park(region);
             return None;
@@ -186,6 +194,7 @@ impl Pd {
 
         match check(&self.cluster_info(now), info) {
             CheckResult::NothingToDo => {
+                // A region that meets its rules is no longer blocked, and may be merged.
                 self.emit_blockages(now, region, Vec::new(), events);
                 self.patrol.clear_cause(region);
                 return self.merge_if_small(now, region, events);
@@ -209,14 +218,15 @@ impl Pd {
         events: &mut EventLog,
     ) -> Option<ScheduleRequest> {
         let info = self.regions.get(region)?;
-        let room_at = self.store_limits_allow_at(now, info, repair.change);
-        if now < room_at {
-            self.patrol.recheck_at(region, room_at);
+        let allowed_at = self.store_limits_allow_at(now, info, repair.change);
+        if now < allowed_at {
+            self.patrol.recheck_at(region, allowed_at);
             return None;
         }
 
         let causes = self.repair_causes(info, &repair, events);
         let steps = self.steps_for(now, region, repair.change)?;
+        // The repair can start, so the region is no longer blocked.
         self.emit_blockages(now, region, Vec::new(), events);
         let plan = OperatorPlan::for_change(repair.name, repair.change, steps);
         self.start_operator(now, region, plan, causes, events);
@@ -288,7 +298,8 @@ impl Pd {
         }
 
         let mut operator = Operator::new(info, plan.name, plan.brief, plan.steps, now, created);
-        // Old releases stop halfway when they charge a store without a record (pd#5279).
+        // Old releases fail to send the operator when they charge a store without a record
+        // (pd#5279). `delivery` says what becomes of it.
         if let Some(Change::Remove(Peer { store, .. })) = plan.change
             && !self.stores.contains_key(&store)
             && !self.behaviors.is(LostPeerRemoval::AtOnce)
@@ -301,23 +312,24 @@ impl Pd {
 
     /// The events that made the region need this repair, nearest first.
     fn repair_causes(&self, info: &RegionInfo, repair: &Repair, events: &EventLog) -> Vec<EventId> {
-        let mut reasons: Vec<EventId> = repair.rule_set_by.into_iter().collect();
+        let mut repair_causes: Vec<EventId> = repair.rule_set_by.into_iter().collect();
         match repair.change {
             Change::Remove(peer)
             | Change::SetRole(peer, _)
             | Change::Replace { old: peer, .. }
             | Change::TakeOver { old: peer, .. } => {
-                reasons.extend(member_history(events, info.id(), peer));
+                repair_causes.extend(member_history(events, info.id(), peer));
             }
             Change::Add { .. } | Change::TransferLeader(_) | Change::LeaveJoint => {
-                reasons.extend(events.latest(EventSubject::Members(info.id())));
+                repair_causes.extend(events.latest(EventSubject::Members(info.id())));
             }
         }
-        // Members on erased stores count for no rule, which may be why one is short.
+        // Members on erased stores count for no rule, which may be why a rule has too few.
         let lost = info.region.peers.iter().filter(|peer| !self.stores.contains_key(&peer.store));
-        reasons.extend(lost.filter_map(|peer| events.latest(EventSubject::Record(peer.store))));
-        reasons.extend(self.check_cause(info.id(), events));
-        causes::latest_first(reasons)
+        repair_causes
+            .extend(lost.filter_map(|peer| events.latest(EventSubject::Record(peer.store))));
+        repair_causes.extend(self.check_cause(info.id(), events));
+        causes::latest_first(repair_causes)
     }
 
     /// The event that made PD check the region: the last change that queued it, or else its last
@@ -328,7 +340,8 @@ impl Pd {
         self.patrol.last_cause(region).or(last_change)
     }
 
-    /// Records the region's blockages. Emits the new ones, or that the last one has gone.
+    /// Replaces the region's recorded blockages, and emits an event for each new one. If none is
+    /// left where there were some, emits `RepairUnblocked`.
     fn emit_blockages(
         &mut self,
         now: Millis,
@@ -336,7 +349,8 @@ impl Pd {
         mut blockages: Vec<Blockage>,
         events: &mut EventLog,
     ) {
-        // Kept orphans come last, so that their events can name the other blockages as causes.
+        // An orphan (a member that no rule wants) is kept because of the other blockages. It comes
+        // last, so that its event can name theirs as causes.
         blockages
             .stable_sort_by_key(|blockage| blockage.why == BlockedReason::OrphanKeptWhileUnhealthy);
         let before = self.patrol.set_blockages(region, blockages.clone());
@@ -351,7 +365,8 @@ impl Pd {
         let mut reported: Vec<EventId> = Vec::new();
         for blockage in blockages {
             let Blockage { peer, why, rule_set_by } = blockage;
-            if before.iter().any(|old| old.peer.id == peer.id && old.why == why) {
+            let is_known = before.iter().any(|old| old.peer.id == peer.id && old.why == why);
+            if is_known {
                 continue;
             }
             let mut causes = member_history(events, region, peer);

@@ -131,7 +131,8 @@ impl OpStep {
         }
     }
 
-    /// By how much the region's conf_ver has grown because of this step. PD: `ConfVerChanged`.
+    /// By how much the region's conf_ver has grown because of this step: by one for each member
+    /// that it has changed. PD: `ConfVerChanged`.
     pub fn conf_ver_changed(&self, info: &RegionInfo) -> u64 {
         let count_if = |is_done: bool, changes: usize| if is_done { changes as u64 } else { 0 };
         match self {
@@ -143,6 +144,7 @@ impl OpStep {
             OpStep::TransferLeader { .. }
             | OpStep::SplitRegion { .. }
             | OpStep::MergeRegion { .. } => 0,
+            // A demoted peer may be gone already, removed by a later step.
             OpStep::EnterJoint { promote, demote } => count_if(
                 all_have_role(info, promote, VOTER_ROLES)
                     && all_gone_or_have_role(info, demote, DEMOTED_ROLES),
@@ -218,7 +220,9 @@ impl OpStep {
                 let demotions = demote.iter().map(|peer| PeerChange::AddLearner(*peer));
                 Some(ScheduleStep::ChangePeerV2(promotions.chain(demotions).collect()))
             }
+            // An empty list of changes means: leave the joint state.
             OpStep::LeaveJoint { .. } => Some(ScheduleStep::ChangePeerV2(Vec::new())),
+            // Only the source's leader is asked to merge; the target's operator waits.
             OpStep::MergeRegion { to, is_passive, .. } => {
                 (!is_passive).then(|| ScheduleStep::Merge(to.clone()))
             }
@@ -228,7 +232,7 @@ impl OpStep {
 
     /// How many milliseconds the step may take for a region of this size. In PD a step that moves
     /// data gets 6 s a MiB and at least 10 min, and others 0.6 s a MiB and at least 1 min. A joint
-    /// change gets the latter for each of its members, and once more.
+    /// change gets the latter for each of its members, and once more; a merge gets it ten times.
     pub fn timeout_ms(&self, size_mib: u64) -> u64 {
         let fast = MINUTE.max(600 * size_mib);
         match self {

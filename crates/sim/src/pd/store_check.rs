@@ -22,14 +22,15 @@ impl Pd {
         for store in ids {
             self.update_status(now, store, None, events);
             let record = &self.stores[&store];
-            let silence = record.silence_ms(now);
+            let is_recently_heard = record.silence_ms(now) <= TOMBSTONE_GC_MS;
             match record.state {
                 StoreState::Up => self.check_preparing(now, store, events),
                 StoreState::Offline if self.is_store_empty(store) => {
                     self.make_tombstone(now, store, events)
                 }
                 StoreState::Offline => {}
-                StoreState::Tombstone if silence <= TOMBSTONE_GC_MS => {}
+                StoreState::Tombstone if is_recently_heard => {}
+                // Some releases never erase a Tombstone by themselves.
                 StoreState::Tombstone if self.behaviors.is(OldTombstones::Kept) => {}
                 StoreState::Tombstone => {
                     let cause = events.latest(EventSubject::Record(store));
@@ -40,7 +41,8 @@ impl Pd {
     }
 
     /// Whether PD takes a store for empty: its region cache has no region there. Right after a
-    /// recovery it has none at all. PD: `cluster.go:checkStores`.
+    /// recovery it has none at all, so some releases also ask that the cache covers all keys.
+    /// PD: `cluster.go:checkStores`.
     fn is_store_empty(&self, store: StoreId) -> bool {
         self.regions.count_on(store) == 0
             && self.behaviors.decide(|empty| match empty {
@@ -71,9 +73,11 @@ impl Pd {
             "store {store} is no Tombstone"
         );
         self.last_status.remove(&store);
+        // The simulator still remembers the store, in case it comes back or a leader asks about it.
         self.once_tombstone.insert(store);
         self.lost_stores.erase(store);
         self.limits.restore_removal_limit(store);
+
         let event = events.emit(now, EventKind::StoreErased(store), cause);
         self.recheck_store_regions(now, store, event);
     }
@@ -89,6 +93,7 @@ impl Pd {
     ) {
         let record = self.stores.get_mut(&store).expect("its name is asked for");
         let to = record.status(now);
+        // The first status that is recorded for a store is no change.
         let Some(from) = self.last_status.insert(store, to) else { return };
         if from == to {
             return;

@@ -20,6 +20,7 @@ impl Pd {
     ) -> Result<Labels, ConfigError> {
         let meta = &self.stores.get(&store).ok_or(ConfigError::InvalidStore(store))?.meta;
         let mut labels = meta.labels.clone();
+        // In PD the engine is a label like the others, so the change may affect it.
         merge_label(&mut labels, "engine", meta.label("engine"));
         match change {
             LabelChange::Merge(new) | LabelChange::Rewrite(new) => {
@@ -37,7 +38,7 @@ impl Pd {
             }
         }
 
-        // `StoreMeta` keeps the engine apart from the other labels.
+        // `StoreMeta` keeps the engine apart from the other labels, and it cannot change here.
         if labels.remove("engine").unwrap_or_default() != meta.label("engine") {
             return Err(ConfigError::NotSimulated(Unsupported::EngineLabel));
         }
@@ -56,6 +57,8 @@ impl Pd {
         if let Some(key) = wanted.iter().find(|key| store.label(key).is_empty()) {
             return Err(ConfigError::MissingLocationLabel(key.clone()));
         }
+
+        // Some releases take TiFlash's label `engine` for a foreign one, too.
         let mut keys: Vec<&str> = store.labels.keys().map(String::as_str).collect();
         if store.engine == Engine::TiFlash && self.behaviors.is(EngineLabel::Checked) {
             keys.push("engine");
@@ -112,11 +115,12 @@ fn check_label(key: &str, value: &str) -> Result<(), ConfigError> {
     let is_alphanumeric = |c: char| c.is_ascii_alphanumeric();
     let has_valid_chars =
         |text: &str| text.chars().all(|c| is_alphanumeric(c) || "-_./".contains(c));
+    // A key may begin with `$`. The rest must begin and end with a letter or digit.
     let name = key.strip_prefix('$').unwrap_or(key);
-    if !(has_valid_chars(name)
+    let is_valid_key = has_valid_chars(name)
         && name.starts_with(is_alphanumeric)
-        && name.ends_with(is_alphanumeric))
-    {
+        && name.ends_with(is_alphanumeric);
+    if !is_valid_key {
         return Err(ConfigError::LabelKey(key.to_owned()));
     }
     if has_valid_chars(value) { Ok(()) } else { Err(ConfigError::LabelValue(value.to_owned())) }

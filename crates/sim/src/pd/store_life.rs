@@ -50,6 +50,7 @@ impl Pd {
             }));
         }
 
+        // Check the labels as PD would write them: a known store may keep its recorded ones.
         let mut written = meta.clone();
         if record.is_some() {
             written.labels = self.labels_after_restart(meta);
@@ -70,6 +71,7 @@ impl Pd {
         cause: Option<EventId>,
     ) -> Result<(), Refusal> {
         self.check_put_store(meta)?;
+        // A known store has restarted.
         if let Some(record) = self.stores.get_mut(&meta.id) {
             record.meta.address.clone_from(&meta.address);
             record.started = now;
@@ -77,6 +79,7 @@ impl Pd {
             return Ok(());
         }
 
+        // A new store begins as Preparing, until it has its share of peers.
         let registered = events.emit(now, EventKind::StoreRegistered(meta.id), cause);
         self.ids.advance_past(meta.id.0);
         let record = StoreRecord {
@@ -145,6 +148,7 @@ impl Pd {
         };
         match record.state {
             StoreState::Tombstone => refused(StoreStateError::Removed),
+            // A forced deletion cannot be turned back into an ordinary one.
             StoreState::Offline if record.physically_destroyed && deletion == Deletion::Drain => {
                 refused(StoreStateError::Destroyed)
             }
@@ -162,20 +166,21 @@ impl Pd {
     /// Up is the record's state: a store that has died counts until it is deleted.
     /// PD: `cluster.go:checkReplicaBeforeOfflineStore`.
     fn check_replicas(&self, record: &StoreRecord) -> Option<StoreStateError> {
-        let counts = |engine| {
+        // Depending on the release, this check covers no store, all of them, or only TiKV's.
+        let is_counted = |engine| {
             self.behaviors.decide(|check| match check {
                 StoreDeleteCheck::Unchecked => false,
                 StoreDeleteCheck::AllStores => true,
                 StoreDeleteCheck::TikvStores => engine == Engine::TiKv,
             })
         };
-        if !counts(record.meta.engine) {
+        if !is_counted(record.meta.engine) {
             return None;
         }
 
         let stays = |other: &&StoreRecord| {
             other.state == StoreState::Up
-                && counts(other.meta.engine)
+                && is_counted(other.meta.engine)
                 && other.meta.id != record.meta.id
         };
         let mut remaining = self.stores.values().filter(stays);
@@ -184,6 +189,7 @@ impl Pd {
         if up < need {
             return Some(StoreStateError::NotEnough { up, need });
         }
+        // The evict-leader scheduler keeps leaders off its stores.
         let are_all_evicted = remaining.all(|other| self.schedulers.evicts(other.meta.id));
         are_all_evicted.then_some(StoreStateError::NoLeaderStore)
     }
@@ -292,6 +298,7 @@ impl Pd {
             rules.iter().filter(|rule| rule.engine() == engine).map(|rule| rule.count).sum()
         };
         let total_peers: u64 = self.regions.iter().map(wanted_peers).sum();
+        // peers / (total_peers / stores) >= 9 / 10, without a division.
         self.regions.count_on(record.meta.id) * stores * 10 >= total_peers * 9
     }
 }

@@ -47,9 +47,10 @@ impl Score {
 /// `regions` counts the store's Regions. PD: `IsLowSpace`.
 pub fn is_low_space(space: DiskSpace, ratio: u64, regions: impl FnOnce() -> u64) -> bool {
     let DiskSpace { capacity_mib, available_mib, .. } = space;
-    available_mib.saturating_mul(RATIO_ONE)
-        < capacity_mib.saturating_mul(RATIO_ONE.saturating_sub(ratio))
-        && (available_mib <= INITIAL_MIN_MIB || regions() >= FEW_REGIONS)
+    let is_below_ratio = available_mib.saturating_mul(RATIO_ONE)
+        < capacity_mib.saturating_mul(RATIO_ONE.saturating_sub(ratio));
+    // A store with few Regions is exempt while it has more than the initial minimum.
+    is_below_ratio && (available_mib <= INITIAL_MIN_MIB || regions() >= FEW_REGIONS)
 }
 
 impl StoreRecord {
@@ -82,11 +83,14 @@ impl StoreRecord {
         let spare = spare.max(STEEP_BELOW_GIB);
 
         let score = if available >= capacity || capacity < 1.0 {
+            // The disk is empty, or its capacity is not known yet.
             size
         } else if available > spare {
+            // There is room above the spare space: the score grows slowly as it is used.
             let room = available - spare + 1.0;
             size * (1.0 + SPACE_WEIGHT * ln(capacity / room) / (capacity - room))
         } else {
+            // The spare space is being used: the score rises steeply toward `FULL_SCORE`.
             size * (1.0 + SPACE_WEIGHT * ln(capacity) / capacity)
                 + FULL_SCORE * (1.0 - available / spare)
         };
@@ -144,6 +148,7 @@ impl Pd {
     /// are rechecked, since repairs may have waited for it.
     pub(super) fn update_space(&mut self, now: Millis, store: StoreId, space: DiskSpace) {
         let record = self.stores.get_mut(&store).expect("its heartbeat was accepted");
+        // Assume many Regions, so that only the old space decides whether the store was low.
         let was_low = record.space != space && record.is_low_space(|| FEW_REGIONS, &self.config);
         record.space = space;
         if was_low && !self.is_low_space(store) {

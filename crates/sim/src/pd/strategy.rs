@@ -54,8 +54,9 @@ impl ClusterInfo<'_> {
         self.select_distant_store(info, rule, others, 0)
     }
 
-    /// Like `select_store_to_add`, but only among stores at least `min_distance` from the `others`:
-    /// for a peer that moves to a better location.
+    /// The best store for a new peer among those at least `min_distance` from `others`, the stores
+    /// of the rule's other peers. The farthest stores win, and of those the one with the lowest
+    /// Region score. `Deferred` if their store limits make them all wait.
     /// PD: `SelectStoreToImprove`.
     pub(super) fn select_distant_store(
         &self,
@@ -66,7 +67,7 @@ impl ClusterInfo<'_> {
     ) -> StoreChoice {
         let mut farthest = min_distance;
         let mut best: Option<(Score, StoreId)> = None;
-        let mut earliest_room: Option<Millis> = None;
+        let mut earliest_allowed: Option<Millis> = None;
         for (id, store) in self.stores {
             let is_candidate = store.state == StoreState::Up
                 && !store.is_down(self.now)
@@ -82,23 +83,25 @@ impl ClusterInfo<'_> {
             if distance > farthest {
                 farthest = distance;
                 best = None;
-                earliest_room = None;
+                earliest_allowed = None;
             }
 
+            // Such a store has raised the required distance, but cannot take the peer now.
             if store.is_disconnected(self.now) {
                 continue;
             }
             let (engine, size) = (store.meta.engine, info.approximate_size_mib);
-            let room_at =
+            let allowed_at =
                 self.limits.available_at(self.now, *id, engine, StoreLimitType::Add, size);
-            if self.now < room_at {
-                earliest_room = Some(earliest_room.map_or(room_at, |time| time.min(room_at)));
+            if self.now < allowed_at {
+                earliest_allowed =
+                    Some(earliest_allowed.map_or(allowed_at, |time| time.min(allowed_at)));
                 continue;
             }
             let candidate = (self.region_score(store), *id);
             best = Some(best.map_or(candidate, |lowest| lowest.min(candidate)));
         }
-        match (best, earliest_room) {
+        match (best, earliest_allowed) {
             (Some((_, store)), _) => StoreChoice::Store(store),
             (None, Some(time)) => StoreChoice::Deferred(time),
             (None, None) => StoreChoice::Nowhere,
@@ -136,6 +139,7 @@ pub(super) fn is_isolated(store: &StoreMeta, rule: &Rule, others: &[&StoreMeta])
     if labels.is_empty() || rule.isolation_level.is_empty() {
         return true;
     }
+    // A level that is not among the labels counts as the first one.
     let level = labels.iter().position(|label| *label == rule.isolation_level).unwrap_or(0);
     let is_apart = |other: &&StoreMeta| {
         labels[..=level].iter().any(|label| store.label(label) != other.label(label))

@@ -46,6 +46,7 @@ impl FileReader {
             }
             (Self::SaveRules, FileContent::Rules(rules)) => RuleChange::Batch(rules),
             (Self::SetBundle, FileContent::Bundle(bundle)) => {
+                // A partial write leaves the other rule groups as they are.
                 RuleChange::SetBundles { bundles: vec![bundle], partial: true }
             }
             (Self::SaveBundles { partial }, FileContent::Bundles(bundles)) => {

@@ -144,9 +144,11 @@ impl HealthIssue {
             HealthIssue::NoLeader { region, .. } | HealthIssue::CannotCommit(region) => {
                 events.latest(EventSubject::Leader(*region))
             }
+            // A recovery clears PD's Region cache, and may leave keys without a Region.
             HealthIssue::UnknownToPd(_)
             | HealthIssue::RowsWithoutRegion
             | HealthIssue::RecoveryRuns(_) => events.latest(EventSubject::Recovery),
+            // A new PD leader has loaded the obsolete Region from its storage.
             HealthIssue::RefusedByPd { .. } => events.latest(EventSubject::PdLeader),
             HealthIssue::LookedUpInVain { store, .. } | HealthIssue::OfflineStoreAtRisk(store) => {
                 events.latest(EventSubject::Record(*store))

@@ -208,6 +208,7 @@ impl Rule {
     /// TiDB: `infosync/tiflash_manager.go:MakeNewRule`.
     pub fn tiflash(table: TableId, count: u64, set_by: Option<EventId>) -> Rule {
         Rule {
+            // 120 is TiDB's index for these rules, which sorts them after those of policies.
             group: RuleGroup { id: "tiflash".to_owned(), index: 120, overrides: false },
             id: format!("table-{table}-r"),
             index: 120,
@@ -255,7 +256,8 @@ impl Rule {
         let constraints = || self.constraints.iter();
         let is_named = |label: &str| constraints().any(|constraint| constraint.key == label);
         let is_exclusive = |label: &str| label == "exclusive" || label.starts_with('$');
-        (store.engine == Engine::TiKv || is_named("engine"))
+        let is_engine_allowed = store.engine == Engine::TiKv || is_named("engine");
+        is_engine_allowed
             && store.labels.keys().all(|label| !is_exclusive(label) || is_named(label))
             && constraints().all(|constraint| constraint.admits(store.label(&constraint.key)))
     }

@@ -1,5 +1,8 @@
 //! Placement policies, and the placement rules that TiDB derives from them.
 //! TiDB: `pkg/ddl/placement/bundle.go`, `rule.go`, `constraint.go`.
+//!
+//! A *spec* (`RuleSpec`) is a rule without its table: a role, a count and label constraints. An
+//! option that is not given reads as an empty text, or as the count 0.
 
 use std::fmt;
 
@@ -82,6 +85,7 @@ impl fmt::Display for PlacementPolicy {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (index, (option, value)) in self.options.iter().enumerate() {
             let space = if index == 0 { "" } else { " " };
+            // Numbers have no quotes. A text with double quotes in it gets single ones.
             let text_quote = if value.contains('"') { "'" } else { "\"" };
             let quote = if option.is_number() { "" } else { text_quote };
             write!(f, "{space}{}={quote}{value}{quote}", option.name())?;
@@ -120,6 +124,7 @@ impl PlacementPolicy {
             return Err("invalid placement option: followers should be less than or equal to 8");
         }
 
+        // A policy is written either with constraints, or with the shorthand of regions.
         let constraint_options = [
             O::Constraints,
             O::LeaderConstraints,
@@ -140,6 +145,7 @@ impl PlacementPolicy {
                 .map_err(|_| "survival preference format should be in format [xxx=yyy, ...]")?,
         };
 
+        // The names and the index 40 are TiDB's. The group overrides PD's default rule.
         let to_rule = |(index, spec): (usize, RuleSpec)| Rule {
             group: RuleGroup { id: format!("TiDB_DDL_{table}"), index: 40, overrides: true },
             id: format!("table_rule_{table}_{index}"),
@@ -173,6 +179,7 @@ impl PlacementPolicy {
         let primary = self.option_text(PolicyOption::PrimaryRegion);
         let regions = self.option_text(PolicyOption::Regions).split(',').map(str::trim);
         let mut regions: Vec<&str> = regions.filter(|region| !region.is_empty()).collect();
+        // The leader and its followers.
         let replicas = 1 + match self.option_count(PolicyOption::Followers) {
             0 => DEFAULT_FOLLOWERS,
             followers => followers,
@@ -184,6 +191,7 @@ impl PlacementPolicy {
             RuleSpec { role, count, constraints }
         };
 
+        // Without any region, the voters may be anywhere.
         if primary.is_empty() && regions.is_empty() {
             return Ok(vec![spec(RuleRole::Voter, replicas, &[])]);
         }
@@ -191,6 +199,7 @@ impl PlacementPolicy {
             return Err("invalid placement option: primary region must be included in regions");
         }
 
+        // `SCHEDULE` decides how many replicas are in the primary region, the leader among them.
         let schedule = self.option_text(PolicyOption::Schedule).to_ascii_lowercase();
         let in_primary = match schedule.as_str() {
             "" | "even" => replicas.div_ceil(regions.len() as u64),
@@ -209,6 +218,7 @@ impl PlacementPolicy {
     /// learners. TiDB: `NewBundleFromConstraintsOptions`.
     fn specs_from_constraints(&self) -> Result<Vec<RuleSpec>, PolicyError> {
         use PolicyOption as O;
+        // The two ways to write a policy cannot be mixed.
         let region_options = [O::PrimaryRegion, O::Regions, O::Schedule];
         if region_options.iter().any(|option| !self.option_text(*option).is_empty()) {
             return Err(INVALID_OPTION);
@@ -222,6 +232,8 @@ impl PlacementPolicy {
         };
         let has_voter_map = !specs.is_empty();
 
+        // With a voter map, the leader and the followers get rules only if they have constraints
+        // of their own.
         let leader_constraints = parse_constraint_list(self.option_text(O::LeaderConstraints))?;
         if !has_voter_map || !leader_constraints.is_empty() {
             specs.push(RuleSpec {
@@ -234,12 +246,14 @@ impl PlacementPolicy {
         let mut followers = self.option_count(O::Followers);
         let follower_constraints = self.option_text(O::FollowerConstraints);
         if !has_voter_map || !follower_constraints.is_empty() {
+            // A map of follower constraints has its own counts, and needs no default.
             let is_counted_by_map = !has_voter_map && follower_constraints.starts_with('{');
             if followers == 0 && !is_counted_by_map {
                 followers = DEFAULT_FOLLOWERS;
             }
             specs.extend(parse_rule_specs(follower_constraints, RuleRole::Voter, followers)?);
         } else if followers > 0 {
+            // The map has counted the voters already, and a second count would contradict it.
             return Err(INVALID_OPTION);
         }
 
@@ -250,6 +264,7 @@ impl PlacementPolicy {
             learners,
         )?);
 
+        // The list in `CONSTRAINTS` applies to every rule.
         for spec in &mut specs {
             for constraint in &common_constraints {
                 add_constraint(&mut spec.constraints, constraint.clone())?;
@@ -263,6 +278,7 @@ impl PlacementPolicy {
 /// map, `count` must be 0 or their sum. TiDB: `NewRules`.
 fn parse_rule_specs(text: &str, role: RuleRole, count: u64) -> Result<Vec<RuleSpec>, PolicyError> {
     let Some(map) = text.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')) else {
+        // A list has no count of its own, so it would constrain no replica.
         if count == 0 && !text.is_empty() {
             return Err(INVALID_REPLICAS);
         }
@@ -308,6 +324,7 @@ fn parse_constraint_list(text: &str) -> Result<Vec<LabelConstraint>, PolicyError
     }
 }
 
+/// Parses the constraints of one rule, and fails if two of them contradict each other.
 fn parse_constraints<'a>(
     texts: impl Iterator<Item = &'a str>,
 ) -> Result<Vec<LabelConstraint>, PolicyError> {

@@ -138,6 +138,7 @@ impl Setup {
         self.check_stores()?;
         self.check_tables()?;
 
+        // Region IDs and peer IDs must be unique in the whole cluster.
         let mut ids = SortedSet::new();
         let mut peers = SortedSet::new();
         for setup in &self.regions {
@@ -175,6 +176,7 @@ impl Setup {
         Ok(())
     }
 
+    /// Checks that no two tables have the same ID or name.
     fn check_tables(&self) -> Result<(), SetupError> {
         let mut ids = SortedSet::new();
         let mut names = SortedSet::new();
@@ -189,6 +191,7 @@ impl Setup {
     /// Checks one region's key range, members and initial leader.
     fn check_region(&self, setup: &RegionSetup) -> Result<(), SetupError> {
         let region = &setup.region;
+        // An empty end key is unbounded.
         if !region.end.is_empty() && region.end <= region.start {
             return Err(SetupError::EmptyRange(region.id));
         }

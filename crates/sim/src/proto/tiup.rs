@@ -281,6 +281,7 @@ impl fmt::Display for TiupError {
                     TiupRole::Tiflash => "flash_service_port",
                     TiupRole::Tidb | TiupRole::Tikv => "port",
                 };
+                // TiUP names both nodes by role and host, and so prints the same setting twice.
                 let setting = format!("{}_servers:{host}.{field}", role.name());
                 format!("port conflict for '{port}' between '{setting}' and '{setting}'")
             }
@@ -297,6 +298,7 @@ impl fmt::Display for TiupError {
                 )
             }
             Self::NotStopped => "cluster is running and cannot be upgraded offline".to_owned(),
+            // This is the simulator's own limit, so it lacks TiUP's prefix.
             Self::Busy => return f.write_str("too many TiUP commands are running already"),
         };
         write!(f, "Error: {error}")

@@ -186,7 +186,8 @@ impl ClientStats {
             .map(|((region, _), _)| *region)
             .collect();
         for region in lost_regions {
-            self.count_lost_from(region, 1);
+            let first_index = 1;
+            self.count_lost_from(region, first_index);
         }
         self.empty_regions.push(empty.clone());
     }

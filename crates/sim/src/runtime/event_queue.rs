@@ -180,6 +180,7 @@ impl EventQueue {
             items.retain(|item| !is_snapshot(item));
             !items.is_empty()
         });
+        // A snapshot counts as a Raft message, so the cached count may have changed.
         self.in_flight = self.items().filter(|item| matches!(item, Scheduled::Raft(_))).count();
     }
 

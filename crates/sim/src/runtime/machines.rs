@@ -51,6 +51,7 @@ impl Machines {
 
     /// Holds a queue item back if its store is stalled. Otherwise returns it, to be dispatched.
     pub(crate) fn hold_if_stalled(&mut self, item: Scheduled) -> Option<Scheduled> {
+        // A fast path, since every item of the queue comes through here.
         if self.stalls.is_empty() {
             return Some(item);
         }

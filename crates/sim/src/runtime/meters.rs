@@ -59,6 +59,7 @@ impl Meters {
     /// client-go: `region_request.go:regionErrorToLabel`.
     pub(crate) fn count_region_error(&mut self, outcome: RequestOutcome) {
         match outcome {
+            // TiKV has no error of its own for this: it answers NotLeader, and names no leader.
             RequestOutcome::NoLeader => self.count(Counter::RegionError(RequestOutcome::NotLeader)),
             RequestOutcome::NotLeader
             | RequestOutcome::EpochNotMatch

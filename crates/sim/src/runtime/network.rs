@@ -219,7 +219,9 @@ impl Network {
         let link = (envelope.from.store.into(), envelope.to.store.into());
         let kind = envelope.body.kind();
         for (message_faults, percent) in self.message_faults.get(&link).into_iter().flatten() {
-            if !message_faults.matches(kind, envelope.region) || prng.between(0, 99) >= *percent {
+            let is_affected =
+                message_faults.matches(kind, envelope.region) && prng.between(0, 99) < *percent;
+            if !is_affected {
                 continue;
             }
             match message_faults.message_fault {
@@ -318,7 +320,7 @@ impl Network {
         self.delay.iter().for_each(|(link, ms)| fold_link(link, *ms));
         for (link, link_faults) in &self.message_faults {
             for (fault, percent) in link_faults {
-                // For the two filters, 0 means "any".
+                // A fault may be limited to a kind of message and a Region. 0 stands for "any".
                 let effect = fault.message_fault as u64;
                 let kind = fault.kind.map_or(0, |kind| kind as u64 + 1);
                 fold_link(link, 1 << 32 | effect << 16 | kind << 8 | percent);

@@ -20,6 +20,7 @@ impl SplitPoints {
     /// # Errors
     /// TiDB's error, if the range of `BETWEEN` cannot be divided into that many Regions.
     pub(crate) fn check(&self) -> Result<(), TableError> {
+        // Explicit split points (`BY`) are always accepted.
         let SplitPoints::Between { lower, upper, regions } = *self else { return Ok(()) };
         if regions > MAX_SPLIT_REGIONS {
             return Err(TableError::TooManyRegions);

@@ -125,6 +125,7 @@ impl Tidb {
         Tidb {
             tables: tables.iter().map(Table::from_setup).collect(),
             schemas: tables.iter().filter_map(schema).chain(["test".to_owned()]).collect(),
+            // Each new table takes two IDs, so without tables the first gets `FIRST_TABLE_ID`.
             last_id: tables.iter().map(|table| table.id.0).max().unwrap_or(FIRST_TABLE_ID - 2),
             selected_schema: None,
             dropped: Vec::new(),
@@ -288,6 +289,7 @@ impl Tidb {
         self.ticks += 1;
 
         for table in self.tables.iter_mut().filter(|table| table.replica_count > 0) {
+            // TiDB polls a table less and less often while it is not available.
             if !table.available && !table.backoff.tick() {
                 continue;
             }
@@ -390,8 +392,9 @@ fn count_replicas(
         return None;
     }
 
-    let mut found = 0;
+    let mut counted = 0;
     for (store, status) in tiflash {
+        // Some releases also ask a Down store, and so give up until it returns.
         match status {
             StoreStatus::Up | StoreStatus::Disconnected => {}
             StoreStatus::Down if ctx.behaviors.is(DownTiflash::Blocks) => {}
@@ -408,12 +411,12 @@ fn count_replicas(
         for peer in ready {
             // TiFlash also counts a region that PD does not know in this range.
             let Some(count) = replicas.get_mut(&peer.region_id()) else {
-                found += 1;
+                counted += 1;
                 continue;
             };
             *count += 1;
             // Depending on the release, TiDB counts Regions with a replica, or all replicas.
-            found += match rule {
+            counted += match rule {
                 AvailableWhen::OneReplica => u64::from(*count == 1),
                 AvailableWhen::AllReplicas => 1,
             };
@@ -422,7 +425,7 @@ fn count_replicas(
 
     let lacking = replicas.iter().filter(|(_, count)| **count < per_region);
     Some(ReplicaProgress {
-        progress_bp: (found * PROGRESS_FULL / wanted).min(PROGRESS_FULL),
+        progress_bp: (counted * PROGRESS_FULL / wanted).min(PROGRESS_FULL),
         missing: lacking.map(|(region, _)| *region).collect(),
     })
 }

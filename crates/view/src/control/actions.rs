@@ -159,6 +159,7 @@ pub(crate) fn cluster_facts(view: &ClusterView) -> ClusterFacts<'_> {
     }
 }
 
+/// The facts about a store that menus need. It has no status if PD has no record of it.
 fn store_facts(store: &StoreView) -> StoreFacts<'_> {
     StoreFacts {
         id: store.id,
@@ -173,6 +174,8 @@ fn store_facts(store: &StoreView) -> StoreFacts<'_> {
     }
 }
 
+/// The facts about a Region that menus need: its leader, its members, and whether PD is changing
+/// it.
 fn region_facts(view: &ClusterView, row: &RegionRow) -> RegionFacts {
     RegionFacts {
         id: row.region,
@@ -182,6 +185,7 @@ fn region_facts(view: &ClusterView, row: &RegionRow) -> RegionFacts {
     }
 }
 
+/// The facts about a table that menus need. A held-back TiFlash replica count counts as set.
 fn table_facts(table: &TableView) -> TableFacts<'_> {
     TableFacts {
         id: table.id,

@@ -30,6 +30,7 @@ pub fn actions_by_zone(
             only_cluster: None,
         })
     };
+    // Stores without a zone label form the zone with the empty name, which is not offered.
     let zones = view.matrix.zones().into_iter().map(|(zone, _)| zone);
     let zones: Vec<_> = zones.filter(|zone| !zone.is_empty()).collect();
 

@@ -35,6 +35,7 @@ pub fn mermaid(
             continue;
         }
         let text = format!("{} {}", Elapsed(event.at), describe(event, names, lang).text);
+        // An event that reads exactly like the previous one, time included, adds nothing.
         if text == previous_text {
             continue;
         }

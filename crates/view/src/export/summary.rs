@@ -170,6 +170,7 @@ impl ClusterSummary {
             },
             recovery: recovery_summary(cluster),
             tables: table_summaries(cluster),
+            // The deprecated name of the same list.
             ghost_peers: dead_peers.clone(),
             dead_peers,
             failed_resolves: cluster.failed_resolves(),
@@ -246,6 +247,7 @@ fn table_summaries(cluster: &Cluster) -> Vec<TableSummary> {
             held: table.held_replica_count,
             available: !table.awaits_tiflash(),
             available_in_tidb: table.available,
+            // From basis points to a fraction.
             progress: table.progress_bp as f64 / 10_000.0,
         })
         .collect()
@@ -262,6 +264,7 @@ fn resolve_summaries(cluster: &Cluster) -> BTreeMap<u64, ResolveSummary> {
             failed: counts.failed,
             tombstone: counts.tombstone,
             not_found: counts.not_found,
+            // The deprecated name of the same list.
             needless_loops: loops.clone(),
             orphaned_resolve_loops: loops,
         }

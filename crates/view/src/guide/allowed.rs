@@ -58,7 +58,8 @@ impl ActionKind {
         ActionKind::ALL.into_iter().find(|kind| kind.name() == name)
     }
 
-    /// The kind of a command; `None` for queries and waits.
+    /// The kind of a command; `None` for queries and waits. Machine commands that no earlier arm
+    /// names count as failures, and the remaining configuration as PD's.
     pub fn from_request(request: &Request) -> Option<ActionKind> {
         let Request::Command(command) = request else { return None };
         Some(match command {

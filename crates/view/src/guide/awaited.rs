@@ -59,11 +59,13 @@ impl Awaited {
         // Stores that fail together share one countdown: to the last Disconnected, the first Down.
         let timeouts =
             view.matrix.stores.iter().filter_map(|store| next_store_timeout(cluster, view, store));
-        let last_disconnected = timeouts.clone().filter(|timeout| !timeout.is_long()).max();
-        let first_down = timeouts.filter(|timeout| timeout.is_long()).min();
+        let is_down_timeout = |timeout: &Awaited| matches!(timeout, Awaited::Down(..));
+        let last_disconnected = timeouts.clone().filter(|timeout| !is_down_timeout(timeout)).max();
+        let first_down = timeouts.filter(is_down_timeout).min();
         awaited.extend(last_disconnected);
         awaited.extend(first_down);
 
+        // During an outage, missing reports and replicas are not worth waiting for.
         if verdict.health == Health::Unavailable {
             return awaited;
         }
@@ -120,6 +122,7 @@ fn next_store_timeout(cluster: &Cluster, view: &ClusterView, store: &StoreView) 
     }
 
     let last_heartbeat = cluster.pd().stores().get(&id)?.last_heartbeat?;
+    // The status changes once the time is exceeded, so 1 ms after it has passed.
     let awaited = match store.pd_status {
         StatusInPd::Known(StoreStatus::Up) => {
             Awaited::Disconnected(last_heartbeat.after(DISCONNECTED_AFTER + 1), id)
@@ -149,6 +152,7 @@ fn can_add_tiflash_replica(view: &ClusterView, verdict: &Verdict) -> bool {
     };
     let tiflash_stores = usable_store_count(view, Engine::TiFlash);
     view.tables.iter().any(|table| {
+        // The table wants at least one replica, and each replica needs a store of its own.
         let has_enough_stores = (1..=tiflash_stores).contains(&table.replica_count);
         has_enough_stores && !table.is_tiflash_ready() && !is_blocked(table)
     })

@@ -113,6 +113,7 @@ fn failure_menu(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
         actions.push(as_failure(quick_action::stop_stores(view, vec![ids[0]], lang)));
     }
     actions.push(quick_action::toggle_pd(view, lang));
+    // Rebuilding PD loses its store records.
     actions.extend(quick_action::lose_store_records(view, lang));
 
     if let Some(ids) = matching_stores(view, |store| store.is_stopped() && !store.is_gone()) {

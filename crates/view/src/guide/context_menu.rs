@@ -50,6 +50,7 @@ pub fn store_group_actions(
     lang: Lang,
 ) -> Vec<QuickAction> {
     let mut actions = Vec::new();
+    // Stopping stores counts both as a switch and as a failure, so either permission is enough.
     if !allowed.contains(ActionKind::Switch) && !allowed.contains(ActionKind::Fail) {
         return actions;
     }
@@ -78,6 +79,7 @@ fn cluster_actions(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
 /// The actions in PD's menu. Unsafe recovery comes first if a store has failed and PD can run it.
 fn pd_actions(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
     let mut actions = Vec::new();
+    // A store that can return is stopped, and has not been removed from the cluster for good.
     let has_failed_store = view.matrix.stores.iter().any(StoreView::can_return);
     if has_failed_store && view.pd.is_serving && !view.is_recovering() {
         actions.extend(quick_action::unsafe_recovery(view, lang));
@@ -171,6 +173,7 @@ fn table_actions(view: &ClusterView, id: TableId, lang: Lang) -> Vec<QuickAction
         actions.extend(quick_action::write_row(view, row.region, lang));
     }
     actions.extend(quick_action::remove_dead_learners(view, Some(id), lang));
+    // Offer each TiFlash replica count that the stores can hold, except the current one.
     for count in 0..=usable_store_count(view, Engine::TiFlash).min(MAX_OFFERED_TIFLASH_REPLICAS) {
         if count != table.replica_count {
             let command = Command::SetTiflashReplica { table: table.name.to_string(), count };
@@ -218,10 +221,12 @@ fn peer_actions(
             let transfer = AddOperator::TransferLeader { region, store };
             actions.push(add_operator("choice-lead", transfer));
         }
+        // A Region's last member cannot be removed.
         if view.matrix.members(row).count() > 1 {
             let mut remove =
                 add_operator("choice-remove", AddOperator::RemovePeer { region, store });
             // In a compared cluster the same peer may be healthy, so remove it only in this one.
+            // The index counts among the views that the action was built from: here only `view`.
             if cell.is_destroyed() {
                 remove.only_cluster = Some(0);
             }

@@ -10,6 +10,7 @@ use diagnosis::cure::deploy::DeployTask;
 use diagnosis::simulated::{PlayableCure, StoppedStores, playable_cures};
 use sim::command::MachineCommand;
 use sim::health::Code;
+use sim::store::Engine;
 use sim::{Cluster, Command, Millis, PdCommand};
 use text::text;
 
@@ -90,18 +91,27 @@ fn action_for_cure(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> Quick
         requests.pop();
     }
 
-    // If the cure begins with a scale-out, only add the stores, which needs no host names in the
-    // simulation. The next diagnosis offers the rest of the cure.
-    let mut steps =
-        cure.steps.iter().filter(|step| !matches!(step.task(), Some(DeployTask::Remove { .. })));
-    if let Some(PlannedCommand::DescribeStores(stores)) = steps.next() {
-        let engine = stores[0].engine;
-        let count = stores.iter().filter(|store| store.engine == engine).count();
-        return quick_action::add_stores(view, engine, count as u64, lang);
+    if let Some((engine, count)) = initial_scale_out(cure) {
+        // Only add the stores, which needs no host names in the simulation. The next diagnosis
+        // offers the rest of the cure.
+        return quick_action::add_stores(view, engine, count, lang);
     }
 
     let (label, kind) = label_and_kind(cure, view, lang);
     QuickAction::new(label, kind, requests)
+}
+
+/// The engine and the number of the stores that a cure begins by adding, or `None` if it does not
+/// begin with a scale-out. Steps that remove old nodes may come before the scale-out.
+fn initial_scale_out(cure: &PlayableCure) -> Option<(Engine, u64)> {
+    let mut steps =
+        cure.steps.iter().filter(|step| !matches!(step.task(), Some(DeployTask::Remove { .. })));
+    // A scale-out begins by describing the new stores.
+    let Some(PlannedCommand::DescribeStores(stores)) = steps.next() else { return None };
+    // A quick action adds stores of one engine, so only the first engine's are counted.
+    let engine = stores[0].engine;
+    let count = stores.iter().filter(|store| store.engine == engine).count();
+    Some((engine, count as u64))
 }
 
 /// The button label and the action kind for a cure, chosen by the cure's first command.
@@ -135,6 +145,7 @@ fn label_and_kind(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (Strin
             (text!(lang, "choice-free-disk"), ActionKind::Fail)
         }
         Command::Heal(_) => (text!(lang, "choice-reconnect"), ActionKind::Fail),
+        // Setting 0 replicas with more to follow is a reset: the replicas are set again afterwards.
         Command::SetTiflashReplica { count: 0, .. } if cure.requests.len() > 1 => {
             (text!(lang, "choice-reset-tiflash"), ActionKind::Tiflash)
         }

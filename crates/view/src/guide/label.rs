@@ -23,6 +23,7 @@ pub fn action_label(commands: &[&Command], view: &ClusterView, lang: Lang) -> Op
         Command::StopStores(ids) => text!(lang, "did-stop", stores = name(ids)),
         Command::StartStores(ids) => text!(lang, "did-start", stores = name(ids)),
         Command::Machine(MachineCommand::Restart(ids)) => {
+            // A rolling restart has one command for each store.
             let several = text!(lang, "guide-stores", count = commands.len());
             let stores = if commands.len() == 1 { name(ids) } else { several };
             text!(lang, "did-restart", stores)
@@ -59,6 +60,7 @@ pub fn action_label(commands: &[&Command], view: &ClusterView, lang: Lang) -> Op
         Command::Pd(PdCommand::DeleteStore(store)) => text!(lang, "did-scale-in", store),
         Command::Pd(PdCommand::SplitRegion { .. }) => text!(lang, "did-split"),
         Command::Pd(PdCommand::AddOperator(AddOperator::RemovePeer { .. })) => {
+            // Each command removes one peer.
             text!(lang, "did-remove", count = commands.len())
         }
         Command::Pd(PdCommand::AddOperator(AddOperator::TransferLeader { .. })) => {

@@ -88,12 +88,11 @@ impl Narration {
             .enumerate()
             .min_by_key(|(_, condition)| condition.rank)
             .expect("the screen shows a cluster");
-        let NarratedCluster { view, verdict, events, release, open_region: shown } =
+        let NarratedCluster { view, verdict, events, release, open_region } =
             clusters[cluster_index];
         let events = &events[..view.event_count];
 
-        // Which cluster ends an election or a recovery first is chance, so the release is not
-        // named.
+        // Which cluster ends an election or a recovery first is chance, so no release is named.
         let is_transient =
             matches!(worst.rank, ConditionRank::Recovering | ConditionRank::Electing);
         let is_same_everywhere = conditions.iter().all(|other| other.clause == worst.clause);
@@ -101,7 +100,7 @@ impl Narration {
         let (headline, cause) = if !is_same_everywhere && !is_transient {
             (text!(lang, "headline-in", release, clause), None)
         } else if let Some(action) = action
-            && let Some(cause) = action.link_to(worst, cluster_index, events)
+            && let Some(cause) = action.find_cause_of(worst, cluster_index, events)
         {
             (text!(lang, "headline-after", action = action.label, clause), Some(cause))
         } else {
@@ -109,7 +108,7 @@ impl Narration {
         };
 
         // If all clusters have lost equally many writes, say so: the release made no difference.
-        let mut sentence = NarratorSentence::new(view, verdict, events, shown, lang);
+        let mut sentence = NarratorSentence::new(view, verdict, events, open_region, lang);
         let lost_writes = view.totals.lost_writes;
         let all_lost_the_same =
             clusters.iter().all(|other| other.view.totals.lost_writes == lost_writes);
@@ -124,7 +123,7 @@ impl Narration {
 impl LastAction<'_> {
     /// Checks whether this action caused a cluster's `condition`. If so, returns the event of the
     /// responsible command, and the event that brought the condition about.
-    fn link_to(
+    fn find_cause_of(
         &self,
         condition: &ClusterCondition,
         cluster_index: usize,
@@ -214,10 +213,11 @@ fn headline_condition(cluster: &NarratedCluster<'_>, lang: Lang) -> ClusterCondi
         .unwrap_or_else(|| mild_condition(cluster, lang))
 }
 
-/// The cluster's condition if its leading finding is an outage, a recovery or a blocked TiFlash
-/// replica. `None` for milder findings.
+/// The cluster's condition if its leading finding (the one that the screen reports) is an outage, a
+/// recovery or a blocked TiFlash replica. `None` for milder findings. A condition without `causes`
+/// is never attributed to the user's last action.
 fn serious_condition(cluster: &NarratedCluster<'_>, lang: Lang) -> Option<ClusterCondition> {
-    let NarratedCluster { view, verdict, open_region: shown, .. } = *cluster;
+    let NarratedCluster { view, verdict, open_region, .. } = *cluster;
     let verdict_clause = || verdict.finding_text(lang);
     let (rank, clause, causes) = match verdict.leading {
         LeadingFinding::Hopeless => (ConditionRank::Hopeless, verdict_clause(), Vec::new()),
@@ -232,7 +232,7 @@ fn serious_condition(cluster: &NarratedCluster<'_>, lang: Lang) -> Option<Cluste
             stopped_voter_questions(view, region),
         ),
         LeadingFinding::NoLeader { count, region } => {
-            let named_region = leaderless_region_to_name(view, region, shown);
+            let named_region = leaderless_region_to_name(view, region, open_region);
             let clause = match named_region {
                 Some(region) => text!(lang, "state-no-leader", count, region),
                 None => text!(lang, "state-no-leader-elsewhere", count),
@@ -280,7 +280,8 @@ fn endless_lookup_condition(view: &ClusterView, lang: Lang) -> Option<ClusterCon
     Some(ClusterCondition { rank: ConditionRank::Lookups, clause, causes: Vec::new() })
 }
 
-/// The condition of a cluster that is healthy, or degraded but still serving.
+/// The condition of a cluster that is healthy, or degraded but still serving. Its `causes` are the
+/// *Why?* questions that may lead back to the user's last action.
 fn mild_condition(cluster: &NarratedCluster<'_>, lang: Lang) -> ClusterCondition {
     let NarratedCluster { view, verdict, .. } = *cluster;
     let (rank, clause, causes) = match verdict.leading {

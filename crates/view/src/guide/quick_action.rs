@@ -65,6 +65,7 @@ pub fn continues_action(before: &Request, next: &Request) -> bool {
     };
 
     match (before, next) {
+        // Two commands in a row: the steps of one procedure, or one command for each target.
         (Request::Command(before), Request::Command(next)) => match (before, next) {
             (SetTiflashReplica { .. }, SetTiflashReplica { .. })
             | (Heal(_), Heal(_))
@@ -99,6 +100,7 @@ pub fn continues_action(before: &Request, next: &Request) -> bool {
                 | (Running(_), Machine(Restart(_)))
                 | (_, Pd(RemoveFailedStores { .. }))
         ),
+        // Waits for the learners of several tables to be gone.
         (Request::Wait(Wait::Until { condition, .. }), Request::Wait(Wait::Until { .. })) => {
             matches!(condition, NoLearners(_))
         }
@@ -196,6 +198,7 @@ pub(super) fn restart_store(view: &ClusterView, id: StoreId, lang: Lang) -> Quic
 /// The action that stops the running stores and PD members of a zone. `None` if no store runs
 /// there.
 pub(super) fn fail_zone(view: &ClusterView, zone: &str, lang: Lang) -> Option<QuickAction> {
+    // Stores without a zone label have the empty zone, which is no zone to fail.
     if zone.is_empty() {
         return None;
     }
@@ -245,6 +248,7 @@ pub(super) fn toggle_pd(view: &ClusterView, lang: Lang) -> QuickAction {
 
 /// The action that stops PD's leader or, if there is none, the first running member.
 pub(super) fn stop_pd_member(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
+    // `false` sorts first, so the leader is the minimum if there is one.
     let member =
         view.pd.running_members().min_by_key(|member| member.role != MemberRole::Leader)?.id;
     let label = text!(lang, "choice-stop-pd-member", member = member.name());
@@ -294,7 +298,7 @@ pub(super) fn set_tiflash(view: &ClusterView, count: u64, lang: Lang) -> QuickAc
 }
 
 /// The action that sets 0 TiFlash replicas and immediately sets as many as the remaining stores
-/// allow, as the operator in tikv#18440 did.
+/// allow, as the operator in tikv#18440 did. `None` if no replica could be set again.
 pub(super) fn reset_tiflash(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
     let highest_count = view.tables.iter().map(|table| table.replica_count).max()?;
     let new_count = highest_count.min(usable_store_count(view, Engine::TiFlash));
@@ -331,7 +335,7 @@ pub(super) fn add_stores(
 }
 
 /// The action that rebuilds PD without its store records. It then restarts the running stores, so
-/// that they register again.
+/// that they register again. `None` unless PD is serving and some store is running.
 pub(super) fn lose_store_records(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
     if !view.pd.is_serving {
         return None;
@@ -365,7 +369,8 @@ pub(super) fn remove_dead_learners(
     let remove_peer = |(region, store)| command_request(AddOperator::RemovePeer { region, store });
     let requests = learners.into_iter().map(remove_peer).collect();
     let label = text!(lang, "choice-remove-learners");
-    // Only for this cluster: in another one, the same stores may hold working replicas.
+    // Only for the cluster of `view` (index 0): in another one, the same stores may hold working
+    // replicas.
     Some(QuickAction { label, kind: ActionKind::Region, requests, only_cluster: Some(0) })
 }
 

@@ -1,5 +1,6 @@
 //! The sentence below the narrator's headline: why the cluster is in its condition, and what the
-//! user can do about it. It explains the verdict's leading finding, or reports a recent event.
+//! user can do about it. It explains the verdict's *leading finding* (the most important result of
+//! the diagnosis), or reports a recent event.
 
 use sim::event::{RecoveryStage, ResolveVerdict};
 use sim::health::Code;
@@ -32,12 +33,12 @@ pub struct NarratorSentence {
 
 impl NarratorSentence {
     /// The sentence for a cluster. Events after the time of `view` are ignored. If the picture
-    /// shows one Region enlarged (`shown`), the sentence names no other Region.
+    /// shows one Region enlarged (`open_region`), the sentence names no other Region.
     pub fn new(
         view: &ClusterView,
         verdict: &Verdict,
         events: &[Event],
-        shown: Option<RegionId>,
+        open_region: Option<RegionId>,
         lang: Lang,
     ) -> NarratorSentence {
         let events = &events[..view.event_count];
@@ -52,7 +53,7 @@ impl NarratorSentence {
             } else if *finding == LeadingFinding::None {
                 // Routine events are reported only in a healthy cluster.
                 recent.find_map(|(index, event)| {
-                    let text = describe_routine_event(view, event, shown, lang)?;
+                    let text = describe_routine_event(view, event, open_region, lang)?;
                     let question = Question::Event(EventId(index as u64));
                     Some(if event.causes.is_empty() {
                         without_question(text)
@@ -64,7 +65,7 @@ impl NarratorSentence {
                 recent.find_map(|(_, event)| describe_failed_lookup(view, event, lang))
             };
         let mut sentence = about_recent_event
-            .unwrap_or_else(|| explain_finding(view, finding, events, shown, lang));
+            .unwrap_or_else(|| explain_finding(view, finding, events, open_region, lang));
 
         // A Region that has just been split off never had a leader, so *Why?* would find no answer.
         if let Some(question @ Question::Leader(_)) = sentence.why
@@ -85,25 +86,25 @@ fn without_question(text: String) -> NarratorSentence {
 }
 
 /// The leaderless Region that the narrator may name. If the picture shows all Regions, that is
-/// `first`. If it shows one Region enlarged (`shown`), it is that one, provided it has no leader.
+/// `first`. If it shows `open_region` enlarged, it is that one, provided it has no leader.
 pub(super) fn leaderless_region_to_name(
     view: &ClusterView,
     first: RegionId,
-    shown: Option<RegionId>,
+    open_region: Option<RegionId>,
 ) -> Option<RegionId> {
-    let Some(shown) = shown else { return Some(first) };
-    (view.matrix.outages.get(&shown) == Some(&Code::NoLeader)).then_some(shown)
+    let Some(open_region) = open_region else { return Some(first) };
+    (view.matrix.outages.get(&open_region) == Some(&Code::NoLeader)).then_some(open_region)
 }
 
 /// Describes a routine event, such as an election or a new replica. `None` if the event is not
-/// worth a sentence, or concerns another Region than the one that is `shown` enlarged.
+/// worth a sentence, or concerns another Region than the enlarged `open_region`.
 fn describe_routine_event(
     view: &ClusterView,
     event: &Event,
-    shown: Option<RegionId>,
+    open_region: Option<RegionId>,
     lang: Lang,
 ) -> Option<String> {
-    let is_shown = |region: &RegionId| shown.is_none_or(|shown| shown == *region);
+    let is_shown = |region: &RegionId| open_region.is_none_or(|open| open == *region);
     Some(match &event.kind {
         E::BecameLeader { region, peer, .. } if is_shown(region) => {
             text!(lang, "now-elected", region, store = peer.store)
@@ -118,7 +119,7 @@ fn describe_routine_event(
         E::StoreStatusChanged { store, to: StoreStatus::Tombstone, .. } => {
             text!(lang, "now-tombstone", store)
         }
-        E::RegionSplit { .. } | E::RegionsMerged { .. } if shown.is_none() => {
+        E::RegionSplit { .. } | E::RegionsMerged { .. } if open_region.is_none() => {
             text!(
                 lang,
                 "now-event",
@@ -157,6 +158,7 @@ fn describe_failed_lookup(
         ResolveVerdict::RetryWarned | ResolveVerdict::RetryQuiet => {
             text!(lang, "now-lookup-quiet", store, target)
         }
+        // No Region has a dead member any more, and still the store keeps asking.
         ResolveVerdict::RetryLoud if view.totals.dead_peers == 0 => {
             text!(lang, "now-lookup-orphaned", store, target)
         }
@@ -166,12 +168,12 @@ fn describe_failed_lookup(
 }
 
 /// The sentence that explains the verdict's leading `finding`, with the *Why?* question that leads
-/// to its cause. `shown` is the Region that the picture shows enlarged, if any.
+/// to its cause. `open_region` is the Region that the picture shows enlarged, if any.
 fn explain_finding(
     view: &ClusterView,
     finding: &LeadingFinding,
     events: &[Event],
-    shown: Option<RegionId>,
+    open_region: Option<RegionId>,
     lang: Lang,
 ) -> NarratorSentence {
     match finding {
@@ -186,7 +188,7 @@ fn explain_finding(
             explain_no_majority(view, *region, events, lang)
         }
         LeadingFinding::NoLeader { region, .. } => {
-            match leaderless_region_to_name(view, *region, shown) {
+            match leaderless_region_to_name(view, *region, open_region) {
                 Some(region) => {
                     with_question(text!(lang, "now-no-leader", region), Question::Leader(region))
                 }
@@ -199,6 +201,8 @@ fn explain_finding(
         LeadingFinding::RowsWithoutRegion => without_question(text!(lang, "now-gap")),
         LeadingFinding::PdUnavailable => with_question(text!(lang, "now-pd-silent"), Question::Pd),
         LeadingFinding::DeadLearners { tables, region, store } => {
+            // Unless they already block a new replica, the learners are only left-overs of unsafe
+            // recovery.
             let are_left_by_recovery =
                 has_destroyed_learners(view) && !blocks_new_tiflash_replica(view, finding);
             let tables = table_names(tables, lang);
@@ -233,6 +237,7 @@ fn explain_finding(
         LeadingFinding::Other(code) => {
             without_question(diagnosis::words::code_meaning(*code, lang).to_owned())
         }
+        // A healthy cluster from which stores were removed for good has been repaired.
         LeadingFinding::None if view.matrix.stores.iter().any(|store| store.is_gone()) => {
             without_question(text!(lang, "now-repaired"))
         }
@@ -307,11 +312,12 @@ fn describe_recovery_stage(view: &ClusterView, lang: Lang) -> String {
 /// Explains why a table lacks TiFlash replicas: the change is held back, the replicas are still
 /// being built, or too few TiFlash stores are left.
 fn explain_missing_tiflash(view: &ClusterView, id: TableId, lang: Lang) -> String {
-    let row = view.tables.iter().find(|table| table.id == id).expect("a finding names a table");
-    let table = short_table_name(&row.name);
-    if row.held_replica_count.is_some() {
+    let table_view =
+        view.tables.iter().find(|table| table.id == id).expect("a finding names a table");
+    let table = short_table_name(&table_view.name);
+    if table_view.held_replica_count.is_some() {
         text!(lang, "now-tiflash-held", table)
-    } else if row.replica_count <= usable_store_count(view, Engine::TiFlash) {
+    } else if table_view.replica_count <= usable_store_count(view, Engine::TiFlash) {
         text!(lang, "now-tiflash-coming", table)
     } else if has_destroyed_learners(view) {
         text!(lang, "now-learners-removed", table)
@@ -340,6 +346,8 @@ fn explain_lost_members(view: &ClusterView, lang: Lang) -> NarratorSentence {
     if usable_store_count(view, Engine::TiKv) >= view.matrix.max_replicas {
         return without_question(text!(lang, "now-replacing"));
     }
+
+    // Too few TiKV stores are left. A change in the TiFlash replicas is reported before that.
     let tiflash_stores = usable_store_count(view, Engine::TiFlash);
     let tiflash_tables = || view.tables.iter().filter(|table| table.wants_tiflash());
     if let Some(table) = tiflash_tables().find(|table| table.replica_count > tiflash_stores) {

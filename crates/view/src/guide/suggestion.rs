@@ -51,10 +51,12 @@ impl Suggestion {
         {
             return Suggestion::Do(action);
         }
+        // No step can be taken during a recovery or without PD.
         if views.iter().any(|view| view.is_recovering() || !view.pd.is_serving) {
             return if is_busy { Suggestion::Watch } else { Suggestion::StartOver };
         }
 
+        // Follow the way to the bug, and restore service only where no such step applies.
         let next_action = candidates
             .first_step(&[recovery_step, fail_zone_step, stop_store_step])
             .or_else(|| candidates.first_cure(PlayableCure::restores))
@@ -112,8 +114,8 @@ impl Candidates<'_> {
             // Unless all clusters need the cure, apply it only to this one. In another cluster the
             // same commands could remove working replicas.
             let is_needed_by_all = actions_by_cluster.iter().all(|others| others.contains(action));
-            let only = if is_needed_by_all { None } else { Some(cluster_index) };
-            return Some(QuickAction { only_cluster: only, ..action.clone() });
+            let only_cluster = if is_needed_by_all { None } else { Some(cluster_index) };
+            return Some(QuickAction { only_cluster, ..action.clone() });
         }
         None
     }
@@ -180,6 +182,7 @@ fn stop_store_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
 fn reset_tiflash_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
     let remaining =
         matching_stores(view, |store| store.engine == Engine::TiFlash && !store.is_gone())?;
+    // A count that was requested but is still held back counts as the wanted one.
     let mut counts =
         view.tables.iter().map(|table| table.held_replica_count.unwrap_or(table.replica_count));
     if !counts.any(|count| count > remaining.len() as u64) {

@@ -115,6 +115,8 @@ pub(super) enum TiflashShortage {
 }
 
 impl Verdict {
+    /// Judges a cluster. A hopeless one, whose data cannot come back, reports that before any
+    /// finding.
     pub fn from_view(view: &ClusterView) -> Verdict {
         let leading = if is_hopeless(view) {
             LeadingFinding::Hopeless
@@ -216,6 +218,7 @@ fn most_important_finding(findings: &Findings) -> Option<&FindingSummary> {
         return first;
     }
     let few_replicas = findings.get(Code::FewReplicas);
+    // `voters` holds the number of voters that are left, and the number that is wanted.
     let last_replica = few_replicas.filter(|finding| matches!(finding.voters, Some((1, _))));
     last_replica.or(first)
 }
@@ -259,18 +262,19 @@ pub(super) fn table_names(tables: &[Rc<str>], lang: Lang) -> String {
 
 /// Adds the details that a finding's text needs, such as a count or the first store. `None` if the
 /// finding has no text of its own or the details are missing; it is then reported by its name.
-fn with_details(view: &ClusterView, row: &FindingSummary) -> Option<LeadingFinding> {
-    let count = row.region_count;
-    let store = row.stores.first().copied();
-    let tables = || view.tables.iter().filter(|table| row.tables.contains(&table.id));
+fn with_details(view: &ClusterView, finding: &FindingSummary) -> Option<LeadingFinding> {
+    let count = finding.region_count;
+    let store = finding.stores.first().copied();
+    let tables = || view.tables.iter().filter(|table| finding.tables.contains(&table.id));
     let names = || tables().map(|table| table.name.clone()).collect();
 
-    Some(match row.code {
+    Some(match finding.code {
         Code::RecoveryHangs | Code::RecoveryRunning => LeadingFinding::Recovering,
-        Code::NoMajority => LeadingFinding::NoMajority { count, region: row.first_region? },
+        Code::NoMajority => LeadingFinding::NoMajority { count, region: finding.first_region? },
         Code::WritesRefused => LeadingFinding::NoSpace { count },
-        Code::NoLeader => LeadingFinding::NoLeader { count, region: row.first_region? },
+        Code::NoLeader => LeadingFinding::NoLeader { count, region: finding.first_region? },
         Code::RowsWithoutRegion => LeadingFinding::RowsWithoutRegion,
+        // With no member running at all, PD is simply reported as unavailable.
         Code::PdNoMajority if view.pd.running_members().next().is_none() => {
             LeadingFinding::PdUnavailable
         }
@@ -278,7 +282,7 @@ fn with_details(view: &ClusterView, row: &FindingSummary) -> Option<LeadingFindi
         Code::StoreUnregistered => LeadingFinding::Unregistered(store?),
         Code::DeadLearner => LeadingFinding::DeadLearners {
             tables: names(),
-            region: row.first_region?,
+            region: finding.first_region?,
             store: store?,
         },
         Code::TiflashMissing => LeadingFinding::TiflashMissing {
@@ -290,9 +294,10 @@ fn with_details(view: &ClusterView, row: &FindingSummary) -> Option<LeadingFindi
         Code::DiskFull => LeadingFinding::DiskFull(store?),
         Code::LowSpace => LeadingFinding::LowSpace(store?),
         Code::FewReplicas => {
-            let (count, wanted) = row.voters?;
-            LeadingFinding::FewReplicas { count, wanted, region: row.first_region }
+            let (count, wanted) = finding.voters?;
+            LeadingFinding::FewReplicas { count, wanted, region: finding.first_region }
         }
+        // Count the affected members. They are only stopped, unless the diagnosis finds dead peers.
         Code::StoreDown | Code::DeadPeer if view.totals.dead_peers > 0 => {
             let count = view.totals.dead_peers;
             match view.findings.get(Code::DeadPeer) {
@@ -335,6 +340,7 @@ fn tiflash_shortage<'a>(
         TiflashShortage::FewStores { count: tiflash_stores, wanted: fewest_wanted }
     } else if tables.clone().all(|table| are_replicas_coming(view, table)) {
         TiflashShortage::Coming
+        // The progress is in basis points.
     } else if tables.all(|table| table.progress_bp > 0) {
         TiflashShortage::Partial
     } else {
@@ -358,5 +364,6 @@ fn are_replicas_coming(view: &ClusterView, table: &TableView) -> bool {
         .rows
         .iter()
         .filter(|row| row.lacks_tiflash_replica && row.table_id == Some(table.id));
+    // While a new replica count is held back, PD is not working towards it.
     table.held_replica_count.is_none() && lacking_regions.all(has_enough_learners)
 }

@@ -59,6 +59,7 @@ fn requests_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
     }
     for (table, error, count) in stats.queries_refused() {
         let message = error.to_string();
+        // Only the error's code, which precedes the colon, fits into the label.
         let code = message.split(':').next().unwrap_or_default();
         let cells = vec![plain_cell("–"), toned_cell(count, Tone::Bad)];
         block

@@ -49,6 +49,7 @@ fn invariants_block(
         row.entity = violation_subject(first);
         row.why = question(first);
     }
+    // A placeholder, in case there is no invariant of this kind.
     if block.rows.is_empty() {
         block.add_fact("–", plain_cell("–"));
     }

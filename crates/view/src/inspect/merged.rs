@@ -74,8 +74,9 @@ fn merge_block(merged: &mut MergedBlock, cluster_index: usize, block: &Inspector
                 insert_at = index + 1;
             }
             None => {
-                let forms = vec![(vec![cluster_index], row.clone())];
-                merged.rows.insert(insert_at, MergedRow { versions: forms, differs: false });
+                // `merge_blocks` sets `differs` once all clusters are merged.
+                let versions = vec![(vec![cluster_index], row.clone())];
+                merged.rows.insert(insert_at, MergedRow { versions, differs: false });
                 insert_at += 1;
             }
         }

@@ -13,6 +13,7 @@ use crate::state::entity::EntityRef;
 use crate::why::Question;
 use crate::words::phrases;
 
+/// The blocks of the PD tab, in the order in which they are shown.
 pub(super) fn blocks(cluster: &Cluster, lang: Lang) -> Vec<InspectorBlock> {
     vec![
         service_block(cluster, lang),
@@ -120,6 +121,7 @@ fn rules_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
     let mut counts = vec![(0_u64, 0_u64); rules.len()];
     for info in pd.regions() {
         for fit in pd.fit(info).into_iter().flat_map(|fit| fit.rule_fits) {
+            // A fit refers to one of PD's own rules, so the address identifies it.
             if let Some(index) = rules.iter().position(|rule| std::ptr::eq(&**rule, fit.rule)) {
                 let (satisfied, total) = &mut counts[index];
                 *satisfied += u64::from(fit.is_satisfied());
@@ -148,6 +150,7 @@ fn operators_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
     let mut block = InspectorBlock::with_columns(lang.text("inspect-operators"), &columns);
     for operator in cluster.pd().operators() {
         let step_count = operator.steps.len();
+        // Steps are shown from 1. After the last one, `current_step` is past the end.
         let step_number = step_count.min(operator.current_step + 1);
         let step = operator.steps.get(operator.current_step);
         let step = step.map_or_else(String::new, ToString::to_string);

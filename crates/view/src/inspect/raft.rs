@@ -36,6 +36,7 @@ pub(super) fn peers_block(cluster: &Cluster, region: &Region, lang: Lang) -> Ins
             None => {
                 let is_running = store.is_some_and(|store| store.is_running());
                 let reason_key = if is_running { "inspect-no-peer" } else { "inspect-not-running" };
+                // The reason takes the first column, and dashes fill the others.
                 let mut cells = vec![toned_cell(lang.text(reason_key), Tone::Bad)];
                 cells.resize(columns.len(), plain_cell("–"));
                 cells
@@ -100,6 +101,7 @@ pub(super) fn progress_block(
     lang: Lang,
 ) -> Option<InspectorBlock> {
     let leader = cluster.leader_of(region)?;
+    // The columns have raft-rs's names. The last, untitled one holds flags.
     let mut block = InspectorBlock::with_columns(
         lang.text("inspect-progress"),
         &["match", "next", "state", ""],

@@ -127,10 +127,10 @@ fn plan_summary(plan: Option<&RecoveryPlan>, lang: Lang) -> String {
 
 /// The block with the output of pd-ctl's `show` command, or with its error.
 fn show_output_block(cluster: &Cluster) -> InspectorBlock {
-    let code = match answer::recovery(cluster) {
+    let output = match answer::recovery(cluster) {
         Ok(json) => json,
         Err(refusal) => refusal,
     };
     let heading = "pd-ctl unsafe remove-failed-stores show";
-    InspectorBlock { tool_output: Some(code), ..InspectorBlock::new(heading) }
+    InspectorBlock { tool_output: Some(output), ..InspectorBlock::new(heading) }
 }

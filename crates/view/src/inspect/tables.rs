@@ -39,7 +39,7 @@ fn overview_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
     let columns = ["REPLICA_\u{200b}COUNT", "AVAILABLE", "PROGRESS", lang.text("inspect-missing")];
     let mut block = InspectorBlock::with_columns("information_schema.tiflash_replica", &columns);
     for table in cluster.tidb().tables() {
-        // `held` is a new replica count that waits for the table's health check to pass.
+        // A held replica count is a new one that waits for the table's health check to pass.
         let progress_bp = table.progress_bp;
         let is_ready = table.available
             && progress_bp >= FULL_PROGRESS_BP
@@ -85,11 +85,13 @@ type LearnersByRegion = SortedMap<RegionId, Vec<ListedLearner>>;
 
 /// The learners of each Region that overlaps the table's rows.
 fn learners_by_region(cluster: &Cluster, table: &Table) -> LearnersByRegion {
+    // The rows reach from the table's record prefix to the next table's prefix.
     let start = Key::record_prefix(table.id);
     let end = Key::table_prefix(TableId(table.id.0 + 1));
     let mut by_region = SortedMap::new();
     for id in cluster.region_ids() {
         let Some(region) = cluster.newest_region(id) else { continue };
+        // An empty end key means that the Region is unbounded.
         let overlaps = region.start < end && (region.end.is_empty() || start < region.end);
         if !overlaps {
             continue;
@@ -120,6 +122,7 @@ fn regions_block(table: &Table, by_region: &LearnersByRegion, lang: Lang) -> Ins
         let in_tidb = if lacks_replica {
             toned_cell(lang.text("inspect-missing"), Tone::Bad)
         } else if table.replica_count > 0 {
+            // The good tone's tick says it all.
             toned_cell("", Tone::Good)
         } else {
             plain_cell("–")

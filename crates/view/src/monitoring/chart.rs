@@ -137,6 +137,7 @@ impl ChartData {
     fn select_series(&self) -> (Vec<(usize, &Series)>, usize) {
         let mut shown: Vec<(usize, &Series)> =
             self.series.iter().enumerate().filter(|(_, series)| series.is_shown()).collect();
+        // With few series, each keeps its own index as its style, whichever others are hidden.
         if self.series.len() <= MAX_LINES {
             return (shown, 0);
         }

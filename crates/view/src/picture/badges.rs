@@ -81,6 +81,7 @@ pub(super) fn store_faults(view: &ClusterView, scene: &Scene) -> Vec<StoreFaults
     let mut faults = Vec::new();
     for (store, partition) in matrix.stores.iter().zip(partitions(matrix)) {
         let mut badges = machine_badges(store, view, scene);
+        // Partition 0 is the largest, and the stores of any other count as cut off.
         if partition != 0 {
             badges.push(FaultBadge::CutOff);
         }
@@ -117,6 +118,7 @@ fn add_link_badges(faults: &mut [StoreFaults], matrix: &ReplicaMatrix, scene: &S
 
     let leader = scene.region().and_then(|region| matrix.row(region)?.leader);
     for (a, b, fault) in links {
+        // A link to PD is always blamed on its store. A tie between stores goes to the second.
         let (blamed, other) = match (a, b) {
             (Some(a), Some(b)) if link_counts[a] > link_counts[b] => (a, Some(b)),
             (other, Some(blamed)) | (Some(blamed), other @ None) => (blamed, other),
@@ -177,6 +179,7 @@ fn machine_badges(store: &StoreView, view: &ClusterView, scene: &Scene) -> Vec<F
     if store.is_stopped() {
         return badges;
     }
+    // With the layer of disks, the gauge shows this instead.
     if !scene.layers.has(Layer::Disks) {
         match store.disk_space {
             SpaceState::Enough => {}
@@ -218,6 +221,7 @@ fn partitions(matrix: &ReplicaMatrix) -> Vec<usize> {
 
     // Number the sets from the largest to the smallest.
     let set_size = |root: usize| running.iter().filter(|index| sets.find(**index) == root).count();
+    // Only a set's root has a size.
     let mut roots: Vec<usize> =
         running.iter().copied().filter(|index| set_size(*index) > 0).collect();
     roots.stable_sort_by_cached_key(|root| (Reverse(set_size(*root)), is_cut(*root, Node::Pd)));

@@ -78,6 +78,7 @@ impl CacheEntry {
         entries
     }
 
+    /// The entry that `owner` has `cached`. Its host is empty if no address is cached.
     fn new(owner: StoreId, cached: &ResolverTarget, view: &ClusterView) -> CacheEntry {
         CacheEntry {
             owner,
@@ -130,6 +131,7 @@ fn cache_state(owner: StoreId, cached: &ResolverTarget, view: &ClusterView) -> C
         .any(|lookup| (lookup.from, lookup.to) == (owner, cached.target));
 
     match cached.connection {
+        // A back-off with an error follows a failed lookup; one without, a failed connection.
         ConnectionState::BackingOff { until, error: Some(_), .. } => {
             CacheState::Retrying(until.0.saturating_sub(view.at.0).div_ceil(SECOND))
         }
@@ -177,6 +179,7 @@ impl ShownLookup {
         columns: &[Column],
         scene: &Scene,
     ) -> Option<ShownLookup> {
+        // A close-up of one Region draws no lookup.
         if scene.region().is_some() || !scene.layers.has(Layer::Caches) {
             return None;
         }
@@ -198,8 +201,8 @@ impl ShownLookup {
     ) -> Option<ShownLookup> {
         let column = running_store_column(columns, failed.from)?;
 
-        // The connection has the error only while it backs off. Otherwise infer it from PD's
-        // record.
+        // The connection has the error only while it backs off. Otherwise infer it from PD's record
+        // of the target: if there is a live one and the store still retries, PD was not reached.
         let inferred_error = match view.matrix.store(failed.to).map(|store| store.pd_status) {
             Some(StatusInPd::Known(StoreStatus::Tombstone)) => GetStoreError::Tombstone,
             Some(StatusInPd::Known(_)) if failed.state == LookupState::Retrying => {
@@ -308,8 +311,10 @@ fn pd_column(column: usize, target: StoreId, columns: &[Column], scene: &Scene) 
     columns.iter().position(|column| column.stores.contains(&target)).unwrap_or(column)
 }
 
-fn worst_log_line(arc: &FailedLookups) -> Option<LookupLogLine> {
-    match (arc.errors, arc.warnings) {
+/// The log line to show for a store's failed lookups: the error if they logged any, or else the
+/// warning. `None` if they logged nothing.
+fn worst_log_line(lookups: &FailedLookups) -> Option<LookupLogLine> {
+    match (lookups.errors, lookups.warnings) {
         (0, 0) => None,
         (0, count) => Some(LookupLogLine { level: Level::Warn, message: LOOKUP_WARNING, count }),
         (count, _) => Some(LookupLogLine { level: Level::Error, message: LOOKUP_ERROR, count }),

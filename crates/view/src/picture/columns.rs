@@ -3,7 +3,8 @@
 //!
 //! A *close-up* shows a single Region. A *bystander* is a store that is neither selected, nor named
 //! by the scene, nor has a replica of that Region; the other stores are *subjects*. A *lost zone*
-//! has several stores, all stopped. Widths are in *ems*, multiples of the font size.
+//! has several stores, all stopped. A card is *dimmed* if the scene names only other stores. Widths
+//! are in *ems*, multiples of the font size.
 
 use commands::words::List;
 use sim::StoreId;
@@ -87,6 +88,7 @@ impl Column {
     /// The IDs of its stores if they are short. Otherwise their count, which is easily misread as
     /// an ID.
     pub fn id_label(&self) -> String {
+        // Four IDs are already too long, so the rest need not be formatted.
         let ids = List(&self.stores[..self.stores.len().min(4)]).to_string();
         if self.stores.len() == 1 || ids.len() <= "5,6,8".len() {
             ids
@@ -104,6 +106,7 @@ impl Column {
     pub(super) fn min_width(&self, scene: &Scene) -> f64 {
         match scene.subject {
             _ if self.is_lost_zone => 2.7,
+            // This card has to hold the entries of an address cache.
             SceneSubject::Lookups if self.is_running && !self.is_dimmed => 4.2,
             SceneSubject::Tables(_)
             | SceneSubject::States
@@ -112,7 +115,8 @@ impl Column {
         }
     }
 
-    /// The card's share of the spare width, once each card has its minimum.
+    /// The card's share of the spare width, once each card has its minimum. An ordinary card weighs
+    /// 1, and cards that matter less to the scene weigh less.
     pub(super) fn weight(&self, scene: &Scene) -> f64 {
         match scene.subject {
             _ if self.is_lost_zone => 0.45,
@@ -174,6 +178,7 @@ pub(super) fn fit_columns(
 
     let card_count =
         mergers.iter().map(|merger| merger.group_stores(min_level).len()).max().unwrap_or(1);
+    // A close-up shows no tables' names, so it asks for no gutter (the margin left of the cards).
     let wanted_ems = match scene.region() {
         Some(_) => CLOSE_UP_CARD_WIDTH * card_count.min(MAX_SIZED_CARDS_CLOSE_UP) as f64,
         None => GUTTER_WIDTH + CARD_WIDTH * card_count.min(MAX_SIZED_CARDS) as f64,
@@ -263,6 +268,7 @@ impl<'a> ColumnMerger<'a> {
         for (index, state) in
             matrix.rows.iter().flat_map(|row| ReplicaState::all_in_row(row, matrix))
         {
+            // A stray peer still exists, but is no longer a member of its Region.
             counts[index].members += usize::from(state != ReplicaState::Stray);
             counts[index].leaders += usize::from(state == ReplicaState::Leader);
         }
@@ -277,7 +283,8 @@ impl<'a> ColumnMerger<'a> {
         }
     }
 
-    /// The cards of the lowest merge level, from `min_level` on, that fit into `max_width` ems.
+    /// The cards of the lowest merge level, from `min_level` on, that fit into `max_width` ems. If
+    /// none fits, the highest level is used anyway.
     fn merge_to_fit(&self, max_width: f64, min_level: MergeLevel) -> PanelColumns {
         let levels = [
             MergeLevel::None,
@@ -334,6 +341,7 @@ impl<'a> ColumnMerger<'a> {
         if self.is_in_lost_zone(a, level) || self.is_in_lost_zone(b, level) {
             return a.zone == b.zone;
         }
+        // Running and stopped stores never share a card.
         if a.process != b.process {
             return false;
         }
@@ -370,7 +378,8 @@ impl<'a> ColumnMerger<'a> {
         }
     }
 
-    /// Summarizes the stores with the indexes in `card` as one column.
+    /// Summarizes the stores with the indexes in `card` as one column. Where they disagree, the
+    /// column has no engine, zone or status in PD, and counts as part of the largest partition (0).
     fn build_column(&self, card: &[usize], level: MergeLevel) -> Column {
         let view = self.view;
         let stores: Vec<&StoreView> =
@@ -378,10 +387,11 @@ impl<'a> ColumnMerger<'a> {
         let ids: Vec<StoreId> = stores.iter().map(|store| store.id).collect();
         let pd_status = common_value(stores.iter().map(|store| store.pd_status));
 
+        // Unsafe recovery waits for a report from each store.
         let recovery = &view.pd.recovery;
         let is_overdue = view.is_recovering() && view.at.since(recovery.since) > REPORT_OVERDUE_MS;
         let mut reports = recovery.stores.iter().filter(|report| ids.contains(&report.store));
-        let named = &self.scene.stores;
+        let named_stores = &self.scene.stores;
         Column {
             engine: common_value(stores.iter().map(|store| store.engine)),
             zone: common_value(stores.iter().map(|store| &store.zone)).cloned().unwrap_or_default(),
@@ -407,7 +417,7 @@ impl<'a> ColumnMerger<'a> {
             is_report_overdue: is_overdue
                 && reports.any(|report| report.progress != PlanProgress::Reported),
             cache: CacheEntry::for_stores(view, &ids),
-            is_dimmed: !named.is_empty() && !ids.iter().any(|id| named.contains(id)),
+            is_dimmed: !named_stores.is_empty() && !ids.iter().any(|id| named_stores.contains(id)),
             is_bystander: self.scene.region().is_some()
                 && !card.iter().any(|&index| self.is_subject[index]),
             replicas: card.iter().map(|&index| self.counts[index].members).sum(),

@@ -68,15 +68,18 @@ pub fn compose_from_files(
     let em = f64::from(font) / Grid::SMALL_TEXT;
     let width = width.max(((GUTTER_WIDTH + MIN_CARD_WIDTH * cards.len() as f64) * em) as u32);
     let height = ((FRAME_HEIGHT + ROW_HEIGHT * rows.len() as f64) * em) as u32;
-    let grid = Grid::new(Size { width, height, font }, 1, f64::MAX);
+    // Asking for an unlimited width in ems keeps the text at the size's font.
+    let panel_count = 1;
+    let grid = Grid::new(Size { width, height, font }, panel_count, f64::MAX);
 
+    let has_lookup = false;
     let columns: Vec<Column> = cards.iter().map(card_column).collect();
     let panel = Panel {
         cluster: 0,
         heading: None,
         measurement: None,
         verdict: None,
-        layout: PanelLayout::for_panels(&grid, &scene, &[&columns], false).remove(0),
+        layout: PanelLayout::for_panels(&grid, &scene, &[&columns], has_lookup).remove(0),
         components: None,
         has_timestamps: true,
         pd_activity: None,
@@ -122,8 +125,10 @@ fn table_block(index: usize, tables: &FileTables, cards: &[FileStores]) -> Table
     let mut members = Vec::new();
     for (column, (card, state)) in cards.iter().zip(&tables.replica_states).enumerate() {
         let Some(state) = *state else { continue };
+        // A store whose engine the files do not tell is drawn as TiKV.
         let engine = card.engine.unwrap_or(Engine::TiKv);
         let costs_majority = tables.is_unavailable && card.is_failed && engine == Engine::TiKv;
+        let is_dead_on_live_store = state == ReplicaState::Dead && !card.is_failed;
         members.push(RowMember {
             column,
             store: card.stores[0],
@@ -134,7 +139,7 @@ fn table_block(index: usize, tables: &FileTables, cards: &[FileStores]) -> Table
             leader_count: 0,
             is_candidate: false,
             link_fault: None,
-            is_harmful: costs_majority || state == ReplicaState::Dead && !card.is_failed,
+            is_harmful: costs_majority || is_dead_on_live_store,
             log: None,
         });
     }

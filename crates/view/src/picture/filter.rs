@@ -125,7 +125,7 @@ fn parse_flag(word: &str) -> Option<Criterion> {
     if word == DIFFERS {
         return Some(Criterion::Differs);
     }
-    RegionFlag::ALL.into_iter().find(|state| state.name() == word).map(Criterion::Flag)
+    RegionFlag::ALL.into_iter().find(|flag| flag.name() == word).map(Criterion::Flag)
 }
 
 fn parse_table(word: &str, tables: &[&str]) -> Result<Criterion, ExpectedWord> {

@@ -1,7 +1,8 @@
 //! Chooses the rows of a picture: which Regions get a row, which share one as a *group*, and which
 //! are hidden and only counted. The choice is made once for all panels (one for each compared
 //! cluster), so that their rows line up. A *block* is the rows under one table's name. Heights are
-//! in *ems*, multiples of the font size.
+//! in *ems*, multiples of the font size. A group is *pinned* if the user has selected one of its
+//! Regions, or an exercise points at one.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -86,9 +87,11 @@ pub(super) fn plan_rows<'a>(
     let regions = align_regions(views, scene, focus);
     let grouped =
         |one_per_region| group_regions(&regions, views, columns, scene, focus, one_per_region);
-    // These scenes have no rows, and only count the Regions.
+    let single_regions = || grouped(true);
+    let alike_regions = || grouped(false);
+    // A close-up and a scene about address lookups have no rows, and only count the Regions.
     if scene.region().is_some() || scene.subject == SceneSubject::Lookups {
-        return RowPlan { blocks: Vec::new(), hidden: grouped(false) };
+        return RowPlan { blocks: Vec::new(), hidden: alike_regions() };
     }
 
     let shows_all = focus.shows_all_regions || focus.filtered_regions.is_some();
@@ -97,9 +100,9 @@ pub(super) fn plan_rows<'a>(
         if shows_all || has_few { (groups, Vec::new()) } else { split_shown_and_hidden(groups) }
     };
 
-    // First choice: a row for each Region.
+    // First choice: a row for each Region. Some will be hidden, so try with more than fit.
     if regions.len() <= 3 * MAX_ROWS {
-        let (shown, hidden) = select(grouped(true));
+        let (shown, hidden) = select(single_regions());
         let blocks = blocks_by_table(&shown, |_| true);
         if blocks_fit(&blocks, REGION_ROW_HEIGHT, TABLE_LABEL_HEIGHT, height) {
             return RowPlan { blocks, hidden };
@@ -107,7 +110,7 @@ pub(super) fn plan_rows<'a>(
     }
 
     // Second choice: a row for each group, with fewer and fewer tables keeping their own block.
-    let (shown, mut hidden) = select(grouped(false));
+    let (shown, mut hidden) = select(alike_regions());
     let block_criteria: [fn(&RegionGroup) -> bool; 4] = [
         |_| true,
         |group| group.is_pinned || group.differs || group.health > RegionHealth::Healthy,
@@ -116,7 +119,8 @@ pub(super) fn plan_rows<'a>(
     ];
     for keeps_block in block_criteria {
         let blocks = blocks_by_table(&shown, keeps_block);
-        if blocks_fit(&blocks, GROUP_ROW_HEIGHT, 0.0, height) {
+        let min_block_height = 0.0;
+        if blocks_fit(&blocks, GROUP_ROW_HEIGHT, min_block_height, height) {
             return RowPlan { blocks, hidden };
         }
     }
@@ -213,6 +217,7 @@ fn group_regions<'a>(
         let key = (appearances, one_per_region.then_some(first.region));
         let appearance_id = *appearance_ids.entry(key).or_insert(next_id);
 
+        // Join the group of this table and appearance, or begin it.
         let table = first.table_id;
         let has_table_data = table.is_some() && !first.is_index;
         let index =

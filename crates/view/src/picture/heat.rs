@@ -74,6 +74,7 @@ impl HeatCell {
                 self.affected = 1;
             }
         }
+        // With a single cluster nothing differs, which saves the search.
         self.differs |= !differing.is_empty() && differing.contains(&row.region);
     }
 

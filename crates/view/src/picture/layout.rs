@@ -25,7 +25,9 @@ impl Size {
 
     /// Whether this many panels fit without text below the size's font.
     pub fn fits_panels(self, panels: usize) -> bool {
-        let grid = Grid::new(self, panels, 0.0);
+        // The grid grows beyond the box if it must. One pixel allows for rounding.
+        let wanted_ems = 0.0;
+        let grid = Grid::new(self, panels, wanted_ems);
         grid.width <= f64::from(self.width) + 1.0 && grid.height <= f64::from(self.height) + 1.0
     }
 }
@@ -70,7 +72,9 @@ impl Grid {
         let columns = if panels == 1 || is_narrow && panels == 2 { 1 } else { 2 };
         let rows = panels.div_ceil(columns);
 
-        let gap = (0.018 * width).max(8.0);
+        const GAP_SHARE_OF_WIDTH: f64 = 0.018;
+        const MIN_GAP_PX: f64 = 8.0;
+        let gap = (GAP_SHARE_OF_WIDTH * width).max(MIN_GAP_PX);
         let divide = |length: f64, count: usize, min_ems: f64| {
             ((length - gap * (count - 1) as f64) / count as f64).max(min_ems * min_em)
         };
@@ -108,25 +112,40 @@ impl Grid {
 
     /// The space between a panel's edge and its content. Only panels side by side have a border.
     fn padding(&self) -> f64 {
-        match self.panel_width() / self.em {
-            _ if !self.is_side_by_side() => 1.0,
-            ..26.0 => 0.55 * self.em,
-            _ => 0.95 * self.em,
+        const NARROW_PANEL_EMS: f64 = 26.0;
+        if !self.is_side_by_side() {
+            return 1.0;
         }
+        let is_narrow = self.panel_width() / self.em < NARROW_PANEL_EMS;
+        let padding_ems = if is_narrow { 0.55 } else { 0.95 };
+        padding_ems * self.em
     }
 
     /// The width left of the stores, for the application or the names of the tables. A narrow panel
     /// has a narrower gutter, or none if it has no rows to label.
     fn gutter_width(&self, scene: &Scene) -> f64 {
         let panel_ems = self.panel_width() / self.em;
-        let has_rows = scene.region().is_none() && scene.subject != SceneSubject::Lookups;
-        let ems = match panel_ems {
-            40.0.. if has_rows || scene.region().is_none() && !self.is_side_by_side() => 9.4,
-            40.0.. if !self.is_side_by_side() => 8.2,
-            24.0.. if has_rows => 6.6,
-            _ if has_rows && !self.is_side_by_side() => 6.4,
-            _ if has_rows => 5.2,
-            _ => 0.0,
+        let is_wide = panel_ems >= 40.0;
+        let is_medium = panel_ems >= 24.0;
+        let is_alone = !self.is_side_by_side();
+        let is_close_up = scene.region().is_some();
+        let has_rows = !is_close_up && scene.subject != SceneSubject::Lookups;
+
+        let ems = if !has_rows {
+            // With no tables to name, only a wide panel of its own can spare the room.
+            match (is_wide && is_alone, is_close_up) {
+                (true, false) => 9.4,
+                (true, true) => 8.2,
+                (false, _) => 0.0,
+            }
+        } else if is_wide {
+            9.4
+        } else if is_medium {
+            6.6
+        } else if is_alone {
+            6.4
+        } else {
+            5.2
         };
         ems * self.em
     }
@@ -391,16 +410,18 @@ fn card_spans(
     zone_padding: f64,
     em: f64,
 ) -> Vec<Span> {
+    const PARTITION_GAP_EMS: f64 = 0.9;
     let gap_between = |pair: &[Column]| {
         let mut gap = spacing;
         if pair[0].zone != pair[1].zone {
             gap += 2.0 * zone_padding;
         }
         if pair[0].is_cut_from(&pair[1]) {
-            gap += 0.9 * em;
+            gap += PARTITION_GAP_EMS * em;
         }
         gap
     };
+    // The gap after each card; there is none after the last.
     let gaps: Vec<f64> = columns.windows(2).map(gap_between).chain([0.0]).collect();
     let free = room.width - 2.0 * zone_padding - gaps.iter().sum::<f64>();
     let total_min_width: f64 = columns.iter().map(|column| column.min_width(scene) * em).sum();
@@ -434,10 +455,12 @@ fn name_layout(panels: &[&[Column]], cards: &[Vec<Span>], em: f64, is_low: bool)
         }
     }
 
+    const SWITCH_WIDTH_EMS: f64 = 2.9;
     match spare {
-        2.9.. => NameLayout::Beside,
+        _ if spare >= SWITCH_WIDTH_EMS => NameLayout::Beside,
         // A name that is slightly too wide still fits as small text.
         -0.3.. => NameLayout::Above,
+        // A low panel has no room for a third line.
         _ if is_low => NameLayout::Above,
         _ => NameLayout::Stacked,
     }

@@ -4,7 +4,9 @@
 //! has a [`Panel`] for each cluster; several panels stand *side by side*. In a panel, stores are
 //! columns, drawn as *cards*, and Regions are rows. A *close-up* shows a single Region. If space is
 //! short, several stores share a card and Regions are hidden, but their faults are still counted.
-//! Lengths in *ems* are multiples of the font size.
+//! Lengths in *ems* are multiples of the font size. A *scene* says what to show: its subject, zoom
+//! level and layers. It is *authored* if a scenario prescribes it, and not chosen in free play. A
+//! *lookup* is a store's request to PD for another store's address.
 
 mod caches;
 mod columns;
@@ -223,12 +225,14 @@ fn compose_fitting(
 
     // If the replicas have too little height, drop the lookup, and then one layer at a time. The
     // faults of a dropped layer are shown as badges instead.
+    // All panels have the same heights. A scene about lookups shows no replicas.
     let is_too_low = |layouts: &[PanelLayout]| {
         scene.subject != SceneSubject::Lookups && layouts[0].body.height < MIN_BODY_HEIGHT * grid.em
     };
     if is_too_low(&layouts) {
         lookups.fill(None);
-        layouts = PanelLayout::for_panels(&grid, &scene, &column_lists, false);
+        let has_lookup = false;
+        layouts = PanelLayout::for_panels(&grid, &scene, &column_lists, has_lookup);
     }
     let optional_layer = OPTIONAL_LAYERS.into_iter().find(|layer| scene.layers.has(*layer));
     if let Some(layer) = optional_layer
@@ -278,7 +282,8 @@ fn compose_fitting(
     Picture { scene, grid, panels, selected: focus.selected, is_from_files: false }
 }
 
-/// The value by which each cluster is compared with the others; empty for a single cluster.
+/// The value by which each cluster is compared with the others; empty for a single cluster. It is
+/// the measure that the scene names, or else one in which the clusters differ, or else the verdict.
 fn measurements(views: &[&ClusterView], scene: &Scene) -> Vec<Measurement> {
     if views.len() <= 1 {
         return Vec::new();
@@ -311,10 +316,11 @@ fn adapt_scene(scene: &Scene, views: &[&ClusterView]) -> Scene {
         let stale = rows().find(|row| row.cells.iter().any(|cell| cell.is_stale_in_pd()));
         scene.zoom = stale.map_or(ZoomLevel::Cluster, |row| ZoomLevel::Region(row.region));
     }
-    // Trouble with PD's members is always shown.
+    // An author may have left PD's members out, but trouble with them is shown anyway.
     if scene.is_authored && views.iter().any(|view| view.pd.is_troubled()) {
         scene.layers = scene.layers.with(Layer::Components, true);
     }
+    // Lookups are drawn between the address caches of the whole cluster.
     if scene.subject == SceneSubject::Lookups {
         scene.zoom = ZoomLevel::Cluster;
         scene.layers = scene.layers.with(Layer::Caches, true);
@@ -332,7 +338,11 @@ pub fn look_alike(a: &ClusterView, b: &ClusterView) -> bool {
             .collect()
     };
     let lookups = |view: &ClusterView| -> Vec<_> {
-        view.matrix.failed_lookups.iter().map(|arc| (arc.from, arc.to, arc.state)).collect()
+        view.matrix
+            .failed_lookups
+            .iter()
+            .map(|lookup| (lookup.from, lookup.to, lookup.state))
+            .collect()
     };
 
     let (left, right) = (&*a.matrix, &*b.matrix);

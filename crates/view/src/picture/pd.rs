@@ -1,4 +1,5 @@
-//! Chooses the one remark that a picture shows about PD's current work.
+//! Chooses the one remark that a picture shows about PD's current work. A *close-up* shows a single
+//! Region. A *dead learner* is still a member of its Region, although its store has destroyed it.
 
 use sim::StoreId;
 use sim::event::{BlockedReason, OperatorName, RecoveryStage};
@@ -54,8 +55,9 @@ impl PdActivity {
             .iter()
             .filter(|operator| is_shown(operator.region) && has_leader(operator.region))
             .collect();
+        // A failed recovery is reported while Regions lack a leader, or nothing removes dead peers.
         let is_unrepaired = view.totals.leaderless_regions > 0
-            || view.totals.dead_peers > 0 && operators.is_empty();
+            || (view.totals.dead_peers > 0 && operators.is_empty());
         if pd.recovery.stage == RecoveryStage::Failed && is_unrepaired {
             return Some(PdActivity::RecoveryFailed);
         }
@@ -67,6 +69,7 @@ impl PdActivity {
             let store = unknown.max_by_key(|entry| entry.engine).map(|entry| entry.store);
             return Some(PdActivity::ChangeHeld(store));
         }
+        // PD's bar then shows both its members and its stores, which are the scene's subject.
         if scene.shows_both_pd_lists() {
             return None;
         }
@@ -102,6 +105,7 @@ impl PdActivity {
 fn is_reason_current(blocked: &BlockedRepair, view: &ClusterView) -> bool {
     match blocked.reason {
         BlockedReason::NoStoreToReplace | BlockedReason::NoStoreToAdd => !blocked.has_new_store,
+        // Current as long as the peer does not run on a store that is Up.
         BlockedReason::PeerDownStoreUp => view.matrix.row(blocked.region).is_some_and(|row| {
             view.matrix.members(row).any(|(cell, store)| {
                 store.id == blocked.peer.store && !(cell.runs_on(store) && store.is_up())

@@ -183,6 +183,7 @@ impl ReplicaLog {
         let is_hibernated = peer.is_some_and(PeerFsm::is_hibernated);
         let is_voter =
             disk.region.peer_on(store.id()).is_some_and(|member| member.role != PeerRole::Learner);
+        // Only a voter that is awake and does not lead can start an election.
         let has_timer = is_voter && !is_hibernated && role != Some(RaftRole::Leader);
 
         let last_index = peer.map_or(disk.last_index, PeerFsm::last_index);

@@ -38,6 +38,7 @@ impl ReplicaState {
     /// applies wins.
     fn from_cell(row: &RegionRow, cell: &Cell, matrix: &ReplicaMatrix) -> Option<ReplicaState> {
         use cluster_view::PeerCondition::{Down, OnStoppedStore, Pending};
+        // A leader is stranded if the diagnosis finds that its Region cannot commit.
         let is_stranded =
             || matches!(matrix.outages.get(&row.region), Some(Code::NoMajority | Code::NoLeader));
         Some(match (cell.role, cell.condition) {
@@ -49,6 +50,7 @@ impl ReplicaState {
             (_, OnStoppedStore) => ReplicaState::Stopped,
             (_, condition) if condition.is_dead() || cell.is_destroyed() => ReplicaState::Dead,
             (_, Down) => ReplicaState::Down,
+            // A member without a peer on the disk has yet to receive its snapshot.
             _ if cell.condition == Pending || !matches!(cell.disk, PeerOnDisk::Peer(_)) => {
                 ReplicaState::Pending
             }

@@ -130,6 +130,7 @@ impl RowSource<'_> {
             accepts_some_writes,
             accepts_writes: accepts_some_writes && regions().all(|row| matrix.accepts_writes(row)),
             tiflash: tiflash_tables
+                // The lowest progress, from basis points to percent.
                 .map(|table| (table.progress_bp / 100, table.is_tiflash_ready()))
                 .min(),
             lost_writes: with_losses.map(|affected| affected.lost_writes).sum(),
@@ -168,6 +169,7 @@ impl RowSource<'_> {
             is_index: regions.iter().all(|row| row.is_index),
             health: first.map(|row| region_health(row, matrix)).unwrap_or_default(),
             accepts_writes: first.is_some_and(|row| matrix.accepts_writes(row)),
+            // `block` decides this, because it depends on all panels.
             is_quiet: false,
             columns_to_fix,
             regions: ids,
@@ -208,6 +210,7 @@ impl RowSource<'_> {
             } else {
                 0
             };
+            // A stopped voter does no harm as long as the Region accepts writes.
             let is_tolerated = accepts_writes && store.is_stopped() && store.engine == Engine::TiKv;
             let log = logs.iter().find(|log| log.store == store.id).copied();
             let fault_from_leader = |row: &RegionRow| matrix.link_fault(row.leader?, store.id);
@@ -222,6 +225,7 @@ impl RowSource<'_> {
                 is_candidate: log.is_some_and(|log| log.is_candidate)
                     && !accepts_writes
                     && matrix.can_elect(first),
+                // `None` sorts first, so a fault is shown only if all of the Regions have one.
                 link_fault: regions.iter().map(|row| fault_from_leader(row)).min().flatten(),
                 is_harmful: state.is_unresponsive() && is_broken && !is_tolerated,
                 log,

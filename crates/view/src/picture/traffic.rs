@@ -142,6 +142,7 @@ impl Traffic {
         if now < self.at || log.total() < self.messages_seen {
             *self = Traffic { flights_started: self.flights_started, ..Traffic::default() };
         }
+        // The first call has no earlier time to measure the speed from.
         if wall_ms > 0.0 && self.messages_seen > 0 {
             self.speed = now.since(self.at) as f64 / wall_ms;
         }
@@ -190,6 +191,7 @@ impl Traffic {
         self.flights.iter().filter_map(dot).collect()
     }
 
+    /// A flight with the next ID, which sets out at once and takes `duration_ms` of wall time.
     fn new_flight(&mut self, message: &TrafficMessage, duration_ms: f64) -> Flight {
         self.flights_started += 1;
         Flight {
@@ -224,8 +226,8 @@ impl Traffic {
             return false;
         };
         let Some(leader) = cluster.leader_of(region) else { return false };
-        if !leader.is_write(index) || leader.last_index() != index || self.last_write_index == index
-        {
+        let is_newest_write = leader.is_write(index) && leader.last_index() == index;
+        if !is_newest_write || self.last_write_index == index {
             return false;
         }
         self.last_write_index = index;
@@ -237,6 +239,7 @@ impl Traffic {
         let is_on_edge =
             |flight: &Flight| !flight.is_from_app && edge(&flight.message) == edge(message);
         let importance = importance(message.content);
+        // Anything above routine heartbeats and replication, such as an election or a snapshot.
         let is_control = importance > Importance::Replication;
 
         // A request displaces less important messages from its edge.
@@ -304,6 +307,7 @@ impl Flight {
 
     /// Aims a slow dot at the moment when its message arrives, if the clock goes on at `speed`.
     fn adjust_pace(&mut self, now: Millis, speed: f64) {
+        // The dot takes at least its usual duration. A negative age is the wait before it sets out.
         let min_left_ms = self.duration_ms - self.age_ms.max(0.0);
         // The wall time in which the dot should arrive; unknown while the simulation is paused.
         let due_ms = if now >= self.message.arrives_at {
@@ -333,19 +337,17 @@ impl Flight {
 
     /// The dot's current progress, and how it moves on from there.
     fn motion(&self, now: Millis) -> (f64, DotMotion) {
+        // A negative age is the wait before the dot sets out.
         let waits_ms = (-self.age_ms).max(0.0);
+        // A slow dot follows its pace. While the simulation is paused, it stays where it is.
         if let Some(SlowDotPace { progress, left_ms, changes }) = self.pace {
             let to = if left_ms.is_some() { 1.0 } else { progress };
-            return (
-                progress,
-                DotMotion {
-                    to,
-                    delay_ms: waits_ms,
-                    duration_ms: left_ms.unwrap_or(0.0),
-                    pace_changes: changes,
-                },
-            );
+            let duration_ms = left_ms.unwrap_or(0.0);
+            let motion = DotMotion { to, delay_ms: waits_ms, duration_ms, pace_changes: changes };
+            return (progress, motion);
         }
+
+        // Any other dot moves evenly, as far as its message allows.
         let progress = self.progress(now).max(0.0);
         let to = self.max_progress(now);
         (
@@ -419,6 +421,7 @@ fn importance(content: TrafficContent) -> Importance {
 
 /// The path of a message's dot; `None` if the message cannot arrive, or the scene does not show it.
 fn route(message: &TrafficMessage, panel: &Panel, layers: Layers) -> Option<DotRoute> {
+    // Heartbeats and acknowledgements of entries are drawn only with the Raft layer.
     let is_routine = importance(message.content) == Importance::Heartbeat
         || matches!(message.content, TrafficContent::Has(_));
     if !layers.has(Layer::Messages) || is_routine && !layers.has(Layer::Raft) {
@@ -442,6 +445,7 @@ fn route(message: &TrafficMessage, panel: &Panel, layers: Layers) -> Option<DotR
         return None;
     }
 
+    // A message between the leader and a member is lost if their link is cut.
     let is_cut_from_leader = |store| {
         row.members
             .iter()
@@ -500,6 +504,7 @@ pub(super) fn still_dots(
             let progress = if is_slow {
                 STILL_PROGRESS_START + STILL_PROGRESS_SPAN * simulated_progress(message, now)
             } else {
+                // Halfway along the arc.
                 0.5
             };
             let id = dots.len() as u64;

@@ -160,6 +160,7 @@ impl SceneOverrides {
             && zoom != scene.zoom
         {
             scene.zoom = zoom;
+            // Raft logs are shown by default in a close-up only.
             scene.layers = scene.layers.with(Layer::Logs, zoom != ZoomLevel::Cluster);
             if zoom == ZoomLevel::Cluster {
                 // Zooming out also shows the tables and stores that the author left out.
@@ -175,7 +176,9 @@ impl SceneOverrides {
         }
 
         for layer in Layer::ALL {
-            let is_on = self.shown.has(layer) || scene.layers.has(layer) && !self.hidden.has(layer);
+            // The user's choice wins. Without one, the scene decides.
+            let is_on =
+                self.shown.has(layer) || (scene.layers.has(layer) && !self.hidden.has(layer));
             scene.layers = scene.layers.with(layer, is_on);
         }
         scene
@@ -187,6 +190,7 @@ impl SceneOverrides {
 /// one with table data, then the lowest ID.
 pub fn worst_region(views: &[&ClusterView], preferred: Option<RegionId>) -> Option<RegionId> {
     let first = views.first()?;
+    // Only the first two clusters are compared.
     let differing = views.get(1).map(|other| differing_rows(&first.matrix, &other.matrix));
     let priority = |view: &ClusterView, row: &RegionRow| {
         let health = region_health(row, &view.matrix);

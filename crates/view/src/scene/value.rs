@@ -82,8 +82,8 @@ pub fn differing_measure(views: &[&ClusterView], scene: &Scene) -> Option<Contra
 }
 
 impl Measurement {
-    /// Measures each cluster. Of two bad counts, the much smaller one is graded amber instead of
-    /// red, so that the difference shows.
+    /// Measures each cluster. A bad count that is at most half of another cluster's is graded amber
+    /// instead of red, so that the difference shows. Unavailable Regions are always red.
     pub fn for_each_cluster(
         measure: ContrastMeasure,
         views: &[&ClusterView],
@@ -126,6 +126,7 @@ fn compared_store(views: &[&ClusterView], scene: &Scene) -> StoreId {
     };
     let all_stores = views[0].matrix.stores.iter().map(|store| store.id);
     let mut candidates = scene.stores.iter().copied().chain(all_stores);
+    // Store 0 is a placeholder for a cluster without any store.
     candidates.clone().find(differs).or(candidates.next()).unwrap_or(StoreId(0))
 }
 

@@ -13,7 +13,7 @@ pub fn describe_differences(there: &Frame, here: &Frame, lang: Lang) -> Vec<Stri
         .clusters
         .iter()
         .zip(&here.clusters)
-        .map(|(a, b)| describe_difference(a, b, lang))
+        .map(|(view_there, view_here)| describe_difference(view_there, view_here, lang))
         .collect()
 }
 

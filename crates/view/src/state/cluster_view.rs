@@ -555,7 +555,8 @@ pub fn differing_rows(a: &ReplicaMatrix, b: &ReplicaMatrix) -> SortedSet<RegionI
     a.rows.iter().filter(|row| !is_same(row)).map(|row| row.region).collect()
 }
 
-/// Whether two rows have the same members in the same condition. Their leaders may differ.
+/// Whether two rows have members in the same roles on the same stores, of which the same are dead,
+/// and agree on lacking a TiFlash replica. Their leaders may differ.
 fn rows_look_alike(a: &Rc<RegionRow>, b: &Rc<RegionRow>) -> bool {
     if Rc::ptr_eq(a, b) {
         return true;

@@ -150,6 +150,7 @@ impl EventCounts {
             let counts = self.failed_lookups.entry((*store, *target)).or_default();
             counts.count += 1;
             counts.logged += lines;
+            // The verdict is the release's reaction to the failure, which decides the log level.
             match verdict {
                 ResolveVerdict::RetryLoud | ResolveVerdict::Blacklisted => counts.errors += 1,
                 ResolveVerdict::RetryWarned => counts.warnings += 1,
@@ -170,6 +171,7 @@ impl EventCounts {
     }
 }
 
+/// Counts the problems that users would notice, over all tables and Regions (`rows`).
 fn totals(cluster: &Cluster, tables: &[TableView], rows: &[Rc<RegionRow>]) -> ClusterTotals {
     let tiflash_tables = tables.iter().filter(|table| table.wants_tiflash());
     ClusterTotals {

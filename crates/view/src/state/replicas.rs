@@ -105,6 +105,8 @@ impl ReplicaStatus {
 }
 
 impl ReplicasByTable {
+    /// Sorts the view's Regions by table, each with its replica's status on every store. Regions
+    /// outside all tables are left out.
     pub fn from_view(view: &ClusterView) -> ReplicasByTable {
         let matrix = &*view.matrix;
         let empty_table = |table: &TableView| TableReplicas {
@@ -236,6 +238,7 @@ impl ReplicasByTable {
 }
 
 impl StoreSummary {
+    /// Summarizes a store, with the other stores whose address it has failed to get from PD.
     fn new(store: &StoreView, matrix: &ReplicaMatrix) -> StoreSummary {
         let lookup_targets = |state: LookupState| {
             let lookups = matrix.failed_lookups.iter();

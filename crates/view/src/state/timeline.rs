@@ -80,6 +80,7 @@ pub enum MarkerKind {
 
 impl Timeline {
     /// Records the clusters' views at `at`. A second frame of the same moment replaces the first.
+    /// `activity` says whether the time since the last frame was quiet, and is drawn compressed.
     pub fn record(&mut self, at: Millis, views: Vec<ClusterView>, activity: StretchKind) {
         let mut frame = Frame { at, position: 0, clusters: views };
         if let Some(last) = self.frames.last_mut() {
@@ -151,11 +152,13 @@ impl Timeline {
         from.checked_sub(1).map(|index| self.stops[index])
     }
 
+    /// The time of the first marker after `moment` whose kind `is_wanted` accepts.
     pub fn next_marker(&self, moment: Millis, is_wanted: fn(MarkerKind) -> bool) -> Option<Millis> {
         let from = self.markers.partition_point(|marker| marker.at <= moment);
         self.markers[from..].iter().find(|marker| is_wanted(marker.kind)).map(|marker| marker.at)
     }
 
+    /// The time of the last marker before `moment` whose kind `is_wanted` accepts.
     pub fn previous_marker(
         &self,
         moment: Millis,

@@ -57,7 +57,8 @@ pub enum Question {
 }
 
 impl Question {
-    /// The event that answers the question best, and among equally good ones the latest.
+    /// The event that answers the question best, and among equally good ones the latest. `None` if
+    /// no event answers it.
     pub fn answer(self, events: &[Event]) -> Option<EventId> {
         if let Q::Event(event) = self {
             return (super::event_index(event) < events.len()).then_some(event);
@@ -65,6 +66,7 @@ impl Question {
 
         let ranked = events.iter().enumerate().map(|(index, event)| (self.rank(event), index));
         let (best_rank, best_index) = ranked.max()?;
+        // Rank 0 is an event that does not answer the question.
         if best_rank == 0 {
             return None;
         }

@@ -120,6 +120,7 @@ impl RefusalHint {
 /// The hint for an invalid line that contains full-width punctuation, as a Chinese keyboard types
 /// it. Such a character looks almost right, and the tool's error message does not point at it.
 pub fn full_width_hint(line: &str) -> Option<RefusalHint> {
+    // The Unicode block of full-width ASCII, and the Chinese comma, full stop and quotes.
     let is_full_width =
         |c: char| matches!(c, '\u{ff01}'..='\u{ff5e}' | '、' | '。' | '‘' | '’' | '“' | '”');
     line.contains(is_full_width).then(|| fact_hint("instead-half-width"))

@@ -36,7 +36,8 @@ impl WhySummary {
         let state = question_clause(question, &answer.kind, lang)
             .unwrap_or_else(|| event_clause(answer, names, lang));
 
-        // A recovery bug on the chain counts as the root cause. Otherwise the chain's end does.
+        // A bug of unsafe recovery on the chain counts as the root cause: it ignored a learner that
+        // it had destroyed, or skipped one on a failed store. Otherwise the chain's end does.
         let last = chain[chain.len() - 1];
         let bug = chain.iter().map(|event| &event.kind).find(|kind| leaves_dead_member(kind));
         let root = if let Some(E::OrphanIgnored { .. }) = bug {
@@ -58,6 +59,7 @@ impl WhySummary {
 /// something else, such as a store that stopped. `None` if that event's own clause fits.
 fn question_clause(question: Question, answer: &E, lang: Lang) -> Option<String> {
     Some(match (question, answer) {
+        // The Region has a leader, which the election's own clause says.
         (Question::Leader(_), E::BecameLeader { .. } | E::ForceLeaderEntered { .. }) => {
             return None;
         }

@@ -374,6 +374,7 @@ pub fn pull_request(
 
     let index = if REGRESSIONS.contains(&behavior) { first.min(second) } else { first.max(second) };
     let (_, source) = texts_of(behavior).values[index];
+    // A source without `#` is a version number.
     let is_pull_request = source.contains('#') && !LATER_REPORTS.contains(&source);
     is_pull_request.then_some((source, index))
 }

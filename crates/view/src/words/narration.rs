@@ -83,6 +83,7 @@ fn event_text(kind: &E, names: &TableNames, lang: Lang) -> String {
             text!(lang, "event-became-leader", region, store = peer.store, term)
         }
         E::SteppedDown { region, store, .. } => text!(lang, "event-stepped-down", region, store),
+        // A membership change without changes leaves the joint state.
         E::MembershipChanged { region, changes, .. } if changes.is_empty() => {
             text!(lang, "event-joint-left", region = region.id)
         }

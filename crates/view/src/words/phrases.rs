@@ -27,6 +27,7 @@ pub fn describe_goal(condition: &commands::Condition, holds: bool, lang: Lang) -
     match (condition, holds) {
         (Healthy(table), true) => text!(lang, "goal-healthy", table),
         (DeadPeers { at_least: 1 }, false) => lang.text("goal-no-dead-peer").to_owned(),
+        // A state of `None` means that PD has no record of the store.
         (StoreIs { store, state }, _) => match (state, holds) {
             (Some(StoreState::Up), true) => text!(lang, "goal-store-up", store),
             (Some(StoreState::Up), false) => text!(lang, "goal-store-not-up", store),
@@ -63,6 +64,7 @@ pub fn describe_goal(condition: &commands::Condition, holds: bool, lang: Lang) -
         (DeadPeers { at_least }, true) => text!(lang, "goal-dead-peers", count = at_least),
         (FailedResolves { at_least }, true) => text!(lang, "goal-lookups", count = at_least),
         (OrphanedResolveLoops { at_least }, true) => text!(lang, "goal-loops", count = at_least),
+        // A negation without a wording of its own quotes the positive goal.
         (other, false) => text!(lang, "goal-not", goal = describe_goal(other, true, lang)),
     }
 }
@@ -150,7 +152,8 @@ pub fn retry_in(until: Millis, now: Millis, lang: Lang) -> String {
     text!(lang, "resolver-retry", seconds = until.0.saturating_sub(now.0).div_ceil(1_000))
 }
 
-/// PD's answer to an address lookup that failed.
+/// PD's answer to an address lookup that failed. Without an `error`, the lookup succeeded and the
+/// connection got no answer.
 pub fn resolve_error(error: Option<GetStoreError>, lang: Lang) -> &'static str {
     match error {
         Some(GetStoreError::NotFound) => lang.text("resolver-not-found"),

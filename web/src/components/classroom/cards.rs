@@ -55,6 +55,7 @@ pub(super) fn cards_page(model: &Model, cards: &[CommandCard]) -> Html {
     }
 }
 
+/// The card's command lines, each with its meaning.
 fn command_list(model: &Model, card: &CommandCard) -> Html {
     html! {
         <dl>{ for card.commands.iter().map(|(line, meaning)| html! {

@@ -22,6 +22,7 @@ pub(super) fn debrief(
 ) -> Html {
     let lang = model.lang;
     let is_assisted = model.classroom.is_assisted(&model.exercise);
+    // A pass is shown as met only if it needed no help and earned no warning.
     let (class, verdict) = match (debrief.is_passed(), is_assisted) {
         (true, false) if debrief.warning.is_some() => ("open", "oncall-warned"),
         (true, false) => ("met", "oncall-passed"),

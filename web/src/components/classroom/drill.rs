@@ -90,6 +90,7 @@ fn attempt_controls(model: &Model, state: &DrillState, send: &Callback<Msg>) -> 
     let next_key = match (is_over, has_named_cause) {
         (true, _) => "oncall-next-debrief",
         (false, true) if attempt.is_met() => "oncall-next-wait",
+        // No tool of TiDB repairs a network partition, so explain the `heal` command.
         (false, true) if run.named_cause() == Some(PARTITION_CAUSE) => "oncall-no-heal",
         (false, true) => "oncall-next-repair",
         (false, false) => "oncall-next-name",
@@ -129,6 +130,7 @@ fn attempt_controls(model: &Model, state: &DrillState, send: &Callback<Msg>) -> 
 
 /// The CSS class and the text key of the line that says whether the incident is resolved.
 fn alarm_class_and_key(attempt: &Attempt) -> (&'static str, &'static str) {
+    // If all goals hold and the attempt is still not met, the learner has caused harm.
     let are_goals_reached = !attempt.goals_met.contains(&false);
     if attempt.is_solved() {
         ("met", "oncall-resolved")

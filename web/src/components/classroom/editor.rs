@@ -18,6 +18,7 @@ pub(super) fn editor_page(model: &Model, editor: &LessonEditor, send: &Callback<
     let lang = model.lang;
     let problems = editor.problems(lang);
     let shown_draft = if editor.shows_text { None } else { editor.draft.as_ref() };
+    // If the lesson has a form, warn that the form cannot show edits of the text.
     let hint = if editor.draft.is_some() { "editor-ends-form" } else { "editor-hint" };
     html! {
         <main class="course-page editor">
@@ -63,7 +64,8 @@ fn toolbar(model: &Model, editor: &LessonEditor, send: &Callback<Msg>) -> Html {
             </button>
         }
     };
-    let on_file = send.reform(|(_, text)| EditorMsg::Open(LessonSource::File(text)).into());
+    let on_file = send.reform(|(_name, text)| EditorMsg::Open(LessonSource::File(text)).into());
+    let allows_several = true;
     html! {
         <div class="button-row">
             { lesson_picker(model, send) }
@@ -82,7 +84,7 @@ fn toolbar(model: &Model, editor: &LessonEditor, send: &Callback<Msg>) -> Html {
                 onclick={send_on_event(send, EditorMsg::Open(LessonSource::Example).into())}>
                 { lang.text("editor-new") }
             </button>
-            { file_button(lang.text("editor-open"), "open-lesson", true, on_file) }
+            { file_button(lang.text("editor-open"), "open-lesson", allows_several, on_file) }
             { all_lessons_link(model) }
         </div>
     }

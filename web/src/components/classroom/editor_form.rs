@@ -29,6 +29,7 @@ pub(super) fn draft_form(
         let is_on = draft.goals.contains(&line);
         checkbox(label, line.clone(), is_on, EditorMsg::ToggleGoal(line), send)
     };
+    // The learner either types commands or clicks. The checkbox switches to the other mode.
     let is_typed = draft.input_mode == InputMode::Commands;
     let other_input = if is_typed { InputMode::Clicks } else { InputMode::Commands };
 
@@ -176,6 +177,7 @@ fn text_field(label: &'static str, field: DraftField, value: &str, send: &Callba
     }
 }
 
+/// A labelled checkbox that sends `msg` when it is toggled.
 fn checkbox(
     label: String,
     value: String,

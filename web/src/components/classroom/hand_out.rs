@@ -19,7 +19,8 @@ pub(super) fn hand_out_section(model: &Model, trainer: &TrainerPage, send: &Call
     let chosen = trainer.chosen(&model.classroom.own_lessons);
     let on_paste = send
         .reform(|event: Event| TrainerMsg::OpenHandout(Ok(effects::target_value(&event))).into());
-    let on_file = send.reform(|(_, text)| TrainerMsg::OpenHandout(text).into());
+    let on_file = send.reform(|(_name, text)| TrainerMsg::OpenHandout(text).into());
+    let allows_several = true;
     html! {
         <section>
             <h2>{ lang.text("trainer-hand-out") }</h2>
@@ -60,7 +61,7 @@ pub(super) fn hand_out_section(model: &Model, trainer: &TrainerPage, send: &Call
                 <input type="text" onchange={on_paste} data-testid="own-link"
                     aria-label={lang.text("trainer-own-link")}
                     placeholder={lang.text("trainer-own-link")} />
-                { file_button(lang.text("editor-open"), "own-file", true, on_file) }
+                { file_button(lang.text("editor-open"), "own-file", allows_several, on_file) }
                 <a class="screen-link" href="?page=write">{ lang.text("editor-title") }</a>
             </div>
             if let Some(error) = &trainer.error {
@@ -81,6 +82,7 @@ fn handout_choices(model: &Model) -> Vec<(HandoutChoice, String)> {
     }
     choices.extend(lesson_choices(model));
 
+    // The course's final drills, and then one ticket that is drawn at random.
     for (index, key) in FINAL_DRILLS.into_iter().enumerate() {
         choices.push((
             HandoutChoice::Drill(key),

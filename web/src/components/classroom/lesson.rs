@@ -31,6 +31,7 @@ pub(super) fn lesson_panel(model: &Model, lesson: &LessonState, send: &Callback<
             index
         }
         LessonStage::Loading => 0,
+        // Past every step, so that all are listed as finished.
         LessonStage::Task | LessonStage::End => usize::MAX,
     };
     // Steps that only set the cluster up are not listed.
@@ -128,6 +129,7 @@ fn cause_question(
         );
     }
 
+    // The task names its true cause by the ID of the drill that has the same cause.
     let true_cause = run.scenario().exercise.as_ref().and_then(|task| task.cause_drill.as_deref());
     let Some((id, title)) = lesson.causes.iter().find(|(id, _)| Some(*id) == true_cause) else {
         return Html::default();
@@ -144,7 +146,8 @@ fn cause_question(
     }
 }
 
-/// On a small screen the panel covers the console and the clock, so it has buttons for both.
+/// Buttons that go to the console and skip time, for a small screen, on which the lesson's panel
+/// covers the console and the clock.
 fn covered_controls(model: &Model, stage: LessonStage, send: &Callback<Msg>) -> Html {
     html! {
         if model.mode != LayoutMode::Embed && (model.has_console() || stage == LessonStage::Task) {
@@ -214,8 +217,8 @@ fn finished_step(model: &Model, index: usize) -> Html {
                 <summary>{ step_title(model, index) }</summary>
                 <p>{ with_inline_code(step.text.get(lang)) }</p>
                 { new_terms(model, step) }
-                { for step.instruction.iter().map(|act| html! {
-                    <p>{ with_inline_code(act.get(lang)) }</p>
+                { for step.instruction.iter().map(|instruction| html! {
+                    <p>{ with_inline_code(instruction.get(lang)) }</p>
                 }) }
                 { for result_of(step).map(|result| html! {
                     <p>{ with_inline_code(result.get(lang)) }</p>
@@ -390,6 +393,7 @@ fn step_instruction(model: &Model, step: &Step, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// The primary button that goes on with the lesson. `key` is the text key of its label.
 fn continue_button(model: &Model, key: &'static str, send: &Callback<Msg>) -> Html {
     html! {
         <button type="button" class="primary" data-testid="lesson-continue"
@@ -399,6 +403,7 @@ fn continue_button(model: &Model, key: &'static str, send: &Callback<Msg>) -> Ht
     }
 }
 
+/// Like `continue_button`, but styled as a link.
 fn continue_link(model: &Model, key: &'static str, send: &Callback<Msg>) -> Html {
     html! {
         <button type="button" class="screen-link" data-testid={key}
@@ -412,6 +417,7 @@ fn continue_link(model: &Model, key: &'static str, send: &Callback<Msg>) -> Html
 /// the overview.
 pub(in crate::components) fn next_lesson_link(model: &Model) -> Html {
     let classroom = &model.classroom;
+    // A lesson outside a course has no key for its progress, and no next lesson.
     let Some(key) = model.classroom.lesson().and_then(|lesson| lesson.progress_key.as_ref()) else {
         return Html::default();
     };

@@ -1,4 +1,5 @@
-//! The overview, the first page of the built-in course or of a trainer's own course.
+//! The overview, the first page of the built-in course or of a trainer's own course. A *drill* is
+//! an on-call exercise, in which the learner gets a ticket and has to find the cause.
 
 use course::drill::{DrillKey, FINAL_DRILLS};
 use course::{Drill, OutlineEntry, ProgressStatus};
@@ -20,6 +21,7 @@ pub(super) fn overview(model: &Model, send: &Callback<Msg>) -> Html {
     let classroom = &model.classroom;
     let parts = &classroom.parts;
     let (title, intro) = if classroom.is_own_course {
+        // An own course has a single part, which carries the course's title.
         (parts[0].title.get(lang), lang.text("own-course-intro"))
     } else {
         (lang.text("overview-title"), lang.text("course-intro"))
@@ -106,6 +108,7 @@ fn lesson_item(model: &Model, entry: &OutlineEntry, number: usize) -> Html {
             <small>
                 if let Some(status_key) = status_key {
                     { lang.text(status_key) }
+                // A lesson that states no duration has 0 minutes.
                 } else if entry.minutes != 0 {
                     { text!(lang, "overview-minutes", count = entry.minutes) }
                 }
@@ -175,6 +178,7 @@ fn practice_drills(model: &Model) -> Html {
     }
 }
 
+/// The section for trainers, with links to their page and to the lesson editor.
 fn trainer_links(model: &Model) -> Html {
     let lang = model.lang;
     html! {

@@ -14,7 +14,8 @@ use crate::model::{ClassroomMsg, Model, Msg};
 pub(super) fn own_lessons_section(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let own_lessons = &model.classroom.own_lessons;
-    let open = send.reform(|(_, text)| ClassroomMsg::OpenFile(text).into());
+    let open = send.reform(|(_name, text)| ClassroomMsg::OpenFile(text).into());
+    let allows_several = false;
     html! {
         <section class="own-shelf">
             <h2 id={OWN_LESSONS_HEADING_ID} tabindex="-1">{ lang.text("own-title") }</h2>
@@ -27,7 +28,7 @@ pub(super) fn own_lessons_section(model: &Model, send: &Callback<Msg>) -> Html {
                 </ul>
             }
             <div class="button-row">
-                { file_button(lang.text("own-open"), "open-course", false, open) }
+                { file_button(lang.text("own-open"), "open-course", allows_several, open) }
                 <span role="status">
                     { for own_lessons.last_removed.iter().map(|removed| {
                         text!(lang, "own-removed", title = removed.title(lang))

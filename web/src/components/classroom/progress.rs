@@ -66,7 +66,8 @@ pub(super) fn learner_line(model: &Model, send: &Callback<Msg>) -> Html {
 pub(super) fn progress_section(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let classroom = &model.classroom;
-    let load = send.reform(|(_, text)| ProgressMsg::Load(text).into());
+    let load = send.reform(|(_name, text)| ProgressMsg::Load(text).into());
+    let allows_several = false;
     let button = |label, id, msg| button(lang.text(label).to_owned(), id, msg, send);
     html! {
         <section>
@@ -74,7 +75,7 @@ pub(super) fn progress_section(model: &Model, send: &Callback<Msg>) -> Html {
             <p>{ lang.text("overview-progress-hint") }</p>
             <div class="button-row">
                 { button("overview-save", "save-progress", ProgressMsg::Save) }
-                { file_button(lang.text("overview-load"), "load-progress", false, load) }
+                { file_button(lang.text("overview-load"), "load-progress", allows_several, load) }
                 if classroom.learners.name().is_empty() {
                     { button("name-enter", "enter-name", ProgressMsg::AskName) }
                 }

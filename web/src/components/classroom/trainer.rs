@@ -13,6 +13,7 @@ use crate::model::classroom::answers::{CollectedAnswers, ReplayBudget};
 use crate::model::classroom::trainer::{RESULTS_ID, TrainerMsg, TrainerPage};
 use crate::model::{Model, Msg};
 
+/// The whole page: what is handed out, the collected answers, and their results.
 pub(super) fn trainer_page(model: &Model, trainer: &TrainerPage, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     html! {
@@ -37,6 +38,7 @@ fn answers_section(model: &Model, answers: &CollectedAnswers, send: &Callback<Ms
         TrainerMsg::SetPastedAnswers(files::textarea_value(&event)).into()
     });
     let on_file = send.reform(|(name, text)| TrainerMsg::AddAnswerFile(name, text).into());
+    let allows_several = true;
     html! {
         <section>
             <h2>{ lang.text("trainer-answers") }</h2>
@@ -50,7 +52,7 @@ fn answers_section(model: &Model, answers: &CollectedAnswers, send: &Callback<Ms
                     onclick={send_on_event(send, TrainerMsg::Check(ReplayBudget::Usual).into())}>
                     { lang.text("trainer-check") }
                 </button>
-                { file_button(lang.text("trainer-files"), "answer-files", true, on_file) }
+                { file_button(lang.text("trainer-files"), "answer-files", allows_several, on_file) }
                 if !answers.is_empty() {
                     <button type="button" class="screen-link" data-testid="clear-answers"
                         onclick={send_on_event(send, TrainerMsg::ClearAnswers.into())}>
@@ -138,6 +140,7 @@ fn result_row(model: &Model, row: &ResultRow, lab_url: &str) -> Html {
     let lang = model.lang;
     let result = row.result_text(lang);
     let tone = match row.result {
+        // Solved, but with a remark for the trainer.
         Assessment::Solved if !row.reason.is_empty() => "open",
         Assessment::Solved => "met",
         Assessment::Played | Assessment::NotChecked => "open",

@@ -27,8 +27,8 @@ pub(crate) struct CollectedAnswers {
 }
 
 impl CollectedAnswers {
-    /// Reads the answers that [`Self::store`] has written. A damaged value is read as far as it
-    /// goes.
+    /// Reads the answers that [`Self::store`] has written: whether they were checked, the chat, and
+    /// each file's name and text. A damaged value is read as far as it goes.
     pub(crate) fn load(tab: &impl StorageArea) -> CollectedAnswers {
         let stored = tab.get(STORAGE_KEY).unwrap_or_default();
         let mut rest = stored.as_str();
@@ -57,6 +57,7 @@ impl CollectedAnswers {
         let is_checked = (self.table.is_some() && !self.is_checking()).to_string();
         let mut texts = vec![is_checked.as_str(), self.pasted.as_str()];
         for (name, text) in &self.files {
+            // A file that could not be read is stored as an empty text.
             texts.extend([name.as_str(), text.as_deref().unwrap_or_default()]);
         }
         let value: String = texts.iter().map(|text| format!("{}\n{text}", text.len())).collect();
@@ -91,6 +92,7 @@ impl CollectedAnswers {
             table.enqueue(match text {
                 Ok(text) => Submission::from_file(name, text),
                 Err(error) => {
+                    // A file has no line in the chat, and its name stands for the sender.
                     Submission { line: 0, sender: name.clone(), opened: Err((*error).into()) }
                 }
             });

@@ -78,8 +78,8 @@ fn closing_query(run: &Run) -> Option<(String, String)> {
     Some((run.scenario().with_cluster_name(&last.request), answer.text))
 }
 
-/// A query that TiFlash cannot answer, and its error. It needs a session variable, which the
-/// console does not have, so the story cannot end with it.
+/// A query that TiFlash cannot answer, and its error, for the drill's ticket. It is built here
+/// because it needs a session variable, which the console's commands cannot set.
 fn failing_tiflash_query(cluster: &Cluster) -> Option<(String, String)> {
     for table in cluster.tidb().tables().filter(|table| table.awaits_tiflash()) {
         if let Err(error) = cluster.query_tiflash(table.id) {
@@ -122,7 +122,7 @@ pub(crate) fn refusal_in_drill(
     named_cause: Option<&str>,
 ) -> Option<&'static str> {
     let Request::Command(command) = request else { return refusal_while_hidden(request) };
-    // TiUP's commands for the whole of PD are parsed as these two.
+    // TiUP's commands for the whole of PD are parsed as these two, so they count as real.
     let is_tiup = matches!(command, Command::Pd(PdCommand::StartPd | PdCommand::StopPd));
     if named_cause == Some(PARTITION_CAUSE) && matches!(command, Command::Heal(_)) {
         // No real command mends a network link, so `heal` stands for the network team.

@@ -120,6 +120,7 @@ pub(crate) struct LessonEditor {
     revision: u32,
 }
 
+/// Parses a lesson's text. The title is that of its first variant.
 fn parse_lesson(text: &str) -> Result<ParsedLesson, ParseError> {
     let lesson = Lesson::parse(text)?;
     Ok(ParsedLesson { title: lesson.scenario(0)?.title, link: lesson.to_link(), lesson })
@@ -132,6 +133,7 @@ fn draft_from_link(link: &str, id: &str, lang: Lang) -> Result<LessonDraft, Text
         .map_err(|problem| Text::from_fn(|lang| problem.text(lang)))?;
     let mut draft = LessonDraft::from_run(&run, id);
     draft.lang = lang;
+    // This gives the draft its default goal.
     offer_goals(&mut draft);
     Ok(draft)
 }
@@ -144,7 +146,8 @@ fn offer_goals(draft: &mut LessonDraft) -> (Vec<ConditionCheck>, Vec<ConditionCh
         achieved.iter().chain(&preserved).map(ConditionCheck::to_string).collect();
     draft.goals.retain(|goal| offered.contains(goal));
 
-    // The task has to start unsolved, and the preview needs a goal, so the first is the default.
+    // The task has to start unsolved, so it needs a goal that the solution achieves. If none is
+    // chosen, the first offered goal is the default.
     if !achieved.iter().any(|goal| draft.goals.contains(&goal.to_string())) {
         draft.goals = offered.into_iter().take(1).collect();
     }
@@ -154,12 +157,13 @@ fn offer_goals(draft: &mut LessonDraft) -> (Vec<ConditionCheck>, Vec<ConditionCh
 impl LessonEditor {
     /// An editor for a lesson's text. It shows the form if `draft` still produces this very text.
     fn new(text: String, draft: Option<LessonDraft>) -> LessonEditor {
-        let form_fits = draft.as_ref().is_some_and(|draft| draft.to_scenario_file() == text);
+        let form_matches_text =
+            draft.as_ref().is_some_and(|draft| draft.to_scenario_file() == text);
         LessonEditor {
             offered_goals: draft.as_ref().map(LessonDraft::suggest_goals).unwrap_or_default(),
             draft,
-            form_matches_text: form_fits,
-            shows_text: !form_fits,
+            form_matches_text,
+            shows_text: !form_matches_text,
             parsed: parse_lesson(&text),
             text,
             check_state: CheckState::NotRun,
@@ -171,7 +175,7 @@ impl LessonEditor {
 
     /// Opens the example under a new ID. It is stored only with its first change.
     fn example(own_lessons: &mut OwnLessons) -> LessonEditor {
-        let id = own_lessons.new_id(false);
+        let id = own_lessons.new_lesson_id();
         let text = EXAMPLE.replacen("my-lesson", &id, 1);
         own_lessons.set_open(Some(id));
         LessonEditor::new(text, None)
@@ -222,13 +226,13 @@ impl LessonEditor {
             (LessonSource::Stored(id), _) => LessonEditor::from_stored(id, own_lessons),
             (LessonSource::File(text), _) => LessonEditor::from_file(text?, own_lessons),
             (LessonSource::Run(link), _) => {
-                let draft = draft_from_link(&link, &own_lessons.new_id(false), lang)?;
+                let draft = draft_from_link(&link, &own_lessons.new_lesson_id(), lang)?;
                 Ok(LessonEditor::from_draft(draft, own_lessons))
             }
             (LessonSource::Form, Some(draft)) => {
                 // A new ID, so that the edited text stays stored, too.
                 let mut draft = draft.clone();
-                draft.id = own_lessons.new_id(false);
+                draft.id = own_lessons.new_lesson_id();
                 Ok(LessonEditor::from_draft(draft, own_lessons))
             }
             (LessonSource::Example, _) | (LessonSource::Form, None) => {
@@ -270,6 +274,7 @@ impl LessonEditor {
         let Some(draft) = &mut self.draft else { return Vec::new() };
         edit(draft);
         self.offered_goals = offer_goals(draft);
+        // The edit is done: only the text has yet to follow the form.
         self.edit_form(|_| ())
     }
 
@@ -298,9 +303,10 @@ impl LessonEditor {
             EditorMsg::SetRelease(release) => {
                 self.edit_form_and_goals(|draft| draft.release = release)
             }
-            EditorMsg::ToggleSetUp(index) => {
-                self.edit_form_and_goals(|draft| draft.warm_up[index].is_kept ^= true)
-            }
+            EditorMsg::ToggleSetUp(index) => self.edit_form_and_goals(|draft| {
+                let command = &mut draft.warm_up[index];
+                command.is_kept = !command.is_kept;
+            }),
             EditorMsg::ToggleGoal(goal) => self.edit_form(|draft| {
                 if draft.goals.contains(&goal) {
                     draft.goals.retain(|other| *other != goal);
@@ -308,7 +314,7 @@ impl LessonEditor {
                     draft.goals.push(goal);
                 }
             }),
-            EditorMsg::ToggleVariants => self.edit_form(|draft| draft.varies ^= true),
+            EditorMsg::ToggleVariants => self.edit_form(|draft| draft.varies = !draft.varies),
             EditorMsg::SetInput(input) => self.edit_form(|draft| draft.input_mode = input),
             EditorMsg::ShowText(shows_text) => {
                 self.shows_text = shows_text;
@@ -362,6 +368,7 @@ impl LessonEditor {
     ) -> Vec<Effect> {
         match self.open_source(source, own_lessons, lang) {
             Ok(editor) => {
+                // The revision keeps counting, so that an outdated preview is skipped.
                 *self = LessonEditor { revision: self.revision + 1, ..editor };
                 let preview = EditorMsg::Preview(self.revision).into();
                 vec![Effect::SyncOwnLessons, Effect::SendAfter(0, preview)]
@@ -439,6 +446,7 @@ impl Classroom {
 
         if editor.revision != old_revision {
             *copied = None;
+            // Opening a lesson is no edit, and has stored what it needs to.
             if !opens_other_lesson {
                 let form = editor.draft.as_ref().map(LessonDraft::to_stored).unwrap_or_default();
                 self.own_lessons.update_open_item(editor.text.clone(), form);

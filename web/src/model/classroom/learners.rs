@@ -56,6 +56,7 @@ impl LearnerRecords {
     /// Applies one change to the learners' progress, the attempts' owners, or the current name.
     fn apply(&mut self, change: LearnerChange) {
         match change {
+            // A learner without results gets no record.
             LearnerChange::AddProgress(progress) if progress.is_empty() => {}
             LearnerChange::AddProgress(progress) => {
                 self.progress.entry(learner_key(&progress.learner)).or_default().merge(progress);
@@ -86,7 +87,8 @@ impl LearnerRecords {
         }
     }
 
-    /// The storage's keys and values for these records.
+    /// The storage's keys and values for these records: a progress file for each learner, the
+    /// current name, and one value with a line for each attempt's owner.
     fn storage_entries(&self) -> SortedMap<String, String> {
         let mut entries: SortedMap<String, String> = self
             .progress
@@ -202,6 +204,7 @@ impl Learners {
         if error.is_none() {
             self.unsaved_changes.clear();
         }
+        // A failed write is worth a warning only if this tab has changes that it would lose.
         self.storage_error = if self.unsaved_changes.is_empty() { None } else { error };
         self.records = stored.records;
         self.reload_own_progress();
@@ -216,11 +219,9 @@ impl Learners {
         records.owners =
             area.get(OWNERS_KEY).unwrap_or_default().lines().filter_map(parse_owner_line).collect();
 
-        for key in area
-            .keys()
-            .into_iter()
-            .filter(|key| key.starts_with(PROGRESS_KEY_PREFIX) || key == LEGACY_KEY)
-        {
+        let is_progress_key =
+            |key: &String| key.starts_with(PROGRESS_KEY_PREFIX) || key == LEGACY_KEY;
+        for key in area.keys().into_iter().filter(is_progress_key) {
             let mut progress = match self.salvage(&area.get(&key).unwrap_or_default()) {
                 Ok(progress) => progress,
                 Err(error) => {
@@ -234,6 +235,7 @@ impl Learners {
                     progress.learner = learner.to_owned();
                 }
             } else if records.current.is_none() {
+                // The legacy progress names the current learner, unless one was selected since.
                 records.current = Some(progress.learner.clone());
             }
             records.apply(LearnerChange::AddProgress(progress));

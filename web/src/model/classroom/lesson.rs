@@ -2,6 +2,7 @@
 //! the task. A step's *action* is the command that the learner gives to play it. Between steps the
 //! clock stands and the cluster accepts only that action, so that the lesson's texts are true of
 //! what the learner sees.
+//! A *silent* step has nothing to read or do before it plays, and so plays by itself.
 
 use std::ops::Range;
 
@@ -143,12 +144,15 @@ pub(crate) struct LessonState {
 
 impl LessonState {
     /// Opens a lesson on the run of `session`, which may have reached the task on an earlier visit.
+    /// Only a built-in lesson has the checklist.
     pub(crate) fn new(
-        key: Option<String>,
+        progress_key: Option<String>,
         is_built_in: bool,
-        read: ReadSteps,
+        read_steps: ReadSteps,
         session: &Session,
     ) -> LessonState {
+        // The task has begun if all steps were started, and the run begins like the fresh one with
+        // which every task starts.
         let scenario = &session.scenario;
         let record = session.record();
         let is_started =
@@ -158,14 +162,15 @@ impl LessonState {
             && lesson_steps(scenario).all(|(step, _)| is_started(step))
             && SavedRun::at_exercise_start((**scenario).clone()).record.is_prefix_of(&record);
 
+        // A task that is played like a drill lets the learner choose among the drills' causes.
         let checklist = is_built_in.then(Checklist::default);
         let has_cause = scenario.exercise.as_ref().is_some_and(|task| task.cause_drill.is_some());
         let causes = if has_cause { course::drill::causes() } else { Vec::new() };
         LessonState {
-            progress_key: key,
+            progress_key,
             checklist,
             causes,
-            read_steps: read,
+            read_steps,
             is_at_task,
             ..LessonState::default()
         }
@@ -179,6 +184,7 @@ impl LessonState {
             }
             LessonStage::Task => ReadSteps::All,
             LessonStage::Loading => self.read_steps,
+            // A finished lesson without a task starts over.
             LessonStage::End => ReadSteps::Nothing,
         }
     }
@@ -225,8 +231,9 @@ impl LessonState {
     /// one.
     pub(crate) fn hides_picture(&self, session: &Session) -> bool {
         let scenario = session.run().scenario();
-        let has_task = scenario.exercise.as_ref().is_some_and(|task| task.is_without_picture);
-        if !has_task || self.is_revealed {
+        let has_find_out_task =
+            scenario.exercise.as_ref().is_some_and(|task| task.is_without_picture);
+        if !has_find_out_task || self.is_revealed {
             return false;
         }
         match self.stage_in(session) {
@@ -278,9 +285,10 @@ impl LessonState {
                 return Some(LessonRequest::Focus(STAGE_ID));
             }
             (LessonMsg::Restart, _) => {
-                let LessonState { progress_key: key, checklist, causes, .. } = std::mem::take(self);
+                // Start afresh, but keep what belongs to the lesson and not to this attempt.
+                let LessonState { progress_key, checklist, causes, .. } = std::mem::take(self);
                 *self = LessonState {
-                    progress_key: key,
+                    progress_key,
                     checklist,
                     causes,
                     is_touched: true,
@@ -313,6 +321,7 @@ impl LessonState {
         if self.stage.replace(stage) == Some(stage) {
             return None;
         }
+        // Each stage begins with an unticked checklist.
         if let Some(checklist) = &mut self.checklist {
             *checklist = Checklist::default();
         }
@@ -322,7 +331,8 @@ impl LessonState {
             LessonStage::Before(index) => {
                 let step = &scenario.steps[index];
                 let is_skipped = self.read_steps.contains(index);
-                self.is_hurried = is_skipped || index == 0 && is_set_up(step);
+                // A skipped step, or a first one that only sets the cluster up, passes at once.
+                self.is_hurried = is_skipped || (index == 0 && is_set_up(step));
                 arrival.step_to_play = (is_skipped || is_silent(step)).then_some(index);
                 arrival.reached_step = Some(index);
             }
@@ -344,6 +354,8 @@ impl LessonState {
     ) -> Admission<'a> {
         let steps = &session.run().scenario().steps;
         let held = requests.iter().copied().find(|request| self.holds_back(Some(request)));
+
+        // Unless the stage decides at once, it gives the text key of the reason for a refusal.
         let reason = match self.stage_in(session) {
             LessonStage::Task => return held.map_or(Admission::Accept, Admission::Hold),
             LessonStage::Before(step) if !self.is_predicted(steps, step) => "lesson-predict-first",
@@ -358,8 +370,11 @@ impl LessonState {
             | LessonStage::After(_)
             | LessonStage::End => "lesson-not-now",
         };
-        let change = requests.iter().copied().find(|request| !matches!(request, Request::Query(_)));
-        held.or(change).map_or(Admission::Accept, |request| Admission::Refuse(request, reason))
+
+        // Queries change nothing, and are accepted at every stage.
+        let non_query =
+            requests.iter().copied().find(|request| !matches!(request, Request::Query(_)));
+        held.or(non_query).map_or(Admission::Accept, |request| Admission::Refuse(request, reason))
     }
 
     /// Shows the checklist, because it has held a request back.
@@ -369,14 +384,16 @@ impl LessonState {
         }
     }
 
-    /// The indices of the requests that were issued since the last call, except during a replay.
+    /// The indices of the requests that were issued since the last call, whose answers the console
+    /// has yet to show. Replayed requests are old, so those of a replay are left out.
     pub(crate) fn take_unechoed(&mut self, session: &Session) -> Range<usize> {
         if session.is_replaying() {
             self.echoed_count = None;
             return 0..0;
         }
         let count = session.run().issued().len();
-        self.echoed_count.replace(count).unwrap_or(count)..count
+        let first_new = self.echoed_count.replace(count).unwrap_or(count);
+        first_new..count
     }
 }
 
@@ -388,7 +405,7 @@ pub(crate) fn lesson_steps(scenario: &Scenario) -> impl DoubleEndedIterator<Item
 
 /// The sentence that follows a step: its `result`, or else what its figure says.
 pub(crate) fn result_of(step: &Step) -> Option<&Text> {
-    let figure_sentence = step.scenes.iter().take(1).map(|look| &look.sentence);
+    let figure_sentence = step.scenes.iter().take(1).map(|scene| &scene.sentence);
     [&step.result].into_iter().chain(figure_sentence).find(|text| **text != Text::default())
 }
 
@@ -404,7 +421,8 @@ pub(crate) fn is_set_up(step: &Step) -> bool {
     is_silent(step) && result_of(step).is_none()
 }
 
-/// The run with which a lesson begins: one cluster, before the first step.
+/// The run with which a lesson begins: one cluster, before the first step. Even a warm-up is left
+/// for the lesson to play.
 pub(crate) fn initial_lesson_run(scenario: Scenario) -> SavedRun {
     let mut saved = SavedRun::at_start(scenario);
     saved.record.clusters.truncate(1);

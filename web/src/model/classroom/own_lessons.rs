@@ -52,6 +52,7 @@ impl OwnItem {
         if let Some(after_header) = value.strip_prefix(HEADER)
             && let Some((head, text)) = after_header.split_once("\n\n")
         {
+            // The head is the version and the time on one line, and then the lines of the form.
             let (first_line, form) = head.split_once('\n').unwrap_or((head, ""));
             let (version, time) = first_line.trim().split_once(' ')?;
             if version != VERSION {
@@ -150,10 +151,18 @@ impl OwnLessons {
         if item.last_stored_value.is_some() { Some(&item.id) } else { None }
     }
 
-    /// A new ID for a course or a lesson, with 40 random bits.
-    pub(super) fn new_id(&mut self, is_course: bool) -> String {
+    pub(super) fn new_lesson_id(&mut self) -> String {
+        self.new_id("lesson")
+    }
+
+    pub(super) fn new_course_id(&mut self) -> String {
+        self.new_id("course")
+    }
+
+    /// A new ID that begins with `kind`, and ends with 40 random bits.
+    fn new_id(&mut self, kind: &str) -> String {
         self.entropy = split_mix64(self.entropy.wrapping_add(1));
-        format!("{}-{:010x}", if is_course { "course" } else { "lesson" }, self.entropy >> 24)
+        item_id(kind, self.entropy)
     }
 
     pub(super) fn set_open(&mut self, id: Option<String>) {
@@ -161,21 +170,15 @@ impl OwnLessons {
         self.is_forked = false;
     }
 
-    /// Changes the open item, or adds it if it is new.
+    /// Changes the open item, or adds it if it is new. It moves to the front, as the newest.
     pub(super) fn update_open_item(&mut self, text: String, form: String) {
         let Some(id) = self.open_id.clone() else { return };
         let index = self.items.iter().position(|item| item.id == id);
-        let seen = index.and_then(|index| self.items.remove(index).last_stored_value);
+        // The value that was last read stays, to detect another tab's change when storing.
+        let last_stored_value = index.and_then(|index| self.items.remove(index).last_stored_value);
         self.items.insert(
             0,
-            OwnItem {
-                id,
-                text,
-                form,
-                last_stored_value: seen,
-                is_changed: true,
-                ..OwnItem::default()
-            },
+            OwnItem { id, text, form, last_stored_value, is_changed: true, ..OwnItem::default() },
         );
     }
 
@@ -184,7 +187,7 @@ impl OwnLessons {
         if let Some(known) = self.items.iter().find(|item| is_same_text(&item.text, &text)) {
             return known.id.clone();
         }
-        let id = self.new_id(Course::is_file(&text));
+        let id = if Course::is_file(&text) { self.new_course_id() } else { self.new_lesson_id() };
         self.items
             .insert(0, OwnItem { id: id.clone(), text, is_changed: true, ..OwnItem::default() });
         id
@@ -231,7 +234,7 @@ impl OwnLessons {
     }
 
     /// Takes over another tab's change to the open item, unless this tab has changed it too.
-    /// Returns whether it has taken one over.
+    /// Returns whether the item was replaced.
     pub(super) fn reload_open_item(&mut self, area: &impl StorageArea) -> bool {
         let is_open = |item: &&mut OwnItem| self.open_id.as_ref() == Some(&item.id);
         let Some(item) = self.items.iter_mut().find(is_open) else { return false };
@@ -250,10 +253,11 @@ impl OwnLessons {
     /// open version.
     fn read_items(&mut self, area: &impl StorageArea) {
         // An item that has left the storage while it is open is stored again with its next change.
-        let awaits_room =
+        // A legacy draft stays as long as only its old key holds it.
+        let is_legacy_draft =
             |item: &OwnItem| item.legacy_key.is_some_and(|key| area.get(key).is_some());
         self.items.retain(|item| {
-            item.is_unsaved() || awaits_room(item) || self.open_id.as_ref() == Some(&item.id)
+            item.is_unsaved() || is_legacy_draft(item) || self.open_id.as_ref() == Some(&item.id)
         });
 
         for key in area.keys() {
@@ -270,9 +274,10 @@ impl OwnLessons {
         for key in LEGACY_KEYS {
             let Some(text) = area.get(key) else { continue };
             // The ID follows from the text, so that two tabs make one item of it.
-            let id = format!("lesson-{:010x}", stable_hash(&text) >> 24);
+            let id = item_id("lesson", stable_hash(&text));
             let item = self.get(&id);
-            if text.trim().is_empty() || item.is_some_and(|item| !item.is_changed) {
+            let is_stored_as_item = item.is_some_and(|item| !item.is_changed);
+            if text.trim().is_empty() || is_stored_as_item {
                 area.remove(key);
             } else if item.is_none() {
                 let item = OwnItem {
@@ -289,6 +294,7 @@ impl OwnLessons {
 
     /// Writes the item at `index` to the storage, with `time` as the time of saving.
     fn store_item(&mut self, index: usize, area: &impl StorageArea, time: u64) {
+        // If another tab has changed the item since this one read it, both versions are kept.
         if let Some(stored) = area.get(&storage_key(&self.items[index].id))
             && self.items[index].last_stored_value.as_ref() != Some(&stored)
         {
@@ -310,7 +316,8 @@ impl OwnLessons {
     /// Keeps both versions of an item that two tabs have changed. This tab's version, at `index`,
     /// gets a new ID, and the other tab's `stored` value becomes an item with the old one.
     fn fork(&mut self, index: usize, stored: String) {
-        let new_id = self.new_id(self.items[index].is_course());
+        let is_course = self.items[index].is_course();
+        let new_id = if is_course { self.new_course_id() } else { self.new_lesson_id() };
         let old_id = std::mem::replace(&mut self.items[index].id, new_id.clone());
         self.items[index].last_stored_value = None;
         if self.open_id.as_ref() == Some(&old_id) {
@@ -324,6 +331,11 @@ impl OwnLessons {
 /// The error for an ID that this browser has no item for, as in an address from another browser.
 pub(super) fn missing_item_error() -> Text {
     Text::from_fn(|lang| text!(lang, "own-missing"))
+}
+
+/// An item's ID: its `kind`, and the upper 40 of the `bits` as hexadecimal digits.
+fn item_id(kind: &str, bits: u64) -> String {
+    format!("{kind}-{:010x}", bits >> 24)
 }
 
 fn storage_key(id: &str) -> String {

@@ -117,10 +117,12 @@ impl Classroom {
                 vec![Effect::Focus(CONFIRMATION_ID.into())]
             }
             (ProgressMsg::Reset, Some(Confirmation::Reset)) => {
+                // Claimed first, so that the reset also ends the attempts without an owner.
                 self.claim_attempts(runs);
                 self.learners.reset();
                 after_answer
             }
+            // Cancelled, or the answer to a question that is no longer open.
             (ProgressMsg::LoadAsTheirs | ProgressMsg::LoadAsMine, _)
             | (ProgressMsg::Reset | ProgressMsg::Cancel, _) => after_answer,
         };
@@ -145,7 +147,8 @@ impl Classroom {
             }
         };
 
-        if !loaded.learner.is_empty() && !self.learners.is_named(&loaded.learner) {
+        let has_other_name = !loaded.learner.is_empty() && !self.learners.is_named(&loaded.learner);
+        if has_other_name {
             if !self.learners.name().is_empty() {
                 self.confirmation = Some(Confirmation::ForeignFile(loaded));
                 return vec![Effect::Focus(CONFIRMATION_ID.into())];
@@ -182,8 +185,8 @@ impl Classroom {
     /// Records a result of the open lesson or drill in the learner's progress, and returns the
     /// effect that stores it. An own lesson outside a course has no progress.
     pub(crate) fn record_status(&mut self, status: ProgressStatus, runs: &Runs) -> Vec<Effect> {
-        if let Some(number) = self.drill().map(|state| state.drill.key) {
-            self.learners.update_progress(|progress| progress.finish_drill(number, status));
+        if let Some(drill_key) = self.drill().map(|state| state.drill.key) {
+            self.learners.update_progress(|progress| progress.finish_drill(drill_key, status));
         } else if let Some(key) = self.lesson_key().map(str::to_owned) {
             self.learners.update_progress(|progress| progress.finish_lesson(&key, status));
         } else {

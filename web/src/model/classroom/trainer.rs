@@ -94,12 +94,13 @@ impl TrainerPage {
         own_lessons.open_id.clone().map_or_else(|| self.built_in.clone(), HandoutChoice::Own)
     }
 
-    /// The link for the class, on the course's `page`, or why there is none.
+    /// The link for the class, on the course's `page`, or why there is none. An own handout travels
+    /// in the fragment. `class` makes the page ask each learner for a name.
     pub(crate) fn link(&self, page: &str) -> Result<String, Text> {
         Ok(match (&self.own, &self.built_in) {
             (Some(own), _) => format!("{page}?class#{}", own.link.clone()?),
             (None, HandoutChoice::Lesson(id)) => format!("{page}?lesson={id}&class"),
-            (None, HandoutChoice::Drill(number)) => format!("{page}{}&class", number.to_query()),
+            (None, HandoutChoice::Drill(key)) => format!("{page}{}&class", key.to_query()),
             (None, HandoutChoice::BuiltInCourse | HandoutChoice::Own(_)) => format!("{page}?class"),
         })
     }
@@ -183,6 +184,7 @@ impl TrainerPage {
         }
 
         self.edit_course(own_lessons, |course| {
+            // All lessons are added again, because `add` merges those that have the same key.
             let mut lessons = std::mem::take(&mut course.lessons);
             lessons.splice(index..=index, newer.lessons().to_vec());
             lessons.into_iter().for_each(|lesson| course.add(lesson));
@@ -292,6 +294,7 @@ impl Classroom {
         let Some(CoursePage::Trainer(trainer)) = &mut self.page else {
             return Update::nothing();
         };
+        // The page's address is left out: the link is only compared with its later self.
         let old_link = trainer.link("");
 
         let mut effects = vec![Effect::SyncOwnLessons, Effect::PersistAnswers];
@@ -305,7 +308,7 @@ impl Classroom {
                 }
             }
             TrainerMsg::NewCourse => {
-                let id = own_lessons.new_id(true);
+                let id = own_lessons.new_course_id();
                 own_lessons.set_open(Some(id));
                 trainer.set_course(Course::default(), own_lessons);
                 effects.push(Effect::Focus("own-course-title".into()));
@@ -329,6 +332,7 @@ impl Classroom {
                         course.lessons.remove(index);
                     }
                 });
+                // The clicked button has gone with its lesson, so the focus needs a new place.
                 effects.push(Effect::Focus("pick-lesson".into()));
             }
             TrainerMsg::UpdateLesson(index) => {

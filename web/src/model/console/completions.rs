@@ -25,22 +25,22 @@ impl Console {
 
     /// Moves the highlight among the completions. Returns whether there are any.
     pub(super) fn move_highlight(&mut self, movement: HighlightMove) -> bool {
-        let Some(offers) = &mut self.completions else { return false };
-        let length = offers.completion.words.len();
+        let Some(list) = &mut self.completions else { return false };
+        let length = list.completion.words.len();
         if length == 0 {
             return false;
         }
-        offers.highlighted = Some(movement.apply(offers.highlighted, length));
+        list.highlighted = Some(movement.apply(list.highlighted, length));
         true
     }
 
     /// Completes the current word with the candidate at this index, or else with the highlighted
     /// one, or the first.
     pub(super) fn accept_completion(&mut self, candidate: Option<usize>, names: &CompletionNames) {
-        let Some(offers) = &self.completions else { return };
-        let index = candidate.or(offers.highlighted).unwrap_or(0);
-        if let Some(candidate) = offers.completion.words.get(index) {
-            let before_word = &self.line[..offers.completion.from];
+        let Some(list) = &self.completions else { return };
+        let index = candidate.or(list.highlighted).unwrap_or(0);
+        if let Some(candidate) = list.completion.words.get(index) {
+            let before_word = &self.line[..list.completion.from];
             let line = format!("{before_word}{} ", candidate.text);
             self.set_line(line, names);
         }

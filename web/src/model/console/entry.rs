@@ -127,14 +127,17 @@ fn cluster_entry(
 
     // The rest applies to queries only.
     let Request::Query(query) = request else { return Some(entry) };
+    // The browser applies jq later, so the entry carries the filters with it.
     if let (AnswerStatus::Done, Some((jq_filter, line_filters))) = (status, query.jq()) {
         entry.jq_filter = Some(jq_filter.to_owned());
         entry.line_filters = line_filters.to_vec();
     }
+    // In a lesson, `help` begins with the commands that the lesson uses.
     if *query == Query::Help {
         entry.text.insert_str(0, &lesson_help(&run.scenario().real_commands(), lang));
     }
     entry.is_read_from_top = entry.is_table() || matches!(query, Query::Help | Query::HelpOn(_));
+    // A query that PD cannot answer gets a *Why?* about PD.
     if query.asks_pd() && pd_unavailable_error(cluster).is_some() {
         entry.why = Some(ask_why(Question::Pd));
     }

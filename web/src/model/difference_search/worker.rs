@@ -78,16 +78,18 @@ impl FoundDifference {
     /// Parses the content that [`found_report`] writes: four lines, each a list separated by tabs,
     /// and then the scenario.
     fn parse(content: &str) -> Option<FoundDifference> {
-        let mut parts = content.splitn(5, '\n');
+        const LIST_COUNT: usize = 4;
+        let mut parts = content.splitn(LIST_COUNT + 1, '\n');
         let mut next_list = || -> Option<Vec<String>> {
             Some(parts.next()?.split_terminator('\t').map(str::to_owned).collect())
         };
+        // The first list has one item, and the second at most one.
         let harm_kind = next_list()?.pop()?;
         let incident = next_list()?.pop();
         let fixes = next_list()?;
-        let progress = next_list()?;
+        let tiflash_progress = next_list()?;
         let story = Scenario::parse("found", parts.next()?).ok()?;
-        Some(FoundDifference { harm_kind, incident, fixes, tiflash_progress: progress, story })
+        Some(FoundDifference { harm_kind, incident, fixes, tiflash_progress, story })
     }
 }
 
@@ -114,6 +116,7 @@ impl<P: Fn(String) + Sync> Host for SearchWorker<P> {
 /// the progress to the page, and then the result.
 pub(crate) fn run_search(saved: SavedRun, post: impl Fn(String) + Sync) {
     let releases: Vec<_> = saved.record.clusters.iter().map(|config| config.release).collect();
+    // The search needs exactly two releases, and a mixture of behaviors has none.
     let [Some(first), Some(second)] = releases[..] else {
         return post("failed".to_owned());
     };
@@ -139,18 +142,19 @@ fn found_report(finding: &SearchFinding, searched_id: &str) -> String {
     let SearchFinding {
         fact,
         release,
-        unaffected_release: spared,
+        unaffected_release,
         behaviors,
-        tiflash_progress: progress,
+        tiflash_progress,
         scenario,
         ..
     } = finding;
-    let progress: Vec<String> = progress.iter().map(u64::to_string).collect();
+    let fixes = behaviors.fixes(*release, unaffected_release.unwrap_or(*release));
+    let progress: Vec<String> = tiflash_progress.iter().map(u64::to_string).collect();
     format!(
         "found\n{}\n{}\n{}\n{}\n{scenario}",
         fact.kind.name(),
         incident.unwrap_or_default(),
-        behaviors.fixes(*release, spared.unwrap_or(*release)).join("\t"),
+        fixes.join("\t"),
         progress.join("\t"),
     )
 }

@@ -31,13 +31,16 @@ pub(crate) struct ActionHistory {
 }
 
 impl ActionHistory {
-    /// Rebuilds the list if the run or the language has changed. Returns whether it has.
+    /// Rebuilds the list if the run or the language has changed. Returns whether it was rebuilt.
     pub(super) fn update(&mut self, session: &Session, lang: Lang) -> bool {
         let issued = session.run().issued();
         let source = Some((session.number, issued.len(), lang));
-        if std::mem::replace(&mut self.source, source) == source {
+        if self.source == source {
             return false;
         }
+        self.source = source;
+
+        // A step's requests form one action. The visitor's do if each continues the one before.
         let groups =
             issued.chunk_by(|first, next| match (first.origin.step(), next.origin.step()) {
                 (None, None) => {
@@ -46,18 +49,19 @@ impl ActionHistory {
                 (step, next_step) => step == next_step,
             });
         self.actions.clear();
-        let mut start = 0;
+        let mut group_start = 0;
         for group in groups {
             let action = match group[0].origin.step() {
                 Some(step) => step_action(session, step, group, lang),
-                None => visitor_action(session, &issued[..start], group, lang),
+                None => visitor_action(session, &issued[..group_start], group, lang),
             };
             self.actions.extend(action.map(Rc::new));
-            start += group.len();
+            group_start += group.len();
         }
         true
     }
 
+    /// The index of the last step of the scenario that has begun by `moment`.
     pub(crate) fn last_step_at(&self, moment: Millis) -> Option<usize> {
         self.actions
             .iter()
@@ -109,6 +113,7 @@ fn visitor_action(
         .collect();
     let label = action_label(&commands, &session.timeline().frame_at(at)?.clusters[0], lang)?;
 
+    // Several actions can share a moment. These counts tell where this action's commands begin.
     let earlier_commands_in = |cluster: usize| {
         let same_moment = earlier.iter().rev().take_while(|issued| issued.at == at);
         let done =

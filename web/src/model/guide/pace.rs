@@ -1,6 +1,8 @@
 //! Adapts the speed to the events: slow motion for a write, a pause at each *highlight* (an event
 //! worth seeing, such as an election), faster while the cluster works, and Skip for long waits.
-//! Times of type `f64` are wall-clock milliseconds, and all others are simulated.
+//! Times of type `f64` are wall-clock milliseconds, and all others are simulated. A *presentation*
+//! is a step of the tour or of a story page. A step is *hurried* if the visitor has asked to jump
+//! to its end. The *hold* is a pause during which simulated time stands still.
 
 use sim::ids::{MINUTE, SECOND};
 use sim::traffic::{TrafficContent, TrafficMessage};
@@ -85,7 +87,8 @@ impl Pace {
         self.reading_ms = READING_MS;
     }
 
-    /// Whether the sentence may be replaced.
+    /// Whether the narrator's sentence may be replaced. During a Skip or a write, it does not wait
+    /// for its reading time.
     pub(super) fn is_sentence_read(&self) -> bool {
         self.reading_ms <= 0.0 || self.skip_to.is_some() || self.writes.iter().any(Option::is_some)
     }
@@ -177,13 +180,15 @@ impl Pace {
     /// Pauses at a highlight of a kind that the current action has not shown yet. A presentation
     /// pauses only where something moves. Returns whether a pause begins.
     fn pause_at(&mut self, highlight: Highlight, is_presenting: bool) -> bool {
-        if self.seen_highlights.contains(&highlight)
-            || is_presenting && !highlight.is_major_change()
-        {
+        let is_repeated = self.seen_highlights.contains(&highlight);
+        let is_too_minor = is_presenting && !highlight.is_major_change();
+        if is_repeated || is_too_minor {
             return false;
         }
+
         self.seen_highlights.push(highlight);
         self.hold_ms = if is_presenting { PRESENTATION_HOLD_MS } else { READING_MS };
+        // The highlight's sentence replaces the current one at once.
         self.reading_ms = 0.0;
         self.idle_ms = 0.0;
         true
@@ -240,9 +245,8 @@ impl Model {
     /// How many simulated milliseconds pass in a frame that lasts `elapsed_ms`.
     pub(crate) fn simulated_ms_in_frame(&mut self, elapsed_ms: f64) -> u64 {
         let is_live = self.is_live();
-        if is_live && self.is_lesson_step_playing() && self.is_lesson_hurried()
-            || self.is_in_learners_wait()
-        {
+        let is_hurried_step = is_live && self.is_lesson_step_playing() && self.is_lesson_hurried();
+        if is_hurried_step || self.is_in_learners_wait() {
             return self.playback.clock.advance_at_speed(elapsed_ms, HURRIED_SPEED);
         }
         let pace = &self.guide.pace;
@@ -277,16 +281,19 @@ impl Model {
         let pace = &self.guide.pace;
         let is_working = pace.is_busy() || !self.run().is_idle();
         if pace.hold_ms > 0.0 {
+            // Time stands still at a highlight.
             0.0
         } else if pace.is_in_slow_motion(self.run().now()) {
             WRITE_SPEED
         } else if is_learners_turn && self.is_settling() {
             SETTLE_SPEED
         } else if is_learners_turn || !is_working {
+            // Real time: the learner is thinking, or there is nothing to watch.
             1.0
         } else if self.watched_election().is_some() {
             ELECTION_SPEED
         } else if self.is_lesson_step_playing() {
+            // The longer the step has shown no highlight, the faster it plays.
             (WORK_SPEED * (pace.idle_ms / DOUBLING_MS).exp2()).min(HURRIED_SPEED)
         } else if pace.idle_ms < ROUTINE_AFTER_MS {
             WORK_SPEED
@@ -319,17 +326,20 @@ impl Model {
         is_electing.then_some(region)
     }
 
-    /// Whether time stands still at highlights. It does not while the visitor skips ahead, nor
-    /// between two steps of the tour, when nothing must distract from its texts.
+    /// Whether simulated time stops briefly at highlights. `is_presenting` means that a step of the
+    /// tour or of a story is playing.
     fn pauses_at_highlights(&self, is_presenting: bool) -> bool {
+        // Skip, a hurried step and a `wait` that a learner has typed all fast-forward.
         let pace = &self.guide.pace;
-        let is_skipping = pace.skip_to.is_some()
+        let is_fast_forwarding = pace.skip_to.is_some()
             || pace.is_hurried
             || self.is_lesson_hurried()
             || self.is_in_learners_wait();
+
+        // A pause would reveal events of a hidden cluster, or distract from the tour's texts.
         let activity = self.activity();
         let is_between_tour_steps = matches!(activity, Activity::Tour) && !is_presenting;
-        !is_skipping && !activity.hides_cluster() && !is_between_tour_steps
+        !is_fast_forwarding && !activity.hides_cluster() && !is_between_tour_steps
     }
 
     /// Simulates to the next moment at which something is due, and ends the frame there if that is
@@ -347,10 +357,13 @@ impl Model {
         let old_counts: Vec<_> =
             clusters().map(|cluster| (cluster.events().len(), cluster.traffic().total())).collect();
         let election = if is_presenting { None } else { self.watched_election() };
+
+        // Simulate only to the next scheduled item, but by at least a millisecond.
         let next_due = clusters().filter_map(|cluster| cluster.next_due()).min();
         let stop = next_due.map_or(goal, |due| due.max(start.after(1)).min(goal));
         let is_unfinished = self.runs.current.work_slice(stop, playing);
 
+        // A new vote or highlight ends the frame here.
         let run = self.runs.current.run();
         let clusters =
             || run.clusters().iter().map(|simulated| &simulated.cluster).zip(&old_counts);
@@ -368,6 +381,8 @@ impl Model {
                 self.playback.frame_goal = stop;
             }
         }
-        is_unfinished || run.now() > start && run.now() < self.playback.frame_goal
+
+        let has_advanced = run.now() > start;
+        is_unfinished || (has_advanced && run.now() < self.playback.frame_goal)
     }
 }

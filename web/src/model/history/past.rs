@@ -68,6 +68,7 @@ impl PastReplay {
             && past.run.now() <= until
             && past.input_count == input_count
         {
+            // A replay that is ready at an earlier moment has to go on.
             past.is_ready &= past.until == until;
             past.until = until;
             return;

@@ -51,6 +51,9 @@ impl ExportFormat {
 /// The simulated time that a sequence diagram covers, before the last event that it draws.
 const SEQUENCE_SPAN_MS: u64 = 120_000;
 
+/// The part of a file's name that tells the clusters apart.
+const CLUSTER_LETTERS: [&str; 4] = ["-a", "-b", "-c", "-d"];
+
 /// Returns the request that downloads the cluster at index `cluster` in this format.
 pub(super) fn export(
     format: ExportFormat,
@@ -59,11 +62,13 @@ pub(super) fn export(
 ) -> ShareRequest {
     let session = &context.runs.current;
     let lang = context.lang;
+    // The choice may be left over from a run with more clusters.
     let cluster = cluster.min(context.frame.clusters.len() - 1);
     let view = &context.frame.clusters[cluster];
     let shown_at = context.cursor.unwrap_or(context.frame.at);
 
-    let letter = ["-a", "-b", "-c", "-d"][cluster % 4];
+    // The file is named after the cluster's letter. A mixture of behaviors has no release to name.
+    let letter = CLUSTER_LETTERS[cluster % CLUSTER_LETTERS.len()];
     let name = file_name(&session.scenario, &format!("{letter}{}", format.file_suffix()));
     let release = session.behaviors()[cluster].release;
     let release = release.map_or("", sim::Release::name);

@@ -66,7 +66,8 @@ impl Model {
         }
     }
 
-    /// Opens a trainer's file with a lesson or a course, and keeps it in browser storage.
+    /// Opens a trainer's file with a lesson or a course, and keeps it in browser storage. The focus
+    /// goes to the new page's title, or to the name's field if the page asks for a name.
     fn open_handout(&mut self, text: FileText) -> Vec<Effect> {
         let address = match self.classroom.import_handout(text, &self.share.page) {
             Ok(address) => address,
@@ -83,7 +84,8 @@ impl Model {
         effects
     }
 
-    /// Opens the course's page that an address names.
+    /// Opens the course's page that an address names, and pauses or replaces the run if that page
+    /// needs it.
     pub(super) fn open_course_page(&mut self, address: Address) -> Update {
         self.share.page.clone_from(&address.page);
         match self.classroom.open(address, &mut self.share.copied, self.lang) {
@@ -112,6 +114,7 @@ impl Model {
                 && learners.may_continue(attempt_id(scenario, record))
         };
         if !can_continue(&self.runs.current.scenario, &self.runs.current.record()) {
+            // A learner's run has a single cluster; one with more is a comparison from the lab.
             let last = self.runs.find_last_saved(|run| {
                 run.record.clusters.len() == 1 && can_continue(&run.scenario, &run.record)
             });
@@ -127,17 +130,21 @@ impl Model {
         self.notice = None;
     }
 
-    /// The link to the learner's last run of another version of a lesson or drill.
+    /// The link to the learner's last run of another version of a lesson or drill. Such a run
+    /// cannot be continued, because the scenario has changed since.
     fn earlier_version_link(&self, lesson: &Scenario) -> Option<String> {
         // Own lessons that have nothing in common may share an ID.
         let is_built_in = library::source_text(&lesson.id).is_some();
         let number = self.runs.find_last_saved(|run| {
-            (&run.scenario.id, run.scenario.variant) == (&lesson.id, lesson.variant)
-                && (is_built_in || run.scenario.title == lesson.title)
+            let is_same_lesson = run.scenario.id == lesson.id
+                && run.scenario.variant == lesson.variant
+                && (is_built_in || run.scenario.title == lesson.title);
+            is_same_lesson
                 && run.kind == RunKind::Own
                 && run.record.clusters.len() == 1
                 && self.classroom.learners.may_continue(attempt_id(&run.scenario, &run.record))
         })?;
+
         let run = self.runs.saved(number)?;
         let saved = SavedRun {
             scenario: (*run.scenario).clone(),

@@ -26,6 +26,7 @@ impl Model {
         self.note_user_activity();
         let place = MenuAnchor { point, button: None, cluster };
         match target {
+            // A power switch stops or starts its stores.
             ClickTarget::Switch(stores) if self.allowed_actions.contains(ActionKind::Switch) => {
                 let Some(action) = toggle_stores(self.cluster_view(cluster), &stores, self.lang)
                 else {
@@ -33,6 +34,7 @@ impl Model {
                 };
                 self.submit(InputSubmission::Click { requests: action.requests, only: None, place })
             }
+            // Where switching is not allowed, it opens the stores' menu instead.
             ClickTarget::Switch(stores) => match stores[..] {
                 [store] => self.open_menu(EntityRef::Store(store), place),
                 _ => self.open_group_menu(&stores, place),
@@ -97,6 +99,7 @@ impl Model {
             _ => {}
         }
 
+        // Any other button has actions, or a reason why it is disabled.
         let Some(&button) = self.guide.bar.buttons.iter().find(|button| button.name() == name)
         else {
             return Update::nothing();
@@ -110,6 +113,7 @@ impl Model {
             Ok(actions) if button.has_menu() => {
                 self.overlays.show_quick_actions(label, actions, place, self.lang);
             }
+            // A button without a menu performs its first action directly.
             Ok(mut actions) => {
                 if let Some(click) = self.overlays.prepare_click(actions.remove(0), place, &context)
                 {
@@ -140,6 +144,7 @@ impl Model {
             Some(Suggestion::Watch) => Update::redraw(),
             None => return Update::nothing(),
         };
+        // Both starting over and watching need the clock to run.
         self.play_freely();
         update
     }

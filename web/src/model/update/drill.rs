@@ -30,8 +30,8 @@ impl Model {
         Update::redraw()
     }
 
-    /// Handles a message of the open drill. Some apply only before the debrief, and some only in
-    /// it.
+    /// Handles a message of the open drill. Naming the cause and finishing apply only before the
+    /// debrief, and the review and the replay only during it.
     pub(super) fn handle_drill(&mut self, msg: DrillMsg) -> Update {
         let Some(CoursePage::Drill(state)) = &mut self.classroom.page else {
             return Update::nothing();
@@ -72,7 +72,8 @@ impl Model {
 
         let start = SavedRun::at_exercise_start(state.drill.scenario.clone());
         let mut effects = vec![Effect::Focus(STAGE_ID.into())];
-        if state.debrief.take().is_some() || self.run().is_repair_begun() {
+        let had_debrief = state.debrief.take().is_some();
+        if had_debrief || self.run().is_repair_begun() {
             self.exercise.saw_solution = true;
             effects.extend(self.classroom.record_status(ProgressStatus::Shown, &self.runs));
         }
@@ -91,6 +92,7 @@ impl Model {
         let Some(CoursePage::Drill(state)) = &mut self.classroom.page else {
             return Update::nothing();
         };
+        // A run that is still being replayed has not reached the state that is to be judged.
         if self.runs.current.is_replaying() {
             return Update::nothing();
         }

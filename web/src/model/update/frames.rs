@@ -27,8 +27,8 @@ impl Model {
         self.has_work() || self.pictures.is_moving()
     }
 
-    /// How long the page may sleep before its next frame, because the browser animates all that
-    /// moves. `None` if the page needs every frame.
+    /// How long the page may sleep before its next frame, in milliseconds. It may sleep while time
+    /// passes slowly and the browser animates all that moves. `None` if it needs every frame.
     pub(crate) fn idle_delay_ms(&self) -> Option<f64> {
         let run = self.run();
         let is_acting = !run.is_idle()
@@ -62,6 +62,7 @@ impl Model {
         self.playback.since_view_ms += elapsed_ms;
         self.side_panel.add_time(elapsed_ms);
         let now = self.run().now();
+        // Simulated time passes neither during a replay nor during a pause.
         if self.is_replaying() || !self.playback.clock.is_playing() {
             self.playback.frame_goal = now;
             return Update::nothing();
@@ -77,12 +78,14 @@ impl Model {
         }
 
         self.guide.pace.advance_timers(elapsed_ms.min(MAX_FRAME_MS), now);
+        // If a clicked action has more commands due, they are issued before more time passes.
         if let Some(update) = self.continue_action() {
             self.playback.frame_goal = now;
             return update;
         }
 
         let simulated_ms = self.simulated_ms_in_frame(elapsed_ms);
+        // While an earlier moment is shown, the recorded views are played back instead.
         if let Some(cursor) = self.playback.cursor {
             self.playback.play_back(cursor, simulated_ms, &self.runs.current);
             self.select_frame();
@@ -92,7 +95,7 @@ impl Model {
         self.stop_where_due()
     }
 
-    /// Pauses if the current kind of play has reached its end, and otherwise keeps the frame's goal
+    /// Pauses if the clock's play mode has reached its end, and otherwise keeps the frame's goal
     /// from passing that end.
     fn stop_where_due(&mut self) -> Update {
         let now = self.run().now();
@@ -100,6 +103,7 @@ impl Model {
         let scenario_end = self.run().scenario().end;
         match self.playback.clock.mode {
             PlayMode::Paused => {}
+            // Play on after the step if an exercise only needs more time to count as solved.
             PlayMode::UntilStepEnd if is_idle && self.is_settling() => self.play_freely(),
             PlayMode::UntilStepEnd if is_idle => return self.pause(),
             PlayMode::UntilStepEnd => {}
@@ -112,6 +116,8 @@ impl Model {
                 self.guide.pace.is_idle_paused = true;
                 return self.pause();
             }
+            // At automatic speed the idle timer above is the only limit. At a fixed speed, play
+            // stops once nothing has changed for a long time.
             PlayMode::Freely if self.follows_events() => {}
             PlayMode::Freely if now >= self.runs.current.play_until() => {
                 self.notice = Some(Notice::PausedWhileQuiet);
@@ -162,6 +168,8 @@ impl Model {
             // The view of this very moment decides which clusters the step shows.
             self.runs.current.capture();
         }
+
+        // End the frame here if a write is to be shown in slow motion, or a step is over.
         let has_written = self.echo_lesson_steps();
         if has_written || self.is_between_lesson_steps() || has_step_ended {
             self.playback.frame_goal = self.run().now();
@@ -191,7 +199,8 @@ impl Model {
         self.advice.is_searching()
     }
 
-    /// Ends a frame, and shows its result. Time that it did not manage to simulate is dropped.
+    /// Ends a frame: shows its result, and updates the lesson, the release comparison and the
+    /// panels. Simulated time that the frame did not reach is dropped.
     pub(crate) fn end_frame(&mut self) -> Update {
         let mut update = self.show_frame();
         let mut effects = self.sync_lesson();
@@ -232,6 +241,7 @@ impl Model {
             }
         }
 
+        // Save regularly during play, and once when a replay has ended.
         let has_replay_ended = std::mem::take(&mut self.playback.was_replaying);
         let is_save_due = is_playing && self.runs.since_save_ms >= SAVE_INTERVAL_MS;
         let effects =
@@ -247,6 +257,8 @@ impl Model {
         if !may_pause || !self.exercise.pauses_when_solved || !self.is_solved() {
             return None;
         }
+
+        // The check for elections reads the shown view, so that view has to be up to date.
         self.show_newest_view();
         if self.is_electing() {
             return None;

@@ -14,16 +14,17 @@ use crate::model::session::AfterReplay;
 use crate::model::{BranchMsg, Effect, LayoutMode, Model, Notice, Update};
 
 impl Model {
+    /// The state that Undo, Redo and the list of branches are computed from. Undo is restricted in
+    /// an embed, which begins with its author's prepared run, and in the course.
     pub(crate) fn branch_history(&self) -> BranchHistory<'_> {
-        let set_up = self.share.embedded_run.as_ref();
         BranchHistory {
             runs: &self.runs,
-            embedded_run: set_up,
+            embedded_run: self.share.embedded_run.as_ref(),
             is_in_course: self.activity().is_course(),
         }
     }
 
-    /// Undo also brings back a cluster that has just been removed.
+    /// Whether Undo has an action to take back, or a just removed cluster to bring back.
     pub(crate) fn can_undo(&self) -> bool {
         matches!(self.notice, Some(Notice::ClusterRemoved(_))) || self.branch_history().can_undo()
     }
@@ -34,7 +35,7 @@ impl Model {
 
     /// Handles Undo and Redo, and the switch to or the deletion of a saved branch.
     pub(crate) fn handle_branch(&mut self, msg: BranchMsg) -> Update {
-        let jump = match (msg, self.notice) {
+        let target = match (msg, self.notice) {
             // Right after a cluster was removed, Undo brings it back.
             (BranchMsg::Switch(number), _)
             | (BranchMsg::Undo, Some(Notice::ClusterRemoved(number))) => {
@@ -52,7 +53,7 @@ impl Model {
             }
         };
 
-        match jump {
+        match target {
             Some(UndoTarget::Saved(number)) => self.change_run(|runs| runs.switch_to(number)),
             Some(UndoTarget::Branch { record, inputs, until }) => {
                 self.show_branch(&record, inputs, until, AfterReplay::default());
@@ -60,6 +61,8 @@ impl Model {
             Some(UndoTarget::Stay) => {}
             None => return Update::nothing(),
         }
+
+        // Pages that play by themselves go on in the new branch; the others wait for Play.
         if self.plays_automatically() {
             self.play_freely();
         } else {
@@ -82,9 +85,12 @@ impl Model {
     /// Starts a replay up to the shown moment if that is an earlier one, and an inspector or the
     /// Raft logs need its full state. Drops the replay otherwise.
     pub(crate) fn update_past_replay(&mut self) {
+        // Queued queries still need the replay, and dragging the timeline would restart it often.
         if self.past_replay.has_queries() || self.playback.is_scrubbing() {
             return;
         }
+
+        // The Story and Log tabs need only what is recorded.
         let has_inspector =
             self.mode == LayoutMode::Lab && !matches!(self.side_panel.tab, Tab::Story | Tab::Log);
         let is_needed = has_inspector || self.viewing.scene.layers.has(Layer::Logs);
@@ -95,8 +101,8 @@ impl Model {
         }
     }
 
-    /// Whether that replay may run now. During play it does so only for the Raft logs, which are
-    /// not recorded.
+    /// Whether the replay up to the shown moment may run now. During play it runs only for the Raft
+    /// logs, which are not recorded.
     fn may_replay_past(&self) -> bool {
         (!self.playback.clock.is_playing() || self.viewing.scene.layers.has(Layer::Logs))
             && !self.runs.current.is_replaying()

@@ -67,6 +67,8 @@ impl Model {
     pub(crate) fn submit(&mut self, submission: InputSubmission) -> Update {
         let target = self.target_clusters();
         let is_typed = matches!(submission, InputSubmission::Text(_) | InputSubmission::Request(_));
+
+        // `click` is where the visitor has clicked, if the submission is a click.
         let (inputs, click) = match submission {
             InputSubmission::Click { requests, only, place } => {
                 let target = only.map_or(target, ClusterTarget::One);
@@ -131,11 +133,14 @@ impl Model {
     /// Starts a clicked action. Its inputs up to the first wait are scheduled now, and
     /// [`Model::continue_action`] takes up the rest.
     fn start_action(&mut self, mut inputs: Vec<RunInput>, place: MenuAnchor) -> Update {
+        // One action at a time: the previous one is still waiting to issue its other commands.
         if self.guide.current_action.is_pending() && self.is_live() {
             let note = MenuNote::plain(self.lang.text("bar-busy"));
             self.overlays.show_note(text!(self.lang, "guide-refused"), note, place);
             return Update::redraw();
         }
+
+        // A write is shown in its enlarged Region.
         if let Some(region) = inputs.iter().filter_map(request_of).find_map(written_region) {
             self.open_region(region);
         }
@@ -180,12 +185,14 @@ impl Model {
         match self.playback.cursor {
             None => {
                 let session = &mut self.runs.current;
+                // With an input, a run that was opened from a link becomes the visitor's own.
                 session.is_viewed = false;
                 // A run that is still being replayed queues the inputs itself.
                 let due: Vec<RunInput> = inputs
                     .into_iter()
                     .filter_map(|input| session.queue_if_replaying(input))
                     .collect();
+                // Save first and perform afterwards, so that a crash cannot lose the run.
                 effects.push(Effect::PersistRuns(self.runs.journal(&due)));
                 effects.extend(due.into_iter().map(|input| Effect::Send(Msg::PerformSaved(input))));
             }
@@ -196,8 +203,13 @@ impl Model {
             }
             Some(moment) => {
                 let record = self.runs.current.record().into_owned();
-                let earlier = record.inputs.iter().filter(|input| input.at <= moment).count();
-                self.show_branch(&record, earlier, moment, AfterReplay { inputs, show_at: None });
+                let kept_inputs = record.inputs.iter().filter(|input| input.at <= moment).count();
+                self.show_branch(
+                    &record,
+                    kept_inputs,
+                    moment,
+                    AfterReplay { inputs, show_at: None },
+                );
                 effects.push(self.persist_runs());
             }
         }
@@ -210,6 +222,8 @@ impl Model {
         if !self.is_live() {
             return self.submit(InputSubmission::Inputs(vec![input]));
         }
+
+        // These notices and links describe the run as it was before this input.
         self.notice.take_if(|notice| notice.ends_with_next_input());
         self.share.copied = None;
         self.exercise.answer_link = None;
@@ -287,6 +301,8 @@ impl Model {
     ) {
         let run = self.runs.current.run();
         let issued = issued.map(|index| &run.issued()[index]);
+
+        // The pacing follows a successful write in each cluster, to show it in slow motion.
         let write_in = |cluster: usize| {
             let done =
                 issued.filter(|issued| issued.outcomes[cluster] == Some(ConsoleOutcome::Done))?;
@@ -333,8 +349,7 @@ impl Model {
             self.runs.save_copy();
             self.report_limit();
         }
-        let Some(AfterReplay { inputs, show_at: look_at }) = self.runs.current.replay_slice()
-        else {
+        let Some(AfterReplay { inputs, show_at }) = self.runs.current.replay_slice() else {
             return true;
         };
 
@@ -344,13 +359,14 @@ impl Model {
         self.share.run_notices.extend(difference);
 
         self.drop_previous_run();
-        if !inputs.is_empty() || look_at.is_some() {
+        // Queued inputs are performed at the newest moment, and only then is `show_at` shown.
+        if !inputs.is_empty() || show_at.is_some() {
             self.playback.cursor = None;
         }
         for input in inputs {
             drop(self.perform_saved(input));
         }
-        self.playback.cursor = look_at.or(self.playback.cursor);
+        self.playback.cursor = show_at.or(self.playback.cursor);
         self.select_frame();
         false
     }

@@ -17,25 +17,26 @@ use crate::model::{Effect, InputSubmission, LayoutMode, Model, Update};
 impl Model {
     /// Opens a lesson, and continues the learner's last run of it if there is one.
     pub(super) fn open_lesson(&mut self, assignment: Assignment) -> Update {
+        // Without a list in the lesson, all actions are allowed, but an embed keeps its author's.
         if let Some(allowed) = assignment.allowed_actions() {
             self.allowed_actions = allowed;
         } else if self.mode != LayoutMode::Embed {
             self.allowed_actions = AllowedActions::default();
         }
 
-        let Assignment { scenario, progress_key: key, is_built_in } = assignment;
-        let mut read = ReadSteps::Nothing;
+        let Assignment { scenario, progress_key, is_built_in } = assignment;
+        let mut read_steps = ReadSteps::Nothing;
         if self.mode == LayoutMode::Embed {
             // The editor's preview stays at its step while the text changes.
             if let Some(lesson) = self.classroom.lesson() {
-                read = lesson.passed_steps(&self.runs.current);
+                read_steps = lesson.passed_steps(&self.runs.current);
             }
             self.start_run(initial_lesson_run(scenario));
         } else {
             self.resume_or_start(initial_lesson_run(scenario));
         }
 
-        let lesson = LessonState::new(key, is_built_in, read, &self.runs.current);
+        let lesson = LessonState::new(progress_key, is_built_in, read_steps, &self.runs.current);
         self.classroom.page = Some(CoursePage::Lesson(lesson));
         self.play_freely();
         Update { redraw: true, effects: self.sync_lesson() }
@@ -66,6 +67,7 @@ impl Model {
         match lesson.update(msg, &self.runs.current) {
             Some(LessonRequest::Focus(id)) => effects.push(Effect::Focus(id.into())),
             Some(LessonRequest::PlayStep(step)) => effects = self.play_lesson_step(step),
+            // The lesson has marked its step as hurried; it ends only if the clock runs.
             Some(LessonRequest::Hurry) => {
                 self.playback.cursor = None;
                 self.play_freely();
@@ -120,8 +122,8 @@ impl Model {
         self.enter_stage(stage)
     }
 
-    /// If the lesson's `stage` is a new one: moves the focus to it, plays a step that needs no
-    /// learner, and saves the progress.
+    /// Reacts to the lesson's `stage` if it has just been reached: moves the focus to it, plays a
+    /// step that needs no action by the learner, and saves the progress.
     fn enter_stage(&mut self, stage: LessonStage) -> Vec<Effect> {
         let scenario = self.runs.current.scenario.clone();
         let lesson = self.classroom.lesson_mut().expect("only an open lesson has a stage");
@@ -135,6 +137,7 @@ impl Model {
         if let Some(step) = arrival.step_to_play {
             effects.extend(self.play_lesson_step(step));
         }
+        // The task has a fresh run, which a reload must find.
         if stage == LessonStage::Task {
             effects.push(self.persist_runs());
         }
@@ -171,6 +174,8 @@ impl Model {
         let mut has_written = false;
         for index in lesson.take_unechoed(&self.runs.current) {
             let issued = &self.run().issued()[index];
+            // The learner's own requests are answered when they are performed, and a wait has no
+            // answer.
             let Some(step) = issued.origin.step() else { continue };
             if matches!(issued.request, Request::Wait(_)) {
                 continue;

@@ -21,6 +21,7 @@ impl Model {
         }
     }
 
+    /// The part of the page's state that menus and the palette need to build their items.
     pub(in crate::model) fn overlay_context(&self) -> OverlayContext {
         OverlayContext {
             frame: self.frame.clone(),
@@ -95,6 +96,7 @@ impl Model {
                 Update { redraw: true, effects: vec![Effect::Send(msg)] }
             }
         };
+        // Choosing an entry has changed the palette's list of recently used ones.
         update.effects.insert(0, self.overlays.persist_recent());
         update
     }

@@ -34,6 +34,7 @@ impl Model {
             ShareRequest::Effects(effects) => effects,
             ShareRequest::ShowDialog => {
                 self.playback.clock.mode = PlayMode::Paused;
+                // The dialog offers static pictures of the scene, without a heading or a caption.
                 let sizes = POSTER_SIZES.map(|(width, height)| Size::new(width, height));
                 self.share.posters = sizes.map(|size| svg_file("", "", &self.still_drawing(size)));
                 vec![Effect::ShowDialog(SHARE_DIALOG_ID)]
@@ -75,6 +76,7 @@ impl Model {
             AddressMsg::Fragment(address) if SavedRun::is_link(&address.fragment) => {
                 return self.open_address(address);
             }
+            // Any other fragment is an ordinary anchor in the page.
             AddressMsg::Fragment(_) => effects.push(Effect::MarkAddressApplied),
             // The address may have caused the crash, so it is cleared instead of opened.
             AddressMsg::AfterCrash(Address { page, query, fragment }) => {
@@ -107,6 +109,7 @@ impl Model {
         };
 
         let mut update = match opened {
+            // The address names no run.
             Ok(None) => Update::nothing(),
             Ok(Some(opened)) => {
                 // An address that asks for a cure plays it at once.
@@ -159,8 +162,9 @@ impl Model {
 
         let scenario = self.runs.intern_scenario(Rc::new(saved.scenario));
         // An answer is judged at its end, wherever its learner looked while handing it in.
-        let look_at = if hand_in == HandIn::default() { saved.viewed_at } else { None };
-        let on_ready = AfterReplay { inputs: Vec::new(), show_at: look_at };
+        let is_answer = hand_in != HandIn::default();
+        let show_at = if is_answer { None } else { saved.viewed_at };
+        let on_ready = AfterReplay { inputs: Vec::new(), show_at };
         let mut session = Session::open(scenario, saved.record, on_ready);
         session.is_viewed = kind == RunKind::Viewed;
         session.notices = notices;

@@ -76,8 +76,8 @@ impl Model {
     pub(crate) fn seek(&mut self, seek: SeekTarget) -> Update {
         let old_now = self.run().now();
         let destination = match seek {
-            SeekTarget::SliderPosition(place) => {
-                self.runs.current.timeline().time_at_position(place).unwrap_or(old_now)
+            SeekTarget::SliderPosition(position) => {
+                self.runs.current.timeline().time_at_position(position).unwrap_or(old_now)
             }
             SeekTarget::Moment(moment) => moment,
             SeekTarget::Newest => old_now,
@@ -108,6 +108,8 @@ impl Model {
         if let Some(moment) = self.recorded_moment(unit, direction) {
             return moment;
         }
+
+        // Nothing is recorded in that direction.
         if direction == TimeDirection::Back {
             return self.shown_at();
         }
@@ -137,6 +139,7 @@ impl Model {
             return self.play_optional_step(index);
         }
 
+        // A step that was played already is not played again: show its last moment.
         let revisited = index.or_else(|| self.next_played_step());
         if let Some(end) = revisited.and_then(|index| self.run().last_moment_of_step(index)) {
             let update = self.seek(SeekTarget::Moment(end));
@@ -152,9 +155,10 @@ impl Model {
         self.submit(InputSubmission::Inputs(vec![RunInput::StartStep(index)]))
     }
 
-    /// Plays a step that is only there to be tried. After a story it starts where the exercise
-    /// does, so that each such step finds the cluster in the same state.
+    /// Plays an optional step, such as a repair to try. After the scenario's other steps, it starts
+    /// a branch where the exercise begins, so that each optional step finds the same state.
     fn play_optional_step(&mut self, index: usize) -> Update {
+        // Optional steps are not available while the other steps are still playing.
         if turn_start(self.run()).is_none() {
             return Update::nothing();
         }
@@ -168,14 +172,17 @@ impl Model {
         }
     }
 
-    /// While an earlier moment is shown: the next step to end after it, if it was played already.
+    /// While an earlier moment is shown, returns the first step that was played already and ends
+    /// after that moment. Optional steps do not count.
     pub(crate) fn next_played_step(&self) -> Option<usize> {
         let cursor = self.playback.cursor?;
         let run = self.run();
         let shown_step = self.shown_step();
         let ends_later = |index: &usize| {
             let Some(end) = run.last_moment_of_step(*index) else { return false };
-            Some(*index) > shown_step || Some(*index) == shown_step && cursor < end
+            let is_later_step = Some(*index) > shown_step;
+            let is_shown_step = Some(*index) == shown_step;
+            is_later_step || (is_shown_step && cursor < end)
         };
         let steps = run.scenario().steps.iter().enumerate();
         steps.filter(|(_, step)| !step.optional).map(|(index, _)| index).find(ends_later)

@@ -35,9 +35,11 @@ impl Model {
             Some(LessonStage::After(step)) => return Some(SceneStep { step, is_done: true }),
             Some(LessonStage::Loading | LessonStage::Task | LessonStage::End) => return None,
             None if self.is_on_tour() => self.tour_step(),
+            // The visitor has left the tour for free play.
             None if self.is_tour_scenario() => return None,
             // A step's scene would point at the answer to an exercise.
             None if self.shows_exercise() && self.frame.clusters.len() == 1 => return None,
+            // The step that the visitor has gone back to, or else that of the last action.
             None => self.playback.step.or_else(|| self.guide.last_action.as_ref()?.step)?,
         };
         let end = self.runs.on_screen().run().last_moment_of_step(step);

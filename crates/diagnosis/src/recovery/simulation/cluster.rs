@@ -40,6 +40,7 @@ pub(super) fn build_setup(
 ) -> Option<(Setup, Vec<RegionId>)> {
     let is_tikv = |id: &StoreId| stores.engine(*id) == Engine::TiKv;
     let tikv_stores = || snapshot.stores.keys().copied().filter(is_tikv);
+    // Filler Regions only close gaps in the key space. A live store keeps them out of the recovery.
     let filler_store =
         tikv_stores().find(|store| stores.is_alive(*store)).or(tikv_stores().next())?;
     let mut regions = RegionsBuilder {
@@ -55,7 +56,8 @@ pub(super) fn build_setup(
         by_replica_count.entry(representative.class.tiflash_replicas).or_default().push(index);
     }
 
-    // Each gets one row of its table. Filler Regions cover the keys between the tables.
+    // Each representative gets one row of its table. Filler Regions cover the keys between the
+    // tables. The placeholder IDs are all overwritten.
     let mut ids = vec![RegionId(0); representatives.len()];
     let mut tables = Vec::new();
     for (id, (tiflash_replicas, indexes)) in (1..).map(TableId).zip(by_replica_count) {
@@ -68,7 +70,7 @@ pub(super) fn build_setup(
         }
         regions.add_filler(Key::table_prefix(TableId(id.0 + 1)));
     }
-    regions.add_filler(Key::default());
+    regions.add_filler(Key::default()); // An empty end key is the end of the key space.
 
     let setup = Setup {
         stores: snapshot.stores.keys().map(|id| store(snapshot, stores, *id)).collect(),

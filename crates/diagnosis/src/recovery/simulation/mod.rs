@@ -5,8 +5,7 @@
 //! treats them alike. One simulated cluster with the real stores holds one *representative* Region
 //! for each class and log order, so one recovery answers for all real Regions. Start at
 //! [`simulate_recovery`]; [`RecoverySimulation::forecast_region`] then says for a real Region
-//! whether something happens in
-//! all log orders, in some, or in none.
+//! whether something happens in all log orders, in some, or in none.
 //!
 //! The simulation assumes that PD's view of the peers is current, and that PD's default rule is the
 //! only placement rule besides TiFlash's. [`Forecast`](crate::Forecast) does not use the answer
@@ -72,7 +71,7 @@ pub enum LogCondition {
 }
 
 /// The predicted effect of the recovery on one Region. If the whole recovery
-/// [fails](Rehearsal::fails) only sometimes, this describes the case in which it finishes.
+/// [fails](RecoverySimulation::fails) only sometimes, this describes the case in which it finishes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RegionForecast {
     /// The last acknowledged writes are lost.
@@ -127,14 +126,8 @@ pub fn simulate_recovery(
     {
         classes.entry(class.clone()).or_default().push((order.clone(), outcome));
     }
-    let takes_s = run.took_ms.div_ceil(sim::ids::SECOND);
-    Some(RecoverySimulation {
-        release,
-        fails,
-        duration_s: takes_s,
-        stores,
-        outcomes_by_class: classes,
-    })
+    let duration_s = run.took_ms.div_ceil(sim::ids::SECOND);
+    Some(RecoverySimulation { release, fails, duration_s, stores, outcomes_by_class: classes })
 }
 
 /// The TiFlash stores whose log is ahead of TiKV's in any of the representatives, ascending.
@@ -150,7 +143,21 @@ fn tiflash_stores_ahead(representatives: &[Representative<'_>]) -> Vec<StoreId> 
 
 /// The classes to simulate, each with the peers of one of its Regions and the log orders to try.
 struct RegionClasses {
-    classes: Vec<(RegionClass, Vec<Peer>, Vec<LogOrder>)>,
+    classes: Vec<ClassToSimulate>,
+}
+
+struct ClassToSimulate {
+    class: RegionClass,
+    peers: Vec<Peer>,
+    orders: Vec<LogOrder>,
+}
+
+/// The first Region of a class, and how many Regions the class has.
+struct ClassExample<'a> {
+    region: &'a Region,
+    /// The Region's peers, in the order of its class.
+    peers: Vec<Peer>,
+    class_size: usize,
 }
 
 impl RegionClasses {
@@ -158,31 +165,33 @@ impl RegionClasses {
     /// into the simulated cluster.
     fn from_snapshot(snapshot: &Snapshot, stores: &KnownStores) -> RegionClasses {
         // Count the Regions of each class, and keep the first as its example.
-        let mut examples: BTreeMap<RegionClass, (usize, &Region, Vec<Peer>)> = BTreeMap::new();
+        let mut examples: BTreeMap<RegionClass, ClassExample<'_>> = BTreeMap::new();
         for region in &snapshot.regions {
             if region.peers.iter().all(|peer| stores.is_alive(peer.store)) {
                 continue;
             }
             let (class, peers) = RegionClass::classify(region, snapshot, stores);
-            let (count, ..) = examples.entry(class).or_insert((0, region, peers));
-            *count += 1;
+            let example = ClassExample { region, peers, class_size: 0 };
+            examples.entry(class).or_insert(example).class_size += 1;
         }
         let mut largest_first: Vec<_> = examples.into_iter().collect();
-        largest_first.stable_sort_by_key(|(_, (count, ..))| std::cmp::Reverse(*count));
+        largest_first.stable_sort_by_key(|(_, example)| std::cmp::Reverse(example.class_size));
 
         // Each log order takes one simulated Region. Logs matter only without a majority.
         let mut classes = Vec::new();
         let mut regions_left = MAX_SIMULATED_REGIONS;
-        for (class, (_, region, peers)) in largest_first {
+        for (class, ClassExample { region, peers, .. }) in largest_first {
             let (quorum_state, _) = quorum::quorum_state(region, |store| !stores.is_alive(store));
             let orders = match quorum_state {
                 QuorumState::Untouched | QuorumState::Degraded => Some(vec![LogOrder::default()]),
                 QuorumState::MajorityLost | QuorumState::AllVotersLost => LogOrder::all(&class),
             };
+            // A class gets no forecast if it has too many log orders to try (`None`), cannot exist
+            // in a real cluster, or no longer fits.
             let Some(orders) = orders else { continue };
             if class.is_valid() && orders.len() <= regions_left {
                 regions_left -= orders.len();
-                classes.push((class, peers, orders));
+                classes.push(ClassToSimulate { class, peers, orders });
             }
         }
         RegionClasses { classes }
@@ -191,7 +200,7 @@ impl RegionClasses {
     /// One representative for each class and each of its log orders that `is_wanted` accepts.
     fn representatives(&self, is_wanted: impl Fn(&LogOrder) -> bool) -> Vec<Representative<'_>> {
         let mut representatives = Vec::new();
-        for (class, peers, orders) in &self.classes {
+        for ClassToSimulate { class, peers, orders } in &self.classes {
             for order in orders.iter().filter(|order| is_wanted(order)) {
                 representatives.push(Representative { class, order, peers });
             }
@@ -256,14 +265,13 @@ impl RegionRuns<'_> {
     }
 
     /// Like [`RegionRuns::chance`], for harm caused by a destroyed TiFlash replica that is still a
-    /// peer
-    /// of the Region. Such harm is never certain while PD can move the replica to another live
+    /// peer of the Region. Such harm is never certain while PD can move the replica to another live
     /// TiFlash store.
     fn chance_unless_moved(&self, happens: impl Fn(&RegionOutcome) -> bool) -> Chance {
-        let has_room =
+        let has_spare_store =
             self.class.live_peer_indexes(Engine::TiFlash).len() < self.live_tiflash_stores;
         match self.chance(happens) {
-            Chance::Always if has_room => Chance::Sometimes(LogCondition::NotMoved),
+            Chance::Always if has_spare_store => Chance::Sometimes(LogCondition::NotMoved),
             chance @ (Chance::Never | Chance::Sometimes(_) | Chance::Always) => chance,
         }
     }
@@ -327,6 +335,7 @@ impl RegionForecast {
             force_leader_stores: leaders.into_iter().collect(),
             keeps_dead_peer: runs.chance_unless_moved(|outcome| outcome.keeps_dead_peer),
             tiflash_stuck: runs
+                // Repairs are ordered by strength: stuck means that a plain reset is not enough.
                 .chance_unless_moved(|outcome| outcome.tiflash_repair > TiflashRepair::Reset),
             tiflash_repair: outcomes()
                 .map(|outcome| outcome.tiflash_repair)

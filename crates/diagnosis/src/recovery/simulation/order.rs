@@ -25,8 +25,7 @@ pub(super) struct LogOrder {
     /// The TiFlash replicas that are ahead of it.
     pub(super) tiflash_ahead: Vec<usize>,
     /// Whether the TiFlash peers have the lower IDs. Of several dead peers, PD removes the one with
-    /// the
-    /// lowest ID first, and may stop there. PD: `rule_checker.go:fixOrphanPeers`.
+    /// the lowest ID first, and may stop there. PD: `rule_checker.go:fixOrphanPeers`.
     pub(super) tiflash_has_lower_ids: bool,
 }
 
@@ -35,6 +34,7 @@ impl LogOrder {
     pub(super) fn all(class: &RegionClass) -> Option<Vec<LogOrder>> {
         let tikv_peers = class.live_peer_indexes(Engine::TiKv);
         let tiflash_peers = class.live_peer_indexes(Engine::TiFlash);
+        // Without a live TiKV peer there is no leader to choose, so the logs do not matter.
         if tikv_peers.is_empty() {
             return Some(vec![LogOrder::default()]);
         }
@@ -63,7 +63,8 @@ impl LogOrder {
         Some(orders)
     }
 
-    /// How many more writes the live peer with this index has than the one furthest behind.
+    /// How many more writes the live peer with this index has than the one furthest behind. Only
+    /// the ranking matters: TiFlash peers that are ahead, then the newest TiKV peer, then the rest.
     pub(super) fn writes_ahead(&self, index: usize) -> u64 {
         if self.tiflash_ahead.contains(&index) {
             2
@@ -90,6 +91,8 @@ impl LogOrder {
         // Without the position of the newest TiKV peer, there is nothing to compare with.
         let Some(newest) = self.newest_tikv.and_then(freshness) else { return true };
 
+        // No TiKV peer may be newer than the newest, and exactly the TiFlash peers that this order
+        // puts ahead must be. An unknown position contradicts nothing.
         let mut tikv_logs = class.live_peer_indexes(Engine::TiKv).into_iter().filter_map(freshness);
         if tikv_logs.any(|log| log > newest) {
             return false;

@@ -29,6 +29,8 @@ const REPAIRED_MS: u64 = 12 * MINUTE;
 const RECOVERY_LIMIT_MS: u64 = 11 * MINUTE;
 /// Enough time for the changes that PD begins at once, such as removing unwanted learners.
 const LEARNER_REMOVAL_MS: u64 = 2 * MINUTE;
+/// For a reset that asks for the TiFlash replicas again at once.
+const NO_PAUSE_MS: u64 = 0;
 
 /// The first ID for added stores: far above any that a real peer can name.
 const FIRST_NEW_STORE: u64 = 1 << 40;
@@ -167,6 +169,7 @@ impl RecoveryDriver<'_> {
                 force_leader: force_leaders
                     .get(region)
                     .and_then(|store| representative.peer_index(*store)),
+                // `update_outcomes` fills these two in after each repair.
                 keeps_dead_peer: false,
                 tiflash_repair: TiflashRepair::Unknown,
             });
@@ -176,6 +179,7 @@ impl RecoveryDriver<'_> {
         self.add_missing_stores();
         self.wait(REPAIRED_MS);
         self.update_outcomes(regions, &mut outcomes, TiflashRepair::Nothing);
+        // A Region that still has no leader after that is unavailable.
         for ((_, region), outcome) in regions.iter().zip(&mut outcomes) {
             if outcome.data != DataOutcome::Lost && self.cluster.leader_of(*region).is_none() {
                 outcome.data = DataOutcome::Unavailable;
@@ -188,7 +192,7 @@ impl RecoveryDriver<'_> {
             outcome.tiflash_repair != TiflashRepair::Unknown && !outcome.keeps_dead_peer
         };
         if finished && !outcomes.iter().all(is_done) {
-            self.reset_tiflash(0);
+            self.reset_tiflash(NO_PAUSE_MS);
             self.update_outcomes(regions, &mut outcomes, TiflashRepair::Reset);
         }
 
@@ -241,6 +245,7 @@ impl RecoveryDriver<'_> {
         }
         let outcome = |(_, region): &(Representative<'_>, RegionId)| {
             let mut peers = self.cluster.stores().filter_map(|store| store.peer(*region));
+            // Without any initialized replica, no store has the Region's data.
             if !peers.any(|peer| peer.is_initialized()) {
                 DataOutcome::Lost
             } else if lost_entries.contains(region) {

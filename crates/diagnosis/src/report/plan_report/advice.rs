@@ -34,6 +34,7 @@ pub struct NextStep {
 pub fn headline(report: &Report<'_>) -> Option<String> {
     let Report { snapshot, plan, lang, .. } = report;
     if let Some(progress) = ongoing_recovery(report) {
+        // The first line describes the recovery's current stage.
         return Some(progress.lines(*lang).swap_remove(0));
     }
     if is_retry(snapshot, plan)
@@ -46,6 +47,7 @@ pub fn headline(report: &Report<'_>) -> Option<String> {
         return None;
     }
 
+    // Qualify the advice if the files are incomplete, or it counts on silent stores to return.
     let mut advice = advice_sentence(report, &living);
     if !snapshot.is_complete() && plan.regions.lost() > 0 {
         advice = text!(*lang, "plan-page-partly", advice);
@@ -83,7 +85,7 @@ pub fn warnings(report: &Report<'_>) -> Vec<String> {
     // The headline names the stores that are assumed to return.
     let matters = |warning: &&PlanWarning| {
         warning.may_hide_failures()
-            || has_lost_majority && !matches!(warning, PlanWarning::NotNamed(_))
+            || (has_lost_majority && !matches!(warning, PlanWarning::NotNamed(_)))
     };
     let warnings = PlanWarning::all(report.snapshot, &report.plan);
     warnings.iter().filter(matters).map(|warning| warning.text(report.lang)).collect()
@@ -121,8 +123,8 @@ pub fn recovery_cure(report: &Report<'_>) -> Option<Cure> {
     let steps = report.recovery_steps.clone();
     let recovers = steps.iter().any(PlannedCommand::gives_up_stores);
     let gives_up = if recovers { report.plan.given_up() } else { Vec::new() };
-    let is_repeat = recovers && is_retry(report.snapshot, &report.plan);
-    (!steps.is_empty()).then_some(Cure { gives_up, is_retry: is_repeat, steps })
+    let is_retry = recovers && is_retry(report.snapshot, &report.plan);
+    (!steps.is_empty()).then_some(Cure { gives_up, is_retry, steps })
 }
 
 /// The stores that were named as failed although PD shows them as Up.
@@ -147,34 +149,32 @@ fn describe_stores(stores: &[StoreId], lang: Lang) -> String {
 
 /// Sums up the plan in one sentence. `living` are the stores that were named as failed but are Up.
 fn advice_sentence(report: &Report<'_>, living: &[StoreId]) -> String {
-    let (plan, lang) = (&report.plan, report.lang);
-    let count = plan.regions.lost();
-    if count == 0 && !has_majorities(report) {
+    let Report { plan, lang, .. } = report;
+    let lang = *lang;
+    let lost_regions = plan.regions.lost();
+
+    // No Region is known to be lost, but the files cannot rule that out.
+    if lost_regions == 0 && !has_majorities(report) {
         if !plan.without_leader.is_empty() && report.snapshot.is_complete() {
             return text!(lang, "plan-page-no-leader", count = plan.without_leader.len());
         }
         return text!(lang, "plan-page-not-enough");
     }
     if !living.is_empty() {
-        return text!(
-            lang,
-            "plan-page-what-if",
-            stores = describe_stores(&plan.failed, lang),
-            count
-        );
+        let stores = describe_stores(&plan.failed, lang);
+        return text!(lang, "plan-page-what-if", stores, count = lost_regions);
     }
-    if count == 0 {
+    if lost_regions == 0 {
         return text!(lang, "plan-page-healthy");
     }
+
+    // Regions are lost. Advise bringing stores back wherever that may avoid a recovery.
     if !plan.may_return.is_empty() {
-        return text!(
-            lang,
-            "plan-page-may-return",
-            stores = describe_stores(&plan.may_return, lang)
-        );
+        let stores = describe_stores(&plan.may_return, lang);
+        return text!(lang, "plan-page-may-return", stores);
     }
     bring_back_sentence(&plan.bring_back, lang)
-        .unwrap_or_else(|| text!(lang, "plan-page-lost", count))
+        .unwrap_or_else(|| text!(lang, "plan-page-lost", count = lost_regions))
 }
 
 /// Says which stores to start so that nothing is lost; `None` if no set of stores is enough.
@@ -182,9 +182,10 @@ fn bring_back_sentence(bring_back: &BringBack, lang: Lang) -> Option<String> {
     let sets = &bring_back.sets;
     let or = |first, second| text!(lang, "plan-page-or", first, second);
     let and = |first, second| text!(lang, "plan-page-and", first, second);
+    // How many stores have to start. All smallest sets have that size.
     let count = sets.first()?.len();
-    // "Start store 1 or store 2."
 
+    // "Start store 1 or store 2."
     if count == 1 {
         let stores = sets.iter().map(|set| text!(lang, "plan-page-store", id = set[0]));
         return Some(text!(lang, "plan-page-start", stores = stores.reduce(or)?));
@@ -196,8 +197,8 @@ fn bring_back_sentence(bring_back: &BringBack, lang: Lang) -> Option<String> {
         let stores = sets.iter().take(MAX_NAMED_SETS).filter_map(together).reduce(or)?;
         return Some(text!(lang, "plan-page-start-all", stores));
     };
-    // "Start any 2 of stores 1, 2, 3."
 
+    // "Start any 2 of stores 1, 2, 3", with the `first` to try if one helps most by itself.
     let stores = lang.list(&stores.iter().map(StoreId::to_string).collect::<Vec<_>>());
     Some(match first {
         Some(first) => text!(lang, "plan-page-start-any-first", count, stores, first),
@@ -211,9 +212,11 @@ fn interchangeable_stores(
     bring_back: &BringBack,
     count: usize,
 ) -> Option<(BTreeSet<StoreId>, Option<StoreId>)> {
-    let BringBack { sets, regained_by_store: alone, .. } = bring_back;
+    let BringBack { sets, regained_by_store, .. } = bring_back;
     let stores: BTreeSet<StoreId> = sets.iter().flatten().copied().collect();
-    let helpful = alone.iter().filter(|(store, regained)| *regained > 0 && stores.contains(store));
+    let helpful = regained_by_store
+        .iter()
+        .filter(|(store, regained)| *regained > 0 && stores.contains(store));
     let most_helpful =
         helpful.min_by_key(|(_, regained)| Reverse(*regained)).map(|(store, _)| *store);
 

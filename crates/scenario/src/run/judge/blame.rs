@@ -53,16 +53,18 @@ impl CommandLog {
     /// index in [`Run::issued`].
     pub(super) fn cause_of(&self, events: &[Event], event: EventId) -> Option<usize> {
         let first_event = self.entries.first()?.event;
+        // Visit the causes newest first, so that the first command found is the latest.
         let mut to_visit = BTreeSet::from([event]);
         while let Some(id) = to_visit.pop_last() {
             let event = &events[id.0 as usize];
             // A refused command emits no event, so several entries can have this ID. Take the last.
             if matches!(event.kind, E::Commanded(_))
                 && let Some(command) = self.entries.iter().rfind(|command| command.event == id)
-                && command.request_index.is_some()
+                && let Some(learner_request_index) = command.request_index
             {
-                return command.request_index;
+                return Some(learner_request_index);
             }
+            // Events before the first recorded command cannot lead to the learner.
             to_visit.extend(event.causes.iter().copied().filter(|cause| *cause >= first_event));
         }
         None
@@ -92,6 +94,7 @@ impl Run {
         };
 
         let request_index = match harm {
+            // Outages are attributed while they are sampled, together with how they came about.
             Harm::Outage(_) | Harm::Failures(_) => return observed.outages.blame_for_longest(),
             Harm::Unwritable(table) => {
                 let table = cluster.tidb().table(table)?.id;
@@ -104,10 +107,12 @@ impl Run {
             // A learner who was only slow to end the story's outage has no command to blame.
             Harm::Downtime(max_ms) if observed.initial_outage_exceeds(*max_ms, self.now()) => None,
             Harm::Downtime(_) => return observed.outages.blame_for_longest(),
+            // A missed deadline is not the effect of any single command.
             Harm::Late(_) => None,
             Harm::DroppedTable(table) => {
                 cause_of(&|kind| matches!(kind, E::TableDropped { name, .. } if name == table))
             }
+            // Unsafe recovery also loses writes when it replaces a Region with an empty one.
             Harm::LostWrites => {
                 cause_of(&|kind| matches!(kind, E::EntriesLost { .. } | E::EmptyRegionCreated(_)))
             }
@@ -124,6 +129,7 @@ impl Run {
                 });
                 first_breach.map(|(index, _)| index)
             }
+            // The judge has noted the command to blame when it first saw the banned state.
             Harm::Banned(ban @ Ban::State(_), _) => {
                 let bans = &self.scenario.exercise.as_ref()?.rules.bans;
                 let ban_index = bans.iter().position(|(listed, _)| listed == ban)?;

@@ -100,7 +100,8 @@ impl Run {
         let accepted: Vec<&IssuedRequest> =
             tried.iter().copied().filter(|issued| issued.is_accepted_in(cluster_index)).collect();
         let last_command_at = accepted.last().map(|issued| issued.at);
-        let has_had_time =
+        // An idle cluster means little right after a command, since a repair takes time to start.
+        let is_repair_overdue =
             last_command_at.is_some_and(|at| now >= at.after(REPAIR_START_TIMEOUT_MS));
         let mut played_steps = tried.iter().filter_map(|issued| issued.origin.step());
 
@@ -111,8 +112,8 @@ impl Run {
         // Each command restarts the time for which the goals have to hold.
         let goals_met = evaluate_checks(&exercise.goals, cluster);
         let met_since = if goals_met.contains(&false) { None } else { observed.met_since };
-        let held_ms =
-            met_since.map_or(0, |since| now.since(since.max(last_command_at.unwrap_or(since))));
+        let held_since = met_since.map(|since| since.max(last_command_at.unwrap_or(since)));
+        let held_ms = held_since.map_or(0, |since| now.since(since));
 
         Some(Attempt {
             goals_met,
@@ -120,7 +121,7 @@ impl Run {
             start_mismatch: self.start_mismatch(cluster_index, observed.was_met_at_start),
             command_count: accepted.len(),
             mistake_step: listed_mistake(&self.scenario.steps, &tried, &accepted),
-            is_idle: has_had_time && !is_cluster_busy(cluster),
+            is_idle: is_repair_overdue && !is_cluster_busy(cluster),
             is_solution_played: played_steps.any(|step| self.scenario.steps[step].is_solution()),
             conditional_hints: applicable_hints(exercise, cluster, &tried, cluster_index),
             hold_left_ms: exercise.hold_ms().saturating_sub(held_ms),
@@ -157,17 +158,21 @@ impl Run {
         while settler.step(self) {}
     }
 
-    /// The indices of the choices of a step's prediction that are right in the first cluster now.
+    /// Answers a step's prediction (a multiple-choice question about its result) from the first
+    /// cluster's current state. Returns the indices of the right choices.
     pub(super) fn right_choices_now(&self, step: usize) -> Vec<usize> {
         let Some(prediction) = &self.scenario.steps[step].prediction else { return Vec::new() };
-        let cluster = &self.clusters[0].cluster;
+        let cluster_index = 0;
+        let cluster = &self.clusters[cluster_index].cluster;
         let requests: Vec<&IssuedRequest> =
             self.issued.iter().filter(|issued| issued.origin.step() == Some(step)).collect();
 
         let is_right = |choice: &usize| {
             let criteria = &prediction.choices[*choice].criteria;
-            let is_true =
-                |criterion| criterion_holds(criterion, cluster, &requests, requests.first(), 0);
+            // A `refused` test is about the step's first request.
+            let is_true = |criterion| {
+                criterion_holds(criterion, cluster, &requests, requests.first(), cluster_index)
+            };
             // A choice without an `if` line is always wrong.
             !criteria.is_empty() && criteria.iter().all(is_true)
         };
@@ -185,6 +190,7 @@ impl Run {
         cluster_index: usize,
         was_met_at_start: bool,
     ) -> Option<StartMismatch> {
+        // An exercise is set in the scenario's first release, with the scenario's seed.
         let release = self.scenario.releases[0];
         if !self.keeps_release(cluster_index, release) {
             return Some(StartMismatch::OtherRelease(release));
@@ -193,6 +199,7 @@ impl Run {
             return Some(StartMismatch::OtherSeed);
         }
 
+        // The learner must not change the cluster before the exercise begins.
         let before_exercise = &self.issued[..self.judge.as_ref()?.first_request];
         let early_command = before_exercise
             .iter()
@@ -201,6 +208,7 @@ impl Run {
             return Some(StartMismatch::EarlyCommand(issued.request.to_string()));
         }
 
+        // The story's steps have to be played once each, in order.
         let mut story_starts = Vec::new();
         for input in &self.record.inputs {
             if let RunInput::StartStep(step) = input.action
@@ -209,10 +217,13 @@ impl Run {
                 story_starts.push((step, input.at));
             }
         }
-        // Learners may pause between steps, unless the cluster repairs itself during the pause.
-        let has_paused = story_starts.iter().any(|(_, at)| *at > Millis::ZERO);
         let is_in_order = story_starts.is_sorted_by(|(step, _), (next_step, _)| step < next_step);
-        (!is_in_order || (was_met_at_start && has_paused)).then_some(StartMismatch::OtherSteps)
+
+        // Learners may pause between steps, unless the cluster repairs itself during the pause.
+        // Without a pause, all steps are queued at time zero.
+        let has_paused = story_starts.iter().any(|(_, at)| *at > Millis::ZERO);
+        let is_solved_by_pausing = was_met_at_start && has_paused;
+        (!is_in_order || is_solved_by_pausing).then_some(StartMismatch::OtherSteps)
     }
 
     /// Whether the cluster began as `release`, and no input has given it other behaviors.
@@ -257,6 +268,7 @@ impl AttemptSettler {
             return false;
         }
         let Some(attempt) = run.attempt(self.cluster_index) else { return false };
+        // Before the learner's first command, there is no repair to wait for.
         let is_untried = attempt.command_count == 0 && !attempt.is_met() && run.is_idle();
         if is_untried || attempt.is_solved() || attempt.is_lost() {
             return false;
@@ -354,32 +366,39 @@ fn request_starts_with(request: &Request, words: &str) -> bool {
     !ends_mid_word && flags.iter().all(|flag| line.split([' ', '=']).any(|word| word == *flag))
 }
 
-/// The index of the scenario's mistake step that the learner has reproduced, either with all
-/// commands that were tried, or with the accepted ones alone.
+/// The index of the step whose commands the learner has repeated, among the steps that are known
+/// not to solve the exercise. These are `mistake` steps, and plain optional steps that offer a
+/// remedy which does not help. `tried` includes refused requests, and `accepted` does not.
 fn listed_mistake(
     steps: &[Step],
     tried: &[&IssuedRequest],
     accepted: &[&IssuedRequest],
 ) -> Option<usize> {
+    // A step may consist of a command that is refused, so compare with both lists.
     let sequences = [tried, accepted]
         .map(|requests| commands_among(requests.iter().map(|issued| &issued.request)));
 
-    let mistakes = steps.iter().enumerate().filter(|(_, step)| step.is_mistake());
-    let reproduced = mistakes.filter_map(|(index, step)| {
+    let failing_steps = steps.iter().enumerate().filter(|(_, step)| step.is_mistake());
+    let reproduced = failing_steps.filter_map(|(index, step)| {
         let step_commands = commands_among(step.lines.iter().map(|line| &line.request));
-        // A lesson's mistake is often the right command without its preparation, so it has to
-        // match exactly. A cure that does not help only has to match the last commands.
-        let matches_step = |sequence: &Vec<&Command>| match step.role {
-            StepRole::Mistake => *sequence == step_commands,
-            StepRole::Plain | StepRole::Solution => sequence.ends_with(&step_commands),
+        // A `mistake` step is often the right command without its preparation, so it has to
+        // match exactly. A useless remedy only has to match the learner's last commands.
+        let must_match_exactly = step.role == StepRole::Mistake;
+        let matches_step = |sequence: &Vec<&Command>| {
+            if must_match_exactly {
+                *sequence == step_commands
+            } else {
+                sequence.ends_with(&step_commands)
+            }
         };
         let is_reproduced = !step_commands.is_empty() && sequences.iter().any(matches_step);
         is_reproduced.then_some((step_commands.len(), index))
     });
-    // One mistake may be a suffix of another, so take the longest.
+    // One mistake may be a suffix of another, so take the one with the most commands.
     reproduced.max().map(|(_, index)| index)
 }
 
+/// The commands among `requests`, without the queries and waits.
 fn commands_among<'a>(requests: impl Iterator<Item = &'a Request>) -> Vec<&'a Command> {
     let command = |request: &'a Request| match request {
         Request::Command(command) => Some(command),

@@ -72,49 +72,58 @@ impl Outages {
         Outages { impaired: regions.collect(), latest: None, ms_by_command: Vec::new() }
     }
 
-    /// Takes a sample. `is_down` says whether some table is unwritable.
-    pub(super) fn sample(&mut self, cluster: &Cluster, is_down: bool, commands: &CommandLog) {
+    /// Adds the time since the previous sample to the outage that was in progress, and records
+    /// which part of the cluster is out now.
+    pub(super) fn sample(
+        &mut self,
+        cluster: &Cluster,
+        has_unwritable_table: bool,
+        commands: &CommandLog,
+    ) {
         let now = cluster.now();
         let previous = self.latest.take();
 
         // Charge the time since the previous sample to the command that was to blame then.
-        if let Some(OutageSample { at, blame: Some(culprit), .. }) = &previous {
-            match self
-                .ms_by_command
-                .iter_mut()
-                .find(|(known, _)| known.request_index == culprit.request_index)
-            {
-                Some((_, ms)) => *ms += now.since(*at),
-                None => self.ms_by_command.push((*culprit, now.since(*at))),
+        if let Some(OutageSample { at, blame: Some(blame), .. }) = &previous {
+            let elapsed_ms = now.since(*at);
+            let mut totals = self.ms_by_command.iter_mut();
+            match totals.find(|(known, _)| known.request_index == blame.request_index) {
+                Some((_, total_ms)) => *total_ms += elapsed_ms,
+                None => self.ms_by_command.push((*blame, elapsed_ms)),
             }
         }
+
         // Once all tables are writable, the initial outage is over.
-        if !is_down {
+        if !has_unwritable_table {
             self.impaired = SortedMap::new();
             return;
         }
 
         let Some(part) = self.find_failed_part(cluster) else { return };
         // An outage that continues keeps its cause.
-        let culprit = match previous {
+        let blame = match previous {
             Some(previous) if previous.part == part => previous.blame,
             Some(_) | None => find_blame(cluster, &part, commands),
         };
-        self.latest = Some(OutageSample { at: now, part, blame: culprit });
+        self.latest = Some(OutageSample { at: now, part, blame });
     }
 
-    /// PD if it gives no timestamps, or else the first Region that serves worse than it has at some
-    /// time during the exercise. Also updates `impaired` for the Regions that have improved.
+    /// Finds the part that is out: PD if it gives no timestamps, or else the first Region that
+    /// serves worse than it has at some time during the exercise.
+    ///
+    /// Also updates `impaired`: the best service so far of each Region that has been unwritable
+    /// since the start. Such a Region is not the learner's fault unless its service gets worse.
     fn find_failed_part(&mut self, cluster: &Cluster) -> Option<FailedPart> {
         let mut degraded = None;
         let mut still_impaired = SortedMap::new();
         for (region, service) in unwritable_regions(cluster) {
             // `None` for a Region that has taken writes during the exercise.
-            let best = self.impaired.get(&region.id).copied();
-            if let Some(best) = best {
-                still_impaired.insert(region.id, best.max(service));
+            let best_service = self.impaired.get(&region.id).copied();
+            if let Some(best_service) = best_service {
+                still_impaired.insert(region.id, best_service.max(service));
             }
-            if degraded.is_none() && best.is_none_or(|best| service < best) {
+            if degraded.is_none() && best_service.is_none_or(|best_service| service < best_service)
+            {
                 degraded = Some(FailedPart::Region(region));
             }
         }
@@ -149,16 +158,18 @@ impl Outages {
         let Some(OutageSample { part: FailedPart::Region(sampled), blame: sampled_blame, .. }) =
             &self.latest
         else {
+            // Either there is no outage, or PD is out, which affects every table.
             return self.current_blame();
         };
         if has_rows(sampled, table) {
             return *sampled_blame;
         }
 
+        // The sampled Region is another table's, so examine a Region of this table.
         let (region, _) =
             unwritable_regions(cluster).find(|(region, _)| has_rows(region, table))?;
         // Fall back to the sample's command, without the details about the other table's Region.
-        let fallback = sampled_blame.map(|culprit| Blame { disruption: None, ..culprit });
+        let fallback = sampled_blame.map(|blame| Blame { disruption: None, ..blame });
         find_blame(cluster, &FailedPart::Region(region), commands).or(fallback)
     }
 }
@@ -181,11 +192,12 @@ fn unwritable_regions(cluster: &Cluster) -> impl Iterator<Item = (Arc<Region>, R
 /// Finds the latest event that can have interrupted `part`, and the learner's command behind it.
 fn find_blame(cluster: &Cluster, part: &FailedPart, commands: &CommandLog) -> Option<Blame> {
     let events = cluster.events();
-    let (id, kind) = commands.events_newest_first(events).find_map(|(id, event)| match part {
-        FailedPart::Pd => (event.kind == E::PdLeaderLost).then_some((id, Disruption::Pd)),
-        FailedPart::Region(region) => Some((id, disruption_by_event(cluster, region, event)?)),
-    })?;
-    Some(Blame { request_index: commands.cause_of(events, id)?, disruption: Some(kind) })
+    let (id, disruption) =
+        commands.events_newest_first(events).find_map(|(id, event)| match part {
+            FailedPart::Pd => (event.kind == E::PdLeaderLost).then_some((id, Disruption::Pd)),
+            FailedPart::Region(region) => Some((id, disruption_by_event(cluster, region, event)?)),
+        })?;
+    Some(Blame { request_index: commands.cause_of(events, id)?, disruption: Some(disruption) })
 }
 
 /// How an event keeps a Region from serving now, if it does.
@@ -211,11 +223,13 @@ fn disruption_by_event(cluster: &Cluster, region: &Region, event: &Event) -> Opt
                 Some(Disruption::Majority(*store, region.id))
             }
         }
+        // A voter's disk began to fill up, and the Region still refuses writes for lack of space.
         E::DiskUsageChanged { store, from: DiskUsage::Normal, .. }
             if voters.contains(store) && cluster.refuses_writes_for_space(region.id) =>
         {
             Some(Disruption::Space(*store))
         }
+        // A recent network cut involves a voter's store.
         E::Commanded(Command::Cut(links)) if is_recent => {
             let is_cut = |voter: &StoreId| {
                 links.from.iter().chain(&links.to).any(|node| *node == (*voter).into())

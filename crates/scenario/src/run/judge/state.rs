@@ -91,8 +91,9 @@ impl Run {
         judge.last_active_at = now;
         judge.next_sample_at = now;
 
-        let is_learners = origin.step().is_none_or(|step| self.scenario.steps[step].optional);
-        let request_index = is_learners.then_some(self.issued.len());
+        // Only the learner's commands can be blamed: typed ones, and those of optional steps.
+        let is_from_learner = origin.step().is_none_or(|step| self.scenario.steps[step].optional);
+        let request_index = is_from_learner.then_some(self.issued.len());
         for (observed, simulated) in judge.observations.iter_mut().zip(&self.clusters) {
             observed.commands.record(simulated.cluster.events(), request_index);
         }
@@ -142,7 +143,8 @@ impl Run {
             observed.sample(exercise, &simulated.cluster);
         }
 
-        // Sample less often the longer nothing has been done.
+        // Sample less often the longer nothing has been done. A running TiUP command counts as
+        // activity, since it keeps stopping and starting nodes.
         if self.clusters[0].cluster.tiup().is_busy() {
             judge.last_active_at = now;
         }
@@ -178,27 +180,31 @@ impl Observations {
         }
     }
 
-    /// Updates the downtime, the outages, the broken `never` rules and the state of the goals.
+    /// Updates the downtime, the outages, the state of the goals, and the breaches of `never` rules
+    /// (states that the exercise forbids).
     fn sample(&mut self, exercise: &Exercise, cluster: &Cluster) {
         let now = cluster.now();
         self.downtime_ms = self.downtime_ms(now);
-        let is_down =
+        let has_unwritable_table =
             self.surviving_tables(cluster).any(|table| !is_writable(cluster, &table.name));
-        self.last_down_sample = is_down.then_some(now);
-        self.outages.sample(cluster, is_down, &self.commands);
+        self.last_down_sample = has_unwritable_table.then_some(now);
+        self.outages.sample(cluster, has_unwritable_table, &self.commands);
 
         for (breach, (ban, _)) in self.breaches.iter_mut().zip(&exercise.rules.bans) {
-            if breach.is_none() && matches!(ban, Ban::State(state) if is_satisfied(state, cluster))
-            {
-                let command = self.commands.cause_of_latest(cluster.events(), |_| true);
-                *breach = Some(Breach { request_index: command });
+            let Ban::State(forbidden_state) = ban else { continue };
+            if breach.is_none() && is_satisfied(forbidden_state, cluster) {
+                // No particular event marks the breach, so blame the learner's command behind the
+                // latest event of any kind.
+                let request_index = self.commands.cause_of_latest(cluster.events(), |_| true);
+                *breach = Some(Breach { request_index });
             }
         }
 
-        // TiUP's next steps are commands that have not taken effect yet.
+        // The goals do not count while TiUP is busy, since its remaining steps may undo them.
         let is_met = !cluster.tiup().is_busy()
             && exercise.goals.iter().all(|goal| is_satisfied(goal, cluster))
             && self.reversible_harms(exercise, cluster).is_empty();
+        // Goals that were reached in time and then held can no longer become late.
         let has_held = self.met_since.is_some_and(|since| now.since(since) >= exercise.hold_ms());
         if has_held && !self.is_late(exercise, now) {
             self.is_on_time = true;
@@ -227,7 +233,8 @@ impl Observations {
         !self.is_on_time && exercise.rules.within_ms.is_some_and(|max_ms| taken_ms > max_ms)
     }
 
-    /// The harms that cannot be undone, except for forbidden commands.
+    /// The harms that cannot be undone: losses, forbidden states, and exceeded limits. The caller
+    /// checks for forbidden commands.
     pub(super) fn final_harms(&self, exercise: &Exercise, cluster: &Cluster) -> Vec<Harm> {
         let rules = &exercise.rules;
         let now = cluster.now();
@@ -248,10 +255,10 @@ impl Observations {
         }
 
         // The remaining limits apply only if the exercise sets them.
-        let failed =
+        let failed_writes =
             cluster.client_stats().given_up(RequestKind::Write) - self.failed_writes_at_start;
         if let Some(max) = rules.max_failed_writes
-            && failed > max
+            && failed_writes > max
         {
             harms.push(Harm::Failures(max));
         }
@@ -273,7 +280,8 @@ impl Observations {
         harms
     }
 
-    /// The harms that the learner can still undo.
+    /// The harms that the learner can still undo: stopped stores, stopped client writes, and tables
+    /// that have become unwritable.
     pub(super) fn reversible_harms(&self, exercise: &Exercise, cluster: &Cluster) -> Vec<Harm> {
         let stopped = self.running_at_start.iter().copied().filter(|id| {
             let is_running = cluster.store(*id).is_some_and(|store| store.is_running());
@@ -281,13 +289,14 @@ impl Observations {
         });
         let mut harms: Vec<Harm> = stopped.map(Harm::StoppedStore).collect();
 
-        if self
+        let has_stopped_writes = self
             .surviving_tables(cluster)
-            .any(|table| table.was_written && !has_write_load(cluster, table.id))
-        {
+            .any(|table| table.was_written && !has_write_load(cluster, table.id));
+        if has_stopped_writes {
             harms.push(Harm::StoppedWrites);
         }
 
+        // A table that the exercise's own rules or goals cover is judged by those.
         let unwritable = self.surviving_tables(cluster).filter(|table| {
             table.was_writable
                 && !exercise.decides_writability(&table.name)
@@ -321,14 +330,17 @@ impl Exercise {
         self.rules.allowed_stopped.contains(&store) || self.goals.iter().any(demands_stop)
     }
 
-    /// Whether a rule or a goal says if this table has to be writable.
+    /// Whether the exercise itself says if this table may be unwritable, through an `allow` rule or
+    /// a goal. If so, the table's being unwritable is not a harm.
     fn decides_writability(&self, table: &str) -> bool {
-        let decides = |goal: &ConditionCheck| match (&goal.condition, goal.holds) {
+        let covers_table = |goal: &ConditionCheck| match (&goal.condition, goal.holds) {
             (Condition::Writable(name), _) => name == table,
-            (condition, holds) => *condition == Condition::AllLed && !holds,
+            // `not all regions led` asks for a Region without a leader, which may be any table's.
+            (Condition::AllLed, false) => true,
+            _ => false,
         };
         self.rules.allowed_unwritable.iter().any(|name| name == table)
-            || self.goals.iter().any(decides)
+            || self.goals.iter().any(covers_table)
     }
 }
 

@@ -1,6 +1,8 @@
 //! Liveness invariants: conditions that a cluster must reach once faults have stopped and enough
 //! time has passed. They are not checked during a run. The random tests, which know when the time
 //! is up, call [`liveness_violations`].
+//!
+//! A store is *in service* if PD knows it and it is no Tombstone, and *live* if it runs and is Up.
 
 use crate::base::sorted::{SortedMap, SortedSet, StableSort};
 use std::sync::Arc;
@@ -84,9 +86,11 @@ fn check_tables_available(cluster: &Cluster) -> Vec<Violation> {
     let mut violations = Vec::new();
     for table in cluster.tidb().tables() {
         let is_ready = table.available && table.progress_bp == PROGRESS_FULL;
-        if is_ready || table.replica_count == 0 || table.replica_count > tiflash_stores {
+        let can_get_replicas = (1..=tiflash_stores).contains(&table.replica_count);
+        if is_ready || !can_get_replicas {
             continue;
         }
+        // From basis points to percent.
         let progress = table.progress_bp / 100;
         let message = format!("table {} is not available, PROGRESS is {progress} %", table.name);
         // Report each Region that lacks a replica, or the table itself if none is known to.
@@ -126,6 +130,7 @@ fn check_every_key_led(cluster: &Cluster) -> Vec<Violation> {
     let mut violations = Vec::new();
     for hole in holes(ranges) {
         let message = format!("nobody leads the keys {}", describe_range(&hole));
+        // Name the Regions that should lead these keys. A peer without members has no range yet.
         let on_stores = stores().flat_map(|store| store.local_regions());
         let regions = newest_regions_in(&hole, on_stores.filter(|region| !region.peers.is_empty()));
         if regions.is_empty() {

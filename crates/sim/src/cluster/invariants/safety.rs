@@ -1,5 +1,8 @@
 //! Safety invariants over the whole cluster: conditions that must hold at all times. Each is
 //! checked only after an event that could violate it.
+//!
+//! A *hole* is a key range that no Region covers. A store is *given up* once it was a Tombstone, or
+//! was left out of an unsafe recovery.
 
 use std::sync::Arc;
 
@@ -126,6 +129,7 @@ fn check_every_key_has_region(cluster: &Cluster) -> Option<Violation> {
     let reporting = cluster.pd().recovery().progress().map(|(store, _)| store);
     let stores = reporting.filter_map(|store| cluster.store(store));
     let regions = stores.flat_map(|store| store.local_regions());
+    // A peer without members is uninitialized, and has no key range yet.
     let regions: Vec<_> = regions.filter(|region| !region.peers.is_empty()).collect();
     // Old releases of PD find nothing to recover if no Region is left at all (pd#5044).
     if regions.is_empty() && cluster.behaviors().tiflash_reports == TiflashReports::Skipped {

@@ -116,12 +116,12 @@ impl Cluster {
     fn evaluate_alerts(&self, sample: &Sample) -> Vec<Alert> {
         let mut alerts = Vec::new();
         for rule in AlertRule::ALL.iter().copied() {
-            for (instance, reading) in rule.breaches(self, sample) {
+            for (instance, value) in rule.breaches(self, sample) {
                 let previous = (self.monitor.active_alerts().iter())
                     .find(|alert| alert.rule == rule && alert.instance == instance);
                 let since = previous.map_or(sample.at, |alert| alert.since);
                 let is_firing = sample.at.since(since) >= PENDING_MS;
-                alerts.push(Alert { rule, instance, value: reading, since, is_firing });
+                alerts.push(Alert { rule, instance, value, since, is_firing });
             }
         }
         alerts

@@ -204,7 +204,8 @@ fn low_space(cluster: &Cluster) -> Breaches {
             continue;
         }
         let space = cluster.ctx.disks.space(store.id(), store.used_mib());
-        if space.available_mib * 5 < space.capacity_mib {
+        let is_below_one_fifth = space.available_mib * 5 < space.capacity_mib;
+        if is_below_one_fifth {
             let available = space.available_mib * 100 / space.capacity_mib;
             breaches.push((instance_label(store.meta()), AlertValue::Percent(available)));
         }
@@ -265,11 +266,10 @@ fn unreachable_stores(cluster: &Cluster, sample: &Sample) -> Breaches {
     let mut breaches = Vec::new();
     for store in cluster.stores() {
         let count = cluster.monitor.increase(sample, Counter::Unreachable(store.id()), LOOKBACK_MS);
-        if count > 10 * LOOKBACK_MS / SECOND {
-            breaches.push((
-                instance_label(store.meta()),
-                AlertValue::Count(count * SECOND / LOOKBACK_MS),
-            ));
+        let max_count = 10 * LOOKBACK_MS / SECOND;
+        if count > max_count {
+            let per_second = count * SECOND / LOOKBACK_MS;
+            breaches.push((instance_label(store.meta()), AlertValue::Count(per_second)));
         }
     }
     breaches

@@ -151,6 +151,7 @@ impl Cluster {
                 sample.stores[kind as usize] += 1;
             }
 
+            // A Tombstone is no longer part of the cluster, and a Down store's space is outdated.
             if status == StoreStatus::Tombstone {
                 continue;
             }

@@ -176,7 +176,7 @@ impl Cluster {
     }
 
     /// Runs a job's steps until one has to wait or fails. With `--force`, errors are only printed,
-    /// except that of removing Tombstones.
+    /// except that of removing Tombstones. Returns whether the job is done or has to wait.
     fn run_steps(&mut self, job: &mut TiupJob) -> Result<StepStatus, Refusal> {
         while let Some(mut step) = job.steps.pop_front() {
             match self.run_step(&mut step, job) {

@@ -1,6 +1,9 @@
 //! Plans the steps of each TiUP command, and finds the errors that end it before it changes
 //! anything.
 //! TiUP: `pkg/cluster/manager` and `pkg/cluster/operation`.
+//!
+//! The *topology* is TiUP's list of deployed nodes. Throughout, `all` holds its stores, `nodes` the
+//! stores that a command selects, and `pd` the selected members of PD.
 
 use super::has_node_id;
 use super::steps::TiupStep;
@@ -54,6 +57,7 @@ fn start_steps(nodes: &[&StoreMeta], pd: &[PdMemberId]) -> Vec<TiupStep> {
     steps
 }
 
+/// Stops a store, starts it again, and waits until it is up.
 fn restart_steps(id: StoreId) -> [TiupStep; 4] {
     [
         TiupStep::Stop(vec![id]),
@@ -69,6 +73,7 @@ impl Cluster {
         if self.tiup.running_jobs() >= MAX_JOBS {
             return Err(TiupError::Busy.into());
         }
+        // The simulated TiDB has no process that could be stopped or started.
         if command.nodes.names_tidb() {
             return Err(ConfigError::NotSimulated(Unsupported::TidbProcess).into());
         }
@@ -94,6 +99,7 @@ impl Cluster {
             // TiUP: `manager/upgrade.go:Upgrade`.
             TiupAction::Upgrade(release, rolling) => {
                 self.check_ssh_reachable(&in_start_order(&all))?;
+                // An upgrade without restarts (`--offline`) is only for a stopped cluster.
                 if !rolling.force && rolling.skip_restart && self.pd.has_leader() {
                     return Err(TiupError::NotStopped.into());
                 }
@@ -146,6 +152,7 @@ impl Cluster {
         if rolling.skip_restart {
             return Ok(Vec::new());
         }
+        // TiUP needs PD's leader throughout. One that does not serve yet will do so soon.
         if !self.pd.has_leader()
             && let Some(error) = self.pd.unavailable_reason()
         {
@@ -158,20 +165,21 @@ impl Cluster {
         // Each TiKV store hands over its leaders before its restart, if another can take them.
         let tikv = store_ids(nodes, Engine::TiKv);
         if !tikv.is_empty() {
+            // Higher schedule limits let PD move the leaders faster.
             steps.push(TiupStep::RaiseLimits);
         }
-        let evicts =
+        let evicts_leaders =
             !rolling.force && self.tiup_nodes(&NodeSelector::Roles(vec![TiupRole::Tikv])).len() > 1;
         let timeout_ms = rolling.transfer_timeout_s.saturating_mul(SECOND);
         for id in tikv {
-            if evicts {
+            if evicts_leaders {
                 steps.extend([
                     TiupStep::Evict { id, timeout_ms },
                     TiupStep::AwaitEvicted { id, timeout_ms },
                 ]);
             }
             steps.extend(restart_steps(id));
-            if evicts {
+            if evicts_leaders {
                 steps
                     .extend([TiupStep::EndEviction(id), TiupStep::AwaitLeaders { id, last: None }]);
             }
@@ -184,7 +192,9 @@ impl Cluster {
         let members = self.pd.members();
         // A healthy PD that restarts all its members never loses its majority, so only the change
         // of its leader is simulated.
-        if members.all().eq(pd.iter().copied()) && members.stopped().next().is_none() {
+        let restarts_all = members.all().eq(pd.iter().copied());
+        let all_run = members.stopped().next().is_none();
+        if restarts_all && all_run {
             let stop = TiupStep::StopPd(pd.to_vec());
             return vec![stop, TiupStep::StartPd(pd.to_vec()), TiupStep::SyncPd, TiupStep::AwaitPd];
         }
@@ -208,6 +218,7 @@ impl Cluster {
         all: &[&StoreMeta],
         force: bool,
     ) -> Result<Vec<TiupStep>, Refusal> {
+        // At least one TiKV store has to stay.
         if store_ids(nodes, Engine::TiKv) == store_ids(all, Engine::TiKv) {
             return Err(TiupError::LastTikv.into());
         }
@@ -224,6 +235,8 @@ impl Cluster {
         {
             self.check_command(&PdCommand::DeleteStore(record.meta.id).into())?;
         }
+
+        // The nodes stay in the topology, marked as scaled in, until `prune` destroys them.
         let mut staying = in_start_order(all);
         staying.retain(|id| !leaving.contains(id));
         let final_steps =
@@ -251,6 +264,7 @@ impl Cluster {
         all: &[&StoreMeta],
     ) -> Result<Vec<TiupStep>, Refusal> {
         let members = self.pd.members();
+        // A name is taken if TiUP's topology has it, or PD's own list of members.
         let mut taken: Vec<_> = members.deployed().chain(members.all()).collect();
         let mut steps = Vec::new();
         for host in hosts {
@@ -279,16 +293,16 @@ impl Cluster {
         new_nodes: &[NewNode],
         all: &[&StoreMeta],
     ) -> Result<Vec<TiupStep>, Refusal> {
-        let mut taken: Vec<&str> = all.iter().map(|node| node.address.as_str()).collect();
+        let mut used_addresses: Vec<&str> = all.iter().map(|node| node.address.as_str()).collect();
         for NewNode { engine, address, .. } in new_nodes {
-            if taken.contains(&address.as_str()) {
+            if used_addresses.contains(&address.as_str()) {
                 return Err(TiupError::PortConflict(
                     TiupRole::from_engine(*engine),
                     address.clone(),
                 )
                 .into());
             }
-            taken.push(address);
+            used_addresses.push(address);
         }
 
         if let Some(error) = self.pd.unavailable_reason() {
@@ -303,6 +317,7 @@ impl Cluster {
     /// then erases every Tombstone, not only these.
     /// TiUP: `manager/destroy.go:DestroyTombstone`.
     fn plan_prune(&self, all: &[&StoreMeta]) -> Result<Vec<TiupStep>, Refusal> {
+        // With no node scaled in, `prune` leaves even PD's Tombstones alone.
         if self.tiup.scaled_in.is_empty() {
             return Ok(Vec::new());
         }

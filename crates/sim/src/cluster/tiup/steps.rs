@@ -98,24 +98,26 @@ impl Cluster {
         job: &mut TiupJob,
     ) -> Result<StepStatus, Refusal> {
         let cause = job.cause;
-        let waited = self.ctx.now.since(job.step_started);
-        // `late` is a node that is not up yet.
-        let await_start = |late: Option<String>| match late {
+        let waited_ms = self.ctx.now.since(job.step_started);
+        // Waits for a node that is not up yet, if there is one, until the start times out.
+        let await_start = |node_not_up: Option<String>| match node_not_up {
             None => Ok(StepStatus::Done),
-            Some(_) if waited < START_TIMEOUT_MS => Ok(StepStatus::Waiting),
+            Some(_) if waited_ms < START_TIMEOUT_MS => Ok(StepStatus::Waiting),
             Some(node) => Err(TiupError::StartTimeout(node).into()),
         };
         match step {
             TiupStep::Stop(ids) => run_in_parallel(ids, |id| self.stop_node(*id, job))?,
             TiupStep::Start(ids) => run_in_parallel(ids, |id| self.start_node(*id, job))?,
             TiupStep::AwaitUp(ids) => {
-                let late = ids.iter().find(|id| !self.current_store(**id).is_running());
-                return await_start(late.map(|id| self.node_id(*id)));
+                let not_up = ids.iter().find(|id| !self.current_store(**id).is_running());
+                return await_start(not_up.map(|id| self.node_id(*id)));
             }
+            // Without a majority no election can succeed, so there is nothing to wait for.
             TiupStep::AwaitPd if self.pd.members().has_majority() && !self.pd.has_leader() => {
                 return await_start(self.pd.members().running().next().map(PdMemberId::address));
             }
-            TiupStep::Pause if waited == 0 => return Ok(StepStatus::Waiting),
+            // A pause lasts for one poll.
+            TiupStep::Pause if waited_ms == 0 => return Ok(StepStatus::Waiting),
             TiupStep::AwaitPd | TiupStep::Pause => {}
             TiupStep::StopPd(members) => self.stop_pd(members, job)?,
             TiupStep::StartPd(members) => self.start_pd(members, job)?,
@@ -123,7 +125,7 @@ impl Cluster {
                 job.output.push(format!("Starting instance {}", member.address()));
                 self.pd.add_member(*member);
             }
-            TiupStep::DeletePd(member) => return self.delete_pd(*member, waited, cause),
+            TiupStep::DeletePd(member) => return self.delete_pd(*member, waited_ms, cause),
             TiupStep::DestroyPd(member) => {
                 self.stop_pd(&[*member], job)?;
                 job.output.push(format!("Destroying instance {}", member.address()));
@@ -134,13 +136,16 @@ impl Cluster {
                 self.run_subcommand(Command::SetBehaviors(release.behaviors()), cause)?
             }
             TiupStep::RaiseLimits => self.raise_schedule_limits(job),
-            TiupStep::Evict { timeout_ms, .. } if !self.pd.has_leader() && waited < *timeout_ms => {
+            // Only PD's leader can add the evict-leader scheduler.
+            TiupStep::Evict { timeout_ms, .. }
+                if !self.pd.has_leader() && waited_ms < *timeout_ms =>
+            {
                 return Ok(StepStatus::Waiting);
             }
             TiupStep::Evict { id, .. } => self.evict_leaders(*id, job)?,
             TiupStep::AwaitEvicted { id, timeout_ms } => {
                 if job.leaders_before_eviction > 0 && self.leader_count(*id) != Some(0) {
-                    if waited < *timeout_ms {
+                    if waited_ms < *timeout_ms {
                         return Ok(StepStatus::Waiting);
                     }
                     let node = self.node_id(*id);
@@ -205,6 +210,7 @@ impl Cluster {
         host.to_owned()
     }
 
+    /// The ID under which PD knows the node of store `id`; `None` if it has none at that address.
     fn id_in_pd(&self, id: StoreId) -> Result<Option<StoreId>, Refusal> {
         Ok(self.record_of_node(self.current_store(id).meta())?.map(|record| record.meta.id))
     }
@@ -334,6 +340,10 @@ impl Cluster {
     /// TiUP: `operation/upgrade.go:increaseScheduleLimit`.
     fn raise_schedule_limits(&mut self, job: &mut TiupJob) {
         let config = *self.pd.config();
+        // TiUP's increments for the two limits.
+        const LEADER_STEP: u64 = 32;
+        const REGION_STEP: u64 = 512;
+
         // A limit grows by `step`, up to twice `step`. A higher limit stays as it is.
         let mut raise = |setting: fn(u64) -> Setting, old: u64, step: u64| {
             let new = old.saturating_add(step).min(2 * step).max(old);
@@ -341,8 +351,8 @@ impl Cluster {
                 job.settings_to_restore.push(setting(old));
             }
         };
-        raise(Setting::LeaderScheduleLimit, config.leader_schedule_limit, 32);
-        raise(Setting::RegionScheduleLimit, config.region_schedule_limit, 512);
+        raise(Setting::LeaderScheduleLimit, config.leader_schedule_limit, LEADER_STEP);
+        raise(Setting::RegionScheduleLimit, config.region_schedule_limit, REGION_STEP);
     }
 
     /// The number of leaders on a store; `None` if it does not answer. TiUP reads the store's own
@@ -360,6 +370,7 @@ impl Cluster {
         let count =
             self.leader_count(id).ok_or_else(|| TiupError::NoLeaderCount(self.host_name(id)))?;
         job.leaders_before_eviction = 0;
+        // There is nothing to evict from a store that PD does not know, or that leads no Region.
         let Some(store) = self.id_in_pd(id)? else { return Ok(()) };
         if count == 0 {
             return Ok(());
@@ -398,6 +409,7 @@ impl Cluster {
         };
         *last = Some((count, changed_at));
 
+        // TiUP does not wait for a store that had only few leaders.
         let has_enough = job.leaders_before_eviction < MIN_LEADERS_TO_AWAIT
             || count >= job.leaders_before_eviction * 2 / 3;
         let gives_up = now.since(changed_at) >= LEADERS_STALLED_MS

@@ -23,6 +23,7 @@ pub(super) fn check_pd<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink
         sink(Case::new(Code::PdUnavailable).with_issue(HealthIssue::PdSilent));
     }
     match cluster.pd_members {
+        // If PD is known to have a leader, a count without a majority is mistaken.
         Some((up, total)) if 2 * up <= total && !cluster.has_pd_leader => {
             sink(Case::new(Code::PdNoMajority))
         }
@@ -43,6 +44,7 @@ pub(super) fn check_pd<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink
         {
             sink(Case::new(Code::RecoveryFailed));
         }
+        // A finished recovery may have lost writes in the tables that it names.
         Some(RecoveryFacts {
             stage: RecoveryStage::Finished, affected_tables: affected, ..
         }) => {
@@ -63,6 +65,7 @@ pub(super) fn check_pd<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink
         sink(Case::new(Code::LimitZero));
     }
     if scheduling.has_evict_leader == Some(true) {
+        // One case without a store, since the input may not say which stores are evicted.
         sink(Case::new(Code::EvictLeader));
         for store in &scheduling.evicted_stores {
             sink(Case::on_store(Code::EvictLeader, *store));
@@ -90,6 +93,7 @@ fn check_running_recovery<'a>(
     let (code, blocking_stores) = if !dead.is_empty() {
         (Code::RecoveryHangs, dead.as_slice())
     } else if is_overdue {
+        // No store is known to be dead, so any of those that have not reported may be at fault.
         (Code::RecoveryHangs, recovery.awaited_stores.as_slice())
     } else {
         (Code::RecoveryRunning, [].as_slice())
@@ -119,9 +123,11 @@ pub(super) fn check_stores<'a>(
         } else if !store.is_removed()
             && store.process.is_some_and(|process| process != ProcessState::Running)
         {
+            // PD has not noticed this yet, so there is no issue that it could report.
             report(Code::StoreDown, None);
         }
 
+        // Other nodes cannot connect to a wildcard address.
         let (host, _port) = host_and_port(&store.meta.address);
         if !store.is_removed() && ["0.0.0.0", "[::]"].contains(&host) {
             report(Code::AddressUnusable, None);
@@ -131,13 +137,15 @@ pub(super) fn check_stores<'a>(
         }
         if store.status() == Some(StoreStatus::Offline) {
             report(Code::StoreOffline, None);
-            // A recovery ends by clearing PD's Region cache, so that the store looks empty.
-            // PD: `cluster.go:checkStore`.
-            if is_running && !store.is_destroyed && (has_lost_majority || cluster.is_recovering()) {
+            // A recovery ends by clearing PD's Region cache. The store then looks empty, and PD may
+            // make it a Tombstone although it has data. PD: `cluster.go:checkStore`.
+            let is_recovery_ahead = has_lost_majority || cluster.is_recovering();
+            if is_running && !store.is_destroyed && is_recovery_ahead {
                 report(Code::OfflineAtRisk, Some(HealthIssue::OfflineStoreAtRisk(id)));
             }
         }
 
+        // The disk figures of a store that does not run may be outdated.
         if !is_running {
             continue;
         }
@@ -179,11 +187,13 @@ pub(super) fn check_connections<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) 
         let store = lookup.target;
         if !lookup.is_blacklisted {
             let mut case = Case::on_store(Code::AddressLookup, store);
+            // Without a record in PD, the lookup cannot succeed.
             if cluster.store_record(store) == StoreRecordState::Missing {
                 case = case.with_issue(HealthIssue::LookedUpInVain { by: lookup.by, store });
             }
             sink(case);
         } else if cluster.stores.get(&store).is_some_and(StoreFacts::is_up) {
+            // The asking store has given up. That is a fault only if the target is alive.
             sink(Case::on_store(Code::StoreBlacklisted, store));
         }
     }

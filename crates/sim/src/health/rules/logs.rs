@@ -83,6 +83,7 @@ fn keeps_repeating(log_match: &LogMatch) -> bool {
 /// The finding that a message is evidence of, or [`Code::PastErrors`] if its fault has ended.
 /// `None` if the message adds nothing to PD's data.
 fn finding_code(cluster: &Facts<'_>, log_match: &LogMatch) -> Option<Code> {
+    // Whether a time is known to be later than the message's last line.
     let is_after_last_line = |time_ms: Option<u64>| {
         time_ms.zip(log_match.last_ms).is_some_and(|(time, last_line)| time > last_line)
     };
@@ -90,6 +91,7 @@ fn finding_code(cluster: &Facts<'_>, log_match: &LogMatch) -> Option<Code> {
     let mut tikv = cluster.up_stores(Engine::TiKv).peekable();
     let is_restarted =
         tikv.peek().is_some() && tikv.all(|store| is_after_last_line(store.started_ms));
+    // A message is fresh if it lasts until the end of its log, and that was only a moment ago.
     let fresh_since_ms = cluster.now_ms.map(|now| now.saturating_sub(QUIET_MS));
     let is_fresh = lasts_until_log_end(log_match) && !is_after_last_line(fresh_since_ms);
 
@@ -103,17 +105,19 @@ fn finding_code(cluster: &Facts<'_>, log_match: &LogMatch) -> Option<Code> {
     let may_be_silent =
         || cluster.stores.is_empty() || cluster.stores.values().any(StoreFacts::is_silent);
 
+    // Each arm gives the finding, and whether its fault still exists.
     let (code, is_current) = match log_match.message {
         LogMessage::StoreNotFound(store) => {
             let has_record = matches!(cluster.store_record(store), StoreRecordState::Status(_));
             (Code::AddressLookup, lasts_until_log_end(log_match) && !is_restarted && !has_record)
         }
+        // The asking store has taken a live store for a Tombstone, until its own restart.
         LogMessage::StoreTombstone(_) if is_up => (Code::StoreBlacklisted, !is_restarted),
         LogMessage::StoreTombstone(store) => {
-            let loops = log_match.count > MAX_CONNECTIONS
+            let is_retry_loop = log_match.count > MAX_CONNECTIONS
                 && lasts_until_log_end(log_match)
                 && !is_restarted;
-            (Code::AddressLookup, loops || is_unknown(store))
+            (Code::AddressLookup, is_retry_loop || is_unknown(store))
         }
         LogMessage::ResolveFailed(_) => (Code::AddressLookup, is_fresh),
         LogMessage::ConnectFailed(_) if target.is_some_and(StoreFacts::is_silent) => {
@@ -124,6 +128,7 @@ fn finding_code(cluster: &Facts<'_>, log_match: &LogMatch) -> Option<Code> {
             let is_alive = cluster.is_running(store) == Some(true) || is_unknown(store);
             (Code::NetworkFault, is_fresh && keeps_repeating(log_match) && is_alive && !is_back)
         }
+        // With the full Region list, the rules for members use these messages instead.
         LogMessage::DestroyedPeer(_) | LogMessage::SnapshotCanceled(_) if cluster.knows_regions => {
             return None;
         }
@@ -156,6 +161,7 @@ fn finding_code(cluster: &Facts<'_>, log_match: &LogMatch) -> Option<Code> {
         LogMessage::OutOfScope(_) => (Code::OutOfScope, true),
         LogMessage::OperatorTimeout(_) => (Code::OperatorTimeout, true),
         LogMessage::TombstoneKept(_) => (Code::TombstoneKept, true),
+        // TiDB's own status of the replicas is known, and says more.
         LogMessage::TiflashNotReady(_) if cluster.knows_tiflash => return None,
         LogMessage::TiflashNotReady(_) => (Code::TiflashMissing, true),
     };

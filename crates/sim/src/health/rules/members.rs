@@ -20,6 +20,7 @@ pub(super) fn check_members<'a>(
     for peer in facts.region.peers.iter().copied() {
         let Some(code) = member_fault(cluster, evidence, facts, peer) else { continue };
         let case = || Case { store: Some(peer.store), ..Case::in_region(code, facts) };
+        // One case for the member, and for a dead learner one more for each table that it blocks.
         sink(case().with_issue(member_issue(cluster, facts, peer)));
         if code == Code::DeadLearner {
             dead_learners += 1;
@@ -40,6 +41,8 @@ fn member_fault(
     peer: Peer,
 ) -> Option<Code> {
     let peer_facts = cluster.peer_facts(peer.id);
+
+    // The store is not listed: PD has no record of it, or the input lists no stores at all.
     let Some(store) = cluster.stores.get(&peer.store) else {
         if cluster.store_record(peer.store) == StoreRecordState::Missing {
             return Some(Code::DeadPeer);
@@ -47,6 +50,8 @@ fn member_fault(
         return peer_facts.down_s.is_some().then_some(Code::DownPeer);
     };
 
+    // A running store has destroyed the peer. That makes a dead learner only if a table wants a
+    // TiFlash replica here, as is assumed where the Region's range is unknown.
     let is_running = store.is_running() == Some(true);
     if is_running && (peer_facts.is_destroyed || seems_destroyed(cluster, evidence, facts, peer)) {
         let is_wanted = !facts.has_range || cluster.tiflash_tables_of(facts).next().is_some();
@@ -55,9 +60,11 @@ fn member_fault(
     }
 
     let is_stopped = store.is_running() == Some(false) && !store.is_destroyed;
-    // Every move of a peer begins with a learner that waits for its snapshot.
+    // Every move of a peer begins with a learner that waits for its snapshot. Files do not tell
+    // that from a fault, so a pending learner is excused while its Region has an operator.
     let is_from_files = store.process.is_none();
     let is_being_moved = is_from_files && peer.role == PeerRole::Learner && facts.has_operator;
+    // Faults of the store come first, then those of the peer.
     Some(match store.record {
         StoreRecordState::Missing if is_running => Code::StoreUnregistered,
         StoreRecordState::Missing | StoreRecordState::Status(StoreStatus::Tombstone) => {
@@ -65,6 +72,7 @@ fn member_fault(
         }
         _ if store.is_silent() || is_stopped => Code::StoreDown,
         StoreRecordState::Status(StoreStatus::Offline) => Code::StoreOffline,
+        // The store lacks the peer, and not because the peer has only just been added.
         _ if peer_facts.is_absent && !peer_facts.is_empty => Code::DeadPeer,
         _ if peer_facts.down_s.is_some() => Code::DownPeer,
         _ if peer_facts.is_pending && evidence.cancels_snapshots(facts.region.id) => {
@@ -90,6 +98,7 @@ fn seems_destroyed(
     if peer_facts.down_s.is_none() && !peer_facts.is_pending {
         return false;
     }
+    // Only TiFlash has such learners, and the simulation knows of them without guessing.
     let store = &cluster.stores[&peer.store];
     let is_simulated = store.process.is_some();
     if is_simulated || store.meta.engine != Engine::TiFlash {
@@ -109,6 +118,7 @@ fn seems_destroyed(
         return is_down_without_reason || !facts.has_operator;
     }
 
+    // The weakest trace: a recovery has removed the store of another member.
     let is_on_removed_store = |other: &Peer| {
         let record = cluster.store_record(other.store);
         matches!(
@@ -122,7 +132,8 @@ fn seems_destroyed(
 /// The fault of a member as PD shows it; `None` if PD has not noticed any.
 fn member_issue(cluster: &Facts<'_>, facts: &RegionFacts<'_>, peer: Peer) -> Option<HealthIssue> {
     let region = facts.region.id;
-    let status = match cluster.store_record(peer.store) {
+    let store_status = match cluster.store_record(peer.store) {
+        // Nothing is known against the store, so look at what the leader reports of the peer.
         StoreRecordState::Status(StoreStatus::Up) | StoreRecordState::Unknown => {
             let peer_facts = cluster.peer_facts(peer.id);
             if let Some(seconds) = peer_facts.down_s {
@@ -131,7 +142,8 @@ fn member_issue(cluster: &Facts<'_>, facts: &RegionFacts<'_>, peer: Peer) -> Opt
             return peer_facts.is_pending.then_some(HealthIssue::PeerPending { region, peer });
         }
         StoreRecordState::Status(status) => Some(status),
+        // A store without a record has no status.
         StoreRecordState::Missing => None,
     };
-    Some(HealthIssue::StoreNotUp { region, peer, status })
+    Some(HealthIssue::StoreNotUp { region, peer, status: store_status })
 }

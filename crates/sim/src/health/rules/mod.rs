@@ -63,6 +63,8 @@ pub(super) fn check_all<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     let evidence = logs::LogEvidence::from_facts(cluster);
     let mut tiflash = replicas::TiflashCheck::default();
     let mut has_lost_majority = false;
+
+    // The rules for single Regions run in one pass. The later rules use what it has found.
     for region in &cluster.regions {
         has_lost_majority |= regions::check_availability(cluster, region, sink);
         regions::check_pd_view(region, sink);

@@ -32,6 +32,7 @@ fn check_restarts<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     let start_times = cluster.stores.values().filter_map(|store| store.started_ms);
     let Some(first_start) = start_times.min() else { return };
     for (id, store) in cluster.stores.iter().filter(|(_, store)| store.is_up()) {
+        // Stores that started within a minute of the first belong to the cluster's own start.
         let started_later = store.started_ms.is_some_and(|start| start > first_start + MINUTE);
         if started_later && store.has_just_started(cluster.now_ms) {
             sink(Case::on_store(Code::StoreRestarted, *id));
@@ -69,6 +70,7 @@ fn check_shared_machines<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
         return;
     }
 
+    // `hosts` is sorted by store ID.
     let host_of = |peer: &Peer| {
         let index = hosts.binary_search_by_key(&peer.store, |(id, _)| *id).ok()?;
         let (_, host) = hosts[index];

@@ -55,9 +55,12 @@ pub(super) fn check_availability<'a>(
     // There is no working leader. Can any voter collect a majority?
     let can_elect = voters()
         .any(|from| answers(from) && has_majority(region, |peer| reaches(from.store, peer)));
+    // The input does not name a leader, and there may well be one.
     if can_elect && facts.leader == LeaderState::Unknown {
         return false;
     }
+
+    // Choose the finding, and name the stores of the voters that do not answer.
     let silent = voters().filter(|peer| !cluster.may_answer(*peer));
     let stopped: Vec<StoreId> = silent.map(|peer| peer.store).collect();
     let quorum_lost = !has_majority(region, |peer| cluster.may_answer(peer));
@@ -113,6 +116,7 @@ pub(super) fn check_pd_view<'a>(facts: &'a RegionFacts<'a>, sink: Sink<'_, 'a>) 
             (Code::RegionRefused, HealthIssue::RefusedByPd { region, by })
         }
         Some(PdMismatch::Outdated(pd)) => {
+            // This is only a note: PD has yet to hear of the Region's latest change.
             let leader = facts.region.epoch;
             (Code::OperatorRunning, HealthIssue::Disagreement { region, pd: *pd, leader })
         }
@@ -123,9 +127,10 @@ pub(super) fn check_pd_view<'a>(facts: &'a RegionFacts<'a>, sink: Sink<'_, 'a>) 
 /// Reports each table with rows that belong to no Region.
 pub(super) fn check_key_coverage<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     if !cluster.knows_regions {
+        // In an incomplete list a gap proves nothing, except after a recovery.
         return check_unreported_keys(cluster, sink);
     }
-    // An `end` of `None` is unbounded.
+    // Reports the tables with rows in the gap from `start` to `end`; `None` is unbounded.
     let mut report_gap = |start: &Key, end: Option<&Key>| {
         for table in &cluster.tables {
             if *start < table.end && end.is_none_or(|end| table.rows_start < *end) {
@@ -141,6 +146,7 @@ pub(super) fn check_key_coverage<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>)
         if region.start > *covered_until {
             report_gap(covered_until, Some(&region.start));
         }
+        // An empty end key covers the rest of the key space.
         if region.end.is_empty() {
             return;
         }

@@ -41,6 +41,7 @@ pub(super) fn check_voters<'a>(
 
     // Enough voters, but not on the right stores, or not in enough locations.
     let is_unmet = |rule: &Rule| {
+        // A peer on an unlisted store is assumed to suit, so that it causes no false alarm.
         let store = |peer: &Peer| cluster.stores.get(&peer.store);
         let suits = |peer: &&Peer| store(peer).is_none_or(|store| rule.admits(store.meta));
         let suitable = working.clone().filter(suits);
@@ -63,6 +64,7 @@ pub(super) fn check_voters<'a>(
     };
     let is_any_unmet = voter_rules.clone().any(|rule| is_unmet(rule))
         || rules.iter().any(|rule| lacks_learners(rule));
+    // Which rules apply depends on the range, and whether they are met on the stores' labels.
     if facts.has_range && cluster.knows_stores && is_any_unmet {
         sink(Case::in_region(Code::RuleUnmet, facts));
     }
@@ -89,13 +91,12 @@ impl TiflashCheck {
             if dead_learners > 0 {
                 self.blocked_tables.insert(table.id);
             }
+            // Without the wanted number, no shortage can be shown.
             let Some(wanted) = table.tiflash_replicas else { continue };
             let working = facts.region.peers.iter().filter(|peer| cluster.serves_tiflash(**peer));
             // Trust TiDB if it calls the table ready: a learner that PD moves is pending too.
-            if table.is_tiflash_ready != Some(true)
-                && cluster.knows_stores
-                && working.count() as u64 + dead_learners < wanted
-            {
+            let can_judge = table.is_tiflash_ready != Some(true) && cluster.knows_stores;
+            if can_judge && working.count() as u64 + dead_learners < wanted {
                 sink(Case { region: Some(facts), ..missing_replica_case(table) });
             }
         }

@@ -1,5 +1,7 @@
 //! The CreateEmptyRegion stage. A hole is a key range that no reported region covers any more; an
 //! empty region fills it.
+//!
+//! `PlanResend` stands for the release here: `After40s` is up to 8.5.6, and `After60s` later.
 
 use std::sync::Arc;
 
@@ -29,6 +31,7 @@ impl Planner<'_> {
         &mut self,
         ids: &mut IdAllocator,
     ) -> Result<bool, RecoveryError> {
+        // Without any reported region, such a release sees nothing to recover (pd#5044).
         if self.survey.newest().next().is_none() && self.sees_only_tikv() {
             return Ok(false);
         }
@@ -38,7 +41,8 @@ impl Planner<'_> {
             created.push(empty_region(hole, store, ids));
         }
 
-        // Later releases, which also have the command's options, find more overlaps.
+        // Unless it is disabled, the paranoid check makes sure that no peer has keys in a hole.
+        // Later releases find more of these overlaps.
         if self.paranoid
             && let Some((peer, empty)) =
                 self.behaviors.decide(|release| find_overlap(self.survey, &created, release))

@@ -235,6 +235,8 @@ impl UnsafeRecovery {
         if request.auto_detect {
             return Ok(());
         }
+
+        // Each named store must be known, and must not be sending heartbeats.
         for store in request.failed.iter().copied().collect::<SortedSet<_>>() {
             let record = stores.get(&store).ok_or(Refusal::FailedStoreUnknown(store))?;
             // An Offline store may be given up at any time.
@@ -251,6 +253,8 @@ impl UnsafeRecovery {
         if request.auto_detect && self.behaviors.is(FailedStoresFrom::Command) {
             return Err(Refusal::UnknownFlag("--auto-detect"));
         }
+
+        // The other two flags came in one release. Name the first that is given.
         let RecoveryOptions { plan_timeout_s, disable_paranoid_check } = request.options;
         let flag = if plan_timeout_s.is_some() {
             "--plan-execution-timeout"
@@ -289,6 +293,8 @@ impl UnsafeRecovery {
         events: &mut EventLog,
     ) -> Vec<(StoreId, EventId)> {
         assert!(self.check_start(now, stores, request).is_ok(), "the command was checked");
+
+        // With `--auto-detect` no store is named, and so none becomes a Tombstone.
         let (named, detection) = if request.auto_detect {
             (SortedSet::new(), Detection::Auto)
         } else {
@@ -301,6 +307,7 @@ impl UnsafeRecovery {
             }
         }
 
+        // Nothing of an earlier recovery is kept, except that `step` may count on.
         let alive = self.reporting_stores(stores);
         let timeout_ms = request.timeout_s.unwrap_or(DEFAULT_TIMEOUT_S).saturating_mul(SECOND);
         let base = self.next_base_step(now);
@@ -316,7 +323,8 @@ impl UnsafeRecovery {
         tombstones
     }
 
-    /// The stores whose reports this recovery waits for.
+    /// The stores whose reports this recovery waits for: all that are not given up. Some releases
+    /// leave out TiFlash.
     fn reporting_stores(&self, stores: &StoreTable) -> SortedSet<StoreId> {
         let must_report = |engine| match self.behaviors.read() {
             TiflashReports::Skipped => engine == Engine::TiKv,
@@ -388,6 +396,7 @@ impl UnsafeRecovery {
         if let Err(failure) = self.collect_report(now, store, report, &mut env) {
             self.fail(now, failure, env.events);
         }
+        // Do not start the next of an endless series of rounds at once; a periodic heartbeat will.
         if has_reported && self.is_refused_in_each_round() {
             return (None, None);
         }
@@ -421,6 +430,7 @@ impl UnsafeRecovery {
             if self.ends_at_timeout() {
                 return Err(RecoveryFailure { error, triggers: self.unanswered_plans() });
             }
+            // This release only notes the timeout, and goes on waiting with a new deadline.
             self.error.get_or_insert(error);
             self.deadline = now.after(self.plan_timeout_ms().saturating_mul(2));
         }
@@ -438,10 +448,12 @@ impl UnsafeRecovery {
         if report.step != self.step {
             return Ok(());
         }
+        if !self.recovery_stores.alive.contains(&store) {
+            return Ok(());
+        }
         // Of two reports for one round the later counts; only the first may complete the round.
-        if !self.recovery_stores.alive.contains(&store)
-            || self.reports.insert(store, report).is_some()
-        {
+        let is_repeated = self.reports.insert(store, report).is_some();
+        if is_repeated {
             return Ok(());
         }
 
@@ -523,6 +535,7 @@ impl UnsafeRecovery {
             | RecoveryStage::CreateEmptyRegion
             | RecoveryStage::Finished
             | RecoveryStage::Failed => {
+                // The force leaders get two plan timeouts to step down.
                 self.deadline = now.after(self.plan_timeout_ms().saturating_mul(2));
                 RecoveryStage::ExitForceLeader
             }
@@ -530,7 +543,8 @@ impl UnsafeRecovery {
         self.enter_stage(now, stage, SortedMap::new(), triggers, events);
     }
 
-    /// Enters a stage and starts its round. PD: `changeStage`.
+    /// Enters a stage and starts its round with these `plans`. `triggers` are the events that led
+    /// to it. PD: `changeStage`.
     fn enter_stage(
         &mut self,
         now: Millis,
@@ -539,6 +553,7 @@ impl UnsafeRecovery {
         triggers: impl IntoIterator<Item = EventId>,
         events: &mut EventLog,
     ) {
+        // CollectReport starts a recovery, and every other stage continues a running one.
         let is_first = stage == RecoveryStage::CollectReport;
         assert!(
             is_first != self.stage.is_running(),
@@ -550,7 +565,8 @@ impl UnsafeRecovery {
         let output = self.describe(stage, self.error.as_ref(), now);
         self.outputs.push(output.clone());
 
-        // Up to the end of the first round nothing was changed. PD: `u.step > 1`.
+        // A finished recovery resets PD's region cache, unless it has ended after its first round,
+        // which only collects reports. PD: `u.step > 1`.
         self.cache_reset_due = stage == RecoveryStage::Finished && self.step > self.base_step + 1;
         self.stage = stage;
         // Each round has a number of its own, so that a late report is not taken for one of this

@@ -95,12 +95,12 @@ impl Planner<'_> {
         from: RecoveryStage,
         ids: &mut IdAllocator,
     ) -> Result<Option<RecoveryStage>, RecoveryError> {
-        let is_ahead = |stage: &&RecoveryStage| **stage >= from;
-        let first_pass = REPAIR_STAGES.iter().filter(is_ahead);
+        let is_not_past = |stage: &&RecoveryStage| **stage >= from;
+        let first_pass = REPAIR_STAGES.iter().filter(is_not_past);
         // A demotion may reveal more work, so these stages are all tried once more.
         let second_pass =
             if from <= RecoveryStage::DemoteFailedVoter { &REPAIR_STAGES[..] } else { &[] };
-        let closing = CLOSING_STAGES.iter().filter(is_ahead);
+        let closing = CLOSING_STAGES.iter().filter(is_not_past);
         for stage in first_pass.chain(second_pass).chain(closing) {
             if self.draft_stage(*stage, ids)? {
                 return Ok(Some(*stage));
@@ -120,6 +120,7 @@ impl Planner<'_> {
             RecoveryStage::ForceLeaderForCommitMerge => self.choose_force_leaders(MergesOnly::Yes),
             RecoveryStage::ForceLeader => self.choose_force_leaders(MergesOnly::No),
             RecoveryStage::DemoteFailedVoter => {
+                // Both go into the same round, so the second call must not be skipped.
                 let demotes = self.demote_failed_voters();
                 Ok(self.tombstone_stale_peers() || demotes)
             }
@@ -165,11 +166,14 @@ impl Planner<'_> {
     fn choose_force_leaders(&mut self, merges_only: MergesOnly) -> Result<bool, RecoveryError> {
         let mut leaders = Vec::new();
         for newest in self.regions_without_quorum() {
+            // It has got its force leader in an earlier round.
             if self.force_leader_of(newest.region().id).is_some() {
                 continue;
             }
             match (merges_only, newest.report.has_commit_merge) {
+                // Left for the next stage.
                 (MergesOnly::Yes, false) => {}
+                // The stage for merges should have dealt with this region.
                 (MergesOnly::No, true) => {
                     return Err(RecoveryError::UnexpectedCommitMerge(newest.report.clone()));
                 }
@@ -194,7 +198,8 @@ impl Planner<'_> {
         Ok(true)
     }
 
-    /// Adds the order to become force leader of `region` to a store's plan.
+    /// Adds the order to become force leader of `region` to a store's plan. The plan also lists the
+    /// failed stores: those named in the command, and those detected for this region.
     fn order_force_leader(&mut self, store: StoreId, region: &Region) {
         let detected = self.detected_stores(region);
         let named = &self.recovery_stores.named_failed;
@@ -214,7 +219,7 @@ impl Planner<'_> {
     }
 
     /// The stores of the region's failed peers, which `--auto-detect` adds to the plan, as its
-    /// command names none.
+    /// command names none. Empty without that flag, and in releases that fail to send them.
     fn detected_stores(&self, region: &Region) -> Vec<StoreId> {
         if self.recovery_stores.detection == Detection::Named
             || self.behaviors.is(DetectedStores::Withheld)
@@ -285,6 +290,7 @@ impl Planner<'_> {
         if self.recovery_stores.can_elect_leader(region, Quorum::Incoming) {
             return Vec::new();
         }
+        // Only some releases count orphans as lost.
         let is_orphaned = |peer: &Peer| {
             self.survey.is_orphan(region.id, peer) && self.behaviors.is(OrphanedPeers::List)
         };
@@ -299,8 +305,10 @@ impl Planner<'_> {
         region.peers.iter().filter(is_lost).filter(has_listed_role).copied().collect()
     }
 
-    /// The learners [`Planner::failed_peers`] passes over because of [`OrphanedPeers::Ignore`].
+    /// The orphaned learners that `failed_peers` leaves out in releases that ignore orphans. They
+    /// stay members of the region, which an event explains.
     fn ignored_orphans(&self, region: &Region) -> Vec<Peer> {
+        // In this case no release lists any peer.
         if self.recovery_stores.can_elect_leader(region, Quorum::Incoming) {
             return Vec::new();
         }

@@ -29,17 +29,21 @@ impl UnsafeRecovery {
         if !self.stage.is_running() {
             return output;
         }
+
+        // A running recovery ends the list with the progress of its round.
         if !self.is_overdue(now) || !self.ends_at_timeout() {
             output.push(self.report_status(now));
             return output;
         }
 
+        // The recovery is overdue: show the stage that the timeout is going to lead to.
         let overdue = RecoveryError::Timeout { deadline: self.deadline };
         let error = Some(self.error.as_ref().unwrap_or(&overdue));
         if self.stage == RecoveryStage::ExitForceLeader {
             output.push(self.describe(RecoveryStage::Failed, error, now));
         } else {
             output.push(self.describe(RecoveryStage::ExitForceLeader, error, now));
+            // In that new round no store has been sent its plan yet.
             let undispatched = self
                 .recovery_stores
                 .alive

@@ -43,7 +43,7 @@ impl<'a> Survey<'a> {
     /// Groups one round's reports by region, and finds the newest regions and their orphans.
     pub(super) fn from_reports(
         reports: &'a SortedMap<StoreId, StoreReport>,
-        lost: &RecoveryStores,
+        recovery_stores: &RecoveryStores,
     ) -> Survey<'a> {
         let mut peers: SortedMap<RegionId, Vec<ReportedPeer<'a>>> = SortedMap::new();
         for (store, store_report) in reports {
@@ -53,11 +53,14 @@ impl<'a> Survey<'a> {
             }
         }
 
+        // For each region, the report with the highest epoch counts.
         let mut newest: Vec<ReportedPeer<'a>> =
             peers.values().filter_map(|reports| latest(reports)).collect();
         let orphans = newest
             .iter()
-            .map(|reported| (reported.region().id, orphans_of(reported.region(), &peers, lost)))
+            .map(|reported| {
+                (reported.region().id, orphans_of(reported.region(), &peers, recovery_stores))
+            })
             .filter(|(_, orphans)| !orphans.is_empty());
         let orphans: SortedMap<_, _> = orphans.collect();
 
@@ -120,14 +123,14 @@ fn latest<'a>(peers: &[ReportedPeer<'a>]) -> Option<ReportedPeer<'a>> {
 fn orphans_of(
     newest: &Region,
     peers: &SortedMap<RegionId, Vec<ReportedPeer<'_>>>,
-    lost: &RecoveryStores,
+    recovery_stores: &RecoveryStores,
 ) -> Vec<Peer> {
     let is_reported =
         |peer: &Peer| peers[&newest.id].iter().any(|report| report.store == peer.store);
     newest
         .peers
         .iter()
-        .filter(|peer| !lost.has_failed(peer) && !is_reported(peer))
+        .filter(|peer| !recovery_stores.has_failed(peer) && !is_reported(peer))
         .copied()
         .collect()
 }

@@ -118,6 +118,7 @@ impl EventKind {
             return Some((*store, *target, *conn));
         }
         if let EventKind::ConnectTimedOut { store, target, .. } = self {
+            // This event names no connection, so it counts as the first.
             return Some((*store, *target, 0));
         }
         None
@@ -158,6 +159,8 @@ impl EventLog {
         {
             event.share_content(&self.events[earlier]);
         }
+
+        // Keep the estimate of the log's memory: shared content is not counted again.
         let is_repeat = Arc::strong_count(&event.content) > 1;
         self.bytes += if is_repeat { REPEATED_EVENT_BYTES } else { EVENT_BYTES };
         self.events.push(event);

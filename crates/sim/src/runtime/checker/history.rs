@@ -84,7 +84,8 @@ impl InvariantChecker {
         let history = self.regions.entry(region).or_default();
         let excused = history.two_leaders_expected;
         let committed = history.committed;
-        // The new leader has appended one entry of its own term.
+        // The new leader has appended one entry of its own term. An entry that it has compacted
+        // was applied, so it counts as present.
         let has_all_committed = last_index > committed
             && term_at(committed).is_none_or(|term| history.term_at(committed) == Some(term));
         if !has_all_committed {
@@ -175,12 +176,14 @@ impl InvariantChecker {
     ) {
         let history = self.regions.entry(region).or_default();
         let Some((index, term)) = history.acknowledged else { return };
+        // The entry at `last_index` is the leader's own new one. A compacted entry was applied.
         let has_write =
             index < last_index && term_at(index).is_none_or(|leader_term| leader_term == term);
         if has_write {
             return;
         }
 
+        // Forget the write, so that its loss is not reported again for the next leader.
         history.acknowledged = None;
         let covers_write = |(lost_region, from, to): &(RegionId, u64, u64)| {
             *lost_region == region && (*from..=*to).contains(&index)
@@ -222,7 +225,7 @@ impl InvariantChecker {
         }
     }
 
-    /// [`Invariant::CommitMonotone`]: checked whenever a peer persists its commit index.
+    /// [`Invariant::CommitMonotone`]: reports a peer whose persisted commit index decreases.
     pub(crate) fn check_commit(
         &mut self,
         region: RegionId,
@@ -283,6 +286,7 @@ impl InvariantChecker {
         after: &Region,
         changes: &[PeerChange],
     ) {
+        // After a forced change, new members can give a second leader its own majority.
         self.suspect_split_brain(after.id);
         let is_valid = match changes {
             [] => before.in_joint_state() && !after.in_joint_state(),

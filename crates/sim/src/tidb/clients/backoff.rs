@@ -74,6 +74,7 @@ impl Backoff {
         let nominal_ms = first_ms.saturating_mul(1 << (*waits).min(20)).min(longest_ms);
         *waits += 1;
 
+        // The mean of a delay with jitter is three quarters of the nominal one.
         let delay_ms = if has_jitter { nominal_ms - nominal_ms / 4 } else { nominal_ms };
         self.slept_ms += delay_ms;
         Some(delay_ms)
@@ -81,6 +82,7 @@ impl Backoff {
 
     /// The state packed into one number, for the run's fingerprint.
     pub(super) fn digest(&self) -> u64 {
+        // Each cause gets a byte, except for the last, whose count is added to the time slept.
         let [others @ .., disk_full] = self.waits;
         others.iter().fold(self.slept_ms + u64::from(disk_full), |digest, waits| {
             digest << 8 ^ u64::from(*waits)

@@ -110,6 +110,7 @@ impl Clients {
 
         for (region, key) in targets {
             self.targets.insert(region, ClientRegion::new(table, key));
+            // A request that is already in the queue picks up the new rate when it is due.
             if self.scheduled_requests.insert((kind, region)) {
                 // A random phase spreads the Regions' requests over the interval.
                 let phase = ctx.prng.between(0, interval_ms(per_minute) - 1);
@@ -180,6 +181,7 @@ impl Clients {
         stores: &mut SortedMap<StoreId, Store>,
         ctx: &mut Context,
     ) {
+        // The requests end once the Region is merged away, or the table's rate is set to 0.
         let Some(target) = self.targets.get_mut(&region) else {
             self.scheduled_requests.remove(&(kind, region));
             return;
@@ -190,13 +192,16 @@ impl Clients {
         };
 
         let retry_ms = target.try_request(kind, region, pd, stores, ctx);
+        // Without a retry the request is over, and the next one measures its own duration.
         if retry_ms.is_none() {
             target.began[kind as usize] = None;
         }
         ctx.schedule(retry_ms.unwrap_or(interval_ms(rate)), Scheduled::Request(kind, region));
     }
 
-    /// Passes the rates, routes and backoffs to `fold`, for the run's fingerprint.
+    /// Passes the rates, routes and backoffs to `fold`, for the run's fingerprint. Recorded runs
+    /// depend on the packing: `u64::MAX` tags a query rate, and unused timestamp backoffs are left
+    /// out.
     pub(crate) fn digest(&self, fold: &mut impl FnMut(u64)) {
         for ((kind, table), rate) in &self.rates {
             [table.0, *rate << 1 | *kind as u64].into_iter().for_each(&mut *fold);
@@ -268,7 +273,8 @@ impl ClientRegion {
 
             // Each error says what is wrong with the cached route: another leader, another range,
             // or a store that does not answer. client-go: `region_request.go:onRegionError`.
-            let (keeps_route, cause) = match error {
+            // Without a cause to back off for, the loop follows the redirect at once.
+            let (keeps_route, backoff_cause) = match error {
                 RequestError::NotLeader(leader) => (route.switch_leader(leader), None),
                 RequestError::EpochNotMatch | RequestError::RegionNotFound => {
                     (false, Some(BackoffCause::RegionMiss))
@@ -286,14 +292,15 @@ impl ClientRegion {
             if !keeps_route {
                 self.route = None;
             }
-            if let Some(cause) = cause {
+            if let Some(backoff_cause) = backoff_cause {
                 // A stalled store costs the client its whole timeout, a refused connection nothing.
                 let timeout_ms =
                     if error == RequestError::TimedOut { REQUEST_TIMEOUT_MS } else { 0 };
-                let delay = self.back_off(kind, cause, error.to_sql_error(), ctx)?;
+                let delay = self.back_off(kind, backoff_cause, error.to_sql_error(), ctx)?;
                 return Some(timeout_ms + delay);
             }
         }
+        // Too many redirects in a row.
         self.back_off(kind, BackoffCause::RegionMiss, SqlError::RegionUnavailable, ctx)
     }
 
@@ -301,12 +308,15 @@ impl ClientRegion {
     /// budget is used up, and the statement fails.
     fn back_off_for_timestamp(&mut self, kind: RequestKind, ctx: &mut Context) -> Option<u64> {
         let delay = self.timestamp_backoffs[kind as usize].next_timestamp_delay();
-        if delay.is_none() {
+        if delay.is_some() {
+            ctx.meters.count(Counter::Backoff(BackoffCause::PdRpc as usize));
+        } else {
+            // The next statement starts with fresh budgets.
             self.timestamp_backoffs[kind as usize] = Backoff::default();
             self.backoffs[kind as usize] = Backoff::default();
             ctx.client_stats.count_error(kind, SqlError::PdServerTimeout);
+            self.record_failed_duration(kind, ctx);
         }
-        self.record_metrics(kind, BackoffCause::PdRpc, delay, ctx);
         delay
     }
 
@@ -321,33 +331,27 @@ impl ClientRegion {
     ) -> Option<u64> {
         let backoff = &mut self.backoffs[kind as usize];
         let delay = backoff.next_delay(kind, cause);
-        if delay.is_none() {
+        if delay.is_some() {
+            ctx.meters.count(Counter::Backoff(cause as usize));
+        } else {
+            // The next statement starts with a fresh budget.
             *backoff = Backoff::default();
             ctx.client_stats.count_given_up(kind, error);
+            self.record_failed_duration(kind, ctx);
         }
-        self.record_metrics(kind, cause, delay, ctx);
         delay
     }
 
-    /// Counts a backoff for the monitor. Without a `delay` the statement has failed, and its
-    /// duration is recorded instead.
-    fn record_metrics(
-        &self,
-        kind: RequestKind,
-        cause: BackoffCause,
-        delay: Option<u64>,
-        ctx: &mut Context,
-    ) {
-        if delay.is_some() {
-            ctx.meters.count(Counter::Backoff(cause as usize));
-        } else if let Some(began) = self.began[kind as usize] {
+    /// Records, for the monitor, how long the statement took that has just failed.
+    fn record_failed_duration(&self, kind: RequestKind, ctx: &mut Context) {
+        if let Some(began) = self.began[kind as usize] {
             ctx.meters.record_duration(DurationMetric::Statement, ctx.now.since(began));
         }
     }
 }
 
 /// Asks PD for the Region that contains `key`, and builds a route to its leader. If PD knows no
-/// leader, the first voter is tried.
+/// leader, the first voter is tried. `None` if PD does not serve, or knows no voter for the key.
 fn locate_key(key: &Key, pd: &Pd) -> Option<Route> {
     if !pd.is_serving() {
         return None;
@@ -404,7 +408,8 @@ pub(crate) fn newest_regions(stores: &SortedMap<StoreId, Store>) -> Vec<Arc<Regi
     let mut newest: SortedMap<RegionId, Arc<Region>> = SortedMap::new();
     for region in stores.values().flat_map(Store::local_regions) {
         let known = newest.get(&region.id);
-        if !region.peers.is_empty() && known.is_none_or(|known| known.epoch < region.epoch) {
+        let is_initialized = !region.peers.is_empty();
+        if is_initialized && known.is_none_or(|known| known.epoch < region.epoch) {
             newest.insert(region.id, region);
         }
     }

@@ -38,8 +38,8 @@ pub(crate) fn query(
     }
 }
 
-/// Whether a learner of the Region can serve a read. That needs a regular leader, since TiFlash
-/// asks it for a read index.
+/// Whether a learner of the Region can serve a read. TiFlash asks the leader for a read index, so
+/// there has to be a leader, and not a force leader, which serves no requests.
 pub(crate) fn is_served(
     region: &Region,
     stores: &SortedMap<StoreId, Store>,

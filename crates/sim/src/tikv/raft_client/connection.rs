@@ -120,8 +120,9 @@ impl Connection {
         self.last_error.is_some()
     }
 
-    /// How long the task sleeps before its next pass: not at all before the first, nor if the last
-    /// one took longer than the sleep would. TiKV: `raft_client.rs:maybe_backoff`.
+    /// How long the task sleeps before the next pass (resolve and connect) of its loop. `None`
+    /// before the first pass, and if the last one took longer than the sleep would, which also
+    /// resets a growing backoff. TiKV: `raft_client.rs:maybe_backoff`.
     pub(super) fn backoff_ms(&mut self, now: Millis, behaviors: &BehaviorReader) -> Option<u64> {
         let last_wake = self.last_wake?;
         let pause = behaviors.decide(|reconnect| match reconnect {

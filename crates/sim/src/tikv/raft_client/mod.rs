@@ -8,6 +8,7 @@
 //!
 //! Start at `RaftClient::send`. A `ConnectionTimer` identifies a task and the step that it waits
 //! for, so that late timers and answers can be ignored.
+//! The `asker` is the timer of the task that waits for an address.
 
 mod connection;
 mod metrics;
@@ -135,6 +136,7 @@ impl RaftClient {
         out: &mut Vec<ClientEvent>,
     ) {
         let target = envelope.to.store;
+        // DR Auto-Sync does not list the target as available.
         if self.is_paused(target) {
             return out.push(undelivered(&envelope));
         }
@@ -146,6 +148,7 @@ impl RaftClient {
             Some(Connection { phase: Phase::Established { .. }, .. }) => {
                 transmit(self.store, envelope, ctx, out);
             }
+            // The task is not connected yet: the message waits, unless the queue is full.
             Some(connection)
                 if ctx
                     .behaviors
@@ -202,15 +205,18 @@ impl RaftClient {
     /// Serves queued resolves from the cache, until one of them has to ask PD.
     fn run_resolver(&mut self, ctx: &mut Context) {
         while let Some(asker) = self.worker.next() {
+            // The task has ended, or moved on, while it waited for the resolver.
             if !self.is_current(asker) {
                 continue;
             }
             if let Resolution::Fresh(address) = self.resolver.resolve(asker.target, ctx.now) {
                 let address = address.to_string();
-                self.on_resolved(asker.id(), address, true, ctx);
+                let is_cached = true;
+                self.on_resolved(asker.id(), address, is_cached, ctx);
             } else {
                 self.worker.ask(asker);
-                self.ask_pd(asker, 0, ctx);
+                let delay_ms = 0;
+                self.ask_pd(asker, delay_ms, ctx);
             }
         }
     }
@@ -241,6 +247,7 @@ impl RaftClient {
         ctx: &mut Context,
         out: &mut Vec<ClientEvent>,
     ) {
+        // This is a late answer, to a request that is no longer pending.
         if !self.worker.is_asking(asker) {
             return;
         }
@@ -257,11 +264,13 @@ impl RaftClient {
             return self.ask_pd(asker, REQUEST_INTERVAL_MS, ctx);
         }
 
+        // The task may have ended meanwhile. The resolver serves the other tasks in any case.
         if self.is_current(asker) {
             match answer {
                 Ok(address) => {
                     self.resolver.insert(asker.target, address.clone(), ctx.now);
-                    self.on_resolved(asker.id(), address, false, ctx);
+                    let is_cached = false;
+                    self.on_resolved(asker.id(), address, is_cached, ctx);
                 }
                 Err(error) => self.on_resolve_failed(asker.id(), error, ctx, out),
             }
@@ -299,6 +308,7 @@ impl RaftClient {
         let record = ctx.events.latest(EventSubject::Record(target));
         let causes: Vec<EventId> = record.into_iter().chain(task_cause).collect();
         self.drop_queue(id, FailureType::Resolve, out);
+        // The verdict is part of the run's fingerprint.
         ctx.trace.add_number(store.0 << 32 ^ target.0 << 8 ^ verdict as u64);
         let conn = id.conn;
         let kind = EventKind::ResolveFailed { store, target, conn, error, verdict, attempt };
@@ -311,6 +321,7 @@ impl RaftClient {
             self.blacklist.insert(target);
             return;
         }
+        // Under the fix proposed for tikv#18440, the store asks PD about the unknown store.
         if error == GetStoreError::NotFound && ctx.behaviors.is(NotFound::Refresh) {
             out.push(ClientEvent::StoreUnknown { target, cause });
         }
@@ -331,8 +342,8 @@ impl RaftClient {
         out.extend(dropped.iter().map(|envelope| undelivered(envelope)));
     }
 
-    /// How this release reacts to a failed resolve. TiKV: `resolve.rs:get_address`, and the pull
-    /// requests that the behaviors' variants name.
+    /// How this release reacts to a failed resolve: it blacklists the target, or retries and logs
+    /// an error each time (`RetryLoud`) or a rare warning. TiKV: `resolve.rs:get_address`.
     fn resolve_verdict(
         &mut self,
         target: StoreId,
@@ -423,6 +434,7 @@ impl RaftClient {
                 let wait = until.since(ctx.now).min(CONNECT_POLL);
                 self.arm_timer(id, wait, ctx);
             }
+            // These phases wait for no timer.
             Phase::Resolving | Phase::Established { .. } => {}
         }
     }
@@ -438,6 +450,7 @@ impl RaftClient {
         let (store, target) = (self.store, id.target);
         let connection = self.connection(id);
         connection.phase = Phase::Established { address: address.clone() };
+        // A new serial invalidates the timers of the connect.
         connection.serial = ctx.queue.next_serial();
         let cause = connection.cause;
         for envelope in connection.queue.drain(..) {
@@ -463,7 +476,8 @@ impl RaftClient {
         self.next_pass(id, ctx);
     }
 
-    /// An established connection breaks. Only now is the store resolved again.
+    /// Handles the loss of an established connection: reports the store as unreachable, and starts
+    /// the task's loop over, which resolves the address again.
     pub(crate) fn on_connection_lost(
         &mut self,
         timer: ConnectionTimer,
@@ -531,6 +545,7 @@ fn transmit(
     out: &mut Vec<ClientEvent>,
 ) {
     let target = envelope.to.store;
+    // A cut link swallows the message, and the sender does not notice.
     if !ctx.network.is_open(store, target) {
         return;
     }
@@ -540,6 +555,7 @@ fn transmit(
     }
 
     let incarnation = ctx.network.incarnation(store);
+    // A delayed message still waits at its sender, and is lost if this process ends meanwhile.
     if ctx.network.is_delayed(store, target) {
         envelope.sender_incarnation = Some(incarnation);
     }
@@ -550,6 +566,7 @@ fn transmit(
             let arrival = ctx.now.after(latency + size_mib * SNAPSHOT_MS_PER_MIB);
             let incarnation = Incarnation { store, incarnation };
             let (region, to) = (envelope.region, envelope.to);
+            // The sender learns the result one latency after the snapshot has arrived.
             ctx.queue
                 .push(arrival.after(latency), Scheduled::SnapshotSent { incarnation, region, to });
             arrival

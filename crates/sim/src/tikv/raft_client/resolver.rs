@@ -121,13 +121,14 @@ impl ResolverWorker {
             // An unreachable PD has already been tried for the whole timeout.
             Some(GetStoreError::Unreachable | GetStoreError::Tombstone) | None => false,
         };
-        let question = self.pending.as_mut()?;
-        if !fails_in_grpc || question.tries == REQUEST_TRIES {
+        let request = self.pending.as_mut()?;
+        if !fails_in_grpc || request.tries == REQUEST_TRIES {
             self.pending = None;
             return None;
         }
-        question.tries += 1;
-        Some(question.tries - 1)
+        let failed_try = request.tries;
+        request.tries += 1;
+        Some(failed_try)
     }
 
     /// The worker's state, for the run's fingerprint.

@@ -153,16 +153,18 @@ impl PeerFsm {
 
     /// Whether raft-rs's configuration has the same members and roles as the applied region.
     pub(crate) fn raft_config_matches_region(&self) -> bool {
-        let mut raft = self.node.raft.prs().conf().to_conf_state();
+        let mut raft_config = self.node.raft.prs().conf().to_conf_state();
+        // raft-rs keeps the ids in hash sets, whereas `conf_state` sorts them.
         for ids in [
-            &mut raft.voters,
-            &mut raft.voters_outgoing,
-            &mut raft.learners,
-            &mut raft.learners_next,
+            &mut raft_config.voters,
+            &mut raft_config.voters_outgoing,
+            &mut raft_config.learners,
+            &mut raft_config.learners_next,
         ] {
             ids.stable_sort();
         }
-        conf_state(self.region()) == ConfState { auto_leave: false, ..raft }
+        // A region has no counterpart of `auto_leave`, so the comparison ignores it.
+        conf_state(self.region()) == ConfState { auto_leave: false, ..raft_config }
     }
 
     /// Overwrites the applied region, which only a test may do.
@@ -185,7 +187,7 @@ impl PeerFsm {
         self.node.store().rows.total()
     }
 
-    /// The same for one table.
+    /// Rows that clients have inserted into `table`, as far as this peer has applied.
     pub fn rows_of(&self, table: TableId) -> u64 {
         self.node.store().rows.in_table(table)
     }
@@ -195,7 +197,7 @@ impl PeerFsm {
         self.node.mut_store().rows.remove_table(table);
     }
 
-    /// What a leader knows of each member's log, by ascending peer id; empty for others.
+    /// The leader's view of each member's log, by ascending peer id. Empty unless this peer leads.
     pub fn progress(&self) -> Vec<PeerProgress> {
         if !self.is_leader() {
             return Vec::new();

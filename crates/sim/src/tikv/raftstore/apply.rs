@@ -66,6 +66,7 @@ impl PeerFsm {
             if entry.index <= self.applied_index() {
                 continue;
             }
+            // A CommitMerge whose source is not ready goes back to the head of the queue.
             if !self.is_applicable(&entry, out) {
                 return self.unapplied.push_front((now, entry));
             }
@@ -91,6 +92,7 @@ impl PeerFsm {
         match Proposal::decode(&entry.data) {
             Proposal::Write(table) => {
                 self.node.mut_store().rows.insert(table);
+                // The leader has just answered the client, so this write must never be lost.
                 if self.is_leader() {
                     ctx.checker.record_acknowledged(self.region_id(), entry.index, entry.term);
                 }
@@ -124,7 +126,8 @@ impl PeerFsm {
         // The leader checked the change against its own members. `remove-fail-stores` may have left
         // others here, and TiKV panics: in `apply_leave_joint` before the entry counts as applied,
         // or in `on_ready_change_peer` after the Region is written.
-        if changes.is_empty() && !before.in_joint_state() {
+        let leaves_joint_state = changes.is_empty();
+        if leaves_joint_state && !before.in_joint_state() {
             self.node.mut_store().applied = entry.index - 1;
             return self.panic_in_apply("can't leave a non-joint config", ctx);
         }
@@ -181,14 +184,19 @@ impl PeerFsm {
                     PeerChange::Remove(_) => true,
                 }
         };
-        let refused = !self.is_leader()
-            || self.node.raft.has_pending_conf()
-            || self.awaits_new_epoch()
-            || self.merge_state().is_some()
-            || !is_proposable(self.region(), changes)
-            || changes.iter().any(deposes_leader)
-            || (self.force_leader.is_none() && !self.keeps_quorum(changes));
-        if refused {
+        // Only one change of members or range may be under way at a time.
+        let is_busy = || {
+            self.node.raft.has_pending_conf()
+                || self.awaits_new_epoch()
+                || self.merge_state().is_some()
+        };
+        if !self.is_leader() || is_busy() {
+            return false;
+        }
+        if !is_proposable(self.region(), changes) || changes.iter().any(deposes_leader) {
+            return false;
+        }
+        if self.force_leader.is_none() && !self.keeps_quorum(changes) {
             return false;
         }
 
@@ -210,6 +218,7 @@ impl PeerFsm {
         let mut changer = Changer::new(self.node.raft.prs());
         let changes = conf_change.get_changes();
         match conf_change.enter_joint() {
+            // The three kinds: entering a joint configuration, leaving it, and a single change.
             Some(auto_leave) => changer.enter_joint(auto_leave, changes).is_ok(),
             None if conf_change.leave_joint() => changer.leave_joint().is_ok(),
             None => changer.simple(changes).is_ok(),
@@ -232,6 +241,8 @@ impl PeerFsm {
             .map(|peer| self.node.raft.prs().get(peer.id.0).map_or(0, |progress| progress.matched))
             .collect();
         matched.sort();
+
+        // A member can follow the log if the entries that it lacks are not yet compacted.
         let majority = matched.len() / 2 + 1;
         let Some(slowest_of_majority) = matched.len().checked_sub(majority) else {
             return false;
@@ -261,6 +272,7 @@ impl PeerFsm {
             ScheduleStep::ChangePeerV2(changes) => {
                 self.propose_change(changes, cause, ctx);
             }
+            // The receiver would refuse the leadership because of its full disk.
             ScheduleStep::TransferLeader(to) if self.is_too_full_to_lead(*to, &ctx.disks) => {}
             ScheduleStep::TransferLeader(to) if self.force_leader.is_none() => {
                 self.wake(ctx);

@@ -27,7 +27,8 @@ impl Store {
         })
     }
 
-    /// Measures the disk, and notes whether it is full. TiKV: `server.rs:init_storage_stats_task`.
+    /// Measures and returns the disk's space. For a TiKV store, also records a change of the usage
+    /// level (normal, almost full, full). TiKV: `server.rs:init_storage_stats_task`.
     pub(crate) fn check_disk(&mut self, cause: Option<EventId>, ctx: &mut Context) -> DiskSpace {
         let store = self.id();
         let space = ctx.disks.space(store, self.used_mib());
@@ -57,6 +58,7 @@ impl PeerFsm {
         if !ctx.disks.is_any_full() {
             return true;
         }
+        // The write could not commit without followers whose disks are full.
         if !has_quorum_without(self.region(), &self.full_followers(&ctx.disks)) {
             return false;
         }
@@ -83,6 +85,7 @@ impl PeerFsm {
     pub(super) fn is_too_full_to_lead(&self, member: Peer, disks: &Disks) -> bool {
         match disks.usage(member.store) {
             DiskUsage::Normal => false,
+            // An almost full member takes over only from a leader that lacks space too.
             DiskUsage::AlmostFull => disks.usage(self.store()) == DiskUsage::Normal,
             DiskUsage::AlreadyFull => true,
         }
@@ -135,6 +138,7 @@ impl PeerFsm {
                 let next = self.node.raft.prs().get(peer.id.0).map(|progress| progress.next_idx);
                 (disks.usage(peer.store), Reverse(next))
             });
+            // Too many members are down: even all full followers would not make a quorum.
             let Some(best) = best else { return Vec::new() };
             left_out.retain(|store| *store != best.store);
             needed.push(best.store);

@@ -88,42 +88,53 @@ impl PeerFsm {
             return self.refuse_force_leader(ForceLeaderRefusal::NotInitialized, cause, ctx);
         }
 
-        let raft = &self.node.raft;
-        // An old leader may still hold its lease and serve reads from it. Two leaders would then
-        // answer differently, so the peer first waits until any lease is over.
-        let wait_ticks = if self.is_leader() {
-            // An awake leader hears from a quorum, or soon steps down by check-quorum. PD asks
-            // again.
-            if self.hibernation.is_ordered() {
-                return self.refuse_force_leader(ForceLeaderRefusal::AlreadyLeader, cause, ctx);
-            }
-            // Two rounds of check-quorum depose a leader that nobody answers.
-            Some((2 * ELECTION_TICKS).saturating_sub(raft.election_elapsed))
-        } else if raft.promotable() && self.leader_id().is_some() {
-            // It has heard from its leader lately. PD sends the plan again at the next round.
-            if self.hibernation.may_hear_from_leader() {
-                return self.refuse_force_leader(ForceLeaderRefusal::LeaderLease, cause, ctx);
-            }
-            Some(raft.randomized_election_timeout().saturating_sub(raft.election_elapsed))
-        } else {
-            None
+        let wait_ticks = match self.ticks_until_lease_ends() {
+            Ok(wait_ticks) => wait_ticks,
+            Err(refusal) => return self.refuse_force_leader(refusal, cause, ctx),
+        };
+        let failed = failed.to_vec();
+        let Some(ticks) = wait_ticks else {
+            // No old leader's lease has to be waited out.
+            return self.enter_pre_force_leader(failed, cause, ctx, out);
         };
 
-        let failed = failed.to_vec();
-        match wait_ticks {
-            Some(ticks) => {
-                let phase = Phase::WaitTicks(ticks);
-                self.force_leader = Some(ForceLeader { phase, failed, since: ctx.now, cause });
-                // The wait counts from now, without the ticks that the peer has slept through.
-                self.hibernation.take_missing_ticks();
-                if self.is_leader() {
-                    self.wake(ctx);
-                } else {
-                    self.wake_to_chaos(ctx);
-                }
-            }
-            None => self.enter_pre_force_leader(failed, cause, ctx, out),
+        let phase = Phase::WaitTicks(ticks);
+        self.force_leader = Some(ForceLeader { phase, failed, since: ctx.now, cause });
+        // The wait counts from now, without the ticks that the peer has hibernated through.
+        self.hibernation.take_missing_ticks();
+        // The peer has to tick while it waits. TiKV's state Chaos keeps a follower awake.
+        if self.is_leader() {
+            self.wake(ctx);
+        } else {
+            self.wake_to_chaos(ctx);
         }
+    }
+
+    /// How many ticks to wait until an old leader's lease is certainly over; `None` if there is no
+    /// lease to wait for. Within its lease, the old leader could serve reads beside the new one.
+    ///
+    /// Fails if the region still seems to have a working leader. PD then sends its plan again.
+    fn ticks_until_lease_ends(&self) -> Result<Option<usize>, ForceLeaderRefusal> {
+        let raft = &self.node.raft;
+        if self.is_leader() {
+            // An awake leader hears from a quorum, or soon steps down by check-quorum.
+            let is_awake = self.hibernation.is_ordered();
+            if is_awake {
+                return Err(ForceLeaderRefusal::AlreadyLeader);
+            }
+            // Two rounds of check-quorum depose a leader that nobody answers.
+            return Ok(Some((2 * ELECTION_TICKS).saturating_sub(raft.election_elapsed)));
+        }
+
+        let is_voter_with_leader = raft.promotable() && self.leader_id().is_some();
+        if !is_voter_with_leader {
+            return Ok(None);
+        }
+        // An awake follower that still knows its leader has heard from it lately.
+        if self.hibernation.may_hear_from_leader() {
+            return Err(ForceLeaderRefusal::LeaderLease);
+        }
+        Ok(Some(raft.randomized_election_timeout().saturating_sub(raft.election_elapsed)))
     }
 
     /// Asks all voters for their votes, since only the answers show which of them are alive.
@@ -152,6 +163,7 @@ impl PeerFsm {
 
         let phase = Phase::PreForceLeader;
         self.force_leader = Some(ForceLeader { phase, failed, since: ctx.now, cause });
+        // The votes are counted on a tick, so the peer must not hibernate.
         self.wake_to_chaos(ctx);
         self.handle_ready(ctx, out);
     }
@@ -183,7 +195,7 @@ impl PeerFsm {
         let is_voter = |role| {
             matches!(role, PeerRole::Voter | PeerRole::IncomingVoter | PeerRole::DemotingVoter)
         };
-        let expected: Vec<PeerId> = self
+        let live_voters: Vec<PeerId> = self
             .region()
             .peers
             .iter()
@@ -196,13 +208,14 @@ impl PeerFsm {
 
         // A vote from a store declared failed means that it is alive. The peer itself may be a
         // learner.
-        let check_vote = |&(id, granted): &(PeerId, bool)| match (expected.contains(&id), granted) {
-            (true, true) => None,
-            (true, false) => Some(VoteError::Rejected(id)),
-            (false, _) if id == self.id() => None,
-            (false, _) => Some(VoteError::Unexpected { from: id, granted }),
-        };
-        let fault = match raft.state {
+        let check_vote =
+            |&(id, granted): &(PeerId, bool)| match (live_voters.contains(&id), granted) {
+                (true, true) => None,
+                (true, false) => Some(VoteError::Rejected(id)),
+                (false, _) if id == self.id() => None,
+                (false, _) => Some(VoteError::Unexpected { from: id, granted }),
+            };
+        let vote_error = match raft.state {
             StateRole::Candidate => votes.iter().find_map(check_vote),
             StateRole::Follower | StateRole::Leader | StateRole::PreCandidate => {
                 Some(VoteError::NotCandidate)
@@ -210,12 +223,12 @@ impl PeerFsm {
         };
 
         let cause = state.cause;
-        if let Some(why) = fault {
+        if let Some(why) = vote_error {
             self.abandon_force_leader();
-            let refusal = ForceLeaderRefusal::VoteFailed { alive: expected, why };
+            let refusal = ForceLeaderRefusal::VoteFailed { alive: live_voters, why };
             return self.refuse_force_leader(refusal, cause, ctx);
         }
-        if expected.iter().all(|id| votes.contains(&(*id, true))) {
+        if live_voters.iter().all(|id| votes.contains(&(*id, true))) {
             self.become_force_leader(ctx);
         }
     }
@@ -314,6 +327,7 @@ impl PeerFsm {
         if self.node.raft.promotable() {
             self.campaign(ctx, out);
         }
+        // Stay awake until the region has a leader again.
         self.wake_to_chaos(ctx);
     }
 

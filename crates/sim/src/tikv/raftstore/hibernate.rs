@@ -3,6 +3,9 @@
 //!
 //! A member on a dead store never agrees. Up to 8.5.4 it keeps its region awake for ever, later
 //! only until it counts as down.
+//!
+//! The states have TiKV's names. Ordered: awake as usual. Chaos: kept awake, because the leader may
+//! be gone. Idle: asleep. PreChaos: asleep, without a message from the leader since the last check.
 
 use raft::eraftpb::{Message, MessageType};
 
@@ -108,8 +111,9 @@ impl PeerFsm {
         }
     }
 
-    /// Whether enough members have the whole log, and the leader has no pending work. TiKV:
-    /// `peer.rs:check_before_tick`.
+    /// Whether a leader may hibernate: enough members have the whole log, and no recovery, DR
+    /// Auto-Sync catch-up, applying or leader transfer is pending.
+    /// TiKV: `peer.rs:check_before_tick`.
     fn leader_may_sleep(&self, ctx: &Context) -> bool {
         let last = self.last_index();
         let progress = |peer: PeerId| self.node.raft.prs().get(peer.0);
@@ -186,7 +190,8 @@ impl PeerFsm {
         }
     }
 
-    /// Resumes normal ticking. TiKV: `reset_raft_tick(GroupState::Ordered)`.
+    /// Wakes the peer: resumes its Raft ticks and, for a leader, its heartbeats to PD.
+    /// TiKV: `reset_raft_tick(GroupState::Ordered)`.
     pub(super) fn wake(&mut self, ctx: &mut Context) {
         self.hibernation.state = GroupState::Ordered;
         self.hibernation.agreed.clear();

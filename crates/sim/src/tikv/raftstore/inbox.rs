@@ -24,11 +24,12 @@ impl Store {
         self.last_received.insert(envelope.from.store, ctx.now);
         // The region was merged into another while the sender was away: it learns into which, and
         // can catch up or destroy itself. TiKV: `fsm/store.rs:check_msg`.
-        if !matches!(envelope.body, MessageBody::Gc | MessageBody::MergedInto(_))
-            && self.answer_for_merged(&envelope, ctx)
-        {
+        let is_answer = matches!(envelope.body, MessageBody::Gc | MessageBody::MergedInto(_));
+        if !is_answer && self.answer_for_merged(&envelope, ctx) {
             return;
         }
+
+        // Messages about membership are handled by the store, and never reach a peer.
         match &envelope.body {
             MessageBody::MergedInto(target) => return self.on_merged_into(&envelope, target, ctx),
             MessageBody::Gc => return self.on_gc(&envelope, ctx),
@@ -73,6 +74,13 @@ impl Store {
             self.create_peer(&envelope, ctx);
         }
 
+        self.deliver_to_peer(envelope, ctx);
+    }
+
+    /// Hands a checked message to its peer. A snapshot also affects the store's other peers: it may
+    /// have to wait for them, or replace those that were merged into its region.
+    fn deliver_to_peer(&mut self, envelope: Box<Envelope>, ctx: &mut Context) {
+        let region = envelope.region;
         // Two peers of a store never share keys, so the snapshot waits until the other has applied
         // its split or merge. The leader sends it again. TiKV: `fsm/peer.rs:check_snapshot`.
         if let MessageBody::Snapshot(_, range, _) = &envelope.body
@@ -93,6 +101,7 @@ impl Store {
         };
         self.with_peer(region, ctx, |peer, ctx, out| peer.on_message(envelope, ctx, out));
         if let Some((range, cause)) = snapshot {
+            // The snapshot changes the replica's size.
             self.cached_used_mib = None;
             self.destroy_merged_by_snapshot(&range, cause, ctx);
         }
@@ -131,6 +140,7 @@ impl Store {
     /// a split. TiKV: `fsm/peer.rs:check_snapshot`, `fsm/store.rs:maybe_create_peer`.
     fn overlaps_other_region(&self, range: &Region) -> bool {
         let others = self.peers().filter(|peer| peer.region_id() != range.id);
+        // A peer known to be merged into `range` is no obstacle: the snapshot replaces it.
         let overlaps = |peer: &PeerFsm| {
             peer.region().overlaps(range) && !self.is_merged_into(peer.region_id(), range)
         };
@@ -153,7 +163,11 @@ impl Store {
         let MessageBody::Raft(message) = &envelope.body else { return };
         let (region, peer, store) = (envelope.region, envelope.to.id, self.id());
         let is_from_leader = message.get_msg_type() == MessageType::MsgHeartbeat;
-        if is_from_leader && self.refused_terms.insert(region, message.term) != Some(message.term) {
+        if !is_from_leader {
+            return;
+        }
+        let last_recorded_term = self.refused_terms.insert(region, message.term);
+        if last_recorded_term != Some(message.term) {
             let tombstone = ctx.events.latest(EventSubject::Peer(region, peer));
             let causes: Vec<_> = tombstone.into_iter().chain(envelope.cause).collect();
             ctx.emit(EventKind::TombstoneRefused { region, peer, store }, causes);
@@ -164,11 +178,13 @@ impl Store {
     fn create_peer(&mut self, envelope: &Envelope, ctx: &mut Context) {
         let (region, store, id) = (envelope.region, self.id(), envelope.to.id);
         let mut storage = PeerStorage::uninitialized(region);
+        // An earlier process may have left a term and a vote, which the new peer has to honor.
         storage.hard_state = self.hard_states.remove(&region).unwrap_or_default();
         // Only term and vote carry over. A peer that tikv-ctl left without members had a log.
         storage.hard_state.commit = 0;
 
-        let mut fsm = PeerFsm::new(store, id, storage, 1, envelope.cause, ctx);
+        let empty_size_mib = 1;
+        let mut fsm = PeerFsm::new(store, id, storage, empty_size_mib, envelope.cause, ctx);
         fsm.adopt_replication(self.replication.clone(), ctx);
         self.peers.insert(region, Box::new(fsm));
         ctx.checker.check_created_peer(region, store, id);
@@ -210,6 +226,7 @@ impl Store {
         let Some(peer) = self.peer(region) else { return };
         if peer.id() == envelope.to.id && peer.region().epoch < envelope.epoch {
             self.destroy_peer(region, DestroyReason::NotAMember, envelope.cause, ctx);
+            // An unsafe recovery plan may have been waiting for this peer.
             self.advance_plan(ctx);
         }
     }

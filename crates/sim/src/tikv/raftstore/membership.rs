@@ -85,6 +85,7 @@ pub(crate) fn has_quorum_without(region: &Region, failed: &[StoreId]) -> bool {
 pub(crate) fn is_proposable(region: &Region, changes: &[PeerChange]) -> bool {
     let role_of = |peer: Peer| region.peer(peer.id).map(|member| member.role);
     match changes {
+        // An empty list leaves a joint state, and nothing else may be proposed in one.
         [] => region.in_joint_state(),
         [_] => !region.in_joint_state(),
         // Several changes go through a joint state, in which old and new voters both have to agree

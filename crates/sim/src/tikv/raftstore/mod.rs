@@ -287,8 +287,8 @@ impl Store {
         self.tombstones.insert(region.id, Tombstone { id, region, merged_into: None });
     }
 
-    /// Starts the process on what the disk holds; its first store heartbeat leaves in
-    /// `heartbeat_in` milliseconds.
+    /// Starts the process, and a peer for each replica on the disk. The first store heartbeat
+    /// leaves in `heartbeat_in` milliseconds.
     pub(crate) fn start(&mut self, heartbeat_in: u64, cause: Option<EventId>, ctx: &mut Context) {
         assert!(!self.running, "store {} runs already", self.id());
         self.incarnation = ctx.network.listen(self.id(), &self.meta.peer_address());
@@ -330,6 +330,7 @@ impl Store {
         }
     }
 
+    /// Erases the disk of a stopped store for good.
     pub(crate) fn lose_disk(&mut self) {
         assert!(!self.running, "store {} runs", self.id());
         self.disk.clear();
@@ -369,9 +370,11 @@ impl Store {
         self.disk.keys().copied().collect()
     }
 
+    /// Sends the periodic store heartbeat, unless the timer belongs to an earlier process.
     pub(crate) fn on_store_tick(&mut self, incarnation: Incarnation, ctx: &mut Context) {
         if self.running && incarnation == self.incarnation() {
-            self.heartbeat_pd(None, ctx);
+            let recovery_report = None;
+            self.heartbeat_pd(recovery_report, ctx);
             ctx.schedule(STORE_HEARTBEAT_MS, Scheduled::StoreTick(incarnation));
         }
     }
@@ -454,6 +457,7 @@ impl Store {
 
     /// Passes a step of a PD operator to the region's peer.
     pub(crate) fn on_schedule(&mut self, schedule: &ScheduleRequest, ctx: &mut Context) {
+        // A merge needs the target's peer on this store to be exactly as PD describes it.
         if let ScheduleStep::Merge(target) = &schedule.step
             && self.peer(target.id).map(PeerFsm::region) != Some(target)
         {
@@ -532,6 +536,7 @@ impl Store {
         let (store, region, epoch) = (self.id(), storage.region.id, storage.region.epoch);
         let mut fsm = PeerFsm::new(store, id, storage, size_mib, cause, ctx);
         fsm.adopt_replication(self.replication.clone(), ctx);
+        // The new replica changes the store's total size.
         self.cached_used_mib = None;
         self.peers.insert(region, Box::new(fsm));
 
@@ -587,10 +592,10 @@ impl Store {
         for (region, why, cause) in out.destroyed {
             self.destroy_peer(region, why, cause, ctx);
         }
-        for question in out.split_requests {
+        for request in out.split_requests {
             let incarnation = self.incarnation();
             if let Some(latency) = ctx.network.latency_to_pd(self.id()) {
-                ctx.schedule(latency, Scheduled::AskSplit(Box::new(question), incarnation));
+                ctx.schedule(latency, Scheduled::AskSplit(Box::new(request), incarnation));
             }
         }
         for split in out.splits {
@@ -656,7 +661,8 @@ impl Store {
         for (region, member) in regions {
             self.with_peer(region, ctx, |peer, ctx, out| {
                 if peer.is_leader() {
-                    peer.on_undelivered(member.id, false, ctx, out);
+                    let is_snapshot = false;
+                    peer.on_undelivered(member.id, is_snapshot, ctx, out);
                 } else if peer.leader_id() == Some(member.id) {
                     peer.wake_to_chaos(ctx);
                 }
@@ -666,6 +672,7 @@ impl Store {
 
     /// Feeds the state of the process, the peers and the disk into the run's fingerprint.
     pub(crate) fn digest(&self, fold: &mut impl FnMut(u64)) {
+        // Flags share a word with a number, in high bits that the number does not reach.
         fold(self.id().0);
         let process = u64::from(self.waits_for_pd()) << 1 | u64::from(self.running);
         fold(process << 32 | self.incarnation);

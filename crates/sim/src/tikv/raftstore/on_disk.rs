@@ -60,8 +60,8 @@ impl Store {
         self.peers.get(&region).map(|peer| peer.on_disk()).or_else(stopped)
     }
 
-    /// raft-rs refuses a configuration without voters, which `remove-fail-stores` can leave behind.
-    /// The process then ends while it starts. TiKV: `fsm/store.rs:init`.
+    /// Fails if a region on the disk has no voter, which `remove-fail-stores` can cause. raft-rs
+    /// refuses such a configuration, so the process ends at its start. TiKV: `fsm/store.rs:init`.
     pub(crate) fn check_voters(&self) -> Result<(), StartError> {
         let mut regions = self.disk.values().map(|peer| &peer.storage.region);
         match regions.find(|region| conf_state(region).voters.is_empty()) {
@@ -94,6 +94,7 @@ impl Store {
     /// Returns the Regions that have changed.
     pub(crate) fn remove_fail_stores(&mut self, request: &RemoveFailStores) -> Vec<RegionId> {
         let mut changed = Vec::new();
+        // A request that names no region applies to all of them.
         let is_named =
             |region: &RegionId| request.regions.is_empty() || request.regions.contains(region);
         let peers = self.disk.iter_mut().filter(|(region, _)| is_named(region));
@@ -120,6 +121,7 @@ impl Store {
     }
 }
 
+/// Drops the members on `failed` stores. With `promote_learner`, a lone learner becomes a voter.
 fn remove_members(region: &mut Region, failed: &[StoreId], promote_learner: bool) {
     region.peers.retain(|peer| !failed.contains(&peer.store));
     // Only a sole survivor is promoted: with others left, one of them could have a longer log.

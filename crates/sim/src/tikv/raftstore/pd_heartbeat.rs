@@ -8,6 +8,7 @@ use crate::proto::message::RegionHeartbeat;
 use crate::runtime::context::Context;
 
 impl PeerFsm {
+    /// Sends the periodic region heartbeat, and schedules the next on a leader that is awake.
     pub(super) fn on_pd_tick(&mut self, ctx: &mut Context, out: &mut Outbox) {
         self.pd_tick_armed = false;
         self.heartbeat_pd(ctx, out);
@@ -54,6 +55,7 @@ impl PeerFsm {
 
         let replication = self.region_replication();
         let last_member_change = ctx.events.latest(EventSubject::Members(region.id));
+        // The cause is the later of the last change of members and the leader's election.
         out.heartbeats.push(RegionHeartbeat {
             leader: self.as_member(),
             term: self.term(),

@@ -3,6 +3,9 @@
 //! A peer receives messages, ticks and proposals. It answers through an [`Outbox`]: messages to
 //! other peers, heartbeats to PD, and requests to its store. Applying the log is in `apply`,
 //! hibernation in `hibernate`, unsafe recovery in `force_leader` and `recovery`.
+//!
+//! A `cause` is the earlier event that a new event names as its reason. The applier is the store's
+//! apply thread, which an injected fault can hold (pause).
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -49,6 +52,8 @@ pub const PEER_DOWN_MS: u64 = 10 * MINUTE;
 const LOG_GC_TICKS: u64 = 3;
 /// The log is compacted once every member has this many entries. TiKV: `raft-log-gc-threshold`.
 const LOG_GC_THRESHOLD: u64 = 50;
+/// The most bytes of entries in one append message. TiKV: `raft-max-size-per-msg`.
+const MAX_MESSAGE_BYTES: u64 = 1 << 20;
 
 pub struct PeerFsm {
     pub(super) node: RawNode<PeerStorage>,
@@ -127,7 +132,7 @@ impl PeerFsm {
             min_election_tick: ELECTION_TICKS,
             max_election_tick: 2 * ELECTION_TICKS,
             applied: storage.applied,
-            max_size_per_msg: 1 << 20,
+            max_size_per_msg: MAX_MESSAGE_BYTES,
             max_inflight_msgs: super::disk_full::MAX_INFLIGHT,
             // A leader that does not hear from a majority steps down, and a peer that was cut off
             // asks before it campaigns, so that it does not depose a healthy leader when it
@@ -183,11 +188,11 @@ impl PeerFsm {
         }
 
         // Random offsets keep the peers of a store from ticking at the same instant.
-        let phase = ctx.prng.between(1, TICK_MS);
+        let tick_offset_ms = ctx.prng.between(1, TICK_MS);
         peer.tick_armed = true;
-        ctx.schedule(phase, Scheduled::PeerTick(peer.timer()));
-        let stale_phase = ctx.prng.between(1, STALE_CHECK_MS);
-        ctx.schedule(stale_phase, Scheduled::StaleTick(peer.timer()));
+        ctx.schedule(tick_offset_ms, Scheduled::PeerTick(peer.timer()));
+        let stale_check_offset_ms = ctx.prng.between(1, STALE_CHECK_MS);
+        ctx.schedule(stale_check_offset_ms, Scheduled::StaleTick(peer.timer()));
         peer
     }
 
@@ -201,7 +206,8 @@ impl PeerFsm {
         PeerTimer { store: self.store, region: self.region_id(), serial: self.serial }
     }
 
-    /// The peer's hard state, log position, epoch and role, for the run's fingerprint.
+    /// The peer's hard state, log position, merge, epoch and role, for the run's fingerprint. The
+    /// shifts only mix two values into one word.
     pub(super) fn digest(&self) -> [u64; 10] {
         [
             self.id.0,
@@ -288,6 +294,7 @@ impl PeerFsm {
         // Force leader counts in ticks, and has to look at the votes before raft-rs ends the
         // election.
         self.check_force_leader(ctx, out);
+        // A follower that has just woken also makes up for the ticks that it slept through.
         let missed = self.hibernation.take_missing_ticks();
         self.tick_raft(missed + 1, ctx);
         self.ticks += 1;
@@ -318,6 +325,7 @@ impl PeerFsm {
         out: &mut Outbox,
     ) {
         let from = envelope.from;
+        // A peer without a cause of its own adopts the sender's, so that its events have one.
         if self.cause.is_none() {
             self.cause = envelope.cause;
         }
@@ -327,6 +335,7 @@ impl PeerFsm {
         match envelope.body {
             MessageBody::Raft(message) => self.on_raft_message(message, ctx),
             MessageBody::Snapshot(message, region, size_mib) => {
+                // raft-rs's snapshot has no key range: keep the region until it is restored.
                 self.snapshot_region = Some(region);
                 self.size_mib = size_mib;
                 self.on_raft_message(message, ctx);
@@ -355,6 +364,7 @@ impl PeerFsm {
         }
 
         self.wake_for_message(&message, ctx);
+        // The region evidently has a leader, so the stale check starts counting anew.
         if self.is_leader() || self.leader_id() == Some(PeerId(message.from)) {
             self.leader_missed_since = None;
         }
@@ -380,6 +390,7 @@ impl PeerFsm {
     /// happens to stores that come back after a recovery has replaced them. raft-rs: `raft_log.rs`,
     /// `commit_to` and `maybe_append`.
     fn log_conflict_error(&self, message: &Message) -> Option<String> {
+        // raft-rs ignores the contents of a message from an earlier term.
         if message.term < self.term() {
             return None;
         }
@@ -426,6 +437,7 @@ impl PeerFsm {
 
     /// Proposes a log compaction if one is due. TiKV: `fsm/peer.rs:on_raft_gc_log_tick`.
     fn maybe_compact_log(&mut self, ctx: &mut Context) {
+        // The log of a merge's source is kept, because the target still needs its entries.
         let is_due = self.ticks.is_multiple_of(LOG_GC_TICKS) && self.merge_state().is_none();
         if !self.is_leader() || !is_due {
             return;
@@ -449,9 +461,9 @@ impl PeerFsm {
         self.propose_compaction(first_kept - 1, ctx);
     }
 
-    /// From 8.5.2 to 8.5.4 the log GC tick cancels snapshots that are older than the other members'
-    /// logs, although the leader's log still reaches back to them (tikv#18872). While clients go on
-    /// writing, the next snapshot is canceled in the same way.
+    /// Cancels snapshots in flight that are older than the other members' logs, although the
+    /// leader's log still reaches back to them. This is a bug of 8.5.2 to 8.5.4 (tikv#18872): while
+    /// clients go on writing, the next snapshot is canceled in the same way.
     fn cancel_outdated_snapshots(&mut self, ctx: &mut Context) {
         // A member that is behind the compacted log does not count. A new member, at index 0, does,
         // and so protects every snapshot.
@@ -465,7 +477,9 @@ impl PeerFsm {
         for peer in &region.peers {
             let progress = self.node.raft.prs().get(peer.id.0);
             let snapshot_index = progress.map_or(0, |progress| progress.pending_snapshot);
+            // For raft-rs, index 0 means that no snapshot is in flight.
             let is_outdated = snapshot_index != 0 && snapshot_index + 1 < replicated;
+            // The other releases cancel a snapshot only once the log is compacted past it.
             if !is_outdated || ctx.behaviors.is(SnapshotCancel::WhenLogIsCut) {
                 continue;
             }
@@ -503,19 +517,10 @@ impl PeerFsm {
             // still writes them: its own disk is one vote of the quorum like any other.
             self.send_messages(ready.take_messages(), out);
 
-            // A snapshot replaces the peer's data and its log, and with them the merge and the
-            // committed entries that were still to be applied. It brings the region's members
-            // along.
             if !ready.snapshot().is_empty() {
-                let region = self.snapshot_region.take().expect("a snapshot comes with its region");
-                if ctx.machines.is_apply_paused(self.store) {
-                    self.applied_before_snapshot.get_or_insert(self.node.store().applied);
-                }
-                self.node.mut_store().restore(ready.snapshot(), region);
-                self.merging = Merging::default();
-                self.unapplied.clear();
-                self.assign_commit_groups(ctx);
+                self.restore_snapshot(ready.snapshot(), ctx);
             }
+            // 0 if there is no snapshot.
             let snapshot_index = ready.snapshot().get_metadata().index;
 
             // The entries and the hard state (term, vote, commit index) are written before any
@@ -560,6 +565,22 @@ impl PeerFsm {
         }
     }
 
+    /// Replaces the peer's data, log and members by a snapshot's. A merge in progress and the
+    /// committed entries that were still to be applied are dropped with the old log.
+    fn restore_snapshot(&mut self, snapshot: &raft::eraftpb::Snapshot, ctx: &mut Context) {
+        let region = self.snapshot_region.take().expect("a snapshot comes with its region");
+        // While the applier is held, the peer goes on reporting its old applied index.
+        if ctx.machines.is_apply_paused(self.store) {
+            self.applied_before_snapshot.get_or_insert(self.node.store().applied);
+        }
+
+        self.node.mut_store().restore(snapshot, region);
+        self.merging = Merging::default();
+        self.unapplied.clear();
+        // raft-rs forgets DR Auto-Sync's commit groups when it restores a snapshot.
+        self.assign_commit_groups(ctx);
+    }
+
     /// Sends messages that must wait for the log write: at once, or after a slow disk's delay.
     fn send_after_persist(&mut self, messages: Vec<Message>, ctx: &mut Context, out: &mut Outbox) {
         let disk_ms = ctx.machines.disk_delay_ms(self.store);
@@ -580,7 +601,7 @@ impl PeerFsm {
         ctx.emit(EventKind::SnapshotApplied { region, store, index }, self.cause);
     }
 
-    /// The peer has become the leader, or is no longer. TiKV: `peer.rs:on_role_changed`.
+    /// Handles the peer's gaining or losing the leadership. TiKV: `peer.rs:on_role_changed`.
     fn on_role_changed(&mut self, ctx: &mut Context, out: &mut Outbox) {
         self.hibernation.was_leader = self.is_leader();
         let (region, peer, store, term) = (self.region_id(), self.id, self.store, self.term());
@@ -597,6 +618,8 @@ impl PeerFsm {
             let cause = ctx.emit(kind, last_leader_event.or(self.cause));
             self.cause = Some(cause);
 
+            // Check that the new leader has every acknowledged write. A force leader may lack some,
+            // which are then reported as lost.
             let forced = self.force_leader.is_some();
             let log = self.node.store();
             ctx.checker.check_new_leader(
@@ -629,6 +652,7 @@ impl PeerFsm {
         messages.sort_by_key(|message| message.to);
         for message in messages {
             let to = PeerId(message.to);
+            // Without a known store the message cannot be addressed. Raft tolerates the loss.
             let Some(to) = self.find_peer(to) else { continue };
             let body = if message.get_msg_type() == MessageType::MsgSnapshot {
                 MessageBody::Snapshot(message, self.region().clone(), self.size_mib)

@@ -160,6 +160,8 @@ pub(crate) fn decode_changes(bytes: &[u8]) -> (u64, Vec<PeerChange>) {
     let number =
         |bytes: &[u8]| u64::from_le_bytes(bytes.try_into().expect("a number has eight bytes"));
     let (conf_ver, bytes) = bytes.split_at(8);
+    // Each change has its kind in byte 0, then eight bytes each of peer id and store id. The role
+    // of a removed peer is not encoded, so `Learner` is only a placeholder there.
     let decode = |change: &[u8]| {
         let id = PeerId(number(&change[1..9]));
         let store = StoreId(number(&change[9..17]));

@@ -6,8 +6,8 @@ use crate::base::region::{Key, Peer, Region};
 /// The regions after a split: the old one, which keeps the last range (`right-derive-when-split`),
 /// and the new ones in key order. All have their peers on the same stores, in the same roles.
 ///
-/// The version grows by the number of new regions, and all begin with that epoch. `None` where the
-/// keys do not ascend strictly inside the region.
+/// The version grows by the number of new regions, and all begin with that epoch. `None` if the
+/// keys do not ascend strictly inside the region, or a part lacks one peer id for each member.
 pub(super) fn split(region: &Region, split: &Split) -> Option<(Region, Vec<Region>)> {
     let mut derived = region.clone();
     derived.epoch.version += split.parts.len() as u64;

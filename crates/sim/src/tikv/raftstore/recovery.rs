@@ -69,6 +69,7 @@ impl Store {
         if self.plan.as_ref().is_some_and(blocks) {
             return;
         }
+        // Drop the tasks that the replaced plan has left unfinished.
         for peer in self.peers.values_mut().filter(|peer| peer.is_busy_with_plan()) {
             peer.recovery_task = None;
         }
@@ -145,12 +146,13 @@ impl Store {
         if overlapping {
             return;
         }
-        let Some(me) = region.peer_on(self.id()) else { return };
+        let Some(local_peer) = region.peer_on(self.id()) else { return };
 
         let region = std::sync::Arc::new(region.clone());
         let cause = ctx.emit(EventKind::EmptyRegionCreated(region.clone()), cause);
         ctx.client_stats.count_lost_in_range(&region);
-        self.bootstrap_peer(region.clone(), me.id, 1, Some(cause), ctx);
+        let empty_size_mib = 1;
+        self.bootstrap_peer(region.clone(), local_peer.id, empty_size_mib, Some(cause), ctx);
         if let Some(peer) = self.peers.get_mut(&region.id) {
             peer.campaign(ctx, out);
         }
@@ -179,8 +181,11 @@ impl Store {
             // Each phase ends when the last peer is done. A report is due only when everything
             // committed is applied, so that PD compares what the peers really have.
             match phase {
-                PlanPhase::EnterForceLeader => self.wait_apply(false, ctx.now),
-                PlanPhase::Execute => self.wait_apply(true, ctx.now),
+                PlanPhase::EnterForceLeader | PlanPhase::Execute => {
+                    // Force leaders that were just entered stay for the plan that follows.
+                    let exit_force_leader = phase == PlanPhase::Execute;
+                    self.wait_apply(exit_force_leader, ctx.now);
+                }
                 PlanPhase::WaitApply { exit_force_leader } => {
                     self.finish_plan(exit_force_leader, ctx);
                 }
@@ -189,6 +194,7 @@ impl Store {
     }
 
     /// Enters the last phase, in which every peer applies its outstanding entries.
+    /// `exit_force_leader` says whether the force leaders step down afterwards.
     fn wait_apply(&mut self, exit_force_leader: bool, now: Millis) {
         for peer in self.peers.values_mut() {
             peer.start_wait_apply();
@@ -224,6 +230,7 @@ impl Store {
         self.heartbeat_pd(Some(report), ctx);
     }
 
+    /// Handles PD's response to a store heartbeat: the DR Auto-Sync status, and any recovery plan.
     pub(crate) fn on_heartbeat_response(
         &mut self,
         response: StoreHeartbeatResponse,
@@ -239,6 +246,7 @@ impl Store {
     /// calls this. TiKV: `unsafe_recovery.rs:check_timeout`.
     pub(super) fn expire_plan(&mut self, region: RegionId, now: Millis) {
         let Some(execution) = &mut self.plan else { return };
+        // A `Stuck` task models a TiKV bug in which the store never reports, and never times out.
         let busy = self.peers.get(&region).is_some_and(|peer| {
             peer.is_busy_with_plan() && !matches!(peer.recovery_task, Some(RecoveryTask::Stuck))
         });
@@ -298,6 +306,7 @@ impl PeerFsm {
             return;
         }
         // A joint state that was left over has to end first: raft-rs makes one change at a time.
+        // An empty list of changes leaves it, and `advance_demotion` demotes afterwards.
         if self.region().in_joint_state() {
             let proposed = self.propose_change(&[], cause, ctx);
             let target = self.last_index();
@@ -338,20 +347,22 @@ impl PeerFsm {
                     let causes = plan_event.into_iter().chain(lost);
                     ctx.emit(EventKind::LearnerSkipped { region, peer: member }, causes);
                 }
+                // These roles exist only in a joint state, which `demote` has ended before.
                 PeerRole::IncomingVoter | PeerRole::DemotingVoter => {}
             }
         }
 
         // A learner can be force leader, where no voter is left. The region needs a voter to go on.
-        let me = self.as_member();
-        if me.role == PeerRole::Learner {
-            changes.push(PeerChange::AddVoter(Peer { role: PeerRole::Voter, ..me }));
+        let this_peer = self.as_member();
+        if this_peer.role == PeerRole::Learner {
+            changes.push(PeerChange::AddVoter(Peer { role: PeerRole::Voter, ..this_peer }));
         }
         if changes.is_empty() {
             return;
         }
 
         let kind = EventKind::DemotionProposed { region, store, changes: changes.clone() };
+        // The change's cause is set afterwards: its event is emitted only if the proposal succeeds.
         if self.propose_change(&changes, None, ctx) {
             self.change_cause = Some(ctx.emit(kind, plan_event));
             let target = self.last_index();
@@ -377,6 +388,7 @@ impl PeerFsm {
         if *after_exit {
             let failed = failed.clone();
             self.recovery_task = match ctx.behaviors.read() {
+                // Some releases never clear the task: unless a demotion follows, the plan hangs.
                 ResidualJoint::NeverReports => Some(RecoveryTask::Stuck),
                 ResidualJoint::Reports => None,
             };

@@ -37,6 +37,7 @@ impl Store {
     /// Handles PD's DR Auto-Sync status. A new state limits messages to its available stores,
     /// switches every peer's commit rule, and makes every leader report to PD.
     pub(crate) fn on_replication(&mut self, status: Option<Arc<DrStatus>>, ctx: &mut Context) {
+        // PD repeats the status with every heartbeat. State id 0 stands for no DR Auto-Sync.
         if self.replication_state() == status.as_ref().map_or(0, |status| status.state_id) {
             return;
         }
@@ -77,6 +78,7 @@ impl PeerFsm {
 
     /// Stores PD's status, and turns raft-rs's group commit on or off as the state requires.
     pub(super) fn adopt_replication(&mut self, status: Option<Arc<DrStatus>>, ctx: &mut Context) {
+        // DR Auto-Sync was off and stays off.
         if status.is_none() && self.replication.status.is_none() {
             return;
         }

@@ -85,7 +85,9 @@ impl Rows {
             out.number(table.0);
             out.number(*count);
         });
-        out.finish(0)
+        // A snapshot's data has only one kind, so `decode` skips the tag.
+        let unused_tag = 0;
+        out.finish(unused_tag)
     }
 
     /// The rows that a snapshot holds.

@@ -77,11 +77,13 @@ impl PeerFsm {
         ctx: &mut Context,
         out: &mut Outbox,
     ) -> Result<(), RequestError> {
+        // A force leader exists only for unsafe recovery, and serves no clients.
         if self.force_leader.is_some() {
             return Err(RequestError::RecoveryInProgress);
         }
         if !self.is_leader() {
-            // The leader of a hibernated region may be gone without anyone having noticed.
+            // The leader of a hibernated region may be gone without anyone having noticed, so this
+            // follower wakes up and can campaign.
             self.wake_to_chaos(ctx);
             let leader = self.leader_id().and_then(|id| self.region().peer(id));
             return Err(leader.map_or(RequestError::NoLeader, RequestError::NotLeader));
@@ -95,6 +97,7 @@ impl PeerFsm {
             // The target takes the source over as PrepareMerge has left it, so nothing may follow.
             // TiKV: `peer.rs:propose_normal`.
             RequestKind::Write if self.merge_state().is_some() => Err(RequestError::Merging),
+            // A pending split or merge is about to make the client's version stale.
             // TiKV: `peer.rs:CmdEpochChecker`.
             RequestKind::Write if self.awaits_new_version() => Err(RequestError::EpochNotMatch),
             // raft-rs drops proposals while leadership is handed over.
@@ -116,6 +119,7 @@ impl PeerFsm {
             && self.merge_state().is_none()
             && self.admit_write(ctx, out)
         {
+            // The row goes to the table in which the region starts; table 0 stands for none.
             let table = self.region().start.table().unwrap_or(TableId(0));
             self.propose_write(table, ctx.now, ctx, out);
         }
@@ -150,6 +154,7 @@ impl PeerFsm {
     /// a write. Within the lease there can be none; otherwise a quorum has to confirm that this
     /// peer still leads. TiKV: `peer.rs:{read_local, read_index}`.
     fn read(&mut self, began: Millis, ctx: &mut Context, out: &mut Outbox) {
+        // During a split or merge, another region may already serve these keys.
         if self.holds_lease(ctx.now) && !self.awaits_new_version() {
             record_statement_duration(began, ctx);
             return ctx.client_stats.count(
@@ -160,6 +165,7 @@ impl PeerFsm {
         }
 
         self.wake(ctx);
+        // raft-rs hands the token back with its confirmation, see `on_read_states`.
         let token = ctx.queue.next_serial();
         self.pending_requests.reads.push_back(PendingRead {
             token,
@@ -182,6 +188,7 @@ impl PeerFsm {
         };
         let members = self.region().peers.iter().map(|peer| peer.store);
         let silent: Vec<StoreId> = members.filter(|store| !has_answered(*store)).collect();
+        // A new leader knows the commit index only once it has committed an entry of its own term.
         self.node.raft.commit_to_current_term() && has_quorum_without(self.region(), &silent)
     }
 

@@ -33,8 +33,8 @@ pub(crate) struct SplitOff {
 }
 
 impl PeerFsm {
-    /// Whether the log holds an entry, not applied yet, that will change the region's epoch. A new
-    /// leader does not know before it has applied an entry of its own term.
+    /// Whether the log holds an unapplied entry that will change the region's epoch: a change of
+    /// members, a split or a step of a merge.
     pub(super) fn awaits_new_epoch(&self) -> bool {
         let log = self.node.store();
         let unapplied = log.entries_from(log.applied + 1);
@@ -91,8 +91,9 @@ impl PeerFsm {
 
         let may_propose =
             self.is_leader() && self.force_leader.is_none() && self.merge_state().is_none();
-        // The region may have changed while PD was asked.
-        if !may_propose || request.region.epoch != self.region().epoch || self.awaits_new_epoch() {
+        // The region may have changed while PD was asked, or be about to.
+        let is_outdated = request.region.epoch != self.region().epoch;
+        if !may_propose || is_outdated || self.awaits_new_epoch() {
             return;
         }
 
@@ -118,6 +119,7 @@ impl PeerFsm {
         let Some((derived, new)) = split(self.region(), entry) else { return };
         let new: Vec<Arc<Region>> = new.into_iter().map(Arc::new).collect();
 
+        // Size and rows are shared evenly. `derived`, the remainder of this region, comes last.
         self.size_mib = (self.size_mib / (new.len() as u64 + 1)).max(1);
         let rows = std::mem::take(&mut self.node.mut_store().rows);
         let parts = new.iter().map(|part| &**part).chain([&derived]);
@@ -129,6 +131,7 @@ impl PeerFsm {
             ctx.checker.record_keys_moved(derived.id, part.id);
         }
 
+        // Only the leader announces the split, and reports it to PD.
         let leads = self.is_leader();
         let size_mib = self.size_mib;
         let mut cause = ctx.events.latest(crate::proto::event::EventSubject::Members(derived.id));
@@ -165,12 +168,12 @@ impl Store {
     /// TiKV: `fsm/peer.rs:on_ready_split_region`.
     pub(super) fn create_split_off(&mut self, split: SplitOff, ctx: &mut Context) {
         for (region, rows) in split.new.into_iter().zip(split.rows) {
-            let Some(me) = region.peer_on(self.id()) else { continue };
+            let Some(local_peer) = region.peer_on(self.id()) else { continue };
             // The split is outdated for a region whose peer here already has data or another id,
             // or was destroyed.
             let existing = self.peer(region.id);
             let is_superseded =
-                existing.is_some_and(|peer| peer.is_initialized() || peer.id() != me.id);
+                existing.is_some_and(|peer| peer.is_initialized() || peer.id() != local_peer.id);
             if is_superseded || self.tombstones.contains_key(&region.id) {
                 continue;
             }
@@ -187,9 +190,11 @@ impl Store {
                 storage.hard_state.vote = early.vote;
             }
 
-            self.start_peer(storage, me.id, split.size_mib, split.cause, ctx);
+            self.start_peer(storage, local_peer.id, split.size_mib, split.cause, ctx);
+            // Campaigning on the old leader's store keeps the leadership there. Elsewhere that
+            // candidate's vote request may have arrived already.
             let is_alone = region.peers.len() == 1;
-            if (split.leads || is_alone) && me.role != PeerRole::Learner {
+            if (split.leads || is_alone) && local_peer.role != PeerRole::Learner {
                 self.with_peer(region.id, ctx, PeerFsm::campaign);
             } else {
                 self.deliver_early_votes(&region, ctx);

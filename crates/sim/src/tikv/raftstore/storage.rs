@@ -76,6 +76,7 @@ impl PeerStorage {
 
     /// Fills the log with `writes` writes from before the run, and applies the first `committed`.
     pub(crate) fn begin_with_writes(&mut self, writes: u64, committed: u64) {
+        // The rows go to the table in which the region starts; table 0 stands for none.
         let table = self.region.start.table().unwrap_or(TableId(0));
         let data = Proposal::Write(table).encode();
         let entry =
@@ -139,6 +140,7 @@ impl PeerStorage {
         self.truncated_term = self.term_at(index).expect("an applied entry is in the log");
         self.entries.drain(..(index - self.truncated_index) as usize);
         self.truncated_index = index;
+        // Give the memory back once the buffer is mostly empty.
         if self.entries.len() < self.entries.capacity() / 4 {
             self.entries.shrink_to_fit();
         }
@@ -177,6 +179,7 @@ pub(crate) fn conf_state(region: &Region) -> ConfState {
             }
         }
     }
+    // The outgoing voters are the old half of a joint configuration, and exist only in one.
     if !region.in_joint_state() {
         state.voters_outgoing.clear();
     }

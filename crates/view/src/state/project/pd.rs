@@ -32,13 +32,10 @@ pub(super) fn pd_view(
     let new = PdView {
         is_serving: pd.is_serving(),
         gives_timestamps: pd.gives_timestamps(),
-        members: reuse_slice_if_equal(previous.map(|panel| &panel.members), &members),
+        members: reuse_slice_if_equal(previous.map(|view| &view.members), &members),
         recovery: recovery_view(cluster, counts, previous),
-        operators: reuse_slice_if_equal(previous.map(|panel| &panel.operators), &operators),
-        blocked_repairs: reuse_slice_if_equal(
-            previous.map(|panel| &panel.blocked_repairs),
-            &blocked,
-        ),
+        operators: reuse_slice_if_equal(previous.map(|view| &view.operators), &operators),
+        blocked_repairs: reuse_slice_if_equal(previous.map(|view| &view.blocked_repairs), &blocked),
     };
     reuse_if_equal(previous, new)
 }
@@ -50,7 +47,7 @@ fn blocked_repair(
     counts: &EventCounts,
 ) -> Option<BlockedRepair> {
     let newest = cluster.newest_region(region)?;
-    let (peer, why) = cluster.pd().blocked(region)?;
+    let (peer, reason) = cluster.pd().blocked(region)?;
 
     // A store that has started since PD's report may be able to take the replica.
     let blocked_at = counts.blocked_at.get(&region);
@@ -59,9 +56,10 @@ fn blocked_repair(
             && newest.peer_on(*store).is_none()
             && cluster.store(*store).is_some_and(|store| store.is_running())
     });
-    Some(BlockedRepair { region, peer, reason: why, has_new_store })
+    Some(BlockedRepair { region, peer, reason, has_new_store })
 }
 
+/// The role and the zone of one PD server. Its zone is empty if the setup gives it none.
 fn member_view(cluster: &Cluster, id: PdMemberId) -> PdMember {
     let role = match cluster.pd().leader() {
         _ if !cluster.pd().members().is_running(id) => MemberRole::Stopped,
@@ -73,12 +71,14 @@ fn member_view(cluster: &Cluster, id: PdMemberId) -> PdMember {
     PdMember { id, role, zone: zone.into() }
 }
 
+/// The stage of unsafe recovery and each store's progress in it. Unchanged lists are shared with
+/// `previous`.
 fn recovery_view(
     cluster: &Cluster,
     counts: &EventCounts,
     previous: Option<&Rc<PdView>>,
 ) -> RecoveryView {
-    let previous = previous.map(|panel| &panel.recovery);
+    let previous = previous.map(|view| &view.recovery);
     let recovery = cluster.pd().recovery();
     let stores: Vec<StoreProgress> =
         recovery.progress().map(|(store, progress)| StoreProgress { store, progress }).collect();

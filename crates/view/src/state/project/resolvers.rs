@@ -3,9 +3,9 @@
 use sim::sorted::SortedSet;
 use std::rc::Rc;
 
-use sim::Cluster;
 use sim::raft_client::{Connection, Phase};
 use sim::raftstore::Store;
+use sim::{Cluster, StoreId};
 
 use super::{reuse_if_equal, reuse_slice_if_equal};
 use crate::state::cluster_view::{ConnectionState, ResolverTarget, ResolverView};
@@ -31,25 +31,20 @@ fn resolver_targets(store: &Store) -> Vec<ResolverTarget> {
     targets.extend(store.resolver().entries().map(|(id, _)| id));
     targets.extend(client.connections().map(|(id, _)| id.target));
 
-    targets
-        .into_iter()
-        .map(|target| {
-            let entry = store.resolver().entries().find(|(id, _)| *id == target);
-            ResolverTarget {
-                target,
-                cached_address: entry.map(|(_, entry)| (entry.address.clone(), entry.resolved_at)),
-                // Of several connections, show the least advanced: it is the one with a problem.
-                connection: match client
-                    .connections_to(target)
-                    .min_by_key(|connection| phase_rank(&connection.phase))
-                {
-                    _ if blacklist.contains(&target) => ConnectionState::Blacklisted,
-                    Some(connection) => connection_state(connection),
-                    None => ConnectionState::Idle,
-                },
-            }
-        })
-        .collect()
+    let entry_for = |target: StoreId| {
+        let cached = store.resolver().entries().find(|(id, _)| *id == target);
+        // Of several connections, show the least advanced: it is the one with a problem.
+        let least_advanced =
+            client.connections_to(target).min_by_key(|connection| phase_rank(&connection.phase));
+        let connection = if blacklist.contains(&target) {
+            ConnectionState::Blacklisted
+        } else {
+            least_advanced.map_or(ConnectionState::Idle, connection_state)
+        };
+        let cached_address = cached.map(|(_, entry)| (entry.address.clone(), entry.resolved_at));
+        ResolverTarget { target, cached_address, connection }
+    };
+    targets.into_iter().map(entry_for).collect()
 }
 
 /// Orders the phases of a connection from the least to the most advanced.

@@ -1,5 +1,7 @@
 //! Builds the replica matrix: a column for each store, a row for each Region, and a cell for each
-//! peer. Rows are cached, and rebuilt only when a digest of their inputs changes.
+//! peer. Rows are cached, and rebuilt only when a digest of their inputs changes. A *survey* is a
+//! Region's state as collected from its running peers. *Startup* is the time of the first
+//! elections, which the view shows as already done.
 
 use sim::sorted::{SortedMap, SortedSet, StableSort};
 use std::rc::Rc;
@@ -79,6 +81,7 @@ fn store_views(cluster: &Cluster) -> Vec<StoreView> {
     stores
 }
 
+/// The view of one store. `faults` are those of the whole cluster.
 fn store_view(cluster: &Cluster, store: &Store, faults: &[Fault]) -> StoreView {
     let pd_status = match cluster.pd().stores().get(&store.id()) {
         Some(record) => StatusInPd::Known(record.status(cluster.now())),
@@ -86,6 +89,7 @@ fn store_view(cluster: &Cluster, store: &Store, faults: &[Fault]) -> StoreView {
     };
     let mut store_faults = StoreFault::all_on_store(store.id(), faults);
     if store.waits_for_pd() {
+        // The faults are sorted with the worst first, and this is the worst.
         store_faults.insert(0, StoreFault::WaitsForPd);
     }
 
@@ -156,9 +160,12 @@ struct SharedInputs {
     is_startup_over: bool,
 }
 
+/// Never the digest of a row's inputs, so a cached row with this digest is rebuilt.
+const INVALID_DIGEST: u64 = 0;
+
 #[derive(Clone, Debug)]
 struct CachedRow {
-    /// The digest of the row's inputs; 0 forces a rebuild.
+    /// The digest of the row's inputs, or `INVALID_DIGEST`.
     digest: u64,
     /// The Region's start key, for sorting.
     start: Key,
@@ -176,7 +183,7 @@ impl RowCache {
         // A change of the stores or tables invalidates every row.
         let shared = shared_inputs(cluster, tables, stores);
         if self.shared_inputs.as_ref() != Some(&shared) {
-            self.rows.values_mut().for_each(|cached| cached.digest = 0);
+            self.rows.values_mut().for_each(|cached| cached.digest = INVALID_DIGEST);
             self.sorted = None;
         }
 
@@ -224,6 +231,7 @@ impl RowCache {
         }
 
         let mut row = builder.build_row(region, survey);
+        // Keep the old position, so that an unchanged row compares equal. `sort_rows` corrects it.
         row.index_in_table = old.map_or(0, |cached| cached.row.index_in_table);
         let start = survey.newest.start.clone();
         let row = reuse_if_equal(old.map(|cached| &cached.row), row);
@@ -269,16 +277,18 @@ fn are_same_rows(a: &[Rc<RegionRow>], b: &[Rc<RegionRow>]) -> bool {
     a.len() == b.len() && a.iter().zip(b).all(|(a, b)| Rc::ptr_eq(a, b))
 }
 
-fn shared_inputs(cluster: &Cluster, tables: &[TableView], lanes: &Rc<[StoreView]>) -> SharedInputs {
-    let mut names = SortedMap::new();
+/// Collects the inputs that all rows depend on: the stores, and each table's index and name.
+fn shared_inputs(
+    cluster: &Cluster,
+    tables: &[TableView],
+    stores: &Rc<[StoreView]>,
+) -> SharedInputs {
+    let mut table_names = SortedMap::new();
     // Not `collect`, which would add a sort to the wasm download.
     let tables = tables.iter().enumerate();
-    names.extend(tables.map(|(index, table)| (table.id, (index, table.name.clone()))));
-    SharedInputs {
-        stores: lanes.clone(),
-        table_names: names,
-        is_startup_over: startup::is_startup_over(cluster),
-    }
+    table_names.extend(tables.map(|(index, table)| (table.id, (index, table.name.clone()))));
+    let is_startup_over = startup::is_startup_over(cluster);
+    SharedInputs { stores: stores.clone(), table_names, is_startup_over }
 }
 
 /// The state of one Region according to its running peers, or to PD if none of them runs.
@@ -318,6 +328,7 @@ fn survey_regions(cluster: &Cluster) -> SortedMap<RegionId, RegionSurvey<'_>> {
     }
 
     for survey in surveys.values_mut() {
+        // During startup, the peer that is about to win the first election counts as the leader.
         survey.leader = survey.leader.or_else(|| startup::first_leader(cluster, survey.newest));
         // Use the leader's configuration, even if another peer has applied a newer one first.
         if let Some(leader) = survey.leader {
@@ -376,7 +387,7 @@ fn add_to_digest(digest: &mut u64, numbers: impl IntoIterator<Item = u64>) {
 }
 
 impl RowBuilder<'_> {
-    /// A digest of all inputs of a Region's row. It is never 0, which marks an invalid cache entry.
+    /// A digest of all inputs of a Region's row: its survey, its TiFlash status and PD's record.
     fn input_digest(&self, region: RegionId, survey: &RegionSurvey<'_>) -> u64 {
         let mut digest = survey.digest;
         add_to_digest(&mut digest, [u64::from(self.regions_lacking_tiflash.contains(&region))]);
@@ -389,6 +400,7 @@ impl RowBuilder<'_> {
             add_to_digest(&mut digest, [u64::MAX]);
             add_to_digest(&mut digest, info.pending_peers.iter().map(|peer| peer.id.0));
         }
+        // The lowest bit keeps it from being `INVALID_DIGEST`.
         digest | 1
     }
 
@@ -443,6 +455,7 @@ impl RowBuilder<'_> {
         let in_pd = info.and_then(|info| peer_in_pd(info, store.id(), self.is_startup_over));
         let disk = peer_on_disk(store, newest.id);
 
+        // A member has its role in the Region. A non-member has one only by what is on the disk.
         let local_leader = survey.leader.filter(|peer| peer.store() == store.id());
         let role = match (member, disk) {
             (Some(peer), _) => match local_leader {
@@ -475,6 +488,8 @@ fn peer_in_pd(info: &RegionInfo, store: StoreId, is_startup_over: bool) -> Optio
     })
 }
 
+/// The flags of a Region's row, for filters and the heatmap. A missing leader counts only after
+/// startup.
 fn region_flags(row: &RegionRow, survey: &RegionSurvey<'_>, is_startup_over: bool) -> RegionFlags {
     let any_cell = |predicate: fn(&Cell) -> bool| row.cells.iter().any(predicate);
     let has_role = |cell: &Cell, roles: &[PeerRole]| {
@@ -509,6 +524,8 @@ fn cell_role(role: PeerRole) -> CellRole {
     }
 }
 
+/// The state of the Region's peer on a store: running, unread because the store is stopped,
+/// destroyed, or absent.
 fn peer_on_disk(store: &Store, region: RegionId) -> PeerOnDisk {
     if let Some(peer) = store.peer(region) {
         return if peer.is_initialized() {
@@ -533,6 +550,7 @@ fn peer_condition(
     disk: PeerOnDisk,
     in_pd: Option<PeerInPd>,
 ) -> PeerCondition {
+    // PD's reports count only if they are about this very peer, and not an earlier one.
     let reported = in_pd.filter(|reported| reported.id == peer.id);
     match dead {
         Some(DeadReason::StoreStopped) => PeerCondition::OnStoppedStore,

@@ -99,6 +99,7 @@ impl PeerFsm {
         self.propose_entry(&Proposal::PrepareMerge(entry), cause, ctx);
     }
 
+    /// Proposes a step of a merge, and keeps `cause` for the event that applying it emits.
     fn propose_entry(&mut self, entry: &Proposal, cause: Option<EventId>, ctx: &mut Context) {
         self.wake(ctx);
         let bytes = entry.encode();
@@ -114,7 +115,7 @@ impl PeerFsm {
         let (matched, committed) = self.min_progress()?;
         let last = self.last_index();
         // The CommitMerge carries every entry that a member may lack, so a member must not lack
-        // many.
+        // many. Index 0 means that the leader has yet to learn a member's progress.
         if matched == 0 || committed == 0 || matched + MAX_LOG_GAP < last {
             return None;
         }
@@ -125,7 +126,8 @@ impl PeerFsm {
         let lacks_only_data = lacked.all(|entry| {
             entry.get_entry_type() == EntryType::EntryNormal && Proposal::is_data(&entry.data)
         });
-        if !lacks_only_data || last > committed + 2 * MAX_LOG_GAP {
+        let is_commit_far_behind = last > committed + 2 * MAX_LOG_GAP;
+        if !lacks_only_data || is_commit_far_behind {
             return None;
         }
         Some(matched + 1)
@@ -141,6 +143,7 @@ impl PeerFsm {
         }
         let matched = members().map(|progress| progress.matched).min().unwrap_or(0);
         let committed = members().map(|progress| progress.committed_index).min().unwrap_or(0);
+        // A member has every entry that it has committed, even if its matched index lags.
         Some((matched.max(committed), committed))
     }
 
@@ -152,6 +155,7 @@ impl PeerFsm {
         ctx: &mut Context,
         out: &mut Outbox,
     ) {
+        // The region has changed since the proposal.
         if entry.epoch != self.region().epoch {
             return;
         }
@@ -192,12 +196,13 @@ impl PeerFsm {
         region
     }
 
-    /// The CommitMerge to offer to the target; `None` while a member gets a snapshot.
+    /// The CommitMerge that this source offers to its target, with the entries that a member may
+    /// lack. `None` if no merge is prepared, or while a member gets a snapshot.
     fn commit_merge_to_offer(&self) -> Option<CommitMerge> {
         let state = self.merge_state()?;
         let (matched, _) = self.min_progress()?;
-        let low = state.min_index.max(matched + 1);
-        let log = self.node.store().entries_from(low);
+        let first_needed = state.min_index.max(matched + 1);
+        let log = self.node.store().entries_from(first_needed);
         let entries = log.take_while(|entry| entry.index <= state.commit).cloned().collect();
         let epoch = state.target.epoch;
         let source = (**self.region()).clone();
@@ -212,9 +217,10 @@ impl PeerFsm {
         // CommitMerge have been committed for the old one. TiKV: `fsm/peer.rs:{on_check_merge,
         // rollback_merge}`.
         if self.is_leader() {
-            let me = self.id();
-            self.merging.want_rollback.insert(me);
+            let own_id = self.id();
+            self.merging.want_rollback.insert(own_id);
             let forced = self.force_leader.is_some();
+            // A force leader has no quorum to ask. Only some releases let it roll back alone.
             let may_propose = ctx.behaviors.decide(|proposals| match proposals {
                 ForcedProposals::MembershipOnly => !forced && self.quorum_wants_rollback(),
                 ForcedProposals::RollbackMergeToo => forced || self.quorum_wants_rollback(),
@@ -232,6 +238,7 @@ impl PeerFsm {
         }
     }
 
+    /// Whether the members that have asked for a rollback form a quorum.
     fn quorum_wants_rollback(&self) -> bool {
         let wants = &self.merging.want_rollback;
         let others = self.region().peers.iter().filter(|peer| !wants.contains(&peer.id));
@@ -309,6 +316,7 @@ impl super::Store {
             return self.catch_up_source(state.target.id, ctx);
         }
 
+        // Without an offer to make, the source asks for a rollback.
         let offer = match self.merge_target_state(&state.target) {
             MergeTargetState::AsExpected => peer.commit_merge_to_offer(),
             MergeTargetState::Behind => return,

@@ -63,6 +63,7 @@ impl PeerFsm {
             return true;
         }
         let Proposal::CommitMerge(merge) = Proposal::decode(&entry.data) else { return true };
+        // A CommitMerge of another epoch is skipped when applied, so it needs no source.
         if merge.epoch != self.region().epoch {
             return true;
         }
@@ -85,6 +86,7 @@ impl PeerFsm {
         }
         let entries: Vec<Entry> =
             merge.entries.iter().filter(|entry| entry.index > committed).cloned().collect();
+        // The index after which the entries are appended. Without any, that of the PrepareMerge.
         let previous = entries.first().map_or(merge.commit, |first| first.index - 1);
 
         if previous > last {
@@ -103,6 +105,7 @@ impl PeerFsm {
 
         self.with_raft(ctx, |node| {
             let raft = &mut node.raft;
+            // The log may hold no entry of a later term than the peer's own.
             if let Some(newest) = entries.last()
                 && newest.term > raft.term
             {
@@ -135,6 +138,7 @@ impl PeerFsm {
         out: &mut Outbox,
     ) {
         self.merging.source_ready = false;
+        // The target has changed since the source was prepared, so this merge is void.
         if merge.epoch != self.region().epoch {
             return;
         }
@@ -145,7 +149,8 @@ impl PeerFsm {
         // The new version is above both old ones, so that PD and clients take the merged region for
         // newer than the source.
         region.epoch.version = region.epoch.version.max(source.epoch.version) + 1;
-        if !region.end.is_empty() && region.end == source.start {
+        let source_is_on_right = !region.end.is_empty() && region.end == source.start;
+        if source_is_on_right {
             region.end = source.end.clone();
         } else {
             region.start = source.start.clone();
@@ -153,6 +158,7 @@ impl PeerFsm {
         let region = self.change_range(region, ctx);
         ctx.checker.record_keys_moved(source.id, region.id);
 
+        // Only the leader announces the merge, and reports it to PD.
         let mut cause = ctx.events.latest(EventSubject::Members(source.id));
         if self.is_leader() {
             let mut causes: Vec<EventId> =
@@ -189,6 +195,7 @@ impl Store {
             return self.with_peer(source, ctx, |peer, ctx, out| peer.catch_up(&merge, ctx, out));
         }
 
+        // TiKV panics if the source here differs from the one that the entry describes.
         if **peer.region() != merge.source {
             let (store, region) = (self.id(), source);
             let cause = ctx.events.latest(EventSubject::Members(source));
@@ -237,6 +244,7 @@ impl Store {
     ) -> bool {
         let region = envelope.region;
         let Some(tombstone) = self.tombstones.get(&region) else { return false };
+        // The tombstone is that of an earlier peer: the region has a live one here again.
         if self.peers.contains_key(&region) {
             return false;
         }
@@ -283,6 +291,7 @@ impl Store {
         if is_past_merge {
             let (target, cause) = (target.clone(), envelope.cause);
             self.destroy_merged(MergedSource { source, target, cause }, ctx);
+            // An unsafe recovery plan may have been waiting for the destroyed peer.
             self.advance_plan(ctx);
         }
     }
