@@ -2,7 +2,8 @@
 //! out the [`Effect`]s that it returns, and schedules the animation frames in which time passes.
 //! A *picture* is the drawing of the clusters; it is published through a feed, outside Yew's
 //! redraw. The *static picture* is the one in the HTML, shown until the app has loaded. The page is
-//! marked as *busy* while work is pending, so that browser tests can wait for it.
+//! marked as *busy* while work is pending, so that browser tests can wait for it. A *story* is an
+//! article that shows the app in a frame, and exchanges lines of text with it.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -113,7 +114,8 @@ impl Component for App {
         let StartedPage { model, effects, storage } =
             ctx.props().opened.take().expect("the page is shown once");
         let shortcuts = Rc::new(Cell::new(shortcut_settings(&model)));
-        // These gestures would bypass the choice of actions in an embedded cluster.
+        // An embedded cluster offers only the actions that its author allows. The context menu and
+        // the palette would offer all actions, so their gestures are ignored there.
         let gestures = if model.mode == LayoutMode::Embed { None } else { listen_to_gestures(ctx) };
         // Only the course shows stored data that another page may change.
         let is_course = model.mode == LayoutMode::Course;
@@ -153,11 +155,13 @@ impl Component for App {
         if crash::has_crashed() {
             return false;
         }
-        // A click on the static picture, before the app had loaded, has no point in this one yet.
+        // A click on the static picture, before the app had loaded, comes without a position.
+        // Focus the clicked part in the live picture, and use the position of that part.
         if let Msg::Screen(ScreenMsg::ClickPicture(target, cluster, point @ None)) = &mut msg {
             *point = screen::focus_part(target, *cluster);
         }
 
+        // A frame lets simulated time pass. Any other message goes straight to the model.
         let is_clock_frame = matches!(msg, Msg::Frame(_)) && self.model.playback.clock.is_playing();
         let mut elapsed_ms = 0.0;
         let update = if let Msg::Frame(timestamp) = msg {
@@ -177,11 +181,7 @@ impl Component for App {
             }
         }
 
-        let has_motion = screen::root_attribute("data-motion").as_deref() != Some("less");
-        self.feed.publish(self.model.draw_scene(elapsed_ms.min(MAX_FRAME_MS), has_motion));
-        if let Some(line) = self.model.line_for_story() {
-            screen::post_to_parent(&line);
-        }
+        self.publish_picture(elapsed_ms);
         self.shortcuts.set(shortcut_settings(&self.model));
         self.request_frame(ctx);
         redraw
@@ -209,6 +209,7 @@ impl Component for App {
             editor::select_line(line);
         }
 
+        // The elements to observe exist only after the first render.
         if is_first_render {
             let send = self.send.clone();
             screen::watch_scene_size(move |size| send.emit(ScreenMsg::Resized(size).into()));
@@ -240,6 +241,16 @@ impl App {
         (timestamp - previous).max(0.0)
     }
 
+    /// Draws the picture's next frame, `elapsed_ms` after the last. If the app is in a story's
+    /// frame, also reports the new state to that story.
+    fn publish_picture(&mut self, elapsed_ms: f64) {
+        let has_motion = screen::root_attribute("data-motion").as_deref() != Some("less");
+        self.feed.publish(self.model.draw_scene(elapsed_ms.min(MAX_FRAME_MS), has_motion));
+        if let Some(line) = self.model.line_for_story() {
+            screen::post_to_parent(&line);
+        }
+    }
+
     /// Lets the model simulate one frame, `elapsed_ms` after the last, within the time budget.
     fn simulate_frame(&mut self, elapsed_ms: f64) -> Update {
         let mut update = self.model.update(Msg::Frame(elapsed_ms));
@@ -259,7 +270,7 @@ impl App {
         let Some(run_storage) = &mut self.storage else { return };
         let is_stored = run_storage.save(runs, storage::unix_ms());
         crash::hold_runs(journal::FILE_NAME, runs, is_stored);
-        // The page has got this far, so a later crash is not one in a row.
+        // The page works well enough to save its runs, so restart the count of consecutive crashes.
         crash::reset_crash_count();
         self.send.emit(Msg::Saving(SavingMsg::Stored(is_stored)));
     }
@@ -315,6 +326,7 @@ impl App {
 
         let link = ctx.link().clone();
         let send_frame = move |timestamp| link.send_message(Msg::Frame(timestamp));
+        // While the browser animates everything that moves, sleep until the model has work again.
         if let (Some(delay_ms), Some(last_frame)) = (self.model.idle_delay_ms(), self.last_frame) {
             if self.idle_timeout.is_some() {
                 return;
@@ -328,7 +340,8 @@ impl App {
             }
         }
 
-        // The time asleep must not count for a movement that has just begun.
+        // If the page was asleep, restart the frame clock. Otherwise the time asleep would count as
+        // elapsed, and a movement that has just begun would jump ahead.
         if self.idle_timeout.take().is_some() {
             self.last_frame = Some(effects::now_ms());
         }
@@ -453,13 +466,14 @@ fn listen_to_fragment(ctx: &Context<App>) -> Option<EventListener> {
     })
 }
 
-/// The browser's Back button may show a page as it was left, before the progress of a lesson.
+/// Refreshes the course when the page is shown again. The browser's Back button may restore the
+/// page as it was left, without the progress that was made in a lesson since.
 fn listen_to_return(ctx: &Context<App>) -> Option<EventListener> {
     let link = ctx.link().clone();
     screen::on_page_show(move || link.send_message(ClassroomMsg::Refresh))
 }
 
-/// Another tab may change the lessons or the progress that this page shows.
+/// Refreshes the course when another tab changes the stored lessons or progress.
 fn listen_to_storage(ctx: &Context<App>) -> Option<EventListener> {
     let link = ctx.link().clone();
     storage::on_change(move || link.send_message(ClassroomMsg::Refresh))

@@ -209,10 +209,13 @@ fn is_key_used_by_target(event: &Event, key: &str) -> bool {
         }
         "INPUT" | "SELECT" | "TEXTAREA" => true,
         "BUTTON" | "SUMMARY" | "A" => matches!(key, " " | "Enter"),
+        // A focused picture does not scroll, and leaves its keys to the shortcuts.
         "svg" => false,
         _ => {
-            let scrolls = key == " " || key.starts_with("Arrow") || key.starts_with("Page");
-            (scrolls || matches!(key, "Home" | "End")) && is_keyboard_scrollable(&target)
+            let is_scroll_key = key.starts_with("Arrow")
+                || key.starts_with("Page")
+                || matches!(key, " " | "Home" | "End");
+            is_scroll_key && is_keyboard_scrollable(&target)
         }
     }
 }
@@ -280,6 +283,7 @@ pub(crate) fn blur_target(event: &web_sys::KeyboardEvent) {
 /// Focuses the element `id`. If it is gone or hidden, falls back to the open inspector and then to
 /// the screen, so that the focus is never lost.
 pub(crate) fn focus(id: &str) {
+    // "sheet" is the ID of the inspector, and not of the modal dialog.
     for id in [id, "sheet", "screen"] {
         let Some(element) = element_by_id(id) else { continue };
         if let Some(element) = element.dyn_ref::<HtmlElement>() {

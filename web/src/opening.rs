@@ -109,18 +109,7 @@ fn first_run(mode: LayoutMode) -> SavedRun {
 /// Configures the model from the document's `data-` attributes, and opens storage and address.
 fn configure_and_open(mut model: Model, mode: LayoutMode, lang: Lang) -> StartedPage {
     model.mode = mode;
-    model.screen.story_frame = root_attribute("data-stage").map(|_| StoryFrame::default());
-    model.allowed_actions = root_attribute("data-actions")
-        .map(|actions| AllowedActions::parse(&actions))
-        .unwrap_or_default();
-    model.screen.site_root = root_attribute("data-root");
-    model.screen.story = root_attribute("data-story");
-    model.settings.theme = Theme::from_name(&root_attribute("data-theme").unwrap_or_default());
-    // A lesson in a frame has the embedded layout, but is a page of the course, too.
-    if model.mode == LayoutMode::Course || root_attribute("data-course").is_some() {
-        model.classroom.page = Some(CoursePage::Overview);
-        model.lang = lang;
-    }
+    apply_document_attributes(&mut model, lang);
 
     let mut opened = if model.mode == LayoutMode::Embed {
         open_embedded(model)
@@ -129,8 +118,36 @@ fn configure_and_open(mut model: Model, mode: LayoutMode, lang: Lang) -> Started
     };
     opened.send(Msg::SetPreference(Preference::Lang(lang)));
 
-    // The embedding page may choose the cluster to show (else the first), and a Region to enlarge.
-    let model = &mut opened.model;
+    apply_embedding_choices(&mut opened.model);
+
+    // Messages that need the scenario library are queued until it has been downloaded.
+    if !effects::library::is_loaded() {
+        opened.model.awaiting_library = Some(Vec::new());
+    }
+    opened
+}
+
+/// Copies the page's configuration from the `data-` attributes of its root element into the model.
+fn apply_document_attributes(model: &mut Model, lang: Lang) {
+    // `data-stage` marks a frame that is controlled by the article (the story) around it.
+    model.screen.story_frame = root_attribute("data-stage").map(|_| StoryFrame::default());
+    model.allowed_actions = root_attribute("data-actions")
+        .map(|actions| AllowedActions::parse(&actions))
+        .unwrap_or_default();
+    model.screen.site_root = root_attribute("data-root");
+    model.screen.story = root_attribute("data-story");
+    model.settings.theme = Theme::from_name(&root_attribute("data-theme").unwrap_or_default());
+
+    // A lesson in a frame has the embedded layout, but is a page of the course, too.
+    if model.mode == LayoutMode::Course || root_attribute("data-course").is_some() {
+        model.classroom.page = Some(CoursePage::Overview);
+        model.lang = lang;
+    }
+}
+
+/// Shows the cluster that the embedding page has chosen (else the first), and enlarges the Region
+/// that it has chosen, if any.
+fn apply_embedding_choices(model: &mut Model) {
     model.viewing.single_cluster =
         root_attribute("data-side").and_then(|side| side.parse().ok()).unwrap_or(0);
     model.screen.host_open_region =
@@ -139,11 +156,6 @@ fn configure_and_open(mut model: Model, mode: LayoutMode, lang: Lang) -> Started
         model.open_region(region);
         model.refresh();
     }
-    // Messages that need the scenario library are queued until it has been downloaded.
-    if !effects::library::is_loaded() {
-        model.awaiting_library = Some(Vec::new());
-    }
-    opened
 }
 
 /// Opens the address of an embedded cluster, which uses no browser storage.
@@ -155,7 +167,7 @@ fn open_embedded(model: Model) -> StartedPage {
     opened
 }
 
-/// Adds the stored runs and preferences, then opens the address.
+/// Restores the stored runs and preferences, then opens the run that the page's address asks for.
 fn open_with_storage(model: Model) -> StartedPage {
     let mut storage = RunStorage::new(storage::local(), storage::session());
     let (runs, stored_exit) = storage.load();
@@ -168,8 +180,9 @@ fn open_with_storage(model: Model) -> StartedPage {
         Some(_) | None => stored_exit,
     };
 
-    // A reload continues the run. To follow the same link again is a first visit, and opens it.
-    // The course finds the run of its lesson by itself.
+    // After a reload, the restored run already contains what the address asks for, so the address
+    // is not opened again. Following the same link again is a first visit, and does open it. The
+    // course always opens its address, because it finds the run of its lesson by itself.
     let is_course = model.activity().is_course();
     let mut address = share::address();
     let is_reload =
@@ -178,8 +191,8 @@ fn open_with_storage(model: Model) -> StartedPage {
         address = Address { page: address.page, ..Address::default() };
     }
 
-    // The playground must match its static picture, so it only offers the tab's last run, as it
-    // does with the run of a closed tab.
+    // The playground must match its static picture. So it does not continue the tab's last run,
+    // but only offers it, as it does with the run of a closed tab. The course does the same.
     let is_new_playground = model.mode == LayoutMode::Playground && !is_reload;
     let only_offers = previous_exit == PreviousExit::Left && (is_new_playground || is_course);
     let restore_as = if only_offers { PreviousExit::TabClosed } else { previous_exit };
@@ -191,6 +204,7 @@ fn open_with_storage(model: Model) -> StartedPage {
         PreviousExit::Crashed(_) => AddressMsg::AfterCrash(address),
         PreviousExit::Left | PreviousExit::TabClosed => AddressMsg::Open(address),
     }));
+    // Another page of the site may have left a cluster file in storage for this page to open.
     if let Some(text) = storage::take_passed_file() {
         opened.send(Msg::Share(ShareMsg::FileChosen("my-cluster.scn".into(), Ok(text))));
     }

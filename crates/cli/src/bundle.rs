@@ -22,8 +22,8 @@ impl BundleSource {
     /// Reads the bundle from the site of `--site`, else from this program, else from `dist`.
     pub(crate) fn read(&self) -> Result<Bundle> {
         let folder = self.site.as_deref().unwrap_or(Path::new("dist"));
-        // A legacy site has no content hashes in its file names, so its lab does not work with the
-        // current pages.
+        // Prefer the built-in bundle to a legacy site, which an older RegionScope wrote. The file
+        // names of such a site have no content hashes, so the current pages could not load its lab.
         let prefers_built_in = self.site.is_none() || crate::folder::is_legacy(folder);
         if !BUILT_IN.is_empty() && prefers_built_in {
             let files = BUILT_IN.iter().map(|(name, bytes)| ((*name).to_owned(), bytes.to_vec()));

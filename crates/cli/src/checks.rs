@@ -10,7 +10,7 @@ use scenario::{
 };
 use scenario::{FIRST_ELECTIONS, Step, holds, measure_value, revision};
 use serde::Serialize;
-use sim::Cluster;
+use sim::{Cluster, StoreId};
 use tool_output::log;
 use view::guide::{self, Verdict};
 use view::{Lang, Projector};
@@ -66,18 +66,8 @@ impl LineChecks {
         let Some(checks) = by_line.get(&line) else { return Vec::new() };
 
         let evaluate = |check: &LineCheck| {
-            let is_true = match &check.claim {
-                Claim::Condition(condition) => holds(condition, cluster),
-                Claim::Refused(text) => has_failed && contains_ignoring_layout(answer, text),
-                Claim::Answer(text) => contains_ignoring_layout(answer, text),
-                Claim::Log(file, text) => {
-                    let behaviors = cluster.behaviors();
-                    let lines =
-                        cluster.events().iter().flat_map(|event| log::lines(event, &behaviors));
-                    let mut lines = lines.filter(|line| line.file == *file);
-                    lines.any(|line| contains_ignoring_layout(&line.without_time(), text))
-                }
-            };
+            let is_true = is_claim_true(&check.claim, answer, has_failed, cluster);
+            // The result of a check on a number also shows that number.
             let measured_value = match &check.claim {
                 Claim::Condition(Condition::Within(measure, _)) => measure_value(measure, cluster),
                 Claim::Condition(_) | Claim::Refused(_) | Claim::Answer(_) | Claim::Log(..) => None,
@@ -85,12 +75,28 @@ impl LineChecks {
             CheckResult {
                 line: check.line_number,
                 check: check.to_string(),
+                // `check.holds` is false for `check not ...`.
                 as_expected: is_true == check.holds,
                 found: measured_value,
                 expects_failure: expects_failure(check, &issued.request),
             }
         };
         checks.iter().map(evaluate).collect()
+    }
+}
+
+/// Whether the claim of a `check` line is true, after a request has got this `answer`.
+fn is_claim_true(claim: &Claim, answer: &str, has_failed: bool, cluster: &Cluster) -> bool {
+    match claim {
+        Claim::Condition(condition) => holds(condition, cluster),
+        Claim::Refused(text) => has_failed && contains_ignoring_layout(answer, text),
+        Claim::Answer(text) => contains_ignoring_layout(answer, text),
+        Claim::Log(file, text) => {
+            let behaviors = cluster.behaviors();
+            let lines = cluster.events().iter().flat_map(|event| log::lines(event, &behaviors));
+            let mut lines = lines.filter(|line| line.file == *file);
+            lines.any(|line| contains_ignoring_layout(&line.without_time(), text))
+        }
     }
 }
 
@@ -108,19 +114,27 @@ pub(crate) fn explain_timeout(condition: &Condition, cluster: &Cluster) -> Vec<S
         sentences.push(format!("State of the cluster: {}", verdict.finding_text(Lang::En)));
     }
 
-    // A running store gets no more leaders once all counts are within PD's tolerance of its own.
-    let leader_count = |store| measure_value(&ClusterMeasure::Leaders(store), cluster).unwrap_or(0);
-    if let Condition::Within(ClusterMeasure::Leaders(store), Bound::AtLeast(_)) = condition
-        && cluster.store(*store).is_some_and(|store| store.is_running())
-        && let Some(max_leaders) = cluster.stores().map(|store| leader_count(store.id())).max()
-        && max_leaders <= leader_count(*store) + TOLERATED_LEADERS
-    {
-        sentences.push(format!(
-            "PD balances leaders only between stores whose counts differ by more than \
-             {TOLERATED_LEADERS}, and no store has more than {max_leaders}"
-        ));
+    if let Condition::Within(ClusterMeasure::Leaders(store), Bound::AtLeast(_)) = condition {
+        sentences.extend(explain_leader_balance(*store, cluster));
     }
     sentences
+}
+
+/// Explains why a running store gets no more leaders: no other store is far enough ahead of it for
+/// PD to move one. `None` if the store does not run, or PD would move a leader to it.
+fn explain_leader_balance(store: StoreId, cluster: &Cluster) -> Option<String> {
+    if !cluster.store(store)?.is_running() {
+        return None;
+    }
+    let leader_count = |store| measure_value(&ClusterMeasure::Leaders(store), cluster).unwrap_or(0);
+    let max_leaders = cluster.stores().map(|other| leader_count(other.id())).max()?;
+    if max_leaders > leader_count(store) + TOLERATED_LEADERS {
+        return None;
+    }
+    Some(format!(
+        "PD balances leaders only between stores whose counts differ by more than \
+         {TOLERATED_LEADERS}, and no store has more than {max_leaders}"
+    ))
 }
 
 /// A warning if the run ends with tables that cannot be written, and its scenario does not say that
@@ -133,10 +147,11 @@ pub(crate) fn unexpected_outage(run: &Run) -> Option<String> {
         return None;
     }
 
+    // Any other scenario can announce its outage, in its last step's outcome or in a check.
     let steps: Vec<&Step> = scenario.steps.iter().filter(|step| !step.optional).collect();
     let mut final_outcomes = steps.last()?.scenes.iter().filter_map(|spec| spec.outcome.as_ref());
     let states_broken = final_outcomes.any(|(health, _)| *health == StatedHealth::Broken);
-    // No table can be written before the first leaders are elected.
+    // A run that ends before the first elections is no outage either: no table is writable yet.
     if states_broken || run.now() < FIRST_ELECTIONS || claims_outage(run, &steps) {
         return None;
     }

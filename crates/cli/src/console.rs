@@ -139,12 +139,13 @@ impl Console {
         signal_hook::flag::register(signal_hook::consts::SIGINT, Arc::clone(&self.is_interrupted))?;
         let mut editor = Editor::new();
         loop {
-            let lines =
-                match editor.read(prompt(self.run.now()), &self.run.clusters()[0].cluster)? {
-                    PromptInput::Lines(lines) => lines,
-                    PromptInput::Canceled => continue,
-                    PromptInput::End => return Ok(ExitReason::AsExpected),
-                };
+            let cluster = &self.run.clusters()[0].cluster;
+            let lines = match editor.read(prompt(self.run.now()), cluster)? {
+                PromptInput::Lines(lines) => lines,
+                PromptInput::Canceled => continue,
+                PromptInput::End => return Ok(ExitReason::AsExpected),
+            };
+            // Forget a Ctrl-C that interrupted an earlier command.
             self.is_interrupted.store(false, Ordering::Relaxed);
 
             // Tell the user why a command after `#` does nothing.
@@ -152,7 +153,8 @@ impl Console {
                 writeln!(terminal::stdout(), "{}", view::Lang::En.text("console-comment"))?;
             }
             for line in split_pasted(lines.lines()) {
-                // Print the line only if it differs from the input, as pasted lines do.
+                // A single typed line is already on the screen. Each of several pasted lines is
+                // printed again, so that it stands above its answer.
                 let should_echo = line != lines.trim();
                 if self.execute_line(&line, should_echo)? == AfterLine::Exit {
                     return Ok(ExitReason::AsExpected);
@@ -281,6 +283,7 @@ impl Console {
     /// Advances time until all queued lines are done, like [`Run::finish_script`], but shows the
     /// progress and stops at Ctrl-C.
     fn advance_until_idle(&mut self) {
+        // `until` is only for the progress line: the time by which the current wait ends at latest.
         let deadline = self.run.active_wait().map(|waiting| waiting.deadline);
         let until = deadline.unwrap_or(self.run.now());
         let mut progress = ProgressLine::new();

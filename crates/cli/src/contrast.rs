@@ -7,7 +7,7 @@ use std::io::{self, Write};
 use anstyle::Style;
 use anyhow::Result;
 use clap::Args;
-use scenario::{ClusterConfig, Divergence, Request, Run};
+use scenario::{ClusterConfig, Divergence, Request, Run, SavedRun};
 use serde::Serialize;
 use sim::{EventId, EventKind, Millis, Release};
 use view::Lang;
@@ -69,18 +69,8 @@ struct DivergenceReport {
 
 /// Runs the scenario in both releases, and prints the outcomes and their first difference.
 pub(crate) fn contrast(options: &Options) -> Result<ExitReason> {
-    // Each release comes from its option, else from the saved run, else from the scenario.
     let mut saved = options.source.load()?;
-    saved.record.keep_clusters(2);
-    let [faulty, fixed] =
-        saved.scenario.releases.comparison_pair().map(ClusterConfig::from_release);
-    let mut recorded = saved.record.clusters.into_iter();
-    let default_a = recorded.next().unwrap_or(faulty);
-    let default_b = recorded.next().unwrap_or(fixed);
-    saved.record.clusters = vec![
-        options.a.map_or(default_a, ClusterConfig::from_release),
-        options.b.map_or(default_b, ClusterConfig::from_release),
-    ];
+    choose_releases(&mut saved, options);
 
     let FinishedRun { run, cut_short } = Playback::begin(saved, options.until)?.play_to_end(|_| {});
     let divergence = run.divergence().map(|divergence| describe_divergence(&run, divergence));
@@ -113,6 +103,21 @@ pub(crate) fn contrast(options: &Options) -> Result<ExitReason> {
     Ok(cut_short.unwrap_or(ExpectationResult::exit_reason(&expected)))
 }
 
+/// Gives the run exactly two clusters, A and B. The release of each comes from its option, or else
+/// from the saved run, or else from the scenario.
+fn choose_releases(saved: &mut SavedRun, options: &Options) {
+    saved.record.keep_clusters(2);
+    let [faulty, fixed] =
+        saved.scenario.releases.comparison_pair().map(ClusterConfig::from_release);
+    let mut recorded = std::mem::take(&mut saved.record.clusters).into_iter();
+    let default_a = recorded.next().unwrap_or(faulty);
+    let default_b = recorded.next().unwrap_or(fixed);
+    saved.record.clusters = vec![
+        options.a.map_or(default_a, ClusterConfig::from_release),
+        options.b.map_or(default_b, ClusterConfig::from_release),
+    ];
+}
+
 /// Describes the divergence for both clusters. The main event and its causes are those of cluster
 /// A, or of cluster B if nothing happened in A.
 fn describe_divergence(run: &Run, divergence: &Divergence) -> DivergenceReport {
@@ -135,9 +140,9 @@ fn describe_divergence(run: &Run, divergence: &Divergence) -> DivergenceReport {
     }
 }
 
-/// Describes what the cluster with `cluster_index` (0 or 1) did at the divergence: its `event`, if
-/// it has one. If `other_event` left a learner behind in the other cluster, this says instead how
-/// this cluster treats the learner.
+/// Describes what the cluster with `cluster_index` (0 or 1) did at the divergence. Usually that is
+/// its own `event`, if it has one. But if the other cluster's `other_event` shows the bug that
+/// leaves a dead learner behind, the text says how this cluster's release avoids that bug.
 fn describe_side(
     run: &Run,
     cluster_index: usize,

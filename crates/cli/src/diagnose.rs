@@ -13,8 +13,10 @@ use diagnosis::Report;
 use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
 use diagnosis::report::lines::{Line, LineStyle};
 use diagnosis::report::script::script;
+use sim::Release;
 use sim::health::{Code, Health};
 use textwrap::core::display_width;
+use view::Lang;
 
 use crate::pd::PdConnection;
 use crate::source::Language;
@@ -71,13 +73,7 @@ pub(crate) fn diagnose(options: &Options) -> Result<ExitReason> {
     let lang = options.lang.lang();
 
     // Parse `--before` first, so that a mistake in it is reported before the cluster is read.
-    let mut proposed_command = None;
-    if let Some(line) = &options.before {
-        let mut command =
-            ProposedCommand::parse(line, lang).map_err(|error| anyhow!("--before: {error}"))?;
-        command.accepts_tiflash_pause = options.accept_tiflash_pause;
-        proposed_command = Some(command);
-    }
+    let proposed_command = parse_proposed_command(options)?;
 
     // `unread` has a message for each input that could not be read.
     let earlier = earlier_sample(options)?;
@@ -85,13 +81,8 @@ pub(crate) fn diagnose(options: &Options) -> Result<ExitReason> {
     let (snapshot, unread) =
         input::read_cluster(reader, &options.files, Some(&options.connection))?;
 
-    // Cures depend only on the cluster's own release, which comes first.
-    let is_simulated = |release: &_| diagnosis::not_simulated_reason(*release, lang).is_none();
-    let releases = diagnosis::releases_to_simulate(&snapshot)
-        .into_iter()
-        .take(1)
-        .filter(is_simulated)
-        .collect();
+    // `failed: None` leaves it to the diagnosis to decide which stores have failed.
+    let releases = own_release_if_simulated(&snapshot, lang);
     let report_options = diagnosis::ReportOptions { failed: None, releases, unread, lang };
     let mut report = Report::new(&snapshot, &report_options);
     report.note_age(input::now_ms());
@@ -124,6 +115,25 @@ pub(crate) fn diagnose(options: &Options) -> Result<ExitReason> {
             ExitReason::NotAsExpected
         }
     })
+}
+
+/// Parses the command of `--before`; `None` if that option is not given.
+fn parse_proposed_command(options: &Options) -> Result<Option<ProposedCommand>> {
+    let Some(line) = &options.before else { return Ok(None) };
+    let mut command = ProposedCommand::parse(line, options.lang.lang())
+        .map_err(|error| anyhow!("--before: {error}"))?;
+    command.accepts_tiflash_pause = options.accept_tiflash_pause;
+    Ok(Some(command))
+}
+
+/// A list with only the cluster's own release, or an empty list if that cannot be simulated. Cures
+/// are run on the cluster as it is, so other releases do not matter to them.
+fn own_release_if_simulated(snapshot: &Snapshot, lang: Lang) -> Vec<Release> {
+    // The cluster's own release comes first. If it is unknown, the latest release stands in.
+    let own_release = diagnosis::releases_to_simulate(snapshot).into_iter().take(1);
+    own_release
+        .filter(|release| diagnosis::not_simulated_reason(*release, lang).is_none())
+        .collect()
 }
 
 /// The snapshot to compare the current one with, if `--again` or `--earlier` asks for that. With

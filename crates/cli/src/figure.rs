@@ -34,6 +34,7 @@ pub(crate) struct Options {
 /// Checks the scenario, writes its figure, and prints the path of the page to open.
 pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
     let scenario = source::load_saved(&options.scenario)?.scenario;
+    // A scenario tells a story if a step has a `look` line, which describes a scene to draw.
     let has_story = scenario.steps.iter().any(|step| !step.scenes.is_empty());
     ensure!(
         has_story || !options.single_file,

@@ -61,7 +61,8 @@ pub(crate) fn is_legacy(folder: &Path) -> bool {
 /// Writes all `files` into `folder`, or none if one would replace a file that RegionScope did not
 /// write, or that was changed since.
 pub(crate) fn write(folder: &Path, files: &Files, kind: FolderKind) -> Result<()> {
-    // A legacy folder has no record of its kind, but only a whole site has the planner.
+    // Read the folder's record, or start an empty one. A legacy folder does not say what it holds,
+    // but only a whole site has the planner's folder `plan`.
     let is_legacy = is_legacy(folder);
     let assumed_kind =
         if is_legacy && folder.join("plan").is_dir() { FolderKind::Site } else { kind };
@@ -83,6 +84,8 @@ pub(crate) fn write(folder: &Path, files: &Files, kind: FolderKind) -> Result<()
         hashes.insert(digest(content));
         let existing = read_if_present(&path)?;
         if let Some(existing) = &existing {
+            // `insert` returns false if the set has the hash already: RegionScope wrote this
+            // content earlier, or is about to write the same.
             let is_recorded = !hashes.insert(digest(existing));
             ensure!(
                 is_recorded || (is_legacy && is_legacy_file(name, existing)),
@@ -99,7 +102,7 @@ pub(crate) fn write(folder: &Path, files: &Files, kind: FolderKind) -> Result<()
     // Save both hashes first, so that after an interruption the next call recognizes both the old
     // and the new files.
     record.write(folder)?;
-    // Write assets first, so that a server never has a page without its assets.
+    // Write assets first (`false` sorts first), so that a server never has a page without them.
     changed.sort_by_key(|name| !name.starts_with("assets/"));
     for name in changed {
         write_file(folder, name, &files[name])?;

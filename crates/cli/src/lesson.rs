@@ -71,11 +71,12 @@ pub(crate) fn check(options: &Options) -> Result<ExitReason> {
     Ok(ExitReason::from_expectation(all_work))
 }
 
-/// The flaws of a lesson, each with the number of its variant. Failed lines are reported only for
-/// the first variant that has any.
+/// The flaws of a lesson, each with the number of its variant. Lines that fail when the lesson is
+/// played are reported only for the first variant that has any.
 fn find_flaws(lesson: &Lesson, variants: &[u32]) -> Vec<(u32, String)> {
     let mut flaws = Vec::new();
-    // The lesson's own check runs without the tools' answers. `failed_lines` adds what needs them.
+    // `check_lesson` does not produce the text that pd-ctl or SQL would print, so it cannot judge
+    // checks on that text. `failed_lines` plays the lesson again with the text, and covers those.
     for finding in course::check_lesson(lesson, variants) {
         flaws.push((finding.variant, format!("line {}: {}", finding.line, finding.message.en)));
     }
@@ -121,7 +122,7 @@ impl Options {
             self.lessons.iter().map(|name| (name.clone(), variants.clone())).collect();
 
         if self.drills.is_some() || self.tickets.is_some() {
-            // Each number in a link stands for a kind of drill, and a seed that is its variant.
+            // Each link's number selects a drill's scenario, and a seed that is its variant.
             let drills = (1..=self.drills.unwrap_or(0)).map(DrillKey::Drill);
             let tickets = (1..=self.tickets.unwrap_or(0)).map(DrillKey::Ticket);
             let mut seeds_by_kind: BTreeMap<String, Vec<u32>> = BTreeMap::new();
@@ -148,8 +149,8 @@ fn read_course(name: &str) -> Result<Option<Course>> {
         .map_err(|error| anyhow!("the course cannot be opened: {}", error.en))
 }
 
-/// Plays a variant's story and its first solution, and returns the failures that `run --strict`
-/// would report. These depend on the tools' answers, which `course::check` does not have.
+/// Plays a variant up to its exercise, and then its first solution. Returns the failures that
+/// `run --strict` would report, each with the number of the variant.
 fn failed_lines(lesson: &Lesson, variant: u32) -> Vec<(u32, String)> {
     // `course::check_lesson` reports a variant that cannot be parsed.
     let Ok(scenario) = lesson.scenario(variant) else { return Vec::new() };
@@ -170,6 +171,7 @@ fn failed_lines(lesson: &Lesson, variant: u32) -> Vec<(u32, String)> {
 
 /// Opens a lesson with its variants: a file, a link, or the ID of one that is built in.
 pub(crate) fn open(name: &str) -> Result<Lesson> {
+    // A file name such as `v2.scn` can look like a link, so `.scn` always means a file.
     let text = match name {
         "-" => source::read_standard_input()?,
         _ if Path::new(name).is_file() => source::read_file_text(name)?,
@@ -189,7 +191,7 @@ pub(crate) fn parse_lesson(name: &str, text: &str) -> Result<Lesson> {
         let link = Lesson::from_link(text);
         return link.map_err(|error| anyhow!("the link cannot be opened: {}", error.en));
     }
-    // Parse it as a scenario first, for error messages that point at the line.
+    // Parse the text as a scenario first, only because that error message quotes the faulty line.
     source::parse_file(name, text)?;
     Ok(Lesson::parse(text)?)
 }

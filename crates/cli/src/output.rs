@@ -32,6 +32,7 @@ fn with_temporary_file(
     path: &Path,
     fill_and_rename: impl FnOnce(NamedTempFile) -> io::Result<()>,
 ) -> io::Result<()> {
+    // While `IS_IDLE` is false, Ctrl-C only sets `IS_INTERRUPTED` and does not end the program.
     IS_IDLE.store(false, Ordering::SeqCst);
     let written = temporary_beside(path).and_then(fill_and_rename);
     IS_IDLE.store(true, Ordering::SeqCst);

@@ -80,7 +80,8 @@ impl PdConnection {
         }
         ensure!(!addresses.is_empty(), "`--pd` needs an address, such as http://10.0.1.10:2379");
 
-        // Talk only to the given addresses. `read_response` handles HTTP errors itself.
+        // Without proxies and redirects, only the given addresses are contacted. An HTTP error
+        // status is not turned into an error here, because `read_response` classifies it.
         let config =
             Agent::config_builder().http_status_as_error(false).proxy(None).max_redirects(0);
         let config = config.timeout_connect(Some(Duration::from_secs(CONNECT_SECONDS)));
@@ -191,6 +192,7 @@ impl PdHttpClient {
     /// # Errors
     /// If no member can be reached.
     pub(crate) fn get(&self, path: &str, policy: RetryPolicy) -> Result<Result<Vec<u8>, String>> {
+        // There is one retry for each pause of the policy.
         let mut pauses = policy.pauses_ms.iter();
         loop {
             match (self.try_members(path, policy.timeout_seconds)?, pauses.next()) {
@@ -234,6 +236,7 @@ impl PdHttpClient {
                     let was_connecting = matches!(phase, ureq::Timeout::Connect);
                     let seconds = if was_connecting { CONNECT_SECONDS } else { timeout_seconds };
                     errors.push(format!("cannot reach {url}: no answer within {seconds} s"));
+                    // Unlike other errors, a timeout keeps the user waiting, so say what goes on.
                     if remaining_members > 0 {
                         terminal::print_note(&format!(
                             "{address} does not answer; trying the next"

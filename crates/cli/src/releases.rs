@@ -51,6 +51,7 @@ pub(crate) fn releases(options: &Options) -> Result<ExitReason> {
     let user_release = options.tikv.or(recorded_release).unwrap_or(saved.scenario.releases[0]);
     let scenario = saved.scenario.clone();
 
+    // Warn before a long wait, and then play the run in all releases.
     let rerun = Rerun::from_saved(saved);
     let Millis(duration_ms) = rerun.min_duration();
     let hours = duration_ms / (60 * MINUTE);
@@ -76,17 +77,27 @@ pub(crate) fn releases(options: &Options) -> Result<ExitReason> {
         print_answer(&mut out, main_question, user_release)?;
         print_release_table(&mut out, main_question, user_release)?;
         print_boundaries(&mut out, main_question)?;
-        if !other_questions.is_empty() {
-            writeln!(out, "\n{BOLD}Other questions that releases answer differently{BOLD:#}")?;
-        }
-        for question in other_questions {
-            writeln!(out, "{}", wrapped(&question.text(Lang::En), "    ", "    "))?;
-            let summary = question.summary(user_release, Lang::En);
-            writeln!(out, "{}", wrapped(&summary, "      ", "      "))?;
-        }
+        print_other_questions(&mut out, other_questions, user_release)?;
     }
     out.flush()?;
     Ok(ExitReason::AsExpected)
+}
+
+/// Prints each of the further questions with a summary of its answer; nothing if there are none.
+fn print_other_questions(
+    out: &mut impl Write,
+    questions: &[HarmQuestion<'_>],
+    user_release: Release,
+) -> io::Result<()> {
+    if !questions.is_empty() {
+        writeln!(out, "\n{BOLD}Other questions that releases answer differently{BOLD:#}")?;
+    }
+    for question in questions {
+        writeln!(out, "{}", wrapped(&question.text(Lang::En), "    ", "    "))?;
+        let summary = question.summary(user_release, Lang::En);
+        writeln!(out, "{}", wrapped(&summary, "      ", "      "))?;
+    }
+    Ok(())
 }
 
 /// Prints the question, its answer for the user's release, and notes: on the advised upgrade, on a
@@ -99,6 +110,7 @@ fn print_answer(
     let lang = Lang::En;
     writeln!(out, "{BOLD}{}{BOLD:#}", wrapped(&question.text(lang), "", ""))?;
     writeln!(out, "{}", wrapped(&question.summary(user_release, lang), "", ""))?;
+    // Advice to upgrade comes with the caveat that an upgrade may not repair existing damage.
     if question.advised_upgrade(user_release).is_some() {
         writeln!(out, "{}", wrapped(lang.text("releases-no-repair"), "", ""))?;
     }
@@ -122,7 +134,8 @@ fn print_release_table(
     let mut lines = Vec::new();
     for row in question.rows(&[user_release]) {
         for bar in &row.bars {
-            // A row with a single answer is named as a whole.
+            // A row is a series of releases, and a bar is a span of them with the same answer. If
+            // the whole row has one answer, name the series instead of the span.
             let releases = if row.bars.len() == 1 { lang.list(&row.names) } else { bar.span(lang) };
             lines.push((releases, bar.answer));
         }

@@ -90,29 +90,15 @@ fn parse_time_or_ms(text: &str) -> Result<Millis, String> {
 /// Validates the options, and renders the steps of the story or one moment of the run.
 pub(crate) fn render(options: &Options) -> Result<ExitReason> {
     let is_image = matches!(options.format, Format::Png | Format::Gif);
-    let is_for_terminal = options.out.is_none() && io::stdout().is_terminal();
-    ensure!(!is_image || !is_for_terminal, "a terminal cannot show an image: add `--out FILE`");
-    ensure!(options.step.is_none() || options.format == Format::Png, "--step is only for png");
-    // Reject a file name that has the extension of another format.
-    if let Some(out) = &options.out {
-        for (format, extension) in
-            [(Format::Png, "png"), (Format::Gif, "gif"), (Format::Svg, "svg")]
-        {
-            ensure!(
-                format == options.format || !has_extension(out, extension),
-                "{} is a name for `--format {extension}`: change the name or the format",
-                out.display()
-            );
-        }
-    }
+    validate_options(options, is_image)?;
 
     let saved = options.source.load()?;
     if !is_image {
         return render_moment(saved, options);
     }
 
-    // An image shows the story, unless a time is given or the saved run has inputs of its own,
-    // which the steps of its scenario would not show.
+    // An image shows the story, with two exceptions: `--at` asks for one moment, or the user has
+    // acted in the saved run, which the scenario's steps would not show.
     let fresh_record = SavedRun::at_start(saved.scenario.clone()).record;
     let has_own_inputs = saved.record.inputs != fresh_record.inputs;
     let has_steps = saved.scenario.steps.iter().any(|step| !step.optional);
@@ -124,6 +110,24 @@ pub(crate) fn render(options: &Options) -> Result<ExitReason> {
         "gif and --step show the steps of a scenario file. For one moment, use `--format png`"
     );
     render_moment(saved, options)
+}
+
+/// Rejects options that do not go together. `is_image` says whether the format is PNG or GIF.
+fn validate_options(options: &Options, is_image: bool) -> Result<()> {
+    let is_for_terminal = options.out.is_none() && io::stdout().is_terminal();
+    ensure!(!is_image || !is_for_terminal, "a terminal cannot show an image: add `--out FILE`");
+    ensure!(options.step.is_none() || options.format == Format::Png, "--step is only for png");
+
+    // Reject a file name that has the extension of another format.
+    let Some(out) = &options.out else { return Ok(()) };
+    for (format, extension) in [(Format::Png, "png"), (Format::Gif, "gif"), (Format::Svg, "svg")] {
+        ensure!(
+            format == options.format || !has_extension(out, extension),
+            "{} is a name for `--format {extension}`: change the name or the format",
+            out.display()
+        );
+    }
+    Ok(())
 }
 
 /// Renders the scenario's steps: as a GIF, as a folder with a PNG for each, or as one step's PNG.
@@ -230,6 +234,8 @@ fn write_output(content: &[u8], out: Option<&Path>) -> Result<()> {
 /// Plays the run in one cluster, until `--at` or its end, and exports it in the requested format.
 fn render_moment(saved: SavedRun, options: &Options) -> Result<ExitReason> {
     let lang = options.lang.lang();
+
+    // Play the run, and take a view (a snapshot of the cluster's state) in each simulated second.
     let playback = Playback::begin(source::with_single_cluster(saved, options.tikv), options.at)?;
     let mut projector = Projector::default();
     let mut views: Vec<ClusterView> = Vec::new();
@@ -258,6 +264,7 @@ fn render_moment(saved: SavedRun, options: &Options) -> Result<ExitReason> {
             raster::encode_png(&pixels)?
         }
         Format::Mermaid => {
+            // By default, the diagram covers the two minutes before the last event that it draws.
             let Millis(last_event_ms) = last_drawn_time(events).unwrap_or(until);
             let from =
                 options.from.unwrap_or(Millis(last_event_ms.saturating_sub(DEFAULT_SEQUENCE_MS)));

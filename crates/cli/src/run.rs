@@ -89,17 +89,7 @@ pub(crate) fn run(options: &Options) -> Result<ExitReason> {
 
     let mut failures = failed_lines(&commands, options.strict);
     if options.strict {
-        failures.extend(unknown_release_failures(&run, options));
-        failures.extend(cluster_name_failures(run.scenario()));
-        if let Some(violation) = summary.invariants.broken.first() {
-            failures.push(format!("broken invariant: {violation}"));
-        }
-        // A run to which none of the scenario's checks applied must not pass as checked.
-        let is_checked =
-            !expected.is_empty() || commands.iter().any(|exchange| !exchange.checks.is_empty());
-        if has_checks(&run) && !is_checked {
-            failures.push("no `expect` or `check` of the scenario applies to this run".to_owned());
-        }
+        failures.extend(strict_failures(&run, options, &summary, &expected, &commands));
     }
 
     let mut out = terminal::stdout();
@@ -142,6 +132,30 @@ pub(crate) fn run(options: &Options) -> Result<ExitReason> {
     })
 }
 
+/// The failures of the run as a whole that only `--strict` reports: an unknown release, differing
+/// cluster names, a broken invariant, or checks of which none applied.
+fn strict_failures(
+    run: &Run,
+    options: &Options,
+    summary: &ClusterSummary,
+    expected: &[ExpectationResult],
+    commands: &[Exchange],
+) -> Vec<String> {
+    let mut failures = unknown_release_failures(run, options);
+    failures.extend(cluster_name_failures(run.scenario()));
+    if let Some(violation) = summary.invariants.broken.first() {
+        failures.push(format!("broken invariant: {violation}"));
+    }
+
+    // All checks may be limited to other releases. The run must not look as if it had passed them.
+    let is_checked =
+        !expected.is_empty() || commands.iter().any(|exchange| !exchange.checks.is_empty());
+    if has_checks(run) && !is_checked {
+        failures.push("no `expect` or `check` of the scenario applies to this run".to_owned());
+    }
+    failures
+}
+
 /// A failure for each TiUP command that names a different cluster than the scenario's first did.
 pub(crate) fn cluster_name_failures(scenario: &scenario::Scenario) -> Vec<String> {
     let first = scenario.cluster_name.as_deref().unwrap_or_default();
@@ -182,7 +196,8 @@ fn unknown_release_failures(run: &Run, options: &Options) -> Vec<String> {
         failures.push(failure(name));
     }
 
-    // A release in the file matters only if a step upgrades to it, or the run began in it.
+    // An unknown release in the scenario file matters only if the run has used it: a step upgrades
+    // to it (the name is then on a step's line), or the run began in it.
     let scenario = run.scenario();
     let initial_release = run.record().clusters[0].release;
     for (line_number, name) in &scenario.unknown_releases {

@@ -79,7 +79,8 @@ fn parse_tries(text: &str) -> Result<u64, &'static str> {
 /// Searches until a limit or Ctrl-C, and then prints and saves the findings.
 pub(crate) fn search(options: &Options) -> Result<ExitReason> {
     let (cluster, prelude) = load_cluster(&options.cluster)?;
-    // Two releases are compared. A single one is searched for the failures that harm it.
+    // With two releases, from the options or else from the scenario, search for a difference
+    // between them. With a single one, search for the failures that harm it.
     let goal = match (options.a, options.b, cluster.releases.pair()) {
         (Some(a), Some(b), _) | (None, None, Some([a, b])) => SearchGoal::Difference(a, b),
         (None, Some(b), _) => SearchGoal::Difference(cluster.releases[0], b),
@@ -134,6 +135,7 @@ fn prepare_search(
     let search =
         search.map_err(scenario::Problem::Setup).context("the cluster cannot be simulated")?;
 
+    // `kinds` is the number of Regions that a reduced cluster keeps; `None` if it is not reduced.
     if let Some(kinds) = search.kinds() {
         terminal::print_note(&format!(
             "The cluster is reduced to its distinct kinds of Region: {kinds} of {regions} Regions, \
@@ -141,6 +143,7 @@ fn prepare_search(
              fill the gaps, and PD does not balance Regions"
         ));
     }
+    // Report the harms that the cluster has before the search adds any failure.
     let harms = OutcomeFact::clauses(search.baseline_harms(), Lang::En);
     if !harms.is_empty() {
         terminal::print_note(&format!("Without any further failure: {}", harms.join("; ")));

@@ -152,7 +152,8 @@ impl Download {
         // The outer error says that no member was reached, and the inner one that PD refused.
         let stores = pd.get(path, RetryPolicy::LONG)?.map_err(anyhow::Error::msg)?;
         self.add_response(name, Ok(stores));
-        // The missing health is worth reporting only now that PD has proved to be reachable.
+        // Report the failed health request only now that PD has answered another one. If PD were
+        // unreachable altogether, the error above would already have said so.
         self.health_error = health_error;
 
         self.fetch_optional(pd);
@@ -291,6 +292,8 @@ fn save_regions(
             continue;
         }
 
+        // Save the page, and continue after its last Region. An empty page means that PD has no
+        // Region for the remaining keys.
         file.write_all(&[body.trim_ascii(), b"\n"].concat()).with_context(&cannot_write)?;
         count += regions.len();
         let Some(last) = regions.last() else { return Ok((count, false)) };

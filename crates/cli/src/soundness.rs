@@ -51,8 +51,9 @@ pub(crate) fn check(scenario: &Scenario) -> Result<bool> {
     Ok(is_sound)
 }
 
-/// The messages of each release's flaws, except for intended refusals. If the scenario has
-/// expectations for two releases, a command that only one refuses is the difference that it shows.
+/// The messages of each release's flaws, except for intended refusals. A scenario with `expect`
+/// lines for two releases is meant to show how they differ. So a command that one release refuses
+/// and the other accepts is taken to be intended.
 fn without_intended_refusals(scenario: &Scenario, flaws_by_release: &[Flaws]) -> Vec<Vec<String>> {
     let is_intended = |origin: &RequestOrigin| {
         let refuses = |flaws: &Flaws| flaws.refusals.iter().any(|(refused, _)| refused == origin);
@@ -78,6 +79,8 @@ fn find_flaws(scenario: &Scenario, release: Release) -> Result<Flaws> {
     let mut run = Run::from_releases(scenario.clone(), &[release], None)?;
     let transcript = Transcript::attach(&mut run);
     let mut flaws = Flaws { messages: cluster_name_failures(scenario), refusals: Vec::new() };
+
+    // Play step by step, and check each step's commands and `look` lines when it is done.
     while let Some(step_index) = run.start_next_step() {
         run.finish_script();
         for exchange in transcript.take() {
@@ -123,15 +126,18 @@ impl Flaws {
         let request = run.issued().iter().rfind(|issued| issued.origin == exchange.origin);
         let is_refused = request
             .is_some_and(|issued| matches!(issued.outcomes[0], Some(ConsoleOutcome::Refused(_))));
-        // Strict messages include the command's own failure, which is a flaw only for a refusal.
+        // In strict mode, `failed_lines` adds the command's own failure to the unmet checks. That
+        // failure is a flaw only if the command was refused.
         let messages = |is_strict| failed_lines(std::slice::from_ref(exchange), is_strict);
         self.messages.extend(messages(is_refused));
         if !exchange.fails_unexpectedly() {
             return;
         }
 
-        // In strict mode, the first message is about the command's own failure.
-        let failure = messages(true).swap_remove(0);
+        // Remember a refusal, because it may turn out to be intended once all releases have run.
+        // In strict mode, the first message is the one about the command's own failure.
+        let is_strict = true;
+        let failure = messages(is_strict).swap_remove(0);
         if is_refused {
             self.refusals.push((exchange.origin, failure));
         } else if run.scenario().releases.len() == 1 {
@@ -152,13 +158,16 @@ fn early_wait_warnings(run: &Run, step_index: usize) -> Vec<String> {
         if let Request::Command(Command::SetTiflashReplica { table, .. }) = &issued.request {
             changes.push((table, issued.at));
         }
-        if let Request::Wait(Wait::Until { condition, .. }) = &issued.request
-            && let Condition::Available(table) = condition
-            && let Some(ConsoleOutcome::Reached(reached_at)) = issued.outcomes[0]
-            && let RequestOrigin::Step { step, line } = issued.origin
-            && step == step_index
-            && changes.contains(&(table, reached_at))
-        {
+
+        // Look only at this step's waits for a TiFlash replica that have reached their condition.
+        let Request::Wait(Wait::Until { condition: Condition::Available(table), .. }) =
+            &issued.request
+        else {
+            continue;
+        };
+        let Some(ConsoleOutcome::Reached(reached_at)) = issued.outcomes[0] else { continue };
+        let RequestOrigin::Step { step, line } = issued.origin else { continue };
+        if step == step_index && changes.contains(&(table, reached_at)) {
             warnings.push(format!(
                 "line {line}: this wait ends at once, because TiDB still shows the PROGRESS from \
                  before the change. Put `wait 5s` before it"

@@ -118,23 +118,25 @@ impl Playback {
             }
         }
 
-        // A limit of the simulation cuts the run short only if there was more to play: more time,
-        // or a last wait that did not reach its condition.
-        let was_waiting = self.run.issued().last().is_some_and(|request| {
-            request
-                .outcomes
-                .iter()
-                .flatten()
-                .any(|outcome| matches!(outcome, ConsoleOutcome::NotReached(_)))
-        });
-        let had_more = self.run.now() < self.replay.until() || (self.awaits_script && was_waiting);
+        // The simulation has limits, such as a maximum duration. Reaching one cuts the run short
+        // only if there was more to play: more time, or a last wait that missed its condition.
+        let had_more = self.run.now() < self.replay.until()
+            || (self.awaits_script && has_last_wait_failed(&self.run));
         let limit = if had_more { self.run.limit() } else { None };
+        // Dropping the progress line erases it, before the note is printed.
         drop(progress);
         if let Some(limit) = limit {
             terminal::print_note(&limit.text(Lang::En));
         }
         FinishedRun { run: self.run, cut_short: limit.map(|_| ExitReason::NotEnoughData) }
     }
+}
+
+/// Whether the run's last request is a wait that, in some cluster, did not reach its condition.
+fn has_last_wait_failed(run: &Run) -> bool {
+    let Some(request) = run.issued().last() else { return false };
+    let mut outcomes = request.outcomes.iter().flatten();
+    outcomes.any(|outcome| matches!(outcome, ConsoleOutcome::NotReached(_)))
 }
 
 /// A run at the end of its playback.
@@ -159,8 +161,9 @@ pub(crate) fn has_played_whole_scenario(run: &Run) -> bool {
 /// Opens a run like [`open()`]. If it is from a link that records an outcome, this also replays it,
 /// and prints a notice if it now ends differently.
 ///
-/// That needs a separate replay: subcommands change the clusters, the seed or the end, and even
-/// dropping a cluster changes when a wait ends.
+/// The comparison needs a replay of its own, because the subcommand's run may differ from the
+/// recorded one in its clusters, its seed or its end. Even dropping one of two clusters matters,
+/// because it changes when a wait ends.
 pub(crate) fn load_saved(name: &str) -> Result<SavedRun> {
     let OpenedRun { saved, outcome, .. } = open(name)?;
     if outcome.is_some() {

@@ -46,16 +46,7 @@ pub(crate) struct Options {
 
 /// Replays each run and prints the table of results.
 pub(crate) fn verify(options: &Options) -> Result<ExitReason> {
-    let mut handed_out_lessons = Vec::new();
-    for name in &options.exercise {
-        handed_out_lessons.extend(open_lessons(name)?);
-    }
-    // Without `--exercise`, an answer to any built-in lesson is accepted.
-    let lessons = if options.exercise.is_empty() {
-        AcceptedLessons::WithLibrary(handed_out_lessons)
-    } else {
-        AcceptedLessons::Only(handed_out_lessons)
-    };
+    let lessons = accepted_lessons(&options.exercise)?;
 
     let mut submissions = Vec::new();
     for run in &options.runs {
@@ -101,6 +92,19 @@ pub(crate) fn verify(options: &Options) -> Result<ExitReason> {
     Ok(ExitReason::from_expectation(are_all(Assessment::Solved)))
 }
 
+/// The lessons to which a submission may be an answer: those that `--exercise` names, or without
+/// that option any built-in lesson.
+fn accepted_lessons(exercises: &[String]) -> Result<AcceptedLessons> {
+    if exercises.is_empty() {
+        return Ok(AcceptedLessons::WithLibrary(Vec::new()));
+    }
+    let mut lessons = Vec::new();
+    for name in exercises {
+        lessons.extend(open_lessons(name)?);
+    }
+    Ok(AcceptedLessons::Only(lessons))
+}
+
 /// Opens an `--exercise` argument (a file, a link, an ID or `-`): all lessons of a course, or one
 /// lesson.
 fn open_lessons(name: &str) -> Result<Vec<Lesson>> {
@@ -121,30 +125,31 @@ fn open_lessons(name: &str) -> Result<Vec<Lesson>> {
     }
 }
 
-/// Opens the submission that an argument names: a link, a file, or an incident (as an unplayed
-/// run). Its line number is 0, since it does not come from a text.
+/// Opens the submission that a command-line argument names: a link, a file, or the ID of a built-in
+/// scenario. A submission's `line` is its place in a pasted text; an argument has none, and gets 0.
 fn open_submission(name: &str) -> Submission {
+    // Links go through the same parser as those in a pasted text, so both are treated alike.
     let is_file = Path::new(name).exists();
-    // A link is opened in the same way as one that is found in a chat.
-    if !is_file
-        && OpenedRun::from_address(name).is_some()
-        && let [link] = class::find_submissions(name).as_slice()
-    {
+    let is_link = !is_file && OpenedRun::from_address(name).is_some();
+    if is_link && let [link] = class::find_submissions(name).as_slice() {
         return Submission { line: 0, ..link.clone() };
     }
 
-    // If the student has not put a name into a file, the file's name stands for the sender.
+    // An error is kept in the submission, so that the table can show it in that row.
     let opened =
         source::open_without_notices(name).map_err(|error| Text::from_fn(|_| format!("{error:#}")));
+
+    // The table names each student. A run can contain the student's name (`hand_in.learner`). If a
+    // file does not, its file name is given as the `sender`, which the table shows instead.
     let has_student_name = opened.as_ref().is_ok_and(|opened| !opened.hand_in.learner.is_empty());
     let sender = if is_file && !has_student_name { name } else { "" };
     Submission { line: 0, sender: sender.to_owned(), opened }
 }
 
-/// Finds the submissions in a text, such as a chat, in the order of their lines. A line either
-/// lists only files and incidents, or is searched for links.
+/// Finds the submissions in a pasted text, such as a chat's history, in the order of their lines. A
+/// line either lists only files and built-in scenarios, or is searched for links.
 fn find_submissions(text: &str) -> Vec<Submission> {
-    // A word names a run if it is a file, or the ID or number of an incident.
+    // A word names a run if it is a file, or the ID or number of an incident of the library.
     let names_run = |word: &str| {
         word.ends_with(".scn")
             || Path::new(word).is_file()

@@ -26,6 +26,7 @@ pub(crate) fn keyspace_and_table(key: &Key) -> Option<(u32, TableId)> {
     let keyspace = u32::from_be_bytes([0, *a, *b, *c]);
     // The table ID's remaining five bytes, in big-endian order.
     let table = rest.get(..5)?.iter().fold(0, |id, byte| id << 8 | u64::from(*byte));
+    // A larger table ID would leave no room for the keyspace in a `TableId`.
     (table < 1 << TABLE_BITS).then_some((keyspace, TableId(table)))
 }
 
@@ -42,7 +43,8 @@ pub(crate) fn in_keyspace(keyspace: u32, key: &Key) -> Key {
         raw.extend(&group[..GROUP_BYTES.saturating_sub(padding)]);
     }
 
-    // The last group always has padding, even if it has nothing else.
+    // Encode it again. The range is inclusive because the last group must have padding: a key that
+    // fills its groups exactly gets one more group of only padding.
     let mut encoded = Vec::new();
     for start in (0..=raw.len()).step_by(GROUP_BYTES) {
         let group = &raw[start..raw.len().min(start + GROUP_BYTES)];
@@ -55,7 +57,8 @@ pub(crate) fn in_keyspace(keyspace: u32, key: &Key) -> Key {
 }
 
 impl Snapshot {
-    /// The table that a key belongs to. Unlike [`Key::table`], it knows keyspaces.
+    /// The table that a key belongs to. Unlike [`Key::table`], it also reads keys in keyspaces. If
+    /// several keyspaces have tables, the result has the keyspace packed into its upper bits.
     pub fn table_of(&self, key: &Key) -> Option<TableId> {
         key.table().or_else(|| {
             let (keyspace, TableId(table)) = keyspace_and_table(key)?;

@@ -58,6 +58,27 @@ fn masked_addresses(stores: &BTreeMap<StoreId, Store>) -> Vec<String> {
     masked
 }
 
+/// The placeholder for the address of a PD member or another TiUP node. On the machine of a store,
+/// it has that store's masked host. Otherwise the host is named after `role` and the address's
+/// position in `all_addresses`, as in `HOST_OF_PD_2`.
+fn masked_node_address(
+    address: &str,
+    role: &str,
+    all_addresses: &BTreeSet<String>,
+    stores: &BTreeMap<StoreId, Store>,
+) -> String {
+    let (host, port) = host_and_port(address);
+    let port = port.parse::<u16>().unwrap_or_default();
+    for store in stores.values() {
+        let (store_host, _) = host_and_port(&store.meta.address);
+        if store_host == host {
+            return format!("HOST_OF_STORE_{}:{port}", store.meta.id);
+        }
+    }
+    let number = all_addresses.iter().filter(|other| other.as_str() <= address).count();
+    format!("HOST_OF_{role}_{number}:{port}")
+}
+
 impl Snapshot {
     /// The same cluster without anything that identifies its owner: addresses, label values, the
     /// names of tables and files, and keys. Keys keep their order and their tables.
@@ -112,6 +133,7 @@ impl Snapshot {
     /// Masks the addresses of PD's members, those that stores failed to reach PD at, and those of
     /// TiUP's other nodes. A node on the machine of a store keeps a common host with it.
     fn mask_nodes(&mut self) {
+        // Collect all addresses first, because they are numbered in their sorted order.
         let failures = self
             .log_matches
             .iter()
@@ -121,19 +143,10 @@ impl Snapshot {
         addresses.extend(self.pd_members.keys().chain(&self.listed_pd_members).cloned());
         addresses.extend(self.nodes.keys().cloned());
 
+        // The closure borrows single fields, so that the log matches can be changed below.
         let mask = |address: &String| {
-            let (host, port) = host_and_port(address);
-            let port = port.parse::<u16>().unwrap_or_default();
-            for store in self.stores.values() {
-                let (store_host, _) = host_and_port(&store.meta.address);
-                if store_host == host {
-                    return format!("HOST_OF_STORE_{}:{port}", store.meta.id);
-                }
-            }
-            // Any other address is numbered by its position in the sorted set.
             let role = if self.nodes.contains_key(address) { "NODE" } else { "PD" };
-            let number = addresses.iter().filter(|other| *other <= address).count();
-            format!("HOST_OF_{role}_{number}:{port}")
+            masked_node_address(address, role, &addresses, &self.stores)
         };
 
         let members = self.pd_members.iter().map(|(id, is_up)| (mask(id), *is_up)).collect();
@@ -155,7 +168,8 @@ impl Snapshot {
         let named_tables =
             || self.table_names.keys().filter_map(|id| Some((*id, self.database_and_name(*id)?)));
 
-        // Choose one ID for each real name. A table sorts before its partitions, so its ID wins.
+        // Choose one ID for each real name: the least `(is_partition, id)`, which prefers the table
+        // itself to its partitions.
         let mut best_ids: BTreeMap<(&str, &str), (bool, TableId)> = BTreeMap::new();
         for (id, name) in named_tables() {
             let is_partition = self.partitions.contains_key(&id);
@@ -163,6 +177,8 @@ impl Snapshot {
             let best = best_ids.entry(name).or_insert(candidate);
             *best = candidate.min(*best);
         }
+
+        // Collect the renames first, since the real names are borrowed from the snapshot.
         let mut renames = Vec::new();
         for (id, name) in named_tables() {
             let (_, id_in_name) = best_ids[&name];
@@ -263,6 +279,7 @@ impl Snapshot {
         keys.sort_unstable();
         keys.dedup();
 
+        // Rank each key within its group, counting from 1. A group's keys are adjacent.
         let group = |key: &Key| (self.table_of(key), kept_prefix(key, self.has_keyspaces).to_vec());
         let mut masked_keys: Vec<Key> = Vec::with_capacity(keys.len());
         let mut rank = 0;
@@ -317,7 +334,8 @@ fn kept_prefix(key: &Key, has_keyspaces: bool) -> &[u8] {
 }
 
 /// Replaces a key by one that has only its prefix and `rank`, its position among the keys with that
-/// prefix. The first key of a table and of its rows stay, so that TiFlash covers the same Regions.
+/// prefix. The first key of a table and of its rows are not replaced: placement rules begin at such
+/// keys, and must still cover the same Regions.
 fn mask_key(key: &Key, rank: u64, has_keyspaces: bool) -> Key {
     let (keyspace, table) = match keyspace_and_table(key) {
         Some((keyspace, table)) if has_keyspaces => (Some(keyspace), Some(table)),
@@ -338,7 +356,7 @@ fn mask_key(key: &Key, rank: u64, has_keyspaces: bool) -> Key {
         Some(keyspace) => in_keyspace(keyspace, &key),
         None => key,
     };
-    // A table's index keys come before its rows.
+    // A table's index keys come before its rows, so keep the key on its side of the first row.
     let first_row = with_keyspace(Key::record_prefix(table));
     if *key == first_row || *key == with_keyspace(Key::table_prefix(table)) {
         key.clone()
@@ -353,7 +371,8 @@ fn mask_key(key: &Key, rank: u64, has_keyspaces: bool) -> Key {
 fn is_host_or_table_name(word: &&str) -> bool {
     let parts = word.trim_matches('.').split('.');
     let has_letter = word.contains(char::is_alphabetic);
-    // A name has at least one dot, and an IP address three, unlike a version such as `8.5.2`.
+    // A name such as `shop.orders` has at least two parts. A word without letters needs the four of
+    // an IP address, so that a version such as `8.5.2` is not masked.
     let min_parts = if has_letter { 2 } else { 4 };
     parts.count() >= min_parts
 }

@@ -25,6 +25,7 @@ impl Snapshot {
     /// If `out` cannot be written.
     pub fn write(&self, out: &mut impl Write) -> io::Result<()> {
         write_metadata(out, MetadataLine::Format(FORMAT_VERSION))?;
+        // A `Notice` stores a problem of the original input files.
         for problem in self.problems.iter().filter(|problem| needs_storing(problem)) {
             write_metadata(out, MetadataLine::Notice(truncate_region_list(problem.clone())))?;
         }
@@ -45,6 +46,7 @@ impl Snapshot {
         self.write_tables(out)?;
         self.write_log_positions(out)?;
 
+        // A `Sighting` stores a known message that was found in a log.
         for log_match in &self.log_matches {
             write_metadata(out, MetadataLine::Sighting(StoredLogMatch::from_log_match(log_match)))?;
         }
@@ -104,8 +106,8 @@ impl Snapshot {
     /// A Region as `pd-ctl region` prints it. `has_range` says that its keys and epoch are known.
     fn region_json(&self, region: &Region, has_range: bool) -> RegionJson {
         let RegionId(id) = region.id;
-        // If only the stores of its peers were given, the peers have the ID 0 and guessed roles.
-        // Do not write those as facts.
+        // If the input listed only the stores of the peers, the reader gave each peer the ID 0 and
+        // guessed its role. Write only the stores then, so that the guesses do not become facts.
         let has_only_stores = !has_range
             && region.peers.iter().all(|peer| peer.id == PeerId(0))
             && self.problems.iter().any(|problem| matches!(problem, Problem::NoRoles { .. }));
@@ -163,15 +165,6 @@ impl Snapshot {
     /// `tiup_node` are not PD's: they keep what was learned from other sources.
     fn store_json(&self, store: &Store) -> Value {
         let meta = &store.meta;
-        let label = |key: &str, value: &str| json!({ "key": key, "value": value });
-        let mut labels = Vec::new();
-        if meta.engine == Engine::TiFlash {
-            labels.push(label(
-                "engine",
-                if store.is_compute { "tiflash_compute" } else { "tiflash" },
-            ));
-        }
-        labels.extend(meta.labels.iter().map(|(key, value)| label(key, value)));
 
         // Without `now_ms`, the heartbeats came from SQL, and have no time zone.
         let (heartbeat_ms, local_heartbeat_ms) = match self.now_ms {
@@ -181,7 +174,7 @@ impl Snapshot {
         let fields = json!({
             "id": meta.id.0,
             "address": meta.address,
-            "labels": Value::Array(labels),
+            "labels": labels_json(store),
             "engine_assumed": (!store.has_labels).then_some(true),
             "version": store.version,
             // PD gives the heartbeat in nanoseconds, and the start in seconds.
@@ -193,26 +186,37 @@ impl Snapshot {
             "physically_destroyed": store.is_destroyed.then_some(true),
             "state_name": store.status.map(StoreStatus::name),
         });
-
-        let size =
-            |mib: fn(DiskSpace) -> u64| store.space.map(|space| format!("{}MiB", mib(space)));
-        // `0B` is how PD shows a store that has not reported to its current leader.
-        let capacity = if store.is_unreported {
-            Some("0B".to_owned())
-        } else {
-            size(|space| space.capacity_mib)
-        };
-        let status = json!({
-            "capacity": capacity,
-            "is_busy": store.is_busy.then_some(true),
-            "available": size(|space| space.available_mib),
-            "used_size": size(|space| space.used_mib),
-            "leader_count": store.leader_count,
-            "region_count": store.region_count,
-            "slow_score": store.slow_score,
-        });
-        json!({ "store": without_nulls(fields), "status": without_nulls(status) })
+        json!({ "store": without_nulls(fields), "status": without_nulls(status_json(store)) })
     }
+}
+
+/// A store's labels as PD lists them. For TiFlash, they begin with the label `engine`.
+fn labels_json(store: &Store) -> Value {
+    let label = |key: &str, value: &str| json!({ "key": key, "value": value });
+    let mut labels = Vec::new();
+    if store.meta.engine == Engine::TiFlash {
+        let engine = if store.is_compute { "tiflash_compute" } else { "tiflash" };
+        labels.push(label("engine", engine));
+    }
+    labels.extend(store.meta.labels.iter().map(|(key, value)| label(key, value)));
+    Value::Array(labels)
+}
+
+/// The `status` object of a store in `pd-ctl store`. Unknown figures are `null`.
+fn status_json(store: &Store) -> Value {
+    let size = |mib: fn(DiskSpace) -> u64| store.space.map(|space| format!("{}MiB", mib(space)));
+    // `0B` is how PD shows a store that has not reported to its current leader.
+    let capacity =
+        if store.is_unreported { Some("0B".to_owned()) } else { size(|space| space.capacity_mib) };
+    json!({
+        "capacity": capacity,
+        "is_busy": store.is_busy.then_some(true),
+        "available": size(|space| space.available_mib),
+        "used_size": size(|space| space.used_mib),
+        "leader_count": store.leader_count,
+        "region_count": store.region_count,
+        "slow_score": store.slow_score,
+    })
 }
 
 fn write_metadata(out: &mut impl Write, line: MetadataLine) -> io::Result<()> {

@@ -232,7 +232,8 @@ fn current_command(
 
     match possible {
         [only] => Some(*only),
-        // The arguments are wrong, so the help of the named command is needed all the more.
+        // No command fits, so the arguments are wrong. Show the help of the command that the first
+        // words name.
         [] => longest_named(&all_syntaxes().collect::<Vec<_>>()),
         several => longest_named(several),
     }
@@ -253,8 +254,8 @@ fn remove_duplicates(completion: &mut Completion, partial: &str) {
             continue;
         }
         match unique.iter_mut().find(|earlier| earlier.text == candidate.text) {
-            // Several commands share this word. It stands for the first one only if that is
-            // complete without arguments.
+            // Several commands share this word, so no single help fits it. Keep the first command's
+            // only if that command takes no arguments, and so is complete with this word.
             Some(earlier) if earlier.syntax != candidate.syntax => {
                 earlier.syntax = earlier.syntax.filter(|syntax| syntax.arguments.is_empty());
             }

@@ -112,9 +112,11 @@ fn parse_curl(method: Option<&str>, words: &mut Words<'_>) -> Result<Request, Pa
         return Err(url.error(Problem::NotModelled(nearest.to_owned())));
     }
 
+    // The target is the rest of the URL: the API's path and its query.
     let (_, target) =
         url.text.split_once("/pd/api/v1/").ok_or_else(|| url.expected("expect-curl"))?;
     let data = flags.value("--data");
+    // `-d @FILE` would read the body from a file.
     if let Some(file) = data.filter(|data| data.text.starts_with('@')) {
         return Err(file.error(Problem::NotModelled("curl -X POST … -d '{…}'".to_owned())));
     }
@@ -123,10 +125,10 @@ fn parse_curl(method: Option<&str>, words: &mut Words<'_>) -> Result<Request, Pa
     let method = flags.value("--request").map(|word| word.text).or(method);
     let method = method.unwrap_or(if data.is_some() { "POST" } else { "GET" });
     let value = &data.map_or(Ok(Value::Null), json::parse)?;
+    let body = DocumentField { value, argument: data.unwrap_or(url) };
     // TiDB's guides put some URLs in angle brackets.
     let target = target.trim_end_matches(['/', '>']);
-    ApiCall { method, target, url, body: DocumentField { value, argument: data.unwrap_or(url) } }
-        .to_request()
+    ApiCall { method, target, url, body }.to_request()
 }
 
 /// An HTTP request to PD's API.
@@ -239,16 +241,10 @@ impl ApiCall<'_> {
                 && parts(route).all(|(known, part)| known == part || known == "*")
         });
         let Some((route, template)) = matching_route else {
-            // Suggest the pd-ctl command that shows the same kind of object.
-            let objects = ["store", "region", "operator", "scheduler", "config"];
-            return Err(match objects.into_iter().find(|name| self.target.starts_with(name)) {
-                Some(name @ ("store" | "region")) => self.not_modelled(&format!("pd-ctl {name}")),
-                Some(name) => self.not_modelled(&format!("pd-ctl {name} show")),
-                None => self.not_modelled("tiup cluster display"),
-            });
+            return Err(self.unknown_route_error());
         };
 
-        // A field that the command has no place for must not be dropped silently.
+        // Refuse a field of the body that the template does not use, instead of ignoring it.
         if self.body.entries()?.iter().any(|(key, _)| !template.contains(&format!("${key}"))) {
             return Err(self.not_modelled("help"));
         }
@@ -266,6 +262,17 @@ impl ApiCall<'_> {
             None => Ok(word.to_owned()),
         });
         self.parse_as_pd_ctl(&words.collect::<Result<Vec<_>, _>>()?.join(" "))
+    }
+
+    /// The error for a call that is not simulated. It suggests the pd-ctl command that shows the
+    /// same kind of object.
+    fn unknown_route_error(&self) -> ParseError {
+        let objects = ["store", "region", "operator", "scheduler", "config"];
+        match objects.into_iter().find(|name| self.target.starts_with(name)) {
+            Some(name @ ("store" | "region")) => self.not_modelled(&format!("pd-ctl {name}")),
+            Some(name) => self.not_modelled(&format!("pd-ctl {name} show")),
+            None => self.not_modelled("tiup cluster display"),
+        }
     }
 
     /// Translates `GET stores?state=N`, where N is the number of a store state.
@@ -290,7 +297,7 @@ impl ApiCall<'_> {
             if is_deleted(field.value) {
                 rule.count = 0;
             } else if rule.count == 0 {
-                // A count of 0 deletes a rule only in pd-ctl. The API rejects it.
+                // pd-ctl takes the count 0 for a deletion, but the API rejects it with this error.
                 let answer =
                     "\"[PD:placement:ErrRuleContent]invalid rule content, invalid count 0\"";
                 return Err(field.argument.error(Problem::PdCtl(answer)));
@@ -317,7 +324,8 @@ impl ApiCall<'_> {
         };
         let timeout = match self.body.get("timeout").name_or_empty()?.as_str() {
             "" => String::new(),
-            // pd-ctl does not send 300, its flag's default, so no pd-ctl line is equivalent.
+            // pd-ctl omits the timeout from its request if it is 300, the flag's default. So no
+            // pd-ctl line sends what this call does, and the error suggests another value.
             "300" => return Err(self.not_modelled("curl … -d '{…, \"timeout\": 301}'")),
             seconds => format!("--timeout {seconds}"),
         };

@@ -67,7 +67,8 @@ pub(crate) fn command_with_file(reader: FileReader, file: Word<'_>) -> Result<Re
 /// Parses a file's content as JSON or YAML, and infers from its shape whether it holds rules,
 /// bundles or a topology.
 fn parse_document(file: Word<'_>) -> Result<FileContent, ParseError> {
-    // YAML may begin with a bracket too, but only a topology has unquoted `…_servers:` keys.
+    // Try JSON first, then YAML. Report JSON's error only for a text that looks like JSON: it
+    // begins with a bracket, and has none of a topology's unquoted `…_servers:` keys.
     let is_json =
         file.text.trim_start().starts_with(['[', '{']) && !file.text.contains("_servers:");
     let value = &match json::parse(file) {
@@ -78,6 +79,7 @@ fn parse_document(file: Word<'_>) -> Result<FileContent, ParseError> {
         parsed => parsed?,
     };
 
+    // A bundle is a group of placement rules with the group's settings.
     let field = DocumentField { value, argument: file };
     let is_bundle = |value: &Value| value.get("rules").is_some();
     Ok(match value.as_array() {
@@ -99,9 +101,9 @@ pub fn file_text(document: &FileContent) -> String {
     match document {
         FileContent::Topology(nodes) => topology::text(nodes),
         FileContent::PdTopology(hosts) => topology::pd_text(hosts),
-        FileContent::Rules(rules) => Value::from_iter(rules.iter().map(rule_json)).to_string(),
+        FileContent::Rules(rules) => rules.iter().map(rule_json).collect::<Value>().to_string(),
         FileContent::Bundle(bundle) => bundle_json(bundle).to_string(),
-        FileContent::Bundles(all) => Value::from_iter(all.iter().map(bundle_json)).to_string(),
+        FileContent::Bundles(all) => all.iter().map(bundle_json).collect::<Value>().to_string(),
     }
 }
 

@@ -49,6 +49,8 @@ impl Flags {
             let unknown = || argument.word().error(Problem::UnknownFlag(name.to_owned()));
             let spec = known.split(' ').find(has_name).ok_or_else(unknown)?;
 
+            // The value follows `=`, is the next argument, or is attached as in `-NX`. A switch has
+            // none, and is recorded as `true`.
             let takes_value = spec.ends_with('=');
             let value = if let Some(value) = attached.strip_prefix('=') {
                 argument.with_text(value)

@@ -28,23 +28,8 @@ impl Grep {
         let mut words = Words::new(1, program);
         let name = words.next().filter(|name| ["grep", "egrep"].contains(&name.text))?;
         let flags = Flags::parse(&mut words, "-i -v -c -E -A= -B= -C= -e=").ok()?;
-        let pattern = match (flags.value("-e"), flags.positional.as_slice()) {
-            // Only one `-e` is supported. `list` has the comma-separated parts of all of them.
-            (Some(pattern), []) if pattern.text.split(',').count() == flags.list("-e").len() => {
-                pattern.text
-            }
-            (None, [pattern]) => &pattern.text,
-            _ => return None,
-        };
         let is_extended = name.text == "egrep" || flags.has("-E");
-        let pattern = if is_extended {
-            pattern.to_owned()
-        } else if pattern.replace("\\|", "").contains('|') {
-            // In basic syntax a bare `|` is literal, which `Grep::pattern` cannot express.
-            return None;
-        } else {
-            pattern.replace("\\|", "|")
-        };
+        let pattern = in_extended_syntax(pattern_argument(&flags)?, is_extended)?;
 
         // `-B` and `-A` default to `-C`, and that to no lines of context.
         let context_lines = |name| {
@@ -71,6 +56,7 @@ impl Grep {
             let is_here = |part: &[u8]| wanted.bytes().zip(part).all(is_same);
             wanted.is_empty() || line.as_bytes().windows(wanted.len()).any(is_here)
         };
+        // `!=` flips the result for `-v`.
         self.pattern.split('|').any(occurs) != self.invert
     }
 
@@ -94,6 +80,30 @@ impl Grep {
         }
         shown
     }
+}
+
+/// grep's pattern: the value of `-e`, or else the only positional argument. `None` if there are
+/// several patterns, or file names.
+fn pattern_argument(flags: &Flags) -> Option<&str> {
+    match (flags.value("-e"), flags.positional.as_slice()) {
+        (Some(pattern), []) => {
+            // `list` has the comma-separated parts of every `-e`, and `value` only the last one.
+            let is_only_pattern = pattern.text.split(',').count() == flags.list("-e").len();
+            is_only_pattern.then_some(pattern.text)
+        }
+        (None, [pattern]) => Some(pattern.text.as_str()),
+        _ => None,
+    }
+}
+
+/// Converts a pattern to extended syntax, in which `|` separates alternatives. Basic syntax writes
+/// that as `\|`. Its bare `|` is a literal, which is not supported and gives `None`.
+fn in_extended_syntax(pattern: &str, is_extended: bool) -> Option<String> {
+    if is_extended {
+        return Some(pattern.to_owned());
+    }
+    let has_literal_bar = pattern.replace("\\|", "").contains('|');
+    if has_literal_bar { None } else { Some(pattern.replace("\\|", "|")) }
 }
 
 impl fmt::Display for Grep {

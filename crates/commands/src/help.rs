@@ -29,8 +29,8 @@ pub(crate) fn parse_topic(words: &Words<'_>) -> Result<Request, ParseError> {
         topic.pop();
     }
 
-    // The words may name a longer command that only the real tool has. That check does not count
-    // `pd-ctl` as a word.
+    // Fail if the words name a real command that is not simulated, and that is longer than the
+    // topic. The table of such commands omits `pd-ctl`, so do not count that word.
     let mut command = words.clone();
     let has_pd_ctl = command.skip("pd-ctl");
     let matched_words = topic.len().saturating_sub(usize::from(has_pd_ctl));
@@ -41,8 +41,8 @@ pub(crate) fn parse_topic(words: &Words<'_>) -> Result<Request, ParseError> {
     Ok(Request::Query(Query::HelpOn(topic.join(" "))))
 }
 
-/// The commands of the tool that `topic` names, or else those whose usage contains its words in a
-/// row.
+/// The commands that help lists for `topic`: those of the tool that it names, or else those whose
+/// usage contains its words in sequence.
 fn commands_matching(topic: &str) -> Vec<&'static Syntax> {
     // The spaces make the topic match whole words only.
     let padded_topic = format!(" {topic} ");
@@ -52,7 +52,8 @@ fn commands_matching(topic: &str) -> Vec<&'static Syntax> {
         "shell" => syntax.tool() == CommandTool::Shell,
         "simulator" => syntax.tool() == CommandTool::Simulator,
         _ => {
-            // Words in capitals, such as `STORE`, are placeholders. In SQL they are also keywords.
+            // Ignore placeholders, which are in capitals, so that `help store` does not match every
+            // `STORE` argument. SQL's keywords are in capitals, too, so there all words stay.
             let is_placeholder = |word: &&str| word.starts_with(|c: char| c.is_ascii_uppercase());
             let usage = syntax.usage().replace(['[', ']', '|', ';'], " ");
             let mut parts: Vec<&str> = usage.split_whitespace().collect();

@@ -121,8 +121,9 @@ fn parse_lsblk(words: &mut Words<'_>) -> Result<Request, ParseError> {
 /// Parses the arguments of `mount`: `-a`, or a device, a directory or both.
 fn parse_mount(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let flags = parse_flags(words, "--all|-a --types|-t= --options|-o=", "ssh HOST sudo mount -a")?;
+    // `mount -a` takes no further argument.
     flags.expect_at_most(if flags.has("--all") { 0 } else { 2 })?;
-    // Without arguments, `mount` lists what is mounted.
+    // Without arguments, `mount` would list what is mounted, so suggest `df` instead.
     if flags.positional.is_empty() && !flags.has("--all") {
         return Err(words.error_at_end(Problem::NotModelled("ssh HOST df -h".to_owned())));
     }
@@ -135,6 +136,7 @@ fn parse_systemctl(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let nearest = "ssh HOST systemctl status tikv-20160";
     let flags = parse_flags(words, "--no-pager --full|-l", nearest)?;
     let verb = flags.positional.first().map_or("", |verb| verb.text.as_str());
+    // `None` for `status`, which changes nothing, and for an unknown verb.
     let change = ServiceVerb::ALL.into_iter().find(|known| known.name() == verb);
     if change.is_none() && verb != "status" {
         return Err(words.error_at_end(Problem::NotModelled(nearest.to_owned())));
@@ -202,7 +204,9 @@ fn parse_remote(hosts: HostSelector, line: Word<'_>) -> Result<Request, ParseErr
     words.strip_path();
     let programs = ["cat", "df", "lsblk", "mount", "systemctl", "tikv-ctl"];
     if !words.peek().is_some_and(|word| programs.contains(&word.text)) {
-        not_modelled::check(&words, 0).map_err(|error| line.error(error.problem))?;
+        // Prefer the suggestion for this particular program, if there is one.
+        let matched_words = 0;
+        not_modelled::check(&words, matched_words).map_err(|error| line.error(error.problem))?;
         return Err(unknown());
     }
 
@@ -213,8 +217,9 @@ fn parse_remote(hosts: HostSelector, line: Word<'_>) -> Result<Request, ParseErr
         Request::Query(query) => match query.source_mut() {
             Query::Host(target, _)
             | Query::RaftRegion { at: TikvCtlTarget::Directory(target, _), .. } => target,
+            // Simulated files are not on any host.
             Query::File(_) => return Err(unknown()),
-            // The path that was given to tikv-ctl names its store.
+            // This is tikv-ctl with a path that names its store, so it needs no host.
             _ => return Ok(request),
         },
         Request::Command(_) | Request::Wait(_) => return Ok(request),

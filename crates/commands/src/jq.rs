@@ -23,7 +23,7 @@ pub(crate) fn split_off_filter(line: &str) -> Option<(String, String)> {
 /// Attaches a `--jq` filter to a query. Fails if pd-ctl has no such flag for the request.
 pub(crate) fn with_filter(request: Request, filter: String) -> Result<Request, Problem> {
     match request {
-        Request::Query(query) if example_filter(&query).is_some() => {
+        Request::Query(query) if has_jq_flag(&query) => {
             Ok(Request::Query(Query::Jq { query: Box::new(query), filter }))
         }
         Request::Query(_) | Request::Command(_) | Request::Wait(_) => {
@@ -34,7 +34,7 @@ pub(crate) fn with_filter(request: Request, filter: String) -> Result<Request, P
 
 /// Prints a filtered query: with `--jq` where pd-ctl has that flag, and otherwise with a pipe.
 pub(crate) fn line(query: &Query, filter: &str) -> String {
-    let separator = if example_filter(query).is_some() { "--jq=" } else { "| jq " };
+    let separator = if has_jq_flag(query) { "--jq=" } else { "| jq " };
     format!("{} {separator}{}", crate::queries::line(query), shell::quoted(filter))
 }
 
@@ -59,9 +59,11 @@ pub(crate) fn pipe_into_jq(query: Query, program: &str) -> Result<Query, Problem
     // The filter is jq's first argument that is not a flag.
     let filter = words.find(|word| !word.starts_with('-'));
 
+    // PD answers in JSON, except for its metrics. `asks_pd` does not cover queries of its members.
     let is_json =
         query.asks_pd() && query != Query::PdMetrics || matches!(query, Query::Members(_));
     if !is_jq || !is_json {
+        // Suggest a working `--jq` filter if the query has that flag.
         return Err(match example_filter(&query) {
             Some(filter) => Problem::NotModelled(line(&query, filter)),
             None => unfiltered,
@@ -70,6 +72,11 @@ pub(crate) fn pipe_into_jq(query: Query, program: &str) -> Result<Query, Problem
     // Without a filter, jq prints its input.
     let filter = filter.unwrap_or_else(|| ".".to_owned());
     Ok(Query::Jq { query: Box::new(query), filter })
+}
+
+/// Whether pd-ctl's command for this query has the flag `--jq`.
+fn has_jq_flag(query: &Query) -> bool {
+    example_filter(query).is_some()
 }
 
 /// An example filter for the query. `None` if pd-ctl has no `--jq` for it: only queries of stores

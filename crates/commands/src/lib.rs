@@ -199,8 +199,8 @@ fn may_contain_json_or_yaml(line: &str) -> bool {
     line.contains('{') || line.contains("_servers")
 }
 
-/// Decides whether the line is SQL, a pipeline, a request for help, a shell command or another row
-/// of the grammar, and parses it. `number` is the line number for errors.
+/// Parses a line of any kind: SQL, a pipeline, or a single command. `number` is the line number for
+/// errors.
 fn parse_request(number: usize, line: &str) -> Result<Request, ParseError> {
     let mut words = Words::new(number, line);
     if words.is_empty() {
@@ -208,10 +208,13 @@ fn parse_request(number: usize, line: &str) -> Result<Request, ParseError> {
     }
 
     if tables::is_sql(&words) {
-        not_modelled::check(&words, 0)?;
+        // Refuse real statements that are not simulated. No simulated one has matched words yet.
+        let matched_words = 0;
+        not_modelled::check(&words, matched_words)?;
         return tables::parse_statement(&mut words);
     }
-    // Articles print a flag's hyphen as a dash, which looks almost the same.
+    // A flag that was copied from an article may have a dash in place of its hyphen. The two look
+    // almost the same, so this gets an error of its own.
     if let Some(word) = words.rest().find(|word| word.text.starts_with(['–', '—'])) {
         return Err(word.expected("expect-hyphen"));
     }
@@ -231,16 +234,28 @@ fn parse_request(number: usize, line: &str) -> Result<Request, ParseError> {
         let request = parse_line(number, &command)?;
         return jq::with_filter(request, filter).map_err(|problem| error_at(1, problem));
     }
+    parse_single_command(number, line, words)
+}
 
+/// Parses a line without SQL, pipes or `--jq`: a request for help, a command of tikv-ctl or the
+/// shell, or another row of the grammar. `words` are those of `line`, and `number` is its number.
+fn parse_single_command(
+    number: usize,
+    line: &str,
+    mut words: Words<'_>,
+) -> Result<Request, ParseError> {
     words.unquote();
     words.strip_path();
     if let Some(topic) = help_topic(&words) {
-        return help::parse_topic(&Words::new(number, &topic))
-            .map_err(|error| error_at(1, error.problem));
+        return help::parse_topic(&Words::new(number, &topic)).map_err(|error| ParseError {
+            line: number,
+            column: 1,
+            problem: error.problem,
+        });
     }
 
     let is_for_pd_ctl = skip_pd_ctl(&mut words)?;
-    // What is left of `tiup ctl:VERSION tikv`.
+    // Of `tiup ctl:VERSION tikv`, the call above has left `tikv`, which stands for tikv-ctl.
     if words.skip("tikv") {
         return tikv_ctl::parse(&mut words);
     }
@@ -248,7 +263,8 @@ fn parse_request(number: usize, line: &str) -> Result<Request, ParseError> {
         return request;
     }
 
-    // A real command that is not simulated wins if it matches more words than any simulated one.
+    // If a real command that is not simulated matches more words than any row of the grammar, say
+    // that it is not simulated instead of misreading the line.
     let candidates =
         syntaxes_for(line).filter(|syntax| !is_for_pd_ctl || syntax.tool() == CommandTool::PdCtl);
     let candidates: Vec<&Syntax> = candidates.collect();
@@ -267,12 +283,13 @@ fn help_topic(words: &Words<'_>) -> Option<String> {
     let mut topic: Vec<&str> = rest.rest().map(|word| word.text).collect();
 
     // `-h` asks only these tools for help. To `df`, for example, it means human-readable sizes.
-    let has_short_flag = is_for_pd_ctl || matches!(topic[..], ["tiup" | "tikv-ctl", ..]);
-    let help_flag = topic.pop_if(|last| *last == "--help" || has_short_flag && *last == "-h");
+    let h_means_help = is_for_pd_ctl || matches!(topic[..], ["tiup" | "tikv-ctl", ..]);
+    let help_flag = topic.pop_if(|last| *last == "--help" || h_means_help && *last == "-h");
     if !has_help_command && help_flag.is_none() {
         return None;
     }
 
+    // Put `pd-ctl` back in front, so that the topic matches only its commands.
     if is_for_pd_ctl && !topic.is_empty() {
         topic.insert(0, "pd-ctl");
     }
@@ -290,6 +307,7 @@ fn piped_into_pd_ctl(command: &str, program: &str) -> Option<String> {
     }
 
     let input: Vec<String> = echo.shell_arguments().into_iter().map(|word| word.text).collect();
+    // Insert the input after pd-ctl's own arguments, before any later pipe.
     let pd_ctl = shell::split_at(program, '|').map_or(program, |(first, _)| first);
     let later_pipes = &program[pd_ctl.len()..];
     Some(format!("{pd_ctl} {} {later_pipes}", input.join(" ")))
@@ -298,6 +316,7 @@ fn piped_into_pd_ctl(command: &str, program: &str) -> Option<String> {
 /// Consumes `pd-ctl` or `tiup ctl:VERSION pd`, and the flags for connecting to PD. Returns whether
 /// the line is for pd-ctl. Of `tiup ctl:VERSION tikv`, leaves `tikv` to be read.
 fn skip_pd_ctl(words: &mut Words<'_>) -> Result<bool, ParseError> {
+    // Look ahead on a copy, so that another `tiup` command stays unconsumed.
     let mut ahead = words.clone();
     let is_ctl = |word: Word<'_>| word.text == "ctl" || word.text.starts_with("ctl:");
     if ahead.skip("tiup") && ahead.next().is_some_and(is_ctl) {
@@ -310,14 +329,16 @@ fn skip_pd_ctl(words: &mut Words<'_>) -> Result<bool, ParseError> {
         return Ok(false);
     }
 
+    // The simulation has only one PD, so the flags for connecting to it are ignored.
     words.drop_flags(&["-u", "--pd"], "expect-pd-address")?;
     words.drop_flags(&["--cacert", "--cert", "--key"], "expect-flag-value")?;
-    // These flags belong to pd-ctl itself. With nothing else after it, the line has no command.
+    // If only pd-ctl's own switches remain, drop them, too: the line has no command.
     let global_flags = ["-i", "--interact", "-d", "--detach", "-h", "--help"];
     if words.rest().all(|word| global_flags.contains(&word.text)) {
         while words.next().is_some() {}
     }
 
+    // Any other flag before the command is unknown.
     match words.peek().filter(|word| word.text.starts_with('-')) {
         Some(flag) => Err(flag.error(Problem::UnknownFlag(flag.text.to_owned()))),
         None => Ok(true),

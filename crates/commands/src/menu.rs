@@ -155,10 +155,12 @@ impl MenuItemSpec {
     fn to_action(&self, ctx: &MenuContext<'_>, lang: Lang) -> Option<MenuAction> {
         let request = (self.make_request)(ctx)?;
 
-        // The ID 0 is never shown: a label names a store or a neighbour only where there is one.
+        // The label may have placeholders for the store and the neighbour. A menu that lacks one of
+        // them has no such label, so the fallback ID 0 is never shown.
         let store = ctx.store.map_or(StoreId(0), |store| store.id);
         let neighbour = ctx.neighbour.unwrap_or(RegionId(0));
         let mut label = lang.format(self.label, &[("store", &store), ("neighbour", &neighbour)]);
+        // As in other menus, an ellipsis says that the item asks for more input.
         if self.edit.is_some() {
             label.push('…');
         }
@@ -267,7 +269,8 @@ impl ClusterFacts<'_> {
         StoreId(highest + 1)
     }
 
-    /// An address that no store has.
+    /// An address in `10.0.9.x` that no store has, with the engine's default port. Empty if all are
+    /// taken.
     pub fn unused_address(&self, engine: Engine) -> String {
         let port = match engine {
             Engine::TiKv => 20160,
@@ -286,8 +289,8 @@ impl ClusterFacts<'_> {
     }
 
     /// The stores that an unsafe recovery must name: all stopped ones that PD has a record of.
-    /// `None` if there are none, or if PD does not hear a running store, whose report it would wait
-    /// for.
+    /// `None` if there are none. Also `None` if a running store does not reach PD, because the
+    /// recovery would wait for its report.
     pub(crate) fn failed_stores(&self) -> Option<Vec<StoreId>> {
         let silent = [Some(StoreStatus::Disconnected), Some(StoreStatus::Down)];
         if self.stores.iter().any(|store| store.is_running && silent.contains(&store.status)) {

@@ -85,7 +85,7 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
     offer(&[MenuKind::Cluster], Inspect, "command-faults", when::always, |_| show(Query::Faults)),
 ];
 
-/// What a command means where its groups stand without an arrow.
+// Values for `both_ways`: the direction that a command assumes if no arrow is typed.
 const BOTH_WAYS: bool = true;
 const ONE_WAY: bool = false;
 

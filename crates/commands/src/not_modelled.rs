@@ -102,8 +102,8 @@ fn reads_log(typed: &[String]) -> bool {
 }
 
 /// Fails if the line reads a log file, or is a real command that is not simulated (an entry of
-/// `NEAREST`). A simulated command wins if its `simulated_words` matching words are at least as
-/// many as the entry's.
+/// `NEAREST`). `simulated_words` is how many of the line's first words match a simulated command.
+/// An entry counts only if it matches more words than that.
 pub(crate) fn check(words: &Words<'_>, simulated_words: usize) -> Result<(), ParseError> {
     let typed = words.rest().map(|word| word.text.trim_end_matches(';').to_ascii_lowercase());
     let typed: Vec<String> = typed.collect();
@@ -113,6 +113,7 @@ pub(crate) fn check(words: &Words<'_>, simulated_words: usize) -> Result<(), Par
         return Err(program.error(Problem::LogOnHost));
     }
 
+    // Find the longest entry that the line begins with.
     let matches = |(expected, typed): (&str, &String)| {
         expected == "…" || expected.split('|').any(|choice| choice == typed)
     };

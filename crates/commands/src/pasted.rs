@@ -6,8 +6,9 @@ use std::iter;
 use crate::words::{LONGEST_LINE, Words};
 use crate::{shell, tables};
 
-/// The commands of these lines, each as soon as its last line is there. A statement of SQL goes on
-/// until its `;` or `\G`, and any command after a `\` at the end of a line. Comments are left out.
+/// Splits pasted lines into commands, and yields each as soon as its last line has been read. An
+/// SQL statement continues until its `;` or `\G`, and any line that ends with `\` continues in the
+/// next. Comments are left out.
 pub fn split_pasted(lines: impl IntoIterator<Item: AsRef<str>>) -> impl Iterator<Item = String> {
     join_continued_lines(lines).flat_map(split_statements)
 }
@@ -64,6 +65,7 @@ fn join_continued_lines(
                 without_prompt_and_comment(line.as_ref())
             };
 
+            // `cat > FILE <<EOF` takes all following lines up to its closing word.
             if let Some((file, end)) = here_document(line) {
                 let body = lines.by_ref().map(|line| line.as_ref().trim_end().to_owned());
                 let body: Vec<String> = body.take_while(|line| line.trim() != end).collect();
@@ -73,6 +75,7 @@ fn join_continued_lines(
                 continue;
             }
 
+            // Append the line, without the `\` that continues it.
             let (line, is_continued) = match line.strip_suffix('\\') {
                 Some(line) => (line.trim_end(), true),
                 None => (line, false),
@@ -80,7 +83,9 @@ fn join_continued_lines(
             command += if command.is_empty() { "" } else { " " };
             command += line;
 
-            if !is_continued && !has_open_quote(&command) && !awaits_sql_terminator(&command) {
+            let is_unfinished =
+                is_continued || has_open_quote(&command) || awaits_sql_terminator(&command);
+            if !is_unfinished {
                 break;
             }
         }
@@ -125,7 +130,7 @@ fn without_prompt(line: &str) -> &str {
         }
     }
 
-    // `mysql>`, `->`, `tidb@host:~$`: one word, and two where a client names its database.
+    // Prompts of one word: `mysql>`, `->` or `tidb@host:~$`. `MySQL [test]>` has a second word.
     let words = line.strip_prefix("MySQL ").unwrap_or(line);
     let (first, rest) = words.split_once(' ').unwrap_or((words, ""));
     let is_login = first.contains('@') && first.ends_with(['$', '#']);

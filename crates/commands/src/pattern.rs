@@ -127,7 +127,8 @@ impl Slot {
             Slot::Percent => word.ends_with('%'),
             Slot::Rate => word.contains('/') || word == "off",
             Slot::Message => word.starts_with("Msg"),
-            // Only SQL has a current database. `load off` has `off` in the place of its tables.
+            // Outside SQL, a table is always written `db.name`. `off` is accepted because
+            // `load off` has it in the place of the tables.
             Slot::Table => tool == CommandTool::Sql || word.contains('.') || word == "off",
             Slot::Address
             | Slot::Directory
@@ -295,6 +296,7 @@ fn collect_next_words<'a>(
         }
     };
 
+    // If all typed words are matched, this word of the pattern comes next.
     let Some((word, later_words)) = typed.split_first() else {
         if !next.contains(&expected) {
             next.push(expected);
@@ -329,6 +331,7 @@ fn match_words<'a>(
         return None;
     }
 
+    // Match the later words with the rest of the pattern, or else with this word once more.
     let mut matched = match match_words(later_args, later_words, tool) {
         None if expected.repeats => match_words(args, later_words, tool)?,
         matched => matched?,
@@ -414,7 +417,7 @@ impl SlotWord {
             SlotPrefix::Parenthesis => word.trim_start_matches(['(', '-']),
             SlotPrefix::Other(_) => word,
         };
-        // Network faults allow `pd` in their lists of stores.
+        // A list of stores may also contain `pd`, as in `cut 1 2,pd`. A list of tables may not.
         let lists_pd = self.has_ellipsis && value.split(',').any(|item| item == "pd");
         self.slot.accepts(value, tool) || (lists_pd && self.slot != Slot::Table)
     }

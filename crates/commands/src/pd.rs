@@ -312,7 +312,7 @@ pub(crate) fn next_argument<'a>(
     words.next().ok_or_else(|| words.error_at_end(missing()))
 }
 
-/// The error that pd-ctl prints its usage at a word.
+/// The error at `word` with which pd-ctl prints the command's `usage`.
 pub(crate) fn usage_error(word: Word<'_>, usage: &'static str) -> ParseError {
     word.error(Problem::Usage { message: None, usage: usage.to_owned() })
 }
@@ -378,8 +378,9 @@ pub(crate) fn go_number(word: Word<'_>) -> Result<u64, ParseError> {
     match word.text.parse() {
         Ok(number) if is_digits => Ok(number),
         Ok(_) | Err(_) => {
-            Err(word
-                .error(Problem::GoNumber { word: word.text.to_owned(), out_of_range: is_digits }))
+            // Digits alone fail to parse only if the number is too large.
+            let problem = Problem::GoNumber { word: word.text.to_owned(), out_of_range: is_digits };
+            Err(word.error(problem))
         }
     }
 }

@@ -116,6 +116,7 @@ pub(crate) fn pipe_into(request: Request, programs: &str) -> Result<Request, Pro
         }
     };
 
+    // Take the programs from left to right. `rest` is `None` after the last one.
     let mut rest = Some(programs);
     while let Some(text) = rest {
         let (program, later_programs) = match shell::split_at(text, '|') {
@@ -129,8 +130,10 @@ pub(crate) fn pipe_into(request: Request, programs: &str) -> Result<Request, Pro
         } else if ["less", "more", "cat"].contains(&program) {
             // A pager changes nothing.
         } else if filters.is_empty() {
+            // Any other program has to be jq.
             query = jq::pipe_into_jq(query, program)?;
         } else {
+            // The error suggests the part of the pipeline that is supported.
             return Err(Problem::NotModelled(with_filters(query, filters).to_string()));
         }
         if filters.len() > MOST_FILTERS {

@@ -448,6 +448,7 @@ fn parse_store_limit(words: &mut Words<'_>) -> Result<Request, ParseError> {
             plain_name(words.next_word("expect-label")?)?,
         ));
     }
+    // Without a rate, the command only shows the limits.
     let (Some(target), Some(rate)) = (target, words.next()) else {
         return ok_query(Query::StoreLimits);
     };
@@ -460,15 +461,15 @@ fn parse_store_limit(words: &mut Words<'_>) -> Result<Request, ParseError> {
         _ => Some(StoreId(number_or_message(target, "store_id should be a number")?)),
     };
     // Without `add-peer` or `remove-peer`, both limits are set.
-    let load = match words.next() {
-        None => None,
-        Some(word) => {
-            let known = StoreLimitType::ALL.into_iter().find(|load| load.name() == word.text);
-            Some(known.ok_or_else(|| word.expected("expect-limit-kind"))?)
-        }
-    };
+    let load = words.next().map(parse_limit_type).transpose()?;
     expect_no_more(words, "store limit [all|<store_id>] <rate> [add-peer|remove-peer] [flags]")?;
     ok_command(PdCommand::SetStoreLimit { store, labels, per_minute, load })
+}
+
+/// Parses `add-peer` or `remove-peer`.
+fn parse_limit_type(word: Word<'_>) -> Result<StoreLimitType, ParseError> {
+    let known = StoreLimitType::ALL.into_iter().find(|limit| limit.name() == word.text);
+    known.ok_or_else(|| word.expected("expect-limit-kind"))
 }
 
 /// PD: `maxStoreLimit`.

@@ -1,8 +1,8 @@
 //! Finds the row of the grammar ([`Syntax`]) that a request belongs to.
 //!
-//! A row is identified by the key of its help text, which no other row has. The matches here are
-//! Each `…_key` function returns that key, or `None` if no row describes the request.
-//! exhaustive, so that the compiler asks for the row of each new command.
+//! A row is identified by the key of its help text, which no other row has. Each `…_key` function
+//! returns that key, or `None` if no row describes the request. The matches are exhaustive, so that
+//! the compiler asks for the row of each new command.
 
 use sim::clients::ReadFrom;
 use sim::command::{MachineCommand, MemberKey};
@@ -89,8 +89,9 @@ fn machine_key(command: &MachineCommand) -> Option<&'static str> {
     })
 }
 
-/// The help key of a shell command that changes a host. The row depends on the program that the
-/// line begins with, and `ssh` has no row for tikv-ctl.
+/// The help key of a shell command that changes a host. The row depends on how the line begins:
+/// with `tiup cluster exec`, with `ssh HOST`, or with the program itself (`Unnamed`). The grammar
+/// has no rows for tikv-ctl after `ssh`, or for `mount` and `systemctl` without it.
 fn host_action_key(hosts: &HostSelector, action: &HostAction) -> Option<&'static str> {
     match (hosts, action) {
         (HostSelector::Exec(_), _) => Some("command-tiup-exec"),
@@ -319,8 +320,8 @@ fn info_table_key(table: InfoTable) -> &'static str {
     }
 }
 
-/// The help key of a shell command that inspects a host. The row depends on the program that the
-/// line begins with, and of these programs only `cat` has a row of its own.
+/// The help key of a shell command that inspects a host. The row depends on how the line begins:
+/// with `tiup cluster exec`, with `ssh HOST`, or with the program itself (`Unnamed`).
 fn host_query_key(hosts: &HostSelector, query: &HostQuery) -> Option<&'static str> {
     match (hosts, query) {
         (HostSelector::Exec(_), _) => Some("command-tiup-exec"),
@@ -328,6 +329,7 @@ fn host_query_key(hosts: &HostSelector, query: &HostQuery) -> Option<&'static st
         (HostSelector::Ssh(_), HostQuery::Lsblk) => Some("command-lsblk"),
         (HostSelector::Ssh(_), HostQuery::Fstab) => Some("command-fstab"),
         (HostSelector::Ssh(_), HostQuery::Status(_)) => Some("command-service-status"),
+        // Without `ssh` in front, the grammar has a row only for `cat`.
         (HostSelector::Unnamed, HostQuery::Fstab) => Some("command-cat"),
         (HostSelector::Unnamed, HostQuery::Df(_) | HostQuery::Lsblk | HostQuery::Status(_)) => None,
     }

@@ -86,11 +86,12 @@ fn parse_remove_failed_stores(words: &mut Words<'_>) -> Result<Request, ParseErr
             "--disable-paranoid-check" if value.is_none() => options.disable_paranoid_check = true,
             "--timeout" => {
                 let seconds = parse_seconds(value, words, "expect-timeout")?;
-                // pd-ctl does not send its flag's default, so PD uses its own.
+                // pd-ctl does not send 300, the flag's default, so PD then uses its own default.
                 timeout_s = (seconds != UNSENT_TIMEOUT_S).then_some(seconds);
             }
             "--plan-execution-timeout" => {
-                options.plan_timeout_s = parse_plan_timeout(value.unwrap_or(word), value, words)?;
+                let error_word = value.unwrap_or(word);
+                options.plan_timeout_s = parse_plan_timeout(error_word, value, words)?;
             }
             _ if flag.starts_with('-') => {
                 return Err(word.error(Problem::UnknownFlag(flag.to_owned())));
@@ -98,6 +99,7 @@ fn parse_remove_failed_stores(words: &mut Words<'_>) -> Result<Request, ParseErr
             _ if stores.is_some() => {
                 return Err(word.error(wrong_usage("More arguments than expected")));
             }
+            // Keep the word, too, for the position of the error below.
             _ => stores = Some((word, parse_failed_stores(word)?)),
         }
     }
@@ -115,14 +117,14 @@ fn parse_remove_failed_stores(words: &mut Words<'_>) -> Result<Request, ParseErr
 }
 
 /// Parses `--plan-execution-timeout` in seconds. `None` for the default. `value` is the part after
-/// `=`, if any, and an error points at `flag`.
+/// `=`, if any, and an error about the value 0 points at `error_word`.
 fn parse_plan_timeout(
-    flag: Word<'_>,
+    error_word: Word<'_>,
     value: Option<Word<'_>>,
     words: &mut Words<'_>,
 ) -> Result<Option<u64>, ParseError> {
     match parse_seconds(value, words, "expect-plan-timeout")? {
-        0 => Err(flag.error(Problem::PdCtl(
+        0 => Err(error_word.error(Problem::PdCtl(
             "plan-execution-timeout must be a positive integer number of seconds no greater than \
              4611686018",
         ))),

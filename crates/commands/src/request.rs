@@ -89,7 +89,8 @@ fn command_line(command: &Command) -> String {
         Command::Pd(command) => pd::line(command),
         Command::Tiup(command) => tiup::line(command),
         Command::File(command) => crate::files::line(command),
-        // Nobody types this: the page has a list for it, and a saved run its own line.
+        // This command cannot be typed: release behaviors are chosen from a list on the page, and
+        // saved runs store them in a line of their own. So print only a comment.
         Command::SetBehaviors(_) => "# behavior".to_owned(),
         Command::TikvTest(action) => crate::tikv_test::line(action),
     }

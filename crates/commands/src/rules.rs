@@ -106,8 +106,8 @@ fn parse_show(words: &mut Words<'_>) -> Result<Query, ParseError> {
     }
 }
 
-/// Returns `query` if `--out`, or else its `default`, is standard output. Writing a file is not
-/// simulated, since there is no editor to change it.
+/// Parses `--out`, the output file, which is `default` if the flag is missing. Returns `query` if
+/// that is standard output. Writing a file is not simulated, since no editor could change it.
 fn expect_stdout(
     query: ConfigQuery,
     default: &str,

@@ -144,6 +144,24 @@ impl Select {
         let quote = if is_numeric && is_decimal(value) { "" } else { "'" };
         format!("{quote}{value}{quote}")
     }
+
+    /// The right-hand side of a condition as SQL. For `IN`, `value` is a comma-separated list.
+    fn operand(&self, column: usize, comparison: SqlComparison, value: &str) -> String {
+        match comparison {
+            SqlComparison::In => {
+                let values: Vec<String> =
+                    value.split(',').map(|value| self.literal(column, value)).collect();
+                format!("({})", values.join(", "))
+            }
+            SqlComparison::Like => format!("'{value}'"),
+            SqlComparison::Equal
+            | SqlComparison::NotEqual
+            | SqlComparison::Less
+            | SqlComparison::AtMost
+            | SqlComparison::Greater
+            | SqlComparison::AtLeast => self.literal(column, value),
+        }
+    }
 }
 
 impl fmt::Display for Select {
@@ -159,33 +177,17 @@ impl fmt::Display for Select {
 
         for (index, (column, comparison, value)) in self.conditions.iter().enumerate() {
             let word = if index == 0 { "WHERE" } else { "AND" };
-            let value = match comparison {
-                SqlComparison::In => {
-                    let values: Vec<String> =
-                        value.split(',').map(|value| self.literal(*column, value)).collect();
-                    format!("({})", values.join(", "))
-                }
-                SqlComparison::Like => format!("'{value}'"),
-                SqlComparison::Equal
-                | SqlComparison::NotEqual
-                | SqlComparison::Less
-                | SqlComparison::AtMost
-                | SqlComparison::Greater
-                | SqlComparison::AtLeast => self.literal(*column, value),
-            };
-            write!(f, " {word} {} {} {value}", self.name(*column), comparison.sign())?;
+            let operand = self.operand(*column, *comparison, value);
+            write!(f, " {word} {} {} {operand}", self.name(*column), comparison.sign())?;
         }
 
+        // A count beside columns is always grouped by those columns.
         if self.count && !self.columns.is_empty() {
             write!(f, " GROUP BY {}", self.names(&self.columns))?;
         }
         if let Some((column, is_descending)) = self.order {
-            write!(
-                f,
-                " ORDER BY {}{}",
-                self.name(column),
-                if is_descending { " DESC" } else { "" }
-            )?;
+            let direction = if is_descending { " DESC" } else { "" };
+            write!(f, " ORDER BY {}{direction}", self.name(column))?;
         }
         if let Some(limit) = self.limit {
             write!(f, " LIMIT {limit}")?;
@@ -222,21 +224,9 @@ pub(crate) fn parse_select(
         }
     }
 
-    // `GROUP BY` is supported only with `COUNT(*)`, and must list exactly the selected columns.
     if statement.skip_keyword("group") {
-        statement.expect_keyword("by")?;
-        let mut grouped = vec![parse_column(statement, table)?];
-        while statement.skip_keyword(",") {
-            grouped.push(parse_column(statement, table)?);
-        }
-        let is_selected = |column: &usize| select.columns.contains(column);
-        let groups_by_selection =
-            select.columns.len() == grouped.len() && grouped.iter().all(is_selected);
-        if !select.count || !groups_by_selection {
-            return Err(statement.last_read().expected("expect-group-columns"));
-        }
+        check_group_by(statement, &select)?;
     }
-
     if statement.skip_keyword("order") {
         statement.expect_keyword("by")?;
         let column = parse_column(statement, table)?;
@@ -251,6 +241,24 @@ pub(crate) fn parse_select(
     }
     select.vertical = statement.skip_vertical();
     Ok(select)
+}
+
+/// Parses `BY COLUMN,…` after `GROUP`. It is supported only with `COUNT(*)`, and must list exactly
+/// the selected columns, so there is nothing to record in `select`.
+fn check_group_by(statement: &mut Statement<'_>, select: &Select) -> Result<(), ParseError> {
+    statement.expect_keyword("by")?;
+    let mut grouped = vec![parse_column(statement, select.table)?];
+    while statement.skip_keyword(",") {
+        grouped.push(parse_column(statement, select.table)?);
+    }
+
+    let is_selected = |column: &usize| select.columns.contains(column);
+    let groups_by_selection =
+        select.columns.len() == grouped.len() && grouped.iter().all(is_selected);
+    if !select.count || !groups_by_selection {
+        return Err(statement.last_read().expected("expect-group-columns"));
+    }
+    Ok(())
 }
 
 /// Parses the selected columns into `select`. `COUNT(*)` may only come last.

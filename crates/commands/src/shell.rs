@@ -43,14 +43,15 @@ pub(crate) fn ends_inside_quotes(line: &str) -> bool {
     split_at(&format!("{line} \0"), '\0').is_none()
 }
 
-/// Splits a line at the first `mark` that begins a word, and is not in quotation marks. A pipe does
-/// so wherever it stands.
+/// Splits a line at the first `mark` that begins a word, and is not in quotation marks. A `|` also
+/// splits in the middle of a word, because it ends that word.
 pub(crate) fn split_at(line: &str, mark: char) -> Option<(&str, &str)> {
     let mut offset = 0;
     while let Some(next) = line[offset..].chars().next() {
         if next == mark {
             return Some((&line[..offset], &line[offset + mark.len_utf8()..]));
         }
+        // Skip a whole word with its quoted parts, or else one space or pipe.
         let (_, word_length) = first_word(&line[offset..]);
         offset += word_length.max(next.len_utf8());
     }

@@ -19,24 +19,12 @@ impl<'a> Statement<'a> {
     /// Splits the words of a line further at punctuation.
     pub(crate) fn new(words: &Words<'a>) -> Statement<'a> {
         let mut tokens = Vec::new();
-        let mut rest = words.clone();
-        while let Some(word) = rest.next() {
-            let mut column = word.column;
-            for part in word.text.split_inclusive(PUNCTUATION) {
-                let name = part.trim_end_matches(PUNCTUATION);
-                let (name, mark) = part.split_at(name.len());
-                // `\G` needs no space before it either.
-                let (name, vertical) = name.split_at(name.find('\\').unwrap_or(name.len()));
-                for text in [name, vertical, mark] {
-                    if !text.is_empty() {
-                        tokens.push(Word { text, column, ..word });
-                    }
-                    column += text.chars().count();
-                }
-            }
+        for word in words.rest() {
+            push_tokens(word, &mut tokens);
         }
 
-        // TiDB reports a statement that ends too early at its last character, with nothing quoted.
+        // Prepare the error for a statement that ends too early. TiDB gives the column of its last
+        // character, and quotes no text. `Problem::Empty` is a placeholder to get the position.
         let mut end = words.error_at_end(Problem::Empty);
         let column = end.column - 1;
         end.problem = Problem::SqlSyntax { column, near: String::new() };
@@ -130,8 +118,8 @@ impl<'a> Statement<'a> {
         Ok(())
     }
 
-    /// Parses a split point, `(7)` or `(-7)`. A row's handle is one integer in all simulated
-    /// tables. `which` names the point in TiDB's error.
+    /// Parses a split point of `SPLIT TABLE`, such as `(7)` or `(-7)`. That is a row's handle, its
+    /// key, which is one integer in all simulated tables. `which` names the point in TiDB's error.
     pub(crate) fn row_handle(&mut self, which: &'static str) -> Result<i64, ParseError> {
         self.expect_keyword("(")?;
         let token = self.token()?;
@@ -160,7 +148,7 @@ impl<'a> Statement<'a> {
         self.skip_keyword("\\G")
     }
 
-    /// That nothing is left but what ends a statement.
+    /// Consumes a final `\G` and semicolons, and fails if anything else is left.
     pub(crate) fn expect_end(&mut self) -> Result<(), ParseError> {
         self.skip_vertical();
         while self.skip_keyword(";") {}
@@ -175,7 +163,8 @@ impl<'a> Statement<'a> {
         Some((token, parts?.join(".").to_ascii_lowercase()))
     }
 
-    /// Parses a number, or a text in quotation marks. To TiDB, any other word is a column's name.
+    /// Parses a number, or a text in quotation marks. TiDB takes any other word for a column,
+    /// so that gives its error about an unknown column.
     pub(crate) fn value(&mut self) -> Result<String, ParseError> {
         let token = self.token()?;
         let value = unquoted(token.text).or_else(|| is_decimal(token.text).then_some(token.text));
@@ -229,6 +218,23 @@ impl<'a> Statement<'a> {
         }
         let column = token.column + token.text.chars().count() - 1;
         token.error(Problem::SqlSyntax { column, near })
+    }
+}
+
+/// Splits a word into tokens, each with its own column: `t(1);` gives `t`, `(`, `1`, `)` and `;`.
+fn push_tokens<'a>(word: Word<'a>, tokens: &mut Vec<Word<'a>>) {
+    let mut column = word.column;
+    for part in word.text.split_inclusive(PUNCTUATION) {
+        let name = part.trim_end_matches(PUNCTUATION);
+        let (name, punctuation) = part.split_at(name.len());
+        // `\G`, which asks for vertical output, needs no space before it either.
+        let (name, vertical) = name.split_at(name.find('\\').unwrap_or(name.len()));
+        for text in [name, vertical, punctuation] {
+            if !text.is_empty() {
+                tokens.push(Word { text, column, ..word });
+            }
+            column += text.chars().count();
+        }
     }
 }
 

@@ -108,6 +108,7 @@ pub fn measure_value(measure: &ClusterMeasure, cluster: &Cluster) -> Option<u64>
             cluster.store(*store)?.peers().map(|peer| peer.region_id()).filter(leads).count() as u64
         }
         ClusterMeasure::Regions(store) => {
+            // This only checks that the store exists.
             cluster.store(*store)?;
             let regions = all_regions(cluster);
             regions.filter(|region| region.peer_on(*store).is_some()).count() as u64
@@ -177,8 +178,8 @@ fn fewest_distinct<K: Ord>(
 
 /// Counts the peers that will never answer.
 fn count_dead_peers(cluster: &Cluster) -> usize {
-    // A peer that still exists on its store is not dead just because PD has lost the store's
-    // record, unless the store has been given up.
+    // The cluster's list also has the peers on stores whose record PD has erased. Such a peer can
+    // still answer if it exists on its store, so drop it, unless that store has been given up.
     let mut dead = cluster.dead_peers();
     dead.retain(|(region, peer, reason)| {
         let stored_peer = cluster.store(peer.store).and_then(|store| store.peer(*region));
@@ -187,7 +188,7 @@ fn count_dead_peers(cluster: &Cluster) -> usize {
         !is_only_unrecorded || cluster.given_up_stores().any(|store| store == peer.store)
     });
 
-    // If none of a Region's peers runs, they all count.
+    // That list misses the Regions of which no peer runs. Count all their peers.
     let stopped_regions =
         cluster.leaderless().filter(|region| cluster.newest_region(region.id).is_none());
     dead.len() + stopped_regions.map(|region| region.peers.len()).sum::<usize>()
@@ -197,6 +198,7 @@ fn count_dead_peers(cluster: &Cluster) -> usize {
 /// disk space.
 fn writable_status(cluster: &Cluster, name: &str) -> ConditionStatus {
     let Some(table) = cluster.tidb().table(name) else { return ConditionStatus::Never };
+    // The table's rows end where the next table's keys begin.
     let start = Key::record_prefix(table.id);
     let end = Key::table_prefix(TableId(table.id.0 + 1));
     let mut regions = cluster.pd().regions_in(&start, &end);
@@ -208,9 +210,12 @@ fn writable_status(cluster: &Cluster, name: &str) -> ConditionStatus {
 
 /// Whether unsafe recovery has failed. One that has finished or was not started never will.
 fn recovery_failed(stage: RecoveryStage) -> ConditionStatus {
+    if stage == RecoveryStage::Failed {
+        return ConditionStatus::Holds;
+    }
     match recovery_finished(stage) {
-        ConditionStatus::Never if stage == RecoveryStage::Failed => ConditionStatus::Holds,
         ConditionStatus::Holds | ConditionStatus::Never => ConditionStatus::Never,
+        // The recovery is still running.
         ConditionStatus::NotYet => ConditionStatus::NotYet,
     }
 }
@@ -239,7 +244,7 @@ fn available_status(cluster: &Cluster, table: &str) -> ConditionStatus {
 }
 
 /// Holds if no Region of the table has a learner. Asks the leaders and not PD, whose cache is empty
-/// after a recovery. A Region without a leader may still have learners.
+/// after a recovery. A Region without a leader cannot be asked, so the condition does not hold yet.
 fn no_learners_status(cluster: &Cluster, table: &str) -> ConditionStatus {
     let Some(table) = cluster.tidb().table(table).map(|table| table.id) else {
         return ConditionStatus::Never;

@@ -76,6 +76,7 @@ fn parse_labels(words: &[Word<'_>]) -> Result<Vec<(String, String)>, ParseError>
 
     let parse_label = |label: &[Word<'_>]| {
         let first = label[0];
+        // A label is either two words, or one word with `=`.
         let (key, value) = match label.get(1) {
             Some(second) => (first.text, second.text),
             None => first.text.split_once('=').ok_or_else(|| first.error(Problem::PdCtl(error)))?,

@@ -146,7 +146,9 @@ fn parse_store(words: &mut Words<'_>) -> Result<StoreId, ParseError> {
 fn parse_percent(words: &mut Words<'_>) -> Result<u64, ParseError> {
     let expected_key = "expect-disk-percent";
     let word = words.next_word(expected_key)?;
-    number_up_to(100, word, word.text.strip_suffix('%').unwrap_or_default(), expected_key)
+    // Without the `%`, the digits are empty, which is an error.
+    let digits = word.text.strip_suffix('%').unwrap_or_default();
+    number_up_to(100, word, digits, expected_key)
 }
 
 /// Parses the arguments of `add store`: IDs, an engine, and optional labels and address.
@@ -176,6 +178,7 @@ fn parse_add_stores(words: &mut Words<'_>) -> Result<Vec<StoreMeta>, ParseError>
             "address" if ids.len() == 1 => {
                 address = Some(words.next_word("expect-address")?.text.to_owned());
             }
+            // The error mentions `address` only where that is allowed.
             _ if ids.len() == 1 => return Err(word.expected("expect-store-part")),
             _ => return Err(word.expected("expect-stores-part")),
         }

@@ -238,26 +238,12 @@ fn wrong_word_error(
     let is_pd_ctl = candidates.iter().all(|syntax| syntax.tool() == CommandTool::PdCtl);
     match words.peek() {
         Some(word) if group.is_empty() => {
-            // Most of the simulator's commands inject faults. Suggest one only if it begins like
-            // the typed word, and never one that destroys data.
-            let typed = word.text.to_ascii_lowercase();
-            let begins_alike =
-                |syntax: &Syntax| syntax.words.to_ascii_lowercase().get(..2) == typed.get(..2);
-            let destroys = |syntax: &Syntax| {
-                let first = syntax.words.split(' ').next().unwrap_or_default();
-                ["drop", "lose"].contains(&first.to_ascii_lowercase().as_str())
-            };
-            let is_likely = |syntax: &&Syntax| {
-                syntax.tool() == CommandTool::PdCtl || (begins_alike(syntax) && !destroys(syntax))
-            };
-            let likely: Vec<&Syntax> = candidates.iter().copied().filter(is_likely).collect();
-            let mut next = fixed_words_at(&likely, 0);
-            next.stable_sort();
-            unknown_command(word, "pd-ctl", &next)
+            unknown_command(word, "pd-ctl", &first_words_to_suggest(word.text, candidates))
         }
-        // pd-ctl accepts any option, so the error is PD's.
+        // pd-ctl passes any option of `config set` on, so the error is PD's.
         _ if group == "config set" => unknown_option_error(words),
         Some(word) if is_pd_ctl => unknown_command(word, &format!("pd-ctl {group}"), &next),
+        // pd-ctl prints its usage if a subcommand is missing.
         None if is_pd_ctl => {
             let placeholder = match group {
                 "member leader" => "<subcommand>",
@@ -271,11 +257,33 @@ fn wrong_word_error(
             })
         }
         Some(word) if group == "tikv-test" => unknown_command(word, group, &next),
+        // For the other tools, list the words that may come next, with an example.
         Some(_) | None => {
             let example = candidates.first().map_or(String::new(), |syntax| syntax.example());
             words.expected(Expected::OneOf(next, example))
         }
     }
+}
+
+/// The sorted first words of the `commands` that may be suggested for an unknown first word.
+/// Any command of pd-ctl may be. Many others inject faults, so they are suggested only if their
+/// first two letters are those of `typed`, and never if they destroy data.
+fn first_words_to_suggest(typed: &str, commands: &[&Syntax]) -> Vec<String> {
+    let typed = typed.to_ascii_lowercase();
+    let begins_alike =
+        |syntax: &Syntax| syntax.words.to_ascii_lowercase().get(..2) == typed.get(..2);
+    let destroys = |syntax: &Syntax| {
+        let first = syntax.words.split(' ').next().unwrap_or_default();
+        ["drop", "lose"].contains(&first.to_ascii_lowercase().as_str())
+    };
+    let may_suggest = |syntax: &&Syntax| {
+        syntax.tool() == CommandTool::PdCtl || (begins_alike(syntax) && !destroys(syntax))
+    };
+
+    let suggested: Vec<&Syntax> = commands.iter().copied().filter(may_suggest).collect();
+    let mut first_words = fixed_words_at(&suggested, 0);
+    first_words.stable_sort();
+    first_words
 }
 
 /// The error that `word` is not a subcommand of `of`, with suggestions from `known`.
@@ -293,8 +301,8 @@ pub(crate) fn similar_words(word: &str, known: &[impl AsRef<str>]) -> Vec<String
     let names = known.iter().map(AsRef::as_ref);
     let distances: Vec<(usize, &str)> = names.map(|name| (distance_to(name), name)).collect();
 
-    // Keep only the closest words, so that weaker matches do not bury them. A short word allows
-    // fewer edits, since replacing all of it would match anything.
+    // Keep only the closest words, so that weaker matches do not bury them. There must be fewer
+    // edits than letters: two edits would turn a word of two letters into any other such word.
     let limit = word.len().min(3);
     let smallest = distances.iter().map(|(distance, _)| *distance).min();
     let nearest =

@@ -98,15 +98,17 @@ pub(crate) fn parse_statement(words: &mut Words<'_>) -> Result<Request, ParseErr
         let vertical = statement.skip_vertical();
         Request::Query(Query::TableRegions { table, vertical })
     } else {
-        // What is left is `SELECT`, where a syntax error may be valid SQL that is not simulated.
-        let query =
-            parse_select(&mut statement).and_then(|query| statement.expect_end().map(|()| query));
-        return query
-            .map(Request::Query)
-            .map_err(|error| syntax_error_as_not_modelled(error, &statement));
+        return parse_whole_select(&mut statement).map(Request::Query);
     };
     statement.expect_end()?;
     Ok(request)
+}
+
+/// Parses a `SELECT` to its end. What looks like a syntax error may be valid SQL that is not
+/// simulated, and is reported as such.
+fn parse_whole_select(statement: &mut Statement<'_>) -> Result<Query, ParseError> {
+    let query = parse_select(statement).and_then(|query| statement.expect_end().map(|()| query));
+    query.map_err(|error| syntax_error_as_not_modelled(error, statement))
 }
 
 /// Parses the rest of `ALTER PLACEMENT POLICY` or `ALTER TABLE`, after `ALTER`.
@@ -264,10 +266,11 @@ fn parse_select(statement: &mut Statement<'_>) -> Result<Query, ParseError> {
     if statement.skip_keyword("/*+") {
         return count_from_tiflash(statement);
     }
+    // `table_of` recognises the simulated tables of `information_schema`.
     if let Some(table) = select::table_of(statement) {
         return select::parse_select(statement, table).map(Query::Select);
     }
-    // Of a user's table, only the count is simulated.
+    // Of any other table, only `COUNT(*)` is simulated.
     if !statement.skip_keyword("count")
         && let Some((token, source)) = statement.source_table()
     {
@@ -300,6 +303,7 @@ fn count_from_tiflash(statement: &mut Statement<'_>) -> Result<Query, ParseError
     }
     let table = parse_counted_table(statement)?;
 
+    // The hint has to name the counted table, without its database.
     let bare_name = table.rsplit('.').next().unwrap_or_default();
     if !name(hinted.text).is_some_and(|hinted| bare_name.eq_ignore_ascii_case(hinted)) {
         return Err(hinted.expected("expect-hinted-table"));
@@ -308,7 +312,8 @@ fn count_from_tiflash(statement: &mut Statement<'_>) -> Result<Query, ParseError
 }
 
 /// Turns a syntax error in a `SELECT` into "not modelled", since TiDB accepts far more than this
-/// parser. Only a statement that ends too early is certainly wrong.
+/// parser. An error at the very end, where it quotes no text (`near`), stays: a statement that ends
+/// too early is certainly wrong.
 fn syntax_error_as_not_modelled(mut error: ParseError, statement: &Statement<'_>) -> ParseError {
     if let Problem::SqlSyntax { near, .. } = &error.problem
         && !near.trim_matches(';').is_empty()

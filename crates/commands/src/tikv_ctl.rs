@@ -59,18 +59,7 @@ pub enum TikvCtlTarget {
 
 /// Parses tikv-ctl's global flags, which select the store, and then a subcommand.
 pub(crate) fn parse(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let mut target = None;
-    while let Some(word) = words.peek().filter(|word| word.text.starts_with('-')) {
-        words.next();
-        let (flag, value) = flag_and_value(word, words)?;
-        match flag {
-            "--data-dir" | "--db" => target = Some(parse_data_dir(value)?),
-            "--host" => target = Some(TikvCtlTarget::Host(value.text.to_owned())),
-            // These flags have no effect in the simulation.
-            "--config" | "--pd" | "--log-level" | "--ca-path" | "--cert-path" | "--key-path" => {}
-            _ => return Err(word.error(Problem::UnknownFlag(flag.to_owned()))),
-        }
-    }
+    let target = parse_global_flags(words)?;
 
     // These subcommands need no `--data-dir` before them, and are not simulated.
     let nearest = "tikv-ctl --data-dir /tikv/…/data raft region --all-regions";
@@ -88,24 +77,10 @@ pub(crate) fn parse(words: &mut Words<'_>) -> Result<Request, ParseError> {
         return parse_remove_fail_stores(target, words);
     }
     if words.skip("recreate-region") {
-        let store = local_store(&target, words)?;
-        let flags = Flags::parse(words, "-p= -r=")?;
-        flags.value("-p").ok_or_else(|| words.expected("expect-pd-flag"))?;
-        let [region] = required_regions(&flags, words)?[..] else {
-            return Err(words.expected("expect-region-flag"));
-        };
-        return change_request(target, MachineCommand::RecreateRegion { store, region });
+        return parse_recreate_region(target, words);
     }
     if words.skip("tombstone") {
-        let store = local_store(&target, words)?;
-        let flags = Flags::parse(words, "-p= -r= --force")?;
-        // With `-p`, tikv-ctl asks PD in spite of `--force`. TiKV: `cmd/tikv-ctl/src/main.rs`.
-        let force = flags.value("-p").is_none();
-        let regions = required_regions(&flags, words)?;
-        if force && !flags.has("--force") {
-            return Err(words.expected("expect-pd-flag"));
-        }
-        return change_request(target, MachineCommand::Tombstone { store, regions, force });
+        return parse_tombstone(target, words);
     }
     match words.peek() {
         Some(word) => Err(word.error(Problem::NotModelled(nearest.to_owned()))),
@@ -113,8 +88,56 @@ pub(crate) fn parse(words: &mut Words<'_>) -> Result<Request, ParseError> {
     }
 }
 
-/// The store whose disk is changed, which tikv-ctl cannot do through `--host`. For a path without
-/// an ID, the cluster later replaces `ANY_STORE`.
+/// Parses the flags before the subcommand. Returns the store that they select, if any.
+fn parse_global_flags(words: &mut Words<'_>) -> Result<Option<TikvCtlTarget>, ParseError> {
+    let mut target = None;
+    while let Some(word) = words.peek().filter(|word| word.text.starts_with('-')) {
+        words.next();
+        let (flag, value) = flag_and_value(word, words)?;
+        match flag {
+            "--data-dir" | "--db" => target = Some(parse_data_dir(value)?),
+            "--host" => target = Some(TikvCtlTarget::Host(value.text.to_owned())),
+            // These flags have no effect in the simulation.
+            "--config" | "--pd" | "--log-level" | "--ca-path" | "--cert-path" | "--key-path" => {}
+            _ => return Err(word.error(Problem::UnknownFlag(flag.to_owned()))),
+        }
+    }
+    Ok(target)
+}
+
+/// Parses the flags of `recreate-region`, which needs PD's address (`-p`) and exactly one Region.
+fn parse_recreate_region(
+    target: TikvCtlTarget,
+    words: &mut Words<'_>,
+) -> Result<Request, ParseError> {
+    let store = local_store(&target, words)?;
+    let flags = Flags::parse(words, "-p= -r=")?;
+    if flags.value("-p").is_none() {
+        return Err(words.expected("expect-pd-flag"));
+    }
+    let [region] = required_regions(&flags, words)?[..] else {
+        return Err(words.expected("expect-region-flag"));
+    };
+    change_request(target, MachineCommand::RecreateRegion { store, region })
+}
+
+/// Parses the flags of `tombstone`, which needs PD's address (`-p`), or `--force` to do without PD.
+fn parse_tombstone(target: TikvCtlTarget, words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let store = local_store(&target, words)?;
+    let flags = Flags::parse(words, "-p= -r= --force")?;
+    let regions = required_regions(&flags, words)?;
+
+    // If both flags are given, tikv-ctl asks PD in spite of `--force`.
+    // TiKV: `cmd/tikv-ctl/src/main.rs`.
+    let asks_pd = flags.value("-p").is_some();
+    if !asks_pd && !flags.has("--force") {
+        return Err(words.expected("expect-pd-flag"));
+    }
+    change_request(target, MachineCommand::Tombstone { store, regions, force: !asks_pd })
+}
+
+/// The store whose disk a subcommand changes. Fails for `--host`, since tikv-ctl makes such changes
+/// only locally. A path without a store ID gives `ANY_STORE`, which the cluster replaces later.
 fn local_store(target: &TikvCtlTarget, words: &Words<'_>) -> Result<StoreId, ParseError> {
     match target {
         TikvCtlTarget::Store(store) => Ok(*store),
@@ -147,7 +170,7 @@ fn parse_raft_region(target: TikvCtlTarget, words: &mut Words<'_>) -> Result<Req
             "-r" | "--region" | "--regions" => {
                 region = Some(RegionId(id(value, value.text, "expect-region")?));
             }
-            // No limit, which is how the simulation always answers.
+            // `--limit 0` means no limit, and the simulation never limits its answer.
             "--limit" if value.text == "0" => {}
             _ => return Err(word.error(Problem::UnknownFlag(flag.to_owned()))),
         }

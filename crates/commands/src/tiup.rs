@@ -204,10 +204,13 @@ fn upgrade(words: &mut Words<'_>) -> Result<Request, ParseError> {
     ok_command(TiupAction::Upgrade(release, rolling_options(&flags)?).on(NodeSelector::All))
 }
 
+/// Parses the arguments of `scale-in`, which has to name the nodes to remove.
 fn scale_in(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let flags =
         parse_with_cluster_name(words, "--node|-N= --force --transfer-timeout=", NAME_ONLY)?;
-    flags.value("--node").ok_or_else(|| words.expected("expect-node-addresses"))?;
+    if flags.value("--node").is_none() {
+        return Err(words.expected("expect-node-addresses"));
+    }
     ok_command(TiupAction::ScaleIn { force: flags.has("--force") }.on(selected_nodes(&flags)?))
 }
 
@@ -259,7 +262,8 @@ pub(crate) fn line(TiupCommand { action, nodes }: &TiupCommand) -> String {
 const NAMED: [&str; 9] =
     ["exec", "start", "stop", "restart", "reload", "upgrade", "scale-in", "scale-out", "prune"];
 
-/// The name by which a typed line calls the cluster, unless that is the simulation's own.
+/// The cluster's name in a typed line `tiup cluster ACTION NAME …`. `None` if there is none, if it
+/// has unusual characters, or if it is the simulation's own name, `regionscope`.
 pub fn cluster_name(line: &str) -> Option<&str> {
     let words: Vec<_> = line.split_whitespace().take(4).collect();
     let ["tiup", "cluster", action, name] = words[..] else { return None };

@@ -21,6 +21,8 @@ pub(crate) fn parse(file: DocumentField<'_>) -> Result<FileContent, ParseError> 
     let mut section_names: Vec<_> = file.entries()?.into_iter().map(|(key, _)| key).collect();
     section_names.retain(|key| key.ends_with("_servers"));
     let is_store_section = |key: &String| SECTIONS.iter().any(|(_, section, ..)| section == key);
+
+    // An empty list of PD members falls through to the error at the end.
     if section_names == ["pd_servers"] {
         let hosts = file.get("pd_servers").list(host)?;
         if !hosts.is_empty() {
@@ -34,18 +36,10 @@ pub(crate) fn parse(file: DocumentField<'_>) -> Result<FileContent, ParseError> 
     let mut nodes = Vec::new();
     for (engine, section, port_key, config_key, default_port) in SECTIONS {
         nodes.extend(file.get(section).list(|node| {
-            let config = node.get(config_key);
             let host = host(node)?;
             let port = node.get(port_key).number_or(default_port)?;
             let address = format!("{host}:{port}");
-
-            // YAML can nest the key `server.labels.NAME` in three ways.
-            let mut labels = config.get("server.labels").entries()?;
-            labels.extend(config.get("server").get("labels").entries()?);
-            labels.extend(config.entries()?.into_iter().filter_map(|(key, value)| {
-                let key = key.strip_prefix("server.labels.")?;
-                key.starts_with(char::is_alphanumeric).then(|| (key.to_owned(), value))
-            }));
+            let labels = label_entries(node.get(config_key))?;
             let labels = labels.into_iter().map(|(key, value)| Ok((key, value.name()?)));
             Ok(NewNode { engine, address, labels: labels.collect::<Result<_, ParseError>>()? })
         })?);
@@ -56,6 +50,23 @@ pub(crate) fn parse(file: DocumentField<'_>) -> Result<FileContent, ParseError> 
     } else {
         Ok(FileContent::Topology(nodes))
     }
+}
+
+/// The names and values of the labels in a node's configuration. YAML can nest the key
+/// `server.labels.NAME` in three ways, and all are accepted.
+fn label_entries(
+    config: DocumentField<'_>,
+) -> Result<Vec<(String, DocumentField<'_>)>, ParseError> {
+    // `server.labels: { zone: z1 }`
+    let mut labels = config.get("server.labels").entries()?;
+    // `server: { labels: { zone: z1 } }`
+    labels.extend(config.get("server").get("labels").entries()?);
+    // `server.labels.zone: z1`
+    labels.extend(config.entries()?.into_iter().filter_map(|(key, value)| {
+        let key = key.strip_prefix("server.labels.")?;
+        key.starts_with(char::is_alphanumeric).then(|| (key.to_owned(), value))
+    }));
+    Ok(labels)
 }
 
 fn host(node: DocumentField<'_>) -> Result<String, ParseError> {

@@ -113,7 +113,7 @@ impl<'a> Words<'a> {
 
     /// Reduces `sudo /usr/local/bin/pd-ctl` to the program's name.
     pub(crate) fn strip_path(&mut self) {
-        // `sudo` with flags of its own, or without a command, is left as the program.
+        // Skip `sudo` only if a command follows it directly, and not one of its own flags.
         if self.rest().nth(1).is_some_and(|word| !word.text.starts_with('-')) {
             self.skip("sudo");
         }
@@ -149,7 +149,8 @@ impl<'a> Words<'a> {
         let unread_columns: Vec<usize> = self.rest().map(|word| word.column).collect();
         self.next = self.words.len();
 
-        // Split the original line again, now with quoting, and keep what has not been consumed.
+        // The words were split at every space, even inside quotes. So split the original line
+        // again as a shell would, and keep the arguments that begin at an unread word.
         let mut arguments: Vec<Argument> = Vec::new();
         let mut rest = self.text;
         let mut column = 1;
@@ -399,6 +400,7 @@ fn parse_span(word: Word<'_>, text: &str) -> Result<u64, ParseError> {
             _ => return Err(word.expected(SPAN)),
         };
 
+        // Add this part, and fail if the total overflows or exceeds the longest span.
         total = digits(word, amount, SPAN)?
             .and_then(|amount| amount.checked_mul(unit_ms))
             .and_then(|part| total.checked_add(part))
@@ -440,8 +442,8 @@ pub(crate) fn digits(
     Ok(text.parse().ok())
 }
 
-/// Reads the id of a store, region, peer or table. PD counts from 1, and Raft takes 0 for "no
-/// peer"; TiDB keeps ids in signed numbers.
+/// Parses the ID of a store, Region, peer or table. 0 is refused, because PD counts from 1 and Raft
+/// takes 0 for "no peer". The upper limit is there because TiDB keeps IDs in signed numbers.
 pub fn id(word: Word<'_>, text: &str, expected_key: &'static str) -> Result<u64, ParseError> {
     match number_up_to(MAX_ID, word, text, expected_key)? {
         0 => Err(word.expected(expected_key)),

@@ -26,18 +26,8 @@ fn parse_block(lines: &mut Vec<(usize, &str)>, depth: usize) -> Option<Value> {
     }
     let (indent, first) = *lines.last()?;
 
-    let is_item = |line: &str| line.starts_with("- ");
     if is_item(first) {
-        let mut items = Vec::new();
-        while let Some((_, line)) =
-            lines.pop_if(|(line_indent, line)| *line_indent == indent && is_item(line))
-        {
-            // Put the item back without its dash, indented to where its text begins.
-            let item = line[1..].trim_start();
-            lines.push((indent + line.len() - item.len(), item));
-            items.push(parse_block(lines, depth + 1)?);
-        }
-        return Some(items.into());
+        return parse_list(lines, indent, depth);
     }
 
     // A line that is no `key: value` entry is a value of its own.
@@ -45,11 +35,36 @@ fn parse_block(lines: &mut Vec<(usize, &str)>, depth: usize) -> Option<Value> {
         let (_, line) = lines.pop()?;
         return parse_inline(line, depth);
     }
+    parse_map(lines, indent, depth)
+}
 
+/// Whether a line, without its indentation, begins an item of a list.
+fn is_item(line: &str) -> bool {
+    line.starts_with("- ")
+}
+
+/// Pops and parses the list items with this `indent` from the top of the stack `lines`.
+fn parse_list(lines: &mut Vec<(usize, &str)>, indent: usize, depth: usize) -> Option<Value> {
+    let mut items = Vec::new();
+    while let Some((_, line)) =
+        lines.pop_if(|(line_indent, line)| *line_indent == indent && is_item(line))
+    {
+        // Put the item back without its dash, indented to where its text begins. It then lines up
+        // with its further lines, and can be parsed like any other block.
+        let item = line[1..].trim_start();
+        lines.push((indent + line.len() - item.len(), item));
+        items.push(parse_block(lines, depth + 1)?);
+    }
+    Some(items.into())
+}
+
+/// Pops and parses the `key: value` entries with this `indent` from the top of the stack `lines`.
+fn parse_map(lines: &mut Vec<(usize, &str)>, indent: usize, depth: usize) -> Option<Value> {
     let mut map = Map::new();
     while let Some((_, line)) = lines.pop_if(|(line_indent, _)| *line_indent == indent) {
         let (key, value) = split_entry(line)?;
-        // A key without a value owns the deeper lines below it. A list may also be level with it.
+        // A key without a value takes the more indented lines below it as its value. The items of
+        // a list may also have the same indentation as their key.
         let is_nested = |(line_indent, line): &(usize, &str)| {
             *line_indent > indent || (*line_indent == indent && is_item(line))
         };

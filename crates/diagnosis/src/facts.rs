@@ -30,7 +30,8 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
     // Any list of stores or Regions proves that PD serves. Their absence proves nothing.
     let has_pd_answered = !snapshot.stores.is_empty() || !snapshot.regions.is_empty();
     let tables = table_facts(snapshot);
-    // The latest heartbeat stands for the present, unless every store is silent.
+    // The newest heartbeat of any store is taken as the current time. If no store is Up, even the
+    // newest one is old, so the current time is unknown.
     let is_any_up = snapshot.stores.values().any(|store| store.status == Some(StoreStatus::Up));
     let heartbeats = snapshot.stores.values().filter_map(|store| store.last_heartbeat);
     let latest_heartbeat = if is_any_up { heartbeats.max() } else { None };
@@ -45,7 +46,8 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
         is_pd_serving: has_pd_answered.then_some(true),
         is_pd_handing_over: false,
         pd_members: pd_member_counts(snapshot),
-        // Only a PD with a leader lists its members without their health.
+        // Only a PD with a leader lists its members without their health. With their health, a
+        // leader is known only if TiUP's rows show one.
         has_pd_leader: snapshot.shows_pd_leader || snapshot.pd_members.is_empty(),
         is_pd_new: has_new_pd_leader(snapshot),
         stores: snapshot
@@ -84,10 +86,9 @@ pub(crate) fn regions_on<'a>(
     facts: &'a Facts<'a>,
     stores: &'a [StoreId],
 ) -> impl Iterator<Item = &'a RegionFacts<'a>> {
-    facts
-        .regions
-        .iter()
-        .filter(|facts| facts.region.peers.iter().any(|peer| stores.contains(&peer.store)))
+    facts.regions.iter().filter(|region_facts| {
+        region_facts.region.peers.iter().any(|peer| stores.contains(&peer.store))
+    })
 }
 
 /// How many of PD's members are up, and how many there are; `None` if the files do not tell.
@@ -124,6 +125,8 @@ fn has_unexplained_learners(snapshot: &Snapshot, tables: &[TableFacts]) -> bool 
             store.meta.engine == Engine::TiFlash && store.status == Some(StoreStatus::Up)
         })
     };
+    // Whether any table that overlaps the Region is listed with TiFlash replicas. `tables` is in
+    // key order.
     let is_wanted = |region: &Region| {
         let from_start = &tables[tables.partition_point(|table| table.end <= region.start)..];
         let mut overlapping =
@@ -131,8 +134,9 @@ fn has_unexplained_learners(snapshot: &Snapshot, tables: &[TableFacts]) -> bool 
         overlapping.any(|table| table.tiflash_replicas.is_some())
     };
 
-    // The rows of a partitioned table are under IDs that `tiflash_replica` does not list. So
-    // conclude nothing unless a Region starts at each listed table.
+    // The rows of a partitioned table are under the partitions' IDs, which TiDB's list of TiFlash
+    // replicas lacks, so their learners would seem unexplained. To rule such tables out, require
+    // that a Region starts at the first key of each listed table.
     let starts_a_region = |id: &TableId| {
         snapshot
             .regions_with_ranges()
@@ -151,7 +155,8 @@ pub(crate) fn low_space_ratio(snapshot: &Snapshot) -> u64 {
     snapshot.config.low_space_ratio.unwrap_or(ScheduleConfig::default().low_space_ratio)
 }
 
-/// With placement rules switched off, the replication settings are the only rule.
+/// Whether all placement rules are known: the files list them, or placement rules are switched off
+/// and the replication settings are the only rule.
 fn knows_rules(snapshot: &Snapshot) -> bool {
     snapshot.has_all_rules || snapshot.config.has_placement_rules == Some(false)
 }
@@ -171,18 +176,6 @@ fn store_facts<'a>(
         Some(StoreStatus::Tombstone) | None => None,
     };
 
-    let space = |disk: DiskSpace| {
-        // PD makes an exception for a store with few Regions, so an unknown count is taken as many.
-        let regions = || store.region_count.unwrap_or(MANY_REGIONS);
-        let is_low = is_low_space(disk, low_space_ratio(snapshot), regions);
-        // TiKV's default reserve of 5 GiB would take most of so small a disk, so assume that it was
-        // lowered, as long as over 5% are free.
-        if disk.capacity_mib <= 10 * GIB && 20 * disk.available_mib > disk.capacity_mib {
-            return if is_low { SpaceState::Low } else { SpaceState::Enough };
-        }
-        SpaceState::from_disk(disk, store.meta.engine, is_low)
-    };
-
     let is_past_ratio = |disk| is_low_space(disk, low_space_ratio(snapshot), || MANY_REGIONS);
     // A time of 0 means that the store has no heartbeat on record.
     let heartbeat = store.last_heartbeat.filter(|ms| *ms > 0);
@@ -199,26 +192,46 @@ fn store_facts<'a>(
         started_ms: store.started_ms,
         is_destroyed: store.is_destroyed,
         process: None,
-        space: store.space.map(space),
+        space: store.space.map(|disk| space_state(snapshot, store, disk)),
         is_past_space_ratio: store.space.is_some_and(is_past_ratio),
         region_count: store.region_count,
         slow_score: store.slow_score,
     }
 }
 
-/// The facts about each Region. One without a leader counts as unreported only if the files would
-/// have shown its leader.
+/// Whether the store's `disk` has enough space, is low on space, or is full.
+fn space_state(snapshot: &Snapshot, store: &Store, disk: DiskSpace) -> SpaceState {
+    // PD exempts a store with few Regions from `low-space-ratio`. If the count is unknown, assume
+    // that the store is not exempt.
+    let regions = || store.region_count.unwrap_or(MANY_REGIONS);
+    let is_low = is_low_space(disk, low_space_ratio(snapshot), regions);
+
+    // TiKV's default reserve of 5 GiB would take most of a small disk. Assume that the reserve was
+    // lowered there, so that the disk is not full while over a twentieth of it is free.
+    let is_small = disk.capacity_mib <= 10 * GIB;
+    if is_small && 20 * disk.available_mib > disk.capacity_mib {
+        return if is_low { SpaceState::Low } else { SpaceState::Enough };
+    }
+    SpaceState::from_disk(disk, store.meta.engine, is_low)
+}
+
+/// The facts about each Region. If the files show no leader for a Region, that means either that no
+/// leader has reported to PD, or only that the files do not tell.
 fn region_facts(snapshot: &Snapshot) -> Vec<RegionFacts<'_>> {
-    // The Regions with a known key range come first.
+    // A missing leader proves nothing if the files leave out all leaders, or if PD's own leader is
+    // new, and has not heard from every Region yet.
+    let omits_leaders =
+        snapshot.problems.iter().any(|problem| matches!(problem, Problem::NoPeerStatus { .. }));
+    let shows_leaders = !omits_leaders && !has_new_pd_leader(snapshot);
+
+    // The Regions with a known key range come first. The others are only partly known, so they may
+    // have a leader that the files do not show.
     let with_ranges = snapshot.regions_with_ranges().len();
-    let is_pd_new = has_new_pd_leader(snapshot);
-    let has_peer_status =
-        !snapshot.problems.iter().any(|problem| matches!(problem, Problem::NoPeerStatus { .. }));
     let regions = snapshot.regions.iter().enumerate().map(|(index, region)| {
         let has_range = index < with_ranges;
         let leader = match snapshot.leaders.get(&region.id).and_then(|peer| region.peer(*peer)) {
             Some(leader) => LeaderState::Reported(leader.store),
-            None if has_range && has_peer_status && !is_pd_new => LeaderState::Unreported,
+            None if has_range && shows_leaders => LeaderState::Unreported,
             None => LeaderState::Unknown,
         };
         let has_operator =
@@ -255,9 +268,10 @@ fn peer_facts(snapshot: &Snapshot) -> SortedMap<PeerId, PeerFacts> {
     peers.into_iter().collect()
 }
 
-/// Whether every follower is pending, as in the first heartbeat after a split. It cannot happen
-/// otherwise: a leader compacts only committed entries, which some follower has. TiKV:
-/// `peer.rs:collect_pending_peers`.
+/// Whether the Region has just split, which shows as every follower being pending in its first
+/// heartbeat. Otherwise a follower is pending if it lacks entries that the leader has compacted.
+/// That cannot be true of all followers: a leader compacts only committed entries, and some
+/// follower has those. TiKV: `peer.rs:collect_pending_peers`.
 fn has_just_split(snapshot: &Snapshot, region: &Region) -> bool {
     let Some(leader) = snapshot.leaders.get(&region.id) else { return false };
     let others = || region.peers.iter().filter(|peer| peer.id != *leader);
@@ -319,6 +333,7 @@ fn rule_set(snapshot: &Snapshot, tables: &[TableFacts]) -> RuleSet {
         });
     }
 
+    // Add the rule of each table with TiFlash replicas, unless the files have that rule.
     let given: SortedSet<_> = snapshot.rules.iter().map(|rule| rule.id.as_str()).collect();
     for table in tables {
         let Some(count @ 1..) = table.tiflash_replicas else { continue };

@@ -1,8 +1,8 @@
 //! Checks with several seeds whether two releases really differ in a fact (one statement about how
 //! a run ends), and finds the release behaviors that cause the difference.
 
-use sim::Release;
 use sim::release::ReleaseBehavior;
+use sim::{Release, ReleaseBehaviors};
 use text::{Lang, text};
 use view::words::behavior;
 
@@ -38,26 +38,24 @@ impl<P: Playable> OutcomeCache<'_, P> {
     ) -> DecidingBehaviors {
         let from_behaviors = from.behaviors();
         let to_behaviors = to.behaviors();
-        let with_switched = |behaviors: &[ReleaseBehavior]| {
-            let switch = |behaviors, behavior: &ReleaseBehavior| {
-                behavior.set(behaviors, behavior.get(&to_behaviors))
-            };
-            behaviors.iter().fold(from_behaviors, switch)
-        };
+        let with_switched = |switched: &[ReleaseBehavior]| switch_behaviors(from, to, switched);
         let mut candidates = ReleaseBehavior::ALL.to_vec();
         candidates.retain(|behavior| behavior.get(&from_behaviors) != behavior.get(&to_behaviors));
 
+        // The switched behaviors have to make `from` end as `to` does with the run's own seed.
+        let [own_seed, second_seed] = [0, 1];
         let has_fact = |behaviors, seed_index| self.outcome(behaviors, seed_index).has(fact);
-        // Switching behaviors has to reproduce how `to` ends with the run's own seed (index 0).
-        let target = has_fact(to_behaviors, 0);
-        // The second seed proves nothing if `from` already ends that way with it.
-        let is_second_seed_useless = has_fact(from_behaviors, 1) == target;
+        let has_fact_in_to = has_fact(to_behaviors, own_seed);
+        let ends_like_to =
+            |behaviors, seed_index| has_fact(behaviors, seed_index) == has_fact_in_to;
 
-        // Try each behavior alone. A second seed rules out behaviors that only shift the timing.
+        // Try each behavior alone. One that only shifts the timing can change the ending by chance,
+        // so a second seed has to agree, unless `from` ends like `to` with that seed anyway.
+        let is_second_seed_useless = ends_like_to(from_behaviors, second_seed);
         let is_sufficient = |behavior: &ReleaseBehavior| {
             let behaviors = with_switched(&[*behavior]);
-            has_fact(behaviors, 0) == target
-                && (is_second_seed_useless || has_fact(behaviors, 1) == target)
+            ends_like_to(behaviors, own_seed)
+                && (is_second_seed_useless || ends_like_to(behaviors, second_seed))
         };
         let mut sufficient = Vec::new();
         for (behavior, suffices) in candidates.iter().zip(host.map(&candidates, is_sufficient)) {
@@ -73,12 +71,38 @@ impl<P: Playable> OutcomeCache<'_, P> {
         for behavior in candidates.clone() {
             let rest: Vec<_> =
                 candidates.iter().copied().filter(|other| *other != behavior).collect();
-            if has_fact(with_switched(&rest), 0) == target {
+            if ends_like_to(with_switched(&rest), own_seed) {
                 candidates = rest;
             }
         }
         DecidingBehaviors { are_together: candidates.len() > 1, behaviors: candidates }
     }
+}
+
+/// The behaviors of the release `from`, except that those in `switched` are as in `to`.
+pub(crate) fn switch_behaviors(
+    from: Release,
+    to: Release,
+    switched: &[ReleaseBehavior],
+) -> ReleaseBehaviors {
+    let to_behaviors = to.behaviors();
+    let mut behaviors = from.behaviors();
+    for behavior in switched {
+        behaviors = behavior.set(behaviors, behavior.get(&to_behaviors));
+    }
+    behaviors
+}
+
+/// The pull request that changes a behavior between two releases, if it is known and `to` is the
+/// one that has it.
+pub(crate) fn pull_request_gained(
+    behavior: ReleaseBehavior,
+    from: Release,
+    to: Release,
+) -> Option<&'static str> {
+    let [from_value, to_value] = [from, to].map(|release| behavior.get(&release.behaviors()));
+    let (source, value_with_pr) = behavior::pull_request(behavior, from_value, to_value)?;
+    (value_with_pr == to_value).then_some(source)
 }
 
 /// The number of seeds, out of [`SEED_COUNT`], with which a release ends with a fact.
@@ -123,6 +147,8 @@ impl DecidingBehaviors {
             let [before, after] = [from_value, to_value].map(|value| values[value].label);
             let question = behavior::question(*behavior, lang);
             let change = text!(lang, "behavior-change", behavior = question, before, after);
+
+            // Say whether `to` has the pull request, or lacks one that `from` has.
             match behavior::pull_request(*behavior, from_value, to_value) {
                 Some((source, value_with_pr)) if value_with_pr == to_value => {
                     text!(lang, "behavior-with", change, source)
@@ -150,19 +176,11 @@ impl DecidingBehaviors {
 
     /// The pull requests that brought these behaviors into `to`. Empty unless `to` is the newer.
     pub fn fixes(&self, from: Release, to: Release) -> Vec<&'static str> {
-        let mut fixes = Vec::new();
-        for behavior in &self.behaviors {
-            let [from_value, to_value] =
-                [from, to].map(|release| behavior.get(&release.behaviors()));
-            if let Some((source, value_with_pr)) =
-                behavior::pull_request(*behavior, from_value, to_value)
-                && value_with_pr == to_value
-                && from < to
-            {
-                fixes.push(source);
-            }
+        if from >= to {
+            return Vec::new();
         }
-        fixes
+        let behaviors = self.behaviors.iter();
+        behaviors.filter_map(|behavior| pull_request_gained(*behavior, from, to)).collect()
     }
 
     /// The words before the list of [`DecidingBehaviors::describe_changes`].

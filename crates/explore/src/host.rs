@@ -63,8 +63,9 @@ const ESTIMATE_AFTER_MS: u64 = 2_000;
 impl ComparisonProgress {
     /// The count of finished plays, and the time left, extrapolated from the `waited_ms` so far.
     pub fn text(self, waited_ms: u64, lang: Lang) -> String {
+        // The texts call the total `of`, as in "3 of 40".
         let ComparisonProgress { stage, done, total: of } = self;
-        // `waited_ms` also covers the first stage, which plays each release once.
+        // In the second stage, `waited_ms` includes the first, which played each release once.
         let (count, earlier_plays) = match stage {
             ComparisonStage::Releases => (text!(lang, "releases-played", done, of), 0),
             ComparisonStage::Seeds => {
@@ -72,7 +73,10 @@ impl ComparisonProgress {
             }
         };
 
-        let left_ms = waited_ms * (of - done) as u64 / (earlier_plays + done).max(1) as u64;
+        // Assume that the remaining plays take as long on average as the finished ones.
+        let remaining_plays = (of - done) as u64;
+        let finished_plays = (earlier_plays + done).max(1) as u64;
+        let left_ms = waited_ms * remaining_plays / finished_plays;
         if waited_ms < ESTIMATE_AFTER_MS || left_ms < sim::ids::SECOND {
             return count;
         }

@@ -147,7 +147,7 @@ impl OutcomeFact {
         let names: Vec<_> = facts.iter().map(|fact| fact.subject.clone()).collect();
         match &names[..] {
             [] | [_] => names.concat(),
-            [first @ .., last] if first.len() < 3 => {
+            [first @ .., last] if names.len() <= 3 => {
                 text!(lang, "fact-and", first = lang.list(first), last)
             }
             _ => text!(lang, "fact-more", first = lang.list(&names[..2]), count = names.len() - 2),
@@ -254,17 +254,17 @@ impl Settling {
         // A running PD operator may be about to repair the harm.
         let is_repairing = !facts.is_empty() && cluster.pd().operators().next().is_some();
         let is_busy = is_repairing || is_recovering(cluster) || cluster.tiup().is_busy();
-        self.steady_samples =
-            if facts == self.last_facts && !is_busy { self.steady_samples + 1 } else { 1 };
+        let is_steady = facts == self.last_facts && !is_busy;
+        self.steady_samples = if is_steady { self.steady_samples + 1 } else { 1 };
         self.lasting_facts = facts.intersection(&self.last_facts).cloned().collect();
         self.last_facts = facts;
 
-        // A recovery has no outcome before it ends. PD moves its deadline when a failed recovery
-        // begins to leave the force leader stage, which takes longer in some releases.
+        // A running recovery has no outcome yet, so keep sampling until it is overdue. Its deadline
+        // is read anew each time, because PD moves it when a failed recovery begins to clean up.
         if is_recovering(cluster) {
-            let latest = self.began.after(LONGEST_RECOVERY_MS);
-            let due = cluster.pd().recovery().deadline().min(latest);
-            self.deadline = self.deadline.max(due.after(RECOVERY_OVERDUE_MS));
+            let latest_allowed = self.began.after(LONGEST_RECOVERY_MS);
+            let recovery_deadline = cluster.pd().recovery().deadline().min(latest_allowed);
+            self.deadline = self.deadline.max(recovery_deadline.after(RECOVERY_OVERDUE_MS));
         }
     }
 
@@ -288,6 +288,7 @@ fn current_harms(cluster: &Cluster, have_lookups_failed: bool) -> SortedSet<Outc
         }
     };
 
+    // The harms of each table.
     let stats = cluster.client_stats();
     for table in cluster.tidb().tables() {
         let name = &table.name;
@@ -297,36 +298,57 @@ fn current_harms(cluster: &Cluster, have_lookups_failed: bool) -> SortedSet<Outc
         add_if(HarmKind::TiflashMissing, name, is_missing);
     }
 
+    // The harms of the cluster as a whole.
     let pd = cluster.pd();
     add_if(HarmKind::RecoveryStuck, whole_cluster, is_recovering(cluster));
     add_if(HarmKind::RecoveryFailed, whole_cluster, holds(&Condition::RecoveryFailed, cluster));
     let has_offline_store = pd.stores().values().any(|store| store.state == StoreState::Offline);
     add_if(HarmKind::StuckStore, whole_cluster, has_offline_store);
-
-    // A pending peer that is dead counts as a dead member below, and not as lagging.
-    let is_lagging = pd.regions().any(|info| {
-        info.pending_peers.iter().any(|peer| cluster.dead_reason(info.region.id, *peer).is_none())
-    });
-    add_if(HarmKind::LaggingMembers, whole_cluster, is_lagging);
-
-    if holds(&Condition::DeadPeers { at_least: 1 }, cluster) {
-        let dead = cluster.dead_peers();
-        // A destroyed member is missing from a running store. The others were lost with theirs.
-        let (destroyed, lost): (Vec<_>, Vec<_>) =
-            dead.iter().partition(|(_, _, reason)| *reason == DeadReason::NoPeerOnStore);
-        for (_, peer, _) in &destroyed {
-            add_if(HarmKind::DeadMembers, &peer.store.to_string(), true);
-        }
-        // The condition also counts the members of a Region whose stores have all stopped.
-        add_if(HarmKind::DeadMembers, whole_cluster, !lost.is_empty() || destroyed.is_empty());
+    add_if(HarmKind::LaggingMembers, whole_cluster, has_lagging_member(cluster));
+    for subject in dead_member_subjects(cluster) {
+        add_if(HarmKind::DeadMembers, &subject, true);
     }
-
     add_if(HarmKind::Lookups, whole_cluster, have_lookups_failed);
     facts
 }
 
-/// Whether a Region of the table has fewer live TiFlash replicas than configured. In some releases
-/// `PROGRESS` also counts dead ones, and a release that hides a loss must not look better.
+/// Whether PD knows of a peer that is behind its leader's log. A dead peer is pending too, but it
+/// counts as a dead member instead.
+fn has_lagging_member(cluster: &Cluster) -> bool {
+    cluster.pd().regions().any(|info| {
+        info.pending_peers.iter().any(|peer| cluster.dead_reason(info.region.id, *peer).is_none())
+    })
+}
+
+/// The subjects of the facts about dead members (peers that a Region lists, but that cannot
+/// answer): each running store that lacks its replica, and an empty subject for all other dead
+/// members.
+fn dead_member_subjects(cluster: &Cluster) -> Vec<String> {
+    if !holds(&Condition::DeadPeers { at_least: 1 }, cluster) {
+        return Vec::new();
+    }
+
+    let dead_peers = cluster.dead_peers();
+    let mut subjects = Vec::new();
+    let mut has_peer_on_lost_store = false;
+    for (_, peer, reason) in dead_peers.iter() {
+        if *reason == DeadReason::NoPeerOnStore {
+            subjects.push(peer.store.to_string());
+        } else {
+            has_peer_on_lost_store = true;
+        }
+    }
+
+    // The condition above can hold although `dead_peers` is empty: it also counts the members of a
+    // Region whose stores have all stopped.
+    if has_peer_on_lost_store || subjects.is_empty() {
+        subjects.push(String::new());
+    }
+    subjects
+}
+
+/// Whether a Region of the table has fewer live TiFlash replicas than configured. The table's
+/// `PROGRESS` is not used, because some releases count dead replicas in it and would look healthy.
 fn lacks_live_learners(cluster: &Cluster, table: &Table) -> bool {
     let pd = cluster.pd();
     let mut regions = pd.regions().map(|info| &info.region);

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sim::region::{Key, PeerRole};
+use sim::region::{Key, Peer, PeerRole};
 use sim::setup::RegionSetup;
 use sim::sorted::StableSort;
 use sim::store::{Engine, StoreState};
@@ -27,29 +27,27 @@ type PeerKind<'a> = (PeerRole, bool, Option<(Engine, StoreState, Option<&'a Stri
 pub(crate) fn reduce(setup: &Setup) -> (Setup, usize) {
     let stores: BTreeMap<_, _> = setup.stores.iter().map(|store| (store.meta.id, store)).collect();
     let tables: BTreeMap<_, _> = setup.tables.iter().map(|table| (table.id, table)).collect();
+    // The table whose rows a Region holds, if any. An empty end key means that there is no end.
     let table_with_rows_in = |region: &RegionSetup| {
         let table = region.region.start.table().and_then(|id| tables.get(&id))?;
         let end = &region.region.end;
         let has_rows = *end == Key::default() || *end > Key::record_prefix(table.id);
         has_rows.then_some(*table)
     };
-    let kind = |setup: &RegionSetup| -> RegionKind<'_> {
-        let mut members: Vec<_> = setup
-            .region
-            .peers
-            .iter()
-            .map(|peer| {
-                let store = stores.get(&peer.store);
-                let store = store
-                    .map(|store| (store.meta.engine, store.state, store.meta.labels.get("zone")));
-                (peer.role, setup.tombstones.contains_key(&peer.store), store)
-            })
-            .collect();
-        members.stable_sort();
-        (table_with_rows_in(setup).map_or(0, |table| table.tiflash_replicas), members)
+    let kind = |region: &RegionSetup| -> RegionKind<'_> {
+        let peer_kind = |peer: &Peer| {
+            let store = stores.get(&peer.store);
+            let store_kind =
+                store.map(|store| (store.meta.engine, store.state, store.meta.labels.get("zone")));
+            (peer.role, region.tombstones.contains_key(&peer.store), store_kind)
+        };
+        let mut peer_kinds: Vec<_> = region.region.peers.iter().map(peer_kind).collect();
+        peer_kinds.stable_sort();
+        (table_with_rows_in(region).map_or(0, |table| table.tiflash_replicas), peer_kinds)
     };
 
-    // Regions with rows come first, because only a table can be unavailable.
+    // Choose the first Region of each kind. Regions with rows are preferred, because a search
+    // reports unavailability by table, and a Region without rows makes no table unavailable.
     let mut kinds = BTreeSet::new();
     let mut by_table: BTreeMap<TableId, Vec<&RegionSetup>> = BTreeMap::new();
     for region in &setup.regions {
@@ -61,6 +59,8 @@ pub(crate) fn reduce(setup: &Setup) -> (Setup, usize) {
     }
     let without_rows: Vec<_> =
         setup.regions.iter().filter(|region| kinds.insert(kind(region))).collect();
+
+    // A cluster without Regions has nothing to reduce.
     let Some(layout) = lay_out(setup, &by_table, &without_rows) else {
         return (setup.clone(), 0);
     };
@@ -91,6 +91,7 @@ fn lay_out(
     let last_id = peer_ids.chain(regions().map(|region| region.id.0)).max().unwrap_or(0);
     let mut layout = RegionLayout { regions: Vec::new(), next_start: Key::default(), last_id };
 
+    // Each table's chosen Regions share its rows, after a filler that reaches up to its first row.
     for (table, chosen) in by_table {
         layout.append_filler(template, Key::record_prefix(*table));
         for (number, region) in (1..).zip(chosen) {
@@ -102,8 +103,8 @@ fn lay_out(
         }
     }
 
-    // Regions without rows go after the last table. Its Regions end where the next table ID begins,
-    // so the first of these ends one ID later.
+    // Regions without rows go after the last table, and each spans the keys of one unused table ID.
+    // For example, if the last table is 7, the first one spans table 8 and ends at the prefix of 9.
     let first_end_id = by_table.keys().last().map_or(0, |table| table.0) + 2;
     for (id, region) in (first_end_id..).zip(without_rows) {
         layout.append_region((*region).clone(), Key::table_prefix(TableId(id)));
@@ -133,6 +134,7 @@ impl RegionLayout {
         // A filler is healthy, whatever damage the template has.
         (setup.tombstones, setup.missing, setup.ahead) = Default::default();
 
+        // The filler and its peers get unused IDs.
         setup.region.id = RegionId(self.last_id + 1);
         self.last_id += 1;
         for peer in &mut setup.region.peers {

@@ -3,6 +3,7 @@
 
 use scenario::{ClusterConfig, Replay, Request, Run, RunRecord, SavedRun, Scenario, Wait};
 use sim::config_error::ConfigError;
+use sim::sorted::SortedSet;
 use sim::{Cluster, EquivalentBehaviors, Millis, Refusal, ReleaseBehaviors, Setup};
 
 use crate::outcome::Settling;
@@ -55,7 +56,8 @@ impl Rerun {
     /// Plays all steps of a story, but not the idle time between the last step and its `end`.
     pub fn from_story(story: &Scenario) -> Rerun {
         let mut saved = SavedRun::at_start(Scenario { end: Millis::ZERO, ..story.clone() });
-        // An act of the tour opens after its first step, which would count as a run that has begun.
+        // For a scenario of the tour, `at_start` records the first step as played. Clear that, or
+        // `from_saved` would take the run for one that has begun, and not play the other steps.
         saved.record.inputs = Vec::new();
         saved.record.until = Millis::ZERO;
         Rerun::from_saved(saved)
@@ -83,6 +85,7 @@ impl Rerun {
 }
 
 impl Playable for Rerun {
+    /// Replays the recorded inputs, lets the cluster settle, and returns its lasting harms.
     fn play(&self, behaviors: ReleaseBehaviors, seed_index: u64) -> PlayResult {
         let seed = self.record.seed.wrapping_add(seed_index);
         let record = RunRecord {
@@ -107,34 +110,42 @@ impl Playable for Rerun {
         }
 
         // Let the cluster settle, so that only lasting harms count.
-        let mut settling = Settling::begin(&run.clusters()[0].cluster);
-        while let Some(until) = settling.next_sample_at(run.now()) {
-            run.advance(until);
-            settling.take_sample(&run.clusters()[0].cluster);
-            if run.limit().is_some() {
-                break;
-            }
-        }
-        if let Some(command) = unsupported_command(&run) {
-            return PlayResult::new(&run.clusters()[0].cluster, RunOutcome::NotApplicable(command));
-        }
-
-        let mut facts = settling.finish();
-        for (request, _) in refusals(&run) {
-            facts.insert(OutcomeFact { kind: HarmKind::Refused, subject: request.to_string() });
-        }
-        // A Region that was recreated empty has lost its rows, even if nobody wrote to it during
-        // the run. A search leaves this out, since a finding's `expect` lines cannot state it.
+        let mut facts = settle(&mut run);
         let cluster = &run.clusters()[0].cluster;
-        for table in cluster.tidb().tables() {
-            if cluster.client_stats().created_empty_in(table.id) > 0 {
-                facts.insert(OutcomeFact {
-                    kind: HarmKind::LostWrites,
-                    subject: table.name.clone(),
-                });
-            }
+        if let Some(command) = unsupported_command(&run) {
+            return PlayResult::new(cluster, RunOutcome::NotApplicable(command));
         }
+        add_past_events(&run, &mut facts);
         PlayResult::new(cluster, RunOutcome::Ends(facts))
+    }
+}
+
+/// Advances a run until the harms of its only cluster stop changing, and returns those harms.
+fn settle(run: &mut Run) -> SortedSet<OutcomeFact> {
+    let mut settling = Settling::begin(&run.clusters()[0].cluster);
+    while let Some(until) = settling.next_sample_at(run.now()) {
+        run.advance(until);
+        settling.take_sample(&run.clusters()[0].cluster);
+        // A run that has reached its maximum time or history size cannot advance any further.
+        if run.limit().is_some() {
+            break;
+        }
+    }
+    settling.finish()
+}
+
+/// Adds the facts about what happened during the run: refused commands, and lost Regions.
+fn add_past_events(run: &Run, facts: &mut SortedSet<OutcomeFact>) {
+    for (request, _) in refusals(run) {
+        facts.insert(OutcomeFact { kind: HarmKind::Refused, subject: request.to_string() });
+    }
+
+    // A Region that was recreated empty has lost its rows, even if nobody wrote to it in the run.
+    let cluster = &run.clusters()[0].cluster;
+    for table in cluster.tidb().tables() {
+        if cluster.client_stats().created_empty_in(table.id) > 0 {
+            facts.insert(OutcomeFact { kind: HarmKind::LostWrites, subject: table.name.clone() });
+        }
     }
 }
 
@@ -179,7 +190,9 @@ pub(crate) struct Sequence<'a> {
 
 impl Playable for Sequence<'_> {
     /// Applies the actions, lets the cluster settle, and returns its lasting harms. A refusal is
-    /// not itself part of the outcome here, since random commands are often refused.
+    /// not itself part of the outcome here, since random commands are often refused. Nor is a
+    /// Region that was recreated empty, since the `expect` lines of a search's finding cannot state
+    /// that.
     fn play(&self, behaviors: ReleaseBehaviors, seed_index: u64) -> PlayResult {
         let cluster = Cluster::new(self.setup, behaviors, self.seed.wrapping_add(seed_index));
         let mut cluster = cluster.expect("the search has checked its cluster");

@@ -44,19 +44,21 @@ pub(crate) fn stores_of(action: &ScriptAction) -> Vec<StoreId> {
 /// The action without the store `removed`. Returns `None` if the action is left with no store.
 pub fn without_store(action: ScriptAction, removed: StoreId) -> Option<ScriptAction> {
     let ScriptAction::Command(command) = &action else { return Some(action) };
-    let rest = |stores: &[StoreId]| -> Option<Vec<StoreId>> {
-        let rest: Vec<StoreId> = stores.iter().copied().filter(|store| *store != removed).collect();
-        (!rest.is_empty()).then_some(rest)
+    // `None` if no store remains, which `?` turns into the result of the whole function.
+    let remaining = |stores: &[StoreId]| -> Option<Vec<StoreId>> {
+        let others: Vec<StoreId> =
+            stores.iter().copied().filter(|store| *store != removed).collect();
+        (!others.is_empty()).then_some(others)
     };
     #[expect(clippy::wildcard_enum_match_arm, reason = "other commands name no group of stores")]
     let command = match command {
-        Command::StopStores(stores) => Command::StopStores(rest(stores)?),
-        Command::StartStores(stores) => Command::StartStores(rest(stores)?),
+        Command::StopStores(stores) => Command::StopStores(remaining(stores)?),
+        Command::StartStores(stores) => Command::StartStores(remaining(stores)?),
         Command::Machine(MachineCommand::Pause(stores)) => {
-            Command::Machine(MachineCommand::Pause(rest(stores)?))
+            Command::Machine(MachineCommand::Pause(remaining(stores)?))
         }
         Command::Machine(MachineCommand::Resume(stores)) => {
-            Command::Machine(MachineCommand::Resume(rest(stores)?))
+            Command::Machine(MachineCommand::Resume(remaining(stores)?))
         }
         Command::Cut(links) => Command::Cut(links_without_store(links, removed)?),
         Command::Delay { links, by_ms } => {
@@ -66,18 +68,19 @@ pub fn without_store(action: ScriptAction, removed: StoreId) -> Option<ScriptAct
             let links = links_without_store(links, removed)?;
             Command::SetMessageFaults { links, message_faults: *message_faults, percent: *percent }
         }
+        // With `--auto-detect`, PD finds the failed stores itself, so there is no list to shorten.
         Command::Pd(PdCommand::RemoveFailedStores {
             stores,
             auto_detect: false,
             timeout_s,
             options,
         }) => {
-            let (stores, timeout_s, options) = (rest(stores)?, *timeout_s, *options);
+            let stores = remaining(stores)?;
             Command::Pd(PdCommand::RemoveFailedStores {
                 stores,
                 auto_detect: false,
-                timeout_s,
-                options,
+                timeout_s: *timeout_s,
+                options: *options,
             })
         }
         other => other.clone(),

@@ -20,7 +20,7 @@ pub(crate) fn scene_for_goals(exercise: &Exercise, replicas: &ReplicasByTable) -
             | Condition::Healthy(table)
             | Condition::NoLearners(table) => tables.push(table.clone()),
             Condition::Disconnected(disconnected) => stores.extend(disconnected),
-            // A goal that a lost store stays away needs no repair, so there is nothing to show.
+            // This goal only demands that PD has no record of a store, so there is nothing to show.
             Condition::StoreIs { state: None, .. } => {}
             Condition::StoreIs { store, .. } => {
                 other_subject = Some(SceneSubject::States);
@@ -42,14 +42,17 @@ pub(crate) fn scene_for_goals(exercise: &Exercise, replicas: &ReplicasByTable) -
         stores = relevant_stores(exercise, &tables, replicas);
     }
 
-    let sentence = |lang: Lang| {
-        let describe =
-            |goal: &ConditionCheck| phrases::describe_goal(&goal.condition, goal.holds, lang);
-        let goals: Vec<_> = exercise.goals.iter().map(describe).collect();
-        text!(lang, "exercise-goal", goals = goals.join(" · "))
-    };
     let subject = other_subject.unwrap_or(SceneSubject::Tables(tables));
-    SceneSpec { subject, stores, sentence: Text::from_fn(sentence), ..SceneSpec::default() }
+    let sentence = Text::from_fn(|lang| goals_sentence(exercise, lang));
+    SceneSpec { subject, stores, sentence, ..SceneSpec::default() }
+}
+
+/// The sentence that lists an exercise's goals.
+fn goals_sentence(exercise: &Exercise, lang: Lang) -> String {
+    let describe =
+        |goal: &ConditionCheck| phrases::describe_goal(&goal.condition, goal.holds, lang);
+    let goals: Vec<_> = exercise.goals.iter().map(describe).collect();
+    text!(lang, "exercise-goal", goals = goals.join(" · "))
 }
 
 /// The stores to show when the goals name none: those with replicas that have to change, or else

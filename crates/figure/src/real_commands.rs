@@ -13,8 +13,8 @@ use view::words::phrases;
 pub(crate) fn cure_commands(step: &Step, scenario: &Scenario) -> Text {
     Text::from_fn(|lang| {
         let lines = step.lines.iter().map(|line| {
-            // Keep the author's version number: the parsed request knows only the first of the
-            // patch releases that behave alike.
+            // An upgrade is shown as the author wrote it. The parsed request would print another
+            // version number: the first of the patch releases that behave like the written one.
             if line.written.starts_with("tiup cluster upgrade ") {
                 line.written.clone()
             } else {
@@ -30,14 +30,15 @@ pub(crate) fn cure_commands(step: &Step, scenario: &Scenario) -> Text {
 pub(crate) fn step_commands(step: &Step, scenario: &Scenario) -> Text {
     Text::from_fn(|lang| {
         let mut shown = Vec::new();
-        // The range includes the end, because a manual command may follow the last line.
+        // A *manual* command is one that an operator has to run, but that is not simulated. It is
+        // listed before a line or after the last one, so the range includes the end.
         for index in 0..=step.lines.len() {
             for manual in step.manual_before(index) {
                 shown.push(format!("# {}\n{manual}", lang.text("story-not-simulated")));
             }
             let Some(StepLine { written, request, .. }) = step.lines.get(index) else { break };
 
-            // A wait is of interest only after a command.
+            // A wait is shown only once there is a command before it to wait for.
             let waits_after_command =
                 matches!(request, Request::Wait(Wait::Until { .. })) && !shown.is_empty();
             // A line that is not real as written may still have a real equivalent.
@@ -73,6 +74,7 @@ fn request_line(request: &Request, scenario: &Scenario, lang: Lang) -> String {
         Request::Query(Query::Metrics(_)) => lang.text("cure-metrics").to_owned(),
         Request::Command(_) | Request::Query(_) => scenario.as_real_request(request).to_string(),
     };
+    // Instructions, and commands that only the simulation has, become shell comments.
     if is_real(&text) { scenario.with_cluster_name(text) } else { format!("# {text}") }
 }
 
@@ -90,13 +92,7 @@ fn wait_instruction(condition: &Condition, lang: Lang) -> String {
         Condition::Down(ids) => with_stores("cure-wait-down", ids),
         Condition::Disconnected(ids) => with_stores("cure-wait-disconnected", ids),
         Condition::Within(measure, bound) => {
-            let bound = match *bound {
-                // A count cannot be negative, so "at most 0" is simply "0".
-                Bound::AtMost(0) => 0.to_string(),
-                Bound::Exactly(count) => count.to_string(),
-                Bound::AtMost(count) => text!(lang, "goal-at-most", count),
-                Bound::AtLeast(count) => text!(lang, "goal-at-least", count),
-            };
+            let bound = describe_bound(bound, lang);
             match measure {
                 ClusterMeasure::Leaders(store) => text!(lang, "cure-wait-leaders", store, bound),
                 ClusterMeasure::Regions(store) => text!(lang, "cure-wait-regions", store, bound),
@@ -106,8 +102,8 @@ fn wait_instruction(condition: &Condition, lang: Lang) -> String {
                 _ => text!(lang, "cure-wait-for", goal),
             }
         }
-        // These goals begin with a name, which keeps its case. The others continue the sentence in
-        // lower case.
+        // The goal is inserted after "Wait until". These goals begin with a name, which keeps its
+        // capital letter. All others get a lower-case first letter in English.
         Condition::Healthy(_)
         | Condition::Alert(_)
         | Condition::PdHasLeader
@@ -120,6 +116,17 @@ fn wait_instruction(condition: &Condition, lang: Lang) -> String {
             }
             text!(lang, "cure-wait-until", goal)
         }
+    }
+}
+
+/// A bound on a count, in words, such as "at least 3".
+fn describe_bound(bound: &Bound, lang: Lang) -> String {
+    match *bound {
+        // A count cannot be negative, so "at most 0" is simply "0".
+        Bound::AtMost(0) => 0.to_string(),
+        Bound::Exactly(count) => count.to_string(),
+        Bound::AtMost(count) => text!(lang, "goal-at-most", count),
+        Bound::AtLeast(count) => text!(lang, "goal-at-least", count),
     }
 }
 

@@ -68,6 +68,7 @@ impl ReleaseChart<'_> {
             <>
                 <p class="strip-summary">
                     { question.summary.as_str() }
+                    // If a fix was reverted, link to the incident about that.
                     if let (Some(root), Some(incident)) = (self.root, question.revert_incident) {
                         { " " }
                         <a href={format!(

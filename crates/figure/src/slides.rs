@@ -74,6 +74,7 @@ pub fn animation_frames(story: &Story, lang: Lang) -> Vec<SlideFrame> {
         let commands = command_lines(story, moment, lang);
         let drawing = moment.drawing(slide_scene_size(commands.len()), lang);
 
+        // The frames of the movement from the previous moment, if anything moves.
         if let Some(previous) = &previous_drawing
             && previous.needs_movement_to(&drawing)
         {
@@ -85,6 +86,7 @@ pub fn animation_frames(story: &Story, lang: Lang) -> Vec<SlideFrame> {
             }
         }
 
+        // The still frame, which is shown longer if it has more text.
         let text_bytes = title.len() + sentence.len() + commands.concat().len();
         let still_ms = (MIN_STILL_MS + READING_MS_PER_BYTE * text_bytes as u32).min(MAX_STILL_MS);
         let svg = slide_file(title, &sentence, &commands, &drawing);

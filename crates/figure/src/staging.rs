@@ -88,9 +88,10 @@ pub fn panel_heading(
     cluster_release: Option<Release>,
     lang: Lang,
 ) -> Heading {
-    // Two releases are a bug and its fix only if the scenario expects something of them, or is
-    // the playground or a tour, which are the scenarios with a warm-up.
-    let has_bug = !scenario.expectations.is_empty() || scenario.warm_up_end().is_some();
+    // Not every pair of releases is a bug and its fix. It is one if the scenario has `expect` lines
+    // for them, or if it is the playground or a tour. Only those two have a warm-up.
+    let is_playground_or_tour = scenario.warm_up_end().is_some();
+    let has_bug = !scenario.expectations.is_empty() || is_playground_or_tour;
     let stated_outcome = spec.and_then(|spec| spec.outcome.as_ref());
     let role = match (stated_outcome, scenario.releases.pair()) {
         (Some((_, outcome)), _) => outcome.get(lang),

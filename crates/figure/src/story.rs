@@ -122,28 +122,7 @@ pub struct TriedCure {
 impl Story {
     /// Plays the scenario in each of its releases, and each of its cures in the faulty release.
     pub fn from_scenario(scenario: &Scenario) -> Story {
-        let mut run = new_run(scenario, &scenario.releases);
-        // A story has at most two releases. Each needs its own projector, which makes its views.
-        let mut projectors = [Projector::default(), Projector::default()];
-        let mut moments = Vec::new();
-        let mut addresses = Vec::new();
-        while let Some(step_index) = run.start_next_step() {
-            run.finish_script();
-            let clusters = run.clusters().iter().zip(&mut projectors);
-            let views: Vec<ClusterView> = clusters
-                .map(|(simulated, projector)| projector.project(&simulated.cluster))
-                .collect();
-            moments.push(Moment::after_step(&run, &scenario.steps[step_index], &views));
-            // The record has no later step yet, so the lab continues from exactly this moment.
-            addresses.push(lab_address(scenario, run.record()));
-        }
-
-        // The last moment also has to meet the scenario's `expect` lines.
-        if let Some(last) = moments.last_mut() {
-            let expectations = (0..run.clusters().len()).filter_map(|index| run.expectation(index));
-            let are_all_met = expectations.flat_map(|(_, results)| results).all(|is_met| is_met);
-            last.is_as_expected = Some(last.is_as_expected.unwrap_or(true) && are_all_met);
-        }
+        let (mut moments, addresses) = play_steps(scenario);
         clear_redundant_causes(&mut moments);
 
         // The optional steps are the cures.
@@ -176,6 +155,33 @@ impl Story {
     }
 }
 
+/// Plays a scenario's steps, except the optional ones, in each of its releases. Returns the moment
+/// after each step, and the address that opens each of these moments in the lab.
+fn play_steps(scenario: &Scenario) -> (Vec<Moment>, Vec<String>) {
+    let mut run = new_run(scenario, &scenario.releases);
+    // A story has at most two releases. Each needs its own projector, which makes its views.
+    let mut projectors = [Projector::default(), Projector::default()];
+    let mut moments = Vec::new();
+    let mut addresses = Vec::new();
+    while let Some(step_index) = run.start_next_step() {
+        run.finish_script();
+        let clusters = run.clusters().iter().zip(&mut projectors);
+        let views: Vec<ClusterView> =
+            clusters.map(|(simulated, projector)| projector.project(&simulated.cluster)).collect();
+        moments.push(Moment::after_step(&run, &scenario.steps[step_index], &views));
+        // The record has no later step yet, so the lab continues from exactly this moment.
+        addresses.push(lab_address(scenario, run.record()));
+    }
+
+    // The last moment also has to meet the scenario's `expect` lines.
+    if let Some(last) = moments.last_mut() {
+        let expectations = (0..run.clusters().len()).filter_map(|index| run.expectation(index));
+        let are_all_met = expectations.flat_map(|(_, results)| results).all(|is_met| is_met);
+        last.is_as_expected = Some(last.is_as_expected.unwrap_or(true) && are_all_met);
+    }
+    (moments, addresses)
+}
+
 impl Moment {
     /// The moment at the end of `step`. `views` has the state of each of the run's clusters.
     fn after_step(run: &Run, step: &Step, views: &[ClusterView]) -> Moment {
@@ -191,7 +197,8 @@ impl Moment {
         };
         let mut panels: Vec<ReleasePanel> = (0..views.len()).map(panel).collect();
 
-        // Check the step's claims in all clusters, including those that are not shown.
+        // The step may claim that a cluster is broken or healthy. Check these claims in all
+        // clusters, including those that are not shown. Without any claim, the result is `None`.
         let results: Vec<bool> = panels.iter().filter_map(ReleasePanel::is_as_expected).collect();
         let is_as_expected = (!results.is_empty()).then(|| !results.contains(&false));
 
@@ -313,6 +320,7 @@ impl ReleasePanel {
                 let mut stores = self.replicas.stores.iter();
                 stores.any(|summary| is_mentioned(summary) && !summary.failing_lookups.is_empty())
             }
+            // A route is broken if PD's information about a replica is out of date.
             SceneSubject::Routes => self.view.matrix.rows.iter().any(|row| {
                 let mut cells = row.cells.iter().zip(&self.replicas.stores);
                 cells.any(|(cell, summary)| is_mentioned(summary) && cell.is_stale_in_pd())
@@ -428,12 +436,14 @@ impl TriedCure {
         let address = lab_address(scenario, run.record());
         run.finish_script();
 
+        // The cure has failed if one of its commands was refused, or one of its waits timed out.
         let is_failure = |outcome: &ConsoleOutcome| {
             matches!(outcome, ConsoleOutcome::Refused(_) | ConsoleOutcome::NotReached(_))
         };
         let has_failed = |issued: &IssuedRequest| issued.outcomes.iter().flatten().any(is_failure);
         let cure_requests = &run.issued()[earlier_request_count..];
 
+        // Record the state after the cure. The run has one cluster, with the index 0.
         let step = &scenario.steps[step_index];
         let last_spec = last_moment.and_then(|moment| moment.panels[0].scene_spec.as_ref());
         let spec = step.scenes.first().or(last_spec);
@@ -457,6 +467,7 @@ impl StoryTask {
         let mut run = new_run(scenario, &scenario.releases[..1]);
         run.play_to_exercise();
 
+        // The scene shows what the goals are about, and marks the replicas that have to change.
         let view = Projector::default().project(&run.clusters()[0].cluster);
         let spec = goals::scene_for_goals(exercise, &ReplicasByTable::from_view(&view));
         let scene = staging::scene_from_looks(std::slice::from_ref(&spec)).unwrap_or_default();

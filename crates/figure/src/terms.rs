@@ -147,6 +147,7 @@ fn find_word(text: &str, term: &str) -> Option<(usize, usize)> {
             return None;
         }
 
+        // It is a whole word if no letter is next to it, apart from a plural "s".
         let after = &text[start + term.len()..];
         let plural_s_length = usize::from(after.starts_with('s'));
         let is_word =

@@ -81,17 +81,21 @@ impl DivergenceFinder {
             let next_left = next_relevant_event(left, self.left_matched, &self.seen_lookups);
             let next_right = next_relevant_event(right, self.right_matched, &self.seen_lookups);
             match (next_left, next_right) {
+                // Neither cluster has a further relevant event, so all events so far match.
                 (None, None) => {
                     self.left_matched = left.len();
                     self.right_matched = right.len();
                     return;
                 }
-                (Some(a), Some(b)) if a.event.at == b.event.at && a.has_same_kind(&b) => {
-                    self.left_matched = a.index + 1;
-                    self.right_matched = b.index + 1;
-                    self.seen_lookups.extend(lookup_result(&a.event.kind));
+                (Some(next_left), Some(next_right)) if next_left.matches(&next_right) => {
+                    self.left_matched = next_left.index + 1;
+                    self.right_matched = next_right.index + 1;
+                    // If the event is a lookup's result, skip its repetitions from now on.
+                    self.seen_lookups.extend(lookup_result(&next_left.event.kind));
                 }
-                (a, b) => self.divergence = earlier_difference(a, b),
+                (next_left, next_right) => {
+                    self.divergence = earlier_difference(next_left, next_right)
+                }
             }
         }
     }
@@ -114,8 +118,10 @@ impl RelevantEvent<'_> {
         EventId(self.index as u64)
     }
 
-    fn has_same_kind(&self, other: &RelevantEvent<'_>) -> bool {
-        normalize(&self.event.kind) == normalize(&other.event.kind)
+    /// Whether the same thing happened at the same time, apart from the details that are ignored.
+    fn matches(&self, other: &RelevantEvent<'_>) -> bool {
+        self.event.at == other.event.at
+            && normalize(&self.event.kind) == normalize(&other.event.kind)
     }
 }
 

@@ -27,8 +27,8 @@ impl Scenario {
     }
 
     /// The real commands that a lesson's steps teach, in order: those that the learner issues, and
-    /// those that the texts quote. The steps' other commands break the cluster, and would give the
-    /// task away. A drill has none.
+    /// those that the texts quote. The steps' other commands are left out: they set up the fault,
+    /// and would reveal the answer to the exercise. A drill teaches no commands.
     pub fn real_commands(&self) -> Vec<Request> {
         let steps = self.steps[..self.exercise_step()].iter().filter(|step| !step.optional);
         self.distinct_real_requests(steps.flat_map(taught_requests).collect())

@@ -49,6 +49,7 @@ pub fn is_unknown_release(name: &str) -> bool {
             let numbers: Vec<_> = name.trim_start_matches('v').split('.').collect();
             // Anything but `MAJOR.MINOR.PATCH` is a special build.
             let [major, minor, patch] = numbers[..] else { return true };
+            // The name is plausible if its series, such as 7.3, has been released.
             let has_series = |(known_major, last_minor): &(&str, u32)| {
                 *known_major == major && minor.parse().is_ok_and(|minor: u32| minor <= *last_minor)
             };

@@ -105,7 +105,8 @@
 //! });
 //!
 //! let seed = 1;
-//! let mut cluster = Cluster::new(&setup, Release::V8_5_8.behaviors(), seed).expect("a sound setup");
+//! let behaviors = Release::V8_5_8.behaviors();
+//! let mut cluster = Cluster::new(&setup, behaviors, seed).expect("a sound setup");
 //! cluster.advance(cluster.now().after(MINUTE));
 //! assert_eq!(cluster.leader_of(region).map(|peer| peer.store()), Some(StoreId(1)));
 //!

@@ -2,7 +2,7 @@
 //!
 //! The bundle carries the Markdown, so editing it needs no compilation, and it can be recovered
 //! from a built site. Every page exists in each language: one without a translation shows the
-//! English original. Start at [`pages`]; `page` lays out one page, and `markdown` converts its
+//! English original. Start at `pages`; `page` lays out one page, and `markdown` converts its
 //! text.
 
 mod contents;

@@ -72,6 +72,7 @@ impl WhyGraph {
     /// The cheapest chain from the root event to an event that has no cause. If a recovery bug that
     /// left a dead member behind is among the causes, the chain leads through that bug.
     pub fn chain(&self, events: &[Event]) -> Vec<EventId> {
+        // First walk to the bug, if there is one. Otherwise stay at the root event.
         let is_bug =
             |node: NodeIndex| leaves_dead_member(&events[event_index(self.graph[node])].kind);
         let mut path = self.cheapest_path(self.root, &is_bug).unwrap_or_else(|| vec![self.root]);
@@ -90,6 +91,7 @@ impl WhyGraph {
         from: NodeIndex,
         is_goal: &dyn Fn(NodeIndex) -> bool,
     ) -> Option<Vec<NodeIndex>> {
+        // With an estimate of 0 for the remaining cost, A* is Dijkstra's algorithm.
         let (_cost, path) = astar(&self.graph, from, is_goal, |edge| *edge.weight(), |_| 0)?;
         Some(path)
     }

@@ -141,7 +141,8 @@ fn a_node_with_a_duplicated_address_first_gets_its_disk_back() {
           Await(Up([StoreId(2), StoreId(3)]))
         StartRefused:
           CheckMount
-    "#]].assert_eq(&cure_steps("duplicated-address"));
+    "#]]
+    .assert_eq(&cure_steps("duplicated-address"));
 }
 
 #[test]
@@ -163,7 +164,8 @@ fn a_store_with_an_erased_disk_is_deleted() {
           DeleteStore(StoreId(6))
           Await(Tombstone(StoreId(6)))
           Start([StoreId(6)])
-    "#]].assert_eq(&cure_steps("erased-disks"));
+    "#]]
+    .assert_eq(&cure_steps("erased-disks"));
 }
 
 #[test]
@@ -172,7 +174,8 @@ fn a_full_disk_is_freed_before_its_store_starts() {
     expect![[r#"
         DiskFull:
           FreeDisk([StoreId(1), StoreId(4), StoreId(5)])
-    "#]].assert_eq(&cure_steps("tikv-10708"));
+    "#]]
+    .assert_eq(&cure_steps("tikv-10708"));
 }
 
 #[test]

@@ -35,7 +35,7 @@ fn build_form(form_index: usize, form: &Form, model: &Model, send: &Callback<Msg
         event.prevent_default();
         Msg::Build(BuildMsg::Submit(form_index))
     });
-    // While the fields make no valid command, none is shown.
+    // Preview the command that the form would run. It is empty while the fields are invalid.
     let command = match model.form_request(form_index, form) {
         Ok(request) => request.to_string(),
         Err(_) => String::new(),
@@ -93,6 +93,7 @@ fn form_field(
         | FormFieldKind::Number(_) => {
             let is_number =
                 matches!(field.kind, FormFieldKind::NewStore | FormFieldKind::Number(_));
+            // An empty address is assigned automatically, which the placeholder says.
             let hint = if field.kind == FormFieldKind::Address {
                 lang.text("build-any-address")
             } else {

@@ -114,8 +114,9 @@ pub(super) fn link_field(model: &Model, link: &str, label_key: &'static str) -> 
     }
 }
 
-/// A `<select>` of `choices`, each a value with its label. The options have keys, because a browser
-/// would otherwise keep an earlier selection.
+/// A `<select>` of `choices`, each a value with its label. An option's key changes when it becomes
+/// selected or unselected, so that Yew recreates it: a browser ignores the `selected` attribute of
+/// an option that the user has once picked.
 fn dropdown<T: Clone + Debug + PartialEq + 'static>(
     id: &'static str,
     label: &'static str,
@@ -123,14 +124,16 @@ fn dropdown<T: Clone + Debug + PartialEq + 'static>(
     chosen: &T,
     on_choose: Callback<T>,
 ) -> Html {
-    let options = Html::from_iter(choices.iter().enumerate().map(|(index, (choice, name))| {
+    let options = choices.iter().enumerate().map(|(index, (choice, name))| {
         let selected = choice == chosen;
         html! {
             <option key={format!("{choice:?} {selected}")} value={index.to_string()} {selected}>
                 { name.clone() }
             </option>
         }
-    }));
+    });
+    let options: Html = options.collect();
+
     let onchange = move |event: Event| {
         let index = effects::target_value(&event).parse::<usize>().ok();
         if let Some((choice, _)) = index.and_then(|index| choices.get(index)) {

@@ -36,6 +36,7 @@ pub(crate) fn cluster_display(model: &Model, feed: &Rc<SceneFeed>, send: &Callba
         return html! { <LivePicture feed={feed.clone()} send={send.clone()} /> };
     }
 
+    // Heatmaps or tables: one section for each shown cluster, side by side.
     let lang = model.lang;
     let shown = model.shown_clusters();
     let width = f64::from(room.width) / shown.len() as f64 - CLUSTER_GAP;
@@ -75,31 +76,6 @@ pub(crate) fn cluster_display(model: &Model, feed: &Rc<SceneFeed>, send: &Callba
 pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let viewing = &model.viewing;
-    let checkbox = |id: &'static str, key, is_on: bool, msg: ViewMsg| {
-        html! {
-            <label>
-                <input type="checkbox" checked={is_on} data-testid={id}
-                    onchange={send.reform(move |_| msg.clone().into())} />
-                { lang.text(key) }
-            </label>
-        }
-    };
-
-    let layer_checkbox = |layer: Layer| {
-        let key = match layer {
-            Layer::Messages => "layer-messages",
-            Layer::Logs => "layer-logs",
-            Layer::Raft => "layer-raft",
-            Layer::Caches => "layer-caches",
-            Layer::Disks => "layer-disks",
-            Layer::Counts => "layer-counts",
-            Layer::Components => "layer-components",
-            // Monitoring is an inspector in the lab, and has its own button in the course.
-            Layer::Monitoring => return Html::default(),
-        };
-        checkbox(key, key, viewing.scene.layers.has(layer), ViewMsg::ToggleLayer(layer))
-    };
-
     let cluster_button = |index: usize| {
         html! {
             <button type="button" aria-pressed={model.shown_clusters().contains(&index).to_string()}
@@ -109,9 +85,6 @@ pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
             </button>
         }
     };
-
-    let both_checkbox =
-        checkbox("show-both", "layer-both", viewing.wants_both, ViewMsg::ToggleBoth);
     let on_zoom = send.reform(|name| Msg::Guide(GuideMsg::ClickButton(name, None)));
     html! {
         <>
@@ -131,17 +104,53 @@ pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
                     </button>
                 </div>
             }
-            <details class="layers">
-                <summary data-testid="layers">{ lang.text("view-layers") }</summary>
-                <div>
-                    { for Layer::ALL.map(layer_checkbox) }
-                    if model.frame.clusters.len() == 2 {
-                        { both_checkbox }
-                    }
-                </div>
-            </details>
+            { layer_menu(model, send) }
             { zoom_switch(viewing.scene.zoom, lang, Some(&on_zoom)) }
         </>
+    }
+}
+
+/// A collapsible list with a checkbox for each layer of the picture. When two clusters are
+/// compared, a further checkbox shows both at once.
+fn layer_menu(model: &Model, send: &Callback<Msg>) -> Html {
+    let lang = model.lang;
+    let viewing = &model.viewing;
+    let checkbox = |test_id: &'static str, label_key, is_on: bool, msg: ViewMsg| {
+        html! {
+            <label>
+                <input type="checkbox" checked={is_on} data-testid={test_id}
+                    onchange={send.reform(move |_| msg.clone().into())} />
+                { lang.text(label_key) }
+            </label>
+        }
+    };
+
+    let layer_checkbox = |layer: Layer| {
+        let key = match layer {
+            Layer::Messages => "layer-messages",
+            Layer::Logs => "layer-logs",
+            Layer::Raft => "layer-raft",
+            Layer::Caches => "layer-caches",
+            Layer::Disks => "layer-disks",
+            Layer::Counts => "layer-counts",
+            Layer::Components => "layer-components",
+            // Monitoring is an inspector in the lab, and has its own button in the course.
+            Layer::Monitoring => return Html::default(),
+        };
+        checkbox(key, key, viewing.scene.layers.has(layer), ViewMsg::ToggleLayer(layer))
+    };
+    let both_checkbox =
+        checkbox("show-both", "layer-both", viewing.wants_both, ViewMsg::ToggleBoth);
+    html! {
+        <details class="layers">
+            <summary data-testid="layers">{ lang.text("view-layers") }</summary>
+            <div>
+                { for Layer::ALL.map(layer_checkbox) }
+                if model.frame.clusters.len() == 2 {
+                    { both_checkbox }
+                }
+            </div>
+        </details>
     }
 }
 
@@ -185,7 +194,8 @@ fn ReleasePicker(props: &ReleaseProps) -> Html {
             <select {onchange}
                 aria-label={format!("{} {}", lang.text("release"), cluster_letter(index))}
                 data-testid={format!("release-{index}")} data-release={chosen.map(Release::name)}>
-                // An option that was once picked ignores `selected`, so the key replaces it.
+                // A browser ignores `selected` on an option that the user has once picked. The key
+                // changes with the selection, so that Yew recreates the option.
                 { for Release::ALL.into_iter().map(|release| html! {
                     <option key={format!("{release} {}", chosen == Some(release))}
                         value={release.name()} selected={chosen == Some(release)}>

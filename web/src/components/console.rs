@@ -51,6 +51,7 @@ impl Component for ConsolePanel {
         true
     }
 
+    /// The heading with its buttons, the past commands with their output, and the command line.
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { lang, console, worlds: cluster_count, target, send, held: selection, .. } =
             ctx.props();
@@ -66,23 +67,7 @@ impl Component for ConsolePanel {
                 <div class="console-head">
                     <h3>{ lang.text("console") }</h3>
                     if *cluster_count > 1 {
-                        <div class="segments" role="group"
-                            aria-label={lang.text("console-clusters")}>
-                            { target_button(
-                                ClusterTarget::All,
-                                all_cluster_letters(*cluster_count),
-                                *target,
-                                send,
-                            ) }
-                            { for (0..*cluster_count).map(|cluster| {
-                                target_button(
-                                    ClusterTarget::One(cluster),
-                                    cluster_letter(cluster),
-                                    *target,
-                                    send,
-                                )
-                            }) }
-                        </div>
+                        { target_buttons(*cluster_count, *target, *lang, send) }
                     }
                     { for selection.iter().map(|name| selection_menu_button(name, *lang, send)) }
                     <button type="button" class="quiet" data-testid="console-size"
@@ -99,8 +84,9 @@ impl Component for ConsolePanel {
                 </div>
                 <div class="prompt">
                     { self.input_field(ctx.props()) }
-                    // `if` keeps this one child, shown or not. A list that grows would make Yew
-                    // recreate the field next to it, which would lose the focus.
+                    // An `if` always counts as one child, even while it shows nothing. If the
+                    // number of children changed, Yew would recreate the input field, which
+                    // would then lose the focus.
                     if let Some(offers) = &console.completions {
                         { completion_popup(offers, *lang, send) }
                     }
@@ -113,8 +99,8 @@ impl Component for ConsolePanel {
         }
     }
 
-    /// Scrolls to the latest output (to its start if it is read from the top, otherwise to its
-    /// end), and to the highlighted completion.
+    /// Scrolls to the last command's output, and to the highlighted completion. Output that is read
+    /// from the top is shown from its first line; any other is scrolled to its end.
     fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
         let Console { entries, last_answer_start, completions, .. } = &ctx.props().console;
         let latest_entry = last_answer_start.and_then(|index| entries.get(index));
@@ -232,7 +218,8 @@ fn handle_key(event: KeyboardEvent, has_completions: bool, has_highlighted: bool
         "ArrowUp" => ConsoleMsg::Older,
         "ArrowDown" => ConsoleMsg::Newer,
         "Escape" => {
-            // Without the focus in the field, the page's keys work again.
+            // Escape first closes the completions. With none open, it leaves the field, so that
+            // the page's keyboard shortcuts work again.
             if !has_completions {
                 effects::blur_target(&event);
             }
@@ -242,6 +229,23 @@ fn handle_key(event: KeyboardEvent, has_completions: bool, has_highlighted: bool
     };
     event.prevent_default();
     Some(Msg::Console(msg))
+}
+
+/// The buttons that choose where commands are sent: to all clusters, or to one of them.
+fn target_buttons(
+    cluster_count: usize,
+    chosen: ClusterTarget,
+    lang: Lang,
+    send: &Callback<Msg>,
+) -> Html {
+    html! {
+        <div class="segments" role="group" aria-label={lang.text("console-clusters")}>
+            { target_button(ClusterTarget::All, all_cluster_letters(cluster_count), chosen, send) }
+            { for (0..cluster_count).map(|cluster| {
+                target_button(ClusterTarget::One(cluster), cluster_letter(cluster), chosen, send)
+            }) }
+        </div>
+    }
 }
 
 /// The toggle button that sends commands to `target`. It is pressed if that is the `chosen` one.
@@ -279,8 +283,9 @@ fn console_entry(entry: &ConsoleEntry, why_id: String, lang: Lang, send: &Callba
     }
 }
 
-/// A tool's output. A table keeps its columns, and scrolls sideways. Other lines wrap, since their
-/// values are at their ends; each is a block with a hanging indent.
+/// A tool's output. A table keeps its columns, and scrolls sideways. Other output wraps, so that
+/// the values at the ends of its lines stay visible. Each line is then an element of its own, so
+/// that the stylesheet can indent its continuation.
 fn entry_output(entry: &ConsoleEntry) -> Html {
     // The jq filter has not produced its output yet.
     if entry.jq_filter.is_some() {
@@ -290,7 +295,7 @@ fn entry_output(entry: &ConsoleEntry) -> Html {
         return html! { <pre class="columns" tabindex="0">{ &entry.text }</pre> };
     }
     let lines = entry.text.split_inclusive('\n');
-    // A single line needs no blocks, and very many would be slow to render at each key press.
+    // A single line needs no element of its own, and too many would slow down each key press.
     if !(2..=MAX_LINE_BLOCKS).contains(&lines.clone().count()) {
         return html! { <pre>{ &entry.text }</pre> };
     }

@@ -16,7 +16,8 @@ pub(crate) struct Props {
 }
 
 impl PartialEq for Props {
-    /// Always false, because Yew treats two components of one type as equal whatever they show.
+    /// Always false, so that new content is never skipped. Comparing the `Html` would not work:
+    /// Yew treats two components of one type as equal, whatever they show.
     fn eq(&self, _other: &Props) -> bool {
         false
     }

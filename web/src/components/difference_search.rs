@@ -34,16 +34,17 @@ pub(crate) fn search_dialog(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The headline for the search's phase, its progress, and its result with the buttons to go on.
-fn dialog_content(search: &DifferenceSearch, lang: Lang, send: &Callback<Msg>) -> Html {
+/// The dialog's headline for the search's phase, and the sentence below it.
+fn headline_and_sentence(search: &DifferenceSearch, lang: Lang) -> (String, String) {
     // The texts call the two compared releases `a` and `b`.
     let [a, b] = search.releases;
-    let (headline, sentence) = match &search.phase {
+    match &search.phase {
         SearchPhase::Trying => (text!(lang, "hunt-trying"), text!(lang, "hunt-trying-how", a, b)),
         SearchPhase::Shrinking => {
             (text!(lang, "hunt-shrinking"), text!(lang, "hunt-shrinking-how"))
         }
         SearchPhase::Found(found) => {
+            // If the difference matches a known incident, the headline names its GitHub issue.
             let headline = match found.incident.as_deref().and_then(figure::issue_link) {
                 Some((issue, _)) => text!(lang, "hunt-found-issue", issue),
                 None => text!(lang, "hunt-found"),
@@ -55,7 +56,12 @@ fn dialog_content(search: &DifferenceSearch, lang: Lang, send: &Callback<Msg>) -
             text!(lang, "hunt-nothing-how", a, b),
         ),
         SearchPhase::Failed => (text!(lang, "hunt-failed"), text!(lang, "explore-failed")),
-    };
+    }
+}
+
+/// The headline for the search's phase, its progress, and its result with the buttons to go on.
+fn dialog_content(search: &DifferenceSearch, lang: Lang, send: &Callback<Msg>) -> Html {
+    let (headline, sentence) = headline_and_sentence(search, lang);
 
     // The primary button has the ID `SEARCH_NEXT_ID`, by which it gets the focus.
     let button = |key: &'static str, is_primary: bool, msg: SearchMsg| {
@@ -151,6 +157,7 @@ fn step_cards(search: &DifferenceSearch, lang: Lang) -> Html {
 /// How the run ends in the affected release (the first) and in the one that is spared the harm (the
 /// second), and the known incident and fixes that match the difference.
 fn release_outcomes(found: &FoundDifference, lang: Lang) -> Html {
+    // The spared release's text says which harm it avoids. Other kinds of harm get a general text.
     let spared_keys = [
         (HarmKind::LostWrites, "hunt-spared-lost-writes"),
         (HarmKind::Unavailable, "hunt-spared-unavailable"),

@@ -26,37 +26,10 @@ pub(crate) fn tour_ending(model: &Model, send: &Callback<Msg>) -> Html {
     };
 
     let card = |(position, (act, scenario)): (usize, (usize, &Scenario))| {
-        let (key, msg) = if next_unseen == Some(act) {
-            ("tour-next", TourMsg::Open(act))
-        } else if !tour.has_seen(act) {
-            ("tour-see", TourMsg::Open(act))
-        } else if act == 0 && model.tour_part() == Some(0) {
-            // The first act is still on the screen, so the visitor can leave the tour to repair it.
-            ("tour-repair", TourMsg::Leave)
-        } else {
-            ("tour-again", TourMsg::Open(act))
-        };
-        html! {
-            <li key={act}>
-                if let Some(root) = root {
-                    <img alt="" width="359" height="249"
-                        src={format!(
-                            "{root}{}pictures/{}-card.svg", language_folder(lang), scenario.id
-                        )} />
-                }
-                <h3>{ format!("{}. {}", position + 1, scenario.title.get(lang)) }</h3>
-                { for scenario.causes.iter().map(|cause| html! {
-                    <p>{ cause.text.get(lang) }</p>
-                }) }
-                <button type="button"
-                    class={classes!((next_unseen == Some(act)).then_some("primary"))}
-                    data-testid={format!("act-{act}")} onclick={send_on_event(send, msg.into())}>
-                    { lang.text(key) }
-                </button>
-            </li>
-        }
+        act_card(model, position, act, scenario, next_unseen == Some(act), send)
     };
 
+    // The chart shows how the first act ends in each release. A click plays it in that release.
     let first_act = &tour.parts()[0];
     let choose = send.reform(|release| ComparisonMsg::ChooseForFirstAct(release).into());
     let on_click = ReleaseClick::Button(choose);
@@ -89,5 +62,47 @@ pub(crate) fn tour_ending(model: &Model, send: &Callback<Msg>) -> Html {
                 }
             </div>
         </section>
+    }
+}
+
+/// The card of one act: its picture, its title, its causes, and a button that opens it. `position`
+/// is the card's place in the list, and `act` is the act's index among the tour's parts. `is_next`
+/// highlights the first act that the visitor has not seen yet.
+fn act_card(
+    model: &Model,
+    position: usize,
+    act: usize,
+    scenario: &Scenario,
+    is_next: bool,
+    send: &Callback<Msg>,
+) -> Html {
+    let lang = model.lang;
+    let (label_key, msg) = if is_next {
+        ("tour-next", TourMsg::Open(act))
+    } else if !model.tour.has_seen(act) {
+        ("tour-see", TourMsg::Open(act))
+    } else if act == 0 && model.tour_part() == Some(0) {
+        // The first act is still on the screen, so the visitor can leave the tour to repair it.
+        ("tour-repair", TourMsg::Leave)
+    } else {
+        ("tour-again", TourMsg::Open(act))
+    };
+    html! {
+        <li key={act}>
+            if let Some(root) = model.screen.site_root.as_deref() {
+                <img alt="" width="359" height="249"
+                    src={format!(
+                        "{root}{}pictures/{}-card.svg", language_folder(lang), scenario.id
+                    )} />
+            }
+            <h3>{ format!("{}. {}", position + 1, scenario.title.get(lang)) }</h3>
+            { for scenario.causes.iter().map(|cause| html! {
+                <p>{ cause.text.get(lang) }</p>
+            }) }
+            <button type="button" class={classes!(is_next.then_some("primary"))}
+                data-testid={format!("act-{act}")} onclick={send_on_event(send, msg.into())}>
+                { lang.text(label_key) }
+            </button>
+        </li>
     }
 }

@@ -30,11 +30,13 @@ pub(crate) fn exercise_panel(model: &Model, cause: Html, send: &Callback<Msg>) -
     let heading = html! {
         <h2 id="turn">
             { lang.text("site-exercise") }{ " · " }{ with_inline_code(exercise.title.get(lang)) }
+            // With several clusters, name the one in which the exercise is judged.
             if model.frame.clusters.len() > 1 {
                 { " " }<span class="letter">{ cluster_letter(0) }</span>
             }
         </h2>
     };
+    // There is no attempt to show during a replay, or while the learner looks at the past.
     let Some(attempt) = model.attempt() else {
         let key = if model.runs.current.is_replaying() { "replaying" } else { "looking-back" };
         return html! {
@@ -45,10 +47,6 @@ pub(crate) fn exercise_panel(model: &Model, cause: Html, send: &Callback<Msg>) -
     };
 
     let is_solved = is_solved_and_settled(model, &attempt);
-    let has_all_hints = model.exercise.hints_shown >= exercise.hints.len();
-    let can_reveal = model.activity().is_find_out_task()
-        && has_all_hints
-        && !model.activity().is_drill_like_task();
     html! {
         <section class={classes!("turn", is_solved.then_some("solved"))} data-testid="exercise"
             aria-labelledby="turn">
@@ -72,20 +70,7 @@ pub(crate) fn exercise_panel(model: &Model, cause: Html, send: &Callback<Msg>) -
                 { watched_commands(model) }
                 { hint_list(model, &attempt) }
                 if is_solved { { hand_in_controls(model, send) } }
-                <div class="button-row">
-                    if is_solved { { next_lesson_link(model) } }
-                    { hint_button(model, &attempt, send) }
-                    if can_reveal {
-                        <button type="button" data-testid="reveal"
-                            onclick={send_on_event(send, LessonMsg::RevealPicture.into())}>
-                            { lang.text("lesson-reveal") }
-                        </button>
-                    }
-                    <button type="button" data-testid="exercise-back"
-                        onclick={send_on_event(send, Msg::Exercise(ExerciseMsg::BackToStart))}>
-                        { lang.text("exercise-back") }
-                    </button>
-                </div>
+                { exercise_buttons(model, exercise, &attempt, is_solved, send) }
                 if is_solved && model.classroom.lesson().is_some() { { lesson_card(model) } }
                 { solutions(model, send) }
                 if !is_solved && model.activity().is_course() && model.can_hand_in() {
@@ -96,6 +81,38 @@ pub(crate) fn exercise_panel(model: &Model, cause: Html, send: &Callback<Msg>) -
                 }
             </div>
         </section>
+    }
+}
+
+/// The row of buttons below the checklist: next lesson, hint, reveal the picture, and start over.
+fn exercise_buttons(
+    model: &Model,
+    exercise: &Exercise,
+    attempt: &Attempt,
+    is_solved: bool,
+    send: &Callback<Msg>,
+) -> Html {
+    // A task may hide the picture so that the learner has to find the cause with commands. After
+    // the last hint, the learner may reveal it, except in a drill.
+    let has_all_hints = model.exercise.hints_shown >= exercise.hints.len();
+    let can_reveal = model.activity().is_find_out_task()
+        && has_all_hints
+        && !model.activity().is_drill_like_task();
+    html! {
+        <div class="button-row">
+            if is_solved { { next_lesson_link(model) } }
+            { hint_button(model, attempt, send) }
+            if can_reveal {
+                <button type="button" data-testid="reveal"
+                    onclick={send_on_event(send, LessonMsg::RevealPicture.into())}>
+                    { model.lang.text("lesson-reveal") }
+                </button>
+            }
+            <button type="button" data-testid="exercise-back"
+                onclick={send_on_event(send, Msg::Exercise(ExerciseMsg::BackToStart))}>
+                { model.lang.text("exercise-back") }
+            </button>
+        </div>
     }
 }
 
@@ -190,7 +207,8 @@ fn harm_items(model: &Model, attempt: &Attempt) -> Html {
         .collect()
 }
 
-/// The hints that the learner has asked for, and the exercise's responses to what they have tried.
+/// The hints that the learner has asked for, followed by the *conditional hints*: those that the
+/// exercise gives by itself in response to what the learner has tried.
 pub(super) fn hint_list(model: &Model, attempt: &Attempt) -> Html {
     let exercise = &model.runs.on_screen().run().scenario().exercise;
     let requested_count = model.exercise.hints_shown;
@@ -199,10 +217,10 @@ pub(super) fn hint_list(model: &Model, attempt: &Attempt) -> Html {
     // Once the goals hold, hints have nothing to add.
     if !attempt.is_met() {
         shown.extend(hints);
-        // Responses say what to do next. A drill withholds them until the first hint, and they
-        // cannot help a lost attempt.
-        let is_drill = model.classroom.drill().is_some();
-        if (requested_count > 0 || !is_drill) && !attempt.is_lost() {
+        // Conditional hints say what to do next, so a drill withholds them until the learner asks
+        // for a first hint. They are of no use once the attempt is lost.
+        let is_withheld = model.classroom.drill().is_some() && requested_count == 0;
+        if !is_withheld && !attempt.is_lost() {
             shown.extend(attempt.conditional_hints.iter());
         }
     }
@@ -241,21 +259,8 @@ fn solutions(model: &Model, send: &Callback<Msg>) -> Html {
     // An optional step without a role (solution or mistake) is a cure.
     let has_cures = steps.iter().any(|step| step.optional && step.role == StepRole::Plain);
     let solutions = steps.iter().enumerate().filter(|(_, step)| step.role == StepRole::Solution);
-    let solutions: Vec<_> = solutions
-        .map(|(index, step)| {
-            let lines: Vec<_> = step.lines.iter().map(|line| line.request.to_string()).collect();
-            html! {
-                <div class="solution">
-                    <p>{ with_inline_code(step.text.get(lang)) }</p>
-                    <pre>{ lines.join("\n") }</pre>
-                    <button type="button" data-testid="play-solution"
-                        onclick={send_on_event(send, Msg::PlayStep(Some(index)))}>
-                        { lang.text("lesson-play-solution") }
-                    </button>
-                </div>
-            }
-        })
-        .collect();
+    let solutions: Vec<_> =
+        solutions.map(|(index, step)| solution_item(model, index, step, send)).collect();
     let ontoggle = send_if_some(send, |event: Event| {
         effects::is_details_open(&event).then_some(Msg::Exercise(ExerciseMsg::SawSolution))
     });
@@ -272,6 +277,22 @@ fn solutions(model: &Model, send: &Callback<Msg>) -> Html {
                 }
             </details>
         }
+    }
+}
+
+/// A solution's explanation, its commands, and a button that plays it. `index` is the solution's
+/// index among the scenario's steps.
+fn solution_item(model: &Model, index: usize, step: &Step, send: &Callback<Msg>) -> Html {
+    let lines: Vec<_> = step.lines.iter().map(|line| line.request.to_string()).collect();
+    html! {
+        <div class="solution">
+            <p>{ with_inline_code(step.text.get(model.lang)) }</p>
+            <pre>{ lines.join("\n") }</pre>
+            <button type="button" data-testid="play-solution"
+                onclick={send_on_event(send, Msg::PlayStep(Some(index)))}>
+                { model.lang.text("lesson-play-solution") }
+            </button>
+        </div>
     }
 }
 
@@ -386,7 +407,8 @@ fn solved_outcome(model: &Model, attempt: &Attempt) -> Html {
     let lang = model.lang;
     let run = model.runs.on_screen().run();
     let scenario = run.scenario();
-    // Show the solution's text, or a learner who did not need it would never read why it works.
+    // A lesson also shows the text of its solution, which explains why the repair works. A learner
+    // who never opened the solution would otherwise miss that explanation.
     let solution = if model.activity().is_course() { scenario.solution_step() } else { None };
     html! {
         <>
@@ -410,6 +432,7 @@ fn guidance(model: &Model, attempt: &Attempt) -> Html {
     let lang = model.lang;
     let steps = &model.runs.on_screen().run().scenario().steps;
     let mistake = attempt.mistake_step.map(|index| steps[index].text.get(lang));
+    // Once the goals hold, an earlier mistake no longer needs explaining.
     let shown_mistake = if attempt.is_met() { None } else { mistake };
 
     // The learner is stuck if nothing is under way, there is no other advice to give, and the
@@ -426,6 +449,9 @@ fn guidance(model: &Model, attempt: &Attempt) -> Html {
         (attempt.is_lost(), "lesson-lost"),
         (is_stuck, "exercise-idle"),
     ];
+
+    // How to begin depends on what the learner has: only a console, a console and the picture, or
+    // only the picture.
     let instructions_key = match (model.activity().is_course(), model.has_console()) {
         (true, true) if model.activity().hides_cluster() => "lesson-how-blind",
         (true, true) => "lesson-how-commands",

@@ -22,6 +22,7 @@ pub(crate) fn filter_bar(model: &Model, view_switch: Html, send: &Callback<Msg>)
     let oninput = send.reform(|event: yew::InputEvent| {
         Msg::Filter(FilterMsg::SetText(effects::target_value(&event)))
     });
+    // Escape clears the field, and must not also act as the page's shortcut.
     let onkeydown = send_if_some(send, |event: yew::KeyboardEvent| {
         if event.key() != "Escape" {
             return None;

@@ -35,7 +35,8 @@ struct Props {
 fn Header(props: &Props) -> Html {
     let Props { lang, current, is_playground, ref root, ref send } = *props;
     let onsection = send_if_some(send, move |(section, event): (SiteSection, MouseEvent)| {
-        // Links that cannot keep the run, or that leave the course, are followed as usual.
+        // The browser follows a link as usual if the mode cannot be switched in place: the target
+        // section cannot show this run, the page is in the course, or a new tab is wanted.
         let can_show_run =
             section == SiteSection::Lab || (section == SiteSection::Playground && is_playground);
         let opens_new_tab = event.ctrl_key() || event.meta_key() || event.shift_key();

@@ -101,6 +101,7 @@ impl Component for Heatmap {
                 redraw
             }
             HeatmapMsg::MoveCursor(dx, dy) => {
+                // The cells are numbered row by row, so the cursor wraps at the end of a row.
                 let offset = dx + dy * self.layout.columns as i64;
                 let last = self.cells.len().saturating_sub(1) as i64;
                 self.cursor = (self.cursor as i64 + offset).clamp(0, last) as usize;
@@ -293,7 +294,8 @@ impl Heatmap {
             let region = props.rows.get(cell.first).map(|row| EntityRef::Region(row.region));
             props.send.emit(Msg::Select(region));
         } else {
-            // The cell counts within the zoomed range, but the model counts among all Regions.
+            // Zoom around the cell's middle Region. `cell.first` is an index into the zoomed range,
+            // so add the range's start to get the index among all Regions.
             let range_start = props.stretch.map_or(0, |(first, _)| first);
             let center = range_start + cell.first + cell.count / 2;
             props.send.emit(Msg::Filter(FilterMsg::ZoomHeatmap(center, CLICK_ZOOM)));
@@ -317,7 +319,8 @@ impl Heatmap {
         let layout = self.layout;
         let send = props.send.clone();
         let first_rows: Vec<usize> = self.cells.iter().map(|cell| cell.first).collect();
-        // A cell counts within the zoomed range, but the model counts among all Regions.
+        // `cell.first` is an index into the zoomed range. Adding the range's start gives the index
+        // among all Regions, which the model expects.
         let range_start = props.stretch.map_or(0, |(first, _)| first);
         let is_zoomed_in = props.stretch.is_some();
 
@@ -330,7 +333,7 @@ impl Heatmap {
             let Some(first_row) = layout.cell_at(x, y).and_then(|cell| first_rows.get(cell)) else {
                 return;
             };
-            // If there is nothing to zoom out of, the wheel scrolls the page as usual.
+            // Zooming out of a heatmap that is not zoomed in lets the page scroll as usual.
             let zooms_in = delta < 0.0;
             if zooms_in || is_zoomed_in {
                 event.prevent_default();

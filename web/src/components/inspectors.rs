@@ -56,7 +56,8 @@ fn InspectorPicker(props: &InspectorPickerProps) -> Html {
     let InspectorPickerProps { open, pinned, lang, ref send } = *props;
     let onchange = send_if_some(send, |event: Event| {
         let tag = effects::target_value(&event);
-        // An exercise above the inspector can leave it little room. Scroll once it is rendered.
+        // An exercise above the inspector may have pushed it out of view. So scroll to the
+        // inspector, after the chosen one has been rendered.
         effects::defer(0, || effects::scroll_into_view("side"));
         Tab::ALL
             .iter()
@@ -68,7 +69,8 @@ fn InspectorPicker(props: &InspectorPickerProps) -> Html {
         <div class="inspector-head">
             <label for="inspector">{ lang.text("inspect-show") }</label>
             <select id="inspector" data-testid="inspector" {onchange}>
-                // An option that was once picked ignores `selected`, so the key replaces it.
+                // A browser ignores `selected` on an option that the user has once picked. The key
+                // changes with the selection, so that Yew recreates the option.
                 { for Tab::ALL.iter().map(|tab| html! {
                     <option key={format!("{} {}", tab.tag(), *tab == open)} value={tab.tag()}
                         selected={*tab == open}>{ lang.text(tab.title_key()) }</option>

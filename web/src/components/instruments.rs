@@ -71,13 +71,15 @@ pub(crate) fn instruments(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// The top of the lab's panel: the scenario picker, the tools, the filter and the scenario's steps.
 fn setup_section(model: &Model, send: &Callback<Msg>) -> Html {
-    // The scenario's opening text is shown before the run starts. A user's own scenario keeps it,
-    // as it may state a limit, such as being a sample of a real cluster.
+    // The scenario's opening text is shown only before the run starts. For a user's own scenario
+    // (which has a custom title) it stays, because it may state a limit of the scenario, such as
+    // that it holds only a sample of a real cluster.
     let has_opening = model.is_paused_at_start() || model.custom_title().is_some();
     let opening = model.run().scenario().opening.get(model.lang);
     let lang = model.lang;
     let shows_tools = model.side_panel.shows_tools;
-    // Keep the filter bar visible while it hides Regions, or has the way back to the picture.
+    // The filter bar stays visible without the tools while a filter hides Regions, or while the
+    // heatmap or table is shown: the bar has the switch back to the picture.
     let is_view_changed =
         !model.filter.text.is_empty() || model.region_display() != RegionDisplay::Picture;
     html! {
@@ -154,7 +156,8 @@ fn Scenarios(props: &ScenariosProps) -> Html {
                 <option value="" selected=true>{ title.clone() }</option>
             }
             { for incidents.iter().map(|(id, title)| {
-                // The key changes with the selection, or the browser would keep an earlier one.
+                // A browser ignores `selected` on an option that the user has once picked. The key
+                // changes with the selection, so that Yew recreates the option.
                 let selected = custom_title.is_none() && id == open_id;
                 html! {
                     <option key={format!("{id} {selected}")} value={*id} {selected}>

@@ -111,9 +111,10 @@ impl Component for LivePicture {
 
 /// The message for a click on a part of the scene, or `None` for a click beside the parts.
 fn handle_click(event: &MouseEvent) -> Option<Msg> {
-    let (target, anchor) = screen::part_at_event(event)?;
-    // A screen reader's click has no position.
-    let position = if event.detail() == 0 { anchor } else { (event.client_x(), event.client_y()) };
+    let (target, part_center) = screen::part_at_event(event)?;
+    // A screen reader's click has a click count (`detail`) of 0, and no position.
+    let position =
+        if event.detail() == 0 { part_center } else { (event.client_x(), event.client_y()) };
     Some(ScreenMsg::ClickPicture(target, screen::cluster_at_event(event)?, Some(position)).into())
 }
 
@@ -123,7 +124,7 @@ fn handle_key(event: &KeyboardEvent) -> Option<Msg> {
     if has_browser_modifier(event) {
         return None;
     }
-    let (target, anchor) = screen::part_at_event(event)?;
+    let (target, part_center) = screen::part_at_event(event)?;
     let key = event.key();
     if matches!(key.as_str(), "Enter" | " ") {
         event.prevent_default();
@@ -132,10 +133,10 @@ fn handle_key(event: &KeyboardEvent) -> Option<Msg> {
             return None;
         }
         let cluster = screen::cluster_at_event(event)?;
-        return Some(ScreenMsg::ClickPicture(target, cluster, Some(anchor)).into());
+        return Some(ScreenMsg::ClickPicture(target, cluster, Some(part_center)).into());
     }
 
-    screen::move_focus(anchor, direction(&key)?);
+    screen::move_focus(part_center, direction(&key)?);
     event.prevent_default();
     None
 }

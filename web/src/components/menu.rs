@@ -139,7 +139,7 @@ fn menu_group(
     }
 }
 
-/// A menu item: its label, and its commands, the reason why it is disabled, or a submenu's arrow.
+/// The menu's item at `index`. It is marked if it is highlighted, disabled, or cannot be undone.
 fn menu_item(menu: &ContextMenu, index: usize, lang: Lang, send: &Callback<Msg>) -> Html {
     let item = &menu.items[index];
     let is_active = menu.highlighted == index;
@@ -162,24 +162,24 @@ fn menu_item(menu: &ContextMenu, index: usize, lang: Lang, send: &Callback<Msg>)
             onmouseenter={send_on_event(send, MenuMsg::Highlight(index).into())}
             onclick={send_on_event(send, MenuMsg::Choose(Some(index)).into())}>
             <span class="menu-label">{ item.label().to_owned() }</span>
-            { match item {
-                // The item opens a submenu of zones.
-                _ if item.request_needing_zone().is_some() => html! {
-                    <b aria-hidden="true">{ "›" }</b>
-                },
-                MenuItem::Action(MenuAction { disabled_reason: Some(reason), .. }) => html! {
-                    <em>{ reason }</em>
-                },
-                MenuItem::Action(action) => html! { <code>{ action.request.to_string() }</code> },
-                MenuItem::Quick(action) | MenuItem::InZone(action) => {
-                    command_lines(&action.requests)
-                }
-                MenuItem::OpenRegion(..) | MenuItem::Edit(..) => Html::default(),
-                MenuItem::More(_) | MenuItem::Related(..) => html! {
-                    <b aria-hidden="true">{ "›" }</b>
-                },
-            } }
+            { item_detail(item) }
         </div>
+    }
+}
+
+/// The text after an item's label: an arrow if it opens a submenu, the reason if it is disabled,
+/// or else the commands that it runs.
+fn item_detail(item: &MenuItem) -> Html {
+    match item {
+        // The item opens a submenu of zones.
+        _ if item.request_needing_zone().is_some() => html! { <b aria-hidden="true">{ "›" }</b> },
+        MenuItem::Action(MenuAction { disabled_reason: Some(reason), .. }) => {
+            html! { <em>{ reason }</em> }
+        }
+        MenuItem::Action(action) => html! { <code>{ action.request.to_string() }</code> },
+        MenuItem::Quick(action) | MenuItem::InZone(action) => command_lines(&action.requests),
+        MenuItem::OpenRegion(..) | MenuItem::Edit(..) => Html::default(),
+        MenuItem::More(_) | MenuItem::Related(..) => html! { <b aria-hidden="true">{ "›" }</b> },
     }
 }
 

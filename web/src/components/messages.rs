@@ -12,7 +12,8 @@ use crate::effects::animation::{self, RunningAnimation};
 /// The SVG layer with all messages. One that is moving is animated; any other is drawn in place.
 pub(super) fn message_layer(drawing: &Drawing, messages: &[Rc<DrawnMessage>]) -> Html {
     let draw = |message: &Rc<DrawnMessage>| {
-        // The same ID can occur in each of up to four clusters, so two bits hold the cluster.
+        // Yew needs a unique key, but the same message ID can occur in each of up to four clusters.
+        // So the key's two lowest bits hold the index of the cluster's panel.
         let key = message.id << 2 | message.panel_index as u64;
         match message.leg {
             Some(_) => html! { <MovingMessage {key} message={message.clone()} /> },

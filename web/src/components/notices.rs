@@ -11,7 +11,8 @@ use crate::model::{BranchMsg, ConsoleMsg, Model, Msg, Notice, SavingMsg, SheetKi
 /// A button: its test ID, the key of its label, and its message.
 type NoticeButton = (&'static str, &'static str, Msg);
 
-/// The banners about runs that could not be saved or read, the model's notice, and shared links.
+/// The banners above the clusters: warnings that runs could not be saved or read, the model's
+/// current notice, and a notice about a shared link.
 pub(crate) fn notices(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let banner =

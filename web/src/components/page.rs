@@ -116,12 +116,13 @@ fn screen_rows(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Scr
     }
 }
 
-/// The row of links: *Why?*, Undo, Share, and one that opens or closes the lab or returns to a
-/// story.
+/// The row of links below the actions: *Why?*, Undo, Share, and a navigation link. That one opens
+/// or closes the lab, or returns to the article (the story) around an embedded frame.
 fn link_row(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
+    // A lesson in a single HTML file has no site, and so no lab to open.
     let has_site = model.screen.site_root.is_some();
-    // The last link's text key, its message, and its `aria-expanded`.
+    // The navigation link's text key, its message, and its `aria-expanded`.
     let navigation = match model.mode {
         _ if model.screen.story_frame.is_some() => {
             Some(("figure-live-return", ScreenMsg::Leave, None))
@@ -156,9 +157,8 @@ fn link_row(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The status that screen readers announce: each cluster's health, on the tour after the narrator's
-/// text. The main finding is added only while the clock is paused, because its counts change too
-/// often to be read out. Empty during a replay.
+/// The status that screen readers announce: each cluster's release and health. On the tour, the
+/// narrator's text comes first. Empty during a replay.
 fn announcement(model: &Model) -> String {
     if model.runs.current.is_replaying() {
         return String::new();
@@ -166,6 +166,7 @@ fn announcement(model: &Model) -> String {
     let sentence = |index: usize| {
         let lang = model.lang;
         let verdict = model.guide.verdict(index);
+        // The main finding has counts that change too often to be read out while the clock runs.
         let is_paused = !model.playback.clock.is_playing();
         let finding =
             if is_paused { format!("{}. ", verdict.finding_text(lang)) } else { String::new() };

@@ -37,6 +37,7 @@ impl Component for PaletteBox {
         PaletteBox { previous_focus: SavedFocus::current(), prepared_form: None }
     }
 
+    /// The palette's dialog, over a veil that closes it when clicked.
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { lang, palette, target, send } = ctx.props();
         let oninput = send.reform(|event: yew::InputEvent| {
@@ -60,18 +61,7 @@ impl Component for PaletteBox {
                         aria-activedescendant={palette.highlighted.map(entry_id)}
                         autocapitalize="off" placeholder={lang.text("palette-hint")} />
                     { syntax_error(palette) }
-                    <div class="palette-list" id="palette-list" role="listbox"
-                        aria-label={label.to_owned()}>
-                        { for palette.entries.iter().enumerate().map(|(index, entry)| {
-                            palette_row(
-                                index,
-                                entry,
-                                palette.highlighted == Some(index),
-                                *lang,
-                                send,
-                            )
-                        }) }
-                    </div>
+                    { entry_list(palette, label, *lang, send) }
                     if palette.entries.is_empty() && palette.form.is_none() {
                         <p class="palette-none">{ lang.text("palette-nothing") }</p>
                     }
@@ -91,6 +81,7 @@ impl Component for PaletteBox {
             effects::focus("palette-input");
         }
 
+        // Select the argument only once per form, or each key press would select it again.
         let label = palette.form.as_ref().map(|form| form.label.clone());
         if let Some(form) = &palette.form
             && self.prepared_form != label
@@ -112,6 +103,18 @@ impl Component for PaletteBox {
 
 fn entry_id(index: usize) -> String {
     format!("palette-{index}")
+}
+
+/// The list of the entries that match the typed text. `label` names it for screen readers.
+fn entry_list(palette: &Palette, label: &str, lang: Lang, send: &Callback<Msg>) -> Html {
+    html! {
+        <div class="palette-list" id="palette-list" role="listbox" aria-label={label.to_owned()}>
+            { for palette.entries.iter().enumerate().map(|(index, entry)| {
+                let is_active = palette.highlighted == Some(index);
+                palette_row(index, entry, is_active, lang, send)
+            }) }
+        </div>
+    }
 }
 
 /// An entry of the list, with its command line, or else the reason why it is disabled.

@@ -127,8 +127,9 @@ impl Component for RegionTableRow {
     }
 }
 
-/// Each store's (row) cached address of each other store (column). It shows fewer rows than the
-/// table of Regions, because its cells change more often.
+/// The stores' address caches as a table: a cell shows the address that the row's store has cached
+/// for the column's store. It has a quarter of the Region table's row limit, because its cells
+/// change more often.
 fn address_cache_table(props: &Props) -> Html {
     let cell = |resolver: &ResolverView, store: &StoreView| {
         let target = resolver.targets.iter().find(|line| line.target == store.id);

@@ -54,8 +54,10 @@ pub(crate) fn release_comparison(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The path to the site's root, for links to the library's stories. `None` on an author's own site,
-/// which has no stories, not even the playground's.
+/// The path to the site's root, for links to the stories (articles) about the library's incidents.
+/// `None` on an author's own site, which has no such stories.
 pub(super) fn library_root(model: &Model) -> Option<&str> {
-    if model.screen.story.is_some() { model.screen.site_root.as_deref() } else { None }
+    // Only a site with the stories names a story for its playground.
+    let has_stories = model.screen.story.is_some();
+    if has_stories { model.screen.site_root.as_deref() } else { None }
 }

@@ -27,26 +27,20 @@ pub(crate) fn SettingsSheet(Props { lang, settings, send }: &Props) -> Html {
         is_chosen: theme == settings.theme,
     });
 
-    // A setting that either follows the system or is forced on.
-    let system_or_forced = |is_forced: bool, id, key, preference: fn(bool) -> Preference| {
-        let system = SettingOption {
-            id: "auto",
-            label: lang.text("as-system"),
-            preference: preference(false),
-            is_chosen: !is_forced,
-        };
-        let forced = SettingOption {
-            id,
-            label: lang.text(key),
-            preference: preference(true),
-            is_chosen: is_forced,
-        };
-        [system, forced]
-    };
-    let contrast =
-        system_or_forced(settings.more_contrast, "more", "contrast-more", Preference::MoreContrast);
-    let motion =
-        system_or_forced(settings.less_motion, "less", "motion-less", Preference::LessMotion);
+    let contrast = system_or_forced(
+        settings.more_contrast,
+        "more",
+        lang.text("contrast-more"),
+        Preference::MoreContrast,
+        *lang,
+    );
+    let motion = system_or_forced(
+        settings.less_motion,
+        "less",
+        lang.text("motion-less"),
+        Preference::LessMotion,
+        *lang,
+    );
 
     let shortcuts = [("on", true), ("off", false)].map(|(key, is_enabled)| SettingOption {
         id: key,
@@ -68,6 +62,30 @@ pub(crate) fn SettingsSheet(Props { lang, settings, send }: &Props) -> Html {
             <p>{ lang.text("checked-against") }</p>
         </section>
     }
+}
+
+/// The two options of a setting that either follows the operating system or is forced on.
+/// `preference` makes the setting's preference from whether it is forced.
+fn system_or_forced(
+    is_forced: bool,
+    forced_id: &'static str,
+    forced_label: &'static str,
+    preference: fn(bool) -> Preference,
+    lang: Lang,
+) -> [SettingOption; 2] {
+    let system = SettingOption {
+        id: "auto",
+        label: lang.text("as-system"),
+        preference: preference(false),
+        is_chosen: !is_forced,
+    };
+    let forced = SettingOption {
+        id: forced_id,
+        label: forced_label,
+        preference: preference(true),
+        is_chosen: is_forced,
+    };
+    [system, forced]
 }
 
 /// One value of a setting, shown as a button.

@@ -56,7 +56,8 @@ fn dialog_content(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The run's link with buttons that copy it, or the reason why the run has no link.
+/// The run's link with buttons that copy it, or the reason why the run has no link. A run that also
+/// has a short address gets a second button for that.
 fn link_section(model: &Model, share: &ShareDialog, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     if let Some(reason) = &share.link_error {
@@ -164,9 +165,9 @@ fn export_section(model: &Model, send: &Callback<Msg>) -> Html {
             <div class="share-row">
                 <div class="segments" role="group" aria-label={lang.text("share-world")}>
                     { for (0..cluster_count).map(|cluster| {
-                        // The chosen cluster may have been removed since.
-                        let is_chosen =
-                            cluster == model.share.export_cluster.min(cluster_count - 1);
+                        // If the chosen cluster has been removed since, the last one is chosen.
+                        let chosen = model.share.export_cluster.min(cluster_count - 1);
+                        let is_chosen = cluster == chosen;
                         html! {
                             <button type="button" aria-pressed={is_chosen.to_string()}
                                 class={classes!(is_chosen.then_some("on"))}
@@ -202,7 +203,7 @@ fn export_key_and_id(format: ExportFormat) -> (&'static str, &'static str) {
     }
 }
 
-/// Opens a run from a chosen file or from pasted text, and says why if it is refused.
+/// The section that opens a run from a chosen file or from pasted text, and says why if it cannot.
 fn open_section(model: &Model, share: &ShareDialog, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let send_file = send.clone();

@@ -35,6 +35,7 @@ pub(crate) fn step_navigation(model: &Model, send: &Callback<Msg>) -> Html {
 /// The button that plays the next step. Its label also says when the steps begin or are done.
 pub(super) fn next_step_button(model: &Model, send: &Callback<Msg>) -> Html {
     let run = model.runs.on_screen().run();
+    // The steps are over when there is neither one to play again nor one that has not started.
     let is_over = model.next_played_step().is_none() && run.next_step().is_none();
     let label_key = if !is_over && model.is_paused_at_start() {
         "steps-begin"
@@ -46,7 +47,7 @@ pub(super) fn next_step_button(model: &Model, send: &Callback<Msg>) -> Html {
     };
     let label = model.lang.text(label_key);
     html! {
-        // Only `aria-disabled` at the end, because a disabled button would lose the focus.
+        // At the end the button is only `aria-disabled`. With `disabled`, it would lose the focus.
         <button type="button" class="primary next-step" data-testid="next-step"
             aria-disabled={is_over.to_string()} onclick={send_on_event(send, Msg::PlayStep(None))}>
             { label }
@@ -81,7 +82,7 @@ fn step_caption(model: &Model) -> Html {
     let steps = &model.runs.on_screen().run().scenario().steps;
     let is_solved = model.attempt().is_some_and(|attempt| attempt.is_solved());
     let (title, text) = match model.explained_step().and_then(|step| steps.get(step)) {
-        // The step's text describes the cluster before it was repaired.
+        // Once the exercise is solved, the step's text about the broken cluster is out of date.
         Some(_) if is_solved => (lang.text("exercise-reached"), ""),
         Some(step) if step.has_title() => (step.title.get(lang), step.text.get(lang)),
         Some(step) => ("", step.text.get(lang)),
@@ -108,7 +109,8 @@ fn step_button(model: &Model, index: usize, step: &Step, send: &Callback<Msg>) -
     );
     // An optional step, such as a cure, says in advance how it ends.
     let outcome = if step.optional { step.outcome() } else { None };
-    // A numbered step can be played only in its turn. A finished one goes back to its moment.
+    // A numbered step can be played only when it is the next one. A finished step stays enabled,
+    // because a click on it goes back to the moment when it was played.
     let is_enabled = step.optional || is_done || run.next_step() == Some(index);
     let symbol = if is_done && !is_current {
         "✓".to_owned()

@@ -70,15 +70,14 @@ fn pace_status(model: &Model, send: &Callback<Msg>) -> Html {
         };
     }
 
-    // A button is its text key, its test ID and its message.
-    let skip = |key| Some((key, "skip", Msg::Guide(GuideMsg::Skip)));
+    // Each case gives a text, and perhaps a button: its text key, its test ID and its message.
+    let skip_button = |key| Some((key, "skip", Msg::Guide(GuideMsg::Skip)));
     let is_in_past = model.playback.cursor.is_some();
     let (text, button) = if is_in_past {
-        (
-            lang.text("looking-back").into(),
-            Some(("to-newest", "to-now", Msg::Seek(SeekTarget::Newest))),
-        )
+        let to_newest_button = ("to-newest", "to-now", Msg::Seek(SeekTarget::Newest));
+        (lang.text("looking-back").into(), Some(to_newest_button))
     } else if model.notice == Some(Notice::PausedWhileQuiet) {
+        // The clock has stopped because nothing new has happened for a long time.
         return html! { <span role="status">{ lang.text("paused-quiet") }</span> };
     } else if pace.is_in_slow_motion(now) && model.follows_events() {
         (lang.text("pace-slowed").into(), None)
@@ -90,10 +89,12 @@ fn pace_status(model: &Model, send: &Callback<Msg>) -> Html {
     } else if let Some(awaited) = pace.awaited
         && !model.is_paused_at_start()
     {
-        (awaited.text(now, lang), skip("pace-skip"))
+        // The cluster is waiting for something, such as an election, which the visitor may skip.
+        (awaited.text(now, lang), skip_button("pace-skip"))
     } else if model.is_in_exercise() {
-        (String::new(), skip("pace-skip-minute"))
+        (String::new(), skip_button("pace-skip-minute"))
     } else if pace.is_idle_paused {
+        // The clock has stopped because the visitor has been inactive.
         (lang.text("pace-resting").into(), None)
     } else {
         return guide::last_commands(model);

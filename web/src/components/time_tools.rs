@@ -162,15 +162,19 @@ pub(super) fn icon(path: &'static str) -> Html {
 /// the clock is noticeably sped up.
 fn speed_controls(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
+    // An option's value is an index of `SPEEDS`, or `AUTO_SPEED` to let the events set the pace.
     let onchange =
         send_if_some(send, |event: Event| match effects::target_value(&event).parse().ok()? {
             AUTO_SPEED => Some(Msg::Guide(GuideMsg::FollowEvents)),
-            speed => Some(Msg::SetSpeed(speed)),
+            speed_index => Some(Msg::SetSpeed(speed_index)),
         });
+
     const NOTICEABLE_SPEED_UP: f64 = 1.5;
     let clock = &model.playback.clock;
-    let skips = clock.quiet_mode == QuietMode::SpeedUp;
+    let is_toggle_on = clock.quiet_mode == QuietMode::SpeedUp;
     let is_sped_up = clock.quiet_speed_up() > NOTICEABLE_SPEED_UP && clock.is_playing();
+    let toggle_class =
+        classes!("toggle", is_toggle_on.then_some("on"), is_sped_up.then_some("active"));
     html! {
         <div class="speeds">
             <label><span class="unseen">{ lang.text("speed") }</span>
@@ -187,9 +191,9 @@ fn speed_controls(model: &Model, send: &Callback<Msg>) -> Html {
                     }) }
                 </select>
             </label>
-            <button type="button" aria-pressed={skips.to_string()} data-testid="skip-quiet"
+            <button type="button" aria-pressed={is_toggle_on.to_string()} data-testid="skip-quiet"
                 title={lang.text("skip-quiet")} aria-label={lang.text("skip-quiet")}
-                class={classes!("toggle", skips.then_some("on"), is_sped_up.then_some("active"))}
+                class={toggle_class}
                 onclick={send_on_event(send, Msg::ToggleQuietSpeedUp)}>
                 { icon("M2 3 L8 8 L2 13 Z M8 3 L14 8 L8 13 Z") }
             </button>

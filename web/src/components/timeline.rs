@@ -69,7 +69,8 @@ struct Bar {
     has_failed: bool,
 }
 
-/// A cluster's bars, from the request counters of the recorded frames at each bar's two edges.
+/// A cluster's bars. Each is computed by comparing the counts of answered and refused writes in the
+/// recorded frames (the cluster's saved views) at the bar's start and end.
 fn write_bars(timeline: &Timeline, cluster: usize) -> Vec<Bar> {
     let frames = timeline.frames();
     // The index of the first frame at or after the left edge of a bar.
@@ -81,13 +82,16 @@ fn write_bars(timeline: &Timeline, cluster: usize) -> Vec<Bar> {
 
     let bar = |bar: u64| {
         let end = frame_at(bar + 1);
-        // A bar covers at least a second, or it could fall between two writes.
+        // A bar must cover at least a second, or it could fall between two writes and look empty.
+        // So it starts no later than the last frame that is a second older than its end.
         let older_count = frames.partition_point(|frame| frame.at.after(SECOND) <= frames[end].at);
-        let start = frame_at(bar).min(older_count.saturating_sub(1));
+        let second_before_end = older_count.saturating_sub(1);
+        let start = frame_at(bar).min(second_before_end);
         let [first, last] = [start, end].map(|index| frames[index].clusters[cluster].requests);
 
         let has_succeeded = last.answered > first.answered;
-        // A write that waits for a leader has not been counted as refused yet.
+        // While a write waits for a leader, it is neither answered nor refused. So an unavailable
+        // cluster without any answered write counts as failing, too.
         let is_unavailable = frames[end].clusters[cluster].findings.health == Health::Unavailable;
         let has_failed = last.refused > first.refused || (is_unavailable && !has_succeeded);
         Bar { has_succeeded, has_failed }
@@ -180,14 +184,15 @@ fn branch_fork(row: &BranchRow, timeline: &Timeline) -> Html {
     if row.is_shown {
         return Html::default();
     }
-    // The fork is 15 units wide, and must stay on the track.
+    // The fork is 15 units (150 tenths) wide, so it starts at least that far from the right end.
     let left = x_in_tenths(row.forks_at, timeline).min(WIDTH_IN_TENTHS - 150) / 10;
     let d = format!("M{left} 18 L{} 32 H{}", left + 8, left + 15);
     html! { <path class="fork" {d} /> }
 }
 
+/// A small flag at a bookmark's moment.
 fn bookmark_flag(bookmark: &Bookmark, timeline: &Timeline) -> Html {
-    // The flag is 8 units wide, and must stay on the track.
+    // The flag is 8 units wide, so its center stays 4 units from both ends of the 1000-unit track.
     let center = (x_in_tenths(bookmark.at, timeline) / 10).clamp(4, 996);
     let (left, right) = (center - 4, center + 4);
     let d = format!("M{left} 0 H{right} V12 L{center} 8 L{left} 12 Z");

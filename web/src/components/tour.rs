@@ -9,14 +9,16 @@ use crate::model::release_comparison::ComparisonMsg;
 use crate::model::tour::TourMsg;
 use crate::model::{LayoutMode, Model, Msg};
 
-/// On the tour, the progress through the act's steps. Otherwise links that return to the tour,
-/// restart the run, or compare releases. The tour offers the comparisons at its ending instead.
+/// On the tour, the progress through the steps of the current act (one scenario of the tour).
+/// Otherwise links that return to the tour, restart the run, or compare releases.
 pub(crate) fn tour_row(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     if model.is_on_tour() {
         let (current, count) = model.tour_progress();
         return tour_progress(current, count, lang);
     }
+
+    // The playground offers a restart only once the visitor has done something.
     let can_restart =
         model.mode == LayoutMode::Lab || (model.mode == LayoutMode::Playground && model.can_undo());
     html! {

@@ -49,9 +49,11 @@ impl Component for WhyPanel {
         WhyPanel
     }
 
+    /// The heading, the summary, the collapsed chain of causes, and the suggested fix.
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         let close = send_on_event(&props.send, Msg::SidePanel(SidePanelMsg::CloseWhy));
+        // Escape closes the panel, and must not also act as the page's shortcut.
         let onkeydown = send_if_some(&props.send, |event: KeyboardEvent| {
             if event.key() != "Escape" {
                 return None;
@@ -128,7 +130,8 @@ fn cluster_switch(props: &Props) -> Html {
 
 /// The causes from the event back to its origin, joined by "because", and the number of events.
 fn cause_chain(props: &Props, path: &CausePath) -> Html {
-    // The first entry is the event that was asked about. It has no connective, and is not counted.
+    // The chain begins with the event that was asked about. That event has no connective before it,
+    // and is left out of the count of events below the chain.
     let last = path.causes.len().saturating_sub(1);
     html! {
         <>

@@ -68,10 +68,12 @@ fn keyframes(poses: &[Pose]) -> Object {
     let transform = |Pose { offset: (x, y), .. }: &Pose| {
         JsValue::from(["translate(", &px(*x), "px,", &px(*y), "px)"].concat())
     };
-    let opacities = Array::from_iter(poses.iter().map(|pose| JsValue::from(pose.opacity)));
+    let opacities: Array = poses.iter().map(|pose| JsValue::from(pose.opacity)).collect();
     let mut fields = vec![("opacity", opacities.into())];
-    if poses.iter().any(|pose| pose.offset != (0.0, 0.0)) {
-        fields.push(("transform", Array::from_iter(poses.iter().map(transform)).into()));
+    let has_movement = poses.iter().any(|pose| pose.offset != (0.0, 0.0));
+    if has_movement {
+        let transforms: Array = poses.iter().map(transform).collect();
+        fields.push(("transform", transforms.into()));
     }
     js_object(&fields)
 }

@@ -15,6 +15,7 @@ extern "C" {
     pub(crate) fn hold_runs(name: &str, journal: &str, is_stored: bool);
 
     /// The number of crashes in a row at this entry of the tab's history; `None` on a first visit.
+    #[wasm_bindgen(js_name = count)]
     pub(crate) fn crash_count() -> Option<u32>;
 
     /// Sets the number of crashes in a row to 0.

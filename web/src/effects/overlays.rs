@@ -57,6 +57,7 @@ fn on_right_click(document: &Document, callback: Rc<dyn Fn(Gesture)>) -> EventLi
         if mouse.shift_key() {
             return;
         }
+        // A right click on the open menu, or on the veil behind it, opens no second menu.
         if is_within(event, ".menu-box, .menu-veil") {
             event.prevent_default();
             return;
@@ -117,6 +118,7 @@ fn on_long_press(document: &Document, callback: Rc<dyn Fn(Gesture)>) -> [EventLi
         let point = (pointer.client_x(), pointer.client_y());
         press.start.set(point);
         press.has_opened_menu.set(false);
+        // Only a finger makes a long press. A mouse has its right button for the menu.
         let entity = if pointer.pointer_type() == "touch" { entity_at(point) } else { None };
         *press.timer.borrow_mut() = entity.map(|entity| {
             // Weak, because `press` owns the timer.
@@ -136,9 +138,9 @@ fn on_long_press(document: &Document, callback: Rc<dyn Fn(Gesture)>) -> [EventLi
     let on_move = listen(document, "pointermove", move |event| {
         let Some(pointer) = event.dyn_ref::<PointerEvent>() else { return };
         let (x, y) = press.start.get();
-        if (pointer.client_x() - x).abs() > MAX_DRIFT_PX
-            || (pointer.client_y() - y).abs() > MAX_DRIFT_PX
-        {
+        let has_drifted = (pointer.client_x() - x).abs() > MAX_DRIFT_PX
+            || (pointer.client_y() - y).abs() > MAX_DRIFT_PX;
+        if has_drifted {
             press.timer.take();
         }
     });
@@ -160,7 +162,8 @@ fn suppress_stray_clicks(document: &Document, press: Rc<LongPress>) -> EventList
     EventListener::new_with_options(document, "click", options, move |event| {
         let click_count = event.dyn_ref::<MouseEvent>().map_or(0, |mouse| mouse.detail());
         let ends_long_press = press.has_opened_menu.take();
-        if ends_long_press || (click_count > 1 && is_within(event, ".menu-box")) {
+        let is_double_click = click_count > 1;
+        if ends_long_press || (is_double_click && is_within(event, ".menu-box")) {
             event.prevent_default();
             event.stop_propagation();
         }
@@ -192,9 +195,14 @@ const WINDOW_MARGIN_PX: i32 = 8;
 /// The element ID of the button that opens the menu of the selected entity.
 const SELECTION_MENU_BUTTON_ID: &str = "held-open";
 
-/// Positions the popup element `id` inside the window, at the first of these that exists: beside
-/// `point`, above `button`, beside `entity` (without one, above the selection's menu button), or
-/// in the center. The stylesheet may override this: on a phone, the popup is at the bottom.
+/// Positions the popup element `id` inside the window. It takes the first position that exists:
+///
+/// 1. beside the clicked `point`,
+/// 2. above the element with the ID `button`,
+/// 3. beside `entity` in the picture or, without an entity, above the selection's menu button,
+/// 4. in the center of the window.
+///
+/// The stylesheet may override this: on a phone, the popup is at the bottom.
 pub(crate) fn position_popup(
     id: &str,
     entity: Option<EntityRef>,
@@ -210,6 +218,7 @@ pub(crate) fn position_popup(
     let window_height = pixels(window.inner_height());
     let (width, height) = (popup.offset_width(), popup.offset_height());
 
+    // Find the popup's upper left corner.
     let beside =
         |(x, y)| (start_beside(x, width, window_width), start_beside(y, height, window_height));
     let near_entity = || match entity {
@@ -290,12 +299,15 @@ impl SavedFocus {
     /// focus (within the picture, to a menu, or to the page around this frame), it stays there.
     pub(crate) fn restore_if_lost(&self) {
         let has_focus = || document().is_some_and(|document| document.has_focus() == Ok(true));
+        // The focus is in the page around this frame.
         if super::screen::is_framed() && !has_focus() {
             return;
         }
         let focused = SavedFocus::current().element;
         let is_same_element = focused == self.element;
-        if is_same_element || focused.is_none_or(|element| element.tag_name() == "BODY") {
+        // When the focused element is removed, the browser moves the focus to `<body>`.
+        let is_focus_lost = focused.is_none_or(|element| element.tag_name() == "BODY");
+        if is_same_element || is_focus_lost {
             self.restore();
         }
     }

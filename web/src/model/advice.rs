@@ -52,9 +52,9 @@ impl AdviceSearch {
     fn for_request(run: &Run, issued: usize, lang: Lang) -> Vec<AdviceSearch> {
         let IssuedRequest { request, outcomes, .. } = &run.issued()[issued];
         let mut searches = Vec::new();
-        for (index, (SimulatedCluster { cluster, .. }, outcome)) in
-            run.clusters().iter().zip(outcomes).enumerate()
-        {
+        for (index, (simulated, outcome)) in run.clusters().iter().zip(outcomes).enumerate() {
+            let SimulatedCluster { cluster, .. } = simulated;
+            // A cluster that the request was not sent to has no outcome.
             let Some(outcome) = outcome else { continue };
             let Some(scope) = unhealthy_scope(request, outcome, cluster) else { continue };
             let advisor = Advisor::new(cluster, scope);
@@ -112,6 +112,7 @@ impl AdviceQueue {
         asked: WhyQuestion,
         run: Option<&Run>,
     ) -> Option<SuggestedFix> {
+        // Only the searches for the console go on; there is one *Why?* panel at a time.
         self.searches.retain(|search| matches!(search.destination, AdviceDestination::Console(_)));
 
         let cluster = &run?.clusters()[asked.cluster].cluster;
@@ -134,10 +135,12 @@ impl AdviceQueue {
             return false;
         };
 
-        // A search for a *Why?* panel that has been closed is dropped unfinished.
-        let answer = answer.filter(|answer| {
+        // A search for a *Why?* panel is dropped unfinished if that panel has been closed, or shows
+        // another question by now.
+        let is_for_open_panel = answer.as_ref().is_some_and(|answer| {
             matches!(destination, AdviceDestination::WhyPanel(asked) if *asked == answer.asked)
         });
+        let answer = if is_for_open_panel { answer } else { None };
         let is_wanted = matches!(destination, AdviceDestination::Console(_)) || answer.is_some();
         let is_unfinished = is_wanted && advisor.work(SLICE_ITEMS);
         if is_unfinished {

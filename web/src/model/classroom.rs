@@ -129,7 +129,8 @@ impl Classroom {
     fn query_parameter(&self, name: &str) -> Option<&str> {
         let parts = self.address.query.split(['?', '&']);
         let mut pairs = parts.map(|part| part.split_once('=').unwrap_or((part, "")));
-        // A chat program may take the full stop of a sentence for part of the link.
+        // Trailing punctuation is ignored: if a link ends a sentence in a chat, the chat program
+        // may include the full stop in the link.
         let is_punctuation = |c: char| !c.is_ascii_alphanumeric();
         let (_, value) = pairs.find(|(key, _)| key.trim_end_matches(is_punctuation) == name)?;
         Some(value.trim_end_matches(is_punctuation))
@@ -324,11 +325,12 @@ impl Classroom {
             Some("write") => {
                 return Ok(PageRequest::Show(self.open_editor(link, own_id, copied, lang)));
             }
+            // The cards are opened below, once the lessons that they list are known.
             Some("cards") | None => {}
             Some(page) => return Err(unknown_name_error(page)),
         }
 
-        // A damaged link is reported before the learner is asked for a name.
+        // Parse the handout first, so that a damaged link is reported before the name's prompt.
         let handout = match (link, own_id) {
             (Some(link), _) => Some(Handout::from_file_or_link(&link)?),
             (None, Some(id)) => Some(self.own_lessons.handout(&id)?),
@@ -406,7 +408,8 @@ impl Classroom {
         let Some(key) = key else {
             self.page = Some(CoursePage::Overview);
             let mut effects = Vec::new();
-            // The header links to the built-in course. Store this one, so that it is listed there.
+            // The page's header links to the built-in course's overview, which lists the stored own
+            // courses. Store this course, so that the learner can find the way back to it.
             if self.is_class_link() {
                 self.own_lessons.add(course.to_string());
                 effects.push(Effect::SyncOwnLessons);

@@ -106,6 +106,7 @@ impl Clock {
         }
         let frame_ms = frame_ms.clamp(0.0, MAX_FRAME_MS);
         self.quiet_ms += frame_ms;
+        // `AUTO_SPEED` has no entry in `SPEEDS`, and gets `STEP_SPEED`.
         let speed = SPEEDS.get(self.speed_index).map_or(STEP_SPEED, |speed| speed.factor);
         self.advance_at_speed(frame_ms, speed * self.quiet_speed_up())
     }
@@ -137,7 +138,7 @@ impl Clock {
             QuietMode::SpeedUp => {
                 // The first interval of a quiet stretch passes at the chosen speed.
                 let doublings = (self.quiet_ms / QUIET_DOUBLING_MS - 1.0).clamp(0.0, MAX_DOUBLINGS);
-                // Between two doublings the speed grows evenly.
+                // Between two doublings the speed grows evenly: 2.5 doublings give 4 × 1.5 = 6.
                 let whole = doublings.floor();
                 f64::from(1_u32 << whole as u32) * (1.0 + doublings - whole)
             }

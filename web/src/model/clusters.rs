@@ -23,8 +23,10 @@ impl Model {
         let count = record.clusters.len();
         match msg {
             ClusterMsg::Copy(cluster) if cluster < count && count < MAX_CLUSTERS => {
+                let copy = count;
                 record.clusters.push(record.clusters[cluster]);
-                copy_cluster_inputs(&mut record, cluster, count);
+                copy_cluster_inputs(&mut record, cluster, copy);
+                // Show the clusters side by side, although the copy still looks like its original.
                 self.viewing.wants_both = true;
                 self.replay_with_record(record)
             }
@@ -41,6 +43,7 @@ impl Model {
                 self.notice = Some(Notice::ClusterRemoved(old_number));
                 Update { redraw: true, effects: vec![self.persist_runs()] }
             }
+            // The cluster does not exist, or there would be too many clusters, or none.
             ClusterMsg::Copy(_) | ClusterMsg::Remove(_) => Update::nothing(),
         }
     }
@@ -73,7 +76,8 @@ impl Model {
         let Some(recorded) = record.clusters.get_mut(cluster) else { return Update::nothing() };
         *recorded = config;
 
-        // An exercise needs the scenario's faulty release in the first cluster.
+        // An exercise needs the scenario's faulty release in the first cluster. Warn if that
+        // cluster gets another release, and withdraw the warning when it gets the faulty one back.
         if cluster == 0 {
             let faulty_release = self.runs.current.scenario.releases[0];
             let warning = Notice::ExerciseNeedsRelease(faulty_release);

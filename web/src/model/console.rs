@@ -142,7 +142,8 @@ impl Console {
         lang: Lang,
     ) -> Vec<RunInput> {
         let mut inputs = Vec::new();
-        // A command that was copied with the `#` of root's prompt would be skipped as a comment.
+        // A command that was copied with root's prompt, such as `# tiup ...`, looks like a comment
+        // and is skipped below. Say so, since the console would otherwise stay silent.
         if scenario::is_commented_command(text) {
             let hint = lang.text("console-comment").to_owned();
             self.show_answer([ConsoleEntry::from_page(text.trim(), EntryKind::Refused, hint)]);
@@ -254,6 +255,7 @@ impl Console {
     /// if the console is full.
     pub(crate) fn push_entry(&mut self, entry: ConsoleEntry) {
         if let Some(filter) = &entry.jq_filter {
+            // Only the newest filter can be retried, so the failures of earlier ones are forgotten.
             self.failed_jq_entries.clear();
             self.jq_queue.push((entry.text.clone(), filter.clone()));
         }
@@ -320,8 +322,8 @@ impl Console {
 fn shorten_jq_output(output: &str, lang: Lang) -> String {
     let lines = output.split_inclusive('\n').take(MAX_JQ_LINES);
     let shown: String = lines.flat_map(str::chars).take(MAX_JQ_CHARS).collect();
-    // Nothing was cut off if no line is left over.
-    let Some(last_line) = output[shown.len()..].lines().next_back() else { return shown };
+    let cut_off = &output[shown.len()..];
+    let Some(last_line) = cut_off.lines().next_back() else { return shown };
 
     let note = text!(lang, "jq-shortened", lines = MAX_JQ_LINES, characters = MAX_JQ_CHARS);
     let mut parts = vec![shown.trim_end(), &note];

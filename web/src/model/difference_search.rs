@@ -146,8 +146,8 @@ impl DifferenceSearch {
         self.left_out = Vec::new();
     }
 
-    /// Replaces the hit's commands with a shrunk sequence, and notes those that were removed. A
-    /// sequence of the same length has only lost a store from one command.
+    /// Replaces the hit's commands with a shrunk sequence, and notes those that were removed. If
+    /// the length is the same, no command was removed: one of them merely names fewer stores.
     fn shorten(&mut self, shrunk: Vec<Command>) {
         if shrunk.len() < self.steps.len() {
             // Shrinking keeps the order, so one pass over both sequences finds the removed ones.
@@ -189,20 +189,7 @@ impl Model {
                 effects.extend([Effect::CloseDialog(SEARCH_DIALOG_ID), Effect::ScrollToPicture]);
                 effects.extend(self.open_and_play(story).effects);
             }
-            (SearchMsg::Closed, Some(_)) => {
-                self.search = None;
-                if self.plays_automatically() {
-                    self.play_freely();
-                }
-                effects.extend([
-                    Effect::StopWorker(WorkerTask::Search),
-                    Effect::CloseDialog(SEARCH_DIALOG_ID),
-                ]);
-                // The embedding page is told when a search begins and ends.
-                if self.mode == LayoutMode::Embed {
-                    effects.push(Effect::PostToParent("back".into()));
-                }
-            }
+            (SearchMsg::Closed, Some(_)) => effects = self.cancel_search(),
             // Late messages of a search that has been closed or replaced.
             (SearchMsg::Reports(_) | SearchMsg::PauseEnded(_), _)
             | (SearchMsg::Again | SearchMsg::Play | SearchMsg::Closed, _) => {
@@ -210,6 +197,21 @@ impl Model {
             }
         }
         Update { redraw: true, effects }
+    }
+
+    /// Closes the dialog, stops its worker, and lets a page that plays by itself go on.
+    fn cancel_search(&mut self) -> Vec<Effect> {
+        self.search = None;
+        if self.plays_automatically() {
+            self.play_freely();
+        }
+        let mut effects =
+            vec![Effect::StopWorker(WorkerTask::Search), Effect::CloseDialog(SEARCH_DIALOG_ID)];
+        // The embedding page is told when a search begins and ends.
+        if self.mode == LayoutMode::Embed {
+            effects.push(Effect::PostToParent("back".into()));
+        }
+        effects
     }
 
     /// Pauses the run, opens the dialog, and starts a worker that searches with this seed.
@@ -244,8 +246,9 @@ impl Model {
         effects
     }
 
-    /// The scenario and the two releases to search: the current scenario, in the releases on the
-    /// screen if they differ, or else in its own. At the tour's end, it is its first scenario.
+    /// The scenario and the two releases to search. Normally that is the current scenario, in the
+    /// two releases on the screen if they differ, or else in those that the scenario compares. Once
+    /// the front page's tour shows its ending, the tour's first scenario is searched instead.
     fn search_subject(&self) -> (Scenario, [Release; 2]) {
         if self.shows_ending()
             && let Some(first_scenario) = library::tour_ids().next().and_then(library::load)

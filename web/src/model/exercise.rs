@@ -48,7 +48,7 @@ impl Model {
                 self.exercise.hints_shown += 1;
                 vec![self.exercise.persist_help(&self.runs.current.scenario)]
             }
-            // Comparing one's own solution with the author's is no help.
+            // After solving the exercise, a look at the author's solution does not count as help.
             ExerciseMsg::SawSolution if self.is_solved() => Vec::new(),
             ExerciseMsg::SawSolution => {
                 self.exercise.saw_solution = true;
@@ -85,8 +85,8 @@ impl Model {
         }
     }
 
-    /// Whether time may pass quickly, since no waiting is left for the learner: the goals only
-    /// have to keep holding, or a played solution is taking effect.
+    /// Whether the exercise only needs more time to count as solved, so that time may pass quickly.
+    /// Either its goals are met and have to keep holding, or the played solution is taking effect.
     pub(crate) fn is_settling(&self) -> bool {
         let Some(attempt) = self.attempt() else { return false };
         let run = self.runs.on_screen().run();
@@ -158,7 +158,8 @@ impl Model {
         issued.rfind(|issued| issued.at <= self.shown_at())?.origin.step()
     }
 
-    /// The index of the step that the shown moment belongs to.
+    /// The index of the step that the shown moment belongs to. If the cursor was sent to a step,
+    /// that step counts, because steps that take no time share their moment with others.
     pub(super) fn shown_step(&self) -> Option<usize> {
         if self.playback.cursor.is_some() && self.playback.step.is_some() {
             return self.playback.step;
@@ -172,9 +173,10 @@ impl Model {
         let Some(start) = turn_start(self.run()) else { return Update::nothing() };
         let mut record = self.runs.current.record().into_owned();
         let scenario = self.run().scenario();
-        // If the exercise begins before the story's end, it leaves the comparison of releases, and
-        // continues with the first cluster alone.
-        if scenario.exercise_step() < scenario.steps.len() {
+        // Steps after the exercise's start continue the story's comparison of releases. The visitor
+        // leaves that story here, and goes on with the first cluster alone.
+        let begins_within_story = scenario.exercise_step() < scenario.steps.len();
+        if begins_within_story {
             record.keep_clusters(1);
         }
 

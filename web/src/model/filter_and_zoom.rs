@@ -70,6 +70,7 @@ impl FilterAndZoom {
         // The zoom ends if its range reaches beyond the matching Regions.
         self.zoom_range.take_if(|(_, end)| *end > match_count);
         if let Some((start, end)) = self.zoom_range {
+            // A cluster may have fewer Regions than the range covers.
             for rows in &mut self.rows {
                 *rows = rows[start.min(rows.len())..end.min(rows.len())].into();
             }

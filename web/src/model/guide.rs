@@ -1,8 +1,10 @@
 //! The guide: the texts and buttons around the picture that explain the shown moment. They are the
 //! narrator's headline and sentence, each cluster's verdict on its health, and the action bar with
-//! its suggestion. Start at [`Model::refresh_guide`]. `history` groups commands into actions,
-//! The *narrator* makes its texts from the events. A *cure* is a repair proposed by the diagnosis.
-//! `acting` tracks the action in progress, and `pace` adapts the speed to the events.
+//! its suggestion. The *narrator* makes its texts from the events. A *cure* is a repair that the
+//! diagnosis proposes. An *action* is one step of the scenario, or the commands of one click.
+//!
+//! Start at [`Model::refresh_guide`]. `history` groups commands into actions, `acting` tracks the
+//! action in progress, and `pace` adapts the speed to the events.
 
 pub(super) mod acting;
 pub(crate) mod history;
@@ -80,31 +82,40 @@ impl Model {
     /// Updates the guide and the choice of the scene for the shown moment. With `must_narrate`, the
     /// narration is replaced even if the visitor has had no time to read it.
     pub(super) fn refresh_guide(&mut self, must_narrate: bool) {
-        let verdicts: Vec<Verdict> = self.frame.clusters.iter().map(Verdict::from_view).collect();
-        let old_verdicts = std::mem::replace(&mut self.guide.verdicts, verdicts);
-        let health = |verdict: &Verdict| verdict.health;
-        let has_same_health =
-            self.guide.verdicts.iter().map(health).eq(old_verdicts.iter().map(health));
+        let has_health_changed = self.update_verdicts();
         let has_new_actions = self.guide.history.update(self.runs.on_screen(), self.lang);
         self.guide.last_action = self.guide.history.last_action_at(self.shown_at());
 
-        // `sides` says which clusters have a panel in the picture.
+        // Choose the scene, and note whether other clusters get a panel in the picture now.
         let old_sides = self.viewing.sides;
         self.choose_scene();
+        let have_panels_changed = self.viewing.sides != old_sides;
+        // On the tour, this may be the end of an act.
         self.mark_act_seen();
 
         // A narration stays until it can have been read, unless it no longer fits the picture.
         let is_read = !self.playback.clock.is_playing() || self.guide.pace.is_sentence_read();
-        let is_new_scene = self.viewing.sides != old_sides || self.scene_step().is_some();
-        if must_narrate || is_read || has_new_actions || !has_same_health || is_new_scene {
+        let is_outdated = has_new_actions || has_health_changed || have_panels_changed;
+        // A step of the scenario has texts of its own, which must always match its scene.
+        let follows_step = self.scene_step().is_some();
+        if must_narrate || is_read || is_outdated || follows_step {
             self.update_narration();
         }
 
         self.guide.pace.set_waits(self.current_waits(), self.frame.at);
+        // The action bar is not rebuilt while the visitor drags the timeline.
         if !self.playback.is_scrubbing() {
             self.update_cures();
             self.guide.bar = self.build_action_bar();
         }
+    }
+
+    /// Judges each cluster's health at the shown moment. Returns whether any of them has changed.
+    fn update_verdicts(&mut self) -> bool {
+        let verdicts: Vec<Verdict> = self.frame.clusters.iter().map(Verdict::from_view).collect();
+        let old_verdicts = std::mem::replace(&mut self.guide.verdicts, verdicts);
+        let health = |verdict: &Verdict| verdict.health;
+        !self.guide.verdicts.iter().map(health).eq(old_verdicts.iter().map(health))
     }
 
     /// The commands of the last action. Of a lesson's step, only the learner's own command counts.
@@ -189,36 +200,43 @@ impl Model {
         }
 
         if self.activity().is_course() {
-            // The lesson's panel is the narrator, except while a step plays.
+            // A lesson has its own panel of text, so the sentence is shown only while a step plays.
             if !self.is_lesson_step_playing() {
                 sentence.clear();
             }
         } else if scene_step.is_done {
-            // The result covers all clusters, even if they take turns on a narrow screen.
-            let releases = self.runs.on_screen().releases();
-            let clusters = if self.has_cluster_switch() {
-                (0..releases.len()).collect()
-            } else {
-                self.shown_clusters()
-            };
-            let scenes = clusters
-                .into_iter()
-                .filter_map(|cluster| staging::spec_for_release(step, releases[cluster]));
-            let result = staging::step_sentence(scenes, lang);
+            let result = self.step_result_sentence(step);
             if !result.is_empty() {
                 *sentence = result;
             }
         } else if self.is_tour_scenario()
             && let Some(button_label) = &step.instruction
         {
-            // The step's title would give its result away before it can be seen.
+            // The step is still playing, and its title would give the result away. The headline
+            // repeats the label of the button that has started it instead.
             *headline = format!("{}…", button_label.get(lang));
             *sentence = step.text.get(lang).to_owned();
         }
     }
 
-    /// Narrates the events of the shown clusters. Returns the narration after the index, within the
-    /// run, of the cluster that it is about.
+    /// The sentence about the result of a finished step, in the releases that are shown. Empty if
+    /// the step has no such text.
+    fn step_result_sentence(&self, step: &scenario::Step) -> String {
+        // On a narrow screen the visitor switches between the clusters. The result covers them all.
+        let releases = self.runs.on_screen().releases();
+        let clusters: Vec<usize> = if self.has_cluster_switch() {
+            (0..releases.len()).collect()
+        } else {
+            self.shown_clusters()
+        };
+        let scenes = clusters
+            .into_iter()
+            .filter_map(|cluster| staging::spec_for_release(step, releases[cluster]));
+        staging::step_sentence(scenes, self.lang)
+    }
+
+    /// Narrates the events of the shown clusters. Returns the index of the cluster that the
+    /// narration is about, and the narration.
     fn narration(&self) -> (usize, Narration) {
         let shown_clusters = self.shown_clusters();
         let names: Vec<String> =
@@ -264,6 +282,7 @@ impl Model {
             (Some(TourNext::Skip), _) => lang.text("tour-skip").to_owned(),
             // Only the front page has the tour's closing section, to which this button leads.
             (Some(TourNext::Ending), _) if self.mode != LayoutMode::Playground => return None,
+            // The button's label differs between the tour's first part and the later ones.
             (Some(TourNext::Ending), _) if self.tour_part() == Some(0) => {
                 lang.text("tour-to-ending").to_owned()
             }
@@ -298,7 +317,7 @@ impl Model {
     /// Updates the cures from which the suggestion is chosen. The diagnosis needs the simulated
     /// cluster itself, so an earlier moment gets none.
     fn update_cures(&mut self) {
-        // Taking the cures out leaves none behind if there is nothing to suggest.
+        // The cached cures are taken out, so that the early return leaves the guide without any.
         let mut cures = std::mem::take(&mut self.guide.cures);
         if !self.has_suggestions() || !self.is_live() {
             return;

@@ -41,7 +41,7 @@ impl Model {
     pub(super) fn record_solved(&mut self) -> Vec<Effect> {
         let Some(attempt) = self.attempt() else { return Vec::new() };
         if self.classroom.lesson().is_some() {
-            // The focus is in the picture or the console, far from "Next lesson".
+            // Move the focus to the lesson's panel, which now offers the next lesson.
             let mut effects = vec![Effect::Focus(STAGE_ID.into())];
             let status = if attempt.is_solution_played {
                 ProgressStatus::Played
@@ -58,8 +58,8 @@ impl Model {
         self.answer_link().map(Effect::SetAddress).into_iter().collect()
     }
 
-    /// Whether the exercise can be handed in. In the course, the name has selected the variant, so
-    /// it cannot be added afterwards.
+    /// Whether the exercise can be handed in. In the course, the learner must have given a name
+    /// before starting, because the name selects the variant of the exercise.
     pub(crate) fn can_hand_in(&self) -> bool {
         let has_name = !self.classroom.learners.name().is_empty();
         self.mode != LayoutMode::Embed && (has_name || !self.activity().is_course())
@@ -82,7 +82,8 @@ impl Model {
             if !self.activity().is_course() {
                 effects.push(Effect::SetAddress(link.clone()));
             }
-            // Later, so that the link's field is there to be selected if copying fails.
+            // Copy in the next turn, after the link's field is drawn. If copying fails, the link
+            // can then be selected in that field.
             effects.push(Effect::SendNextTurn(super::ClassroomMsg::Copy(link.clone()).into()));
         }
         self.exercise.answer_link = Some(link);
@@ -92,6 +93,7 @@ impl Model {
     /// Returns the effect that downloads the answer as a file, named after the learner.
     pub(super) fn download_answer(&mut self) -> Effect {
         const MAX_NAME_CHARS: usize = 30;
+        // Bring the run up to date, and store it without a cursor, so that it opens at its end.
         self.runs.current.capture();
         let saved = self.runs.current.to_saved_run(None);
         let hand_in = self.classroom.hand_in(&self.exercise);

@@ -79,10 +79,12 @@ impl BranchHistory<'_> {
         let current = self.runs.current.record();
         let StoredRun { number, record, .. } = self.redo_branch()?;
 
-        // The index of the last input of each action that can be redone.
+        // Find the last input of each action that the saved branch has beyond the current run.
+        // Queries are no actions, and an input ends its action unless the next one continues it.
         let mut action_ends = (current.inputs.len()..record.inputs.len())
             .filter(|index| !is_query(&record.inputs[*index].action))
             .filter(|index| !continues_action(&record.inputs, index + 1));
+        // If no whole action is left, there is nothing to add to the current run.
         let Some(first_end) = action_ends.next() else { return Some(UndoTarget::Stay) };
         if action_ends.next().is_none() {
             // Only one action is left, so the saved branch is the result.
@@ -124,12 +126,12 @@ impl BranchHistory<'_> {
         let undoable = self.fixed_input_count(inputs)..inputs.len();
         let results = command_results(self.runs.current.run(), inputs);
 
-        // Go through the actions from the last to the first. A result is `Some(true)` for a command
-        // that was carried out, and `Some(false)` for a refused one.
+        // Go through the actions from the last to the first. Each has the inputs `start..end`.
         let mut end = inputs.len();
         for start in undoable.rev().filter(|index| !continues_action(inputs, *index)) {
             let action = &results[start..end];
-            let is_refused = action.contains(&Some(false)) && !action.contains(&Some(true));
+            let is_refused = action.contains(&InputResult::Refused)
+                && !action.contains(&InputResult::CarriedOut);
             if !is_refused && !is_query(&inputs[start].action) {
                 return Some(start);
             }
@@ -212,18 +214,34 @@ impl BranchHistory<'_> {
     }
 }
 
-/// For each input, whether any cluster carried it out. `None` if it is no command, or if the replay
-/// has not reached it.
-fn command_results(run: &Run, inputs: &[RecordedInput]) -> Vec<Option<bool>> {
-    // Commands are issued at once, so they have the order of their inputs.
+/// What has become of a recorded input.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum InputResult {
+    /// A command that at least one cluster has carried out.
+    CarriedOut,
+    /// A command that no cluster has carried out.
+    Refused,
+    /// The input is no command, or the replay has not reached it.
+    Unknown,
+}
+
+/// The result of each of the run's `inputs`.
+fn command_results(run: &Run, inputs: &[RecordedInput]) -> Vec<InputResult> {
+    // A command is issued as soon as its input is performed. So the n-th command that was issued
+    // from the console belongs to the n-th input that is a command.
     let mut commands = run.issued().iter().filter(|issued| {
         issued.origin == RequestOrigin::Console && matches!(issued.request, Request::Command(_))
     });
     let result_of = |input: &RecordedInput| {
         let RunInput::Issue { request: Request::Command(_), .. } = input.action else {
-            return None;
+            return InputResult::Unknown;
         };
-        Some(commands.next()?.outcomes.contains(&Some(ConsoleOutcome::Done)))
+        let Some(issued) = commands.next() else { return InputResult::Unknown };
+        if issued.outcomes.contains(&Some(ConsoleOutcome::Done)) {
+            InputResult::CarriedOut
+        } else {
+            InputResult::Refused
+        }
     };
     inputs.iter().map(result_of).collect()
 }

@@ -147,7 +147,8 @@ fn parse_section(section: &JournalSection) -> Result<StoredRun, Text> {
         bookmarks.push(Bookmark { at, name: name.to_owned() });
     }
 
-    // A run file that is cut off before its inputs would pass for a scenario file.
+    // A run file has a scenario, and then its inputs below a `run` line. If it was cut off before
+    // that line, it would parse as a plain scenario, and its inputs would be lost unnoticed.
     if !file.contains("\nrun\n") {
         return Err(text_for_key("runs-damaged"));
     }

@@ -206,6 +206,7 @@ impl Overlays {
         }
         self.show_menu(entity, entity_name(view, entity, lang), items, place, lang);
 
+        // An entity that is not selected yet becomes the selection.
         match entity {
             Some(entity) if Some(entity) != context.selected => MenuRequest::Select(entity),
             Some(_) | None => MenuRequest::Redraw,
@@ -322,6 +323,7 @@ impl Overlays {
             return MenuRequest::Ignore;
         };
         let ContextMenu { entity, title, place, .. } = menu.clone();
+        // An action that needs a zone first leads to a menu of the zones.
         if self.ask_for_zone(&item, &place, context) {
             return MenuRequest::Redraw;
         }
@@ -347,7 +349,8 @@ impl Overlays {
                 let requests = vec![action.request];
                 MenuRequest::Submit(InputSubmission::Click { requests, only: None, place })
             }
-            // Any other action counts as typed. If its form opens first, the menu just closes.
+            // Any other action is submitted like a typed line. If it needs a value first, its form
+            // opens in the palette, and the menu just closes.
             MenuItem::Action(action) | MenuItem::Edit(action, _) => self
                 .prepare_request(action, context)
                 .map_or(MenuRequest::Close, MenuRequest::Submit),
@@ -355,11 +358,12 @@ impl Overlays {
     }
 }
 
-/// Whether an action runs just as the menu shows it. Queries and waits count as typed instead, and
-/// the lab lets the visitor edit an action's value first.
+/// Whether choosing an action submits it directly, as a click. That is not so for queries and
+/// waits, which go through the console, or for an action whose value the lab lets the visitor edit.
 fn runs_as_click(action: &MenuAction, context: &OverlayContext) -> bool {
     let asks_for_value = context.is_lab && action.edit.is_some();
-    ActionKind::from_request(&action.request).is_some() && !asks_for_value
+    let changes_cluster = ActionKind::from_request(&action.request).is_some();
+    changes_cluster && !asks_for_value
 }
 
 /// The items under "More": all allowed actions on an entity, then the menus of related entities.
@@ -394,15 +398,18 @@ fn related_entities(entity: Option<EntityRef>, view: &ClusterView) -> Vec<Option
     if let Some(EntityRef::Peer(region, store)) = entity {
         related.extend([Some(EntityRef::Region(region)), Some(EntityRef::Store(store))]);
     }
-    if let Some(region) = entity.and_then(EntityRef::region)
-        && let Some(name) = view.matrix.row(region).and_then(|row| row.table.as_ref())
-        && let Some(table) = view.tables.iter().find(|table| table.name == *name)
-    {
-        related.push(Some(EntityRef::Table(table.id)));
+    if let Some(table) = entity.and_then(EntityRef::region).and_then(|id| table_of(id, view)) {
+        related.push(Some(EntityRef::Table(table)));
     }
     // Every menu leads to those of PD and of the whole cluster, except to itself.
     related.extend([Some(EntityRef::Pd), None].into_iter().filter(|other| *other != entity));
     related
+}
+
+/// The table whose rows a Region holds, if any.
+fn table_of(region: RegionId, view: &ClusterView) -> Option<sim::TableId> {
+    let name = view.matrix.row(region)?.table.as_ref()?;
+    view.tables.iter().find(|table| table.name == *name).map(|table| table.id)
 }
 
 impl ContextMenu {

@@ -266,27 +266,10 @@ impl PaletteContext<'_> {
     /// The entries that match the `typed` text, best first. `recent` has the keys of the last
     /// choices, newest first.
     fn search(&self, typed: &str, recent: &[String]) -> Rc<[PaletteEntry]> {
-        let page = &self.page;
         let query = typed.trim().to_ascii_lowercase();
         let words: Vec<&str> = query.split_whitespace().collect();
 
-        // Score the actions on each entity, and then the page's own functions.
-        let mut matches: Vec<(i32, PaletteEntry)> = Vec::new();
-        let mut add_if_matching = |mut entry: PaletteEntry, bonus: i32| {
-            if let Some(score) = entry.rank(&words, recent) {
-                matches.push((score + bonus, entry));
-            }
-        };
-        for entity in self.searched_entities(&words) {
-            let bonus = if entity == page.selected { SELECTED_BONUS } else { 0 };
-            let name = entity_name(page.view(0), entity, page.lang);
-            for action in page.actions_on(entity) {
-                add_if_matching(PaletteEntry::for_action(name.clone(), action), bonus);
-            }
-        }
-        for entry in self.page_entries() {
-            add_if_matching(entry, 0);
-        }
+        let mut matches = self.scored_matches(&words, recent);
         matches.stable_sort_by_key(|(score, _)| std::cmp::Reverse(*score));
 
         // Drop duplicates: stores share actions such as `pd-ctl store remove-tombstone`.
@@ -298,8 +281,31 @@ impl PaletteContext<'_> {
         });
 
         // A typed text that is a valid command comes before all matches.
-        let typed_command = PaletteEntry::for_typed_command(typed, page.lang).into_iter();
+        let typed_command = PaletteEntry::for_typed_command(typed, self.page.lang).into_iter();
         typed_command.chain(matches.into_iter().map(|(_, entry)| entry)).take(MAX_SHOWN).collect()
+    }
+
+    /// The entries that match the typed `words`, each with its score: the actions on each entity,
+    /// and then the page's own functions. Actions on the selected entity get a bonus.
+    fn scored_matches(&self, words: &[&str], recent: &[String]) -> Vec<(i32, PaletteEntry)> {
+        let page = &self.page;
+        let mut matches = Vec::new();
+        let mut add_if_matching = |mut entry: PaletteEntry, bonus: i32| {
+            if let Some(score) = entry.rank(words, recent) {
+                matches.push((score + bonus, entry));
+            }
+        };
+        for entity in self.searched_entities(words) {
+            let bonus = if entity == page.selected { SELECTED_BONUS } else { 0 };
+            let name = entity_name(page.view(0), entity, page.lang);
+            for action in page.actions_on(entity) {
+                add_if_matching(PaletteEntry::for_action(name.clone(), action), bonus);
+            }
+        }
+        for entry in self.page_entries() {
+            add_if_matching(entry, 0);
+        }
+        matches
     }
 
     /// The entities whose actions are searched, the selected one first. `None` stands for the whole
@@ -319,6 +325,7 @@ impl PaletteContext<'_> {
         };
         let regions = view.matrix.rows.iter().map(|row| row.region).filter(is_searched);
         entities.extend(regions.take(MAX_REGIONS).map(|region| Some(EntityRef::Region(region))));
+        // The Region of a selected peer is searched even if the limit is reached.
         if let Some(region) = self.page.selected.and_then(EntityRef::region) {
             entities.push(Some(EntityRef::Region(region)));
         }

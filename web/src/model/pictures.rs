@@ -27,7 +27,8 @@ pub(crate) struct SceneFrame {
 
 impl PartialEq for SceneFrame {
     fn eq(&self, other: &SceneFrame) -> bool {
-        // The browser moves the messages, so one that has only flown on needs no drawing.
+        // The browser animates the messages. A message that has only moved along its path
+        // therefore counts as equal, and causes no redraw.
         Rc::ptr_eq(&self.drawing, &other.drawing)
             && self.messages.len() == other.messages.len()
             && self
@@ -52,7 +53,7 @@ pub(crate) struct PictureAnimator {
 /// A movement in progress.
 struct ActiveMovement {
     path: Movement,
-    /// Its first frame and its tracks, if the browser can play it.
+    /// The movement's first frame and its tracks, if the browser can play it.
     glide: Option<(Rc<Drawing>, Rc<[Track]>)>,
     age_ms: f64,
     /// Whether events caused it. It then ends before the next begins, so that it can be followed.
@@ -163,7 +164,7 @@ impl Model {
         if !is_flying {
             self.pictures.traffic.clear();
         }
-        // The time of this frame belongs to the movement that was under way, not to a new one.
+        // Advance the old movement before composing, so that a new one starts at its beginning.
         self.pictures.advance(wall_ms);
         // After a drag on the timeline, the picture jumps to the chosen moment.
         let may_move = has_motion && !self.playback.is_scrubbed;
@@ -177,9 +178,11 @@ impl Model {
     fn message_dots(&self, has_motion: bool) -> Vec<Rc<DrawnMessage>> {
         let Some(picture) = self.pictures.picture() else { return Vec::new() };
         let is_playing = self.playback.clock.is_playing();
+        // A panel has `Traffic` only while its messages fly.
         let dots_of = |(index, panel)| match self.pictures.traffic.get(index) {
             Some(traffic) => Traffic::dots(traffic, panel, picture.scene.layers),
-            // The messages of one still picture after another would look like motion, too.
+            // With reduced motion, no dots are drawn during play. They would jump from one still
+            // picture to the next, which looks like motion, too.
             None if is_playing && !has_motion => Vec::new(),
             None => panel.messages.clone(),
         };
@@ -198,6 +201,7 @@ impl Model {
     /// Advances the dots of the messages by `wall_ms`. Returns whether the dots are flying, which
     /// they do only while time passes and the shown moment's simulation is available.
     fn fly_messages(&mut self, wall_ms: f64) -> bool {
+        // The traffic is taken out while `self` is borrowed. An early return drops its dots.
         let mut traffic = std::mem::take(&mut self.pictures.traffic);
         if !self.playback.clock.is_playing() || self.runs.current.is_replaying() {
             return false;
@@ -226,19 +230,8 @@ impl Model {
         }
         let options = self.picture_options(size);
 
-        // With the same options, a new state waits for the end of a movement that events caused.
-        let old = self.pictures.source.as_ref();
-        if let Some(old) = old
-            && old.options == options
-        {
-            let is_same = Rc::ptr_eq(&old.frame, &self.frame)
-                && old.has_detail == run.is_some()
-                && old.in_flight == in_flight;
-            let is_eventful =
-                self.pictures.movement.as_ref().is_some_and(|moving| moving.is_eventful);
-            if is_same || (may_move && is_eventful) {
-                return;
-            }
+        if self.keeps_picture(&options, run.is_some(), &in_flight, may_move) {
+            return;
         }
 
         let picture = self.compose(&options.clusters, &options.focus, size, run, &in_flight);
@@ -249,13 +242,16 @@ impl Model {
             drawing.controls = self.pictures.target.controls.clone();
         }
 
-        // A change of size or language is not animated.
+        // A movement that events have caused is played to its end before the next one begins.
+        let old = self.pictures.source.as_ref();
         let event_count =
             |frame: &Frame| frame.clusters.iter().map(|view| view.event_count).sum::<usize>();
         let has_new_events =
             old.is_some_and(|old| event_count(&old.frame) != event_count(&self.frame));
+        // A change of size or language is not animated.
         let has_same_layout =
             old.is_some_and(|old| old.options.size == size && old.options.lang == self.lang);
+
         let source = PictureSource {
             frame: self.frame.clone(),
             options,
@@ -265,6 +261,28 @@ impl Model {
         self.pictures.show(drawing, may_move && has_same_layout, has_new_events);
         self.pictures.picture = Some(picture);
         self.pictures.source = Some(source);
+    }
+
+    /// Whether the last picture can stay: the visitor's `options` are the same, and either nothing
+    /// else has changed, or a movement that events have caused has to end first. `has_detail` means
+    /// that the simulation at the shown moment is available.
+    fn keeps_picture(
+        &self,
+        options: &PictureOptions,
+        has_detail: bool,
+        in_flight: &[Vec<(StoreId, u64)>],
+        may_move: bool,
+    ) -> bool {
+        let Some(old) = &self.pictures.source else { return false };
+        if old.options != *options {
+            return false;
+        }
+        let has_same_state = Rc::ptr_eq(&old.frame, &self.frame)
+            && old.has_detail == has_detail
+            && old.in_flight == in_flight;
+        let is_showing_events =
+            self.pictures.movement.as_ref().is_some_and(|movement| movement.is_eventful);
+        has_same_state || (may_move && is_showing_events)
     }
 
     /// Collects the visitor's current settings for a picture of this size.
@@ -303,21 +321,7 @@ impl Model {
         in_flight: &[Vec<(StoreId, u64)>],
     ) -> Picture {
         let scene = &self.viewing.scene;
-
-        // Raft logs and messages are not recorded in the views: they need the simulation.
-        let mut details = vec![RaftDetail::default(); clusters.len()];
-        for (panel, (detail, cluster)) in details.iter_mut().zip(clusters).enumerate() {
-            if let Some(run) = run {
-                *detail = RaftDetail::from_cluster(
-                    &run.clusters()[*cluster].cluster,
-                    self.cluster_view(*cluster),
-                    scene,
-                );
-            }
-            if let Some((region, in_flight)) = scene.region().zip(in_flight.get(panel)) {
-                detail.hide_entries_in_flight(region, in_flight);
-            }
-        }
+        let details = self.raft_details(clusters, run, in_flight);
 
         // A step that has ended gives each cluster its heading.
         let session = self.runs.on_screen();
@@ -340,6 +344,28 @@ impl Model {
         };
         let panels: Vec<_> = clusters.iter().zip(&details).map(panel_input).collect();
         compose(&panels, scene, focus, size)
+    }
+
+    /// The Raft logs and messages for the panel of each of these `clusters`, without the entries
+    /// that are still `in_flight`. The recorded views lack them, so they are empty without a `run`.
+    fn raft_details(
+        &self,
+        clusters: &[usize],
+        run: Option<&Run>,
+        in_flight: &[Vec<(StoreId, u64)>],
+    ) -> Vec<RaftDetail> {
+        let scene = &self.viewing.scene;
+        let mut details = vec![RaftDetail::default(); clusters.len()];
+        for (panel, (detail, cluster)) in details.iter_mut().zip(clusters).enumerate() {
+            if let Some(run) = run {
+                let simulated = &run.clusters()[*cluster].cluster;
+                *detail = RaftDetail::from_cluster(simulated, self.cluster_view(*cluster), scene);
+            }
+            if let Some((region, in_flight)) = scene.region().zip(in_flight.get(panel)) {
+                detail.hide_entries_in_flight(region, in_flight);
+            }
+        }
+        details
     }
 
     /// The current scene in another size, for a file. It shows one cluster unless all fit.

@@ -1,6 +1,7 @@
 //! The state of playback: the clock, the cursor on the timeline, and when the screen gets a new
 //! view of the simulation. Times of type `f64` are wall-clock milliseconds; [`Millis`] is
 //! simulated. `update/frames.rs` and `update/time.rs` connect it with the rest of the page.
+//! A *view* is the recorded state of a cluster, and a *frame* has the views of all clusters.
 
 use std::rc::Rc;
 
@@ -127,7 +128,8 @@ impl Playback {
             }
         }
 
-        // The end of a story begins its exercise, which decides where the next command goes.
+        // The exercise begins when the scenario's story ends, and the next command then goes to the
+        // first cluster only. That is decided by the shown moment, which must not lag behind.
         let has_story_ended = run.story_end().is_some_and(|end| frame.at < end);
         if is_urgent || has_story_ended {
             return true;
@@ -138,8 +140,8 @@ impl Playback {
             return false;
         }
 
-        // In real time, a view changes with its events and with the seconds of the clock. The Raft
-        // logs in the picture follow the messages instead.
+        // At any speed but real time, each view is due. In real time, a view is due only with a new
+        // second on the clock or a new notable event.
         let second = |Millis(ms): Millis| ms / SECOND;
         let is_real_time = self.clock.last_speed == 1.0;
         !is_real_time

@@ -83,7 +83,7 @@ impl Model {
         if stale.guide {
             let old_layers = self.viewing.scene.layers;
             self.refresh_guide(stale.narration);
-            // The Raft logs of an earlier moment need a replay, which the old scene may not have.
+            // If the new scene shows Raft logs at an earlier moment, a replay has to supply them.
             if self.viewing.scene.layers != old_layers {
                 self.update_past_replay();
             }
@@ -126,7 +126,7 @@ impl Model {
             for other in others {
                 differing.append(&mut differing_rows(&first.matrix, &other.matrix));
             }
-            // An equal set keeps its `Rc`.
+            // The components share this `Rc`. It is replaced only if the set has changed.
             if differing != *self.differing_regions {
                 self.differing_regions = Rc::new(differing);
             }

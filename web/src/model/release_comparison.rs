@@ -5,7 +5,7 @@
 use std::cell::OnceCell;
 
 use explore::{Comparison, ComparisonProgress};
-use scenario::{RecordedInput, RunInput};
+use scenario::{RecordedInput, RunInput, RunRecord};
 use sim::ids::MINUTE;
 use sim::{Millis, Release};
 
@@ -60,6 +60,21 @@ struct ComparedRun {
     inputs: Vec<RecordedInput>,
     /// The run's length, in whole intervals of [`RECOMPARE_EVERY_MS`].
     intervals: u64,
+}
+
+impl ComparedRun {
+    /// Whether the run of `record` would give the same comparison.
+    fn matches(&self, record: &RunRecord) -> bool {
+        self.scenario_id == record.scenario_id
+            && self.seed == record.seed
+            && self.inputs == record.inputs
+            && self.intervals == length_in_intervals(record)
+    }
+}
+
+fn length_in_intervals(record: &RunRecord) -> u64 {
+    let Millis(length_ms) = record.until;
+    length_ms / RECOMPARE_EVERY_MS
 }
 
 impl ReleaseComparison {
@@ -145,18 +160,13 @@ impl Model {
         }
         let is_acting = !self.run().is_idle() || self.guide.current_action.is_pending();
         let record = self.run().record();
-        let Millis(length_ms) = record.until;
-        let intervals = length_ms / RECOMPARE_EVERY_MS;
 
-        // The first run goes to the worker at once, since a paused page has no later frame.
+        // The very first comparison starts at once, even during an action: a paused page has no
+        // later frame in which to start it.
         if let Some(compared) = &self.comparison.compared_run {
-            let is_unchanged = compared.scenario_id == record.scenario_id
-                && compared.seed == record.seed
-                && compared.inputs == record.inputs
-                && compared.intervals == intervals;
             let is_waiting = self.comparison.state == ComparisonState::Waiting;
             let keeps_waiting = is_waiting && is_acting;
-            let is_up_to_date = !is_waiting && is_unchanged;
+            let is_up_to_date = !is_waiting && compared.matches(record);
             if keeps_waiting || is_up_to_date {
                 return None;
             }
@@ -172,7 +182,7 @@ impl Model {
             scenario_id: record.scenario_id.clone(),
             seed: record.seed,
             inputs: record.inputs.clone(),
-            intervals,
+            intervals: length_in_intervals(record),
         });
         self.comparison.state = ComparisonState::Running(None);
         Some(Effect::StartWorker(WorkerTask::CompareReleases, self.saved_run().to_short_file()))

@@ -189,8 +189,8 @@ impl Runs {
         known.find(|known| **known == scenario).cloned().unwrap_or(scenario)
     }
 
-    /// Gives the saved runs of a lesson its present texts. A run holds those of the version that
-    /// saved it, and would otherwise count as a run of another lesson.
+    /// Gives the saved runs of a lesson its present texts. A saved run holds the texts of the
+    /// version that saved it. After a mere rewording, it would count as a run of another lesson.
     pub(super) fn update_lesson_texts(&mut self, lesson: &Scenario) {
         let script = revision::essential_script(lesson.clone());
         let roles = |scenario: &Scenario| -> Vec<_> {
@@ -198,7 +198,8 @@ impl Runs {
         };
         let lesson = self.intern_scenario(Rc::new(lesson.clone()));
         for run in self.saved.iter_mut().filter(|run| run.scenario.id == lesson.id) {
-            // A record names steps by their numbers, and the script leaves the mistakes out.
+            // The script has only the cluster, commands and goals, and omits the steps that show
+            // mistakes. A run refers to steps by index, so the steps' roles must match as well.
             let has_same_steps = roles(&run.scenario) == roles(&lesson);
             if has_same_steps && revision::essential_script((*run.scenario).clone()) == script {
                 run.scenario = lesson.clone();
@@ -234,10 +235,12 @@ impl Runs {
     /// performed `next`, so that after a crash the page knows which input caused it.
     pub(super) fn journal(&mut self, next: &[RunInput]) -> String {
         let current = self.current_as_stored(next);
-        // Unreadable text counts as oldest, or it would displace the run that a new tab offers.
+        // Unreadable sections go before the saved runs, where they count as the oldest. As the
+        // newest, one of them would take the place of the run that a new tab offers to continue.
         let sections =
             [JournalSection::from_run(&current)].into_iter().chain(self.unreadable.iter().cloned());
         let text = journal::join(sections.chain(self.saved.iter().map(JournalSection::from_run)));
+        // The timer starts below zero, so that a larger journal is saved less often.
         self.since_save_ms = -(text.len() as f64 / SAVED_BYTES_PER_MS);
         text
     }
@@ -305,7 +308,7 @@ impl Runs {
             self.saved.push(run);
         }
         let first = self.saved.get(start)?.number;
-        // A journal begins with the run that was shown last.
+        // The journal begins with the run that was shown last, but `saved` ends with that run.
         self.saved[start..].rotate_left(1);
         Some(first)
     }
@@ -338,27 +341,34 @@ impl Runs {
                 self.current.bookmarks.merge(run.bookmarks);
                 continue;
             }
-            // Of two equal runs the later one stays, with its names of bookmarks.
+            // The run absorbs the earlier runs that it contains. That includes an equal run, so the
+            // later of two stays, with its names for the bookmarks.
             while let Some(index) =
                 distinct.iter().position(|shorter| shorter.is_prefix_of(&run.scenario, &run.record))
             {
                 run.absorb(distinct.remove(index));
             }
-            match distinct.iter_mut().find(|other| run.is_prefix_of(&other.scenario, &other.record))
-            {
+            // The run itself may be contained in a longer one.
+            let longer =
+                distinct.iter_mut().find(|other| run.is_prefix_of(&other.scenario, &other.record));
+            match longer {
                 Some(longer) => longer.absorb(run),
                 None => distinct.push(run),
             }
         }
+        self.saved = distinct;
+        self.drop_oldest_viewed();
+    }
 
-        // Own runs all stay. The list is oldest first, so the oldest of the others are dropped.
-        let mut viewed_count = distinct.iter().filter(|run| run.kind != RunKind::Own).count();
-        distinct.retain(|run| {
+    /// Drops the oldest of the runs that are not the visitor's own, until [`MAX_VIEWED_RUNS`] are
+    /// left. The saved runs are ordered oldest first.
+    fn drop_oldest_viewed(&mut self) {
+        let mut viewed_count = self.saved.iter().filter(|run| run.kind != RunKind::Own).count();
+        self.saved.retain(|run| {
             let is_dropped = run.kind != RunKind::Own && viewed_count > MAX_VIEWED_RUNS;
             viewed_count -= usize::from(is_dropped);
             !is_dropped
         });
-        self.saved = distinct;
     }
 }
 
@@ -377,8 +387,10 @@ impl Model {
         let old_scenario = self.runs.current.scenario.clone();
         change(&mut self.runs);
 
+        // Show the new run's notices, and drop a notice that the old run has reached a limit.
         self.share.run_notices = std::mem::take(&mut self.runs.current.notices);
         self.notice = self.notice.filter(|notice| !matches!(notice, Notice::Limit(_)));
+
         self.console.forget_run(self.run().clusters().len());
         self.side_panel.forget_run();
         self.past_replay = PastReplay::default();

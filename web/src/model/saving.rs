@@ -5,7 +5,7 @@ use course::drill::is_drill;
 use scenario::Text;
 
 use super::journal::{self, UnreadableSection};
-use super::runs::{RunKind, UNNUMBERED};
+use super::runs::{RunKind, StoredRun, UNNUMBERED};
 use super::session::AfterReplay;
 use super::share::text_for_key;
 use super::{Effect, Model, Notice, PreviousExit, Update};
@@ -31,6 +31,10 @@ pub(crate) struct SavingStatus {
 }
 
 impl SavingStatus {
+    fn is_working(&self) -> bool {
+        !self.has_failed
+    }
+
     pub(crate) fn shows_warning(&self) -> bool {
         self.has_failed && !self.is_warning_closed
     }
@@ -42,8 +46,8 @@ impl Model {
     pub(super) fn handle_saving(&mut self, msg: SavingMsg) -> Update {
         let mut effects = Vec::new();
         match msg {
-            // Saving works, or fails, as it did before.
-            SavingMsg::Stored(is_stored) if is_stored != self.saving.has_failed => {
+            // Nothing changes if saving has worked or failed just as it did the last time.
+            SavingMsg::Stored(is_stored) if is_stored == self.saving.is_working() => {
                 return Update::nothing();
             }
             SavingMsg::Stored(is_stored) => {
@@ -81,7 +85,7 @@ impl Model {
     /// in a row, no run is opened; after three, none is even read. No run is removed.
     pub(crate) fn with_restored_runs(mut self, text: &str, ended: PreviousExit) -> Model {
         if let PreviousExit::Crashed(3..) = ended {
-            // No run was open at the last crash, so reading them may be the cause.
+            // After the second crash no run was opened, so reading the runs may be the cause.
             self.runs.unreadable = journal::split(text);
             let has_runs = !self.runs.unreadable.is_empty();
             self.saving.unreadable = has_runs.then(|| text_for_key("runs-crashing"));
@@ -96,29 +100,35 @@ impl Model {
             matches!(ended, PreviousExit::Crashed(_)).then_some(Notice::SkippedAfterCrash);
         let Some(first) = first else { return self };
 
-        let is_touched = first.kind != RunKind::Untouched;
-        // The lab's title and picture name the cause of a drill, which may still be unsolved. An
-        // answer that was only viewed is somebody else's.
-        let is_own_drill = first.kind == RunKind::Own && is_drill(&first.scenario.id);
-        match (ended, first.record.inputs.split_last()) {
+        self.resume_run(&first, ended);
+        self.refresh();
+        self
+    }
+
+    /// Continues or offers the stored run that was shown last, depending on how the page has
+    /// `ended`. A reloaded tab continues the run, and a new tab only offers it in a notice.
+    fn resume_run(&mut self, run: &StoredRun, ended: PreviousExit) {
+        let is_touched = run.kind != RunKind::Untouched;
+        // The visitor's own drill is not opened: it may be unsolved, and the lab's title and
+        // picture would reveal its cause. A drill that was only viewed is somebody else's answer.
+        let is_own_drill = run.kind == RunKind::Own && is_drill(&run.scenario.id);
+        match (ended, run.record.inputs.split_last()) {
             (PreviousExit::TabClosed, _) if is_own_drill => {}
             (PreviousExit::Left, _) if is_own_drill => self.notice = Some(Notice::DrillSaved),
             (PreviousExit::TabClosed, _) => {
-                self.notice = is_touched.then_some(Notice::OtherRunSaved(first.number));
+                self.notice = is_touched.then_some(Notice::OtherRunSaved(run.number));
             }
             (PreviousExit::Left, _) => {
-                self.change_run(|runs| runs.switch_to(first.number));
+                self.change_run(|runs| runs.switch_to(run.number));
                 self.notice = is_touched.then_some(Notice::Continued);
             }
             // The last input has probably caused the crash, so the run continues just before it.
             (PreviousExit::Crashed(1), Some((last, before))) => {
-                self.change_run(|runs| runs.switch_to(first.number));
-                self.show_branch(&first.record, before.len(), last.at, AfterReplay::default());
+                self.change_run(|runs| runs.switch_to(run.number));
+                self.show_branch(&run.record, before.len(), last.at, AfterReplay::default());
                 self.notice = Some(Notice::RestoredAfterCrash);
             }
             (PreviousExit::Crashed(_), _) => {}
         }
-        self.refresh();
-        self
     }
 }

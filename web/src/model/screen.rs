@@ -1,6 +1,7 @@
 //! The screen around the picture: its layout mode, its size, and clicks on the picture, including
 //! the *early clicks* on the static picture that is shown while the app loads.
 //! The *instruments* are the lab's console, inspectors and other tools.
+//! An *embed* is the app in a frame of another page, and a *story* is such a page with steps.
 
 use figure::header::SiteSection;
 use scenario::library::PLAYGROUND;
@@ -185,7 +186,8 @@ impl Model {
             return self.side_panel.close_why();
         }
 
-        // A Region that the embedding page had open already was not opened by the visitor.
+        // Escape closes an enlarged Region only if the visitor has opened it, and not if the
+        // embedding page had it open from the start.
         let has_opened_region = matches!(
             self.viewing.overrides.zoom,
             Some(ZoomLevel::Region(region)) if Some(region) != self.screen.host_open_region
@@ -206,8 +208,13 @@ impl Model {
     /// site, or if the run has no link, which a notice then explains.
     fn link_to(&mut self, page: &str) -> Option<String> {
         self.runs.current.capture();
-        let link = self.saved_run().share_link(self.run());
-        let link = link.map_err(|error| self.share.address_error = Some(error.text())).ok()?;
+        let link = match self.saved_run().share_link(self.run()) {
+            Ok(link) => link,
+            Err(error) => {
+                self.share.address_error = Some(error.text());
+                return None;
+            }
+        };
         Some(format!("{}{page}#{link}", self.screen.site_root.as_ref()?))
     }
 

@@ -2,6 +2,7 @@
 //! and the folded logs. To *capture* is to record a view of each cluster. A stretch of time is
 //! *quiet* if no notable event has happened for a while. All work is done in small slices, so that
 //! the caller can keep to a frame's time budget.
+//! A *moment* is one simulated millisecond. With many Regions, it may take several slices.
 
 use std::borrow::Cow;
 use std::rc::Rc;
@@ -224,7 +225,8 @@ impl Session {
             return Some(on_ready);
         };
         // The result of each input gets a view.
-        if old_input_count < self.run.record().inputs.len() {
+        let has_performed_input = self.run.record().inputs.len() > old_input_count;
+        if has_performed_input {
             self.capture();
         }
         self.advance_slice(until, PlayMode::Freely);
@@ -328,19 +330,12 @@ impl Session {
             .collect();
         self.note_changes(&views);
 
+        // A temporary view was recorded only to be shown, and this one replaces it.
         if std::mem::take(&mut self.is_newest_temporary) {
             self.timeline.drop_newest();
         }
-        // The timeline compresses quiet stretches, but in the playground only long ones.
-        let now = self.run.now();
-        let is_to_scale = self.run.scenario().warm_up_end().is_some()
-            && now <= self.last_notable_at.after(TO_SCALE_MS);
-        let stretch = if self.is_quiet() && !is_to_scale {
-            StretchKind::Quiet
-        } else {
-            StretchKind::Eventful
-        };
-        self.timeline.record(now, views, stretch);
+        let stretch = self.stretch_kind();
+        self.timeline.record(self.run.now(), views, stretch);
 
         for (log, simulated) in self.logs.iter_mut().zip(self.run.clusters()) {
             log.read(simulated.cluster.events(), &simulated.cluster.behaviors());
@@ -348,7 +343,16 @@ impl Session {
         self.add_markers();
     }
 
-    /// Sets `changed_at` to now if the new `views` show a lasting change or a new operator.
+    /// How the timeline draws the time up to now. It compresses quiet stretches. The playground and
+    /// the tour, which have a warm-up, are watched in real time, so there only long ones count.
+    fn stretch_kind(&self) -> StretchKind {
+        let has_warm_up = self.run.scenario().warm_up_end().is_some();
+        let is_to_scale = has_warm_up && self.run.now() <= self.last_notable_at.after(TO_SCALE_MS);
+        if self.is_quiet() && !is_to_scale { StretchKind::Quiet } else { StretchKind::Eventful }
+    }
+
+    /// Sets `changed_at` to now if the new `views` show a lasting change (of members, stores or
+    /// tables) or a new operator. Free play stops when there has been neither for a long time.
     fn note_changes(&mut self, views: &[ClusterView]) {
         // PD creates an operator again after it has timed out, so an operator counts only once
         // between two lasting changes.
@@ -406,7 +410,8 @@ impl Session {
     fn mark_failure(&mut self, cluster: usize, index: usize) {
         let events = |cluster: usize| self.run.clusters()[cluster].cluster.events();
         let event = &events(cluster)[index];
-        // A `Single` failure always gets a marker, and any other kind only the first time.
+        // A failure that can repeat, such as a failed address lookup, gets a marker only the first
+        // time. A `Single` failure does not repeat, and always gets one.
         let is_new = match significance(&event.kind).failure {
             None => false,
             Some(EventFailure::Single) => true,
@@ -462,6 +467,7 @@ impl Session {
         } else {
             RECORD_EVERY_MS
         };
+        // Skip the newest view if it is temporary.
         let temporary_views = usize::from(self.is_newest_temporary);
         let last_permanent = self.timeline.frames().iter().rev().nth(temporary_views);
         now.since(last_permanent.map_or(Millis::ZERO, |frame| frame.at)) >= interval_ms
@@ -591,8 +597,9 @@ fn has_changed(old: &ClusterView, new: &ClusterView) -> bool {
     };
     let members =
         |row: &RegionRow| -> Vec<_> { row.cells.iter().map(|cell| cell.member).collect() };
+    // A row that two views share by pointer is unchanged, and needs no comparison.
     let has_same_members = |(old, new): (&Rc<RegionRow>, &Rc<RegionRow>)| {
-        Rc::ptr_eq(old, new) || old.region == new.region && members(old) == members(new)
+        Rc::ptr_eq(old, new) || (old.region == new.region && members(old) == members(new))
     };
     stores(old) != stores(new)
         || tables(old) != tables(new)

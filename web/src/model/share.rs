@@ -120,16 +120,7 @@ impl ShareDialog {
     pub(super) fn update(&mut self, msg: ShareMsg, context: &mut ShareContext<'_>) -> ShareRequest {
         let mut effects = Vec::new();
         match msg {
-            ShareMsg::Show => {
-                self.make_link(context);
-                let query = context.runs.current.to_saved_run(context.cursor).to_query();
-                self.short_address =
-                    query.map(|query| format!("{}{query}", self.lab_address(context.root)));
-                self.copied = None;
-                self.open_error = None;
-                self.is_open = true;
-                return ShareRequest::ShowDialog;
-            }
+            ShareMsg::Show => return self.open(context),
             ShareMsg::Closed => self.is_open = false,
             ShareMsg::CopyLink => {
                 // An open dialog has made its link already.
@@ -138,9 +129,10 @@ impl ShareDialog {
                 }
                 // Without a link, the dialog opens and says why.
                 if self.link_error.is_some() {
-                    return self.update(ShareMsg::Show, context);
+                    return self.open(context);
                 }
-                // A reload continues the stored run, which must not be behind the link.
+                // A reload continues the stored run and not the link in the address bar. So the run
+                // is stored first, to be at least as far as the link.
                 effects.push(Effect::PersistRuns(context.runs.journal(&[])));
                 effects.push(Effect::SetAddress(self.link.clone()));
                 effects.push(Effect::CopyToClipboard(self.link.clone()));
@@ -173,8 +165,21 @@ impl ShareDialog {
         ShareRequest::Effects(effects)
     }
 
-    /// The lab's address, on which short addresses are based: the front page would read their query
-    /// in the format of version 0.1.0. `root` is the path to the site's root, if there is a site.
+    /// Prepares the run's link and its short address, and asks the page to show the dialog.
+    fn open(&mut self, context: &mut ShareContext<'_>) -> ShareRequest {
+        self.make_link(context);
+        let query = context.runs.current.to_saved_run(context.cursor).to_query();
+        self.short_address =
+            query.map(|query| format!("{}{query}", self.lab_address(context.root)));
+        self.copied = None;
+        self.open_error = None;
+        self.is_open = true;
+        ShareRequest::ShowDialog
+    }
+
+    /// The lab's address. Short addresses use it, because the front page would read their query in
+    /// the format of version 0.1.0. `root` is the path to the site's root. Without a site, as in a
+    /// single HTML file, this is the page's own address.
     pub(super) fn lab_address(&self, root: Option<&str>) -> String {
         // The third slash of `https://host/path` ends the origin.
         let origin = self.page.match_indices('/').nth(2).map(|(end, _)| &self.page[..end]);
@@ -221,6 +226,7 @@ fn read_pasted(text: &str) -> Result<ShareRequest, Text> {
     if text.is_empty() {
         return Err(text_for_key("share-nothing-pasted"));
     }
+    // A download of all runs is read as a file, even if it could pass for an address.
     match OpenedRun::from_address(text) {
         Some(opened) if !journal::is_journal(text) => {
             Ok(ShareRequest::OpenRun(Box::new(opened?), RunKind::Viewed))

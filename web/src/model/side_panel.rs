@@ -168,7 +168,8 @@ impl Model {
 
         // The default store is the one that has failed most often to look an address up.
         let failed_lookups = view.matrix.failed_lookups.iter();
-        let most_failing = failed_lookups.max_by_key(|arc| arc.count).map(|arc| arc.from);
+        let most_failing =
+            failed_lookups.max_by_key(|lookup| lookup.count).map(|lookup| lookup.from);
         let first_store = view.matrix.stores.first().map(|store| store.id);
         let store = entity.and_then(EntityRef::store).or(most_failing).or(first_store);
 
@@ -221,8 +222,11 @@ impl Model {
 
         let tab = self.side_panel.tab;
         let focus = self.inspector_focus();
+        // At an earlier moment, the replayed copy of the run is inspected.
         let run = self.past_replay.ready_run().unwrap_or(self.runs.on_screen().run());
         let clusters = || run.clusters().iter().map(|simulated| &simulated.cluster);
+
+        // A cluster's fingerprint stands for its state, so equal inputs give the same content.
         let fingerprints = clusters().map(|cluster| cluster.fingerprint()).collect();
         let inputs = Some((tab, focus, self.lang, fingerprints));
         if self.side_panel.made_from == inputs {
@@ -240,7 +244,8 @@ impl Model {
     fn answer_why(&mut self, asked: WhyQuestion, opener: String) {
         let Some(view) = self.frame.clusters.get(asked.cluster) else { return };
         let events = self.runs.on_screen().events(asked.cluster);
-        let event = asked.question.answer(&events[..view.event_count.min(events.len())]);
+        let events_so_far = &events[..view.event_count.min(events.len())];
+        let event = asked.question.answer(events_so_far);
 
         // The search for a fix needs the simulation, which an earlier moment gets by a replay.
         let run = match self.playback.cursor {

@@ -110,6 +110,7 @@ impl SideTexts {
             self.events_key = cache_key;
         }
 
+        // The divergence is described only once the shown moment has reached it.
         let diverged_at = session.diverged_at().filter(|at| *at <= frame.at);
         let cached = self.divergence.as_ref().map(|text| (text.at, text.lang));
         if cached != diverged_at.map(|at| (at, lang)) {
@@ -175,15 +176,12 @@ fn recent_events(session: &Session, frame: &Frame, lang: Lang) -> Vec<EventItem>
     for (cluster, view) in frame.clusters.iter().enumerate() {
         let events = session.events(cluster);
         let names = TableNames::from_tables(&view.tables);
-        let newest_first = session.notable(cluster, view.event_count).iter().rev().copied();
-        // The events that a command causes at once add nothing to it. More events than are listed
-        // are taken from each cluster; the list is cut after merging.
-        let candidates = newest_first.filter(|index| !repeats_command(events, *index));
-        for index in candidates.take(MAX_EVENT_ITEMS * 2) {
+        for index in listable_events(session, cluster, view.event_count) {
             let event = &events[index];
             let is_same = |(other, _): &&mut (&Event, EventItem)| {
                 other.at == event.at && other.kind == event.kind
             };
+            // An event that another cluster has had, too, only adds this cluster to its item.
             if let Some((_, item)) = listed.iter_mut().find(is_same) {
                 if !item.clusters.contains(&cluster) {
                     item.clusters.push(cluster);
@@ -208,6 +206,20 @@ fn recent_events(session: &Session, frame: &Frame, lang: Lang) -> Vec<EventItem>
     items.stable_sort_by_key(|item| std::cmp::Reverse(item.at));
     items.truncate(MAX_EVENT_ITEMS);
     items
+}
+
+/// The indices of the newest notable events among a cluster's first `event_count`, newest first.
+/// Events that only repeat a command are left out.
+fn listable_events(
+    session: &Session,
+    cluster: usize,
+    event_count: usize,
+) -> impl Iterator<Item = usize> {
+    // Equal events merge into one item, so a cluster supplies more events than the list has items.
+    const MAX_EVENTS_PER_CLUSTER: usize = 2 * MAX_EVENT_ITEMS;
+    let events = session.events(cluster);
+    let newest_first = session.notable(cluster, event_count).iter().rev().copied();
+    newest_first.filter(move |index| !repeats_command(events, *index)).take(MAX_EVENTS_PER_CLUSTER)
 }
 
 /// Whether the event at `index` only repeats the command that has just caused it, as "store
@@ -252,8 +264,8 @@ fn divergence_text(
         let names = TableNames::from_tables(&frame.clusters[cluster].tables);
         let sentence = describe(event_by_id(session.events(cluster), event_id)?, &names, lang);
         let text = if sentence.importance == Importance::Routine {
-            // A routine event says nothing about the difference, and a cluster has no event for a
-            // bug that it avoids. So describe how it avoids the other cluster's event.
+            // This cluster has only a routine event here, because it avoids the other one's bug,
+            // and avoiding a bug causes no event. Describe how it avoids the other's event instead.
             let other_event = event_by_id(session.events(other_cluster), other_id?)?;
             let behaviors = session.behaviors()[cluster].behaviors;
             describe_fixed(&other_event.kind, &behaviors, lang)?
@@ -309,12 +321,16 @@ fn cluster_log(
     let behaviors = session.behaviors()[cluster_index].behaviors;
     let cluster = &session.run().clusters()[cluster_index].cluster;
     let to_entry = |line: RepeatedLine| {
-        let first_occurrence = log::lines(&events[line.first], &behaviors).pop()?;
-        let text = first_occurrence.with_clock_skew(cluster).to_string();
+        // The text comes from the first event that has logged this line. An event may print two
+        // lines, of which the last is shown.
+        let first_event = &events[line.first];
+        let printed_line = log::lines(first_event, &behaviors).pop()?;
+        let text = printed_line.with_clock_skew(cluster).to_string();
         let repeats =
             line.interval_ms().map(|ms| phrases::describe_repeats(line.count - 1, ms, lang));
         Some(LogEntry { file: line.file.to_string(), level: line.level, text, repeats })
     };
-    let lines = session.log(cluster_index).newest_entries(event_count, MAX_LOG_ENTRIES, is_wanted);
-    lines.into_iter().rev().filter_map(to_entry).collect()
+    let oldest_first =
+        session.log(cluster_index).newest_entries(event_count, MAX_LOG_ENTRIES, is_wanted);
+    oldest_first.into_iter().rev().filter_map(to_entry).collect()
 }

@@ -67,6 +67,7 @@ impl<A: StorageArea> RunStorage<A> {
         let mut entries: Vec<_> = values.iter().map(|value| split_time(value)).collect();
         entries.stable_sort();
 
+        // Only a tab that was reloaded or left has runs in its own storage.
         let tab_runs = self.tab.get(TAB_RUNS).or_else(|| self.tab.get(LEGACY_RUNS));
         let tab_runs = tab_runs.filter(|text| !text.is_empty());
         let previous_exit =
@@ -74,7 +75,8 @@ impl<A: StorageArea> RunStorage<A> {
 
         // The order is: this tab's runs or else the newest entry, the legacy value, and the other
         // entries. The tab's run is usually among the entries too, so duplicates are dropped.
-        let first = tab_runs.as_deref().or_else(|| entries.pop().map(|(_, text)| text));
+        let pop_newest_entry = || entries.pop().map(|(_, text)| text);
+        let first = tab_runs.as_deref().or_else(pop_newest_entry);
         let texts = first.into_iter().chain(self.legacy.as_deref());
         let texts = texts.chain(entries.into_iter().map(|(_, text)| text));
         let mut seen_keys = BTreeSet::new();
@@ -89,6 +91,7 @@ impl<A: StorageArea> RunStorage<A> {
         let runs: Vec<(String, JournalSection)> =
             runs.map(|run| (storage_key(&run), run)).collect();
         let is_shared_saved = self.save_shared(&runs, unix_ms);
+        // `known_keys` now lists the runs that `localStorage` has.
         let are_own_runs_saved = runs
             .iter()
             .all(|(key, run)| run.kind() != RunKind::Own || self.known_keys.contains(key));
@@ -104,7 +107,8 @@ impl<A: StorageArea> RunStorage<A> {
         if self.tab.set(TAB_RUNS, &journal::join(tab_runs.into_iter())) {
             self.tab.remove(LEGACY_RUNS);
         } else if is_shared_saved {
-            // A reload must not prefer an outdated copy to the shared one.
+            // The tab's copy could not be updated. Remove it, or a reload would prefer it to the
+            // newer shared entry.
             self.tab.remove(TAB_RUNS);
             self.tab.remove(LEGACY_RUNS);
         }
@@ -114,6 +118,30 @@ impl<A: StorageArea> RunStorage<A> {
     /// Brings `localStorage` up to date with the journal's `runs`, each with its key. If that
     /// fails, leaves it as it was and returns `false`.
     fn save_shared(&mut self, runs: &[(String, JournalSection)], unix_ms: u64) -> bool {
+        let (writes, wanted_keys) = self.plan_writes(runs, unix_ms);
+        let removals = plan_removals(&self.known_keys, &wanted_keys, self.may_remove_legacy());
+
+        // If the storage is full, try again with the removals first, which make room. That is safe
+        // only if they can be undone, and so not where the browser refuses every write.
+        let mut is_saved = apply_all(&self.shared, writes.iter().chain(&removals).cloned());
+        if !is_saved && is_writable(&self.shared) {
+            is_saved = apply_all(&self.shared, removals.into_iter().chain(writes));
+        }
+        if is_saved {
+            self.known_keys = wanted_keys;
+            self.legacy = None;
+        }
+        is_saved
+    }
+
+    /// Returns the writes that `localStorage` needs for the journal's `runs`, and the keys of all
+    /// the entries that this tab has afterwards. The current run, which is the first, is always
+    /// written, and any other only if it is new.
+    fn plan_writes<'a>(
+        &mut self,
+        runs: &'a [(String, JournalSection)],
+        unix_ms: u64,
+    ) -> (Vec<Change<'a>>, BTreeSet<String>) {
         let mut wanted_keys = BTreeSet::new();
         let mut writes = Vec::new();
         for (index, (key, run)) in runs.iter().enumerate() {
@@ -128,32 +156,20 @@ impl<A: StorageArea> RunStorage<A> {
                 self.known_keys.remove(key);
             }
             if is_current || !self.known_keys.contains(key) {
-                // The times preserve the journal's order: the newest run, then oldest first.
-                let age = if is_current { 0 } else { runs.len() - index };
-                let time = unix_ms.saturating_sub(age as u64);
+                // Entries are loaded in the order of their times. The current run gets the present
+                // time, and the others a few milliseconds less, rising in the journal's order.
+                let age_ms = if is_current { 0 } else { runs.len() - index };
+                let time = unix_ms.saturating_sub(age_ms as u64);
                 writes.push((key.as_str(), Some(format!("{time}\n{run}"))));
             }
         }
+        (writes, wanted_keys)
+    }
 
-        // Remove the entries that this tab knows and no longer has. `None` removes a key.
-        let mut removals: Vec<(&str, Option<String>)> =
-            self.known_keys.difference(&wanted_keys).map(|key| (key.as_str(), None)).collect();
-        // A tab of an earlier version may have written the legacy value again since it was read.
-        if self.legacy.is_some() && self.legacy == self.shared.get(LEGACY_RUNS) {
-            removals.push((LEGACY_RUNS, None));
-        }
-
-        // If the storage is full, try again with the removals first, which make room. That is safe
-        // only if they can be undone, and so not where the browser refuses every write.
-        let mut is_saved = apply_all(&self.shared, writes.iter().chain(&removals).cloned());
-        if !is_saved && is_writable(&self.shared) {
-            is_saved = apply_all(&self.shared, removals.into_iter().chain(writes));
-        }
-        if is_saved {
-            self.known_keys = wanted_keys;
-            self.legacy = None;
-        }
-        is_saved
+    /// Whether the legacy value is still the one whose runs this tab has read. A tab of an earlier
+    /// version may have written it again since.
+    fn may_remove_legacy(&self) -> bool {
+        self.legacy.is_some() && self.legacy == self.shared.get(LEGACY_RUNS)
     }
 
     /// Removes a run at the user's request, even if nothing can be written.
@@ -174,16 +190,31 @@ impl<A: StorageArea> RunStorage<A> {
     }
 }
 
+/// A storage key with its new value. `None` removes the key.
+type Change<'a> = (&'a str, Option<String>);
+
+/// The changes that remove the `known` keys that are no longer `wanted`, and optionally the legacy
+/// value.
+fn plan_removals<'a>(
+    known: &'a BTreeSet<String>,
+    wanted: &'a BTreeSet<String>,
+    removes_legacy: bool,
+) -> Vec<Change<'a>> {
+    let mut removals: Vec<Change<'a>> =
+        known.difference(wanted).map(|key| (key.as_str(), None)).collect();
+    if removes_legacy {
+        removals.push((LEGACY_RUNS, None));
+    }
+    removals
+}
+
 fn is_writable(area: &impl StorageArea) -> bool {
     apply_all(area, [(PROBE, Some(String::new())), (PROBE, None)].into_iter())
 }
 
 /// Sets each key to its value, or removes it for `None`. If one write fails, undoes the earlier
 /// changes and returns `false`.
-fn apply_all<'a>(
-    area: &impl StorageArea,
-    changes: impl Iterator<Item = (&'a str, Option<String>)>,
-) -> bool {
+fn apply_all<'a>(area: &impl StorageArea, changes: impl Iterator<Item = Change<'a>>) -> bool {
     let apply = |key: &str, value: Option<String>| match value {
         Some(value) => area.set(key, &value),
         None => {

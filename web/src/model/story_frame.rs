@@ -93,7 +93,8 @@ impl Model {
             return Some("ready".to_owned());
         }
 
-        // Until the reader acts, the story keeps the step's own text.
+        // The story shows the step's own text. No `say` replaces it until the reader has acted and
+        // so has left the step.
         let keeps_step_text = shows_step && frame.last_say_line.is_empty();
         if !frame.is_live || keeps_step_text {
             return None;

@@ -249,6 +249,7 @@ impl Model {
             clusters: compared_clusters(&current.scenario),
             ..current.record().into_owned()
         };
+        // The first inputs are the tour's steps. The next input is the visitor's first action.
         let is_step =
             |input: &&scenario::RecordedInput| matches!(input.action, RunInput::StartStep(_));
         let step_count = record.inputs.iter().take_while(is_step).count();

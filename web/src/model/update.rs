@@ -38,13 +38,15 @@ impl Model {
             return self.handle_library(LibraryMsg::Fetch);
         }
 
-        // Scrubbing leaves the action bar and the inspector behind, and the handler may read them.
+        // While the timeline is dragged (scrubbed), the action bar and the inspector are not
+        // updated. Catch up as soon as that ends, because the message's handler may read them.
         let has_scrubbing_ended = self.playback.track_scrubbing(&msg);
         if has_scrubbing_ended {
             self.invalidate(Derived::Texts);
             self.refresh();
         }
 
+        // The activity, such as a lesson or a drill, may replace or ignore the message.
         let mut update = match self.activity().filter(msg, || self.is_in_exercise()) {
             Some(msg) => self.route(msg),
             None => Update::nothing(),

@@ -78,7 +78,7 @@ impl SplitSearch {
     /// clusters differ, and either are at rest or have differed for a long time.
     pub(super) fn search(&mut self, timeline: &Timeline) {
         let frames = timeline.frames();
-        // A command can replace the view of the moment that was searched last.
+        // The moment that was searched last is searched again: a command may have changed its view.
         let first_new = frames.partition_point(|frame| frame.at < self.searched_to);
         for frame in &frames[first_new..] {
             if self.split_at.is_some() {
@@ -232,13 +232,13 @@ impl SceneChooser {
     pub(super) fn choose_scene(&mut self, session: &Session, frame: &Frame, cues: &SceneCues) {
         let views: Vec<&ClusterView> = frame.clusters.iter().collect();
 
-        // A step with a `look` line decides. Otherwise the events do, unless the mouse is over the
-        // live scene, where `pinned_stores` is set.
+        // A step with a `look` line decides, and otherwise the events do. While the mouse is over
+        // the newest moment's scene, that scene stays, so that nothing moves under the pointer.
         let scene_step = cues.staged.filter(|staged| !staged.step_in(session).scenes.is_empty());
+        let is_mouse_over = self.pinned_stores.is_some();
         if let Some(scene_step) = scene_step {
             self.follow_step(scene_step, session, cues.is_in_course);
-        } else if self.pinned_stores.is_none() || cues.is_looking_back {
-            // An earlier moment follows its events even under the mouse.
+        } else if !is_mouse_over || cues.is_looking_back {
             self.follow_events(&views, frame.at, session, cues);
         }
 
@@ -249,18 +249,10 @@ impl SceneChooser {
         }
         scene = self.overrides.apply_to(scene);
 
-        // The number of clusters and the visitor's wish override the step's choice of panels.
-        self.sides = match self.sides {
-            _ if views.len() == 1 => ShownPanels::Shared,
-            _ if self.wants_both || views.len() > 2 => ShownPanels::All,
-            // One picture cannot stand for clusters that look different.
-            ShownPanels::Shared if !are_alike(frame) => {
-                ShownPanels::One(self.single_cluster.min(views.len() - 1))
-            }
-            sides @ (ShownPanels::Shared | ShownPanels::One(_) | ShownPanels::All) => sides,
-        };
+        self.sides = self.adjusted_sides(frame);
 
-        // Side by side, free play points out the measure in which the clusters differ.
+        // Side by side, free play points out the measure in which the clusters differ. It is
+        // updated only when they are at rest, so that it does not change with each passing event.
         if self.sides == ShownPanels::All && scene_step.is_none() {
             if self.measure.is_none() || views.iter().all(|view| is_at_rest(view)) {
                 self.measure = differing_measure(&views, &scene);
@@ -270,12 +262,28 @@ impl SceneChooser {
         self.scene = scene;
     }
 
+    /// The sides that the step or the events have chosen, adjusted to the number of clusters and to
+    /// the visitor's wish to see them all.
+    fn adjusted_sides(&self, frame: &Frame) -> ShownPanels {
+        let cluster_count = frame.clusters.len();
+        match self.sides {
+            _ if cluster_count == 1 => ShownPanels::Shared,
+            _ if self.wants_both || cluster_count > 2 => ShownPanels::All,
+            // One picture cannot stand for clusters that look different.
+            ShownPanels::Shared if !are_alike(frame) => {
+                ShownPanels::One(self.single_cluster.min(cluster_count - 1))
+            }
+            sides @ (ShownPanels::Shared | ShownPanels::One(_) | ShownPanels::All) => sides,
+        }
+    }
+
     /// Takes the base scene and the sides from the `look` line of a step.
     fn follow_step(&mut self, scene_step: SceneStep, session: &Session, is_in_course: bool) {
         let step = scene_step.step_in(session);
         let mut scene = staging::scene_for_step(session.run().scenario(), step).unwrap_or_default();
         if is_in_course && !scene_step.is_done && scene.subject != SceneSubject::Lookups {
-            // The stores that the result points at would answer the lesson's question.
+            // The scene highlights the stores that the step's result is about. Before the step has
+            // ended, that would give away the answer to the lesson's question.
             scene.stores.clear();
         }
         self.base_scene = scene;

@@ -37,10 +37,10 @@ pub(crate) enum ComparisonReport {
 impl fmt::Display for ComparisonReport {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            ComparisonReport::Progress(ComparisonProgress { stage, done, total: of }) => {
+            ComparisonReport::Progress(ComparisonProgress { stage, done, total }) => {
                 let keyword =
                     if *stage == ComparisonStage::Releases { "played" } else { "checked" };
-                write!(f, "{keyword}\n{done} {of}")
+                write!(f, "{keyword}\n{done} {total}")
             }
             ComparisonReport::Compared(comparison) => write!(f, "compared\n{comparison}"),
             ComparisonReport::Failed => f.write_str("failed"),

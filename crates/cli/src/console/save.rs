@@ -27,8 +27,8 @@ fn is_saved_run(text: &str) -> bool {
     // A saved run is its scenario, followed by a `run` line and the record.
     let Some((scenario_part, _)) = text.split_once("\nrun\n") else { return false };
     SavedRun::from_file("", text).is_ok_and(|SavedRun { scenario, .. }| {
-        // A library scenario is saved in full, in the wording of the version that saved it. So its
-        // text cannot be compared with the current one.
+        // A scenario of the library was saved in full (with its title) by some version of
+        // RegionScope, whose wording may differ from today's. So accept it without comparing texts.
         let is_from_library =
             revision::original(&scenario).is_some() && scenario_part.contains("\ntitle");
         is_from_library || scenario_part == scenario.to_string()

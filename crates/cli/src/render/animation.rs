@@ -25,7 +25,8 @@ type Color = [u8; 3];
 
 /// Encodes the frames as a GIF file that loops forever.
 pub(super) fn encode_gif(frames: &[SlideFrame], painter: &Painter) -> Result<Vec<u8>> {
-    // The palette comes from the still frames. Those of a movement use the nearest colors.
+    // Build the palette from the frames in which nothing moves. The frames in between, which show
+    // transitions, are drawn with the nearest colors of that palette.
     let paint = |frame: &SlideFrame| painter.paint(&frame.svg, WIDTH.into());
     let stills = frames.iter().filter(|frame| frame.is_still).map(paint);
     let mut palette = Palette::from_pictures(&stills.collect::<Result<Vec<_>>>()?);
@@ -36,7 +37,8 @@ pub(super) fn encode_gif(frames: &[SlideFrame], painter: &Painter) -> Result<Vec
     encoder.set_repeat(gif::Repeat::Infinite)?;
     encoder.write_raw_extension(gif::Extension::Comment.into(), &[WATERMARK.as_bytes()])?;
 
-    // No pixel has the index `UNCHANGED`, so the first frame is stored in full.
+    // `on_screen` has the palette index of each pixel after the frames so far. No real color has
+    // the index `UNCHANGED`, so every pixel of the first frame counts as changed.
     let mut on_screen = vec![UNCHANGED; usize::from(WIDTH) * usize::from(HEIGHT)];
     for frame in frames {
         // Make the pixels that are already on the screen transparent.

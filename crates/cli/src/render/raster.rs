@@ -65,18 +65,7 @@ impl Painter {
             monospace.unwrap_or(family)
         );
 
-        // A label with a symbol that its family lacks, such as ✓, is set in the first face that has
-        // the symbol. So sort the upright, regular faces of the preferred families to the front.
-        let mut faces: Vec<_> = fonts.faces().cloned().collect();
-        faces.sort_by_key(|face| {
-            let is_family = |name: &&str| face.families.iter().any(|(family, _)| family == name);
-            let rank = preferred.iter().position(is_family).unwrap_or(preferred.len());
-            (rank, face.style != Style::Normal, face.weight.0.abs_diff(REGULAR_WEIGHT))
-        });
-        let mut sorted = Database::new();
-        for face in faces {
-            sorted.push_face_info(face);
-        }
+        let sorted = sort_faces(&fonts, &preferred);
         let fonts = FontdbResolver::new(|| Arc::new(sorted));
         Ok(Painter { fonts, style_sheet, missing_characters: Mutex::default() })
     }
@@ -101,6 +90,23 @@ impl Painter {
         resvg::render(&tree, Transform::from_scale(scale, scale), &mut pixels.as_mut());
         Ok(pixels)
     }
+}
+
+/// A copy of `fonts` in which the upright, regular faces of the `preferred` families come first.
+/// The order matters, because a label with a symbol that its family lacks, such as ✓, is set in
+/// the first face that has the symbol.
+fn sort_faces(fonts: &Database, preferred: &[&str]) -> Database {
+    let mut faces: Vec<_> = fonts.faces().cloned().collect();
+    faces.sort_by_key(|face| {
+        let is_family = |name: &&str| face.families.iter().any(|(family, _)| family == name);
+        let rank = preferred.iter().position(is_family).unwrap_or(preferred.len());
+        (rank, face.style != Style::Normal, face.weight.0.abs_diff(REGULAR_WEIGHT))
+    });
+    let mut sorted = Database::new();
+    for face in faces {
+        sorted.push_face_info(face);
+    }
+    sorted
 }
 
 impl FontResolver for Painter {

@@ -62,6 +62,7 @@ pub(super) fn read(reader: &mut Reader, name: &str, input: &mut dyn Read) -> io:
     read_with_limit(reader, name, input, MAX_UNPACKED_BYTES)
 }
 
+/// Like `read`, but an archive may unpack to at most `max_bytes`.
 fn read_with_limit(
     reader: &mut Reader,
     name: &str,
@@ -87,6 +88,7 @@ impl Unpacker<'_> {
     fn read_file(&mut self, name: &str, input: &mut dyn Read, layers: usize) -> io::Result<()> {
         let mut head = Vec::new();
         input.take(HEAD_BYTES).read_to_end(&mut head)?;
+        // Put the head back in front, so that the file is read from its beginning.
         let input = &mut head.as_slice().chain(input);
 
         // A tar header is padded with zero bytes, unlike a text that happens to contain `ustar`.
@@ -125,7 +127,8 @@ impl Unpacker<'_> {
     fn read_gzip(&mut self, name: &str, input: &mut dyn Read, layers: usize) -> io::Result<()> {
         let mut unpacked = BudgetedReader(MultiGzDecoder::new(input), self.budget);
         self.read_file(name, &mut unpacked, layers)?;
-        // The checksum comes last, and tar stops reading before it.
+        // gzip's checksum comes last, and a tar archive inside is not read that far. Read the rest,
+        // so that the decoder verifies the checksum.
         io::copy(&mut unpacked, &mut io::sink()).map(drop)
     }
 
@@ -161,6 +164,7 @@ impl Unpacker<'_> {
     /// Reads each file of a zip archive, which is loaded whole because its directory comes last.
     fn read_zip(&mut self, name: &str, input: &mut dyn Read, layers: usize) -> io::Result<()> {
         let mut bytes = Vec::new();
+        // Reading one byte beyond the limit shows whether the file exceeds it.
         let length = input.take(MAX_ZIP_BYTES + 1).read_to_end(&mut bytes)?;
         if length as u64 > MAX_ZIP_BYTES {
             return Err(self.budget.fail(ArchiveFault::ZipTooLarge));

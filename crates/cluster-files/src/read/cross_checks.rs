@@ -54,6 +54,8 @@ pub(super) fn find_problems(snapshot: &Snapshot) -> Vec<Problem> {
         problems.push(Problem::Gaps { count: gaps });
     }
 
+    // Stores whose state no file gives. Those that have yet to report to a new PD leader are left
+    // to the problem `NewLeader`.
     let without_state =
         snapshot.stores.values().filter(|store| store.status.is_none() && !store.is_unreported);
     let stores: Vec<StoreId> = without_state.map(|store| store.meta.id).collect();
@@ -61,6 +63,7 @@ pub(super) fn find_problems(snapshot: &Snapshot) -> Vec<Problem> {
         problems.push(Problem::UnknownStates { stores });
     }
 
+    // Stores that hold peers, but are missing from the list of stores.
     let peers = snapshot.regions.iter().flat_map(|region| &region.peers);
     let unlisted = peers.filter(|peer| !snapshot.stores.contains_key(&peer.store));
     let unlisted: BTreeSet<StoreId> = unlisted.map(|peer| peer.store).collect();
@@ -107,7 +110,8 @@ fn check_reported_down(snapshot: &Snapshot) -> Option<Problem> {
         return None;
     }
 
-    // Down voters must outnumber working ones four to one, and be at least a fifth of all.
+    // A store has failed if its down voters outnumber its working ones four to one. They must also
+    // be a fifth of all its voters, since those in Regions that cannot report count as neither.
     let counts = count_suspect_voters(snapshot, &down_voters);
     down_voters.retain(|store, down| {
         let VoterCounts { total, working } = counts[store];
@@ -125,7 +129,8 @@ struct VoterCounts {
     working: u64,
 }
 
-/// Counts the voters on each suspect store: one that is not Up, or is among `down_voters`.
+/// Counts all voters, and the working ones, on each store that may have failed: one that is not Up,
+/// or is among `down_voters`. Many working voters show that a store has not failed after all.
 fn count_suspect_voters(
     snapshot: &Snapshot,
     down_voters: &BTreeMap<StoreId, u64>,
@@ -136,8 +141,9 @@ fn count_suspect_voters(
 
     let mut counts: BTreeMap<StoreId, VoterCounts> = BTreeMap::new();
     for region in &snapshot.regions {
-        // A Region that has lost its majority has no leader to report down peers, so its silence
-        // proves nothing.
+        // A voter that is not reported down is known to work only if its Region has a leader, which
+        // would report it. A leader is assumed if a majority of voters is on unsuspected stores, or
+        // if any voter is reported down, since only a leader makes such a report.
         let voters = || region.peers.iter().filter(is_voter);
         let has_majority = 2 * voters().filter(is_suspect).count() < voters().count();
         let can_report = has_majority || voters().any(is_down);
@@ -150,15 +156,16 @@ fn count_suspect_voters(
     counts
 }
 
-/// Whether an Up store reaches PD, while other stores do not reach it. That is so if it had
-/// already failed when the list of stores was saved: the list shows no leader on it, or a log shows
+/// Whether an Up store reaches PD, while other stores do not reach it. That is so if its peers had
+/// already lost contact when PD listed it as Up: the list shows no leader on it, or a log shows
 /// failing connections to it at that time.
 fn is_cut_off_from_stores(snapshot: &Snapshot, store: StoreId) -> bool {
     if snapshot.stores[&store].leader_count == Some(0) {
         return true;
     }
     let Some(now) = snapshot.now_ms else { return false };
-    // A connection is tried every 5 s, and a heartbeat is at most 10 s old.
+    // `now` is the time of the latest store heartbeat, so the list was saved up to 10 s later. A
+    // connection is retried every 5 s, so a lasting failure is logged within this window.
     let around_now = now.saturating_sub(MINUTE)..=now.saturating_add(10 * SECOND);
     snapshot.log_matches.iter().any(|log_match| {
         log_match.message == LogMessage::ConnectFailed(store)
@@ -175,9 +182,10 @@ fn peers_by_store(snapshot: &Snapshot) -> BTreeMap<StoreId, u64> {
     counts
 }
 
-/// Finds the Up stores of whose reported Regions more than a fifth are not in the list. A small
-/// difference is normal, as Regions split, merge and move while two files are saved. A reported
-/// count that is too low proves nothing: PD 8.5 shows too few for a while after a recovery.
+/// Finds the Up stores that report far more Regions than the list of Regions shows on them: over a
+/// fifth are missing. A small difference is normal, as Regions split, merge and move while two
+/// files are saved. A store that reports fewer Regions than are listed is not a problem, because
+/// PD 8.5 shows too low a count for a while after a recovery.
 fn check_region_counts(snapshot: &Snapshot) -> Option<Problem> {
     let listed = peers_by_store(snapshot);
     let lacks_many = |id: &StoreId| {

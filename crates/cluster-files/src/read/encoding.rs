@@ -20,7 +20,8 @@ pub fn decode(bytes: &[u8]) -> Option<String> {
     (!has_errors).then(|| text.into_owned())
 }
 
-/// Maps by hand: a lookup by label would link the tables of every encoding into the planner.
+/// The `encoding_rs` tables for an encoding. Looking them up by label instead would link the tables
+/// of every encoding into the binary.
 fn encoding_tables(encoding: Encoding) -> &'static encoding_rs::Encoding {
     match encoding {
         Encoding::Utf8 => UTF_8,
@@ -51,10 +52,10 @@ impl DecodingReader<'_> {
     /// UTF-16, and how its lines end.
     pub(super) fn new<'a>(head: &[u8], input: &'a mut dyn Read) -> DecodingReader<'a> {
         let decoder = Encoding::utf16(head).map(new_decoder);
-        // Ignore a carriage return in the last three bytes. Its line feed may lie beyond the head,
-        // since the pair takes four bytes in UTF-16.
-        let has_bare_returns =
-            head[..head.len().saturating_sub(3)].contains(&b'\r') && !head.contains(&b'\n');
+        // Lines end with a bare carriage return if the head has one, but no line feed. Ignore the
+        // last three bytes: CR LF takes four bytes in UTF-16, so the LF may lie beyond the head.
+        let searched = &head[..head.len().saturating_sub(3)];
+        let has_bare_returns = searched.contains(&b'\r') && !head.contains(&b'\n');
         DecodingReader {
             input,
             decoder,
@@ -67,8 +68,9 @@ impl DecodingReader<'_> {
     /// Decodes `bytes` and the next chunk of the input into `self.text`. Unless the input is
     /// UTF-16, the first call decides between UTF-8 and GBK.
     fn decode_chunk(&mut self, mut bytes: Vec<u8>) -> io::Result<()> {
-        self.has_ended =
-            self.input.take(CHUNK_BYTES).read_to_end(&mut bytes)? < CHUNK_BYTES as usize;
+        let bytes_read = self.input.take(CHUNK_BYTES).read_to_end(&mut bytes)?;
+        self.has_ended = bytes_read < CHUNK_BYTES as usize;
+
         let decoder =
             self.decoder.get_or_insert_with(|| new_decoder(Encoding::utf8_or_gbk(&bytes)));
         let capacity = decoder.max_utf8_buffer_length(bytes.len()).expect("a chunk is small");

@@ -144,20 +144,8 @@ impl<'a> FileParser<'a> {
             }
 
             let line = source.line();
-            let is_at_start = source.is_at_line_start();
-            let is_last = is_at_start && source.is_in_last_line();
-            // The columns in a query that is spread over lines must not pass for a CSV header.
-            let is_query = !table.is_open()
-                && self.origin.is_in_query()
-                && looks_like_query_columns(source.peek_line());
-            // Only a JSON value can end in the middle of a line.
-            let kind = if !is_at_start {
-                line::classify_after_value(next_byte)
-            } else if !is_query && table.claims_line(source.peek_line(), is_last) {
-                LineKind::Row
-            } else {
-                line::classify(source.peek_line())
-            };
+            let is_last = source.is_at_line_start() && source.is_in_last_line();
+            let kind = self.classify_next(source, next_byte, &mut table, is_last);
 
             match kind {
                 LineKind::Blank => source.skip_line(),
@@ -204,9 +192,35 @@ impl<'a> FileParser<'a> {
         self.end_table(&mut table, None, last_line);
     }
 
+    /// Decides which parser gets the input that begins with `next_byte`. `is_last` says that this
+    /// is the last line of the file.
+    fn classify_next(
+        &self,
+        source: &mut ByteSource<'_>,
+        next_byte: u8,
+        table: &mut TableParser,
+        is_last: bool,
+    ) -> LineKind {
+        let is_at_start = source.is_at_line_start();
+        // The columns in a query that is spread over lines must not pass for a CSV header.
+        let is_query = !table.is_open()
+            && self.origin.is_in_query()
+            && looks_like_query_columns(source.peek_line());
+
+        if !is_at_start {
+            // Only a JSON value can end in the middle of a line.
+            line::classify_after_value(next_byte)
+        } else if !is_query && table.claims_line(source.peek_line(), is_last) {
+            LineKind::Row
+        } else {
+            line::classify(source.peek_line())
+        }
+    }
+
     /// Ends the open table, if any, and with it the answer to the last command. `row_count` is
     /// from the client's line `3 rows in set`.
     fn end_table(&mut self, table: &mut TableParser, row_count: Option<u64>, line: u64) {
+        // The table parser calls back only if a table was open.
         let mut was_open = false;
         table.end(row_count, &mut |event| {
             was_open = true;
@@ -244,22 +258,14 @@ impl<'a> FileParser<'a> {
         line: u64,
     ) {
         let text = &line::without_colours(text);
-        // A table of `tiup cluster display` that lacks its footer was cut.
+        // Track whether a table of `tiup cluster display` is open. If it still is at the end of the
+        // file, it was cut.
         if tiup::is_table_header(text) || tiup::is_table_footer(text) {
             self.is_in_node_table = tiup::is_table_header(text);
         }
 
         if let Some(count) = table::parse_row_count(text) {
-            // `Empty set` is useful in one case: it says that no table has a TiFlash replica.
-            let is_empty_replica_list = count == 0
-                && self.origin.mentions("tiflash")
-                && self.origin.mentions("replica")
-                && !self.origin.is_filtered_query();
-            self.end_table(table, Some(count), line);
-            self.has_tiflash_replicas |= is_empty_replica_list;
-            self.is_used |= is_empty_replica_list;
-            self.note_unused(if count == 0 { ContentKind::EmptyAnswer } else { ContentKind::Text });
-            self.origin.end_answer();
+            self.handle_row_count(count, table, line);
         } else if let Some(node) = DisplayedNode::parse(text) {
             self.reader.stores.tiup_nodes.insert(node);
             self.is_used = true;
@@ -285,6 +291,21 @@ impl<'a> FileParser<'a> {
             self.origin.handle_line(text);
             self.note_unused(kind);
         }
+    }
+
+    /// Handles the line with which MySQL's client ends a result: `3 rows in set`, or `Empty set`.
+    fn handle_row_count(&mut self, count: u64, table: &mut TableParser, line: u64) {
+        // `Empty set` is useful in one case: it says that no table has a TiFlash replica.
+        let is_empty_replica_list = count == 0
+            && self.origin.mentions("tiflash")
+            && self.origin.mentions("replica")
+            && !self.origin.is_filtered_query();
+        self.end_table(table, Some(count), line);
+        self.has_tiflash_replicas |= is_empty_replica_list;
+        self.is_used |= is_empty_replica_list;
+
+        self.note_unused(if count == 0 { ContentKind::EmptyAnswer } else { ContentKind::Text });
+        self.origin.end_answer();
     }
 
     pub(super) fn file_line(&self, line: u64) -> FileLine {
@@ -351,20 +372,26 @@ impl<'a> FileParser<'a> {
         problems
     }
 
-    /// Hands the file's results and problems over to the reader.
-    fn finish(mut self) {
-        // Only now are all rows of each Region known.
+    /// Hands over the Regions that were assembled from rows of `tikv_region_peers`. Their rows can
+    /// be anywhere in the file, so the Regions are complete only at its end.
+    fn finish_regions_from_rows(&mut self) {
         for (_, parsed) in std::mem::take(&mut self.regions_from_rows) {
             if pd::are_valid_peers(&parsed.region.peers) {
                 self.reader.regions.push(parsed);
             } else {
-                // A Region's rows can be anywhere in the file, so point at the first line.
+                // No single row is at fault, so point at the first line of the file.
                 self.note_unreadable(ListKind::Regions, 1);
             }
         }
+    }
+
+    /// Hands the file's results and problems over to the reader.
+    fn finish(mut self) {
+        self.finish_regions_from_rows();
         self.is_used |= self.log.is_read;
 
-        // A missing replica or rule means something only if its list is known to be complete.
+        // A diagnosis may conclude that a table has no TiFlash replica, or that no rule exists,
+        // only from a list that is known to be complete.
         let has_replicas = self.has_tiflash_replicas && self.is_intact(ListKind::Tables);
         let has_rules =
             self.is_intact(ListKind::Rules) && rules::cover_all_keys(&self.listed_rules);

@@ -126,7 +126,8 @@ impl<'a> Value<'a> {
 
     /// How many objects a list has: those that were consumed, and those still on the tape.
     pub(super) fn len(self) -> u64 {
-        let remaining = self.children().filter(|child| child.text().is_none());
+        let is_container = |child: &Value<'_>| child.text().is_none();
+        let remaining = self.children().filter(is_container);
         u64::from(self.node().consumed_count) + remaining.count() as u64
     }
 
@@ -184,7 +185,8 @@ impl<'a> Value<'a> {
 }
 
 /// Reads one top-level value. Each list element, each member whose name begins with a digit, and
-/// the value itself are offered to `consume` as soon as they end. It returns whether it used them.
+/// the value itself are offered to `consume` as soon as they end. `consume` returns whether it used
+/// the value.
 ///
 /// Returns false if the value is deeper or larger than anything that PD prints. The rest of the
 /// line is skipped then.
@@ -295,9 +297,10 @@ impl Parser<'_, '_> {
         }
     }
 
-    /// Handles `{` or `[`.
+    /// Handles `{` or `[`: adds an object or array to the tape, and makes it the innermost one.
     fn open_container(&mut self, json_type: JsonType) {
-        // A member without a name means that the object was cut, and the next element begins.
+        // Inside an object, a value needs a member name. If there is none, the object was cut, and
+        // this bracket begins the next element of the list around it. Close the cut objects.
         if self.name_start.is_none() && self.innermost_type() == Some(JsonType::Object) {
             while self.innermost_type() == Some(JsonType::Object) {
                 self.close_innermost_as_incomplete();
@@ -349,7 +352,8 @@ impl Parser<'_, '_> {
     }
 
     /// Offers a finished value to the callback, and removes it from the tape if it is consumed.
-    /// Members stay with their object, except those of a map whose keys are IDs.
+    /// Members of an object are not offered, since the callback needs them to recognise the object.
+    /// The exception is a member named by an ID, which is an entry of a map.
     fn offer(&mut self, index: usize) {
         let value = Value { tape: self.tape, index };
         let is_member = self.innermost_type().is_some_and(|parent| parent != JsonType::Array);
@@ -389,7 +393,8 @@ impl Parser<'_, '_> {
             return self.push_scalar(JsonType::String, start, has_end);
         }
 
-        // Make up for the missing opening brace.
+        // A member name at the top level belongs to an object whose opening brace was cut off, so
+        // open that object now.
         if self.open_nodes.is_empty() {
             let is_complete = true;
             let index = self.push_node(JsonType::Object, start, is_complete);
@@ -489,12 +494,14 @@ impl Parser<'_, '_> {
             return self.push_scalar(JsonType::Literal, start as u32, has_end);
         }
 
+        // Discard the word. Digits at the start of a line, where no value is due, are the rest of a
+        // number that the terminal wrapped.
         self.tape.text.truncate(start);
-        // This is the rest of a number that was wrapped from the line before.
         if starts_line && is_number && matches!(self.source.peek(), Some(b',' | b'}')) {
             self.note_damage(DamageCause::Wrapped);
         }
-        // A line of prose between members loses no data, but a stray word may.
+        // A line of prose between members can be skipped without loss. Any other stray word may be
+        // what is left of a member.
         if starts_line && !is_json {
             self.source.skip_line();
         } else {
@@ -516,6 +523,8 @@ impl Parser<'_, '_> {
             return self.source.skip_line();
         }
 
+        // A curly quote, or a stray character in the middle of a line, means damaged JSON. Skip one
+        // byte and try again.
         let is_curly_quote = self.source.is_next("“".as_bytes());
         if is_curly_quote {
             self.note_damage(DamageCause::CurlyQuotes);

@@ -43,7 +43,8 @@ pub(super) enum MaskedState {
 }
 
 impl FileParser<'_> {
-    /// Passes a value to the handler that its first distinctive field selects.
+    /// Passes a value to the handler that its first distinctive field selects. Returns whether the
+    /// value was consumed.
     pub(super) fn handle_value(&mut self, value: Value<'_>) -> bool {
         let handler = value.children().find_map(|member| match member.name() {
             b"peers" | b"peer_stores" => {
@@ -75,6 +76,7 @@ impl FileParser<'_> {
 
         let mut is_consumed = match handler {
             Some(handle) => handle(self, value),
+            // A top-level string has no fields, but may be a line of a recovery stage.
             None => value.is_outermost() && self.handle_recovery_line(value),
         };
         if value.is_outermost() {
@@ -93,11 +95,13 @@ impl FileParser<'_> {
         if value.is_complete() {
             members.into_iter().for_each(|member| self.reader.pd_members.add(member));
         } else {
-            // An exported answer that ends before any list begins is a failed export, too.
+            // A cut list of members is a failed export. So is a file with an export's name that
+            // ends before any list begins.
             let is_cut_export = self.current_list.is_none() && self.origin.is_named_like_export();
             self.is_cut |= !members.is_empty() || is_cut_export;
         }
 
+        // Rows and rules come in a bare array without a `count`, so only a missing end shows a cut.
         // Check children, too: an exporter may put the rows into a member named after the query.
         let is_complete = value.is_complete() && value.children().all(Value::is_complete);
         let is_row_or_rule_list = !is_consumed && (has_rows || !rules.is_empty());
@@ -108,7 +112,8 @@ impl FileParser<'_> {
         // Only an unfiltered array whose elements were all consumed can be the list of all rules.
         let is_filtered =
             self.origin.command_contains_any(&["--group", "--region", "--id", "/rules/"]);
-        if value.is_array() && value.children().next().is_none() && !is_filtered {
+        let are_all_consumed = value.children().next().is_none();
+        if value.is_array() && are_all_consumed && !is_filtered {
             self.listed_rules.extend(rules);
         }
 
@@ -213,7 +218,8 @@ impl FileParser<'_> {
     }
 
     /// Handles the object around a list of stores or Regions, whose elements were offered before.
-    /// Notes if the list is cut, or has fewer entries than its `count` says.
+    /// Notes if the list is cut, or has fewer entries than its `count` says. Returns false if the
+    /// object turns out to have no such list.
     fn handle_list(&mut self, value: Value<'_>) -> bool {
         let count = value.get("count").and_then(Value::number);
         // Go prints an empty list as `null`, so only the count shows it.
@@ -251,8 +257,9 @@ impl FileParser<'_> {
         is_list
     }
 
-    /// Whether an answer with the count 0 is taken for that of `store check Tombstone`. Any empty
-    /// list of stores is, unless its command or file names another state.
+    /// Whether an answer with the count 0 is taken for that of `pd-ctl store check Tombstone`. An
+    /// empty list of stores does not show which state was asked for, so Tombstone is assumed unless
+    /// the command or file name mentions only another state.
     fn is_tombstone_answer(&self, value: Value<'_>) -> bool {
         // `state=1` is Offline in PD's HTTP API.
         let other_states = ["offline", "down", "disconnected", "state=1"];
@@ -266,16 +273,17 @@ impl FileParser<'_> {
     /// still in it were not consumed, and so are unreadable. `count` is the list's stated length.
     fn check_store_list(&mut self, list: Value<'_>, count: Option<u64>) {
         let mut is_complete = list.is_complete() && count.is_none_or(|count| count <= list.len());
-        for entry in list.children().filter(|entry| entry.text().is_none() && entry.is_complete()) {
+        let is_whole_object = |entry: &Value<'_>| entry.text().is_none() && entry.is_complete();
+        for entry in list.children().filter(is_whole_object) {
             self.note_unreadable_value(ListKind::Stores, entry);
             is_complete = false;
         }
 
         let AnswerContents { has_store_up, has_tombstone, .. } =
             std::mem::take(&mut self.current_answer);
-        // A list without an Up store was filtered by state. A masked file says in its end line
-        // whether the Tombstones are complete.
+        // A list without an Up store was filtered by state, so it does not have all stores.
         self.reader.stores.has_complete_list |= has_store_up && is_complete;
+        // A masked file says in its end line, instead, whether it has all Tombstones.
         self.reader.snapshot.has_tombstones |=
             has_tombstone && is_complete && self.masked_state == MaskedState::Unmasked;
     }
@@ -302,8 +310,10 @@ impl FileParser<'_> {
     fn handle_rule(&mut self, value: Value<'_>) -> bool {
         if let Some(rule) = pd::parse_rule(value) {
             self.current_list = Some(ListKind::Rules);
-            // The rules in the `rule-fits` of a Region are only those that apply to it.
-            if value.get("rule").is_none() {
+            // A rule under the field `rule` is from the `rule-fits` of a Region. Those are only the
+            // rules that apply to the Region, so they do not count towards a list of all rules.
+            let is_from_rule_fit = value.get("rule").is_some();
+            if !is_from_rule_fit {
                 self.current_answer.rules.push(rule.clone());
             }
             self.reader.rules.add(rule);
@@ -318,7 +328,8 @@ impl FileParser<'_> {
         }
 
         let Some(group) = pd::parse_rule_group(value) else { return false };
-        // Rules that are still in the group were not consumed, and so are lost.
+        // A rule bundle has its rules inside. The readable ones were consumed before, so any that
+        // remain are lost.
         let is_cut = |rules: Value<'_>| !rules.is_complete() || rules.children().next().is_some();
         if value.get("rules").is_some_and(is_cut) {
             self.current_list = Some(ListKind::Rules);
@@ -367,13 +378,16 @@ impl FileParser<'_> {
 
     /// Handles a row of an SQL result that was saved as a JSON object, with a member per column.
     fn handle_json_row(&mut self, value: Value<'_>) -> bool {
+        // Turn the members into column names and cells, as if the row were from a printed table.
         let name = |member: Value<'_>| String::from_utf8_lossy(member.name()).into_owned();
         let cell = |member: Value<'_>| match member.string() {
-            // This string is JSON itself, so its line breaks must not be replaced.
+            // The `LABEL` cell is JSON text that is parsed later. Take its raw bytes, because
+            // `string` would replace its line breaks as control characters.
             Some(_) if member.name().eq_ignore_ascii_case(b"label") => {
                 String::from_utf8_lossy(member.text().unwrap_or_default()).into_owned()
             }
             Some(text) => text,
+            // A nested object or array becomes JSON text.
             None => member.to_json().to_string(),
         };
 

@@ -147,12 +147,13 @@ fn log_kind(text: &str) -> Option<ContentKind> {
         return None;
     }
 
-    // `<unknown>` below stands for TiKV, but TiFlash's client has no source file either. Its
-    // messages begin with its name.
+    // Recognise TiFlash's client first, by the `pingcap.` that begins its messages. It logs
+    // `<unknown>` as its source file, and would be taken for TiKV below.
     if text.contains("[\"pingcap.") {
         return Some(ContentKind::Log);
     }
-    // The first source file tells the program. An error further on may name those of another.
+    // The first source file in the line shows the program: TiKV is in Rust, PD and TiDB in Go. An
+    // error text further on may quote source files of another program.
     let markers = [
         (".rs:", ContentKind::TikvLog),
         (".go:", ContentKind::PdLog),

@@ -150,13 +150,7 @@ impl LogScanner {
         let region = || number_field(line, "region_id").map(RegionId);
 
         if starts_with("resolve store address failed") {
-            let kind = if line.contains("StoreTombstone(") || line.contains("has been removed") {
-                LogMessage::StoreTombstone
-            } else if line.contains("invalid store ID") {
-                LogMessage::StoreNotFound
-            } else {
-                LogMessage::ResolveFailed
-            };
+            let kind = lookup_failure(line);
             // A line that was cut before its last field still names the store in the error.
             self.add(kind, store().or_else(store_in_error)?, ANY_STORE, time_ms);
         } else if starts_with("store is not found in PD, retrying resolve") {
@@ -202,15 +196,8 @@ impl LogScanner {
         } else if starts_with("validate PD endpoints failed") {
             self.add_without_subject(LogMessage::PdUnreachable, time_ms);
         } else if starts_with("failed to connect to PD member") {
-            // The address is in the field `endpoints`, whose quoting depends on the log format.
-            let (_, url) = line.rsplit_once("endpoints")?;
-            let url = url.trim_start_matches(['=', ':', '"', '\\']);
-            let address = url.split(['"', '\\', ' ']).next()?.trim_end().trim_end_matches(']');
-            self.add_with_detail(
-                LogMessage::PdConnectFailed,
-                Some(pd_members::url_address(address)),
-                time_ms,
-            );
+            let address = pd_member_address(line)?;
+            self.add_with_detail(LogMessage::PdConnectFailed, Some(address), time_ms);
         } else if starts_with("connected to PD leader") {
             self.active.remove(&LogMessage::PdConnectFailed);
         } else if starts_with("Welcome to TiKV") {
@@ -232,6 +219,7 @@ impl LogScanner {
         Some(())
     }
 
+    /// Counts a lookup hint about a store, unless hints about too many other stores are kept.
     fn add_lookup_hint(&mut self, store: StoreId, time_ms: Option<u64>) {
         if self.lookup_hints.len() < MAX_SUBJECTS || self.lookup_hints.contains_key(&store) {
             self.lookup_hints.entry(store).or_default().add(time_ms);
@@ -289,7 +277,8 @@ impl LogScanner {
                 LogMessage::TiflashNotReady(table()?),
             );
         } else if is_fatal(line) || starts_with("Welcome to ") {
-            // Other lines repeat the errors of clients, which the files of PD explain better.
+            // Look for known errors only in FATAL and start-up lines. Other lines repeat the errors
+            // of clients, which the files exported from PD explain better.
             self.add_without_subject(KnownError::find_in_line(line)?.message(), time_ms);
         }
         Some(())
@@ -340,6 +329,8 @@ impl LogScanner {
         self.add(|()| message, (), (), time_ms);
     }
 
+    /// Counts a line with a message that has no subject, and keeps its `detail`, such as a file
+    /// name or an address, up to `MAX_DETAILS`.
     fn add_with_detail(&mut self, message: LogMessage, detail: Option<&str>, time_ms: Option<u64>) {
         let lines = self.active.entry(message).or_default().entry(message).or_default();
         lines.add(time_ms);
@@ -391,14 +382,32 @@ impl LogScanner {
     }
 }
 
+/// The message for TiKV's line "resolve store address failed", by the error that the line quotes.
+fn lookup_failure(line: &str) -> fn(StoreId) -> LogMessage {
+    if line.contains("StoreTombstone(") || line.contains("has been removed") {
+        LogMessage::StoreTombstone
+    } else if line.contains("invalid store ID") {
+        LogMessage::StoreNotFound
+    } else {
+        LogMessage::ResolveFailed
+    }
+}
+
+/// The `host:port` in the field `endpoints` of a line, whose quoting depends on the log format.
+fn pd_member_address(line: &str) -> Option<&str> {
+    let (_, rest) = line.rsplit_once("endpoints")?;
+    let rest = rest.trim_start_matches(['=', ':', '"', '\\']);
+    let url = rest.split(['"', '\\', ' ']).next()?.trim_end().trim_end_matches(']');
+    Some(pd_members::url_address(url))
+}
+
 /// The part of a log line from its message on. Kubernetes puts a backslash before each quote.
 fn message_text(line: &str) -> Option<&str> {
     let is_json = line.trim_start().starts_with('{');
-    let rest = if is_json
-        && let Some((_, rest)) =
-            // The second form is a JSON log that Kubernetes has wrapped in JSON again.
-            line.split_once("\"message\":").or_else(|| line.split_once("\\\"message\\\":"))
-    {
+    // The second form is a JSON log that Kubernetes has wrapped in JSON again.
+    let split_at_message =
+        || line.split_once("\"message\":").or_else(|| line.split_once("\\\"message\\\":"));
+    let rest = if is_json && let Some((_, rest)) = split_at_message() {
         rest
     } else {
         // `[TIME] [LEVEL] [SOURCE] [MESSAGE]`.

@@ -92,8 +92,9 @@ impl Reader {
         archive::read(self, name, &mut input)
     }
 
-    /// A reader for a later sample of the same cluster. A store or Region that has not reported to
-    /// PD's leader in either sample is really silent, and not just unknown to a new leader.
+    /// A reader for a later sample (export) of the same cluster. A new PD leader needs time to hear
+    /// from every store and Region. One that has not reported in `earlier` either has had that
+    /// time, so this reader takes it for silent.
     pub fn for_later_sample(earlier: &Snapshot) -> Reader {
         Reader {
             earlier_sample: new_leader::EarlierSample::from_snapshot(earlier),
@@ -149,10 +150,11 @@ impl Reader {
     /// whether the peers of some Region are known only from the rows of an SQL result.
     fn finish_regions(&mut self) -> bool {
         let snapshot = &mut self.snapshot;
+
+        // Reduce the descriptions to one for each Region.
         let mut parsed = std::mem::take(&mut self.regions);
         regions::join_ranges(&mut parsed, &std::mem::take(&mut self.ranges));
-        let Contradictions { differing, changed } =
-            regions::keep_newest(&mut parsed, &snapshot.silent_stores());
+        let contradictions = regions::keep_newest(&mut parsed, &snapshot.silent_stores());
 
         // Regions without a key range cannot be checked for overlaps, and go to the end.
         let mut without_range: Vec<ParsedRegion> =
@@ -166,20 +168,8 @@ impl Reader {
         let has_peers_from_sql = parsed.iter().any(|region| region.is_from_rows);
         add_regions(snapshot, parsed);
 
-        // Report where the files contradict each other.
-        if !differing.is_empty() {
-            snapshot.problems.push(Problem::RegionsDiffer { regions: differing });
-        }
-        let file_names =
-            |indexes: [u32; 2]| indexes.map(|index| self.file_names[index as usize].clone());
-        let changed = changed.into_iter().map(|(files, count)| (count, file_names(files)));
-        // Only the pair of files with the most changed Regions is reported.
-        if let Some((regions, files)) = changed.max() {
-            snapshot.problems.push(Problem::TwoMoments { files, regions });
-        }
-        if !outdated.is_empty() {
-            snapshot.problems.push(Problem::Outdated { regions: outdated });
-        }
+        let problems = contradiction_problems(contradictions, outdated, &self.file_names);
+        snapshot.problems.extend(problems);
 
         // Report the details that no file gives.
         if without_roles > 0 {
@@ -211,6 +201,33 @@ impl Reader {
             }
         }
     }
+}
+
+/// The problems that report where the files contradict each other about Regions. `outdated` are the
+/// Regions that were dropped because they overlap one with a newer epoch.
+fn contradiction_problems(
+    contradictions: Contradictions,
+    outdated: Vec<RegionId>,
+    file_names: &[String],
+) -> Vec<Problem> {
+    let Contradictions { differing, changed } = contradictions;
+    let mut problems = Vec::new();
+    if !differing.is_empty() {
+        problems.push(Problem::RegionsDiffer { regions: differing });
+    }
+
+    // Regions change between two files that were saved at different moments. Only the pair of
+    // files with the most changed Regions is reported.
+    let names = |indexes: [u32; 2]| indexes.map(|index| file_names[index as usize].clone());
+    let changed = changed.into_iter().map(|(files, count)| (count, names(files)));
+    if let Some((regions, files)) = changed.max() {
+        problems.push(Problem::TwoMoments { files, regions });
+    }
+
+    if !outdated.is_empty() {
+        problems.push(Problem::Outdated { regions: outdated });
+    }
+    problems
 }
 
 /// Joins the unsafe recovery stages of all files, without duplicate files. The file with the latest
@@ -292,7 +309,8 @@ fn add_table_names(snapshot: &mut Snapshot, names: BTreeMap<TableId, ParsedTable
         if let Some(partition) = partition {
             snapshot.partitions.insert(id, partition);
         }
-        // Such a name cannot be split again at its first dot.
+        // A full name is normally split at its first dot. That fails if the database's name has a
+        // dot itself, so such a name is stored separately.
         if database.contains('.') {
             snapshot.dotted_databases.insert(id, database);
         }
@@ -307,24 +325,30 @@ fn find_keyspaces(snapshot: &mut Snapshot) {
         start_keys().filter_map(keyspace_and_table).map(|(keyspace, _)| keyspace).collect();
     let (Some(first), Some(last)) = (keyspaces.first(), keyspaces.last()) else { return };
 
-    // The keys are sorted, so this means that all tables are in one keyspace.
-    if first == last && start_keys().all(|key| key.table().is_none()) {
+    // The keys are sorted, so equal first and last keyspaces mean that there is only one.
+    // `Key::table` recognises the keys of tables outside any keyspace.
+    let are_all_in_one_keyspace = first == last && start_keys().all(|key| key.table().is_none());
+    snapshot.has_keyspaces = true;
+    if are_all_in_one_keyspace {
         snapshot.keyspace = Some(*first);
     } else {
-        // Table IDs repeat across keyspaces, so the names from SQL cannot be used.
         snapshot.problems.push(Problem::Keyspaces { count: keyspaces.len() });
-        let regions = snapshot.regions_with_ranges().iter();
-        let ids: BTreeSet<TableId> =
-            regions.filter_map(|region| snapshot.table_of(&region.start)).collect();
-        // This has to be set already, because `keyspace_of` depends on it.
-        snapshot.has_keyspaces = true;
-        for id in ids {
-            if let (Some(keyspace), table) = snapshot.keyspace_of(id) {
-                snapshot.table_names.insert(id, format!("keyspace {keyspace} / table {table}"));
-            }
+        name_tables_by_keyspace(snapshot);
+    }
+}
+
+/// Names each table in a keyspace by its IDs, as in `keyspace 1 / table 100`. Table IDs repeat
+/// across keyspaces, so the names from SQL cannot be used. `has_keyspaces` must be set already,
+/// because `keyspace_of` depends on it.
+fn name_tables_by_keyspace(snapshot: &mut Snapshot) {
+    let regions = snapshot.regions_with_ranges().iter();
+    let ids: BTreeSet<TableId> =
+        regions.filter_map(|region| snapshot.table_of(&region.start)).collect();
+    for id in ids {
+        if let (Some(keyspace), table) = snapshot.keyspace_of(id) {
+            snapshot.table_names.insert(id, format!("keyspace {keyspace} / table {table}"));
         }
     }
-    snapshot.has_keyspaces = true;
 }
 
 /// Sets the table of each placement rule. A rule of the group `tiflash` also gives its table's

@@ -75,8 +75,8 @@ impl RegionReports {
         let late_without_leader =
             late.iter().filter(|id| !snapshot.leaders.contains_key(id)).count();
 
-        // TiKV also reports the size 0 for a while, so it takes more than a few late Regions: over
-        // 10%, or over 1% whose leader is unknown, too.
+        // A few late Regions prove nothing, because TiKV itself reports the size 0 for a while. It
+        // takes over 10% of the Regions, or over 1% if PD does not know their leaders either.
         let total = with_majority.len();
         let are_many_late =
             late.len() > 1 && (10 * late.len() > total || 100 * late_without_leader > total);
@@ -91,9 +91,10 @@ impl RegionReports {
         }
     }
 
-    /// Whether the leader has had time to hear from every running store: most Regions with a
-    /// majority have reported, and those without one never did. If those have a size, a member may
-    /// be leading again with its old cache, which proves nothing.
+    /// Whether PD's leader has had time to hear from every running store: most Regions with a
+    /// majority have reported to it, while those without a majority have not. If the latter do have
+    /// a size, the leader may be a former one that still has its old cache, and then the reports of
+    /// the other Regions may be old, too.
     fn show_settled_leader(&self) -> bool {
         2 * self.late < self.with_majority
             && self.has_region_without_majority
@@ -111,7 +112,8 @@ pub(super) fn discard_doubtful_states(
     snapshot: &mut Snapshot,
     earlier: Option<&EarlierSample>,
 ) -> Option<Problem> {
-    // The earlier sample counts only if a report was due between the two samples.
+    // A report that is missing from both samples proves silence only if it was due between them.
+    // Stores and Regions report at different intervals.
     let sample_older_than =
         |ms: u64| earlier.filter(|sample| snapshot.now_ms >= Some(sample.time_ms + ms));
     let store_sample = sample_older_than(DISCONNECTED_AFTER);
@@ -122,7 +124,8 @@ pub(super) fn discard_doubtful_states(
             && store_sample.is_none_or(|sample| !sample.unreported_stores.contains(&store.meta.id))
     };
 
-    // A store that has just been added has not reported either, but it has no replicas.
+    // The leader is new if many Regions are late, or if an Up store has not reported to it yet.
+    // Ignore a store without replicas, which may just have been added.
     let has_awaited_up_store = snapshot.stores.values().any(|store| {
         let has_replicas = store.region_count.is_some_and(|count| count > 0);
         is_awaited(store) && is_up(snapshot, store.meta.id) && has_replicas
@@ -132,26 +135,39 @@ pub(super) fn discard_doubtful_states(
         return None;
     }
 
-    // The Regions show a new leader even where the stores' capacities do not, as when a store
-    // reports while PD writes its answer. With few stores Up, no Region has a majority or is late.
+    // Usually only awaited stores are in doubt. But a store may lose its `0B` by reporting while PD
+    // writes its answer, so doubt all stores if the Regions show a new leader: many are late, or
+    // none has reported. (With few stores Up, no Region has a majority, so none counts as late.)
     let has_no_report = reports.has_region_without_majority
         && snapshot.unreported_regions.len() == snapshot.regions.len();
     let doubts_all_stores = (reports.are_many_late || has_no_report) && store_sample.is_none();
-    let latest_heartbeat = snapshot.stores.values().filter_map(|store| store.last_heartbeat).max();
+    let is_in_doubt = |store: &Store| doubts_all_stores || is_awaited(store);
 
-    // A store with a recent enough heartbeat may be running. Without a heartbeat time, only a
-    // leader that is known to be new is a reason for doubt.
-    let mut doubtful_stores = Vec::new();
-    for store in snapshot.stores.values_mut() {
-        let age_ms = latest_heartbeat.zip(store.last_heartbeat).map(|(now, then)| now - then);
-        // In a masked file, this function has already reset the status.
-        let may_be_running = matches!(store.status, Some(StoreStatus::Disconnected) | None)
-            && age_ms.map_or(is_leader_new, |ms| ms <= OLDEST_HEARTBEAT_MS);
-        if may_be_running && (doubts_all_stores || is_awaited(store)) {
-            store.status = None;
-            doubtful_stores.push(store.meta.id);
-        }
-    }
+    let doubtful_stores = reset_statuses(snapshot, is_leader_new, is_in_doubt);
     (is_leader_new || !doubtful_stores.is_empty())
         .then_some(Problem::NewLeader { stores: doubtful_stores, regions: reports.late })
+}
+
+/// Resets the status to unknown for each Disconnected store that `is_in_doubt` and may be running.
+/// Returns the IDs of those stores.
+fn reset_statuses(
+    snapshot: &mut Snapshot,
+    is_leader_new: bool,
+    is_in_doubt: impl Fn(&Store) -> bool,
+) -> Vec<StoreId> {
+    let latest_heartbeat = snapshot.stores.values().filter_map(|store| store.last_heartbeat).max();
+    let mut reset_stores = Vec::new();
+    for store in snapshot.stores.values_mut() {
+        // In a masked (anonymised) file, the status was already reset before the file was written.
+        let seems_disconnected = matches!(store.status, Some(StoreStatus::Disconnected) | None);
+        // A store with a recent enough heartbeat may be running. Without a heartbeat time, assume
+        // so only if PD's leader is known to be new.
+        let age_ms = latest_heartbeat.zip(store.last_heartbeat).map(|(now, then)| now - then);
+        let may_be_running = age_ms.map_or(is_leader_new, |ms| ms <= OLDEST_HEARTBEAT_MS);
+        if seems_disconnected && may_be_running && is_in_doubt(store) {
+            store.status = None;
+            reset_stores.push(store.meta.id);
+        }
+    }
+    reset_stores
 }

@@ -48,8 +48,9 @@ pub(super) fn parse_store(value: Value<'_>) -> Option<Store> {
     let non_empty = |name: &str| store.get(name)?.string().filter(|text| !text.is_empty());
     let start_seconds = number_field(store, &["start_timestamp"]).filter(|seconds| *seconds != 0);
 
-    // PD omits `labels` if there are none, so its absence counts only in PD's own form, and not in
-    // one that `--jq` made. Masked files set `engine_assumed` if the labels were not given.
+    // `has_labels` means that the store's labels are known. PD omits an empty `labels`, so in PD's
+    // own form a missing field means "no labels", whereas `--jq` may just have dropped it. Masked
+    // files set `engine_assumed` if the labels were unknown.
     let is_pd_form = value.get("store").is_some() && store.is_complete();
     let has_labels =
         !is_true(store, "engine_assumed") && labels.map_or(is_pd_form, are_valid_labels);
@@ -92,7 +93,7 @@ pub(super) fn disk_space(
     available_mib: Option<u64>,
     used_mib: Option<u64>,
 ) -> Option<DiskSpace> {
-    // No disk has an exbibyte, and below that no percentage overflows.
+    // No real disk has an exbibyte. Limiting sizes to that keeps percentages from overflowing.
     const MAX_MIB: u64 = 1 << 40;
     let capacity_mib = capacity_mib.filter(|mib| (1..MAX_MIB).contains(mib))?;
     let available_mib = available_mib?.min(capacity_mib);
@@ -116,6 +117,7 @@ pub(super) fn store_with_labels(id: StoreId, address: String, list: Option<Value
     let (engine_labels, labels): (Vec<_>, Vec<_>) = labels.partition(|(key, _)| key == "engine");
 
     let mut engine_names = engine_labels.iter().map(|(_, name)| name.as_str());
+    // `None` for TiKV, whose `engine` label may be missing, empty or `tikv`.
     let other_engine = engine_names.find(|name| !matches!(*name, "" | "tikv"));
     let engine = if other_engine.is_some() { Engine::TiFlash } else { Engine::TiKv };
     Store {
@@ -139,12 +141,15 @@ pub(super) fn parse_store_status(state: &str) -> Option<StoreStatus> {
 /// `None` if the description is damaged or contradicts itself.
 pub(super) fn parse_region(value: Value<'_>) -> Option<ParsedRegion> {
     let id = RegionId(number_field(value, &["id", "region_id"])?);
+    // A common `--jq` filter prints only the stores of the peers.
     if let Some(stores) = value.get("peer_stores").filter(|stores| stores.is_complete()) {
         return region_from_peer_stores(id, stores);
     }
 
     let peers = parse_peers(value.get("peers")?)?;
     let mut parsed = ParsedRegion::new(region_without_range(id, peers), RegionDetailLevel::Peers);
+
+    // Add the key range and the epoch, if they are given.
     if let Some(start) = value.get("start_key").and_then(parse_key)
         && let Some(end) = value.get("end_key").and_then(parse_key)
     {
@@ -226,9 +231,10 @@ fn peer_id(peer: Value<'_>) -> Option<PeerId> {
     number_field(peer, &["id"]).map(PeerId)
 }
 
-/// Whether a Region's JSON would show its leader and its down and pending peers. PD omits empty
-/// fields, so their absence counts only in PD's own form: in its list, or with the statistics that
-/// come last.
+/// Whether a Region's JSON would show its leader and its down and pending peers, if it had any. PD
+/// omits empty fields, but `--jq` may also have dropped them. So a missing field means "none" only
+/// in PD's unfiltered form: an element of `regions`, or an object that still has `read_keys`, one
+/// of the last fields.
 fn shows_peer_status(value: Value<'_>, detail: RegionDetailLevel) -> bool {
     let has = |name: &str| value.children().any(|member| member.name() == name.as_bytes());
     let is_pd_form = detail == RegionDetailLevel::Range

@@ -74,7 +74,7 @@ impl ParsedRegion {
     /// are still in the Region.
     fn inherit_peer_status(&mut self, older: &ParsedRegion) {
         let is_member = |peer: &PeerId| self.region.peer(*peer).is_some();
-        // A description with a peer status of its own is right even if it shows no leader.
+        // If this description has a peer status but no leader, the Region really has none.
         if !self.has_peer_status {
             self.leader = self.leader.or(older.leader.filter(is_member));
         }
@@ -137,6 +137,7 @@ pub(super) fn keep_newest(
     sort_best_last(regions, silent_stores);
 
     let mut contradictions = Contradictions::default();
+    // `dedup_by` visits each pair of neighbours, and merges them if the closure returns true.
     regions.dedup_by(|newer, older| {
         if newer.region.id != older.region.id {
             return false;
@@ -154,11 +155,12 @@ pub(super) fn keep_newest(
             *contradictions.changed.entry([older_file, newer_file]).or_default() += 1;
         }
 
-        // tikv-ctl prints no peer status. At equal epochs, no file may erase that of another.
+        // Keep the older description's peer status if the newer one is not PD's (tikv-ctl prints no
+        // status), or if both are equally new, so that neither file erases the other's.
         if newer.pd_file_index.is_none() || is_same_version {
             newer.inherit_peer_status(older);
         }
-        // `dedup_by` keeps the first of the two.
+        // `dedup_by` keeps the value in `older`, so move the better description there.
         std::mem::swap(newer, older);
         true
     });
@@ -173,9 +175,9 @@ fn sort_best_last(regions: &mut [ParsedRegion], silent_stores: &BTreeSet<StoreId
         let is_from_pd = parsed.pd_file_index.is_some();
         (parsed.detail, parsed.region.epoch, !parsed.is_masked, is_from_pd, parsed.has_roles)
     };
-    // The content breaks ties, so that the order of the files does not. No leader is the worse
-    // case, and wins. An election leaves the epoch as it is, so a leader on a silent store is the
-    // older of two.
+    // The content breaks ties, so that the order of the files does not matter. An election does not
+    // change the epoch, so tied descriptions may have different leaders. One without a leader wins,
+    // as the worst case. One whose leader is on a silent store loses, as it must be the older one.
     let content = |parsed: &ParsedRegion| {
         let Region { start, end, peers, .. } = parsed.region.clone();
         let leader = parsed.leader.and_then(|leader| parsed.region.peer(leader));
@@ -221,7 +223,8 @@ pub(super) fn remove_overlaps(regions: &mut Vec<ParsedRegion>) -> Vec<RegionId> 
 /// Copies the Regions, so that their keys and peers lie in memory in this order. PD lists Regions
 /// in no order, so each later pass over the originals would miss the CPU cache at every Region.
 pub(super) fn compact_copies(regions: &[ParsedRegion]) -> Vec<Region> {
-    // Cloning a key shares its bytes, which neighbouring Regions do for their common boundary.
+    // Cloning a key only shares its bytes, so a real copy needs `Key::new`. Neighbouring Regions
+    // still share the key at their common boundary.
     let reallocate = |key: &Key| Key::new(key.bytes());
     let mut last_end = Key::default();
     let copy_region = |ParsedRegion { region, .. }: &ParsedRegion| {

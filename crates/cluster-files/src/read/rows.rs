@@ -18,7 +18,7 @@ use super::source::ByteSource;
 use super::table::{PrintedRow, TableEvent};
 use super::{insert_max, pd, units};
 use crate::problem::{DamageCause, ListKind};
-use crate::{LogPosition, TiflashProgress};
+use crate::{LogPosition, Store, TiflashProgress};
 
 /// TiDB gives its in-memory tables IDs from here on. They have no keys. TiDB: `SystemSchemaIDFlag`.
 const FIRST_IN_MEMORY_TABLE_ID: u64 = 1 << 62;
@@ -111,8 +111,8 @@ impl FileParser<'_> {
         self.has_tiflash_replicas |= row.has_column("TABLE_ID")
             && row.has_column("REPLICA_COUNT")
             && !self.origin.is_filtered_query()
-            // A masked file has this table whatever was given. Masked files of the first format
-            // are known by the partition's column, which TiDB's table lacks.
+            // A masked file has these columns even if the original input had no such result. It is
+            // recognised by `PARTITION_NAME`, which TiDB's `tiflash_replica` lacks.
             && !row.has_column("PARTITION_NAME");
     }
 
@@ -153,8 +153,8 @@ impl FileParser<'_> {
     /// `tiflash_replica` or `tikv_region_status`, and in old releases `tikv_region_peers`.
     fn read_table_columns(&mut self, row: PrintedRow<'_>, line: u64) -> Option<()> {
         let Some(id) = TABLE_ID_COLUMNS.iter().find_map(|column| row.get(column)) else {
-            // `partitions` has a row without an ID for each unpartitioned table. A replica count
-            // is useless without one.
+            // A row without an ID is normal: `partitions` has one for each unpartitioned table. It
+            // is unreadable only if it has a replica count, which then belongs to no known table.
             return if row.get("REPLICA_COUNT").is_some() { None } else { Some(()) };
         };
         let id = units::parse_integer(id)?;
@@ -197,7 +197,8 @@ impl FileParser<'_> {
                 insert_max(&mut snapshot.tiflash_labels, id, labels);
             }
         } else if row.has_column("REPLICA_COUNT") && !row.has_column("PARTITION_NAME") {
-            // The count may be NULL only in a masked file, whose rows have both columns.
+            // A NULL count makes the row unreadable. It is normal only in a masked file, which is
+            // recognised by its `PARTITION_NAME` column.
             return None;
         }
 
@@ -219,7 +220,7 @@ impl FileParser<'_> {
         let region = RegionId(row.number("REGION_ID")?);
         let id = PeerId(row.number("PEER_ID")?);
         let store = StoreId(row.number("STORE_ID")?);
-        // These columns may be absent, but a cell that is there must be readable.
+        // These columns may be absent, which gives `Some(None)`. An unreadable cell gives `None`.
         let optional_flag = |name: &str| match row.cell(name) {
             Some(_) => row.flag(name).map(Some),
             None => Some(None),
@@ -231,6 +232,7 @@ impl FileParser<'_> {
             return None;
         }
 
+        // The Region's first row creates it.
         let parsed = self.regions_from_rows.entry(region).or_insert_with(|| ParsedRegion {
             has_peer_status: true,
             is_from_rows: true,
@@ -283,24 +285,7 @@ impl FileParser<'_> {
 
     /// Reads a store from a row of `tikv_store_status`.
     fn read_store_row(&mut self, row: PrintedRow<'_>) -> Option<()> {
-        let id = StoreId(row.number("STORE_ID")?);
-        let address = row.string("ADDRESS")?;
-        // Begin without labels, and rebuild the store below if the row has some.
-        let mut store = pd::store_with_labels(id, address.clone(), None);
-
-        // `LABEL` is a JSON list, or `null` for a store that is known to have no labels.
-        let mut labels = row.get("LABEL").unwrap_or_default().as_bytes();
-        store.has_labels = labels == b"null";
-        if labels.starts_with(b"[") {
-            json::read(&mut ByteSource::new(&mut labels), &mut Tape::default(), &mut |value| {
-                if value.is_outermost() {
-                    store = pd::store_with_labels(id, address.clone(), Some(value));
-                }
-                // Consume nothing, so that the labels are still in the list when it is offered.
-                false
-            });
-        }
-
+        let mut store = store_from_row(row)?;
         store.status = pd::parse_store_status(row.get("STORE_STATE_NAME").unwrap_or_default());
         store.version = pd::normalize_version(&row.string("VERSION").unwrap_or_default());
         store.region_count = row.number("REGION_COUNT");
@@ -327,4 +312,27 @@ impl FileParser<'_> {
         insert_max(&mut self.reader.snapshot.log_positions, replica, log);
         Some(())
     }
+}
+
+/// The store in a row of `tikv_store_status`, with only its ID, address and labels.
+fn store_from_row(row: PrintedRow<'_>) -> Option<Store> {
+    let id = StoreId(row.number("STORE_ID")?);
+    let address = row.string("ADDRESS")?;
+    // Begin without labels, and rebuild the store below if the row has some.
+    let mut store = pd::store_with_labels(id, address.clone(), None);
+
+    // `LABEL` is a JSON list, or `null` for a store that is known to have no labels.
+    let mut labels = row.get("LABEL").unwrap_or_default().as_bytes();
+    store.has_labels = labels == b"null";
+    if labels.starts_with(b"[") {
+        // The parser passes each label to the callback, and last the whole list.
+        json::read(&mut ByteSource::new(&mut labels), &mut Tape::default(), &mut |value| {
+            if value.is_outermost() {
+                store = pd::store_with_labels(id, address.clone(), Some(value));
+            }
+            // Consume nothing, since a consumed label would be removed from the list.
+            false
+        });
+    }
+    Some(store)
 }

@@ -17,8 +17,8 @@ pub(super) struct RuleMerger {
 }
 
 impl RuleMerger {
-    /// Of two rules with one name, keeps the one with more replicas. Their content breaks a tie,
-    /// so that the order of the files does not.
+    /// Adds a rule. Of two rules with one name, the one with more replicas is kept. Their content
+    /// breaks a tie, so that the result does not depend on the order of the files.
     pub(super) fn add(&mut self, rule: Rule) {
         let rank = |rule: &Rule| (rule.count, format!("{rule:?}"));
         let name = (rule.group.id.clone(), rule.id.clone());
@@ -43,8 +43,9 @@ impl RuleMerger {
     }
 }
 
-/// A group's index and override flag where they were not given, as by `placement-rules show`. TiDB
-/// gives its own groups fixed ones: a table's placement policy replaces PD's default rule.
+/// The index and the override flag of a group whose settings no file gave (`placement-rules show`
+/// omits them). TiDB uses fixed values for its own groups. The group of a table's placement policy
+/// overrides, because it replaces PD's default rule.
 fn default_group_settings(group: &str) -> (u64, bool) {
     const PLACEMENT_POLICY_INDEX: u64 = 40;
     const TIFLASH_INDEX: u64 = 120;
@@ -62,7 +63,8 @@ fn default_group_settings(group: &str) -> (u64, bool) {
     (index, overrides)
 }
 
-/// Whether each key has a rule with voters. PD refuses any set of rules where one has none.
+/// Whether each key is covered by a rule with voters. PD refuses any set of rules that leaves a key
+/// uncovered, so a list with a gap cannot be PD's complete list.
 pub(super) fn cover_all_keys(rules: &[Rule]) -> bool {
     let mut voting: Vec<&Rule> =
         rules.iter().filter(|rule| rule.role != RuleRole::Learner).collect();

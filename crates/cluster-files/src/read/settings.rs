@@ -77,15 +77,7 @@ impl SettingsMerger {
     pub(super) fn finish(self, snapshot: &mut Snapshot) {
         snapshot.config = merge_configs(&self.configs);
 
-        let has_evict_leader =
-            |names: &BTreeSet<String>| names.iter().any(|name| name.starts_with(EVICT_LEADER));
-        let evicted = match self.schedulers.as_ref().map(has_evict_leader) {
-            // Without the scheduler, it is known that no further store is evicted.
-            Some(false) => Some(self.evicted.unwrap_or_default()),
-            // PD removes the scheduler with its last store, so an empty list is from another time.
-            Some(true) => self.evicted.filter(|stores| !stores.is_empty()),
-            None => self.evicted,
-        };
+        let evicted = known_evicted_stores(self.evicted, self.schedulers.as_ref());
         snapshot.evicted_stores = evicted.map(|ids| ids.into_iter().map(StoreId).collect());
         snapshot.schedulers = self.schedulers;
         snapshot.operators = self.operators.map(|operators| {
@@ -94,8 +86,26 @@ impl SettingsMerger {
     }
 }
 
-/// Merges the configurations of several files. Where they differ, the lowest limit counts, and a
-/// halt or DR Auto-Sync in any of them. Other settings become unknown.
+/// Reconciles the stores that files list as evicted with the list of schedulers. Returns `None` if
+/// it is unknown which stores are evicted.
+fn known_evicted_stores(
+    evicted: Option<BTreeSet<u64>>,
+    schedulers: Option<&BTreeSet<String>>,
+) -> Option<BTreeSet<u64>> {
+    let Some(schedulers) = schedulers else { return evicted };
+    let has_evict_leader = schedulers.iter().any(|name| name.starts_with(EVICT_LEADER));
+    if has_evict_leader {
+        // PD removes this scheduler together with its last store, so some store is evicted. An
+        // empty list must have been saved at another moment, and is discarded.
+        evicted.filter(|stores| !stores.is_empty())
+    } else {
+        // Without the scheduler no store is evicted, unless a file says otherwise.
+        Some(evicted.unwrap_or_default())
+    }
+}
+
+/// Merges the configurations of several files. Where they differ, the worst case counts: the lowest
+/// schedule limit, and a halt or DR Auto-Sync in any file. Other settings become unknown.
 fn merge_configs(configs: &[Config]) -> Config {
     let all = || configs.iter();
     Config {
@@ -137,7 +147,8 @@ pub(super) fn parse_settings(value: Value<'_>, origin: &AnswerOrigin) -> Option<
 /// scheduler, which means that no store is evicted.
 pub(super) fn parse_no_evict_leader(line: &str, origin: &AnswerOrigin) -> Option<ParsedSettings> {
     let line = line.trim().trim_start_matches("[404] ");
-    // PD gives the same answer for any missing scheduler.
+    // PD gives the same answer for any missing scheduler, so ignore it after a command that asks
+    // about another one.
     let is_other_scheduler = origin.command_contains_any(&["scheduler"])
         && !origin.command_contains_any(&[EVICT_LEADER]);
     (line == "scheduler not found" && !is_other_scheduler)
@@ -153,13 +164,14 @@ fn parse_config(value: Value<'_>) -> Config {
     let text = |section: Value<'_>, name| section.get(name)?.string();
     let number = |section: Value<'_>, name| section.get(name)?.number();
 
-    // PD omits `halt-scheduling` if it is off, which counts only in PD's own, uncut section.
+    // PD omits `halt-scheduling` if it is off. So its absence means "off", but only if the section
+    // is uncut and has other usual settings, which shows that `--jq` did not filter it.
     let is_schedule_complete = schedule.is_complete()
         && schedule.has_beginning()
         && ["max-snapshot-count", "max-store-down-time"]
             .iter()
             .all(|name| schedule.get(name).is_some());
-    // The whole configuration has this setting in a section of the same name.
+    // In the whole configuration, `replication-mode` is nested in a section of the same name.
     let mode = value
         .get("replication-mode")
         .map(|section| section.get("replication-mode").unwrap_or(section));
@@ -221,8 +233,9 @@ fn complete_string_list(value: Value<'_>) -> Option<Vec<String>> {
     value.children().map(|child| if child.is_complete() { child.string() } else { None }).collect()
 }
 
-/// Parses `scheduler show`. A list of the paused schedulers looks the same, so a list without its
-/// command counts only if it has both balancing schedulers, or evict-leader.
+/// Parses the answer of `scheduler show` into the names of all running schedulers. A list of only
+/// the paused ones looks the same. So if the command is unknown, a list is accepted only if it has
+/// evict-leader, or both balancing schedulers.
 fn parse_schedulers(value: Value<'_>, origin: &AnswerOrigin) -> Option<BTreeSet<String>> {
     let names: BTreeSet<String> = complete_string_list(value)?.into_iter().collect();
     let is_scheduler_name = |name: &String| {

@@ -102,7 +102,8 @@ impl ByteSource<'_> {
         ahead.split(|byte| *byte == b'\n').next().unwrap_or_default()
     }
 
-    /// Whether the input ends in this line, without a line break. A long line is not examined.
+    /// Whether the input ends in this line, without a line break. Always false for a line that is
+    /// longer than the lookahead.
     pub(super) fn is_in_last_line(&mut self) -> bool {
         let length = self.peek_line().len();
         length < LOOKAHEAD_BYTES && self.position + length == self.end

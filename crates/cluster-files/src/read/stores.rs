@@ -44,6 +44,8 @@ impl StoreMerger {
         let disagreements = self.apply_tiup_nodes(&mut snapshot.stores);
         differing.extend(disagreements.other);
         self.add_unmatched_tiup_nodes(snapshot);
+
+        // Remember TiUP's Tombstone nodes, since its commands still connect to their machines.
         let removed =
             self.tiup_nodes.iter().filter(|node| node.status == Some(StoreStatus::Tombstone));
         snapshot.tombstone_nodes.extend(removed.map(|node| node.id.clone()));
@@ -62,7 +64,8 @@ impl StoreMerger {
     /// heartbeat, or else the later state. Older ones fill its gaps. Returns the stores whose
     /// descriptions differ in state or address.
     fn merge_descriptions(&mut self, snapshot: &mut Snapshot) -> BTreeSet<StoreId> {
-        // The debug text only breaks ties, so that the order of the files does not.
+        // Sort the newest description last. The debug text breaks ties, so that the result does not
+        // depend on the order of the files.
         self.descriptions.sort_by_cached_key(|(store, local_heartbeat)| {
             // An anonymised export has placeholders for addresses. Prefer a real description.
             let is_masked = store.meta.address.contains("_OF_STORE_");
@@ -73,7 +76,7 @@ impl StoreMerger {
 
         let mut differing = BTreeSet::new();
         for (mut store, local_heartbeat) in self.descriptions.drain(..) {
-            // SQL's times have no zone, so they are used only if there are no others.
+            // SQL's heartbeat times have no time zone, so use them only if pd-ctl gave none.
             if snapshot.now_ms.is_none() {
                 store.last_heartbeat = local_heartbeat;
             }
@@ -119,8 +122,9 @@ impl StoreMerger {
         disagreements
     }
 
-    /// Records the TiUP nodes that are not Up and match no store. A complete list of stores makes
-    /// them unnecessary. TiUP asks PD for their states, so these mean nothing if PD is down.
+    /// Records in `snapshot.nodes` the TiUP nodes that are not Up and match no store, since they
+    /// may be failed stores that a partial list omits. Records none if the list of stores is
+    /// complete, or if PD is down: TiUP gets the nodes' states from PD.
     fn add_unmatched_tiup_nodes(&self, snapshot: &mut Snapshot) {
         let members = &snapshot.pd_members;
         let is_pd_down = !members.is_empty() && members.values().all(|is_up| !is_up);
@@ -172,7 +176,8 @@ fn fill_missing_fields(store: &mut Store, older: Store) {
     store.leader_count = store.leader_count.or(older.leader_count);
     store.peer_address = store.peer_address.take().or(older.peer_address);
     store.node = store.node.take().or(older.node);
-    // A store that has not reported to PD's leader has no disk space on purpose.
+    // A store that has not reported to PD's leader really has no known disk space, so an older
+    // figure must not fill that gap.
     if store.space.is_none() && !store.is_unreported {
         store.space = older.space;
         store.is_unreported = older.is_unreported;

@@ -172,7 +172,8 @@ impl TableParser {
             return true;
         }
 
-        // Too few cells are a row that was cut, but only directly after another line of the table.
+        // A line with too few cells may be a row that was cut, but only if it directly follows a
+        // line of the table. It must also have a separator, or be the last line of the input.
         let may_be_cut_row = self.owns_last_line && (cells > 1 || is_last);
         if cells < self.columns.len() && !may_be_cut_row {
             return false;
@@ -195,7 +196,7 @@ impl TableParser {
             return self.parse_separated_line(line, emit);
         }
 
-        // Ignore Markdown's quote marks.
+        // First try the vertical and the drawn format. Ignore Markdown's quote marks.
         let trimmed = line.trim_start_matches(['>', ' ']).trim();
         if trimmed.starts_with("***") {
             return self.begin_vertical_row(trimmed, emit);
@@ -216,7 +217,12 @@ impl TableParser {
         if let Some(drawn) = trimmed.strip_prefix('|') {
             return self.parse_drawn_line(drawn, emit);
         }
+        self.parse_undrawn_line(line, is_last, emit);
+    }
 
+    /// Parses a line that is neither vertical nor drawn: the header of a separated table, one of
+    /// its rows, or a line of an unknown table.
+    fn parse_undrawn_line(&mut self, line: &str, is_last: bool, emit: EventHandler<'_>) {
         // In joined files, the header of an unknown result may directly follow another result.
         let is_unknown_header =
             !is_last && line.contains('\t') && line.split('\t').all(looks_like_column_name);
@@ -249,6 +255,7 @@ impl TableParser {
             TableFormat::Separated { record, .. } => record.is_empty(),
             TableFormat::Vertical(_) => true,
         };
+        // The client's row count is better evidence than the format, if there is one.
         let is_complete =
             !self.is_cut && row_count.map_or(has_end, |count| count == self.row_count);
         let header = PrintedRow { columns: &self.columns, cells: &[] };
@@ -262,12 +269,13 @@ impl TableParser {
         if self.row_count == 0 { borders > 1 } else { borders > 0 }
     }
 
-    fn begin(&mut self, form: TableFormat, columns: Vec<String>, emit: EventHandler<'_>) {
+    /// Ends the open table, if any, and begins one with these columns.
+    fn begin(&mut self, format: TableFormat, columns: Vec<String>, emit: EventHandler<'_>) {
         self.end(None, emit);
-        *self =
-            TableParser { format: form, columns, owns_last_line: true, ..TableParser::default() };
+        *self = TableParser { format, columns, owns_last_line: true, ..TableParser::default() };
     }
 
+    /// Counts a row and emits it. A row with missing cells marks the table as cut.
     fn emit_row(&mut self, cells: &[&str], emit: EventHandler<'_>) {
         self.row_count += 1;
         let row = PrintedRow { columns: &self.columns, cells };
@@ -284,6 +292,7 @@ impl TableParser {
             let is_box = line.starts_with('+');
             *borders += u64::from(is_box);
             *is_boxed |= is_box;
+            // A whole Markdown border has one `|` more than there are columns.
             *is_markdown |=
                 !is_box && line.ends_with('|') && line.matches('|').count() > self.columns.len();
         }
@@ -293,7 +302,8 @@ impl TableParser {
     fn parse_drawn_line(&mut self, line: &str, emit: EventHandler<'_>) {
         let (cells, is_line_cut) = split_drawn_line(line, self.columns.len());
         if !is_line_cut && self.is_drawn_header(&cells) {
-            // The last border is the top of this table, and not the bottom of the one before.
+            // A new table begins. The border just above its header is its top, so it must not
+            // count as the bottom border of the previous table.
             if let TableFormat::Drawn { borders, .. } = &mut self.format {
                 *borders = borders.saturating_sub(1);
             }
@@ -302,8 +312,8 @@ impl TableParser {
         }
 
         let TableFormat::Drawn { borders, .. } = &mut self.format else {
-            // This row has no header. If the line before passed for one with `|` as a separator,
-            // it was really the rest of a drawn header that was cut.
+            // No drawn table is open, so this row has no header. If a table without rows is open,
+            // its "header" was really the rest of a drawn one whose beginning was cut.
             self.is_cut |= self.row_count == 0;
             self.end(None, emit);
             return emit(TableEvent::Row(PrintedRow { columns: &[], cells: &[] }));
@@ -339,7 +349,8 @@ impl TableParser {
         // A space before a quote would make it part of the cell.
         let line = &if *is_spaced { line.replace(", \"", ",\"") } else { line.to_owned() };
         record.extend([line.trim_end_matches('\r'), "\n"]);
-        // Only a quote can close a cell, and parsing for each line would take quadratic time.
+        // While a quoted cell is open, skip parsing until a line has a quote that may close it.
+        // Parsing the whole record again for each line would take quadratic time.
         if is_continued && !line.contains('"') && record.len() < MAX_RECORD_BYTES {
             return;
         }
@@ -362,12 +373,9 @@ impl TableParser {
             return emit(TableEvent::Unreadable(PrintedRow { columns: &self.columns, cells: &[] }));
         }
 
-        let cell = |index: usize| {
-            let start = index.checked_sub(1).map_or(0, |before| ends[before]);
-            str::from_utf8(&text[start..ends[index]]).unwrap_or_default().trim()
-        };
-        let mut cells: Vec<&str> = (0..cell_count).map(cell).collect();
-        // Spreadsheets add rows and columns without content.
+        let mut cells = split_at_ends(&text, &ends[..cell_count]);
+        // Spreadsheets add unnamed columns and empty rows. A row that lacks only unnamed columns is
+        // not cut, so pad it. An empty row is dropped.
         if self.columns.get(cell_count..).is_some_and(|rest| rest.iter().all(String::is_empty)) {
             cells.resize(self.columns.len(), "");
         }
@@ -393,13 +401,23 @@ impl TableParser {
     fn end_vertical_row(&mut self, emit: EventHandler<'_>) {
         let TableFormat::Vertical(cells) = &mut self.format else { return };
         let (names, cells): (Vec<String>, Vec<String>) = std::mem::take(cells).into_iter().unzip();
-        // The first row sets the columns. If a later row has others, one of the two was cut.
+        // The first row sets the columns. A later row may have fewer, and then is cut itself. If it
+        // has other columns, an earlier row or this one was cut.
         if self.row_count == 0 || !self.columns.starts_with(&names) {
             self.is_cut |= self.row_count != 0;
             self.columns = names;
         }
         self.emit_row(&cells.iter().map(String::as_str).collect::<Vec<_>>(), emit);
     }
+}
+
+/// Splits the CSV parser's output into trimmed cells. `ends` has the offset after each cell.
+fn split_at_ends<'a>(text: &'a [u8], ends: &[usize]) -> Vec<&'a str> {
+    let cell = |index: usize| {
+        let start = index.checked_sub(1).map_or(0, |before| ends[before]);
+        str::from_utf8(&text[start..ends[index]]).unwrap_or_default().trim()
+    };
+    (0..ends.len()).map(cell).collect()
 }
 
 /// Splits a drawn line, which begins after its first `|`, into trimmed cells. Also returns whether
@@ -409,7 +427,8 @@ fn split_drawn_line(line: &str, column_count: usize) -> (Vec<String>, bool) {
     let line = line.replace("\\|", "\0");
     let (complete, rest) = line.rsplit_once('|').unwrap_or(("", &line));
     let mut cells: Vec<&str> = complete.split('|').collect();
-    // MySQL's client does not escape a `|` in a cell, but pads only those between cells.
+    // MySQL's client does not escape a `|` in a cell, which gives too many cells here. It pads the
+    // real separators with spaces, so split at those instead if that gives the right number.
     if cells.len() > column_count && complete.split(" | ").count() == column_count {
         cells = complete.split(" | ").collect();
     }

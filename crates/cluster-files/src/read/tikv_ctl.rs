@@ -25,9 +25,9 @@ pub(super) struct DumpedReplica {
     log: Option<LogPosition>,
 }
 
-/// Whether an element of `region_infos` has no replica: it was removed, or is not initialized and
-/// knows no peers. Before 7.1.6, 7.5.2 and 8.1.1, a removed one has no `state`, but no Raft state
-/// either.
+/// Whether an element of `region_infos` has no replica: the replica was removed (Tombstone), or is
+/// not initialized and knows no peers. Before 7.1.6, 7.5.2 and 8.1.1, tikv-ctl does not print
+/// `state`, and a removed replica is recognised by its missing Raft state.
 pub(super) fn has_no_replica(value: Value<'_>) -> bool {
     let region = value.get("region_local_state").and_then(|state| state.get("region"));
     let is_removed = |region: Value<'_>| {
@@ -79,7 +79,8 @@ pub(super) fn region_info_to_json(text: &str) -> Option<String> {
         peers.split("peers {").map(|peer| format!("{{{}}},", json_members(peer))).collect();
     let epoch = json_members(epoch);
     let id_and_keys = json_members(id_and_keys);
-    // The first member of a name counts, so the empty keys stand in only for omitted ones.
+    // The message omits an empty key, so append empty keys as defaults. The parser takes the first
+    // member of a name, so a key that the message has still wins.
     let region = format!("{id_and_keys}\"start_key\":\"\",\"end_key\":\"\",\"epoch\":{{{epoch}}}");
     Some(format!("{{{region},\"peers\":[{peers}],\"leader\":{{{leader}}}}}"))
 }
@@ -89,6 +90,8 @@ impl RaftLogDump {
     pub(super) fn add(&mut self, replica: &DumpedReplica) {
         let Some(log) = replica.log else { return };
         let region = &replica.parsed.region;
+
+        // The dump's store has a peer in each of its Regions, so intersect their stores.
         if self.logs.is_empty() {
             self.candidate_stores = region.peers.iter().map(|peer| peer.store).collect();
         }

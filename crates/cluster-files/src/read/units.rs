@@ -11,11 +11,12 @@ pub(super) fn parse_scaled(text: &str, scale: u64) -> Option<u64> {
         return None;
     }
 
-    // The number is `numerator / denominator`.
+    // Write the number as `numerator / denominator`: 1.25 is 125 / 100.
     let decimals = &decimals[..decimals.len().min(MAX_DECIMALS)];
     let denominator = 10_u128.pow(decimals.len() as u32);
     let numerator =
         u128::from(whole.parse::<u64>().ok()?) * denominator + decimals.parse().unwrap_or(0);
+    // Adding half the denominator makes the division round to the nearest integer.
     let rounded = numerator.checked_mul(scale.into())?.checked_add(denominator / 2)? / denominator;
     rounded.try_into().ok()
 }
@@ -61,7 +62,8 @@ pub(super) fn parse_duration_ms(mut text: &str) -> Option<u64> {
 pub(super) fn has_exponent(text: &str) -> bool {
     let Some((mantissa, exponent)) = text.split_once(['E', 'e']) else { return false };
     let is_number = parse_scaled(mantissa, 1).is_some() && exponent.parse::<u8>().is_ok();
-    // A long hexadecimal key may consist of digits and one `E`, too.
+    // A hexadecimal key may also consist of digits and one `E`. Take a long text for a key, unless
+    // it has a `+` or a decimal point, which no key has.
     let may_be_key =
         text.len() >= 8 && !exponent.starts_with('+') && !mantissa.contains(['.', ',']);
     is_number && !may_be_key

@@ -58,7 +58,8 @@ pub(crate) fn capacity_by_group<'a>(
     let is_drained =
         |store: &&StoreFacts<'_>| is_named(store) || store.status() == Some(StoreStatus::Offline);
 
-    // Keep the first leaving store of each group as its example.
+    // Group the leaving stores by engine and, if replicas have to stay in their zone, by zone. The
+    // first store of each group is kept as its example.
     let mut groups = BTreeMap::new();
     for store in facts.stores.values().filter(is_named) {
         let label = confining_label(facts, store, leaving);
@@ -66,26 +67,26 @@ pub(crate) fn capacity_by_group<'a>(
         groups.entry((store.meta.engine, value)).or_insert((store, label));
     }
 
-    // A group's sums are `None` if the size of any of its disks is unknown.
-    let capacity_of_group =
-        |((engine, value), (example, label)): (_, (&StoreFacts<'a>, Option<String>))| {
-            let is_in_group = |store: &&StoreFacts<'_>| {
-                store.meta.engine == engine
-                    && label.as_ref().map(|key| store.meta.label(key)) == value
-            };
-            let sources = facts.stores.values().filter(is_drained).filter(is_in_group);
-            let targets =
-                facts.up_stores(engine).filter(|store| !is_drained(store)).filter(is_in_group);
-            let free = |disk: DiskSpace| disk.available_mib.saturating_sub(reserved_mib(disk));
-            GroupCapacity {
-                example: example.meta,
-                needed_mib: sources.map(|store| Some(disk(store)?.used_mib)).sum(),
-                free_mib: targets.map(|store| disk(store).map(free)).sum(),
-                per_new_store_mib: disk(example).map(|disk| disk.capacity_mib - reserved_mib(disk)),
-                label,
-            }
+    // The stores that are drained need space, and the other Up stores of their group offer it.
+    // Both sums are `None` if the size of any disk in them is unknown.
+    let free_mib = |disk: DiskSpace| disk.available_mib.saturating_sub(reserved_mib(disk));
+    let mut capacities = Vec::new();
+    for ((engine, zone), (example, label)) in groups {
+        let is_in_group = |store: &&StoreFacts<'_>| {
+            store.meta.engine == engine && label.as_ref().map(|key| store.meta.label(key)) == zone
         };
-    groups.into_iter().map(capacity_of_group).collect()
+        let sources = facts.stores.values().filter(is_drained).filter(is_in_group);
+        let targets =
+            facts.up_stores(engine).filter(|store| !is_drained(store)).filter(is_in_group);
+        capacities.push(GroupCapacity {
+            example: example.meta,
+            needed_mib: sources.map(|store| Some(disk(store)?.used_mib)).sum(),
+            free_mib: targets.map(|store| disk(store).map(free_mib)).sum(),
+            per_new_store_mib: disk(example).map(|disk| disk.capacity_mib - reserved_mib(disk)),
+            label,
+        });
+    }
+    capacities
 }
 
 /// The location label, such as `zone`, within whose value a TiKV store's replicas have to stay.

@@ -38,7 +38,7 @@ pub(super) fn mark_doubtful_peers(
         if concerns_whole_store {
             unreliable_stores.extend(stores.iter().map(|store| (*store, finding.code)));
         }
-        for region in facts.regions.iter().map(|facts| facts.region) {
+        for region in facts.regions.iter().map(|region_facts| region_facts.region) {
             if concerns_whole_store || finding.regions.binary_search(&region.id).is_ok() {
                 for peer in region.peers.iter().filter(|peer| stores.contains(&peer.store)) {
                     peers.entry(peer.id).or_default().is_in_doubt = true;
@@ -60,9 +60,9 @@ fn stores_at_fault(facts: &Facts<'_>, finding: &Finding) -> BTreeSet<StoreId> {
         return named;
     }
 
-    // The log of a store that is cut off blames all the others. The side with the down peers is the
-    // one at fault.
-    let peers = facts.regions.iter().flat_map(|facts| &facts.region.peers);
+    // A store that is cut off logs errors about all the other stores, so the finding names both
+    // sides. The stores whose peers are reported as down are the ones that are cut off.
+    let peers = facts.regions.iter().flat_map(|region_facts| &region_facts.region.peers);
     let with_down_peers = peers
         .filter(|peer| named.contains(&peer.store) && facts.peer_facts(peer.id).down_s.is_some());
     let with_down_peers: BTreeSet<_> = with_down_peers.map(|peer| peer.store).collect();

@@ -87,10 +87,10 @@ fn parse_non_console_command(line: &str) -> Option<CommandEffect> {
     let words: Vec<_> = line.split_whitespace().collect();
     let host = match words[..] {
         ["pd-ctl", "store", "delete", "addr", address] => {
-            return Some(CommandEffect::ScaleIn(NodeSelection::Nodes(NodeSelector::At(vec![
-                address.to_owned(),
-            ]))));
+            let node = NodeSelector::At(vec![address.to_owned()]);
+            return Some(CommandEffect::ScaleIn(NodeSelection::Nodes(node)));
         }
+        // The other commands stop everything on one machine or Pod.
         ["stop" | "restart" | "reboot", "host", host] | ["reboot", host] => host,
         ["ssh", login, "reboot"] | ["ssh", login, "sudo", "reboot"] => login.rsplit('@').next()?,
         ["kubectl", "delete", "pod", pod]
@@ -106,12 +106,12 @@ fn parse_non_console_command(line: &str) -> Option<CommandEffect> {
 /// commands with the same effect on the nodes.
 fn parse_console_equivalent(line: &str, lang: Lang) -> Result<Command, String> {
     let line = match line.split_whitespace().collect::<Vec<_>>()[..] {
-        // The console's `stop` does not record which members of PD it selects. `restart` does, and
-        // takes the same nodes away.
+        // The console's `stop` does not record which members of PD it selects. Parse it as
+        // `restart`, which does, and which takes the same nodes away.
         ["tiup", "cluster", "stop", ref rest @ ..] => {
             format!("tiup cluster restart {}", rest.join(" "))
         }
-        // `patch` restarts nodes as `reload` does.
+        // `patch` restarts nodes as `reload` does, and its `--offline` means `--skip-restart`.
         ["tiup", "cluster", "patch", name, _package, ref flags @ ..] => {
             let flags = flags.join(" ").replace("--overwrite", "");
             format!("tiup cluster reload {name} {}", flags.replace("--offline", "--skip-restart"))
@@ -184,7 +184,8 @@ fn effect_of(command: Command) -> Option<CommandEffect> {
 impl NodeSelection {
     /// Returns the selected stores, ascending, and the names that match no store.
     pub(super) fn resolve_stores(&self, snapshot: &Snapshot) -> (Vec<StoreId>, Vec<String>) {
-        // A Tombstone may have had the address of a store in service.
+        // Addresses are matched against the stores in service, since a Tombstone may have had the
+        // same address as one of them.
         let in_service = || {
             snapshot.stores.values().filter(|store| store.status != Some(StoreStatus::Tombstone))
         };
@@ -200,10 +201,8 @@ impl NodeSelection {
         match self {
             NodeSelection::Stores(ids) => {
                 for id in ids {
-                    add_matches(
-                        id.to_string(),
-                        snapshot.stores.get(id).into_iter().collect::<Vec<_>>(),
-                    );
+                    let record = snapshot.stores.get(id);
+                    add_matches(id.to_string(), record.into_iter().collect());
                 }
             }
             NodeSelection::Host(host) => {
@@ -211,7 +210,8 @@ impl NodeSelection {
                     in_service().filter(|store| is_on_host(host, &store.meta.address)).collect();
                 // A host that runs only PD has no store, and is not a mistake.
                 let mut pd_members = snapshot.pd_members.keys().chain(&snapshot.listed_pd_members);
-                if !matches.is_empty() || !pd_members.any(|id| is_on_host(host, id)) {
+                let is_pd_only = matches.is_empty() && pd_members.any(|id| is_on_host(host, id));
+                if !is_pd_only {
                     add_matches(host.clone(), matches);
                 }
             }

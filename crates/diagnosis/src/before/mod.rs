@@ -36,6 +36,10 @@ use cluster_files::Snapshot;
 /// How many issues of a table are spelled out.
 const MAX_LISTED_ISSUES: usize = 10;
 
+/// For a reason that concerns no particular store, or no particular Region.
+const NO_STORES: &[StoreId] = &[];
+const NO_REGIONS: &[RegionId] = &[];
+
 /// The possible answers, from best to worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Safety {
@@ -98,42 +102,11 @@ impl SafetyVerdict {
         };
 
         check.check_preconditions(report, intent);
-        match &intent.effect {
-            CommandEffect::Stop(nodes) => {
-                check.check_nodes(nodes, stop::check_stop, pd::check_stop);
-                if nodes.names_tidb() {
-                    check.add_reason(Safety::Unknown, text!(lang, "before-tidb"));
-                }
-            }
-            CommandEffect::RollingRestart(nodes) => {
-                check.check_nodes(nodes, stop::check_rolling_restart, pd::check_rolling_restart);
-                check.mention_dead_machines();
-            }
-            CommandEffect::ForcedRollingRestart(nodes) => {
-                check.check_nodes(nodes, stop::check_rolling_restart, pd::check_rolling_restart);
-                check.add_reason(Safety::Unsafe, text!(lang, "before-forced-roll"));
-            }
-            CommandEffect::ScaleIn(nodes) => {
-                check.check_nodes(nodes, scale_in::check_scale_in, pd::mention_unchecked)
-            }
-            CommandEffect::Destroy(nodes) => {
-                check.check_nodes(nodes, scale_in::check_forced_scale_in, pd::mention_unchecked)
-            }
-            CommandEffect::UnsafeRecovery(stores) => {
-                check.check_unsafe_recovery(stores, report.plan_verdict())
-            }
-            CommandEffect::CopyFiles => {
-                check.add_reason(Safety::Safe, text!(lang, "before-no-restart"))
-            }
-            CommandEffect::RemoveTombstones => check.check_tombstone_removal(),
-            CommandEffect::SetTiflashReplica { table, count } => {
-                check.check_set_tiflash_replica(table, *count)
-            }
-        }
+        check.check_effect(report, &intent.effect);
 
         let mut reasons = check.reasons;
         let safety = reasons.iter().map(|reason| reason.safety).max().unwrap_or(Safety::Unknown);
-        // A reassurance would mislead beside a worse answer.
+        // Unless the verdict is safe, drop the safe reasons: they would read as reassurance.
         reasons.retain(|reason| reason.safety != Safety::Safe || safety == Safety::Safe);
         reasons.stable_sort_by_key(|reason| std::cmp::Reverse(reason.safety));
         SafetyVerdict { command: intent.text.clone(), safety, reasons }
@@ -199,12 +172,14 @@ impl SafetyCheck<'_> {
             self.add_reason(Safety::Unsafe, text!(lang, "before-recovering"));
         }
 
-        // A store that crashes again and again is mostly Up, and its log does not name it.
+        // A finding without a store or Region may affect any voter. For example, a store that keeps
+        // crashing is mostly Up in PD, and its log does not say which store it is.
         for finding in doubt::findings_without_location(&report.findings) {
             let finding = finding.summary(lang);
             self.add_reason(Safety::Unknown, text!(lang, "before-unplaced", finding));
         }
 
+        // The command must be for the cluster of the files, and must not downgrade it.
         if let Some(name) = &snapshot.cluster_name
             && intent.is_for_other_cluster(name)
         {
@@ -223,8 +198,47 @@ impl SafetyCheck<'_> {
         }
     }
 
+    /// Runs the checks that are specific to the command's `effect`.
+    fn check_effect(&mut self, report: &Report<'_>, effect: &CommandEffect) {
+        let lang = self.lang;
+        match effect {
+            CommandEffect::Stop(nodes) => {
+                self.check_nodes(nodes, stop::check_stop, pd::check_stop);
+                // The checks cannot tell whether clients can do without these TiDB servers.
+                if nodes.names_tidb() {
+                    self.add_reason(Safety::Unknown, text!(lang, "before-tidb"));
+                }
+            }
+            CommandEffect::RollingRestart(nodes) => {
+                self.check_nodes(nodes, stop::check_rolling_restart, pd::check_rolling_restart);
+                self.mention_dead_machines();
+            }
+            // With `--force`, TiUP moves no leader away first, and goes on after a node has failed.
+            CommandEffect::ForcedRollingRestart(nodes) => {
+                self.check_nodes(nodes, stop::check_rolling_restart, pd::check_rolling_restart);
+                self.add_reason(Safety::Unsafe, text!(lang, "before-forced-roll"));
+            }
+            CommandEffect::ScaleIn(nodes) => {
+                self.check_nodes(nodes, scale_in::check_scale_in, pd::mention_unchecked)
+            }
+            CommandEffect::Destroy(nodes) => {
+                self.check_nodes(nodes, scale_in::check_forced_scale_in, pd::mention_unchecked)
+            }
+            CommandEffect::UnsafeRecovery(stores) => {
+                self.check_unsafe_recovery(stores, report.plan_verdict())
+            }
+            CommandEffect::CopyFiles => {
+                self.add_reason(Safety::Safe, text!(lang, "before-no-restart"))
+            }
+            CommandEffect::RemoveTombstones => self.check_tombstone_removal(),
+            CommandEffect::SetTiflashReplica { table, count } => {
+                self.check_set_tiflash_replica(table, *count)
+            }
+        }
+    }
+
     fn add_reason(&mut self, safety: Safety, text: String) {
-        self.add_reason_about(safety, text, &[], &[]);
+        self.add_reason_about(safety, text, NO_STORES, NO_REGIONS);
     }
 
     /// Adds a reason that concerns some stores and Regions, and names those Regions' tables. A
@@ -237,7 +251,11 @@ impl SafetyCheck<'_> {
         regions: &[RegionId],
     ) {
         let regions: BTreeSet<RegionId> = regions.iter().copied().collect();
-        let affected = self.facts.regions.iter().filter(|facts| regions.contains(&facts.region.id));
+        let affected = self
+            .facts
+            .regions
+            .iter()
+            .filter(|region_facts| regions.contains(&region_facts.region.id));
         let tables: BTreeSet<TableId> = affected
             .flat_map(|region| self.facts.tables_of(region))
             .map(|table| table.id)
@@ -276,7 +294,8 @@ impl SafetyCheck<'_> {
         }
         check_pd(self, nodes);
         if nodes.names_tidb() {
-            // TiDB servers are not checked. That decides the answer only if no store was checked.
+            // TiDB servers are not checked. If the command takes no store away, nothing was
+            // checked, and the answer is unknown. Otherwise this is only a remark.
             let safety = if stores.is_empty() { Safety::Unknown } else { Safety::Safe };
             self.add_reason(safety, text!(lang, "before-tidb"));
         }
@@ -294,7 +313,7 @@ impl SafetyCheck<'_> {
                 safety,
                 text!(self.lang, "before-unfit", store, finding),
                 &[id],
-                &[],
+                NO_REGIONS,
             );
         }
     }
@@ -307,7 +326,7 @@ impl SafetyCheck<'_> {
         if !silent.is_empty() {
             let text =
                 text!(self.lang, "before-dead-machines", stores = self.describe_stores(&silent));
-            self.add_reason_about(Safety::Safe, text, &silent, &[]);
+            self.add_reason_about(Safety::Safe, text, &silent, NO_REGIONS);
         }
         if let Some(warning) = tombstone_warning(self.snapshot, self.lang) {
             self.add_reason(Safety::Safe, warning);
@@ -323,7 +342,7 @@ impl SafetyCheck<'_> {
         if !living.is_empty() {
             let text =
                 text!(lang, "before-gives-up-living", stores = self.describe_stores(&living));
-            self.add_reason_about(Safety::Unsafe, text, &living, &[]);
+            self.add_reason_about(Safety::Unsafe, text, &living, NO_REGIONS);
         }
         match majorities {
             MajorityVerdict::NoMajorityLost => {
@@ -346,7 +365,7 @@ impl SafetyCheck<'_> {
         };
         let mut stores = BTreeSet::new();
         let mut regions = Vec::new();
-        for region in facts.regions.iter().map(|facts| facts.region) {
+        for region in facts.regions.iter().map(|region_facts| region_facts.region) {
             for peer in region.peers.iter().filter(|peer| is_tombstone(peer.store)) {
                 stores.insert(peer.store);
                 regions.push(region.id);
@@ -361,7 +380,8 @@ impl SafetyCheck<'_> {
         }
         self.add_reason(Safety::Safe, text!(lang, "before-no-members"));
 
-        // A Tombstone whose process still runs can start such lookups too (tikv#17875).
+        // Before the fix for tikv#17875, a Tombstone whose process still runs can start such
+        // lookups too. Advise stopping it, unless there is no Tombstone or the release has the fix.
         let has_no_tombstones =
             facts.knows_tombstones && !facts.stores.values().any(|store| store.is_removed());
         let is_fixed =
@@ -387,12 +407,14 @@ impl SafetyCheck<'_> {
             );
         }
 
-        // Removing every learner is how a Region gets rid of dead ones, so it is always allowed.
+        // A count of 0 is always safe, even for an unhealthy table: it is the way to get rid of
+        // dead learners.
         if count == 0 {
             return self.add_reason(Safety::Safe, text!(lang, "before-drops-replicas"));
         }
 
-        // A partitioned table has no rows under its own ID.
+        // Several IDs mean a partitioned table. Keep only the partitions, since the table has no
+        // rows under its own ID.
         if ids.len() > 1 {
             ids.retain(|id| snapshot.partitions.contains_key(id));
         }
@@ -400,9 +422,12 @@ impl SafetyCheck<'_> {
             return self.add_reason(Safety::Safe, text!(lang, "before-no-change", count));
         }
 
+        // The statement changes replicas, which needs a healthy table and enough TiFlash stores.
+        // The safe reason is dropped from the verdict if one of these checks adds a worse one.
         self.check_table_health(&ids);
         self.check_tiflash_space(count);
-        self.mention_unreliable_stores(Safety::Unknown, &[]);
+        let leaving_stores = [];
+        self.mention_unreliable_stores(Safety::Unknown, &leaving_stores);
         self.add_reason(Safety::Safe, text!(lang, "before-table-healthy"));
         self.mention_blocking_settings();
     }
@@ -412,7 +437,8 @@ impl SafetyCheck<'_> {
     fn check_table_health(&mut self, ids: &[TableId]) {
         let SafetyCheck { facts, lang, .. } = *self;
         let mut issues = facts.issues_with_partitions(HealthScope::Table(ids[0]), ids);
-        // A real cluster always has some operator running. A recovery has a reason of its own.
+        // Ignore running operators, since a real cluster always has some. Ignore a running
+        // recovery too, which `check_preconditions` has reported.
         issues.retain(|issue| {
             !matches!(issue, HealthIssue::OperatorUnderWay { .. } | HealthIssue::RecoveryRuns(_))
         });

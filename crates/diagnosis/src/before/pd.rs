@@ -34,15 +34,7 @@ fn check_majority(check: &mut SafetyCheck<'_>, nodes: &NodeSelection, at_once: u
     let members = &check.snapshot.pd_members;
     let away: Vec<_> = members.keys().filter(|id| nodes.has_pd_member(id)).collect();
     if away.is_empty() {
-        // The command may still hit a member whose health is unknown. A list without health at
-        // least shows whether a host has a member.
-        let listed = &check.snapshot.listed_pd_members;
-        let may_have_member = match nodes {
-            NodeSelection::Host(_) if members.is_empty() && listed.is_empty() => true,
-            NodeSelection::Host(_) => listed.iter().any(|id| nodes.has_pd_member(id)),
-            NodeSelection::Stores(_) | NodeSelection::Nodes(_) => nodes.includes_pd(),
-        };
-        if may_have_member {
+        if may_include_unknown_member(check, nodes) {
             check.add_reason(Safety::Unknown, text!(lang, "before-pd-unlisted"));
         }
         return;
@@ -53,9 +45,22 @@ fn check_majority(check: &mut SafetyCheck<'_>, nodes: &NodeSelection, at_once: u
     let left = members.values().filter(|is_up| **is_up).count() - leaving;
     let all = members.len() + check.snapshot.unstarted_pd_members.len();
     let nodes = short_list(lang, &away);
-    if 2 * left > all {
+    let keeps_majority = 2 * left > all;
+    if keeps_majority {
         check.add_reason(Safety::Safe, text!(lang, "before-pd-keeps-majority", left, all));
     } else {
         check.add_reason(Safety::Unsafe, text!(lang, "before-pd-loses-majority", left, all, nodes));
+    }
+}
+
+/// Whether the `nodes` may include a member of PD whose health the files do not show.
+fn may_include_unknown_member(check: &SafetyCheck<'_>, nodes: &NodeSelection) -> bool {
+    let listed = &check.snapshot.listed_pd_members;
+    let knows_no_member = check.snapshot.pd_members.is_empty() && listed.is_empty();
+    match nodes {
+        // Without any list of PD's members, every host may run one.
+        NodeSelection::Host(_) if knows_no_member => true,
+        NodeSelection::Host(_) => listed.iter().any(|id| nodes.has_pd_member(id)),
+        NodeSelection::Stores(_) | NodeSelection::Nodes(_) => nodes.includes_pd(),
     }
 }

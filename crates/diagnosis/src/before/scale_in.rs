@@ -11,7 +11,7 @@ use sim::store::{Engine, StoreMeta, StoreStatus};
 use sim::{RegionId, StoreId};
 use text::{short_list, text};
 
-use super::{Safety, SafetyCheck, capacity_by_group, has_healthy_majority, stop};
+use super::{NO_REGIONS, Safety, SafetyCheck, capacity_by_group, has_healthy_majority, stop};
 use crate::facts::regions_on;
 use crate::findings::placement::{PlacementBlockers, with_status};
 
@@ -21,6 +21,8 @@ const DEFAULT_MAX_STORE_DOWN_MS: u64 = 30 * MINUTE;
 /// Checks that the `stores` would become Tombstone if they were taken offline.
 pub(super) fn check_scale_in(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
     let SafetyCheck { snapshot, lang, .. } = *check;
+
+    // Stores that are Tombstone already get a check of their own.
     let is_removed = |id: &StoreId| check.facts.stores.get(id).is_some_and(StoreFacts::is_removed);
     let (removed, stores): (Vec<StoreId>, Vec<StoreId>) =
         stores.iter().copied().partition(is_removed);
@@ -38,7 +40,8 @@ pub(super) fn check_scale_in(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
         return;
     }
 
-    // Unknown placement rules matter only if labels or TiFlash let them tell stores apart.
+    // Placement rules that the files do not show could block the scale-in. They can do so only if
+    // they can tell stores apart: by their labels, or because TiFlash stores are leaving.
     let may_have_labels =
         snapshot.stores.values().any(|store| !store.has_labels || !store.meta.labels.is_empty());
     let has_tiflash = stores.iter().any(|store| facts.engine(*store) == Some(Engine::TiFlash));
@@ -54,8 +57,10 @@ pub(super) fn check_scale_in(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
         check_capacity(check, stores);
         check_isolation(check, stores);
     }
+
+    // This reason is dropped from the verdict if there is a worse one.
     let text = text!(lang, "before-drains", stores = check.describe_stores(stores));
-    check.add_reason_about(Safety::Safe, text, stores, &[]);
+    check.add_reason_about(Safety::Safe, text, stores, NO_REGIONS);
     check.mention_blocking_settings();
 }
 
@@ -70,7 +75,7 @@ fn mention_blockers(check: &mut SafetyCheck<'_>, facts: &Facts<'_>, stores: &[St
         .filter(|region| {
             region.leader == LeaderState::Unreported || !has_healthy_majority(facts, region, &[])
         })
-        .map(|facts| facts.region.id)
+        .map(|region_facts| region_facts.region.id)
         .collect();
     if !unavailable.is_empty() {
         causes.push(text!(lang, "cause-unavailable", regions = short_list(lang, &unavailable)));
@@ -98,7 +103,7 @@ fn mention_blockers(check: &mut SafetyCheck<'_>, facts: &Facts<'_>, stores: &[St
         &unavailable,
     );
     for cause in causes {
-        check.add_reason_about(Safety::Unsafe, cause, stores, &[]);
+        check.add_reason_about(Safety::Unsafe, cause, stores, NO_REGIONS);
     }
     true
 }
@@ -114,13 +119,17 @@ fn check_tombstones(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
     let needs_their_data = |region: &&RegionFacts<'_>| {
         region.region.peers.iter().any(is_on_tombstone) && !has_healthy_majority(facts, region, &[])
     };
-    let regions: Vec<_> =
-        facts.regions.iter().filter(needs_their_data).map(|facts| facts.region.id).collect();
+    let regions: Vec<_> = facts
+        .regions
+        .iter()
+        .filter(needs_their_data)
+        .map(|region_facts| region_facts.region.id)
+        .collect();
 
     let described = check.describe_stores(stores);
     if regions.is_empty() {
         let text = text!(lang, "before-tombstones", stores = described);
-        check.add_reason_about(Safety::Safe, text, stores, &[]);
+        check.add_reason_about(Safety::Safe, text, stores, NO_REGIONS);
     } else {
         let text = text!(lang, "before-tombstones-needed", stores = described);
         check.add_reason_about(Safety::Unsafe, text, stores, &regions);
@@ -131,46 +140,52 @@ fn check_tombstones(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
 /// stores.
 pub(super) fn check_forced_scale_in(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
     let facts = check.facts;
-    let has_peers =
-        |store: &StoreId| facts.regions.iter().any(|facts| facts.region.peer_on(*store).is_some());
+
+    // Deleting a running store that has peers is unsafe. `check_stop` adds the Regions that would
+    // suffer.
+    let has_peers = |store: &StoreId| {
+        facts.regions.iter().any(|region_facts| region_facts.region.peer_on(*store).is_some())
+    };
     let living =
         stores.iter().copied().filter(|id| facts.is_running(*id) == Some(true) && has_peers(id));
     let living: Vec<StoreId> = living.collect();
     if !living.is_empty() {
         let text = text!(check.lang, "before-forced", stores = check.describe_stores(&living));
-        check.add_reason_about(Safety::Unsafe, text, &living, &[]);
+        check.add_reason_about(Safety::Unsafe, text, &living, NO_REGIONS);
         stop::check_stop(check, stores);
         return;
     }
 
-    // A store that is not Down yet may only fail to reach PD. An Offline store never shows Down, so
-    // its last heartbeat has to tell.
-    let down_ms = check.snapshot.config.max_store_down_ms.unwrap_or(DEFAULT_MAX_STORE_DOWN_MS);
-    let is_not_down_yet = |id: &StoreId| {
-        let Some(store) = facts.stores.get(id) else { return false };
-        match store.status() {
-            Some(StoreStatus::Disconnected) => true,
-            Some(StoreStatus::Offline) => {
-                !store.is_destroyed && store.silent_ms.is_none_or(|ms| ms < down_ms)
-            }
-            Some(_) | None => false,
-        }
-    };
+    // A silent store that is not Down yet may be alive, and only fail to reach PD.
     let maybe_alive: Vec<_> =
-        stores.iter().copied().filter(is_not_down_yet).filter(has_peers).collect();
+        stores.iter().copied().filter(|id| is_not_down_yet(check, id) && has_peers(id)).collect();
     if !maybe_alive.is_empty() {
         let text =
             text!(check.lang, "before-forced-silent", stores = check.describe_stores(&maybe_alive));
-        check.add_reason_about(Safety::Unknown, text, &maybe_alive, &[]);
+        check.add_reason_about(Safety::Unknown, text, &maybe_alive, NO_REGIONS);
     }
 
+    // PD still has to replace the deleted replicas, as in an ordinary scale-in.
     check.add_reason(Safety::Safe, text!(check.lang, "before-forced-deletes"));
     check_scale_in(check, stores);
 }
 
-/// Names the stores that PD may choose for a replica or a leader although they cannot take one now.
-/// With location labels, PD also waits for a silent store that isolates best, instead of taking
-/// another. PD: `replica_strategy.go:SelectStoreToAdd`.
+/// Whether a store may be silent, but has not been so for long enough that PD calls it Down.
+fn is_not_down_yet(check: &SafetyCheck<'_>, id: &StoreId) -> bool {
+    let Some(store) = check.facts.stores.get(id) else { return false };
+    let down_ms = check.snapshot.config.max_store_down_ms.unwrap_or(DEFAULT_MAX_STORE_DOWN_MS);
+    match store.status() {
+        Some(StoreStatus::Disconnected) => true,
+        // PD never shows an Offline store as Down, so go by the time since its last heartbeat.
+        Some(StoreStatus::Offline) => {
+            !store.is_destroyed && store.silent_ms.is_none_or(|ms| ms < down_ms)
+        }
+        Some(_) | None => false,
+    }
+}
+
+/// Names the stores that PD may choose for a moved replica although they cannot take one now: those
+/// that are full or unreliable, and silent ones for which PD would wait.
 fn check_target_stores(check: &mut SafetyCheck<'_>, leaving: &[StoreId]) {
     let facts = check.facts;
     let is_doubtful = |store: &&StoreFacts<'_>| {
@@ -184,17 +199,26 @@ fn check_target_stores(check: &mut SafetyCheck<'_>, leaving: &[StoreId]) {
         // The Regions that need a new replica on this store's engine.
         let must_move =
             |peer: &Peer| leaving.contains(&peer.store) && facts.engine(peer.store) == Some(engine);
-        let moving_regions =
-            || facts.regions.iter().filter(|facts| facts.region.peers.iter().any(must_move));
+        let moving_regions = || {
+            facts
+                .regions
+                .iter()
+                .filter(|region_facts| region_facts.region.peers.iter().any(must_move))
+        };
 
         let mut rules = facts.rules.all().iter().filter(|rule| rule.engine() == engine);
         let has_location_labels = rules.any(|rule| !rule.location_labels.is_empty());
-        let waits_for_store = |facts: &RegionFacts<'_>| match facts.region.peer_on(id) {
-            // An operator that has added a learner there holds its Region until it times out.
+        let waits_for_store = |region_facts: &RegionFacts<'_>| match region_facts.region.peer_on(id)
+        {
+            // A learner on TiKV belongs to an unfinished operator, which blocks other changes to
+            // the Region until it times out.
             Some(peer) => engine == Engine::TiKv && peer.role != PeerRole::Voter,
+            // With location labels, PD waits for the store that isolates the replica best, instead
+            // of taking another. PD: `replica_strategy.go:SelectStoreToAdd`.
             None => has_location_labels,
         };
         let is_awaited = store.is_silent() && moving_regions().any(waits_for_store);
+
         let is_unfit =
             store.space == Some(SpaceState::Full) || check.unreliable_stores.contains_key(&id);
         is_awaited || (is_unfit && moving_regions().next().is_some())
@@ -205,7 +229,7 @@ fn check_target_stores(check: &mut SafetyCheck<'_>, leaving: &[StoreId]) {
     if !stores.is_empty() {
         let text =
             text!(check.lang, "before-doubtful-targets", stores = check.describe_stores(&stores));
-        check.add_reason_about(Safety::Unknown, text, &stores, &[]);
+        check.add_reason_about(Safety::Unknown, text, &stores, NO_REGIONS);
     }
 }
 
@@ -219,13 +243,16 @@ fn check_unfinished_moves(check: &mut SafetyCheck<'_>, leaving: &[StoreId]) {
             .stores
             .get(id)
             .is_some_and(|store| store.meta.engine == Engine::TiKv && store.is_silent())
-            && facts.regions.iter().any(|facts| facts.region.peer_on(*id).is_some_and(is_learner))
+            && facts
+                .regions
+                .iter()
+                .any(|region_facts| region_facts.region.peer_on(*id).is_some_and(is_learner))
     };
     let stores: Vec<_> = leaving.iter().copied().filter(is_awaited).collect();
     if !stores.is_empty() {
         let text =
             text!(check.lang, "before-unfinished-moves", stores = check.describe_stores(&stores));
-        check.add_reason_about(Safety::Unknown, text, &stores, &[]);
+        check.add_reason_about(Safety::Unknown, text, &stores, NO_REGIONS);
     }
 }
 
@@ -241,7 +268,7 @@ fn check_capacity(check: &mut SafetyCheck<'_>, leaving: &[StoreId]) {
                     room = free / GIB,
                     needed = needed.div_ceil(GIB)
                 );
-                check.add_reason_about(Safety::Unsafe, text, leaving, &[]);
+                check.add_reason_about(Safety::Unsafe, text, leaving, NO_REGIONS);
             }
             None => check.add_reason(Safety::Unknown, text!(check.lang, "before-space-unknown")),
         }
@@ -258,6 +285,7 @@ fn check_isolation(check: &mut SafetyCheck<'_>, leaving: &[StoreId]) {
     let zones_before = stores().map(|meta| meta.label(label)).collect::<BTreeSet<_>>().len();
     let staying = stores().filter(|meta| !leaving.contains(&meta.id));
     let zones_after = staying.map(|meta| meta.label(label)).collect::<BTreeSet<_>>().len();
+    // Voters share a zone if fewer zones are left than the rule has voters.
     if zones_after < zones_before && (zones_after as u64) < rule.count {
         let text = text!(
             check.lang,

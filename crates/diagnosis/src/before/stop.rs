@@ -10,7 +10,7 @@ use sim::store::Engine;
 use sim::{RegionId, StoreId};
 use text::{short_list, text};
 
-use super::{Safety, SafetyCheck, topology};
+use super::{NO_REGIONS, Safety, SafetyCheck, topology};
 
 /// The effect of some stores' absence on a Region.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -43,7 +43,7 @@ pub(super) fn check_stop(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
 
     // This reason is dropped from the verdict if there is a worse one.
     let text = text!(check.lang, "before-keeps-majority", stores = check.describe_stores(stores));
-    check.add_reason_about(Safety::Safe, text, stores, &[]);
+    check.add_reason_about(Safety::Safe, text, stores, NO_REGIONS);
 }
 
 /// Checks a command that restarts the `stores` one at a time.
@@ -53,7 +53,7 @@ pub(super) fn check_rolling_restart(check: &mut SafetyCheck<'_>, stores: &[Store
         if !stores.contains(&store) {
             continue;
         }
-        // The restart brings the store back by itself.
+        // The restart brings the store back by itself, so its TiFlash replicas only pause.
         let harm = if harm == StopHarm::LosesTiflash { StopHarm::PausesTiflash } else { harm };
         harmed.entry((harm, store)).or_default().push(region);
     }
@@ -68,7 +68,7 @@ pub(super) fn check_rolling_restart(check: &mut SafetyCheck<'_>, stores: &[Store
     // This reason is dropped from the verdict if there is a worse one.
     let text =
         text!(check.lang, "before-keeps-majority-each", stores = check.describe_stores(stores));
-    check.add_reason_about(Safety::Safe, text, stores, &[]);
+    check.add_reason_about(Safety::Safe, text, stores, NO_REGIONS);
 }
 
 /// Names the Regions on the `stores` that have not reported to PD's leader: PD shows no down or
@@ -130,26 +130,23 @@ fn harms_by_single_store<'a>(
 }
 
 /// The worst harm that a Region suffers if the stores `away` stop, if any.
+///
+/// A peer on one of those stores *leaves* unless the store is known to be dead. If PD only does not
+/// hear from the store, the peer *may serve* all the same, and then stopping it may do harm.
 fn harm_to_region(
     facts: &Facts<'_>,
     region: &RegionFacts<'_>,
     away: &[StoreId],
 ) -> Option<StopHarm> {
     let peers = || region.region.peers.iter().copied();
-    // Stopping a store that is known to be dead takes nothing away.
     let leaves =
         |peer: &Peer| away.contains(&peer.store) && facts.is_running(peer.store) != Some(false);
-    // A silent store may only fail to reach PD, and serve unless its leader reports it down.
-    let may_serve = |peer: &Peer| {
-        let store = facts.stores.get(&peer.store).filter(|store| away.contains(&store.meta.id));
-        store.is_some_and(|store| store.is_silent() && !store.is_destroyed)
-            && facts.peer_facts(peer.id).down_s.is_none()
-    };
+    let may_serve = |peer: &Peer| away.contains(&peer.store) && may_serve_unheard(facts, peer);
     if !peers().any(|peer| leaves(&peer) || may_serve(&peer)) {
         return None;
     }
 
-    // Harm that is certain.
+    // Certain harm: the Region loses its majority, or its last working TiFlash replica.
     let is_voter = |peer: &Peer| peer.role != PeerRole::Learner;
     let loses_voter = peers().filter(is_voter).any(|peer| leaves(&peer));
     if loses_voter && !has_healthy_majority(facts, region, away) {
@@ -174,12 +171,21 @@ fn harm_to_region(
         return Some(StopHarm::MayLoseTiflash);
     }
 
-    // A learner on TiKV is usually about to take the place of a voter.
+    // Without a leader, or while its members change, the Region may look different in a moment. A
+    // learner on TiKV is usually about to take the place of a voter.
     let is_joining =
         |peer: &Peer| !is_voter(peer) && facts.engine(peer.store) == Some(Engine::TiKv);
     let loses_future_voter = peers().filter(is_joining).any(|peer| leaves(&peer));
     let has_no_leader = region.leader == LeaderState::Unreported;
     (loses_voter && (has_no_leader || loses_future_voter)).then_some(StopHarm::Unsettled)
+}
+
+/// Whether a peer may be serving although PD does not hear from its store. The store may only fail
+/// to reach PD, unless it is marked as destroyed or the leader reports the peer as down.
+fn may_serve_unheard(facts: &Facts<'_>, peer: &Peer) -> bool {
+    let store = facts.stores.get(&peer.store);
+    store.is_some_and(|store| store.is_silent() && !store.is_destroyed)
+        && facts.peer_facts(peer.id).down_s.is_none()
 }
 
 /// Adds the reason for one kind of harm that stopping the stores `away` does to the Regions `ids`.

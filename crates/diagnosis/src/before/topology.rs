@@ -9,7 +9,7 @@ use sim::store::Engine;
 use sim::{RegionId, StoreId};
 use text::{short_list, text};
 
-use super::{Safety, SafetyCheck};
+use super::{NO_REGIONS, Safety, SafetyCheck};
 
 /// Checks what else the stores `away` are needed for, whether they go for a while or for good: DR
 /// Auto-Sync, leading in place of busy stores, compute nodes, and learners on TiKV.
@@ -26,7 +26,7 @@ pub(super) fn check_special_roles(check: &mut SafetyCheck<'_>, away: &[StoreId])
     let busy: Vec<_> = busy.map(|store| store.meta.id).collect();
     if has_tikv && !busy.is_empty() {
         let text = text!(lang, "before-busy", stores = check.describe_stores(&busy));
-        check.add_reason_about(Safety::Unknown, text, &busy, &[]);
+        check.add_reason_about(Safety::Unknown, text, &busy, NO_REGIONS);
     }
 
     // Queries on TiFlash need at least one compute node, if the cluster has such nodes.
@@ -34,7 +34,12 @@ pub(super) fn check_special_roles(check: &mut SafetyCheck<'_>, away: &[StoreId])
         facts.stores.values().filter(|store| store.is_compute && store.is_running() == Some(true));
     let compute: Vec<_> = compute.map(|store| store.meta.id).collect();
     if !compute.is_empty() && compute.iter().all(|store| away.contains(store)) {
-        check.add_reason_about(Safety::Unknown, text!(lang, "before-last-compute"), &compute, &[]);
+        check.add_reason_about(
+            Safety::Unknown,
+            text!(lang, "before-last-compute"),
+            &compute,
+            NO_REGIONS,
+        );
     }
 
     // A placement rule can ask for learners on TiKV.
@@ -80,13 +85,15 @@ fn regions_depending_on(
         let rules = facts.rules.at(&region.region.start).iter().filter(|rule| is_relevant(rule));
         let fits_a_rule = |peer: &&Peer| {
             let Some(store) = facts.stores.get(&peer.store) else { return false };
+            let is_learner = peer.role == PeerRole::Learner;
             rules.clone().any(|rule| {
-                (rule.role == RuleRole::Learner) == (peer.role == PeerRole::Learner)
-                    && rule.admits(store.meta)
+                let wants_learner = rule.role == RuleRole::Learner;
+                wants_learner == is_learner && rule.admits(store.meta)
             })
         };
+        // The Region needs at least one such peer, and all of them have to be on those stores.
         let mut peers = region.region.peers.iter().filter(fits_a_rule).peekable();
         peers.peek().is_some() && peers.all(|peer| away.contains(&peer.store))
     };
-    facts.regions.iter().filter(loses_all).map(|facts| facts.region.id).collect()
+    facts.regions.iter().filter(loses_all).map(|region_facts| region_facts.region.id).collect()
 }

@@ -168,7 +168,7 @@ impl PlannedCommand {
         steps
     }
 
-    /// Its task, if the deployment tool carries it out.
+    /// The step's task, if the deployment tool carries the step out.
     pub fn task(&self) -> Option<&DeployTask> {
         if let PlannedCommand::Deploy(deployed) = self { Some(&deployed.task) } else { None }
     }
@@ -240,6 +240,8 @@ impl PlannedCommand {
         let peers: Vec<_> = peers.into_iter().collect();
         let regions: BTreeMap<_, _> =
             snapshot.regions.iter().map(|region| (region.id, region)).collect();
+
+        // Each queue holds the peers that are still to be removed from one Region.
         let mut queues: Vec<_> =
             peers.chunk_by(|(region, _), (next_region, _)| region == next_region).collect();
         let mut steps = Vec::new();
@@ -249,7 +251,8 @@ impl PlannedCommand {
                 steps.push(PlannedCommand::RemovePeer(region, store));
             }
 
-            // Only Regions with another peer to remove have to wait for this round.
+            // In each Region with more peers to remove, wait until this round's peer is gone, and
+            // take it off the queue. The other Regions are done.
             queues.retain(|queue| queue.len() > 1);
             for queue in &mut queues {
                 let (region, store) = queue[0];
@@ -262,13 +265,13 @@ impl PlannedCommand {
         steps
     }
 
-    /// Whether it takes stores out of the cluster for good.
+    /// Whether the step takes stores out of the cluster for good.
     pub fn gives_up_stores(&self) -> bool {
         use PlannedCommand::{AutoDetect, DeleteStore, RemoveFailedStores, RepairOffline};
         matches!(self, RemoveFailedStores(_) | AutoDetect | DeleteStore(_) | RepairOffline { .. })
     }
 
-    /// Whether it cannot be undone: it gives up stores, or deletes nodes or PD's identity.
+    /// Whether the step cannot be undone: it gives up stores, or deletes nodes or PD's identity.
     pub fn is_destructive(&self) -> bool {
         use PlannedCommand::{DeleteMember, RebuildPd, RecoverPd};
         self.gives_up_stores()
@@ -276,7 +279,7 @@ impl PlannedCommand {
             || matches!(self.task(), Some(DeployTask::Remove { .. }))
     }
 
-    /// Whether it is a task for TiDB Operator, which no command carries out.
+    /// Whether the step is a task for TiDB Operator, which no command carries out.
     pub fn is_for_tidb_operator(&self) -> bool {
         matches!(self, PlannedCommand::Deploy(DeployStep { operator: Some(_), .. }))
     }
@@ -290,7 +293,12 @@ impl PlannedCommand {
         deployed.operator.as_ref()?.result.as_ref()
     }
 
-    /// The answer that ends it, if it is a wait.
+    /// Whether the step's command is repeated until it gives a certain answer.
+    pub(crate) fn is_wait(&self) -> bool {
+        self.until().is_some()
+    }
+
+    /// The answer that ends the step, if it is a wait.
     pub fn until(&self) -> Option<ExpectedAnswer> {
         if let PlannedCommand::AwaitRecovery(words) = self {
             return Some(ExpectedAnswer::Says(words.finished()));
@@ -304,7 +312,7 @@ impl PlannedCommand {
         self.wait().map_or((15, 10), StepWait::timeout_and_interval)
     }
 
-    /// The page of the documentation that its note names.
+    /// The page of the documentation that the step's note names.
     pub fn link(&self) -> Option<&str> {
         if let PlannedCommand::Deploy(deployed) = self {
             return deployed.link();
@@ -494,10 +502,8 @@ impl From<StepWait> for PlannedCommand {
 /// and with a version that is too old to be known, for the oldest.
 pub(crate) fn pd_supports(snapshot: &Snapshot, commands: PdCommands) -> bool {
     let oldest = || snapshot.version().map(|_| Release::V5_0_0Rc);
-    snapshot
-        .release()
-        .or_else(oldest)
-        .is_none_or(|release| release.behaviors().pd_commands >= commands)
+    let release = snapshot.release().or_else(oldest);
+    release.is_none_or(|release| release.behaviors().pd_commands >= commands)
 }
 
 /// The clause that keeps a table's `LOCATION LABELS`. A label that would need escapes, which depend
@@ -526,28 +532,32 @@ fn plain_label_or<'a>(text: &'a str, placeholder: &'a str) -> &'a str {
 /// The command that writes a topology for TiUP on one line. Each host is `host_prefix` and a
 /// number. Labels come from the files, so only plain ones are written.
 pub(super) fn write_topology(stores: &[NewStore], host_prefix: &str) -> String {
-    let mut sections: BTreeMap<TiupRole, Vec<String>> = BTreeMap::new();
+    let mut nodes_by_role: BTreeMap<TiupRole, Vec<String>> = BTreeMap::new();
     for (store, number) in stores.iter().zip(1..) {
-        let label = |(key, value): (&String, &String)| {
-            format!("{}: \"{}\"", plain_label_or(key, "LABEL"), plain_label_or(value, "VALUE"))
-        };
-        let labels = store.labels.iter().map(label).collect::<Vec<_>>().join(", ");
-        // TiFlash passes its labels to its Raft proxy.
-        let section = if store.engine == Engine::TiKv { "config" } else { "learner_config" };
-        let labels = if labels.is_empty() {
-            labels
-        } else {
-            format!(", {section}: {{server.labels: {{{labels}}}}}")
-        };
-        let node = format!("{{host: {host_prefix}{number}{labels}}}");
-        sections.entry(TiupRole::from_engine(store.engine)).or_default().push(node);
+        let node = format!("{{host: {host_prefix}{number}{}}}", labels_setting(store));
+        nodes_by_role.entry(TiupRole::from_engine(store.engine)).or_default().push(node);
     }
 
     let section = |(role, nodes): (TiupRole, Vec<String>)| {
         format!("{}_servers: [{}]", role.name(), nodes.join(", "))
     };
-    let sections = sections.into_iter().map(section).collect::<Vec<_>>().join(", ");
+    let sections = nodes_by_role.into_iter().map(section).collect::<Vec<_>>().join(", ");
     format!("echo '{{{sections}}}' > scale-out.yml")
+}
+
+/// The part of a node's entry in a TiUP topology that sets its labels, such as
+/// `, config: {server.labels: {zone: "z1"}}`. Empty if the store needs no labels.
+fn labels_setting(store: &NewStore) -> String {
+    if store.labels.is_empty() {
+        return String::new();
+    }
+    let label = |(key, value): (&String, &String)| {
+        format!("{}: \"{}\"", plain_label_or(key, "LABEL"), plain_label_or(value, "VALUE"))
+    };
+    let labels = store.labels.iter().map(label).collect::<Vec<_>>().join(", ");
+    // TiFlash's labels belong in the configuration of its Raft proxy.
+    let section = if store.engine == Engine::TiKv { "config" } else { "learner_config" };
+    format!(", {section}: {{server.labels: {{{labels}}}}}")
 }
 
 /// A table that SQL can name, with the IDs of its partitions.
@@ -575,7 +585,10 @@ impl NamedTable {
             }
         }
 
-        let table = |(name, ids)| NamedTable { name, ids: Vec::from_iter::<BTreeSet<_>>(ids) };
+        let table = |(name, ids): (String, BTreeSet<TableId>)| NamedTable {
+            name,
+            ids: ids.into_iter().collect(),
+        };
         let mut tables: Vec<NamedTable> = by_name.into_iter().map(table).collect();
         tables.stable_sort_by_key(|table| table.ids[0]);
         tables
@@ -613,11 +626,12 @@ pub struct ListedCommand {
 /// commented out if it cannot be undone, follows such a step or a wait, or is not for a shell.
 pub fn list_commands(steps: &[PlannedCommand], lang: Lang) -> Vec<ListedCommand> {
     let mut commands = Vec::new();
+    // Once a step needs the operator's attention, no later one may run by being pasted.
     let mut must_pause = false;
     for step in steps {
         let is_commented_out =
             must_pause || step.is_destructive() || step.tool() != StepTool::Shell;
-        must_pause |= step.until().is_some() || step.is_destructive();
+        must_pause |= step.is_wait() || step.is_destructive();
 
         let tool = if step.tool() == StepTool::Sql { "[SQL] " } else { "" };
         let note = format!("{tool}{}", step.instruction(lang));

@@ -91,7 +91,7 @@ pub(crate) fn tombstone_warning(snapshot: &Snapshot, lang: Lang) -> Option<Strin
 }
 
 impl DeployTask {
-    /// Whether TiUP connects to every machine of its topology for it.
+    /// Whether TiUP connects to every machine of its topology to carry out this task.
     pub(crate) fn reaches_all_machines(&self) -> bool {
         matches!(
             self,
@@ -171,19 +171,9 @@ impl DeployTask {
             }
         };
 
-        // Build the commands that show the result, or the state of the Pods in each namespace.
-        let mut by_namespace: SortedMap<&str, Vec<&str>> = SortedMap::new();
-        for pod in &pods {
-            by_namespace.entry(pod.namespace).or_default().push(pod.name);
-        }
+        // The step's command only shows something: the query of its wait, or the state of its Pods.
         let mut commands: Vec<_> = result.as_ref().map(StepWait::query).into_iter().collect();
-        for (namespace, names) in by_namespace {
-            if matches!(self, DeployTask::Start(_) | DeployTask::StartPd(_)) {
-                commands.push(format!("kubectl describe pod -n {namespace} {}", names.join(" ")));
-            } else if matches!(self, DeployTask::Display | DeployTask::CheckTopology) {
-                commands.push(format!("kubectl get pods -n {namespace}"));
-            }
-        }
+        commands.extend(self.pod_state_commands(&pods));
 
         let version = if is_v2 { "v2.0" } else { "stable" };
         let operator = OperatorGuide {
@@ -194,6 +184,25 @@ impl DeployTask {
             result,
         };
         DeployStep { task: self, command: commands.join("; "), operator: Some(operator) }
+    }
+
+    /// The kubectl commands that show the state of the `pods`, one for each namespace. Only the
+    /// tasks that start or display nodes have any.
+    fn pod_state_commands(&self, pods: &[Pod<'_>]) -> Vec<String> {
+        let mut by_namespace: SortedMap<&str, Vec<&str>> = SortedMap::new();
+        for pod in pods {
+            by_namespace.entry(pod.namespace).or_default().push(pod.name);
+        }
+
+        let mut commands = Vec::new();
+        for (namespace, names) in by_namespace {
+            if matches!(self, DeployTask::Start(_) | DeployTask::StartPd(_)) {
+                commands.push(format!("kubectl describe pod -n {namespace} {}", names.join(" ")));
+            } else if matches!(self, DeployTask::Display | DeployTask::CheckTopology) {
+                commands.push(format!("kubectl get pods -n {namespace}"));
+            }
+        }
+        commands
     }
 }
 

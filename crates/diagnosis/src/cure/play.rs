@@ -116,8 +116,9 @@ impl StepTranslator<'_> {
 
     /// The simulation's tables for the table that SQL calls `name`: one for each partition.
     fn tables_named(&self, name: &str) -> Vec<String> {
-        // Quoting every name of a large cluster for each step would take seconds, so rule most out
-        // first. A backtick changes when it is quoted.
+        // `sql_name` quotes a table's name, which for all tables of a large cluster would take
+        // seconds. So first keep only the tables whose unquoted name occurs in `name`. A name with
+        // a backtick is always kept, because quoting changes it.
         let may_match = |id: &TableId| {
             let unquoted = self.snapshot.database_and_name(*id);
             unquoted.is_some_and(|(_, unquoted)| unquoted.contains('`') || name.contains(unquoted))

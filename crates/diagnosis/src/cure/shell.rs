@@ -37,9 +37,9 @@ pub(super) fn node_ids(snapshot: &Snapshot, stores: &[StoreId], members: &[Strin
         if let Some(node) = &store.node {
             return address_or_placeholder(*id, node);
         }
-        // TiUP knows a TiKV node by its address (`BaseInstance.ID`), and a TiFlash node by a port
-        // that only `tiup cluster display` shows. If TiFlash has its default port in PD, assume the
-        // default for that one too.
+        // Without `tiup cluster display`, derive the ID. For TiKV it is the store's address (TiUP:
+        // `BaseInstance.ID`). For TiFlash it has another port than the address in PD. That port is
+        // assumed to be the default only if the port in PD is the default too.
         let meta = &store.meta;
         if meta.engine == Engine::TiKv || meta.address.ends_with(TIFLASH_DEFAULT_PORT_SUFFIX) {
             address_or_placeholder(*id, &node_id(meta.engine, &meta.address))

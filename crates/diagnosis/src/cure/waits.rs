@@ -88,8 +88,9 @@ impl StepWait {
 
     /// The wait until the TiFlash learners of these tables are gone.
     pub(crate) fn no_learners(snapshot: &Snapshot, tables: BTreeSet<TableId>) -> StepWait {
-        // Merge consecutive IDs, as partitions usually have, into one key range. The indexes
-        // between their rows have no learners.
+        // Merge consecutive IDs, as partitions usually have, into spans of a first ID and the ID
+        // after the last. Each span becomes one key range. That range includes the indexes between
+        // the tables' rows, which does no harm: indexes have no TiFlash learners.
         let mut spans: Vec<(TableId, TableId)> = Vec::new();
         for id in &tables {
             let next = TableId(id.0.wrapping_add(1));
@@ -141,7 +142,8 @@ impl StepWait {
             StepWait::Removed(region, peer) => {
                 format!("pd-ctl region {region} --jq='all(.peers[]; .id != {peer})'")
             }
-            // Without gaps, each end is another Region's start, and the empty key is both.
+            // Without gaps, every end key is some Region's start key, so both sorted lists are
+            // equal. The empty key is the first Region's start and the last one's end.
             StepWait::AllRegions => concat!(
                 "pd-ctl region --jq='[.regions[]?] | length > 0 and ",
                 "(map(.start_key) | sort) == (map(.end_key) | sort)'"
@@ -163,7 +165,7 @@ impl StepWait {
         }
     }
 
-    /// The answer that ends it.
+    /// The answer to the wait's query that shows that its condition holds.
     pub fn until(&self) -> ExpectedAnswer {
         match self {
             StepWait::Up(_)

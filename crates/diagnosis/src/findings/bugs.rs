@@ -204,11 +204,12 @@ pub(crate) fn bug_in_recovery(
 /// Whether the recovery in the files has failed because `--auto-detect` of 6.3 and 6.4 does not
 /// tell TiKV which stores have failed (pd#5753, fixed by pd#5754).
 pub(crate) fn auto_detect_fails(snapshot: &Snapshot) -> bool {
+    // A recovery that names no store was started with `--auto-detect`.
     let has_failed = |recovery: RecoveryFacts| {
         recovery.stage == RecoveryStage::Failed && recovery.named_stores.is_empty()
     };
-    snapshot
+    let has_bug = snapshot
         .release()
-        .is_some_and(|release| release.behaviors().detected_stores == DetectedStores::Withheld)
-        && RecoveryProgress::facts(snapshot).is_some_and(has_failed)
+        .is_some_and(|release| release.behaviors().detected_stores == DetectedStores::Withheld);
+    has_bug && RecoveryProgress::facts(snapshot).is_some_and(has_failed)
 }

@@ -50,7 +50,8 @@ pub(super) fn explain_slow_store(
         return explanation.because([text!(lang, "cause-slow-needed")]);
     }
 
-    // `scheduler show` does not name the evicted stores, but such a store leads nothing.
+    // Skip the stores that are evicted already. `scheduler show` does not name them, so if the
+    // scheduler exists, a store without any leader is taken to be one of them.
     let is_evicted = |store: &StoreId| {
         let leads =
             facts.regions.iter().any(|region| region.leader == LeaderState::Reported(*store));

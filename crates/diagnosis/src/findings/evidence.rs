@@ -74,13 +74,7 @@ pub(super) fn collect_evidence(
             first_lines(details.cloned(), MAX_EXAMPLES, lang)
         }
         Code::StoreDown | Code::StoreOffline => {
-            // Each finding quotes its own nodes of `tiup cluster display`: Offline ones, or others.
-            let matches_code = |(_, state): &(&String, &StoreStatus)| {
-                (**state == StoreStatus::Offline) == (observation.code == Code::StoreOffline)
-            };
-            let nodes = snapshot.nodes.iter().filter(matches_code);
-            let nodes =
-                nodes.map(|(node, state)| text!(lang, "evidence-node", node, state = state.name()));
+            let nodes = tiup_node_lines(snapshot, observation.code, lang);
             first_lines(states().chain(nodes), MAX_LISTED, lang)
         }
         Code::IsolationIgnored => {
@@ -132,6 +126,16 @@ pub(super) fn collect_evidence(
     lines
 }
 
+/// Quotes nodes from `tiup cluster display`: the Offline ones for the code `StoreOffline`, and the
+/// others for `StoreDown`.
+fn tiup_node_lines(snapshot: &Snapshot, code: Code, lang: Lang) -> impl Iterator<Item = String> {
+    let wants_offline = code == Code::StoreOffline;
+    let nodes = snapshot.nodes.iter();
+    nodes
+        .filter(move |(_, state)| (**state == StoreStatus::Offline) == wants_offline)
+        .map(move |(node, state)| text!(lang, "evidence-node", node, state = state.name()))
+}
+
 /// The first `limit` lines, followed by one that says how many more there are.
 fn first_lines(mut lines: impl Iterator<Item = String>, limit: usize, lang: Lang) -> Vec<String> {
     let mut first: Vec<String> = lines.by_ref().take(limit).collect();
@@ -147,7 +151,8 @@ fn first_lines(mut lines: impl Iterator<Item = String>, limit: usize, lang: Lang
 fn store_state(context: ExplainContext<'_>, id: StoreId) -> Option<String> {
     let ExplainContext { snapshot, facts, lang, .. } = context;
     let Some(store_facts) = facts.stores.get(&id) else {
-        // PD does not list the store. Unless Tombstones were listed too, it may be one.
+        // PD does not list the store. If the list includes Tombstones, its record was erased.
+        // Otherwise it may be a Tombstone too. Without a reliable list, nothing can be said.
         return match (facts.knows_stores, facts.knows_tombstones) {
             (false, _) => None,
             (true, true) => Some(text!(lang, "evidence-store-erased", id)),
@@ -233,7 +238,9 @@ fn down_and_pending_peers<'a>(
     };
     context
         .regions_of(observation)
-        .flat_map(|facts| facts.region.peers.iter().map(|peer| (facts.region.id, *peer)))
+        .flat_map(|region_facts| {
+            region_facts.region.peers.iter().map(|peer| (region_facts.region.id, *peer))
+        })
         .filter(|(_, peer)| observation.stores.contains(&peer.store))
         .filter_map(move |(region, peer)| issue(region, peer))
         .take(MAX_EXAMPLES)

@@ -39,7 +39,8 @@ pub(crate) fn replacement_steps(
     lost: &[StoreId],
     scale_out: Vec<PlannedCommand>,
 ) -> (Vec<PlannedCommand>, Vec<PlannedCommand>) {
-    // PD refuses the empty store of a new Pod until the old one at its address is Tombstone.
+    // On Kubernetes, the removal comes last: PD refuses the empty store of a new Pod until the old
+    // store at its address is Tombstone.
     if is_kubernetes(snapshot) {
         let no_pd_members = Vec::new();
         return (scale_out, removal_steps(snapshot, lost, no_pd_members));
@@ -63,7 +64,8 @@ pub(super) fn removal_steps(
     lost: &[StoreId],
     members: Vec<String>,
 ) -> Vec<PlannedCommand> {
-    // If `tiup cluster display` was given, a store that it lacks has left the topology already.
+    // A store has left TiUP's topology already if `tiup cluster display` lists other stores of its
+    // engine, but not this one.
     let has_left = |store: &Store| {
         let is_listed =
             |other: &Store| other.meta.engine == store.meta.engine && other.node.is_some();
@@ -76,14 +78,15 @@ pub(super) fn removal_steps(
     if !stores.is_empty() || !members.is_empty() {
         steps.push(DeployTask::Remove { stores, members }.into_step(snapshot));
     }
+    // A store that PD does not list has no known address, so the operator has to find its node.
     if !is_kubernetes(snapshot) && lost.iter().any(|id| !snapshot.stores.contains_key(id)) {
         steps.push(DeployTask::CheckTopology.into_step(snapshot));
     }
     steps
 }
 
-/// The steps that remove the `lost` nodes and replace PD's dead members, since TiUP's upgrade has
-/// to reach every machine. None with TiDB Operator.
+/// The steps that prepare an upgrade with TiUP, which fails unless it reaches every machine: they
+/// remove the `lost` nodes and replace PD's dead members. Empty on Kubernetes.
 pub(crate) fn steps_before_upgrade(snapshot: &Snapshot, lost: &[StoreId]) -> Vec<PlannedCommand> {
     if is_kubernetes(snapshot) {
         return Vec::new();

@@ -219,7 +219,8 @@ impl<'a> ExplainContext<'a> {
         silent_stores::refine_start_cure(self, &mut explanation);
         let Explanation { mut causes, prognosis, mut cures, bug } = explanation;
 
-        // A recovery takes minutes and changes every Region, so other cures would be out of date.
+        // While a recovery runs, give cures only for the findings about that recovery. It takes
+        // minutes and can change any Region, so other cures would be out of date by its end.
         let recovery_codes = [Code::RecoveryHangs, Code::RecoveryRunning, Code::OfflineAtRisk];
         let waits_for_recovery =
             self.facts.is_recovering() && !recovery_codes.contains(&observation.code);
@@ -227,8 +228,8 @@ impl<'a> ExplainContext<'a> {
             cures.clear();
         }
 
-        // Warn of Tombstones that are still in TiUP's topology: a command that reaches all machines
-        // would fail at one whose machine is dead.
+        // If a cure makes TiUP reach every machine, warn of Tombstones that are still in its
+        // topology: the command would fail if one of their machines is dead.
         let mut tasks = cures.iter().flat_map(|cure| &cure.steps).filter_map(PlannedCommand::task);
         if tasks.any(DeployTask::reaches_all_machines) {
             causes.extend(tombstone_warning(self.snapshot, self.lang));
@@ -330,13 +331,16 @@ impl<'a> ExplainContext<'a> {
         self.diagnosis.finding(code).is_some()
     }
 
-    /// The facts about an observation's Regions. One pass is enough, since both lists are in key
-    /// order.
+    /// The facts about an observation's Regions. The observation lists its Regions in the same
+    /// order as the facts, so a single pass over the facts finds them all.
     fn regions_of(
         self,
         observation: &'a HealthFinding,
     ) -> impl Iterator<Item = &'a RegionFacts<'a>> + 'a {
         let mut ids = observation.regions.iter().peekable();
-        self.facts.regions.iter().filter(move |facts| ids.next_if_eq(&&facts.region.id).is_some())
+        self.facts
+            .regions
+            .iter()
+            .filter(move |region_facts| ids.next_if_eq(&&region_facts.region.id).is_some())
     }
 }

@@ -55,7 +55,8 @@ pub(crate) fn order_by_cause(mut findings: Vec<Finding>) -> Vec<Finding> {
                 .map(|(_, code)| *code)
         };
         let worst_severity = family().map(Code::severity).max();
-        // A lost zone says more than the member of PD that was in it.
+        // The loss of a whole zone goes before findings of the same severity, such as that of a
+        // member of PD in that zone.
         let is_lost_zone = root(finding) == Code::StoreDown && has_lost_zone;
         // Lower codes are more important.
         let first_code = family().min();
@@ -74,7 +75,8 @@ fn link_to_causes(findings: &mut [Finding]) {
         if finding.prognosis == Prognosis::Stays {
             continue;
         }
-        // These need a cause on the same store, but a scale-in makes peers pending on any store.
+        // These findings follow only from a cause on one of their own stores. The exception is a
+        // scale-in, whose moves make peers pending on any store.
         let needs_same_store =
             matches!(finding.code, Code::DownPeer | Code::PendingPeer | Code::EvictLeader);
         let explains = |cause: &Finding| {

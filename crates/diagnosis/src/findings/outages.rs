@@ -1,5 +1,7 @@
 //! The causes and cures for Regions that cannot be read or written, and for unsafe recoveries that
-//! do not end. Each `explain_` function handles one kind of *observation* of the health rules.
+//! do not end. Each `explain_` function handles one kind of *observation* of the health rules. It
+//! returns the causes, a *prognosis* (whether the problem ends by itself) and the *cures*, which
+//! are alternative lists of steps. The *plan* describes the unsafe recovery of the failed stores.
 
 use std::collections::BTreeSet;
 
@@ -29,13 +31,7 @@ pub(super) fn explain_no_majority(
     observation: &HealthFinding,
 ) -> Explanation {
     let ExplainContext { snapshot, plan, lang, .. } = context;
-    let can_return = |store: &&StoreId| {
-        let is_destroyed = snapshot.stores.get(store).is_some_and(|store| store.is_destroyed);
-        // TiUP's rows have no IDs, so any store that PD does not list may be one of its Tombstones.
-        let may_return = plan.may_return.contains(store) && snapshot.tombstone_nodes.is_empty();
-        (plan.failed.contains(store) && !is_destroyed) || may_return
-    };
-    let returning: Vec<StoreId> = observation.stores.iter().filter(can_return).copied().collect();
+    let returning = stores_that_can_return(context, observation);
 
     let mut explanation = Explanation::new(Prognosis::Stays);
     if !plan.may_return.is_empty() {
@@ -57,7 +53,8 @@ pub(super) fn explain_no_majority(
         let cause = text!(lang, "cause-tombstone-by-mistake", stores = short_list(lang, &mistaken));
         explanation = explanation.because([cause]).cured_by(steps).with_bug(&bugs::LIVE_TOMBSTONE);
     } else if !returning.is_empty() {
-        // With tikv#19980, the running stores have blacklisted those that PD had no record of.
+        // With tikv#19980, the running stores have blacklisted the stores that PD had no record of,
+        // and need a restart before they connect to them again.
         let is_blacklisted =
             bugs::BLACKLIST.if_affects(snapshot).is_some() && !plan.may_return.is_empty();
         let mut steps = PlannedCommand::start_stores(snapshot, &returning);
@@ -68,17 +65,41 @@ pub(super) fn explain_no_majority(
     }
     explanation.bug =
         explanation.bug.or(bugs::bug_in_recovery(snapshot, context.facts.recovery.as_ref()));
+    with_recovery_cure(context, explanation)
+}
 
-    // Second cure: the unsafe recovery or, on releases without it, an offline repair.
+/// The observation's stores that may come back with their data: failed ones that are not marked as
+/// destroyed, and those without a record in PD that may register again.
+fn stores_that_can_return(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Vec<StoreId> {
+    let ExplainContext { snapshot, plan, .. } = context;
+    let can_return = |store: &&StoreId| {
+        let is_destroyed = snapshot.stores.get(store).is_some_and(|store| store.is_destroyed);
+        // If TiUP shows Tombstones, a store that PD does not list may be one of them. TiUP's rows
+        // have no store IDs that would tell.
+        let may_return = plan.may_return.contains(store) && snapshot.tombstone_nodes.is_empty();
+        (plan.failed.contains(store) && !is_destroyed) || may_return
+    };
+    observation.stores.iter().filter(can_return).copied().collect()
+}
+
+/// Adds the cure for Regions whose failed stores are lost for good: the unsafe recovery or, on
+/// releases without it, an offline repair. Any obstacles to a recovery are added to the causes.
+fn with_recovery_cure(context: ExplainContext<'_>, mut explanation: Explanation) -> Explanation {
+    let ExplainContext { snapshot, plan, lang, .. } = context;
     if plan.recovery.is_needed() {
         explanation
             .causes
             .extend(plan.recovery.obstacles.iter().map(|reason| obstacle_text(reason, lang)));
     }
-    if !context.recovery_steps.iter().any(PlannedCommand::gives_up_stores) {
+    let has_recovery_command = context.recovery_steps.iter().any(PlannedCommand::gives_up_stores);
+    if !has_recovery_command {
         return explanation.cured_if_lost(plan.given_up(), offline_repair_steps(context));
     }
 
+    // The steps have no SQL for tables without a known name, so say which those are.
     let unnamed = plan.unnamed_tables(snapshot);
     if !unnamed.is_empty() {
         explanation.causes.push(PlanWarning::Unnamed(unnamed).text(lang));
@@ -117,6 +138,7 @@ fn offline_repair_steps(context: ExplainContext<'_>) -> Vec<PlannedCommand> {
     }
 
     let living = context.running_stores(Engine::TiKv);
+    // tikv-ctl takes `--data-dir` since 5.1. An unknown release is assumed to be recent.
     let has_data_dir = snapshot.is_older_than((5, 1)) != Some(true);
     let repair = |store: &StoreId| PlannedCommand::RepairOffline {
         store: *store,
@@ -161,7 +183,8 @@ pub(super) fn explain_unreported_regions(
 
     let stores = short_list(context.lang, &observation.stores);
     let cause = text!(context.lang, "cause-maybe-tombstone-by-mistake", stores);
-    // Without a refused start, these may be the Tombstones of an earlier scale-in.
+    // The suspicion is confirmed if PD has refused a start, and only one store is suspected.
+    // Otherwise these may be the Tombstones of an earlier scale-in.
     let is_confirmed = context.has_finding(Code::StartRefused) && observation.stores.len() == 1;
     let explanation = if is_confirmed {
         Explanation::new(Prognosis::Stays).cured_by(readmit_steps(context, &observation.stores))
@@ -201,12 +224,13 @@ pub(super) fn explain_no_leader(
         explanation = explanation.cured_by([PlannedCommand::SaveOutput(search)]);
     }
 
-    // A few Regions that stay without a leader may exist only in PD. Their stores can tell.
+    // A few Regions that stay without a leader may be stale: they exist only in PD. The cure asks
+    // each of their running stores whether it has the Region, and then deletes them from PD.
     if observation.regions.len() > MAX_STALE_REGIONS {
         return explanation;
     }
     let mut steps = Vec::new();
-    for region in context.regions_of(observation).map(|facts| facts.region) {
+    for region in context.regions_of(observation).map(|region_facts| region_facts.region) {
         let stores = region.peers.iter().filter_map(|peer| facts.stores.get(&peer.store));
         let running = stores.filter(|store| store.is_running() == Some(true));
         let find = running.map(|store| shell::find_region_command(snapshot, store.meta, region.id));
@@ -225,8 +249,8 @@ fn forget_region_steps(
     observation: &HealthFinding,
 ) -> Vec<PlannedCommand> {
     let from_storage = pd_supports(context.snapshot, PdCommands::DeleteStoredRegion);
-    // A real log names the stale Region itself. The simulation names the Region that PD refuses
-    // because of it.
+    // In a simulation, the observation names the Regions that PD refuses, and their facts name the
+    // stale ones. Without such facts, as for a real log, its Regions are the stale ones themselves.
     let mut stale = BTreeSet::new();
     for refused in context.regions_of(observation) {
         if let Some(PdMismatch::RefusedFor(region)) = refused.pd_mismatch {
@@ -272,8 +296,9 @@ pub(super) fn explain_hanging_recovery(
             .with_bug(bugs::NEVER_REPORTS.if_affects(snapshot));
     };
 
-    // The upgrade ends the recovery. It needs the named stores removed, which deletes data, so
-    // these steps are not the first cure.
+    // An upgrade fixes the bug and ends the recovery. Before it, the nodes of the stores that the
+    // recovery named have to be removed, which deletes their data. So the first cure only names
+    // the release, and these steps are the second.
     let named = context
         .facts
         .recovery

@@ -19,7 +19,9 @@ pub(super) fn down_members(snapshot: &Snapshot) -> Vec<String> {
 pub(super) fn replaceable_members(snapshot: &Snapshot) -> Vec<String> {
     let down = down_members(snapshot);
     let up = snapshot.pd_members.len() - down.len();
-    if down.len() + snapshot.unstarted_pd_members.len() < up { down } else { Vec::new() }
+    // A member that never started counts towards the size of the cluster, but has no vote to give.
+    let not_up = down.len() + snapshot.unstarted_pd_members.len();
+    if up > not_up { down } else { Vec::new() }
 }
 
 /// Advises starting the members that are down, or else replacing them: one that has lost its data
@@ -41,28 +43,38 @@ pub(super) fn explain_down_members(context: ExplainContext<'_>) -> Explanation {
         ];
     }
     steps.extend(delete_unstarted_steps(snapshot));
-    let explanation = Explanation::new(Prognosis::Stays).because(causes).cured_by(steps);
+    Explanation::new(Prognosis::Stays)
+        .because(causes)
+        .cured_by(steps)
+        .cured_by(lost_members_cure(context, down))
+}
 
-    // The second cure is for members that are lost for good.
+/// The steps for the case that the `down` members are lost for good; none if this finding cannot
+/// offer any.
+fn lost_members_cure(context: ExplainContext<'_>, down: Vec<String>) -> Vec<PlannedCommand> {
+    let snapshot = context.snapshot;
+    // Without a majority, PD cannot change its members, and has to be built anew.
     if context.has_finding(Code::PdNoMajority) {
-        return explanation.cured_by([PlannedCommand::RebuildPd]);
+        return vec![PlannedCommand::RebuildPd];
     }
     if replaceable_members(snapshot).is_empty() {
-        return explanation;
+        return Vec::new();
     }
     if is_kubernetes(snapshot) {
-        return explanation.cured_by([
+        return vec![
             DeployTask::ScaleOutPd.into_step(snapshot),
-            StepWait::Members(member_count).into(),
-        ]);
+            StepWait::Members(snapshot.pd_members.len()).into(),
+        ];
     }
-    // TiUP's scale-out would fail at the machines of lost stores. Their cure replaces the members.
+
+    // If stores are lost too, TiUP's scale-out would fail at their machines. The cure for those
+    // stores removes their nodes, and replaces PD's members as well.
     if context.has_finding(Code::StoreDown) || context.has_finding(Code::NoMajority) {
-        return explanation;
+        return Vec::new();
     }
     let additions = add_member_steps(snapshot, down.len());
     let removal = DeployTask::Remove { stores: Vec::new(), members: down }.into_step(snapshot);
-    explanation.cured_by([vec![removal], additions].concat())
+    [vec![removal], additions].concat()
 }
 
 fn delete_unstarted_steps(snapshot: &Snapshot) -> Vec<PlannedCommand> {

@@ -42,7 +42,8 @@ impl PlacementBlockers {
         let mut worst: BTreeMap<(String, String, Vec<StoreId>), Shortfall> = BTreeMap::new();
         let mut kept_peers = Vec::new();
         for region in regions {
-            // The checker can end in several ways, and all of them count.
+            // The checker's repairs of a Region can end in several ways. Collect the blockers of
+            // all of them.
             for ending in placement.outcomes(region) {
                 // With every rule met, a dead or leaving peer that remains is one that PD keeps.
                 if ending.shortfalls.is_empty() {
@@ -104,15 +105,16 @@ impl PlacementBlockers {
         shortfalls.retain(|shortfall| {
             shortfall.hindrance != Hindrance::Checker && shortfall.missing <= MAX_REPLICAS
         });
-        // Strictest rules first: a store with certain labels may also do for a rule that asks for
-        // none.
+        // Plan for the rules with the most constraints first. A store with the labels that they
+        // need may also satisfy a rule that asks for fewer, which saves a store.
         shortfalls.stable_sort_by_key(|shortfall| {
             std::cmp::Reverse((shortfall.rule.constraints.len(), shortfall.missing))
         });
 
         let mut stores: Vec<NewStore> = Vec::new();
         for shortfall in shortfalls {
-            // Each store planned so far can take one of this rule's missing replicas.
+            // Each store planned so far can take one of this rule's missing replicas, if it has the
+            // engine and the labels. For any other replica, plan a new store.
             let mut unused = stores.clone();
             for nth in 0..shortfall.missing as usize {
                 let (required, inherited) = labels_for_new_store(facts, shortfall, nth);
@@ -147,7 +149,8 @@ fn labels_for_new_store(facts: &Facts<'_>, shortfall: &Shortfall, nth: usize) ->
         (key.clone(), value.map_or_else(placeholder, str::to_owned))
     };
 
-    // The location labels down to the isolation level are required.
+    // The location labels from the widest down to the rule's isolation level are required. With
+    // `[zone, rack, host]` and the level `rack`, those are `zone` and `rack`.
     let isolation_index = rule.location_labels.iter().position(|key| *key == rule.isolation_level);
     let (isolating, others) =
         rule.location_labels.split_at(isolation_index.map_or(0, |index| index + 1));
@@ -229,7 +232,8 @@ pub(crate) fn stores_needed_after_recovery(
 ) -> Vec<NewStore> {
     let mut facts =
         with_status(&crate::facts::from_snapshot(snapshot), &plan.failed, StoreStatus::Tombstone);
-    // The recovery keeps the Offline stores, and needs all others alive.
+    // Treat all other stores as Up: the recovery's steps cancel the scale-in of Offline stores, and
+    // it finishes only if the rest are alive.
     for store in facts.stores.values_mut().filter(|store| !store.is_removed()) {
         store.record = StoreRecordState::Status(StoreStatus::Up);
         store.is_connected = Some(true);

@@ -47,7 +47,8 @@ pub(super) fn explain_refused_start(
         .because([text!(lang, "cause-empty-directory")])
         .cured_by([PlannedCommand::CheckMount]);
 
-    // PD cannot empty a store while Regions lack their majority. That has a cure of its own.
+    // The second cure retires the old store, which is advised only on complete files. PD cannot
+    // move its replicas while Regions lack their majority, and that has a cure of its own.
     if !facts.knows_stores || !facts.knows_regions || context.has_finding(Code::NoMajority) {
         return explanation;
     }

@@ -29,7 +29,8 @@ pub(super) fn explain_dead_learner(
         return explanation;
     }
 
-    // Unless PD's account of a recovery or a log confirms them, the learners may only be cut off.
+    // A learner that seems dead may only be cut off. Unless PD's account of a recovery proves that
+    // learners were destroyed, or logs were read, each cure begins by checking the network.
     let is_proven = facts
         .recovery
         .as_ref()
@@ -101,29 +102,18 @@ pub(super) fn explain_missing_tiflash(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Explanation {
-    let ExplainContext { snapshot, facts, lang, .. } = context;
+    let ExplainContext { snapshot, facts, .. } = context;
     if !facts.knows_stores || !facts.knows_regions {
         return Explanation::new(Prognosis::Unknown).cured_by(context.save_missing_lists());
     }
     let named = NamedTable::from_ids(snapshot, observation.tables.iter().copied());
 
-    // Check all Regions of the tables. TiDB does not count a learner on an Offline store, so a
-    // Region can hold a table back without lacking one.
-    let is_of_tables = |region: &&RegionFacts<'_>| {
-        facts
-            .tiflash_tables_of(region)
-            .any(|table| observation.tables.binary_search(&table.id).is_ok())
-    };
-    let blockers =
-        PlacementBlockers::check_regions(facts, facts.regions.iter().filter(is_of_tables))
-            .retain_shortfalls(|shortfall| {
-                shortfall.rule.engine() == Engine::TiFlash
-                    && !is_met_by_silent_stores(context, shortfall)
-            });
+    let blockers = tiflash_placement_blockers(context, observation);
     if !blockers.shortfalls.is_empty() {
         return explain_too_few_tiflash_stores(context, &blockers, &named);
     }
 
+    // PD adds no learner for a table without a placement rule for TiFlash.
     let has_rule = |id: &TableId| {
         let rules = facts.rules.at(&snapshot.record_prefix(*id));
         rules.iter().any(|rule| rule.engine() == Engine::TiFlash)
@@ -131,16 +121,10 @@ pub(super) fn explain_missing_tiflash(
     let (with_rule, without_rule): (Vec<_>, Vec<_>) =
         named.into_iter().partition(|table| table.ids.iter().any(has_rule));
     if !without_rule.is_empty() {
-        let names: Vec<&str> = without_rule.iter().map(|table| table.name.as_str()).collect();
-        // TiDB ignores a statement that asks for the same number again, so it takes a reset.
-        let reset =
-            PlannedCommand::reset_tiflash(snapshot, &without_rule, tiflash_store_count(context));
-        let waits = without_rule.iter().filter_map(|table| wait_until_ready(context, table));
-        return Explanation::new(Prognosis::Unknown)
-            .because([text!(lang, "cause-no-rule", tables = short_list(lang, &names))])
-            .cured_by(reset.into_iter().chain(waits));
+        return explain_missing_tiflash_rules(context, &without_rule);
     }
 
+    // PD has the rules and the stores, so the repair is either held up or under way.
     let silent = silent_stores(context, Engine::TiFlash);
     if let Some(explanation) = waiting_for_others(context, &silent) {
         return explanation;
@@ -153,6 +137,41 @@ pub(super) fn explain_missing_tiflash(
     }
     let waits = with_rule.iter().filter_map(|table| wait_until_ready(context, table));
     Explanation::new(repair_prognosis(context)).cured_by(waits)
+}
+
+/// Asks PD's rule checker which TiFlash rules of the observation's tables it cannot meet, even if
+/// the silent stores come back.
+fn tiflash_placement_blockers(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> PlacementBlockers {
+    let facts = context.facts;
+    // Check all Regions of the tables, not only those that lack a learner. TiDB does not count a
+    // learner on an Offline store, so a Region that has one can keep its table incomplete too.
+    let is_of_tables = |region: &&RegionFacts<'_>| {
+        facts
+            .tiflash_tables_of(region)
+            .any(|table| observation.tables.binary_search(&table.id).is_ok())
+    };
+    let regions = facts.regions.iter().filter(is_of_tables);
+    PlacementBlockers::check_regions(facts, regions).retain_shortfalls(|shortfall| {
+        shortfall.rule.engine() == Engine::TiFlash && !is_met_by_silent_stores(context, shortfall)
+    })
+}
+
+/// Explains `tables` that ask for TiFlash replicas but have no placement rule for them. The cure is
+/// a reset, because TiDB ignores a statement that asks for the same replica count again.
+fn explain_missing_tiflash_rules(
+    context: ExplainContext<'_>,
+    tables: &[NamedTable],
+) -> Explanation {
+    let ExplainContext { snapshot, lang, .. } = context;
+    let names: Vec<&str> = tables.iter().map(|table| table.name.as_str()).collect();
+    let reset = PlannedCommand::reset_tiflash(snapshot, tables, tiflash_store_count(context));
+    let waits = tables.iter().filter_map(|table| wait_until_ready(context, table));
+    Explanation::new(Prognosis::Unknown)
+        .because([text!(lang, "cause-no-rule", tables = short_list(lang, &names))])
+        .cured_by(reset.into_iter().chain(waits))
 }
 
 /// Explains `tables` for whose TiFlash replicas PD finds too few stores. The cures free disk space,
@@ -201,7 +220,7 @@ fn explain_offline_peer_bug(
             .get(&peer.store)
             .is_some_and(|store| store.status() == Some(StoreStatus::Offline))
     };
-    let regions = context.regions_of(observation).map(|facts| facts.region);
+    let regions = context.regions_of(observation).map(|region_facts| region_facts.region);
     let blocked: Vec<_> = regions.filter(|region| region.peers.iter().any(is_offline)).collect();
     if blocked.is_empty() {
         return None;
@@ -266,20 +285,24 @@ pub(super) fn explain_dead_peer(
         return explanation;
     }
 
-    // PD cannot repair a Region with a dead learner, which has a cure of its own.
+    // PD's repair is blocked if it finds no store for a replica, or the Region has a dead TiFlash
+    // learner too. Other findings have the cures for both.
     let PlacementBlockers { shortfalls, mut kept_peers } =
         PlacementBlockers::check_regions(facts, context.regions_of(observation));
     let dead_learners = context.diagnosis.finding(Code::DeadLearner);
-    let blocked: BTreeSet<RegionId> =
+    let with_dead_learner: BTreeSet<RegionId> =
         dead_learners.into_iter().flat_map(|other| &other.regions).copied().collect();
-    let is_blocked =
-        !shortfalls.is_empty() || kept_peers.iter().any(|(region, _)| blocked.contains(region));
+    let is_blocked = !shortfalls.is_empty()
+        || kept_peers.iter().any(|(region, _)| with_dead_learner.contains(region));
 
-    // A store without a record may run, and its peers with it.
+    // Advise removing only peers that are surely dead. If Regions lack a leader, a store that PD
+    // has no record of may in fact be running.
     let is_surely_dead =
         |store: &StoreId| facts.stores.contains_key(store) || !context.has_finding(Code::NoLeader);
     kept_peers.retain(|(region, store)| {
-        observation.stores.contains(store) && !blocked.contains(region) && is_surely_dead(store)
+        observation.stores.contains(store)
+            && !with_dead_learner.contains(region)
+            && is_surely_dead(store)
     });
     if !kept_peers.is_empty() {
         return Explanation::new(Prognosis::Stays)
@@ -301,7 +324,8 @@ pub(super) fn explain_down_peer(
         return Explanation::new(Prognosis::WithOthers);
     }
 
-    // Several causes look alike here, so they are named, and each step is harmless.
+    // The files cannot tell a recent start, a network fault and a destroyed TiFlash learner apart.
+    // So name the causes that are possible, and advise only harmless steps that narrow them down.
     let ExplainContext { facts, lang, .. } = context;
     let stores = || observation.stores.iter().filter_map(|store| facts.stores.get(store));
     let mut explanation = Explanation::new(Prognosis::Unknown);

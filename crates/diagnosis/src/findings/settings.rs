@@ -24,16 +24,18 @@ pub(super) fn explain_evict_leader(
     observation: &HealthFinding,
 ) -> Explanation {
     let slow = context.diagnosis.finding(Code::StoreSlow).map_or(&[][..], |slow| &slow.stores);
-    let others = observation.stores.iter().filter(|store| !slow.contains(store));
-    let mut stores: Vec<_> = others.copied().map(Some).collect();
-    if stores.is_empty() && !slow.is_empty() {
+    let not_slow: Vec<_> =
+        observation.stores.iter().copied().filter(|store| !slow.contains(store)).collect();
+    if not_slow.is_empty() && !slow.is_empty() {
         return Explanation::new(Prognosis::WithOthers)
             .because([text!(context.lang, "cause-evicts-slow")]);
     }
-    if stores.is_empty() {
-        // The files do not name the stores, so remove the scheduler for all.
-        stores.push(None);
-    }
+    let removals = if not_slow.is_empty() {
+        // The files do not name the evicted stores, so remove the scheduler for all of them.
+        vec![PlannedCommand::RemoveEvictLeader(None)]
+    } else {
+        not_slow.into_iter().map(|store| PlannedCommand::RemoveEvictLeader(Some(store))).collect()
+    };
 
     // A rolling restart or upgrade evicts leaders, and may still be running.
     let is_rolling =
@@ -43,7 +45,7 @@ pub(super) fn explain_evict_leader(
     } else {
         Explanation::new(Prognosis::Stays)
     };
-    explanation.cured_by(stores.into_iter().map(PlannedCommand::RemoveEvictLeader))
+    explanation.cured_by(removals)
 }
 
 /// The names of the schedule limits that are 0, each with PD's default.

@@ -1,6 +1,7 @@
 //! Finds in the logs and in TiUP's topology why a store is *silent*, that is sends PD no
 //! heartbeats, so that a start is advised only where it can help.
 
+use cluster_files::{Snapshot, Store};
 use sim::StoreId;
 use sim::health::log::{LogMatch, LogMessage};
 use sim::health::{Code, HealthFinding};
@@ -109,27 +110,15 @@ fn revival_steps(
 fn start_obstacle(context: ExplainContext<'_>, id: StoreId) -> Option<StartObstacle<'_>> {
     let ExplainContext { snapshot, facts, .. } = context;
     let store = snapshot.stores.get(&id)?;
-
-    // `scale-in --force` takes the node out of TiUP's topology, and leaves the store Offline. The
-    // list of nodes proves that only if it is complete, which it is if it has all running stores.
-    let mut up =
-        snapshot.stores.values().filter(|other| other.status == Some(StoreStatus::Up)).peekable();
-    let has_all_nodes = up.peek().is_some() && up.all(|other| other.node.is_some());
-    if has_all_nodes && store.node.is_none() && store.status == Some(StoreStatus::Offline) {
+    if is_removed_from_topology(snapshot, store) {
         return Some(StartObstacle::NotDeployed);
     }
 
-    // Only lines from after its last heartbeat can tell why a store is silent. A line without a
-    // time gets the benefit of the doubt.
-    let logged = |message: LogMessage| {
-        let is_later =
-            |line: &LogMatch| line.last_ms.is_none_or(|ms| Some(ms) >= store.last_heartbeat);
-        snapshot.log_matches.iter().find(|line| line.message == message && is_later(line))
-    };
+    let logged = |message| logged_since_heartbeat(snapshot, store, message);
     let is_member = |address: &String| {
         snapshot.pd_members.contains_key(address) || snapshot.listed_pd_members.contains(address)
     };
-    // The store looks for PD only at addresses where no member is.
+    // Check whether the store looks for PD only at addresses where PD has no member.
     let knows_members = !snapshot.pd_members.is_empty() || !snapshot.listed_pd_members.is_empty();
     if let Some(LogMatch { details, .. }) = logged(LogMessage::PdConnectFailed)
         && knows_members
@@ -150,12 +139,36 @@ fn start_obstacle(context: ExplainContext<'_>, id: StoreId) -> Option<StartObsta
         return Some(StartObstacle::Damaged(log_match));
     }
 
-    // A process that has started several times, or long ago, was killed or hangs.
+    // The store counts as starting only if it has started once, and recently. A process that has
+    // started several times, or long ago, was killed or hangs.
     let start = logged(LogMessage::Starting)?;
     let lasted_ms = facts.now_ms?.saturating_sub(start.last_ms?);
     let has_failed =
         context.has_finding(Code::StorePanic) || context.has_finding(Code::StartRefused);
     (start.count == 1 && lasted_ms < HOUR && !has_failed).then_some(StartObstacle::Starting)
+}
+
+/// Whether `scale-in --force` has taken the store's node out of TiUP's topology, which leaves the
+/// store Offline in PD.
+fn is_removed_from_topology(snapshot: &Snapshot, store: &Store) -> bool {
+    // A missing node proves something only if TiUP's list is complete. It is taken to be complete
+    // if it has a node for every store that is Up.
+    let mut up =
+        snapshot.stores.values().filter(|other| other.status == Some(StoreStatus::Up)).peekable();
+    let has_all_nodes = up.peek().is_some() && up.all(|other| other.node.is_some());
+    has_all_nodes && store.node.is_none() && store.status == Some(StoreStatus::Offline)
+}
+
+/// Finds a `message` that was logged since the store's last heartbeat: older lines cannot tell why
+/// it is silent. A line without a time counts as recent.
+fn logged_since_heartbeat<'a>(
+    snapshot: &'a Snapshot,
+    store: &Store,
+    message: LogMessage,
+) -> Option<&'a LogMatch> {
+    let is_recent =
+        |line: &LogMatch| line.last_ms.is_none_or(|ms| Some(ms) >= store.last_heartbeat);
+    snapshot.log_matches.iter().find(|line| line.message == message && is_recent(line))
 }
 
 /// Explains a store that has panicked. If a damaged file is the cause, the store has to be
@@ -182,6 +195,7 @@ pub(super) fn lost_zones(context: ExplainContext<'_>, silent: &[StoreId]) -> Opt
     let rule = facts.rules.all().iter().find(|rule| rule.is_default());
     let label = rule.and_then(|rule| rule.location_labels.first()).map_or("zone", String::as_str);
 
+    // Group the stores by zone, and keep the zones that have a silent store.
     let mut zones: SortedMap<&str, Vec<&StoreMeta>> = SortedMap::new();
     for store in facts.stores.values().filter(|store| !store.is_removed()) {
         zones.entry(store.meta.label(label)).or_default().push(store.meta);
@@ -190,15 +204,14 @@ pub(super) fn lost_zones(context: ExplainContext<'_>, silent: &[StoreId]) -> Opt
     let is_silent = |store: &&StoreMeta| silent.contains(&store.id);
     zones.retain(|_, stores| stores.iter().any(is_silent));
 
-    // A single store is better named itself. If all zones are silent, the cause lies elsewhere.
+    // A zone counts as lost if all its stores are silent, and it has more than one: for a single
+    // store, its own name says more.
     let is_lost = |(zone, stores): (&&str, &Vec<&StoreMeta>)| {
         !zone.is_empty() && stores.len() > 1 && stores.iter().all(is_silent)
     };
-    if !facts.knows_stores
-        || zones.is_empty()
-        || zones.len() == zone_count
-        || !zones.iter().all(is_lost)
-    {
+    // If every zone is affected, the cause is not the failure of a zone.
+    let affects_only_some_zones = !zones.is_empty() && zones.len() < zone_count;
+    if !facts.knows_stores || !affects_only_some_zones || !zones.iter().all(is_lost) {
         return None;
     }
     let values = short_list(lang, &zones.keys().collect::<Vec<_>>());

@@ -41,13 +41,10 @@ pub(super) fn explain_down_stores(
         explanation = explanation.cured_by(PlannedCommand::start_stores(snapshot, &startable));
     }
 
-    // `store delete` does not help a Region without a majority, and incomplete files must not lead
-    // to removing a store.
-    if plan.recovery.is_needed()
-        || context.has_finding(Code::NoMajority)
-        || !facts.knows_stores
-        || !facts.knows_regions
-    {
+    // The second cure removes the stores. It is not advised on incomplete files, or while a Region
+    // has no majority, since PD cannot move the replicas of such a Region.
+    let lacks_majority = plan.recovery.is_needed() || context.has_finding(Code::NoMajority);
+    if lacks_majority || !facts.knows_stores || !facts.knows_regions {
         return explanation;
     }
     explanation.cured_if_lost(
@@ -66,6 +63,7 @@ pub(super) fn scale_out_to_replace(
     let mut new_stores =
         PlacementBlockers::check_regions(facts, regions_on(facts, lost)).new_stores(facts);
 
+    // Add stores for space, as far as those planned for the rules do not provide it.
     for group in before::capacity_by_group(snapshot, facts, lost) {
         let engine = group.example.engine;
         let planned = new_stores.iter().filter(|store| store.engine == engine).count();
@@ -190,8 +188,9 @@ fn explain_blocked_scale_in(
         .with_bug(if is_miscounted { bugs::DELETE_CHECK.if_affects(snapshot) } else { None })
 }
 
-/// The tables whose TiFlash placement rules block a scale-in although `tiflash_replica` is empty.
-/// If it had any row, the rules might belong to the partitions of that table.
+/// The tables whose TiFlash placement rules block a scale-in although TiDB lists no table with
+/// TiFlash replicas. If TiDB lists any, nothing is returned: rules under other IDs might belong to
+/// that table's partitions.
 fn leftover_rules(context: ExplainContext<'_>, blockers: &PlacementBlockers) -> Vec<TableId> {
     if !context.snapshot.has_tiflash_replicas || !context.snapshot.tiflash_progress.is_empty() {
         return Vec::new();
@@ -223,35 +222,19 @@ pub(super) fn explain_address_lookups(
     observation: &HealthFinding,
 ) -> Explanation {
     let ExplainContext { snapshot, facts, lang, .. } = context;
-    let messages =
-        || observation.log_matches.iter().map(|index| snapshot.log_matches[*index].message);
     if !facts.knows_stores || !facts.knows_regions {
         let explanation =
             Explanation::new(Prognosis::Unknown).cured_by(context.save_missing_lists());
         return explanation.with_bug(&bugs::DEAD_LEARNERS);
     }
-
-    // Find out whether PD has erased the store or has it as Tombstone: from the logged errors, or
-    // in a simulation from the lookups themselves.
-    let is_looked_up = |record| {
-        facts
-            .failed_lookups
-            .iter()
-            .any(|lookup| !lookup.is_blacklisted && facts.store_record(lookup.target) == record)
-    };
-    let is_erased = is_looked_up(StoreRecordState::Missing)
-        || messages().any(|message| matches!(message, LogMessage::StoreNotFound(_)));
-    // A plain failure to resolve does not say why. The finding's other messages name the record.
-    let is_tombstone = is_looked_up(StoreRecordState::Status(StoreStatus::Tombstone))
-        || messages().any(|message| !matches!(message, LogMessage::ResolveFailed(_)));
-    if !is_erased && !is_tombstone {
+    let Some(bug) = lookup_loop_bug(context, observation) else {
         return Explanation::new(Prognosis::Unknown)
             .cured_by([DeployTask::Display.into_step(snapshot)]);
-    }
-    let bug = if is_erased { &bugs::LOOKUP_LOOP } else { &bugs::TOMBSTONE_LOOP };
+    };
 
+    // While Regions have peers on the removed stores, the lookups would resume after a restart.
     let regions: Vec<RegionId> =
-        regions_on(facts, &observation.stores).map(|facts| facts.region.id).collect();
+        regions_on(facts, &observation.stores).map(|region_facts| region_facts.region.id).collect();
     let mut explanation = Explanation::new(Prognosis::Stays).with_bug(bug);
     if !regions.is_empty() {
         explanation.causes.push(text!(
@@ -259,7 +242,8 @@ pub(super) fn explain_address_lookups(
             "cause-members-left",
             regions = short_list(lang, &regions)
         ));
-        // The cure of dead learners comes first, and frees PD to remove these peers.
+        // If dead learners were found, their cure runs first and lets PD remove these peers, so the
+        // restart can still be advised.
         if !context.has_finding(Code::DeadLearner) {
             return explanation;
         }
@@ -270,6 +254,35 @@ pub(super) fn explain_address_lookups(
     // Restart both engines: a log does not name its store, and TiFlash's proxy has the same
     // resolver.
     explanation.cured_by(context.reload_steps(&[Engine::TiKv, Engine::TiFlash]))
+}
+
+/// The bug that makes stores repeat a lookup. It depends on whether PD has erased the record of the
+/// store that is looked up, or has it as Tombstone. `None` if neither is known.
+///
+/// For a real cluster the logged errors tell, and for a simulation the failed lookups themselves.
+fn lookup_loop_bug(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Option<&'static bugs::KnownBug> {
+    let ExplainContext { snapshot, facts, .. } = context;
+    let messages =
+        || observation.log_matches.iter().map(|index| snapshot.log_matches[*index].message);
+    let is_looked_up = |record| {
+        facts
+            .failed_lookups
+            .iter()
+            .any(|lookup| !lookup.is_blacklisted && facts.store_record(lookup.target) == record)
+    };
+
+    let is_erased = is_looked_up(StoreRecordState::Missing)
+        || messages().any(|message| matches!(message, LogMessage::StoreNotFound(_)));
+    if is_erased {
+        return Some(&bugs::LOOKUP_LOOP);
+    }
+    // `ResolveFailed` does not say why the lookup failed. Any other message means a Tombstone.
+    let is_tombstone = is_looked_up(StoreRecordState::Status(StoreStatus::Tombstone))
+        || messages().any(|message| !matches!(message, LogMessage::ResolveFailed(_)));
+    is_tombstone.then_some(&bugs::TOMBSTONE_LOOP)
 }
 
 impl<'a> ExplainContext<'a> {
@@ -315,7 +328,10 @@ impl<'a> ExplainContext<'a> {
             matches!(region.leader, LeaderState::Reported(_))
                 && before::has_healthy_majority(self.facts, region, &[])
         };
-        regions.filter(|region| !is_led(region)).map(|facts| facts.region.id).collect()
+        regions
+            .filter(|region| !is_led(region))
+            .map(|region_facts| region_facts.region.id)
+            .collect()
     }
 
     /// The steps that save PD's lists of stores and Regions, where the files lack them.

@@ -75,43 +75,45 @@ fn smallest_sets(
         return Ok(Vec::new());
     }
 
-    // No search can help a Region that lacks more voters than can return.
-    let mut hopeless_regions = 0;
-    let mut demands = Vec::new();
-    for (shortages, regions) in patterns {
-        let can_return = |store: &&StoreId| returnable.binary_search(store).is_ok();
-        let has_enough = |shortage: &VoterShortage| {
-            shortage.missing <= shortage.dead.iter().filter(can_return).count()
-        };
-        if !shortages.iter().all(has_enough) {
-            hopeless_regions += regions;
-        }
-        demands.extend(shortages);
-    }
+    let hopeless_regions = count_hopeless_regions(patterns, returnable);
     if hopeless_regions > 0 {
         return Err(NoSetReason::StoresGoneForGood { regions: hopeless_regions });
     }
 
-    // Only stores that some Region lacks can be part of a smallest set.
-    let lacked = |store: &&StoreId| demands.iter().any(|shortage| shortage.dead.contains(store));
-    let stores: Vec<StoreId> = returnable.iter().filter(lacked).copied().collect();
+    // Only a store with a voter that some Region lacks can be part of a smallest set.
+    let all_shortages: Vec<&VoterShortage> = patterns.keys().flatten().collect();
+    let is_needed =
+        |store: &&StoreId| all_shortages.iter().any(|shortage| shortage.dead.contains(store));
+    let stores: Vec<StoreId> = returnable.iter().filter(is_needed).copied().collect();
     if stores.len() >= StoreSet::BITS as usize {
         return Err(NoSetReason::SearchTooLarge);
     }
 
     // Search with bit sets, in which bit `n` stands for `stores[n]`.
-    let bit = |store: &StoreId| stores.binary_search(store).map_or(0, |index| 1 << index);
-    let to_bits = |dead: &[StoreId]| dead.iter().map(bit).fold(0, |set, bit| set | bit);
-    let demands = demands
+    let bit_of = |store: &StoreId| stores.binary_search(store).map_or(0, |index| 1 << index);
+    let to_bits = |dead: &[StoreId]| dead.iter().map(bit_of).fold(0, |set, bit| set | bit);
+    let demands = all_shortages
         .iter()
         .map(|shortage| Demand::new(to_bits(&shortage.dead), shortage.missing as u32));
-    let sets = SetSearch { effort_left: MAX_EFFORT }.smallest_sets(&distinct(demands));
+    let mut search = SetSearch { effort_left: MAX_EFFORT };
+    let sets = search.smallest_sets(&distinct(demands)).ok_or(NoSetReason::SearchTooLarge)?;
 
     let to_ids = |set: &StoreSet| {
-        let stores = stores.iter().enumerate().filter(|(index, _)| set >> index & 1 == 1);
-        stores.map(|(_, store)| *store).collect()
+        let members = stores.iter().enumerate().filter(|(index, _)| (set >> index) & 1 == 1);
+        members.map(|(_, store)| *store).collect()
     };
-    Ok(sets.ok_or(NoSetReason::SearchTooLarge)?.iter().map(to_ids).collect())
+    Ok(sets.iter().map(to_ids).collect())
+}
+
+/// Counts the Regions that lack more voters than they have on `returnable` stores. No set of
+/// stores gives them their majority again.
+fn count_hopeless_regions(patterns: &ShortagePatterns, returnable: &[StoreId]) -> usize {
+    let can_return = |store: &&StoreId| returnable.binary_search(store).is_ok();
+    let can_be_ended = |shortage: &VoterShortage| {
+        shortage.dead.iter().filter(can_return).count() >= shortage.missing
+    };
+    let hopeless = patterns.iter().filter(|(shortages, _)| !shortages.iter().all(can_be_ended));
+    hopeless.map(|(_, region_count)| region_count).sum()
 }
 
 /// A set of stores: bit `n` stands for the `n`th one.
@@ -211,7 +213,7 @@ impl SetSearch {
             return Some(true);
         }
 
-        // A demand that needs all of its stores forces them to return.
+        // A demand is tight if it needs all of its stores, which forces them to return.
         let is_tight = |demand: &&Demand| demand.stores.count_ones() <= demand.count;
         let forced = demands.iter().filter(is_tight).fold(0, |set, demand| set | demand.stores);
         let is_impossible = demands.iter().any(|demand| demand.stores.count_ones() < demand.count);
@@ -234,7 +236,8 @@ impl SetSearch {
     }
 }
 
-/// A lower bound on how many stores have to return: the sum over demands that share no store.
+/// A lower bound on how many stores have to return. If demands share no store, no store can serve
+/// two of them, so their counts add up.
 fn lower_bound(demands: &[Demand]) -> u32 {
     let mut taken = 0;
     let mut count = 0;
@@ -255,7 +258,7 @@ fn most_demanded_store(demands: &[Demand]) -> StoreSet {
         let mut rest = demand.stores;
         while rest != 0 {
             demanded[rest.trailing_zeros() as usize] += 1;
-            rest &= rest - 1;
+            rest &= rest - 1; // Clears the lowest set bit.
         }
     }
     let winner =

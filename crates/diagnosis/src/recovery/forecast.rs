@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use sim::health::recovery::RecoveryObstacle;
 use sim::placement::Rule;
+use sim::region::Region;
 use sim::store::Engine;
 use sim::{RegionId, Release, StoreId, TableId};
 use text::{Lang, short_list, text};
@@ -90,10 +91,22 @@ impl Forecast {
         if plan.regions.lost() == 0 || has_witness || are_stores_in_doubt() {
             return None;
         }
-        let has_record = |store: &StoreId| snapshot.stores.contains_key(store);
-        let named = plan.recovery.named_stores.iter().copied().filter(has_record).collect();
-        let simulation = simulation::simulate_recovery(snapshot, &named, release)?;
 
+        // Simulate the recovery command with those of its stores that PD lists.
+        let is_listed = |store: &StoreId| snapshot.stores.contains_key(store);
+        let named_stores = plan.recovery.named_stores.iter().copied().filter(is_listed).collect();
+        let simulation = simulation::simulate_recovery(snapshot, &named_stores, release)?;
+        Some(Forecast::from_simulation(snapshot, plan, release, simulation))
+    }
+
+    /// Looks up the simulated outcome of each Region, and sums the outcomes up for the whole
+    /// cluster and for each table.
+    fn from_simulation(
+        snapshot: &Snapshot,
+        plan: &FailurePlan,
+        release: Release,
+        simulation: RecoverySimulation,
+    ) -> Forecast {
         let mut regions = LossCounts::default();
         let mut unsimulated_regions = Vec::new();
         let mut deciding_tiflash_stores = BTreeSet::new();
@@ -101,12 +114,13 @@ impl Forecast {
         let table_ids = TableIds::from_snapshot(snapshot);
         let with_ranges = snapshot.regions_with_ranges().len();
         for (index, region) in snapshot.regions.iter().enumerate() {
-            // The simulation assumes that peers on live stores work, so it cannot speak for Regions
-            // where they may not.
+            // The simulation assumes that peers on live stores work. A Region is in doubt if such
+            // peers are down or pending, and then gets no forecast.
             let is_in_doubt = plan.majority_in_doubt.binary_search(&region.id).is_ok()
                 || plan.data_in_doubt.binary_search(&region.id).is_ok();
             let forecast =
                 if is_in_doubt { None } else { simulation.forecast_region(snapshot, region) };
+            // If the whole recovery always fails, that explains why forecasts are missing.
             if forecast.is_none() && !is_in_doubt && simulation.fails != Chance::Always {
                 unsimulated_regions.push(region.id);
             }
@@ -122,23 +136,21 @@ impl Forecast {
             if index >= with_ranges {
                 continue;
             }
-            let has_tiflash = region.peers.iter().any(|peer| {
-                let store = snapshot.stores.get(&peer.store);
-                store.is_some_and(|store| store.meta.engine == Engine::TiFlash)
-            });
+            let has_tiflash = has_tiflash_peer(snapshot, region);
             for table in table_ids.of_region(region) {
                 tables.entry(*table).or_default().add(forecast.as_ref(), has_tiflash);
             }
         }
 
-        // The simulation has only PD's and TiFlash's rules, so it cannot speak for other rules.
+        // The simulation has only PD's default rule and TiFlash's rules. Its TiFlash repair may be
+        // wrong for a table with other placement rules.
         for (id, table) in &mut tables {
             if table.tiflash.is_some() && has_own_rules(snapshot, *id) {
                 table.tiflash = Some(TiflashRepair::NotSimulated);
             }
         }
         let RecoverySimulation { fails, duration_s, .. } = simulation;
-        Some(Forecast {
+        Forecast {
             release,
             fails,
             duration_s,
@@ -146,7 +158,7 @@ impl Forecast {
             unsimulated_regions,
             tables,
             deciding_tiflash_stores,
-        })
+        }
     }
 }
 
@@ -236,6 +248,14 @@ impl Frequency {
     fn of_write_loss(forecast: &RegionForecast) -> Frequency {
         Frequency::from_chance(&forecast.writes_lost).max(Frequency::from_chance(&forecast.emptied))
     }
+}
+
+/// Whether the Region has a peer on a store that PD lists as TiFlash.
+fn has_tiflash_peer(snapshot: &Snapshot, region: &Region) -> bool {
+    region.peers.iter().any(|peer| {
+        let store = snapshot.stores.get(&peer.store);
+        store.is_some_and(|store| store.meta.engine == Engine::TiFlash)
+    })
 }
 
 /// Whether a table has placement rules besides PD's default and those of TiFlash, such as those of

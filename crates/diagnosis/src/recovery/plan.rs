@@ -200,8 +200,8 @@ impl FailurePlan {
         patterns
     }
 
-    /// Adds the Region to the plan's lists that apply to it: by its leader, by its down or pending
-    /// voters, and by the recovery's action for it. `index` is its position in the snapshot.
+    /// Adds the Region to each of the plan's lists of Regions that applies to it. `index` is its
+    /// position in the snapshot.
     fn list_region(
         &mut self,
         snapshot: &Snapshot,
@@ -209,40 +209,62 @@ impl FailurePlan {
         region: &Region,
         index: usize,
     ) {
-        let recovery = &self.recovery;
-        // A store that is assumed to return counts as alive, but does not run yet.
-        let is_running =
-            |store| recovery.is_alive(store) && !self.assumed_to_return.contains(&store);
+        let is_running = |store| self.is_running(store);
         let is_down = |peer: &Peer| snapshot.down_peers.contains(&peer.id);
         let is_behind = |peer: &Peer| is_down(peer) || snapshot.pending_peers.contains(&peer.id);
 
         // Regions with a known key range come first. Only they are checked for a missing leader.
         let has_range = index < snapshot.regions_with_ranges().len();
-        if has_range
+        let lacks_only_leader = has_range
             && !snapshot.leaders.contains_key(&region.id)
-            && quorum::has_majority(region, |peer| is_running(peer.store))
-        {
-            self.without_leader.push(region.id);
-        }
+            && quorum::has_majority(region, |peer| is_running(peer.store));
 
+        // Look for voters that are down or pending although their stores run.
         let is_running_voter =
             |peer: &&Peer| peer.role != PeerRole::Learner && is_running(peer.store);
         let voters_behind =
             || region.peers.iter().filter(|peer| is_behind(peer)).filter(is_running_voter);
-        if voters_behind().any(is_down) {
+        let has_down_voter = voters_behind().any(is_down);
+        let has_pending_voter = voters_behind().any(|voter| !is_down(voter));
+
+        if lacks_only_leader {
+            self.without_leader.push(region.id);
+        }
+        if has_down_voter {
             self.with_down_voter.push(region.id);
         }
-        if voters_behind().any(|voter| !is_down(voter)) {
+        if has_pending_voter {
             self.with_pending_voter.push(region.id);
         }
+        self.list_region_by_action(snapshot, facts, region, self.recovery.actions[index]);
+    }
+
+    /// Whether a store runs now. One that is assumed to return counts as alive for the recovery,
+    /// but does not run yet.
+    fn is_running(&self, store: StoreId) -> bool {
+        self.recovery.is_alive(store) && !self.assumed_to_return.contains(&store)
+    }
+
+    /// Adds the Region to the lists of Regions for which the recovery's `action` loses data, or
+    /// may not be enough.
+    fn list_region_by_action(
+        &mut self,
+        snapshot: &Snapshot,
+        facts: &Facts<'_>,
+        region: &Region,
+        action: RecoveryAction,
+    ) {
+        let recovery = &self.recovery;
+        let is_down = |peer: &Peer| snapshot.down_peers.contains(&peer.id);
+        let is_behind = |peer: &Peer| is_down(peer) || snapshot.pending_peers.contains(&peer.id);
 
         // The candidates are the peers that the recovery could make the leader.
         let candidates = || region.peers.iter().filter(|peer| recovery.can_lead(facts, **peer));
-        match recovery.actions[index] {
+        match action {
             RecoveryAction::None if candidates().any(is_down) => {
-                // Count the majority again without the down peers. A dead store that is assumed to
-                // return brings its peers back.
-                let stays_down = |peer: Peer| is_down(&peer) && is_running(peer.store);
+                // The recovery skips this Region because enough of its stores live. Check whether
+                // it still has a majority without the peers that are down on running stores.
+                let stays_down = |peer: Peer| is_down(&peer) && self.is_running(peer.store);
                 let is_silent = |store| {
                     !recovery.is_alive(store) || region.peer_on(store).is_some_and(stays_down)
                 };
@@ -253,9 +275,11 @@ impl FailurePlan {
             }
             RecoveryAction::None => {}
             RecoveryAction::ForceLeader => {
+                // A witness that is made the leader would keep the recovery from finishing.
                 if candidates().any(|peer| snapshot.witnesses.contains(&peer.id)) {
                     self.with_witness.push(region.id);
                 }
+                // If every candidate lags, more than the last writes may be lost.
                 if candidates().all(is_behind) {
                     self.data_in_doubt.push(region.id);
                 }
@@ -300,8 +324,8 @@ impl FailurePlan {
             return;
         }
 
-        // Those are not enough. Stores that PD has no record of may register again, unless a
-        // recovery has removed them.
+        // Too many voters are on stores that are gone. Try again with the stores that PD has no
+        // record of: those may register again, unless a recovery has removed them.
         let was_removed =
             |id: &StoreId| facts.recovery.iter().any(|recovery| recovery.has_removed(*id));
         let unlisted =
@@ -330,7 +354,8 @@ impl FailurePlan {
         all.into_iter().collect()
     }
 
-    /// Whether a majority is lost. Saying that none is takes complete evidence.
+    /// Whether a majority is lost. The verdict is `NoMajorityLost` only if the files are complete,
+    /// and the plan does not count on the return of a silent store.
     pub fn verdict(&self, snapshot: &Snapshot) -> MajorityVerdict {
         if snapshot.stores.is_empty() || snapshot.regions.is_empty() {
             MajorityVerdict::NotEnoughData

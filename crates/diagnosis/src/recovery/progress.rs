@@ -74,15 +74,18 @@ impl RecoveryProgress {
     /// The latest recovery in the snapshot, as facts for the health rules.
     pub(crate) fn facts(snapshot: &Snapshot) -> Option<RecoveryFacts> {
         let (progress, actions) = RecoveryProgress::parse(snapshot)?;
-        let is_first = |entry: &&RecoveryStage| parse_stage(entry) == Some(Stage::CollectReport);
-        let started_s =
-            snapshot.recovery.iter().rfind(is_first).and_then(|entry| parse_time_s(&entry.time));
+        let begins_recovery =
+            |entry: &&RecoveryStage| parse_stage(entry) == Some(Stage::CollectReport);
+        let first_entry = snapshot.recovery.iter().rfind(begins_recovery);
+        let started_s = first_entry.and_then(|entry| parse_time_s(&entry.time));
         let latest_s = snapshot.recovery.last().and_then(|entry| parse_time_s(&entry.time));
+        let elapsed_ms = latest_s
+            .zip(started_s)
+            .map(|(latest_s, started_s)| latest_s.saturating_sub(started_s) * SECOND);
+
         Some(RecoveryFacts {
             stage: progress.stage,
-            elapsed_ms: latest_s
-                .zip(started_s)
-                .map(|(latest_s, started_s)| latest_s.saturating_sub(started_s) * SECOND),
+            elapsed_ms,
             named_stores: progress.failed.into_iter().collect(),
             awaited_stores: [progress.unheard, progress.busy].concat(),
             destroyed_learner_regions: actions.destroyed.into_iter().collect(),
@@ -100,7 +103,8 @@ impl RecoveryProgress {
         let start = snapshot.recovery.iter().rposition(begins_recovery).unwrap_or(0);
         let entries = &snapshot.recovery[start..];
 
-        // The last entry may only report on the stage that an earlier entry began.
+        // The current stage is that of the last entry that begins one. A later entry may only
+        // report which stores PD waits for.
         let (current_stage, stage_entry) =
             entries.iter().rev().find_map(|entry| Some((parse_stage(entry)?, entry)))?;
         let last = entries.last()?;
@@ -140,6 +144,7 @@ impl RecoveryProgress {
             plan.majority_lost.iter().chain(&plan.all_voters_lost).copied().collect();
         let emptied: BTreeSet<RegionId> = plan.emptied.iter().copied().collect();
         let needs_force_leader = &lost - &emptied;
+        // In a Region that needs a force leader, PD destroys a TiFlash peer that is ahead of TiKV.
         self.tiflash_ahead = (&actions.destroyed & &needs_force_leader).into_iter().collect();
 
         let is_gone = |store: &StoreId| {
@@ -150,16 +155,29 @@ impl RecoveryProgress {
         self.has_given_up = self.failed.iter().any(|store| !is_gone(store));
         self.record_awaited_stores(snapshot);
 
-        // Files that were saved after the recovery began do not show what was lost before. They are
-        // recognized by all named stores being Tombstone, or all force-led Regions having a
-        // majority.
+        // Files that were saved after the recovery began do not show what was lost before, so the
+        // force leaders cannot be compared with them. In such files, all named stores are gone, or
+        // all Regions that got a force leader have a majority.
         let all_recovered = !actions.forced.is_empty() && actions.forced.is_disjoint(&lost);
-        if !snapshot.stores.is_empty() && (all_recovered || self.failed.iter().all(is_gone)) {
-            return;
+        let are_files_newer =
+            !snapshot.stores.is_empty() && (all_recovered || self.failed.iter().all(is_gone));
+        if !are_files_newer {
+            self.compare_force_leaders(snapshot, actions, &lost, &needs_force_leader);
         }
+    }
 
+    /// Records a deviation for the Regions that got a force leader although the plan does not count
+    /// them as `lost`, and one for those that need a force leader but got none.
+    fn compare_force_leaders(
+        &mut self,
+        snapshot: &Snapshot,
+        actions: &RegionActions,
+        lost: &BTreeSet<RegionId>,
+        needs_force_leader: &BTreeSet<RegionId>,
+    ) {
+        // The plan says nothing about a Region that is missing from the files.
         let known: BTreeSet<RegionId> = snapshot.regions.iter().map(|region| region.id).collect();
-        let unexpected = &(&actions.forced & &known) - &lost;
+        let unexpected = &(&actions.forced & &known) - lost;
         if !unexpected.is_empty() {
             self.deviations
                 .push(Deviation::UnexpectedForceLeader(unexpected.into_iter().collect()));
@@ -168,7 +186,7 @@ impl RecoveryProgress {
         // A force leader counts as missing only once PD's list of them is complete.
         let knows_all_force_leaders =
             self.stage > Stage::ForceLeader && self.error.is_none() && !actions.is_truncated;
-        let missing = &needs_force_leader - &actions.forced;
+        let missing = needs_force_leader - &actions.forced;
         if knows_all_force_leaders && !missing.is_empty() {
             self.deviations.push(Deviation::MissingForceLeader(missing.into_iter().collect()));
         }
@@ -217,7 +235,8 @@ impl RecoveryProgress {
         let mut lines = vec![self.stage_text(lang)];
         lines.extend(self.deviations.iter().map(|deviation| deviation.text(lang)));
 
-        // This sentence gives the usual duration, which would mislead if PD waits for dead stores.
+        // The sentence about awaited stores says how long the wait usually takes. Leave it out if
+        // PD waits for dead stores, which will never answer.
         let awaited: Vec<StoreId> = self.unheard.iter().chain(&self.busy).copied().collect();
         let is_stuck = self.deviations.iter().any(|deviation| {
             matches!(deviation, Deviation::Hangs(_) | Deviation::DeadStoresNotNamed(_))
@@ -320,12 +339,15 @@ fn parse_stage(entry: &RecoveryStage) -> Option<Stage> {
 
 /// The error that an entry reports, in PD's words.
 fn parse_error(entry: &RecoveryStage) -> Option<String> {
-    // Up to 6.2, PD gives the error without this prefix.
+    // When PD exits the force leaders because of an error, the first detail line is that error.
+    // Up to 6.2, the line has no prefix.
     if parse_stage(entry) == Some(Stage::ExitForceLeader)
         && let Some(error) = entry.details.first()
     {
         return Some(error.trim_start_matches("triggered by error: ").to_owned());
     }
+
+    // Otherwise look for a line of the form `... error: <error>` or `... failed: <error>`.
     for line in entry.details.iter().chain([&entry.info]) {
         let Some((label, error)) = line.split_once(": ") else { continue };
         if label.ends_with("error") || label.to_ascii_lowercase().ends_with("failed") {

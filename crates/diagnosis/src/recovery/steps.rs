@@ -40,15 +40,16 @@ impl PlannedCommand {
             );
         }
 
-        if plan.recovery.steps.is_empty()
-            || forecast.is_some_and(|forecast| forecast.fails == Chance::Always)
-        {
+        let is_impossible = plan.recovery.steps.is_empty()
+            || forecast.is_some_and(|forecast| forecast.fails == Chance::Always);
+        if is_impossible {
             return Vec::new();
         }
         let earlier = RecoveryProgress::facts(snapshot);
         let mut steps = PlannedCommand::until_recovered(snapshot, plan, earlier.as_ref());
 
-        // After an upgrade, the forecast for the old release no longer applies.
+        // If the forecast says that the recovery may fail, warn just before its first command. If
+        // the steps include an upgrade, the forecast is for the old release and does not apply.
         let is_upgraded = required_upgrade(snapshot, earlier.as_ref()).is_some();
         if !is_upgraded
             && let Some(risk) = forecast.and_then(|forecast| forecast.failure_risk(snapshot))
@@ -68,17 +69,7 @@ impl PlannedCommand {
             lost_nodes::replacement_steps(snapshot, &plan.given_up(), scale_out)
         };
         steps.extend(scale_out);
-
-        // A recovery empties PD's cache, and SQL fails for a Region until its leader has reported.
-        let mut sql = tiflash_repair_steps(snapshot, plan, forecast);
-        sql.extend(check_table_steps(
-            snapshot,
-            plan.tables.iter().filter(|table| table.hit > 0).map(|table| table.id),
-        ));
-        if !sql.is_empty() {
-            steps.push(StepWait::AllRegions.into());
-        }
-        steps.extend(sql);
+        steps.extend(table_repair_steps(snapshot, plan, forecast));
         steps.extend(removal);
         steps
     }
@@ -140,10 +131,13 @@ pub(super) fn required_upgrade(
 /// The step that says how to go on after a failed recovery; `None` unless one has failed and these
 /// `steps` run it again.
 pub(crate) fn retry_step(snapshot: &Snapshot, steps: &[PlannedCommand]) -> Option<PlannedCommand> {
-    let failed = RecoveryProgress::facts(snapshot)
-        .filter(|recovery| recovery.stage == RecoveryStage::Failed)?;
-    let again = PlannedCommand::RecoverAgain(required_upgrade(snapshot, Some(&failed)));
-    steps.iter().any(PlannedCommand::gives_up_stores).then_some(again)
+    let earlier = RecoveryProgress::facts(snapshot)?;
+    if earlier.stage != RecoveryStage::Failed {
+        return None;
+    }
+    let upgrade = required_upgrade(snapshot, Some(&earlier));
+    let runs_recovery = steps.iter().any(PlannedCommand::gives_up_stores);
+    runs_recovery.then_some(PlannedCommand::RecoverAgain(upgrade))
 }
 
 /// Whether a failed recovery has made all stores of the plan Tombstone already, so that running it
@@ -153,6 +147,25 @@ pub(crate) fn is_retry(snapshot: &Snapshot, plan: &FailurePlan) -> bool {
         earlier.stage == RecoveryStage::Failed
             && plan.given_up().iter().all(|store| earlier.named_stores.contains(store))
     })
+}
+
+/// The SQL that follows a recovery: it repairs TiFlash replicas, and checks the tables that had a
+/// Region without a majority.
+fn table_repair_steps(
+    snapshot: &Snapshot,
+    plan: &FailurePlan,
+    forecast: Option<&Forecast>,
+) -> Vec<PlannedCommand> {
+    let mut steps = tiflash_repair_steps(snapshot, plan, forecast);
+    let affected_tables = plan.tables.iter().filter(|table| table.hit > 0).map(|table| table.id);
+    steps.extend(check_table_steps(snapshot, affected_tables));
+
+    // A recovery empties PD's cache of Regions, and SQL fails for a Region until its leader has
+    // reported to PD again. So wait for all Regions first.
+    if !steps.is_empty() {
+        steps.insert(0, StepWait::AllRegions.into());
+    }
+    steps
 }
 
 /// `ADMIN CHECK TABLE` for each of the tables whose name is known.

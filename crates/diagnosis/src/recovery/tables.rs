@@ -86,15 +86,17 @@ impl TableIds {
     pub fn from_snapshot(snapshot: &Snapshot) -> TableIds {
         let mut ids: Vec<TableId> = snapshot.table_names.keys().copied().collect();
         for region in snapshot.regions_with_ranges() {
-            let first = snapshot.table_of(&region.start);
-            if let Some(table) = first
+            // Add the table in which the Region begins, unless it has just been added.
+            let start_table = snapshot.table_of(&region.start);
+            if let Some(table) = start_table
                 && ids.last() != Some(&table)
             {
                 ids.push(table);
             }
-            // A Region that ends where a table begins has nothing of it.
+            // Add the table in which it ends. The end key is exclusive, so a Region that ends at a
+            // table's first key holds none of that table.
             if let Some(table) = snapshot.table_of(&region.end)
-                && Some(table) != first
+                && Some(table) != start_table
                 && region.end != snapshot.table_prefix(table)
             {
                 ids.push(table);

@@ -32,7 +32,8 @@ impl TiflashResets {
         plan: &FailurePlan,
         forecast: Option<&Forecast>,
     ) -> TiflashResets {
-        // A forecast covers one release, and only the stores that PD lists.
+        // The forecast can rule a reset out only if the cluster's release is known, and PD lists
+        // all stores that are gone: the simulation has no others.
         let is_covered = snapshot.release().is_some()
             && plan.gone_stores.iter().all(|store| snapshot.stores.contains_key(store));
         let replicated = tables_with_learners(snapshot);
@@ -56,30 +57,47 @@ impl TiflashResets {
             }
         }
 
-        // No forecast knows of the learners that a failed recovery has destroyed already.
-        if let Some(earlier) = RecoveryProgress::facts(snapshot)
-            && let Some(release) =
-                steps::required_upgrade(snapshot, Some(&earlier)).or(snapshot.release())
-            && bugs::DEAD_LEARNERS.is_in_release(release)
-        {
-            let ids = TableIds::from_snapshot(snapshot);
-            let hit = snapshot
-                .regions_with_ranges()
-                .iter()
-                .filter(|region| earlier.destroyed_learner_regions.contains(&region.id));
-            resets.assumed.extend(hit.flat_map(|region| ids.of_region(region)));
+        resets.assume_after_failed_recovery(snapshot);
+        resets.assume_for_unidentified_tables(snapshot, &replicated);
+        resets
+    }
+
+    /// Adds the tables whose learners an earlier recovery has destroyed already, which the forecast
+    /// does not know of. They need a reset only on a release that keeps destroyed learners as
+    /// members.
+    fn assume_after_failed_recovery(&mut self, snapshot: &Snapshot) {
+        let Some(earlier) = RecoveryProgress::facts(snapshot) else { return };
+        // The next recovery runs on the upgraded release, if an upgrade is needed.
+        let release = steps::required_upgrade(snapshot, Some(&earlier)).or(snapshot.release());
+        if !release.is_some_and(|release| bugs::DEAD_LEARNERS.is_in_release(release)) {
+            return;
         }
 
-        // An unnamed ID may be a partition of any table that has no learners under its own ID. A
-        // Region without keys may belong to any table.
+        let ids = TableIds::from_snapshot(snapshot);
+        let damaged_regions = snapshot
+            .regions_with_ranges()
+            .iter()
+            .filter(|region| earlier.destroyed_learner_regions.contains(&region.id));
+        self.assumed.extend(damaged_regions.flat_map(|region| ids.of_region(region)));
+    }
+
+    /// If some Regions cannot be matched to a named table, adds every table that may own them: one
+    /// that asks for TiFlash replicas, but is not among the tables `with_learners`.
+    ///
+    /// An ID without a name may be a partition, whose learners are not under its table's ID. A
+    /// Region without a known key range may belong to any table.
+    fn assume_for_unidentified_tables(
+        &mut self,
+        snapshot: &Snapshot,
+        with_learners: &BTreeSet<TableId>,
+    ) {
         let is_unnamed = |id: &TableId| !snapshot.table_names.contains_key(id);
-        let has_unnamed = resets.simulated.union(&resets.assumed).any(is_unnamed);
+        let has_unnamed = self.simulated.union(&self.assumed).any(is_unnamed);
         if has_unnamed || snapshot.rangeless_region_count > 0 {
-            let wanted = snapshot.tiflash_replicas.iter().filter(|(_, count)| **count > 0);
-            let wanted: BTreeSet<TableId> = wanted.map(|(id, _)| *id).collect();
-            resets.assumed.extend(wanted.difference(&replicated));
+            let with_replicas = snapshot.tiflash_replicas.iter().filter(|(_, count)| **count > 0);
+            let with_replicas: BTreeSet<TableId> = with_replicas.map(|(id, _)| *id).collect();
+            self.assumed.extend(with_replicas.difference(with_learners));
         }
-        resets
     }
 
     pub(crate) fn contains(&self, table: &TableId) -> bool {

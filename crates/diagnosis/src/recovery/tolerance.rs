@@ -77,18 +77,40 @@ struct VoterPattern<'a> {
     tables: BTreeSet<TableId>,
 }
 
+impl VoterPattern<'_> {
+    /// Whether these Regions have no majority if the groups `lost` fail. `groups` has the group of
+    /// each store.
+    fn loses_majority(
+        &self,
+        lost: &[&String],
+        groups: &BTreeMap<StoreId, String>,
+        recovery: &RecoveryAssessment,
+    ) -> bool {
+        let has_failed = |store: StoreId| match groups.get(&store) {
+            Some(group) => lost.contains(&group),
+            // A store outside all groups is dead only if it has failed already.
+            None => !recovery.is_alive(store),
+        };
+        let is_dead = |store| self.down.contains(&store) || has_failed(store);
+        let (_, shortages) = quorum::quorum_state(self.region, is_dead);
+        !shortages.is_empty()
+    }
+}
+
 /// The cost of further failures, on top of the stores that the `recovery` counts as failed. The
 /// widest level comes first, and single stores last.
 pub fn failure_levels(snapshot: &Snapshot, recovery: &RecoveryAssessment) -> Vec<FailureLevel> {
     let patterns = voter_patterns(snapshot);
 
-    // One grouping for each location label.
+    // Each grouping is a label's name and the group of each store. First, one for each location
+    // label, with the wider labels as its path: `zone`, then `zone/rack`, and so on.
     let labels = location_labels(snapshot);
     let paths = (1..=labels.len()).map(|count| &labels[..count]);
     let mut groupings: Vec<(Option<String>, BTreeMap<StoreId, String>)> =
         paths.map(|path| (path.last().cloned(), group_stores(snapshot, recovery, path))).collect();
 
-    // One by machine, unless a label gives the same groups, and one of single stores.
+    // Then one by machine, unless a label gives the same groups. The last has no label, and makes
+    // each store its own group.
     let singles = group_stores(snapshot, recovery, &[]);
     let machine = |id: &StoreId| Some((*id, host_of(&snapshot.stores[id])?.to_owned()));
     let machines: BTreeMap<StoreId, String> = singles.keys().filter_map(machine).collect();
@@ -110,7 +132,8 @@ pub fn failure_levels(snapshot: &Snapshot, recovery: &RecoveryAssessment) -> Vec
 
 /// Groups the Regions by their voters, so that each combination is examined only once.
 fn voter_patterns(snapshot: &Snapshot) -> Vec<VoterPattern<'_>> {
-    // A dead store that is assumed to return brings its peers back.
+    // A peer on a silent store does not count as down here: either the store is among the failed
+    // ones anyway, or it is assumed to return and to bring the peer back.
     let unheard = snapshot.silent_stores();
     let is_down =
         |peer: &Peer| snapshot.down_peers.contains(&peer.id) && !unheard.contains(&peer.store);
@@ -188,24 +211,13 @@ fn evaluate_level(
     let mut single_losses = BTreeMap::new();
     let mut pair_losses = BTreeMap::new();
     for pattern in patterns {
-        // Whether these Regions lose their majority if the groups `lost` fail. A store outside
-        // all groups is dead only if it has failed already.
-        let loses_majority = |lost: &[&String]| {
-            let is_dead = |store| {
-                pattern.down.contains(&store)
-                    || match groups.get(&store) {
-                        Some(group) => lost.contains(&group),
-                        None => !recovery.is_alive(store),
-                    }
-            };
-            let (_, shortages) = quorum::quorum_state(pattern.region, is_dead);
-            !shortages.is_empty()
-        };
+        let loses_majority = |lost: &[&String]| pattern.loses_majority(lost, groups, recovery);
         // Regions without a majority have nothing more to lose.
         if loses_majority(&[]) {
             continue;
         }
 
+        // Only the groups in which these Regions have a peer can matter to them.
         let peers = pattern.region.peers.iter();
         let mut region_groups: Vec<&String> =
             peers.filter_map(|peer| groups.get(&peer.store)).collect();

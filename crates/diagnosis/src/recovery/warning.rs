@@ -61,7 +61,8 @@ impl PlanWarning {
         let mut warnings: Vec<PlanWarning> =
             plan.recovery.obstacles.iter().cloned().map(PlanWarning::Obstacle).collect();
 
-        // Regions. Lost metadata is an obstacle, which says more than this count.
+        // Warnings about Regions. If TiDB's metadata is lost, an obstacle says so already, and the
+        // count of emptied Regions outside tables would add nothing.
         if plan.outside_tables.emptied > 0 && !plan.loses_metadata {
             warnings.push(PlanWarning::OutsideEmptied(plan.outside_tables.emptied));
         }
@@ -72,7 +73,7 @@ impl PlanWarning {
 
         add_store_warnings(&mut warnings, snapshot, plan);
 
-        // Bringing stores back.
+        // Warnings about bringing failed stores back instead of recovering.
         match plan.bring_back.no_set_reason {
             Some(NoSetReason::StoresGoneForGood { regions }) => {
                 warnings.push(PlanWarning::BeyondReturn(regions))
@@ -80,7 +81,8 @@ impl PlanWarning {
             Some(NoSetReason::SearchTooLarge) => warnings.push(PlanWarning::SearchStopped),
             None => {}
         }
-        // Some releases blacklist a store without a record. An unknown release may be one of them.
+        // On some releases, the running stores blacklist a store that PD has no record of, and need
+        // a restart when it returns. An unknown release may be one of them.
         let may_blacklist =
             snapshot.release().is_none() || bugs::BLACKLIST.if_affects(snapshot).is_some();
         if may_blacklist && !plan.may_return.is_empty() {
@@ -102,8 +104,8 @@ impl PlanWarning {
         plan.recovery.obstacles.iter().cloned().map(PlanWarning::Obstacle).collect()
     }
 
-    /// Whether a store or peer may be dead without counting as failed, if only because a store ID
-    /// was mistyped.
+    /// Whether this warning suggests that a store or peer is dead although the plan does not count
+    /// it as failed. A named store without a record does: its ID may have been mistyped.
     pub fn may_hide_failures(&self) -> bool {
         use PlanWarning::{MajorityInDoubt, NoLeader, NoRecord, SilentOffline};
         matches!(self, SilentOffline(_) | NoRecord(_) | MajorityInDoubt(_) | NoLeader(_))
@@ -179,7 +181,20 @@ fn add_store_warnings(warnings: &mut Vec<PlanWarning>, snapshot: &Snapshot, plan
     }
     warn_if_any(warnings, PlanWarning::MayReturn, &plan.may_return);
 
-    // PD shows an Offline store as Offline whether it is dead or alive.
+    let (dead_offline, live_offline) = offline_stores_to_mention(snapshot, plan);
+    let tombstones: Vec<StoreId> = plan.gone_stores.iter().copied().filter(has_record).collect();
+    warn_if_any(warnings, PlanWarning::SilentOffline, &dead_offline);
+    warn_if_any(warnings, PlanWarning::Tombstones, &tombstones);
+    warn_if_any(warnings, PlanWarning::Offline, &live_offline);
+}
+
+/// Returns the dead Offline stores that the plan counts as failed without being told to, and the
+/// live ones that it does not count as failed. PD shows both kinds as Offline, so their heartbeats
+/// have to tell them apart.
+fn offline_stores_to_mention(
+    snapshot: &Snapshot,
+    plan: &FailurePlan,
+) -> (Vec<StoreId>, Vec<StoreId>) {
     let mut dead_offline = Vec::new();
     let mut live_offline = Vec::new();
     for (&id, store) in &snapshot.stores {
@@ -202,11 +217,7 @@ fn add_store_warnings(warnings: &mut Vec<PlanWarning>, snapshot: &Snapshot, plan
             live_offline.push(id);
         }
     }
-
-    let tombstones: Vec<StoreId> = plan.gone_stores.iter().copied().filter(has_record).collect();
-    warn_if_any(warnings, PlanWarning::SilentOffline, &dead_offline);
-    warn_if_any(warnings, PlanWarning::Tombstones, &tombstones);
-    warn_if_any(warnings, PlanWarning::Offline, &live_offline);
+    (dead_offline, live_offline)
 }
 
 /// Adds a `warning` about the `ids`, unless there are none.

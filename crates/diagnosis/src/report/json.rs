@@ -9,7 +9,7 @@ use crate::words::code_meaning;
 use serde_json::{Value, json};
 use sim::{RegionId, StoreId};
 
-use super::sample_diff::ChangePace;
+use super::sample_diff::{ChangePace, SampleDiff};
 use crate::Report;
 use crate::before::SafetyVerdict;
 use crate::cure::commands::PlannedCommand;
@@ -47,48 +47,56 @@ pub fn diagnosis(report: &Report<'_>, safety: Option<&SafetyVerdict>) -> Value {
     });
 
     if let Some(diff) = &report.sample_diff {
-        let changes = diff.changes.iter().map(|change| {
-            let left_s =
-                if let ChangePace::Moving(ms) = change.pace { Some(ms / 1_000) } else { None };
-            json!({
-                "kind": change.kind.name(),
-                "store": change.store.map(|store| store.0),
-                "state": change.pace.name(),
-                "seconds_left": left_s,
-                "text": change.text,
-            })
-        });
-        output["motion"] =
-            json!({"seconds": diff.elapsed_ms / 1_000, "changes": Value::from_iter(changes)});
+        output["motion"] = sample_diff_json(diff);
     }
-
-    if let Some(safety) = safety {
-        let reasons = safety.reasons.iter().map(|reason| {
-            json!({
-                "answer": reason.safety.name(),
-                "text": reason.text,
-                "stores": store_ids(&reason.stores),
-                "regions": region_ids(&reason.regions),
-                "tables": reason.tables,
-            })
-        });
-        output["before"] = json!({
-            "command": safety.command,
-            "answer": safety.safety.name(),
-            "reasons": Value::from_iter(reasons),
-        });
+    if let Some(verdict) = safety {
+        output["before"] = safety_json(verdict);
     }
     output
 }
 
+/// The progress of each ongoing change, such as a scale-in, since an earlier sample.
+fn sample_diff_json(diff: &SampleDiff) -> Value {
+    let changes = diff.changes.iter().map(|change| {
+        let left_s = if let ChangePace::Moving(ms) = change.pace { Some(ms / 1_000) } else { None };
+        json!({
+            "kind": change.kind.name(),
+            "store": change.store.map(|store| store.0),
+            "state": change.pace.name(),
+            "seconds_left": left_s,
+            "text": change.text,
+        })
+    });
+    json!({"seconds": diff.elapsed_ms / 1_000, "changes": Value::from_iter(changes)})
+}
+
+/// Whether the command of `--before` is safe, with the reasons.
+fn safety_json(verdict: &SafetyVerdict) -> Value {
+    let reasons = verdict.reasons.iter().map(|reason| {
+        json!({
+            "answer": reason.safety.name(),
+            "text": reason.text,
+            "stores": store_ids(&reason.stores),
+            "regions": region_ids(&reason.regions),
+            "tables": reason.tables,
+        })
+    });
+    json!({
+        "command": verdict.command,
+        "answer": verdict.safety.name(),
+        "reasons": Value::from_iter(reasons),
+    })
+}
+
 pub(crate) fn findings(report: &Report<'_>) -> Value {
-    report.findings.iter().map(|each| finding_json(each, report)).collect()
+    report.findings.iter().map(|finding| finding_json(finding, report)).collect()
 }
 
 /// One finding, with its evidence, its causes and all its cures.
 fn finding_json(finding: &Finding, report: &Report<'_>) -> Value {
     let lang = report.lang;
-    // Scripts may run `commands` unseen, so it never holds a cure that gives up a store.
+    // A user's script may run `commands` without anybody reading them, so that field never holds a
+    // cure that gives up a store.
     let harmless_cure = finding.cures.first().filter(|cure| cure.gives_up.is_empty());
     let commands = harmless_cure.iter().flat_map(|cure| &cure.steps).map(PlannedCommand::command);
     json!({
@@ -109,13 +117,15 @@ fn finding_json(finding: &Finding, report: &Report<'_>) -> Value {
             Prognosis::Unknown => None,
         },
         "commands": Value::from_iter(commands.filter(|command| !command.is_empty())),
-        "cures": Value::from_iter(finding.cures.iter().map(|each| cure_json(each, lang))),
+        "cures": Value::from_iter(finding.cures.iter().map(|cure| cure_json(cure, lang))),
         "fixed_in": finding.fixed_in,
         "fix": finding.fix,
         "incident": finding.incident,
     })
 }
 
+/// A cure: the stores that it gives up, and its steps. A manual step has no `command`, and only a
+/// wait has `until`, the answer that ends it.
 fn cure_json(cure: &Cure, lang: Lang) -> Value {
     let step = |step: &PlannedCommand| {
         json!({

@@ -1,5 +1,6 @@
 //! The diagnosis, the recovery plan and the safety verdict as lines of text, for a terminal or a
-//! ticket. A *cure* is a list of steps that ends a finding.
+//! ticket. A *fault* is a finding that is more than a note. A *cure* is a list of steps that ends a
+//! finding; one that *gives up* stores removes them from the cluster for good.
 
 use std::fmt;
 
@@ -188,7 +189,7 @@ fn add_summary(lines: &mut Lines, report: &Report<'_>) {
         let indent = if finding.follows_from.is_some() { ITEM_INDENT } else { BODY_INDENT };
         let mut line = format!("- {}", finding.summary(lang));
         let mut details = Vec::new();
-        // Only a cause names its stores.
+        // The stores are named in the line of the cause, and not again for its consequences.
         if finding.follows_from.is_none() {
             let stores = finding.stores.iter().take(MAX_NAMED_STORES);
             details.extend(stores.map(|store| report.snapshot.describe_store(*store, lang)));
@@ -216,7 +217,7 @@ fn add_next_step(lines: &mut Lines, report: &Report<'_>) {
     let findings = report.faults().chain(errors).filter(|finding| !report.is_muted(finding));
     let cures = findings.filter_map(|finding| Some((finding, finding.cures.first()?)));
 
-    // A command that gives up stores is never printed at the top; only a pointer to it is.
+    // If every cure gives up stores, print no command at the top. Only point to the first finding.
     let mut harmless = cures.clone().filter(|(_, cure)| cure.gives_up.is_empty());
     let Some((finding, cure)) = harmless.next() else {
         if let Some((finding, cure)) = cures.clone().next() {
@@ -244,14 +245,16 @@ fn add_next_step(lines: &mut Lines, report: &Report<'_>) {
         lines.add(COMMAND_INDENT, LineStyle::Command, step.command());
     }
 
-    // Stores and members of PD that are down together are started together.
-    for other in harmless.map(|(_, cure)| &cure.steps[0]) {
-        if let (Some(DeployTask::Start(_)), Some(DeployTask::StartPd(_)))
-        | (Some(DeployTask::StartPd(_)), Some(DeployTask::Start(_))) =
-            (step.task(), other.task())
-        {
-            return lines.add(COMMAND_INDENT, LineStyle::Command, other.command());
-        }
+    // If both stores and members of PD are down, show the commands that start both.
+    let completes_start = |other: &&PlannedCommand| {
+        matches!(
+            (step.task(), other.task()),
+            (Some(DeployTask::Start(_)), Some(DeployTask::StartPd(_)))
+                | (Some(DeployTask::StartPd(_)), Some(DeployTask::Start(_)))
+        )
+    };
+    if let Some(other) = harmless.map(|(_, cure)| &cure.steps[0]).find(completes_start) {
+        lines.add(COMMAND_INDENT, LineStyle::Command, other.command());
     }
 }
 
@@ -290,14 +293,20 @@ pub fn plan(report: &Report<'_>) -> Vec<Line> {
         }
     }
 
-    // Commands that must not be pasted with the others are commented out.
-    if !plan_report.commands.is_empty() {
-        lines.heading(plan_report.commands_heading);
+    add_plan_commands(&mut lines, plan_report.commands_heading, plan_report.commands, lang);
+    lines.lines
+}
+
+/// Adds the plan's commands so that they can be pasted into a shell as a whole: those that must not
+/// run with the others are commented out, and a step without a command is only a comment.
+fn add_plan_commands(lines: &mut Lines, heading: &str, commands: Vec<ListedCommand>, lang: Lang) {
+    if !commands.is_empty() {
+        lines.heading(heading);
     }
-    if plan_report.commands.iter().any(|command| command.is_commented_out) {
+    if commands.iter().any(|command| command.is_commented_out) {
         lines.add(BODY_INDENT, LineStyle::Comment, lang.text("commands-wait"));
     }
-    for ListedCommand { command, note, is_commented_out } in plan_report.commands {
+    for ListedCommand { command, note, is_commented_out } in commands {
         if command.is_empty() {
             lines.add(BODY_INDENT, LineStyle::Comment, note);
             continue;
@@ -305,7 +314,6 @@ pub fn plan(report: &Report<'_>) -> Vec<Line> {
         let command = if is_commented_out { format!("# {command}") } else { command };
         lines.add(BODY_INDENT, LineStyle::CommandWith { note }, command);
     }
-    lines.lines
 }
 
 /// Whether a command is safe, with the reasons, followed by the cluster's health.

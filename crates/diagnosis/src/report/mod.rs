@@ -78,17 +78,12 @@ impl<'a> Report<'a> {
     /// Applies the health rules to a snapshot, explains their findings, and plans the recovery.
     pub fn new(snapshot: &'a Snapshot, options: &ReportOptions) -> Report<'a> {
         let lang = options.lang;
+
+        // Plan the unsafe recovery first, since the findings offer its steps as a cure. The steps
+        // follow the first forecast, which by default is that of the cluster's own release.
         let plan = FailurePlan::new(snapshot, options.failed.as_ref());
-        let releases = if options.releases.is_empty() {
-            crate::releases_to_simulate(snapshot)
-        } else {
-            options.releases.clone()
-        };
-        let forecasts: Vec<Forecast> = releases
-            .into_iter()
-            .filter_map(|release| Forecast::simulate(snapshot, &plan, release))
-            .collect();
-        let recovery = PlannedCommand::for_recovery(snapshot, &plan, forecasts.first());
+        let forecasts = simulate_on_releases(snapshot, &plan, options);
+        let recovery_steps = PlannedCommand::for_recovery(snapshot, &plan, forecasts.first());
 
         let facts = crate::facts::from_snapshot(snapshot);
         let diagnosis = Diagnosis::from_facts(&facts);
@@ -97,7 +92,7 @@ impl<'a> Report<'a> {
             facts: &facts,
             diagnosis: &diagnosis,
             plan: &plan,
-            recovery_steps: &recovery,
+            recovery_steps: &recovery_steps,
             lang,
         };
         let findings = order_by_cause(
@@ -111,12 +106,6 @@ impl<'a> Report<'a> {
             .iter()
             .map(|&(subject, is_essential)| UncheckedSubject { subject, is_essential });
 
-        // A file that could not be read may have shown a fault.
-        let is_unread = |problem: &Problem| {
-            matches!(problem, Problem::Dropped { .. } | Problem::FailedExport { .. })
-        };
-        let read_all_files = options.unread.is_empty() && !snapshot.problems.iter().any(is_unread);
-
         let mut report = Report {
             snapshot,
             lang,
@@ -124,14 +113,15 @@ impl<'a> Report<'a> {
             findings,
             unchecked: unchecked.collect(),
             problems: describe_problems(snapshot, options, &plan, is_bootstrapped),
-            read_all_files,
+            read_all_files: were_all_files_read(snapshot, options),
             is_old: false,
             plan,
             forecasts,
-            recovery_steps: recovery,
+            recovery_steps,
             sample_diff: None,
             muted: Vec::new(),
         };
+        // A file that is unreadable or cut off may have shown a fault, which rules out "healthy".
         if !report.allows_all_clear() {
             report.health = report.health.max(Health::Unknown);
         }
@@ -162,6 +152,8 @@ impl<'a> Report<'a> {
             return self.problems.push(text!(self.lang, "motion-none"));
         };
 
+        // One stuck store means that somebody has to act. If all stores are draining, an unknown
+        // prognosis becomes a good one.
         let mut scale_ins =
             diff.changes.iter().filter(|change| change.kind == OngoingChangeKind::ScaleIn);
         let is_moving =
@@ -201,7 +193,8 @@ impl<'a> Report<'a> {
         })
     }
 
-    /// Whether a finding is muted: by its own code, or by its cause unless keys are unavailable.
+    /// Whether a finding is muted, by its own code or by that of its cause. An outage is muted only
+    /// by its own code.
     pub fn is_muted(&self, finding: &Finding) -> bool {
         let is_outage = finding.code.severity() == Severity::Unavailable;
         self.muted.contains(&finding.code)
@@ -247,7 +240,8 @@ impl<'a> Report<'a> {
     /// The verdict in one line.
     pub fn headline(&self) -> String {
         let lang = self.lang;
-        // Name an outage itself. Otherwise name the first finding, which is the cause of others.
+        // Name an outage if there is one, even if it follows from another finding. Otherwise name
+        // the first finding, which is the most important.
         let is_outage = |finding: &&Finding| finding.code.severity() == Severity::Unavailable;
         let leading = self.findings.iter().find(is_outage).or(self.findings.first());
         let finding = leading.map_or("", |finding| finding.summary(lang));
@@ -285,6 +279,28 @@ impl<'a> Report<'a> {
     pub fn faults(&self) -> impl Iterator<Item = &Finding> + Clone {
         self.findings.iter().filter(|finding| finding.code.severity() > Severity::Note)
     }
+}
+
+/// Simulates the plan's recovery on the releases that the user chose, or else on the default ones.
+fn simulate_on_releases(
+    snapshot: &Snapshot,
+    plan: &FailurePlan,
+    options: &ReportOptions,
+) -> Vec<Forecast> {
+    let releases = if options.releases.is_empty() {
+        crate::releases_to_simulate(snapshot)
+    } else {
+        options.releases.clone()
+    };
+    releases.into_iter().filter_map(|release| Forecast::simulate(snapshot, plan, release)).collect()
+}
+
+/// Whether no file was unreadable, dropped, or the result of a failed export.
+fn were_all_files_read(snapshot: &Snapshot, options: &ReportOptions) -> bool {
+    let is_unread = |problem: &Problem| {
+        matches!(problem, Problem::Dropped { .. } | Problem::FailedExport { .. })
+    };
+    options.unread.is_empty() && !snapshot.problems.iter().any(is_unread)
 }
 
 /// The problems with the files and the options, as sentences.

@@ -105,6 +105,8 @@ impl PlanReport {
         }
         sections.extend(what_if_section(report).map(PlanSection::in_capitals));
 
+        // The main sections depend on whether a majority is lost, and if so, whether really or only
+        // in a what-if.
         let mut afterwards = None;
         if plan.regions.lost() == 0 {
             sections.extend(builder.no_loss_sections());
@@ -116,7 +118,8 @@ impl PlanReport {
         }
 
         let commands = commands::list_commands(steps, lang);
-        // The heading warns that the commands give up stores, unless a failed recovery has already.
+        // The heading warns that the commands give up stores, unless a failed recovery has given
+        // them up already.
         let gives_up =
             steps.iter().any(PlannedCommand::gives_up_stores) && !is_retry(snapshot, plan);
         let commands_heading =
@@ -149,8 +152,8 @@ fn opening_sections(report: &Report<'_>) -> Vec<PlanSection> {
     let mut problems = report.problems.clone();
     problems.extend(PlanWarning::all(snapshot, plan).iter().map(|warning| warning.text(lang)));
     if !problems.is_empty() {
-        // Problems that may hide a failure come first. The report has more problems than the
-        // snapshot if, for example, a file could not be read.
+        // Put the problems first if they may hide a failure: if they leave the verdict open, or the
+        // report has some that the snapshot lacks, such as a file that could not be read.
         let comes_first = plan.verdict(snapshot) == MajorityVerdict::NotEnoughData
             || report.problems.len() > snapshot.problems.len();
         let index = if comes_first { 0 } else { sections.len() };
@@ -385,30 +388,36 @@ impl SectionBuilder<'_> {
         {
             lines.push(text!(lang, "report-check", tables = self.table_names(&affected)));
         }
-        // Tables with known names are checked by the plan's commands.
+        // The plan's commands check the tables with known names. For the others, advise a check.
         if snapshot.table_names.is_empty() || !plan.unnamed_tables(snapshot).is_empty() {
             lines.push(text!(lang, "report-check-all"));
         }
         lines.push(text!(lang, "report-remove-tombstone"));
         lines.push(text!(lang, "report-restart"));
         let mut section = self.section("report-afterwards", lines);
+        section.lines.extend(self.delete_region_lines());
+        section
+    }
 
-        // The route that deletes a Region from storage came with 7.3. PD: `server/api/router.go`.
-        // The release's behaviors cannot tell, because 7.1 stands for 7.2 to 7.4. If the version is
-        // unknown, give both commands.
-        let is_old = snapshot.is_older_than((7, 3));
-        let mut add_delete_command = |key, place: &str| {
-            let command = format!("curl -X DELETE {PD_API_URL}/admin/{place}/region/REGION_ID");
-            let text = lang.text(key).to_owned();
-            section.lines.push(SectionLine { text, rest: Vec::new(), command: Some(command) });
+    /// The commands that delete a stale Region from PD: from its storage since 7.3, and from its
+    /// cache before. If the version is unknown, both are given. PD: `server/api/router.go`.
+    fn delete_region_lines(&self) -> Vec<SectionLine> {
+        let line = |key, place: &str| SectionLine {
+            text: self.lang.text(key).to_owned(),
+            rest: Vec::new(),
+            command: Some(format!("curl -X DELETE {PD_API_URL}/admin/{place}/region/REGION_ID")),
         };
+
+        // Go by the version number, since the simulation treats 7.2 to 7.4 as the release 7.1.
+        let is_old = self.snapshot.is_older_than((7, 3));
+        let mut lines = Vec::new();
         if is_old != Some(true) {
-            add_delete_command("report-delete-from-storage", "storage");
+            lines.push(line("report-delete-from-storage", "storage"));
         }
         if is_old != Some(false) {
-            add_delete_command("report-delete-from-cache", "cache");
+            lines.push(line("report-delete-from-cache", "cache"));
         }
-        section
+        lines
     }
 
     /// Whether PD has already accepted the plan's recovery command.
@@ -487,7 +496,8 @@ impl SectionBuilder<'_> {
         let mut lines: Vec<String> = counts.map(|(_, line)| line).collect();
 
         lines.extend(forecast_summaries(self.snapshot, plan, self.forecasts, lang));
-        // Without a forecast, the steps are given even if the simulated recovery always fails.
+        // Ask for the steps without a forecast. With one, there would be no steps if the simulated
+        // recovery always fails, and this section still has to name the command.
         let steps = PlannedCommand::for_recovery(self.snapshot, plan, None);
         if steps.contains(&PlannedCommand::AutoDetect) {
             lines.push(lang.text("report-auto-detect").to_owned());
@@ -539,7 +549,7 @@ impl SectionBuilder<'_> {
             None => text!(lang, "report-finishes", release, seconds = duration_s),
         }];
 
-        let unavailable = tables.iter().filter(|(_, table)| Frequency::Never < table.unavailable);
+        let unavailable = tables.iter().filter(|(_, table)| table.unavailable != Frequency::Never);
         let unavailable: Vec<TableId> = unavailable.map(|(id, _)| *id).collect();
         if !unavailable.is_empty() {
             let tables = self.table_names(&unavailable);
@@ -574,15 +584,16 @@ impl SectionBuilder<'_> {
         let repair_of = |table: &TableLoss, forecast: &Forecast| {
             forecast.tables.get(&table.id).and_then(|table| table.tiflash)
         };
-        let needs_help = |table: &TableLoss| {
-            let repairs = forecasts().filter_map(|forecast| repair_of(table, forecast));
-            repairs.max().is_some_and(|repair| TiflashRepair::Nothing < repair)
+        let needs_repair = |table: &TableLoss| {
+            let mut repairs = forecasts().filter_map(|forecast| repair_of(table, forecast));
+            repairs.any(|repair| repair != TiflashRepair::Nothing)
         };
         let tables = self.plan.tables.iter();
         let mut affected: Vec<&TableLoss> =
-            tables.filter(|table| table.hit > 0 || needs_help(table)).collect();
+            tables.filter(|table| table.hit > 0 || needs_repair(table)).collect();
         affected.stable_sort_by_key(|table| std::cmp::Reverse((table.emptied, table.hit)));
 
+        // A Region is *hit* if it cannot elect a leader, and *emptied* if it loses all its data.
         let mut rows = vec![titles];
         for table in affected {
             let hit = text!(lang, "report-of", count = table.hit, all = table.regions);
@@ -595,6 +606,7 @@ impl SectionBuilder<'_> {
             rows.push(row);
         }
 
+        // The last row is for the Regions outside tables, which have no TiFlash replicas.
         let outside = self.plan.outside_tables;
         if outside.hit > 0 {
             let hit = text!(lang, "report-of", count = outside.hit, all = outside.regions);
@@ -624,7 +636,8 @@ impl SectionBuilder<'_> {
         }
         lines.extend(repairs);
 
-        // Name the tables that are reset without a simulation. Without a recovery, none is.
+        // Name the tables that are reset as a precaution, because no simulation covers them. If no
+        // Region is lost, there is no recovery, and so no reset.
         let simulated_repairs = tiflash_repairs(self.forecasts);
         let resets = match plan.regions.lost() {
             0 => TiflashResets::default(),
@@ -663,22 +676,7 @@ impl SectionBuilder<'_> {
             return [no_data].into_iter().chain(afterwards).collect();
         }
 
-        // The heading says how sure it is that nothing is lost.
-        let heading = if !plan.majority_in_doubt.is_empty() {
-            "report-loss-in-doubt"
-        } else if plan.has_majorities_after_return(snapshot) {
-            "report-no-loss-then"
-        } else if plan.verdict(snapshot) == MajorityVerdict::NoMajorityLost {
-            "report-no-loss"
-        } else if !plan.without_leader.is_empty() {
-            "report-no-leader"
-        } else if snapshot.is_complete()
-            || snapshot.problems.iter().any(Problem::may_hide_failed_stores)
-        {
-            "report-loss-in-doubt"
-        } else {
-            "report-no-loss-seen"
-        };
+        let heading = self.no_loss_heading();
         let is_after_recovery = self.finished_recovery().is_some();
         let mut lines = Vec::new();
         // After a recovery, the advice for afterwards takes the place of this count.
@@ -694,6 +692,29 @@ impl SectionBuilder<'_> {
         sections.extend(self.tiflash_section(no_repair_notes).map(PlanSection::in_capitals));
         sections.extend(self.tolerance_sections().into_iter().map(PlanSection::in_capitals));
         sections
+    }
+
+    /// The text key of the heading for a plan without known losses. It says how certain it is that
+    /// every Region has its majority.
+    fn no_loss_heading(&self) -> &'static str {
+        let SectionBuilder { snapshot, plan, .. } = *self;
+        if !plan.majority_in_doubt.is_empty() {
+            "report-loss-in-doubt"
+        } else if plan.has_majorities_after_return(snapshot) {
+            "report-no-loss-then"
+        } else if plan.verdict(snapshot) == MajorityVerdict::NoMajorityLost {
+            "report-no-loss"
+        } else if !plan.without_leader.is_empty() {
+            "report-no-leader"
+        } else if snapshot.is_complete()
+            || snapshot.problems.iter().any(Problem::may_hide_failed_stores)
+        {
+            // The verdict is open because it is not certain which stores have failed.
+            "report-loss-in-doubt"
+        } else {
+            // The files are incomplete, and the Regions that they do show have their majority.
+            "report-no-loss-seen"
+        }
     }
 
     /// The sections on the cost of further failures, and on mistakes in the location labels.

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use cluster_files::{Snapshot, Store};
 use sim::StoreId;
 use sim::ids::{MINUTE, SECOND};
-use sim::store::StoreStatus;
+use sim::store::{Engine, StoreStatus};
 use sim::tidb::PROGRESS_FULL;
 use text::{Lang, rough_duration, text};
 
@@ -119,19 +119,12 @@ impl SampleDiff {
         let earlier_counts = replica_counts(earlier);
         let later_counts = replica_counts(later);
         let count = |counts: &BTreeMap<StoreId, u64>, id| counts.get(&id).copied().unwrap_or(0);
-        let is_up = |store: &&Store| store.status == Some(StoreStatus::Up) && !store.is_compute;
-
         for (&id, store) in &later.stores {
             let before = count(&earlier_counts, id);
             let after = count(&later_counts, id);
             let name = later.describe_store(id, lang);
 
-            let up_stores = later.stores.values().filter(is_up);
-            let same_engine: Vec<_> =
-                up_stores.filter(|other| other.meta.engine == store.meta.engine).collect();
-            let total: u64 =
-                same_engine.iter().map(|other| count(&later_counts, other.meta.id)).sum();
-            let average = total / same_engine.len().max(1) as u64;
+            let average = average_replica_count(later, &later_counts, store.meta.engine);
             // A store with 90% of the average counts as filled.
             let is_filling = after > before && 10 * after < 9 * average;
 
@@ -139,7 +132,7 @@ impl SampleDiff {
                 let what = text!(lang, "motion-scale-in", store = name, before, after);
                 let pace = ChangePace::estimate(before, after, self.elapsed_ms);
                 self.add(OngoingChangeKind::ScaleIn, Some(id), &what, pace, lang);
-            } else if is_up(&store) && is_filling {
+            } else if takes_replicas(store) && is_filling {
                 let what = text!(lang, "motion-scale-out", store = name, before, after, average);
                 let pace = ChangePace::estimate(average - before, average - after, self.elapsed_ms);
                 self.add(OngoingChangeKind::ScaleOut, Some(id), &what, pace, lang);
@@ -197,6 +190,27 @@ impl SampleDiff {
         let text = text!(lang, "motion-change", what, pace = pace.text(lang));
         self.changes.push(OngoingChange { kind, store, pace, text });
     }
+}
+
+/// Whether a store is Up, and is not a compute node, which holds no replicas.
+fn takes_replicas(store: &Store) -> bool {
+    store.status == Some(StoreStatus::Up) && !store.is_compute
+}
+
+/// The average of the replica `counts` of an engine's stores that take replicas; 0 without any.
+fn average_replica_count(
+    snapshot: &Snapshot,
+    counts: &BTreeMap<StoreId, u64>,
+    engine: Engine,
+) -> u64 {
+    let stores = || {
+        snapshot
+            .stores
+            .values()
+            .filter(|store| takes_replicas(store) && store.meta.engine == engine)
+    };
+    let total: u64 = stores().filter_map(|store| counts.get(&store.meta.id)).sum();
+    total / stores().count().max(1) as u64
 }
 
 /// How many peers each store has.

@@ -31,9 +31,11 @@ const PLACEHOLDERS: [&str; 8] =
 
 /// The whole script. It asks before a step that deletes data or depends on what the operator sees.
 pub fn script(cure: &Cure, lang: Lang) -> String {
+    // The script begins with `script.sh`, in which the translated messages replace a marker.
     let messages = MESSAGES.map(|(name, key)| format!("{name}={}", shell_quote(lang.text(key))));
     let mut lines = vec![include_str!("script.sh").replace("# TEXTS", &messages.join("\n"))];
 
+    // The steps form the function `cure`, which is called after the startup checks.
     lines.push("cure() {".to_owned());
     for (steps, number) in cure.numbered_steps(lang).into_iter().zip(1..) {
         lines.push(format!("    step {number} {}", shell_quote(&steps[0].note(lang))));
@@ -41,11 +43,23 @@ pub fn script(cure: &Cure, lang: Lang) -> String {
     }
     lines.push("}\n".to_owned());
 
-    // Check for placeholders and unset variables at the start, not halfway through the cure.
+    lines.extend(startup_checks(cure, lang));
+    lines.push("cure".to_owned());
+    lines.push(format!("printf '\\n%s\\n' {}\n", shell_quote(lang.text("script-done"))));
+    lines.join("\n")
+}
+
+/// The script's lines that stop it before its first step, rather than halfway through the cure, if
+/// the operator has not replaced a placeholder or not set a variable that a command needs.
+fn startup_checks(cure: &Cure, lang: Lang) -> Vec<String> {
+    let mut lines = Vec::new();
     let executed: Vec<_> = cure.steps.iter().filter(|step| is_run_by_script(step)).collect();
+
+    // The script searches the text of its own function `cure` for the placeholders.
     let unfilled: BTreeSet<_> = executed.iter().flat_map(|step| placeholders(step)).collect();
     if !unfilled.is_empty() {
-        // The brackets keep the pattern out of the operator's search and replace.
+        // The pattern has `[C]LUSTER_NAME` for `CLUSTER_NAME`, so that it stays as it is when the
+        // operator replaces that word throughout the script.
         let words = unfilled.iter().map(|word| format!("[{}]{}", &word[..1], &word[1..]));
         let pattern = shell_quote(&words.collect::<Vec<_>>().join("|"));
         lines.push(format!("left=$(declare -f cure | grep -owE {pattern} | sort -u) || :"));
@@ -53,15 +67,15 @@ pub fn script(cure: &Cure, lang: Lang) -> String {
         lines.push(format!("[[ -z $left ]] || printf '%s\\n' {message} \"$left\" >&2"));
         lines.push("[[ -z $left ]] || exit 64".to_owned());
     }
+
+    // `${NAME:?}` ends the script if the variable is unset or empty.
     if executed.iter().any(|step| step.command().starts_with("pd-ctl")) {
         lines.push(": \"${PD_CTL:?}\"".to_owned());
     }
     if executed.iter().any(|step| step.tool() == StepTool::Sql) {
         lines.push(": \"${MYSQL:?}\"".to_owned());
     }
-    lines.push("cure".to_owned());
-    lines.push(format!("printf '\\n%s\\n' {}\n", shell_quote(lang.text("script-done"))));
-    lines.join("\n")
+    lines
 }
 
 /// The script's lines for consecutive steps of one kind, with the confirmations around them.
@@ -105,8 +119,8 @@ fn step_lines(step: &PlannedCommand, lang: Lang) -> Vec<String> {
             ExpectedAnswer::Row => ".",
             ExpectedAnswer::Says(words) => words,
         });
-        // Releases differ in the capital of "failed". "No on-going recovery" means that PD has a
-        // new leader, which has forgotten the recovery.
+        // A recovery has failed if PD says so, with or without a capital depending on the release.
+        // "No on-going recovery" is a failure too: PD has a new leader, which has forgotten it.
         if matches!(step, PlannedCommand::AwaitRecovery(_)) {
             patterns += " 'recovery [Ff]ailed|No on-going recovery'";
         }
@@ -135,6 +149,7 @@ fn step_lines(step: &PlannedCommand, lang: Lang) -> Vec<String> {
 fn expected_output(step: &PlannedCommand) -> Option<&'static str> {
     use PlannedCommand as Step;
     if matches!(step, Step::FindRegion(_)) {
+        // The Region may be deleted from PD afterwards only if the store does not have it.
         Some("NOT_FOUND|NotFound|Tombstone")
     } else if matches!(step, Step::RecoverPd(_)) {
         Some("recover success")
@@ -154,7 +169,7 @@ fn expected_output(step: &PlannedCommand) -> Option<&'static str> {
 fn is_run_by_script(step: &PlannedCommand) -> bool {
     use PlannedCommand::{CheckTable, RepairOffline, SaveOutput};
     let is_shown = matches!(step, CheckTable(_) | RepairOffline { .. } | SaveOutput(_))
-        || (step.is_for_tidb_operator() && step.until().is_none());
+        || (step.is_for_tidb_operator() && !step.is_wait());
     step.tool() != StepTool::Manual && !is_shown
 }
 
@@ -178,7 +193,8 @@ fn needs_confirmation(step: &PlannedCommand) -> bool {
 fn placeholders(step: &PlannedCommand) -> Vec<String> {
     let command = step.command();
     let is_placeholder = |word: &&str| {
-        // Masked files name tables `db.table_N`. Other names in SQL are real, even `NEW_ORDER`.
+        // In SQL, look only for `LABEL` and for `db.table_N`, as masked files name their tables.
+        // Any other word may be a real name, even one such as `NEW_ORDER`.
         if step.tool() == StepTool::Sql {
             return word.starts_with("db.table_") || *word == "LABEL";
         }

@@ -77,21 +77,13 @@ impl CureAttempt {
         if !self.replay.catch_up(&mut self.cluster, budget) {
             return None;
         }
-        let cluster = &self.cluster;
-        if self.baseline.is_none() {
-            self.next_due = cluster.now();
-            self.last_step_at = cluster.now();
-        }
-        let start = self.baseline.get_or_insert_with(|| Baseline {
-            at: cluster.now(),
-            given_up: cluster.given_up_stores().collect(),
-            lost_writes: cluster.client_stats().lost(),
-        });
-        let deadline = start.at.after(LIMIT_MS);
+        let deadline = self.start_measuring().after(LIMIT_MS);
 
         while self.cluster.advance_bounded(self.next_due, budget) {
+            // Remember which stores ran, to notice at the end if a live one was given up.
             let running = self.cluster.stores().filter(|store| store.is_running());
             self.stores_that_ran.extend(running.map(|store| store.id()));
+
             // Finish the current cure before diagnosing again.
             if let Some(request) = self.pending_requests.pop_front() {
                 if !self.carry_out(request) {
@@ -99,7 +91,8 @@ impl CureAttempt {
                 }
             } else {
                 let issues = self.cluster.health_of(self.scope);
-                // Advice must not pass as a success if it has cost a live store's data.
+                // Once the cluster is healthy and stays so, the attempt is over. It is no success
+                // if the cures have cost a live store's data.
                 if issues.is_empty() && !self.is_about_to_change() {
                     return Some(!self.has_lost_a_live_store());
                 }
@@ -112,12 +105,30 @@ impl CureAttempt {
         None
     }
 
+    /// On the first call, records the baseline and makes the first diagnosis due. Returns the time
+    /// at which the attempt began.
+    fn start_measuring(&mut self) -> Millis {
+        if let Some(baseline) = &self.baseline {
+            return baseline.at;
+        }
+        let now = self.cluster.now();
+        self.next_due = now;
+        self.last_step_at = now;
+        self.baseline = Some(Baseline {
+            at: now,
+            given_up: self.cluster.given_up_stores().collect(),
+            lost_writes: self.cluster.client_stats().lost(),
+        });
+        now
+    }
+
     /// Queues the most urgent untried cure for these issues, unless the previous one still needs
     /// time to take effect.
     fn start_next_cure(&mut self, issues: &[HealthIssue]) {
         let now = self.cluster.now();
         self.next_due = now.after(DIAGNOSE_EVERY_MS);
-        // The end of a recovery clears PD's Region cache, so the cluster has to settle after it.
+        // While a recovery makes progress, keep postponing the next cure. The end of a recovery
+        // clears PD's Region cache, and the leaders need time to report again.
         if self.cluster.pd().recovery().stage().is_running() && self.awaits_only_running_stores() {
             self.next_cure_at = now.after(SETTLE_MS);
         }
@@ -138,7 +149,8 @@ impl CureAttempt {
             return;
         }
 
-        // The advice has to include the time that has passed.
+        // Record the time since the last step as a wait: whoever follows the advice has to let it
+        // pass too.
         if now > self.last_step_at {
             self.steps.push(Request::Wait(Wait::For(now.since(self.last_step_at))));
         }
@@ -156,27 +168,6 @@ impl CureAttempt {
     /// Whether a cure is for one of the issues, or for a fault that holds the whole cluster back.
     /// Other faults of the cluster are left alone.
     fn concerns(&self, cure: &PlayableCure, issues: &[HealthIssue]) -> bool {
-        let addresses = |issue: &HealthIssue| {
-            // Futile address lookups have exactly one cure, which helps no other issue. Ending a
-            // leader eviction helps none at all.
-            if let HealthIssue::LookedUpInVain { .. } = issue {
-                return cure.code == Code::AddressLookup;
-            }
-            if matches!(cure.code, Code::AddressLookup | Code::EvictLeader) {
-                return false;
-            }
-
-            // Otherwise the cure has to name the issue's Region or store, or restore a store on
-            // which the Region has a peer.
-            let region_id = issue.region();
-            let region = region_id.and_then(|id| self.cluster.newest_region(id));
-            let has_peer =
-                |store: &StoreId| region.is_some_and(|region| region.peer_on(*store).is_some());
-            region_id.is_some_and(|id| cure.regions.binary_search(&id).is_ok())
-                || issue.store().is_some_and(|store| cure.stores.contains(&store))
-                || (cure.restores() && cure.stores.iter().any(has_peer))
-        };
-
         let is_cluster_wide = matches!(
             cure.code,
             Code::PdUnavailable
@@ -185,7 +176,29 @@ impl CureAttempt {
                 | Code::SchedulingHalted
                 | Code::LimitZero
         );
-        is_cluster_wide || issues.iter().any(addresses)
+        is_cluster_wide || issues.iter().any(|issue| self.is_cure_for(cure, issue))
+    }
+
+    /// Whether a cure is likely to help with one particular health issue.
+    fn is_cure_for(&self, cure: &PlayableCure, issue: &HealthIssue) -> bool {
+        // A store that keeps looking up an unknown address needs the cure for just that.
+        if let HealthIssue::LookedUpInVain { .. } = issue {
+            return cure.code == Code::AddressLookup;
+        }
+        // That cure helps with no other issue, and ending a leader eviction helps with none at all.
+        if matches!(cure.code, Code::AddressLookup | Code::EvictLeader) {
+            return false;
+        }
+
+        // Otherwise the cure has to name the issue's Region or store, or restore a store on which
+        // the Region has a peer.
+        let region_id = issue.region();
+        let names_region = region_id.is_some_and(|id| cure.regions.binary_search(&id).is_ok());
+        let names_store = issue.store().is_some_and(|store| cure.stores.contains(&store));
+        let region = region_id.and_then(|id| self.cluster.newest_region(id));
+        let has_peer =
+            |store: &StoreId| region.is_some_and(|region| region.peer_on(*store).is_some());
+        names_region || names_store || (cure.restores() && cure.stores.iter().any(has_peer))
     }
 
     /// Carries out a step, or puts a wait back until its time has come. Returns whether the cure
@@ -194,8 +207,8 @@ impl CureAttempt {
         let now = self.cluster.now();
         match &request {
             Request::Command(command) => {
-                // A refused operator is no failure: PD runs one for each Region, and may have done
-                // the same meanwhile.
+                // A refused command ends the cure, except for `operator add`. PD runs only one
+                // operator for each Region, and may have begun the same repair by itself.
                 if self.cluster.apply(command).is_err() {
                     return matches!(command, Command::Pd(PdCommand::AddOperator(_)));
                 }
@@ -219,8 +232,8 @@ impl CureAttempt {
         true
     }
 
-    /// Whether PD is about to notice a stopped store, or to make an empty one a Tombstone. Advice
-    /// has to hold a moment later too.
+    /// Whether PD is about to notice a stopped store, or to make an empty Offline store a
+    /// Tombstone. A cluster that is healthy only until then does not count as cured.
     fn is_about_to_change(&self) -> bool {
         let cluster = &self.cluster;
         let pd = cluster.pd();
@@ -254,7 +267,8 @@ impl CureAttempt {
     pub(super) fn advice(&self) -> Advice {
         let start = self.baseline.as_ref().expect("an attempt that has ended has begun");
 
-        // A Tombstone that a recovery names may have had data that could still be saved.
+        // Also list every store that a recovery command names, even one that was a Tombstone
+        // before: until the recovery, its data could still have been saved.
         let mut gives_up: BTreeSet<_> = self.newly_given_up().collect();
         for step in &self.steps {
             if let Request::Command(Command::Pd(PdCommand::RemoveFailedStores { stores, .. })) =

@@ -9,6 +9,8 @@ use sim::{Cluster, Release};
 /// A snapshot with PD's members and records of the stores, the Regions of the `facts`, and TiDB's
 /// tables.
 pub(super) fn snapshot_from_cluster(cluster: &Cluster, facts: &Facts<'_>) -> Snapshot {
+    // Unlike a real cluster's files, a simulation shows everything: its list of stores includes the
+    // Tombstones, and its lists of TiFlash replicas and placement rules are complete.
     let mut snapshot = Snapshot {
         has_tombstones: true,
         has_tiflash_replicas: true,
@@ -20,7 +22,14 @@ pub(super) fn snapshot_from_cluster(cluster: &Cluster, facts: &Facts<'_>) -> Sna
     let members = cluster.pd().members();
     snapshot.pd_members =
         members.all().map(|member| (member.address(), members.is_running(member))).collect();
+    add_stores(&mut snapshot, cluster);
+    add_regions(&mut snapshot, facts);
+    add_tables(&mut snapshot, cluster);
+    snapshot
+}
 
+/// Adds PD's record of each store.
+fn add_stores(snapshot: &mut Snapshot, cluster: &Cluster) {
     // Cures look bugs up by the stores' version, so give the release that behaves most alike.
     let version = Release::closest_to_behaviors(&cluster.behaviors()).name();
     for (id, record) in cluster.pd().stores() {
@@ -36,22 +45,30 @@ pub(super) fn snapshot_from_cluster(cluster: &Cluster, facts: &Facts<'_>) -> Sna
         };
         snapshot.stores.insert(*id, store);
     }
+}
 
+/// Adds the Regions with a known key range, and their leaders.
+fn add_regions(snapshot: &mut Snapshot, facts: &Facts<'_>) {
     let mut leaders = Vec::new();
     for region_facts in facts.regions.iter().filter(|region_facts| region_facts.has_range) {
-        if let LeaderState::Elected(store) = region_facts.leader {
-            leaders.extend(
-                region_facts.region.peer_on(store).map(|peer| (region_facts.region.id, peer.id)),
-            );
+        let region = region_facts.region;
+        if let LeaderState::Elected(store) = region_facts.leader
+            && let Some(leader) = region.peer_on(store)
+        {
+            leaders.push((region.id, leader.id));
         }
-        snapshot.regions.push(region_facts.region.clone());
+        snapshot.regions.push(region.clone());
     }
     leaders.stable_sort();
     snapshot.leaders = leaders.into_iter().collect();
+}
 
+/// Adds the name of each table, and the count and progress of its TiFlash replicas.
+fn add_tables(snapshot: &mut Snapshot, cluster: &Cluster) {
     for table in cluster.tidb().tables() {
         snapshot.table_names.insert(table.id, table.name.clone());
-        // A replica count that still awaits its health check counts as set.
+        // TiDB may hold a new replica count back until the table passes a health check. Use the
+        // count that was asked for, even then.
         if let count @ 1.. = table.held_replica_count.unwrap_or(table.replica_count) {
             snapshot.tiflash_replicas.insert(table.id, count);
             let progress =
@@ -59,5 +76,4 @@ pub(super) fn snapshot_from_cluster(cluster: &Cluster, facts: &Facts<'_>) -> Sna
             snapshot.tiflash_progress.insert(table.id, progress);
         }
     }
-    snapshot
 }

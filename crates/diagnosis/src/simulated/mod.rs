@@ -69,7 +69,8 @@ pub fn playable_cures(cluster: &Cluster, stopped: StoppedStores) -> Vec<Playable
         return playable_cures;
     }
 
-    // The rules judge the simulation's own facts. The cures read the rest as if from files.
+    // The cures were written for a real cluster, and read a snapshot of its files. Add to the facts
+    // what those files would say about an earlier recovery, and build such a snapshot.
     let destroyed = regions_with_destroyed_peers(&facts);
     if let Some(recovery) = &mut facts.recovery {
         recovery.named_stores = cluster.replaced_stores().collect();
@@ -77,8 +78,9 @@ pub fn playable_cures(cluster: &Cluster, stopped: StoppedStores) -> Vec<Playable
     }
     let snapshot = input::snapshot_from_cluster(cluster, &facts);
 
+    // Of each finding's cures, take the first that translates into commands of the simulation.
     let translator = requests::CureTranslator { cluster, snapshot: &snapshot, stopped };
-    for Finding { code, stores, regions, cures, .. } in explain_faults(&snapshot, &facts) {
+    for Finding { code, stores, regions, cures, .. } in findings_with_cures(&snapshot, &facts) {
         for cure in cures {
             if let Some(requests) = translator.requests(&cure) {
                 let Cure { gives_up, steps, .. } = cure;
@@ -98,12 +100,14 @@ pub fn playable_cures(cluster: &Cluster, stopped: StoppedStores) -> Vec<Playable
     playable_cures
 }
 
-/// The findings of a simulated cluster that are more than notes, with their cures.
-fn explain_faults(snapshot: &Snapshot, facts: &Facts<'_>) -> Vec<Finding> {
+/// Diagnoses a simulated cluster, and returns its findings with their cures, causes before their
+/// effects. Findings of the lowest severity, `Note`, are left out.
+fn findings_with_cures(snapshot: &Snapshot, facts: &Facts<'_>) -> Vec<Finding> {
+    // An unsafe recovery is among the cures for a lost majority, so work out its steps first.
     let plan = FailurePlan::new(snapshot, Some(&facts.failed_stores()));
-    let mut recovery = Vec::new();
+    let mut recovery_steps = Vec::new();
     if !plan.recovery.steps.is_empty() {
-        recovery = PlannedCommand::until_recovered(snapshot, &plan, facts.recovery.as_ref());
+        recovery_steps = PlannedCommand::until_recovered(snapshot, &plan, facts.recovery.as_ref());
     }
 
     let diagnosis = Diagnosis::from_facts(facts);
@@ -113,21 +117,17 @@ fn explain_faults(snapshot: &Snapshot, facts: &Facts<'_>) -> Vec<Finding> {
         facts,
         diagnosis: &diagnosis,
         plan: &plan,
-        recovery_steps: &recovery,
+        recovery_steps: &recovery_steps,
         lang: Lang::En,
     };
-    let faults = diagnosis
-        .findings
-        .iter()
-        .filter(|observation| observation.code.severity() > Severity::Note);
-    order_by_cause(
-        faults.map(|observation| context.explain_without_evidence(observation)).collect(),
-    )
+    let serious =
+        diagnosis.findings.iter().filter(|finding| finding.code.severity() > Severity::Note);
+    order_by_cause(serious.map(|finding| context.explain_without_evidence(finding)).collect())
 }
 
 /// The Regions with a peer that its store has destroyed, ascending.
 fn regions_with_destroyed_peers(facts: &Facts<'_>) -> Vec<RegionId> {
-    let regions = facts.regions.iter().map(|facts| facts.region);
+    let regions = facts.regions.iter().map(|region_facts| region_facts.region);
     let regions = regions
         .filter(|region| region.peers.iter().any(|peer| facts.peer_facts(peer.id).is_destroyed));
     let mut ids: Vec<_> = regions.map(|region| region.id).collect();

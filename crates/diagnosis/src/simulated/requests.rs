@@ -145,8 +145,8 @@ impl CureTranslator<'_> {
     }
 }
 
-/// Merges links into few groups, each in both directions: nodes with the same targets share a
-/// group.
+/// Merges links into few groups, so that few `heal` commands cover them. Nodes with the same
+/// targets share a group: A→C and B→C become one group from A and B to C. Each goes both ways.
 fn merge_links(links_to_merge: Vec<Links>) -> Vec<Links> {
     let mut targets_by_source: SortedMap<Node, SortedSet<Node>> = SortedMap::new();
     for links in links_to_merge {
@@ -158,7 +158,10 @@ fn merge_links(links_to_merge: Vec<Links>) -> Vec<Links> {
     for (from, to) in targets_by_source {
         sources_by_targets.entry(to).or_default().push(from);
     }
-    let links =
-        |(to, from)| Links { from, to: Vec::from_iter::<SortedSet<_>>(to), both_ways: true };
+    let links = |(targets, from): (SortedSet<Node>, Vec<Node>)| Links {
+        from,
+        to: targets.into_iter().collect(),
+        both_ways: true,
+    };
     sources_by_targets.into_iter().map(links).collect()
 }

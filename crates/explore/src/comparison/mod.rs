@@ -78,6 +78,7 @@ impl Comparison {
         Comparison::parse(include_str!("../../first-act.txt")).expect("a test reads it")
     }
 
+    /// Plays the run in each release, finds the boundaries, and groups the releases by outcome.
     fn from_playable(run: &impl Playable, host: &impl Host) -> Comparison {
         // Play every release with the run's own seed.
         let cache = OutcomeCache::new(run);
@@ -88,13 +89,15 @@ impl Comparison {
             host,
         );
         let outcomes = Release::ALL.map(|release| (release, cache.outcome(release.behaviors(), 0)));
+        // A release that lacks a command of the run has no facts to compare.
         let applicable: Vec<_> =
             outcomes.iter().filter(|(_, outcome)| outcome.facts().is_some()).collect();
 
         // Where neighbors differ, play the other seeds too, to rule out chance.
         play_all(&cache, ComparisonStage::Seeds, &confirmation_jobs(&applicable), host);
 
-        // Trace each fact separately: the seed may decide one fact, and a behavior another.
+        // Find the boundaries of each fact separately, because one fact may differ by chance and
+        // another because of a behavior.
         let mut comparison = Comparison::default();
         let mut facts_by_release: SortedMap<Release, FactsWithSeedDependence> = SortedMap::new();
         let all_facts: SortedSet<_> =
@@ -108,21 +111,31 @@ impl Comparison {
         }
         comparison.boundaries.stable_sort_by_key(|boundary| boundary.from);
 
-        // Group the releases by the traced facts, so that the seed alone does not split a group.
+        comparison.group_releases(outcomes, facts_by_release);
+        comparison
+    }
+
+    /// Puts each release into the group of its outcome. The facts of an outcome are replaced by
+    /// those in `facts_by_release`, which were checked with several seeds, so that chance alone
+    /// does not put two releases into different groups.
+    fn group_releases(
+        &mut self,
+        outcomes: impl IntoIterator<Item = (Release, RunOutcome)>,
+        mut facts_by_release: SortedMap<Release, FactsWithSeedDependence>,
+    ) {
         for (release, outcome) in outcomes {
             let facts = facts_by_release.remove(&release).unwrap_or_default();
             let outcome = match outcome {
                 RunOutcome::Ends(_) => RunOutcome::Ends(facts.keys().cloned().collect()),
                 RunOutcome::NotApplicable(_) => outcome,
             };
-            let group = comparison.add_to_group(release, outcome);
+            let group = self.add_to_group(release, outcome);
             for (fact, depends_on_seed) in facts {
                 if depends_on_seed {
                     group.seed_dependent_facts.insert(fact);
                 }
             }
         }
-        comparison
     }
 
     /// Records the boundaries at which `fact` appears or disappears.
@@ -136,7 +149,7 @@ impl Comparison {
         cache: &OutcomeCache<'_, impl Playable>,
         host: &impl Host,
     ) -> Vec<(Release, bool)> {
-        // Cut the releases into spans wherever the other seeds confirm a change.
+        // Divide the releases into spans: consecutive releases that agree about the fact.
         let mut spans = vec![ReleaseSpan::new(observed[0])];
         for pair in observed.windows(2) {
             let (from, had_fact) = pair[0];
@@ -147,6 +160,7 @@ impl Comparison {
                 continue;
             }
 
+            // The two neighbors differ with the run's own seed. Check that with the other seeds.
             let [before, after] =
                 [from, to].map(|release| cache.count_seeds_with(fact, release, host));
             let is_confirmed = if has_fact {
@@ -155,6 +169,8 @@ impl Comparison {
                 before.clearly_exceeds(after)
             };
             if is_confirmed {
+                // A real difference ends the span. If the seeds disagree in the release on either
+                // side of the boundary, the fact depends on the seed in that release's span.
                 self.add_boundary(from, to, fact, cache.deciding_behaviors(fact, [from, to], host));
                 span.depends_on_seed |= before.is_mixed();
                 spans.push(ReleaseSpan {
@@ -227,8 +243,8 @@ impl Comparison {
         common
     }
 
-    /// The later production releases that avoid the worst avoidable harm of `present`, and add no
-    /// harm that is as bad. `present` is the release that the reader runs.
+    /// The later production releases that avoid the worst avoidable harm of `present`,
+    /// and add no harm that is as bad. `present` is the release that the reader runs.
     ///
     /// Not all of them are good advice: see [`HarmQuestion::advised_upgrade`].
     pub fn helpful_upgrades(&self, present: Release) -> Vec<Release> {
@@ -238,7 +254,8 @@ impl Comparison {
         };
         let Some(present_harms) = harms(present) else { return Vec::new() };
 
-        // Kinds of harm are ordered worst first, so the smaller kind is the worse one.
+        // Collect each helpful release with the worst harm that it avoids. Harms are ordered worst
+        // first, so the first of a set is the worst, and `a < b` means that `a` is worse.
         let mut upgrades = Vec::new();
         for release in Release::ALL {
             if release <= present || release.is_interim() {
@@ -254,6 +271,7 @@ impl Comparison {
             }
         }
 
+        // Keep only the releases that avoid the worst of these harms.
         let worst_avoidable = upgrades.iter().map(|(avoided, _)| *avoided).min();
         upgrades.retain(|(avoided, _)| Some(*avoided) == worst_avoidable);
         upgrades.into_iter().map(|(_, release)| release).collect()

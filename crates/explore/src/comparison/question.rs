@@ -72,41 +72,21 @@ impl Comparison {
         let harms: SortedSet<_> = all_facts.filter(|fact| fact.is_harm()).collect();
         let common = self.common_facts();
         let differing: SortedSet<_> = harms.difference(&common).copied().collect();
-        let question_about = |kind: HarmKind, candidates: &SortedSet<&'a OutcomeFact>| {
-            // A recovery that never ends does not succeed either.
-            let is_asked = |fact: &&OutcomeFact| {
-                fact.kind == kind
-                    || (kind == HarmKind::RecoveryFailed && fact.kind == HarmKind::RecoveryStuck)
-            };
-            let facts = candidates.iter().copied().filter(is_asked).collect();
-            HarmQuestion {
+        let question_about =
+            |kind: HarmKind, candidates: &SortedSet<&'a OutcomeFact>| HarmQuestion {
                 comparison: self,
                 scenario,
                 harm_kind: Some(kind),
-                asked_facts: facts,
+                asked_facts: facts_asked_about(kind, candidates),
                 common_facts: common.clone(),
-            }
-        };
+            };
 
         // Ask about each kind of harm that some release avoids.
         let kinds: SortedSet<_> = differing.iter().map(|fact| fact.kind).collect();
         let mut questions: Vec<_> =
             kinds.into_iter().map(|kind| question_about(kind, &differing)).collect();
-        questions.retain(|question| {
-            let mut playable = self.groups.iter().filter(|group| group.outcome.facts().is_some());
-            playable.any(|group| !question.group_answer(group).is_affected())
-        });
-
-        // A story with a cause contrasts a faulty release with a fixed one. The question that tells
-        // the two apart moves to the front.
-        if let Some([faulty, fixed]) = scenario.releases.pair()
-            && !scenario.causes.is_empty()
-            && let Some(index) = questions.iter().position(|question| {
-                question.answer(faulty).is_affected() && !question.answer(fixed).is_affected()
-            })
-        {
-            questions[..=index].rotate_right(1);
-        }
+        questions.retain(HarmQuestion::has_unaffected_release);
+        move_story_question_first(&mut questions, scenario);
 
         // If all releases answer alike, the reader still wants to know about the worst harm.
         if questions.is_empty() {
@@ -131,6 +111,34 @@ impl Comparison {
     }
 }
 
+/// The facts among `candidates` that make the answer No to a question about one kind of harm.
+fn facts_asked_about<'a>(
+    kind: HarmKind,
+    candidates: &SortedSet<&'a OutcomeFact>,
+) -> SortedSet<&'a OutcomeFact> {
+    let is_asked = |fact: &&OutcomeFact| {
+        // "Does the recovery succeed?" is also answered with No if the recovery never ends.
+        fact.kind == kind
+            || (kind == HarmKind::RecoveryFailed && fact.kind == HarmKind::RecoveryStuck)
+    };
+    candidates.iter().copied().filter(is_asked).collect()
+}
+
+/// Moves the question that tells a story's faulty release from its fixed one to the front. Only a
+/// story with two releases and a stated cause has such a question.
+fn move_story_question_first(questions: &mut [HarmQuestion<'_>], story: &Scenario) {
+    let Some([faulty, fixed]) = story.releases.pair() else { return };
+    if story.causes.is_empty() {
+        return;
+    }
+    let tells_apart = |question: &HarmQuestion<'_>| {
+        question.answer(faulty).is_affected() && !question.answer(fixed).is_affected()
+    };
+    if let Some(index) = questions.iter().position(tells_apart) {
+        questions[..=index].rotate_right(1);
+    }
+}
+
 impl<'a> HarmQuestion<'a> {
     /// The answer of one release. A Yes does not count if it is owed to the one fix that was later
     /// reverted: blacklisting the stores that PD does not know.
@@ -144,6 +152,13 @@ impl<'a> HarmQuestion<'a> {
             return ReleaseAnswer::Reverted;
         }
         answer
+    }
+
+    /// Whether some release can play the run, and ends it without the harm in question.
+    fn has_unaffected_release(&self) -> bool {
+        let groups = &self.comparison.groups;
+        let mut playable = groups.iter().filter(|group| group.outcome.facts().is_some());
+        playable.any(|group| !self.group_answer(group).is_affected())
     }
 
     /// The answer of a group of releases, judged by its outcome alone.
@@ -184,13 +199,13 @@ impl<'a> HarmQuestion<'a> {
         let line = release.line()?;
         let releases: Vec<_> =
             Release::ALL.into_iter().filter(|release| release.line() == Some(line)).collect();
-        let last_bad =
+        let last_without_yes =
             releases.iter().rposition(|release| self.answer(*release) != ReleaseAnswer::Yes)?;
-        // A release that is merely unplayable, or answers a qualified Yes, had nothing to fix.
-        if !self.answer(releases[last_bad]).is_affected() {
+        // If that release is merely unplayable, or answers "Yes, but", there was nothing to fix.
+        if !self.answer(releases[last_without_yes]).is_affected() {
             return None;
         }
-        releases.get(last_bad + 1).copied()
+        releases.get(last_without_yes + 1).copied()
     }
 
     /// The release to install in place of an affected one: the newest of its line, or else of the
@@ -206,8 +221,8 @@ impl<'a> HarmQuestion<'a> {
                 facts.into_iter().flatten().filter(|fact| !present_outcome.has(fact));
             let says_yes =
                 matches!(self.answer(*release), ReleaseAnswer::Yes | ReleaseAnswer::YesBut(_));
-            let is_milder = |fact: &OutcomeFact| Some(fact.kind) > self.harm_kind;
-            says_yes && new_facts.all(is_milder)
+            let is_milder_than_asked = |fact: &OutcomeFact| Some(fact.kind) > self.harm_kind;
+            says_yes && new_facts.all(is_milder_than_asked)
         };
         upgrade_candidates(present).find(helps)
     }
@@ -216,6 +231,7 @@ impl<'a> HarmQuestion<'a> {
     /// why. Only one fix was: treating a store that PD does not know as removed (tikv#19980).
     pub fn reverted_fix(&self) -> Option<(Release, &'static str)> {
         let is_reverted_fix = |boundary: &&Boundary| {
+            // A build outside the release series, such as master, is not a released fix.
             let is_in_a_line = boundary.to.line().is_some();
             let starts_blacklisting = blacklists_unknown_stores(boundary.to)
                 && boundary.behaviors.behaviors.contains(&ReleaseBehavior::NotFound);

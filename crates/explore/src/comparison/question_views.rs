@@ -23,7 +23,8 @@ impl Comparison {
         let mut views: Vec<QuestionView> =
             questions.iter().map(|question| question_view(question, shown, lang)).collect();
 
-        // Under another question, "Fixed in" could name the very release that has the story's bug.
+        // Only the main question shows "Fixed in". Under a question about another harm, it could
+        // name the very release that has the story's bug, and read as advice to install it.
         for view in views.iter_mut().skip(1) {
             for row in &mut view.rows {
                 row.fix = None;

@@ -5,10 +5,11 @@
 use sim::Release;
 use sim::sorted::SortedMap;
 use text::Lang;
-use view::words::behavior;
 
 use super::words::format_span;
 use super::{Boundary, HarmQuestion, ReleaseAnswer};
+use crate::DecidingBehaviors;
+use crate::deciding::pull_request_gained;
 
 /// One LTS line, several lines with the same answer, or a single release outside the LTS lines.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,6 +43,18 @@ pub fn is_lts(release: &Release) -> bool {
     !release.is_interim() && *release != Release::V5_4_3
 }
 
+/// Whether all releases in the bars of two rows give the same answer.
+fn have_one_answer(bars: &[AnswerBar], other_bars: &[AnswerBar]) -> bool {
+    matches!((bars, other_bars), ([bar], [other]) if bar.answer == other.answer)
+}
+
+/// Whether the same release behaviors decide both boundaries.
+fn have_same_cause(boundary: &Boundary, other: &Boundary) -> bool {
+    let DecidingBehaviors { behaviors, .. } = &boundary.behaviors;
+    let DecidingBehaviors { behaviors: other_behaviors, .. } = &other.behaviors;
+    behaviors == other_behaviors
+}
+
 impl<'a> HarmQuestion<'a> {
     /// The rows, newest first. A release outside the LTS lines gets a row only if it is in `shown`.
     pub fn rows(&self, shown: &[Release]) -> Vec<AnswerRow> {
@@ -58,11 +71,10 @@ impl<'a> HarmQuestion<'a> {
             let bars = self.bars(line);
 
             // Adjacent LTS lines share a row if all of their releases give the same answer.
-            if let Some(above) = rows.last_mut()
-                && is_previous_row_lts
-                && is_lts(&oldest)
-                && let ([bar_above], [bar]) = (&above.bars[..], &bars[..])
-                && bar_above.answer == bar.answer
+            let are_both_lts = is_previous_row_lts && is_lts(&oldest);
+            if are_both_lts
+                && let Some(above) = rows.last_mut()
+                && have_one_answer(&above.bars, &bars)
             {
                 above.names.push(name);
             } else {
@@ -94,8 +106,12 @@ impl<'a> HarmQuestion<'a> {
         releases
     }
 
-    /// The boundaries that show which behaviors decide the answer. A boundary between two lines is
-    /// left out if another has the same behaviors, since it only shows that a backport is missing.
+    /// The boundaries that show which behaviors decide the answer: all within a line, and those
+    /// between two lines that have a cause of their own.
+    ///
+    /// A fix that was backported to an older line can be missing again in the first release of the
+    /// next line. That makes a boundary between the lines, which would only repeat the same
+    /// behaviors.
     pub fn deciding_boundaries(&self) -> Vec<&'a Boundary> {
         let is_within_line = |boundary: &&Boundary| {
             boundary.from.line().is_some() && boundary.from.line() == boundary.to.line()
@@ -103,10 +119,7 @@ impl<'a> HarmQuestion<'a> {
         let (mut deciding, between_lines): (Vec<&Boundary>, Vec<&Boundary>) =
             self.boundaries().partition(is_within_line);
         for boundary in between_lines {
-            if deciding
-                .iter()
-                .all(|other| other.behaviors.behaviors != boundary.behaviors.behaviors)
-            {
+            if !deciding.iter().any(|listed| have_same_cause(listed, boundary)) {
                 deciding.push(boundary);
             }
         }
@@ -116,15 +129,10 @@ impl<'a> HarmQuestion<'a> {
     /// The pull requests that brought the deciding behaviors into the release `fix`, each once.
     fn pull_requests(&self, fix: Release) -> Vec<&'static str> {
         let mut sources = Vec::new();
-        for Boundary { from, behaviors, .. } in
-            self.boundaries().filter(|boundary| boundary.to == fix)
-        {
-            for behavior in &behaviors.behaviors {
-                let [before, after] =
-                    [*from, fix].map(|release| behavior.get(&release.behaviors()));
-                if let Some((source, value_with_pr)) =
-                    behavior::pull_request(*behavior, before, after)
-                    && value_with_pr == after
+        for boundary in self.boundaries().filter(|boundary| boundary.to == fix) {
+            let DecidingBehaviors { behaviors, .. } = &boundary.behaviors;
+            for behavior in behaviors {
+                if let Some(source) = pull_request_gained(*behavior, boundary.from, fix)
                     && !sources.contains(&source)
                 {
                     sources.push(source);

@@ -54,13 +54,16 @@ impl fmt::Display for Comparison {
 impl Comparison {
     /// Reads what `Display` writes. Returns `None` if any line is malformed.
     pub fn parse(text: &str) -> Option<Comparison> {
-        let Comparison { mut groups, mut boundaries } = Comparison::default();
+        let mut groups: Vec<ReleaseGroup> = Vec::new();
+        let mut boundaries: Vec<Boundary> = Vec::new();
         for line in text.lines() {
             let (keyword, rest) = line.split_once(' ')?;
-            let mut words = rest.split_whitespace();
             match keyword {
                 "group" => groups.push(ReleaseGroup {
-                    releases: words.map(Release::from_name).collect::<Option<_>>()?,
+                    releases: rest
+                        .split_whitespace()
+                        .map(Release::from_name)
+                        .collect::<Option<_>>()?,
                     outcome: RunOutcome::Ends(SortedSet::new()),
                     seed_dependent_facts: SortedSet::new(),
                 }),
@@ -73,26 +76,28 @@ impl Comparison {
                         group.seed_dependent_facts.insert(parse_fact(rest)?);
                     }
                 }
-                "boundary" => {
-                    let from = Release::from_name(words.next()?)?;
-                    let to = Release::from_name(words.next()?)?;
-                    let are_together = words.next()? == "together";
-                    let behavior = |name| {
-                        ReleaseBehavior::ALL
-                            .iter()
-                            .copied()
-                            .find(|behavior| behavior.field() == name)
-                    };
-                    let behaviors = words.map(behavior).collect::<Option<_>>()?;
-                    let behaviors = DecidingBehaviors { behaviors, are_together };
-                    boundaries.push(Boundary { from, to, facts: SortedSet::new(), behaviors });
-                }
+                "boundary" => boundaries.push(parse_boundary(rest)?),
                 "changes" => _ = boundaries.last_mut()?.facts.insert(parse_fact(rest)?),
                 _ => return None,
             }
         }
         Some(Comparison { groups, boundaries })
     }
+}
+
+/// Parses the words after `boundary`: two releases, `together` or `each`, and the behaviors. The
+/// boundary's facts follow on `changes` lines.
+fn parse_boundary(text: &str) -> Option<Boundary> {
+    let mut words = text.split_whitespace();
+    let from = Release::from_name(words.next()?)?;
+    let to = Release::from_name(words.next()?)?;
+    let are_together = words.next()? == "together";
+
+    let behavior_named =
+        |name| ReleaseBehavior::ALL.iter().copied().find(|behavior| behavior.field() == name);
+    let behaviors = words.map(behavior_named).collect::<Option<_>>()?;
+    let behaviors = DecidingBehaviors { behaviors, are_together };
+    Some(Boundary { from, to, facts: SortedSet::new(), behaviors })
 }
 
 fn parse_fact(text: &str) -> Option<OutcomeFact> {

@@ -44,7 +44,8 @@ impl HarmQuestion<'_> {
     pub fn text(&self, lang: Lang) -> String {
         let facts: Vec<_> = self.asked_facts.iter().copied().collect();
         let subject = OutcomeFact::list_subjects(&facts, lang);
-        // A TiFlash replica that was available at the start has to come back, not to be built.
+        // If the tables had their TiFlash replicas at the start, the question is whether those come
+        // back. Otherwise it is whether they get built.
         let had_replica = |fact: &&OutcomeFact| {
             self.scenario
                 .setup
@@ -63,6 +64,7 @@ impl HarmQuestion<'_> {
             Some(HarmKind::TiflashMissing) => text!(lang, "ask-tiflash-missing", subject),
             Some(HarmKind::StuckStore) => text!(lang, "ask-stuck-store"),
             Some(HarmKind::LaggingMembers) => text!(lang, "ask-lagging-members"),
+            // Members on lost stores, as opposed to replicas that are missing from a running store.
             Some(HarmKind::DeadMembers)
                 if facts.iter().any(|fact| fact.is_about_members_on_lost_stores()) =>
             {
@@ -133,7 +135,8 @@ impl HarmQuestion<'_> {
         // Interim builds are not for production, so the range does not start at one.
         let first = range.filter(|release| !release.is_interim()).last().unwrap_or(newest);
 
-        // A later line can lack a fix that was backported to this one, or begin without it.
+        // "From X on" is only true if all later lines agree. One may not, because its first
+        // releases came out before a fix that was backported to this line.
         if later_production_releases(newest).all(|release| has_same_answer(&release)) {
             text!(lang, "releases-yes-from", first)
         } else {
@@ -150,6 +153,7 @@ impl HarmQuestion<'_> {
             }
         }
 
+        // If no production release answers Yes, master or the proposed patch still may.
         let says_yes = |release| self.answer(release) == ReleaseAnswer::Yes;
         let is_unreleased =
             !Release::ALL.into_iter().any(|release| !release.is_interim() && says_yes(release));
@@ -175,6 +179,7 @@ impl HarmQuestion<'_> {
             clauses.push(text!(lang, "fact-by-luck", fact));
         }
 
+        // The last clause is passed separately, so that the text can put "and" before it.
         let last = clauses.pop()?;
         if clauses.is_empty() {
             return Some(text!(lang, "releases-common", fact = last));

@@ -54,6 +54,8 @@ impl ScriptGenerator<'_> {
             self.push_command(Command::Pd(PdCommand::DestroyStore(store)));
         }
 
+        // The successor is a new store with the old one's address, or the old one on an empty disk.
+        // There is no old store if `random_store` has chosen an ID that does not exist.
         let old = self.known_stores().find(|meta| meta.id == store).cloned();
         if let Some(old) = old
             && self.prng.once_in(2)
@@ -66,9 +68,11 @@ impl ScriptGenerator<'_> {
         }
     }
 
-    /// Destroys a store's disk, or one time in three only unmounts it. Returns whether it is
-    /// intact. The sequence's length decides, so as not to shift the seed's other random draws.
+    /// Destroys a store's disk, or one time in three only unmounts it. Returns whether the disk is
+    /// intact.
     pub(super) fn lose_or_unmount_disk(&mut self, store: StoreId) -> bool {
+        // The length of the sequence stands in for a random draw. A real draw would change all
+        // later actions of the seeds that tests rely on.
         let is_intact = self.actions.len().is_multiple_of(3);
         if is_intact {
             self.push_command(Command::Machine(MachineCommand::UnmountDisk(store)));

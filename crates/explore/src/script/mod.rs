@@ -70,10 +70,12 @@ impl<'a> ScriptGenerator<'a> {
 
     /// Appends 10 to 30 random steps, each followed by a wait.
     fn push_all_actions(&mut self, with_everyday_operations: bool) {
+        // Two in three sequences begin with a write load.
         if !self.prng.once_in(3) {
             self.set_write_load();
         }
         self.wait_up_to(MINUTE);
+
         for _ in 0..self.prng.between(10, 30) {
             if self.allows_upgrades && self.prng.once_in(25) {
                 let release = self.prng.one_of(&Release::ALL);
@@ -86,6 +88,7 @@ impl<'a> ScriptGenerator<'a> {
             }
             self.wait_up_to(MINUTE);
         }
+
         // Give whatever is under way the time to finish.
         self.actions.push(ScriptAction::Wait(2 * MINUTE));
     }
@@ -135,14 +138,17 @@ impl<'a> ScriptGenerator<'a> {
             37 => self.toggle_dr_auto_sync(),
             38 => self.configure_pd(),
             39 => self.abort_recovery_or_wipe_pd(),
-            _ => {
-                let store = self.random_store();
-                let delete = Command::Pd(PdCommand::DeleteStore(store));
-                let cancel = Command::Pd(PdCommand::CancelDeleteStore(store));
-                let command = self.prng.one_of(&[delete.clone(), delete, cancel]);
-                self.push_command(command);
-            }
+            _ => self.delete_store_or_cancel(),
         }
+    }
+
+    /// Asks PD to scale a random store in, or one time in three, to cancel that.
+    fn delete_store_or_cancel(&mut self) {
+        let store = self.random_store();
+        let delete = Command::Pd(PdCommand::DeleteStore(store));
+        let cancel = Command::Pd(PdCommand::CancelDeleteStore(store));
+        let command = self.prng.one_of(&[delete.clone(), delete, cancel]);
+        self.push_command(command);
     }
 
     fn stop_stores(&mut self) {
@@ -174,8 +180,8 @@ impl<'a> ScriptGenerator<'a> {
         }
 
         let by_ms = self.prng.one_of(&[0, 500, 2_000, 10_000]);
-        let links_to_pd =
-            Links { from: Links::one_way(&from, &[]).from, to: vec![Node::Pd], both_ways: true };
+        let from_nodes = Links::one_way(&from, &[]).from;
+        let links_to_pd = Links { from: from_nodes, to: vec![Node::Pd], both_ways: true };
         let command = self.prng.one_of(&[
             Command::Cut(Links::between(&from, &to)),
             Command::Cut(Links::one_way(&from, &to)),
@@ -189,6 +195,7 @@ impl<'a> ScriptGenerator<'a> {
     /// Drops, duplicates or reorders a share of the Raft messages between random stores.
     fn inject_message_faults(&mut self) {
         let kinds = [MessageKind::MsgAppend, MessageKind::MsgHeartbeat, MessageKind::MsgSnapshot];
+        // A `kind` or `region` of `None` means that the fault applies to all.
         let kind = if self.prng.once_in(2) { None } else { Some(self.prng.one_of(&kinds)) };
         let message_fault =
             self.prng.one_of(&[MessageFault::Drop, MessageFault::Duplicate, MessageFault::Reorder]);
@@ -212,8 +219,10 @@ impl<'a> ScriptGenerator<'a> {
     }
 
     /// Stops PD members for about `away_ms`: all at once, or some in turn, of which one may stay
-    /// down. It uses its own generator, so as not to shift the draws that tests rely on.
+    /// down.
     fn stop_pd_members(&mut self, away_ms: u64) {
+        // Use a separate generator. Drawing from `self.prng` would change all later actions of the
+        // seeds that tests rely on.
         let mut prng = Prng::new(away_ms);
         if prng.once_in(3) {
             self.push_command(Command::Pd(PdCommand::StopPd));
@@ -227,8 +236,8 @@ impl<'a> ScriptGenerator<'a> {
             self.push_command(Command::Pd(PdCommand::StopMembers(vec![*member])));
             self.actions.push(ScriptAction::Wait(away_ms / count));
         }
-        let staying_down = usize::from(prng.once_in(3));
-        for member in &members[staying_down..] {
+        let count_staying_down = usize::from(prng.once_in(3));
+        for member in &members[count_staying_down..] {
             self.push_command(Command::Pd(PdCommand::StartMembers(vec![*member])));
         }
     }
@@ -267,6 +276,7 @@ impl<'a> ScriptGenerator<'a> {
     fn set_write_load(&mut self) {
         let table = self.random_table();
         let tables = self.prng.one_of(&[vec![], vec![table]]);
+        // The last rate is above the limit, to test that the command is refused.
         let writes_per_minute = self.prng.one_of(&[0, 6, 60, 60, 300, 60_001]);
         self.push_command(Command::SetLoad { tables, writes_per_minute });
     }
@@ -274,6 +284,7 @@ impl<'a> ScriptGenerator<'a> {
     /// Starts an unsafe recovery, mostly as an operator would: for the stopped stores, and after
     /// PD has had time to see them as Disconnected.
     fn start_unsafe_recovery(&mut self) {
+        // An operator's mistake, which only the sequences with upgrades include.
         let names_wrong_stores = self.allows_upgrades && self.prng.once_in(6);
         let stores: Vec<StoreId> = if self.stopped.is_empty() || names_wrong_stores {
             self.random_stores()
@@ -294,7 +305,8 @@ impl<'a> ScriptGenerator<'a> {
         }
     }
 
-    /// Fails a zone under load, removes its stores by unsafe recovery, and maybe cleans up.
+    /// Fails a zone under load, removes its stores by unsafe recovery, and maybe cleans up. If the
+    /// cluster does not have two such zones, it stops random stores instead.
     fn lose_zone(&mut self) {
         let (lost, surviving) = if self.prng.once_in(2) {
             (self.stores_in_zone("dc1"), self.stores_in_zone("dc2"))
@@ -307,8 +319,8 @@ impl<'a> ScriptGenerator<'a> {
             return self.stop_stores();
         }
 
-        // Often the link to the other zone slows down first, so that TiFlash there may have newer
-        // log entries than TiKV.
+        // Under load, often delay the lost zone's messages to the surviving TiKV stores first. The
+        // surviving TiFlash stores are not delayed, so they may end up with the newer log entries.
         self.push_command(Command::SetLoad { tables: Vec::new(), writes_per_minute: 60 });
         self.wait_between(2 * SECOND, 12 * SECOND);
         let from = self.stores_with_engine(&lost, Engine::TiKv);
@@ -325,14 +337,18 @@ impl<'a> ScriptGenerator<'a> {
         let stores = self.stopped.iter().copied().collect();
         self.push_command(recover_without(stores));
         self.wait_between(50 * SECOND, 3 * MINUTE);
+        self.follow_up_on_recovery(&lost);
+    }
 
-        // Afterwards: remove the tombstones, restart a removed store, or rebuild TiFlash replicas.
+    /// Randomly does some of what operators do after an unsafe recovery: removes the tombstones,
+    /// restarts one of the `lost` stores, and rebuilds the TiFlash replicas.
+    fn follow_up_on_recovery(&mut self, lost: &[StoreId]) {
         if self.prng.once_in(2) {
             self.push_command(Command::Pd(PdCommand::RemoveTombstone));
             self.wait_between(SECOND, MINUTE);
         }
         if self.prng.once_in(8) {
-            let store = self.prng.one_of(&lost);
+            let store = self.prng.one_of(lost);
             self.stopped.remove(&store);
             self.push_command(Command::StartStores(vec![store]));
         }

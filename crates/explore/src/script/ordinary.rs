@@ -90,7 +90,7 @@ impl<'a> ScriptGenerator<'a> {
     }
 
     /// Makes something slow or unfinished when the failure comes: a link, a disk, a scale-in, a
-    /// split or a new TiFlash replica.
+    /// split or a new TiFlash replica. The width of each range in the `match` is its weight.
     fn push_disturbance(&mut self) {
         let Some(store) = self.random_running_store() else { return };
         let engine = self.engine_of(store);
@@ -101,8 +101,10 @@ impl<'a> ScriptGenerator<'a> {
         match self.prng.between(1, 10) {
             // A disturbance needs another running TiKV store.
             _ if others.is_empty() => return,
+            // The store receives its messages late.
             1..=3 => self
                 .push_command(Command::Delay { links: Links::one_way(&others, &[store]), by_ms }),
+            // The store's own messages arrive late. A TiFlash store is cut off instead.
             4 if engine == Engine::TiKv => {
                 self.push_command(Command::Delay {
                     links: Links::one_way(&[store], &others),
@@ -134,15 +136,8 @@ impl<'a> ScriptGenerator<'a> {
         }
         self.stopped.extend(failed.iter().copied());
 
-        // A disturbance holds back one store. With more than three replicas several voters
-        // survive, so the links to all of them may slow down before a large failure.
-        let failing = self.stores_with_engine(&failed, Engine::TiKv);
-        let surviving = self.stores_with_engine(&self.running_stores(), Engine::TiKv);
-        if failing.len() > 2 && surviving.len() > 1 && self.prng.once_in(2) {
-            let links = Links::one_way(&failing, &surviving);
-            self.push_command(Command::Delay { links, by_ms: 8 * SECOND });
-            self.wait_one_of(&[5 * SECOND]);
-        }
+        let failing_tikv = self.stores_with_engine(&failed, Engine::TiKv);
+        self.maybe_delay_links_to_survivors(&failing_tikv);
 
         self.push_command(Command::StopStores(failed.clone()));
         // Usually the network recovers from all earlier faults at this point.
@@ -151,8 +146,28 @@ impl<'a> ScriptGenerator<'a> {
         }
         self.wait_one_of(&LONG_WAITS_MS);
 
-        // Unsafe recovery is more likely if several TiKV stores have failed.
-        let max_choice = if failing.len() < 2 { 4 } else { 10 };
+        self.respond_to_failure(failed, failing_tikv.len());
+        self.wait_one_of(&LONG_WAITS_MS);
+    }
+
+    /// Before a large failure, half of the time, delays the messages of the failing TiKV stores, so
+    /// that all survivors lack the latest writes. An ordinary disturbance only makes one store lag,
+    /// but with more than three replicas, several voters of a Region survive.
+    fn maybe_delay_links_to_survivors(&mut self, failing_tikv: &[StoreId]) {
+        let surviving = self.stores_with_engine(&self.running_stores(), Engine::TiKv);
+        if failing_tikv.len() > 2 && surviving.len() > 1 && self.prng.once_in(2) {
+            let links = Links::one_way(failing_tikv, &surviving);
+            self.push_command(Command::Delay { links, by_ms: 8 * SECOND });
+            self.wait_one_of(&[5 * SECOND]);
+        }
+    }
+
+    /// Appends an operator's response to the `failed` stores: a restart, a scale-in, or an unsafe
+    /// recovery. `tikv_count` of them are TiKV stores.
+    fn respond_to_failure(&mut self, failed: Vec<StoreId>, tikv_count: usize) {
+        // Every choice from 4 up is an unsafe recovery. Its chance is 1 in 4, or 7 in 10 if several
+        // TiKV stores have failed.
+        let max_choice = if tikv_count < 2 { 4 } else { 10 };
         match self.prng.between(1, max_choice) {
             1 | 2 => {
                 self.stopped.retain(|store| !failed.contains(store));
@@ -165,36 +180,40 @@ impl<'a> ScriptGenerator<'a> {
             }
             _ => self.remove_stopped_stores(),
         }
-        self.wait_one_of(&LONG_WAITS_MS);
     }
 
     /// Picks running stores that fail together: one store, a zone, or voters of one Region.
     fn random_failure_domain(&mut self) -> Vec<StoreId> {
         let Some(store) = self.random_running_store() else { return Vec::new() };
         let meta = self.known_stores().find(|meta| meta.id == store);
-        let zone =
-            meta.and_then(|meta| meta.labels.get("zone")).map(|zone| self.stores_in_zone(zone));
-        let mut failed = match (self.prng.between(1, 6), zone) {
+        let zone = meta.and_then(|meta| meta.labels.get("zone"));
+        let zone_stores = zone.map(|zone| self.stores_in_zone(zone));
+        let mut failed = match (self.prng.between(1, 6), zone_stores) {
             (1, _) => vec![store],
-            (2 | 3, Some(zone)) => zone,
+            (2 | 3, Some(zone_stores)) => zone_stores,
             _ if self.setup.regions.is_empty() => vec![store],
             _ => {
-                let region = &self.setup.regions[self.prng.below(self.setup.regions.len())].region;
-                let voters = region.peers.iter().filter(|peer| peer.role == PeerRole::Voter);
-                let voters: Vec<_> = voters.map(|peer| peer.store).collect();
-                // Usually just enough voters to lose the majority.
-                let count =
-                    if self.prng.once_in(5) { voters.len() } else { voters.len().div_ceil(2) };
-                let mut chosen = self.prng.some_of(&voters, count);
+                let mut stores = self.random_voters_of_one_region();
+                // Now and then, an unrelated store fails with them.
                 if self.prng.once_in(4) {
-                    chosen.push(store);
+                    stores.push(store);
                 }
-                chosen
+                stores
             }
         };
         failed.retain(|store| !self.stopped.contains(store));
         // Sort the stores, and drop duplicates.
         failed.into_iter().collect::<SortedSet<_>>().into_iter().collect()
+    }
+
+    /// The stores of some voters of a random Region: usually just enough for it to lose its
+    /// majority, and otherwise all of them.
+    fn random_voters_of_one_region(&mut self) -> Vec<StoreId> {
+        let region = &self.setup.regions[self.prng.below(self.setup.regions.len())].region;
+        let voters = region.peers.iter().filter(|peer| peer.role == PeerRole::Voter);
+        let voters: Vec<_> = voters.map(|peer| peer.store).collect();
+        let count = if self.prng.once_in(5) { voters.len() } else { voters.len().div_ceil(2) };
+        self.prng.some_of(&voters, count)
     }
 
     /// Runs unsafe recovery for the stopped stores. Now and then the operator adds a new store
@@ -216,6 +235,7 @@ impl<'a> ScriptGenerator<'a> {
         let Some(store) = self.random_running_store() else { return };
         self.push_command(PdCommand::DeleteStore(store).into());
         self.wait_one_of(&LONG_WAITS_MS);
+        // Later actions must not pick this store, even if it is never really stopped.
         self.stopped.insert(store);
         let cleanups = [Command::StopStores(vec![store]), PdCommand::RemoveTombstone.into()];
         let count = self.prng.between(0, 2) as usize;
@@ -255,7 +275,8 @@ impl<'a> ScriptGenerator<'a> {
         }
     }
 
-    /// Appends an everyday action, such as follows a failure.
+    /// Appends an everyday action that may follow a failure, such as adding a store or restarting
+    /// PD.
     fn push_follow_up(&mut self) {
         match self.prng.between(1, 8) {
             1 | 2 => self.change_tiflash_replicas(),
@@ -318,8 +339,9 @@ impl<'a> ScriptGenerator<'a> {
     }
 }
 
-/// The number of machines and links that fail in a sequence. Links count by their smaller side, and
-/// PD's three members as three. An operator's actions do not count.
+/// The number of machines and links that fail in a sequence; an operator's actions do not count.
+/// Cutting or delaying links counts as a failure of each node on the smaller side: isolating one
+/// store from five others is one failure. Stopping all of PD counts once for each member.
 pub(crate) fn count_failures(actions: &[ScriptAction]) -> usize {
     let count = |action: &ScriptAction| {
         let ScriptAction::Command(command) = action else { return 0 };
@@ -331,8 +353,10 @@ pub(crate) fn count_failures(actions: &[ScriptAction]) -> usize {
             PdMemberId::ALL.len()
         } else if let Command::Pd(PdCommand::StopMembers(members)) = command {
             members.len()
+        } else if let Command::Machine(MachineCommand::SlowDisk { .. }) = command {
+            1
         } else {
-            usize::from(matches!(command, Command::Machine(MachineCommand::SlowDisk { .. })))
+            0
         }
     };
     actions.iter().map(count).sum()

@@ -38,6 +38,7 @@ impl ScriptGenerator<'_> {
                 self.push_pd_command(AddOperator::MergeRegion { source, target }.into());
             }
             _ => {
+                // PD merges small Regions itself, once this long has passed since their last split.
                 let ms = self.prng.one_of(&[SECOND, MINUTE, 60 * MINUTE]);
                 self.push_pd_command(PdCommand::Set(Setting::SplitMergeInterval(ms)));
                 let mib = self.prng.one_of(&[0, 20, 54, 200]);
@@ -50,8 +51,9 @@ impl ScriptGenerator<'_> {
     fn random_split_keys(&mut self) -> Vec<Key> {
         let tables: Vec<_> = self.setup.tables.iter().map(|table| table.id).collect();
         let table = self.prng.one_of(&tables);
-        let first = self.prng.between(1, 9);
-        let rows = [100 * first, 1_000 + 100 * first];
+        // The first key is one of the rows 100, 200, …, 900, and the second is 1,000 rows later.
+        let first_row = 100 * self.prng.between(1, 9);
+        let rows = [first_row, first_row + 1_000];
         let count = self.prng.between(1, 2) as usize;
         rows.iter().take(count).map(|row| Key::record(table, *row)).collect()
     }
@@ -83,7 +85,8 @@ impl ScriptGenerator<'_> {
         self.push_pd_command(command);
     }
 
-    /// Switches DR Auto-Sync on over the two zones, or one time in four, off.
+    /// Switches DR Auto-Sync (PD's synchronous replication from a primary zone to a disaster
+    /// recovery zone) on, or one time in four, off.
     pub(super) fn toggle_dr_auto_sync(&mut self) {
         let set = |option| PdCommand::SetReplication(option);
         if self.prng.once_in(4) {

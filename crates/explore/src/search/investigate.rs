@@ -33,10 +33,12 @@ impl Search {
         hit.actions = self.shrink(&hit, host);
         let sequence = self.sequence(&hit.actions);
         let cache = OutcomeCache::new(&sequence);
+        // Confirm the harm again, since shrinking only checks two seeds.
         if host.should_stop() || !hit.is_confirmed(&cache, host) {
             return None;
         }
 
+        // Only a search for differences has a second release, and so behaviors to compare.
         let behaviors = match hit.unaffected_release {
             Some(unaffected) => {
                 cache.deciding_behaviors(&hit.fact, [hit.release, unaffected], host)

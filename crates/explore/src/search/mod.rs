@@ -19,6 +19,7 @@ use sim::prng::Prng;
 use sim::sorted::StableSort;
 use sim::{Cluster, Command, PdCommand, Release, Scheduler, SetupError};
 
+use crate::deciding::switch_behaviors;
 use crate::outcome_cache::OutcomeCache;
 use crate::reduce::{MAX_REGIONS, reduce};
 use crate::rerun::{Playable, Sequence};
@@ -133,8 +134,8 @@ impl Search {
             seed,
         )?;
         for try_number in 1..=MAX_DEMO_TRIES {
-            // Prefer a harm that applications notice, of which a missing TiFlash replica is the
-            // mildest. Later, settle for any harm.
+            // At first, accept only harms that applications notice: a missing TiFlash replica, or
+            // worse. If that finds nothing, accept every harm, down to failing address lookups.
             search.mildest_harm = if try_number <= STRICT_DEMO_TRIES {
                 HarmKind::TiflashMissing
             } else {
@@ -184,8 +185,8 @@ impl Search {
     ) -> Result<Search, SetupError> {
         let (reduced_setup, kinds) = reduce(&cluster.setup);
         cluster.setup = reduced_setup;
-        // The few Regions are spread unevenly. If PD moved them, a finding would name stores that
-        // share no Region in the whole cluster.
+        // The few remaining Regions are spread unevenly, so PD would move them to other stores. A
+        // finding would then name stores that share no Region in the unreduced cluster.
         commands.push(PdCommand::RemoveScheduler(Scheduler::BalanceRegion).into());
         Ok(Search { kinds: Some(kinds), ..Search::with_prelude(cluster, commands, goal, seed)? })
     }
@@ -215,7 +216,8 @@ impl Search {
             mildest_harm: HarmKind::Lookups,
         };
 
-        // Only an unavailable table or worse is damage, and not if the untouched cluster has it.
+        // A search for damage only counts unavailable tables and lost writes. It ignores the harms
+        // that the cluster has without any action, so play an empty sequence to learn those.
         if let SearchGoal::Damage(_) = goal {
             search.baseline = search.sequence(&[]).play(release.behaviors(), 0).outcome;
             search.mildest_harm = HarmKind::Unavailable;
@@ -244,24 +246,31 @@ impl Search {
 
     /// Plays one round of tries, up to a total of `max_tries`, and investigates the new hits.
     pub fn run_round(&mut self, max_tries: u64, host: &impl Host) {
-        let numbers: Vec<_> =
-            (self.tries + 1..=max_tries.min(self.tries + TRIES_PER_ROUND)).collect();
-        // A try that the host has cancelled gives `None`, and one without a hit `Some(None)`.
-        let results =
-            host.map(&numbers, |number| (!host.should_stop()).then(|| self.run_try(*number, host)));
-        self.tries += results.iter().flatten().count() as u64;
+        let last_try = max_tries.min(self.tries + TRIES_PER_ROUND);
+        let try_numbers: Vec<_> = (self.tries + 1..=last_try).collect();
+        let results = host
+            .map(&try_numbers, |number| (!host.should_stop()).then(|| self.run_try(*number, host)));
 
-        // Hits of one kind are mostly the same difference, so only the smallest is investigated.
-        let mut hits: Vec<_> = results.into_iter().flatten().flatten().collect();
+        // Tries that the host has cancelled have no result, and are not counted.
+        let mut hits: Vec<SearchHit> = Vec::new();
+        for hit_if_any in results.into_iter().flatten() {
+            self.tries += 1;
+            hits.extend(hit_if_any);
+        }
+
+        // Hits with the same kind of harm in the same release mostly have the same cause, so keep
+        // only the one with the fewest failures.
         hits.stable_sort_by_key(|hit| {
             (hit.fact.kind, hit.release, count_failures(&hit.actions), hit.try_number)
         });
         hits.dedup_by_key(|hit| (hit.fact.kind, hit.release));
+
         for hit in hits {
-            if !host.should_stop()
-                && !self.is_covered(&hit)
-                && let Some(finding) = self.investigate(hit, host)
-            {
+            // A finding from earlier in this loop may cover the hit by now.
+            if host.should_stop() || self.is_covered(&hit) {
+                continue;
+            }
+            if let Some(finding) = self.investigate(hit, host) {
                 self.record_finding(finding);
             }
         }
@@ -328,8 +337,8 @@ impl Search {
         let other_facts = other.facts()?;
         let mut extra = outcome.facts()?.difference(other_facts);
 
-        // A finding can claim that there are dead members, but not on which store. So they are no
-        // difference if both outcomes have some.
+        // A finding's `expect` lines can state that there are dead members, but not on which store.
+        // So if both outcomes have dead members, a difference in their stores is ignored.
         let is_dead_members = |fact: &OutcomeFact| fact.kind == HarmKind::DeadMembers;
         let other_has_dead_members = other_facts.iter().any(is_dead_members);
         let worst = extra.find(|fact| !(other_has_dead_members && is_dead_members(fact)))?;
@@ -340,28 +349,34 @@ impl Search {
     fn is_covered(&self, hit: &SearchHit) -> bool {
         let mut findings = self.found.iter().filter(|finding| finding.release == hit.release);
         findings.any(|finding| match hit.unaffected_release {
-            // A search for damage wants fewer failures, and shrinking seldom removes over half.
-            None => {
-                finding.fact.kind == hit.fact.kind
-                    && 2 * finding.failure_count() <= count_failures(&hit.actions) + 1
-            }
-            // A difference is covered if switching the finding's behaviors prevents this harm too.
-            Some(unaffected) => {
-                let unaffected_behaviors = unaffected.behaviors();
-                let mut fixed_behaviors = hit.release.behaviors();
-                for behavior in &finding.behaviors.behaviors {
-                    fixed_behaviors =
-                        behavior.set(fixed_behaviors, behavior.get(&unaffected_behaviors));
-                }
-                let is_at_least_as_bad = finding.fact.kind <= hit.fact.kind;
-                is_at_least_as_bad
-                    && !self.sequence(&hit.actions).play(fixed_behaviors, 0).outcome.has(&hit.fact)
-            }
+            // A search for differences wants each cause once.
+            Some(unaffected) => self.has_same_cause(finding, hit, unaffected),
+            // A search for damage plays one release only, and wants the fewest failures.
+            None => is_unlikely_to_beat(hit, finding),
         })
     }
 
-    /// Adds a finding. Only the worst is kept for each set of behaviors, and only the smallest for
-    /// each kind of damage.
+    /// Whether a difference is explained by an earlier finding: that finding's harm is at least as
+    /// bad, and taking its deciding behaviors from the `unaffected` release prevents this harm too.
+    fn has_same_cause(
+        &self,
+        finding: &SearchFinding,
+        hit: &SearchHit,
+        unaffected: Release,
+    ) -> bool {
+        let is_hit_worse = hit.fact.kind < finding.fact.kind;
+        if is_hit_worse {
+            return false;
+        }
+        let DecidingBehaviors { behaviors: deciding, .. } = &finding.behaviors;
+        let fixed_behaviors = switch_behaviors(hit.release, unaffected, deciding);
+        let outcome_with_fix = self.sequence(&hit.actions).play(fixed_behaviors, 0).outcome;
+        !outcome_with_fix.has(&hit.fact)
+    }
+
+    /// Adds a finding. Of two that show the same thing (the same kind of damage, or a difference
+    /// caused by the same behaviors), only the one with the worse harm, or else the smaller, is
+    /// kept.
     fn record_finding(&mut self, new: SearchFinding) {
         let is_same = |old: &SearchFinding| match self.goal {
             SearchGoal::Damage(_) => old.fact.kind == new.fact.kind,
@@ -369,6 +384,7 @@ impl Search {
                 old.release == new.release && old.behaviors == new.behaviors
             }
         };
+        // The lower rank is the better finding.
         let rank = |finding: &SearchFinding| {
             (finding.fact.kind, finding.failure_count(), finding.actions.len())
         };
@@ -379,6 +395,15 @@ impl Search {
         }
         self.found.stable_sort_by_key(|finding| (finding.fact.kind, finding.try_number));
     }
+}
+
+/// Whether a hit is unlikely to cause an earlier finding's kind of damage with fewer failures.
+///
+/// Shrinking seldom removes more than half of a hit's failures. For example, a hit with 5 failures
+/// is expected to keep at least 3, so it cannot beat a finding that has 3 or fewer.
+fn is_unlikely_to_beat(hit: &SearchHit, finding: &SearchFinding) -> bool {
+    let fewest_after_shrinking = count_failures(&hit.actions).div_ceil(2);
+    finding.fact.kind == hit.fact.kind && finding.failure_count() <= fewest_after_shrinking
 }
 
 /// Whether a command configures the cluster, as opposed to something that happens to it.

@@ -27,7 +27,8 @@ impl Search {
         let SearchHit { fact, release, unaffected_release: unaffected, .. } = hit;
         let mut story = self.draft_story(hit)?;
 
-        // The ending is written from a run of the story itself, so the file cannot claim more.
+        // Play the story, and take its end time and `expect` lines from that run. This way the file
+        // only claims what really happens when it is played.
         let mut run = Run::from_releases(story.clone(), &story.releases, None).ok()?;
         run.start_all_steps();
         run.finish_script();
@@ -44,38 +45,17 @@ impl Search {
             story.causes.push(IncidentCause { text, step: last_step });
         }
 
-        let mut tiflash_progress = Vec::new();
-        if fact.kind == HarmKind::TiflashMissing {
-            let measure = ClusterMeasure::Progress(fact.subject.clone());
-            tiflash_progress
-                .extend(clusters.iter().filter_map(|cluster| measure_value(&measure, cluster)));
-        }
+        let tiflash_progress = tiflash_progress(fact, &clusters);
         // Return the scenario as it will be read back from its file.
         Some((Scenario::parse(&story.id, &story.to_string()).ok()?, tiflash_progress))
     }
 
-    /// The hit's scenario without its ending: the prelude, a step for each command with the waits
-    /// that follow it, and a last step in which the cluster settles.
+    /// The hit's scenario without its ending: the `expect` lines, the cause and the last scenes.
     fn draft_story(&self, hit: &SearchHit) -> Option<Scenario> {
         let SearchHit { fact, release, unaffected_release, .. } = hit;
-        let mut steps = vec![scenario_step(text_for_key("found-start"), &self.prelude)];
-        for actions in hit.actions.chunk_by(|_, next| matches!(next, ScriptAction::Wait(_))) {
-            match &actions[0] {
-                ScriptAction::Command(command) => {
-                    let title =
-                        Text::from_fn(|lang| step_title(command, &self.base_scenario.setup, lang));
-                    steps.push(Step {
-                        scenes: scenes_for_action(&actions[0]),
-                        ..scenario_step(title, actions)
-                    });
-                }
-                // Waits before the first command belong to the prelude's step.
-                ScriptAction::Wait(_) | ScriptAction::Upgrade(_) => {
-                    steps[0].lines.extend(scenario_lines(actions))
-                }
-            }
-        }
         let harm = Text::from_fn(|lang| sentence_case(&fact.text(lang)));
+        // The last step waits for the cluster to settle, and has the harm as its title.
+        let mut steps = self.steps_for_actions(&hit.actions);
         steps.push(scenario_step(harm.clone(), &[ScriptAction::Wait(LONGEST_SETTLING_MS)]));
 
         let releases = match self.goal {
@@ -103,6 +83,36 @@ impl Search {
             ..self.base_scenario.clone()
         })
     }
+
+    /// A first step that sets the cluster up, and then a step for each command of `actions`,
+    /// together with the waits that follow it.
+    fn steps_for_actions(&self, actions: &[ScriptAction]) -> Vec<Step> {
+        let mut steps = vec![scenario_step(text_for_key("found-start"), &self.prelude)];
+        for chunk in actions.chunk_by(|_, next| matches!(next, ScriptAction::Wait(_))) {
+            match &chunk[0] {
+                ScriptAction::Command(command) => {
+                    let title =
+                        Text::from_fn(|lang| step_title(command, &self.base_scenario.setup, lang));
+                    let scenes = scenes_for_action(&chunk[0]);
+                    steps.push(Step { scenes, ..scenario_step(title, chunk) });
+                }
+                // Waits before the first command are added to the first step.
+                ScriptAction::Wait(_) | ScriptAction::Upgrade(_) => {
+                    steps[0].lines.extend(scenario_lines(chunk))
+                }
+            }
+        }
+        steps
+    }
+}
+
+/// If the harm is a missing TiFlash replica, its table's `PROGRESS` in each cluster, in percent.
+fn tiflash_progress(fact: &OutcomeFact, clusters: &[&Cluster]) -> Vec<u64> {
+    if fact.kind != HarmKind::TiflashMissing {
+        return Vec::new();
+    }
+    let measure = ClusterMeasure::Progress(fact.subject.clone());
+    clusters.iter().filter_map(|cluster| measure_value(&measure, cluster)).collect()
 }
 
 /// The expectations that the first release ends with `fact` and the second, if any, does not.
@@ -193,7 +203,9 @@ fn checks_for_fact(
         HarmKind::TiflashMissing => vec![is_not(Condition::Available(table))],
         HarmKind::RecoveryFailed => vec![is(Condition::RecoveryFailed)],
         HarmKind::RecoveryStuck => {
-            // Put first the way in which the recovery ended in the unaffected cluster.
+            // A stuck recovery has neither finished nor failed. The first check has to fail in the
+            // unaffected cluster, so begin with the ending that its recovery had (`false` sorts
+            // first).
             let mut ends = [Condition::RecoveryFinished, Condition::RecoveryFailed];
             ends.stable_sort_by_key(|end| {
                 unaffected.is_none_or(|unaffected| !holds(end, unaffected))
@@ -205,6 +217,7 @@ fn checks_for_fact(
             offline_stores(cluster).map(|store| is(Condition::StoreIs { store, state })).collect()
         }
         HarmKind::LaggingMembers => {
+            // The tables that are unhealthy only in the affected cluster.
             let tables = cluster.tidb().tables();
             let conditions = tables.map(|table| Condition::Healthy(table.name.clone()));
             let tells_apart = |healthy: &Condition| {
@@ -214,10 +227,11 @@ fn checks_for_fact(
         }
         HarmKind::DeadMembers => vec![is(Condition::DeadPeers { at_least: 1 })],
         HarmKind::Lookups => {
-            // Clearly more failures than the unaffected cluster has.
+            // Some lookups may fail in the unaffected cluster too, so demand a clear margin.
             let at_least = 2 * unaffected.map_or(0, Cluster::failed_resolves) + 10;
             vec![is(Condition::FailedResolves { at_least })]
         }
+        // A search never reports a refusal.
         HarmKind::Refused => Vec::new(),
     }
 }
@@ -230,6 +244,23 @@ fn offline_stores(cluster: &Cluster) -> impl Iterator<Item = StoreId> {
 /// The scenes of the last step, which show the harm: one scene, or one for each of two releases.
 fn final_scenes(hit: &SearchHit, cluster: &Cluster) -> Vec<SceneSpec> {
     let SearchHit { fact, release, unaffected_release: unaffected, .. } = hit;
+    let scene = scene_for_harm(fact, cluster);
+    let Some(unaffected) = unaffected else { return vec![scene] };
+
+    // Show the same scene in both releases, each labeled with how it ends.
+    let scene_in = |release: &Release, health, label_key| SceneSpec {
+        release: Some(*release),
+        outcome: Some((health, text_for_key(label_key))),
+        ..scene.clone()
+    };
+    vec![
+        scene_in(release, StatedHealth::Broken, "found-affected"),
+        scene_in(unaffected, StatedHealth::Whole, "found-spared"),
+    ]
+}
+
+/// The scene in which a harm is visible: its subject, such as a table, and the stores to show.
+fn scene_for_harm(fact: &OutcomeFact, cluster: &Cluster) -> SceneSpec {
     let running_stores = |engine| {
         let stores = cluster.stores().filter(|store| store.is_running());
         stores
@@ -257,16 +288,5 @@ fn final_scenes(hit: &SearchHit, cluster: &Cluster) -> Vec<SceneSpec> {
     if stores.is_empty() {
         stores = cluster.stores().map(|store| store.id()).collect();
     }
-
-    let scene = SceneSpec { subject, stores, ..SceneSpec::default() };
-    let Some(unaffected) = unaffected else { return vec![scene] };
-    let scene_in = |release: &Release, health, key| SceneSpec {
-        release: Some(*release),
-        outcome: Some((health, text_for_key(key))),
-        ..scene.clone()
-    };
-    vec![
-        scene_in(release, StatedHealth::Broken, "found-affected"),
-        scene_in(unaffected, StatedHealth::Whole, "found-spared"),
-    ]
+    SceneSpec { subject, stores, ..SceneSpec::default() }
 }

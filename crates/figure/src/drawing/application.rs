@@ -34,12 +34,8 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     if let Some((table, _)) = detail.table.tables.first() {
         let texts: Vec<_> = states.iter().map(|(_, state)| state.clone()).collect();
         let label = format!("{name}: {}", pen.lang.list(&texts));
-        pen.add_control(
-            ControlRole::Button,
-            ClickTarget::Entity(EntityRef::Table(*table)),
-            label,
-            area,
-        );
+        let target = ClickTarget::Entity(EntityRef::Table(*table));
+        pen.add_control(ControlRole::Button, target, label, area);
     }
 
     // Writes go to the leader, so their path is drawn only while they succeed.
@@ -120,7 +116,8 @@ pub(super) fn box_area(pen: &Pen<'_>, body: ReplicaLayout) -> Option<Area> {
         return Some(Area::centered_at((span.middle(), y), span.width, height));
     }
 
-    // Otherwise it needs the lane between PD and the cards, which a remark of PD may occupy.
+    // Without a gutter, the box goes into the gap between PD and the cards. It is left out when
+    // clusters are side by side, when that gap is too low, or when PD's remark is in it.
     let has_pd_remark = pen.panel.pd_activity.is_some();
     if pen.is_contrast() || layout.pd_gap.height <= 3.0 * em || has_pd_remark {
         return None;
@@ -153,7 +150,8 @@ pub(super) fn write_path(
         return straight_curve((app.span.right(), body.symbol_y), (symbol_left, body.symbol_y));
     }
 
-    // Arch over the stores in between. The control point is twice as high as the apex.
+    // Arch over the stores in between. A quadratic curve rises only half of the way to its control
+    // point, so that point is put twice as far above the symbol as the intended apex.
     let apex =
         (layout.pd_gap.top + 0.4 * layout.pd_gap.height).max(body.symbol_y - 3.0 * body.radius);
     let control = (f64::midpoint(app.span.middle(), leader_x), 2.0 * apex - symbol_top);
@@ -163,6 +161,7 @@ pub(super) fn write_path(
 /// Draws the Region's name and the table's other problems below the box, as far as they fit.
 fn draw_notes(pen: &mut Pen<'_>, detail: &RegionDetail, area: Area, body: ReplicaLayout) {
     let Pen { em, lang, layout, .. } = *pen;
+    // Each line is a font, and alternative texts from long to short.
     let mut lines = Vec::new();
     if !pen.picture.scene.shows_both_pd_lists() {
         lines.push((Font::small(Color::Soft), vec![labels::region_name(&detail.row, lang)]));

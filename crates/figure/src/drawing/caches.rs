@@ -36,7 +36,8 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
         pen.draw_first_fitting(("caches", 0, 0), &cache_heading(pen), position, font, max_width);
     }
 
-    // A scene about lookups leaves dimmed stores blank, and says why a stopped one has no cache.
+    // Each running store shows its cache. A scene about lookups leaves out the stores that it is
+    // not about (the dimmed ones), and labels a stopped store to explain why it has no cache.
     for (_, column, card) in pen.cards() {
         let is_left_blank = is_about_lookups && column.is_dimmed;
         if column.is_running && !is_left_blank {
@@ -81,9 +82,8 @@ fn draw_stopped_label(pen: &mut Pen<'_>, column: &Column, card: Span) {
 /// Draws as many entries of a store's cache as fit into its card.
 fn draw_cache(pen: &mut Pen<'_>, column: &Column, card: Span) {
     let em = pen.em;
-    let card_id = card_id(column);
     let max_width = card.width - 0.5 * em;
-    let top = draw_cache_heading(pen, card_id, card, max_width);
+    let top = draw_cache_heading(pen, card_id(column), card, max_width);
 
     // A scene about lookups gets more spacing and larger text, where that fits.
     let height = pen.layout.caches.bottom() - top;
@@ -106,34 +106,51 @@ fn draw_cache(pen: &mut Pen<'_>, column: &Column, card: Span) {
     for (index, entry) in entries.into_iter().take(max_lines).enumerate() {
         let center = (card.middle(), top + (index as f64 + 0.5) * line_height);
         let area = Area::centered_at(center, max_width + 0.2 * em, 0.9 * line_height);
-
-        // An entry with a problem gets a tinted background.
         let color = entry_color(entry, Some(entry.target) == looked_up);
-        let has_problem = matches!(color, Color::Broken | Color::Warn);
-        if has_problem {
-            let background = ("entry-ground", card_id, entry.target.0);
-            let rounding = 0.3;
-            pen.draw_rect(background, Depth::Mark, area, rounding, Paint::fill(color.tint()));
-        }
-
         let font = Font::small_label(color);
         let font = if has_large_text { font.sized(1.25) } else { font };
-        let wordings = labels::cache_entry(entry, pen.lang);
-        let fallback = pen.ellipsized(&entry.target.to_string(), font, card.width);
-        let text = pen.first_fitting(&wordings, font, max_width).unwrap_or(&fallback);
-        pen.draw_text(("entry", card_id, entry.target.0), text, center, font);
+        let line = EntryLine { center, area, max_width, font, is_first: index == 0 };
+        draw_entry(pen, column, card, entry, line);
+    }
+}
 
-        // Only the first entry and the highlighted ones can be clicked.
-        let is_highlighted = color != Color::Soft;
-        if index == 0 || is_highlighted {
-            let label = format!("{}: {}", labels::cache_name(column, pen.lang), wordings[0]);
-            pen.add_control(
-                ControlRole::Button,
-                ClickTarget::Cache(entry.owner, entry.target),
-                label,
-                area,
-            );
-        }
+/// The place and the font of one entry in a cache's list.
+#[derive(Clone, Copy)]
+struct EntryLine {
+    center: Point,
+    /// The area of the entry's background and button.
+    area: Area,
+    /// The width available to the text.
+    max_width: f64,
+    font: Font,
+    is_first: bool,
+}
+
+/// Draws one entry of a store's cache, in the longest wording that fits.
+fn draw_entry(pen: &mut Pen<'_>, column: &Column, card: Span, entry: &CacheEntry, line: EntryLine) {
+    let EntryLine { center, area, max_width, font, is_first } = line;
+    let card_id = card_id(column);
+
+    // An entry with a problem gets a tinted background.
+    let has_problem = matches!(font.color, Color::Broken | Color::Warn);
+    if has_problem {
+        let background = ("entry-ground", card_id, entry.target.0);
+        let rounding = 0.3;
+        pen.draw_rect(background, Depth::Mark, area, rounding, Paint::fill(font.color.tint()));
+    }
+
+    // If no wording fits, only the ID of the entry's store is drawn.
+    let wordings = labels::cache_entry(entry, pen.lang);
+    let fallback = pen.ellipsized(&entry.target.to_string(), font, card.width);
+    let text = pen.first_fitting(&wordings, font, max_width).unwrap_or(&fallback);
+    pen.draw_text(("entry", card_id, entry.target.0), text, center, font);
+
+    // Only the first entry and those that are not gray can be clicked.
+    let is_highlighted = font.color != Color::Soft;
+    if is_first || is_highlighted {
+        let label = format!("{}: {}", labels::cache_name(column, pen.lang), wordings[0]);
+        let target = ClickTarget::Cache(entry.owner, entry.target);
+        pen.add_control(ControlRole::Button, target, label, area);
     }
 }
 
@@ -186,12 +203,14 @@ pub(super) fn lookup_paths(pen: &Pen<'_>, lookup: &ShownLookup) -> [[Point; 3]; 
     let pd_x = pen.column_x(lookup.pd_column);
     let lane = pen.layout.pd_gap;
 
-    // One em, signed so that the request keeps to the store's side.
-    let unit = pen.em.copysign(store_x - pd_x);
+    // `outward` is one em in the direction from PD's end of the arrows to the store's end. The
+    // request is shifted and bent in that direction, and the response in the opposite one.
+    let outward = pen.em.copysign(store_x - pd_x);
+    // A curve's control point lies a quarter of the way from its start, plus the bulge in ems.
     let control_point = |start_x: f64, bulge: f64| {
-        (f64::midpoint(start_x, f64::midpoint(store_x, pd_x)) + bulge * unit, lane.middle())
+        (f64::midpoint(start_x, f64::midpoint(store_x, pd_x)) + bulge * outward, lane.middle())
     };
-    let gap = 0.3 * unit;
+    let gap = 0.3 * outward;
     [
         [(store_x + gap, lane.bottom()), control_point(store_x, 1.3), (pd_x + gap, lane.top)],
         [(pd_x - gap, lane.top), control_point(pd_x, -1.3), (store_x - gap, lane.bottom())],
@@ -207,7 +226,7 @@ fn draw_lookup(pen: &mut Pen<'_>, lookup: &ShownLookup) {
         draw_arrow(pen, index as u64, path, color);
     }
 
-    // A scene about lookups shows the number of failures elsewhere.
+    // A scene about lookups has the number of failures in the gutter, so the label omits it.
     let with_count = !is_about_lookups(pen);
     for (index, wordings) in labels::lookup(lookup, with_count, pen.lang).iter().enumerate() {
         let other_path = paths[1 - index];
@@ -243,14 +262,9 @@ fn draw_arrow_label(
 ) {
     let Pen { em, layout, .. } = *pen;
 
-    // The label is level with a point near its arrow's tip, and so near the other arrow's tail.
-    let (near_tip_x, y) = point_on_curve(path, 0.72);
-    let (other_tail_x, _) = point_on_curve(other_path, 0.28);
+    let (left, right, y) = label_bounds(path, other_path, em);
     let (middle_x, _) = point_on_curve(path, 0.5);
     let (other_middle_x, _) = point_on_curve(other_path, 0.5);
-    let arrow_xs = [near_tip_x, other_tail_x, middle_x, other_middle_x];
-    let left = arrow_xs.into_iter().fold(f64::MAX, f64::min) - 0.6 * em;
-    let right = arrow_xs.into_iter().fold(f64::MIN, f64::max) + 0.6 * em;
 
     // The candidate places, as an x and the width available there. The arrow's own side is first.
     let mut places = [(left, left - layout.content.left), (right, layout.content.right() - right)];
@@ -277,6 +291,23 @@ fn draw_arrow_label(
             }
         }
     }
+}
+
+/// Where the label of the arrow `path` can go without crossing either arrow. Returns the x at which
+/// a label on the left must end, the x at which one on the right may begin, and the label's y.
+fn label_bounds(path: [Point; 3], other_path: [Point; 3], em: f64) -> (f64, f64, f64) {
+    // The label is level with a point near its arrow's tip. The other arrow runs the opposite way,
+    // so at that height it is near its tail.
+    let (near_tip_x, y) = point_on_curve(path, 0.72);
+    let (other_tail_x, _) = point_on_curve(other_path, 0.28);
+
+    // The label also stays clear of the bulges in the arrows' middles.
+    let (middle_x, _) = point_on_curve(path, 0.5);
+    let (other_middle_x, _) = point_on_curve(other_path, 0.5);
+    let arrow_xs = [near_tip_x, other_tail_x, middle_x, other_middle_x];
+    let left = arrow_xs.into_iter().fold(f64::MAX, f64::min) - 0.6 * em;
+    let right = arrow_xs.into_iter().fold(f64::MIN, f64::max) + 0.6 * em;
+    (left, right, y)
 }
 
 /// Draws the number of failed lookups as a large figure in the gutter, if there is room.

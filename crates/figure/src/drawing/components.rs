@@ -105,6 +105,7 @@ fn draw_member(pen: &mut Pen<'_>, member: &PdMember, area: Area) {
         pen.draw_line(("pd-leads", 0, 0), (x, area.band.bottom()), (x, pen.layout.pd.top), paint);
     }
 
+    // The note below the name is the role with the zone or, if that does not fit, the role alone.
     let role = role(member.role, pen.lang).to_owned();
     let mut notes = vec![role.clone()];
     if !member.zone.is_empty() {

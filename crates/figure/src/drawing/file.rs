@@ -102,27 +102,32 @@ pub fn slide_file(
     let em = [24.0, 22.0, 20.0, 17.0].into_iter().find(fits).unwrap_or(14.0);
     let (mut lines, _) = heading_in(em);
 
-    // The commands go below the scene. Shell comments among them are gray.
     let scene_height = f64::from(slide_scene_size(commands.len()).height);
-    for (number, command) in (1..).zip(commands) {
-        let bottom =
-            scene_top + scene_height + f64::from(COMMAND_GAP + COMMAND_LINE_HEIGHT * number);
-        lines.push(html! {
-            <text class={if command.starts_with('#') { "f-soft" } else { "f-ink" }} x={px(margin)}
-                y={px(bottom)} font-size="18" font-family="monospace">
-                { sanitize_name(command) }
-            </text>
-        });
-    }
+    lines.extend(command_lines(commands, margin, scene_top + scene_height));
 
-    // A scene with many stores is too large, and has to be scaled down. The scale is written as
-    // three decimals after "0.", so it ends at 0.999.
+    // A scene with many stores is too large, and has to be scaled down. The scale is formatted from
+    // an integer, as "0." and three digits, so a scene that fits gets 0.999 instead of 1.
     let zoom = (scene_width / drawing.width).min(scene_height / drawing.height).min(1.0);
     let left = px((width - zoom * drawing.width) / 2.0);
     let thousandths = (zoom * 999.0) as u32;
     let transform = format!("translate({left} {}) scale(0.{thousandths:03})", px(scene_top));
     let [light, _] = theme_styles();
     svg_document(headline, (width, height), light, lines, drawing, transform)
+}
+
+/// A `<text>` line for each command of a slide, below `scene_bottom`. Shell comments are gray.
+fn command_lines(commands: &[String], left: f64, scene_bottom: f64) -> Vec<Html> {
+    let mut lines = Vec::new();
+    for (number, command) in (1..).zip(commands) {
+        let baseline = scene_bottom + f64::from(COMMAND_GAP + COMMAND_LINE_HEIGHT * number);
+        lines.push(html! {
+            <text class={if command.starts_with('#') { "f-soft" } else { "f-ink" }} x={px(left)}
+                y={px(baseline)} font-size="18" font-family="monospace">
+                { sanitize_name(command) }
+            </text>
+        });
+    }
+    lines
 }
 
 /// Wraps a headline and a sentence into `<text>` lines, starting at the given top left corner.
@@ -190,7 +195,7 @@ fn svg_document(
 /// The picture's CSS for the light and the dark theme. The variables of `tokens.css` are replaced
 /// by their values, because presentation programs do not support CSS variables.
 fn theme_styles() -> [String; 2] {
-    // The rules after this comment only apply in web pages.
+    // Take the class rules of `picture.css`, up to its comment that begins the rules for web pages.
     let rules = PICTURE_CSS.split("/* In pages").next().unwrap_or_default();
     let rules: String = rules.lines().filter(|line| line.starts_with('.')).collect();
     let [mut light, mut dark] = [rules.clone(), rules];

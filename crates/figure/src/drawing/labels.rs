@@ -236,8 +236,8 @@ pub(super) fn can_return(column: &Column) -> bool {
     )
 }
 
-/// The color and wordings of the state that a card's stores have in PD; `None` if they differ.
-/// `is_subject` says that the scene is about PD's records, so that a missing one matters.
+/// The color and wordings of the state that a card's stores have in PD; `None` if their states
+/// differ. `is_subject` says that the scene is about PD's records of the stores.
 pub(super) fn store_status(
     column: &Column,
     is_subject: bool,
@@ -260,7 +260,8 @@ pub(super) fn store_status(
             return Some((Color::Warn, vec![text!(lang, "picture-still-up"), "Up?".to_owned()]));
         }
         StatusInPd::Known(StoreStatus::Disconnected | StoreStatus::Offline) => Color::Warn,
-        // A removed store is a fault only while something still depends on it.
+        // A store that was removed from PD is harmless (gray) if it holds no replicas, or does not
+        // run. Only a scene about PD's records also flags a stopped, unknown store with replicas.
         StatusInPd::Known(StoreStatus::Tombstone) if column.replicas == 0 => Color::Soft,
         StatusInPd::Known(StoreStatus::Tombstone) if !column.is_running => Color::Soft,
         StatusInPd::Unknown if !column.is_running && (!is_subject || column.replicas == 0) => {
@@ -289,7 +290,7 @@ pub(super) fn status_with_store_names(columns: &[Column], state: &str, lang: Lan
             (counted, format!("×{}", stores.len()))
         }
     };
-    // A store that PD does not know has no state, and gets a sentence of its own.
+    // Both wordings become sentences. For a store that PD does not know, there is no state to name.
     let named = |stores: String| match columns[0].pd_status {
         Some(StatusInPd::Unknown) => text!(lang, "picture-no-record-of", stores),
         _ => text!(lang, "picture-state-of", stores, state),
@@ -379,9 +380,9 @@ pub(super) fn role(member: &RowMember, is_renewed: bool, lang: Lang) -> Vec<Stri
     texts(keys, lang)
 }
 
-/// The note below a replica's role in the close view: its term if `shows_terms`, or else that its
-/// log is ahead or behind, or else what the role means. Returns whether the note is a warning, and
-/// its wordings.
+/// The note below a replica's role in the close view of a Region. It gives the replica's Raft term
+/// if `shows_terms`, or else says that its log is ahead or behind, or else explains the role.
+/// Returns whether the note is a warning, and its wordings.
 pub(super) fn role_note(
     row: &Row,
     member: &RowMember,
@@ -389,18 +390,13 @@ pub(super) fn role_note(
     shows_terms: bool,
     lang: Lang,
 ) -> Option<(bool, Vec<String>)> {
-    if let Some(log) = member.log
-        && shows_terms
-        && log.term > 0
-        && !member.state.is_unresponsive()
-    {
-        let term = text!(lang, "picture-term", term = log.term);
-        let asleep = text!(lang, "picture-asleep", term);
-        return Some((false, if log.is_hibernated { vec![asleep, term] } else { vec![term] }));
+    if shows_terms && let Some(wordings) = term_note(member, lang) {
+        return Some((false, wordings));
     }
 
-    // The long wordings say "cannot lead", which matters only while writes fail, and "a voter",
-    // which a learner is not. A leader "takes the writes" only if the Region does.
+    // The long wordings are used only where they are true. That of a log that is ahead says "cannot
+    // lead", which matters only while writes fail. That of a log that is behind says "a voter",
+    // which a learner is not. The leader's says that it takes writes.
     let keys: &[&'static str] = match (log_offset, member.state) {
         (Some(LogOffset::Ahead), _) if row.accepts_writes => &["picture-ahead-short"],
         (Some(LogOffset::Ahead), _) => &["picture-ahead", "picture-ahead-short"],
@@ -429,7 +425,19 @@ pub(super) fn role_note(
         (None, ReplicaState::Dead) => &["picture-dead-means"],
         (None, ReplicaState::Stopped) => return None,
     };
-    Some((log_offset.is_some(), texts(keys, lang)))
+    let is_warning = log_offset.is_some();
+    Some((is_warning, texts(keys, lang)))
+}
+
+/// The wordings of a replica's Raft term. `None` if it has no term yet, or does not respond.
+fn term_note(member: &RowMember, lang: Lang) -> Option<Vec<String>> {
+    let log = member.log?;
+    if log.term == 0 || member.state.is_unresponsive() {
+        return None;
+    }
+    let term = text!(lang, "picture-term", term = log.term);
+    let asleep = text!(lang, "picture-asleep", term);
+    Some(if log.is_hibernated { vec![asleep, term] } else { vec![term] })
 }
 
 /// The name of a block of rows: its caption, its table without the database, or "3 tables".
@@ -450,8 +458,9 @@ pub(super) struct StatusLine {
     pub(super) wordings: Vec<String>,
 }
 
-/// The status lines of a block's tables: writes, then TiFlash, then lost writes. A real cluster's
-/// block has only the fault from its caption.
+/// The status lines of a block (the rows of one or several tables): writes, then TiFlash, then lost
+/// writes if `shows_losses`. A block that comes from a real cluster's files has a caption instead,
+/// and its only line is the fault that the caption names.
 pub(super) fn table_status(block: &TableBlock, shows_losses: bool, lang: Lang) -> Vec<StatusLine> {
     if let Some(caption) = &block.caption {
         let status = |(grade, wordings)| StatusLine { grade, wordings };
@@ -488,7 +497,8 @@ pub(super) fn table_status(block: &TableBlock, shows_losses: bool, lang: Lang) -
 /// The status line of a block's TiFlash replicas, if it has any.
 fn tiflash_status(block: &TableBlock, lang: Lang) -> Option<StatusLine> {
     let (percent, is_available) = block.tiflash?;
-    // TiFlash reads need the leader, so "available" would mislead where writes fail.
+    // A read from TiFlash needs the Region's leader, just as a write does. So while writes fail,
+    // calling the replica "available" would mislead, and the line is left out.
     if is_available && !block.accepts_writes {
         return None;
     }
@@ -550,6 +560,7 @@ pub(super) fn cache_name(column: &Column, lang: Lang) -> String {
 /// The wordings of an address cache's entry, from `502 → host` down to `502 ✓`.
 pub(super) fn cache_entry(entry: &CacheEntry, lang: Lang) -> Vec<String> {
     let host = entry.host.as_str();
+    // The state in words, such as the address, and as a short sign.
     let (long, short) = match entry.state {
         CacheState::Retrying(seconds) => (vec![text!(lang, "picture-cache-retry", seconds)], "?"),
         CacheState::Asking => (texts(&["picture-cache-asking"], lang), "?"),

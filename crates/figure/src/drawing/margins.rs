@@ -7,7 +7,7 @@
 //! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
 use sim::health::Health;
-use view::picture::{Band, ClickTarget, PanelLayout, Span};
+use view::picture::{Band, ClickTarget, HiddenRegions, PanelLayout, Span};
 use view::scene::{Grade, Measurement};
 
 use super::item::{Area, Color, ControlRole, Depth, Paint};
@@ -29,7 +29,8 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
 
 /// Tints the whole panel in the color of its value's grade.
 fn draw_background(pen: &mut Pen<'_>, grade: Grade) {
-    // An amber panel would outshine a red one, so next to a red one it is gray.
+    // Amber is brighter than red, and would draw the eye away from the worse panel. So a panel that
+    // is only at risk is gray if another one is broken.
     let mut values = pen.picture.panels.iter().filter_map(|panel| panel.measurement);
     let is_beside_worse =
         grade == Grade::AtRisk && values.any(|value| value.grade == Grade::Broken);
@@ -112,24 +113,7 @@ fn draw_gutter(pen: &mut Pen<'_>) {
     // From the bottom up: the worst problem of the hidden Regions, their number, and the release.
     let mut y = layout.names.through(layout.zones).bottom() - 0.7 * em;
     if let Some(hidden) = pen.panel.hidden_regions {
-        // Both lines about the hidden Regions form one button, which shows them all.
-        let bottom = y + 0.6 * em;
-        if let Some((grade, problem)) = labels::hidden_regions_problem(hidden, lang) {
-            let font = Font::small(grade.into()).align_left();
-            pen.draw_text(("rest-trouble", 0, 0), &problem, (left, y), font);
-            y -= PanelLayout::LINE_HEIGHT * em;
-        }
-        let font = Font::small(Color::Soft).align_left();
-        pen.draw_first_fitting(
-            ("rest", 0, 0),
-            &labels::hidden_regions(hidden, lang),
-            (left, y),
-            font,
-            max_width,
-        );
-        let band = Band { top: y - 0.7 * em, height: bottom - y + 0.7 * em };
-        add_show_all_button(pen, Area::new(Span { left, width: max_width }, band));
-        y -= PanelLayout::LINE_HEIGHT * em;
+        y = draw_hidden_regions_in_gutter(pen, hidden, y, max_width);
     }
     if let Some(release) = single_panel_release(pen) {
         let font = Font::small(Color::Ink).bold().align_left();
@@ -140,6 +124,32 @@ fn draw_gutter(pen: &mut Pen<'_>) {
             font,
         );
     }
+}
+
+/// Draws the worst problem of the hidden Regions at `y`, if they have one, and their number above
+/// it. Both lines form one button, which shows all Regions. Returns the y of the next line above.
+fn draw_hidden_regions_in_gutter(
+    pen: &mut Pen<'_>,
+    hidden: HiddenRegions,
+    mut y: f64,
+    max_width: f64,
+) -> f64 {
+    let Pen { em, layout, lang, .. } = *pen;
+    let left = layout.gutter.left;
+    let bottom = y + 0.6 * em;
+    if let Some((grade, problem)) = labels::hidden_regions_problem(hidden, lang) {
+        let font = Font::small(grade.into()).align_left();
+        pen.draw_text(("rest-trouble", 0, 0), &problem, (left, y), font);
+        y -= PanelLayout::LINE_HEIGHT * em;
+    }
+
+    let font = Font::small(Color::Soft).align_left();
+    let wordings = labels::hidden_regions(hidden, lang);
+    pen.draw_first_fitting(("rest", 0, 0), &wordings, (left, y), font, max_width);
+
+    let band = Band { top: y - 0.7 * em, height: bottom - y + 0.7 * em };
+    add_show_all_button(pen, Area::new(Span { left, width: max_width }, band));
+    y - PanelLayout::LINE_HEIGHT * em
 }
 
 /// Draws one line below the stores: the cluster's state on the left, hidden Regions on the right.
@@ -184,7 +194,8 @@ fn footer_notes(pen: &Pen<'_>) -> Vec<(&'static str, Color, String)> {
     if let Some(verdict) = &pen.panel.verdict {
         let color = Color::from(Grade::from(verdict.health));
         let mut text = labels::verdict(verdict.health, lang);
-        // A bare "Degraded" would seem to contradict the large value, so name the finding instead.
+        // In a contrast, the large value above may look fine while the cluster is "Degraded" for
+        // another reason. That would seem a contradiction, so the finding is named instead.
         if pen.is_contrast() && verdict.health == Health::Degraded {
             let finding =
                 format!("{} {}", labels::grade_sign(Grade::AtRisk), verdict.finding_text(lang));
@@ -196,8 +207,8 @@ fn footer_notes(pen: &Pen<'_>) -> Vec<(&'static str, Color, String)> {
         notes.push(("verdict", color, text));
     }
 
-    // In a contrast, the footer of a Region's close view says whether writes fail. The Region's
-    // name only fills a footer that would be empty.
+    // The close view of one Region in a contrast says whether writes fail. Otherwise the Region's
+    // name is shown, but only if the footer would be empty without it.
     if let Some(detail) = &pen.panel.region_detail {
         let can_write = detail.row.accepts_writes && pen.panel.has_timestamps;
         if pen.is_contrast() && !can_write {

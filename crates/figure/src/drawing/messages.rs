@@ -123,13 +123,14 @@ impl MessagePaths {
                 Some(straight_curve((column_x(from)?, y), (column_x(to)?, y)))
             }
 
-            // A lookup that is drawn as arrows has its messages follow them.
+            // If this store's address lookup is drawn as arrows, its messages follow the arrows.
             (DotRoute::ToPd(column), Some((asker, [request, _]))) if column == asker => {
                 Some(request)
             }
             (DotRoute::FromPd(column), Some((asker, [_, response]))) if column == asker => {
                 Some(response)
             }
+            // Other messages to and from PD fly vertically between the card and PD's bar.
             (DotRoute::ToPd(column), _) => {
                 let x = column_x(column)?;
                 Some(straight_curve((x, layout.body.top), (x, layout.pd_gap.top)))

@@ -117,34 +117,17 @@ impl Movement {
     /// Returns `None` if a shape does more than shift and fade, or if too many items move.
     pub fn tracks(&self) -> Option<Vec<Track>> {
         let mut tracks = Vec::new();
+        // The number of items that the earlier transitions have in the first frame.
         let mut items_before = 0;
         for transition in &self.transitions {
             if let Transition::Stays(_) = transition {
                 items_before += 1;
                 continue;
             }
-
-            // Draw all poses into one list. A transition has equally many items in each pose.
-            let mut items = Vec::new();
-            for pose in 0..POSES_PER_TRACK {
-                transition.draw(
-                    &mut items,
-                    pose as f64 / (POSES_PER_TRACK - 1) as f64,
-                    self.after.em,
-                );
+            for poses in transition.poses_by_item(self.after.em)? {
+                tracks.push(Track { item: items_before, poses });
+                items_before += 1;
             }
-            let items_per_pose = items.len() / POSES_PER_TRACK;
-
-            // Each item of the first pose gets a track of its offsets in all poses.
-            for (index, first) in items[..items_per_pose].iter().enumerate() {
-                let mut poses = Vec::new();
-                for item in items[index..].iter().step_by(items_per_pose) {
-                    let offset = item.shape.offset_from(&first.shape)?;
-                    poses.push(Pose { offset, opacity: item.opacity });
-                }
-                tracks.push(Track { item: items_before + index, poses });
-            }
-            items_before += items_per_pose;
             if tracks.len() > MAX_TRACKS {
                 return None;
             }
@@ -154,6 +137,29 @@ impl Movement {
 }
 
 impl Transition {
+    /// The keyframes of each item that this transition draws. Returns `None` if one of the items
+    /// does more than shift and fade.
+    fn poses_by_item(&self, em: f64) -> Option<Vec<Vec<Pose>>> {
+        // Draw all poses into one list. Each pose adds the same items in the same order, so with
+        // two items, the first one is at the indices 0, 2, 4 and so on.
+        let mut items = Vec::new();
+        for pose in 0..POSES_PER_TRACK {
+            self.draw(&mut items, pose as f64 / (POSES_PER_TRACK - 1) as f64, em);
+        }
+        let items_per_pose = items.len() / POSES_PER_TRACK;
+
+        let mut poses_by_item = Vec::new();
+        for (index, at_start) in items[..items_per_pose].iter().enumerate() {
+            let mut poses = Vec::new();
+            for item in items[index..].iter().step_by(items_per_pose) {
+                let offset = item.shape.offset_from(&at_start.shape)?;
+                poses.push(Pose { offset, opacity: item.opacity });
+            }
+            poses_by_item.push(poses);
+        }
+        Some(poses_by_item)
+    }
+
     /// Appends the items that show this transition at `progress`.
     fn draw(&self, items: &mut Vec<DrawingItem>, progress: f64, em: f64) {
         // Cubic ease-out: motion starts fast and slows down.
@@ -178,6 +184,7 @@ impl Drawing {
                 (Shape::Text(old), Shape::Text(new)) => {
                     old.position == new.position && differ_only_in_digits(old, new)
                 }
+                // A timer may have advanced, as long as its center is the same.
                 (Shape::Glyph(Glyph::Timer(_), old, _), Shape::Glyph(Glyph::Timer(_), new, _)) => {
                     old == new
                 }
@@ -217,7 +224,7 @@ fn draw_changing(
     // Otherwise both items move together, while one fades into the other.
     let old_shape = old.shape.interpolated_from(&new.shape, 1.0 - eased);
     let leaving = DrawingItem { shape: old_shape, is_leaving: true, ..old.clone() };
-    // A dashed outline stands for a replica that is not there.
+    // A replica that dies (its outline becomes dashed) shatters instead of fading.
     let becomes_dead = new.paint.stroke.is_some_and(|(_, stroke)| stroke == Stroke::Dashed);
     let (old_opacity, new_opacity) = if old.exit == ExitAnimation::Break && becomes_dead {
         draw_shards(items, &leaving, progress);
@@ -226,7 +233,8 @@ fn draw_changing(
         // Overlapping texts cannot be read, so one fades out before the other fades in.
         ((1.0 - 2.0 * progress).max(0.0), (2.0 * progress - 1.0).max(0.0))
     } else if new.paint.fill.is_some() && new.opacity == 1.0 {
-        // The old color stays until it is covered, or the background would show through both.
+        // A filled shape fades in over the old one, which stays opaque. If both were translucent,
+        // the background would show through them.
         (1.0, eased)
     } else {
         (1.0 - eased, eased)
@@ -253,8 +261,10 @@ fn looks_alike(old: &DrawingItem, new: &DrawingItem) -> bool {
 fn draw_shards(items: &mut Vec<DrawingItem>, replica: &DrawingItem, progress: f64) {
     let Shape::Glyph(_, (x, y), radius) = replica.shape else { return };
     let paint = Paint::fill(replica.colors().last().unwrap_or(Color::Dim));
+    // The shards fly apart quickly at first, and fall faster and faster.
     let spread = 0.8 * radius * progress.sqrt();
     let fall = 2.0 * radius * progress * progress;
+    // Each quarter's direction as (right, down), clockwise from the upper right one.
     let directions = [(1.0, -1.0), (1.0, 1.0), (-1.0, 1.0), (-1.0, -1.0)];
     for (quarter, (right, down)) in directions.iter().enumerate() {
         let center = (x + right * spread, y + down * spread + fall);
@@ -270,7 +280,8 @@ fn draw_shards(items: &mut Vec<DrawingItem>, replica: &DrawingItem, progress: f6
 
 /// Appends an item that the next drawing no longer has, at `progress` of its exit animation.
 fn draw_leaving(items: &mut Vec<DrawingItem>, item: &DrawingItem, progress: f64, em: f64) {
-    // Lengths are in ems. A factor above 1 on `progress` ends a fade before the movement ends.
+    // Each animation gives an offset and an opacity. An opacity such as `1.0 - 2.5 * progress`
+    // reaches 0 early, after 40% of the movement. `late_fade` stays near 1 until almost the end.
     let late_fade = 1.0 - progress.powi(3);
     let (offset, opacity) = match item.exit {
         ExitAnimation::Fade | ExitAnimation::Break => ((0.0, 0.0), (1.0 - 1.6 * progress).max(0.0)),
@@ -377,7 +388,8 @@ impl Shape {
                 let (_, old_y) = old.position;
                 let start_x = anchor_x + old.area().span.middle() - text.area().span.middle();
                 let position = lerp_points((start_x, old_y), text.position, share);
-                // A browser prepares a font anew for each size, so sizes change by whole pixels.
+                // The size changes in whole pixels, because each distinct size makes the browser
+                // prepare the font again.
                 let size = text.size + ((old.size - text.size) * (1.0 - share)).round();
                 Shape::Text(TextShape { position, size, ..text.clone() })
             }

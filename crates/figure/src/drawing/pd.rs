@@ -152,38 +152,37 @@ fn draw_members(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
     for (entry, span) in entries.iter().zip(place_without_overlap(&preferred, available, gap)) {
         let center = (span.middle(), y);
         match entry {
-            ListEntry::Count { column, count } => {
-                // Members that are only counted: "×3" on running stores, a gray "+3" on stopped.
-                let column = &pen.panel.columns[*column];
-                let (text, color) = if column.is_running {
-                    (format!("×{count}"), Color::Kv)
-                } else {
-                    (format!("+{count}"), Color::Soft)
-                };
-                pen.draw_text(("quiet", card_id(column), 0), &text, center, Font::small(color));
-            }
+            ListEntry::Count { column, count } => draw_member_count(pen, *column, *count, center),
             ListEntry::Member(listed) => {
-                draw_member(
-                    pen,
-                    detail,
-                    listed,
-                    Area::centered_at(center, span.width, height),
-                    font,
-                );
+                let area = Area::centered_at(center, span.width, height);
+                draw_member(pen, detail, listed, area, font);
             }
         }
     }
 }
 
-/// The entries of PD's list. In a card of several stores, TiKV members are only counted, and so are
-/// all members if there are more than four.
+/// Draws the number of a card's members that have no entry of their own: "×3" if its stores run,
+/// and a gray "+3" if they are stopped.
+fn draw_member_count(pen: &mut Pen<'_>, column_index: usize, count: usize, center: Point) {
+    let column = &pen.panel.columns[column_index];
+    let (text, color) = if column.is_running {
+        (format!("×{count}"), Color::Kv)
+    } else {
+        (format!("+{count}"), Color::Soft)
+    };
+    pen.draw_text(("quiet", card_id(column), 0), &text, center, Font::small(color));
+}
+
+/// The entries of PD's list, card by card. Usually each member has an entry. But the members in a
+/// card of several stores are *summarized* to save room: its TiKV members are only counted, and so
+/// are its TiFlash members if the card has more than four members.
 fn list_entries<'a>(
     pen: &Pen<'_>,
     detail: &'a RegionDetail,
     available: Span,
 ) -> Vec<ListEntry<'a>> {
-    // A lost zone (one card for a zone of stopped stores) is the exception: its members get entries
-    // if the bar has room in all panels.
+    // The members of a lost zone (one card for a zone of stopped stores) are not summarized if the
+    // bar has room for all entries. That must hold in every panel, so that the panels look alike.
     let min_entry_width = 2.9;
     let mut details = pen.picture.panels.iter().filter_map(|panel| panel.region_detail.as_ref());
     let has_room = details
@@ -219,6 +218,7 @@ fn preferred_place(
     let em = pen.em;
     let listed = match entry {
         ListEntry::Member(listed) => listed,
+        // A count is centered above a running card, and at the left edge of a stopped one.
         ListEntry::Count { column, .. } => {
             let card = pen.layout.cards[*column];
             let x = if pen.panel.columns[*column].is_running { card.middle() } else { card.left };
@@ -243,7 +243,8 @@ fn preferred_place(
     (card.middle(), width)
 }
 
-/// Draws one entry of PD's list: a box with the store's ID, styled by whether the entry is correct.
+/// Draws one entry of PD's list: a box with the store's ID. Its style shows whether the replica
+/// exists (correct), is gone (stale), is unknown to PD (unlisted), or was removed (struck out).
 fn draw_member(
     pen: &mut Pen<'_>,
     detail: &RegionDetail,
@@ -280,7 +281,15 @@ fn draw_member(
         strike_out(pen, store, area.center(), pen.text_width(&text, font));
     }
 
-    // A stale entry points at the missing replica, and a renewed one at the new replica.
+    draw_pointer(pen, detail, listed, area);
+}
+
+/// Draws a line from an entry's `area` down to its replica's place, for the two kinds of entries
+/// that need attention: a stale entry whose store runs, and the entry of a replica that has just
+/// replaced a destroyed one.
+fn draw_pointer(pen: &mut Pen<'_>, detail: &RegionDetail, listed: &PdEntry, area: Area) {
+    let store = listed.store.0;
+    let is_running = pen.panel.columns[listed.column].is_running;
     let pointer = if listed.status == PdEntryStatus::Stale && is_running {
         Paint::outline(Color::Broken, Stroke::Dotted)
     } else if listed.status == PdEntryStatus::Correct && detail.replaced_on == Some(listed.store) {
@@ -288,6 +297,7 @@ fn draw_member(
     } else {
         return;
     };
+
     let body = region_detail::ReplicaLayout::new(pen);
     let above_symbol = (pen.column_x(listed.column), body.symbol_y - body.radius - 0.2 * pen.em);
     pen.draw_line(
@@ -325,7 +335,7 @@ fn draw_remark(pen: &mut Pen<'_>) {
     let font = Font::small(color).bold();
     let text = pen.fitting_or_ellipsized(&wordings, font, right - left - em);
 
-    // A remark about one replica goes above its card, and left of the line that points at it.
+    // A remark about one replica goes above that replica's card, and any other in the middle.
     let subject_column = match activity {
         PdActivity::LearnerInTheWay(store)
         | PdActivity::LearnerAdded(store)
@@ -335,6 +345,9 @@ fn draw_remark(pen: &mut Pen<'_>) {
         _ => None,
     };
     let mut x = subject_column.map_or(f64::midpoint(left, right), |column| pen.column_x(column));
+
+    // In the close view of a Region, a line may point from PD's bar at that replica. The bubble
+    // moves to the left of the line, so as not to cover it.
     let width = pen.text_width(&text, font) + 1.4 * em;
     let has_pointer_line = subject_column.is_some() && pen.panel.region_detail.is_some();
     let has_room_on_left = x - width >= left;

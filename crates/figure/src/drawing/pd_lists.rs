@@ -24,8 +24,8 @@ pub(super) fn draw(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
     let names = Span { left: available.left, width: names_width };
     draw_names(pen, detail, names, row_ys);
 
-    // Leave out the voters of a lost zone (a zone of stopped stores): they would only repeat what
-    // its learner shows.
+    // Only entries that are in PD's list now are shown. To save room, the voters of a lost zone (a
+    // zone of stopped stores) are left out: the zone's learner already shows the stores' state.
     let is_shown = |listed: &&PdEntry| {
         let is_lost_voter =
             pen.panel.columns[listed.column].is_lost_zone && listed.engine == Engine::TiKv;
@@ -109,6 +109,35 @@ fn record_wordings(listed: &PdEntry, pen: &Pen<'_>) -> [String; 2] {
     }
 }
 
+/// The look of a pair. Each box has a paint and a text color.
+struct PairStyle {
+    member: (Paint, Color),
+    record: (Paint, Color),
+    /// The line between the two boxes.
+    connector: Paint,
+}
+
+/// Chooses a pair's look. A member whose replica is gone, or a missing record, is red and dashed.
+/// The record of a store that is not Up is gray.
+fn pair_style(listed: &PdEntry) -> PairStyle {
+    let color = engine_color(listed.engine);
+    let normal_style = (Paint::fill(color.tint()), color);
+    let thin_line = Paint::outline(Color::Dim, Stroke::Thin);
+    let member = match listed.status {
+        PdEntryStatus::Stale => (Paint::tinted(Color::Broken, Stroke::Dashed), Color::Broken),
+        _ => normal_style,
+    };
+    let (record, connector) = match listed.store_status {
+        StatusInPd::Known(StoreStatus::Up) => (normal_style, thin_line),
+        StatusInPd::Known(_) => ((thin_line, Color::Soft), thin_line),
+        StatusInPd::Unknown => (
+            (Paint::outline(Color::Broken, Stroke::Dashed), Color::Broken),
+            Paint::outline(Color::Broken, Stroke::Dotted),
+        ),
+    };
+    PairStyle { member, record, connector }
+}
+
 /// Draws a member's box above the box of its store's record, and joins them to the store's card.
 fn draw_pair(
     pen: &mut Pen<'_>,
@@ -117,22 +146,7 @@ fn draw_pair(
     [upper, lower]: [Area; 2],
     font: Font,
 ) {
-    // A style is a box's paint and its text color. A missing replica or record is red and dashed.
-    let color = engine_color(listed.engine);
-    let normal_style = (Paint::fill(color.tint()), color);
-    let thin_line = Paint::outline(Color::Dim, Stroke::Thin);
-    let member_style = match listed.status {
-        PdEntryStatus::Stale => (Paint::tinted(Color::Broken, Stroke::Dashed), Color::Broken),
-        _ => normal_style,
-    };
-    let (record_style, connector) = match listed.store_status {
-        StatusInPd::Known(StoreStatus::Up) => (normal_style, thin_line),
-        StatusInPd::Known(_) => ((thin_line, Color::Soft), thin_line),
-        StatusInPd::Unknown => (
-            (Paint::outline(Color::Broken, Stroke::Dashed), Color::Broken),
-            Paint::outline(Color::Broken, Stroke::Dotted),
-        ),
-    };
+    let PairStyle { member: member_style, record: record_style, connector } = pair_style(listed);
 
     let store = listed.store.0;
     let id = store.to_string();
@@ -151,9 +165,10 @@ fn draw_pair(
         (x, lower.band.top),
         connector,
     );
-    // The line down to the card needs both of its ends: a record in PD, and a running store.
+    // A second line leads down to the card, but only if PD has a record and the store runs.
     if pen.panel.columns[listed.column].is_running && listed.store_status != StatusInPd::Unknown {
         let card_top = (pen.column_x(listed.column), pen.layout.body.top);
+        let thin_line = Paint::outline(Color::Dim, Stroke::Thin);
         pen.draw_line(("list-joint", store, 1), (x, lower.band.bottom()), card_top, thin_line);
     }
 

@@ -117,8 +117,8 @@ fn state_labels(pen: &Pen<'_>) -> Vec<StateLabel> {
         let column = &columns[first];
         let Some((color, mut wordings)) = state(column) else { continue };
 
-        // Only a highlighted label has a line to its card. The others name their stores, or the
-        // state would be taken for that of PD itself.
+        // A highlighted label has a line to its card. Any other label has to name its stores, or a
+        // reader would take "Down" in PD's bar for the state of PD itself.
         if !is_highlighted(pen, column) && !column.is_report_overdue {
             let named =
                 labels::status_with_store_names(&columns[first..=last], &wordings[0], pen.lang);
@@ -155,17 +155,20 @@ fn lay_out_labels(
     for label in labels {
         let text = match level {
             Some(level) => label.wording(level).to_owned(),
+            // No level fits, so cut the shortest wording.
             None => {
                 let shortest = label.wording(usize::MAX);
                 pen.ellipsized(shortest, label.font, equal_share)
             }
         };
-        // A short label is widened to cover its cards, as far as its share allows.
-        let min_width = pen.text_width(&text, label.font) + 0.55 * em;
-        let width = if level.is_some() && min_width > equal_share {
-            min_width
+        // Widen the label toward the width of its cards, but only to about its equal share. A text
+        // that is already wider than that share keeps its own width.
+        let text_width = pen.text_width(&text, label.font) + 0.55 * em;
+        let exceeds_share = level.is_some() && text_width > equal_share;
+        let width = if exceeds_share {
+            text_width
         } else {
-            min_width.max(label.cards.width.min(equal_share + 0.5 * em) - 0.4 * em)
+            text_width.max(label.cards.width.min(equal_share + 0.5 * em) - 0.4 * em)
         };
         preferred.push((label.cards.middle(), width));
         texts.push(text);

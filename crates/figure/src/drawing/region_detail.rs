@@ -2,7 +2,9 @@
 //! and its Raft log as a stack of blocks; and the arcs from the leader to the other replicas.
 //!
 //! A *contrast* shows clusters side by side. The *lane* is the space between PD and the cards, and
-//! the *gutter* the margin left of the cards. Lengths are multiples of `em`, the text size.
+//! the *gutter* the margin left of the cards. A card is *dimmed* if the scene is about other
+//! stores. A *remark* is a note about a replica's state, as opposed to one that explains its role.
+//! Lengths are multiples of `em`, the text size.
 //! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
 use text::text;
@@ -43,13 +45,9 @@ impl ReplicaLayout {
     pub(super) fn new(pen: &Pen<'_>) -> ReplicaLayout {
         let em = pen.em;
         let body = pen.layout.body;
-        // A small panel of a contrast needs its height for the symbols.
-        let has_logs = pen.picture.scene.layers.has(Layer::Logs)
-            && (!pen.is_contrast() || body.height > 7.0 * em || has_remarks(pen));
-        // All symbols have one size, which must fit the narrowest card that the Region uses.
-        let relevant =
-            pen.cards().filter(|(_, column, _)| column.is_running && !column.is_bystander);
-        let narrowest_card = relevant.map(|(.., card)| card.width).fold(9.0 * em, f64::min);
+        let has_logs = shows_logs(pen);
+        // All symbols have one size, which must fit the narrowest card.
+        let narrowest_card = narrowest_card_width(pen);
 
         // The symbol takes about a third of the height with logs, and nearly two thirds without.
         let (symbol_share, max_symbol_ems) = if has_logs { (0.32, 4.5) } else { (0.62, 5.5) };
@@ -80,6 +78,19 @@ impl ReplicaLayout {
             logs: notes.next_below(logs_height),
         }
     }
+}
+
+/// Whether the cards show the replicas' Raft logs. A low panel of a contrast keeps its height for
+/// the symbols, and shows logs only if a replica has a remark.
+fn shows_logs(pen: &Pen<'_>) -> bool {
+    pen.picture.scene.layers.has(Layer::Logs)
+        && (!pen.is_contrast() || pen.layout.body.height > 7.0 * pen.em || has_remarks(pen))
+}
+
+/// The width of the narrowest running card that the Region uses, but at most 9 ems.
+fn narrowest_card_width(pen: &Pen<'_>) -> f64 {
+    let used = pen.cards().filter(|(_, column, _)| column.is_running && !column.is_bystander);
+    used.map(|(.., card)| card.width).fold(9.0 * pen.em, f64::min)
 }
 
 /// The number of lines that a note needs in a card of this width. Contrasts and very narrow cards
@@ -138,7 +149,7 @@ impl LogSummary {
         let leader = members.iter().find(|member| member.state == ReplicaState::Leader);
 
         // The stacks reach up to the leader's log, or else to the highest. Entries that a stopped
-        // leader has committed count too, to show that the others lack them.
+        // replica has committed count too, to show that the others lack them.
         let stopped = all().filter(|(member, _)| member.state == ReplicaState::Stopped);
         let heights =
             live().map(|(_, log)| log.drawn_index).chain(stopped.map(|(_, log)| log.commit_index));
@@ -147,21 +158,15 @@ impl LogSummary {
             None => heights.max().unwrap_or(0),
         };
 
-        // Under a leader, a learner counts as ahead only if the scene is about it alone.
-        let in_focus: Vec<_> =
-            members.iter().filter(|member| !columns[member.column].is_dimmed).collect();
-        let focused_learner = match in_focus[..] {
-            [only] if only.is_learner && leader.is_some() => Some(only.column),
-            _ => None,
-        };
-
-        // Without a leader, learners are compared with the best voter, which could lead next. Under
-        // a leader, the focused learner is compared with the slowest voter.
-        let voter_ends =
+        // Without a leader, all learners are compared with the best voter, which could lead next.
+        // Under a leader, only a learner that the scene is about is compared, with the slowest one.
+        let focused_learner =
+            if leader.is_some() { only_learner_in_focus(members, columns) } else { None };
+        let voter_last_indexes =
             live().filter(|(member, _)| !member.is_learner).map(|(_, log)| log.last_index);
         let reference_index = match leader {
-            None => voter_ends.max(),
-            Some(_) if focused_learner.is_some() => voter_ends.min(),
+            None => voter_last_indexes.max(),
+            Some(_) if focused_learner.is_some() => voter_last_indexes.min(),
             Some(_) => None,
         };
 
@@ -208,6 +213,16 @@ impl LogSummary {
         } else {
             (log.last_index < self.committed).then_some(LogOffset::Behind)
         }
+    }
+}
+
+/// The column of the one member whose card is not dimmed, if that member is a learner.
+fn only_learner_in_focus(members: &[RowMember], columns: &[Column]) -> Option<usize> {
+    let in_focus: Vec<_> =
+        members.iter().filter(|member| !columns[member.column].is_dimmed).collect();
+    match in_focus[..] {
+        [only] if only.is_learner => Some(only.column),
+        _ => None,
     }
 }
 
@@ -270,22 +285,31 @@ fn draw_replica(
         return;
     }
 
-    // The election timer is only shown once it matters: when heartbeats are overdue, which is after
-    // more than two ticks, and an election could succeed.
-    if let Some((ticks, timeout)) = member.log.and_then(|log| log.election_timer)
-        && ticks > 2
-        && detail.can_elect
-    {
-        let glyph = Glyph::Timer(ticks as f64 / timeout as f64);
-        let paint = Paint::outline(Color::Warn, Stroke::Thick);
-        pen.draw_glyph(("timer", store.0, 0), glyph, center, body.radius, paint);
-    }
+    draw_election_timer(pen, detail, member, center, body.radius);
 
     let max_width = card.width - 0.35 * pen.em;
     if body.role.height > 0.0 {
         draw_role(pen, detail, member, body.role, max_width);
     }
     draw_note(pen, detail, member, logs.log_offset(member), body.notes, max_width);
+}
+
+/// Draws a replica's election timer as an arc around its symbol. The timer is shown only once it
+/// matters: when the leader's heartbeat is overdue, and an election could succeed.
+fn draw_election_timer(
+    pen: &mut Pen<'_>,
+    detail: &RegionDetail,
+    member: &RowMember,
+    center: Point,
+    radius: f64,
+) {
+    let Some((ticks, timeout)) = member.log.and_then(|log| log.election_timer) else { return };
+    let is_heartbeat_overdue = ticks > 2;
+    if is_heartbeat_overdue && detail.can_elect {
+        let glyph = Glyph::Timer(ticks as f64 / timeout as f64);
+        let paint = Paint::outline(Color::Warn, Stroke::Thick);
+        pen.draw_glyph(("timer", member.store.0, 0), glyph, center, radius, paint);
+    }
 }
 
 /// Draws a replica's role: in full at normal size if that fits, and otherwise small or shortened.
@@ -323,7 +347,8 @@ fn draw_note(
     let note = labels::role_note(&detail.row, member, log_offset, shows_terms, pen.lang);
     let Some((is_warning, wordings)) = note else { return };
 
-    // Contrasts omit explanations. On a full disk one would be wrong: the follower copies nothing.
+    // A contrast omits the explanations of roles. So does a store with a full disk, where it would
+    // be wrong to say that the follower copies the writes.
     let is_explanation = !is_warning && !shows_terms;
     let is_disk_full = pen.panel.columns[member.column].disk_space == SpaceState::Full;
     if is_explanation && (pen.is_contrast() || is_disk_full) {
@@ -344,7 +369,7 @@ fn draw_note(
     }
 }
 
-/// The number of blocks in a log's stack, and the distance from one block to the next.
+/// The number of blocks in a log's stack, and their *pitch*: the distance from one to the next.
 fn stack_size(pen: &Pen<'_>, body: ReplicaLayout) -> (u64, f64) {
     let height = body.logs.height - 0.4 * pen.em;
     // A block that shows its index has to be as tall as a line of text.
@@ -374,12 +399,13 @@ fn draw_log_stack(
 
     let (count, pitch) = stack_size(pen, body);
     let color = replica_symbols::engine_color(member.engine);
+    // The stack shows the last `count` indexes, but none from before the start of the log.
     let first_index = logs.top_index.saturating_sub(count).max(INIT_LOG_INDEX) + 1;
     let last_safe_index = logs.safe_up_to(member, &log);
     for index in first_index..=logs.top_index {
         let is_missing = index > log.last_index;
-        // A missing entry is dashed, one at risk amber, an uncommitted one hollow, and a committed
-        // one filled.
+        // An entry that this replica lacks is dashed, one that may be discarded is amber, an
+        // uncommitted one is hollow, and a committed one is filled.
         let (paint, exit) = if is_missing {
             (Paint::outline(Color::Warn, Stroke::Dashed), ExitAnimation::Fade)
         } else if index > log.drawn_index {
@@ -395,7 +421,8 @@ fn draw_log_stack(
             (Paint::fill(color.tint()), exit)
         };
 
-        // The ID includes the Region, so that blocks are not animated into another Region's.
+        // The ID has the Region in its upper 32 bits. When the view changes to another Region, the
+        // blocks are thus replaced, and not animated as if they were the same entries.
         let entry_id = detail.row.regions[0].0.wrapping_mul(1 << 32).wrapping_add(index);
         let area = block_area(pen, member, body, index - first_index, pitch);
         let block =
@@ -411,8 +438,9 @@ fn draw_log_stack(
     }
 }
 
-/// The learner in whose card the Region's lost writes are drawn: unsafe recovery destroyed it for
-/// being ahead. A contrast leaves them to the story's text, since both of its sides lost them.
+/// The learner in whose card the Region's lost writes are drawn: the one that unsafe recovery has
+/// destroyed for being ahead. `None` in a contrast, where both clusters have lost the writes and
+/// the story's text says so once.
 pub(super) fn lost_writes_member<'a>(
     pen: &Pen<'_>,
     detail: &'a RegionDetail,
@@ -490,7 +518,8 @@ pub(super) fn replica_path(
     let relative_length = (columns_apart - 1) as f64 / (layout.cards.len().max(4) - 2) as f64;
     let apex = lowest_apex + (highest_apex - lowest_apex) * relative_length.min(1.0);
 
-    // The control point is twice as high as the apex.
+    // A quadratic curve rises only half of the way to its control point, so that point is put twice
+    // as far above the symbols as the intended apex.
     let control = (f64::midpoint(start_x, end_x), 2.0 * apex - symbol_top);
     [(start_x, symbol_top), control, (end_x, symbol_top)]
 }
@@ -555,13 +584,14 @@ fn draw_link_fault(
     let last = from_here.take_while(has_same_fault).last().unwrap_or(member.column);
     let cards = layout.cards[member.column].through(layout.cards[last]);
 
-    // A low lane only has room for PD's remark. The dotted arc still shows the fault.
+    // If the lane is so low that the label would overlap PD's remark, the label is left out. The
+    // dotted arc still shows the fault.
     let y = (layout.body.top - 0.7 * em).max(body.symbol_y - body.radius - 1.6 * em);
     if pen.panel.pd_activity.is_some() && y < super::pd::remark_y(pen) + 1.3 * em {
         return;
     }
 
-    // The first wording has all the details, and serves as the tooltip.
+    // The first wording has all the details, and is only the tooltip. The pill gets a shorter one.
     let font = Font::small(Color::Warn).bold();
     let wordings = labels::link_fault(fault, pen.lang);
     let text = pen.first_fitting(&wordings[1..], font, cards.width + 0.6 * em).unwrap_or("!");
@@ -574,10 +604,12 @@ fn draw_link_fault(
     );
 }
 
-/// Explains the blocks of a log ("Each block is one write"), but only while the table is healthy.
-/// The legend goes beside the leftmost stack, or else into the footer if that is free.
+/// Draws the legend of the log's blocks ("Each block is one write"), but only while the table is
+/// healthy. It goes beside the leftmost stack or, without a gutter, into the footer.
 fn draw_block_legend(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayout) {
     let Pen { em, layout, lang, .. } = *pen;
+
+    // The legend needs a tall enough stack in the first card to point at.
     let Some(first) = detail.row.members.first() else { return };
     let Some(log) = first.log else { return };
     let has_stack =
@@ -589,26 +621,40 @@ fn draw_block_legend(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayo
         return;
     }
 
-    // Only call the blocks writes if all visible ones are.
+    // The legend calls the blocks "writes" only if all visible ones are, and otherwise "entries".
     let (count, pitch) = stack_size(pen, body);
     let visible = count.min(log.last_index - INIT_LOG_INDEX);
     let key =
         if log.trailing_writes > visible { "picture-block-write" } else { "picture-block-entry" };
-    let font = Font::small(Color::Soft).align_right();
+    let block_meaning = lang.text(key);
     if layout.gutter.width == 0.0 {
-        // The right of the footer is free unless it counts hidden Regions.
-        if !pen.is_contrast() && pen.panel.hidden_regions.is_none() {
-            let legend = [text!(lang, "picture-block-is", what = lang.text(key))];
-            let position = (layout.content.right(), layout.footer.bottom() - 0.5 * em);
-            let max_width = 0.6 * layout.content.width;
-            pen.draw_first_fitting(("block-note", 0, 0), &legend, position, font, max_width);
-        }
+        draw_legend_in_footer(pen, block_meaning);
+    } else {
+        // Point at the third block from the bottom, or at the top one of a lower stack.
+        let block_y = body.logs.bottom() - 0.1 * em - (visible.min(3) as f64 - 0.5) * pitch;
+        draw_legend_in_gutter(pen, block_meaning, block_y);
+    }
+}
+
+/// Draws the blocks' legend on the right of the footer, unless the number of hidden Regions is
+/// there, or the panel is part of a contrast.
+fn draw_legend_in_footer(pen: &mut Pen<'_>, block_meaning: &str) {
+    let Pen { em, layout, lang, .. } = *pen;
+    if pen.is_contrast() || pen.panel.hidden_regions.is_some() {
         return;
     }
+    let legend = [text!(lang, "picture-block-is", what = block_meaning)];
+    let position = (layout.content.right(), layout.footer.bottom() - 0.5 * em);
+    let font = Font::small(Color::Soft).align_right();
+    let max_width = 0.6 * layout.content.width;
+    pen.draw_first_fitting(("block-note", 0, 0), &legend, position, font, max_width);
+}
 
-    // Two lines in the gutter, and a pointer to the third block from the bottom.
+/// Draws the blocks' legend as two lines in the gutter, with a line to the block at `block_y`.
+fn draw_legend_in_gutter(pen: &mut Pen<'_>, block_meaning: &str, block_y: f64) {
+    let Pen { em, layout, lang, .. } = *pen;
+    let font = Font::small(Color::Soft).align_right();
     let right = layout.gutter.right() - 0.8 * em;
-    let block_y = body.logs.bottom() - 0.1 * em - (visible.min(3) as f64 - 0.5) * pitch;
     let y = block_y.min(layout.body.bottom() - 1.2 * em);
     pen.draw_text(
         ("block-note", 0, 0),
@@ -616,7 +662,8 @@ fn draw_block_legend(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayo
         (right, y - 0.55 * em),
         font,
     );
-    pen.draw_text(("block-note", 1, 0), lang.text(key), (right, y + 0.55 * em), font);
+    pen.draw_text(("block-note", 1, 0), block_meaning, (right, y + 0.55 * em), font);
+
     let block_left = pen.column_x(0) - (0.31 * layout.cards[0].width).min(3.0 * em);
     let paint = Paint::outline(Color::Dim, Stroke::Thin);
     pen.draw_line(("block-note", 2, 0), (right + 0.25 * em, y), (block_left - 0.3 * em, y), paint);

@@ -68,7 +68,8 @@ pub(super) fn draw(
         body.exit = ExitAnimation::Break;
     }
 
-    // The ring's key has no store, so that the ring is animated from one leader to the next.
+    // Some states add a second glyph over the symbol. The key of a leader's ring has no store in
+    // it, so that the ring is animated from one leader to the next.
     let ring = ("ring", region, 0);
     let (name, glyph, radius, paint) = match member.state {
         ReplicaState::Leader => (ring, Glyph::Circle, outer_radius, Paint::outline(color, stroke)),

@@ -29,33 +29,17 @@ const COMPACT_ROW_HEIGHT: f64 = 1.3;
 /// The minimum gap between two tables, in ems.
 const MIN_TABLE_GAP: f64 = 0.25;
 
-/// The vertical band of each block, and those of its rows. Tables first get room for their status,
-/// and then the rows grow as far as they can.
+/// The vertical band of each block, and those of its rows.
 pub(super) fn block_bands(panel: &Panel, em: f64) -> Vec<(Band, Vec<Band>)> {
     let blocks = &panel.blocks;
     let body = panel.layout.body;
 
     // Heights are in ems until the bands are made.
     let available = body.height / em;
-    let total_height = |row_height, text_lines| -> f64 {
-        blocks.iter().map(|block| block_height(block, row_height, text_lines) + MIN_TABLE_GAP).sum()
-    };
-    // A table gets up to three lines for its name and status, as far as they fit with compact rows.
-    let fits = |text_lines: &f64| total_height(COMPACT_ROW_HEIGHT, *text_lines) <= available;
-    let text_lines = [3.0, 2.0].into_iter().find(fits).unwrap_or(1.0);
-
-    // Shrink the rows in small steps until all fit. Taller rows need wider gaps, too.
-    let extra_gaps =
-        |row_height: f64| blocks.len() as f64 * 0.4 * (row_height - COMPACT_ROW_HEIGHT).max(0.0);
-    let mut row_height = MAX_ROW_HEIGHT;
-    while row_height > 1.0
-        && total_height(row_height, text_lines) + extra_gaps(row_height) > available
-    {
-        row_height -= 0.05;
-    }
+    let (row_height, text_lines) = row_height_and_text_lines(blocks, available);
 
     // The remaining height goes to the gaps. Each block's rows are centered in it.
-    let spare = available - total_height(row_height, text_lines);
+    let spare = available - total_height(blocks, row_height, text_lines);
     let gap = (MIN_TABLE_GAP + spare / blocks.len().max(1) as f64) * em;
     let mut top = body.top + gap / 2.0;
     let mut bands = Vec::new();
@@ -72,9 +56,35 @@ pub(super) fn block_bands(panel: &Panel, em: f64) -> Vec<(Band, Vec<Band>)> {
     bands
 }
 
+/// Chooses the height of a row, and the number of lines for each table's name and status, so that
+/// the blocks fit into `available` ems. The texts get their room first, and the rows the rest.
+fn row_height_and_text_lines(blocks: &[TableBlock], available: f64) -> (f64, f64) {
+    // A table gets up to three lines of text, as far as they fit with compact rows.
+    let fits =
+        |text_lines: &f64| total_height(blocks, COMPACT_ROW_HEIGHT, *text_lines) <= available;
+    let text_lines = [3.0, 2.0].into_iter().find(fits).unwrap_or(1.0);
+
+    // Shrink the rows in small steps until all fit. Taller rows need wider gaps, too.
+    let extra_gaps =
+        |row_height: f64| blocks.len() as f64 * 0.4 * (row_height - COMPACT_ROW_HEIGHT).max(0.0);
+    let mut row_height = MAX_ROW_HEIGHT;
+    while row_height > 1.0
+        && total_height(blocks, row_height, text_lines) + extra_gaps(row_height) > available
+    {
+        row_height -= 0.05;
+    }
+    (row_height, text_lines)
+}
+
+/// The height of all blocks in ems, with the minimum gap after each.
+fn total_height(blocks: &[TableBlock], row_height: f64, text_lines: f64) -> f64 {
+    blocks.iter().map(|block| block_height(block, row_height, text_lines) + MIN_TABLE_GAP).sum()
+}
+
 /// The height of a block in ems: enough for its rows, and for `text_lines` of name and status.
 fn block_height(block: &TableBlock, row_height: f64, text_lines: f64) -> f64 {
-    // A captioned block has a name and at most one fault. A block without tables has no status.
+    // A block from a real cluster's files has a caption: a name and at most one fault. A block of
+    // Regions that belong to no table has only a name.
     let needed_lines = match block.caption {
         Some(_) => f64::min(text_lines, 2.0),
         None if block.tables.is_empty() => 1.0,
@@ -127,7 +137,8 @@ fn draw_table_status(
     let Pen { em, lang, layout, .. } = *pen;
     let span = Span { left: layout.gutter.left, width: layout.gutter.width - id_width - 0.25 * em };
 
-    // If all sides of a contrast have lost the same writes, the story's text says so once.
+    // If all panels of a contrast have lost the same number of writes, the story's text says so
+    // once, and the status leaves it out.
     let differs = |panel: &Panel| panel.blocks[block_index].lost_writes != block.lost_writes;
     let shows_losses = !pen.is_contrast() || pen.picture.panels.iter().any(differs);
     let mut status = labels::table_status(block, shows_losses, lang);
@@ -140,17 +151,10 @@ fn draw_table_status(
         pen.add_control(ControlRole::Button, target, label, Area::new(span, band));
     }
 
-    // A healthy table gets one line of status, or two in a scene about particular tables.
-    if status.iter().all(|line| line.grade == Grade::Good) {
-        status.truncate(if pen.picture.scene.tables().is_empty() { 1 } else { 2 });
-    }
-    status.stable_sort_by_key(|line| std::cmp::Reverse(line.grade));
-    let worst = status.first().map_or(Grade::Good, |line| line.grade);
-    let max_lines = ((band.height + 0.3 * em) / (PanelLayout::LINE_HEIGHT * em)).max(1.0) as usize;
-    // The name takes one of the lines.
-    status.truncate(max_lines - 1);
+    let worst = trim_status(pen, &mut status, band);
 
-    // A block without tables counts its ID down from the maximum, to stay clear of tables' IDs.
+    // The items' keys have the table's ID. A block without tables gets an ID near `u64::MAX`
+    // instead, which no table has.
     let id = block.tables.first().map_or(u64::MAX - block_index as u64, |(table, _)| table.0);
     let name_y = band.middle() - status.len() as f64 * PanelLayout::LINE_HEIGHT * em / 2.0;
     // Without a line of status, the name itself shows the worst grade.
@@ -163,6 +167,23 @@ fn draw_table_status(
         let text = pen.fitting_or_ellipsized(&line.wordings, font, span.width);
         pen.draw_text(("status", id, index as u64), &text, (span.left, y), font.align_left());
     }
+}
+
+/// Sorts a table's status lines, the worst first, and keeps those that fit into `band` below the
+/// table's name. Returns the worst grade, even if its line did not fit.
+fn trim_status(pen: &Pen<'_>, status: &mut Vec<labels::StatusLine>, band: Band) -> Grade {
+    // A healthy table gets one line of status, or two in a scene about particular tables.
+    if status.iter().all(|line| line.grade == Grade::Good) {
+        status.truncate(if pen.picture.scene.tables().is_empty() { 1 } else { 2 });
+    }
+    status.stable_sort_by_key(|line| std::cmp::Reverse(line.grade));
+    let worst = status.first().map_or(Grade::Good, |line| line.grade);
+
+    let em = pen.em;
+    let max_lines = ((band.height + 0.3 * em) / (PanelLayout::LINE_HEIGHT * em)).max(1.0) as usize;
+    // The name takes one of the lines.
+    status.truncate(max_lines - 1);
+    worst
 }
 
 /// A block's name, cut to `max_width`, and its font. A bad `grade` adds its sign and its color.
@@ -225,7 +246,8 @@ fn draw_row_line(pen: &mut Pen<'_>, row: &Row, band: Band, is_dimmed: bool) {
         if left.column == right.column || columns[left.column].is_cut_from(&columns[right.column]) {
             continue;
         }
-        // Cut links are marked only in partition 0, the largest. The others lie behind a zigzag.
+        // A cut link is marked only within the largest network partition, which has the index 0.
+        // The other partitions are already set apart by a zigzag.
         let is_cut =
             right.link_fault == Some(LinkFault::Cut) && columns[right.column].partition == 0;
         let paint = if !row.accepts_writes || is_dead(left) || is_dead(right) || is_cut {
@@ -255,6 +277,7 @@ fn draw_replicas(
 ) {
     let em = pen.em;
     let narrowest_card = pen.layout.cards.iter().map(|card| card.width).fold(f64::MAX, f64::min);
+    // The symbols are as large as the row's height and the narrowest card allow.
     let row_radius = (0.4 * band.height).min(0.36 * narrowest_card).min(1.2 * em);
     for members in row.members.chunk_by(|a, b| a.column == b.column) {
         let column = &pen.panel.columns[members[0].column];
@@ -269,13 +292,7 @@ fn draw_replicas(
             let slots_from_middle = index as f64 - (shown.len() - 1) as f64 / 2.0;
             let center = (card.middle() + slots_from_middle * 2.05 * radius, band.middle());
             draw_symbol(pen, row, member, center, radius, is_dimmed);
-
-            // The clickable area grows to a finger's size, as far as the symbol's slot allows.
-            let click_width = slot_width.min(3.0 * radius).max(slot_width.min(MIN_CONTROL_PX));
-            let area = Area::centered_at(center, click_width, band.height);
-            let target = ClickTarget::Entity(EntityRef::Peer(row.regions[0], member.store));
-            let label = labels::describe_member(row, member, pen.lang);
-            pen.add_control(ControlRole::Replica(member.state), target, label, area);
+            add_replica_button(pen, row, member, center, radius, slot_width, band);
         }
 
         // A lone symbol has room beside it for its log or a label.
@@ -290,17 +307,34 @@ fn draw_replicas(
         }
     }
 
-    // A dotted circle marks a replica that the exercise wants changed.
+    mark_replicas_to_fix(pen, row, band, row_radius);
+}
+
+/// Makes a replica's symbol clickable. The area grows to a finger's size, as far as `slot_width`,
+/// the symbol's share of its card, allows.
+fn add_replica_button(
+    pen: &mut Pen<'_>,
+    row: &Row,
+    member: &RowMember,
+    center: Point,
+    radius: f64,
+    slot_width: f64,
+    band: Band,
+) {
+    let click_width = slot_width.min(3.0 * radius).max(slot_width.min(MIN_CONTROL_PX));
+    let area = Area::centered_at(center, click_width, band.height);
+    let target = ClickTarget::Entity(EntityRef::Peer(row.regions[0], member.store));
+    let label = labels::describe_member(row, member, pen.lang);
+    pen.add_control(ControlRole::Replica(member.state), target, label, area);
+}
+
+/// Draws a dotted circle around each of a row's replicas that the exercise wants changed.
+fn mark_replicas_to_fix(pen: &mut Pen<'_>, row: &Row, band: Band, symbol_radius: f64) {
     for column in &row.columns_to_fix {
         let name = ("wanted", row.regions[0].0, *column as u64);
+        let center = (pen.column_x(*column), band.middle());
         let paint = Paint::outline(Color::Ink, Stroke::Dotted);
-        pen.draw_glyph(
-            name,
-            Glyph::Circle,
-            (pen.column_x(*column), band.middle()),
-            1.22 * row_radius,
-            paint,
-        );
+        pen.draw_glyph(name, Glyph::Circle, center, 1.22 * symbol_radius, paint);
     }
 }
 
@@ -309,6 +343,7 @@ fn members_that_fit(members: &[RowMember], card_width: f64, radius: f64) -> Vec<
     let max_count = ((card_width / (2.1 * radius)) as usize).max(1);
     let mut shown: Vec<&RowMember> = members.iter().collect();
     if shown.len() > max_count {
+        // `false` sorts first: replicas that harm the Region, and then those that do not answer.
         shown.stable_sort_by_key(|member| (!member.is_harmful, !member.state.is_unresponsive()));
         shown.truncate(max_count);
     }
@@ -352,7 +387,7 @@ fn label_once(
     radius: f64,
     used_labels: &mut Vec<String>,
 ) {
-    let lang = pen.lang;
+    // An ordinary replica works normally. Its label is gray, and any other is colored.
     let is_ordinary = matches!(
         member.state,
         ReplicaState::Leader
@@ -360,19 +395,10 @@ fn label_once(
             | ReplicaState::Leaderless
             | ReplicaState::Learner
     ) && !member.is_candidate;
-    let wordings = if is_ordinary && pen.picture.is_from_files && !member.is_learner {
-        // A real cluster's files do not tell which voter leads now.
-        vec![lang.text("picture-voter").to_owned()]
-    } else if member.state == ReplicaState::Follower && member.leader_count > 0 {
-        let count = member.leader_count;
-        vec![text!(lang, "picture-leads", count), text!(lang, "picture-leads-short", count)]
-    } else {
-        let is_renewed = false;
-        labels::role(member, is_renewed, lang)
-    };
+    let wordings = symbol_wordings(pen, member, is_ordinary);
 
-    // Labels that differ only in a number explain the same symbol. A contrast labels only the
-    // unusual ones.
+    // Labels that differ only in a number, such as "leads 2" and "leads 3", explain the same
+    // symbol. A contrast leaves the ordinary roles unlabeled.
     let kind = wordings[0].replace(char::is_numeric, "");
     if used_labels.contains(&kind) || (is_ordinary && pen.is_contrast()) {
         return;
@@ -381,6 +407,23 @@ fn label_once(
     let font = if is_ordinary { Font::small(Color::Soft) } else { Font::small(color).bold() };
     if draw_symbol_label(pen, row, member, band, radius, &wordings, font) {
         used_labels.push(kind);
+    }
+}
+
+/// The alternative texts for the label of a replica's symbol, longest first. `is_ordinary` says
+/// that the replica is a plain leader, follower or learner.
+fn symbol_wordings(pen: &Pen<'_>, member: &RowMember, is_ordinary: bool) -> Vec<String> {
+    let lang = pen.lang;
+    if is_ordinary && pen.picture.is_from_files && !member.is_learner {
+        // A real cluster's files do not tell which voter leads now.
+        vec![lang.text("picture-voter").to_owned()]
+    } else if member.state == ReplicaState::Follower && member.leader_count > 0 {
+        // In a row of several Regions, the store leads some of them.
+        let count = member.leader_count;
+        vec![text!(lang, "picture-leads", count), text!(lang, "picture-leads-short", count)]
+    } else {
+        let is_renewed = false;
+        labels::role(member, is_renewed, lang)
     }
 }
 
@@ -416,7 +459,8 @@ fn draw_symbol_label(
         return true;
     }
 
-    // Below its symbol, a label keeps well clear of the next row, or it would seem to name that.
+    // There is no room beside the symbol, so try below it. There the label has to keep well clear
+    // of the next row, or it would seem to name that row's symbol.
     let mut row_bands = block_bands(pen.panel, em).into_iter().flat_map(|(_, rows)| rows);
     let max_bottom = match row_bands.find(|next| next.top > band.middle()) {
         Some(next) => next.middle() - radius - 0.8 * em,

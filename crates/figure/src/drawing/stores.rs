@@ -73,10 +73,8 @@ fn draw_zone(pen: &mut Pen<'_>, first: usize, last: usize) -> bool {
     let zone_id = card_id(&columns[0]);
     pen.draw_rect(("zone", zone_id, 0), Depth::Zone, area, 0.9, Paint::fill(background));
 
-    // A real cluster's "zone-a" is not turned into "Zone zone-a".
     let name = &columns[0].zone;
-    let has_prefix = pen.picture.is_from_files && name.to_lowercase().starts_with("zone");
-    let full_name = if has_prefix { name.clone() } else { text!(pen.lang, "picture-zone", name) };
+    let full_name = full_zone_name(pen, name);
 
     // If the full name is too wide, the bare name is shown, cut short if necessary.
     let font = Font::small(text_color).bold().align_left();
@@ -84,7 +82,8 @@ fn draw_zone(pen: &mut Pen<'_>, first: usize, last: usize) -> bool {
     let position = (cards.left + (0.35 * em).min(0.03 * cards.width), layout.zones.middle());
     pen.draw_first_fitting(("zone-name", zone_id, 0), &wordings, position, font, cards.width);
 
-    // If the zone is one merged card, that card already has a control for these stores.
+    // The zone's name is a button that selects its stores. A zone that is a single card of several
+    // stores needs none, because that card has the same button.
     let stores: Vec<_> = columns.iter().flat_map(|column| column.stores.clone()).collect();
     if columns.len() > 1 || stores.len() == 1 {
         pen.add_control(
@@ -97,10 +96,17 @@ fn draw_zone(pen: &mut Pen<'_>, first: usize, last: usize) -> bool {
     is_stopped
 }
 
+/// A zone's name with the word "Zone" before it, unless a real cluster's zone already begins with
+/// that word: "zone-a" does not become "Zone zone-a".
+fn full_zone_name(pen: &Pen<'_>, name: &str) -> String {
+    let has_prefix = pen.picture.is_from_files && name.to_lowercase().starts_with("zone");
+    if has_prefix { name.to_owned() } else { text!(pen.lang, "picture-zone", name) }
+}
+
 /// Draws a card's box: dark if stopped, red if cut off, and bold if the scene singles it out.
 fn draw_card(pen: &mut Pen<'_>, column: &Column, card: Span, is_in_stopped_zone: bool) {
     let is_in_focus = !pen.picture.scene.stores.is_empty() && !column.is_dimmed;
-    // A card stands out only against running stores that the scene is not about.
+    // A bold outline is only useful if some running store is out of focus (dimmed) to compare with.
     let has_dimmed = pen.panel.columns.iter().any(|other| other.is_dimmed && other.is_running);
     let paint = if is_in_stopped_zone {
         Paint::outline(Color::Dim, Stroke::Dashed).with_fill(Color::Dark)
@@ -301,7 +307,7 @@ fn draw_fault_badge(pen: &mut Pen<'_>, column: &Column, card: Span) {
     let Some((worst, others)) = column.badges.split_first() else { return };
     let mut wordings = labels::fault_badge(*worst, pen.lang);
     if !others.is_empty() {
-        // The count is the last thing to be dropped for lack of room.
+        // Try every wording with the count first. The last resort is the shortest one without it.
         let with_count = wordings.iter().map(|text| format!("{text} +{}", others.len()));
         wordings = with_count.chain(wordings.last().cloned()).collect();
     }
@@ -363,8 +369,8 @@ fn draw_disk(pen: &mut Pen<'_>, column_index: usize, card: Span) {
     );
 }
 
-/// Draws a card's numbers of replicas and leaders. Narrow cards have bare numbers, which a heading
-/// in the left margin explains.
+/// Draws two lines in a card: its number of replicas, and its number of leaders. If any card is
+/// narrow, all have bare numbers, which headings in the left margin explain.
 fn draw_counts(pen: &mut Pen<'_>, column_index: usize, card: Span) {
     let Pen { em, layout, lang, .. } = *pen;
     if layout.counts.height == 0.0 {
@@ -379,29 +385,29 @@ fn draw_counts(pen: &mut Pen<'_>, column_index: usize, card: Span) {
 
     let card_id = card_id(&pen.panel.columns[column_index]);
     let font = Font::small(text_color(pen, column_index));
-    let are_cards_wide = layout.cards.iter().all(|card| card.width > 6.2 * em);
-    // The first card that has counts draws the headings.
-    let is_first = pen.panel.columns[..column_index].iter().all(|column| column.is_lost_zone);
-    for (line, (count, with_unit, heading_key)) in lines.into_iter().enumerate() {
+    let shows_units = layout.cards.iter().all(|card| card.width > 6.2 * em);
+    // The headings are drawn once, with the first card that has numbers. A lost zone has none.
+    let is_first_card = pen.panel.columns[..column_index].iter().all(|column| column.is_lost_zone);
+    for (line, (number, with_unit, heading_key)) in (0_u64..).zip(lines) {
         let y = layout.counts.middle() + (line as f64 - 0.5) * PanelLayout::LINE_HEIGHT * em;
-        let wordings = [with_unit, count.to_string(), format!("{}k", count / 1_000)];
-        let wordings = if are_cards_wide { &wordings[..] } else { &wordings[1..] };
-        let name = ("count", card_id, line as u64);
-        pen.draw_first_fitting(name, wordings, (card.middle(), y), font, card.width);
+        let bare = number.to_string();
+        let in_thousands = format!("{}k", number / 1_000);
+        let wordings: &[String] =
+            if shows_units { &[with_unit, bare, in_thousands] } else { &[bare, in_thousands] };
+        let position = (card.middle(), y);
+        pen.draw_first_fitting(("count", card_id, line), wordings, position, font, card.width);
 
-        if !are_cards_wide && is_first {
-            let name = ("counts", 0, line as u64);
-            let heading = [lang.text(heading_key)];
-            let font = Font::small(Color::Soft).align_left();
-            pen.draw_first_fitting(
-                name,
-                &heading,
-                (layout.gutter.left, y),
-                font,
-                layout.gutter.width,
-            );
+        if !shows_units && is_first_card {
+            draw_count_heading(pen, line, lang.text(heading_key), y);
         }
     }
+}
+
+/// Draws the heading for one line of the cards' numbers into the left margin, if it fits.
+fn draw_count_heading(pen: &mut Pen<'_>, line: u64, heading: &str, y: f64) {
+    let gutter = pen.layout.gutter;
+    let font = Font::small(Color::Soft).align_left();
+    pen.draw_first_fitting(("counts", 0, line), &[heading], (gutter.left, y), font, gutter.width);
 }
 
 /// Draws a zigzag in each gap between cards whose stores cannot reach each other.

@@ -56,8 +56,9 @@ impl Component for SceneView {
 fn keyed_elements(items: &[DrawingItem]) -> impl Iterator<Item = Html> {
     let mut used_keys = SortedSet::new();
     items.iter().map(move |item| {
-        // During an animation, items can share a key, such as the shards of a replica. A leaving
-        // item has its top bit flipped to differ from its successor; others take the next free key.
+        // Yew needs unique keys, but during an animation several items can have the same one. An
+        // item that is leaving gets its top bit flipped, to differ from the one that replaces it.
+        // Other duplicates, such as the shards of a replica, take the next free number.
         let mut key = item.key.hash_u32() ^ (u32::from(item.is_leaving) << 31);
         while !used_keys.insert(key) {
             key = key.wrapping_add(1);
@@ -129,12 +130,13 @@ pub fn element(item: &DrawingItem) -> Html {
         return html! { <path class={classes} d={path_data(&item.shape)} {opacity} /> };
     };
 
-    // `start` is SVG's default anchor. SVG places a text by its baseline, below the middle.
+    // `start` is SVG's default anchor, and needs no attribute.
     let anchor = match text.anchor {
         Anchor::Start => None,
         Anchor::Middle => Some("middle"),
         Anchor::End => Some("end"),
     };
+    // An item has the y of its letters' middle, but SVG places a text by its baseline.
     let (x, middle_y) = text.position;
     let baseline = middle_y + 0.35 * text.size;
     html! {
@@ -200,7 +202,8 @@ impl PathData {
 
     /// Appends the outline of a symbol with this center and radius.
     fn glyph(&mut self, glyph: Glyph, (x, y): Point, radius: f64) {
-        // Halves of a circle only meet if the diameter is exactly twice the rounded radius.
+        // Numbers are written with one decimal. Round the radius first, so that the diameter is
+        // exactly twice the written radius. Otherwise a circle's two halves would not meet.
         let r = (radius * 10.0).round() / 10.0;
         match glyph {
             Glyph::Circle => {
@@ -216,12 +219,14 @@ impl PathData {
                 .add('z', &[]),
             Glyph::Slash => self.add('M', &[x - r, y + r, x + r, y - r]),
             Glyph::Timer(share) => {
+                // The arc's two ends must differ, or SVG would draw nothing.
                 let (sin, cos) = (TAU * share.clamp(0.01, 0.99)).sin_cos();
                 let large_arc_flag = f64::from(u8::from(share > 0.5));
                 self.add('M', &[x, y - r])
                     .add('A', &[r, r, 0.0, large_arc_flag, 1.0, x + r * sin, y - r * cos])
             }
             Glyph::Shard(quarter) => {
+                // A triangle at the center. The quarters count clockwise from the upper right one.
                 let right = if quarter < 2 { r } else { -r };
                 let down = if quarter == 1 || quarter == 2 { r } else { -r };
                 self.add('M', &[x, y, x + right, y, x, y + down]).add('z', &[])

@@ -22,15 +22,15 @@
 //! as `"expect-zone"` are the text keys of error messages. A field named `…_at` holds the position
 //! in the file at which an item was defined, for errors that are found later.
 
-use sim::sorted::{SortedMap, SortedSet};
+use sim::sorted::SortedMap;
 
 use sim::limits::{Limit, MAX_WRITES_AHEAD};
-use sim::region::{Key, Peer, PeerRole, Region, RegionEpoch};
+use sim::region::{Key, Peer, PeerRole, Region};
 use sim::setup::{RegionSetup, StoreSetup, TableSetup};
 use sim::store::{Engine, StoreMeta, StoreState};
 use sim::{PeerId, RegionId, Setup, SetupError, StoreId, TableId};
 
-use super::layout::{generate_regions, region_size_mib};
+use super::layout::{INITIAL_EPOCH, generate_regions, healthy_region, region_size_mib};
 use super::reader::duplicate_error;
 use commands::words::{self, Word, Words, number, table_name};
 use commands::{ParseError, Problem};
@@ -174,20 +174,14 @@ impl SetupParser {
     /// Parses the rest of `table [ID] DB.NAME,… [PROPERTY]…`. The tables get consecutive IDs.
     pub(super) fn parse_table(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
         let first_word = words.clone().next_word("expect-table")?;
-        let has_id = first_word.text.bytes().all(|byte| byte.is_ascii_digit());
-        let first_id = if has_id {
-            let id_word = words.next_word("expect-table")?;
-            TableId(words::id(id_word, id_word.text, "expect-table")?)
-        } else {
-            // Without an ID, the numbering continues after the previous table.
-            self.setup.tables.last().map_or(FIRST_TABLE, |table| next_table_id(table.id))
-        };
+        let first_id = self.parse_first_table_id(first_word, &mut words)?;
 
         let list = words.next_word("expect-table")?;
         let names = list.text.split(',').map(|text| table_name(Word { text, ..list }));
         let names: Vec<String> = names.collect::<Result<_, _>>()?;
         let ids = || (first_id.0..).map(TableId).take(names.len());
 
+        // The properties apply to every table of the line.
         let mut tiflash_replicas = 0;
         let mut available = false;
         while let Some(word) = words.next() {
@@ -215,6 +209,22 @@ impl SetupParser {
         Ok(())
     }
 
+    /// Parses the optional ID at the start of a `table` line. `next_word` is the first of `words`.
+    /// Without an ID, the numbering continues after the previous table.
+    fn parse_first_table_id(
+        &self,
+        next_word: Word<'_>,
+        words: &mut Words<'_>,
+    ) -> Result<TableId, ParseError> {
+        let has_id = next_word.text.bytes().all(|byte| byte.is_ascii_digit());
+        if !has_id {
+            let previous_table = self.setup.tables.last();
+            return Ok(previous_table.map_or(FIRST_TABLE, |table| next_table_id(table.id)));
+        }
+        let id_word = words.next_word("expect-table")?;
+        Ok(TableId(words::id(id_word, id_word.text, "expect-table")?))
+    }
+
     /// Parses the rest of `region ID RANGE [PROPERTY]…`, and adds the Region.
     pub(super) fn parse_region(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
         let id_word = words.clone().next_word("expect-region")?;
@@ -224,16 +234,8 @@ impl SetupParser {
 
         // Begin with the defaults, which the properties then override.
         let size_mib = region_size_mib(&start, &self.region_sizes);
-        let epoch = RegionEpoch { version: 1, conf_ver: 1 };
-        let region = Region { id, start, end, epoch, peers: Vec::new() };
-        let mut setup = RegionSetup {
-            region,
-            leader: None,
-            missing: SortedSet::new(),
-            tombstones: SortedMap::new(),
-            ahead: SortedMap::new(),
-            size_mib,
-        };
+        let region = Region { id, start, end, epoch: INITIAL_EPOCH, peers: Vec::new() };
+        let mut setup = healthy_region(region, size_mib);
 
         while let Some(word) = words.next() {
             self.parse_region_property(&mut setup, word, &mut words)?;
@@ -253,6 +255,7 @@ impl SetupParser {
         match word.text {
             "table" => {
                 let table = self.parse_known_table(words)?;
+                // A table's index keys sort before its rows.
                 if words.skip("index") {
                     return Ok((Key::table_prefix(table), Key::record_prefix(table)));
                 }
@@ -291,6 +294,7 @@ impl SetupParser {
             "size" => setup.size_mib = words.quantity("expect-region-mib")?,
             "voters" => self.parse_peers(&mut setup.region, PeerRole::Voter, words)?,
             "learners" => self.parse_peers(&mut setup.region, PeerRole::Learner, words)?,
+            // Stores that the Region lists, but that do not have their replica.
             "missing" => setup.missing = words.stores()?.into_iter().collect(),
             // A peer that this store has destroyed, and of which it keeps a tombstone.
             "destroyed" => {
@@ -349,7 +353,8 @@ impl SetupParser {
             self.setup.max_replicas = DEFAULT_MAX_REPLICAS;
         }
 
-        // If the cluster is too large, blame the line that most likely multiplied its size.
+        // If the cluster is too large, report that at a `regions COUNT` or the `max-replicas` line,
+        // since these are what multiplies the number of peers.
         let (line, column) = self.region_counts_at.or(self.max_replicas_at).unwrap_or(end_of_file);
         let too_large = |limit| ParseError { line, column, problem: Problem::ClusterLimit(limit) };
         if self.setup.regions.is_empty() {

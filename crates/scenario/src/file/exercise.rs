@@ -225,6 +225,8 @@ impl ExerciseParser {
             return;
         }
 
+        // Without `when` lines, the text either translates the previous hint, which may be a
+        // conditional one, or begins a new plain hint.
         let previous_hint = if self.is_last_hint_conditional {
             conditional_hints.last_mut().map(|hint| &mut hint.text)
         } else {

@@ -17,6 +17,9 @@ const ROWS_PER_REGION: u64 = 1_000;
 /// TiKV's usual Region size.
 const DEFAULT_REGION_MIB: u64 = 96;
 
+/// The epoch of a Region that has never split or changed its members.
+pub(super) const INITIAL_EPOCH: RegionEpoch = RegionEpoch { version: 1, conf_ver: 1 };
+
 /// Adds Regions that cover the whole key space to `setup`. `counts` has the number of Regions of
 /// each table (one by default), and `sizes` their size in MiB. Fails if a size limit is exceeded.
 pub(super) fn generate_regions(
@@ -28,7 +31,7 @@ pub(super) fn generate_regions(
     let tikv_stores = usable_stores(setup, Engine::TiKv);
     let tiflash_stores = usable_stores(setup, Engine::TiFlash);
     if tikv_stores.is_empty() {
-        // No Region can be placed. The caller's validation of the setup comes later.
+        // No Region can be placed. The caller reports this when it validates the setup.
         return Ok(());
     }
 
@@ -47,15 +50,13 @@ pub(super) fn generate_regions(
         }
         Some(_) | None => 0,
     };
-    // Four short lines can ask for millions of peers, so count them before creating them.
+    // A few short lines can ask for millions of peers, so check the total before creating any.
     RegionTotals::from_replica_counts(
         starts.clone().map(|start| voter_count + learner_count(&start)),
     )
     .check()?;
 
-    // IDs start at the next round thousand, for readability, and are consecutive like PD's.
-    let max_store_id = setup.stores.iter().map(|store| store.meta.id.0).max().unwrap_or(0);
-    let mut next_id = (max_store_id / 1_000 + 1) * 1_000;
+    let mut next_id = first_region_id(setup);
     for (index, (start, end)) in starts.zip(ends).enumerate() {
         let voters = spread_over_zones(&tikv_stores, index, voter_count);
         let learners = spread_over_zones(&tiflash_stores, index, learner_count(&start));
@@ -64,22 +65,39 @@ pub(super) fn generate_regions(
         next_id += 1 + peers.len() as u64;
 
         let size_mib = region_size_mib(&start, sizes);
-        let epoch = RegionEpoch { version: 1, conf_ver: 1 };
-        setup.regions.push(RegionSetup {
-            region: Region { id, start, end, epoch, peers },
-            leader: voters.first().copied(),
-            missing: SortedSet::new(),
-            tombstones: SortedMap::new(),
-            ahead: SortedMap::new(),
-            size_mib,
-        });
+        let region = Region { id, start, end, epoch: INITIAL_EPOCH, peers };
+        let leader = voters.first().copied();
+        setup.regions.push(RegionSetup { leader, ..healthy_region(region, size_mib) });
     }
 
-    // A table is available in TiFlash if all of its TiFlash replicas could be placed.
-    for table in &mut setup.tables {
-        table.available |= (1..=tiflash_stores.len() as u64).contains(&table.tiflash_replicas);
-    }
+    mark_placed_tables_available(&mut setup.tables, tiflash_stores.len() as u64);
     Ok(())
+}
+
+/// The next round thousand above all store IDs, which keeps the IDs easy to tell apart. From there,
+/// Regions and their peers are numbered consecutively, as by PD.
+fn first_region_id(setup: &Setup) -> u64 {
+    let max_store_id = setup.stores.iter().map(|store| store.meta.id.0).max().unwrap_or(0);
+    (max_store_id / 1_000 + 1) * 1_000
+}
+
+/// The setup of a Region without a chosen leader, whose stores all have an up-to-date replica.
+pub(super) fn healthy_region(region: Region, size_mib: u64) -> RegionSetup {
+    RegionSetup {
+        region,
+        leader: None,
+        missing: SortedSet::new(),
+        tombstones: SortedMap::new(),
+        ahead: SortedMap::new(),
+        size_mib,
+    }
+}
+
+/// Marks each table as available in TiFlash if it has TiFlash replicas, and stores for all of them.
+fn mark_placed_tables_available(tables: &mut [TableSetup], tiflash_store_count: u64) {
+    for table in tables {
+        table.available |= (1..=tiflash_store_count).contains(&table.tiflash_replicas);
+    }
 }
 
 /// The boundaries between Regions: around each table, and inside it as `region_counts` requires.

@@ -59,6 +59,18 @@ pub struct Prediction {
     pub choices: Vec<PredictionChoice>,
 }
 
+impl Prediction {
+    /// Adds a choice. If the last choice has no `if` line yet and lacks the language of `text`,
+    /// then `text` is its translation instead.
+    fn add_choice(&mut self, text: Text) {
+        let open_choice = self.choices.last_mut().filter(|last| last.criteria.is_empty());
+        let is_translation = open_choice.is_some_and(|choice| choice.text.add_translation(&text));
+        if !is_translation {
+            self.choices.push(PredictionChoice { text, criteria: Vec::new() });
+        }
+    }
+}
+
 /// One of the answers that a prediction offers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PredictionChoice {
@@ -147,25 +159,16 @@ pub(super) fn parse_lesson_line(
             Ok(())
         }
         "ask" => {
+            // The first `ask` line begins the prediction, and further ones add to its question.
             let new_prediction =
                 || Prediction { line_number: keyword.line, ..Prediction::default() };
-            append_text(
-                &mut step.prediction.get_or_insert_with(new_prediction).question,
-                line,
-                words,
-            )
+            let prediction = step.prediction.get_or_insert_with(new_prediction);
+            append_text(&mut prediction.question, line, words)
         }
         "choice" => {
             let prediction =
                 step.prediction.as_mut().ok_or_else(|| keyword.expected("expect-ask"))?;
-            let text = Text::parse(line, words)?;
-            // Until an `if` closes a choice, a line in the other language is its translation.
-            let open_choice = prediction.choices.last_mut().filter(|last| last.criteria.is_empty());
-            let is_translation =
-                open_choice.is_some_and(|choice| choice.text.add_translation(&text));
-            if !is_translation {
-                prediction.choices.push(PredictionChoice { text, criteria: Vec::new() });
-            }
+            prediction.add_choice(Text::parse(line, words)?);
             Ok(())
         }
         "if" => {

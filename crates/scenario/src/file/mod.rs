@@ -157,8 +157,8 @@ impl Scenario {
         before.unwrap_or(self.steps.len())
     }
 
-    /// The line number and cluster name of each TiUP command that names a different cluster than
-    /// the file's first one does.
+    /// The line number and cluster name of each TiUP command whose cluster name differs from that
+    /// in the file's first TiUP command.
     pub fn other_cluster_names(&self) -> Vec<(usize, &str)> {
         let lines = self.steps.iter().flat_map(|step| &step.lines);
         let names = lines

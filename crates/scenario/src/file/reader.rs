@@ -198,8 +198,8 @@ impl ScenarioParser {
         Ok(())
     }
 
-    /// Parses a line after the story's steps. It belongs to the latest expectation, solution or
-    /// mistake, exercise, or cause, whichever is the first of these to exist.
+    /// Parses a line after the story's steps. The sections there are causes, the exercise with its
+    /// solutions and mistakes, and expectations. A line belongs to the section that began last.
     fn parse_line_after_steps(
         &mut self,
         line_number: usize,
@@ -215,18 +215,8 @@ impl ScenarioParser {
             return parse_expectation_line(expectation, keyword, line, words);
         }
 
-        // Before the exercise begins, only causes can follow the steps.
         let Some(exercise) = &mut self.exercise else {
-            return match keyword.text {
-                "cause" => self.parse_cause(words),
-                "exercise" => self.begin_exercise(keyword, words),
-                "text" => {
-                    let cause =
-                        self.causes.last_mut().expect("only a cause can have ended the steps");
-                    append_text(&mut cause.text, line, words)
-                }
-                _ => Err(keyword.expected("expect-after-steps")),
-            };
+            return self.parse_line_after_cause(keyword, line, words);
         };
 
         // The exercise's own lines last until its first solution or mistake, which are steps.
@@ -240,6 +230,7 @@ impl ScenarioParser {
                 self.steps.push((line_number, Step { optional: true, role, ..Step::default() }));
                 Ok(())
             }
+            // These sections have to come earlier.
             ("step" | "optional" | "opening" | "cause" | "exercise", _) => {
                 Err(keyword.expected("expect-after-steps"))
             }
@@ -250,9 +241,27 @@ impl ScenarioParser {
         }
     }
 
+    /// Parses a line after a `cause`: its text, the next cause, or the start of the exercise.
+    fn parse_line_after_cause(
+        &mut self,
+        keyword: Word<'_>,
+        line: &str,
+        words: Words<'_>,
+    ) -> Result<(), ParseError> {
+        match keyword.text {
+            "cause" => self.parse_cause(words),
+            "exercise" => self.begin_exercise(keyword, words),
+            "text" => {
+                let cause = self.causes.last_mut().expect("only a cause can have ended the steps");
+                append_text(&mut cause.text, line, words)
+            }
+            _ => Err(keyword.expected("expect-after-steps")),
+        }
+    }
+
     /// Records the names that parsing drops from a line: the cluster name of a TiUP command, and
     /// unknown releases, which are replaced by known ones.
-    fn record_written_names(&mut self, number: usize, line: &str) {
+    fn record_written_names(&mut self, line_number: usize, line: &str) {
         if self.cluster_name.is_none() {
             self.cluster_name = commands::cluster_name(line).map(str::to_owned);
         }
@@ -261,7 +270,7 @@ impl ScenarioParser {
         if let ["releases", names @ ..] | ["tiup", "cluster", "upgrade", _, names @ ..] = &words[..]
         {
             let unknown = names.iter().filter(|name| crate::is_unknown_release(name));
-            self.unknown_releases.extend(unknown.map(|name| (number, (*name).to_owned())));
+            self.unknown_releases.extend(unknown.map(|name| (line_number, (*name).to_owned())));
         }
     }
 
@@ -282,6 +291,7 @@ impl ScenarioParser {
         keyword: Word<'_>,
         mut words: Words<'_>,
     ) -> Result<(), ParseError> {
+        // `replace` stores the value, and returns `None` unless the setting was given before.
         let is_first_occurrence = match keyword.text {
             "scenario" => self.id.replace(parse_scenario_id(&mut words)?).is_none(),
             "seed" => self.seed.replace(words.count("expect-seed")?).is_none(),
@@ -340,7 +350,8 @@ impl ScenarioParser {
             }
         }
 
-        // Mistakes come last, so that adding one changes the number of no other step.
+        // Order the steps by role: plain steps, solutions, mistakes. Saved runs refer to steps by
+        // number, so an author who adds a mistake must not shift the numbers of the others.
         self.steps.stable_sort_by_key(|(_, step)| step.role);
         Ok(Scenario {
             variant: self.variant,
@@ -458,18 +469,23 @@ pub(super) fn append_text(
     };
     let first_word = words.next_word("expect-text")?;
 
-    // English lines are joined with a space. Chinese lines get one only next to a Latin word or a
-    // number, and never next to Chinese punctuation.
-    let is_latin = |c: char| c.is_ascii_alphanumeric() || c == '`';
-    let is_punctuation = |c: char| "，。、；：！？（）“”".contains(c);
-    let touches_latin = (target.ends_with(is_latin) || first_word.text.starts_with(is_latin))
-        && !target.ends_with(is_punctuation)
-        && !first_word.text.starts_with(is_punctuation);
-    if !target.is_empty() && (language.text == "en" || touches_latin) {
+    // English lines are always joined with a space.
+    let needs_space = language.text == "en" || needs_space_in_chinese(target, first_word.text);
+    if !target.is_empty() && needs_space {
         target.push(' ');
     }
     target.extend(line.trim_end().chars().skip(first_word.column - 1));
     Ok(())
+}
+
+/// Whether two parts of a Chinese text are joined with a space: only next to a Latin word or a
+/// number, and never next to Chinese punctuation.
+fn needs_space_in_chinese(before: &str, after: &str) -> bool {
+    let is_latin = |c: char| c.is_ascii_alphanumeric() || c == '`';
+    let is_punctuation = |c: char| "，。、；：！？（）“”".contains(c);
+    let touches_latin = before.ends_with(is_latin) || after.starts_with(is_latin);
+    let touches_punctuation = before.ends_with(is_punctuation) || after.starts_with(is_punctuation);
+    touches_latin && !touches_punctuation
 }
 
 /// Gives a step without a title its first command as the title.

@@ -88,18 +88,7 @@ impl SceneSpec {
             return Err(words.expected(expected));
         }
 
-        let word = words.next_word(expected)?;
-        let subject = match word.text {
-            // An empty list stands for all tables.
-            "all" => SceneSubject::Tables(Vec::new()),
-            "states" => SceneSubject::States,
-            "routes" => SceneSubject::Routes,
-            "lookups" => SceneSubject::Lookups,
-            names => {
-                let names = names.split(',').map(|text| table_name(Word { text, ..word }));
-                SceneSubject::Tables(names.collect::<Result<_, _>>()?)
-            }
-        };
+        let subject = parse_subject(words.next_word(expected)?)?;
         words.expect_word("on", expected)?;
         let stores = words.stores()?;
 
@@ -122,6 +111,21 @@ impl SceneSpec {
         words.expect_end()?;
         Ok(scene)
     }
+}
+
+/// Parses what a scene is about: a keyword, or a comma-separated list of tables.
+fn parse_subject(word: Word<'_>) -> Result<SceneSubject, ParseError> {
+    Ok(match word.text {
+        // An empty list stands for all tables.
+        "all" => SceneSubject::Tables(Vec::new()),
+        "states" => SceneSubject::States,
+        "routes" => SceneSubject::Routes,
+        "lookups" => SceneSubject::Lookups,
+        names => {
+            let names = names.split(',').map(|text| table_name(Word { text, ..word }));
+            SceneSubject::Tables(names.collect::<Result<_, _>>()?)
+        }
+    })
 }
 
 /// Parses a comma-separated list of layer names.

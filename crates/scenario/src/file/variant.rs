@@ -54,7 +54,8 @@ pub(super) fn expand(text: &str) -> Result<(Cow<'_, str>, u32), ParseError> {
         return Ok((text.into(), variant));
     }
 
-    // Each variant draws from its own range of the counter.
+    // The random draws hash a counter. Starting it at `variant << 32` gives each variant its own
+    // range of counter values, and so its own draws.
     let draw_counter = u64::from(variant) << 32;
     let mut bindings = VariantBindings { variant, draw_counter, bindings: Vec::new() };
     let mut expanded = String::new();
@@ -136,6 +137,7 @@ impl VariantBindings {
             return Err(values_word.expected("expect-vary-enough"));
         }
 
+        // Choose the index of each name's value.
         let mut indices = if is_adjacent {
             let possible_starts = candidates.len() - names.len() + 1;
             let first = self.choose_indices(1, possible_starts)[0];
@@ -148,22 +150,27 @@ impl VariantBindings {
         }
 
         for (name, index) in names.into_iter().zip(indices) {
-            let is_name_char = |c: char| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_';
-            let is_valid_name = name.starts_with(|c: char| c.is_ascii_uppercase())
-                && name.chars().all(is_name_char);
-            if !is_valid_name {
-                return Err(names_word.expected("expect-vary-names"));
-            }
-            if self.get(name).is_some() {
-                return Err(duplicate_error(Word { text: name, ..names_word }));
-            }
-            if self.bindings.len() == MAX_NAMES {
-                return Err(
-                    names_word.error(Problem::Limit { what: "limit-vary", most: MAX_NAMES })
-                );
-            }
-            self.bindings.push((name.to_owned(), candidates[index].clone()));
+            self.bind(name, &candidates[index], names_word)?;
         }
+        Ok(())
+    }
+
+    /// Binds a name, which must be new and in capitals, to a value. Errors are reported at
+    /// `names_word`, the list that contains the name.
+    fn bind(&mut self, name: &str, value: &str, names_word: Word<'_>) -> Result<(), ParseError> {
+        let is_name_char = |c: char| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_';
+        let is_valid_name =
+            name.starts_with(|c: char| c.is_ascii_uppercase()) && name.chars().all(is_name_char);
+        if !is_valid_name {
+            return Err(names_word.expected("expect-vary-names"));
+        }
+        if self.get(name).is_some() {
+            return Err(duplicate_error(Word { text: name, ..names_word }));
+        }
+        if self.bindings.len() == MAX_NAMES {
+            return Err(names_word.error(Problem::Limit { what: "limit-vary", most: MAX_NAMES }));
+        }
+        self.bindings.push((name.to_owned(), value.to_owned()));
         Ok(())
     }
 

@@ -95,7 +95,8 @@ fn write_step(f: &mut fmt::Formatter<'_>, step: &Step, scenario: &Scenario) -> f
         write_text(f, "say", &scene.sentence)?;
     }
 
-    // The range includes `len()` for the `manual` commands after the last line.
+    // `manual` commands are shown but not simulated, and go between the lines. The range includes
+    // `len()` for those after the last line.
     for index in 0..=step.lines.len() {
         step.manual_before(index).try_for_each(|command| writeln!(f, "    manual {command}"))?;
         let Some(line) = step.lines.get(index) else { break };

@@ -86,26 +86,7 @@ impl SavedRun {
         }
 
         for RecordedInput { at, action } in &record.inputs {
-            out.push_str(&format!("    at {} ", Span(at.0)));
-            match action {
-                // Steps are numbered from 1 in the file.
-                RunInput::StartStep(step) => out.push_str(&format!("step {}\n", step + 1)),
-                RunInput::Issue { request, target: ClusterTarget::All } => {
-                    out.push_str(&format!("{request}\n"));
-                }
-                RunInput::Issue { request, target: ClusterTarget::One(cluster_index) } => {
-                    out.push_str(&format!("in {} {request}\n", CLUSTER_LETTERS[*cluster_index]));
-                }
-                RunInput::NameCause(cause) => out.push_str(&format!("{CAUSE} {cause}\n")),
-                RunInput::SetBehaviors { cluster_index, release, behaviors } => {
-                    let config =
-                        format_cluster(&ClusterConfig { release: *release, behaviors: *behaviors });
-                    out.push_str(&format!(
-                        "knobs of {} {config}\n",
-                        CLUSTER_LETTERS[*cluster_index]
-                    ));
-                }
-            }
+            out.push_str(&format!("    at {} {}\n", Span(at.0), format_input(action)));
         }
 
         out.push_str(&format!("    until {}\n", Span(record.until.0)));
@@ -135,6 +116,23 @@ impl OpenedRun {
     }
 }
 
+/// Formats a user input as the words that follow `at TIME`.
+fn format_input(input: &RunInput) -> String {
+    match input {
+        // Steps are numbered from 1 in the file.
+        RunInput::StartStep(step) => format!("step {}", step + 1),
+        RunInput::Issue { request, target: ClusterTarget::All } => request.to_string(),
+        RunInput::Issue { request, target: ClusterTarget::One(cluster_index) } => {
+            format!("in {} {request}", CLUSTER_LETTERS[*cluster_index])
+        }
+        RunInput::NameCause(cause) => format!("{CAUSE} {cause}"),
+        RunInput::SetBehaviors { cluster_index, release, behaviors } => {
+            let config = ClusterConfig { release: *release, behaviors: *behaviors };
+            format!("knobs of {} {}", CLUSTER_LETTERS[*cluster_index], format_cluster(&config))
+        }
+    }
+}
+
 /// Whether the text of a run file has an input that names a cause.
 pub(super) fn names_cause(text: &str) -> bool {
     let mut run_section = text.lines().skip_while(|line| line.trim_end() != RUN);
@@ -148,11 +146,13 @@ fn parse_run_file(text: &str) -> Result<OpenedRun, ParseError> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let lines = || text.split_inclusive('\n').enumerate();
     let Some((run_index, _)) = lines().find(|(_, line)| line.trim_end() == RUN) else {
-        // Without recorded inputs, a reference to the library means the current revision.
+        // There is no `run` section. If the file only names a library scenario, and no revision
+        // of it, it gets the current revision.
         return parse_scenario_part(text, None);
     };
 
-    // Recorded inputs depend on the steps, so a run without a revision gets a fixed one.
+    // Recorded inputs refer to steps by number, so they must not follow the library as it changes.
+    // A run that names no revision therefore gets a fixed one.
     let scenario_len: usize = lines().take(run_index).map(|(_, line)| line.len()).sum();
     let mut opened = parse_scenario_part(&text[..scenario_len], Some(revision::DEFAULT_REVISION))?;
 
@@ -182,6 +182,7 @@ fn parse_scenario_part(text: &str, default_revision: Option<u64>) -> Result<Open
             return Err(word.expected("expect-revision"));
         }
     }
+    // Variant 0 is the default.
     let variant =
         if words.skip("variant") { variant::parse_variant_number(&mut words)? } else { 0 };
     words.expect_end()?;
@@ -267,7 +268,8 @@ impl RunSectionParser {
     ) -> Result<(), ParseError> {
         let expected = "expect-run-part";
         let keyword = words.next_word(expected)?;
-        // Each arm says whether the line is allowed here: most may appear only once.
+        // Each arm says whether the line is allowed here. Most may appear only once, and `replace`
+        // returns `None` only the first time.
         let is_allowed = match keyword.text {
             "seed" => self.seed.replace(words.count("expect-run-seed")?).is_none(),
             "cluster" => {
@@ -316,17 +318,7 @@ impl RunSectionParser {
         let at = parse_next_moment(&mut words)?;
         let word = words.next_word("expect-input")?;
         let action = match word.text {
-            "step" => {
-                let expected = "expect-step-number";
-                let number_word = words.clone().next_word(expected)?;
-                let step_number = words.count(expected)?;
-                let index =
-                    step_number.checked_sub(1).ok_or_else(|| number_word.expected(expected))?;
-                words.expect_end()?;
-                // An index that is out of range is rejected later, with the whole record. The
-                // fallback leaves room to add 1, which turns it back into a step number.
-                RunInput::StartStep(usize::try_from(index).unwrap_or(usize::MAX - 1))
-            }
+            "step" => RunInput::StartStep(parse_step_index(words)?),
             CAUSE => {
                 let cause = words.next_word("expect-incident")?.text.to_owned();
                 words.expect_end()?;
@@ -352,6 +344,18 @@ impl RunSectionParser {
         self.inputs.push(RecordedInput { at, action });
         Ok(())
     }
+}
+
+/// Parses a step's number, which counts from 1 and must end the line, into the step's index.
+fn parse_step_index(mut words: Words<'_>) -> Result<usize, ParseError> {
+    let expected = "expect-step-number";
+    let number_word = words.clone().next_word(expected)?;
+    let step_number = words.count(expected)?;
+    let index = step_number.checked_sub(1).ok_or_else(|| number_word.expected(expected))?;
+    words.expect_end()?;
+    // A step that does not exist is rejected later, when the whole record is validated. That error
+    // prints the index plus 1, so an index too large for `usize` must stay below its maximum.
+    Ok(usize::try_from(index).unwrap_or(usize::MAX - 1))
 }
 
 /// Parses the request that begins at the word `first`. The text before it is replaced by spaces, so

@@ -69,11 +69,11 @@ impl HandIn {
     pub fn to_link(&self, saved: &SavedRun) -> Result<String, LinkError> {
         let mut saved = saved.clone();
         if revision::number_of(&saved.scenario).is_none() {
-            // A stored run has the wording of the version that saved it, so it may be a library
-            // scenario that only differs in its prose.
+            // The scenario equals no revision in the library. It may still be one whose texts have
+            // been reworded since the run was stored.
             let original =
                 revision::original(&saved.scenario).filter(|original| saved.record.fits(original));
-            // Otherwise keep only the title, by which the reader recognizes the exercise.
+            // If not, strip its prose, but keep the title, by which the teacher recognizes it.
             let title = saved.scenario.title.clone();
             saved.scenario =
                 original.unwrap_or_else(|| Scenario { title, ..saved.scenario.without_prose() });

@@ -239,7 +239,8 @@ fn decompress_link(version: u64, code: &str) -> Result<String, LinkError> {
     match decompress_to_vec_zlib_with_limit(&packed, MAX_LINK_TEXT_BYTES) {
         Ok(text) => String::from_utf8(text).map_err(|_| LinkError::Damaged),
         Err(error) if error.status == TINFLStatus::HasMoreOutput => Err(LinkError::TooLong),
-        // Two formats use `v1.`, and the other one is not zlib. Their checksums tell them apart.
+        // An old binary format also has the prefix `v1.`, so try that if the data is not zlib. Each
+        // format has a checksum, so neither is mistaken for the other.
         Err(_) if version == 1 => migration::decode_packed_link(&packed).ok_or(LinkError::Damaged),
         Err(_) => Err(LinkError::Damaged),
     }

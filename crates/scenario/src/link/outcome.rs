@@ -145,6 +145,7 @@ fn measure_cluster(run: &Run, cluster_index: usize) -> Vec<OutcomeMeasure> {
         is_flag: false,
     };
 
+    // Gather the values. The list at the end gives each its name in links, and its label.
     let cluster = &run.clusters()[cluster_index].cluster;
     let stage = cluster.pd().recovery().stage();
     let stats = cluster.client_stats();

@@ -116,23 +116,7 @@ impl OpenedRun {
                 None => QueryError::UnknownIncident(id.to_owned()),
             })?;
 
-        // Start from the scenario's defaults, and let each parameter override its part.
-        let mut saved = SavedRun::at_start(scenario);
-        let releases = parameters.releases()?;
-        if !releases.is_empty() {
-            saved.record.clusters = releases.into_iter().map(ClusterConfig::from_release).collect();
-        }
-        if let Some(seed) = parameters.seed {
-            saved.record.seed = parse_number("seed", seed, u64::MAX)?;
-        }
-        if let Some(at) = parameters.at {
-            saved.record.until = Millis(parse_number("at", at, MAX_RUN_MS)?);
-            saved.record.inputs = inputs_for_all_steps(&saved.scenario);
-        }
-        if let Some(cure) = parameters.cure {
-            let step = parse_cure_step(&saved.scenario, cure)?;
-            saved.record.inputs = inputs_for_cure(&saved.scenario, step);
-        }
+        let saved = parameters.apply_to(scenario)?;
 
         // Tell the user if another release stands in for a named one, or the revision is old.
         let notices = parameters.release_names.into_iter().flatten().filter_map(release_note);
@@ -161,6 +145,7 @@ impl SavedRun {
     /// non-optional steps, or a cure, from the start.
     pub fn to_query(&self) -> Option<String> {
         let SavedRun { scenario, record, viewed_at } = self;
+        // See whether the inputs are exactly those that `cure` or `at` would produce, or none.
         let cure =
             cure_steps(scenario).position(|step| record.inputs == inputs_for_cure(scenario, step));
         let is_played = record.inputs == inputs_for_all_steps(scenario) || cure.is_some();
@@ -177,8 +162,9 @@ impl SavedRun {
 
         let mut query = format!("?incident={}", scenario.id);
         for (name, config) in CLUSTER_PARAMETERS.iter().zip(&record.clusters) {
-            let release =
-                config.release.filter(|release| release.behaviors() == config.behaviors)?;
+            // An address cannot express a release with changed behaviors.
+            let is_unmodified = |release: &Release| release.behaviors() == config.behaviors;
+            let release = config.release.filter(is_unmodified)?;
             query.push_str(&format!("&{name}={release}"));
         }
         if record.seed != scenario.seed {
@@ -199,8 +185,9 @@ impl SavedRun {
     }
 }
 
-/// The revision of an address without `rev`. Times and cures belong to the steps that they were
-/// written for; an address that only opens an incident follows the library.
+/// The revision of an address without `rev`. If the address plays steps (`is_played`), its time and
+/// cure only fit the steps that it was written for, so it gets a fixed revision. An address that
+/// only opens an incident gets the current one.
 fn default_revision(id: &str, is_played: bool) -> u64 {
     if is_played { revision::DEFAULT_REVISION } else { revision::current(id) }
 }
@@ -269,6 +256,27 @@ impl<'a> QueryParameters<'a> {
             }
         }
         Ok(parameters)
+    }
+
+    /// Builds a run of `scenario`: its defaults, with each given parameter overriding its part.
+    fn apply_to(&self, scenario: Scenario) -> Result<SavedRun, QueryError> {
+        let mut saved = SavedRun::at_start(scenario);
+        let releases = self.releases()?;
+        if !releases.is_empty() {
+            saved.record.clusters = releases.into_iter().map(ClusterConfig::from_release).collect();
+        }
+        if let Some(seed) = self.seed {
+            saved.record.seed = parse_number("seed", seed, u64::MAX)?;
+        }
+        if let Some(at) = self.at {
+            saved.record.until = Millis(parse_number("at", at, MAX_RUN_MS)?);
+            saved.record.inputs = inputs_for_all_steps(&saved.scenario);
+        }
+        if let Some(cure) = self.cure {
+            let step = parse_cure_step(&saved.scenario, cure)?;
+            saved.record.inputs = inputs_for_cure(&saved.scenario, step);
+        }
+        Ok(saved)
     }
 
     /// Parses the releases in `a` to `d`, which must be given without a gap.

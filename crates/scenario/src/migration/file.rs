@@ -18,7 +18,8 @@ pub(super) fn convert_to_current_format(text: &str) -> Option<(String, Vec<Text>
         return None;
     }
 
-    // Behavior values look the same in both formats; only a `world` line marks them as old.
+    // Old and current run files write the values of behaviors alike, but number them differently.
+    // Only a `world` line, which is `cluster` now, shows that the numbers are the old ones.
     let mut run_section = text.lines().skip_while(|line| line.trim_end() != "run");
     let is_old_run = run_section.any(|line| line.split_whitespace().next() == Some("world"));
 
@@ -31,7 +32,7 @@ pub(super) fn convert_to_current_format(text: &str) -> Option<(String, Vec<Text>
         updater.update_line(&mut words);
         let is_line_unchanged = words.iter().copied().eq(line.split_whitespace());
         if is_old_run && let Some(command) = command_with_id_zero(&words) {
-            // The old parser accepted the ID 0, and the current one would reject the whole run.
+            // Leave the line empty: this command would make the whole run unreadable.
             dropped_commands.push(command);
         } else if is_line_unchanged {
             updated.push_str(line);
@@ -44,22 +45,32 @@ pub(super) fn convert_to_current_format(text: &str) -> Option<(String, Vec<Text>
         updated.push('\n');
     }
 
+    is_changed.then(|| (updated, conversion_notices(updater.release_notice, &dropped_commands)))
+}
+
+/// The notices for a converted file: that its format was old, and which release was replaced and
+/// which commands were dropped, if any.
+fn conversion_notices(release_notice: Option<Text>, dropped_commands: &[String]) -> Vec<Text> {
     let mut notices = vec![Text::from_fn(|lang| lang.text("migration-format").to_owned())];
-    notices.extend(updater.release_notice);
+    notices.extend(release_notice);
     if !dropped_commands.is_empty() {
         let commands = dropped_commands.join("; ");
         notices.push(Text::from_fn(|lang| text!(lang, "migration-id-zero", commands)));
     }
-    is_changed.then_some((updated, notices))
+    notices
 }
 
 /// The command on an input line, if it fails to parse because of the ID 0, as in `stop store 0`.
 /// The old parser accepted and recorded any number; the current one would reject the whole run.
 fn command_with_id_zero(words: &[&str]) -> Option<String> {
+    // An input line is `at TIME [in CLUSTER] COMMAND`.
     let (["at", _, "in", _, command @ ..] | ["at", _, command @ ..]) = words else { return None };
     let command = command.join(" ");
+
+    // `found` is the word that the parser rejected. It may be a list of IDs, or `PEER@STORE`.
     let Problem::Expected { found, .. } = parse(&command).err()?.problem else { return None };
-    found?.split([',', '@']).any(|id| id == "0").then_some(command)
+    let has_id_zero = found?.split([',', '@']).any(|id| id == "0");
+    has_id_zero.then_some(command)
 }
 
 /// Replaces old words, line by line.

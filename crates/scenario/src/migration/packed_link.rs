@@ -59,7 +59,8 @@ struct PackedLinkReader<'a> {
 impl PackedLinkReader<'_> {
     /// Decodes the whole body into the text of an old run file.
     fn read_run_file(&mut self) -> Option<String> {
-        // The lowest bit tells an ID from a scenario's text; the other bits count its pieces.
+        // The header's lowest bit says whether a library ID or a scenario's text follows. The other
+        // bits are the number of pieces in that ID or text.
         let header = self.read_varint()?;
         let is_library_id = header & 1 == 0;
         let text = self.read_text(header >> 1)?;

@@ -32,6 +32,7 @@ fn convert_run(stored: &str, scenario: &mut String) -> Option<String> {
     let [id, seed, until, number] = header[..] else { return None };
     let mut until: u64 = until.parse().ok()?;
 
+    // Read the scenario, unless a `same` line says that it is the previous run's.
     if lines.next_if_eq(&"same").is_none() {
         scenario.clear();
         while let Some(line) = lines.next_if(|line| line.starts_with("text ")) {
@@ -43,6 +44,7 @@ fn convert_run(stored: &str, scenario: &mut String) -> Option<String> {
         }
     }
 
+    // The remaining lines are the run's clusters, inputs and bookmarks.
     let mut bookmarks = String::new();
     let mut body = format!("seed {seed}\n");
     for line in lines {
@@ -51,7 +53,8 @@ fn convert_run(stored: &str, scenario: &mut String) -> Option<String> {
             ("bookmark", _) => bookmarks += &format!("== {line}\n"),
             ("at", rest) => {
                 let (at, rest) = rest.split_once(' ')?;
-                // An input was stored before it was performed, so it can lie after the end.
+                // The old page stored an input before it performed it, so an input can lie
+                // after the stored end. Extend the run to include it.
                 until = until.max(at.parse().ok()?);
                 body += &format!("at {at}ms {}\n", convert_input(rest)?);
             }
@@ -92,23 +95,24 @@ fn convert_cluster(stored: &str) -> Option<String> {
         return None;
     }
 
-    let overrides_of = |defaults: &str| -> Vec<String> {
-        let mut overrides = Vec::new();
-        for ((behavior, value), default) in
-            behaviors::NAMES.iter().zip(&values).zip(defaults.chars())
-        {
-            if *value != default {
-                overrides.push(format!(" {behavior} {value}"));
-            }
-        }
-        overrides
-    };
     let is_mixture = name == "custom";
     // A named release matches only itself. A mixture takes the release with the fewest overrides.
     let (release, overrides) = behaviors::RELEASES
         .iter()
         .filter(|(release, _)| is_mixture || *release == name)
-        .map(|(release, defaults)| (release, overrides_of(defaults)))
+        .map(|(release, defaults)| (release, differing_behaviors(&values, defaults)))
         .min_by_key(|(_, overrides)| overrides.len())?;
     Some(format!("{}{release}{}", if is_mixture { "like " } else { "" }, overrides.concat()))
+}
+
+/// The words ` BEHAVIOR VALUE` for each behavior whose digit in `values` differs from its digit in
+/// a release's `defaults`.
+fn differing_behaviors(values: &[char], defaults: &str) -> Vec<String> {
+    let mut overrides = Vec::new();
+    for ((behavior, value), default) in behaviors::NAMES.iter().zip(values).zip(defaults.chars()) {
+        if *value != default {
+            overrides.push(format!(" {behavior} {value}"));
+        }
+    }
+    overrides
 }

@@ -7,8 +7,8 @@ use super::record::{RecordedInput, RunInput};
 use super::{ClusterTarget, ConsoleOutcome, RequestOrigin, Run};
 
 impl Run {
-    /// Ends the active wait, and drops the lines queued behind it. An input cannot start half a
-    /// step, so the step's executed lines are recorded as if the user had typed them.
+    /// Ends the active wait, and drops the lines queued behind it. The record can only start whole
+    /// steps, so the lines of the step that have begun are recorded as if the user had typed them.
     pub fn interrupt(&mut self) {
         self.finish_partial_moment();
         let Some(active) = self.active_wait.take() else { return };
@@ -21,17 +21,7 @@ impl Run {
         // `None` for a wait that the user typed.
         let step = wait.origin.step();
 
-        // Replace the interrupted input with one input for each of its lines that had begun.
-        let (position, executed_count) = self.remove_unfinished_inputs();
-        let newest_first = self.issued[..=active.request_index].iter_mut().rev();
-        for line in newest_first.filter(|line| line.origin.step() == step).take(executed_count) {
-            line.origin = RequestOrigin::Console;
-            let action =
-                RunInput::Issue { request: line.request.clone(), target: ClusterTarget::All };
-            // A line that is due comes before a command that is typed at the same moment.
-            let offset = self.record.inputs[position..].partition_point(|input| input.at < line.at);
-            self.record.inputs.insert(position + offset, RecordedInput { at: line.at, action });
-        }
+        self.record_begun_lines_as_typed(step, active.request_index);
 
         // The removed steps no longer count as started.
         let steps = self.record.inputs.iter().filter_map(|input| match input.action {
@@ -40,6 +30,23 @@ impl Run {
         });
         self.started_steps = steps.collect();
         self.unfinished_steps.clear();
+    }
+
+    /// Replaces the interrupted input in the record by one typed input for each of its lines that
+    /// has begun. `step` is the interrupted step, or `None` for a typed wait. `wait_index` is the
+    /// index of the last of these lines, the wait, in [`Run::issued`].
+    fn record_begun_lines_as_typed(&mut self, step: Option<usize>, wait_index: usize) {
+        let (position, begun_count) = self.remove_unfinished_inputs();
+        let newest_first = self.issued[..=wait_index].iter_mut().rev();
+        for line in newest_first.filter(|line| line.origin.step() == step).take(begun_count) {
+            line.origin = RequestOrigin::Console;
+            let action =
+                RunInput::Issue { request: line.request.clone(), target: ClusterTarget::All };
+            // Keep the inputs in order of time. The line goes before other inputs of its moment,
+            // because a run executes due lines before it takes a command that the user types.
+            let offset = self.record.inputs[position..].partition_point(|input| input.at < line.at);
+            self.record.inputs.insert(position + offset, RecordedInput { at: line.at, action });
+        }
     }
 
     /// Empties the queue, and removes from the record the input (a step or a typed wait) that is
@@ -58,6 +65,7 @@ impl Run {
                 }
             };
             self.record.inputs.remove(position);
+            // An input that is only partly in the queue is the one that is executing.
             if queued_lines < line_count {
                 return (position, line_count - queued_lines);
             }

@@ -155,23 +155,24 @@ pub struct ActiveWait {
 }
 
 impl ActiveWait {
-    /// The first moment after `now` at which the wait may end.
+    /// The first moment after `now` at which the wait may end. A condition is polled at fixed
+    /// intervals from the start of the wait, and once more at the deadline.
     fn next_poll(&self, now: Millis) -> Millis {
         match self.wait {
             Wait::For(_) => self.deadline,
             Wait::Until { .. } => {
-                let polls = now.since(self.since) / POLL_INTERVAL_MS + 1;
-                self.since.after(polls * POLL_INTERVAL_MS).min(self.deadline)
+                let next_poll_number = now.since(self.since) / POLL_INTERVAL_MS + 1;
+                self.since.after(next_poll_number * POLL_INTERVAL_MS).min(self.deadline)
             }
         }
     }
 
     /// Whether the wait may end at `now`.
     fn is_poll_due(&self, now: Millis) -> bool {
-        let on_grid = now.since(self.since).is_multiple_of(POLL_INTERVAL_MS);
+        let is_at_poll_interval = now.since(self.since).is_multiple_of(POLL_INTERVAL_MS);
         match self.wait {
             Wait::For(_) => now == self.deadline,
-            Wait::Until { .. } => on_grid || now == self.deadline,
+            Wait::Until { .. } => is_at_poll_interval || now == self.deadline,
         }
     }
 }
@@ -318,7 +319,8 @@ impl Run {
             return None;
         }
 
-        // A step that only explains has no lines, so take the time from the last one that has.
+        // A step that only has text issues no request, and so has no time of its own. Take the time
+        // from the last step that has lines, or time zero if none has.
         let has_lines = |step: &Step| !step.optional && !step.lines.is_empty();
         let Some(timed_step) = steps[..=last_step].iter().rposition(has_lines) else {
             return Some(Millis::ZERO);
@@ -427,13 +429,7 @@ impl Run {
 
         let request_index = match action {
             RunInput::StartStep(step) => {
-                self.started_steps.insert(step);
-                for StepLine { line_number, request, .. } in &self.scenario.steps[step].lines {
-                    let origin = RequestOrigin::Step { step, line: *line_number };
-                    self.queue.push_back((origin, request.clone()));
-                }
-                // The step is done once all lines that are queued now have been executed.
-                self.unfinished_steps.push_back((step, self.dequeued_lines + self.queue.len()));
+                self.queue_step(step);
                 None
             }
             RunInput::Issue { request: request @ Request::Wait(_), .. } => {
@@ -455,16 +451,28 @@ impl Run {
                 None
             }
             RunInput::SetBehaviors { cluster_index, release, behaviors } => {
-                self.clusters[cluster_index].release = release;
-                let changed =
-                    self.clusters[cluster_index].cluster.apply(&Command::SetBehaviors(behaviors));
-                changed.expect("a change of knobs is never refused");
+                let simulated = &mut self.clusters[cluster_index];
+                simulated.release = release;
+                let result = simulated.cluster.apply(&Command::SetBehaviors(behaviors));
+                result.expect("a change of knobs is never refused");
                 None
             }
         };
 
         self.execute_due_lines();
         request_index
+    }
+
+    /// Marks a step as started, and appends its lines to the script.
+    fn queue_step(&mut self, step: usize) {
+        self.started_steps.insert(step);
+        for StepLine { line_number, request, .. } in &self.scenario.steps[step].lines {
+            let origin = RequestOrigin::Step { step, line: *line_number };
+            self.queue.push_back((origin, request.clone()));
+        }
+        // The step is done once all lines that are queued now have been executed.
+        let lines_when_done = self.dequeued_lines + self.queue.len();
+        self.unfinished_steps.push_back((step, lines_when_done));
     }
 
     /// Appends a step's lines to the script. The step may be optional, or have run before.
@@ -567,11 +575,13 @@ impl Run {
         if self.limit().is_some() {
             return;
         }
-        // The judge samples a moment just before the clock leaves it.
+        // The judge samples the current moment just before the clock leaves it. If the next moment
+        // is already partly simulated, an earlier call has taken that sample.
         if self.partial_moment.is_none() && self.now() < limit {
             self.sample_for_judge();
         }
 
+        // Resume the moment that ran out of budget, or else begin the next one.
         let moment = self.partial_moment.take().unwrap_or_else(|| self.next_moment(limit));
         for simulated in &mut self.clusters {
             let is_complete = simulated.cluster.advance_bounded(moment, budget);
@@ -682,14 +692,9 @@ impl Run {
             let is_still_waiting = self.active_wait.is_some() && !self.poll_wait();
             if is_still_waiting {
                 // At the run's time or history limit the clock stands still, so the wait would
-                // never end. Give up the rest of the script.
+                // never end.
                 if self.limit().is_some() {
-                    self.queue.clear();
-                    self.close_wait(vec![
-                        Some(ConsoleOutcome::NotReached(self.now()));
-                        self.clusters.len()
-                    ]);
-                    self.unfinished_steps.clear();
+                    self.abandon_script();
                 }
                 return;
             }
@@ -702,6 +707,14 @@ impl Run {
             self.execute_request(origin, request, ClusterTarget::All);
         }
         self.compare_clusters();
+    }
+
+    /// Ends the active wait as not reached, and drops the lines that are queued behind it.
+    fn abandon_script(&mut self) {
+        self.queue.clear();
+        let not_reached = Some(ConsoleOutcome::NotReached(self.now()));
+        self.close_wait(vec![not_reached; self.clusters.len()]);
+        self.unfinished_steps.clear();
     }
 
     /// Marks the steps whose last line is done as finished, and records the right answers to their
@@ -733,7 +746,8 @@ impl Run {
                     }
                 }
             }
-            // The observer computes the answer of a query.
+            // A query changes nothing, so it is only marked as asked. The `Observer` callback
+            // computes its answer.
             Request::Query(_) => {
                 for (index, outcome) in outcomes.iter_mut().enumerate() {
                     if is_targeted(index) {

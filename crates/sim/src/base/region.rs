@@ -104,7 +104,8 @@ impl Key {
         Some(Key::record(table, row))
     }
 
-    /// The mean of two keys, read as binary fractions.
+    /// The mean of two keys, read as fractions whose digits are their bytes. It is one byte longer
+    /// than both, so that even neighbors have one: the mean of `10` and `11` (in hex) is `1080`.
     fn midpoint(start: &Key, end: &Key) -> Key {
         let length = start.0.len().max(end.0.len()) + 1;
         // An empty end key stands for infinity, which is 0xFF in every byte.
@@ -112,13 +113,16 @@ impl Key {
         let digit =
             |key: &Key, index: usize, padding: u8| u16::from(*key.0.get(index).unwrap_or(&padding));
 
-        // Add the keys byte by byte with carry, then shift the sum right by one bit.
+        // Add the keys byte by byte, from the last. The sum has an extra first byte for the carry.
         let mut sum = vec![0; length + 1];
         for index in (0..length).rev() {
             let column = digit(start, index, 0) + digit(end, index, end_padding) + sum[index + 1];
             sum[index + 1] = column & 0xFF;
             sum[index] = column >> 8;
         }
+
+        // Halve the sum by shifting it right by one bit: each byte takes the lowest bit of the byte
+        // before it as its highest.
         let halves = (0..length).map(|index| (sum[index] & 1) << 7 | sum[index + 1] >> 1);
         Key::new(&halves.map(|byte| byte as u8).collect::<Vec<u8>>())
     }

@@ -1002,12 +1002,14 @@ impl Release {
         if let Some(exact) = Release::ALL.into_iter().find(|release| release.name() == name) {
             return Some((exact, ReleaseMatch::Same));
         }
+        // A few names have a fixed substitute.
         if let Some((_, release, release_match)) =
             SUBSTITUTES.into_iter().find(|(other, ..)| *other == name)
         {
             return Some((release, release_match));
         }
 
+        // Otherwise go by the version number, preferring a release of the same line.
         let (number, suffix) = split_suffix(name)?;
         let wanted = Version::parse(number)?;
         if wanted < Version::OLDEST {
@@ -1023,6 +1025,7 @@ impl Release {
     fn closest_in_line(wanted: Version, has_suffix: bool) -> Option<(Release, ReleaseMatch)> {
         let (_, release) = Release::numbered()
             .rfind(|(version, _)| version.line == wanted.line && *version <= wanted)?;
+        // The table knows a release up to its last patch. A later patch may behave differently.
         let is_in_table = Version::parse(release.last_patch()).is_some_and(|last| wanted <= last);
         let release_match = if !is_in_table {
             ReleaseMatch::Newer
@@ -1034,17 +1037,17 @@ impl Release {
         Some((release, release_match))
     }
 
-    /// The substitute for a version that has none in its own line: the first release of the line
-    /// before.
+    /// The substitute for a version whose own line has no known release up to it. That is the first
+    /// release (x.y.0) of the nearest earlier line, because the fixes in that line's later patches
+    /// need not be in `wanted`.
     fn closest_in_other_line(wanted: Version) -> Option<(Release, ReleaseMatch)> {
         let first_of_previous_line =
             Release::numbered().rfind(|(version, _)| version.patch == 0 && *version <= wanted);
         if let Some((_, release)) = first_of_previous_line {
-            let is_newer = Release::numbered().all(|(version, _)| version < wanted);
-            return Some((
-                release,
-                if is_newer { ReleaseMatch::Newer } else { ReleaseMatch::NotRecorded },
-            ));
+            let is_newer_than_all = Release::numbered().all(|(version, _)| version < wanted);
+            let release_match =
+                if is_newer_than_all { ReleaseMatch::Newer } else { ReleaseMatch::NotRecorded };
+            return Some((release, release_match));
         }
 
         // Of 5.x, the table has only the last releases of two lines, so take the next newer one.
@@ -1124,6 +1127,7 @@ impl Version {
             let is_number = part.bytes().all(|byte| byte.is_ascii_digit());
             if is_number { part.parse().ok() } else { None }
         });
+        // The first `?` rejects a missing part, and the second a part that is no number.
         let major = numbers.next()??;
         let minor = numbers.next()??;
         let patch = numbers.next()??;

@@ -51,8 +51,10 @@ fn sorting_swaps(length: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> V
 
     let mut source: Vec<_> = (0..length).collect();
     source.sort_by(|a, b| compare(*a, *b));
-    // `source[position]` is now the original index of the item that belongs there. If that index is
-    // lower, earlier swaps have moved the item, perhaps several times: follow them.
+
+    // `source[position]` is now the original index of the item that belongs at `position`. Replace
+    // it by the index at which that item will be when its turn comes. An item from a lower index
+    // has been swapped away by then, to the place that `source` now records for that index.
     for position in 0..length {
         let mut other = source[position];
         while other < position {

@@ -50,7 +50,8 @@ impl StoreMeta {
         let host_and_port = self.address.rsplit_once(':');
         match (self.engine, host_and_port) {
             (Engine::TiFlash, Some((host, port))) => {
-                // Several TiFlash stores on one machine shift all their ports by the same offset.
+                // Several TiFlash stores on one machine shift all their ports by the same offset:
+                // the store with the address port 3931 has the peer port 20171.
                 let offset =
                     port.parse::<u16>().ok().and_then(|port| port.checked_sub(TIFLASH_PORT));
                 let port = offset.and_then(|offset| TIFLASH_PEER_PORT.checked_add(offset));

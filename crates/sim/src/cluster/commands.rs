@@ -184,6 +184,7 @@ impl Cluster {
             return self.write_tiflash_rule(table, count, cause);
         }
 
+        // The event about the held change cites this command, and whatever caused each issue.
         self.tidb.hold_replica_change(table, count);
         let mut causes: Vec<EventId> =
             issues.iter().filter_map(|issue| issue.cause(&self.ctx.events)).collect();
@@ -205,12 +206,10 @@ impl Cluster {
     pub(super) fn release_held_changes(&mut self) {
         for (table, count) in self.tidb.held_replica_changes() {
             if self.reasons_to_hold(table, count).is_empty() {
+                // The table's latest event is the one that announced the held change.
                 let held_event = self.ctx.events.latest(EventSubject::Table(table));
-                self.write_tiflash_rule(
-                    table,
-                    count,
-                    held_event.expect("that it was held is an event"),
-                );
+                let cause = held_event.expect("that it was held is an event");
+                self.write_tiflash_rule(table, count, cause);
                 self.schedule_pd_timer();
             }
         }

@@ -41,12 +41,14 @@ impl Cluster {
 
     /// Counts the table's rows in one Region, or fails as a read from TiKV or TiFlash would.
     fn rows_in(&self, region: &Region, table: TableId, from: ReadFrom) -> Result<u64, SqlError> {
-        // A force leader serves no reads.
+        // A force leader, which an unsafe recovery appoints without a majority, serves no reads.
         let rows_at_leader = |region: RegionId| {
             let leader = self.leader_of(region).filter(|peer| peer.force_leader().is_none());
             leader.map(|peer| peer.rows_of(table)).ok_or(SqlError::RegionUnavailable)
         };
         match from {
+            // A leader that is paused times out. Any other Region that cannot commit is
+            // unavailable.
             ReadFrom::TiKv => match self.working_leader_store(region.id) {
                 Some(_) => rows_at_leader(region.id),
                 None if self.is_leader_stalled(region.id) => Err(SqlError::TikvServerTimeout),

@@ -5,7 +5,7 @@ use crate::base::disk::DiskSpace;
 use crate::base::ids::{EventId, RegionId, StoreId};
 use crate::proto::fault::FaultError;
 use crate::proto::refusal::Refusal;
-use crate::tikv::raftstore::{PeerFsm, has_quorum_without};
+use crate::tikv::raftstore::has_quorum_without;
 
 impl Cluster {
     /// The space on a store's disk now. PD knows it only from the last heartbeat.
@@ -14,15 +14,19 @@ impl Cluster {
     }
 
     /// Whether a Region refuses writes because of full disks: its leader reaches a majority, but
-    /// not a majority with free space. If another voter is silent, one full disk can be enough.
+    /// not a majority with free space. For example, with one of three voters unreachable, one full
+    /// disk is enough.
     pub fn refuses_writes_for_space(&self, region: RegionId) -> bool {
-        let lacks_quorum = |leader: &PeerFsm| {
-            let mut excluded = self.silent_members(leader);
-            let reaches_majority = has_quorum_without(leader.region(), &excluded);
-            excluded.extend(self.full_stores());
-            reaches_majority && !has_quorum_without(leader.region(), &excluded)
-        };
-        self.ctx.disks.is_any_full() && self.leader_of(region).is_some_and(lacks_quorum)
+        if !self.ctx.disks.is_any_full() {
+            return false;
+        }
+        let Some(leader) = self.leader_of(region) else { return false };
+
+        let mut unusable_stores = self.silent_members(leader);
+        let reaches_majority = has_quorum_without(leader.region(), &unusable_stores);
+        unusable_stores.extend(self.full_stores());
+        let has_majority_with_space = has_quorum_without(leader.region(), &unusable_stores);
+        reaches_majority && !has_majority_with_space
     }
 
     /// The running stores that have found their disks full.

@@ -53,6 +53,7 @@ impl Cluster {
         Facts {
             behaviors: Some(self.behaviors()),
             is_pd_serving: Some(self.pd.is_serving()),
+            // Only during an orderly change of its leader does PD give timestamps without serving.
             is_pd_handing_over: self.pd.gives_timestamps() && !self.pd.is_serving(),
             pd_members: Some((members.running().count(), members.all().count())),
             stores: self
@@ -109,8 +110,11 @@ impl Cluster {
         let record = self.pd.stores().get(&id);
         let process = self.process_state(store);
         let disk = self.ctx.disks.space(id, store.used_mib());
-        // A huge Region count turns off PD's exception for stores with few Regions.
-        let is_past_space_ratio = is_low_space(disk, self.pd.config().low_space_ratio, || u64::MAX);
+        // PD does not call a store with few Regions low on space. This fact is about the ratio
+        // alone, so pass a Region count for which that exception never applies.
+        let region_count = || u64::MAX;
+        let is_past_space_ratio =
+            is_low_space(disk, self.pd.config().low_space_ratio, region_count);
         StoreFacts {
             meta: self.store_meta(store),
             record: record.map_or(StoreRecordState::Missing, |record| {
@@ -143,9 +147,10 @@ impl Cluster {
         }
     }
 
-    /// The facts of every Region that a running store or PD knows, in key order, and of those
-    /// members that differ from the default.
+    /// The facts of every Region that a running store or PD knows, in key order. The map has the
+    /// facts of the members, but only of those about which there is something to report.
     fn region_facts(&self) -> (Vec<RegionFacts<'_>>, SortedMap<PeerId, PeerFacts>) {
+        // Describe the Regions that have running peers. Sorting groups the peers by Region.
         let mut running: Vec<&PeerFsm> = self.stores.values().flat_map(Store::peers).collect();
         running.stable_sort_by_key(|peer| peer.region_id());
         let mut regions = Vec::new();
@@ -155,12 +160,12 @@ impl Cluster {
             regions.push(self.describe_region(peers, info, &mut members));
         }
 
-        // Add the Regions that only PD knows, unless PD has merely loaded one from its storage and
-        // another Region leads its keys.
+        // Add the Regions that only PD knows. Skip obsolete ones: old records that PD has loaded
+        // from its storage, and whose keys another Region with a leader has taken over.
         for info in self.pd.regions() {
             let has_running_peer =
                 running.binary_search_by_key(&info.id(), |peer| peer.region_id()).is_ok();
-            // PD knows no leader of a Region that it has only loaded.
+            // A record has no leader until a heartbeat of the Region confirms it.
             let is_obsolete = || info.leader.is_none() && self.has_leader_in(&info.region);
             if !has_running_peer && !is_obsolete() {
                 regions.push(self.describe_region(&[], Some(info), &mut members));
@@ -174,25 +179,20 @@ impl Cluster {
         (regions, members.into_iter().collect())
     }
 
-    /// The facts of one Region, from its running `peers` and PD's `info`. Adds the facts of its
-    /// members to `members`, unless they are the default.
+    /// The facts of one Region, from its running `peers` and PD's record `info`. Also appends the
+    /// facts of its members to `members`, except for members with nothing to report.
     fn describe_region<'a>(
         &self,
         peers: &[&'a PeerFsm],
         info: Option<&'a RegionInfo>,
         members: &mut Vec<(PeerId, PeerFacts)>,
     ) -> RegionFacts<'a> {
-        // Prefer the leader's copy of the Region, then the newest peer's. An uninitialized peer
-        // knows no members, so PD's copy is better than that.
         let leaders = peers.iter().copied().filter(|peer| peer.is_leader());
         let leader = leaders.max_by_key(|peer| peer.term());
-        let newest = leader.or(peers.iter().copied().max_by_key(|peer| peer.region().epoch));
-        let on_store = newest.map(|peer| &**peer.region());
-        let initialized = on_store.filter(|region| !region.peers.is_empty());
-        let region = initialized.or(info.map(|info| &*info.region)).or(on_store);
-        let region = region.expect("a store or PD has the Region");
+        let region = best_region_copy(leader, peers, info);
 
-        // A Region that PD has only loaded from its storage counts as unreported.
+        // PD's record has a leader only once a heartbeat has reported the Region. A record without
+        // one was merely loaded from PD's storage.
         let reported = info.filter(|info| info.leader.is_some());
         let operator = self.pd.operator(region.id).map(|operator| operator.name);
         let is_changing = operator.is_some() && leader.is_some();
@@ -254,8 +254,8 @@ impl Cluster {
         }
     }
 
-    /// How PD's copy `info` differs from the true `region`, if it does. Without a leader, nobody
-    /// could update PD, so only a missing copy counts.
+    /// How PD's copy `info` differs from the true `region`, if it does. An outdated copy counts
+    /// only if the Region has a leader, because only a leader sends the heartbeats that update it.
     fn pd_mismatch<'a>(
         &self,
         region: &Region,
@@ -272,14 +272,16 @@ impl Cluster {
         (has_leader && !agrees).then_some(PdMismatch::Outdated(&info.region.epoch))
     }
 
-    /// The obsolete Region because of which PD rejects the heartbeats of `region` as stale. PD has
-    /// loaded it from its storage, and no store has it. PD: `region.go:PreCheckPutRegion`.
+    /// The obsolete Region because of which PD rejects the heartbeats of `region` as stale, if
+    /// there is one. PD: `region.go:PreCheckPutRegion`.
     fn region_blocking_heartbeats(&self, region: &Region) -> Option<RegionId> {
-        let blocker = self
-            .pd
-            .regions_in(&region.start, &region.end)
+        // PD rejects a heartbeat if it knows an overlapping Region with a higher version. A record
+        // without a leader was loaded from PD's storage, and no heartbeat has confirmed it.
+        let mut overlapping = self.pd.regions_in(&region.start, &region.end);
+        let blocker = overlapping
             .find(|info| info.leader.is_none() && info.epoch().version > region.epoch.version)?;
-        if self.has_peer(blocker.id()) { None } else { Some(blocker.id()) }
+        let is_obsolete = !self.has_peer(blocker.id());
+        is_obsolete.then_some(blocker.id())
     }
 
     /// The settings of PD that can stop it from scheduling.
@@ -324,6 +326,21 @@ impl Cluster {
     }
 }
 
+/// The most trustworthy copy of a Region's metadata: that of its `leader`, or else of the newest of
+/// its running `peers`, or else PD's record `info`.
+fn best_region_copy<'a>(
+    leader: Option<&'a PeerFsm>,
+    peers: &[&'a PeerFsm],
+    info: Option<&'a RegionInfo>,
+) -> &'a Region {
+    let best_peer = leader.or(peers.iter().copied().max_by_key(|peer| peer.region().epoch));
+    let on_store = best_peer.map(|peer| &**peer.region());
+    // An uninitialized peer knows no members yet, so its copy is the last resort.
+    let initialized = on_store.filter(|region| !region.peers.is_empty());
+    let at_pd = info.map(|info| &*info.region);
+    initialized.or(at_pd).or(on_store).expect("a store or PD has the Region")
+}
+
 fn table_facts(table: &Table) -> TableFacts {
     TableFacts {
         tiflash_replicas: Some(table.replica_count.max(table.held_replica_count.unwrap_or(0))),
@@ -332,7 +349,8 @@ fn table_facts(table: &Table) -> TableFacts {
     }
 }
 
-/// The stores whose address `store` keeps failing to look up, or that it has blacklisted.
+/// The stores whose address `store` keeps failing to look up at PD, and those that it has
+/// blacklisted, which means that it no longer tries to connect to them.
 fn failed_lookups(store: &Store) -> Vec<FailedLookup> {
     if !store.is_running() {
         return Vec::new();

@@ -1,5 +1,8 @@
 //! Fault injection: checks and executes the commands that disturb the network or a store's machine.
 //! A *paused* or *stalled* process exists but does nothing, as after SIGSTOP.
+//!
+//! An *item* is an entry of the event queue, such as a message or a timer. A `cause` is the earlier
+//! event that a new event names as its reason.
 
 use super::Cluster;
 use crate::base::ids::{EventId, Millis, StoreId};
@@ -187,8 +190,9 @@ impl Cluster {
         }
     }
 
-    /// Cuts links. Even a one-way cut ends the connections in both directions, because it drops
-    /// their acknowledgements.
+    /// Cuts links, and schedules the keepalive checks that will end the connections over them. A
+    /// one-way cut ends the connections of both directions: one loses its data, and the other its
+    /// TCP acknowledgements.
     pub(super) fn cut_links(&mut self, links: &Links) {
         self.ctx.network.cut(links);
         let both_ways = Links { both_ways: true, ..links.clone() };

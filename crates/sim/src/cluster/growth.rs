@@ -103,40 +103,53 @@ impl ReplicaDemand {
 
     /// The number of replicas that PD will give a Region of `table` that begins at `start`.
     fn replicas(&self, table: Option<TableId>, start: &Key) -> u64 {
-        let count = |counts: &BTreeMap<TableId, u64>| counts.get(&table?).copied();
-        let tikv = count(&self.policies).unwrap_or(self.max_replicas).min(self.tikv_stores);
-        let tiflash = count(&self.tiflash).unwrap_or(0).min(self.tiflash_stores);
+        let count_for_table = |counts: &BTreeMap<TableId, u64>| counts.get(&table?).copied();
+        // A placement policy replaces `max-replicas`. A store holds at most one replica of a
+        // Region.
+        let tikv_wanted = count_for_table(&self.policies).unwrap_or(self.max_replicas);
+        let tikv = tikv_wanted.min(self.tikv_stores);
+        let tiflash = count_for_table(&self.tiflash).unwrap_or(0).min(self.tiflash_stores);
+
         let covers =
             |rule: &&Arc<Rule>| rule.start <= *start && (rule.end.is_empty() || *start < rule.end);
         let custom: u64 = self.custom.iter().filter(covers).map(|rule| rule.count).sum();
         let wanted = (tikv + tiflash + custom).min(self.stores());
-        // Rules for more peers than PD fits never count as met, so it adds one on every store.
+
+        // PD matches only a limited number of peers to the rules. Rules that ask for more never
+        // count as met, so PD keeps adding peers until every store has one.
         if wanted > MAX_FITTED_MEMBERS as u64 { self.stores() } else { wanted }
+    }
+
+    /// The keys at which a placement rule begins or ends. PD splits Regions there.
+    fn rule_boundaries(&self) -> BTreeSet<Key> {
+        let table_end = |table: &TableId| Key::table_prefix(TableId(table.0 + 1));
+        // A policy covers a whole table, but a TiFlash rule only its records, without the indexes.
+        let policies = self.policies.keys().flat_map(|id| [Key::table_prefix(*id), table_end(id)]);
+        let tiflash_tables = self.tiflash.iter().filter(|(_, count)| **count > 0);
+        let tiflash = tiflash_tables.flat_map(|(id, _)| [Key::record_prefix(*id), table_end(id)]);
+        let custom = self.custom.iter().flat_map(|rule| [rule.start.clone(), rule.end.clone()]);
+        policies.chain(tiflash).chain(custom).collect()
     }
 
     /// The cluster's totals once PD has split the Regions in `sizes` and added all replicas.
     fn totals(&self, sizes: &RegionSizes) -> RegionTotals {
-        // PD splits Regions where a rule begins and ends.
-        let end = |table: &TableId| Key::table_prefix(TableId(table.0 + 1));
-        let policies = self.policies.keys().flat_map(|id| [Key::table_prefix(*id), end(id)]);
-        let tiflash = self.tiflash.iter().filter(|(_, count)| **count > 0);
-        let tiflash = tiflash.flat_map(|(id, _)| [Key::record_prefix(*id), end(id)]);
-        let custom = self.custom.iter().flat_map(|rule| [rule.start.clone(), rule.end.clone()]);
-        let boundaries: BTreeSet<Key> = policies.chain(tiflash).chain(custom).collect();
+        // Each rule boundary inside a Region splits off a new one, with as many peers.
+        let boundaries = self.rule_boundaries();
         let new_starts = boundaries.iter().filter(|key| !sizes.has_region_starting_at(key));
         let split_off = new_starts.map(|start| (start, sizes.peers_at(start)));
 
-        // The Regions that the command plans replace those with the same start.
+        // The Regions that the checked command creates or enlarges replace those with the same
+        // start.
         let regions = sizes.iter().chain(split_off);
         let unchanged = regions.filter(|(start, _)| !self.planned.has_region_starting_at(start));
-        RegionTotals::from_replica_counts(unchanged.chain(self.planned.iter()).map(
-            |(start, peers)| {
-                // Without boundaries no table has rules of its own, so the key need not be decoded.
-                let table = if boundaries.is_empty() { None } else { start.table() };
-                // A Region that has more peers than the rules ask for counts with all of them.
-                peers.max(self.replicas(table, start))
-            },
-        ))
+        let final_regions = unchanged.chain(self.planned.iter());
+
+        RegionTotals::from_replica_counts(final_regions.map(|(start, peers)| {
+            // Without boundaries no table has rules of its own, so the key need not be decoded.
+            let table = if boundaries.is_empty() { None } else { start.table() };
+            // A Region that has more peers than the rules ask for counts with all of them.
+            peers.max(self.replicas(table, start))
+        }))
     }
 }
 
@@ -148,6 +161,8 @@ impl Setup {
     pub fn check_limits(&self) -> Result<(), Limit> {
         Limit::Stores.check(self.stores.len() as u64)?;
         Limit::Tables.check(self.tables.len() as u64)?;
+
+        // The writes that some replicas start with ahead of the others take up Raft log memory.
         let writes: u64 = self.regions.iter().flat_map(|region| region.ahead.values()).sum();
         let history_mib = (writes * ENTRY_BYTES).div_ceil(1 << 20);
         Limit::History.check(history_mib)?;
@@ -161,8 +176,8 @@ impl Setup {
 }
 
 impl Cluster {
-    /// Checks the size that an otherwise valid command leads to. Returns the Regions that it
-    /// creates or widens.
+    /// Checks that an otherwise valid command does not grow the cluster beyond its limits. Returns
+    /// the sizes of the Regions that the command creates or adds a peer to.
     pub(super) fn check_growth(&self, command: &Command) -> Result<RegionSizes, Limit> {
         let Some(demand) = self.demand_after(command)? else { return Ok(RegionSizes::default()) };
         let adds_stores = demand.stores() > self.stores.len() as u64;
@@ -171,7 +186,8 @@ impl Cluster {
         }
         let totals = demand.totals(&self.sizes);
         if totals.check().is_err() {
-            // A cluster may be above a limit for a while. Refuse only what makes that worse.
+            // The cluster may already be above a limit, for example while PD moves peers. In that
+            // case, refuse the command only if it raises the exceeded total further.
             totals.check_growth(self.current_demand().totals(&self.sizes))?;
         }
         Ok(demand.planned)

@@ -36,8 +36,9 @@ impl Cluster {
     pub(super) fn meter_history(&mut self) {
         if self.history.due_in == 0 {
             self.history.is_full |= self.history_bytes() > MAX_HISTORY_BYTES;
-            // Measuring visits every peer, and each peer has timers in the queue. Waiting for as
-            // many items as the queue holds keeps the cost per item constant.
+            // A measurement costs time in proportion to the number of peers. Each peer has timers
+            // in the queue, so the queue's length estimates that cost. Waiting for that many items
+            // keeps the average cost per item the same in small and large clusters.
             self.history.due_in =
                 MIN_ITEMS_BETWEEN_MEASUREMENTS.max(self.ctx.queue.items().count());
         }

@@ -64,34 +64,28 @@ impl Cluster {
     /// # Errors
     /// A host is unknown, or SSH does not reach it.
     pub fn hosts(&self, selected: &HostSelector) -> Result<Vec<Host<'_>>, Refusal> {
-        // Group all nodes by host.
-        let mut hosts: Vec<Host<'_>> = Vec::new();
-        for service in self.services() {
-            let name = host_of(&service.id).to_owned();
-            match hosts.iter_mut().find(|host| host.name == name) {
-                Some(host) => host.services.push(service),
-                None => hosts.push(Host { name, services: vec![service] }),
-            }
-        }
-
-        // Keep the selected hosts.
-        let nodes = match selected {
+        let mut hosts = self.all_hosts();
+        let selector = match selected {
             HostSelector::Unnamed => return Ok(hosts),
             HostSelector::Ssh(name) => &NodeSelector::At(vec![name.clone()]),
             HostSelector::Exec(nodes) => nodes,
         };
-        let (names, _roles) = nodes.filters();
+
+        // Every host that the command names has to exist.
+        let (names, _roles) = selector.filters();
         for name in names {
             if hosts.iter().all(|host| host.name != host_of(name)) {
                 return Err(HostError::Unknown(name.clone()).into());
             }
         }
+
+        // A host is selected if any of its nodes matches the selector's names and roles.
         hosts.retain(|host| {
             let mut roles = host.services.iter().map(|service| service.role);
-            roles.any(|role| nodes.includes(role, |name| host_of(name) == host.name))
+            roles.any(|role| selector.includes(role, |name| host_of(name) == host.name))
         });
 
-        // `ssh` and TiUP report an unreachable host with different errors.
+        // Every selected host has to be reachable. `ssh` and TiUP word that error differently.
         for host in &hosts {
             let stores: Vec<StoreId> = host.disks().map(|(_, store)| store.id()).collect();
             if let Err(tiup_error) = self.check_ssh_reachable(&stores) {
@@ -102,6 +96,19 @@ impl Cluster {
             }
         }
         Ok(hosts)
+    }
+
+    /// All nodes of the topology, grouped by their host.
+    fn all_hosts(&self) -> Vec<Host<'_>> {
+        let mut hosts: Vec<Host<'_>> = Vec::new();
+        for service in self.services() {
+            let name = host_of(&service.id).to_owned();
+            match hosts.iter_mut().find(|host| host.name == name) {
+                Some(host) => host.services.push(service),
+                None => hosts.push(Host { name, services: vec![service] }),
+            }
+        }
+        hosts
     }
 
     /// Every node of the topology: the stores, then PD's members and TiDB.
@@ -138,22 +145,23 @@ impl Cluster {
         Ok(self.hosts(hosts)?.into_iter().flat_map(|host| host.services).collect())
     }
 
-    /// The store whose data `tikv-ctl` opens at a path without a store ID, such as
-    /// `/tidb-data/tikv-20160`: the only one on the host or with the port in the path, or else the
-    /// only stopped one that has data.
+    /// Finds the store whose data `tikv-ctl` opens at a path that has no store ID in it, such as
+    /// `/tidb-data/tikv-20160`.
     ///
     /// # Errors
     /// No store or more than one fits.
     pub fn store_in_directory(&self, hosts: &HostSelector, path: &str) -> Result<StoreId, Refusal> {
         let mut services = self.services_on(hosts)?;
         services.retain(|service| service.role == TiupRole::Tikv);
-        // A directory in the path may be named like a unit, such as `tikv-20160`.
+        // If a directory in the path is named like a unit, such as `tikv-20160`, it means that
+        // unit.
         let is_named = |service: &Service<'_>| path.split('/').any(|part| part == service.unit());
         if services.iter().any(is_named) {
             services.retain(is_named);
         }
 
         let mut stores: Vec<&Store> = services.iter().filter_map(|service| service.store).collect();
+        // Among several stores, guess the one that `tikv-ctl` can open: stopped, and with data.
         if stores.len() > 1 {
             stores.retain(|store| !store.has_process() && !store.finds_no_data());
         }
@@ -236,7 +244,8 @@ impl Cluster {
             ServiceVerb::Stop => service.is_running,
             ServiceVerb::Restart => true,
         };
-        // If the verb changes no unit, all are kept, so that there is still a command to check.
+        // So narrow the command to the units that it changes. If it changes none, keep them all:
+        // the resulting command then gets the usual answer, such as that the store already runs.
         if services.iter().any(is_changed) {
             services.retain(is_changed);
         }
@@ -244,15 +253,10 @@ impl Cluster {
 
         let store_ids: Vec<_> =
             services.iter().filter_map(|service| service.store).map(Store::id).collect();
-        // For PD and TiDB, TiUP does no more than to run the same `systemctl`.
-        if store_ids.is_empty() {
-            let action = match verb {
-                ServiceVerb::Start => TiupAction::Start,
-                ServiceVerb::Stop => TiupAction::Stop,
-                ServiceVerb::Restart => TiupAction::Restart,
-            };
-            return Ok(action
-                .on(NodeSelector::At(services.into_iter().map(|service| service.id).collect())));
+        let is_for_pd_or_tidb = store_ids.is_empty();
+        if is_for_pd_or_tidb {
+            let node_ids = services.into_iter().map(|service| service.id).collect();
+            return Ok(equivalent_tiup_action(verb).on(NodeSelector::At(node_ids)));
         }
         let is_running = services.iter().any(|service| service.is_running);
         Ok(match verb {
@@ -276,6 +280,16 @@ impl Cluster {
 
     pub(super) fn set_mounted(&mut self, id: StoreId, is_mounted: bool) {
         self.stores.get_mut(&id).expect("the command was checked").unmounted = !is_mounted;
+    }
+}
+
+/// The TiUP action with the same effect on PD or TiDB as a verb of `systemctl`. For those nodes,
+/// TiUP does no more than to run that `systemctl`.
+fn equivalent_tiup_action(verb: ServiceVerb) -> TiupAction {
+    match verb {
+        ServiceVerb::Start => TiupAction::Start,
+        ServiceVerb::Stop => TiupAction::Stop,
+        ServiceVerb::Restart => TiupAction::Restart,
     }
 }
 

@@ -18,8 +18,8 @@ impl Cluster {
         self.known_leaderless().chain(std::iter::once_with(|| self.forgotten_regions()).flatten())
     }
 
-    /// The Regions whose keys neither PD nor a running store knows. Each is taken from the disk
-    /// with the newest version, or from the setup if all its disks are lost.
+    /// The Regions for the key ranges that neither PD nor any running store knows. They are
+    /// reconstructed from the stores' disks, or from the setup if all their disks are lost.
     fn forgotten_regions(&self) -> Vec<Arc<Region>> {
         let known =
             self.pd.regions().map(|info| &info.region).chain(self.regions_on_running_stores());
@@ -28,7 +28,7 @@ impl Cluster {
             return Vec::new();
         }
 
-        // Fill the gaps with the newest Regions first.
+        // List the candidates from newest to oldest: those on disks by version, then the setup's.
         let mut regions = newest_regions(&self.stores);
         regions.stable_sort_by_key(|region| std::cmp::Reverse(region.epoch.version));
         regions.extend(
@@ -83,6 +83,8 @@ impl Cluster {
 fn fill_gaps(gaps: &mut Vec<(Key, Key)>, region: &Region) -> bool {
     // An empty end is unbounded.
     let is_before = |key: &Key, end: &Key| end.is_empty() || key < end;
+    // `gaps[first..past_last]` overlap the Region: they end after its start, and begin before its
+    // end.
     let first = gaps.partition_point(|(_, end)| !is_before(&region.start, end));
     let past_last = gaps.partition_point(|(start, _)| is_before(start, &region.end));
     if first >= past_last {

@@ -145,7 +145,8 @@ impl Cluster {
         Ok(cluster)
     }
 
-    /// Creates the stores of the setup, and writes their initial peers and tombstones to disk.
+    /// Creates the stores of the setup, and writes their initial peers and tombstones to disk. A
+    /// tombstone is the record that a destroyed peer leaves behind on its store.
     fn place_stores(&mut self, setup: &Setup) {
         for store in &setup.stores {
             self.place_store(&store.meta);
@@ -155,6 +156,8 @@ impl Cluster {
             self.ctx.checker.record_initial_region(&region.region);
             let committed = region.committed();
             let shared = Arc::new(region.region.clone());
+
+            // Each member gets a replica, unless the setup says that it is missing or destroyed.
             for peer in &region.region.peers {
                 let Some(store) = self.stores.get_mut(&peer.store) else { continue };
                 let has_replica = !region.missing.contains(&peer.store)
@@ -177,6 +180,7 @@ impl Cluster {
                 self.ctx.checker.record_acknowledged(shared.id, last, INIT_LOG_TERM);
             }
 
+            // The invariant checker also has to know the peers that were destroyed before the run.
             for (store, peer) in &region.tombstones {
                 if let Some(store) = self.stores.get_mut(store) {
                     store.place_tombstone(shared.clone(), *peer);
@@ -189,7 +193,8 @@ impl Cluster {
     /// Starts the stores that run at the beginning, with their heartbeats spread over time.
     fn start_stores(&mut self, setup: &Setup) {
         for store_setup in setup.stores.iter().filter(|store| store.running) {
-            // Draw in any case, so that one store's fixed offset does not shift the others.
+            // Draw a random offset even for a store that has a fixed one. Otherwise, fixing one
+            // store's offset would change the random numbers that all later stores get.
             let random_ms = self.ctx.prng.between(0, STORE_HEARTBEAT_MS - 1);
             let first_heartbeat_ms = store_setup.heartbeat_phase_ms.unwrap_or(random_ms);
             let store = self.stores.get_mut(&store_setup.meta.id).expect("it was just placed");
@@ -362,21 +367,23 @@ impl Cluster {
 
     /// Why this member of a Region will never answer; `None` if it can.
     pub fn dead_reason(&self, region: RegionId, peer: Peer) -> Option<DeadReason> {
-        let store = self.stores.get(&peer.store).filter(|store| store.is_running());
-        match (self.pd.stores().get(&peer.store), store) {
-            (None, _) => Some(DeadReason::StoreErased),
-            (Some(record), _) if record.state == StoreState::Tombstone => {
-                Some(DeadReason::StoreTombstone)
-            }
-            (Some(_), None) => Some(DeadReason::StoreStopped),
-            (Some(_), Some(store)) => match store.peer(region) {
-                Some(local) if local.id() == peer.id => None,
-                // An operator adds the member first. Its store creates the peer only when the
-                // leader's first message arrives.
-                Some(_) | None if self.is_under_operator(region) => None,
-                Some(_) | None => Some(DeadReason::NoPeerOnStore),
-            },
+        let Some(record) = self.pd.stores().get(&peer.store) else {
+            return Some(DeadReason::StoreErased);
+        };
+        if record.state == StoreState::Tombstone {
+            return Some(DeadReason::StoreTombstone);
         }
+        let Some(store) = self.stores.get(&peer.store).filter(|store| store.is_running()) else {
+            return Some(DeadReason::StoreStopped);
+        };
+
+        // While an operator runs, a missing peer may only be new: the operator adds the member
+        // first, and its store creates the peer when the leader's first message arrives.
+        let has_peer = store.peer(region).is_some_and(|local| local.id() == peer.id);
+        if has_peer || self.is_under_operator(region) {
+            return None;
+        }
+        Some(DeadReason::NoPeerOnStore)
     }
 
     /// Whether PD has an operator for the Region, and there is a leader to execute it.
@@ -390,28 +397,14 @@ impl Cluster {
     pub fn fingerprint(&self) -> u64 {
         let mut digest = self.ctx.trace;
         digest.add_number(self.ctx.now.0);
-        // A refused start or heartbeat is only logged, and changes nothing.
+        // The events that log a refused start or heartbeat do not affect the run, so they are not
+        // counted.
         digest.add_number((self.events().len() - self.logged_refusals) as u64);
         for store in self.stores.values() {
             store.digest(&mut |number| digest.add_number(number));
         }
         digest_pd(&self.pd, &mut digest);
-
-        for table in self.tidb.tables() {
-            digest.add_number(table.id.0);
-            digest.add_number(table.replica_count);
-            digest.add_number(table.held_replica_count.unwrap_or(u64::MAX));
-            digest.add_number(table.progress_bp << 1 | u64::from(table.available));
-            table.policy.iter().for_each(|policy| digest.add_bytes(policy.as_bytes()));
-        }
-        for policy in self.tidb.policies() {
-            digest.add_bytes(policy.name.as_bytes());
-            policy.options.iter().for_each(|(_, value)| digest.add_bytes(value.as_bytes()));
-        }
-        for dropped in self.tidb.dropped() {
-            digest.add_number(dropped.id.0 << 40 ^ dropped.at.0);
-        }
-
+        digest_tidb(&self.tidb, &mut digest);
         self.ctx.network.digest(&mut |number| digest.add_number(number));
         self.ctx.machines.digest(&mut |number| digest.add_number(number));
         self.clients.digest(&mut |number| digest.add_number(number));
@@ -495,10 +488,12 @@ impl Cluster {
     /// Checks the invariants that the events since the last check could have violated, and emits an
     /// event for each new violation.
     fn check_invariants(&mut self) {
+        // First update the checker's records and the Region sizes with the new events.
         for event in &self.ctx.events.all()[self.checked_events..] {
             self.ctx.checker.record_event(&event.kind);
             self.sizes.record_event(&event.kind);
-            // Once a recovery changes peers, the stores that do not report to it count as replaced.
+            // An unsafe recovery replaces the peers on all stores that do not take part in it. The
+            // checker learns which stores those are as soon as the recovery changes any peer.
             if let EventKind::RecoveryStage { stage, .. } = event.kind
                 && stage.changes_peers()
             {
@@ -638,6 +633,12 @@ impl Cluster {
             Scheduled::Query(table) => self.handle_query_due(table),
         }
 
+        self.finish_item();
+    }
+
+    /// Does the follow-up work that the handler of an item has requested through the context. A
+    /// handler borrows only one store, and this work needs the clients or the whole cluster.
+    fn finish_item(&mut self) {
         // Clients write to whole tables, so they follow the splits and merges of regions.
         for region in std::mem::take(&mut self.ctx.split_off) {
             self.clients.add_region(&region, &mut self.ctx);
@@ -645,10 +646,11 @@ impl Cluster {
         for region in std::mem::take(&mut self.ctx.merged_away) {
             self.clients.remove_region(region);
         }
-        // These follow-ups need the whole cluster, which the handlers above cannot borrow.
+
         while let Some(region) = self.ctx.checker.next_split_brain_suspect() {
             self.check_split_brain(region);
         }
+        // A panic ends the store's process. No command has caused that stop.
         for store in std::mem::take(&mut self.ctx.panicked) {
             self.stop_store(store, None);
         }
@@ -696,10 +698,12 @@ impl Cluster {
         let from = envelope.from.store;
         let to = envelope.to.store;
         let network = &self.ctx.network;
-        // A message that a delay has held back at its sender is lost if that process has ended.
-        let is_lost =
-            |incarnation| network.incarnation(from) != incarnation || !network.is_running(from);
-        if !network.is_open(from, to) || envelope.sender_incarnation.is_some_and(is_lost) {
+        // A delayed message waits in its sender's process, and carries that process's incarnation
+        // (the number of its start). The message is lost if the sender has stopped or restarted.
+        let has_sender_ended = envelope.sender_incarnation.is_some_and(|incarnation| {
+            network.incarnation(from) != incarnation || !network.is_running(from)
+        });
+        if !network.is_open(from, to) || has_sender_ended {
             return;
         }
 
@@ -760,6 +764,25 @@ impl Cluster {
     }
 }
 
+/// Adds TiDB's tables, placement policies and dropped tables to a fingerprint. Shifts pack two
+/// values into one number, and `u64::MAX` stands for `None`.
+fn digest_tidb(tidb: &Tidb, digest: &mut Fingerprint) {
+    for table in tidb.tables() {
+        digest.add_number(table.id.0);
+        digest.add_number(table.replica_count);
+        digest.add_number(table.held_replica_count.unwrap_or(u64::MAX));
+        digest.add_number(table.progress_bp << 1 | u64::from(table.available));
+        table.policy.iter().for_each(|policy| digest.add_bytes(policy.as_bytes()));
+    }
+    for policy in tidb.policies() {
+        digest.add_bytes(policy.name.as_bytes());
+        policy.options.iter().for_each(|(_, value)| digest.add_bytes(value.as_bytes()));
+    }
+    for dropped in tidb.dropped() {
+        digest.add_number(dropped.id.0 << 40 ^ dropped.at.0);
+    }
+}
+
 /// Adds PD's state to a fingerprint: its configuration, recovery, stores, Regions and operators.
 /// Shifts pack two values into one number, and `u64::MAX` or 0 stands for `None`.
 fn digest_pd(pd: &Pd, digest: &mut Fingerprint) {
@@ -796,7 +819,7 @@ fn digest_pd(pd: &Pd, digest: &mut Fingerprint) {
 }
 
 /// The first ID that PD may allocate. It follows the next full thousand above the setup's IDs, so
-/// that new IDs are easy to recognize.
+/// that new IDs are easy to recognize: if the highest ID is 1234, PD begins with 2001.
 fn first_free_id(setup: &Setup) -> u64 {
     let stores = setup.stores.iter().map(|store| store.meta.id.0);
     let regions = setup.regions.iter().map(|region| region.region.id.0);

@@ -1,5 +1,8 @@
 //! The messages between the stores and PD. Each handler passes a store's request to PD, and
 //! schedules PD's response unless the link is cut. PD's own timer is driven from here too.
+//!
+//! An *incarnation* is one life of a store's process, from a start to a stop. A response is
+//! addressed to one, so that a restarted store ignores it.
 
 use std::borrow::Cow;
 
@@ -21,14 +24,14 @@ impl Cluster {
         let Some(leftover) = self.stores.get(&store).and_then(|store| store.peer(region)) else {
             return false;
         };
-        let others = leftover.region().peers.iter().filter(|peer| peer.id != leftover.id());
-        let in_service = others.filter(|peer| {
-            let record = self.pd.stores().get(&peer.store);
-            record.is_some_and(|record| record.state != StoreState::Tombstone)
-        });
-        let mut stores = in_service.filter_map(|peer| self.stores.get(&peer.store));
         let epoch = leftover.region().epoch;
-        stores.any(|other| other.is_running() && other.knows_removed(region, store, epoch))
+        let can_tell = |member: StoreId| {
+            let record = self.pd.stores().get(&member);
+            let is_in_service = record.is_some_and(|record| record.state != StoreState::Tombstone);
+            let Some(other) = self.stores.get(&member) else { return false };
+            is_in_service && other.is_running() && other.knows_removed(region, store, epoch)
+        };
+        leftover.region().peers.iter().any(|peer| peer.id != leftover.id() && can_tell(peer.store))
     }
 
     /// Passes a store heartbeat to PD, and sends the response to the process `incarnation`.
@@ -50,10 +53,13 @@ impl Cluster {
     fn log_refused_heartbeat(&mut self, store: StoreId) {
         let state = self.pd.stores().get(&store).map(|record| record.state);
         let is_tombstone = state == Some(StoreState::Tombstone);
-        if self.pd.is_serving() && (is_tombstone || state.is_none()) {
+        let is_unknown = state.is_none();
+        if self.pd.is_serving() && (is_tombstone || is_unknown) {
+            // The cause is the last change of PD's record of the store.
             let cause = self.ctx.events.latest(EventSubject::Record(store));
             self.ctx.emit(EventKind::StoreHeartbeatRefused { store, is_tombstone }, cause);
-            // The event changes nothing, so the run's fingerprint leaves it out.
+            // Count the event, so that the hash that compares runs can ignore it: it is only a log
+            // line, and does not affect the run.
             self.logged_refusals += 1;
         }
     }
@@ -128,7 +134,8 @@ impl Cluster {
 
     /// Lets PD do its periodic work, and reacts if PD has got a new leader in the process.
     pub(super) fn handle_pd_timer(&mut self) {
-        // The queue cannot cancel items, so a timer that an earlier one has replaced still fires.
+        // When the timer is moved to an earlier time, its old item stays in the event queue, which
+        // cannot cancel items. Ignore such an outdated item.
         if self.pd_due != Some(self.ctx.now) {
             return;
         }

@@ -1,5 +1,8 @@
 //! Copies a cluster. raft-rs cannot clone a node, so the copy starts from the same setup and
 //! replays the same commands at the same times.
+//!
+//! An *item* is an entry of the event queue, such as a message or a timer. The *fingerprint* is a
+//! hash that tells whether two runs are equal.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -58,7 +61,8 @@ impl Replay {
     /// Returns whether the copy has reached the original's state.
     pub fn catch_up(&mut self, copy: &mut Cluster, budget: &mut usize) -> bool {
         while let Some((time, commands)) = self.remaining.front() {
-            // Commands at time zero come before anything else that is due then.
+            // Run the copy up to the time of the next commands. At time zero it must not run at
+            // all, because the original executed those commands before it dispatched any item.
             if *time > Millis::ZERO && !copy.advance_bounded(*time, budget) {
                 return false;
             }
@@ -66,6 +70,7 @@ impl Replay {
                 copy.apply(command).expect("the original has carried it out");
             }
             self.remaining.pop_front();
+            // At the end of the replay, the copy has to be identical to the original.
             debug_assert!(!self.remaining.is_empty() || copy.fingerprint() == self.fingerprint);
         }
         true

@@ -21,13 +21,18 @@ impl Cluster {
         let other = rival.store();
         let rival_region = rival.region_id();
 
-        // Report each pair only once.
+        // Report each pair of Regions only once, whichever of the two is checked first.
         let checker = &mut self.ctx.checker;
-        if checker.split_brain.contains(&rival_region) || !checker.split_brain.insert(region) {
+        if checker.split_brain.contains(&rival_region) {
+            return;
+        }
+        let is_new = checker.split_brain.insert(region);
+        if !is_new {
             return;
         }
 
-        // The causes are the starts of both stores, and the forced change of members.
+        // The causes are the starts of both stores, and the forced change of members: an edit with
+        // `tikv-ctl`, or else an unsafe recovery.
         let events = &self.ctx.events;
         let forced = checker.last_edit(region).or(events.latest(EventSubject::Recovery));
         let started = [store, other].map(|store| events.latest(EventSubject::Process(store)));
@@ -38,17 +43,21 @@ impl Cluster {
     /// A leader of `region` and another leader for some of its keys, whose majorities have no store
     /// in common.
     fn rival_leaders(&self, region: RegionId) -> Option<[&PeerFsm; 2]> {
-        self.stores().filter_map(|store| store.peer(region)).find_map(|leader| {
-            let majority = self.following_majority(leader)?;
-            let is_disjoint =
-                |stores: Vec<StoreId>| stores.iter().all(|store| !majority.contains(store));
-            let elsewhere = self.stores().filter(|store| !majority.contains(&store.id()));
-            let rival = elsewhere.flat_map(Store::peers).find(|rival| {
-                rival.is_leader()
-                    && rival.region().overlaps(leader.region())
-                    && self.following_majority(rival).is_some_and(is_disjoint)
-            })?;
-            Some([leader, rival])
+        let mut peers = self.stores().filter_map(|store| store.peer(region));
+        peers.find_map(|peer| Some([peer, self.rival_of(peer)?]))
+    }
+
+    /// Another leader for some of the keys of `leader`, followed by a majority on entirely
+    /// different stores. `None` if there is none, or if `leader` does not lead a majority itself.
+    fn rival_of(&self, leader: &PeerFsm) -> Option<&PeerFsm> {
+        let majority = self.following_majority(leader)?;
+        let is_disjoint =
+            |stores: Vec<StoreId>| stores.iter().all(|store| !majority.contains(store));
+        let other_stores = self.stores().filter(|store| !majority.contains(&store.id()));
+        other_stores.flat_map(Store::peers).find(|rival| {
+            rival.is_leader()
+                && rival.region().overlaps(leader.region())
+                && self.following_majority(rival).is_some_and(is_disjoint)
         })
     }
 

@@ -1,6 +1,9 @@
 //! Starting and adding stores. A store registers with PD before it runs, and waits while it cannot
 //! reach PD. One whose disk is empty gets a new ID.
 //! TiKV: `src/server/raft_server.rs:MultiRaftServer::start`.
+//!
+//! A `cause` is the earlier event that a new event names as its reason. A store is *given up* once
+//! it was a Tombstone, or was left out of an unsafe recovery.
 
 use super::Cluster;
 use crate::base::ids::{EventId, StoreId};
@@ -82,9 +85,10 @@ impl Cluster {
             && network.latency_from_pd(id).is_some()
     }
 
-    /// After a command to start or add stores was refused, logs the error of each store that PD
-    /// would not accept, as its process would.
+    /// After a command to start or add stores was refused, emits an event for each store that PD
+    /// would not accept. It stands for the error that the real process logs before it exits.
     pub(super) fn log_refused_start(&mut self, command: &Command) {
+        // The refusal names only the first failing store, so check each store on its own.
         let mut results = Vec::new();
         if let Command::StartStores(stores) = command {
             results.extend(stores.iter().map(|id| (*id, self.check_start(&[*id]))));
@@ -94,12 +98,13 @@ impl Cluster {
 
         for (store, result) in results {
             let Err(error) = result else { continue };
-            if let Some(subject) = refusal_subject(&error) {
-                let cause = self.ctx.events.latest(subject);
-                self.ctx.emit(EventKind::StoreStartFailed { store, error: Box::new(error) }, cause);
-                // The event changes nothing, so the run's fingerprint leaves it out.
-                self.logged_refusals += 1;
-            }
+            // Only PD's refusals are logged. Their cause is the last change of that part of PD.
+            let Some(pd_state) = refusal_subject(&error) else { continue };
+            let cause = self.ctx.events.latest(pd_state);
+            self.ctx.emit(EventKind::StoreStartFailed { store, error: Box::new(error) }, cause);
+            // Count the event, so that the hash that compares runs can ignore it: it is only a log
+            // line, and does not affect the run.
+            self.logged_refusals += 1;
         }
     }
 
@@ -147,7 +152,8 @@ impl Cluster {
     pub(super) fn start_store(&mut self, id: StoreId, cause: EventId) {
         let reaches_pd = self.reaches_pd(id);
         let store = self.stores.get_mut(&id).expect("the command was checked");
-        // A store named twice starts once.
+        // A command may name a store twice. By the second time, the store has a process, or has
+        // started on an empty disk and been replaced by a new store.
         if store.has_process() || store.replaced_by().is_some() {
             return;
         }
@@ -159,9 +165,11 @@ impl Cluster {
             return self.start_on_empty_disk(id, cause);
         }
 
-        // A store that was left out of a recovery or made a Tombstone may still hold majorities
-        // that were replaced since. The invariant checker has to expect that.
-        if self.ctx.checker.given_up().contains(&id) || self.pd.once_tombstone().contains(&id) {
+        // An unsafe recovery may have rebuilt this store's Regions elsewhere while it was away. Its
+        // old peers can then elect a second leader, so warn the invariant checker of their return.
+        let was_given_up =
+            self.ctx.checker.given_up().contains(&id) || self.pd.once_tombstone().contains(&id);
+        if was_given_up {
             self.ctx.checker.record_return(id, store.regions_on_disk().into_iter());
         }
         self.register_and_start(id, cause);
@@ -178,6 +186,7 @@ impl Cluster {
             self.ctx.checker.record_disk_lost(old);
         }
 
+        // The new store takes over the machine's disk, address and labels.
         store.replace_by(new_id);
         self.ctx.disks.replace(old, new_id);
         let meta = StoreMeta { id: new_id, ..store.meta().clone() };
@@ -204,9 +213,10 @@ impl Cluster {
     /// Registers a store with PD and starts its peers, or fails the start if that is refused.
     fn register_and_start(&mut self, id: StoreId, cause: EventId) {
         let store = self.stores.get_mut(&id).expect("the caller knows it");
-        // In a restart of several stores, an earlier one may have registered the same address.
-        let voters = store.check_voters().map_err(Refusal::from);
-        if let Err(error) = self.pd.check_put_store(store.meta()).and(voters) {
+        // Check the store again. When several stores restart together, an earlier one may have
+        // registered the same address since the command was checked.
+        let voters_check = store.check_voters().map_err(Refusal::from);
+        if let Err(error) = self.pd.check_put_store(store.meta()).and(voters_check) {
             return self.fail_start(id, error, cause);
         }
 

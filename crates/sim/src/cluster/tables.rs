@@ -168,8 +168,8 @@ impl Cluster {
     }
 
     /// Asks Region leaders to split at `keys`, which are ascending, and returns how many splits
-    /// they accept. TiDB retries up to the time `until`, as long as no Region begins at a key: a
-    /// leader may be missing, or answer EpochNotMatch because another split came first.
+    /// they accept. Until the time `until`, TiDB retries each key at which no Region begins yet,
+    /// because a leader may be missing, or may answer EpochNotMatch after another split.
     /// client-go: `split_region.go:splitBatchRegionsReq`.
     pub(super) fn request_splits(&mut self, keys: Vec<Key>, cause: EventId, until: Millis) -> u64 {
         // Group the keys by Region, leaving out those at which a Region already begins.
@@ -186,6 +186,7 @@ impl Cluster {
             }
         }
 
+        // Send one request per Region.
         let mut splits = 0;
         for (region, keys) in by_region {
             if self.request_split_of(region, &keys, cause) {
@@ -292,9 +293,11 @@ impl Cluster {
         let dropped_at = self.ctx.events.latest(EventSubject::Table(table));
         let replicas = dropped.replica_count;
         let destroyed = self.ctx.emit(EventKind::TableDestroyed { table, replicas }, dropped_at);
-        // No replicas and no policy: this deletes both kinds of the table's rules.
-        self.pd.set_tiflash_rule(self.ctx.now, table, 0, destroyed);
-        self.apply_policy(table, None, destroyed);
+        // Delete the table's TiFlash rule, and the rules of its placement policy.
+        let tiflash_replicas = 0;
+        self.pd.set_tiflash_rule(self.ctx.now, table, tiflash_replicas, destroyed);
+        let policy = None;
+        self.apply_policy(table, policy, destroyed);
     }
 }
 

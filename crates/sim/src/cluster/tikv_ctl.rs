@@ -1,6 +1,9 @@
 //! The commands of `tikv-ctl` that change the disk of a stopped store. They bypass Raft, so its
 //! guarantees end for the Regions that they touch.
 //! TiKV: `cmd/tikv-ctl/src/executor.rs`, `src/server/debug.rs`.
+//!
+//! The *checker* verifies Raft's invariants during a run. It is told of each such edit, so that it
+//! does not report the consequences as bugs of the simulation.
 
 use std::sync::Arc;
 
@@ -24,7 +27,8 @@ impl Cluster {
         let changed = store.remove_fail_stores(request);
         changed.iter().for_each(|region| self.ctx.checker.record_edit(*region, cause));
 
-        // PD is not told. Mark the failed stores as replaced, so that no advice restarts them.
+        // tikv-ctl does not tell PD, so the checker records which failed stores still have a peer
+        // of a changed Region. Starting one of them again could give that Region a second leader.
         let failed = request.failed.iter().filter_map(|id| self.stores.get(id));
         for store in failed.filter(|store| !store.is_running()) {
             if changed.iter().any(|region| store.has_peer_on_disk(*region)) {
@@ -44,7 +48,8 @@ impl Cluster {
         let disk = self.open_disk(store)?;
         let lost =
             self.region_at_pd(lost)?.ok_or(refused(TikvCtlError::NothingToRecreate(lost)))?;
-        // PD takes all IDs from one counter: the Region gets the next, its peer the one after.
+        // PD takes store, Region and peer IDs from one counter, so the next store ID is simply the
+        // next free ID. The Region gets that one, and its peer the one after it.
         let id = self.pd.next_store_id().0;
         let new = Region {
             id: RegionId(id),
@@ -94,12 +99,13 @@ impl Cluster {
     ) -> Result<(), Refusal> {
         let refused = |fault| Err(Refusal::Disk { store, fault });
         let disk = self.open_disk(store)?;
-        let local_peer = |region: &Region| region.peer_on(store).map(|local_peer| local_peer.id);
+        let peer_id_on_store = |region: &Region| region.peer_on(store).map(|peer| peer.id);
         for &region in regions {
             // With `force`, tikv-ctl does not ask PD.
             let at_pd = if force { None } else { self.region_at_pd(region)? };
             match (disk.region_on_disk(region), at_pd) {
                 (_, None) if !force => return refused(TikvCtlError::NotInPd(region)),
+                // The disk has neither a replica of the Region nor a tombstone of one.
                 (None, _) if disk.tombstone_of(region).is_none() => {
                     return refused(TikvCtlError::NoLocalState { region, force });
                 }
@@ -107,7 +113,9 @@ impl Cluster {
                 (Some(on_disk), Some(at_pd)) if at_pd.epoch.conf_ver <= on_disk.epoch.conf_ver => {
                     return refused(TikvCtlError::SameMembers(region));
                 }
-                (Some(on_disk), Some(at_pd)) if local_peer(at_pd) == local_peer(on_disk) => {
+                (Some(on_disk), Some(at_pd))
+                    if peer_id_on_store(at_pd) == peer_id_on_store(on_disk) =>
+                {
                     return refused(TikvCtlError::StillMember(region));
                 }
                 _ => {}

@@ -364,11 +364,12 @@ impl<'a> Facts<'a> {
         self.peers.get(&peer).copied().unwrap_or_default()
     }
 
-    /// Whether a peer may be able to answer its leader: no known fact rules that out.
+    /// Whether a peer may be able to answer its leader: it is not known to be on a stopped store,
+    /// missing from its store, destroyed, or down.
     pub fn may_answer(&self, peer: Peer) -> bool {
         let facts = self.peer_facts(peer.id);
-        // Files only have the leader's list of down peers. Where the process is known, as in the
-        // simulation, it decides instead.
+        // Files do not show processes, so they rely on the leader's report that a peer is down.
+        // That report lags behind, so it is ignored where the state of the process is known.
         let knows_process =
             || self.stores.get(&peer.store).is_some_and(|store| store.process.is_some());
         let is_known_down = || facts.down_s.is_some() && !knows_process();
@@ -395,6 +396,7 @@ impl<'a> Facts<'a> {
             return &[];
         }
         let Region { start, end, .. } = facts.region;
+        // The tables are in key order: skip those that end before the Region starts.
         let first = self.tables.partition_point(|table| table.end <= *start);
         let rest = &self.tables[first..];
         // Most Regions lie in one table, so a linear scan is cheaper than a second binary search.
@@ -408,9 +410,13 @@ impl<'a> Facts<'a> {
         facts: &'s RegionFacts<'_>,
     ) -> impl Iterator<Item = &'s TableFacts> + Clone {
         self.tables_of(facts).iter().filter(|table| {
-            // Without a count, the table may want a replica unless the input lists all that do.
-            table.has_rows_in(facts.region)
-                && table.tiflash_replicas.map_or(!self.knows_tiflash, |count| count > 0)
+            // A table without a known count may want a replica, unless the input is known to list
+            // every table that does.
+            let may_want_replica = match table.tiflash_replicas {
+                Some(count) => count > 0,
+                None => !self.knows_tiflash,
+            };
+            table.has_rows_in(facts.region) && may_want_replica
         })
     }
 

@@ -268,8 +268,9 @@ impl Diagnosis {
             builders.into_iter().map(|(code, builder)| builder.finish(code)).collect();
         let unchecked = unchecked_subjects(cluster);
 
-        // Logs alone show the past, so they allow no verdict on the cluster's current state. Any
-        // answer of PD, TiUP's list of PD members, or TiDB's TiFlash status shows the present.
+        // Logs show only the past, so they allow no verdict on the cluster's current state. The
+        // input shows the present if it has an answer of PD (even "not bootstrapped"), TiUP's list
+        // of PD members, or TiDB's status of a TiFlash replica.
         let is_only_logs = cluster.is_pd_serving.is_none()
             && cluster.pd_members.is_none()
             && findings.iter().all(|finding| finding.code != Code::PdNotBootstrapped)
@@ -320,7 +321,8 @@ impl FindingBuilder {
             && self.regions.last() != Some(&facts.region.id)
         {
             self.regions.push(facts.region.id);
-            // The cases about TiFlash replicas name their tables themselves.
+            // All tables in the Region are affected, except by a TiFlash fault: that concerns only
+            // the tables that want a TiFlash replica, and `case.table` names those.
             if !matches!(case.code, Code::DeadLearner | Code::TiflashMissing) {
                 self.tables.extend(cluster.tables_of(facts).iter().map(|table| table.id));
             }
@@ -369,7 +371,8 @@ fn unchecked_subjects(cluster: &Facts<'_>) -> Vec<(CheckSubject, bool)> {
         unchecked.push((CheckSubject::Tiflash, has_tiflash));
     }
     if !cluster.knows_rules {
-        // Without `max-replicas`, few voters may be intended, or the result of a loss.
+        // Without the rules and `max-replicas`, a Region with fewer than three voters may be as
+        // configured, or may have lost some. The rules are essential to tell which.
         let has_few_voters = |facts: &RegionFacts<'_>| {
             let voters = facts.region.peers.iter().filter(|peer| peer.role != PeerRole::Learner);
             voters.count() < DEFAULT_MAX_REPLICAS

@@ -72,8 +72,9 @@ impl Facts<'_> {
         issues.stable_sort_by_key(listing_rank);
         issues.dedup();
 
-        // While a store has other issues, looking up its address is expected. The stores that ask
-        // are restarted one at a time, so only the first is reported.
+        // Failing lookups of a store's address are expected while that store has other issues, so
+        // they are reported last. Only the first is listed: the cure is to restart the asking
+        // stores, one at a time.
         if issues.is_empty() {
             issues.extend(first_failed_lookup);
         }

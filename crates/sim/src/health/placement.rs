@@ -72,10 +72,13 @@ impl<'a> RepairForecast<'a> {
         let is_down = |peer: &Peer| {
             !cluster.may_answer(*peer) || cluster.peer_facts(peer.id).down_s.is_some()
         };
+
+        // The outcome depends only on the rules and the members, so those form the cache key.
         let mut members: Vec<_> =
             region.peers.iter().map(|peer| (peer.store, peer.role, is_down(peer))).collect();
         members.stable_sort();
-        let cache_key = (cluster.rules.start_at(start).clone(), members);
+        let rules_start = cluster.rules.start_at(start).clone();
+        let cache_key = (rules_start, members);
 
         let outcome = cache.entry(cache_key).or_insert_with(|| {
             let down_peers: Vec<Peer> = region.peers.iter().copied().filter(is_down).collect();
@@ -93,12 +96,9 @@ impl<'a> RepairForecast<'a> {
 }
 
 /// Finds a location label that forces some stores to hold far more replicas than others, and
-/// returns it with those stores. If a label has as many values as the default rule has replicas,
-/// each value gets a replica of every Region, however few stores share that value.
+/// returns it with those stores. For example, with three replicas and three zones, each zone holds
+/// a replica of every Region. A zone with one store then loads it twice as much as a zone with two.
 pub fn crowded_stores<'a>(cluster: &'a Facts<'_>) -> Option<(&'a str, Vec<StoreId>)> {
-    /// Below this number of replicas, differences between stores are random.
-    const MIN_AVERAGE: u64 = 10;
-
     let rule = cluster.rules.all().iter().find(|rule| rule.is_default())?;
     for (depth, label) in rule.location_labels.iter().enumerate() {
         // Group the stores, with their Region counts, by their location down to this label.
@@ -110,19 +110,31 @@ pub fn crowded_stores<'a>(cluster: &'a Facts<'_>) -> Option<(&'a str, Vec<StoreI
                 .or_default()
                 .push((store.meta.id, store.region_count?));
         }
+        // Only with exactly one group per replica does every group get a replica of each Region.
         if groups.len() as u64 != rule.count {
             continue;
         }
 
-        // A store of a smaller group is crowded if it has 50% more than the largest one's average.
-        let largest = groups.values().max_by_key(|group| group.len())?;
-        let sum = largest.iter().fold(0_u64, |sum, (_, count)| sum.saturating_add(*count));
-        let average = (sum / largest.len() as u64).max(MIN_AVERAGE);
-        let smaller = groups.values().filter(|group| group.len() < largest.len()).flatten();
-        let crowded = smaller.filter(|(_, count)| count.saturating_sub(average) >= average / 2);
-        return Some((label, crowded.map(|(store, _)| *store).collect()));
+        return Some((label, overloaded_in_smaller_groups(&groups)?));
     }
     None
+}
+
+/// The stores that hold at least 50% more replicas than the average store of the largest group.
+/// `groups` has the stores of each location, with their Region counts. `None` if there is no group.
+fn overloaded_in_smaller_groups(
+    groups: &BTreeMap<Vec<&str>, Vec<(StoreId, u64)>>,
+) -> Option<Vec<StoreId>> {
+    /// Below this number of replicas, differences between stores are random.
+    const MIN_AVERAGE: u64 = 10;
+
+    let largest = groups.values().max_by_key(|group| group.len())?;
+    let sum = largest.iter().fold(0_u64, |sum, (_, count)| sum.saturating_add(*count));
+    let average = (sum / largest.len() as u64).max(MIN_AVERAGE);
+
+    let smaller = groups.values().filter(|group| group.len() < largest.len()).flatten();
+    let crowded = smaller.filter(|(_, count)| count.saturating_sub(average) >= average / 2);
+    Some(crowded.map(|(store, _)| *store).collect())
 }
 
 /// Builds a store record from which PD's rule checker draws the same conclusions as from the real

@@ -108,8 +108,8 @@ impl RecoveryObstacle {
 }
 
 impl RecoveryFacts {
-    /// Whether this recovery has given up a store that PD does not list. With `--auto-detect`, it
-    /// gives up all of them.
+    /// Whether this recovery has given up `store`, which PD does not list. A recovery that names no
+    /// stores ran with `--auto-detect`, and gives up every such store.
     pub fn has_removed(&self, store: StoreId) -> bool {
         self.stage != RecoveryStage::Idle
             && (self.named_stores.is_empty() || self.named_stores.contains(&store))
@@ -137,6 +137,14 @@ impl Facts<'_> {
             None => !self.stores.is_empty(),
         }
     }
+
+    /// Whether PD is known to have a record of a store. `pd-ctl store` leaves out Tombstones, so an
+    /// unlisted store counts if an earlier recovery named it: that made it a Tombstone.
+    fn has_pd_record(&self, id: StoreId) -> bool {
+        let is_listed =
+            self.stores.get(&id).is_some_and(|store| store.record != StoreRecordState::Missing);
+        is_listed || self.recovery.iter().any(|earlier| earlier.named_stores.contains(&id))
+    }
 }
 
 impl RecoveryAssessment {
@@ -155,26 +163,16 @@ impl RecoveryAssessment {
             steps: Vec::new(),
         };
 
-        // The obstacles depend on the actions, and the steps on everything else.
+        // Each field is derived from the earlier ones: the obstacles from the actions, and the
+        // commands from both. A command can only name stores that PD has a record of.
         let regions = cluster.regions.iter();
         recovery.actions =
             regions.map(|facts| recovery.action_for(cluster, facts.region)).collect();
         recovery.obstacles = recovery.find_obstacles(cluster);
 
-        // The command may only name stores that PD has a record of. `pd-ctl store` leaves out
-        // Tombstones, but a store that an earlier recovery has named had a record too.
-        let has_record = |id: &StoreId| {
-            let is_listed = cluster
-                .stores
-                .get(id)
-                .is_some_and(|store| store.record != StoreRecordState::Missing);
-            let was_named_earlier = || {
-                cluster.recovery.as_ref().is_some_and(|earlier| earlier.named_stores.contains(id))
-            };
-            is_listed || was_named_earlier()
-        };
         let given_up: BTreeSet<StoreId> = failed.iter().chain(&recovery.gone).copied().collect();
-        recovery.named_stores = given_up.into_iter().filter(has_record).collect();
+        recovery.named_stores =
+            given_up.into_iter().filter(|store| cluster.has_pd_record(*store)).collect();
 
         if recovery.is_needed() && recovery.obstacles.is_empty() && !cluster.is_recovering() {
             recovery.steps = recovery.plan_steps(cluster);
@@ -213,11 +211,13 @@ impl RecoveryAssessment {
         if has_majority(region, |peer| self.is_alive(peer.store)) {
             return RecoveryAction::None;
         }
+
+        // The majority is lost, so the outcome depends on the peers that could lead.
         let candidates = || region.peers.iter().filter(|peer| self.can_lead(cluster, **peer));
         if candidates().next().is_none() {
             RecoveryAction::CreateEmpty
-            // A witness votes, but has no data that it could serve.
         } else if candidates().all(|peer| cluster.peer_facts(peer.id).is_witness) {
+            // A witness votes, but has no data that it could serve.
             RecoveryAction::Fail
         } else {
             RecoveryAction::ForceLeader
@@ -241,26 +241,7 @@ impl RecoveryAssessment {
             obstacles.push(RecoveryObstacle::OfflineInDoubt { lost: lost.count(), stores });
         }
 
-        // Can a recovery produce a working cluster? An unknown store list or release is no obstacle
-        // here.
-        let has_tikv =
-            cluster.stores.is_empty() || self.remaining_stores(cluster, Engine::TiKv).count() > 0;
-        if is_needed && !has_tikv {
-            obstacles.push(RecoveryObstacle::NoTikvStore);
-        }
-        if self.loses_metadata(cluster) {
-            obstacles.push(RecoveryObstacle::MetadataLost);
-        }
-        let is_supported = cluster
-            .behaviors
-            .is_none_or(|behaviors| behaviors.online_recovery == OnlineRecovery::Staged);
-        if is_needed && !is_supported {
-            obstacles.push(RecoveryObstacle::NoRecovery);
-        }
-        let only_witnesses = self.regions_with_only_witnesses(cluster);
-        if !only_witnesses.is_empty() {
-            obstacles.push(RecoveryObstacle::OnlyWitnesses(only_witnesses));
-        }
+        obstacles.extend(self.obstacles_to_success(cluster));
 
         // Would the command give up a store that may be alive?
         if !suspect.still_up.is_empty() {
@@ -276,15 +257,43 @@ impl RecoveryAssessment {
         obstacles
     }
 
-    /// Finds the stores for which PD's data does not confirm that they are dead or alive, as this
-    /// recovery assumes.
+    /// The reasons why this recovery could not produce a working cluster, even if the right stores
+    /// are given up. An unknown store list or release gets the benefit of the doubt.
+    fn obstacles_to_success(&self, cluster: &Facts<'_>) -> Vec<RecoveryObstacle> {
+        let is_needed = self.is_needed();
+        let mut obstacles = Vec::new();
+
+        let may_have_tikv =
+            cluster.stores.is_empty() || self.remaining_stores(cluster, Engine::TiKv).count() > 0;
+        if is_needed && !may_have_tikv {
+            obstacles.push(RecoveryObstacle::NoTikvStore);
+        }
+        if self.loses_metadata(cluster) {
+            obstacles.push(RecoveryObstacle::MetadataLost);
+        }
+
+        let may_be_supported = cluster
+            .behaviors
+            .is_none_or(|behaviors| behaviors.online_recovery == OnlineRecovery::Staged);
+        if is_needed && !may_be_supported {
+            obstacles.push(RecoveryObstacle::NoRecovery);
+        }
+        let only_witnesses = self.regions_with_only_witnesses(cluster);
+        if !only_witnesses.is_empty() {
+            obstacles.push(RecoveryObstacle::OnlyWitnesses(only_witnesses));
+        }
+        obstacles
+    }
+
+    /// Finds the stores about which this recovery may be wrong: those that it keeps although they
+    /// may be dead, and those that it gives up although they may be alive.
     fn suspect_stores(&self, cluster: &Facts<'_>) -> SuspectStores {
         let mut suspect = SuspectStores::default();
         for (&id, store) in &cluster.stores {
             // An Offline store keeps its state when it dies, so only its heartbeats can tell.
             let is_offline = store.status() == Some(StoreStatus::Offline);
-            // A store that the recovery keeps must be alive, and one that it gives up must be dead.
-            if self.is_alive(id) {
+            let is_kept = self.is_alive(id);
+            if is_kept {
                 let is_surely_alive = store.is_connected == Some(true) && !store.is_destroyed;
                 if is_offline && !is_surely_alive {
                     suspect.offline_in_doubt.push(id);

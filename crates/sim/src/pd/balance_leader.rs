@@ -92,7 +92,8 @@ impl Pd {
                 && !store.is_disconnected(now)
         };
 
-        // The tolerance counts against a move on both sides, so that leaders do not bounce back.
+        // Score each store as a source with `TOLERANCE` leaders fewer, and as a target with that
+        // many more. Only a clear imbalance then causes a move, so leaders do not bounce back.
         let mut sources = Vec::new();
         let mut targets = Vec::new();
         for store in self.stores.values().filter(is_candidate) {
@@ -101,9 +102,11 @@ impl Pd {
             sources.push((store.leader_score(leaders.saturating_sub(TOLERANCE)), id));
             targets.push((store.leader_score(leaders + TOLERANCE), id));
         }
+
+        // Sources by descending score, targets by ascending score.
         sources.stable_sort_by_key(|(score, store)| (Reverse(*score), *store));
         targets.stable_sort_by_key(|target| *target);
-        // The evict-leader scheduler would move the leader away again.
+        // An evicted store is no target: the evict-leader scheduler would move the leader away.
         targets.retain(|(_, store)| !self.schedulers.evicts(*store));
 
         // A move is worthwhile only to a store with a lower score than the source's.

@@ -60,7 +60,8 @@ impl BalanceRegion {
         }
     }
 
-    /// Records a successful operator, if it was fast.
+    /// Records a successful operator that finished within `FAST_MS`, so that the scores go on
+    /// counting it as running for a while. Forgets those whose time is over.
     pub(super) fn record_success(&mut self, now: Millis, operator: &Operator) {
         self.fast_operators.retain(|(until, _)| now < *until);
         if now.since(operator.created_at) < FAST_MS {
@@ -157,7 +158,8 @@ impl Pd {
     /// suitable region. A store that became a Tombstone with peers may be a source, too.
     /// PD: `balanceRegionScheduler.Schedule`, `transferPeer`.
     fn region_to_move(&self, now: Millis) -> Option<(RegionId, Peer, StoreId)> {
-        // The region is not chosen yet, so ask the store limit for the largest possible size.
+        // Whether a store's limit allows adding or removing a peer now. The region is not chosen
+        // yet, so the limit is asked for the largest possible size.
         let is_within_limit = |scores: &StoreScores, load: StoreLimitType| {
             let engine = self.stores[&scores.store].meta.engine;
             self.limits.available_at(now, scores.store, engine, load, u64::MAX) <= now
@@ -168,6 +170,7 @@ impl Pd {
             is_up && is_within_limit(scores, StoreLimitType::Add)
         };
 
+        // Rank the stores by score. One that may not give up a peer now is left out altogether.
         let tolerated = self.tolerated_mib();
         let stores = self.stores.keys().map(|store| self.store_scores(now, *store, tolerated));
         let mut stores: Vec<StoreScores> =
@@ -176,7 +179,7 @@ impl Pd {
 
         // `stores` is sorted by descending score, so a source's targets are those after it.
         stores.iter().enumerate().find_map(|(index, from)| {
-            // The source has to hold more than the target afterwards, too.
+            // The target must score lower even with the margins, or the peer could bounce back.
             let is_worthwhile = |to: &&StoreScores| to.as_target < from.as_source;
             let lowest_first = stores[index + 1..].iter().rev();
             let targets = lowest_first.filter(can_receive).filter(is_worthwhile);
@@ -191,8 +194,9 @@ impl Pd {
         let score_with = |change_mib| {
             record.region_score(mib.checked_add_signed(change_mib).unwrap_or(mib), &self.config)
         };
-        // The margin handicaps a move on both sides, so that peers do not bounce back. Data that is
-        // being moved widens it, whether it comes to the store or leaves it.
+        // As a source the store is scored with `margin` MiB less, and as a target with that much
+        // more, so that only a clear imbalance causes a move. Running moves, in either direction,
+        // make its size uncertain and widen the margin.
         let moving_mib = self.moving_mib(now, store);
         let margin = INFLUENCE * moving_mib.abs() + tolerated_mib;
         StoreScores {
@@ -246,10 +250,10 @@ impl Pd {
         (mean_mib * scaled_peers / PEERS_PER_TOLERATED_REGION).cast_signed()
     }
 
-    /// The next region by id whose peer on `from` can move to one of `targets`, with that peer and
-    /// that target. Pending peers are tried first, then followers, leaders and learners. Once a
-    /// kind has a healthy region, PD tries no other. PD: `balance_region.go:{Schedule,
-    /// transferPeer}`.
+    /// Finds a region whose peer on `from` can move to one of `targets`, and returns it with that
+    /// peer and that target. Pending peers are tried first, then followers, leaders and learners.
+    /// PD stops at the first kind that has a movable region, even if no target suits that region.
+    /// PD: `balance_region.go:{Schedule, transferPeer}`.
     fn movable_peer(
         &self,
         from: StoreId,
@@ -266,27 +270,29 @@ impl Pd {
         let peers = after.chain(before).filter_map(|info| Some((info, info.region.peer_on(from)?)));
 
         for kind in MovablePeerKind::ALL {
-            let mut has_healthy = false;
+            let mut has_movable_region = false;
             let of_kind = peers.clone().filter(|(info, peer)| kind.includes(info, *peer));
             for (info, peer) in of_kind.take(TRIES) {
                 // A region with a pending peer is moved only in the round for pending peers.
                 if kind != MovablePeerKind::Pending && !info.pending_peers.is_empty() {
                     continue;
                 }
-                // A target is free if it has no peer of the region. Without one, the slow fit is
-                // needed only to learn whether the kind has a healthy region.
+                // Fitting a region to its rules is slow. Skip it if it can tell nothing new: a
+                // movable region is known already, and every target has a peer of this region.
                 let is_free = |to: &&StoreId| info.region.peer_on(**to).is_none();
-                let mut free = targets.iter().filter(is_free).peekable();
-                if has_healthy && free.peek().is_none() {
+                let mut free_targets = targets.iter().filter(is_free).peekable();
+                if has_movable_region && free_targets.peek().is_none() {
                     continue;
                 }
                 let Some(fit) = self.fit_of_movable(info) else { continue };
-                has_healthy = true;
-                if let Some(to) = free.find(|to| fit.can_replace(from, &self.stores[*to].meta)) {
+                has_movable_region = true;
+                if let Some(to) =
+                    free_targets.find(|to| fit.can_replace(from, &self.stores[*to].meta))
+                {
                     return Some((info.id(), peer, *to));
                 }
             }
-            if has_healthy {
+            if has_movable_region {
                 return None;
             }
         }

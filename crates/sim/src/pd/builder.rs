@@ -44,8 +44,9 @@ impl MemberDiff {
         difference
     }
 
-    /// Whether no joint consensus is needed: there is at most one change, which neither demotes nor
-    /// leaves a single peer behind (pd#4411).
+    /// Whether the difference can be applied without joint consensus: it is at most one change, is
+    /// no demotion, and is not the removal that leaves only one peer (pd#4411). `target_size` is
+    /// the number of members afterwards.
     fn is_simple(&self, target_size: usize) -> bool {
         let changes = self.add.len() + self.remove.len() + self.promote.len();
         changes <= 1 && self.demote.is_empty() && !(self.remove.len() == 1 && target_size == 1)
@@ -156,23 +157,10 @@ impl Builder<'_> {
         best.map(|peer| peer.store)
     }
 
-    /// Builds the steps for at most one change of membership; `None` if no peer can lead. The
-    /// leader hands over before it is removed, and before a snapshot would have to come from a
-    /// store that is being drained.
+    /// Builds the steps for at most one change of membership; `None` if no peer can lead.
     /// PD: `buildStepsWithoutJointConsensus`.
     fn without_joint_consensus(&mut self, difference: &MemberDiff) -> Option<()> {
-        // First choose who leads during the change: not the peer that is added or removed.
-        let added = difference.add.first();
-        if let Some(changed) = added.or(difference.remove.first()) {
-            let members = self.info.region.peers.iter();
-            let candidates = members.filter(|peer| peer.id != changed.id && self.may_lead(peer));
-            let leader = candidates.min_by_key(|peer| {
-                let would_send_snapshot_while_draining =
-                    added.is_some() && !is_up(self.cluster, peer.store);
-                (would_send_snapshot_while_draining, peer.store != self.leader_store, peer.store)
-            });
-            self.transfer_leader(leader?.store);
-        }
+        self.transfer_leader_before_change(difference)?;
 
         // A new voter joins as a learner, so that it has no vote while it waits for its snapshot.
         for peer in &difference.add {
@@ -191,11 +179,34 @@ impl Builder<'_> {
         Some(())
     }
 
+    /// Moves the leadership away first if the leader is to be removed, or if it would have to send
+    /// a new peer's snapshot from a store that is being drained. `None` if no peer can lead.
+    fn transfer_leader_before_change(&mut self, difference: &MemberDiff) -> Option<()> {
+        let added = difference.add.first();
+        let Some(changed) = added.or(difference.remove.first()) else {
+            // A promotion alone works under any leader.
+            return Some(());
+        };
+
+        // `false` sorts first, so the present leader stays unless it has one of these drawbacks.
+        let members = self.info.region.peers.iter();
+        let candidates = members.filter(|peer| peer.id != changed.id && self.may_lead(peer));
+        let leader = candidates.min_by_key(|peer| {
+            let would_send_snapshot_while_draining =
+                added.is_some() && !is_up(self.cluster, peer.store);
+            (would_send_snapshot_while_draining, peer.store != self.leader_store, peer.store)
+        });
+        self.transfer_leader(leader?.store);
+        Some(())
+    }
+
     /// Builds the steps for several changes: new members join as learners, all roles change in one
     /// joint configuration, and old members leave as learners. `None` if no peer can lead.
     /// PD: `buildStepsWithJointConsensus`.
     fn with_joint_consensus(&mut self, difference: MemberDiff) -> Option<()> {
         let MemberDiff { add, remove, mut promote, mut demote } = difference;
+
+        // A new voter joins as a learner, and is promoted in the joint configuration.
         for peer in &add {
             let learner = Peer { role: PeerRole::Learner, ..*peer };
             self.steps.push(OpStep::AddLearner(learner));
@@ -217,11 +228,11 @@ impl Builder<'_> {
             self.transfer_leader(next_leader);
         }
 
-        // If the leader is replaced by a new peer, the joint state is the only one in which both
-        // vote, so the transfer has to happen there.
+        // If the leader leaves and its successor is a new peer, the two are voters at the same time
+        // only in the joint state, so the transfer has to happen there.
         let transfers_in_joint = !has_voter(self.target, self.leader_store);
         if !promote.is_empty() || !demote.is_empty() {
-            // TiKV enters no joint state for a single change, so that there is none to leave.
+            // TiKV applies a single change directly, so there is then no joint state to leave.
             let is_joint = promote.len() + demote.len() > 1;
             self.steps
                 .push(OpStep::EnterJoint { promote: promote.clone(), demote: demote.clone() });

@@ -6,6 +6,7 @@
 //! logs at debug level; here the reason is returned as a `Blockage`, so that it can be shown.
 //! A "fit" assigns a region's members to its rules. `behaviors` tells how the simulated PD release
 //! acts where releases differ. A `rule_set_by` is the event that wrote a rule, shown as the cause.
+//! Reading a behavior records that it mattered, so conditions test the behavior last.
 
 use std::cmp::Reverse;
 
@@ -134,26 +135,28 @@ pub(super) fn check(cluster: &ClusterInfo<'_>, info: &RegionInfo) -> CheckResult
     let Some(fit) = fit(cluster.rules, cluster.stores, info) else {
         return CheckResult::Split(cluster.rules.split_keys(&info.region));
     };
-    // Custom rules may have left these keys to a placement policy that TiDB has since deleted.
-    // Every voter would count as an orphan.
+    // No rule here allows a leader, as when custom rules left these keys to a placement policy that
+    // TiDB has since deleted. Leave the region alone, or every voter would be removed as an orphan.
     if !fit.rule_fits.iter().any(|fit| fit.rule.role.allows_leader()) {
         return CheckResult::NothingToDo;
     }
 
-    let mut check =
+    let mut checker =
         RuleChecker { cluster, info, fit: &fit, blockages: Vec::new(), deferred_until: None };
-    if let Some(repair) = check.fix_orphans() {
+    if let Some(repair) = checker.fix_orphans() {
         return CheckResult::Repair(repair);
     }
     for rule_fit in &fit.rule_fits {
-        if let Some(repair) = check.fix_rule(rule_fit) {
+        if let Some(repair) = checker.fix_rule(rule_fit) {
             return CheckResult::Repair(repair);
         }
     }
-    match check.deferred_until {
+
+    // No repair is possible now. Report a wait for a store limit before any blockage.
+    match checker.deferred_until {
         Some(until) => CheckResult::Deferred(until),
-        None if check.blockages.is_empty() => CheckResult::NothingToDo,
-        None => CheckResult::Blocked(check.blockages),
+        None if checker.blockages.is_empty() => CheckResult::NothingToDo,
+        None => CheckResult::Blocked(checker.blockages),
     }
 }
 
@@ -169,8 +172,8 @@ enum FitHealth {
 }
 
 impl<'a> RuleChecker<'a> {
-    /// Removes an orphan, a member that no rule wants, once all other members are healthy. Until
-    /// then the last one is kept, since it may be the only copy that is alive.
+    /// The repair that removes an orphan, a member that no rule wants. While another member is
+    /// unhealthy, the last orphan is kept, since it may hold the only live copy of the data.
     /// PD: `fixOrphanPeers`.
     fn fix_orphans(&mut self) -> Option<Repair> {
         let first_orphan = *self.fit.orphans.first()?;
@@ -179,8 +182,8 @@ impl<'a> RuleChecker<'a> {
             FitHealth::Healthy => {
                 return self.remove_member(OperatorName::RemoveOrphanPeer, first_orphan);
             }
-            // A healthy orphan can save a copy: it takes the place of a member that is lost
-            // (pd#6831).
+            // A healthy orphan can take the place of a lost member, which saves copying the data.
+            // Only releases with `SurplusToo` do that (pd#6831).
             FitHealth::Pinned(lost) if self.is_lost(&lost) => {
                 if let Some(repair) = self.replace_with_orphan(lost)
                     && behaviors.is(OrphanRules::SurplusToo)
@@ -258,15 +261,17 @@ impl<'a> RuleChecker<'a> {
     /// Of two or more orphans, removes an unhealthy one even though the Region is not healthy.
     /// Later releases also remove a second healthy one.
     fn remove_surplus_orphan(&self) -> Option<Repair> {
-        // The checks are closures, so that a behavior is read only where it decides something.
+        // These are closures so that a behavior is read only where it decides something.
         let behaviors = self.cluster.behaviors;
         let counts_surplus = || behaviors.is(OrphanRules::SurplusToo);
+        // Whether this release removes a second healthy orphan: always, or if the region has more
+        // members than its rules want in all.
         let removes_healthy = || {
             let has_surplus = self.fit.extra_count(self.info.region.peers.len()) > 0;
             (has_surplus && counts_surplus()) || behaviors.is(SecondOrphan::Removed)
         };
 
-        let mut has_healthy = false;
+        let mut has_kept_healthy_orphan = false;
         for orphan in &self.fit.orphans {
             if self.is_unhealthy(orphan) {
                 // The same removal either way: only the operator's name depends on the release.
@@ -279,12 +284,12 @@ impl<'a> RuleChecker<'a> {
             }
             // One healthy orphan is kept: it can take the place of a lost member.
             // Of the others, one on a disconnected store goes first.
-            if has_healthy && removes_healthy() {
+            if has_kept_healthy_orphan && removes_healthy() {
                 let silent = self.fit.orphans.iter().find(|peer| self.is_on_silent_store(peer));
                 let surplus = *silent.unwrap_or(orphan);
                 return self.remove_member(OperatorName::RemoveOrphanPeer, surplus);
             }
-            has_healthy = true;
+            has_kept_healthy_orphan = true;
         }
         None
     }
@@ -297,14 +302,14 @@ impl<'a> RuleChecker<'a> {
             return self.add_rule_peer(rule_fit);
         }
         for peer in &rule_fit.peers {
-            // PD has no record of the store: it takes the member for neither down nor offline, and
-            // leaves it. After a `store remove-tombstone` this is how a dead member stays.
+            // If PD has no record of the store, the member counts as neither down nor offline and
+            // is left alone. That is how a dead member stays after `store remove-tombstone`.
             let Some(store) = self.store(peer) else {
                 continue;
             };
             let is_down = self.info.is_down(peer.id);
-            // The leader does not hear from the peer, and PD has not heard from its store for 30
-            // minutes. Either alone is not enough: the data would be copied for a short restart.
+            // Replace a down peer only once its store has also been silent for 30 minutes, so that
+            // a short restart does not cause the data to be copied.
             if is_down && store.is_down(self.cluster.now) {
                 return self.replace_member(OperatorName::ReplaceRuleDownPeer, rule_fit, *peer);
             }
@@ -315,13 +320,15 @@ impl<'a> RuleChecker<'a> {
                 }
                 return self.replace_member(OperatorName::ReplaceRuleOfflinePeer, rule_fit, *peer);
             }
-            // The store is up, but has no such peer, as after unsafe recovery has destroyed a
-            // TiFlash learner. PD waits for the store to go down, which it does not.
+            // The peer is down although its store is Up, as after unsafe recovery has destroyed a
+            // TiFlash learner. PD waits for the store to go down too, which never happens.
             if is_down && store.status(self.cluster.now) == StoreStatus::Up {
                 let why = BlockedReason::PeerDownStoreUp;
                 self.blockages.push(Blockage { peer: *peer, why, rule_set_by: None });
             }
         }
+
+        // All members are there and stay: fix their roles, and then their locations.
         match rule_fit.different_role.first() {
             Some(peer) => self.fix_role(rule_fit, *peer),
             None => self.improve_location(rule_fit),
@@ -358,6 +365,8 @@ impl<'a> RuleChecker<'a> {
             let change = Change::Add { store, role: rule.role.peer_role() };
             return self.buildable_repair(OperatorName::AddRulePeer, change, rule.set_by);
         }
+        // No store can take a new peer now. Move another rule's member instead, so that its store
+        // becomes free for this rule.
         if let Some((other, peer)) = self.member_of_other_rule(rule_fit)
             && self.cluster.behaviors.is(RuleSwap::Swaps)
         {
@@ -367,7 +376,8 @@ impl<'a> RuleChecker<'a> {
             return self.wait_until(until);
         }
 
-        // A blockage needs a peer, and the missing one has none: use an orphan, else the leader.
+        // A blockage is shown on a peer. The missing member has none, so an orphan stands in for
+        // it, or else the leader.
         let orphan = self.fit.orphans.first().copied();
         if let Some(peer) = orphan.or(self.info.leader) {
             let why = BlockedReason::NoStoreToAdd;
@@ -376,8 +386,9 @@ impl<'a> RuleChecker<'a> {
         None
     }
 
-    /// A member that suits `rule_fit`'s rule but counts for another, satisfied rule, with that
-    /// rule. Replacing it there may be possible where adding a member here is not (pd#7185).
+    /// Finds a member whose store suits `rule_fit`'s rule, but which counts for another, satisfied
+    /// rule. Returns that other rule's fit and the member. Moving the member elsewhere frees its
+    /// store for `rule_fit`'s rule (pd#7185).
     fn member_of_other_rule(&self, rule_fit: &RuleFit<'_>) -> Option<(&'a RuleFit<'a>, Peer)> {
         for peer in &self.info.region.peers {
             let suits = self.store(peer).is_some_and(|store| rule_fit.rule.admits(&store.meta));
@@ -401,8 +412,9 @@ impl<'a> RuleChecker<'a> {
     ) -> Option<Repair> {
         let rule = rule_fit.rule;
         let mut other_stores = rule_fit.stores.clone();
-        // The new store is compared with the rule's other stores, or with the old one if there is
-        // no other. Releases that get stuck with a single replica drop the old store even then.
+        // The new store has to be isolated from the stores that stay, so leave out the old one.
+        // But the isolation filter accepts no store if the list is empty, so a rule's only store
+        // is kept. Releases that lack this exception cannot move a single replica.
         // PD: `SelectStoreToFix`.
         if other_stores.len() > 1 || self.cluster.behaviors.is(SingleReplica::Stuck) {
             other_stores.retain(|store| store.id != old.store);
@@ -468,30 +480,8 @@ impl<'a> RuleChecker<'a> {
         if rule.location_labels.is_empty() {
             return None;
         }
-
-        // Of equally close members, prefer one whose store limit allows a removal, then the one on
-        // the fullest store.
-        let ClusterInfo { now, limits, stores, rules, .. } = *self.cluster;
-        let size = self.info.approximate_size_mib;
-        let least_isolated = rule_fit.stores.iter().min_by_key(|store| {
-            let removable_at =
-                limits.available_at(now, store.id, store.engine, StoreLimitType::Remove, size);
-            let distance = distinct_score(store, rule, &rule_fit.stores);
-            let score = self.cluster.region_score(&stores[&store.id]);
-            (distance, now < removable_at, Reverse(score), store.id)
-        });
-        let least_isolated = *least_isolated?;
-
-        // The new store is compared with the members of the same engine, under rules of this role.
-        let rules = rules.for_region(&self.info.region)?;
-        let is_comparable = |store: &&StoreMeta| {
-            let mut same_role = rules.iter().filter(|other| other.role == rule.role);
-            store.engine == least_isolated.engine
-                && store.id != least_isolated.id
-                && same_role.any(|other| other.admits(store))
-        };
-        let members = self.info.region.peers.iter().filter_map(|peer| self.store(peer));
-        let other_stores: Vec<_> = members.map(|store| &store.meta).filter(is_comparable).collect();
+        let least_isolated = self.least_isolated_store(rule_fit)?;
+        let other_stores = self.stores_to_keep_apart(rule_fit, least_isolated)?;
         // The new store must be strictly better isolated than the old one.
         let min_distance = 1 + distinct_score(least_isolated, rule, &other_stores);
 
@@ -504,6 +494,39 @@ impl<'a> RuleChecker<'a> {
             StoreChoice::Deferred(until) => self.wait_until(until),
             StoreChoice::Nowhere => None,
         }
+    }
+
+    /// The store of the rule's member that is closest to the others, by location labels. Of equally
+    /// close ones it prefers a store whose limit allows a removal now, then the fullest.
+    fn least_isolated_store<'f>(&self, rule_fit: &RuleFit<'f>) -> Option<&'f StoreMeta> {
+        let ClusterInfo { now, limits, stores, .. } = *self.cluster;
+        let size = self.info.approximate_size_mib;
+        rule_fit.stores.iter().copied().min_by_key(|store| {
+            let removable_at =
+                limits.available_at(now, store.id, store.engine, StoreLimitType::Remove, size);
+            let distance = distinct_score(store, rule_fit.rule, &rule_fit.stores);
+            let score = self.cluster.region_score(&stores[&store.id]);
+            (distance, now < removable_at, Reverse(score), store.id)
+        })
+    }
+
+    /// The stores from which a replacement for the member on `old` should be far away: those of the
+    /// other members with the same engine that suit a rule of the same role as `rule_fit`'s.
+    /// `None` if no list of rules covers the region.
+    fn stores_to_keep_apart(
+        &self,
+        rule_fit: &RuleFit<'_>,
+        old: &StoreMeta,
+    ) -> Option<Vec<&'a StoreMeta>> {
+        let rules = self.cluster.rules.for_region(&self.info.region)?;
+        let is_comparable = |store: &&StoreMeta| {
+            let mut same_role = rules.iter().filter(|other| other.role == rule_fit.rule.role);
+            store.engine == old.engine
+                && store.id != old.id
+                && same_role.any(|other| other.admits(store))
+        };
+        let members = self.info.region.peers.iter().filter_map(|peer| self.store(peer));
+        Some(members.map(|store| &store.meta).filter(is_comparable).collect())
     }
 
     /// Notes that a store limit delays a repair until `until`. There is no repair now.

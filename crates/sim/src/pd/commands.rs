@@ -343,7 +343,7 @@ impl Pd {
                 let change = Change::Replace { old, store: to, role: old.role };
                 (region, OperatorName::AdminMovePeer, change)
             }
-            // These two change no members of one region, and so build their operators themselves.
+            // These two are not a `Change` of one region's members, and have their own functions.
             AddOperator::TransferLeader { region, store } => {
                 return self.transfer_leader(now, region, store, cause, events);
             }
@@ -395,7 +395,8 @@ impl Pd {
         let info = self.region_info(region)?;
         let peer = self.member(region, from)?;
         self.check_target(now, to, peer.role)?;
-        // The target store must have no other peer of the region.
+        // The target store must have no other peer of the region. A move from a store to itself is
+        // not refused here: the peer there is the one that is replaced.
         if to != from
             && let Some(there) = info.region.peer_on(to)
         {
@@ -423,6 +424,7 @@ impl Pd {
             if build_steps(&self.cluster_info(now), info, change, placeholder_id).is_some() {
                 return Ok(());
             }
+            // With a leader and no joint state, building fails if no voter can lead afterwards.
             OperatorBuildError::NoVoterLeft
         };
         Err(Refusal::CannotBuild { region: info.id(), fault })
@@ -460,8 +462,9 @@ impl Pd {
         Err(Refusal::CannotBuild { region, fault })
     }
 
-    /// Checks that a user's operator may replace the region's running one: it replaces any but an
-    /// urgent one. Store limits do not apply to it. PD: `operator_controller.go:ExceedStoreLimit`.
+    /// Checks that a user's operator may replace the region's running one, which it may unless that
+    /// one is urgent too. Store limits are not checked, because they do not apply to a user's
+    /// operator. PD: `operator_controller.go:ExceedStoreLimit`.
     pub(super) fn check_replaceable(&self, info: &RegionInfo) -> Result<(), Refusal> {
         let running = self.operators.get(info.id());
         if running.is_some_and(|operator| operator.priority == Priority::Urgent) {

@@ -62,7 +62,8 @@ impl<'a> RegionFit<'a> {
     /// lowering the members' isolation. PD: `RegionFit.Replace`.
     pub(super) fn can_replace(&self, old: StoreId, new: &StoreMeta) -> bool {
         let Some(fit) = self.rule_on(old) else { return false };
-        // `new` has a member that counts in the same role already, so no location is added.
+        // If `new` already has a member in the same role, as in a leader transfer, the set of
+        // locations gains no store, and there is nothing to compare.
         if self.rule_on(new.id).is_some_and(|other| other.rule.role == fit.rule.role) {
             return true;
         }
@@ -220,7 +221,7 @@ impl<'a> FitCandidates<'a> {
             }
         }
 
-        // The last two rules are cheap enough to solve again.
+        // Memoize only where it pays: the last two rules are cheap enough to solve again.
         if rules.len() > 2 {
             solved.insert((rules.len(), free), best.clone());
         }
@@ -250,8 +251,9 @@ fn scores(choices: &[RuleChoice]) -> impl Iterator<Item = (u32, u32, u64)> {
 /// With more members PD's search would take too long here, so only the first combination is tried.
 const MAX_COMBINED_MEMBERS: u32 = 12;
 
-/// All subsets of the bit mask `members` with `count` bits, or with all if it has fewer. They
-/// ascend, so that those with the preferred members come first.
+/// All subsets of the bit mask `members` that have `count` bits, or just `members` if it has fewer.
+/// For example, 0b111 and 2 give 0b011, 0b101, 0b110. The order is ascending, so the subsets with
+/// the preferred members (the low bits) come first.
 fn combinations(members: u64, count: u64) -> impl Iterator<Item = u64> {
     let count = u32::try_from(count).unwrap_or(u32::MAX).min(members.count_ones());
     // The smallest subset: drop the highest bits.
@@ -262,7 +264,8 @@ fn combinations(members: u64, count: u64) -> impl Iterator<Item = u64> {
 
     // Trying every subset of many members would take too long, so they get only the first.
     let limit = if members.count_ones() <= MAX_COMBINED_MEMBERS { usize::MAX } else { 1 };
-    // The next larger number whose bits are all in `members`; it wraps to 0 after the last.
+    // `(set - members) & members` is the usual trick for the next larger subset of a bit mask. It
+    // wraps to 0 after the last.
     let next = move |set: &u64| Some(set.wrapping_sub(members) & members).filter(|set| *set != 0);
     let subsets = std::iter::successors(Some(first), next);
     subsets.filter(move |set| set.count_ones() == count).take(limit)

@@ -62,9 +62,10 @@ pub enum Hindrance {
     Checker,
 }
 
-/// Keeps one of these stores for each location at the rule's isolation level. PD checks that level
-/// only when it adds a peer, so peers may share a location if labels or the rule have changed
-/// since. A store without the label is always kept, as it may be anywhere.
+/// Keeps one of these stores for each location at the rule's isolation level, such as one per zone,
+/// so that the result counts the distinct locations. A store without the label is always kept, as
+/// it may be anywhere. (Peers can share a location because PD checks the level only when it adds a
+/// peer, and labels or rules may have changed since.)
 pub(crate) fn isolated_stores<'a>(
     rule: &Rule,
     stores: impl IntoIterator<Item = &'a StoreMeta>,
@@ -109,8 +110,8 @@ impl<'a> CheckerForecast<'a> {
             schedulers: &self.schedulers,
             config: &self.config,
         };
-        // Bound the loop: each peer is added or removed once, and may then change its role and its
-        // location, which makes three repairs.
+        // Bound the loop at three repairs for each present or wanted peer: one to add or remove it,
+        // one for its role, and one for its location.
         let rules = self.rules.at(&region.start);
         let wanted_peers: u64 = rules.iter().map(|rule| rule.count).sum();
         let max_repairs = 3 * (region.peers.len() as u64 + wanted_peers);
@@ -120,27 +121,11 @@ impl<'a> CheckerForecast<'a> {
         info.down_peers = down.iter().map(|peer| (*peer, HOUR)).collect();
 
         for round in 0..max_repairs {
-            // The checker needs a leader: keep the last one, or else take a voter that is alive.
-            let stays = |leader: &Peer| info.region.peer(leader.id) == Some(*leader);
-            let can_lead = |peer: &Peer| peer.role != PeerRole::Learner && !info.is_down(peer.id);
-            let successor = || info.region.peers.iter().copied().find(can_lead);
-            info.leader = info.leader.filter(stays).or_else(successor);
-
-            // Apply the repair at once. A new peer gets an id above all real ones.
+            info.leader = working_leader(&info);
             let CheckResult::Repair(repair) = check(&cluster, &info) else { break };
+            // A new peer gets an id above all real ones.
             let new_peer = PeerId(u64::MAX - max_repairs + round);
-            let mut peers = members_after(&info, repair.change, new_peer);
-            if let Change::TransferLeader(to) = repair.change {
-                info.leader = info.region.peer_on(to);
-            }
-            // Every operator ends outside a joint state.
-            for peer in &mut peers {
-                peer.role = match peer.role {
-                    PeerRole::Voter | PeerRole::IncomingVoter => PeerRole::Voter,
-                    PeerRole::Learner | PeerRole::DemotingVoter => PeerRole::Learner,
-                };
-            }
-            Arc::make_mut(&mut info.region).peers = peers;
+            apply_change(&mut info, repair.change, new_peer);
         }
         info
     }
@@ -211,4 +196,30 @@ impl<'a> CheckerForecast<'a> {
         // A store passes every filter, so it is this release's checker that fails to use it.
         Hindrance::Checker
     }
+}
+
+/// The leader that the rule checker needs: the present one if it is still a member in the same
+/// role, or else the first voter that is not down.
+fn working_leader(info: &RegionInfo) -> Option<Peer> {
+    let stays = |leader: &Peer| info.region.peer(leader.id) == Some(*leader);
+    let can_lead = |peer: &Peer| peer.role != PeerRole::Learner && !info.is_down(peer.id);
+    info.leader.filter(stays).or_else(|| info.region.peers.iter().copied().find(can_lead))
+}
+
+/// Changes a Region as if the operator for `change` had finished. `new_peer` is the id of a peer
+/// that it adds.
+fn apply_change(info: &mut RegionInfo, change: Change, new_peer: PeerId) {
+    let mut peers = members_after(info, change, new_peer);
+    if let Change::TransferLeader(to) = change {
+        info.leader = info.region.peer_on(to);
+    }
+
+    // Every operator ends outside a joint state.
+    for peer in &mut peers {
+        peer.role = match peer.role {
+            PeerRole::Voter | PeerRole::IncomingVoter => PeerRole::Voter,
+            PeerRole::Learner | PeerRole::DemotingVoter => PeerRole::Learner,
+        };
+    }
+    Arc::make_mut(&mut info.region).peers = peers;
 }

@@ -64,7 +64,7 @@ impl Pd {
 
     /// Checks `pd-recover`: it needs an empty PD, and an `alloc_id` that covers all ids in use.
     pub(super) fn check_rebuild(&self, alloc_id: u64) -> Result<(), Refusal> {
-        // The highest id that has been allocated.
+        // `alloc_id` must be at least the highest id that has been allocated.
         let least = self.ids.peek() - 1;
         if self.storage.identity != Identity::New {
             Err(Refusal::Pd(PdError::AlreadyBootstrapped))
@@ -126,7 +126,7 @@ impl Pd {
     }
 
     /// Checks that a store can start against this PD, which may have another cluster's id. `empty`
-    /// says that the store has no data.
+    /// says that the store has no data: it would then bootstrap PD's new cluster, which is refused.
     ///
     /// # Errors
     /// The error with which tikv-server exits.

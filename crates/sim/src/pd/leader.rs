@@ -147,6 +147,8 @@ impl Pd {
 
     /// Whether a store has reported to the present leader. Until then, PD shows its disk as `0B`.
     pub fn has_heard(&self, store: StoreId) -> bool {
+        // `None` is less than any time. So under the first leader, which has no `elected_at`, every
+        // known store counts as heard.
         self.stores.get(&store).is_some_and(|record| record.last_heartbeat >= self.elected_at)
     }
 
@@ -175,7 +177,8 @@ impl Pd {
         if is_possible { Ok(()) } else { Err(Refusal::Pd(error)) }
     }
 
-    /// Puts PD into the leaderless state `next`. Running followers keep the Regions' leaders.
+    /// Puts PD into the leaderless state `next`, and records what the next election needs: its
+    /// cause, and the Regions' leaders, which running followers remember.
     pub(super) fn lose_leader(
         &mut self,
         now: Millis,
@@ -183,7 +186,7 @@ impl Pd {
         cause: EventId,
         events: &mut EventLog,
     ) {
-        // Only running members remember the Regions' leaders, as PD last served them.
+        // If all members have stopped, nobody remembers the Regions' leaders any more.
         if next == PdState::Stopped {
             self.inherited_leaders = SortedMap::new();
         } else if self.is_serving() {
@@ -191,11 +194,14 @@ impl Pd {
             self.inherited_leaders = leaders.collect();
         }
 
-        // The next election follows from the loss of the leader, or else from the start of PD.
-        self.election_cause = Some(cause);
-        if self.is_serving() {
-            self.election_cause = Some(events.emit(now, EventKind::PdLeaderLost, [cause]));
-        }
+        // The next election is caused by the loss of the leader. If PD had none, as when it starts,
+        // it is caused by the command itself.
+        let election_cause = if self.is_serving() {
+            events.emit(now, EventKind::PdLeaderLost, [cause])
+        } else {
+            cause
+        };
+        self.election_cause = Some(election_cause);
 
         self.state = next;
         self.is_synced = false;
@@ -270,23 +276,17 @@ impl Pd {
     /// the disks were lost.
     fn load_stores(&mut self, now: Millis, events: &mut EventLog) {
         if let Some(deleted_by) = self.storage.stores_deleted_by.take() {
-            for (store, record) in std::mem::take(&mut self.stores) {
-                // Only the simulator remembers this, to notice if such a store comes back.
-                if record.state == StoreState::Tombstone {
-                    self.once_tombstone.insert(store);
-                }
-                events.emit(now, EventKind::StoreForgotten(store), [deleted_by]);
-            }
-            self.storage.heartbeats.clear();
+            self.forget_stores(now, deleted_by, events);
         }
 
-        // What heartbeats had reported is gone; only the last persisted time remains. Some releases
-        // count a store's regions again only once a region heartbeat names the store.
+        // Some releases count a store's regions again only once a region heartbeat names the store.
         self.last_status.clear();
         self.uncounted = match self.behaviors.read() {
             StoreCounting::OnRegionHeartbeat => self.stores.keys().copied().collect(),
             StoreCounting::Continuous => SortedSet::new(),
         };
+
+        // What the stores' heartbeats had reported is gone, except for the last persisted time.
         for (store, record) in &mut self.stores {
             record.last_heartbeat = self.storage.heartbeats.get(store).copied();
             record.region_count = 0;
@@ -294,11 +294,24 @@ impl Pd {
         }
     }
 
+    /// Drops all store records, which the event `deleted_by` has removed from PD's storage.
+    fn forget_stores(&mut self, now: Millis, deleted_by: EventId, events: &mut EventLog) {
+        for (store, record) in std::mem::take(&mut self.stores) {
+            // The simulator remembers former Tombstones, to notice if one comes back. PD does not.
+            if record.state == StoreState::Tombstone {
+                self.once_tombstone.insert(store);
+            }
+            events.emit(now, EventKind::StoreForgotten(store), [deleted_by]);
+        }
+        self.storage.heartbeats.clear();
+    }
+
     /// Fills a new leader's region cache from storage, or from the last leader if it was in sync.
     fn load_regions(&mut self) {
         let old_cache = std::mem::take(&mut self.regions);
-        // Unsafe recovery clears the cache, not the storage: regions that it replaced come back.
-        // Whether a heartbeat with an older version may replace them depends on the release.
+        // Unsafe recovery clears the cache but not the storage, so the regions that it replaced are
+        // loaded again here. In some releases any heartbeat may replace such a loaded region; in
+        // the others, it makes PD refuse heartbeats with an older version.
         let replaceable = self.behaviors.is(StoredRegions::Replaceable);
         for region in self.storage.regions.values() {
             let info = match old_cache.get(region.id) {
@@ -366,6 +379,8 @@ impl Pd {
             PdState::NoMajority => u64::MAX - 1,
             PdState::ClusterIdMismatch => u64::MAX,
         });
+
+        // PD's members, identity and settings.
         self.members.digest(fold);
         fold(u64::from(self.storage.stores_deleted_by.is_some()));
         self.digest_identity(fold);
@@ -374,6 +389,7 @@ impl Pd {
         self.merge_checker.digest(&self.config, fold);
         fold(self.collecting.map_or(0, |collecting| 1 + collecting.since.0));
 
+        // The persisted regions, and the stores' records and heartbeats.
         fold(self.storage.regions.len() as u64);
         for region in self.storage.regions.values() {
             fold(region.epoch.version << 32 ^ region.epoch.conf_ver);

@@ -78,8 +78,9 @@ impl StoreLimits {
         now.after(missing.div_ceil(self.per_minute(store, engine, load)))
     }
 
-    /// Charges a store for one peer. If the bucket holds too little, nothing is charged: a user's
-    /// operator is not held back. PD: `storelimit.StoreRateLimit.Take`.
+    /// Takes the cost of one peer from a store's bucket. If the bucket holds too little, nothing is
+    /// taken; that happens for a user's operator, which starts regardless of the limit.
+    /// PD: `storelimit.StoreRateLimit.Take`.
     pub(super) fn charge(
         &mut self,
         now: Millis,

@@ -64,10 +64,13 @@ impl Pd {
         events: &mut EventLog,
     ) {
         let MemberQuestion { region, epoch, member, cause } = question;
+
+        // Asking `gave_up` also starts PD's wait for the store, so it is asked even during a halt.
         let has_record = self.stores.contains_key(&member.store);
         if has_record || !self.lost_stores.gave_up(member.store, now) || !self.may_patrol() {
             return;
         }
+
         let has_epoch = |info: &super::RegionInfo| info.region.epoch == epoch;
         let is_up_to_date = self.regions.get(region).is_some_and(has_epoch);
         let has_operator = self.operators.get(region).is_some();

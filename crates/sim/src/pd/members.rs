@@ -89,7 +89,7 @@ impl PdMembers {
         };
         let member = self.all().find(matches_key).ok_or(PdError::NoMemberToDelete(key))?;
         let others_running = self.running().filter(|other| *other != member).count();
-        // The same as: those that run are at most half of the members that remain.
+        // The others need a majority among themselves: with 3 members, both others must run.
         if 2 * others_running < self.all.len() {
             return Err(PdError::MemberNeeded(key));
         }
@@ -205,7 +205,7 @@ impl Pd {
     ) {
         let had_majority = self.members.has_majority();
         self.members.stopped.retain(|member| !members.contains(member));
-        // PD has a leader, or is electing one, already.
+        // With a majority, PD already has a leader or is electing one: nothing else changes.
         if had_majority {
             return;
         }

@@ -63,6 +63,7 @@ impl MergeChecker {
         if config.merge_schedule_limit != ScheduleConfig::default().merge_schedule_limit {
             fold(config.merge_schedule_limit);
         }
+        // The shift keeps the two numbers of each pair apart in one word.
         if config.max_merge_region_mib > 0 {
             fold(config.max_merge_region_mib << 40 ^ config.split_merge_interval_ms);
             self.split_at.iter().for_each(|(region, time)| fold(region.0 << 40 ^ time.0));
@@ -84,8 +85,9 @@ fn is_small(region: &RegionInfo, config: &ScheduleConfig) -> bool {
         && region.approximate_keys <= max_keys(config)
 }
 
-/// Whether the merge is worthwhile, by size and by keys: the target is not too large, and a split
-/// of the merged region would not leave a small part to be merged again.
+/// Whether the merge is worthwhile, by size and by keys. The target must not be too large. Also,
+/// TiKV splits a large result into parts, and the last part must not be small enough to be merged
+/// again: 200 MiB would become 96 + 96 + 8, and the 8 MiB would start the cycle anew.
 /// PD: `StoreConfig.{CheckRegionSize, CheckRegionKeys}`.
 fn fit_together(source: &RegionInfo, target: &RegionInfo, config: &ScheduleConfig) -> bool {
     // One test serves both measures: `per_mib` is 1 for sizes, and the keys in a MiB for keys.
@@ -165,8 +167,8 @@ impl Pd {
         self.push_operator(now, region, events)
     }
 
-    /// The smaller of the neighbours that `source` may merge into; of two equal ones, the next. A
-    /// neighbour that was split recently has to wait. `None` if waiting does not help.
+    /// Chooses the neighbour that `source` merges into: the smaller one, or on a tie the one after
+    /// it. `Later` if the suitable neighbours were split too recently; `None` if none is suitable.
     fn merge_target(&self, now: Millis, source: &RegionInfo) -> Option<MergeTarget> {
         let [before, after] = self.regions.neighbours(&source.region);
         let allowed = |target: &&RegionInfo| self.may_merge(now, source, target);

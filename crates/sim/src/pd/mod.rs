@@ -288,8 +288,8 @@ impl Pd {
             }
         };
 
-        // A heartbeat with a report is sent for unsafe recovery alone. PD does not take it for a
-        // sign of life.
+        // A heartbeat with a report is an extra one for unsafe recovery. PD updates the store's
+        // statistics and its time of last contact only from ordinary heartbeats.
         if heartbeat.report.is_none() {
             record.last_heartbeat = Some(now);
             record.region_count = heartbeat.region_count;
@@ -306,7 +306,7 @@ impl Pd {
         let (plan, cause) = self.recovery.on_store_heartbeat(now, store, heartbeat.report, env);
         self.after_recovery(now, events);
         let replication = self.replication.status().cloned();
-        // A plan that a test has injected goes only where the recovery has none.
+        // The recovery's plan takes precedence over one that a test has injected.
         let (plan, cause) = match plan {
             Some(_) => (plan, cause),
             None => self.injected.fetch(now, store, events),
@@ -340,6 +340,7 @@ impl Pd {
         // A deposed leader may still report, and a region that was merged away, too. PD compares
         // the epoch and the term, and keeps what is newer. PD: `region.go:PreCheckPutRegion`.
         let Some(change) = self.regions.put(RegionInfo::reported(heartbeat, now)) else {
+            // The heartbeat is stale. Announce only the first refusal, since the leader repeats it.
             if let Some(by) = self.regions.first_refusal(&reported) {
                 let election = events.latest(EventSubject::PdLeader);
                 events.emit(now, EventKind::HeartbeatRefused { region, by }, election);
@@ -347,7 +348,7 @@ impl Pd {
             return None;
         };
 
-        // A store that a region heartbeat names has its counts again (see `uncounted`).
+        // PD shows no Region counts for an `uncounted` store until a heartbeat names that store.
         self.uncounted.retain(|store| reported.peer_on(*store).is_none());
         if change.meta {
             self.storage.save_region(reported.clone(), &change.evicted);
@@ -363,10 +364,7 @@ impl Pd {
                 last_event = Some(events.emit(now, kind, election));
             }
             for peer in change.newly_down {
-                let mut causes = scheduling::member_history(events, region, peer);
-                causes.extend(events.latest(EventSubject::Leader(region)));
-                let causes = causes::latest_first(causes);
-                last_event = Some(events.emit(now, EventKind::PeerDown { region, peer }, causes));
+                last_event = Some(announce_down_peer(now, region, peer, events));
             }
             // A region that has changed may need a repair, or fit a neighbour that is to be merged.
             self.patrol.queue_check(now, region, last_event);
@@ -445,7 +443,8 @@ impl Pd {
         !self.is_scheduling_halted() && self.is_prepared()
     }
 
-    /// Starts unsafe recovery, and announces the new status of the failed stores.
+    /// Starts unsafe recovery. The failed stores become Tombstones: their new status is announced,
+    /// and their regions are queued for the rule checker.
     fn start_recovery(
         &mut self,
         now: Millis,
@@ -610,6 +609,15 @@ impl Pd {
     pub fn blockages(&self, region: RegionId) -> impl Iterator<Item = (Peer, BlockedReason)> {
         self.patrol.blockages(region).iter().map(|blockage| (blockage.peer, blockage.why))
     }
+}
+
+/// Emits the event that a region's leader reports `peer` as down. Its causes are the earlier events
+/// of that peer, and the leader's election.
+fn announce_down_peer(now: Millis, region: RegionId, peer: Peer, events: &mut EventLog) -> EventId {
+    let mut causes = scheduling::member_history(events, region, peer);
+    causes.extend(events.latest(EventSubject::Leader(region)));
+    let causes = causes::latest_first(causes);
+    events.emit(now, EventKind::PeerDown { region, peer }, causes)
 }
 
 /// PD's record of a store at the start of a run. A running store has just sent a heartbeat; a

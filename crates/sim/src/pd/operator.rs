@@ -173,8 +173,9 @@ impl Operator {
         }
     }
 
-    /// How many milliseconds it may take: the sum of what its steps may take.
+    /// How many milliseconds the operator may take: the sum of its steps' timeouts.
     pub fn timeout_ms(&self) -> u64 {
+        // The release in which an unsent removal times out has a shorter timeout of its own.
         if self.delivery == LostPeerRemoval::TimesOut {
             // PD 6.1.0 allows a second for every 10 MiB, and at least 10 s.
             // PD: `step.go:fastStepWaitDuration`.
@@ -245,8 +246,8 @@ impl Operator {
         stores: &StoreTable,
         source: DispatchSource,
     ) -> OperatorProgress {
-        // Nobody reports that a step is done: PD sees it in the region's members. Several steps may
-        // be done at once.
+        // No message reports that a step is done: PD infers it from the region's state. Several
+        // steps may have been done since the last look.
         while self.step().is_some_and(|step| step.is_finished(info)) {
             self.current_step += 1;
         }
@@ -257,8 +258,8 @@ impl Operator {
         if now.since(self.created_at) >= self.timeout_ms() {
             return OperatorProgress::Ended(OperatorEnd::Timeout);
         }
-        // After a change that the operator did not make, its steps may no longer lead to the goal.
-        // It is canceled, and the region is checked anew.
+        // After a change that the operator did not make, its steps may no longer lead to the goal,
+        // so it is canceled. As in PD, only a heartbeat triggers this check.
         let is_stale = !step.can_go_on(info, stores, now) || self.has_foreign_conf_change(info);
         if source == DispatchSource::Heartbeat && is_stale {
             return OperatorProgress::Ended(OperatorEnd::Canceled);
@@ -281,12 +282,12 @@ impl Operator {
 
     /// Whether members changed in a way that is not this operator's doing, or `conf_ver` went back.
     fn has_foreign_conf_change(&self, info: &RegionInfo) -> bool {
-        let steps = &self.steps[..self.steps.len().min(self.current_step + 1)];
-        // `conf_ver` grows by one for each member that changes. More than its own steps explain
-        // means that another change came between.
-        let explained: u64 = steps.iter().map(|step| step.conf_ver_changed(info)).sum();
-        let changes = info.epoch().conf_ver.checked_sub(self.epoch.conf_ver);
-        changes.is_none_or(|changes| changes > explained)
+        // `conf_ver` grows by one for each member that changes. If it has grown by more than the
+        // steps so far explain, something else has changed the members too.
+        let started_steps = &self.steps[..self.steps.len().min(self.current_step + 1)];
+        let explained: u64 = started_steps.iter().map(|step| step.conf_ver_changed(info)).sum();
+        let growth = info.epoch().conf_ver.checked_sub(self.epoch.conf_ver);
+        growth.is_none_or(|growth| growth > explained)
     }
 }
 

@@ -95,7 +95,8 @@ impl Patrol {
     /// Takes the regions to check at `now` off the queues, at most 128: dirty ones first, then
     /// waiting ones that are due, then parked ones if `may_schedule` allows another operator.
     pub(super) fn take_batch(&mut self, now: Millis, may_schedule: bool) -> SortedSet<RegionId> {
-        // Taken in one go: removing them one by one would shift thousands of entries each time.
+        // The dirty regions are taken in one call: removing them one by one would shift thousands
+        // of entries each time.
         let mut batch = self.dirty.take_first(PATROL_REGIONS);
         while batch.len() < PATROL_REGIONS
             && self.waiting.first().is_some_and(|(until, _)| *until <= now)
@@ -104,7 +105,7 @@ impl Patrol {
             self.waits_until.remove(&region);
             batch.insert(region);
         }
-        // These only wait for the number of operators to fall below its limit.
+        // Parked regions only wait for the number of operators to fall below its limit.
         while may_schedule
             && batch.len() < PATROL_REGIONS
             && let Some(region) = self.parked.pop_first()
@@ -114,10 +115,8 @@ impl Patrol {
 
         // The next patrol follows after one interval, if any work is left.
         self.not_before = now.after(PATROL_MS);
-        self.due = Some(self.not_before);
-        if self.dirty.is_empty() && self.parked.is_empty() {
-            self.due = None;
-        }
+        let has_work_left = !self.dirty.is_empty() || !self.parked.is_empty();
+        self.due = has_work_left.then_some(self.not_before);
         batch
     }
 

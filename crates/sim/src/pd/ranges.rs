@@ -80,20 +80,24 @@ impl Pd {
             return Err(Refusal::MergeInJointState);
         }
 
-        // A merge needs both regions on the same stores, so it must be possible to move the source
-        // there. New peers need no real id for this check. Every failure to create the operators
-        // gets the same refusal, `OperatorExists`.
-        let moved_members = matched_members(source, target, || PeerId(0));
-        if source.leader.is_none() || target.leader.is_none() {
-            return Err(Refusal::OperatorExists(source.id()));
-        }
-        if let Some(members) = moved_members
-            && steps_toward(&self.cluster_info(now), source, &members).is_none()
-        {
+        // PD gives one refusal, `OperatorExists`, for every failure to create the operators.
+        if !self.can_build_merge(now, source, target) {
             return Err(Refusal::OperatorExists(source.id()));
         }
         self.check_replaceable(source)?;
         self.check_replaceable(target)
+    }
+
+    /// Whether the operators of a merge can be built: both regions have a leader, and the source's
+    /// members are on the target's stores or can be moved there.
+    fn can_build_merge(&self, now: Millis, source: &RegionInfo, target: &RegionInfo) -> bool {
+        if source.leader.is_none() || target.leader.is_none() {
+            return false;
+        }
+        // The steps are discarded, so new peers need no real ids.
+        let moved_members = matched_members(source, target, || PeerId(0));
+        moved_members
+            .is_none_or(|members| steps_toward(&self.cluster_info(now), source, &members).is_some())
     }
 
     /// Carries out `operator add merge-region`, in place of the running operators of both regions.
@@ -124,6 +128,8 @@ impl Pd {
     ) {
         let info = |region| self.regions.get(region).expect("checked: it is in the cache");
         let (from, to) = (info(source), info(target));
+
+        // A source that is on the target's stores already needs no steps before the merge.
         let ids = &mut self.ids;
         let members = matched_members(from, to, || PeerId(ids.allocate()));
         let cluster = self.cluster_info(now);

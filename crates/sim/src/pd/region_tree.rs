@@ -94,8 +94,9 @@ impl RegionInfo {
     }
 }
 
-/// Regions made by unsafe recovery have version and conf_ver 1 and not the whole key range, which
-/// only the very first region of a cluster has. PD: `region.go:isRegionRecreated`.
+/// Whether unsafe recovery has created this region. Such a region has version 1 and conf_ver 1. So
+/// does a cluster's very first region, but that one covers all keys.
+/// PD: `region.go:isRegionRecreated`.
 fn is_recreated(region: &Region) -> bool {
     let first = RegionEpoch { version: 1, conf_ver: 1 };
     region.epoch == first && !(region.start.is_empty() && region.end.is_empty())
@@ -236,8 +237,8 @@ impl RegionTree {
     }
 
     /// Whether a report is older than `origin`, the same region in the cache (by version, conf_ver
-    /// or term), or than a region that it overlaps (by version only). Heartbeats may arrive late,
-    /// and a region that was split or merged away may still have a leader that does not know.
+    /// or term), or than a region that it overlaps (by version only). That happens if a heartbeat
+    /// arrives late, or if a leader has not learned that its region was split or merged away.
     fn is_stale(
         &self,
         info: &RegionInfo,
@@ -245,8 +246,8 @@ impl RegionTree {
         overlapped: &[RegionId],
     ) -> bool {
         let epoch = info.epoch();
-        // A region that was only loaded from storage may be `replaceable`: it then gives way to any
-        // leader's heartbeat.
+        // A cached region that is `replaceable` was only loaded from storage. It cannot refuse a
+        // leader's heartbeat, only another region that is being loaded (and so has no leader).
         let can_refuse = |cached: &RegionInfo| !cached.replaceable || info.leader.is_none();
         if let Some(origin) = origin
             && can_refuse(origin)
@@ -264,9 +265,9 @@ impl RegionTree {
         others.any(|other| can_refuse(other) && epoch.version < other.epoch().version)
     }
 
-    /// For a refused heartbeat, the newer overlapping region that caused the refusal, if PD has
-    /// only loaded that region from storage (it has no leader). Each such region is returned only
-    /// once, so that the refusal is emitted once.
+    /// Finds the cached region to blame for refusing the heartbeat of `reported`: one that overlaps
+    /// it, has a newer version, and was only loaded from storage (it has no leader). Each such
+    /// region is returned only the first time, so that the refusal is announced once.
     pub(super) fn first_refusal(&mut self, reported: &Region) -> Option<RegionId> {
         let is_in_the_way = |id: &RegionId| {
             let cached = &self.by_id[id];
@@ -296,7 +297,7 @@ impl RegionTree {
 
     /// Other regions whose range overlaps `region`.
     fn overlapped(&self, region: &Region) -> Vec<RegionId> {
-        // The usual heartbeat repeats a cached range, and cached ranges are disjoint.
+        // Fast path: most heartbeats repeat the cached range, which overlaps no other in the cache.
         if self.by_id.get(&region.id).is_some_and(|cached| {
             cached.region.start == region.start && cached.region.end == region.end
         }) {

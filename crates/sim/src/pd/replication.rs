@@ -123,8 +123,8 @@ impl Replication {
                 self.switch(now, DrState::SyncRecover, Vec::new(), vec![cause], ids, events);
             }
             ReplicationOption::Mode(ReplicationMode::DrAutoSync) => {}
-            // PD reads the key for each answer, without a new state. A store that has the state
-            // already keeps the old key. PD: `GetReplicationStatus`.
+            // PD puts the new key into its answers, but starts no new state. A store that already
+            // has the present state therefore keeps the old key. PD: `GetReplicationStatus`.
             ReplicationOption::LabelKey(key) => {
                 self.label_key.clone_from(key);
                 if let Some(status) = &mut self.status {
@@ -154,44 +154,51 @@ impl Replication {
         let Some(status) = self.status.clone() else { return };
         self.next_tick = now.after(TICK_MS);
 
+        let Some((state, available)) = self.next_state(now, &status, stores, regions) else {
+            return;
+        };
+
+        // The causes are the latest change of any store's record, and the previous switch.
+        let store_changes =
+            stores.keys().filter_map(|store| events.latest(EventSubject::Record(*store)));
+        let causes: Vec<EventId> = store_changes.max().into_iter().chain([status.cause]).collect();
+        self.switch(now, state, available, causes, ids, events);
+    }
+
+    /// The state to switch to from `status`, with the only stores that TiKV may send to in it (an
+    /// empty list means no restriction). `None` if the state stays.
+    fn next_state(
+        &mut self,
+        now: Millis,
+        status: &DrStatus,
+        stores: &StoreTable,
+        regions: &RegionTree,
+    ) -> Option<(DrState, Vec<StoreId>)> {
         let counts = self.count_stores(now, stores, regions);
         let can_sync = self.can_sync(&counts);
-        let primary_up = counts.primary_up.clone();
         let is_centre_lost = !can_sync && self.has_majority(&counts);
-        // The next state, with the stores that are available in it. The primary goes on alone only
-        // once all its stores know to which stores they may send (AsyncWait).
-        let next = match status.state {
+        let primary_up = counts.primary_up;
+        let have_stores_changed = status.available_stores != primary_up;
+        let is_confirmed = self.have_all_confirmed(&primary_up, status);
+
+        match status.state {
+            // The primary goes on alone (Async) only once all its stores have confirmed the list of
+            // stores that they may send to (AsyncWait). A changed list is announced again.
             DrState::Sync if is_centre_lost => Some((DrState::AsyncWait, primary_up)),
             DrState::AsyncWait if can_sync => Some((DrState::Sync, Vec::new())),
-            DrState::AsyncWait if status.available_stores != primary_up => {
-                Some((DrState::AsyncWait, primary_up))
-            }
-            DrState::AsyncWait if self.have_all_confirmed(&primary_up, &status) => {
-                Some((DrState::Async, primary_up))
-            }
+            DrState::AsyncWait if have_stores_changed => Some((DrState::AsyncWait, primary_up)),
+            DrState::AsyncWait if is_confirmed => Some((DrState::Async, primary_up)),
             DrState::Async if can_sync => Some((DrState::SyncRecover, Vec::new())),
-            DrState::Async
-                if status.available_stores != primary_up
-                    && self.have_all_confirmed(&primary_up, &status) =>
-            {
+            DrState::Async if have_stores_changed && is_confirmed => {
                 Some((DrState::Async, primary_up))
             }
             DrState::SyncRecover if is_centre_lost => Some((DrState::Async, primary_up)),
             // The second data centre is back, but lacks what was written meanwhile. The state is
             // Sync again once every region has reported that nothing is missing there.
-            DrState::SyncRecover if !is_centre_lost && self.has_recovered(regions) => {
+            DrState::SyncRecover if self.has_recovered(regions) => {
                 Some((DrState::Sync, Vec::new()))
             }
             DrState::Sync | DrState::AsyncWait | DrState::Async | DrState::SyncRecover => None,
-        };
-
-        if let Some((state, available)) = next {
-            // The causes are the latest change of any store's record, and the previous switch.
-            let store_changes =
-                stores.keys().filter_map(|store| events.latest(EventSubject::Record(*store)));
-            let causes: Vec<EventId> =
-                store_changes.max().into_iter().chain([status.cause]).collect();
-            self.switch(now, state, available, causes, ids, events);
         }
     }
 
@@ -245,7 +252,8 @@ impl Replication {
         counts
     }
 
-    /// Whether every region has a voter in each data centre.
+    /// Whether every region must still have a live voter in each data centre: each centre has a
+    /// store that is up, and has lost fewer stores than a region has replicas there.
     fn can_sync(&self, counts: &DrStoreCounts) -> bool {
         counts.primary_down < self.primary_replicas
             && counts.dr_down < self.dr_replicas

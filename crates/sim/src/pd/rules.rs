@@ -73,7 +73,7 @@ impl RuleSet {
     /// that written rules record as their origin. PD: `ruleConfigPatch`.
     pub(super) fn with_change(&self, change: &RuleChange, cause: Option<EventId>) -> RuleSet {
         let mut new = RuleSet { groups: self.groups(), ..self.clone() };
-        // Replaces the rule of the same name; a count of 0 only deletes it.
+        // Writes a rule into `group`, replacing the one of that name. A count of 0 only deletes.
         let write = |new: &mut RuleSet, group: &str, rule: &Rule| {
             let rule = Rule { group: RuleGroup::named(group), set_by: cause, ..rule.clone() };
             new.rules.retain(|existing| existing.name() != rule.name());
@@ -117,14 +117,19 @@ impl RuleSet {
             RuleChange::DeleteBundle(group) => new.delete_groups(|id| id == group),
         }
 
-        // A group with default settings needs no entry. Each rule carries a copy of its group.
-        new.groups.retain(|id, group| *group != RuleGroup::named(id));
-        for rule in &mut new.rules {
-            let group = new.groups.get(&rule.group.id).cloned();
-            Arc::make_mut(rule).group = group.unwrap_or_else(|| RuleGroup::named(&rule.group.id));
-        }
+        new.sync_groups();
         new.rebuild_ranges();
         new
+    }
+
+    /// Forgets the groups that have default settings, which need no entry, and updates the copy of
+    /// its group that each rule carries.
+    fn sync_groups(&mut self) {
+        self.groups.retain(|id, group| *group != RuleGroup::named(id));
+        for rule in &mut self.rules {
+            let group = self.groups.get(&rule.group.id).cloned();
+            Arc::make_mut(rule).group = group.unwrap_or_else(|| RuleGroup::named(&rule.group.id));
+        }
     }
 
     fn delete_groups(&mut self, is_deleted: impl Fn(&str) -> bool) {
@@ -132,12 +137,13 @@ impl RuleSet {
         self.groups.retain(|id, _| !is_deleted(id));
     }
 
-    /// The table that a written rule belongs to, if it has the name and range of one of TiDB's.
+    /// The table that a user's rule belongs to. It belongs to one only if it has the same name and
+    /// range as a rule that TiDB writes for that table.
     fn table_of(&self, rule: &Rule) -> Option<TableId> {
         // A table's range ends where the next table's begins, so the highest id has no range.
         let table = rule.start.table().filter(|table| table.0 < u64::MAX)?;
         let tiflash = Rule::tiflash(table, rule.count, None);
-        // TiDB's rules are the existing ones, and the TiFlash rule that the table may get.
+        // Look for that name among the existing rules, then in the table's possible TiFlash rule.
         let mut known = self.rules.iter().map(|existing| &**existing).chain([&tiflash]);
         let namesake = known.find(|known| known.name() == rule.name())?;
         let has_same_range = namesake.start == rule.start && namesake.end == rule.end;
@@ -261,7 +267,8 @@ impl RuleSet {
         edges.stable_sort();
         edges.dedup();
 
-        // Sweep over these keys, keeping the indexes of the active rules in order.
+        // Sweep over these keys in order. `active` holds the indexes of the rules in force, sorted:
+        // at each key, drop the rules that have ended and add those that start.
         let mut by_start: Vec<usize> = (0..rules.len()).collect();
         by_start.stable_sort_by_key(|index| &rules[*index].start);
         let mut by_start = by_start.into_iter().peekable();
@@ -290,6 +297,7 @@ fn sort_key(rule: &Rule) -> (u64, &str, u64, &str) {
 fn without_overridden<'a>(rules: impl Iterator<Item = &'a Arc<Rule>>) -> Vec<Arc<Rule>> {
     let mut applied: Vec<Arc<Rule>> = Vec::new();
     let mut group = None;
+    // The index in `applied` of the current group's first rule.
     let mut group_start = 0;
     for rule in rules {
         if group != Some(&rule.group.id) {

@@ -1,5 +1,5 @@
-//! The list of schedulers, and evict-leader. Users add that before they work on a store: it moves
-//! every leader off the store, and keeps new ones away.
+//! The list of schedulers, and the evict-leader scheduler. Users add evict-leader before they work
+//! on a store: it moves every leader off the store, and keeps new ones away.
 //! PD: `pkg/schedule/schedulers/evict_leader.go`, `tools/pd-ctl/pdctl/command/scheduler.go`.
 //!
 //! PD picks a region and its new leader at random; here they are the next by id, and the store with
@@ -131,7 +131,8 @@ impl Pd {
         names.into_iter().filter(|name| self.is_loaded(name))
     }
 
-    /// A new leader loads its schedulers only when it has heard of most Regions (pd#4707).
+    /// Whether PD's leader has loaded the scheduler `name`. A new leader loads the saved schedulers
+    /// only once most Regions have reported (pd#4707), but one added since then runs at once.
     /// PD: `coordinator.go:Run`.
     fn is_loaded(&self, name: &str) -> bool {
         self.is_prepared()

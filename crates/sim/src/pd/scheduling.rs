@@ -182,11 +182,11 @@ impl Pd {
             return None;
         };
 
-        // `replica-schedule-limit` does not hold back leaving a joint state, as that blocks every
-        // other change.
+        // Leaving a joint state is exempt from `replica-schedule-limit`, because that state blocks
+        // every other change of the region.
         let is_limited = !self.may_schedule() && !info.region.in_joint_state();
-        // At the limit, the region is parked until an operator ends. Under a limit of 0 that never
-        // happens, so it is checked all the same: splits and merges must go on.
+        // At the limit, the region is parked: it waits unchecked until an operator ends. With a
+        // limit of 0 it would wait forever, so it is still checked, for splits and merges.
         if is_limited && self.config.replica_schedule_limit > 0 {
             self.patrol.park(region);
             return None;
@@ -298,8 +298,9 @@ impl Pd {
         }
 
         let mut operator = Operator::new(info, plan.name, plan.brief, plan.steps, now, created);
-        // Old releases fail to send the operator when they charge a store without a record
-        // (pd#5279). `delivery` says what becomes of it.
+        // Removing a peer from a store without a record goes wrong in old releases: charging that
+        // store's limit fails, and the operator is not sent (pd#5279). `delivery` records how this
+        // release goes on with it.
         if let Some(Change::Remove(Peer { store, .. })) = plan.change
             && !self.stores.contains_key(&store)
             && !self.behaviors.is(LostPeerRemoval::AtOnce)
@@ -324,7 +325,8 @@ impl Pd {
                 repair_causes.extend(events.latest(EventSubject::Members(info.id())));
             }
         }
-        // Members on erased stores count for no rule, which may be why a rule has too few.
+        // A member on a store without a record counts for no rule. The loss of that record may be
+        // why a rule has too few members, so it is a cause too.
         let lost = info.region.peers.iter().filter(|peer| !self.stores.contains_key(&peer.store));
         repair_causes
             .extend(lost.filter_map(|peer| events.latest(EventSubject::Record(peer.store))));
@@ -379,16 +381,20 @@ impl Pd {
             self.patrol.set_reported(region, blockage);
         }
 
-        // The region's latest repair event has to name a blockage that still holds.
-        if reported.is_empty()
-            && let Some(blockage) = self.patrol.blockage_to_report(region)
-        {
-            let Blockage { peer, why, .. } = blockage;
-            let causes = member_history(events, region, peer);
-            let kind = EventKind::RepairBlocked { region, peer, why };
-            events.emit(now, kind, causes::latest_first(causes));
-            self.patrol.set_reported(region, blockage);
+        if reported.is_empty() {
+            self.report_remaining_blockage(now, region, events);
         }
+    }
+
+    /// Announces a known blockage again if the one that was announced last has gone, so that the
+    /// region's latest `RepairBlocked` event always names a blockage that still holds.
+    fn report_remaining_blockage(&mut self, now: Millis, region: RegionId, events: &mut EventLog) {
+        let Some(blockage) = self.patrol.blockage_to_report(region) else { return };
+        let Blockage { peer, why, .. } = blockage;
+        let causes = member_history(events, region, peer);
+        let kind = EventKind::RepairBlocked { region, peer, why };
+        events.emit(now, kind, causes::latest_first(causes));
+        self.patrol.set_reported(region, blockage);
     }
 }
 

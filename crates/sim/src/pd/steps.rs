@@ -96,14 +96,16 @@ fn write_roles(f: &mut fmt::Formatter<'_>, promote: &[Peer], demote: &[Peer]) ->
 /// PD: `slowNotifyInterval`, `fastNotifyInterval`.
 const PUSH_SLOW_MS: u64 = 5 * SECOND;
 const PUSH_FAST_MS: u64 = 2 * SECOND;
+/// How long a step that moves no data may take for each MiB of its region.
+const FAST_STEP_MS_PER_MIB: u64 = 600;
 
 impl OpStep {
     /// Whether the region, as PD knows it, shows the step done. PD: `step.go:IsFinish`.
     pub fn is_finished(&self, info: &RegionInfo) -> bool {
         match self {
             OpStep::AddLearner(peer) => {
-                // The learner has to have its data before it is promoted: as a voter it counts for
-                // the quorum, also while it lacks the log.
+                // The step lasts until the learner has its data. If it were promoted earlier, it
+                // would count for the quorum while it still lacks the log.
                 role_of(info, *peer) == Some(PeerRole::Learner) && !info.is_pending(peer.id)
             }
             OpStep::PromoteLearner(peer) => role_of(info, *peer) == Some(PeerRole::Voter),
@@ -121,8 +123,8 @@ impl OpStep {
                     && !info.region.in_joint_state()
             }
             OpStep::MergeRegion { to, is_passive, .. } => {
-                // The target's operator only sees its region grow. The source's ends with its
-                // region.
+                // The target's operator (the passive one) is done when its region's range has
+                // grown. The source's never is: it ends when its region disappears.
                 *is_passive && (info.region.start != to.start || info.region.end != to.end)
             }
             OpStep::SplitRegion { start, end, .. } => {
@@ -183,7 +185,8 @@ impl OpStep {
                 let Some(entered) = count_entered_joint(info, promote, demote) else {
                     return false;
                 };
-                // Either none of them has changed yet, or all: a joint state is entered as a whole.
+                // A joint state is entered atomically: none of these peers is in a joint role yet,
+                // or all are. And no other peer may be in one.
                 let is_whole = entered == 0 || entered == promote.len() + demote.len();
                 is_whole && count_joint_members(info) == entered
             }
@@ -230,17 +233,18 @@ impl OpStep {
         }
     }
 
-    /// How many milliseconds the step may take for a region of this size. In PD a step that moves
-    /// data gets 6 s a MiB and at least 10 min, and others 0.6 s a MiB and at least 1 min. A joint
-    /// change gets the latter for each of its members, and once more; a merge gets it ten times.
+    /// How many milliseconds the step may take for a region of this size, by PD's rules.
     pub fn timeout_ms(&self, size_mib: u64) -> u64 {
-        let fast = MINUTE.max(600 * size_mib);
+        // Only a new learner needs the region's data. All other steps are fast.
+        let slow = (10 * MINUTE).max(6 * SECOND * size_mib);
+        let fast = MINUTE.max(FAST_STEP_MS_PER_MIB * size_mib);
         match self {
+            OpStep::AddLearner(_) => slow,
+            // A joint change counts as one fast step for each of its members, plus one.
             OpStep::EnterJoint { promote, demote } | OpStep::LeaveJoint { promote, demote } => {
                 fast * (promote.len() + demote.len() + 1) as u64
             }
             OpStep::MergeRegion { .. } => 10 * fast,
-            OpStep::AddLearner(_) => (10 * MINUTE).max(6 * SECOND * size_mib),
             OpStep::PromoteLearner(_)
             | OpStep::RemovePeer(_)
             | OpStep::TransferLeader { .. }
@@ -315,8 +319,8 @@ fn all_gone_or_have_role(info: &RegionInfo, peers: &[Peer], roles: &[PeerRole]) 
     })
 }
 
-/// How many of the peers to change are in a joint role of the right kind; `None` if one is missing
-/// or in the joint role of the opposite change.
+/// How many of the peers to promote are incoming voters, plus how many of those to demote are
+/// demoting voters. `None` if one is no longer a member, or is in the opposite joint role.
 fn count_entered_joint(info: &RegionInfo, promote: &[Peer], demote: &[Peer]) -> Option<usize> {
     let mut joint = 0;
     for (peers, wanted, opposite) in [

@@ -40,8 +40,9 @@ impl Pd {
         }
     }
 
-    /// Whether PD takes a store for empty: its region cache has no region there. Right after a
-    /// recovery it has none at all, so some releases also ask that the cache covers all keys.
+    /// Whether PD takes a store for empty, because its region cache shows no region there. Right
+    /// after an unsafe recovery the cache is empty, and every store looks so. Some releases guard
+    /// against that: they also require the cache to cover all keys.
     /// PD: `cluster.go:checkStores`.
     fn is_store_empty(&self, store: StoreId) -> bool {
         self.regions.count_on(store) == 0

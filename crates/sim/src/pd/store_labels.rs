@@ -46,8 +46,8 @@ impl Pd {
         Ok(labels)
     }
 
-    /// With `strictly-match-label`, a store has each location label and no other. PD checks that
-    /// only when it writes the labels, so stores that run are not affected by the setting.
+    /// Checks `strictly-match-label`, if it is set: a store must have every location label and no
+    /// other label. PD checks only when it writes labels, so running stores are not affected.
     /// PD: `cluster.go:checkStoreLabels`.
     pub(super) fn check_location_labels(&self, store: &StoreMeta) -> Result<(), ConfigError> {
         if !self.config.strictly_match_label {
@@ -73,6 +73,7 @@ impl Pd {
     /// recorded ones or are merged into them, depending on the release.
     pub(super) fn labels_after_restart(&self, meta: &StoreMeta) -> Labels {
         let mut labels = self.stores[&meta.id].meta.labels.clone();
+        // With equal labels, replacing and merging come to the same, so the release is not read.
         if labels == meta.labels || self.behaviors.is(RestartLabels::Replaced) {
             return meta.labels.clone();
         }

@@ -161,9 +161,9 @@ impl Pd {
         }
     }
 
-    /// Why a store cannot be drained, if fewer Up stores than `max-replicas` would be left, or none
-    /// that may lead.
-    /// Up is the record's state: a store that has died counts until it is deleted.
+    /// The reason why a store cannot be drained, if any: fewer Up stores than `max-replicas` would
+    /// be left, or none that may lead. Up is the record's state, so a dead store counts until it is
+    /// deleted.
     /// PD: `cluster.go:checkReplicaBeforeOfflineStore`.
     fn check_replicas(&self, record: &StoreRecord) -> Option<StoreStateError> {
         // Depending on the release, this check covers no store, all of them, or only TiKV's.
@@ -194,8 +194,8 @@ impl Pd {
         are_all_evicted.then_some(StoreStateError::NoLeaderStore)
     }
 
-    /// Whether a deletion may be cancelled: not once the store is a Tombstone or physically
-    /// destroyed. pd-ctl looks first whether it is Offline: `cancelDeleteStoreCommandFuncByID`.
+    /// Checks `store cancel-delete`: the store must be Offline, and not deleted by force.
+    /// pd-ctl: `cancelDeleteStoreCommandFuncByID`.
     pub(super) fn check_cancel_delete(&self, store: StoreId) -> Result<(), Refusal> {
         let fault = match self.stores.get(&store) {
             None => StoreStateError::NotFound,
@@ -289,6 +289,8 @@ impl Pd {
         if self.regions.iter().count() < INIT_CLUSTER_REGIONS {
             return true;
         }
+
+        // Count the Up stores of this engine, and the peers that the rules want on all of them.
         let engine = record.meta.engine;
         let shares_load =
             |other: &&StoreRecord| other.meta.engine == engine && other.state == StoreState::Up;

@@ -37,9 +37,12 @@ pub struct StoreCounts {
 pub(super) struct Score(u64);
 
 impl Score {
+    /// A score divided by a store's `weight`, which is in thousandths.
     fn weighted(score: f64, weight: u64) -> Score {
-        // PD: `minWeight`.
-        Score((score / (weight as f64 / RATIO_ONE as f64).max(1e-6)).to_bits())
+        /// Keeps a weight of 0 from causing a division by zero. PD: `minWeight`.
+        const MIN_WEIGHT: f64 = 1e-6;
+        let weight = (weight as f64 / RATIO_ONE as f64).max(MIN_WEIGHT);
+        Score((score / weight).to_bits())
     }
 }
 
@@ -68,17 +71,18 @@ impl StoreRecord {
         Score::weighted(leaders as f64, self.weights.leader)
     }
 
-    /// The Region score if the store held `region_mib`. It is the size, inflated as the free space
-    /// shrinks, and steeply below the spare space that PD wants to keep. PD: `regionScoreV2`.
-    ///
-    /// PD smooths the reported space over time. Here it is what the Regions and other files leave.
+    /// The Region score if the store held `region_mib`. The score is that size, inflated as the
+    /// free space shrinks: slowly at first, and steeply once less is free than the spare space that
+    /// PD wants to keep. PD: `regionScoreV2`.
     pub(super) fn region_score(&self, region_mib: u64, config: &ScheduleConfig) -> Score {
         let gib = |mib: u64| mib as f64 / GIB as f64;
         let DiskSpace { capacity_mib, used_mib, available_mib } = self.space;
         let size = region_mib as f64;
         let capacity = gib(capacity_mib);
-        let available =
-            gib((available_mib + used_mib).min(capacity_mib).saturating_sub(region_mib));
+        // PD smooths the reported free space over time. Here it is computed: the room for Regions,
+        // less `region_mib`.
+        let room_for_regions_mib = (available_mib + used_mib).min(capacity_mib);
+        let available = gib(room_for_regions_mib.saturating_sub(region_mib));
         let spare = capacity * (RATIO_ONE - config.low_space_ratio) as f64 / RATIO_ONE as f64;
         let spare = spare.max(STEEP_BELOW_GIB);
 
@@ -101,7 +105,8 @@ impl StoreRecord {
 /// The natural logarithm of a number from 1 on. `f64::ln` may differ between platforms, and a run
 /// must not.
 fn ln(x: f64) -> f64 {
-    // With x = 2^doublings * rest, ln(rest) = 2 * (z + z^3/3 + z^5/5 + ...).
+    // Write x as 2^doublings * rest, with rest between 1 and 2. Then, with z as below,
+    // ln(rest) = 2 * (z + z^3/3 + z^5/5 + ...), of which twelve terms are summed.
     let doublings = (x as u64).max(1).ilog2();
     let rest = x / (1_u64 << doublings) as f64;
     let z = (rest - 1.0) / (rest + 1.0);
@@ -148,7 +153,8 @@ impl Pd {
     /// are rechecked, since repairs may have waited for it.
     pub(super) fn update_space(&mut self, now: Millis, store: StoreId, space: DiskSpace) {
         let record = self.stores.get_mut(&store).expect("its heartbeat was accepted");
-        // Assume many Regions, so that only the old space decides whether the store was low.
+        // A store with few Regions may be exempt from being low on space. Pass a count that rules
+        // out the exemption, so that only the old space decides.
         let was_low = record.space != space && record.is_low_space(|| FEW_REGIONS, &self.config);
         record.space = space;
         if was_low && !self.is_low_space(store) {

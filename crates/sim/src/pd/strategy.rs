@@ -69,12 +69,7 @@ impl ClusterInfo<'_> {
         let mut best: Option<(Score, StoreId)> = None;
         let mut earliest_allowed: Option<Millis> = None;
         for (id, store) in self.stores {
-            let is_candidate = store.state == StoreState::Up
-                && !store.is_down(self.now)
-                && info.region.peer_on(*id).is_none()
-                && rule.admits(&store.meta)
-                && !store.is_low_space(|| self.regions.count_on(*id), self.config)
-                && is_isolated(&store.meta, rule, others);
+            let is_candidate = self.may_hold_peer(store, info, rule, others);
             let distance = distinct_score(&store.meta, rule, others);
             if !is_candidate || distance < farthest {
                 continue;
@@ -86,11 +81,13 @@ impl ClusterInfo<'_> {
                 earliest_allowed = None;
             }
 
-            // Such a store has raised the required distance, but cannot take the peer now.
+            // A disconnected or rate-limited store cannot take the peer now. It has still raised
+            // `farthest`: PD would rather wait for it than place the peer on a closer store.
             if store.is_disconnected(self.now) {
                 continue;
             }
-            let (engine, size) = (store.meta.engine, info.approximate_size_mib);
+            let engine = store.meta.engine;
+            let size = info.approximate_size_mib;
             let allowed_at =
                 self.limits.available_at(self.now, *id, engine, StoreLimitType::Add, size);
             if self.now < allowed_at {
@@ -106,6 +103,24 @@ impl ClusterInfo<'_> {
             (None, Some(time)) => StoreChoice::Deferred(time),
             (None, None) => StoreChoice::Nowhere,
         }
+    }
+
+    /// Whether a store could get a new peer of the region under `rule`, now or after a wait: it is
+    /// in service, has room and no such peer, suits the rule, and is isolated from the `others`.
+    fn may_hold_peer(
+        &self,
+        store: &StoreRecord,
+        info: &RegionInfo,
+        rule: &Rule,
+        others: &[&StoreMeta],
+    ) -> bool {
+        let id = store.meta.id;
+        store.state == StoreState::Up
+            && !store.is_down(self.now)
+            && info.region.peer_on(id).is_none()
+            && rule.admits(&store.meta)
+            && !store.is_low_space(|| self.regions.count_on(id), self.config)
+            && is_isolated(&store.meta, rule, others)
     }
 
     pub(super) fn region_score(&self, store: &StoreRecord) -> Score {
@@ -131,8 +146,9 @@ pub(super) fn distinct_score(store: &StoreMeta, rule: &Rule, others: &[&StoreMet
     others.map(|other| store.distance(other, &rule.location_labels)).sum()
 }
 
-/// Whether the rule's isolation level, if it has one, allows the store next to the `others`: it has
-/// to differ from each in some label down to that level. Without others, PD accepts no store.
+/// Whether the store is far enough from the `others` for the rule's isolation level, if it has one.
+/// With labels zone, rack, host and level rack, it must differ from each in zone or rack. As in PD,
+/// no store passes if `others` is empty.
 /// PD: `isolationFilter`.
 pub(super) fn is_isolated(store: &StoreMeta, rule: &Rule, others: &[&StoreMeta]) -> bool {
     let labels = &rule.location_labels;

@@ -249,8 +249,9 @@ impl Rule {
         if requires_tiflash { Engine::TiFlash } else { Engine::TiKv }
     }
 
-    /// Whether a peer on such a store counts for the rule. The labels `engine`, `exclusive` and
-    /// `$…` are exclusive: a store with one takes only rules that name it.
+    /// Whether a peer on this store counts for the rule: the store meets all its constraints. Also,
+    /// a store that is TiFlash, or has the label `exclusive` or one starting with `$`, is reserved
+    /// for rules with a constraint on that label (`engine` for TiFlash).
     /// PD: `label_constraint.go:MatchLabelConstraints`.
     pub fn admits(&self, store: &StoreMeta) -> bool {
         let constraints = || self.constraints.iter();

@@ -243,19 +243,7 @@ impl PlacementPolicy {
             });
         }
 
-        let mut followers = self.option_count(O::Followers);
-        let follower_constraints = self.option_text(O::FollowerConstraints);
-        if !has_voter_map || !follower_constraints.is_empty() {
-            // A map of follower constraints has its own counts, and needs no default.
-            let is_counted_by_map = !has_voter_map && follower_constraints.starts_with('{');
-            if followers == 0 && !is_counted_by_map {
-                followers = DEFAULT_FOLLOWERS;
-            }
-            specs.extend(parse_rule_specs(follower_constraints, RuleRole::Voter, followers)?);
-        } else if followers > 0 {
-            // The map has counted the voters already, and a second count would contradict it.
-            return Err(INVALID_OPTION);
-        }
+        specs.extend(self.follower_specs(has_voter_map)?);
 
         let learners = self.option_count(O::Learners);
         specs.extend(parse_rule_specs(
@@ -272,6 +260,24 @@ impl PlacementPolicy {
         }
         Ok(specs)
     }
+
+    /// The rules for the followers, from `FOLLOWERS` and `FOLLOWER_CONSTRAINTS`. `has_voter_map`
+    /// says that `CONSTRAINTS` is a map, which gives the number of voters itself.
+    fn follower_specs(&self, has_voter_map: bool) -> Result<Vec<RuleSpec>, PolicyError> {
+        let mut count = self.option_count(PolicyOption::Followers);
+        let constraints = self.option_text(PolicyOption::FollowerConstraints);
+        if has_voter_map && constraints.is_empty() {
+            // The map has counted the voters already, and a second count would contradict it.
+            return if count > 0 { Err(INVALID_OPTION) } else { Ok(Vec::new()) };
+        }
+
+        // A map of follower constraints has its own counts, and needs no default.
+        let is_counted_by_map = !has_voter_map && constraints.starts_with('{');
+        if count == 0 && !is_counted_by_map {
+            count = DEFAULT_FOLLOWERS;
+        }
+        parse_rule_specs(constraints, RuleRole::Voter, count)
+    }
 }
 
 /// Parses a list of constraints for `count` replicas, or a map from such lists to counts. With a
@@ -285,7 +291,7 @@ fn parse_rule_specs(text: &str, role: RuleRole, count: u64) -> Result<Vec<RuleSp
         return Ok(vec![RuleSpec { role, count, constraints: parse_constraint_list(text)? }]);
     };
 
-    // Each entry of the map is `constraints: count`.
+    // Each entry is `constraints: count`, as in `{"+zone=z1,+disk=ssd": 2, +zone=z2: 1}`.
     let mut specs = Vec::new();
     let mut rest = map.trim();
     while !rest.is_empty() {
@@ -381,19 +387,21 @@ fn parse_constraint(text: &str) -> Result<LabelConstraint, PolicyError> {
     Ok(constraint)
 }
 
-/// Merges the specs with the same role and constraints. If only stores with the leader's
-/// constraints can lead, it does not matter which of them does, so the leader and those voters
-/// become one rule. TiDB: `Bundle.Tidy`.
+/// Simplifies a policy's specs as TiDB does: equal ones are merged, and so are the leader's and the
+/// voters' if they all have the same constraints. TiDB: `Bundle.Tidy`.
 fn tidy_specs(specs: Vec<RuleSpec>) -> Vec<RuleSpec> {
     let mut specs = merge_equal_specs(specs);
     let Some(leader) = specs.iter().find(|spec| spec.role == RuleRole::Leader).cloned() else {
         return specs;
     };
+
+    // If a voter with other constraints could lead, the leader needs its own rule to prevent that.
     let is_with_leader = |spec: &RuleSpec| spec.constraints == leader.constraints;
     if specs.iter().any(|spec| spec.role.allows_leader() && !is_with_leader(spec)) {
         return specs;
     }
 
+    // Otherwise any of the voters may lead, so the leader counts as one more voter.
     for spec in &mut specs {
         if spec.role != RuleRole::Learner && is_with_leader(spec) {
             spec.role = RuleRole::Voter;

@@ -104,8 +104,9 @@ impl RequestError {
         }
     }
 
-    /// TiDB's error for a statement whose last attempt fails with this error. client-go stops
-    /// asking a store that refuses connections, and then runs out of retries for the Region.
+    /// TiDB's error for a statement whose last attempt fails with this error. An unreachable store
+    /// gives "Region is unavailable", not a timeout: client-go stops asking a store that refuses
+    /// connections, and then runs out of retries for the Region.
     pub(crate) fn to_sql_error(self) -> SqlError {
         match self {
             RequestError::RegionNotFound

@@ -99,7 +99,8 @@ impl RegionSetup {
     /// How many of the writes in [`RegionSetup::ahead`] are committed: a majority of the voters has
     /// them, in a joint state a majority of both configurations.
     pub fn committed(&self) -> u64 {
-        // Each configuration of a joint state leaves out one of the two transitional roles.
+        // The count for one configuration. In a joint state the new one leaves out the demoting
+        // voters, and the old one the incoming voters; otherwise the two are the same.
         let committed_without = |left_out: PeerRole| {
             let voters = self.region.peers.iter().filter(|peer| match peer.role {
                 PeerRole::Voter => true,
@@ -108,7 +109,7 @@ impl RegionSetup {
             });
             let writes = voters.map(|voter| self.ahead.get(&voter.store).copied().unwrap_or(0));
             let mut writes: Vec<u64> = writes.collect();
-            // In descending order, a majority has at least as many writes as the middle voter.
+            // A majority has as many as the median voter: with 5, 3 and 0 writes, 3 are committed.
             writes.stable_sort_by(|a, b| b.cmp(a));
             writes.get(writes.len() / 2).copied().unwrap_or(0)
         };

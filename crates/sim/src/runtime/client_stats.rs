@@ -164,6 +164,8 @@ impl ClientStats {
         for key in keys {
             let Some(acknowledged) = self.acknowledged.get_mut(&key) else { continue };
             let mut lost = 0;
+            // Cut each run of consecutive indices off before `from`. For example, with `from` = 8,
+            // the run 5..=9 loses two writes and becomes 5..=7.
             for (first, last) in &mut acknowledged.runs {
                 if *last >= from {
                     lost += *last + 1 - from.max(*first);

@@ -88,7 +88,8 @@ pub(crate) fn p99_by_metric<'a>(
         *totals.entry(metric).or_default() += count;
     }
 
-    // Durations are ascending, so the first one that reaches 99% of the total is the percentile.
+    // Each metric's durations come in ascending order. Its percentile is the first duration at
+    // which the running count reaches 99% of the metric's total.
     let mut cumulative: SortedMap<DurationMetric, u64> = SortedMap::new();
     let mut percentiles = SortedMap::new();
     for ((metric, ms), count) in merged {

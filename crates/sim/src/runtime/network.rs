@@ -337,8 +337,8 @@ fn node_number(node: Node) -> u64 {
     }
 }
 
-/// The links under which a fault is listed. If the opposite link has the same fault, the two are
-/// listed together, and the one that starts at the higher node gives `None`.
+/// Describes a faulty link for the list of faults. If the opposite link has the same fault, the two
+/// make one two-way entry. The link from the lower node returns it, and the other returns `None`.
 fn merged_links(
     (from, to): DirectedLink,
     has_same_fault: impl Fn(DirectedLink) -> bool,

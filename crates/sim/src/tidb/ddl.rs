@@ -43,6 +43,7 @@ impl SplitPoints {
     pub(crate) fn keys(&self, table: TableId) -> Vec<Key> {
         let rows: Vec<i64> = match self {
             SplitPoints::By(rows) => rows.clone(),
+            // `regions` equal parts need one split point fewer, the first one step above `lower`.
             SplitPoints::Between { lower, upper, regions } => {
                 let step = upper.abs_diff(*lower) / regions;
                 (1..*regions).map(|part| lower.wrapping_add_unsigned(part * step)).collect()

@@ -278,6 +278,7 @@ impl Tidb {
         if !pd.is_serving() {
             return;
         }
+        // TiDB caches the list of TiFlash stores, and refreshes it only every few ticks.
         if self.ticks.is_multiple_of(STORE_LIST_TICKS) {
             self.tiflash_stores = pd
                 .stores()
@@ -379,10 +380,11 @@ fn count_replicas(
     stores: &SortedMap<StoreId, Store>,
     ctx: &Context,
 ) -> Option<ReplicaProgress> {
+    // The number of replicas found so far, for each Region of the table that PD knows.
     let start = Key::record_prefix(table.id);
     let end = Key::table_prefix(TableId(table.id.0 + 1));
     let mut replicas: SortedMap<RegionId, u64> =
-        pd.regions_in(&start, &end).map(|info| (info.region.id, 0)).collect::<SortedMap<_, _>>();
+        pd.regions_in(&start, &end).map(|info| (info.region.id, 0)).collect();
     let per_region = match rule {
         AvailableWhen::OneReplica => 1,
         AvailableWhen::AllReplicas => table.replica_count,
@@ -392,20 +394,17 @@ fn count_replicas(
         return None;
     }
 
+    let overlaps_table =
+        |region: &Region| region.start < end && (region.end.is_empty() || start < region.end);
     let mut counted = 0;
     for (store, status) in tiflash {
-        // Some releases also ask a Down store, and so give up until it returns.
-        match status {
-            StoreStatus::Up | StoreStatus::Disconnected => {}
-            StoreStatus::Down if ctx.behaviors.is(DownTiflash::Blocks) => {}
-            StoreStatus::Down | StoreStatus::Offline | StoreStatus::Tombstone => continue,
+        if !is_polled(*status, ctx) {
+            continue;
         }
         let answers = |store: &&Store| store.is_running() && !ctx.machines.is_stalled(store.id());
         // A single store that does not answer aborts the whole count.
         let store = stores.get(store).filter(answers)?;
 
-        let overlaps_table =
-            |region: &Region| region.start < end && (region.end.is_empty() || start < region.end);
         let ready =
             store.peers().filter(|peer| peer.is_initialized() && overlaps_table(peer.region()));
         for peer in ready {
@@ -428,6 +427,16 @@ fn count_replicas(
         progress_bp: (counted * PROGRESS_FULL / wanted).min(PROGRESS_FULL),
         missing: lacking.map(|(region, _)| *region).collect(),
     })
+}
+
+/// Whether TiDB asks a TiFlash store with this status for its replicas.
+fn is_polled(status: StoreStatus, ctx: &Context) -> bool {
+    match status {
+        StoreStatus::Up | StoreStatus::Disconnected => true,
+        // Some releases also ask a Down store. Their polls then fail until the store returns.
+        StoreStatus::Down => ctx.behaviors.is(DownTiflash::Blocks),
+        StoreStatus::Offline | StoreStatus::Tombstone => false,
+    }
 }
 
 #[cfg(test)]

@@ -28,16 +28,15 @@ pub fn actions(view: &ClusterView, entity: Option<EntityRef>, lang: Lang) -> Vec
         None => Some(menu::actions(MenuKind::Cluster, &ctx, lang)),
         Some(EntityRef::Pd) => Some(menu::actions(MenuKind::Pd, &ctx, lang)),
         Some(EntityRef::Store(id)) => {
-            let store = facts.stores.iter().find(|store| store.id == id);
-            store
-                .is_some()
-                .then(|| menu::actions(MenuKind::Store, &MenuContext { store, ..ctx }, lang))
+            facts.stores.iter().find(|store| store.id == id).map(|store| {
+                menu::actions(MenuKind::Store, &MenuContext { store: Some(store), ..ctx }, lang)
+            })
         }
         Some(EntityRef::Table(id)) => {
-            let table = view.tables.iter().find(|table| table.id == id).map(table_facts);
-            table
-                .is_some()
-                .then(|| menu::actions(MenuKind::Table, &MenuContext { table, ..ctx }, lang))
+            view.tables.iter().find(|table| table.id == id).map(|table| {
+                let table = Some(table_facts(table));
+                menu::actions(MenuKind::Table, &MenuContext { table, ..ctx }, lang)
+            })
         }
         Some(EntityRef::Region(region)) => region_actions(view, &ctx, region, lang),
         Some(EntityRef::Peer(region, store)) => peer_actions(view, &ctx, region, store, lang),

@@ -45,6 +45,7 @@ pub fn mermaid(
             continue;
         }
 
+        // Each participant has to be declared once, at the top of the diagram.
         for participant in [Some(interaction.from), interaction.to].into_iter().flatten() {
             if !participants.contains(&participant) {
                 participants.push(participant);

@@ -33,7 +33,7 @@ pub fn shiviz(events: &[Event], to: Millis, names: &TableNames) -> String {
     for event in events.iter().take_while(|event| event.at <= to) {
         let host = leaders.interaction(event).from;
 
-        // An event comes after all of its causes.
+        // An event comes after all of its causes, so its clock starts as the maximum of theirs.
         let mut clock = VectorClock::new();
         for cause in &event.causes {
             if let Ok(index) = usize::try_from(cause.0)
@@ -43,7 +43,8 @@ pub fn shiviz(events: &[Event], to: Millis, names: &TableNames) -> String {
             }
         }
 
-        // Only exported events tick a host's counter. The others just pass their causes' clocks on.
+        // Only an exported event advances its host's counter. Any other event keeps the merged
+        // clock, so that two exported events stay ordered even if the link between them is omitted.
         if significance(&event.kind).importance >= Importance::Notable && exported < MAX_EVENTS {
             hosts.tick(host, &mut clock);
             exported += 1;

@@ -56,7 +56,8 @@ impl Awaited {
             awaited.push(Awaited::Recovery);
         }
 
-        // Stores that fail together share one countdown: to the last Disconnected, the first Down.
+        // Stores that fail together share their countdowns, instead of having one each: one until
+        // the last of them is Disconnected, and one until the first of them is Down.
         let timeouts =
             view.matrix.stores.iter().filter_map(|store| next_store_timeout(cluster, view, store));
         let is_down_timeout = |timeout: &Awaited| matches!(timeout, Awaited::Down(..));
@@ -122,7 +123,7 @@ fn next_store_timeout(cluster: &Cluster, view: &ClusterView, store: &StoreView) 
     }
 
     let last_heartbeat = cluster.pd().stores().get(&id)?.last_heartbeat?;
-    // The status changes once the time is exceeded, so 1 ms after it has passed.
+    // PD changes the status only when the timeout is exceeded, so 1 ms is added to the timeout.
     let awaited = match store.pd_status {
         StatusInPd::Known(StoreStatus::Up) => {
             Awaited::Disconnected(last_heartbeat.after(DISCONNECTED_AFTER + 1), id)

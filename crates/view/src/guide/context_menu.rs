@@ -225,8 +225,8 @@ fn peer_actions(
         if view.matrix.members(row).count() > 1 {
             let mut remove =
                 add_operator("choice-remove", AddOperator::RemovePeer { region, store });
-            // In a compared cluster the same peer may be healthy, so remove it only in this one.
-            // The index counts among the views that the action was built from: here only `view`.
+            // A destroyed peer is removed only in the cluster of `view` (index 0), because the same
+            // peer may be healthy in a cluster that it is compared with.
             if cell.is_destroyed() {
                 remove.only_cluster = Some(0);
             }

@@ -50,11 +50,14 @@ impl CureCache {
     pub fn update(&mut self, cluster: &Cluster, view: &ClusterView) {
         let now = cluster.now();
         let is_tiup_busy = cluster.tiup().is_busy();
-        if let Some(cached) = &self.inputs
-            && cached.findings == view.findings
-            && cached.is_tiup_busy == is_tiup_busy
-            && (cached.computed_at..cached.computed_at.after(CACHE_LIFETIME_MS)).contains(&now)
-        {
+        let is_cache_valid = self.inputs.as_ref().is_some_and(|cached| {
+            // The range also rejects a cache from the future, after the run has been rewound.
+            let lifetime = cached.computed_at..cached.computed_at.after(CACHE_LIFETIME_MS);
+            cached.findings == view.findings
+                && cached.is_tiup_busy == is_tiup_busy
+                && lifetime.contains(&now)
+        });
+        if is_cache_valid {
             return;
         }
 
@@ -92,8 +95,8 @@ fn action_for_cure(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> Quick
     }
 
     if let Some((engine, count)) = initial_scale_out(cure) {
-        // Only add the stores, which needs no host names in the simulation. The next diagnosis
-        // offers the rest of the cure.
+        // The cure's own scale-out commands need host names, and the simulation can add stores
+        // without them. So only add the stores; the next diagnosis offers the rest of the cure.
         return quick_action::add_stores(view, engine, count, lang);
     }
 
@@ -118,6 +121,7 @@ fn initial_scale_out(cure: &PlayableCure) -> Option<(Engine, u64)> {
 #[expect(clippy::wildcard_enum_match_arm, reason = "rare cures share a label")]
 fn label_and_kind(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (String, ActionKind) {
     let name = |ids: &[_]| stores_name(view, ids, lang);
+    // A cure that reloads nodes is named after the reload, whichever command comes first.
     if cure.steps.iter().any(|step| matches!(step.task(), Some(DeployTask::Reload(..)))) {
         return (text!(lang, "choice-reload"), ActionKind::Switch);
     }

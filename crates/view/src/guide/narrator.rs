@@ -92,7 +92,9 @@ impl Narration {
             clusters[cluster_index];
         let events = &events[..view.event_count];
 
-        // Which cluster ends an election or a recovery first is chance, so no release is named.
+        // The headline names the release if the clusters differ, or else the action that caused
+        // the condition. During an election or a recovery it names no release: which cluster
+        // finishes first is chance, and says nothing about the release.
         let is_transient =
             matches!(worst.rank, ConditionRank::Recovering | ConditionRank::Electing);
         let is_same_everywhere = conditions.iter().all(|other| other.clause == worst.clause);

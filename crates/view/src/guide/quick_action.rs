@@ -50,38 +50,13 @@ impl QuickAction {
 /// A saved run has only the requests, so Undo and the timeline use this to regroup them into
 /// actions. The pairs listed here are those that occur within a quick action or a cure.
 pub fn continues_action(before: &Request, next: &Request) -> bool {
-    use Command::{Heal, LoseDisk, Machine, Pd, SetTiflashReplica, StartStores, StopStores, Tiup};
+    use Command::{Machine, Pd, SetTiflashReplica, StartStores, Tiup};
     use Condition::{NoLearners, RecoveryFinished, Running, TiupFinished, Within};
-    use MachineCommand::{FillDisk, ResizeDisk, Restart};
-    use PdCommand::{
-        CancelDeleteStore, DeleteStore, RecoverPd, RemoveFailedStores, RemoveTombstone, StartPd,
-        StopPd,
-    };
-    let removes_peer = |command: &Command| {
-        matches!(command, Pd(PdCommand::AddOperator(AddOperator::RemovePeer { .. })))
-    };
-    let frees_disk = |command: &Command| {
-        matches!(command, Machine(FillDisk { percent: 0, .. } | ResizeDisk { .. }))
-    };
+    use MachineCommand::Restart;
+    use PdCommand::{RemoveFailedStores, StartPd};
 
     match (before, next) {
-        // Two commands in a row: the steps of one procedure, or one command for each target.
-        (Request::Command(before), Request::Command(next)) => match (before, next) {
-            (SetTiflashReplica { .. }, SetTiflashReplica { .. })
-            | (Heal(_), Heal(_))
-            | (StopStores(_), LoseDisk(_))
-            | (Pd(RecoverPd), Pd(StopPd))
-            | (Pd(StopPd), Pd(StartPd))
-            | (Pd(RemoveTombstone), StartStores(_))
-            | (Pd(DeleteStore(_)), Pd(DeleteStore(_)))
-            | (Pd(CancelDeleteStore(_)), Pd(CancelDeleteStore(_) | RemoveFailedStores { .. })) => {
-                true
-            }
-            _ => {
-                (removes_peer(before) && removes_peer(next))
-                    || (frees_disk(before) && frees_disk(next))
-            }
-        },
+        (Request::Command(before), Request::Command(next)) => continues_commands(before, next),
         // A command, then the wait for its effect.
         (Request::Command(before), Request::Wait(Wait::Until { condition, .. })) => matches!(
             (before, condition),
@@ -109,6 +84,43 @@ pub fn continues_action(before: &Request, next: &Request) -> bool {
         | (Request::Wait(Wait::For(_)), Request::Command(Machine(Restart(_)))) => true,
         _ => false,
     }
+}
+
+/// Whether two commands in a row belong to one action: they are the steps of one procedure, or the
+/// same command for several targets.
+fn continues_commands(before: &Command, next: &Command) -> bool {
+    use Command::{Heal, LoseDisk, Machine, Pd, SetTiflashReplica, StartStores, StopStores};
+    use MachineCommand::{FillDisk, ResizeDisk};
+    use PdCommand::{
+        CancelDeleteStore, DeleteStore, RecoverPd, RemoveFailedStores, RemoveTombstone, StartPd,
+        StopPd,
+    };
+    let removes_peer = |command: &Command| {
+        matches!(command, Pd(PdCommand::AddOperator(AddOperator::RemovePeer { .. })))
+    };
+    let frees_disk = |command: &Command| {
+        matches!(command, Machine(FillDisk { percent: 0, .. } | ResizeDisk { .. }))
+    };
+
+    let is_next_step = matches!(
+        (before, next),
+        (StopStores(_), LoseDisk(_))
+            | (Pd(RecoverPd), Pd(StopPd))
+            | (Pd(StopPd), Pd(StartPd))
+            | (Pd(RemoveTombstone), StartStores(_))
+            | (Pd(CancelDeleteStore(_)), Pd(RemoveFailedStores { .. }))
+    );
+    let is_next_target = matches!(
+        (before, next),
+        (SetTiflashReplica { .. }, SetTiflashReplica { .. })
+            | (Heal(_), Heal(_))
+            | (Pd(DeleteStore(_)), Pd(DeleteStore(_)))
+            | (Pd(CancelDeleteStore(_)), Pd(CancelDeleteStore(_)))
+    );
+    is_next_step
+        || is_next_target
+        || (removes_peer(before) && removes_peer(next))
+        || (frees_disk(before) && frees_disk(next))
 }
 
 pub(super) fn command_request(command: impl Into<Command>) -> Request {
@@ -342,6 +354,7 @@ pub(super) fn lose_store_records(view: &ClusterView, lang: Lang) -> Option<Quick
     }
     let running = matching_stores(view, |store| !store.is_stopped())?;
     let requests = vec![
+        // As on a real cluster, PD has to be restarted after `pd-recover`.
         command_request(PdCommand::RecoverPd),
         command_request(PdCommand::StopPd),
         command_request(PdCommand::StartPd),
@@ -360,7 +373,7 @@ pub(super) fn remove_dead_learners(
 ) -> Option<QuickAction> {
     let in_table = dead_learners(view).filter(|(row, _)| table.is_none() || row.table_id == table);
     let mut learners: Vec<_> = in_table.map(|(row, store)| (row.region, store)).collect();
-    // PD runs one operator per Region at a time.
+    // PD runs one operator per Region at a time, so remove only each Region's first dead learner.
     learners.dedup_by_key(|(region, _)| *region);
     if learners.is_empty() {
         return None;

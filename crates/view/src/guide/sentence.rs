@@ -42,30 +42,8 @@ impl NarratorSentence {
         lang: Lang,
     ) -> NarratorSentence {
         let events = &events[..view.event_count];
-        let finding = &verdict.leading;
-
-        let newest_first = events.iter().enumerate().rev().take(MAX_SEARCHED_EVENTS);
-        let mut recent = newest_first.take_while(|(_, event)| view.at <= event.at.after(RECENT_MS));
-        let about_recent_event =
-            if verdict.health == Health::Unavailable || blocks_new_tiflash_replica(view, finding) {
-                // A serious finding matters more than any event.
-                None
-            } else if *finding == LeadingFinding::None {
-                // Routine events are reported only in a healthy cluster.
-                recent.find_map(|(index, event)| {
-                    let text = describe_routine_event(view, event, open_region, lang)?;
-                    let question = Question::Event(EventId(index as u64));
-                    Some(if event.causes.is_empty() {
-                        without_question(text)
-                    } else {
-                        with_question(text, question)
-                    })
-                })
-            } else {
-                recent.find_map(|(_, event)| describe_failed_lookup(view, event, lang))
-            };
-        let mut sentence = about_recent_event
-            .unwrap_or_else(|| explain_finding(view, finding, events, open_region, lang));
+        let mut sentence = sentence_for_recent_event(view, verdict, events, open_region, lang)
+            .unwrap_or_else(|| explain_finding(view, &verdict.leading, events, open_region, lang));
 
         // A Region that has just been split off never had a leader, so *Why?* would find no answer.
         if let Some(question @ Question::Leader(_)) = sentence.why
@@ -75,6 +53,39 @@ impl NarratorSentence {
         }
         sentence
     }
+}
+
+/// The sentence about the latest recent event that is worth reporting. `None` if there is no such
+/// event, or if the leading finding matters more. `open_region` is the Region shown enlarged.
+fn sentence_for_recent_event(
+    view: &ClusterView,
+    verdict: &Verdict,
+    events: &[Event],
+    open_region: Option<RegionId>,
+    lang: Lang,
+) -> Option<NarratorSentence> {
+    // An outage or a blocked TiFlash replica matters more than any event.
+    let finding = &verdict.leading;
+    if verdict.health == Health::Unavailable || blocks_new_tiflash_replica(view, finding) {
+        return None;
+    }
+
+    let newest_first = events.iter().enumerate().rev().take(MAX_SEARCHED_EVENTS);
+    let mut recent = newest_first.take_while(|(_, event)| view.at <= event.at.after(RECENT_MS));
+    // A milder finding gives way only to a failed address lookup.
+    if *finding != LeadingFinding::None {
+        return recent.find_map(|(_, event)| describe_failed_lookup(view, event, lang));
+    }
+
+    // A healthy cluster reports routine events. *Why?* is offered only if the event has causes.
+    recent.find_map(|(index, event)| {
+        let text = describe_routine_event(view, event, open_region, lang)?;
+        Some(if event.causes.is_empty() {
+            without_question(text)
+        } else {
+            with_question(text, Question::Event(EventId(index as u64)))
+        })
+    })
 }
 
 fn with_question(text: String, why: Question) -> NarratorSentence {
@@ -252,6 +263,7 @@ fn explain_no_majority(
     events: &[Event],
     lang: Lang,
 ) -> NarratorSentence {
+    // There is a question for each stopped voter, so the list also tells which voters are stopped.
     let voter_questions = stopped_voter_questions(view, region);
     let can_start_voter = view.matrix.stores.iter().any(|store| {
         let is_stopped_voter = voter_questions.contains(&Question::Process(store.id));
@@ -267,13 +279,15 @@ fn explain_no_majority(
         text!(lang, "now-voters-lost")
     };
 
-    // Ask about the voter that stopped last: it took the majority with it.
+    // Ask about the voter that stopped last, because its failure cost the Region its majority. A
+    // question's answer is the ID of an event, and later events have higher IDs.
     let why = voter_questions.into_iter().max_by_key(|question| question.answer(events));
     NarratorSentence { text, why: why.or(Some(Question::Leader(region))) }
 }
 
-/// Whether dead learners block a TiFlash replica that was requested after they died. The table's
-/// AVAILABLE flag shows this, because it never returns to 0 unless the replica is set anew.
+/// Whether dead learners block a TiFlash replica that was requested after they died. Once a table's
+/// AVAILABLE flag is 1, it returns to 0 only if the replica is set anew. So a table with dead
+/// learners and AVAILABLE = 0 is waiting for a new replica.
 pub(super) fn blocks_new_tiflash_replica(view: &ClusterView, finding: &LeadingFinding) -> bool {
     let LeadingFinding::DeadLearners { tables, .. } = finding else { return false };
     view.tables.iter().any(|table| !table.available && tables.contains(&table.name))
@@ -328,7 +342,8 @@ fn explain_missing_tiflash(view: &ClusterView, id: TableId, lang: Lang) -> Strin
 
 /// Explains a cluster whose Regions have lost members but still have their majorities.
 fn explain_lost_members(view: &ClusterView, lang: Lang) -> NarratorSentence {
-    // A stopped store that is still part of the cluster is the first explanation; TiKV goes first.
+    // A stopped store that is still part of the cluster is the first explanation. `Engine` sorts
+    // TiKV before TiFlash, so a TiKV store is preferred.
     let stopped = view.matrix.stores.iter().filter(|store| store.is_stopped() && !store.is_gone());
     if let Some(stopped_store) = stopped.min_by_key(|store| store.engine) {
         let store = stopped_store.id;

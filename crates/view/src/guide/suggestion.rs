@@ -46,7 +46,8 @@ impl Suggestion {
         }
         let candidates = Candidates { views, cures, allowed, refused, lang };
 
-        // Restore service first, but leave stopped stores stopped: they are the way to the bug.
+        // Restore service first, but not by starting stopped stores: that would undo the steps
+        // that the user has taken towards the bug.
         if let Some(action) = candidates.first_cure(|cure| cure.restores() && !starts_stores(cure))
         {
             return Suggestion::Do(action);
@@ -70,6 +71,8 @@ impl Suggestion {
             let must_wait = is_busy && views.iter().any(|view| must_wait_to_remove_learners(view));
             return if must_wait { Suggestion::Watch } else { Suggestion::Do(action) };
         }
+
+        // The remaining cures are not urgent, and wait until the clusters have settled.
         if is_busy {
             return Suggestion::Watch;
         }
@@ -164,8 +167,8 @@ fn fail_zone_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
 
 /// Stops the next TiKV store, as long as no majority is lost and another TiKV store keeps running.
 fn stop_store_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
-    // The second of two zones must survive the failure of the first, so its stopped stores have to
-    // be started before any more are stopped.
+    // With two zones, the way to the bug is that the first zone fails and the second survives. So
+    // suggest stopping nothing more while a store of the second zone is stopped.
     if let [_, (second_zone, _)] = view.matrix.zones()[..]
         && view.matrix.stores.iter().any(|store| store.zone == second_zone && store.is_stopped())
     {

@@ -297,7 +297,8 @@ fn with_details(view: &ClusterView, finding: &FindingSummary) -> Option<LeadingF
             let (count, wanted) = finding.voters?;
             LeadingFinding::FewReplicas { count, wanted, region: finding.first_region }
         }
-        // Count the affected members. They are only stopped, unless the diagnosis finds dead peers.
+        // Count the affected members. `totals.dead_peers` includes members on stopped stores, so
+        // they are called dead only if the diagnosis also reports dead peers.
         Code::StoreDown | Code::DeadPeer if view.totals.dead_peers > 0 => {
             let count = view.totals.dead_peers;
             match view.findings.get(Code::DeadPeer) {
@@ -336,12 +337,12 @@ fn tiflash_shortage<'a>(
 ) -> Option<TiflashShortage> {
     let tiflash_stores = usable_store_count(view, Engine::TiFlash);
     let fewest_wanted = tables.clone().map(|table| table.replica_count).min()?;
+    let has_progress = |table: &TableView| table.progress_bp > 0;
     Some(if tiflash_stores < fewest_wanted {
         TiflashShortage::FewStores { count: tiflash_stores, wanted: fewest_wanted }
     } else if tables.clone().all(|table| are_replicas_coming(view, table)) {
         TiflashShortage::Coming
-        // The progress is in basis points.
-    } else if tables.all(|table| table.progress_bp > 0) {
+    } else if tables.all(has_progress) {
         TiflashShortage::Partial
     } else {
         TiflashShortage::Missing

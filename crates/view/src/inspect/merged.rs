@@ -55,6 +55,7 @@ pub fn merge_blocks(blocks_by_cluster: &[Vec<InspectorBlock>]) -> Vec<MergedBloc
         }
     }
 
+    // A row differs if the clusters have several versions of it, or some cluster lacks it.
     for row in merged.iter_mut().flat_map(|block| &mut block.rows) {
         let (clusters_with_first_version, _) = &row.versions[0];
         row.differs =

@@ -83,6 +83,7 @@ fn cache_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
         let cached_region = cached.map(|info| &info.region);
         let cached_leader = cached.and_then(|info| info.leader).map(|leader| leader.store);
 
+        // A Region without a leader is always listed, since nothing confirms PD's entry.
         if leader.is_some() && actual_region == cached_region && actual_leader == cached_leader {
             agreeing += 1;
         } else {
@@ -92,6 +93,7 @@ fn cache_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
         }
     }
 
+    // The note counts the agreeing Regions, after any note on rows that were cut off.
     let mut block = block.truncated(lang);
     let agreement = format!("{agreeing}: {}", lang.text("inspect-all-agree"));
     block.note = Some(match block.note {
@@ -121,7 +123,7 @@ fn rules_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
     let mut counts = vec![(0_u64, 0_u64); rules.len()];
     for info in pd.regions() {
         for fit in pd.fit(info).into_iter().flat_map(|fit| fit.rule_fits) {
-            // A fit refers to one of PD's own rules, so the address identifies it.
+            // `fit.rule` points at one of `rules`, so comparing pointers finds its index.
             if let Some(index) = rules.iter().position(|rule| std::ptr::eq(&**rule, fit.rule)) {
                 let (satisfied, total) = &mut counts[index];
                 *satisfied += u64::from(fit.is_satisfied());

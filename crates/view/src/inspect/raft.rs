@@ -116,6 +116,7 @@ pub(super) fn progress_block(
         if progress.paused {
             flags.push(lang.text("inspect-paused"));
         }
+        // The leader has a progress entry for itself too, which is never reported as silent.
         let is_self = progress.peer == leader.id();
         if !progress.recent_active && !is_self {
             flags.push(lang.text("inspect-silent"));

@@ -30,7 +30,8 @@ fn stages_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
         row.add_question(Question::Recovery);
     }
 
-    // The history has one row per displayed time, because the labels of a block must be unique.
+    // Add the history. The labels of a block must be unique, so entries with the same time of day
+    // are joined into one row.
     for output in recovery.show(cluster.now()) {
         let Some(time) = output.time else { continue };
         let label = WallClock::at(time).time_of_day();

@@ -132,6 +132,7 @@ fn pd_block(cluster: &Cluster, id: RegionId, lang: Lang) -> InspectorBlock {
     add_rule_fit_rows(&mut block, cluster, info, lang);
 
     if let Some(operator) = pd.operator(id) {
+        // After its last step, an operator's `current_step` is past the end. Show the last then.
         let step_index = operator.current_step.min(operator.steps.len() - 1);
         let step = format!("{}: {}", operator.name.name(), operator.steps[step_index]);
         block

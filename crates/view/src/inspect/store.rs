@@ -113,6 +113,7 @@ fn resolver_block(cluster: &Cluster, store: &Store, lang: Lang) -> InspectorBloc
         [lang.text("inspect-address"), lang.text("inspect-age"), lang.text("inspect-connection")];
     let mut block = InspectorBlock::with_columns(lang.text("inspect-resolver"), &columns);
 
+    // List every store that is blacklisted, has a cached address, or has a connection.
     let client = store.client();
     let mut targets: SortedSet<_> = client.blacklist().collect();
     targets.extend(store.resolver().entries().map(|(id, _)| id));

@@ -57,8 +57,7 @@ fn overview_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
             }
             None => table.replica_count.to_string(),
         };
-        let hundredths = progress_bp % FULL_PROGRESS_BP / 100;
-        let progress = format!("{}.{hundredths:02}", progress_bp / FULL_PROGRESS_BP);
+        let progress = format_progress(progress_bp);
         let cells = vec![
             plain_cell(count),
             toned_cell(u8::from(table.available), tone),
@@ -71,6 +70,13 @@ fn overview_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
         }
     }
     block
+}
+
+/// Formats a progress in basis points as a fraction with two decimals, rounded down: 9,999 is
+/// `0.99`.
+fn format_progress(progress_bp: u64) -> String {
+    let hundredths = progress_bp % FULL_PROGRESS_BP / 100;
+    format!("{}.{hundredths:02}", progress_bp / FULL_PROGRESS_BP)
 }
 
 /// A learner in a Region's configuration.
@@ -122,7 +128,7 @@ fn regions_block(table: &Table, by_region: &LearnersByRegion, lang: Lang) -> Ins
         let in_tidb = if lacks_replica {
             toned_cell(lang.text("inspect-missing"), Tone::Bad)
         } else if table.replica_count > 0 {
-            // The good tone's tick says it all.
+            // A cell with the good tone shows a tick, so it needs no text.
             toned_cell("", Tone::Good)
         } else {
             plain_cell("–")

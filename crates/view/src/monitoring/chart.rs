@@ -94,6 +94,7 @@ impl ChartData {
         let highest_value = shown.iter().filter_map(|(_, series)| series.highest()).max();
         let top = round_up(highest_value.unwrap_or(0));
 
+        // Each series becomes a line, and a sentence of the text alternative.
         let mut lines = Vec::new();
         let mut sentences = Vec::new();
         for (style, series) in shown {
@@ -110,7 +111,7 @@ impl ChartData {
             });
         }
 
-        // A metric that nobody exports must not look like a count of 0.
+        // The note tells "no data" from "all values are 0", which both give an empty chart.
         let note = if self.series.iter().all(|series| series.last().is_none()) {
             Some(lang.text("chart-no-data").to_owned())
         } else if lines.is_empty() {

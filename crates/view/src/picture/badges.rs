@@ -116,7 +116,6 @@ fn add_link_badges(faults: &mut [StoreFaults], matrix: &ReplicaMatrix, scene: &S
         link_counts[*end] += 1;
     }
 
-    let leader = scene.region().and_then(|region| matrix.row(region)?.leader);
     for (a, b, fault) in links {
         // A link to PD is always blamed on its store. A tie between stores goes to the second.
         let (blamed, other) = match (a, b) {
@@ -125,13 +124,10 @@ fn add_link_badges(faults: &mut [StoreFaults], matrix: &ReplicaMatrix, scene: &S
             (None, None) => continue,
         };
 
-        // A close-up draws the leader's slow links as arcs with a label of their own.
-        let is_labeled = |end: usize| {
-            let store = matrix.stores[end].id;
-            scene.region().is_some_and(|region| matrix.has_member(region, store))
-                && leader.is_some_and(|leader| matrix.link_fault(leader, store) == Some(fault))
-        };
-        let has_arc = other.is_some_and(|other| is_labeled(blamed) || is_labeled(other));
+        let has_arc = other.is_some_and(|other| {
+            has_labeled_arc(blamed, fault, matrix, scene)
+                || has_labeled_arc(other, fault, matrix, scene)
+        });
         let badge = match (fault, other) {
             (LinkFault::Cut, None) => FaultBadge::NoPd,
             // The gap between two partitions already shows this cut.
@@ -141,12 +137,27 @@ fn add_link_badges(faults: &mut [StoreFaults], matrix: &ReplicaMatrix, scene: &S
                 continue;
             }
             (LinkFault::Cut, Some(other)) => FaultBadge::NoLink(matrix.stores[other].id),
+            // The label of the arc already shows this fault.
             (LinkFault::Unreliable | LinkFault::Slow(_), _) if has_arc => continue,
             (LinkFault::Unreliable, _) => FaultBadge::Unreliable,
             (LinkFault::Slow(ms), _) => FaultBadge::SlowLink(ms),
         };
         faults[blamed].badges.push(badge);
     }
+}
+
+/// Whether a close-up draws an arc with the label of `fault` from the Region's leader to a store.
+/// It does so if the store has a member of the Region, and the link from the leader has that fault.
+fn has_labeled_arc(
+    store_index: usize,
+    fault: LinkFault,
+    matrix: &ReplicaMatrix,
+    scene: &Scene,
+) -> bool {
+    let Some(region) = scene.region() else { return false };
+    let Some(leader) = matrix.row(region).and_then(|row| row.leader) else { return false };
+    let store = matrix.stores[store_index].id;
+    matrix.has_member(region, store) && matrix.link_fault(leader, store) == Some(fault)
 }
 
 /// The badges for a store's own faults, as opposed to those of its links.
@@ -163,19 +174,11 @@ fn machine_badges(store: &StoreView, view: &ClusterView, scene: &Scene) -> Vec<F
         .filter(|fault| !matches!(fault, StoreFault::Cut | StoreFault::UnreliableLink));
     badges.extend(faults.copied().map(FaultBadge::Machine));
 
-    // In a close-up, PD's bar lists members instead of the stores' status, so a badge shows it.
-    // The status of a stopped store is obvious, unless the scene is about that store.
-    let is_obvious = store.is_stopped() && !scene.stores.contains(&store.id);
-    let is_up = store.pd_status == StatusInPd::Known(StoreStatus::Up);
-    if scene.region().is_some()
-        && view.pd.is_serving
-        && !is_up
-        && !is_obvious
-        && !scene.shows_both_pd_lists()
-    {
+    if needs_status_badge(store, view, scene) {
         badges.push(FaultBadge::PdStatus(store.pd_status));
     }
 
+    // Only a running store is affected by a full disk or a failing address lookup.
     if store.is_stopped() {
         return badges;
     }
@@ -187,7 +190,8 @@ fn machine_badges(store: &StoreView, view: &ClusterView, scene: &Scene) -> Vec<F
             SpaceState::Full => badges.push(FaultBadge::DiskFull),
         }
     }
-    // Failing lookups are a subject of their own, which an author shows in another step.
+    // With the layer of address caches, the cache entry shows a failing lookup instead. An authored
+    // scene gets no such badge either: its author shows lookups in a step of their own.
     if !scene.layers.has(Layer::Caches) && !scene.is_authored {
         let failing = view.matrix.failing_lookups().filter(|lookup| lookup.from == store.id);
         if let Some(lookup) = failing.last() {
@@ -195,6 +199,16 @@ fn machine_badges(store: &StoreView, view: &ClusterView, scene: &Scene) -> Vec<F
         }
     }
     badges
+}
+
+/// Whether a badge has to show a store's status in PD. Usually PD's bar shows the status, but in a
+/// close-up the bar lists the Region's members instead, unless the scene asks for both lists.
+fn needs_status_badge(store: &StoreView, view: &ClusterView, scene: &Scene) -> bool {
+    let bar_omits_status = scene.region().is_some() && !scene.shows_both_pd_lists();
+    let is_up = store.pd_status == StatusInPd::Known(StoreStatus::Up);
+    // The status of a stopped store is obvious, unless the scene is about that store.
+    let is_obvious = store.is_stopped() && !scene.stores.contains(&store.id);
+    bar_omits_status && view.pd.is_serving && !is_up && !is_obvious
 }
 
 /// The partition number of each store. A partition is the running stores that reach each other,
@@ -221,7 +235,7 @@ fn partitions(matrix: &ReplicaMatrix) -> Vec<usize> {
 
     // Number the sets from the largest to the smallest.
     let set_size = |root: usize| running.iter().filter(|index| sets.find(**index) == root).count();
-    // Only a set's root has a size.
+    // `find` returns the root of a set, so `set_size` is 0 for every store that is not a root.
     let mut roots: Vec<usize> =
         running.iter().copied().filter(|index| set_size(*index) > 0).collect();
     roots.stable_sort_by_cached_key(|root| (Reverse(set_size(*root)), is_cut(*root, Node::Pd)));

@@ -119,7 +119,7 @@ fn host(address: &str) -> &str {
 fn cache_state(owner: StoreId, cached: &ResolverTarget, view: &ClusterView) -> CacheState {
     let target = view.matrix.store(cached.target);
     let is_gone = target.is_some_and(|store| store.is_gone() && store.is_stopped());
-    // A TiFlash store has one port for its peers, and another in PD's list.
+    // Compare hosts, not ports: a TiFlash store has one port for its peers, and PD lists another.
     let has_moved = match (&cached.cached_address, target) {
         (Some((address, _)), Some(store)) => host(address) != host(&store.address),
         _ => false,
@@ -138,6 +138,7 @@ fn cache_state(owner: StoreId, cached: &ResolverTarget, view: &ClusterView) -> C
         ConnectionState::Resolving => CacheState::Asking,
         ConnectionState::Blacklisted => CacheState::Blacklisted,
         ConnectionState::BackingOff { .. } | ConnectionState::Connecting => CacheState::Dialing,
+        // The store has looked up a removed store in vain, and now makes no further attempt.
         ConnectionState::Idle if is_gone && has_failed_lookup => CacheState::GivenUp,
         ConnectionState::Idle | ConnectionState::Established if is_gone || has_moved => {
             CacheState::Stale
@@ -201,8 +202,9 @@ impl ShownLookup {
     ) -> Option<ShownLookup> {
         let column = running_store_column(columns, failed.from)?;
 
-        // The connection has the error only while it backs off. Otherwise infer it from PD's record
-        // of the target: if there is a live one and the store still retries, PD was not reached.
+        // The connection keeps PD's error only while it waits to retry. At other times, infer the
+        // error from PD's record of the target. If PD has a usable record and the store still
+        // retries, the request cannot have reached PD.
         let inferred_error = match view.matrix.store(failed.to).map(|store| store.pd_status) {
             Some(StatusInPd::Known(StoreStatus::Tombstone)) => GetStoreError::Tombstone,
             Some(StatusInPd::Known(_)) if failed.state == LookupState::Retrying => {
@@ -243,8 +245,9 @@ impl ShownLookup {
                 Some((resolver.store, cached.target, cached.cached_address.as_ref()?))
             })
         });
+        // The latest answer is the cached address that was resolved last.
         let (store, target, (address, resolved_at)) =
-            answers.max_by_key(|(.., (_, resolved_at))| *resolved_at)?;
+            answers.max_by_key(|(_store, _target, (_address, resolved_at))| *resolved_at)?;
         if view.at.since(*resolved_at) >= ANSWER_SHOWN_MS {
             return None;
         }
@@ -283,6 +286,7 @@ fn most_relevant_failure<'a>(
         is_retried_or_given_up && (scene.subject == SceneSubject::Lookups || is_fault())
     };
     view.matrix.failed_lookups.iter().filter(is_candidate).max_by_key(|lookup| {
+        // The store IDs only break ties, so that the same lookup is chosen in every frame.
         let is_named = scene.stores.contains(&lookup.from);
         (lookup.state == LookupState::Retrying, is_named, Reverse(lookup.from), lookup.to)
     })
@@ -321,7 +325,8 @@ fn worst_log_line(lookups: &FailedLookups) -> Option<LookupLogLine> {
     }
 }
 
-/// The error after which a store waits to ask again.
+/// PD's error for the last lookup of `target` by `store`. `None` unless the store is waiting to
+/// ask again, because the connection keeps the error only during that time.
 fn last_error(view: &ClusterView, store: StoreId, target: StoreId) -> Option<GetStoreError> {
     let resolver = view.resolvers.iter().find(|resolver| resolver.store == store)?;
     let cached = resolver.targets.iter().find(|cached| cached.target == target)?;

@@ -176,6 +176,7 @@ pub(super) fn fit_columns(
         MergeLevel::None
     };
 
+    // Size the text for the panel with the most cards, before any are merged for lack of room.
     let card_count =
         mergers.iter().map(|merger| merger.group_stores(min_level).len()).max().unwrap_or(1);
     // A close-up shows no tables' names, so it asks for no gutter (the margin left of the cards).
@@ -309,7 +310,8 @@ impl<'a> ColumnMerger<'a> {
         self.build_columns(&self.group_stores(MergeLevel::Engines), MergeLevel::Engines)
     }
 
-    /// Whether the store's whole zone is one card at this level.
+    /// Whether the store belongs to a lost zone that is drawn as one card at this level. The
+    /// highest level ignores zones, and puts all stopped stores on one card.
     fn is_in_lost_zone(&self, store: &StoreView, level: MergeLevel) -> bool {
         let is_merged =
             |(zone, from_level): &(&str, MergeLevel)| *zone == store.zone && level >= *from_level;
@@ -338,6 +340,7 @@ impl<'a> ColumnMerger<'a> {
     fn can_share_card(&self, first: usize, second: usize, level: MergeLevel) -> bool {
         let stores = &self.view.matrix.stores;
         let (a, b) = (&stores[first], &stores[second]);
+        // The card of a lost zone has all stores of that zone, and no others.
         if self.is_in_lost_zone(a, level) || self.is_in_lost_zone(b, level) {
             return a.zone == b.zone;
         }
@@ -346,6 +349,7 @@ impl<'a> ColumnMerger<'a> {
             return false;
         }
 
+        // Stores are alike if their cards would look the same, apart from the IDs.
         let badge_kinds =
             |index: usize| self.faults[index].badges.iter().map(std::mem::discriminant);
         let is_alike = a.zone == b.zone
@@ -387,35 +391,26 @@ impl<'a> ColumnMerger<'a> {
         let ids: Vec<StoreId> = stores.iter().map(|store| store.id).collect();
         let pd_status = common_value(stores.iter().map(|store| store.pd_status));
 
-        // Unsafe recovery waits for a report from each store.
-        let recovery = &view.pd.recovery;
-        let is_overdue = view.is_recovering() && view.at.since(recovery.since) > REPORT_OVERDUE_MS;
-        let mut reports = recovery.stores.iter().filter(|report| ids.contains(&report.store));
+        let disk_space = stores.iter().map(|store| store.disk_space).max();
+        let disk_percent = card.iter().map(|&index| view.matrix.disk_percent[index]).max();
         let named_stores = &self.scene.stores;
         Column {
             engine: common_value(stores.iter().map(|store| store.engine)),
             zone: common_value(stores.iter().map(|store| &store.zone)).cloned().unwrap_or_default(),
+            // Running and stopped stores never share a card, so the first store stands for all.
             is_running: !stores[0].is_stopped(),
             is_lost_zone: self.is_in_lost_zone(stores[0], level),
             pd_status,
-            disk_space: stores
-                .iter()
-                .map(|store| store.disk_space)
-                .max()
-                .unwrap_or(SpaceState::Enough),
-            disk_percent: card
-                .iter()
-                .map(|&index| view.matrix.disk_percent[index])
-                .max()
-                .unwrap_or(0),
+            // The card shows the fullest of its disks.
+            disk_space: disk_space.unwrap_or(SpaceState::Enough),
+            disk_percent: disk_percent.unwrap_or(0),
             badges: self.card_badges(card, &stores, pd_status),
             partition: common_value(card.iter().map(|&index| self.faults[index].partition))
                 .unwrap_or(0),
             is_cut_from_pd: ids
                 .iter()
                 .any(|id| view.matrix.link_fault(*id, Node::Pd) == Some(LinkFault::Cut)),
-            is_report_overdue: is_overdue
-                && reports.any(|report| report.progress != PlanProgress::Reported),
+            is_report_overdue: is_report_overdue(view, &ids),
             cache: CacheEntry::for_stores(view, &ids),
             is_dimmed: !named_stores.is_empty() && !ids.iter().any(|id| named_stores.contains(id)),
             is_bystander: self.scene.region().is_some()
@@ -444,7 +439,8 @@ impl<'a> ColumnMerger<'a> {
         badges.stable_sort();
         badges.dedup();
 
-        // Of several failing lookups, show only the last.
+        // Of several failing lookups, show only the last. `dedup_by` keeps the earlier of two
+        // neighbors, so the later badge is copied over it.
         badges.dedup_by(|later, earlier| {
             let are_lookups =
                 matches!((*later, *earlier), (FaultBadge::NoAddress(_), FaultBadge::NoAddress(_)));
@@ -455,6 +451,14 @@ impl<'a> ColumnMerger<'a> {
         });
         badges
     }
+}
+
+/// Whether unsafe recovery has waited unusually long for the report of one of `stores`.
+fn is_report_overdue(view: &ClusterView, stores: &[StoreId]) -> bool {
+    let recovery = &view.pd.recovery;
+    let is_late = view.is_recovering() && view.at.since(recovery.since) > REPORT_OVERDUE_MS;
+    let mut reports = recovery.stores.iter().filter(|report| stores.contains(&report.store));
+    is_late && reports.any(|report| report.progress != PlanProgress::Reported)
 }
 
 /// The value that all items have, if they agree.

@@ -65,10 +65,13 @@ pub fn compose_from_files(
     font: u32,
 ) -> Picture {
     let scene = Scene::default();
+
+    // `font` is the size of the smallest text, from which the size of ordinary text follows.
     let em = f64::from(font) / Grid::SMALL_TEXT;
     let width = width.max(((GUTTER_WIDTH + MIN_CARD_WIDTH * cards.len() as f64) * em) as u32);
     let height = ((FRAME_HEIGHT + ROW_HEIGHT * rows.len() as f64) * em) as u32;
-    // Asking for an unlimited width in ems keeps the text at the size's font.
+    // The grid shrinks its text until a panel is as many ems wide as requested. Requesting an
+    // unlimited width therefore gives the smallest text allowed, which is `font`.
     let panel_count = 1;
     let grid = Grid::new(Size { width, height, font }, panel_count, f64::MAX);
 
@@ -127,6 +130,8 @@ fn table_block(index: usize, tables: &FileTables, cards: &[FileStores]) -> Table
         let Some(state) = *state else { continue };
         // A store whose engine the files do not tell is drawn as TiKV.
         let engine = card.engine.unwrap_or(Engine::TiKv);
+        // A member is highlighted as harmful if it is a failed voter of Regions without a majority,
+        // or if it is dead on a running store, where PD does not replace it.
         let costs_majority = tables.is_unavailable && card.is_failed && engine == Engine::TiKv;
         let is_dead_on_live_store = state == ReplicaState::Dead && !card.is_failed;
         members.push(RowMember {

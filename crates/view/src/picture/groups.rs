@@ -94,13 +94,16 @@ pub(super) fn plan_rows<'a>(
         return RowPlan { blocks: Vec::new(), hidden: alike_regions() };
     }
 
+    // Hide the less important groups, unless the user wants them all or there are only a few.
     let shows_all = focus.shows_all_regions || focus.filtered_regions.is_some();
-    let has_few = regions.len() <= FEW_REGIONS && scene.subject == SceneSubject::default();
+    let is_default_subject = scene.subject == SceneSubject::default();
+    let has_few = regions.len() <= FEW_REGIONS && is_default_subject;
     let select = |groups| {
         if shows_all || has_few { (groups, Vec::new()) } else { split_shown_and_hidden(groups) }
     };
 
-    // First choice: a row for each Region. Some will be hidden, so try with more than fit.
+    // First choice: a row for each Region. `select` hides indexes and TiDB's own Regions, so this
+    // is worth trying even if there are more Regions than `MAX_ROWS`.
     if regions.len() <= 3 * MAX_ROWS {
         let (shown, hidden) = select(single_regions());
         let blocks = blocks_by_table(&shown, |_| true);
@@ -157,6 +160,7 @@ fn split_shown_and_hidden(
     let table_data = groups.iter().filter(|group| group.has_table_data && is_in_scene(group));
     let worst_table_data = table_data.map(|group| (group.health, group.differs)).max();
     groups.into_iter().partition(|group| {
+        // `None` is the smallest value, so without any table data every group counts as worse.
         let is_worse = Some((group.health, group.differs)) > worst_table_data;
         group.is_pinned || is_in_scene(group) && (group.has_table_data || is_worse)
     })
@@ -208,11 +212,14 @@ fn group_regions<'a>(
             |panel: usize| rows[panel].map(|row| appearance(row, views[panel], &columns[panel]));
         let appearances: Vec<Appearance> =
             (0..views.len()).map(|panel| appearance_in(panel).unwrap_or_default()).collect();
+
+        // Compare the panels. A cluster that lacks the Region counts as having no replicas of it.
         let differs = appearances.iter().any(|other| other.replicas != appearances[0].replicas);
         let health =
             appearances.iter().map(|appearance| appearance.health).max().unwrap_or_default();
 
-        // Number the distinct appearances, so that groups can be joined across tables later.
+        // Number the distinct appearances, so that groups can be joined across tables later. With
+        // `one_per_region`, the key includes the Region's ID, so no two Regions share a number.
         let next_id = appearance_ids.len();
         let key = (appearances, one_per_region.then_some(first.region));
         let appearance_id = *appearance_ids.entry(key).or_insert(next_id);
@@ -235,6 +242,7 @@ fn group_regions<'a>(
             });
         }
 
+        // Add the Region's row in each panel to the group.
         let needs_fix = focus.replicas_to_fix.iter().any(|(region, _)| *region == first.region);
         groups[index].is_pinned |= needs_fix || selected == Some(first.region);
         for (panel_regions, row) in groups[index].regions.iter_mut().zip(rows) {

@@ -74,7 +74,7 @@ impl HeatCell {
                 self.affected = 1;
             }
         }
-        // With a single cluster nothing differs, which saves the search.
+        // With a single cluster the set is empty, and the lookup can be skipped.
         self.differs |= !differing.is_empty() && differing.contains(&row.region);
     }
 
@@ -127,10 +127,12 @@ pub struct HeatLayout {
 impl HeatLayout {
     /// The layout with the largest square cells that fit into a box.
     pub fn new(width: f64, height: f64, cells: usize) -> HeatLayout {
+        // Start with the side at which the cells would cover the box exactly.
         let area = width * height / cells.max(1) as f64;
         let mut side = area.sqrt().floor().clamp(MIN_SIDE, MAX_SIDE);
         let columns = |side: f64| ((width / side).floor() as usize).max(1);
-        // Partly filled rows waste area, so shrink until all fit. At the minimum, the box scrolls.
+        // Whole cells leave a margin at the right and in the last row, so shrink them until all
+        // fit. If they do not fit at the minimum size either, the box scrolls.
         while side > MIN_SIDE && cells.div_ceil(columns(side)) as f64 * side > height {
             side -= 0.5;
         }

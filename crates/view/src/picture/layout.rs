@@ -72,6 +72,7 @@ impl Grid {
         let columns = if panels == 1 || is_narrow && panels == 2 { 1 } else { 2 };
         let rows = panels.div_ceil(columns);
 
+        // Each panel gets an equal share of the box, but at least the smallest panel's size.
         const GAP_SHARE_OF_WIDTH: f64 = 0.018;
         const MIN_GAP_PX: f64 = 8.0;
         let gap = (GAP_SHARE_OF_WIDTH * width).max(MIN_GAP_PX);
@@ -80,6 +81,8 @@ impl Grid {
         };
         let panel_width = divide(width, columns, min_width);
         let panel_height = divide(height, rows, min_height);
+
+        // The largest text at which a panel still has the wanted width and height in ems.
         let em = (panel_width / roomy_width.max(wanted_ems)).min(panel_height / roomy_height);
 
         let corner = |index: usize| {
@@ -445,7 +448,8 @@ fn card_spans(
 
 /// Chooses how the stores' names and switches are arranged, by the tightest card of all panels.
 fn name_layout(panels: &[&[Column]], cards: &[Vec<Span>], em: f64, is_low: bool) -> NameLayout {
-    // The width that is left beside a name, in ems. A character is about half an em wide.
+    // `spare` is the least width that any card has left beside its name, in ems. A character is
+    // about half an em wide.
     let mut spare = f64::MAX;
     for (columns, cards) in panels.iter().zip(cards) {
         for (column, card) in columns.iter().zip(cards) {

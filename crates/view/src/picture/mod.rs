@@ -155,6 +155,8 @@ impl RaftDetail {
     /// Reads the Raft logs and messages that `scene` shows. `view` must be the cluster's view.
     pub fn from_cluster(cluster: &Cluster, view: &ClusterView, scene: &Scene) -> RaftDetail {
         let rows = &view.matrix.rows;
+        // A close-up needs the logs of its Region only. A view of the whole cluster needs all logs,
+        // unless there are too many Regions to read them in every frame.
         let regions = match scene.region() {
             Some(region) => vec![region],
             None if rows.len() > MAX_REGIONS_WITH_LOGS => Vec::new(),
@@ -203,7 +205,8 @@ pub fn compose(
     compose_fitting(inputs, adapt_scene(scene, &views), focus, size)
 }
 
-/// Lays out a scene that fits the clusters' state. Layers for which there is no room are dropped.
+/// Lays out a scene that `adapt_scene` has already adapted. If the replicas get too little height,
+/// it drops an optional layer and calls itself again.
 fn compose_fitting(
     inputs: &[PanelInput<'_>],
     scene: Scene,
@@ -212,7 +215,8 @@ fn compose_fitting(
 ) -> Picture {
     let views: Vec<&ClusterView> = inputs.iter().map(|input| input.view).collect();
 
-    // The stores decide the size of the text, and that decides how many Regions get a row.
+    // Choose the cards and the bands. The number of cards decides the size of the text, and that
+    // later decides how many Regions get a row.
     let (grid, columns) = columns::fit_columns(&views, &scene, focus, size);
     let column_lists: Vec<&[Column]> = columns.iter().map(|columns| &columns.list[..]).collect();
     let mut lookups: Vec<Option<ShownLookup>> = views
@@ -224,8 +228,8 @@ fn compose_fitting(
         PanelLayout::for_panels(&grid, &scene, &column_lists, lookups.iter().any(Option::is_some));
 
     // If the replicas have too little height, drop the lookup, and then one layer at a time. The
-    // faults of a dropped layer are shown as badges instead.
-    // All panels have the same heights. A scene about lookups shows no replicas.
+    // faults of a dropped layer are shown as badges instead. Checking the first panel is enough,
+    // because all have the same bands. A scene about lookups shows no replicas, so it always fits.
     let is_too_low = |layouts: &[PanelLayout]| {
         scene.subject != SceneSubject::Lookups && layouts[0].body.height < MIN_BODY_HEIGHT * grid.em
     };
@@ -242,7 +246,9 @@ fn compose_fitting(
         return compose_fitting(inputs, Scene { layers, ..scene }, focus, size);
     }
 
-    let plan = groups::plan_rows(&views, &columns, &scene, focus, layouts[0].body.height / grid.em);
+    // Choose the rows once for all panels, so that they line up, and then fill each panel.
+    let body_ems = layouts[0].body.height / grid.em;
+    let plan = groups::plan_rows(&views, &columns, &scene, focus, body_ems);
     let measurements = measurements(&views, &scene);
     let mut panels = Vec::new();
     for (index, ((input, layout), lookup)) in inputs.iter().zip(layouts).zip(lookups).enumerate() {
@@ -292,8 +298,9 @@ fn measurements(views: &[&ClusterView], scene: &Scene) -> Vec<Measurement> {
     Measurement::for_each_cluster(measure.unwrap_or(ContrastMeasure::Verdict), views, scene)
 }
 
-/// The verdict, which is shown only with the rows of the whole cluster. An authored comparison is
-/// about one fault, so it omits "degraded", which may have another cause such as a lost zone.
+/// The verdict on the cluster's health that a panel shows; `None` if it shows no rows of the whole
+/// cluster. An authored comparison also omits the verdict "degraded": the comparison is about one
+/// fault, and the cluster may be degraded for an unrelated reason, such as a lost zone.
 fn panel_verdict(view: &ClusterView, scene: &Scene, is_side_by_side: bool) -> Option<Verdict> {
     let has_rows = scene.region().is_none() && scene.subject != SceneSubject::Lookups;
     let is_off_topic =

@@ -47,7 +47,7 @@ impl PdActivity {
             return Some(PdActivity::Recovery(pd.recovery.stage));
         }
 
-        // Only a Region's leader carries out an operator.
+        // Count only operators that can proceed: it takes a Region's leader to carry one out.
         let is_shown = |region| view.matrix.row(region).is_some_and(|row| scene.is_about(row));
         let has_leader = |region| view.matrix.row(region).is_some_and(|row| row.leader.is_some());
         let operators: Vec<_> = pd
@@ -63,17 +63,15 @@ impl PdActivity {
         }
 
         if view.tables.iter().any(|table| table.held_replica_count.is_some()) {
-            // Name a member's store of which PD has no record, preferably a TiFlash store.
-            let entries = close_up.iter().flat_map(|detail| &detail.pd_entries);
-            let unknown = entries.filter(|entry| entry.store_status == StatusInPd::Unknown);
-            let store = unknown.max_by_key(|entry| entry.engine).map(|entry| entry.store);
-            return Some(PdActivity::ChangeHeld(store));
+            return Some(PdActivity::ChangeHeld(store_unknown_to_pd(close_up)));
         }
-        // PD's bar then shows both its members and its stores, which are the scene's subject.
+        // If PD's bar lists both the Region's members and the stores, those lists are the scene's
+        // subject, and a remark on routine work would distract from them.
         if scene.shows_both_pd_lists() {
             return None;
         }
 
+        // A scene about tables explains why a TiFlash replica is not being built.
         let mut rows = view.matrix.rows.iter().filter(|row| scene.is_about(row));
         if matches!(scene.subject, SceneSubject::Tables(_))
             && let Some((row, store)) =
@@ -86,6 +84,8 @@ impl PdActivity {
             let is_relevant = is_in_scene && (is_waiting || is_side_by_side);
             return is_relevant.then_some(PdActivity::LearnerInTheWay(store));
         }
+
+        // Otherwise report what PD has repaired, is repairing, or cannot repair.
         if let Some(store) = close_up.and_then(|detail| detail.replaced_on) {
             return Some(PdActivity::LearnerAdded(store));
         }
@@ -100,12 +100,20 @@ impl PdActivity {
     }
 }
 
+/// A store that has a member of the close-up's Region, but of which PD has no record. A TiFlash
+/// store is preferred, because the held change is about TiFlash replicas.
+fn store_unknown_to_pd(close_up: Option<&RegionDetail>) -> Option<StoreId> {
+    let unknown =
+        close_up?.pd_entries.iter().filter(|entry| entry.store_status == StatusInPd::Unknown);
+    unknown.max_by_key(|entry| entry.engine).map(|entry| entry.store)
+}
+
 /// Whether PD's reason for a blocked repair still matches the cluster. PD keeps an outdated reason
 /// until its next patrol, or until the Region's next report.
 fn is_reason_current(blocked: &BlockedRepair, view: &ClusterView) -> bool {
     match blocked.reason {
         BlockedReason::NoStoreToReplace | BlockedReason::NoStoreToAdd => !blocked.has_new_store,
-        // Current as long as the peer does not run on a store that is Up.
+        // PD's complaint about a down peer is outdated once that peer runs on a store that is Up.
         BlockedReason::PeerDownStoreUp => view.matrix.row(blocked.region).is_some_and(|row| {
             view.matrix.members(row).any(|(cell, store)| {
                 store.id == blocked.peer.store && !(cell.runs_on(store) && store.is_up())

@@ -91,6 +91,8 @@ impl RegionDetail {
         let matrix = &source.view.matrix;
         let row = matrix.row(region)?;
 
+        // Build PD's list store by store. Each store's entry is compared with the other panels, so
+        // that an entry which is stale there appears struck out here.
         let mut entries = Vec::new();
         let mut replaced_on = None;
         for (index, (cell, store)) in row.cells.iter().zip(matrix.stores.iter()).enumerate() {
@@ -107,7 +109,8 @@ impl RegionDetail {
                 (Some(PdEntryStatus::Correct), Some(stale))
                     if stale.member != cell.member && !store.is_stopped() =>
                 {
-                    // A new peer has replaced the stale one. Show both, or the fix leaves no trace.
+                    // A new peer has replaced the one that is stale in another panel. Show the old
+                    // entry too: otherwise nothing would show that PD has repaired the Region.
                     replaced_on = Some(store.id);
                     entries.push(entry(PdEntryStatus::StruckOut));
                     entries.push(entry(PdEntryStatus::Correct));
@@ -141,8 +144,8 @@ fn stale_cell(view: &ClusterView, region: RegionId, id: StoreId) -> Option<&Cell
 }
 
 /// Whether queries can read the Region from TiFlash; `None` if it needs no TiFlash replica. TiDB
-/// reads from TiFlash only while the table is AVAILABLE, and a learner has to ask the leader for
-/// its read index.
+/// reads from TiFlash only while the table is AVAILABLE. The Region also needs a leader, which the
+/// learner asks for its read index, and a query needs a timestamp from PD.
 fn serves_analytics(row: &RegionRow, view: &ClusterView) -> Option<bool> {
     let table = view.tables.iter().find(|table| Some(table.id) == row.table_id)?;
     if !table.wants_tiflash() || row.is_index {

@@ -117,10 +117,11 @@ impl RowSource<'_> {
         let (view, matrix) = (self.view, &self.view.matrix);
         let tables = || view.tables.iter().filter(|table| ids.contains(&Some(table.id)));
         let regions = || matrix.rows.iter().filter(|row| ids.contains(&row.table_id));
-        let with_losses = view.affected_tables.iter().filter(|affected| affected.lost_writes > 0);
-        let with_losses =
-            with_losses.filter(|affected| tables().any(|table| *table.name == affected.name));
+        let with_losses = view.affected_tables.iter().filter(|affected| {
+            affected.lost_writes > 0 && tables().any(|table| *table.name == affected.name)
+        });
         let tiflash_tables = tables().filter(|table| table.wants_tiflash());
+        // Every write needs a timestamp from PD, however healthy its Region is.
         let accepts_some_writes =
             view.pd.gives_timestamps && regions().any(|row| matrix.accepts_writes(row));
 
@@ -180,11 +181,7 @@ impl RowSource<'_> {
     /// replicas, and the others only add their leaders and link faults.
     fn members(&self, first: &RegionRow, regions: &[&RegionRow]) -> Vec<RowMember> {
         let matrix = &self.view.matrix;
-        let mut leaders_by_column = vec![0; self.columns.list.len()];
-        for (index, state) in regions.iter().flat_map(|row| ReplicaState::all_in_row(row, matrix)) {
-            leaders_by_column[self.columns.column_of_store[index]] +=
-                usize::from(state == ReplicaState::Leader);
-        }
+        let mut leaders_by_column = self.count_leaders_by_column(regions);
 
         let mut replicas: Vec<(usize, ReplicaState)> =
             ReplicaState::all_in_row(first, matrix).collect();
@@ -203,13 +200,17 @@ impl RowSource<'_> {
             let column = self.columns.column_of_store[index];
             let store = &matrix.stores[index];
             let cell = &first.cells[index];
+
+            // Treat every voter as a follower at first: in a group, the Regions have different
+            // leaders. A member becomes `Leader` again below if it leads all of them.
             let state = state.without_leader();
-            // On a merged card, the first voter gets the leader count of all its stores.
+            // A merged card may have several voters. The first takes the card's whole count.
             let leader_count = if state == ReplicaState::Follower {
                 std::mem::take(&mut leaders_by_column[column])
             } else {
                 0
             };
+
             // A stopped voter does no harm as long as the Region accepts writes.
             let is_tolerated = accepts_writes && store.is_stopped() && store.engine == Engine::TiKv;
             let log = logs.iter().find(|log| log.store == store.id).copied();
@@ -234,10 +235,22 @@ impl RowSource<'_> {
         members
     }
 
+    /// For each column, the number of `regions` whose leader is on one of its stores.
+    fn count_leaders_by_column(&self, regions: &[&RegionRow]) -> Vec<usize> {
+        let matrix = &self.view.matrix;
+        let mut leaders_by_column = vec![0; self.columns.list.len()];
+        for (index, state) in regions.iter().flat_map(|row| ReplicaState::all_in_row(row, matrix)) {
+            leaders_by_column[self.columns.column_of_store[index]] +=
+                usize::from(state == ReplicaState::Leader);
+        }
+        leaders_by_column
+    }
+
     /// Counts the Regions of the groups that have no row; `None` if there are none.
     pub(super) fn count_hidden(&self, groups: &[RegionGroup<'_>]) -> Option<HiddenRegions> {
         let mut hidden = HiddenRegions::default();
         for regions in groups.iter().map(|group| &group.regions[self.panel_index]) {
+            // The Regions of a group look alike, so the first one's health applies to all.
             let Some(first) = regions.first() else { continue };
             hidden.regions += regions.len();
             match region_health(first, &self.view.matrix) {

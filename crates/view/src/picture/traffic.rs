@@ -147,11 +147,14 @@ impl Traffic {
             self.speed = now.since(self.at) as f64 / wall_ms;
         }
 
+        // Move the existing dots, and drop those that have arrived.
         self.flights.retain_mut(|flight| {
             flight.advance(wall_ms);
             flight.progress(now) < 1.0
         });
 
+        // Add a dot for each new message. In a close-up, a new write also gets a dot from the
+        // application to the leader.
         for message in log.since(self.messages_seen).filter(|message| is_recent(message, now)) {
             let Some(route) = route(message, panel, layers) else { continue };
             let is_close_up = matches!(route, DotRoute::Arc(..));
@@ -162,6 +165,7 @@ impl Traffic {
             self.launch_if_room(message, is_close_up, layers);
         }
 
+        // Keep the slow dots in step with the simulated clock, whose speed may have changed.
         for flight in self.flights.iter_mut().filter(|flight| flight.is_slow()) {
             flight.adjust_pace(now, self.speed);
         }
@@ -242,7 +246,7 @@ impl Traffic {
         // Anything above routine heartbeats and replication, such as an election or a snapshot.
         let is_control = importance > Importance::Replication;
 
-        // A request displaces less important messages from its edge.
+        // A request displaces less important messages from its edge. An answer displaces nothing.
         if !is_answer(message.content) {
             self.flights.retain(|other| {
                 !is_on_edge(other) || self::importance(other.message.content) >= importance
@@ -253,7 +257,8 @@ impl Traffic {
         let duration_ms = if is_labeled { LABELED_FLIGHT_MS } else { FLIGHT_MS };
         let mut flight = self.new_flight(message, duration_ms);
 
-        // On a busy edge, only a reply to the last message may queue behind it.
+        // On a busy edge, only a reply to the last message may queue behind it. In a close-up, the
+        // next request of an exchange counts as a reply too, such as the vote after a pre-vote.
         let mut on_edge = self.flights.iter().filter(|flight| is_on_edge(flight));
         let has_room = on_edge.clone().count() < LONGEST_EXCHANGE;
         let is_reply_to = |last: &Flight| {
@@ -266,9 +271,11 @@ impl Traffic {
             // A slow link has several entries on it at once.
             _ if flight.is_slow() && is_close_up && has_room => {}
             Some(last) if is_reply_to(last) => flight.wait_for(last),
+            // The edge is busy with an unrelated message.
             Some(_) => return,
-            // The request of this answer was not drawn.
+            // The edge is empty, so the request was not drawn, and its answer would make no sense.
             None if is_answer(message.content) && !flight.is_slow() => return,
+            // A crowded picture leaves out routine messages.
             None if !is_control && self.flights.len() >= MAX_DOTS => return,
             None => {}
         }
@@ -309,7 +316,8 @@ impl Flight {
     fn adjust_pace(&mut self, now: Millis, speed: f64) {
         // The dot takes at least its usual duration. A negative age is the wait before it sets out.
         let min_left_ms = self.duration_ms - self.age_ms.max(0.0);
-        // The wall time in which the dot should arrive; unknown while the simulation is paused.
+        // The wall time in which the dot should arrive: the message's remaining simulated time
+        // divided by `speed`, without the wait. It is unknown while the simulation is paused.
         let due_ms = if now >= self.message.arrives_at {
             Some(min_left_ms)
         } else if speed > 0.0 {
@@ -319,7 +327,8 @@ impl Flight {
             None
         };
 
-        // After a pause, a new dot's message is already some way along.
+        // Give a new dot its first pace. It starts where its message is by now, which may be some
+        // way along the link.
         let is_under_way = self.age_ms >= 0.0 && now < self.message.arrives_at;
         let progress = if is_under_way { simulated_progress(&self.message, now) } else { 0.0 };
         let pace = self.pace.get_or_insert(SlowDotPace { progress, left_ms: due_ms, changes: 0 });
@@ -365,8 +374,11 @@ impl Flight {
         (self.age_ms / self.duration_ms).min(self.max_progress(now))
     }
 
-    /// The furthest that the dot may be: it never arrives before its message.
+    /// The furthest that the dot may be, from 0 to 1. The dot of a simulated message must not
+    /// arrive before that message does.
     fn max_progress(&self, now: Millis) -> f64 {
+        // The application's request has nothing to wait for: it reached the leader before the
+        // leader sent `message`.
         if self.is_from_app || now >= self.message.arrives_at {
             1.0
         } else if self.is_slow() {
@@ -431,6 +443,7 @@ fn route(message: &TrafficMessage, panel: &Panel, layers: Layers) -> Option<DotR
     let column = |store| running_store_column(&panel.columns, store);
     let (from, to) = match (message.from, message.to) {
         (Node::Store(from), Node::Store(to)) => (from, to),
+        // All remaining arms are messages to or from PD, which get no dot while PD is down.
         _ if panel.pd_activity == Some(PdActivity::Unavailable) => return None,
         (Node::Store(from), Node::Pd) => return column(from).map(DotRoute::ToPd),
         (Node::Pd, Node::Store(to)) => return column(to).map(DotRoute::FromPd),
@@ -441,6 +454,7 @@ fn route(message: &TrafficMessage, panel: &Panel, layers: Layers) -> Option<DotR
     let (row_index, row) =
         panel.rows().enumerate().find(|(_, row)| row.regions.first() == message.region.as_ref())?;
     let (start, end) = (column(from)?, column(to)?);
+    // No dot is drawn within one merged card, or across a network partition.
     if start == end || panel.columns[start].is_cut_from(&panel.columns[end]) {
         return None;
     }
@@ -463,8 +477,8 @@ fn route(message: &TrafficMessage, panel: &Panel, layers: Layers) -> Option<DotR
     })
 }
 
-/// The requests for a still picture: all entries on slow links, and on each other edge the most
-/// important recent one.
+/// The messages to draw in a picture without animation: all log entries on slow links, and on each
+/// other edge the most important recent message. Answers are left out.
 pub(super) fn messages_for_still(cluster: &Cluster) -> Vec<TrafficMessage> {
     let now = cluster.now();
     let mut by_edge = sim::sorted::SortedMap::new();
@@ -474,13 +488,14 @@ pub(super) fn messages_for_still(cluster: &Cluster) -> Vec<TrafficMessage> {
         let has_arrived = now >= message.arrives_at;
         let is_entries = matches!(message.content, TrafficContent::Entries(_));
         if has_arrived && (is_entries || message.content == TrafficContent::Snapshot) {
-            // These are on the replica's log by now.
+            // The replica's log already shows these entries, or this snapshot.
             continue;
         }
         if is_entries && is_slow(message) {
             slow.push(*message);
             continue;
         }
+        // Of equally important messages, the later one wins.
         let best = by_edge.entry(edge(message)).or_insert(*message);
         if importance(message.content) >= importance(best.content) {
             *best = *message;
@@ -499,6 +514,7 @@ pub(super) fn still_dots(
     let mut dots: Vec<Dot> = Vec::new();
     for message in messages {
         let Some(route @ DotRoute::Arc(..)) = route(message, panel, layers) else { continue };
+        // An arc has room for only a few dots.
         if dots.iter().filter(|dot| dot.route == route).count() < LONGEST_EXCHANGE {
             let is_slow = is_slow(message) && now < message.arrives_at;
             let progress = if is_slow {

@@ -80,6 +80,8 @@ impl Scene {
             ZoomLevel::Cluster => ZoomLevel::Cluster,
         };
 
+        // Turn on each layer that shows a present fault. In a large cluster a row stands for many
+        // Regions, so the stores' replica counts are shown as numbers.
         let has_failing_lookup =
             views.iter().any(|view| view.matrix.main_failing_lookup().is_some());
         let mut stores = views.iter().flat_map(|view| view.matrix.stores.iter());
@@ -192,6 +194,7 @@ pub fn worst_region(views: &[&ClusterView], preferred: Option<RegionId>) -> Opti
     let first = views.first()?;
     // Only the first two clusters are compared.
     let differing = views.get(1).map(|other| differing_rows(&first.matrix, &other.matrix));
+    // The priority is a tuple in the order given above, so the greatest tuple wins.
     let priority = |view: &ClusterView, row: &RegionRow| {
         let health = region_health(row, &view.matrix);
         (

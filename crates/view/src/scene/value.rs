@@ -96,6 +96,7 @@ impl Measurement {
         };
         let mut values: Vec<Measurement> = views.iter().map(value).collect();
 
+        // Compare with a copy, because the loop changes the values.
         let originals = values.clone();
         for value in values.iter_mut().filter(|value| value.grade == Grade::Broken) {
             let is_twice_as_bad = |other: &Measurement| match (value.amount, other.amount) {
@@ -191,34 +192,42 @@ fn measure_cluster(
             };
             fault_count(rows().filter(|row| is_wrong(row)).count())
         }
-        ContrastMeasure::Blacklisted => {
-            let is_running = |id| matrix.store(id).is_some_and(|store| !store.is_stopped());
-            let lookups = matrix
-                .failed_lookups
-                .iter()
-                .filter(|lookup| lookup.state == LookupState::Blacklisted);
-            let blacklisted: SortedSet<StoreId> =
-                lookups.map(|lookup| lookup.to).filter(|id| is_running(*id)).collect();
-            fault_count(blacklisted.len())
-        }
+        ContrastMeasure::Blacklisted => fault_count(count_blacklisted_running_stores(view)),
         ContrastMeasure::Lookups => sum_failed_lookups(view, |lookup| lookup.count),
         ContrastMeasure::LogLines => sum_failed_lookups(view, |lookup| lookup.logged),
         ContrastMeasure::Voters => {
-            let voters = |row: &RegionRow| {
-                let members = matrix.members(row);
-                let working = members.filter(|(cell, store)| {
-                    store.engine == Engine::TiKv && cell.runs_on(store) && !store.is_gone()
-                });
-                (working.count() as u64).min(view.matrix.max_replicas)
-            };
-            let fewest = rows().map(|row| voters(row)).min().unwrap_or(0);
-            let wanted = view.matrix.max_replicas;
+            let fewest = fewest_working_voters(view);
+            let wanted = matrix.max_replicas;
             (Amount::OutOf(fewest, wanted), Grade::good_if(fewest == wanted))
         }
         ContrastMeasure::Verdict => {
             (Amount::Health(view.findings.health), view.findings.health.into())
         }
     }
+}
+
+/// The number of stores that run, although another store has put them on its blacklist.
+fn count_blacklisted_running_stores(view: &ClusterView) -> usize {
+    let matrix = &view.matrix;
+    let is_running = |id| matrix.store(id).is_some_and(|store| !store.is_stopped());
+    let lookups =
+        matrix.failed_lookups.iter().filter(|lookup| lookup.state == LookupState::Blacklisted);
+    let blacklisted: SortedSet<StoreId> =
+        lookups.map(|lookup| lookup.to).filter(|id| is_running(*id)).collect();
+    blacklisted.len()
+}
+
+/// The lowest number of working TiKV members that any Region has. Members beyond `max-replicas`
+/// are not counted, so the result never exceeds the number that is wanted.
+fn fewest_working_voters(view: &ClusterView) -> u64 {
+    let matrix = &view.matrix;
+    let working_voters = |row: &RegionRow| {
+        let working = matrix.members(row).filter(|(cell, store)| {
+            store.engine == Engine::TiKv && cell.runs_on(store) && !store.is_gone()
+        });
+        (working.count() as u64).min(matrix.max_replicas)
+    };
+    matrix.rows.iter().map(|row| working_voters(row)).min().unwrap_or(0)
 }
 
 /// Sums a field over the failed lookups. The grade is good once no store retries any more.

@@ -48,6 +48,7 @@ pub fn describe_harms(
     max_names: usize,
     lang: Lang,
 ) -> Vec<(&'static str, String)> {
+    // `list` names the tables with one kind of harm; `None` if there is no such table.
     let list = |name_if_harmed: &dyn Fn(&AffectedTable) -> Option<String>| {
         let names: Vec<String> = tables.iter().filter_map(name_if_harmed).collect();
         let more = names.len().saturating_sub(max_names);

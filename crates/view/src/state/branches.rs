@@ -35,13 +35,14 @@ fn describe_difference(there: &ClusterView, here: &ClusterView, lang: Lang) -> S
         parts.push(text!(lang, "branch-replicas-available", tables = better.join(", ")));
     }
 
-    let (a, b) = (&there.totals, &here.totals);
+    // Each total in the other branch, in the current branch, and the text key of its name.
+    let (other, current) = (&there.totals, &here.totals);
     let numbers = [
-        (a.leaderless_regions as u64, b.leaderless_regions as u64, "count-leaderless"),
-        (a.dead_peers as u64, b.dead_peers as u64, "count-dead-peers"),
-        (a.failed_resolves, b.failed_resolves, "count-failed-resolves"),
-        (a.failed_writes, b.failed_writes, "count-failed-writes"),
-        (a.lost_writes, b.lost_writes, "count-lost"),
+        (other.leaderless_regions as u64, current.leaderless_regions as u64, "count-leaderless"),
+        (other.dead_peers as u64, current.dead_peers as u64, "count-dead-peers"),
+        (other.failed_resolves, current.failed_resolves, "count-failed-resolves"),
+        (other.failed_writes, current.failed_writes, "count-failed-writes"),
+        (other.lost_writes, current.lost_writes, "count-lost"),
     ];
     for (there, here, label_key) in numbers {
         if there != here {

@@ -562,10 +562,9 @@ fn rows_look_alike(a: &Rc<RegionRow>, b: &Rc<RegionRow>) -> bool {
         return true;
     }
     let appearance = |cell: &Cell| (cell.member.map(|peer| peer.role), cell.condition.is_dead());
+    // A cell that is empty in both rows cannot differ, so only the occupied ones are compared.
+    let mut occupied = a.occupied_cells.iter().chain(&*b.occupied_cells);
     a.lacks_tiflash_replica == b.lacks_tiflash_replica
         && a.cells.len() == b.cells.len()
-        && a.occupied_cells
-            .iter()
-            .chain(&*b.occupied_cells)
-            .all(|index| appearance(&a.cells[*index]) == appearance(&b.cells[*index]))
+        && occupied.all(|index| appearance(&a.cells[*index]) == appearance(&b.cells[*index]))
 }

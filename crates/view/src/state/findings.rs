@@ -25,13 +25,14 @@ pub struct FindingSummary {
 }
 
 impl Findings {
-    /// Drops the notes, and keeps only the first Region and the Region count of each finding.
+    /// Summarizes a diagnosis. Findings of the lowest severity (`Note`) are dropped, and each other
+    /// finding keeps only its first Region and its number of Regions.
     pub(crate) fn from_diagnosis(diagnosis: Diagnosis) -> Findings {
         let faults = diagnosis
             .findings
             .into_iter()
             .filter(|finding| finding.code.severity() > Severity::Note);
-        let rows = faults.map(|finding| FindingSummary {
+        let summaries = faults.map(|finding| FindingSummary {
             code: finding.code,
             first_region: finding.regions.first().copied(),
             region_count: finding.regions.len(),
@@ -39,7 +40,7 @@ impl Findings {
             tables: finding.tables,
             voters: finding.voters,
         });
-        Findings { health: diagnosis.health, faults: rows.collect() }
+        Findings { health: diagnosis.health, faults: summaries.collect() }
     }
 
     pub fn get(&self, code: Code) -> Option<&FindingSummary> {
@@ -56,7 +57,8 @@ pub(crate) fn outages(diagnosis: &Diagnosis) -> SortedMap<RegionId, Code> {
         }
     }
 
-    // Codes sort by importance, so each Region keeps its most important one.
+    // A Region may have several codes. The most important code sorts first, and `dedup_by_key`
+    // keeps the first entry of each Region.
     outages.stable_sort();
     outages.dedup_by_key(|(region, _)| *region);
     outages.into_iter().collect()

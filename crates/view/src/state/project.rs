@@ -89,6 +89,7 @@ fn diagnose(
     tables: &Rc<[TableView]>,
     previous: Option<&ClusterView>,
 ) -> (Rc<ReplicaMatrix>, Rc<Findings>) {
+    // Unchanged parts keep their `Rc`, so equal pointers mean that nothing has changed.
     if let Some(previous) = previous
         && previous.event_count == cluster.events().len()
         && Rc::ptr_eq(&previous.matrix, &matrix)
@@ -99,6 +100,7 @@ fn diagnose(
 
     let diagnosis = Diagnosis::from_facts(&startup::facts(cluster));
     let outages = findings::outages(&diagnosis);
+    // Replace the outages only if they differ, because `make_mut` copies a matrix that is shared.
     if *matrix.outages != outages {
         Rc::make_mut(&mut matrix).outages = Rc::new(outages);
     }
@@ -161,7 +163,7 @@ impl EventCounts {
         } else if let EventKind::RepairBlocked { region, .. } = event.kind {
             self.blocked_at.insert(region, event.at);
         } else if let EventKind::RecoveryStage { stage, .. } = &event.kind {
-            // A new recovery begins with this stage.
+            // Every recovery begins with `CollectReport`, so forget the stages of an earlier one.
             if *stage == RecoveryStage::CollectReport {
                 self.stages.clear();
             }
@@ -192,7 +194,7 @@ fn totals(cluster: &Cluster, tables: &[TableView], rows: &[Rc<RegionRow>]) -> Cl
 /// The views of all tables. They share their names with the previous view.
 fn table_views(cluster: &Cluster, previous: Option<&Rc<[TableView]>>) -> Rc<[TableView]> {
     let mut names: SortedMap<TableId, Rc<str>> = SortedMap::new();
-    // Not `collect`, which would add a sort to the wasm download.
+    // Fill the map with `extend`. `collect` would add a sorting routine to the wasm download.
     let previous_tables = previous.into_iter().flat_map(|tables| tables.iter());
     names.extend(previous_tables.map(|table| (table.id, table.name.clone())));
 

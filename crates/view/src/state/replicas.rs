@@ -154,26 +154,15 @@ impl ReplicasByTable {
         for table in &self.tables {
             let needs_tiflash =
                 |goal: &&Goal| matches!(goal, Goal::Available(name) if **name == *table.name);
-            if !goals.iter().any(needs_tiflash)
-                || blocking.iter().any(|(region, _)| table.has_region(*region))
+            if goals.iter().any(needs_tiflash)
+                && !blocking.iter().any(|(region, _)| table.has_region(*region))
             {
-                continue;
-            }
-            for (region, statuses) in &table.regions {
-                if table.index_regions.contains(region)
-                    || statuses.contains(&ReplicaStatus::TiFlash)
-                {
-                    continue;
-                }
-                for (index, store) in self.stores.iter().enumerate() {
-                    if store.is_tiflash && !store.is_stopped {
-                        blocking.push((*region, index));
-                    }
-                }
+                self.add_missing_tiflash_replicas(table, &mut blocking);
             }
         }
 
-        // Prefer running stores, then stopped ones that may start again, then those unknown to PD.
+        // Keep only the replicas that are easiest to act on: those on running stores, or else on
+        // stopped stores that PD knows, or else on stores unknown to PD.
         let rank = |index: usize| match &self.stores[index] {
             StoreSummary { is_stopped: false, .. } => 0,
             StoreSummary { pd_status: StatusInPd::Known(_), .. } => 1,
@@ -182,6 +171,26 @@ impl ReplicasByTable {
         let best_rank = blocking.iter().map(|(_, index)| rank(*index)).min();
         blocking.retain(|(_, index)| Some(rank(*index)) == best_rank);
         blocking
+    }
+
+    /// For each Region of `table` that lacks its TiFlash replica, adds that Region with the index
+    /// of every running TiFlash store to `replicas`.
+    fn add_missing_tiflash_replicas(
+        &self,
+        table: &TableReplicas,
+        replicas: &mut Vec<(RegionId, usize)>,
+    ) {
+        for (region, statuses) in &table.regions {
+            // A Region that holds only indexes needs no TiFlash replica.
+            if table.index_regions.contains(region) || statuses.contains(&ReplicaStatus::TiFlash) {
+                continue;
+            }
+            for (index, store) in self.stores.iter().enumerate() {
+                if store.is_tiflash && !store.is_stopped {
+                    replicas.push((*region, index));
+                }
+            }
+        }
     }
 
     /// The replicas that have to change to reach these goals.
@@ -193,7 +202,8 @@ impl ReplicasByTable {
     /// The number of Regions that have reached a goal, and the number that the goal applies to.
     /// `None` if the goal is not about the Regions of tables.
     pub fn progress(&self, goal: &Goal) -> Option<(usize, usize)> {
-        // This goal includes the Regions outside tables, which are not listed here.
+        // `AllLed` wants a leader for every Region, including those outside tables. They are not
+        // listed here, so the count would be wrong.
         if matches!(goal, Goal::AllLed) {
             return None;
         }
@@ -205,7 +215,8 @@ impl ReplicasByTable {
         let mut total = 0;
         for table in &self.tables {
             let blocks_goal = |status: &ReplicaStatus| status.blocks_goal(goal, &table.name);
-            // The goal applies to a table if a broken replica of that table would block it.
+            // Skip the tables that the goal is not about. It is about a table if a dead or
+            // leaderless replica of that table would block it.
             if ![ReplicaStatus::Dead, ReplicaStatus::Leaderless].iter().any(blocks_goal) {
                 continue;
             }

@@ -82,6 +82,7 @@ impl Timeline {
     /// Records the clusters' views at `at`. A second frame of the same moment replaces the first.
     /// `activity` says whether the time since the last frame was quiet, and is drawn compressed.
     pub fn record(&mut self, at: Millis, views: Vec<ClusterView>, activity: StretchKind) {
+        // The first frame is at position 0, and each later one follows its predecessor.
         let mut frame = Frame { at, position: 0, clusters: views };
         if let Some(last) = self.frames.last_mut() {
             assert!(last.at <= at, "a view of {at:?} comes after {:?}", last.at);

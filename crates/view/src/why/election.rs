@@ -23,6 +23,7 @@ pub(super) fn failure_before(events: &[Event], event: EventId) -> Option<EventId
         return None;
     };
 
+    // The failure is the first event since then that cut the old leader off from the winner.
     let failure = (previous_election..earlier.len())
         .find(|start| silences_leader(&earlier[*start..], old_leader.store, winner.store))?;
     Some(EventId(failure as u64))

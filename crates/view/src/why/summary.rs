@@ -36,8 +36,9 @@ impl WhySummary {
         let state = question_clause(question, &answer.kind, lang)
             .unwrap_or_else(|| event_clause(answer, names, lang));
 
-        // A bug of unsafe recovery on the chain counts as the root cause: it ignored a learner that
-        // it had destroyed, or skipped one on a failed store. Otherwise the chain's end does.
+        // If the chain leads through a bug of unsafe recovery, that bug is the root cause: the
+        // recovery ignored a learner that it had destroyed, or skipped one on a failed store.
+        // Otherwise the root cause is the chain's last event, unless that is the answer itself.
         let last = chain[chain.len() - 1];
         let bug = chain.iter().map(|event| &event.kind).find(|kind| leaves_dead_member(kind));
         let root = if let Some(E::OrphanIgnored { .. }) = bug {

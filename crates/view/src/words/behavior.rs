@@ -362,14 +362,15 @@ pub fn pull_request(
     first: usize,
     second: usize,
 ) -> Option<(&'static str, usize)> {
-    // The source of a buggy value is the bug report, and that of a fixed value is the pull request.
-    // The fixed value is usually the later one, except in these regressions.
+    // Of two values, the buggy one cites the bug report as its source, and the fixed one cites the
+    // pull request. Usually the fixed value is the later one. In a regression, the later value is
+    // the buggy one, so the pull request is found at the earlier value.
     const REGRESSIONS: [ReleaseBehavior; 3] = [
         ReleaseBehavior::SnapshotCancel,
         ReleaseBehavior::RestartLabels,
         ReleaseBehavior::SecondOrphan,
     ];
-    // These sources of later values are bug reports too.
+    // These sources belong to later values, but are issues and not pull requests.
     const LATER_REPORTS: [&str; 3] = ["pd#6690", "pd#5279", "tikv#18440, proposed"];
 
     let index = if REGRESSIONS.contains(&behavior) { first.min(second) } else { first.max(second) };

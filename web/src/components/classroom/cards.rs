@@ -13,6 +13,7 @@ use crate::model::Model;
 pub(in crate::components) fn lesson_card(model: &Model) -> Html {
     let lang = model.lang;
     let card = CommandCard::from_lesson(model.run().scenario());
+    // Only a lesson that belongs to a course has a key under which its progress is stored.
     let is_in_course = model.classroom.lesson().is_some_and(|lesson| lesson.progress_key.is_some());
     html! {
         if !card.commands.is_empty() {

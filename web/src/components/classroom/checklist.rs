@@ -10,7 +10,8 @@ use crate::model::{Model, Msg};
 /// The items to tick. If a command was held back and all are ticked, says that it can be repeated.
 pub(super) fn checklist(model: &Model, checklist: Checklist, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let is_released = checklist.has_held_back && !checklist.ticked.contains(&false);
+    let is_complete = !checklist.ticked.contains(&false);
+    let is_released = checklist.has_held_back && is_complete;
     html! {
         <fieldset id={CHECKLIST_ID} class="checklist" tabindex="-1" data-testid="checklist">
             <legend>{ lang.text("checklist-title") }</legend>

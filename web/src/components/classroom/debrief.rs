@@ -21,40 +21,9 @@ pub(super) fn debrief(
     send: &Callback<Msg>,
 ) -> Html {
     let lang = model.lang;
-    let is_assisted = model.classroom.is_assisted(&model.exercise);
-    // A pass is shown as met only if it needed no help and earned no warning.
-    let (class, verdict) = match (debrief.is_passed(), is_assisted) {
-        (true, false) if debrief.warning.is_some() => ("open", "oncall-warned"),
-        (true, false) => ("met", "oncall-passed"),
-        (true, true) => ("open", "oncall-assisted"),
-        (false, _) => ("bad", "oncall-failed"),
-    };
-
-    let line = |is_good: bool, text: &str| {
-        html! {
-            <p class={classes!("answered", is_good.then_some("met"))}>
-                <b aria-hidden="true">{ if is_good { "✓" } else { "✗" } }</b>
-                { with_inline_code(text) }
-            </p>
-        }
-    };
-    // Naming the cause and repairing it are judged separately. Each shows its flaw, or praise.
-    let findings = [
-        (&debrief.diagnosis_failure, "oncall-named"),
-        (&debrief.repair_failure, "oncall-repaired"),
-    ];
     html! {
         <>
-            <p class={classes!("alarm", class)} data-testid="debrief">{ lang.text(verdict) }</p>
-            { for findings.map(|(flaw, praise)| match flaw {
-                Some(flaw) => line(false, flaw.get(lang)),
-                None => line(true, lang.text(praise)),
-            }) }
-            if let Some(warning) = &debrief.warning {
-                <p class="answered warned">
-                    <b aria-hidden="true">{ "△" }</b>{ warning.get(lang) }
-                </p>
-            }
+            { verdict_with_reasons(model, debrief) }
             if !review.commands().is_empty() {
                 <h2>{ lang.text("oncall-yours") }</h2>
                 <ol class="reviewed" data-testid="reviewed">
@@ -85,6 +54,48 @@ pub(super) fn debrief(
     }
 }
 
+/// Whether the learner has passed, followed by a line about naming the cause, a line about the
+/// repair, and the warning if there is one.
+fn verdict_with_reasons(model: &Model, debrief: &Debrief) -> Html {
+    let lang = model.lang;
+    let is_assisted = model.classroom.is_assisted(&model.exercise);
+    // A pass has the style of success ("met") only if it needed no help and earned no warning.
+    let (class, verdict_key) = match (debrief.is_passed(), is_assisted) {
+        (true, false) if debrief.warning.is_some() => ("open", "oncall-warned"),
+        (true, false) => ("met", "oncall-passed"),
+        (true, true) => ("open", "oncall-assisted"),
+        (false, _) => ("bad", "oncall-failed"),
+    };
+
+    let line = |is_good: bool, text: &str| {
+        html! {
+            <p class={classes!("answered", is_good.then_some("met"))}>
+                <b aria-hidden="true">{ if is_good { "✓" } else { "✗" } }</b>
+                { with_inline_code(text) }
+            </p>
+        }
+    };
+    // For the diagnosis and the repair: why it failed, if it did, and the text key for its success.
+    let results = [
+        (&debrief.diagnosis_failure, "oncall-named"),
+        (&debrief.repair_failure, "oncall-repaired"),
+    ];
+    html! {
+        <>
+            <p class={classes!("alarm", class)} data-testid="debrief">{ lang.text(verdict_key) }</p>
+            { for results.map(|(failure, success_key)| match failure {
+                Some(failure) => line(false, failure.get(lang)),
+                None => line(true, lang.text(success_key)),
+            }) }
+            if let Some(warning) = &debrief.warning {
+                <p class="answered warned">
+                    <b aria-hidden="true">{ "△" }</b>{ warning.get(lang) }
+                </p>
+            }
+        </>
+    }
+}
+
 /// A command of the learner's with its rating and harms, and a button that replays the run from
 /// there. `is_review_done` is false while commands are still being rated.
 fn reviewed_command(
@@ -103,7 +114,7 @@ fn reviewed_command(
         CommandRating::Unknown if is_review_done => ("mute", "class-not-checked"),
         CommandRating::Unknown => ("mute", "editor-checking"),
     };
-    // The verdict above already names the first harm.
+    // Leave out the harm that the verdict above already gives as the reason why the repair failed.
     let harms = command.harms.iter().filter(|harm| debrief.repair_failure.as_ref() != Some(harm));
     html! {
         <li>

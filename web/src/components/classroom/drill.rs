@@ -82,19 +82,13 @@ fn attempt_controls(model: &Model, state: &DrillState, send: &Callback<Msg>) -> 
 
     let is_solved = attempt.is_solved();
     let (class, alarm_key) = alarm_class_and_key(&attempt);
+    // Once the learner has begun a repair that has not worked, say why it has not.
     let has_failed_repair = !is_solved && !attempt.is_met() && run.is_repair_begun();
     let reason = if has_failed_repair { course::repair_failure(run) } else { None };
 
-    let has_named_cause = run.named_cause().is_some();
-    let is_over = attempt.is_lost() || (is_solved && has_named_cause);
-    let next_key = match (is_over, has_named_cause) {
-        (true, _) => "oncall-next-debrief",
-        (false, true) if attempt.is_met() => "oncall-next-wait",
-        // No tool of TiDB repairs a network partition, so explain the `heal` command.
-        (false, true) if run.named_cause() == Some(PARTITION_CAUSE) => "oncall-no-heal",
-        (false, true) => "oncall-next-repair",
-        (false, false) => "oncall-next-name",
-    };
+    // The drill is over when it cannot be solved any more, or is both repaired and diagnosed.
+    let is_over = attempt.is_lost() || (is_solved && run.named_cause().is_some());
+    let next_key = if is_over { "oncall-next-debrief" } else { next_action_key(model, &attempt) };
     html! {
         <>
             <div class="turn">
@@ -128,7 +122,25 @@ fn attempt_controls(model: &Model, state: &DrillState, send: &Callback<Msg>) -> 
     }
 }
 
-/// The CSS class and the text key of the line that says whether the incident is resolved.
+/// The text key of the advice on what to do next in a drill that is not over: name the cause,
+/// repair the cluster, or wait while the goals hold.
+fn next_action_key(model: &Model, attempt: &Attempt) -> &'static str {
+    let named_cause = model.run().named_cause();
+    if named_cause.is_none() {
+        "oncall-next-name"
+    } else if attempt.is_met() {
+        "oncall-next-wait"
+    } else if named_cause == Some(PARTITION_CAUSE) {
+        // No tool of TiDB repairs a network partition, so explain the `heal` command.
+        "oncall-no-heal"
+    } else {
+        "oncall-next-repair"
+    }
+}
+
+/// The CSS class and the text key of the line that says whether the incident is resolved. An
+/// attempt is *met* while its goals hold without harm, *solved* once they have held long enough,
+/// and *lost* if it can no longer be solved.
 fn alarm_class_and_key(attempt: &Attempt) -> (&'static str, &'static str) {
     // If all goals hold and the attempt is still not met, the learner has caused harm.
     let are_goals_reached = !attempt.goals_met.contains(&false);

@@ -50,8 +50,9 @@ pub(super) fn editor_page(model: &Model, editor: &LessonEditor, send: &Callback<
     }
 }
 
-/// The toolbar: which lesson is open, the switch between form and text, "New" and "Open". If the
-/// form no longer matches the text, the switch gives way to opening the form as a new lesson.
+/// The toolbar: which lesson is open, the switch between form and text, "New" and "Open". Once the
+/// text has been edited so that the form no longer matches it, the switch is replaced by a button
+/// that opens the form's version as a new lesson.
 fn toolbar(model: &Model, editor: &LessonEditor, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let view_button = |shows_text: bool, key: &'static str| {
@@ -184,8 +185,8 @@ fn save_button(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The buttons that check and save a valid lesson, and share it as a link, a single HTML file, an
-/// embed or a handout. All but the first two need the lesson's link.
+/// The buttons that check and save a valid lesson. If the lesson has a link, further buttons share
+/// it as that link, a single HTML file, an embed or a handout for a class.
 fn output_controls(
     model: &Model,
     editor: &LessonEditor,

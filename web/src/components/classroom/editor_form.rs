@@ -14,8 +14,9 @@ use crate::effects;
 use crate::model::classroom::editor::{DraftField, EditorMsg};
 use crate::model::{Model, Msg};
 
-/// The whole form. The offered goals are those that the solution reaches (`new_goals`), and those
-/// that hold before it, too (`kept_goals`).
+/// The whole form: the title, the cluster, the steps, the task, its goals, and two options. The
+/// author picks the goals from conditions that the solution makes true (`new_goals`), and from
+/// conditions that hold both before and after it (`kept_goals`).
 pub(super) fn draft_form(
     model: &Model,
     draft: &LessonDraft,
@@ -23,12 +24,6 @@ pub(super) fn draft_form(
     send: &Callback<Msg>,
 ) -> Html {
     let lang = model.lang;
-    let goal_checkbox = |goal: &ConditionCheck| {
-        let line = goal.to_string();
-        let label = phrases::describe_goal(&goal.condition, goal.holds, lang);
-        let is_on = draft.goals.contains(&line);
-        checkbox(label, line.clone(), is_on, EditorMsg::ToggleGoal(line), send)
-    };
     // The learner either types commands or clicks. The checkbox switches to the other mode.
     let is_typed = draft.input_mode == InputMode::Commands;
     let other_input = if is_typed { InputMode::Clicks } else { InputMode::Commands };
@@ -52,20 +47,41 @@ pub(super) fn draft_form(
                 <p>{ lang.text("editor-solution") }</p>
                 <pre>{ solution.join("\n") }</pre>
             </fieldset>
-            <fieldset data-testid="goals">
-                <legend>{ lang.text("editor-goals") }</legend>
-                if new_goals.is_empty() { <p class="problem">{ lang.text("editor-no-change") }</p> }
-                { for new_goals.iter().map(goal_checkbox) }
-                <details class="to-try">
-                    <summary>{ lang.text("editor-kept-goals") }</summary>
-                    { for kept_goals.iter().map(goal_checkbox) }
-                </details>
-            </fieldset>
+            { goal_fields(model, draft, new_goals, kept_goals, send) }
             { checkbox(lang.text("editor-typed").into(), "input".into(), is_typed,
                 EditorMsg::SetInput(other_input), send) }
             { checkbox(lang.text("editor-varies").into(), "vary".into(), draft.varies,
                 EditorMsg::ToggleVariants, send) }
         </div>
+    }
+}
+
+/// A checkbox for each goal that the author can pick. The `kept_goals` are collapsed. If there are
+/// no `new_goals`, a warning says that the solution changes nothing.
+fn goal_fields(
+    model: &Model,
+    draft: &LessonDraft,
+    new_goals: &[ConditionCheck],
+    kept_goals: &[ConditionCheck],
+    send: &Callback<Msg>,
+) -> Html {
+    let lang = model.lang;
+    let goal_checkbox = |goal: &ConditionCheck| {
+        let line = goal.to_string();
+        let label = phrases::describe_goal(&goal.condition, goal.holds, lang);
+        let is_on = draft.goals.contains(&line);
+        checkbox(label, line.clone(), is_on, EditorMsg::ToggleGoal(line), send)
+    };
+    html! {
+        <fieldset data-testid="goals">
+            <legend>{ lang.text("editor-goals") }</legend>
+            if new_goals.is_empty() { <p class="problem">{ lang.text("editor-no-change") }</p> }
+            { for new_goals.iter().map(goal_checkbox) }
+            <details class="to-try">
+                <summary>{ lang.text("editor-kept-goals") }</summary>
+                { for kept_goals.iter().map(goal_checkbox) }
+            </details>
+        </fieldset>
     }
 }
 
@@ -98,7 +114,8 @@ fn task_start_picker(
     }
 }
 
-/// The lesson's release, and a checkbox for each command of the playground's set-up.
+/// The dropdown for the lesson's release, and a checkbox for each *warm-up* command (one that set
+/// up the playground's cluster), which says whether the lesson keeps it.
 fn cluster_fields(model: &Model, draft: &LessonDraft, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let onchange = send_if_some(send, |event: Event| {

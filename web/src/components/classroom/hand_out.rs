@@ -17,10 +17,6 @@ pub(super) fn hand_out_section(model: &Model, trainer: &TrainerPage, send: &Call
     let lang = model.lang;
     let link = trainer.link(&model.share.page);
     let chosen = trainer.chosen(&model.classroom.own_lessons);
-    let on_paste = send
-        .reform(|event: Event| TrainerMsg::OpenHandout(Ok(effects::target_value(&event))).into());
-    let on_file = send.reform(|(_name, text)| TrainerMsg::OpenHandout(text).into());
-    let allows_several = true;
     html! {
         <section>
             <h2>{ lang.text("trainer-hand-out") }</h2>
@@ -56,6 +52,21 @@ pub(super) fn hand_out_section(model: &Model, trainer: &TrainerPage, send: &Call
                 Ok(link) => link_field(model, link, "trainer-link"),
                 Err(error) => html! { <p class="problem">{ error.get(lang) }</p> },
             } }
+            { import_controls(model, trainer, send) }
+        </section>
+    }
+}
+
+/// The controls that import an own lesson or course from a pasted link or from files, and the
+/// reason if that has failed.
+fn import_controls(model: &Model, trainer: &TrainerPage, send: &Callback<Msg>) -> Html {
+    let lang = model.lang;
+    let on_paste = send
+        .reform(|event: Event| TrainerMsg::OpenHandout(Ok(effects::target_value(&event))).into());
+    let on_file = send.reform(|(_name, text)| TrainerMsg::OpenHandout(text).into());
+    let allows_several = true;
+    html! {
+        <>
             <p>{ lang.text("trainer-own-hint") }</p>
             <div class="button-row">
                 <input type="text" onchange={on_paste} data-testid="own-link"
@@ -67,7 +78,7 @@ pub(super) fn hand_out_section(model: &Model, trainer: &TrainerPage, send: &Call
             if let Some(error) = &trainer.error {
                 <p class="problem" role="alert" data-testid="own-refused">{ error.get(lang) }</p>
             }
-        </section>
+        </>
     }
 }
 
@@ -122,7 +133,7 @@ fn course_editor(
     let lang = model.lang;
     let oninput =
         send.reform(|event: InputEvent| TrainerMsg::SetTitle(effects::target_value(&event)).into());
-    // Here `BuiltInCourse` only stands for the dropdown's placeholder.
+    // The first option is a placeholder. It needs some value, and `BuiltInCourse` is no lesson.
     let mut choices = vec![(HandoutChoice::BuiltInCourse, text!(lang, "trainer-pick"))];
     choices.extend(lesson_choices(model));
     html! {
@@ -162,10 +173,12 @@ fn course_lesson_row(
 ) -> Html {
     let lang = model.lang;
     let title = entry.title.get(lang);
-    // At either end of the list the button has no `target`. It stays, to keep the keyboard's focus.
+    // A button that swaps this lesson with the one at `target`. At either end of the list there is
+    // no `target`, but the button stays in place, so that the keyboard's focus is not lost.
     let move_button = |name: &'static str, arrow: &str, label: String, target: Option<usize>| {
         let swap = move |_| {
             let target = target?;
+            // The focus follows the lesson to the same button in its new row.
             let id_to_focus = format!("{name}-{target}");
             Some(TrainerMsg::Swap(index, target, id_to_focus).into())
         };

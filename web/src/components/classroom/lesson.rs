@@ -51,20 +51,7 @@ pub(super) fn lesson_panel(model: &Model, lesson: &LessonState, send: &Callback<
             </ol>
             <div id={STAGE_ID} class="stage" tabindex="-1" data-testid="stage"
                 data-stage={stage_name(stage)}>
-                { match stage {
-                    LessonStage::Loading => html! {
-                        <p class="mute">{ lang.text("replaying") }</p>
-                    },
-                    LessonStage::Before(index)
-                    | LessonStage::Playing(index)
-                    | LessonStage::After(index) => {
-                        current_step(model, lesson, index, stage, send)
-                    }
-                    LessonStage::Task => self::task_stage(model, lesson, send),
-                    LessonStage::End => html! {
-                        <><p>{ lang.text("lesson-end") }</p>{ lesson_card(model) }</>
-                    },
-                } }
+                { stage_content(model, lesson, stage, send) }
             </div>
             <ol class="steps-ahead">
                 { for ahead.map(|(index, _)| html! { <li>{ step_title(model, index) }</li> }) }
@@ -72,6 +59,25 @@ pub(super) fn lesson_panel(model: &Model, lesson: &LessonState, send: &Callback<
             </ol>
             { footer(model, is_task_ahead, send) }
         </aside>
+    }
+}
+
+/// The content for the lesson's stage: a note while it loads, the current step, the task, or the
+/// ending with the lesson's command card.
+fn stage_content(
+    model: &Model,
+    lesson: &LessonState,
+    stage: LessonStage,
+    send: &Callback<Msg>,
+) -> Html {
+    let lang = model.lang;
+    match stage {
+        LessonStage::Loading => html! { <p class="mute">{ lang.text("replaying") }</p> },
+        LessonStage::Before(index) | LessonStage::Playing(index) | LessonStage::After(index) => {
+            current_step(model, lesson, index, stage, send)
+        }
+        LessonStage::Task => task_stage(model, lesson, send),
+        LessonStage::End => html! { <><p>{ lang.text("lesson-end") }</p>{ lesson_card(model) }</> },
     }
 }
 
@@ -98,7 +104,8 @@ fn footer(model: &Model, is_task_ahead: bool, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The exercise. The checklist appears above it once it has held back an unsafe recovery.
+/// The lesson's exercise. If the learner has tried an unsafe recovery without ticking its safety
+/// checklist, the checklist appears above the exercise until that is solved.
 fn task_stage(model: &Model, lesson: &LessonState, send: &Callback<Msg>) -> Html {
     let shown_checklist = lesson.checklist.filter(|checklist| checklist.has_held_back);
     let is_solved = model.attempt().is_some_and(|attempt| attempt.is_solved());
@@ -110,8 +117,9 @@ fn task_stage(model: &Model, lesson: &LessonState, send: &Callback<Msg>) -> Html
     }
 }
 
-/// For a task that asks for the cause. While drill rules apply, the learner chooses it from a
-/// dropdown. Once the task is solved, shows the true cause, and whether the learner named it.
+/// The part of a task that asks for the incident's cause. While the learner has yet to name it, as
+/// in a drill, this is a dropdown. Once the task is solved, it shows the true cause, and whether
+/// the learner named it. Empty for a task that does not ask for a cause.
 fn cause_question(
     model: &Model,
     lesson: &LessonState,
@@ -129,7 +137,7 @@ fn cause_question(
         );
     }
 
-    // The task names its true cause by the ID of the drill that has the same cause.
+    // Each cause has the ID of the drill that is about it, and the task names the true one's drill.
     let true_cause = run.scenario().exercise.as_ref().and_then(|task| task.cause_drill.as_deref());
     let Some((id, title)) = lesson.causes.iter().find(|(id, _)| Some(*id) == true_cause) else {
         return Html::default();
@@ -146,8 +154,8 @@ fn cause_question(
     }
 }
 
-/// Buttons that go to the console and skip time, for a small screen, on which the lesson's panel
-/// covers the console and the clock.
+/// Buttons that go to the console and skip time. They are for a small screen, on which the lesson's
+/// panel covers the console and the clock.
 fn covered_controls(model: &Model, stage: LessonStage, send: &Callback<Msg>) -> Html {
     html! {
         if model.mode != LayoutMode::Embed && (model.has_console() || stage == LessonStage::Task) {
@@ -380,14 +388,16 @@ fn step_instruction(model: &Model, step: &Step, send: &Callback<Msg>) -> Html {
         return continue_button(model, key, send);
     };
 
-    // If the learner has to type the command, show it unless the instruction quotes code.
+    // If the learner has to type the command, show it, unless the instruction already has it in
+    // backquotes.
     let instruction = instruction.get(lang);
     let is_typed = model.run().scenario().input_mode == InputMode::Commands;
+    let shows_command = is_typed && !instruction.contains('`');
     html! {
         <>
             <p class="kicker">{ lang.text("lesson-try") }</p>
             <p class="instruction">{ with_inline_code(instruction) }</p>
-            if is_typed && !instruction.contains('`') { <pre>{ format!("» {action}") }</pre> }
+            if shows_command { <pre>{ format!("» {action}") }</pre> }
             { continue_link(model, "lesson-do-it", send) }
         </>
     }
@@ -426,7 +436,8 @@ pub(in crate::components) fn next_lesson_link(model: &Model) -> Html {
     }
 
     let lessons = classroom.parts.iter().flat_map(|part| &part.lessons);
-    let (href, label) = match lessons.skip_while(|entry| entry.id != *key).nth(1) {
+    let next_lesson = lessons.skip_while(|entry| entry.id != *key).nth(1);
+    let (href, label) = match next_lesson {
         Some(next) => (classroom.href(Some(&next.id)), "lesson-next"),
         None if classroom.is_own_course => (classroom.href(None), "overview-all"),
         None => (course::drill::FINAL_DRILLS[0].to_query(), "oncall-start"),

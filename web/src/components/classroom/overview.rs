@@ -122,37 +122,42 @@ fn lesson_item(model: &Model, entry: &OutlineEntry, number: usize) -> Html {
 fn final_drills(model: &Model) -> Html {
     let lang = model.lang;
     let progress = model.classroom.learners.progress();
-    let drills =
-        FINAL_DRILLS.into_iter().filter_map(Drill::new).zip(1_usize..).map(|(drill, position)| {
-            let status = progress.drill(drill.key);
-            let (sign, status_key) = match status {
-                ProgressStatus::New | ProgressStatus::Begun => (position.to_string(), None),
-                ProgressStatus::Shown | ProgressStatus::Played => {
-                    (position.to_string(), Some("overview-failed"))
-                }
-                ProgressStatus::Assisted => (position.to_string(), Some("overview-second-attempt")),
-                ProgressStatus::Solved => ("✓".to_owned(), Some("overview-done")),
-            };
-            let title = drill.scenario.exercise.unwrap_or_default().title;
-            html! {
-                <li class={classes!((status == ProgressStatus::Solved).then_some("done"))}>
-                    <span class="sign" aria-hidden="true">{ sign }</span>
-                    <a href={drill.key.to_query()}>{ title.get(lang) }</a>
-                    <small>{ for status_key.map(|key| lang.text(key)) }</small>
-                </li>
-            }
-        });
+    let drills = FINAL_DRILLS.into_iter().filter_map(Drill::new).zip(1_usize..);
+    let items = drills.map(|(drill, position)| drill_item(model, drill, position));
 
     let solved =
         FINAL_DRILLS.iter().filter(|key| progress.drill(**key) == ProgressStatus::Solved).count();
     html! {
         <section data-testid="final-drills">
             <h2>{ lang.text("oncall-final") }</h2>
-            <ol>{ for drills }</ol>
+            <ol>{ for items }</ol>
             <p class="mute">
                 { text!(lang, "oncall-final-solved", solved, all = FINAL_DRILLS.len()) }
             </p>
         </section>
+    }
+}
+
+/// A link to the final drill at `position` (counted from 1), with the learner's result in it.
+fn drill_item(model: &Model, drill: Drill, position: usize) -> Html {
+    let lang = model.lang;
+    let status = model.classroom.learners.progress().drill(drill.key);
+    let (sign, status_key) = match status {
+        ProgressStatus::New | ProgressStatus::Begun => (position.to_string(), None),
+        // A drill whose solution was shown or played has ended without the learner solving it.
+        ProgressStatus::Shown | ProgressStatus::Played => {
+            (position.to_string(), Some("overview-failed"))
+        }
+        ProgressStatus::Assisted => (position.to_string(), Some("overview-second-attempt")),
+        ProgressStatus::Solved => ("✓".to_owned(), Some("overview-done")),
+    };
+    let title = drill.scenario.exercise.unwrap_or_default().title;
+    html! {
+        <li class={classes!((status == ProgressStatus::Solved).then_some("done"))}>
+            <span class="sign" aria-hidden="true">{ sign }</span>
+            <a href={drill.key.to_query()}>{ title.get(lang) }</a>
+            <small>{ for status_key.map(|key| lang.text(key)) }</small>
+        </li>
     }
 }
 

@@ -91,8 +91,9 @@ pub(super) fn progress_section(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// Asks the learner to confirm a reset, or to decide whose progress a loaded file with another
-/// learner's name becomes.
+/// A question with a button for each answer. It asks the learner either to confirm a reset, or what
+/// to do with a loaded progress file that has another learner's name: continue as that learner, or
+/// add the file to their own progress.
 fn confirmation_prompt(model: &Model, confirmation: &Confirmation, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let current_name = model.classroom.learners.name();

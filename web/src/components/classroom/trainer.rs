@@ -85,12 +85,11 @@ fn summary(table: &ResultsTable, lang: Lang) -> String {
     }
 }
 
-/// The table of results with its summary. When checking has ended, buttons save it as CSV, and
-/// check without a limit if an answer exceeded the replay budget.
+/// The table of results with its summary. When checking has ended, a button saves the table as CSV.
+/// If an answer took too long to replay, another button checks again without that limit.
 fn results_section(model: &Model, answers: &CollectedAnswers, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let table = answers.table.as_ref();
-    let lab_url = model.lab_address();
     let rows = table.map(ResultsTable::rows).unwrap_or_default();
     html! {
         <section id={RESULTS_ID} class={table.is_some().then_some("class-results")} tabindex="-1">
@@ -114,24 +113,28 @@ fn results_section(model: &Model, answers: &CollectedAnswers, send: &Callback<Ms
                 }
             </div>
             if !rows.is_empty() {
-                <div class="class-table" tabindex="0" role="group"
-                    aria-label={lang.text("trainer-table")}>
-                    <table data-testid="class-table">
-                        <thead>
-                            <tr>
-                                { for class::headings(lang).map(|heading| html! {
-                                    <th>{ heading }</th>
-                                }) }
-                                <th>{ lang.text("trainer-replay") }</th>
-                            </tr>
-                        </thead>
-                        <tbody>
-                            { for rows.iter().map(|entry| result_row(model, entry, &lab_url)) }
-                        </tbody>
-                    </table>
-                </div>
+                { results_table(model, rows) }
             }
         </section>
+    }
+}
+
+/// The table with a row for each answer. It can scroll, so the keyboard must be able to focus it.
+fn results_table(model: &Model, rows: &[ResultRow]) -> Html {
+    let lang = model.lang;
+    let lab_url = model.lab_address();
+    html! {
+        <div class="class-table" tabindex="0" role="group" aria-label={lang.text("trainer-table")}>
+            <table data-testid="class-table">
+                <thead>
+                    <tr>
+                        { for class::headings(lang).map(|heading| html! { <th>{ heading }</th> }) }
+                        <th>{ lang.text("trainer-replay") }</th>
+                    </tr>
+                </thead>
+                <tbody>{ for rows.iter().map(|row| result_row(model, row, &lab_url)) }</tbody>
+            </table>
+        </div>
     }
 }
 

@@ -62,8 +62,9 @@ impl CollectedAnswers {
         }
         let value: String = texts.iter().map(|text| format!("{}\n{text}", text.len())).collect();
 
-        self.is_unsaved = !self.is_empty() && !tab.set(STORAGE_KEY, &value);
-        if self.is_empty() || self.is_unsaved {
+        let is_stored = !self.is_empty() && tab.set(STORAGE_KEY, &value);
+        self.is_unsaved = !self.is_empty() && !is_stored;
+        if !is_stored {
             tab.remove(STORAGE_KEY);
         }
     }

@@ -58,7 +58,7 @@ impl DrillSymptoms {
         let cluster = &run.clusters()[0].cluster;
         let mut alerts: Vec<_> =
             cluster.monitor().firing_alerts().map(|alert| alert.rule.name()).collect();
-        // A rule fires once for each instance.
+        // A rule fires once for each instance that it affects, but is listed only once.
         alerts.dedup();
         DrillSymptoms {
             alerts,
@@ -73,7 +73,9 @@ fn closing_query(run: &Run) -> Option<(String, String)> {
     if !matches!(last.request, Request::Query(_)) {
         return None;
     }
-    // Real tools answer in English.
+
+    // The query is answered in English, as by the real tools. A drill has one cluster, and so there
+    // is one entry.
     let answer = answer_entries(run, run.issued().len() - 1, Lang::En).pop()?;
     Some((run.scenario().with_cluster_name(&last.request), answer.text))
 }
@@ -115,8 +117,8 @@ pub(crate) fn refusal_while_hidden(request: &Request) -> Option<&'static str> {
 }
 
 /// The text key of the reason why a drill refuses a request, or `None` if it accepts it. A drill
-/// takes only real commands, and a change only after the learner has named a cause. The answer does
-/// not depend on the true cause, so a refusal gives nothing away.
+/// takes only commands that exist in a real cluster, and a change only after the learner has named
+/// a cause. Only the named cause counts here, not the true one, so a refusal gives nothing away.
 pub(crate) fn refusal_in_drill(
     request: &Request,
     named_cause: Option<&str>,

@@ -133,7 +133,7 @@ fn draft_from_link(link: &str, id: &str, lang: Lang) -> Result<LessonDraft, Text
         .map_err(|problem| Text::from_fn(|lang| problem.text(lang)))?;
     let mut draft = LessonDraft::from_run(&run, id);
     draft.lang = lang;
-    // This gives the draft its default goal.
+    // Called for its effect on the draft, which gets its default goal.
     offer_goals(&mut draft);
     Ok(draft)
 }
@@ -201,7 +201,8 @@ impl LessonEditor {
     /// imported.
     fn from_file(text: String, own_lessons: &mut OwnLessons) -> Result<LessonEditor, Text> {
         // A plain lesson file is not parsed here, so that the author can correct its mistakes.
-        if !Course::is_file(&text) && OpenedRun::from_address(&text).is_none() {
+        let is_plain_lesson = !Course::is_file(&text) && OpenedRun::from_address(&text).is_none();
+        if is_plain_lesson {
             return LessonEditor::from_stored(own_lessons.add(text), own_lessons);
         }
 
@@ -423,6 +424,7 @@ impl Classroom {
             (None, None) => LessonSource::Example,
         };
 
+        // The editor begins with the example, and then switches to the source.
         self.page =
             Some(CoursePage::Editor(Box::new(LessonEditor::example(&mut self.own_lessons))));
         let mut update = self.handle_editor(EditorMsg::Open(source), copied, lang);
@@ -446,7 +448,7 @@ impl Classroom {
 
         if editor.revision != old_revision {
             *copied = None;
-            // Opening a lesson is no edit, and has stored what it needs to.
+            // Only an edit is stored here. Opening a lesson has done its own storing.
             if !opens_other_lesson {
                 let form = editor.draft.as_ref().map(LessonDraft::to_stored).unwrap_or_default();
                 self.own_lessons.update_open_item(editor.text.clone(), form);

@@ -225,18 +225,21 @@ impl Learners {
             let mut progress = match self.salvage(&area.get(&key).unwrap_or_default()) {
                 Ok(progress) => progress,
                 Err(error) => {
+                    // A later version wrote this file. Note it, so that it is not overwritten.
                     stored.too_new.insert(key, error);
                     continue;
                 }
             };
-            if let Some(learner) = key.strip_prefix(PROGRESS_KEY_PREFIX) {
-                // The line with the name may be damaged, but the storage key has the name, too.
-                if learner_key(&progress.learner) != learner {
+            match key.strip_prefix(PROGRESS_KEY_PREFIX) {
+                // The file's line with the name is damaged, so the storage key supplies the name.
+                Some(learner) if learner_key(&progress.learner) != learner => {
                     progress.learner = learner.to_owned();
                 }
-            } else if records.current.is_none() {
-                // The legacy progress names the current learner, unless one was selected since.
-                records.current = Some(progress.learner.clone());
+                // The progress of version 0.1.0 names the current learner, if none was selected.
+                None if records.current.is_none() => {
+                    records.current = Some(progress.learner.clone());
+                }
+                Some(_) | None => {}
             }
             records.apply(LearnerChange::AddProgress(progress));
             stored.progress_keys.push(key);

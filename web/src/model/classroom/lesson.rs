@@ -86,10 +86,12 @@ impl Assignment {
     pub(crate) fn allowed_actions(&self) -> Option<AllowedActions> {
         use ActionKind::{Fail, Pd, Region, Scale, Switch, Tiflash, Write};
         if self.scenario.input_mode == InputMode::Commands {
-            // The switches stand for the machines. The rest is typed.
+            // The learner types the commands. The picture offers only the power switches, which
+            // stand for the machines, and the actions on Regions.
             Some(AllowedActions::from_kinds(&[Switch, Region]))
         } else if self.progress_key.is_some() && self.is_built_in {
-            // The course teaches unsafe recovery long after its lessons with clicks.
+            // The built-in lessons with clicks come before the one that teaches unsafe recovery,
+            // so they do not offer it.
             Some(AllowedActions::from_kinds(&[Switch, Fail, Tiflash, Scale, Write, Pd, Region]))
         } else {
             None
@@ -151,19 +153,11 @@ impl LessonState {
         read_steps: ReadSteps,
         session: &Session,
     ) -> LessonState {
-        // The task has begun if all steps were started, and the run begins like the fresh one with
-        // which every task starts.
-        let scenario = &session.scenario;
-        let record = session.record();
-        let is_started =
-            |step| record.inputs.iter().any(|input| input.action == RunInput::StartStep(step));
-        let is_at_task = scenario.exercise.is_some()
-            && !record.inputs.is_empty()
-            && lesson_steps(scenario).all(|(step, _)| is_started(step))
-            && SavedRun::at_exercise_start((**scenario).clone()).record.is_prefix_of(&record);
+        let is_at_task = has_begun_task(session);
+        let checklist = is_built_in.then(Checklist::default);
 
         // A task that is played like a drill lets the learner choose among the drills' causes.
-        let checklist = is_built_in.then(Checklist::default);
+        let scenario = &session.scenario;
         let has_cause = scenario.exercise.as_ref().is_some_and(|task| task.cause_drill.is_some());
         let causes = if has_cause { course::drill::causes() } else { Vec::new() };
         LessonState {
@@ -227,8 +221,8 @@ impl LessonState {
     }
 
     /// Whether the picture is hidden, because it would answer a task that says `find out`. The last
-    /// step prepares that task, so it has no picture either, unless the learner has to click on
-    /// one.
+    /// step prepares that task, so its picture is hidden too, but only in a lesson with typed
+    /// commands: otherwise the learner needs the picture to click on.
     pub(crate) fn hides_picture(&self, session: &Session) -> bool {
         let scenario = session.run().scenario();
         let has_find_out_task =
@@ -274,7 +268,8 @@ impl LessonState {
             (LessonMsg::ToggleChecklistItem(item), _) => {
                 let checklist = self.checklist.as_mut()?;
                 checklist.ticked[item] = !checklist.ticked[item];
-                // The step's command appears below the list, where it may be out of sight.
+                // With the last tick, the step's command appears below the list. Move the focus to
+                // it, because it may be out of sight.
                 if !checklist.ticked.contains(&false) && stage != LessonStage::Task {
                     return Some(LessonRequest::Focus(RELEASED_COMMAND_ID));
                 }
@@ -355,7 +350,8 @@ impl LessonState {
         let steps = &session.run().scenario().steps;
         let held = requests.iter().copied().find(|request| self.holds_back(Some(request)));
 
-        // Unless the stage decides at once, it gives the text key of the reason for a refusal.
+        // The task accepts requests, and a step's own action plays it. In all other cases, `reason`
+        // is the text key with which a command is refused.
         let reason = match self.stage_in(session) {
             LessonStage::Task => return held.map_or(Admission::Accept, Admission::Hold),
             LessonStage::Before(step) if !self.is_predicted(steps, step) => "lesson-predict-first",
@@ -397,6 +393,19 @@ impl LessonState {
     }
 }
 
+/// Whether the run of a lesson has reached the task: all steps were started, and the run begins
+/// like the fresh one with which every task starts.
+fn has_begun_task(session: &Session) -> bool {
+    let scenario = &session.scenario;
+    let record = session.record();
+    let is_started =
+        |step| record.inputs.iter().any(|input| input.action == RunInput::StartStep(step));
+    scenario.exercise.is_some()
+        && !record.inputs.is_empty()
+        && lesson_steps(scenario).all(|(step, _)| is_started(step))
+        && SavedRun::at_exercise_start((**scenario).clone()).record.is_prefix_of(&record)
+}
+
 /// The steps that come before the task, with their indices.
 pub(crate) fn lesson_steps(scenario: &Scenario) -> impl DoubleEndedIterator<Item = (usize, &Step)> {
     let steps = scenario.steps[..scenario.exercise_step()].iter().enumerate();
@@ -409,7 +418,8 @@ pub(crate) fn result_of(step: &Step) -> Option<&Text> {
     [&step.result].into_iter().chain(figure_sentence).find(|text| **text != Text::default())
 }
 
-/// Whether a step has nothing to read or do before it plays. A title is read with the result.
+/// Whether a step has nothing to read or do before it plays. A title alone does not count if the
+/// step has a result, because the title is then shown with that result.
 fn is_silent(step: &Step) -> bool {
     let has_words = step.text != Text::default() || !step.terms.is_empty();
     let is_only_title = step.has_title() && result_of(step).is_none();

@@ -79,7 +79,8 @@ impl OwnItem {
     /// Its title, or else its ID. A draft may not parse, so this only looks for the title's line.
     pub(crate) fn title(&self, lang: Lang) -> String {
         const MAX_TITLE_CHARS: usize = 100;
-        // Steps, the exercise and a course's lessons have titles of their own.
+        // Only the file's head is searched, because steps, the exercise and a course's lessons
+        // have `title` lines of their own.
         let is_in_head =
             |line: &&str| !["step", "exercise", "== lesson"].contains(&line.trim_end());
         let value_after = |prefix: &str| {
@@ -222,7 +223,8 @@ impl OwnLessons {
         self.read_items(area);
         self.read_legacy(area);
 
-        // Each changed item gets a later time than all before it, since the times give the order.
+        // Items are ordered by their times of saving. So changed items are stored from the oldest
+        // to the newest, each a millisecond later than any other item.
         let mut time = self.items.iter().map(|item| item.saved_ms).fold(unix_ms, u64::max);
         for index in (0..self.items.len()).rev() {
             if self.items[index].is_changed {
@@ -238,22 +240,21 @@ impl OwnLessons {
     pub(super) fn reload_open_item(&mut self, area: &impl StorageArea) -> bool {
         let is_open = |item: &&mut OwnItem| self.open_id.as_ref() == Some(&item.id);
         let Some(item) = self.items.iter_mut().find(is_open) else { return false };
-        match area.get(&storage_key(&item.id)).and_then(|value| OwnItem::parse(&item.id, value)) {
-            Some(stored)
-                if !item.is_changed && stored.last_stored_value != item.last_stored_value =>
-            {
-                *item = stored;
-                true
-            }
-            Some(_) | None => false,
+        let value = area.get(&storage_key(&item.id));
+        let Some(stored) = value.and_then(|value| OwnItem::parse(&item.id, value)) else {
+            return false;
+        };
+        let is_changed_elsewhere = stored.last_stored_value != item.last_stored_value;
+        if item.is_changed || !is_changed_elsewhere {
+            return false;
         }
+        *item = stored;
+        true
     }
 
-    /// Reads the items from the storage again, except those of which this tab has the only or the
-    /// open version.
+    /// Reads the items from the storage again. Three kinds stay as this tab has them: unsaved
+    /// items, legacy drafts that only their old key holds, and the open item.
     fn read_items(&mut self, area: &impl StorageArea) {
-        // An item that has left the storage while it is open is stored again with its next change.
-        // A legacy draft stays as long as only its old key holds it.
         let is_legacy_draft =
             |item: &OwnItem| item.legacy_key.is_some_and(|key| area.get(key).is_some());
         self.items.retain(|item| {

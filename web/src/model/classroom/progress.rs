@@ -54,7 +54,8 @@ pub(crate) enum Confirmation {
 }
 
 /// An ID for a learner's attempt that stays the same while the run grows: a hash of the learner's
-/// first input and its time. For a run that has only played the steps, its end takes their place.
+/// first own input and its time. The lesson's required steps do not count as own inputs. If the run
+/// has nothing else, its end time is hashed instead.
 pub(crate) fn attempt_id(scenario: &Scenario, record: &RunRecord) -> u64 {
     let first_input = record.inputs.iter().find_map(|input| match &input.action {
         RunInput::StartStep(step) if scenario.steps[*step].optional => {
@@ -117,7 +118,8 @@ impl Classroom {
                 vec![Effect::Focus(CONFIRMATION_ID.into())]
             }
             (ProgressMsg::Reset, Some(Confirmation::Reset)) => {
-                // Claimed first, so that the reset also ends the attempts without an owner.
+                // A reset blocks only the learner's own attempts, so first claim those that have no
+                // owner yet.
                 self.claim_attempts(runs);
                 self.learners.reset();
                 after_answer

@@ -174,8 +174,8 @@ impl TrainerPage {
         let Some(newer) = old.and_then(|old| newer_text(old, own_lessons)) else { return Ok(()) };
         let newer = Handout::from_file_or_link(newer)?;
 
-        // If the exercise has changed, the old course is kept as a copy: answers are judged by the
-        // exercise that was handed out.
+        // A lesson's key changes with its exercise. The old course is then kept as a copy, because
+        // answers are judged by the exercise that was handed out.
         if let Some(OwnHandout { handout: Handout::Course(course), .. }) = &self.own
             && newer.lessons().first().map(Lesson::key) != old.map(Lesson::key)
         {
@@ -244,7 +244,7 @@ pub(crate) fn newer_text<'a>(lesson: &Lesson, own_lessons: &'a OwnLessons) -> Op
     let has_same_id = |text: &&str| text.lines().any(|line| line.trim_end() == id_line);
     let versions: Vec<&str> = texts.filter(has_same_id).collect();
 
-    // Of several files with one ID, nothing tells which has replaced the copy.
+    // If several own lessons have this ID, it is unknown which of them the copy was made from.
     match versions.as_slice() {
         [only] if !lesson.is_built_in() && !is_same_text(only, lesson.source()) => Some(only),
         _ => None,

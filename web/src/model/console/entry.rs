@@ -62,8 +62,11 @@ impl ConsoleEntry {
     /// Whether the text is laid out in columns, as SQL clients, TiUP and `df` print them.
     pub(crate) fn is_table(&self) -> bool {
         let Some((header, _)) = self.text.trim_end().split_once('\n') else { return false };
+        // SQL clients draw a border. The other tools separate their columns by two or more spaces.
+        const MIN_COLUMNS: usize = 3;
+        let has_border = header.starts_with("+-") || header.starts_with("| ");
         let column_count = header.split("  ").filter(|cell| !cell.is_empty()).count();
-        header.starts_with("+-") || header.starts_with("| ") || column_count >= 3
+        has_border || column_count >= MIN_COLUMNS
     }
 
     /// An answer of the page itself, which belongs to no cluster.
@@ -114,7 +117,8 @@ fn cluster_entry(
     let kind = if status == AnswerStatus::Done { EntryKind::Done } else { EntryKind::Refused };
     let mut entry = ConsoleEntry::from_cluster(cluster_index, line, (kind, text));
 
-    // Full-width characters in the line are the likelier mistake, so their hint comes first.
+    // If the line has full-width characters, as a Chinese keyboard types them, they are the likely
+    // mistake. Their hint then replaces that of the refusal.
     let ask_why = |question| WhyQuestion { cluster: cluster_index, question };
     match &status {
         AnswerStatus::Done => {}
@@ -136,6 +140,7 @@ fn cluster_entry(
     if *query == Query::Help {
         entry.text.insert_str(0, &lesson_help(&run.scenario().real_commands(), lang));
     }
+    // Tables and help texts are shown from their first line, and other long answers from their end.
     entry.is_read_from_top = entry.is_table() || matches!(query, Query::Help | Query::HelpOn(_));
     // A query that PD cannot answer gets a *Why?* about PD.
     if query.asks_pd() && pd_unavailable_error(cluster).is_some() {

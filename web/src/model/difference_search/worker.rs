@@ -83,7 +83,7 @@ impl FoundDifference {
         let mut next_list = || -> Option<Vec<String>> {
             Some(parts.next()?.split_terminator('\t').map(str::to_owned).collect())
         };
-        // The first list has one item, and the second at most one.
+        // The harm's kind is a list of one item, and the incident a list of at most one.
         let harm_kind = next_list()?.pop()?;
         let incident = next_list()?.pop();
         let fixes = next_list()?;
@@ -136,6 +136,7 @@ pub(crate) fn run_search(saved: SavedRun, post: impl Fn(String) + Sync) {
 fn found_report(finding: &SearchFinding, searched_id: &str) -> String {
     // Several incidents can have one cause. The one whose cluster was searched is preferred.
     let mut incidents: Vec<&str> = library::incident_ids().collect();
+    // `false` sorts first, so the searched scenario moves to the front.
     incidents.stable_sort_by_key(|id| *id != searched_id);
     let incident = incidents.into_iter().find(|id| has_same_cause(id, finding));
 
@@ -176,15 +177,18 @@ fn has_same_cause(incident: &str, finding: &SearchFinding) -> bool {
     let is_as_in_faulty = |behavior: &ReleaseBehavior| {
         behavior.get(&finding.release.behaviors()) == behavior.get(&faulty.behaviors())
     };
-    if !finding.behaviors.behaviors.iter().all(is_as_in_faulty) {
+    let deciding_behaviors = &finding.behaviors.behaviors;
+    if !deciding_behaviors.iter().all(is_as_in_faulty) {
         return false;
     }
 
-    // A boundary is a change of the outcome from one release to the next.
+    // A boundary is a change of the outcome from one release to the next. Take those between the
+    // incident's two releases that the finding's behaviors have caused.
     let boundaries = comparison.boundaries.iter().filter(|boundary| {
         let is_between = boundary.from >= faulty && boundary.to <= fixed;
         is_between && boundary.behaviors == finding.behaviors
     });
+    // One of them must end a harm (a "fact" of the outcome) of the same kind as the finding's.
     let has_fact = |release: Release, fact| {
         comparison.group(release).is_some_and(|group| group.outcome.has(fact))
     };

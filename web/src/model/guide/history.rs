@@ -113,7 +113,8 @@ fn visitor_action(
         .collect();
     let label = action_label(&commands, &session.timeline().frame_at(at)?.clusters[0], lang)?;
 
-    // Several actions can share a moment. These counts tell where this action's commands begin.
+    // Several actions can share a moment. For each cluster, count the commands that earlier actions
+    // have carried out at this moment, so that the narrator can skip their events.
     let earlier_commands_in = |cluster: usize| {
         let same_moment = earlier.iter().rev().take_while(|issued| issued.at == at);
         let done =
@@ -130,8 +131,9 @@ fn succeeded(requests: &[IssuedRequest]) -> impl Iterator<Item = &IssuedRequest>
     requests.iter().filter(|issued| issued.outcomes.contains(&Some(ConsoleOutcome::Done)))
 }
 
-/// Whether two consecutive requests belong to one action: the second follows at once, or by the end
-/// of the first one's wait, and is its natural continuation.
+/// Whether two consecutive requests, each with its time, belong to one action. The second has to be
+/// a natural continuation of the first. It also has to follow at the same moment, or, if the first
+/// is a wait, before that wait's time is up.
 fn belong_to_one_action(
     (at, first): (Millis, &Request),
     (next_at, next): (Millis, &Request),
@@ -149,6 +151,6 @@ pub(crate) fn continues_action(inputs: &[RecordedInput], index: usize) -> bool {
         RecordedInput { at, action: RunInput::Issue { request, .. } } => Some((*at, request)),
         RecordedInput { .. } => None,
     };
-    let pair = index.checked_sub(1).and_then(request).zip(request(index));
-    pair.is_some_and(|(before, next)| belong_to_one_action(before, next))
+    let Some(previous) = index.checked_sub(1).and_then(request) else { return false };
+    request(index).is_some_and(|next| belong_to_one_action(previous, next))
 }

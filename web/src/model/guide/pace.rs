@@ -114,10 +114,11 @@ impl Pace {
         self.writes.iter().flatten().any(|write| now < write.at.after(WRITE_MS))
     }
 
-    /// Chooses the first of the clusters' `waits` as the one to show. Ends a Skip whose own wait is
-    /// over.
+    /// Chooses which of the clusters' `waits` the page shows: the first in the order of `Awaited`.
+    /// Also ends a Skip if the wait that it skips is over.
     pub(super) fn set_waits(&mut self, mut waits: Vec<Awaited>, now: Millis) {
-        // Work without a known end may be stuck for good, so it is dropped after a while.
+        // A wait without a deadline may be stuck for good. It is no longer shown once such waits
+        // have lasted for `MAX_OPEN_WAIT_MS`. An unsafe recovery is shown however long it takes.
         let is_open_ended = |wait: &Awaited| wait.due().is_none() && *wait != Awaited::Recovery;
         if !waits.iter().any(is_open_ended) {
             self.busy_since = None;
@@ -151,10 +152,12 @@ impl Pace {
         self.skip_to = self.skip_to.filter(|end| now < *end);
     }
 
-    /// Starts to skip the current wait, or else a minute.
+    /// Starts to skip the current wait, up to its deadline if it has one. Without a wait, skips a
+    /// minute.
     fn begin_skip(&mut self, now: Millis, is_in_exercise: bool) {
-        // Store limits make PD pause between two moves, so the wait for replicas is over every few
-        // seconds. A learner would have to click again and again.
+        // In an exercise, a wait for replicas is skipped by the minute, too. Store limits make PD
+        // pause between two moves, which ends that wait every few seconds, so a learner would have
+        // to click again and again.
         self.skipped_wait =
             self.awaited.filter(|wait| !is_in_exercise || *wait != Awaited::Replicas);
         self.skip_to = Some(match self.skipped_wait {
@@ -173,6 +176,7 @@ impl Pace {
         if self.hold_ms > 0.0 {
             return 0.0;
         }
+        // `hold_ms` keeps falling after the pause, so its negative is the time since the pause.
         let since_pause_ms = -self.hold_ms;
         (PRESENTATION_SPEED * (since_pause_ms / PRESENTATION_DOUBLING_MS).exp2()).min(HURRIED_SPEED)
     }
@@ -200,6 +204,12 @@ impl Pace {
         self.seen_highlights.retain(|seen| *seen != Highlight::Election);
         self.hold_ms = VOTE_MS;
     }
+}
+
+/// How many events a cluster has had, and how many messages it has sent.
+struct ActivityCounts {
+    events: usize,
+    messages: u64,
 }
 
 fn is_vote(message: &TrafficMessage) -> bool {
@@ -245,6 +255,7 @@ impl Model {
     /// How many simulated milliseconds pass in a frame that lasts `elapsed_ms`.
     pub(crate) fn simulated_ms_in_frame(&mut self, elapsed_ms: f64) -> u64 {
         let is_live = self.is_live();
+        // A hurried step of a lesson and a learner's `wait` pass as fast as possible.
         let is_hurried_step = is_live && self.is_lesson_step_playing() && self.is_lesson_hurried();
         if is_hurried_step || self.is_in_learners_wait() {
             return self.playback.clock.advance_at_speed(elapsed_ms, HURRIED_SPEED);
@@ -263,6 +274,7 @@ impl Model {
             return self.playback.clock.advance_at_speed(elapsed_ms, SKIP_SPEED).min(remaining_ms);
         }
 
+        // At automatic speed the events decide, and otherwise the visitor's chosen speed does.
         let is_learners_turn = self.is_in_exercise() && self.run().is_idle();
         if self.follows_events() && is_live {
             let speed = self.speed_for_events(is_learners_turn);
@@ -343,7 +355,7 @@ impl Model {
     }
 
     /// Simulates to the next moment at which something is due, and ends the frame there if that is
-    /// a new highlight, or a vote in the opened Region. Returns whether there is more to do.
+    /// a new highlight, or a vote in the enlarged Region. Returns whether there is more to do.
     pub(crate) fn work_to_highlight(&mut self, playing: PlayMode) -> bool {
         let goal = self.playback.frame_goal;
         let is_presenting = self.is_presenting_step();
@@ -354,8 +366,13 @@ impl Model {
         // Remember how far each cluster's events and messages go, to look only at the new ones.
         let start = self.run().now();
         let clusters = || self.run().clusters().iter().map(|simulated| &simulated.cluster);
-        let old_counts: Vec<_> =
-            clusters().map(|cluster| (cluster.events().len(), cluster.traffic().total())).collect();
+        let old_counts: Vec<ActivityCounts> = clusters()
+            .map(|cluster| ActivityCounts {
+                events: cluster.events().len(),
+                messages: cluster.traffic().total(),
+            })
+            .collect();
+        // A presentation does not pause for single votes.
         let election = if is_presenting { None } else { self.watched_election() };
 
         // Simulate only to the next scheduled item, but by at least a millisecond.
@@ -363,26 +380,38 @@ impl Model {
         let stop = next_due.map_or(goal, |due| due.max(start.after(1)).min(goal));
         let is_unfinished = self.runs.current.work_slice(stop, playing);
 
-        // A new vote or highlight ends the frame here.
-        let run = self.runs.current.run();
-        let clusters =
-            || run.clusters().iter().map(|simulated| &simulated.cluster).zip(&old_counts);
-        let mut new_messages =
-            clusters().flat_map(|(cluster, (_, sent))| cluster.traffic().since(*sent));
-        if election.is_some()
-            && new_messages.any(|message| message.region == election && is_vote(message))
-        {
-            self.guide.pace.pause_at_vote();
+        if self.pause_at_new_activity(&old_counts, election, is_presenting) {
             self.playback.frame_goal = stop;
         }
-        let new_events = clusters().flat_map(|(cluster, (seen, _))| &cluster.events()[*seen..]);
-        for highlight in new_events.filter_map(|event| Highlight::from_event(&event.kind)) {
-            if self.guide.pace.pause_at(highlight, is_presenting) {
-                self.playback.frame_goal = stop;
-            }
+        let now = self.run().now();
+        let has_advanced = now > start;
+        is_unfinished || (has_advanced && now < self.playback.frame_goal)
+    }
+
+    /// Begins a hold if the clusters have had a new highlight since `old_counts`, or have sent a
+    /// vote for the Region whose `election` is watched. Returns whether a hold begins.
+    fn pause_at_new_activity(
+        &mut self,
+        old_counts: &[ActivityCounts],
+        election: Option<RegionId>,
+        is_presenting: bool,
+    ) -> bool {
+        let run = self.runs.current.run();
+        let clusters = || run.clusters().iter().map(|simulated| &simulated.cluster).zip(old_counts);
+
+        let mut new_messages =
+            clusters().flat_map(|(cluster, old)| cluster.traffic().since(old.messages));
+        let has_vote = election.is_some()
+            && new_messages.any(|message| message.region == election && is_vote(message));
+        if has_vote {
+            self.guide.pace.pause_at_vote();
         }
 
-        let has_advanced = run.now() > start;
-        is_unfinished || (has_advanced && run.now() < self.playback.frame_goal)
+        let mut has_highlight = false;
+        let new_events = clusters().flat_map(|(cluster, old)| &cluster.events()[old.events..]);
+        for highlight in new_events.filter_map(|event| Highlight::from_event(&event.kind)) {
+            has_highlight |= self.guide.pace.pause_at(highlight, is_presenting);
+        }
+        has_vote || has_highlight
     }
 }

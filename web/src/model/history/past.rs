@@ -37,6 +37,7 @@ impl ReplayState {
         let next_input_at = self.replay.perform_due_inputs(&mut self.run);
         let stop = next_input_at.map_or(self.until, |at| at.min(self.until));
         let now = self.run.now();
+        // All due inputs are performed, so `stop` is reached only at `until`.
         self.is_ready = now >= stop || self.run.limit().is_some();
         if !self.is_ready {
             self.run.advance(stop.min(now.after(SLICE_MS)));

@@ -21,6 +21,7 @@ impl Model {
         let lab_address = self.lab_address();
         let classroom = &mut self.classroom;
         let copied = &mut self.share.copied;
+        // After a change to the own lessons: store it, and move the focus to their list's heading.
         let sync_own_lessons =
             || vec![Effect::SyncOwnLessons, Effect::Focus(OWN_LESSONS_HEADING_ID.into())];
         let effects = match msg {
@@ -49,7 +50,8 @@ impl Model {
         Update { redraw: true, effects }
     }
 
-    /// Passes on a message about the learner's name or progress, and carries out its request.
+    /// Passes on a message about the learner's name or progress, and carries out its request. The
+    /// focus then goes to the name's field (`learner`), or to the title of the reopened page.
     fn handle_progress(&mut self, msg: ProgressMsg) -> Vec<Effect> {
         match self.classroom.handle_progress(msg, &self.runs, &mut self.exercise) {
             ProgressRequest::Effects(effects) => effects,
@@ -100,7 +102,8 @@ impl Model {
         }
     }
 
-    /// Continues the learner's last run of a scenario, or else begins with `start`.
+    /// Continues the learner's last run of a scenario, or else begins with `start`. The last run is
+    /// the current one if that fits, and otherwise the newest saved run that does.
     pub(super) fn resume_or_start(&mut self, start: SavedRun) {
         self.runs.update_lesson_texts(&start.scenario);
         self.classroom.earlier_version_link = None;
@@ -133,15 +136,17 @@ impl Model {
     /// The link to the learner's last run of another version of a lesson or drill. Such a run
     /// cannot be continued, because the scenario has changed since.
     fn earlier_version_link(&self, lesson: &Scenario) -> Option<String> {
-        // Own lessons that have nothing in common may share an ID.
+        // The ID identifies a built-in lesson. Unrelated own lessons may share an ID, so their
+        // titles have to match as well.
         let is_built_in = library::source_text(&lesson.id).is_some();
         let number = self.runs.find_last_saved(|run| {
             let is_same_lesson = run.scenario.id == lesson.id
                 && run.scenario.variant == lesson.variant
                 && (is_built_in || run.scenario.title == lesson.title);
+            // A run that was only viewed from a link, or that compares clusters, is no attempt.
+            let is_attempt = run.kind == RunKind::Own && run.record.clusters.len() == 1;
             is_same_lesson
-                && run.kind == RunKind::Own
-                && run.record.clusters.len() == 1
+                && is_attempt
                 && self.classroom.learners.may_continue(attempt_id(&run.scenario, &run.record))
         })?;
 
@@ -151,6 +156,7 @@ impl Model {
             record: run.record.clone(),
             viewed_at: None,
         };
+        // With an empty `HandIn`, the link has only the run, and no learner's name.
         HandIn::default().to_link(&saved).ok()
     }
 

@@ -39,6 +39,7 @@ impl Model {
                 [store] => self.open_menu(EntityRef::Store(store), place),
                 _ => self.open_group_menu(&stores, place),
             },
+            // The row that stands for the Regions that are left out shows or hides them.
             ClickTarget::MoreRegions => {
                 self.viewing.toggle_all_regions();
                 self.handle_view(ViewMsg::WholeCluster)
@@ -73,7 +74,10 @@ impl Model {
     /// looking the address up, this opens *Why?*, and otherwise a short note.
     fn explain_cache(&mut self, from: StoreId, to: StoreId, place: MenuAnchor) -> Update {
         let mut lookups = self.cluster_view(place.cluster).matrix.failed_lookups.iter();
-        if lookups.any(|arc| (arc.from, arc.to) == (from, to) && arc.state != LookupState::Ended) {
+        let is_still_looking_up = lookups.any(|lookup| {
+            (lookup.from, lookup.to) == (from, to) && lookup.state != LookupState::Ended
+        });
+        if is_still_looking_up {
             return self.open_why(WhyQuestion {
                 cluster: place.cluster,
                 question: Question::Resolve(from, to),

@@ -1,5 +1,6 @@
 //! Drives the run of an on-call drill, in which the learner finds and repairs a hidden fault. The
 //! *debrief* then judges the attempt, reviews each command, and replays the run in the picture.
+//! *Help* is hints and the sight of the solution; a drill that is passed with help counts for less.
 
 use course::drill::DrillReview;
 use course::{Drill, ProgressStatus};
@@ -65,7 +66,8 @@ impl Model {
         let Some(CoursePage::Drill(state)) = &mut self.classroom.page else {
             return Update::nothing();
         };
-        // A run that is still being replayed has not reached its changes.
+        // During a replay the run has not reached the learner's commands yet, so it cannot tell
+        // whether the repair was begun. An open debrief counts as help in any case.
         if self.runs.current.is_replaying() && state.debrief.is_none() {
             return Update::nothing();
         }
@@ -97,6 +99,7 @@ impl Model {
             return Update::nothing();
         }
 
+        // Bring the run's recorded state up to date, and judge it.
         self.runs.current.capture();
         let run = self.runs.current.run();
         let Some(debrief) = state.drill.debrief(run) else { return Update::nothing() };
@@ -105,18 +108,30 @@ impl Model {
         let first_command_at = review.commands().first().map(|command| command.at);
         state.debrief = Some((debrief, review));
 
-        // The debrief of a failed drill shows the solution.
-        self.exercise.saw_solution |= !is_passed;
-        let status = if is_passed { status_if_passed } else { ProgressStatus::Shown };
-        let mut effects = self.classroom.record_status(status, &self.runs);
-        effects.push(Effect::Focus(STAGE_ID.into()));
-        effects.push(self.exercise.persist_help(&self.runs.current.scenario));
+        let mut effects = self.record_drill_result(is_passed, status_if_passed);
+        // Start the review of the commands. It runs in slices, in later turns of the event loop.
         effects.push(Effect::SendNextTurn(DrillMsg::Review.into()));
+        // Stop the simulation, and play the recorded repair from its first command on.
         effects.extend(self.pause().effects);
         if let Some(moment) = first_command_at {
             effects.extend(self.replay_from(moment).effects);
         }
         Update { redraw: true, effects }
+    }
+
+    /// Records a finished drill in the learner's progress, and moves the focus to its debrief. The
+    /// debrief of a failed drill shows the solution, which is stored as help that was taken.
+    fn record_drill_result(
+        &mut self,
+        is_passed: bool,
+        status_if_passed: ProgressStatus,
+    ) -> Vec<Effect> {
+        self.exercise.saw_solution |= !is_passed;
+        let status = if is_passed { status_if_passed } else { ProgressStatus::Shown };
+        let mut effects = self.classroom.record_status(status, &self.runs);
+        effects.push(Effect::Focus(STAGE_ID.into()));
+        effects.push(self.exercise.persist_help(&self.runs.current.scenario));
+        effects
     }
 
     /// Plays the recorded run from shortly before `moment`, but not from before the exercise.

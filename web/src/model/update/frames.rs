@@ -2,6 +2,8 @@
 //! [`Model::work_slice`] until the frame's time budget is spent, and then calls
 //! [`Model::end_frame`]. The run is "idle" when no step or wait is in progress. A *view* is the
 //! recorded state of a cluster that the screen shows, and *scrubbing* is dragging the timeline.
+//! The *cursor* is the shown moment if that is not the newest, and the *frame goal* is the
+//! simulated time that this frame tries to reach.
 
 use view::guide::Verdict;
 
@@ -31,16 +33,18 @@ impl Model {
     /// passes slowly and the browser animates all that moves. `None` if it needs every frame.
     pub(crate) fn idle_delay_ms(&self) -> Option<f64> {
         let run = self.run();
+        // A step, a wait or a clicked action is in progress, or the guide wants every view.
         let is_acting = !run.is_idle()
             || self.guide.current_action.is_pending()
             || self.guide.pace.needs_view_now();
+        // The newest moment is shown, its millisecond is fully simulated, and the cluster is small.
         let is_calm =
             self.is_at_rest() && self.is_live() && !run.is_mid_moment() && !is_large(&self.frame);
         (self.playback.is_slow() && is_calm && !is_acting).then_some(IDLE_DELAY_MS)
     }
 
-    /// Whether no movement, replay, scrub or search for advice is under way. The clock may run, and
-    /// with it the glides of the Raft logs, which follow each other without a break.
+    /// Whether no movement, replay, scrub or search for advice is under way. While the clock runs,
+    /// movements that the browser plays by itself do not count: the Raft logs never stop moving.
     pub(crate) fn is_at_rest(&self) -> bool {
         let is_playing = self.playback.clock.is_playing();
         let is_moving =
@@ -68,12 +72,11 @@ impl Model {
             return Update::nothing();
         }
 
-        // Lessons and stories stand still between their steps.
+        // Lessons and stories stand still between their steps, unless recorded time is played back.
+        let shows_newest = self.playback.cursor.is_none();
         let has_story_step_ended =
             matches!(self.activity(), Activity::Story) && self.run().is_idle();
-        if self.playback.cursor.is_none()
-            && (self.is_between_lesson_steps() || has_story_step_ended)
-        {
+        if shows_newest && (self.is_between_lesson_steps() || has_story_step_ended) {
             return self.pause();
         }
 
@@ -110,8 +113,10 @@ impl Model {
             PlayMode::UntilScenarioEnd if now < scenario_end => {
                 self.playback.frame_goal = self.playback.frame_goal.min(scenario_end);
             }
+            // The scenario's end is reached, but a step or wait in progress finishes first.
             PlayMode::UntilScenarioEnd if is_idle => return self.pause(),
             PlayMode::UntilScenarioEnd => {}
+            // The idle timer has run out: the visitor has done nothing for a long time.
             PlayMode::Freely if self.is_unattended() => {
                 self.guide.pace.is_idle_paused = true;
                 return self.pause();
@@ -149,18 +154,7 @@ impl Model {
     fn simulate_slice(&mut self) -> bool {
         let old_event_count = self.runs.current.notable_count();
         let was_presenting = self.is_presenting_step();
-        // Stop at the very moment at which a wait ends: the next command of an action is due then,
-        // or the end of a step.
-        let stops_when_idle = self.guide.current_action.is_pending()
-            || self.is_lesson_step_playing()
-            || was_presenting;
-        let playing =
-            if stops_when_idle { PlayMode::UntilStepEnd } else { self.playback.clock.mode };
-        let has_more = if self.follows_events() && !is_large(&self.frame) {
-            self.work_to_highlight(playing)
-        } else {
-            self.runs.current.work_slice(self.playback.frame_goal, playing)
-        };
+        let has_more = self.advance_simulation(was_presenting);
         self.console.report_wait_timeout(self.runs.current.run(), self.lang);
 
         let has_step_ended = was_presenting && self.run().is_idle();
@@ -176,14 +170,34 @@ impl Model {
             return self.work_on_advice();
         }
 
+        // A notable event ends the speed-up of a stretch in which nothing happened.
         if self.runs.current.notable_count() > old_event_count {
             self.playback.clock.end_quiet_stretch();
         }
-        // The view of a large cluster needs the rest of the frame.
+        // Building the view of a large cluster is slow, so the rest of the frame is left for it.
         if self.playback.clock.is_playing() && is_large(&self.frame) && self.is_view_due() {
             return false;
         }
         has_more || self.work_on_advice()
+    }
+
+    /// Advances the clusters by one slice. Returns whether the frame's goal is still ahead.
+    /// `is_presenting` means that a step of the tour or of a story is playing.
+    fn advance_simulation(&mut self, is_presenting: bool) -> bool {
+        // Stop at the very moment at which a wait ends: the next command of an action is due then,
+        // or the end of a step.
+        let stops_when_idle = self.guide.current_action.is_pending()
+            || self.is_lesson_step_playing()
+            || is_presenting;
+        let play_mode =
+            if stops_when_idle { PlayMode::UntilStepEnd } else { self.playback.clock.mode };
+
+        // At automatic speed, a small cluster also stops at each event that is worth seeing.
+        if self.follows_events() && !is_large(&self.frame) {
+            self.work_to_highlight(play_mode)
+        } else {
+            self.runs.current.work_slice(self.playback.frame_goal, play_mode)
+        }
     }
 
     /// Does a slice of the search for advice. Returns whether there is more to do.
@@ -220,15 +234,11 @@ impl Model {
     fn show_frame(&mut self) -> Update {
         self.playback.frame_goal = self.run().now();
         if self.runs.current.is_replaying() {
-            let redraw = self.playback.end_replay_frame();
-            if redraw {
-                self.drop_previous_run();
-                self.select_frame();
-            }
-            return Update { redraw, effects: Vec::new() };
+            return self.show_replay_progress();
         }
 
         let is_playing = self.playback.clock.is_playing();
+        // The simulation advances only while its newest moment is shown.
         if self.playback.cursor.is_none() {
             if self.is_view_due() {
                 self.show_newest_view();
@@ -248,6 +258,17 @@ impl Model {
             if is_save_due || has_replay_ended { vec![self.persist_runs()] } else { Vec::new() };
         let is_new_view = self.playback.note_drawn(&self.frame);
         Update { redraw: has_replay_ended || is_new_view, effects }
+    }
+
+    /// Shows how far the replay of the current run has come, at intervals. The previous run, which
+    /// stays on the screen during a short replay, gives way at the first of them.
+    fn show_replay_progress(&mut self) -> Update {
+        let redraw = self.playback.end_replay_frame();
+        if redraw {
+            self.drop_previous_run();
+            self.select_frame();
+        }
+        Update { redraw, effects: Vec::new() }
     }
 
     /// Pauses and records the success if the exercise has just been solved. Steps and elections

@@ -1,5 +1,6 @@
 //! Handles Undo, Redo and the list of branches, and decides when the run is replayed up to an
 //! earlier moment. That replay gives inspectors and Raft logs what the recorded views lack.
+//! A *branch* is another run of the same scenario, which shares its beginning with the current one.
 
 use scenario::RunRecord;
 use sim::Millis;
@@ -44,13 +45,7 @@ impl Model {
             }
             (BranchMsg::Undo, _) => self.branch_history().undo(),
             (BranchMsg::Redo, _) => self.branch_history().redo(),
-            (BranchMsg::Delete(number), _) => {
-                let discard =
-                    self.runs.saved(number).map(JournalSection::from_run).map(Effect::DiscardRun);
-                self.runs.delete(number);
-                let effects = discard.into_iter().chain([self.persist_runs()]).collect();
-                return Update { redraw: true, effects };
-            }
+            (BranchMsg::Delete(number), _) => return self.delete_branch(number),
         };
 
         match target {
@@ -69,6 +64,17 @@ impl Model {
             self.playback.clock.mode = PlayMode::Paused;
         }
         Update { redraw: true, effects: vec![self.persist_runs()] }
+    }
+
+    /// Deletes the saved run with this number, from the page and from browser storage.
+    fn delete_branch(&mut self, number: u32) -> Update {
+        let mut effects = Vec::new();
+        if let Some(run) = self.runs.saved(number) {
+            effects.push(Effect::DiscardRun(JournalSection::from_run(run)));
+        }
+        self.runs.delete(number);
+        effects.push(self.persist_runs());
+        Update { redraw: true, effects }
     }
 
     /// Shows a new branch that has the first `inputs` of a record and ends at `until`.
@@ -94,7 +100,8 @@ impl Model {
         let has_inspector =
             self.mode == LayoutMode::Lab && !matches!(self.side_panel.tab, Tab::Story | Tab::Log);
         let is_needed = has_inspector || self.viewing.scene.layers.has(Layer::Logs);
-        if self.playback.cursor.is_none() || !is_needed {
+        let shows_newest = self.playback.cursor.is_none();
+        if shows_newest || !is_needed {
             self.past_replay = PastReplay::default();
         } else if self.may_replay_past() {
             self.past_replay.replay_to(&self.runs.current, self.frame.at);

@@ -65,25 +65,8 @@ impl Model {
     /// Passes a submission on to the run, if the activity admits it. Clicks, keys, menus and the
     /// console all come through here.
     pub(crate) fn submit(&mut self, submission: InputSubmission) -> Update {
-        let target = self.target_clusters();
         let is_typed = matches!(submission, InputSubmission::Text(_) | InputSubmission::Request(_));
-
-        // `click` is where the visitor has clicked, if the submission is a click.
-        let (inputs, click) = match submission {
-            InputSubmission::Click { requests, only, place } => {
-                let target = only.map_or(target, ClusterTarget::One);
-                let issue = |request| RunInput::Issue { request, target };
-                (requests.into_iter().map(issue).collect(), Some(place))
-            }
-            InputSubmission::Text(text) => {
-                (self.console.parse_lines(&text, target, self.lang), None)
-            }
-            InputSubmission::Request(request) => {
-                self.console.add_to_history(&request.to_string());
-                (vec![RunInput::Issue { request, target }], None)
-            }
-            InputSubmission::Inputs(inputs) => (inputs, None),
-        };
+        let (inputs, click) = self.convert_to_inputs(submission);
 
         let mut update = match (self.activity().admit(&inputs), click) {
             // The console has already answered the lines that it could not parse.
@@ -100,6 +83,30 @@ impl Model {
             update.effects.insert(0, self.console.persist_history());
         }
         update
+    }
+
+    /// Converts a submission into inputs for the run, and adds typed lines to the console's
+    /// history. Also returns where the visitor has clicked, if the submission is a click.
+    fn convert_to_inputs(
+        &mut self,
+        submission: InputSubmission,
+    ) -> (Vec<RunInput>, Option<MenuAnchor>) {
+        let target = self.target_clusters();
+        match submission {
+            InputSubmission::Click { requests, only, place } => {
+                let target = only.map_or(target, ClusterTarget::One);
+                let issue = |request| RunInput::Issue { request, target };
+                (requests.into_iter().map(issue).collect(), Some(place))
+            }
+            InputSubmission::Text(text) => {
+                (self.console.parse_lines(&text, target, self.lang), None)
+            }
+            InputSubmission::Request(request) => {
+                self.console.add_to_history(&request.to_string());
+                (vec![RunInput::Issue { request, target }], None)
+            }
+            InputSubmission::Inputs(inputs) => (inputs, None),
+        }
     }
 
     /// Shows why a request is refused: at the click if there was one, or else in the console.
@@ -140,12 +147,12 @@ impl Model {
             return Update::redraw();
         }
 
-        // A write is shown in its enlarged Region.
+        // If the action writes to a Region, enlarge that Region so that the write can be followed.
         if let Some(region) = inputs.iter().filter_map(request_of).find_map(written_region) {
             self.open_region(region);
         }
 
-        // In an exercise, knowing when to wait is part of the task.
+        // An exercise drops the action's `wait until` lines: knowing when to wait is part of it.
         if self.is_in_exercise() {
             inputs.retain(|input| {
                 !matches!(request_of(input), Some(Request::Wait(Wait::Until { .. })))
@@ -157,7 +164,8 @@ impl Model {
 
         let mut action = ActionInProgress::new(inputs, place);
         let mut update = self.schedule_inputs(action.take_batch());
-        // Only now, because a new branch forgets the action of the old run.
+        // Store the action only after scheduling. Scheduling may start a branch, and that resets
+        // `current_action`.
         self.guide.current_action = action;
         update.effects.insert(0, self.console.persist_history());
         update
@@ -177,25 +185,13 @@ impl Model {
     fn schedule_inputs(&mut self, inputs: Vec<RunInput>) -> Update {
         let are_queries = inputs.iter().all(is_query);
         if self.activity().is_course() && !self.is_in_exercise() && !are_queries {
-            // A lesson has no branches before its task.
+            // A lesson has no branches before its task, so the input goes to the newest moment.
             self.playback.cursor = None;
         }
 
         let mut effects = Vec::new();
         match self.playback.cursor {
-            None => {
-                let session = &mut self.runs.current;
-                // With an input, a run that was opened from a link becomes the visitor's own.
-                session.is_viewed = false;
-                // A run that is still being replayed queues the inputs itself.
-                let due: Vec<RunInput> = inputs
-                    .into_iter()
-                    .filter_map(|input| session.queue_if_replaying(input))
-                    .collect();
-                // Save first and perform afterwards, so that a crash cannot lose the run.
-                effects.push(Effect::PersistRuns(self.runs.journal(&due)));
-                effects.extend(due.into_iter().map(|input| Effect::Send(Msg::PerformSaved(input))));
-            }
+            None => effects = self.save_and_send(inputs),
             Some(_) if are_queries => {
                 for query in inputs {
                     self.past_replay.queue_query(query, &self.runs.current, self.frame.at);
@@ -216,6 +212,21 @@ impl Model {
         Update { redraw: true, effects }
     }
 
+    /// Returns the effects that save the runs with these `inputs`, and then send each input back to
+    /// be performed at the newest moment. In that order, a crash cannot lose the run.
+    fn save_and_send(&mut self, inputs: Vec<RunInput>) -> Vec<Effect> {
+        let session = &mut self.runs.current;
+        // With an input, a run that was opened from a link becomes the visitor's own.
+        session.is_viewed = false;
+        // A run that is still being replayed keeps the inputs until its replay ends.
+        let due: Vec<RunInput> =
+            inputs.into_iter().filter_map(|input| session.queue_if_replaying(input)).collect();
+
+        let mut effects = vec![Effect::PersistRuns(self.runs.journal(&due))];
+        effects.extend(due.into_iter().map(|input| Effect::Send(Msg::PerformSaved(input))));
+        effects
+    }
+
     /// Performs an input that has already been saved, and shows its result.
     pub(crate) fn perform_saved(&mut self, input: RunInput) -> Update {
         // Another message may have moved the cursor or changed the run since the input was saved.
@@ -227,6 +238,7 @@ impl Model {
         self.notice.take_if(|notice| notice.ends_with_next_input());
         self.share.copied = None;
         self.exercise.answer_link = None;
+        // Print the pending answers of a lesson's steps first, to keep the console in order.
         self.echo_lesson_steps();
 
         let request = request_of(&input);
@@ -248,7 +260,13 @@ impl Model {
         let has_succeeded = issued.is_some_and(|index| {
             self.run().issued()[index].outcomes.contains(&Some(ConsoleOutcome::Done))
         });
-        // Start the clock if the input needs time to pass.
+        self.start_clock_after_input(is_wait, is_command && has_succeeded);
+        Update::redraw()
+    }
+
+    /// Starts the clock if the input that was just performed needs time to pass: it is a wait, a
+    /// successful command, or part of a clicked action that has more commands to come.
+    fn start_clock_after_input(&mut self, is_wait: bool, is_successful_command: bool) {
         match self.playback.clock.mode {
             PlayMode::Paused | PlayMode::Freely if self.guide.current_action.is_pending() => {
                 self.play_freely();
@@ -257,20 +275,21 @@ impl Model {
             PlayMode::Paused | PlayMode::Freely if is_wait => {
                 self.playback.clock.mode = PlayMode::UntilStepEnd;
             }
-            PlayMode::Paused if is_command && has_succeeded => self.play_after_command(),
+            PlayMode::Paused if is_successful_command => self.play_after_command(),
             PlayMode::Paused
             | PlayMode::Freely
             | PlayMode::UntilStepEnd
             | PlayMode::UntilScenarioEnd => {}
         }
+        // Time passes at the chosen speed again, so that the input's effects can be seen.
         self.playback.clock.end_quiet_stretch();
-        Update::redraw()
     }
 
     /// Shows the answers to an input that was just performed. `issued` is its index among the run's
     /// requests, or `None` if it is no request.
     fn show_answers(&mut self, issued: Option<usize>) {
-        // Causes and advice would solve a drill.
+        // A drill hides the cluster. Its answers get neither a *Why?* button nor advice, because
+        // both would reveal the fault.
         let is_hidden = self.activity().hides_cluster();
         let mut entries =
             issued.map(|index| answer_entries(self.run(), index, self.lang)).unwrap_or_default();
@@ -321,6 +340,7 @@ impl Model {
         self.guide.pace.begin_action(writes, should_pause);
         self.playback.clock.align_to_millisecond();
 
+        // `count_answer` returns the place of the click if this input belongs to a clicked action.
         if let Some(place) = self.guide.current_action.count_answer() {
             self.show_refusal_at(place, answers);
         }
@@ -344,14 +364,15 @@ impl Model {
     /// Replays one more slice of the current run. At the end, performs the inputs that were queued
     /// meanwhile. Returns whether there is more to replay.
     pub(crate) fn replay_slice(&mut self) -> bool {
-        if self.run().limit().is_some() && self.run().now() < self.runs.current.record().until {
-            // The rest of the record cannot be replayed, and would be lost with the next save.
+        let is_cut_short =
+            self.run().limit().is_some() && self.run().now() < self.runs.current.record().until;
+        if is_cut_short {
+            // The replay has hit a limit of the simulator. The next save would store only the
+            // replayed part, so a copy keeps the whole record.
             self.runs.save_copy();
             self.report_limit();
         }
-        let Some(AfterReplay { inputs, show_at }) = self.runs.current.replay_slice() else {
-            return true;
-        };
+        let Some(after_replay) = self.runs.current.replay_slice() else { return true };
 
         // A link records how its run ended. Say so if this version comes to another end.
         let recorded_outcome = self.runs.current.recorded_outcome.take();
@@ -359,16 +380,22 @@ impl Model {
         self.share.run_notices.extend(difference);
 
         self.drop_previous_run();
-        // Queued inputs are performed at the newest moment, and only then is `show_at` shown.
+        self.resume_after_replay(after_replay);
+        false
+    }
+
+    /// Performs the inputs that were queued during a replay, at the newest moment. Then moves the
+    /// cursor to `show_at`, if that is given.
+    fn resume_after_replay(&mut self, AfterReplay { inputs, show_at }: AfterReplay) {
         if !inputs.is_empty() || show_at.is_some() {
             self.playback.cursor = None;
         }
         for input in inputs {
+            // At the newest moment, the returned update only asks for a redraw.
             drop(self.perform_saved(input));
         }
         self.playback.cursor = show_at.or(self.playback.cursor);
         self.select_frame();
-        false
     }
 
     /// Replays the rest of the current run at once. Only for runs that are known to be short.

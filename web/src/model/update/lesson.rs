@@ -27,7 +27,8 @@ impl Model {
         let Assignment { scenario, progress_key, is_built_in } = assignment;
         let mut read_steps = ReadSteps::Nothing;
         if self.mode == LayoutMode::Embed {
-            // The editor's preview stays at its step while the text changes.
+            // The editor's preview is an embed that is reopened at each change of the text. It
+            // starts a new run, but remembers the steps that were passed, to stay at its place.
             if let Some(lesson) = self.classroom.lesson() {
                 read_steps = lesson.passed_steps(&self.runs.current);
             }
@@ -67,7 +68,7 @@ impl Model {
         match lesson.update(msg, &self.runs.current) {
             Some(LessonRequest::Focus(id)) => effects.push(Effect::Focus(id.into())),
             Some(LessonRequest::PlayStep(step)) => effects = self.play_lesson_step(step),
-            // The lesson has marked its step as hurried; it ends only if the clock runs.
+            // The learner skips to the step's end. The step gets there only if the clock runs.
             Some(LessonRequest::Hurry) => {
                 self.playback.cursor = None;
                 self.play_freely();
@@ -94,7 +95,8 @@ impl Model {
             matches!(self.run().scenario().steps[step].learner_request(), Some(Request::Query(_)));
         let mut effects =
             self.submit(InputSubmission::Inputs(vec![RunInput::StartStep(step)])).effects;
-        // On a phone, the console is below the picture. Only a query has its result there.
+        // Scroll to the step's result. On a phone the console is below the picture, so for a query,
+        // whose result is in the console, the page stays where it is.
         if !is_query {
             effects.push(Effect::ScrollToPicture);
         }
@@ -146,6 +148,7 @@ impl Model {
             effects.push(Effect::SyncProgress);
         }
 
+        // The new stage may show the monitoring in place of the picture, and changes the texts.
         self.viewing.follow_monitoring(stage, &scenario);
         self.invalidate(Derived::Guide);
         self.playback.force_redraw();
@@ -157,7 +160,8 @@ impl Model {
     fn begin_task(&mut self) {
         let scenario = self.runs.current.scenario.clone();
         if scenario.exercise.as_ref().is_some_and(|task| task.is_without_picture) {
-            // The answers to the steps would pass for evidence of the task's fault.
+            // The learner has to find the fault with the console. Old answers from the steps could
+            // be mistaken for evidence of that fault.
             self.console.clear();
         }
         let record = SavedRun::at_exercise_start((*scenario).clone()).record;
@@ -181,8 +185,8 @@ impl Model {
                 continue;
             }
 
-            // The commands by which a step breaks the cluster would give the task away. Only the
-            // learner's action, queries and optional steps such as the solution are shown.
+            // Only optional steps (such as the solution), queries and the learner's own action are
+            // printed. A step's other commands break the cluster, and would give the task away.
             let step = &self.run().scenario().steps[step];
             let is_shown = step.optional
                 || matches!(issued.request, Request::Query(_))

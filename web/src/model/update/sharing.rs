@@ -1,4 +1,5 @@
 //! Carries out the share dialog's requests, and opens the run that the page's address names.
+//! A *journal* is the text of all runs, and a *cure* is a repair that the diagnosis proposes.
 
 use std::rc::Rc;
 
@@ -101,6 +102,7 @@ impl Model {
             return self.open_course_page(Address { page, query, fragment });
         }
         self.share.page = page;
+        // The fragment may hold a whole run as a link. Otherwise the query may name a scenario.
         let is_link = SavedRun::is_link(&fragment);
         let opened = if is_link {
             OpenedRun::from_link(&fragment).map(Some).map_err(|error| error.text())
@@ -121,7 +123,8 @@ impl Model {
                 }
                 update
             }
-            // The address stays unapplied: after a reload, a newer version may be able to open it.
+            // Without `MarkAddressApplied`, a reload tries the address again. By then a newer
+            // version of the app may be able to open it.
             Err(error) => {
                 self.share.address_error = Some(error);
                 return Update::redraw();
@@ -161,7 +164,8 @@ impl Model {
         }
 
         let scenario = self.runs.intern_scenario(Rc::new(saved.scenario));
-        // An answer is judged at its end, wherever its learner looked while handing it in.
+        // A learner's answer (a link with hand-in data) is judged at its end. So it opens there,
+        // and not at the moment that the learner was viewing.
         let is_answer = hand_in != HandIn::default();
         let show_at = if is_answer { None } else { saved.viewed_at };
         let on_ready = AfterReplay { inputs: Vec::new(), show_at };
@@ -171,7 +175,7 @@ impl Model {
         session.recorded_outcome = outcome;
         let update = self.open_run(session);
 
-        // Somebody who opens an exercise again may be looking for their earlier work.
+        // If the visitor has an own run of the same scenario, a notice offers the way back to it.
         let earlier = self.runs.branches().rfind(|run| run.kind == RunKind::Own);
         self.notice = earlier.map(|run| Notice::OtherRunSaved(run.number)).or(self.notice);
         update

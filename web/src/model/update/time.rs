@@ -1,4 +1,6 @@
 //! Handles the controls of time: play and pause, moving on the timeline, and the scenario's steps.
+//! The *cursor* is the shown moment if that is not the newest. An *incident* is a scenario with
+//! steps that reproduce a failure.
 
 use figure::action_bar::SUGGESTION_BUTTON;
 use scenario::RunInput;
@@ -37,10 +39,11 @@ impl Model {
         Update { redraw: true, effects: vec![self.persist_runs()] }
     }
 
-    /// Lets the clock run without a fixed end.
+    /// Lets the clock run without a fixed end, and restarts the timers that pause it by themselves.
     pub(crate) fn play_freely(&mut self) {
         self.guide.pace.reset_idle_timer();
         self.playback.clock.mode = PlayMode::Freely;
+        // Pause at the solution, unless it was reached before and its elections are over.
         self.exercise.pauses_when_solved = !self.is_solved() || self.is_electing();
         self.runs.current.reset_quiet_timer();
         self.notice.take_if(|notice| *notice == Notice::PausedWhileQuiet);
@@ -131,7 +134,8 @@ impl Model {
     }
 
     /// Plays the scenario's step at `index`, or else the next one. For a step that was played
-    /// already, the cursor goes to its result. After the last step, this follows the suggestion.
+    /// already, the cursor goes to its result. If no step is left, this clicks the action bar's
+    /// suggested button instead.
     pub(super) fn play_or_revisit_step(&mut self, index: Option<usize>) -> Update {
         if let Some(index) = index
             && self.run().scenario().steps.get(index).is_some_and(|step| step.optional)

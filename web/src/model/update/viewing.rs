@@ -28,6 +28,7 @@ impl Model {
     /// The scenario's step that determines the scene and the texts at the shown moment. `None` in
     /// free play and in an exercise.
     pub(crate) fn scene_step(&self) -> Option<SceneStep> {
+        // A lesson knows its step and whether it is done. The `None` arms are outside of lessons.
         let step = match self.lesson_stage() {
             Some(LessonStage::Before(step) | LessonStage::Playing(step)) => {
                 return Some(SceneStep { step, is_done: false });

@@ -84,13 +84,15 @@ impl RegionClass {
         let kind =
             |peer: &Peer| (stores.engine(peer.store), peer.role, stores.availability(peer.store));
         let mut peers = region.peers.clone();
-        // `None` sorts first, so the TiFlash peers lead, by ID alone.
+        // Sort the TiFlash peers first, by ID, and then the TiKV peers, by kind and ID. The TiFlash
+        // peers come first because `None` sorts before `Some`.
         peers.stable_sort_by_key(|peer| match kind(peer) {
             tikv @ (Engine::TiKv, ..) => (Some(tikv), peer.id),
             (Engine::TiFlash, ..) => (None, peer.id),
         });
         let peer_kinds: Vec<_> = peers.iter().map(kind).collect();
 
+        // If the table's TiFlash replica count is unknown, take the number that the Region has.
         let table = snapshot.table_of(&region.start);
         let tiflash_replicas = match table.and_then(|id| snapshot.tiflash_replicas.get(&id)) {
             Some(configured) => *configured,

@@ -40,7 +40,8 @@ pub(super) fn build_setup(
 ) -> Option<(Setup, Vec<RegionId>)> {
     let is_tikv = |id: &StoreId| stores.engine(*id) == Engine::TiKv;
     let tikv_stores = || snapshot.stores.keys().copied().filter(is_tikv);
-    // Filler Regions only close gaps in the key space. A live store keeps them out of the recovery.
+    // *Filler* Regions only close the gaps in the key space between the representatives. They go
+    // on a live store if there is one, so that the recovery has nothing to do for them.
     let filler_store =
         tikv_stores().find(|store| stores.is_alive(*store)).or(tikv_stores().next())?;
     let mut regions = RegionsBuilder {
@@ -56,9 +57,9 @@ pub(super) fn build_setup(
         by_replica_count.entry(representative.class.tiflash_replicas).or_default().push(index);
     }
 
-    // Each representative gets one row of its table. Filler Regions cover the keys between the
-    // tables. The placeholder IDs are all overwritten.
-    let mut ids = vec![RegionId(0); representatives.len()];
+    // The Region of each representative covers one row of its table, and filler Regions cover the
+    // keys between the tables.
+    let mut ids = vec![RegionId(0); representatives.len()]; // The loop overwrites every ID.
     let mut tables = Vec::new();
     for (id, (tiflash_replicas, indexes)) in (1..).map(TableId).zip(by_replica_count) {
         let name = format!("test.t{id}");
@@ -120,7 +121,9 @@ impl RegionsBuilder {
     ) -> RegionId {
         let Representative { peers: members, order, .. } = representative;
 
-        // IDs matter: PD removes the orphan peer with the lowest ID first, and may stop there.
+        // Give the peers new IDs, in the order of engines that the log order asks for. The order
+        // matters: of several surplus peers, PD removes the one with the lowest ID first, and may
+        // stop there.
         let engines = if order.tiflash_has_lower_ids {
             [Engine::TiFlash, Engine::TiKv]
         } else {

@@ -103,6 +103,8 @@ pub fn simulate_recovery(
     let simulate = |representatives: &[Representative<'_>]| {
         RecoveryRun::simulate(snapshot, &stores, failed, representatives, release)
     };
+
+    // The first run has every log order of every class.
     let mut representatives = region_classes.representatives(|_| true);
     let mut run = simulate(&representatives)?;
     let mut fails = if run.finished { Chance::Never } else { Chance::Always };
@@ -120,14 +122,13 @@ pub fn simulate_recovery(
         representatives = none_ahead;
     }
 
-    let mut classes: BTreeMap<RegionClass, Vec<(LogOrder, RegionOutcome)>> = BTreeMap::new();
-    for (Representative { class, order, .. }, outcome) in
-        representatives.into_iter().zip(run.outcomes)
-    {
-        classes.entry(class.clone()).or_default().push((order.clone(), outcome));
+    let mut outcomes_by_class: BTreeMap<RegionClass, Vec<_>> = BTreeMap::new();
+    for (representative, outcome) in representatives.into_iter().zip(run.outcomes) {
+        let Representative { class, order, .. } = representative;
+        outcomes_by_class.entry(class.clone()).or_default().push((order.clone(), outcome));
     }
     let duration_s = run.took_ms.div_ceil(sim::ids::SECOND);
-    Some(RecoverySimulation { release, fails, duration_s, stores, outcomes_by_class: classes })
+    Some(RecoverySimulation { release, fails, duration_s, stores, outcomes_by_class })
 }
 
 /// The TiFlash stores whose log is ahead of TiKV's in any of the representatives, ascending.
@@ -177,7 +178,8 @@ impl RegionClasses {
         let mut largest_first: Vec<_> = examples.into_iter().collect();
         largest_first.stable_sort_by_key(|(_, example)| std::cmp::Reverse(example.class_size));
 
-        // Each log order takes one simulated Region. Logs matter only without a majority.
+        // Each log order takes one simulated Region. A Region that keeps its majority gets no force
+        // leader, so its logs do not matter and one order is enough.
         let mut classes = Vec::new();
         let mut regions_left = MAX_SIMULATED_REGIONS;
         for (class, ClassExample { region, peers, .. }) in largest_first {
@@ -230,7 +232,7 @@ impl RecoverySimulation {
             .iter()
             .filter(|(order, _)| order.is_possible(&class, &known_logs, leader_choice))
             .collect();
-        // If they rule out all, they contradict each other and are ignored.
+        // If the positions rule out every order, they contradict each other and are ignored.
         let runs = if possible_runs.is_empty() { all_runs.iter().collect() } else { possible_runs };
 
         let tiflash_stores = self.stores.count_alive(Engine::TiFlash) as usize;
@@ -254,7 +256,7 @@ struct RegionRuns<'a> {
 }
 
 impl RegionRuns<'_> {
-    /// Whether `happens` holds in none of the runs, in some, or in all.
+    /// Whether `happens` is true of the Region's outcome in no log order, in some, or in all.
     fn chance(&self, happens: impl Fn(&RegionOutcome) -> bool) -> Chance {
         let times = self.runs.iter().filter(|(_, outcome)| happens(outcome)).count();
         match times {
@@ -264,20 +266,22 @@ impl RegionRuns<'_> {
         }
     }
 
-    /// Like [`RegionRuns::chance`], for harm caused by a destroyed TiFlash replica that is still a
-    /// peer of the Region. Such harm is never certain while PD can move the replica to another live
-    /// TiFlash store.
+    /// The chance of a harm that a destroyed TiFlash replica causes by remaining a member of its
+    /// Region.
+    ///
+    /// The simulation runs without PD's balancing. In a real cluster, balancing may happen to move
+    /// that replica to another TiFlash store first, so with a spare store the harm is not certain.
     fn chance_unless_moved(&self, happens: impl Fn(&RegionOutcome) -> bool) -> Chance {
-        let has_spare_store =
-            self.class.live_peer_indexes(Engine::TiFlash).len() < self.live_tiflash_stores;
+        let stores_with_replica = self.class.live_peer_indexes(Engine::TiFlash).len();
+        let has_spare_store = self.live_tiflash_stores > stores_with_replica;
         match self.chance(happens) {
             Chance::Always if has_spare_store => Chance::Sometimes(LogCondition::NotMoved),
             chance @ (Chance::Never | Chance::Sometimes(_) | Chance::Always) => chance,
         }
     }
 
-    /// Explains an outcome of only some runs: finds the smallest set of TiFlash stores such that
-    /// one of them is ahead in every run in which it `happens`.
+    /// Finds the cause of an outcome that `happens` in only some log orders: the smallest set of
+    /// TiFlash stores such that the outcome never occurs unless one of them has the newer log.
     fn necessary_condition(&self, happens: impl Fn(&RegionOutcome) -> bool) -> LogCondition {
         // Every non-empty subset of the live TiFlash peers as a bit mask, the smallest first.
         let tiflash_peers = self.class.live_peer_indexes(Engine::TiFlash);
@@ -288,8 +292,8 @@ impl RegionRuns<'_> {
             let suspects = order::subset(&tiflash_peers, mask);
             let is_suspect_ahead =
                 |order: &LogOrder| suspects.iter().any(|index| order.tiflash_ahead.contains(index));
-            if self.runs.iter().all(|(order, outcome)| is_suspect_ahead(order) || !happens(outcome))
-            {
+            let mut harmful_runs = self.runs.iter().filter(|(_, outcome)| happens(outcome));
+            if harmful_runs.all(|(order, _)| is_suspect_ahead(order)) {
                 let stores = suspects.iter().map(|index| self.peers[*index].store);
                 return LogCondition::TiflashAhead(stores.collect());
             }
@@ -328,19 +332,19 @@ impl RegionForecast {
             }
         };
 
+        // Repairs are ordered by strength, so the greatest one is enough for every log order.
+        let strongest_repair = outcomes().map(|outcome| outcome.tiflash_repair).max();
+        let needs_more_than_reset =
+            |outcome: &RegionOutcome| outcome.tiflash_repair > TiflashRepair::Reset;
+
         RegionForecast {
             writes_lost,
             emptied: runs.chance(|outcome| outcome.data == DataOutcome::Lost),
             unavailable: runs.chance(|outcome| outcome.data == DataOutcome::Unavailable),
             force_leader_stores: leaders.into_iter().collect(),
             keeps_dead_peer: runs.chance_unless_moved(|outcome| outcome.keeps_dead_peer),
-            tiflash_stuck: runs
-                // Repairs are ordered by strength: stuck means that a plain reset is not enough.
-                .chance_unless_moved(|outcome| outcome.tiflash_repair > TiflashRepair::Reset),
-            tiflash_repair: outcomes()
-                .map(|outcome| outcome.tiflash_repair)
-                .max()
-                .unwrap_or(TiflashRepair::Nothing),
+            tiflash_stuck: runs.chance_unless_moved(needs_more_than_reset),
+            tiflash_repair: strongest_repair.unwrap_or(TiflashRepair::Nothing),
         }
     }
 }

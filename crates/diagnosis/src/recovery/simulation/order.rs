@@ -38,6 +38,8 @@ impl LogOrder {
         if tikv_peers.is_empty() {
             return Some(vec![LogOrder::default()]);
         }
+
+        // There are 2^n subsets of n TiFlash peers. An overflow means too many orders as well.
         let subset_count = 1_usize.checked_shl(tiflash_peers.len() as u32)?;
         if subset_count.checked_mul(tikv_peers.len())? > MAX_LOG_ORDERS {
             return None;
@@ -53,7 +55,8 @@ impl LogOrder {
                     tiflash_ahead,
                     tiflash_has_lower_ids: false,
                 };
-                // A peer that is ahead gets destroyed, and then the order of the IDs matters too.
+                // The recovery destroys a TiFlash peer that is ahead. PD then has dead peers of
+                // both engines to remove, and goes by their IDs, so try both orders of the IDs.
                 if !order.tiflash_ahead.is_empty() {
                     orders.push(LogOrder { tiflash_has_lower_ids: true, ..order.clone() });
                 }
@@ -91,12 +94,14 @@ impl LogOrder {
         // Without the position of the newest TiKV peer, there is nothing to compare with.
         let Some(newest) = self.newest_tikv.and_then(freshness) else { return true };
 
-        // No TiKV peer may be newer than the newest, and exactly the TiFlash peers that this order
-        // puts ahead must be. An unknown position contradicts nothing.
+        // No TiKV peer may have a newer log than the one that this order calls the newest. Here and
+        // below, an unknown position contradicts nothing.
         let mut tikv_logs = class.live_peer_indexes(Engine::TiKv).into_iter().filter_map(freshness);
         if tikv_logs.any(|log| log > newest) {
             return false;
         }
+
+        // A TiFlash peer must have a newer log than that peer exactly if this order puts it ahead.
         class.live_peer_indexes(Engine::TiFlash).into_iter().all(|index| {
             let should_be_ahead = self.tiflash_ahead.contains(&index);
             freshness(index).is_none_or(|log| (log > newest) == should_be_ahead)

@@ -100,37 +100,14 @@ impl RecoveryRun {
             max_replicas: setup.max_replicas,
         };
 
-        // Lift the store limit, which only slows PD's repairs down.
-        let no_limit = PdCommand::SetStoreLimit {
-            store: None,
-            labels: Vec::new(),
-            per_minute: u64::from(u32::MAX),
-            load: None,
-        };
-        driver.apply(no_limit).ok()?;
-        // Balancing could move a blocking replica by luck, and so hide a problem.
-        driver.apply(PdCommand::RemoveScheduler(Scheduler::BalanceRegion)).ok()?;
+        driver.configure_scheduling().ok()?;
         driver.wait(SETTLED_MS);
         if !driver.cluster.stores().any(|store| store.is_running()) {
             // PD would wait for reports that no store is left to send.
             return None;
         }
 
-        let started_at = driver.cluster.now();
-        let recover = PdCommand::RemoveFailedStores {
-            stores: failed.iter().copied().collect(),
-            auto_detect: false,
-            timeout_s: None,
-            options: RecoveryOptions::default(),
-        };
-        driver.apply(recover).ok()?;
-        while driver.cluster.pd().recovery().stage().is_running()
-            && driver.cluster.now().since(started_at) < RECOVERY_LIMIT_MS
-        {
-            driver.wait(SECOND);
-        }
-
-        let took_ms = driver.cluster.now().since(started_at);
+        let took_ms = driver.run_recovery(failed).ok()?;
         let finished = driver.cluster.pd().recovery().stage() == RecoveryStage::Finished;
         let regions: Vec<_> = representatives.iter().copied().zip(regions).collect();
         Some(RecoveryRun { finished, took_ms, outcomes: driver.repair_and_observe(&regions) })
@@ -154,26 +131,66 @@ impl RecoveryDriver<'_> {
         self.cluster.apply(&command.into()).map(drop)
     }
 
-    /// Records the recovery's effect on each Region, then tries ever stronger repairs, and records
-    /// the first that brings its TiFlash replicas back.
-    fn repair_and_observe(
-        &mut self,
+    /// Sets PD up so that its repairs are fast, and their results do not depend on luck.
+    fn configure_scheduling(&mut self) -> Result<(), sim::Refusal> {
+        // Lift the store limit, which only slows PD's repairs down.
+        self.apply(PdCommand::SetStoreLimit {
+            store: None,
+            labels: Vec::new(),
+            per_minute: u64::from(u32::MAX),
+            load: None,
+        })?;
+        // Balancing could happen to move a replica that blocks a repair, and so hide the problem.
+        self.apply(PdCommand::RemoveScheduler(Scheduler::BalanceRegion))
+    }
+
+    /// Runs `unsafe remove-failed-stores`, and waits until the recovery has ended or the time limit
+    /// has passed. Returns how many milliseconds that took.
+    fn run_recovery(&mut self, failed: &BTreeSet<StoreId>) -> Result<u64, sim::Refusal> {
+        let started_at = self.cluster.now();
+        self.apply(PdCommand::RemoveFailedStores {
+            stores: failed.iter().copied().collect(),
+            auto_detect: false,
+            timeout_s: None,
+            options: RecoveryOptions::default(),
+        })?;
+        while self.cluster.pd().recovery().stage().is_running()
+            && self.cluster.now().since(started_at) < RECOVERY_LIMIT_MS
+        {
+            self.wait(SECOND);
+        }
+        Ok(self.cluster.now().since(started_at))
+    }
+
+    /// The outcome of each Region right after the recovery, before any repair is tried.
+    fn outcomes_before_repairs(
+        &self,
         regions: &[(Representative<'_>, RegionId)],
     ) -> Vec<RegionOutcome> {
         let force_leaders = self.force_leader_stores();
         let mut outcomes = Vec::new();
         for (data, (representative, region)) in self.data_outcomes(regions).into_iter().zip(regions)
         {
+            let leader_store = force_leaders.get(region);
             outcomes.push(RegionOutcome {
                 data,
-                force_leader: force_leaders
-                    .get(region)
-                    .and_then(|store| representative.peer_index(*store)),
+                force_leader: leader_store.and_then(|store| representative.peer_index(*store)),
                 // `update_outcomes` fills these two in after each repair.
                 keeps_dead_peer: false,
                 tiflash_repair: TiflashRepair::Unknown,
             });
         }
+        outcomes
+    }
+
+    /// Records the recovery's effect on each Region, then tries ever stronger repairs, and records
+    /// the first that brings its TiFlash replicas back. Until one has, the Region's repair is
+    /// `TiflashRepair::Unknown`.
+    fn repair_and_observe(
+        &mut self,
+        regions: &[(Representative<'_>, RegionId)],
+    ) -> Vec<RegionOutcome> {
+        let mut outcomes = self.outcomes_before_repairs(regions);
 
         // First, let PD repair what it can by itself.
         self.add_missing_stores();
@@ -196,7 +213,8 @@ impl RecoveryDriver<'_> {
             self.update_outcomes(regions, &mut outcomes, TiflashRepair::Reset);
         }
 
-        // Third, do the same with a pause. The dead peers are reported as they were before it.
+        // Third, do the same with a pause. `keeps_dead_peer` describes the state after the reset
+        // without a pause, so save it and put it back.
         let is_stuck = |outcome: &RegionOutcome| outcome.tiflash_repair == TiflashRepair::Unknown;
         if finished && outcomes.iter().any(is_stuck) {
             let kept_dead_peers: Vec<bool> =
@@ -210,8 +228,9 @@ impl RecoveryDriver<'_> {
         outcomes
     }
 
-    /// Credits the `repair` that was just tried to the Regions whose TiFlash replicas are newly
-    /// complete, and records which Regions still have a peer on a dead store.
+    /// Updates the outcomes after a `repair` was tried. If a Region has all its TiFlash replicas
+    /// for the first time, that is the repair it needs. Also records which Regions still have a
+    /// peer on a dead store.
     fn update_outcomes(
         &self,
         regions: &[(Representative<'_>, RegionId)],
@@ -227,7 +246,8 @@ impl RecoveryDriver<'_> {
             }
 
             let region = self.cluster.newest_region(*region);
-            // Only original peers count: the snapshot does not know the stores added since.
+            // Look only at the Region's original stores. A store that the simulation has added is
+            // not among the known ones, and would pass for dead.
             let is_dead = |peer: &Peer| {
                 !self.stores.is_alive(peer.store) && representative.peer_index(peer.store).is_some()
             };

@@ -37,11 +37,13 @@ pub fn headline(report: &Report<'_>) -> Option<String> {
         // The first line describes the recovery's current stage.
         return Some(progress.lines(*lang).swap_remove(0));
     }
+    // After a failed recovery, the advice is how to run it again.
     if is_retry(snapshot, plan)
         && let Some(retry) = retry_step(snapshot, &report.recovery_steps)
     {
         return Some(retry.note(*lang));
     }
+
     let living = live_failed_stores(report);
     if plan.regions.lost() == 0 && plan.assumed_to_return.is_empty() && living.is_empty() {
         return None;
@@ -82,7 +84,7 @@ pub fn next_step(report: &Report<'_>) -> Option<NextStep> {
 /// The warnings about a recovery. Without a lost majority, only those that may hide one.
 pub fn warnings(report: &Report<'_>) -> Vec<String> {
     let has_lost_majority = report.plan.regions.lost() > 0 && !is_only_what_if(report);
-    // The headline names the stores that are assumed to return.
+    // `NotNamed` is left out, because the headline already names the stores that it is about.
     let matters = |warning: &&PlanWarning| {
         warning.may_hide_failures()
             || (has_lost_majority && !matches!(warning, PlanWarning::NotNamed(_)))
@@ -180,6 +182,7 @@ fn advice_sentence(report: &Report<'_>, living: &[StoreId]) -> String {
 /// Says which stores to start so that nothing is lost; `None` if no set of stores is enough.
 fn bring_back_sentence(bring_back: &BringBack, lang: Lang) -> Option<String> {
     let sets = &bring_back.sets;
+    // These join two phrases with the translated word.
     let or = |first, second| text!(lang, "plan-page-or", first, second);
     let and = |first, second| text!(lang, "plan-page-and", first, second);
     // How many stores have to start. All smallest sets have that size.
@@ -217,12 +220,14 @@ fn interchangeable_stores(
     let helpful = regained_by_store
         .iter()
         .filter(|(store, regained)| *regained > 0 && stores.contains(store));
+    // Unlike `max_by_key`, this takes the first of equally helpful stores.
     let most_helpful =
         helpful.min_by_key(|(_, regained)| Reverse(*regained)).map(|(store, _)| *store);
 
     // The binomial coefficient: how many ways there are to choose `count` of the stores.
     let combinations =
         (0..count).fold(1, |product, index| product * (stores.len() - index) / (index + 1));
+    // If all of the stores are needed, there is no choice to offer.
     let is_any_choice_enough = combinations == sets.len() && count < stores.len();
     is_any_choice_enough.then_some((stores, most_helpful))
 }

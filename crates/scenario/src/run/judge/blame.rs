@@ -57,17 +57,23 @@ impl CommandLog {
         let mut to_visit = BTreeSet::from([event]);
         while let Some(id) = to_visit.pop_last() {
             let event = &events[id.0 as usize];
-            // A refused command emits no event, so several entries can have this ID. Take the last.
             if matches!(event.kind, E::Commanded(_))
-                && let Some(command) = self.entries.iter().rfind(|command| command.event == id)
-                && let Some(learner_request_index) = command.request_index
+                && let Some(request_index) = self.learner_request_with_event(id)
             {
-                return Some(learner_request_index);
+                return Some(request_index);
             }
             // Events before the first recorded command cannot lead to the learner.
             to_visit.extend(event.causes.iter().copied().filter(|cause| *cause >= first_event));
         }
         None
+    }
+
+    /// The index in [`Run::issued`] of the command that emitted this event; `None` unless it is a
+    /// command of the learner.
+    fn learner_request_with_event(&self, id: EventId) -> Option<usize> {
+        // A refused command emits no event, so the next command is recorded with the same ID. The
+        // last entry with an ID is therefore the command that was accepted.
+        self.entries.iter().rfind(|command| command.event == id)?.request_index
     }
 
     /// Like [`Self::cause_of`], for the latest matching event that the learner has caused.
@@ -104,7 +110,7 @@ impl Run {
                     &observed.commands,
                 );
             }
-            // A learner who was only slow to end the story's outage has no command to blame.
+            // The story's own outage has exceeded the limit: the learner was only slow to end it.
             Harm::Downtime(max_ms) if observed.initial_outage_exceeds(*max_ms, self.now()) => None,
             Harm::Downtime(_) => return observed.outages.blame_for_longest(),
             // A missed deadline is not the effect of any single command.
@@ -121,13 +127,7 @@ impl Run {
                 matches!(kind, E::Commanded(Command::SetLoad { writes_per_minute: 0, .. }))
             }),
             Harm::Banned(Ban::Command(words), _) => {
-                let mut requests = self.issued.iter().enumerate().skip(judge.first_request);
-                let first_breach = requests.find(|(_, issued)| {
-                    !self.is_story_request(issued)
-                        && issued.is_accepted_in(cluster_index)
-                        && request_starts_with(&issued.request, words)
-                });
-                first_breach.map(|(index, _)| index)
+                self.first_learner_command(words, judge.first_request, cluster_index)
             }
             // The judge has noted the command to blame when it first saw the banned state.
             Harm::Banned(ban @ Ban::State(_), _) => {
@@ -139,6 +139,23 @@ impl Run {
         Some(Blame { request_index: request_index?, disruption: None })
     }
 
+    /// The index of the learner's first accepted command that starts with `words`, among the
+    /// requests from index `start` on.
+    fn first_learner_command(
+        &self,
+        words: &str,
+        start: usize,
+        cluster_index: usize,
+    ) -> Option<usize> {
+        let mut requests = self.issued.iter().enumerate().skip(start);
+        let first_match = requests.find(|(_, issued)| {
+            !self.is_story_request(issued)
+                && issued.is_accepted_in(cluster_index)
+                && request_starts_with(&issued.request, words)
+        });
+        first_match.map(|(index, _)| index)
+    }
+
     /// Describes a harm for the learner, with the command that caused it, if there is one.
     pub fn explain_harm(&self, cluster_index: usize, harm: &Harm, lang: Lang) -> String {
         let description = harm.text(lang);
@@ -148,6 +165,7 @@ impl Run {
             return description;
         }
 
+        // The description becomes part of a longer sentence, so it loses its period.
         let harm = description.trim_end_matches(['.', '。']);
         let command = self.scenario.with_cluster_name(&self.issued[blame.request_index].request);
         match blame.disruption {

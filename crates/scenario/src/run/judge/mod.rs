@@ -24,6 +24,7 @@ use crate::file::{Ban, Criterion, Exercise, Step, StepRole, Text};
 pub use blame::Blame;
 pub use harm::{Harm, StartMismatch};
 pub(super) use state::JudgeState;
+use state::Observations;
 
 /// The judge's assessment of a learner's attempt at the exercise.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -91,7 +92,7 @@ impl Run {
     pub fn attempt(&self, cluster_index: usize) -> Option<Attempt> {
         let exercise = self.scenario.exercise.as_ref()?;
         let observed = &self.judge.as_ref()?.observations[cluster_index];
-        // The judge may start early, during the story's last wait.
+        // The judge may start during the story's last wait, before the exercise has begun.
         self.exercise_start()?;
         let cluster = &self.clusters[cluster_index].cluster;
         let now = self.now();
@@ -100,35 +101,30 @@ impl Run {
         let accepted: Vec<&IssuedRequest> =
             tried.iter().copied().filter(|issued| issued.is_accepted_in(cluster_index)).collect();
         let last_command_at = accepted.last().map(|issued| issued.at);
-        // An idle cluster means little right after a command, since a repair takes time to start.
-        let is_repair_overdue =
-            last_command_at.is_some_and(|at| now >= at.after(REPAIR_START_TIMEOUT_MS));
-        let mut played_steps = tried.iter().filter_map(|issued| issued.origin.step());
-
-        let mut harms = observed.final_harms(exercise, cluster);
-        harms.extend(forbidden_command_harms(exercise, &accepted));
-        harms.extend(observed.reversible_harms(exercise, cluster));
-
-        // Each command restarts the time for which the goals have to hold.
         let goals_met = evaluate_checks(&exercise.goals, cluster);
+        // `observed` is as old as the latest sample, and a goal may have failed since.
         let met_since = if goals_met.contains(&false) { None } else { observed.met_since };
-        let held_since = met_since.map(|since| since.max(last_command_at.unwrap_or(since)));
-        let held_ms = held_since.map_or(0, |since| now.since(since));
 
         Some(Attempt {
             goals_met,
-            harms,
+            harms: all_harms(exercise, observed, cluster, &accepted),
             start_mismatch: self.start_mismatch(cluster_index, observed.was_met_at_start),
             command_count: accepted.len(),
             mistake_step: listed_mistake(&self.scenario.steps, &tried, &accepted),
-            is_idle: is_repair_overdue && !is_cluster_busy(cluster),
-            is_solution_played: played_steps.any(|step| self.scenario.steps[step].is_solution()),
+            is_idle: is_repair_stalled(cluster, last_command_at, now),
+            is_solution_played: self.includes_solution(&tried),
             conditional_hints: applicable_hints(exercise, cluster, &tried, cluster_index),
-            hold_left_ms: exercise.hold_ms().saturating_sub(held_ms),
+            hold_left_ms: hold_left_ms(exercise, met_since, last_command_at, now),
             downtime_ms: observed.downtime_ms(now),
             lost_writes: observed.lost_writes(cluster),
             elapsed_ms: met_since.unwrap_or(now).since(observed.started_at),
         })
+    }
+
+    /// Whether one of the requests is a line of a `solution` step.
+    fn includes_solution(&self, requests: &[&IssuedRequest]) -> bool {
+        let mut played_steps = requests.iter().filter_map(|issued| issued.origin.step());
+        played_steps.any(|step| self.scenario.steps[step].is_solution())
     }
 
     /// The learner's requests to this cluster since the exercise began, including refused ones.
@@ -200,15 +196,26 @@ impl Run {
         }
 
         // The learner must not change the cluster before the exercise begins.
-        let before_exercise = &self.issued[..self.judge.as_ref()?.first_request];
-        let early_command = before_exercise
-            .iter()
-            .find(|issued| !self.is_story_request(issued) && issued.is_accepted_in(cluster_index));
-        if let Some(issued) = early_command {
+        let first_request = self.judge.as_ref()?.first_request;
+        if let Some(issued) = self.learner_command_before(first_request, cluster_index) {
             return Some(StartMismatch::EarlyCommand(issued.request.to_string()));
         }
+        if !self.follows_story(was_met_at_start) {
+            return Some(StartMismatch::OtherSteps);
+        }
+        None
+    }
 
-        // The story's steps have to be played once each, in order.
+    /// The learner's first accepted command, among the requests before index `end`.
+    fn learner_command_before(&self, end: usize, cluster_index: usize) -> Option<&IssuedRequest> {
+        self.issued[..end]
+            .iter()
+            .find(|issued| !self.is_story_request(issued) && issued.is_accepted_in(cluster_index))
+    }
+
+    /// Whether the story's steps were played once each, in order, and left the learner something to
+    /// repair. `was_met_at_start` says whether the goals were already met when the exercise began.
+    fn follows_story(&self, was_met_at_start: bool) -> bool {
         let mut story_starts = Vec::new();
         for input in &self.record.inputs {
             if let RunInput::StartStep(step) = input.action
@@ -219,11 +226,12 @@ impl Run {
         }
         let is_in_order = story_starts.is_sorted_by(|(step, _), (next_step, _)| step < next_step);
 
-        // Learners may pause between steps, unless the cluster repairs itself during the pause.
         // Without a pause, all steps are queued at time zero.
         let has_paused = story_starts.iter().any(|(_, at)| *at > Millis::ZERO);
+        // Learners may pause between steps. But a cluster can repair itself during a long pause,
+        // and goals that were met in this way do not count.
         let is_solved_by_pausing = was_met_at_start && has_paused;
-        (!is_in_order || is_solved_by_pausing).then_some(StartMismatch::OtherSteps)
+        is_in_order && !is_solved_by_pausing
     }
 
     /// Whether the cluster began as `release`, and no input has given it other behaviors.
@@ -263,22 +271,24 @@ impl AttemptSettler {
     /// Advances the run by five seconds and returns `true`, unless the attempt is decided or no
     /// repair is in progress.
     pub fn step(&mut self, run: &mut Run) -> bool {
+        // Give up at the deadline, or earlier if nothing has happened for as long as a repair can
+        // take to start.
         let give_up_at = self.deadline.min(self.last_active_at.after(REPAIR_START_TIMEOUT_MS));
         if !run.can_advance_towards(give_up_at) {
             return false;
         }
         let Some(attempt) = run.attempt(self.cluster_index) else { return false };
+        let is_script_running = !run.is_idle();
+
         // Before the learner's first command, there is no repair to wait for.
-        let is_untried = attempt.command_count == 0 && !attempt.is_met() && run.is_idle();
+        let is_untried = attempt.command_count == 0 && !attempt.is_met() && !is_script_running;
         if is_untried || attempt.is_solved() || attempt.is_lost() {
             return false;
         }
 
         // Goals that are met count as activity: they still have to hold for a while.
-        if attempt.is_met()
-            || is_cluster_busy(&run.clusters[self.cluster_index].cluster)
-            || !run.is_idle()
-        {
+        let cluster = &run.clusters[self.cluster_index].cluster;
+        if attempt.is_met() || is_cluster_busy(cluster) || is_script_running {
             self.last_active_at = run.now();
         }
         run.advance(run.now().after(5 * SECOND));
@@ -297,6 +307,40 @@ fn is_cluster_busy(cluster: &Cluster) -> bool {
     cluster.pd().operators().next().is_some()
         || cluster.pd().recovery().stage().is_running()
         || cluster.tiup().is_busy()
+}
+
+/// Whether the cluster is doing nothing, although the learner's last command was long enough ago
+/// for a repair to have started. Right after a command, an idle cluster is normal.
+fn is_repair_stalled(cluster: &Cluster, last_command_at: Option<Millis>, now: Millis) -> bool {
+    let is_overdue = last_command_at.is_some_and(|at| now >= at.after(REPAIR_START_TIMEOUT_MS));
+    is_overdue && !is_cluster_busy(cluster)
+}
+
+/// How much longer the goals have to hold. `met_since` is `None` while they are not met.
+fn hold_left_ms(
+    exercise: &Exercise,
+    met_since: Option<Millis>,
+    last_command_at: Option<Millis>,
+    now: Millis,
+) -> u64 {
+    let Some(met_since) = met_since else { return exercise.hold_ms() };
+    // Each command restarts the count, since its effects may yet undo the goals.
+    let counted_from = last_command_at.map_or(met_since, |at| met_since.max(at));
+    exercise.hold_ms().saturating_sub(now.since(counted_from))
+}
+
+/// All harms of an attempt, with those that cannot be undone first. `accepted` are the learner's
+/// commands that the cluster has carried out.
+fn all_harms(
+    exercise: &Exercise,
+    observed: &Observations,
+    cluster: &Cluster,
+    accepted: &[&IssuedRequest],
+) -> Vec<Harm> {
+    let mut harms = observed.final_harms(exercise, cluster);
+    harms.extend(forbidden_command_harms(exercise, accepted));
+    harms.extend(observed.reversible_harms(exercise, cluster));
+    harms
 }
 
 /// A harm for each `forbid` rule that one of the accepted commands breaks.
@@ -379,23 +423,29 @@ fn listed_mistake(
         .map(|requests| commands_among(requests.iter().map(|issued| &issued.request)));
 
     let failing_steps = steps.iter().enumerate().filter(|(_, step)| step.is_mistake());
-    let reproduced = failing_steps.filter_map(|(index, step)| {
+    let repeated_steps = failing_steps.filter_map(|(index, step)| {
         let step_commands = commands_among(step.lines.iter().map(|line| &line.request));
-        // A `mistake` step is often the right command without its preparation, so it has to
-        // match exactly. A useless remedy only has to match the learner's last commands.
-        let must_match_exactly = step.role == StepRole::Mistake;
-        let matches_step = |sequence: &Vec<&Command>| {
-            if must_match_exactly {
-                *sequence == step_commands
-            } else {
-                sequence.ends_with(&step_commands)
-            }
-        };
-        let is_reproduced = !step_commands.is_empty() && sequences.iter().any(matches_step);
-        is_reproduced.then_some((step_commands.len(), index))
+        let is_repeated =
+            sequences.iter().any(|commands| repeats_step(commands, &step_commands, step));
+        is_repeated.then_some((step_commands.len(), index))
     });
-    // One mistake may be a suffix of another, so take the one with the most commands.
-    reproduced.max().map(|(_, index)| index)
+    // If the learner's commands end with those of several steps, the longest is the best match.
+    repeated_steps.max().map(|(_command_count, index)| index)
+}
+
+/// Whether the learner's commands repeat `step_commands`, which are those of a failing `step`.
+fn repeats_step(learner_commands: &[&Command], step_commands: &[&Command], step: &Step) -> bool {
+    if step_commands.is_empty() {
+        return false;
+    }
+    if step.role == StepRole::Mistake {
+        // A `mistake` step is often the right command without its preparation. A learner who did
+        // prepare ends with the same command, so all of the learner's commands have to match.
+        learner_commands == step_commands
+    } else {
+        // A remedy that does not help is recognized whatever the learner did before it.
+        learner_commands.ends_with(step_commands)
+    }
 }
 
 /// The commands among `requests`, without the queries and waits.

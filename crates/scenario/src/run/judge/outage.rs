@@ -3,6 +3,7 @@
 //!
 //! They are measured by Region: a table that is unwritable from the start can still have Regions
 //! that serve clients, and a careless repair interrupts those.
+//! A *failed part* is the component that has stopped serving clients: PD, or one Region.
 
 use std::sync::Arc;
 
@@ -59,7 +60,7 @@ struct OutageSample {
 /// The outages of one cluster during an exercise.
 pub(super) struct Outages {
     /// The Regions that have taken no writes since the start, each with its best service so far.
-    impaired: SortedMap<RegionId, RemainingService>,
+    unwritable_since_start: SortedMap<RegionId, RemainingService>,
     /// The latest sample, if it found an outage.
     latest: Option<OutageSample>,
     /// The milliseconds of outage for each command that caused some.
@@ -69,11 +70,15 @@ pub(super) struct Outages {
 impl Outages {
     pub(super) fn at_start(cluster: &Cluster) -> Outages {
         let regions = unwritable_regions(cluster).map(|(region, service)| (region.id, service));
-        Outages { impaired: regions.collect(), latest: None, ms_by_command: Vec::new() }
+        Outages {
+            unwritable_since_start: regions.collect(),
+            latest: None,
+            ms_by_command: Vec::new(),
+        }
     }
 
     /// Adds the time since the previous sample to the outage that was in progress, and records
-    /// which part of the cluster is out now.
+    /// whether PD or a Region is out now, and which command is to blame for that.
     pub(super) fn sample(
         &mut self,
         cluster: &Cluster,
@@ -85,50 +90,57 @@ impl Outages {
 
         // Charge the time since the previous sample to the command that was to blame then.
         if let Some(OutageSample { at, blame: Some(blame), .. }) = &previous {
-            let elapsed_ms = now.since(*at);
-            let mut totals = self.ms_by_command.iter_mut();
-            match totals.find(|(known, _)| known.request_index == blame.request_index) {
-                Some((_, total_ms)) => *total_ms += elapsed_ms,
-                None => self.ms_by_command.push((*blame, elapsed_ms)),
-            }
+            self.charge_command(*blame, now.since(*at));
         }
 
-        // Once all tables are writable, the initial outage is over.
+        // While all tables are writable, clients notice no outage, so there is none to look for.
+        // The initial outage is over, too, and no longer excuses any Region that fails later.
         if !has_unwritable_table {
-            self.impaired = SortedMap::new();
+            self.unwritable_since_start = SortedMap::new();
             return;
         }
 
-        let Some(part) = self.find_failed_part(cluster) else { return };
+        let Some(failed_part) = self.find_failed_part(cluster) else { return };
         // An outage that continues keeps its cause.
         let blame = match previous {
-            Some(previous) if previous.part == part => previous.blame,
-            Some(_) | None => find_blame(cluster, &part, commands),
+            Some(previous) if previous.part == failed_part => previous.blame,
+            Some(_) | None => find_blame(cluster, &failed_part, commands),
         };
-        self.latest = Some(OutageSample { at: now, part, blame });
+        self.latest = Some(OutageSample { at: now, part: failed_part, blame });
+    }
+
+    /// Adds `outage_ms` to the total outage time of the blamed command.
+    fn charge_command(&mut self, blame: Blame, outage_ms: u64) {
+        let mut totals = self.ms_by_command.iter_mut();
+        match totals.find(|(known, _)| known.request_index == blame.request_index) {
+            Some((_, total_ms)) => *total_ms += outage_ms,
+            None => self.ms_by_command.push((blame, outage_ms)),
+        }
     }
 
     /// Finds the part that is out: PD if it gives no timestamps, or else the first Region that
     /// serves worse than it has at some time during the exercise.
     ///
-    /// Also updates `impaired`: the best service so far of each Region that has been unwritable
-    /// since the start. Such a Region is not the learner's fault unless its service gets worse.
+    /// Also updates `unwritable_since_start`. Those Regions are not the learner's fault, unless one
+    /// that has served reads stops doing even that.
     fn find_failed_part(&mut self, cluster: &Cluster) -> Option<FailedPart> {
-        let mut degraded = None;
-        let mut still_impaired = SortedMap::new();
+        let mut failed_region = None;
+        let mut still_unwritable = SortedMap::new();
         for (region, service) in unwritable_regions(cluster) {
-            // `None` for a Region that has taken writes during the exercise.
-            let best_service = self.impaired.get(&region.id).copied();
-            if let Some(best_service) = best_service {
-                still_impaired.insert(region.id, best_service.max(service));
-            }
-            if degraded.is_none() && best_service.is_none_or(|best_service| service < best_service)
-            {
-                degraded = Some(FailedPart::Region(region));
+            let has_got_worse = match self.unwritable_since_start.get(&region.id).copied() {
+                Some(best_service) => {
+                    still_unwritable.insert(region.id, best_service.max(service));
+                    service < best_service
+                }
+                // The Region has taken writes during the exercise, and no longer does.
+                None => true,
+            };
+            if has_got_worse && failed_region.is_none() {
+                failed_region = Some(FailedPart::Region(region));
             }
         }
-        self.impaired = still_impaired;
-        if cluster.pd().gives_timestamps() { degraded } else { Some(FailedPart::Pd) }
+        self.unwritable_since_start = still_unwritable;
+        if cluster.pd().gives_timestamps() { failed_region } else { Some(FailedPart::Pd) }
     }
 
     /// The total time of the outages that the learner's commands caused.
@@ -178,6 +190,7 @@ impl Outages {
 fn unwritable_regions(cluster: &Cluster) -> impl Iterator<Item = (Arc<Region>, RemainingService)> {
     let with_leader = cluster.region_ids().filter_map(|id| {
         let region = cluster.leader_of(id)?.region().clone();
+        // A leader does not guarantee service: it may not work, or a disk may be full.
         if cluster.working_leader_store(id).is_none() {
             Some((region, RemainingService::Nothing))
         } else if cluster.refuses_writes_for_space(id) {
@@ -208,10 +221,12 @@ fn disruption_by_event(cluster: &Cluster, region: &Region, event: &Event) -> Opt
     let is_working = |id: &StoreId| {
         cluster.store(*id).is_some_and(|store| store.is_running()) && !cluster.is_paused(*id)
     };
-    // A store that is back, or a cut link, explains a missing leader only during the election.
+    // Once a stopped store is back, or after a link is cut, the Region soon elects a leader. So
+    // these events explain a missing leader only for as long as an election can take.
     let is_recent = cluster.now().since(event.at) <= AFTERMATH_MS;
 
     match &event.kind {
+        // A voter's store has stopped, and either is still out or did so recently.
         E::StoreStopped(store) | E::StorePaused(store) | E::StorePanicked { store, .. }
             if voters.contains(store) && (is_recent || !is_working(store)) =>
         {

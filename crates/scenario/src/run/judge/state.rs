@@ -184,12 +184,20 @@ impl Observations {
     /// (states that the exercise forbids).
     fn sample(&mut self, exercise: &Exercise, cluster: &Cluster) {
         let now = cluster.now();
+
+        // Count the downtime since the previous sample, and see whether it continues.
         self.downtime_ms = self.downtime_ms(now);
         let has_unwritable_table =
             self.surviving_tables(cluster).any(|table| !is_writable(cluster, &table.name));
         self.last_down_sample = has_unwritable_table.then_some(now);
         self.outages.sample(cluster, has_unwritable_table, &self.commands);
 
+        self.record_breaches(exercise, cluster);
+        self.sample_goals(exercise, cluster);
+    }
+
+    /// Records the first breach of each `never` rule, which forbids a state of the cluster.
+    fn record_breaches(&mut self, exercise: &Exercise, cluster: &Cluster) {
         for (breach, (ban, _)) in self.breaches.iter_mut().zip(&exercise.rules.bans) {
             let Ban::State(forbidden_state) = ban else { continue };
             if breach.is_none() && is_satisfied(forbidden_state, cluster) {
@@ -199,16 +207,23 @@ impl Observations {
                 *breach = Some(Breach { request_index });
             }
         }
+    }
+
+    /// Updates since when the goals have been met, and whether they were met within the time limit.
+    fn sample_goals(&mut self, exercise: &Exercise, cluster: &Cluster) {
+        let now = cluster.now();
 
         // The goals do not count while TiUP is busy, since its remaining steps may undo them.
         let is_met = !cluster.tiup().is_busy()
             && exercise.goals.iter().all(|goal| is_satisfied(goal, cluster))
             && self.reversible_harms(exercise, cluster).is_empty();
+
         // Goals that were reached in time and then held can no longer become late.
         let has_held = self.met_since.is_some_and(|since| now.since(since) >= exercise.hold_ms());
         if has_held && !self.is_late(exercise, now) {
             self.is_on_time = true;
         }
+
         self.met_since = is_met.then(|| self.met_since.unwrap_or(now));
     }
 
@@ -296,7 +311,8 @@ impl Observations {
             harms.push(Harm::StoppedWrites);
         }
 
-        // A table that the exercise's own rules or goals cover is judged by those.
+        // Only a table that was writable at the start counts, and not if an `allow` rule or a goal
+        // of the exercise already says whether it has to be writable.
         let unwritable = self.surviving_tables(cluster).filter(|table| {
             table.was_writable
                 && !exercise.decides_writability(&table.name)
@@ -322,6 +338,7 @@ impl TableAtStart {
 impl Exercise {
     /// Whether a rule allows that this store is stopped, or a goal demands it.
     fn allows_stopped(&self, store: StoreId) -> bool {
+        // `goal.holds` is false for a goal that begins with `not`.
         let demands_stop = |goal: &ConditionCheck| match (&goal.condition, goal.holds) {
             (Condition::Disconnected(stores) | Condition::Down(stores), true)
             | (Condition::Running(stores), false) => stores.contains(&store),
@@ -330,9 +347,10 @@ impl Exercise {
         self.rules.allowed_stopped.contains(&store) || self.goals.iter().any(demands_stop)
     }
 
-    /// Whether the exercise itself says if this table may be unwritable, through an `allow` rule or
-    /// a goal. If so, the table's being unwritable is not a harm.
+    /// Whether an `allow` rule or a goal of the exercise already says if this table has to be
+    /// writable. If so, the judge does not also report the unwritable table as a harm.
     fn decides_writability(&self, table: &str) -> bool {
+        // `goal.holds` is false for a goal that begins with `not`.
         let covers_table = |goal: &ConditionCheck| match (&goal.condition, goal.holds) {
             (Condition::Writable(name), _) => name == table,
             // `not all regions led` asks for a Region without a leader, which may be any table's.

@@ -38,10 +38,10 @@ pub fn liveness_violations(cluster: &Cluster) -> Vec<Violation> {
     violations
 }
 
-/// [`Invariant::NoDeadPeers`]: no Region keeps a member that will never answer. Only leaders on
-/// stores in service count, because a Tombstone may still lead a Region that a recovery replaced.
+/// [`Invariant::NoDeadPeers`]: no Region keeps a member that will never answer.
 fn check_no_dead_peers(cluster: &Cluster) -> Vec<Violation> {
-    // Take each Region's members from its leader with the highest term.
+    // Take each Region's members from its leader with the highest term. Ignore Tombstone stores:
+    // one may still lead an old copy of a Region that an unsafe recovery has replaced.
     let stores = cluster.stores().filter(|store| is_in_service(cluster, store));
     let mut leaders: SortedMap<RegionId, &PeerFsm> = SortedMap::new();
     for leader in stores.flat_map(|store| store.peers()).filter(|peer| peer.is_leader()) {
@@ -155,8 +155,8 @@ fn newest_regions_in(
         regions.filter(|region| ends_after(region, start) && begins_before(region)).collect();
     overlapping.stable_sort_by_key(|region| (std::cmp::Reverse(region.epoch), region.id));
 
-    // The newest Region can only change where a Region begins or ends, so checking those keys and
-    // `start` is enough.
+    // Instead of every key, check `start` and each key in the range at which a Region begins or
+    // ends. Between two such keys, the same Region is the newest.
     let boundaries = overlapping.iter().flat_map(|region| [&region.start, &region.end]);
     let boundaries = boundaries.filter(|key| start < *key && (end.is_empty() || *key < end));
     let newest_at = |key: &Key| overlapping.iter().find(|region| region.contains(key));

@@ -117,22 +117,25 @@ pub(super) fn check_pd_not_ahead(cluster: &Cluster, region: RegionId) -> Option<
     Some(Violation::in_region(Invariant::PdNotAhead, region, message))
 }
 
-/// [`Invariant::EveryKeyHasRegion`]: after a recovery, every key is in a Region on one of the
-/// stores that reported to it. Their current state does not matter: one that was being drained may
-/// become a Tombstone right afterwards, while PD's Region cache is empty.
+/// [`Invariant::EveryKeyHasRegion`]: after an unsafe recovery, every key is in a Region on one of
+/// the stores that reported to the recovery.
 fn check_every_key_has_region(cluster: &Cluster) -> Option<Violation> {
-    // A disk that an operator has wiped or edited excuses a hole.
+    // A hole is no violation if an operator has wiped a disk, or edited one with `tikv-ctl`.
     if cluster.stores().any(|store| store.has_lost_disk()) || cluster.ctx.checker.has_edits() {
         return None;
     }
 
+    // Use all reporting stores, whatever their state is now. The recovery empties PD's Region
+    // cache, so an Offline store may look drained, and become a Tombstone right afterwards.
     let reporting = cluster.pd().recovery().progress().map(|(store, _)| store);
     let stores = reporting.filter_map(|store| cluster.store(store));
     let regions = stores.flat_map(|store| store.local_regions());
     // A peer without members is uninitialized, and has no key range yet.
     let regions: Vec<_> = regions.filter(|region| !region.peers.is_empty()).collect();
-    // Old releases of PD find nothing to recover if no Region is left at all (pd#5044).
-    if regions.is_empty() && cluster.behaviors().tiflash_reports == TiflashReports::Skipped {
+    // Old releases of PD find nothing to recover if no Region is left at all (pd#5044). They are
+    // the same releases that skip TiFlash's reports.
+    let is_old_release = cluster.behaviors().tiflash_reports == TiflashReports::Skipped;
+    if regions.is_empty() && is_old_release {
         return None;
     }
 
@@ -178,8 +181,9 @@ fn check_one_region_per_key(cluster: &Cluster) -> Vec<Violation> {
     violations
 }
 
-/// Pairs of overlapping Regions, of which a recovery has created one as an empty Region. The other
-/// was in no report, because it moved to a store that had already reported.
+/// Pairs of overlapping Regions, of which an unsafe recovery has created one as an empty Region.
+/// That happens if a Region moves to a store that has already sent its report: the Region is then
+/// in no report, so PD takes its keys for a hole and fills it.
 /// PD: `unsafe_recovery_controller.go:generateCreateEmptyRegionPlan`.
 pub fn replaced_while_moved(cluster: &Cluster) -> Vec<[RegionId; 2]> {
     let pairs = overlapping_regions(cluster).into_iter().map(|pair| pair.map(|region| region.id));
@@ -203,6 +207,7 @@ fn overlapping_regions(cluster: &Cluster) -> Vec<[Arc<Region>; 2]> {
         .stores()
         .filter(|store| is_in_service(cluster, store) && !checker.given_up().contains(&store.id()))
         .flat_map(|store| store.peers())
+        // After a forced change of members, a second leader is expected and reported elsewhere.
         .filter(|peer| peer.serves() && !checker.expects_two_leaders(peer.region_id()))
         // A leader of an old term no longer serves, but may not know that yet.
         .filter(|peer| checker.newest_term(peer.region_id()) <= Some(peer.term()))

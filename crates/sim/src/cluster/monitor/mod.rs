@@ -93,7 +93,8 @@ impl Cluster {
     /// Takes the next sample, evaluates the alert rules on it, and drops an expired one.
     fn scrape(&mut self) {
         let scrape_time = self.monitor.next_scrape;
-        // Percentiles are computed over the last minute.
+        // Percentiles are computed over the last minute, so keep a sliding window of the durations
+        // that were observed in that time.
         let durations = &mut self.monitor.durations;
         durations.push_back(std::mem::take(&mut self.ctx.meters.durations));
         if durations.len() as u64 * SCRAPE_MS > MINUTE {
@@ -117,8 +118,9 @@ impl Cluster {
         let mut alerts = Vec::new();
         for rule in AlertRule::ALL.iter().copied() {
             for (instance, value) in rule.breaches(self, sample) {
-                let previous = (self.monitor.active_alerts().iter())
-                    .find(|alert| alert.rule == rule && alert.instance == instance);
+                let active = self.monitor.active_alerts();
+                let previous =
+                    active.iter().find(|alert| alert.rule == rule && alert.instance == instance);
                 let since = previous.map_or(sample.at, |alert| alert.since);
                 let is_firing = sample.at.since(since) >= PENDING_MS;
                 alerts.push(Alert { rule, instance, value, since, is_firing });

@@ -155,8 +155,9 @@ fn instance_label(store: &StoreMeta) -> Option<String> {
     Some(node_id(store.engine, &store.address))
 }
 
-/// The deployed nodes at whose port nothing listens. The kernel accepts a connection for a stalled
-/// process too, and the monitor's own network never fails.
+/// The deployed stores of an engine that fail the probe of their port. Only a stopped process fails
+/// it: the kernel accepts connections for a paused one, and network faults do not affect the
+/// monitor.
 fn failed_probes(cluster: &Cluster, engine: Engine) -> Breaches {
     let mut breaches = Vec::new();
     // Skip the costly listing of TiUP's nodes in the common case.
@@ -266,8 +267,9 @@ fn unreachable_stores(cluster: &Cluster, sample: &Sample) -> Breaches {
     let mut breaches = Vec::new();
     for store in cluster.stores() {
         let count = cluster.monitor.increase(sample, Counter::Unreachable(store.id()), LOOKBACK_MS);
-        let max_count = 10 * LOOKBACK_MS / SECOND;
-        if count > max_count {
+        // The threshold is an average over the whole look-back span.
+        let max_per_second = 10;
+        if count > max_per_second * LOOKBACK_MS / SECOND {
             let per_second = count * SECOND / LOOKBACK_MS;
             breaches.push((instance_label(store.meta()), AlertValue::Count(per_second)));
         }

@@ -135,6 +135,7 @@ impl Cluster {
         };
 
         for (id, record) in self.pd.stores() {
+            // Count the store under its abnormal state, if it has one.
             let status = record.status(at);
             let kind = match status {
                 StoreStatus::Up if self.slow_score(*id) >= SLOW_SCORE => Some(AbnormalStore::Slow),
@@ -151,10 +152,12 @@ impl Cluster {
                 sample.stores[kind as usize] += 1;
             }
 
-            // A Tombstone is no longer part of the cluster, and a Down store's space is outdated.
+            // Add its space and leaders, unless it is a Tombstone and thus no longer in the
+            // cluster.
             if status == StoreStatus::Tombstone {
                 continue;
             }
+            // A Down store does not count as low on space, because its last report is too old.
             if status != StoreStatus::Down && self.pd.is_low_space(*id) {
                 sample.stores[AbnormalStore::LowSpace as usize] += 1;
             }

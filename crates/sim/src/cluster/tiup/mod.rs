@@ -99,8 +99,9 @@ impl Cluster {
             store.replaced_by().is_none() && !self.tiup.removed.contains(&store.id())
         };
         let mut stores: Vec<&Store> = self.stores.values().filter(is_deployed).collect();
-        // Stores with the same address are one node. The last one inserted into the map wins: the
-        // running one, or else the newest.
+        // Several stores may have had the same address, but TiUP sees them as one node. The running
+        // store represents it, or else the one with the highest ID. The sort puts that store last,
+        // so that it overwrites the others in the map.
         stores.stable_sort_by_key(|store| store.is_running());
         let by_address: BTreeMap<&str, &StoreMeta> =
             stores.into_iter().map(|store| (store.meta().address.as_str(), store.meta())).collect();
@@ -175,8 +176,8 @@ impl Cluster {
         self.tiup.jobs.insert(job.cause, job);
     }
 
-    /// Runs a job's steps until one has to wait or fails. With `--force`, errors are only printed,
-    /// except that of removing Tombstones. Returns whether the job is done or has to wait.
+    /// Runs a job's steps until one has to wait or fails. Returns whether the job is done or has to
+    /// wait.
     fn run_steps(&mut self, job: &mut TiupJob) -> Result<StepStatus, Refusal> {
         while let Some(mut step) = job.steps.pop_front() {
             match self.run_step(&mut step, job) {
@@ -185,6 +186,8 @@ impl Cluster {
                     job.steps.push_front(step);
                     return Ok(StepStatus::Waiting);
                 }
+                // With `--force`, TiUP prints an error and goes on. Only a failure to remove PD's
+                // Tombstones ends even a forced command.
                 Err(error) if job.action.is_forced() && step != TiupStep::RemoveTombstone => {
                     job.output.push(format!("Ignored: {error}"));
                 }

@@ -103,7 +103,8 @@ impl Cluster {
                 if !rolling.force && rolling.skip_restart && self.pd.has_leader() {
                     return Err(TiupError::NotStopped.into());
                 }
-                // Saved runs upgrade after an outage without scaling the lost stores in first.
+                // The real TiUP would fail at a store that cannot restart. Saved runs upgrade after
+                // an outage without scaling such stores in first, so the simulation skips them.
                 if !rolling.force && !rolling.skip_restart {
                     let lost = nodes.extract_if(.., |node| !self.can_restart(node));
                     skipped = lost.map(|node| node.id).collect();
@@ -152,7 +153,8 @@ impl Cluster {
         if rolling.skip_restart {
             return Ok(Vec::new());
         }
-        // TiUP needs PD's leader throughout. One that does not serve yet will do so soon.
+        // A rolling restart needs a PD leader. A leader that is elected but not serving yet is good
+        // enough, because it will serve soon.
         if !self.pd.has_leader()
             && let Some(error) = self.pd.unavailable_reason()
         {
@@ -161,17 +163,24 @@ impl Cluster {
         let mut steps: Vec<TiupStep> =
             store_ids(nodes, Engine::TiFlash).into_iter().flat_map(restart_steps).collect();
         steps.extend(self.plan_pd_restart(pd));
+        steps.extend(self.plan_tikv_restart(store_ids(nodes, Engine::TiKv), rolling));
+        Ok(steps)
+    }
 
-        // Each TiKV store hands over its leaders before its restart, if another can take them.
-        let tikv = store_ids(nodes, Engine::TiKv);
-        if !tikv.is_empty() {
+    /// Plans the rolling restart of TiKV stores, one at a time. Each store hands over its leaders
+    /// before its restart, and gets leaders back afterwards.
+    fn plan_tikv_restart(&self, stores: Vec<StoreId>, rolling: Rolling) -> Vec<TiupStep> {
+        let mut steps = Vec::new();
+        if !stores.is_empty() {
             // Higher schedule limits let PD move the leaders faster.
             steps.push(TiupStep::RaiseLimits);
         }
-        let evicts_leaders =
-            !rolling.force && self.tiup_nodes(&NodeSelector::Roles(vec![TiupRole::Tikv])).len() > 1;
+
+        // `--force` skips the handover, and a single store has no other to hand over to.
+        let all_tikv = NodeSelector::Roles(vec![TiupRole::Tikv]);
+        let evicts_leaders = !rolling.force && self.tiup_nodes(&all_tikv).len() > 1;
         let timeout_ms = rolling.transfer_timeout_s.saturating_mul(SECOND);
-        for id in tikv {
+        for id in stores {
             if evicts_leaders {
                 steps.extend([
                     TiupStep::Evict { id, timeout_ms },
@@ -184,20 +193,23 @@ impl Cluster {
                     .extend([TiupStep::EndEviction(id), TiupStep::AwaitLeaders { id, last: None }]);
             }
         }
-        Ok(steps)
+        steps
     }
 
     /// Plans the rolling restart of the PD members in `pd`.
     fn plan_pd_restart(&self, pd: &[PdMemberId]) -> Vec<TiupStep> {
         let members = self.pd.members();
-        // A healthy PD that restarts all its members never loses its majority, so only the change
-        // of its leader is simulated.
+        // While a healthy PD restarts its members one by one, it always keeps its majority, and the
+        // cluster notices only a change of leader. So simulate just that: one restart of all
+        // members, after which a follower that is in sync takes over.
         let restarts_all = members.all().eq(pd.iter().copied());
         let all_run = members.stopped().next().is_none();
         if restarts_all && all_run {
             let stop = TiupStep::StopPd(pd.to_vec());
             return vec![stop, TiupStep::StartPd(pd.to_vec()), TiupStep::SyncPd, TiupStep::AwaitPd];
         }
+
+        // Otherwise each restart may cost PD its majority, so restart the members one by one.
         let restart = |&member: &PdMemberId| {
             [
                 TiupStep::StopPd(vec![member]),
@@ -229,11 +241,13 @@ impl Cluster {
             return Ok(steps.chain([TiupStep::Forget(leaving.clone())]).collect());
         }
 
-        // If PD would refuse the first store, the command fails before it changes anything.
-        if let Some(first) = leaving.first()
-            && let Some(record) = self.record_of_node(self.current_store(*first).meta())?
-        {
-            self.check_command(&PdCommand::DeleteStore(record.meta.id).into())?;
+        // Refuse the command up front if PD would refuse to delete the first store, because it
+        // would then fail before it has changed anything.
+        if let Some(first) = leaving.first() {
+            let node = self.current_store(*first).meta();
+            if let Some(record) = self.record_of_node(node)? {
+                self.check_command(&PdCommand::DeleteStore(record.meta.id).into())?;
+            }
         }
 
         // The nodes stay in the topology, marked as scaled in, until `prune` destroys them.
@@ -271,6 +285,8 @@ impl Cluster {
             let named = PdMemberId::possible().find(|member| member.name() == *host);
             let free = PdMemberId::possible().find(|member| !taken.contains(member));
             let member = named.or(free).ok_or(ConfigError::NotSimulated(Unsupported::PdMember))?;
+
+            // The member must be neither deployed already, nor planned earlier in this command.
             let is_deployed = members.deployed().any(|deployed| deployed == member);
             if is_deployed || steps.contains(&TiupStep::JoinPd(member)) {
                 return Err(TiupError::PortConflict(TiupRole::Pd, member.address()).into());

@@ -344,7 +344,8 @@ impl Cluster {
         const LEADER_STEP: u64 = 32;
         const REGION_STEP: u64 = 512;
 
-        // A limit grows by `step`, up to twice `step`. A higher limit stays as it is.
+        // A limit grows by `step`, up to twice `step`, and never shrinks. With a step of 32, 4
+        // becomes 36, 40 becomes 64, and 100 stays 100.
         let mut raise = |setting: fn(u64) -> Setting, old: u64, step: u64| {
             let new = old.saturating_add(step).min(2 * step).max(old);
             if self.run_subcommand(PdCommand::Set(setting(new)), job.cause).is_ok() {
@@ -391,9 +392,9 @@ impl Cluster {
         }
     }
 
-    /// Waits until a restarted store has two thirds of its leaders back, as long as they keep
-    /// coming.
-    /// `last` keeps the count of the previous poll, and when it last changed.
+    /// Polls whether a restarted store has two thirds of its leaders back. The wait also ends if
+    /// the number of leaders stops changing, or after a timeout. `last` holds the number at the
+    /// previous poll and the time of its last change, and is updated here.
     /// TiUP: `pdapi.go:RecoverStoreLeader`.
     fn await_leaders(
         &self,

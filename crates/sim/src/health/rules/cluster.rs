@@ -34,6 +34,13 @@ pub(super) fn check_pd<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink
         sink(Case::new(Code::PdLeaderNew));
     }
 
+    check_recovery(cluster, has_lost_majority, sink);
+    check_scheduling(cluster, sink);
+}
+
+/// Reports an unsafe recovery that is running, has failed, or may have damaged tables.
+/// `has_lost_majority` says whether any Region has lost its majority.
+fn check_recovery<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink: Sink<'_, 'a>) {
     match &cluster.recovery {
         Some(recovery) if recovery.stage.is_running() => {
             check_running_recovery(cluster, recovery, sink)
@@ -54,9 +61,13 @@ pub(super) fn check_pd<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink
         }
         Some(_) | None => {}
     }
+}
 
+/// Reports the settings that keep PD from scheduling: `halt-scheduling`, a schedule limit of 0, and
+/// the evict-leader scheduler.
+fn check_scheduling<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     let scheduling = &cluster.scheduling;
-    // A recovery halts scheduling in any case.
+    // A running recovery halts scheduling by design, and has a finding of its own.
     if scheduling.is_halted == Some(true) && !cluster.is_recovering() {
         sink(Case::new(Code::SchedulingHalted));
     }
@@ -146,17 +157,8 @@ pub(super) fn check_stores<'a>(
         }
 
         // The disk figures of a store that does not run may be outdated.
-        if !is_running {
-            continue;
-        }
-        if store.slow_score.is_some_and(|score| score >= SLOW_SCORE) {
-            report(Code::StoreSlow, None);
-        }
-        match store.space {
-            Some(SpaceState::Full) => report(Code::DiskFull, Some(HealthIssue::DiskFull(id))),
-            Some(SpaceState::Low) => report(Code::LowSpace, None),
-            Some(SpaceState::Enough) if store.is_past_space_ratio => report(Code::LowSpace, None),
-            Some(SpaceState::Enough) | None => {}
+        if is_running {
+            check_disk(id, store, sink);
         }
     }
 
@@ -167,6 +169,24 @@ pub(super) fn check_stores<'a>(
             StoreStatus::Offline => sink(Case::new(Code::StoreOffline)),
             StoreStatus::Up | StoreStatus::Tombstone => {}
         }
+    }
+}
+
+/// Reports a running store whose disk is slow, full or low on space.
+fn check_disk(id: StoreId, store: &StoreFacts<'_>, sink: Sink<'_, '_>) {
+    if store.slow_score.is_some_and(|score| score >= SLOW_SCORE) {
+        sink(Case::on_store(Code::StoreSlow, id));
+    }
+    match store.space {
+        Some(SpaceState::Full) => {
+            sink(Case::on_store(Code::DiskFull, id).with_issue(HealthIssue::DiskFull(id)));
+        }
+        Some(SpaceState::Low) => sink(Case::on_store(Code::LowSpace, id)),
+        // PD exempts a store with few Regions from `low-space-ratio`, but its disk is as full.
+        Some(SpaceState::Enough) if store.is_past_space_ratio => {
+            sink(Case::on_store(Code::LowSpace, id));
+        }
+        Some(SpaceState::Enough) | None => {}
     }
 }
 
@@ -187,13 +207,14 @@ pub(super) fn check_connections<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) 
         let store = lookup.target;
         if !lookup.is_blacklisted {
             let mut case = Case::on_store(Code::AddressLookup, store);
-            // Without a record in PD, the lookup cannot succeed.
+            // Without a record in PD the lookup can never succeed, so the health check lists it.
             if cluster.store_record(store) == StoreRecordState::Missing {
                 case = case.with_issue(HealthIssue::LookedUpInVain { by: lookup.by, store });
             }
             sink(case);
         } else if cluster.stores.get(&store).is_some_and(StoreFacts::is_up) {
-            // The asking store has given up. That is a fault only if the target is alive.
+            // The asking store takes the target for a Tombstone, and has stopped asking. That is a
+            // fault only if the target is in fact alive.
             sink(Case::on_store(Code::StoreBlacklisted, store));
         }
     }

@@ -34,6 +34,8 @@ impl LogEvidence {
             {
                 evidence.unreachable_stores.extend(log_match.message.store());
             }
+
+            // A single message about a peer or snapshot is normal; only a repeating one is a fault.
             if !keeps_repeating(log_match) {
                 continue;
             }
@@ -76,6 +78,7 @@ fn lasts_until_log_end(log_match: &LogMatch) -> bool {
     end.saturating_sub(last) <= QUIET_MS
 }
 
+/// Whether the message occurs more than once, and continues until the end of its log.
 fn keeps_repeating(log_match: &LogMatch) -> bool {
     log_match.count > 1 && lasts_until_log_end(log_match)
 }
@@ -87,7 +90,8 @@ fn finding_code(cluster: &Facts<'_>, log_match: &LogMatch) -> Option<Code> {
     let is_after_last_line = |time_ms: Option<u64>| {
         time_ms.zip(log_match.last_ms).is_some_and(|(time, last_line)| time > last_line)
     };
-    // A log does not name its store, so only a restart of every store surely ends a retry loop.
+    // Restarting a store ends its retry loop. A log does not say which store wrote it, so the loop
+    // has surely ended only if every TiKV store has restarted since.
     let mut tikv = cluster.up_stores(Engine::TiKv).peekable();
     let is_restarted =
         tikv.peek().is_some() && tikv.all(|store| is_after_last_line(store.started_ms));

@@ -60,8 +60,8 @@ fn member_fault(
     }
 
     let is_stopped = store.is_running() == Some(false) && !store.is_destroyed;
-    // Every move of a peer begins with a learner that waits for its snapshot. Files do not tell
-    // that from a fault, so a pending learner is excused while its Region has an operator.
+    // A peer that PD moves starts as a pending learner. In files that looks the same as a fault, so
+    // a pending learner is not reported as one while its Region has an operator.
     let is_from_files = store.process.is_none();
     let is_being_moved = is_from_files && peer.role == PeerRole::Learner && facts.has_operator;
     // Faults of the store come first, then those of the peer.
@@ -85,9 +85,8 @@ fn member_fault(
 }
 
 /// Whether the files of a real cluster suggest that `peer` is a dead learner. PD shows one as
-/// pending for ten minutes and then as down, just as for a lagging store or a cut link. So this
-/// also needs a trace of a recovery: in PD's report, in the store's log, or a member on a removed
-/// store.
+/// pending for ten minutes and then as down, but a lagging store or a cut link looks the same. So
+/// there must also be evidence of an unsafe recovery, which is what destroys such learners.
 fn seems_destroyed(
     cluster: &Facts<'_>,
     evidence: &LogEvidence,
@@ -105,20 +104,23 @@ fn seems_destroyed(
         return false;
     }
 
+    // Being down is telling only if neither a recent restart nor the network explains it.
+    let is_down_without_reason = peer_facts.down_s.is_some()
+        && !store.has_just_started(cluster.now_ms)
+        && !evidence.is_unreachable(peer.store);
+
+    // Strong evidence: the recovery's report or the store's log says that a peer was destroyed.
     let region = facts.region.id;
     let is_in_recovery_report = cluster
         .recovery
         .as_ref()
         .is_some_and(|recovery| recovery.destroyed_learner_regions.binary_search(&region).is_ok());
-    let is_down_without_reason = peer_facts.down_s.is_some()
-        && !store.has_just_started(cluster.now_ms)
-        && !evidence.is_unreachable(peer.store);
     if is_in_recovery_report || evidence.has_destroyed_peer(region) {
-        // While an operator runs, a pending learner may be the replacement.
+        // While an operator runs, a learner that is only pending may be the new replacement.
         return is_down_without_reason || !facts.has_operator;
     }
 
-    // The weakest trace: a recovery has removed the store of another member.
+    // Weak evidence: another member is on a removed store, as a recovery leaves it.
     let is_on_removed_store = |other: &Peer| {
         let record = cluster.store_record(other.store);
         matches!(

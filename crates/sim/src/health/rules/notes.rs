@@ -70,12 +70,14 @@ fn check_shared_machines<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
         return;
     }
 
-    // `hosts` is sorted by store ID.
+    // `hosts` is sorted by store ID, which allows a binary search.
     let host_of = |peer: &Peer| {
         let index = hosts.binary_search_by_key(&peer.store, |(id, _)| *id).ok()?;
         let (_, host) = hosts[index];
         Some(host)
     };
+
+    // Report each peer that shares its machine with another, if the Region needs that machine.
     for facts in &cluster.regions {
         let peers = &facts.region.peers;
         for peer in peers {

@@ -3,7 +3,7 @@
 
 use super::{Case, Sink};
 use crate::base::ids::StoreId;
-use crate::base::region::{Key, Peer, PeerRole};
+use crate::base::region::{Key, Peer, PeerRole, Region};
 use crate::base::store::{Engine, StoreStatus};
 use crate::health::facts::{
     Facts, LeaderState, PdMismatch, ProcessState, RegionFacts, SpaceState, StoreRecordState,
@@ -21,47 +21,26 @@ pub(super) fn check_availability<'a>(
     sink: Sink<'_, 'a>,
 ) -> bool {
     let region = facts.region;
-    let store = |id: StoreId| cluster.stores.get(&id);
-    let process = |id: StoreId| store(id).and_then(|store| store.process);
-    let is_full =
-        |peer: Peer| store(peer.store).is_some_and(|store| store.space == Some(SpaceState::Full));
-    let answers =
-        |peer: Peer| cluster.may_answer(peer) && process(peer.store) != Some(ProcessState::Paused);
-    let reaches = |from: StoreId, peer: Peer| answers(peer) && !cluster.is_cut(from, peer.store);
-    let voters = || region.peers.iter().copied().filter(|peer| peer.role != PeerRole::Learner);
-
-    // With a working leader, only full disks can block writes.
-    let is_working_leader = |leader: StoreId| {
-        cluster.is_running(leader) != Some(false)
-            && matches!(process(leader), None | Some(ProcessState::Running))
-            && has_majority(region, |peer| reaches(leader, peer))
-    };
     if let LeaderState::Elected(leader) | LeaderState::Reported(leader) = facts.leader
-        && is_working_leader(leader)
+        && can_lead(cluster, region, leader)
     {
-        if voters().any(is_full)
-            && !has_majority(region, |peer| reaches(leader, peer) && !is_full(peer))
-        {
-            for peer in voters().filter(|peer| is_full(*peer)) {
-                sink(Case {
-                    store: Some(peer.store),
-                    ..Case::in_region(Code::WritesRefused, facts)
-                });
-            }
-        }
+        // With a working leader, only full disks can block writes.
+        check_full_disks(cluster, facts, leader, sink);
         return false;
     }
 
     // There is no working leader. Can any voter collect a majority?
-    let can_elect = voters()
-        .any(|from| answers(from) && has_majority(region, |peer| reaches(from.store, peer)));
+    let can_elect = voters(region).any(|candidate| {
+        answers(cluster, candidate)
+            && has_majority(region, |peer| is_reachable(cluster, candidate.store, peer))
+    });
     // The input does not name a leader, and there may well be one.
     if can_elect && facts.leader == LeaderState::Unknown {
         return false;
     }
 
     // Choose the finding, and name the stores of the voters that do not answer.
-    let silent = voters().filter(|peer| !cluster.may_answer(*peer));
+    let silent = voters(region).filter(|peer| !cluster.may_answer(*peer));
     let stopped: Vec<StoreId> = silent.map(|peer| peer.store).collect();
     let quorum_lost = !has_majority(region, |peer| cluster.may_answer(peer));
     let code = if can_elect {
@@ -86,15 +65,63 @@ pub(super) fn check_availability<'a>(
     quorum_lost && !has_leader
 }
 
-/// Whether PD's copy of a Region is an obsolete one from before an unsafe recovery: PD has only
-/// loaded it from storage, and its majority is on Tombstones. Only a recovery turns stores with
-/// voters into Tombstones, and it leaves every key with a leader.
+/// Reports the voters with full disks, if the `leader` store cannot commit a write without them.
+fn check_full_disks<'a>(
+    cluster: &'a Facts<'a>,
+    facts: &'a RegionFacts<'a>,
+    leader: StoreId,
+    sink: Sink<'_, 'a>,
+) {
+    let region = facts.region;
+    let is_full = |peer: Peer| {
+        cluster.stores.get(&peer.store).is_some_and(|store| store.space == Some(SpaceState::Full))
+    };
+    let accepts_writes = |peer: Peer| is_reachable(cluster, leader, peer) && !is_full(peer);
+    if !voters(region).any(is_full) || has_majority(region, accepts_writes) {
+        return;
+    }
+    for peer in voters(region).filter(|peer| is_full(*peer)) {
+        sink(Case { store: Some(peer.store), ..Case::in_region(Code::WritesRefused, facts) });
+    }
+}
+
+/// Whether the `leader` store may be running normally, and reaches a majority of the voters.
+fn can_lead(cluster: &Facts<'_>, region: &Region, leader: StoreId) -> bool {
+    cluster.is_running(leader) != Some(false)
+        && matches!(process_state(cluster, leader), None | Some(ProcessState::Running))
+        && has_majority(region, |peer| is_reachable(cluster, leader, peer))
+}
+
+/// Whether a peer answers the messages of the store `from`, as far as is known.
+fn is_reachable(cluster: &Facts<'_>, from: StoreId, peer: Peer) -> bool {
+    answers(cluster, peer) && !cluster.is_cut(from, peer.store)
+}
+
+/// Whether a peer answers messages now, as far as is known. One in a paused process does not.
+fn answers(cluster: &Facts<'_>, peer: Peer) -> bool {
+    cluster.may_answer(peer) && process_state(cluster, peer.store) != Some(ProcessState::Paused)
+}
+
+/// The state of a store's process, which only the simulation knows.
+fn process_state(cluster: &Facts<'_>, store: StoreId) -> Option<ProcessState> {
+    cluster.stores.get(&store)?.process
+}
+
+fn voters(region: &Region) -> impl Iterator<Item = Peer> {
+    region.peers.iter().copied().filter(|peer| peer.role != PeerRole::Learner)
+}
+
+/// Whether PD's copy of a Region is an obsolete one from before an unsafe recovery. The signs are
+/// that PD has only loaded it from storage, and that its majority is on Tombstones. Only a recovery
+/// makes a Tombstone of a store with voters, and after a recovery every key has a leader, so newer
+/// Regions must hold these keys.
 /// See `docs/findings/recovered-region-refused.md`.
 fn is_left_from_recovery(cluster: &Facts<'_>, facts: &RegionFacts<'_>) -> bool {
     let is_tombstone = |peer: Peer| {
         cluster.store_record(peer.store) == StoreRecordState::Status(StoreStatus::Tombstone)
     };
-    // If PD still shows a recovery, PD has not restarted and reloaded its storage since.
+    // PD keeps a recovery's status in memory. If it still shows one, it has not restarted since,
+    // and so has not reloaded old Regions from its storage.
     let shows_recovery =
         cluster.recovery.as_ref().is_some_and(|recovery| recovery.stage != RecoveryStage::Idle);
     facts.leader == LeaderState::Unreported
@@ -116,7 +143,8 @@ pub(super) fn check_pd_view<'a>(facts: &'a RegionFacts<'a>, sink: Sink<'_, 'a>) 
             (Code::RegionRefused, HealthIssue::RefusedByPd { region, by })
         }
         Some(PdMismatch::Outdated(pd)) => {
-            // This is only a note: PD has yet to hear of the Region's latest change.
+            // PD will hear of the Region's latest change soon, so this is reported with the same
+            // note as a running operator, and not as a fault.
             let leader = facts.region.epoch;
             (Code::OperatorRunning, HealthIssue::Disagreement { region, pd: *pd, leader })
         }
@@ -140,7 +168,7 @@ pub(super) fn check_key_coverage<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>)
         }
     };
 
-    // The Regions are in key order.
+    // Walk through the Regions in key order, and report each gap before, between or after them.
     let mut covered_until = &Key::default();
     for RegionFacts { region, .. } in cluster.regions.iter().filter(|facts| facts.has_range) {
         if region.start > *covered_until {

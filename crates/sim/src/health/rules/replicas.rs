@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use super::{Case, Sink};
 use crate::base::ids::TableId;
-use crate::base::region::{Peer, PeerRole};
+use crate::base::region::{Peer, PeerRole, Region};
 use crate::base::store::Engine;
 use crate::health::facts::{Facts, RegionFacts, TableFacts};
 use crate::health::finding::Code;
@@ -39,35 +39,48 @@ pub(super) fn check_voters<'a>(
         return;
     }
 
-    // Enough voters, but not on the right stores, or not in enough locations.
-    let is_unmet = |rule: &Rule| {
-        // A peer on an unlisted store is assumed to suit, so that it causes no false alarm.
-        let store = |peer: &Peer| cluster.stores.get(&peer.store);
-        let suits = |peer: &&Peer| store(peer).is_none_or(|store| rule.admits(store.meta));
-        let suitable = working.clone().filter(suits);
-        if !rule.constraints.is_empty() && (suitable.clone().count() as u64) < rule.count {
-            return true;
-        }
-        let stores = suitable.filter_map(store).map(|store| store.meta);
-        !rule.isolation_level.is_empty()
-            && (isolated_stores(rule, stores).len() as u64) < rule.count
-    };
-    // Too few learners on TiKV, as at a disaster recovery site. TiFlash is checked by table.
-    let lacks_learners = |rule: &Rule| {
-        let suits = |peer: &&Peer| {
-            let store = cluster.stores.get(&peer.store);
-            peer.role == PeerRole::Learner && store.is_none_or(|store| rule.admits(store.meta))
-        };
-        rule.role == RuleRole::Learner
-            && rule.engine() == Engine::TiKv
-            && (region.peers.iter().filter(suits).count() as u64) < rule.count
-    };
-    let is_any_unmet = voter_rules.clone().any(|rule| is_unmet(rule))
-        || rules.iter().any(|rule| lacks_learners(rule));
-    // Which rules apply depends on the range, and whether they are met on the stores' labels.
+    // There are enough voters. Are the replicas where the rules want them?
+    let is_any_unmet =
+        voter_rules.clone().any(|rule| are_voters_misplaced(cluster, rule, working.clone()))
+            || rules.iter().any(|rule| lacks_tikv_learners(cluster, rule, region));
+    // That answer is reliable only if the Region's range, which selects the rules, and the stores'
+    // labels are known.
     if facts.has_range && cluster.knows_stores && is_any_unmet {
         sink(Case::in_region(Code::RuleUnmet, facts));
     }
+}
+
+/// Whether too few of the `working` voters are on stores that a rule admits, or in distinct
+/// locations at the rule's isolation level.
+fn are_voters_misplaced<'a>(
+    cluster: &Facts<'_>,
+    rule: &Rule,
+    working: impl Iterator<Item = &'a Peer> + Clone,
+) -> bool {
+    let admitted = working.filter(|peer| may_admit(cluster, rule, peer));
+    if !rule.constraints.is_empty() && (admitted.clone().count() as u64) < rule.count {
+        return true;
+    }
+
+    let stores =
+        admitted.filter_map(|peer| cluster.stores.get(&peer.store)).map(|store| store.meta);
+    !rule.isolation_level.is_empty() && (isolated_stores(rule, stores).len() as u64) < rule.count
+}
+
+/// Whether a rule asks for more learners on TiKV than the Region has, as at a disaster recovery
+/// site. TiFlash learners are left to `TiflashCheck`.
+fn lacks_tikv_learners(cluster: &Facts<'_>, rule: &Rule, region: &Region) -> bool {
+    if rule.role != RuleRole::Learner || rule.engine() != Engine::TiKv {
+        return false;
+    }
+    let learners = region.peers.iter().filter(|peer| peer.role == PeerRole::Learner);
+    let admitted = learners.filter(|peer| may_admit(cluster, rule, peer));
+    (admitted.count() as u64) < rule.count
+}
+
+/// Whether a rule admits a peer's store. An unlisted store passes, to avoid a false alarm.
+fn may_admit(cluster: &Facts<'_>, rule: &Rule, peer: &Peer) -> bool {
+    cluster.stores.get(&peer.store).is_none_or(|store| rule.admits(store.meta))
 }
 
 /// The check of TiFlash replicas, Region by Region and then table by table.
@@ -94,7 +107,8 @@ impl TiflashCheck {
             // Without the wanted number, no shortage can be shown.
             let Some(wanted) = table.tiflash_replicas else { continue };
             let working = facts.region.peers.iter().filter(|peer| cluster.serves_tiflash(**peer));
-            // Trust TiDB if it calls the table ready: a learner that PD moves is pending too.
+            // If TiDB calls the table ready, trust it: a learner that does not serve yet may just
+            // be one that PD is moving.
             let can_judge = table.is_tiflash_ready != Some(true) && cluster.knows_stores;
             if can_judge && working.count() as u64 + dead_learners < wanted {
                 sink(Case { region: Some(facts), ..missing_replica_case(table) });

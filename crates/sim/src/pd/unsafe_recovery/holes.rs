@@ -1,7 +1,8 @@
 //! The CreateEmptyRegion stage. A hole is a key range that no reported region covers any more; an
 //! empty region fills it.
 //!
-//! `PlanResend` stands for the release here: `After40s` is up to 8.5.6, and `After60s` later.
+//! The PD release that changed `PlanResend` also changed this stage, so that behavior identifies
+//! the release here: `After40s` means up to 8.5.6, and `After60s` any later one.
 
 use std::sync::Arc;
 
@@ -31,7 +32,7 @@ impl Planner<'_> {
         &mut self,
         ids: &mut IdAllocator,
     ) -> Result<bool, RecoveryError> {
-        // Without any reported region, such a release sees nothing to recover (pd#5044).
+        // If no store has reported a region, older releases see nothing to recover (pd#5044).
         if self.survey.newest().next().is_none() && self.sees_only_tikv() {
             return Ok(false);
         }
@@ -58,7 +59,8 @@ impl Planner<'_> {
             if !is_omitted {
                 self.draft.created.push(region.id);
             }
-            self.plan_of(region.peers[0].store).creates.push(region);
+            let only_voter = region.peers[0];
+            self.plan_of(only_voter.store).creates.push(region);
         }
         Ok(has_holes)
     }
@@ -72,16 +74,17 @@ impl Planner<'_> {
         }
     }
 
-    /// The store for a hole's empty region: its neighbour's if that is a TiKV, or else the first
-    /// alive TiKV (PD takes any). Up to 8.5.6, PD did not check the engine for the hole at the very
-    /// end, unless the last region also had a hole on its other side.
+    /// Chooses the store for a hole's empty region: that of the neighbouring region if it is a
+    /// TiKV, or else the first alive TiKV (PD takes any).
     fn store_for(&self, hole: &Hole) -> Result<StoreId, RecoveryError> {
         let is_tikv = |store: &StoreId| self.engine(*store) == Some(Engine::TiKv);
-        let is_checked = match self.behaviors.read() {
+        // Up to 8.5.6, PD could choose a TiFlash neighbour for the hole at the end of the key
+        // space: it checked the engine there only if the last region had a hole before it, too.
+        let checks_engine = match self.behaviors.read() {
             PlanResend::After40s => !hole.end.is_empty() || hole.follows_hole,
             PlanResend::After60s => true,
         };
-        let suits = |store: &StoreId| !is_checked || is_tikv(store);
+        let suits = |store: &StoreId| !checks_engine || is_tikv(store);
         let first_tikv = || self.recovery_stores.alive.iter().copied().find(is_tikv);
         hole.neighbour.filter(suits).or_else(first_tikv).ok_or(RecoveryError::NoStoreForEmptyRegion)
     }
@@ -105,7 +108,8 @@ fn holes(survey: &Survey<'_>) -> Vec<Hole> {
         follows_hole = is_hole;
     }
 
-    // An empty key here means that the last region is unbounded, unless there was no region.
+    // A last hole reaches to the end of the key space, unless the last region does: its end key is
+    // then empty. Without any region, the whole key space is one hole.
     if last_store.is_none() || !covered_to.is_empty() {
         holes.push(Hole {
             start: covered_to,

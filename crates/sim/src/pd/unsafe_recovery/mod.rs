@@ -39,6 +39,7 @@ use crate::base::sorted::{SortedMap, SortedSet};
 
 use crate::base::behavior_reader::BehaviorReader;
 use crate::base::ids::{EventId, Millis, RegionId, SECOND, StoreId, WALL_CLOCK_START_MS};
+use crate::base::region::Peer;
 use crate::base::release::{
     DetectedStores, FailedStoresFrom, OnlineRecovery, PlanResend, RecoveryAbort, RecoveryTimeout,
     TiflashReports,
@@ -254,7 +255,7 @@ impl UnsafeRecovery {
             return Err(Refusal::UnknownFlag("--auto-detect"));
         }
 
-        // The other two flags came in one release. Name the first that is given.
+        // The other two flags were added in the same release. The error names the first one given.
         let RecoveryOptions { plan_timeout_s, disable_paranoid_check } = request.options;
         let flag = if plan_timeout_s.is_some() {
             "--plan-execution-timeout"
@@ -338,13 +339,15 @@ impl UnsafeRecovery {
         alive.map(|(id, _)| *id).collect()
     }
 
-    /// The value of `step` before a new recovery's first round. Releases that restart at 0 can take
-    /// a late report of an earlier recovery for one of this.
-    /// PD (pd#10641): `nextRecoveryStep`, which counts on from the time in nanoseconds.
+    /// The value of `step` before a new recovery's first round. Older releases restart at 0, so
+    /// they can mistake a late report of an earlier recovery for a current one. The change that
+    /// added `abort` avoids that by counting on from the wall clock in nanoseconds.
+    /// PD (pd#10641): `nextRecoveryStep`.
     fn next_base_step(&self, now: Millis) -> u64 {
+        const NANOS_PER_MS: u64 = 1_000_000;
         match self.behaviors.read() {
             RecoveryAbort::Absent => 0,
-            RecoveryAbort::Offered => self.step.max((WALL_CLOCK_START_MS + now.0) * 1_000_000),
+            RecoveryAbort::Offered => self.step.max((WALL_CLOCK_START_MS + now.0) * NANOS_PER_MS),
         }
     }
 
@@ -396,7 +399,8 @@ impl UnsafeRecovery {
         if let Err(failure) = self.collect_report(now, store, report, &mut env) {
             self.fail(now, failure, env.events);
         }
-        // Do not start the next of an endless series of rounds at once; a periodic heartbeat will.
+        // If TiKV refuses every plan, answering a report at once would start an endless, rapid
+        // series of rounds. Leave the next plan to the store's next periodic heartbeat.
         if has_reported && self.is_refused_in_each_round() {
             return (None, None);
         }
@@ -406,9 +410,9 @@ impl UnsafeRecovery {
         }
     }
 
-    /// Whether TiKV will refuse the plan, and PD make the same one again until the timeout
-    /// (pd#5753). Here such rounds wait for the periodic heartbeats: at the speed of the network,
-    /// they would flood the event log.
+    /// Whether TiKV will refuse every plan, because this release does not tell it which stores
+    /// `--auto-detect` has found to be failed. PD then makes the same plan again and again until
+    /// the timeout (pd#5753).
     fn is_refused_in_each_round(&self) -> bool {
         self.recovery_stores.detection == Detection::Auto
             && self.stage != RecoveryStage::ExitForceLeader
@@ -443,8 +447,9 @@ impl UnsafeRecovery {
             return Err(RecoveryFailure { error, triggers: last_event.into_iter().collect() });
         }
 
+        // Only a report for the current round, from a store that has to report, is recorded.
         let Some(report) = report else { return Ok(()) };
-        // A report for an earlier round shows a state that a plan has since changed.
+        // One for an earlier round shows a state that a plan has since changed.
         if report.step != self.step {
             return Ok(());
         }
@@ -492,8 +497,8 @@ impl UnsafeRecovery {
             draft: Draft::default(),
         };
 
-        // The first stage that has something to do; after an error, only ExitForceLeader may.
-        // PD: `generatePlan`.
+        // Find the first stage that has something to do. After an error, all that is left to do is
+        // ExitForceLeader. PD: `generatePlan`.
         let from = if self.error.is_some() { RecoveryStage::ExitForceLeader } else { self.stage };
         let next = planner.next_stage(from, env.ids);
         let Draft { plans, affected, created, ignored_orphans } = planner.draft;
@@ -508,14 +513,24 @@ impl UnsafeRecovery {
         };
         self.enter_stage(now, stage, plans, [reported], env.events);
 
-        // Explain each destroyed TiFlash learner that this release leaves as a member.
-        for (region, peer) in ignored_orphans {
-            let tombstone = env.events.latest(EventSubject::Peer(region, peer.id));
-            let ordered = self.tombstoned(region, peer.store);
-            let causes = self.stage_event.into_iter().chain(tombstone).chain(ordered);
-            env.events.emit(now, EventKind::OrphanIgnored { region, peer }, causes);
-        }
+        self.announce_ignored_orphans(now, ignored_orphans, env.events);
         Ok(())
+    }
+
+    /// Emits an event for each destroyed TiFlash learner that this release leaves as a member of
+    /// its region. Its causes are the current stage, the destruction, and the order to destroy it.
+    fn announce_ignored_orphans(
+        &self,
+        now: Millis,
+        orphans: Vec<(RegionId, Peer)>,
+        events: &mut EventLog,
+    ) {
+        for (region, peer) in orphans {
+            let destruction = events.latest(EventSubject::Peer(region, peer.id));
+            let order = self.tombstoned(region, peer.store);
+            let causes = self.stage_event.into_iter().chain(destruction).chain(order);
+            events.emit(now, EventKind::OrphanIgnored { region, peer }, causes);
+        }
     }
 
     /// Handles an error. First it asks all force leaders to step down, since they block reads and
@@ -581,8 +596,8 @@ impl UnsafeRecovery {
         let event = events.emit(now, kind, causes);
         self.stage_event = Some(event);
 
-        // Up to 8.5.4 these peers stay members of their regions (pd#9624). Keep the event, which
-        // explains that later.
+        // This stage orders TiFlash learners to be destroyed, and up to 8.5.4 they stay members of
+        // their regions (pd#9624). Remember this event as the cause of that later fault.
         if stage == RecoveryStage::TombstoneTiFlashLearner {
             for (store, plan) in &self.plans {
                 let peers = plan.tombstones.iter().map(|region| (*region, *store));
@@ -617,9 +632,9 @@ impl UnsafeRecovery {
         Some((RecoveryPlan { step: self.step, ..plan }, event))
     }
 
-    /// Whether a missed deadline changes the stage. In some releases it does only in
-    /// ExitForceLeader: otherwise PD keeps the error and waits for the missing reports (pd#6107).
-    /// PD 6.5.0: `HandleErr`.
+    /// Whether a missed deadline ends the current stage. Some releases heed it only in
+    /// ExitForceLeader; in other stages they record the error and keep waiting for the missing
+    /// reports (pd#6107). PD 6.5.0: `HandleErr`.
     fn ends_at_timeout(&self) -> bool {
         match self.behaviors.read() {
             RecoveryTimeout::Ignored => self.stage == RecoveryStage::ExitForceLeader,

@@ -63,8 +63,8 @@ pub(super) struct Affected {
 }
 
 impl Affected {
-    /// Records the table or meta region that a changed region belongs to.
-    /// PD: `recordAffectedRegion`.
+    /// Records the table or meta region that a changed region belongs to, judging by its start key.
+    /// As in PD, table id 0 stands for no table. PD: `recordAffectedRegion`.
     pub(super) fn record(&mut self, region: &Region) {
         if is_meta(&region.start) {
             self.meta_regions.insert(region.id);
@@ -120,9 +120,10 @@ impl Planner<'_> {
             RecoveryStage::ForceLeaderForCommitMerge => self.choose_force_leaders(MergesOnly::Yes),
             RecoveryStage::ForceLeader => self.choose_force_leaders(MergesOnly::No),
             RecoveryStage::DemoteFailedVoter => {
-                // Both go into the same round, so the second call must not be skipped.
-                let demotes = self.demote_failed_voters();
-                Ok(self.tombstone_stale_peers() || demotes)
+                // Demotions and the removal of stale peers share one round, so draft both.
+                let has_demotions = self.demote_failed_voters();
+                let has_stale_peers = self.tombstone_stale_peers();
+                Ok(has_demotions || has_stale_peers)
             }
             RecoveryStage::CreateEmptyRegion => self.create_empty_regions(ids),
             RecoveryStage::ExitForceLeader => Ok(self.exit_force_leaders()),
@@ -141,8 +142,9 @@ impl Planner<'_> {
         self.survey.newest().filter(lacks_quorum).collect()
     }
 
-    /// Destroys each TiFlash learner that has the newest log of a region without a quorum. It
-    /// cannot lead, and any other leader would lack its entries. Returns whether there was one.
+    /// Plans to destroy each TiFlash learner that has the newest log of a region without a quorum.
+    /// TiFlash cannot lead, and any other leader would lack the learner's newest entries. Returns
+    /// whether there is such a learner.
     /// PD: `generateTombstoneTiFlashLearnerPlan`.
     fn tombstone_tiflash_learners(&mut self) -> bool {
         let mut tombstones = Vec::new();
@@ -166,12 +168,12 @@ impl Planner<'_> {
     fn choose_force_leaders(&mut self, merges_only: MergesOnly) -> Result<bool, RecoveryError> {
         let mut leaders = Vec::new();
         for newest in self.regions_without_quorum() {
-            // It has got its force leader in an earlier round.
+            // Skip a region that got its force leader in an earlier round.
             if self.force_leader_of(newest.region().id).is_some() {
                 continue;
             }
             match (merges_only, newest.report.has_commit_merge) {
-                // Left for the next stage.
+                // A region without a merge waits for the next stage.
                 (MergesOnly::Yes, false) => {}
                 // The stage for merges should have dealt with this region.
                 (MergesOnly::No, true) => {
@@ -191,7 +193,8 @@ impl Planner<'_> {
         if leaders.is_empty() {
             return Ok(false);
         }
-        // A plan without a force-leader part would end the force leaders a store already has.
+        // A store ends its force leaders when it gets a plan without a force-leader part. Give
+        // every store that part, even if empty, so that the leaders of earlier rounds remain.
         for store in &self.recovery_stores.alive {
             self.draft.plans.entry(*store).or_default().force_leader.get_or_insert_default();
         }
@@ -249,8 +252,9 @@ impl Planner<'_> {
         !demotes.is_empty()
     }
 
-    /// Destroys the peers that cannot elect a leader and whose keys newer regions cover, and those
-    /// that know no members. Returns whether there was one.
+    /// Plans to destroy the stale peers: those that cannot elect a leader, and whose region is not
+    /// among the newest, because newer regions cover its keys or it has no known members. Returns
+    /// whether there is such a peer.
     fn tombstone_stale_peers(&mut self) -> bool {
         let mut has_stale = false;
         let reports = self.reports;
@@ -305,20 +309,21 @@ impl Planner<'_> {
         region.peers.iter().filter(is_lost).filter(has_listed_role).copied().collect()
     }
 
-    /// The orphaned learners that `failed_peers` leaves out in releases that ignore orphans. They
-    /// stay members of the region, which an event explains.
+    /// The region's orphaned learners, if this release ignores orphans. A later release would order
+    /// their removal; here they stay members for good, and the caller emits an event to say so.
     fn ignored_orphans(&self, region: &Region) -> Vec<Peer> {
-        // In this case no release lists any peer.
+        // If leaving the joint state restores the quorum, the plan removes no peer in any release,
+        // so ignoring orphans makes no difference.
         if self.recovery_stores.can_elect_leader(region, Quorum::Incoming) {
             return Vec::new();
         }
-        let passed_over = |peer: &&Peer| {
+        let is_ignored_orphan = |peer: &&Peer| {
             peer.role == PeerRole::Learner
                 && !self.recovery_stores.has_failed(peer)
                 && self.survey.is_orphan(region.id, peer)
                 && self.behaviors.is(OrphanedPeers::Ignore)
         };
-        region.peers.iter().filter(passed_over).copied().collect()
+        region.peers.iter().filter(is_ignored_orphan).copied().collect()
     }
 
     fn force_leader_of(&self, region: RegionId) -> Option<ReportedPeer<'_>> {

@@ -24,10 +24,9 @@ pub(super) fn select_leader<'a>(
     Some(*leader)
 }
 
-/// Whether the leader chosen so far must give way to the next peer. PD: `isRaftStale`.
-///
-/// With equal logs this is not symmetric: a leader that is not on a TiKV gives way to any peer, and
-/// a learner to any peer on a TiKV.
+/// Whether `next` would be a better force leader than `leader`, the best peer so far. The more
+/// advanced log wins. With equal logs, a peer on TiKV is preferred to one on TiFlash, and a learner
+/// gives way to any other peer on TiKV. PD: `isRaftStale`.
 fn is_raft_stale(
     leader: &ReportedPeer<'_>,
     next: &ReportedPeer<'_>,
@@ -43,8 +42,8 @@ fn is_raft_stale(
     }
 }
 
-/// The key by which logs are compared: the term; the last index, or in later releases the applied
-/// index if that is higher; the last index; the commit index.
+/// How advanced a peer's log is, as a key that compares in this order: term, highest index, last
+/// index, commit index. In later releases the highest index also considers the applied index.
 fn log_position(peer: &ReportedPeer<'_>, choice: LeaderChoice) -> (u64, u64, u64, u64) {
     let report = peer.report;
     let highest_index = match choice {

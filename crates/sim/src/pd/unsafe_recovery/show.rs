@@ -5,7 +5,7 @@ use std::fmt::Display;
 
 use super::{StoreProgress, UnsafeRecovery};
 use crate::base::calendar::{UTC_OFFSET_MS, civil_date};
-use crate::base::ids::{DAY, Millis, SECOND, StoreId, WALL_CLOCK_START_MS};
+use crate::base::ids::{DAY, HOUR, MINUTE, Millis, SECOND, StoreId, WALL_CLOCK_START_MS};
 use crate::base::region::Region;
 use crate::base::release::ShowWords;
 use crate::pd::operator::format_go_duration;
@@ -16,10 +16,10 @@ use super::error::RecoveryError;
 use super::lost::Detection;
 
 impl UnsafeRecovery {
-    /// What pd-ctl prints at `now`.
+    /// The entries that pd-ctl prints at `now`: one for each stage so far, then the progress.
     ///
-    /// In PD this very request triggers an overdue timeout. Here the output only shows it, and it
-    /// takes effect with the next store heartbeat.
+    /// In the real PD, this request itself makes an overdue recovery time out. Here it changes
+    /// nothing: the output anticipates the timeout, which the next store heartbeat triggers.
     pub fn show(&self, now: Millis) -> Vec<StageOutput> {
         if self.stage == RecoveryStage::Idle {
             let info = stage_info(self.stage, self.behaviors.for_display().show_words).to_owned();
@@ -97,6 +97,7 @@ impl UnsafeRecovery {
         }
     }
 
+    /// The line that names the error which led to the ExitForceLeader stage.
     fn trigger_line(&self, error: &RecoveryError) -> String {
         let text = error_text(error, self.behaviors.for_display().show_words);
         match self.behaviors.for_display().show_words {
@@ -155,6 +156,7 @@ impl UnsafeRecovery {
         lines
     }
 
+    /// The details of the Failed stage: what was changed, and which reports are missing, if any.
     fn failure_lines(&self, now: Millis) -> Vec<String> {
         let mut lines = self.affected_lines();
         if self.reports.len() != self.recovery_stores.alive.len() {
@@ -313,17 +315,18 @@ pub(super) fn go_time_text(time: Millis) -> String {
     let wall_ms = WALL_CLOCK_START_MS + time.0 + UTC_OFFSET_MS;
     let (year, month, day) = civil_date(wall_ms / DAY);
     let ms_of_day = wall_ms % DAY;
-    let fraction = match ms_of_day % 1_000 {
+    // Go prints the fraction of a second without trailing zeros.
+    let fraction = match ms_of_day % SECOND {
         0 => String::new(),
         ms => format!(".{ms:03}").trim_end_matches('0').to_owned(),
     };
     format!(
         "{year}-{month:02}-{day:02} {:02}:{:02}:{:02}{fraction} +0800 CST m=+{}.{:03}000000",
-        ms_of_day / 3_600_000,
-        ms_of_day / 60_000 % 60,
-        ms_of_day / 1_000 % 60,
-        time.0 / 1_000,
-        time.0 % 1_000
+        ms_of_day / HOUR,
+        ms_of_day / MINUTE % 60,
+        ms_of_day / SECOND % 60,
+        time.0 / SECOND,
+        time.0 % SECOND
     )
 }
 

@@ -56,15 +56,19 @@ impl<'a> Survey<'a> {
         // For each region, the report with the highest epoch counts.
         let mut newest: Vec<ReportedPeer<'a>> =
             peers.values().filter_map(|reports| latest(reports)).collect();
-        let orphans = newest
-            .iter()
-            .map(|reported| {
-                (reported.region().id, orphans_of(reported.region(), &peers, recovery_stores))
-            })
-            .filter(|(_, orphans)| !orphans.is_empty());
-        let orphans: SortedMap<_, _> = orphans.collect();
 
-        // Of overlapping regions the tree keeps the first, so the newest epochs go first.
+        // Only the regions that have orphans get an entry.
+        let mut orphans = SortedMap::new();
+        for reported in &newest {
+            let region = reported.region();
+            let region_orphans = orphans_of(region, &peers, recovery_stores);
+            if !region_orphans.is_empty() {
+                orphans.insert(region.id, region_orphans);
+            }
+        }
+
+        // The tree rejects a region that overlaps one it already has. Inserting the highest epochs
+        // first therefore keeps the newest of overlapping regions.
         newest.stable_sort_by_key(|reported| Reverse(reported.region().epoch));
         let mut tree = NewestTree::default();
         for reported in newest {

@@ -150,8 +150,8 @@ impl EventLog {
             self.latest.insert(subject, id);
         }
 
-        // A failing connection repeats its event for as long as the run lasts, so equal failures
-        // share their content.
+        // A failing connection repeats its event for as long as the run lasts. To save memory, the
+        // event shares its content with the connection's previous failure if the two are equal.
         let connection = kind.failed_connection();
         let mut event = Event::new(at, kind, causes);
         if let Some(connection) = connection
@@ -160,7 +160,7 @@ impl EventLog {
             event.share_content(&self.events[earlier]);
         }
 
-        // Keep the estimate of the log's memory: shared content is not counted again.
+        // Update the estimate of the log's memory, in which shared content counts only once.
         let is_repeat = Arc::strong_count(&event.content) > 1;
         self.bytes += if is_repeat { REPEATED_EVENT_BYTES } else { EVENT_BYTES };
         self.events.push(event);

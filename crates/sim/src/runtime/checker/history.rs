@@ -2,6 +2,9 @@
 //! applied entry. The stores call these functions of [`InvariantChecker`], which compare the step
 //! with the Region's history. A Region is *excused* once a forced change makes two leaders
 //! possible.
+//!
+//! A *force leader* is a peer that PD's unsafe recovery has made leader without a quorum. It may
+//! lack committed entries, which then count as *lost*.
 
 use crate::base::sorted::SortedMap;
 
@@ -75,8 +78,8 @@ impl InvariantChecker {
     ) {
         self.check_one_leader_per_term(region, term, peer, forced);
         self.suspect_split_brain(region);
-        // A leader whose votes arrived after a later term began need not have that term's entries,
-        // and will commit nothing.
+        // The votes for this leader may have arrived only after a later term began. Such a leader
+        // will commit nothing, so it need not have the later term's entries.
         if self.newest_term(region).is_some_and(|newest| term < newest) {
             return;
         }
@@ -84,11 +87,13 @@ impl InvariantChecker {
         let history = self.regions.entry(region).or_default();
         let excused = history.two_leaders_expected;
         let committed = history.committed;
-        // The new leader has appended one entry of its own term. An entry that it has compacted
-        // was applied, so it counts as present.
+        // The leader's log has to contain the last committed entry, with the same term. Its own new
+        // entry is at `last_index`, so the log must be longer than `committed`. An entry that the
+        // leader has compacted was applied, and counts as present.
         let has_all_committed = last_index > committed
             && term_at(committed).is_none_or(|term| history.term_at(committed) == Some(term));
         if !has_all_committed {
+            // After a forced change, that is an expected loss of data. Otherwise it is a bug.
             if forced || excused {
                 self.record_lost_entries(region, last_index, &term_at);
             } else {
@@ -141,12 +146,12 @@ impl InvariantChecker {
         let history = self.regions.entry(region).or_default();
         let committed = history.committed;
 
-        // Find the last committed entry that the leader's log agrees with. The entry at
-        // `last_index` is the leader's own new one.
+        // Walk back to the last committed entry that the leader's log agrees with. Start before
+        // `last_index`, which is the leader's own new entry.
+        let conflicts =
+            |index: u64| term_at(index).is_some_and(|term| history.term_at(index) != Some(term));
         let mut last_kept = committed.min(last_index - 1);
-        while last_kept > 0
-            && term_at(last_kept).is_some_and(|term| history.term_at(last_kept) != Some(term))
-        {
+        while last_kept > 0 && conflicts(last_kept) {
             last_kept -= 1;
         }
         if last_kept >= committed {
@@ -156,7 +161,8 @@ impl InvariantChecker {
         history.committed = last_kept;
         history.term_runs.retain(|(first, _)| *first <= last_kept);
         self.losses.push((region, last_kept + 1, committed));
-        // A member whose removal is lost is a member again.
+        // A lost entry may have removed a member, which then is a member again. So the Region's
+        // destroyed peers may now come back without violating an invariant.
         self.destroyed.retain(|_, peer_region| *peer_region != region);
     }
 
@@ -176,7 +182,8 @@ impl InvariantChecker {
     ) {
         let history = self.regions.entry(region).or_default();
         let Some((index, term)) = history.acknowledged else { return };
-        // The entry at `last_index` is the leader's own new one. A compacted entry was applied.
+        // The write has to come before `last_index`, which is the leader's own new entry, and have
+        // the same term there. If the leader has compacted the entry, it has applied it.
         let has_write =
             index < last_index && term_at(index).is_none_or(|leader_term| leader_term == term);
         if has_write {
@@ -262,7 +269,8 @@ impl InvariantChecker {
         history.newest_epoch.version = history.newest_epoch.version.max(epoch.version);
         history.newest_epoch.conf_ver = history.newest_epoch.conf_ver.max(epoch.conf_ver);
 
-        // Two leaders may have changed the region, each in its own way.
+        // A peer's epoch may go back in an excused Region, since its two leaders may each have
+        // changed the Region in their own way.
         let excused = history.two_leaders_expected;
         let previous = self.epochs.insert((region, store), (peer, epoch));
         if let Some((previous_peer, previous_epoch)) = previous
@@ -288,6 +296,9 @@ impl InvariantChecker {
     ) {
         // After a forced change, new members can give a second leader its own majority.
         self.suspect_split_brain(after.id);
+
+        // An empty list leaves a joint state. A single change stays outside of one, and several
+        // changes may only begin outside of one.
         let is_valid = match changes {
             [] => before.in_joint_state() && !after.in_joint_state(),
             [_] => !before.in_joint_state() && !after.in_joint_state(),

@@ -97,7 +97,8 @@ impl Clients {
         let table_regions = regions.iter().filter(|region| region.start.table() == Some(table));
         let mut targets: Vec<(RegionId, Key)> =
             table_regions.map(|region| (region.id, region.start.clone())).collect();
-        // If no Region begins in the table yet, request its first row.
+        // A table without a Region of its own lies in one that begins earlier. Send the requests to
+        // the table's first row there, unless that Region is already a target for another table.
         if targets.is_empty() {
             let first_row = Key::record_prefix(table);
             let holder = regions.iter().find(|region| {
@@ -122,7 +123,8 @@ impl Clients {
     /// Gives a Region that was split off the same requests as the rest of its table.
     pub(crate) fn add_region(&mut self, region: &Region, ctx: &mut Context) {
         let Some(table) = region.start.table() else { return };
-        // The parent Region keeps the keys after the new one, so its requests move there.
+        // The new Region has taken the first keys of its parent. If the parent's requests went to
+        // the very first key, move those requests to the parent's new start.
         for target in self.targets.values_mut().filter(|target| target.key == region.start) {
             target.key = region.end.clone();
         }
@@ -256,52 +258,60 @@ impl ClientRegion {
         }
         self.timestamp_backoffs[kind as usize] = Backoff::default();
 
+        // Send the request along the cached route, and follow redirects to other leaders.
         for _ in 0..MAX_REDIRECTS {
             if self.route.is_none() {
                 self.route = locate_key(&self.key, pd);
             }
-            let Some(route) = &mut self.route else {
+            let Some(route) = &self.route else {
                 ctx.client_stats.count(region, kind, RequestOutcome::RegionUnknown);
                 return self.back_off(kind, BackoffCause::PdRpc, SqlError::PdServerTimeout, ctx);
             };
             let Err(error) = route.send(kind, self.table, began, stores, ctx) else {
+                // The leader has accepted the request.
                 self.backoffs[kind as usize] = Backoff::default();
                 return None;
             };
             ctx.client_stats.count(route.region, kind, error.outcome());
             ctx.meters.count_region_error(error.outcome());
 
-            // Each error says what is wrong with the cached route: another leader, another range,
-            // or a store that does not answer. client-go: `region_request.go:onRegionError`.
-            // Without a cause to back off for, the loop follows the redirect at once.
-            let (keeps_route, backoff_cause) = match error {
-                RequestError::NotLeader(leader) => (route.switch_leader(leader), None),
-                RequestError::EpochNotMatch | RequestError::RegionNotFound => {
-                    (false, Some(BackoffCause::RegionMiss))
-                }
-                RequestError::StoreNotReachable | RequestError::TimedOut => {
-                    (route.try_next_voter(), Some(BackoffCause::TikvRpc))
-                }
-                RequestError::NoLeader => {
-                    (route.try_next_voter(), Some(BackoffCause::RegionScheduling))
-                }
-                RequestError::RecoveryInProgress => (false, Some(BackoffCause::RecoveryInProgress)),
-                RequestError::DiskFull => (true, Some(BackoffCause::DiskFull)),
-                RequestError::Merging => (true, Some(BackoffCause::RegionScheduling)),
+            let Some(backoff_cause) = self.correct_route(error) else {
+                // The response has named the leader, so try again at once.
+                continue;
             };
-            if !keeps_route {
-                self.route = None;
-            }
-            if let Some(backoff_cause) = backoff_cause {
-                // A stalled store costs the client its whole timeout, a refused connection nothing.
-                let timeout_ms =
-                    if error == RequestError::TimedOut { REQUEST_TIMEOUT_MS } else { 0 };
-                let delay = self.back_off(kind, backoff_cause, error.to_sql_error(), ctx)?;
-                return Some(timeout_ms + delay);
-            }
+            // A stalled store costs the client its whole timeout, a refused connection nothing.
+            let timeout_ms = if error == RequestError::TimedOut { REQUEST_TIMEOUT_MS } else { 0 };
+            let delay = self.back_off(kind, backoff_cause, error.to_sql_error(), ctx)?;
+            return Some(timeout_ms + delay);
         }
         // Too many redirects in a row.
         self.back_off(kind, BackoffCause::RegionMiss, SqlError::RegionUnavailable, ctx)
+    }
+
+    /// Corrects the cached route after an error, or drops it so that it is loaded from PD again.
+    /// Returns the cause to back off for; `None` if the client retries at once, or has no route.
+    /// client-go: `region_request.go:onRegionError`.
+    fn correct_route(&mut self, error: RequestError) -> Option<BackoffCause> {
+        let route = self.route.as_mut()?;
+        let (keeps_route, backoff_cause) = match error {
+            RequestError::NotLeader(leader) => (route.switch_leader(leader), None),
+            RequestError::EpochNotMatch | RequestError::RegionNotFound => {
+                (false, Some(BackoffCause::RegionMiss))
+            }
+            RequestError::StoreNotReachable | RequestError::TimedOut => {
+                (route.try_next_voter(), Some(BackoffCause::TikvRpc))
+            }
+            RequestError::NoLeader => {
+                (route.try_next_voter(), Some(BackoffCause::RegionScheduling))
+            }
+            RequestError::RecoveryInProgress => (false, Some(BackoffCause::RecoveryInProgress)),
+            RequestError::DiskFull => (true, Some(BackoffCause::DiskFull)),
+            RequestError::Merging => (true, Some(BackoffCause::RegionScheduling)),
+        };
+        if !keeps_route {
+            self.route = None;
+        }
+        backoff_cause
     }
 
     /// The milliseconds until the next attempt to get a timestamp from PD. `None` if the backoff

@@ -62,6 +62,7 @@ fn can_learner_serve(
 ) -> bool {
     let id = learner.store;
     let machines = &ctx.machines;
+    // The learner's store has to answer, and to hold that very peer with its data.
     let store = stores.get(&id).filter(|store| store.is_running() && !machines.is_stalled(id));
     let peer = store.and_then(|store| store.peer(leader.region_id()));
     let Some(peer) = peer.filter(|peer| peer.id() == learner.id && peer.is_initialized()) else {

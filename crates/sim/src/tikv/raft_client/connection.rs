@@ -1,4 +1,6 @@
 //! One connection task and its queue. TiKV: `raft_client.rs:{start, maybe_backoff, Queue}`.
+//!
+//! Each *pass* of the task's loop resolves the target store's address, and connects to it.
 
 use crate::base::behavior_reader::BehaviorReader;
 use crate::base::ids::{EventId, Millis, RegionId, SECOND, StoreId};
@@ -120,16 +122,17 @@ impl Connection {
         self.last_error.is_some()
     }
 
-    /// How long the task sleeps before the next pass (resolve and connect) of its loop. `None`
-    /// before the first pass, and if the last one took longer than the sleep would, which also
-    /// resets a growing backoff. TiKV: `raft_client.rs:maybe_backoff`.
+    /// How long the task sleeps before the next pass (resolve and connect) of its loop; `None` if
+    /// it goes on at once. TiKV: `raft_client.rs:maybe_backoff`.
     pub(super) fn backoff_ms(&mut self, now: Millis, behaviors: &BehaviorReader) -> Option<u64> {
+        // There is no sleep before the first pass.
         let last_wake = self.last_wake?;
         let pause = behaviors.decide(|reconnect| match reconnect {
             Reconnect::Growing => BACKOFF_STEP_MS * self.passes.min(MAX_STEPS),
             Reconnect::FiveSeconds => BACKOFF_MS,
         });
-        if pause < now.since(last_wake) {
+        // A pass that took longer than the sleep has waited enough. A growing backoff starts over.
+        if now.since(last_wake) > pause {
             self.passes = 0;
             return None;
         }

@@ -7,8 +7,8 @@
 //! a resolve or a connect fails are dropped and reported to the peers as unreachable.
 //!
 //! Start at `RaftClient::send`. A `ConnectionTimer` identifies a task and the step that it waits
-//! for, so that late timers and answers can be ignored.
-//! The `asker` is the timer of the task that waits for an address.
+//! for, so that late timers and answers can be ignored. The `asker` is the timer of a task that
+//! waits for an address.
 
 mod connection;
 mod metrics;
@@ -141,6 +141,7 @@ impl RaftClient {
             return out.push(undelivered(&envelope));
         }
 
+        // A store may have several connections to the target. Each region always uses the same.
         let connections =
             ctx.behaviors.decide(|behavior| ConnectionId::count_per_store(behavior, ctx.cores));
         let id = ConnectionId::for_region(envelope.region, target, connections);
@@ -224,8 +225,10 @@ impl RaftClient {
     /// Asks PD for an address after `delay_ms`. If PD is unreachable, the request times out.
     fn ask_pd(&self, asker: ConnectionTimer, delay_ms: u64, ctx: &mut Context) {
         let asked_at = ctx.now.after(delay_ms);
-        // Both directions have to be open.
-        match ctx.network.latency_to_pd(self.store).zip(ctx.network.latency_from_pd(self.store)) {
+        let to_pd = ctx.network.latency_to_pd(self.store);
+        let from_pd = ctx.network.latency_from_pd(self.store);
+        // An answer arrives only if the link is open in both directions.
+        match to_pd.zip(from_pd) {
             Some((latency, _)) => {
                 let question = Scheduled::GetStore { timer: asker, asked_at };
                 ctx.queue.push(asked_at.after(latency), question);
@@ -253,9 +256,9 @@ impl RaftClient {
         }
 
         let error = answer.as_ref().err().copied();
-        // Up to 6.1.6 PD answered for an unknown store with a gRPC error, which TiKV's PD client
-        // takes for a lost PD leader: it asks ten times. All other lookups of this store wait
-        // meanwhile.
+        // Some errors make the resolver ask again. Up to 6.1.6, PD answered for an unknown store
+        // with a gRPC error. TiKV's PD client takes that for a lost PD leader, and tries ten times,
+        // while all other lookups of this process wait.
         if let Some(attempt) = self.worker.finish_try(error, &ctx.behaviors) {
             let error = error.expect("what PD has answered is not asked again");
             let (store, target) = (self.store, asker.target);
@@ -278,6 +281,7 @@ impl RaftClient {
         self.run_resolver(ctx);
     }
 
+    /// Logs that a task has got its target's address, from the cache or from PD, and connects.
     fn on_resolved(&mut self, id: ConnectionId, address: String, cached: bool, ctx: &mut Context) {
         self.metrics.resolves.success += 1;
         self.last_warning.remove(&id.target);
@@ -286,8 +290,8 @@ impl RaftClient {
         self.connect(id, address, ctx);
     }
 
-    /// Drops the queued messages and reports them, so that leaders here only probe their members on
-    /// the target. The task then retries, or blacklists the target. TiKV: `raft_client.rs:start`.
+    /// Handles a resolve that gave no address. The queued messages are dropped and reported to
+    /// their peers. The task then retries, or blacklists the target. TiKV: `raft_client.rs:start`.
     fn on_resolve_failed(
         &mut self,
         id: ConnectionId,
@@ -295,27 +299,13 @@ impl RaftClient {
         ctx: &mut Context,
         out: &mut Vec<ClientEvent>,
     ) {
-        let (store, target) = (self.store, id.target);
-        self.metrics.count_failed_resolve(error, ctx.behaviors.for_display().tombstone);
+        let target = id.target;
         let verdict = self.resolve_verdict(target, error, ctx);
-        let connection = self.connection(id);
-        connection.failures += 1;
-        connection.last_error = Some(error);
-        // Capped, so that all failures after the first are equal events.
-        let attempt = connection.failures.min(2);
-        let task_cause = connection.cause;
-
-        let record = ctx.events.latest(EventSubject::Record(target));
-        let causes: Vec<EventId> = record.into_iter().chain(task_cause).collect();
         self.drop_queue(id, FailureType::Resolve, out);
-        // The verdict is part of the run's fingerprint.
-        ctx.trace.add_number(store.0 << 32 ^ target.0 << 8 ^ verdict as u64);
-        let conn = id.conn;
-        let kind = EventKind::ResolveFailed { store, target, conn, error, verdict, attempt };
-        let cause = ctx.emit(kind, causes);
+        let cause = self.record_failed_resolve(id, error, verdict, ctx);
 
-        // The task ends, and none is started again before a restart. This is right for a tombstone,
-        // but not for a store that has yet to register (tikv#19980).
+        // A blacklisted target is never dialed again before this process restarts. That is right
+        // for a tombstone, but not for a store that has yet to register (tikv#19980).
         if verdict == ResolveVerdict::Blacklisted {
             self.connections.remove(&id);
             self.blacklist.insert(target);
@@ -325,9 +315,36 @@ impl RaftClient {
         if error == GetStoreError::NotFound && ctx.behaviors.is(NotFound::Refresh) {
             out.push(ClientEvent::StoreUnknown { target, cause });
         }
-        // The loop looks neither at the queue nor at the regions' members. It goes on every 5 s,
-        // also when no region has a peer on that store any more.
+        // The task retries whether or not the connection is still needed. It goes on every 5 s,
+        // even when no region has a peer on that store any more.
         self.next_pass(id, ctx);
+    }
+
+    /// Records a failed resolve in the metrics, the task, the run's fingerprint and the event log.
+    /// Returns the event.
+    fn record_failed_resolve(
+        &mut self,
+        id: ConnectionId,
+        error: GetStoreError,
+        verdict: ResolveVerdict,
+        ctx: &mut Context,
+    ) -> EventId {
+        let store = self.store;
+        let ConnectionId { target, conn } = id;
+        self.metrics.count_failed_resolve(error, ctx.behaviors.for_display().tombstone);
+        // The shifts pack the three values into one number.
+        ctx.trace.add_number(store.0 << 32 ^ target.0 << 8 ^ verdict as u64);
+
+        let connection = self.connection(id);
+        connection.failures += 1;
+        connection.last_error = Some(error);
+
+        // The event only tells the first failure from the later ones. Those are then all equal, so
+        // that the log can treat them as repetitions.
+        let attempt = connection.failures.min(2);
+        let record_change = ctx.events.latest(EventSubject::Record(target));
+        let causes: Vec<EventId> = record_change.into_iter().chain(connection.cause).collect();
+        ctx.emit(EventKind::ResolveFailed { store, target, conn, error, verdict, attempt }, causes)
     }
 
     /// Fails every message that waits. TiKV: `raft_client.rs:clear_pending_message`.
@@ -549,6 +566,7 @@ fn transmit(
     if !ctx.network.is_open(store, target) {
         return;
     }
+    // An injected fault that drops the message is reported to the sending peer.
     let delivery = ctx.network.draw_delivery(&envelope, &mut ctx.prng);
     if delivery.is_dropped {
         return out.push(undelivered(&envelope));
@@ -560,26 +578,22 @@ fn transmit(
         envelope.sender_incarnation = Some(incarnation);
     }
 
-    let arrival = match &envelope.body {
-        MessageBody::Snapshot(_, _, size_mib) => {
-            let latency = ctx.network.latency(store, target);
-            let arrival = ctx.now.after(latency + size_mib * SNAPSHOT_MS_PER_MIB);
-            let incarnation = Incarnation { store, incarnation };
-            let (region, to) = (envelope.region, envelope.to);
-            // The sender learns the result one latency after the snapshot has arrived.
-            ctx.queue
-                .push(arrival.after(latency), Scheduled::SnapshotSent { incarnation, region, to });
-            arrival
-        }
-        MessageBody::Raft(_)
-        | MessageBody::HibernateRequest
-        | MessageBody::HibernateResponse
-        | MessageBody::WantRollback(_)
-        | MessageBody::MergedInto(_)
-        | MessageBody::CheckStalePeer
-        | MessageBody::Gc => ctx.network.next_arrival(store, target, ctx.now),
+    let arrival = if let MessageBody::Snapshot(_, _, size_mib) = &envelope.body {
+        let latency = ctx.network.latency(store, target);
+        let arrival = ctx.now.after(latency + size_mib * SNAPSHOT_MS_PER_MIB);
+        // The sender learns the result one latency after the snapshot has arrived.
+        let sent = Scheduled::SnapshotSent {
+            incarnation: Incarnation { store, incarnation },
+            region: envelope.region,
+            to: envelope.to,
+        };
+        ctx.queue.push(arrival.after(latency), sent);
+        arrival
+    } else {
+        ctx.network.next_arrival(store, target, ctx.now)
     };
 
+    // Injected message faults may delay the message further, or deliver it twice.
     let arrival = arrival.after(delivery.reorder_delay_ms);
     ctx.traffic.record_raft_message(ctx.now, arrival, &envelope);
     if delivery.is_duplicated {

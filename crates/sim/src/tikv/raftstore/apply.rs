@@ -2,6 +2,9 @@
 //!
 //! Two injected faults delay applying: a slow disk, and a held applier, which pauses a store's
 //! apply thread. Committed entries wait in `unapplied` meanwhile.
+//!
+//! A *force leader* is a peer that PD's unsafe recovery has made leader without a quorum. A `cause`
+//! is the earlier event that a new event names as its reason.
 
 use std::sync::Arc;
 
@@ -30,6 +33,7 @@ impl PeerFsm {
             ctx.meters.record_duration(DurationMetric::Apply(self.store()), disk_ms);
         }
 
+        // Entries always go through the queue, so that they cannot overtake delayed ones.
         let due = ctx.now.after(disk_ms);
         self.unapplied.extend(entries.into_iter().map(|entry| (due, entry)));
         if !is_delayed {
@@ -49,15 +53,17 @@ impl PeerFsm {
         self.handle_ready(ctx, out);
     }
 
-    /// Applies the entries that are due, up to a CommitMerge that has to wait for its source. TiKV:
-    /// `fsm/apply.rs:handle_raft_committed_entries`.
+    /// Applies the queued entries whose delay has passed. It stops at a CommitMerge whose source
+    /// region is not ready yet on this store. TiKV: `fsm/apply.rs:handle_raft_committed_entries`.
     fn apply_due(&mut self, ctx: &mut Context, out: &mut Outbox) {
-        // A delayed snapshot is installed before any entry, also when a merge resumes the applying.
+        // A snapshot that arrived while applying was paused precedes all queued entries, so it is
+        // installed first.
         if self.applied_before_snapshot.take().is_some() {
             self.on_snapshot_installed(self.node.store().applied, ctx);
         }
 
         let now = ctx.now;
+        // Nothing more is applied after a panic, or while a CommitMerge waits for its source.
         while !self.apply_panicked
             && self.merging.pending_commit.is_none()
             && let Some((_, entry)) = self.unapplied.pop_front_if(|(due, _)| *due <= now)
@@ -123,9 +129,10 @@ impl PeerFsm {
         }
 
         let before = self.region().clone();
-        // The leader checked the change against its own members. `remove-fail-stores` may have left
-        // others here, and TiKV panics: in `apply_leave_joint` before the entry counts as applied,
-        // or in `on_ready_change_peer` after the Region is written.
+        // The leader has checked the change against its own member list, but `tikv-ctl
+        // remove-fail-stores` may have left a different list on this peer. TiKV then panics, in one
+        // of two places. First, `apply_leave_joint` panics if there is no joint state to leave, and
+        // the entry does not count as applied.
         let leaves_joint_state = changes.is_empty();
         if leaves_joint_state && !before.in_joint_state() {
             self.node.mut_store().applied = entry.index - 1;
@@ -135,6 +142,8 @@ impl PeerFsm {
         let region = Arc::new(region_after_changes(&before, &changes));
         ctx.checker.check_conf_change(self.store(), &before, &region, &changes);
         self.node.mut_store().region = region.clone();
+        // Second, `on_ready_change_peer` panics if raft-rs rejects the change. By then the new
+        // Region has been written.
         if self.with_raft(ctx, |node| node.apply_conf_change(&conf_change)).is_err() {
             return self.panic_in_apply("internal error: entered unreachable code", ctx);
         }
@@ -175,15 +184,6 @@ impl PeerFsm {
         cause: Option<EventId>,
         ctx: &mut Context,
     ) -> bool {
-        // A leader may not remove itself, and may demote itself only through a joint configuration.
-        let deposes_leader = |change: &PeerChange| {
-            change.peer().id == self.id()
-                && match change {
-                    PeerChange::AddVoter(_) => false,
-                    PeerChange::AddLearner(_) => changes.len() == 1,
-                    PeerChange::Remove(_) => true,
-                }
-        };
         // Only one change of members or range may be under way at a time.
         let is_busy = || {
             self.node.raft.has_pending_conf()
@@ -193,6 +193,7 @@ impl PeerFsm {
         if !self.is_leader() || is_busy() {
             return false;
         }
+        let deposes_leader = |change: &PeerChange| self.deposes_leader(change, changes);
         if !is_proposable(self.region(), changes) || changes.iter().any(deposes_leader) {
             return false;
         }
@@ -211,6 +212,20 @@ impl PeerFsm {
             self.change_cause = cause;
         }
         proposed.is_ok()
+    }
+
+    /// Whether `change`, one of `all_changes`, would take this leader's vote away in a way that is
+    /// not allowed. A leader may not remove itself, and may demote itself only through a joint
+    /// configuration, that is, together with other changes.
+    fn deposes_leader(&self, change: &PeerChange, all_changes: &[PeerChange]) -> bool {
+        if change.peer().id != self.id() {
+            return false;
+        }
+        match change {
+            PeerChange::AddVoter(_) => false,
+            PeerChange::AddLearner(_) => all_changes.len() == 1,
+            PeerChange::Remove(_) => true,
+        }
     }
 
     /// Whether raft-rs can apply the change to its configuration. It refuses to remove all voters.
@@ -233,6 +248,7 @@ impl PeerFsm {
             return true;
         }
 
+        // Collect how far each future voter's log reaches. A new member has no log yet.
         let after: Region = region_after_changes(self.region(), changes);
         let mut matched: Vec<u64> = after
             .peers
@@ -242,7 +258,8 @@ impl PeerFsm {
             .collect();
         matched.sort();
 
-        // A member can follow the log if the entries that it lacks are not yet compacted.
+        // A member can follow the log if the entries that it lacks are not yet compacted. It is
+        // enough to check the slowest of the fastest majority: of five voters, the third fastest.
         let majority = matched.len() / 2 + 1;
         let Some(slowest_of_majority) = matched.len().checked_sub(majority) else {
             return false;

@@ -67,6 +67,7 @@ impl PeerFsm {
             return true;
         }
 
+        // Only this leader's disk is in the way: refuse the write, and hand over to a live voter.
         let successor = self.region().peers.iter().copied().find(|peer| {
             peer.role != PeerRole::Learner
                 && has_space(peer.store)
@@ -94,6 +95,7 @@ impl PeerFsm {
     /// Stops replication to full followers, and resumes it when they have space again.
     #[inline]
     pub(super) fn throttle_full_followers(&mut self, disks: &Disks) {
+        // Once the last disk has space again, one more pass is needed to lift the limits.
         if (self.is_throttling || disks.is_any_full()) && self.is_leader() {
             self.set_inflight_limits(disks);
         }
@@ -117,8 +119,9 @@ impl PeerFsm {
         }
     }
 
-    /// The full followers that still get entries, one message at a time. Without them no change of
-    /// members could commit, and PD could not move the Region to stores with space.
+    /// Of the followers on `full` stores, those without which there is no quorum. They still get
+    /// entries, because otherwise no change of members could commit, and PD could not move the
+    /// Region to stores with space.
     fn needed_for_quorum(&self, full: &[StoreId], disks: &Disks) -> Vec<StoreId> {
         let region = self.region();
         if has_quorum_without(region, full) {

@@ -192,45 +192,47 @@ impl PeerFsm {
         }
         let Some(state) = &self.force_leader else { return };
 
-        let is_voter = |role| {
-            matches!(role, PeerRole::Voter | PeerRole::IncomingVoter | PeerRole::DemotingVoter)
-        };
         let live_voters: Vec<PeerId> = self
             .region()
             .peers
             .iter()
-            .filter(|peer| is_voter(peer.role) && !state.failed.contains(&peer.store))
+            .filter(|peer| peer.role != PeerRole::Learner && !state.failed.contains(&peer.store))
             .map(|peer| peer.id)
             .collect();
         let mut votes: Vec<(PeerId, bool)> =
             raft.prs().votes().iter().map(|(id, granted)| (PeerId(*id), *granted)).collect();
         votes.stable_sort();
 
-        // A vote from a store declared failed means that it is alive. The peer itself may be a
-        // learner.
-        let check_vote =
-            |&(id, granted): &(PeerId, bool)| match (live_voters.contains(&id), granted) {
-                (true, true) => None,
-                (true, false) => Some(VoteError::Rejected(id)),
-                (false, _) if id == self.id() => None,
-                (false, _) => Some(VoteError::Unexpected { from: id, granted }),
-            };
-        let vote_error = match raft.state {
-            StateRole::Candidate => votes.iter().find_map(check_vote),
-            StateRole::Follower | StateRole::Leader | StateRole::PreCandidate => {
-                Some(VoteError::NotCandidate)
-            }
-        };
-
         let cause = state.cause;
-        if let Some(why) = vote_error {
+        if let Some(why) = self.find_vote_error(&votes, &live_voters) {
             self.abandon_force_leader();
             let refusal = ForceLeaderRefusal::VoteFailed { alive: live_voters, why };
             return self.refuse_force_leader(refusal, cause, ctx);
         }
-        if live_voters.iter().all(|id| votes.contains(&(*id, true))) {
+        let all_granted = live_voters.iter().all(|id| votes.contains(&(*id, true)));
+        if all_granted {
             self.become_force_leader(ctx);
         }
+    }
+
+    /// The first reason why the election cannot make this peer force leader, if there is one.
+    /// `votes` has each peer that has answered, and whether it granted its vote.
+    fn find_vote_error(
+        &self,
+        votes: &[(PeerId, bool)],
+        live_voters: &[PeerId],
+    ) -> Option<VoteError> {
+        if self.node.raft.state != StateRole::Candidate {
+            return Some(VoteError::NotCandidate);
+        }
+        votes.iter().find_map(|&(id, granted)| match (live_voters.contains(&id), granted) {
+            (true, true) => None,
+            (true, false) => Some(VoteError::Rejected(id)),
+            // This peer votes for itself even if it is only a learner.
+            (false, _) if id == self.id() => None,
+            // A store that was declared failed has answered, so it is in fact alive.
+            (false, _) => Some(VoteError::Unexpected { from: id, granted }),
+        })
     }
 
     /// Makes the candidate the leader, without the votes of the failed stores.
@@ -240,30 +242,13 @@ impl PeerFsm {
         state.since = ctx.now;
         let (failed, cause) = (state.failed.clone(), state.cause);
 
-        let region = self.region().clone();
-        let (peer, store, term) = (self.id(), self.store(), self.term());
-        let failed_but_running: Vec<StoreId> =
-            failed.iter().copied().filter(|store| ctx.network.is_running(*store)).collect();
-        // Since pd#9554 PD also names the stores of TiFlash learners that it has destroyed. They
-        // cannot lead.
-        let has_voter = |store: &StoreId| {
-            region.peers.iter().any(|peer| peer.store == *store && peer.role != PeerRole::Learner)
-        };
-        let causes = cause.or(ctx.events.latest(EventSubject::Recovery));
-        let kind = EventKind::ForceLeaderEntered {
-            region: region.id,
-            peer,
-            store,
-            term,
-            failed_store_runs: failed_but_running.iter().copied().find(has_voter),
-        };
-        self.cause = Some(ctx.emit(kind, causes));
-        if !failed_but_running.is_empty() {
-            ctx.checker.expect_two_leaders(region.id);
-        }
+        self.announce_force_leader(&failed, cause, ctx);
 
         // raft-rs elects only by votes, so TiKV makes up those of the voters on failed stores.
         // TiKV: `fsm/peer.rs:on_enter_force_leader`.
+        let region = self.region().clone();
+        let peer = self.id();
+        let term = self.term();
         let is_lost_voter =
             |member: &&Peer| member.role != PeerRole::Learner && failed.contains(&member.store);
         for dead in region.peers.iter().filter(is_lost_voter) {
@@ -278,12 +263,45 @@ impl PeerFsm {
         self.wake(ctx);
     }
 
-    /// Commits what every peer that is alive has, quorum or not: raft-rs would wait for the failed
-    /// voters for ever. Up to 8.5.1 a learner held it back as well (tikv#18197). TiKV:
-    /// `peer.rs:maybe_force_forward_commit_index`.
+    /// Emits the event that this peer has become force leader. If a store that was declared failed
+    /// still runs, the region may get a second leader there, so the invariant checker is warned.
+    fn announce_force_leader(
+        &mut self,
+        failed: &[StoreId],
+        cause: Option<EventId>,
+        ctx: &mut Context,
+    ) {
+        let region = self.region().clone();
+        let failed_but_running: Vec<StoreId> =
+            failed.iter().copied().filter(|store| ctx.network.is_running(*store)).collect();
+        // The event names such a store only if it has a voter. Since pd#9554, `failed` also has the
+        // stores of TiFlash learners that PD has destroyed, and learners cannot lead.
+        let has_voter = |store: &StoreId| {
+            region.peers.iter().any(|peer| peer.store == *store && peer.role != PeerRole::Learner)
+        };
+        let kind = EventKind::ForceLeaderEntered {
+            region: region.id,
+            peer: self.id(),
+            store: self.store(),
+            term: self.term(),
+            failed_store_runs: failed_but_running.iter().copied().find(has_voter),
+        };
+        let cause = cause.or(ctx.events.latest(EventSubject::Recovery));
+        self.cause = Some(ctx.emit(kind, cause));
+
+        if !failed_but_running.is_empty() {
+            ctx.checker.expect_two_leaders(region.id);
+        }
+    }
+
+    /// Commits the entries that all surviving peers have, although they are no quorum. raft-rs
+    /// would wait for the failed voters for ever.
+    /// TiKV: `peer.rs:maybe_force_forward_commit_index`.
     fn force_commit(&mut self, ctx: &Context) {
         let Some(state) = &self.force_leader else { return };
         let raft = &self.node.raft;
+        // Find the last index that every surviving peer has. Up to 8.5.1 that includes learners, so
+        // a lagging learner holds the commit back (tikv#18197).
         let replicated = ctx.behaviors.decide(|forced_commit| {
             let counts = |role| match forced_commit {
                 ForcedCommit::AllPeers => true,

@@ -72,13 +72,15 @@ impl Hibernation {
 }
 
 impl PeerFsm {
-    /// Whether the peer sleeps through this tick. A follower counts the first few such ticks, and
-    /// replays them on waking: it can then campaign soon, but not before a living leader's next
-    /// heartbeat. TiKV: `fsm/peer.rs:on_raft_base_tick`.
+    /// Whether the peer is asleep, and skips this tick. TiKV: `fsm/peer.rs:on_raft_base_tick`.
     pub(super) fn sleeps_through_tick(&mut self, ctx: &mut Context) -> bool {
         if !self.hibernation.is_idle() {
             return false;
         }
+
+        // A follower counts the ticks that it skips, and replays them on waking, so that it soon
+        // campaigns if its leader is gone. It stops counting one heartbeat interval before the
+        // election timeout, so that a living leader still has time to reach it.
         let elapsed_on_waking =
             self.node.raft.election_elapsed + self.hibernation.missing_ticks as usize + 1;
         if !self.is_leader() && elapsed_on_waking + HEARTBEAT_TICKS < ELECTION_TICKS {

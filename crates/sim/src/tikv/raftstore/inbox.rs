@@ -2,6 +2,9 @@
 //! messages are late: one may be for a peer that was destroyed or does not exist yet, or come from
 //! a peer that was removed and does not know. A `Gc` message tells such a peer to destroy itself.
 //! TiKV: `fsm/store.rs:{check_msg, maybe_create_peer}`, `fsm/peer.rs:check_msg`.
+//!
+//! A *tombstone* is the record that a destroyed peer leaves on its store: its id, and the region as
+//! it last knew it.
 
 use raft::eraftpb::MessageType;
 
@@ -22,8 +25,8 @@ impl Store {
     /// Routes a message from another store to its peer, which may first have to be created.
     pub(crate) fn on_envelope(&mut self, envelope: Box<Envelope>, ctx: &mut Context) {
         self.last_received.insert(envelope.from.store, ctx.now);
-        // The region was merged into another while the sender was away: it learns into which, and
-        // can catch up or destroy itself. TiKV: `fsm/store.rs:check_msg`.
+        // If the region was merged into another while the sender was away, tell the sender so.
+        // Answers of that kind are not answered again. TiKV: `fsm/store.rs:check_msg`.
         let is_answer = matches!(envelope.body, MessageBody::Gc | MessageBody::MergedInto(_));
         if !is_answer && self.answer_for_merged(&envelope, ctx) {
             return;
@@ -43,13 +46,12 @@ impl Store {
 
         let region = envelope.region;
         if let Some(peer) = self.peer(region) {
-            // The sender has missed its own removal. If it campaigns it has to destroy itself,
-            // since nobody sends it the log that says so. TiKV: `fsm/store.rs:handle_stale_msg`.
+            // The sender has missed its own removal, and no leader sends it the log that says so.
+            // Tell it to destroy itself when it campaigns. TiKV: `fsm/store.rs:handle_stale_msg`.
             if peer.region().has_removed(envelope.from.store, envelope.epoch) {
                 return self.send_gc_if_vote(&envelope, ctx);
             }
-            // A peer id is never used again, so this message is for an earlier peer of the region
-            // here.
+            // Peer ids only grow, so a lower id means an earlier peer of the region on this store.
             if envelope.to.id < peer.id() {
                 return;
             }
@@ -124,10 +126,10 @@ impl Store {
             return false;
         }
 
-        // A peer that was destroyed as a member never comes back under its id, though the leader
-        // still counts on it: it has lost its log, and with it what it had voted for and
-        // acknowledged. Only a peer with a new id can take its place. This is why a TiFlash learner
-        // that unsafe recovery has destroyed stays down.
+        // A peer that was destroyed while it was a member may not be recreated under its old id,
+        // even though the leader still sends to it. It has lost its log and its vote, so it could
+        // break what it has promised. Only a peer with a new id can take its place. This is why a
+        // TiFlash learner that unsafe recovery has destroyed stays down.
         let was_member = tombstone.region.peer_on(self.id()).is_some();
         if was_member && envelope.to.id <= tombstone.id {
             self.record_refusal(envelope, ctx);
@@ -158,7 +160,8 @@ impl Store {
         }
     }
 
-    /// Records that a leader sends to a peer that was destroyed here, once for each of its terms.
+    /// Emits an event that a leader keeps sending to a peer that was destroyed here. To avoid an
+    /// event for every heartbeat, there is only one for each term.
     fn record_refusal(&mut self, envelope: &Envelope, ctx: &mut Context) {
         let MessageBody::Raft(message) = &envelope.body else { return };
         let (region, peer, store) = (envelope.region, envelope.to.id, self.id());
@@ -180,7 +183,8 @@ impl Store {
         let mut storage = PeerStorage::uninitialized(region);
         // An earlier process may have left a term and a vote, which the new peer has to honor.
         storage.hard_state = self.hard_states.remove(&region).unwrap_or_default();
-        // Only term and vote carry over. A peer that tikv-ctl left without members had a log.
+        // Only term and vote carry over, since the new peer's log is empty. The old commit index
+        // is above 0 if the earlier peer had a log, and tikv-ctl has removed all its members.
         storage.hard_state.commit = 0;
 
         let empty_size_mib = 1;

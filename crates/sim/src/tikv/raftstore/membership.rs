@@ -83,33 +83,33 @@ pub(crate) fn has_quorum_without(region: &Region, failed: &[StoreId]) -> bool {
 /// peer twice, or that remove a voter without demoting it first, are refused.
 /// TiKV: `util.rs:check_conf_change`.
 pub(crate) fn is_proposable(region: &Region, changes: &[PeerChange]) -> bool {
-    let role_of = |peer: Peer| region.peer(peer.id).map(|member| member.role);
     match changes {
         // An empty list leaves a joint state, and nothing else may be proposed in one.
         [] => region.in_joint_state(),
         [_] => !region.in_joint_state(),
-        // Several changes go through a joint state, in which old and new voters both have to agree
-        // (Raft §6). Learners take no part in that, and a removed voter would be gone from both
-        // halves at once.
-        several => {
-            let touches_a_voter = several.iter().any(|change| match change {
-                PeerChange::AddVoter(_) => true,
-                PeerChange::AddLearner(peer) => role_of(*peer) == Some(PeerRole::Voter),
-                PeerChange::Remove(_) => false,
-            });
-            let removes_a_voter = several.iter().any(|change| match change {
-                PeerChange::Remove(peer) => role_of(*peer) != Some(PeerRole::Learner),
-                PeerChange::AddVoter(_) | PeerChange::AddLearner(_) => false,
-            });
-            let repeats_a_peer = |(index, change): (usize, &PeerChange)| {
-                several[..index].iter().any(|other| other.peer().id == change.peer().id)
-            };
-            !region.in_joint_state()
-                && touches_a_voter
-                && !removes_a_voter
-                && !several.iter().enumerate().any(repeats_a_peer)
-        }
+        several => !region.in_joint_state() && is_valid_joint_change(region, several),
     }
+}
+
+/// Whether several changes may be made at once. They go through a joint state, in which both the
+/// old and the new voters have to agree (Raft §6).
+fn is_valid_joint_change(region: &Region, changes: &[PeerChange]) -> bool {
+    let role_of = |peer: Peer| region.peer(peer.id).map(|member| member.role);
+    // Learners do not vote, so changes to learners alone cannot make a joint state.
+    let touches_a_voter = changes.iter().any(|change| match change {
+        PeerChange::AddVoter(_) => true,
+        PeerChange::AddLearner(peer) => role_of(*peer) == Some(PeerRole::Voter),
+        PeerChange::Remove(_) => false,
+    });
+    // A removed voter would be gone at once, although it still counts among the old voters.
+    let removes_a_voter = changes.iter().any(|change| match change {
+        PeerChange::Remove(peer) => role_of(*peer) != Some(PeerRole::Learner),
+        PeerChange::AddVoter(_) | PeerChange::AddLearner(_) => false,
+    });
+    let repeats_a_peer = changes.iter().enumerate().any(|(index, change)| {
+        changes[..index].iter().any(|earlier| earlier.peer().id == change.peer().id)
+    });
+    touches_a_voter && !removes_a_voter && !repeats_a_peer
 }
 
 #[cfg(test)]

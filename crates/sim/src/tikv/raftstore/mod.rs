@@ -272,12 +272,14 @@ impl Store {
         let end = Key::table_prefix(TableId(table.0 + 1));
         for peer in self.peers.values_mut() {
             let region = peer.region();
-            // An open-ended region that starts in the table counts too: no table follows it.
-            let is_inside = (&start..&end).contains(&&region.start)
-                && (region.end.is_empty() || region.end <= end);
+            // A region with an unbounded end belongs to the table in which it starts, because no
+            // other table follows.
+            let starts_in_table = (&start..&end).contains(&&region.start);
+            let is_inside = starts_in_table && (region.end.is_empty() || region.end <= end);
             peer.forget_rows(table);
             if is_inside {
-                peer.size_mib = 1;
+                let empty_size_mib = 1;
+                peer.size_mib = empty_size_mib;
             }
         }
     }
@@ -317,12 +319,13 @@ impl Store {
         self.early_votes.clear();
         self.merge_targets.clear();
 
+        // Move each peer's persistent state to the disk. Its waiting clients get an error.
         for (region, mut peer) in std::mem::take(&mut self.peers) {
             peer.fail_requests(RequestOutcome::StoreNotReachable, ctx);
             let (id, size_mib) = (peer.id(), peer.size_mib());
             if !peer.is_initialized() {
-                // The next process finds no `RegionLocalState` of it, and does not start it.
-                // TiKV: `fsm/store.rs:init`.
+                // A peer without data has written no `RegionLocalState`, so the next process will
+                // not start it. Only its term and vote survive. TiKV: `fsm/store.rs:init`.
                 self.hard_states.insert(region, peer.into_storage().hard_state);
                 continue;
             }
@@ -457,7 +460,8 @@ impl Store {
 
     /// Passes a step of a PD operator to the region's peer.
     pub(crate) fn on_schedule(&mut self, schedule: &ScheduleRequest, ctx: &mut Context) {
-        // A merge needs the target's peer on this store to be exactly as PD describes it.
+        // A merge is proposed only if this store's peer of the target region has exactly the
+        // range, epoch and members that PD has sent.
         if let ScheduleStep::Merge(target) = &schedule.step
             && self.peer(target.id).map(PeerFsm::region) != Some(target)
         {
@@ -585,7 +589,8 @@ impl Store {
 
         let mut events = Vec::new();
         for envelope in out.messages {
-            // The client may refuse a message at once. The peers are told last, after all sends.
+            // The client may drop a message at once, and reports that in `events`. The peers learn
+            // of it only at the end of this function, when the whole outbox is processed.
             self.client.send(envelope, ctx, &mut events);
         }
 
@@ -603,6 +608,7 @@ impl Store {
             self.create_split_off(split, ctx);
         }
 
+        // Merges involve two peers of this store, so only the store can advance them.
         for merged in out.merged {
             self.destroy_merged(merged, ctx);
         }
@@ -639,7 +645,8 @@ impl Store {
 
     /// Tells the peers that a store cannot be reached. TiKV: `fsm/store.rs:on_store_unreachable`.
     fn on_store_unreachable(&mut self, target: StoreId, cause: EventId, ctx: &mut Context) {
-        // A broadcast is repeated only after the backoff, and only if the store was heard since.
+        // Avoid repeating the news: broadcast again only after the backoff, and only if a message
+        // has come from that store since the last broadcast.
         if let Some(last) = self.last_unreachable_broadcast.get(&target) {
             let heard_since =
                 self.last_received.get(&target).is_some_and(|received| received > last);

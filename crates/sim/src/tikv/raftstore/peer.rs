@@ -237,7 +237,8 @@ impl PeerFsm {
         let timeout = self.node.raft.randomized_election_timeout();
         let result = f(&mut self.node);
         if state(&self.node) == before {
-            // raft-rs also draws when a follower becomes a follower of the same leader again.
+            // raft-rs may have drawn a new timeout even so, when a follower becomes a follower of
+            // the same leader again. Restore the old one.
             self.node.raft.set_randomized_election_timeout(timeout);
         } else {
             self.draw_election_timeout(ctx);
@@ -291,8 +292,8 @@ impl PeerFsm {
             return self.arm_tick(ctx);
         }
 
-        // Force leader counts in ticks, and has to look at the votes before raft-rs ends the
-        // election.
+        // Force leader goes first: it has to count its votes before the tick of raft-rs ends the
+        // election and discards them.
         self.check_force_leader(ctx, out);
         // A follower that has just woken also makes up for the ticks that it slept through.
         let missed = self.hibernation.take_missing_ticks();
@@ -399,11 +400,14 @@ impl PeerFsm {
             reason = "raft-rs's enum, of which few concern this"
         )]
         match message.get_msg_type() {
+            // A heartbeat must not commit an entry that this peer does not have.
             MessageType::MsgHeartbeat => {
-                let (commit, last) = (message.commit, self.last_index());
-                (last < commit)
+                let commit = message.commit;
+                let last = self.last_index();
+                (commit > last)
                     .then(|| format!("to_commit {commit} is out of range [last_index {last}]"))
             }
+            // An append must not overwrite a committed entry with one of another term.
             MessageType::MsgAppend => {
                 let log = &self.node.raft.raft_log;
                 let committed = log.committed;
@@ -412,7 +416,8 @@ impl PeerFsm {
                     (self.first_index()..=committed).contains(&entry.index)
                         && !log_matches(entry.index, entry.term)
                 })?;
-                // raft-rs looks at the entries only if the one before them matches.
+                // If the entry before the new ones does not match, raft-rs rejects the message
+                // without looking at them, and does not panic.
                 log_matches(message.index, message.log_term).then(|| {
                     format!("entry {} conflict with committed entry {committed}", conflict.index)
                 })
@@ -448,12 +453,12 @@ impl PeerFsm {
         let replicated =
             self.node.raft.prs().iter().map(|(_, progress)| progress.matched).min().unwrap_or(0);
         let applied = self.applied_index();
-        // Normally only entries that all members have are compacted, so that none needs a snapshot.
-        // An absent member must not keep the log for ever: past the limit half of the log goes,
-        // and the member gets a snapshot when it returns.
         let first_kept = if applied >= first + ctx.raft_log_gc_count_limit {
+            // The log is too long, as when a member is absent. Drop at least half of it. That
+            // member will need a snapshot when it returns.
             replicated.max(first + (applied - first) / 2)
         } else if replicated >= first + LOG_GC_THRESHOLD {
+            // Normally, drop only entries that all members have, so that none needs a snapshot.
             replicated.min(applied)
         } else {
             return;
@@ -461,16 +466,17 @@ impl PeerFsm {
         self.propose_compaction(first_kept - 1, ctx);
     }
 
-    /// Cancels snapshots in flight that are older than the other members' logs, although the
-    /// leader's log still reaches back to them. This is a bug of 8.5.2 to 8.5.4 (tikv#18872): while
-    /// clients go on writing, the next snapshot is canceled in the same way.
+    /// Models a bug of 8.5.2 to 8.5.4 (tikv#18872): a snapshot in flight is canceled once the other
+    /// members' logs have moved past it, although the leader's log could still continue from it.
+    /// While clients keep writing, each next snapshot is canceled in the same way.
     fn cancel_outdated_snapshots(&mut self, ctx: &mut Context) {
-        // A member that is behind the compacted log does not count. A new member, at index 0, does,
-        // and so protects every snapshot.
+        // Find the index that the members have reached, leaving out those that are behind the
+        // compacted log. A new member, at index 0, is not left out. It brings the minimum down to
+        // 0, so that no snapshot counts as outdated.
         let truncated = self.first_index() - 1;
-        let counts = |matched: &u64| *matched == 0 || *matched >= truncated;
+        let is_counted = |matched: &u64| *matched == 0 || *matched >= truncated;
         let members = self.node.raft.prs().iter();
-        let min_matched = members.map(|(_, progress)| progress.matched).filter(counts).min();
+        let min_matched = members.map(|(_, progress)| progress.matched).filter(is_counted).min();
         let replicated = min_matched.unwrap_or(0).min(self.applied_index() + 1);
 
         let region = self.region().clone();
@@ -525,16 +531,7 @@ impl PeerFsm {
 
             // The entries and the hard state (term, vote, commit index) are written before any
             // answer leaves. A peer that forgot its vote in a restart could vote twice in one term.
-            self.node.mut_store().append(ready.entries());
-            let disk_ms = ctx.machines.disk_delay_ms(self.store);
-            if disk_ms > 0 && !ready.entries().is_empty() {
-                ctx.meters.record_duration(DurationMetric::Append(self.store), disk_ms);
-            }
-            if let Some(hard_state) = ready.hs() {
-                let before = self.node.store().hard_state.commit;
-                ctx.checker.check_commit(self.region_id(), self.store, before, hard_state.commit);
-                self.node.mut_store().hard_state = hard_state.clone();
-            }
+            self.persist(&ready, ctx);
 
             // Committed entries are those that a quorum has written. They are taken here and
             // applied last.
@@ -552,8 +549,8 @@ impl PeerFsm {
             }
             committed.extend(light.take_committed_entries());
 
-            // Before anything is applied: a new leader answers for the region from here on, and a
-            // deposed one fails its clients. TiKV: `peer.rs:on_role_changed`.
+            // Handle a change of role before applying: only a leader announces what it applies, and
+            // a deposed one has to fail its waiting clients. TiKV: `peer.rs:on_role_changed`.
             if was_leader != self.is_leader() {
                 self.on_role_changed(ctx, out);
             }
@@ -562,6 +559,20 @@ impl PeerFsm {
             }
             self.apply(committed, ctx, out);
             self.answer_reads(ctx);
+        }
+    }
+
+    /// Writes the new log entries and the hard state of a `Ready` to the peer's storage.
+    fn persist(&mut self, ready: &raft::Ready, ctx: &mut Context) {
+        self.node.mut_store().append(ready.entries());
+        let disk_ms = ctx.machines.disk_delay_ms(self.store);
+        if disk_ms > 0 && !ready.entries().is_empty() {
+            ctx.meters.record_duration(DurationMetric::Append(self.store), disk_ms);
+        }
+        if let Some(hard_state) = ready.hs() {
+            let before = self.node.store().hard_state.commit;
+            ctx.checker.check_commit(self.region_id(), self.store, before, hard_state.commit);
+            self.node.mut_store().hard_state = hard_state.clone();
         }
     }
 
@@ -604,46 +615,54 @@ impl PeerFsm {
     /// Handles the peer's gaining or losing the leadership. TiKV: `peer.rs:on_role_changed`.
     fn on_role_changed(&mut self, ctx: &mut Context, out: &mut Outbox) {
         self.hibernation.was_leader = self.is_leader();
-        let (region, peer, store, term) = (self.region_id(), self.id, self.store, self.term());
-        let last_leader_event = ctx.events.latest(EventSubject::Leader(region));
         if self.is_leader() {
-            // What the last leader knew of silent and lagging members is not passed on, so a dead
-            // member counts as down only ten minutes after this election.
-            self.last_heard.clear();
-            self.down_peers.clear();
-            self.pending_peers.clear();
-
-            let kind = EventKind::BecameLeader { region, peer: self.as_member(), term };
-            // The first leader of a new region leads because of what made the region.
-            let cause = ctx.emit(kind, last_leader_event.or(self.cause));
-            self.cause = Some(cause);
-
-            // Check that the new leader has every acknowledged write. A force leader may lack some,
-            // which are then reported as lost.
-            let forced = self.force_leader.is_some();
-            let log = self.node.store();
-            ctx.checker.check_new_leader(
-                region,
-                term,
-                peer,
-                self.last_index(),
-                |index| log.term_at(index),
-                forced,
-            );
-            ctx.report_losses(region, cause);
-
-            self.wake(ctx);
-            // PD learns of a new leader only from the leader itself, so it does not wait for the
-            // tick.
-            self.heartbeat_pd(ctx, out);
+            self.handle_elected(ctx, out);
         } else {
-            let kind = EventKind::SteppedDown { region, peer, store, term };
-            self.cause = Some(ctx.emit(kind, last_leader_event));
-            self.on_force_leader_deposed();
-            // Another leader decides now whether the writes that are under way are ever committed.
-            self.fail_requests(RequestOutcome::StaleCommand, ctx);
-            self.wake(ctx);
+            self.handle_stepped_down(ctx);
         }
+    }
+
+    /// Takes up the leadership: announces it, and reports the region to PD.
+    fn handle_elected(&mut self, ctx: &mut Context, out: &mut Outbox) {
+        // A new leader knows nothing of silent and lagging members, so a dead member counts as down
+        // only ten minutes after this election.
+        self.last_heard.clear();
+        self.down_peers.clear();
+        self.pending_peers.clear();
+
+        // The election's cause is the region's last change of leader. For its first leader, it is
+        // the event that created the peer.
+        let region = self.region_id();
+        let term = self.term();
+        let last_leader_event = ctx.events.latest(EventSubject::Leader(region));
+        let kind = EventKind::BecameLeader { region, peer: self.as_member(), term };
+        let cause = ctx.emit(kind, last_leader_event.or(self.cause));
+        self.cause = Some(cause);
+
+        // Check that the new leader has every acknowledged write. A force leader may lack some,
+        // which are then reported as lost.
+        let forced = self.force_leader.is_some();
+        let log = self.node.store();
+        let term_at = |index| log.term_at(index);
+        ctx.checker.check_new_leader(region, term, self.id, self.last_index(), term_at, forced);
+        ctx.report_losses(region, cause);
+
+        self.wake(ctx);
+        // PD learns of a new leader only from the leader itself, so report at once.
+        self.heartbeat_pd(ctx, out);
+    }
+
+    /// Gives up the leadership: announces that, and fails the requests of waiting clients.
+    fn handle_stepped_down(&mut self, ctx: &mut Context) {
+        let region = self.region_id();
+        let last_leader_event = ctx.events.latest(EventSubject::Leader(region));
+        let kind =
+            EventKind::SteppedDown { region, peer: self.id, store: self.store, term: self.term() };
+        self.cause = Some(ctx.emit(kind, last_leader_event));
+        self.on_force_leader_deposed();
+        // Another leader decides now whether the writes that are under way are ever committed.
+        self.fail_requests(RequestOutcome::StaleCommand, ctx);
+        self.wake(ctx);
     }
 
     /// Puts raft-rs's messages into the outbox, stably sorted by receiver: raft-rs broadcasts in

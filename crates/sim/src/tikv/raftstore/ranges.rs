@@ -17,6 +17,7 @@ pub(super) fn split(region: &Region, split: &Split) -> Option<(Region, Vec<Regio
         if !is_inside || ids.peers.len() != region.peers.len() {
             return None;
         }
+        // Cut the keys before `key` off the front of the old region.
         let peers = region.peers.iter().zip(&ids.peers);
         new.push(Region {
             id: ids.region,

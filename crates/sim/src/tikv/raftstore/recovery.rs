@@ -3,6 +3,10 @@
 //!
 //! TiKV counts references to a "syncer" to know when all peers are done. Here the store keeps the
 //! set of regions whose peers are still busy.
+//!
+//! A *force leader* is a peer that PD's unsafe recovery has made leader without a quorum. To
+//! *demote* a failed voter is to make it a learner. A `cause` is the earlier event that a new event
+//! names as its reason.
 
 use crate::base::sorted::SortedSet;
 
@@ -63,7 +67,8 @@ impl Store {
         cause: Option<EventId>,
         ctx: &mut Context,
     ) {
-        // An earlier plan blocks the new one, unless it was aborted or only enters force leaders.
+        // Ignore the new plan while an earlier one is still being executed. An earlier plan that
+        // was aborted, or is still entering force leaders, is replaced instead.
         let blocks =
             |old: &PlanExecution| !old.aborted && !matches!(old.phase, PlanPhase::EnterForceLeader);
         if self.plan.as_ref().is_some_and(blocks) {
@@ -87,8 +92,9 @@ impl Store {
         });
 
         let mut out = Outbox::default();
-        // A plan with force leaders has nothing else. Any other plan also ends force leader on all
-        // peers, when it is done. TiKV: `worker/pd.rs:handle_store_heartbeat`.
+        // PD sends two kinds of plan: one only appoints force leaders, and the other creates,
+        // destroys and demotes peers, and ends all force leaders when it is done. Start either, and
+        // note the regions to wait for. TiKV: `worker/pd.rs:handle_store_heartbeat`.
         let pending = match plan.force_leader {
             Some(order) => {
                 for region in &order.enter_force_leaders {
@@ -137,8 +143,9 @@ impl Store {
         ctx: &mut Context,
         out: &mut Outbox,
     ) {
-        // PD made the region because no report had these keys. A peer that has them by now, by a
-        // snapshot or split, has the data. TiKV: `fsm/store.rs:on_unsafe_recovery_create_peer`.
+        // PD has planned the empty region because no store reported these keys. If a peer here has
+        // got them since, by a snapshot or a split, their data exists, and the creation is skipped.
+        // TiKV: `fsm/store.rs:on_unsafe_recovery_create_peer`.
         let overlapping = self.peers().any(|peer| {
             peer.is_initialized()
                 && (peer.region_id() == region.id || peer.region().overlaps(region))
@@ -162,6 +169,7 @@ impl Store {
     /// TiKV: `unsafe_recovery.rs:start_unsafe_recovery_report`.
     pub(super) fn advance_plan(&mut self, ctx: &mut Context) {
         while let Some(execution) = &mut self.plan {
+            // Stop waiting for the peers that have finished the phase, or were destroyed.
             let phase = execution.phase;
             let peers = &self.peers;
             execution.pending.retain(|region| {
@@ -173,13 +181,14 @@ impl Store {
             if !execution.pending.is_empty() {
                 return;
             }
+            // A plan that has timed out ends without a report.
             if execution.aborted {
                 self.plan = None;
                 return;
             }
 
-            // Each phase ends when the last peer is done. A report is due only when everything
-            // committed is applied, so that PD compares what the peers really have.
+            // Before the store reports, its peers apply all committed entries, so that PD compares
+            // their final state.
             match phase {
                 PlanPhase::EnterForceLeader | PlanPhase::Execute => {
                     // Force leaders that were just entered stay for the plan that follows.
@@ -213,7 +222,8 @@ impl Store {
         let Some(execution) = self.plan.take() else { return };
         let mut out = Outbox::default();
         for peer in self.peers.values_mut() {
-            // A demotion that failed waits for the next try, and the force leader with it.
+            // A peer whose demotion has failed keeps that state, and stays force leader, so that
+            // PD's next plan can try again.
             let failed = matches!(peer.recovery_task, Some(RecoveryTask::Failed));
             if !failed {
                 peer.recovery_task = None;
@@ -282,7 +292,8 @@ impl PeerFsm {
 
     /// Makes the plan wait until this peer has applied every entry that is or will be committed.
     fn start_wait_apply(&mut self) {
-        // What has been proposed to a force leader will be committed.
+        // A force leader will commit its whole log. Any other peer can only count on the entries
+        // that are committed already.
         let target = match self.force_leader {
             Some(_) => self.last_index(),
             None => self.commit_index(),
@@ -321,42 +332,12 @@ impl PeerFsm {
         self.handle_ready(ctx, out);
     }
 
-    /// Proposes all demotions as one change, as raft-rs takes the next only when that is applied.
-    /// TiKV: `unsafe_recovery.rs:demote_failed_voters_request`.
+    /// Proposes the demotion of the `failed` members as a single change of members, because raft-rs
+    /// allows only one pending change. TiKV: `unsafe_recovery.rs:demote_failed_voters_request`.
     fn propose_demotion(&mut self, failed: &[Peer], cause: Option<EventId>, ctx: &mut Context) {
         let (region, store) = (self.region_id(), self.store());
         let plan_event = cause.or(ctx.events.latest(EventSubject::Recovery));
-
-        let mut changes = Vec::new();
-        // Use each member's role on this peer, which may be newer than what PD has seen.
-        let members = self.region().clone();
-        let is_failed = |member: &Peer| failed.iter().any(|peer| peer.id == member.id);
-        for member in members.peers.iter().copied().filter(is_failed) {
-            match member.role {
-                PeerRole::Voter => {
-                    changes
-                        .push(PeerChange::AddLearner(Peer { role: PeerRole::Learner, ..member }));
-                }
-                PeerRole::Learner if ctx.behaviors.is(LearnersOnDemotion::Remove) => {
-                    changes.push(PeerChange::Remove(member));
-                }
-                // Up to 8.5.4 TiKV passes over a learner on a failed store. It stays a member for
-                // ever, and its TiFlash replica is never replaced: tikv#18440.
-                PeerRole::Learner => {
-                    let lost = ctx.events.latest(EventSubject::Process(member.store));
-                    let causes = plan_event.into_iter().chain(lost);
-                    ctx.emit(EventKind::LearnerSkipped { region, peer: member }, causes);
-                }
-                // These roles exist only in a joint state, which `demote` has ended before.
-                PeerRole::IncomingVoter | PeerRole::DemotingVoter => {}
-            }
-        }
-
-        // A learner can be force leader, where no voter is left. The region needs a voter to go on.
-        let this_peer = self.as_member();
-        if this_peer.role == PeerRole::Learner {
-            changes.push(PeerChange::AddVoter(Peer { role: PeerRole::Voter, ..this_peer }));
-        }
+        let changes = self.demotion_changes(failed, plan_event, ctx);
         if changes.is_empty() {
             return;
         }
@@ -373,6 +354,48 @@ impl PeerFsm {
         }
     }
 
+    /// The changes of members after which the region no longer depends on the `failed` ones. Emits
+    /// an event, caused by `plan_event`, for each failed learner that this release leaves in place.
+    fn demotion_changes(
+        &self,
+        failed: &[Peer],
+        plan_event: Option<EventId>,
+        ctx: &mut Context,
+    ) -> Vec<PeerChange> {
+        let region = self.region_id();
+        let mut changes = Vec::new();
+        // Use each member's role on this peer, which may be newer than what PD has seen.
+        let is_failed = |member: &Peer| failed.iter().any(|peer| peer.id == member.id);
+        for member in self.region().peers.iter().copied().filter(is_failed) {
+            match member.role {
+                PeerRole::Voter => {
+                    let learner = Peer { role: PeerRole::Learner, ..member };
+                    changes.push(PeerChange::AddLearner(learner));
+                }
+                PeerRole::Learner if ctx.behaviors.is(LearnersOnDemotion::Remove) => {
+                    changes.push(PeerChange::Remove(member));
+                }
+                // Up to 8.5.4 TiKV passes over a learner on a failed store. It stays a member for
+                // ever, and its TiFlash replica is never replaced: tikv#18440.
+                PeerRole::Learner => {
+                    let lost = ctx.events.latest(EventSubject::Process(member.store));
+                    let causes = plan_event.into_iter().chain(lost);
+                    ctx.emit(EventKind::LearnerSkipped { region, peer: member }, causes);
+                }
+                // These roles exist only in a joint state, which `demote` has ended before.
+                PeerRole::IncomingVoter | PeerRole::DemotingVoter => {}
+            }
+        }
+
+        // If no voter has survived, the force leader is a learner. It promotes itself, because the
+        // region needs a voter.
+        let this_peer = self.as_member();
+        if this_peer.role == PeerRole::Learner {
+            changes.push(PeerChange::AddVoter(Peer { role: PeerRole::Voter, ..this_peer }));
+        }
+        changes
+    }
+
     /// Takes the next step of a demotion, once the conf change in flight is applied.
     /// TiKV: `fsm/peer.rs:check_unsafe_recovery_state`.
     pub(super) fn advance_demotion(&mut self, ctx: &mut Context, out: &mut Outbox) {
@@ -383,9 +406,8 @@ impl PeerFsm {
             return;
         }
 
-        // Either an older joint state has ended, and the demotion can be proposed, or the demotion
-        // itself has left a joint state that is to be ended.
         if *after_exit {
+            // The applied change has left an older joint state, so the demotion itself comes next.
             let failed = failed.clone();
             self.recovery_task = match ctx.behaviors.read() {
                 // Some releases never clear the task: unless a demotion follows, the plan hangs.
@@ -396,6 +418,8 @@ impl PeerFsm {
                 self.propose_demotion(&failed, None, ctx);
             }
         } else {
+            // The applied change was the demotion. If it has entered a joint state, leave that with
+            // an empty change.
             self.recovery_task = None;
             // A peer that is no longer force leader leaves the joint state to PD.
             if self.region().in_joint_state() && self.is_force_leader() {
@@ -411,7 +435,8 @@ impl PeerFsm {
         let log = self.node.store();
         let applied = self.applied_index();
         let last_index = log.last_entry_index();
-        // Here a peer applies what it has on disk; since 8.1 a TiKV may be ahead of its disk.
+        // The simulation applies only entries that are on disk, although TiKV since 8.1 may apply
+        // them earlier.
         assert!(applied <= last_index, "{applied} is applied, the log ends at {last_index}");
         PeerReport {
             region: self.region().clone(),

@@ -82,6 +82,7 @@ impl PeerFsm {
         if status.is_none() && self.replication.status.is_none() {
             return;
         }
+        // With group commit, an entry commits only once each data centre has it.
         let uses_group_commit = match status.as_ref().map(|status| status.state) {
             Some(DrState::Sync | DrState::AsyncWait) => true,
             Some(DrState::Async | DrState::SyncRecover) | None => false,
@@ -95,6 +96,8 @@ impl PeerFsm {
     /// resets the groups, and after a change of members.
     pub(super) fn assign_commit_groups(&mut self, ctx: &mut Context) {
         let Some(status) = &self.replication.status else { return };
+
+        // Each distinct value of the label is a data centre, and its position gives the group id.
         let data_centre =
             |labels: &SortedMap<String, String>| labels.get(&status.label_key).cloned();
         let data_centres: SortedSet<String> = ctx.labels.values().filter_map(data_centre).collect();

@@ -1,5 +1,7 @@
 //! Serving clients: what a peer checks before a request, and when it answers.
 //! TiKV: `fsm/peer.rs:pre_propose_raft_command`, `peer.rs:{propose_normal, read_index}`.
+//!
+//! A *force leader* is a peer that PD's unsafe recovery has made leader without a quorum.
 
 use std::collections::VecDeque;
 
@@ -94,7 +96,8 @@ impl PeerFsm {
 
         match kind {
             RequestKind::Write if !self.admit_write(ctx, out) => Err(RequestError::DiskFull),
-            // The target takes the source over as PrepareMerge has left it, so nothing may follow.
+            // The source of a merge is frozen once it has applied PrepareMerge: its target takes
+            // over the data as of that entry, and would miss a later write.
             // TiKV: `peer.rs:propose_normal`.
             RequestKind::Write if self.merge_state().is_some() => Err(RequestError::Merging),
             // A pending split or merge is about to make the client's version stale.

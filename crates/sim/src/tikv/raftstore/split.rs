@@ -4,6 +4,8 @@
 //! The leader asks PD for ids, and proposes. Every peer that applies the split creates the new
 //! regions' peers on its own store. On the old leader's store these campaign at once, so that
 //! leaders stay where they were.
+//!
+//! A `cause` is the earlier event that a new event names as its reason.
 
 use std::sync::Arc;
 
@@ -13,7 +15,7 @@ use super::proposal::{Proposal, Split};
 use super::ranges::{can_split_at, split};
 use super::rows::Rows;
 use super::storage::PeerStorage;
-use crate::base::ids::EventId;
+use crate::base::ids::{EventId, PeerId, RegionId};
 use crate::base::region::{Key, PeerRole, Region};
 use crate::proto::event::EventKind;
 use crate::proto::message::{AskSplit, SplitId};
@@ -112,19 +114,17 @@ impl PeerFsm {
         if entry.epoch != self.region().epoch {
             return;
         }
-        // The old region keeps its id and the last part of its range, the new ones take the parts
-        // before (`right_derive_when_split`). No data moves: each store splits its own peer.
-        // `remove-fail-stores` changes the members but not the epoch, so the number of peer IDs can
-        // be wrong here. This peer then skips the split. TiKV: `validate_batch_split`.
-        let Some((derived, new)) = split(self.region(), entry) else { return };
-        let new: Vec<Arc<Region>> = new.into_iter().map(Arc::new).collect();
 
-        // Size and rows are shared evenly. `derived`, the remainder of this region, comes last.
-        self.size_mib = (self.size_mib / (new.len() as u64 + 1)).max(1);
-        let rows = std::mem::take(&mut self.node.mut_store().rows);
-        let parts = new.iter().map(|part| &**part).chain([&derived]);
-        let mut rows = rows.split_among(&parts.collect::<Vec<&Region>>());
-        self.node.mut_store().rows = rows.pop().expect("what is left of the region is a part");
+        // The old region keeps its id and the last part of its range; TiKV calls it the derived
+        // region. The new ones take the parts before. No data moves: each store splits its own
+        // peer.
+        let Some((derived, new)) = split(self.region(), entry) else {
+            // The entry has the wrong number of peer ids. That happens after `remove-fail-stores`,
+            // which changes a peer's members but not its epoch. TiKV: `validate_batch_split`.
+            return;
+        };
+        let new: Vec<Arc<Region>> = new.into_iter().map(Arc::new).collect();
+        let rows = self.share_data(&new, &derived);
 
         let derived = self.change_range(derived, ctx);
         for part in &new {
@@ -145,6 +145,17 @@ impl PeerFsm {
             self.heartbeat_pd(ctx, out);
         }
         out.splits.push(SplitOff { new, leads, size_mib, rows, cause });
+    }
+
+    /// Shares this peer's size and rows evenly among the parts of a split. The peer keeps the share
+    /// of `derived`. Returns the rows of each `new` region.
+    fn share_data(&mut self, new: &[Arc<Region>], derived: &Region) -> Vec<Rows> {
+        let parts: Vec<&Region> = new.iter().map(|part| &**part).chain([derived]).collect();
+        self.size_mib = (self.size_mib / parts.len() as u64).max(1);
+        let rows = std::mem::take(&mut self.node.mut_store().rows);
+        let mut shares = rows.split_among(&parts);
+        self.node.mut_store().rows = shares.pop().expect("what is left of the region is a part");
+        shares
     }
 }
 
@@ -169,36 +180,51 @@ impl Store {
     pub(super) fn create_split_off(&mut self, split: SplitOff, ctx: &mut Context) {
         for (region, rows) in split.new.into_iter().zip(split.rows) {
             let Some(local_peer) = region.peer_on(self.id()) else { continue };
-            // The split is outdated for a region whose peer here already has data or another id,
-            // or was destroyed.
-            let existing = self.peer(region.id);
-            let is_superseded =
-                existing.is_some_and(|peer| peer.is_initialized() || peer.id() != local_peer.id);
-            if is_superseded || self.tombstones.contains_key(&region.id) {
+            if self.is_split_superseded(region.id, local_peer.id) {
                 continue;
             }
 
             let mut storage = PeerStorage::bootstrapped(region.clone());
             storage.rows = rows;
-            // A candidate's message may have created the peer before the split. Keep its vote.
-            let early = self.peers.remove(&region.id).map(|peer| peer.into_storage().hard_state);
-            let early = early.or_else(|| self.hard_states.remove(&region.id));
-            if let Some(early) = early
-                && early.term > storage.hard_state.term
-            {
-                storage.hard_state.term = early.term;
-                storage.hard_state.vote = early.vote;
-            }
-
+            self.inherit_earlier_vote(&mut storage);
             self.start_peer(storage, local_peer.id, split.size_mib, split.cause, ctx);
-            // Campaigning on the old leader's store keeps the leadership there. Elsewhere that
-            // candidate's vote request may have arrived already.
+
+            // The new peer on the old leader's store campaigns at once, which keeps the leadership
+            // on that store. On the other stores, its vote request may already be waiting.
             let is_alone = region.peers.len() == 1;
             if (split.leads || is_alone) && local_peer.role != PeerRole::Learner {
                 self.with_peer(region.id, ctx, PeerFsm::campaign);
             } else {
                 self.deliver_early_votes(&region, ctx);
             }
+        }
+    }
+
+    /// Whether it is too late for a split to create `peer` of the new `region` here. A store that
+    /// applies the split late may already have got that peer by a snapshot, or have replaced or
+    /// destroyed it.
+    fn is_split_superseded(&self, region: RegionId, peer: PeerId) -> bool {
+        let has_newer_peer = self
+            .peer(region)
+            .is_some_and(|existing| existing.is_initialized() || existing.id() != peer);
+        has_newer_peer || self.tombstones.contains_key(&region)
+    }
+
+    /// Removes the empty peer that a message may have created for a region before its split was
+    /// applied here. That peer may have voted, so its term and vote are copied into `storage`.
+    /// Otherwise the new peer could vote a second time in the same term.
+    fn inherit_earlier_vote(&mut self, storage: &mut PeerStorage) {
+        let region = storage.region.id;
+        let earlier = match self.peers.remove(&region) {
+            Some(empty_peer) => Some(empty_peer.into_storage().hard_state),
+            // After a restart, only the hard state of such a peer is left.
+            None => self.hard_states.remove(&region),
+        };
+        if let Some(earlier) = earlier
+            && earlier.term > storage.hard_state.term
+        {
+            storage.hard_state.term = earlier.term;
+            storage.hard_state.vote = earlier.vote;
         }
     }
 

@@ -49,7 +49,8 @@ fn blocked_repair(
     let newest = cluster.newest_region(region)?;
     let (peer, reason) = cluster.pd().blocked(region)?;
 
-    // A store that has started since PD's report may be able to take the replica.
+    // PD's reason may be outdated: a store that has started since PD reported the blocked repair,
+    // and has no peer of the Region, may be able to take the replica.
     let blocked_at = counts.blocked_at.get(&region);
     let has_new_store = counts.started_at.iter().any(|(store, started_at)| {
         Some(started_at) > blocked_at

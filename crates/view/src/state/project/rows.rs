@@ -187,6 +187,7 @@ impl RowCache {
             self.sorted = None;
         }
 
+        // Collect the current state of all Regions, and the other inputs of their rows.
         let surveys = survey_regions(cluster);
         let lacking_tiflash =
             cluster.tidb().tables().flat_map(|table| table.missing_regions.iter().copied());
@@ -208,6 +209,7 @@ impl RowCache {
             has_changed |= self.refresh_row(*region, survey, &builder);
         }
 
+        // Sorting is needed only if a row was added, rebuilt or dropped.
         let sorted = match &self.sorted {
             Some(sorted) if !has_changed => sorted.clone(),
             Some(_) | None => self.sort_rows(),
@@ -243,13 +245,12 @@ impl RowCache {
     fn sort_rows(&mut self) -> Rc<[Rc<RegionRow>]> {
         let mut order: Vec<&mut CachedRow> = self.rows.values_mut().collect();
         order.stable_sort_by(|a, b| {
-            (a.row.table_index, &a.start, a.row.region).cmp(&(
-                b.row.table_index,
-                &b.start,
-                b.row.region,
-            ))
+            let key_a = (a.row.table_index, &a.start, a.row.region);
+            let key_b = (b.row.table_index, &b.start, b.row.region);
+            key_a.cmp(&key_b)
         });
 
+        // Number the rows from 0 within each table.
         let mut previous: Option<Rc<RegionRow>> = None;
         for cached in &mut order {
             let index_in_table = match previous {
@@ -265,6 +266,7 @@ impl RowCache {
             previous = Some(cached.row.clone());
         }
 
+        // If the list is the same as before, share it with the previous view.
         let rows: Vec<Rc<RegionRow>> = order.into_iter().map(|cached| cached.row.clone()).collect();
         match &self.sorted {
             Some(old) if are_same_rows(old, &rows) => old.clone(),
@@ -284,7 +286,7 @@ fn shared_inputs(
     stores: &Rc<[StoreView]>,
 ) -> SharedInputs {
     let mut table_names = SortedMap::new();
-    // Not `collect`, which would add a sort to the wasm download.
+    // Fill the map with `extend`. `collect` would add a sorting routine to the wasm download.
     let tables = tables.iter().enumerate();
     table_names.extend(tables.map(|(index, table)| (table.id, (index, table.name.clone()))));
     let is_startup_over = startup::is_startup_over(cluster);
@@ -362,7 +364,8 @@ impl<'a> RegionSurvey<'a> {
         }
         self.merging_into = self.merging_into.or(peer.merging_into());
 
-        // The digest covers everything about the peer that its row shows.
+        // Add everything about the peer that its row shows to the digest. The four booleans are
+        // packed into the bits of one number, and 0 stands for a value that the row does not show.
         let flags = u64::from(is_leader)
             | u64::from(is_leader && peer.is_splitting()) << 1
             | u64::from(peer.force_leader().is_some()) << 2
@@ -400,7 +403,7 @@ impl RowBuilder<'_> {
             add_to_digest(&mut digest, [u64::MAX]);
             add_to_digest(&mut digest, info.pending_peers.iter().map(|peer| peer.id.0));
         }
-        // The lowest bit keeps it from being `INVALID_DIGEST`.
+        // Set the lowest bit, so that the result is never 0, which is `INVALID_DIGEST`.
         digest | 1
     }
 
@@ -455,7 +458,8 @@ impl RowBuilder<'_> {
         let in_pd = info.and_then(|info| peer_in_pd(info, store.id(), self.is_startup_over));
         let disk = peer_on_disk(store, newest.id);
 
-        // A member has its role in the Region. A non-member has one only by what is on the disk.
+        // A member's role comes from the Region's configuration. A store without a member may
+        // still have a left-over peer (a stray) or its tombstone on the disk.
         let local_leader = survey.leader.filter(|peer| peer.store() == store.id());
         let role = match (member, disk) {
             (Some(peer), _) => match local_leader {

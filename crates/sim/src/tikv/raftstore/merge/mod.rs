@@ -114,14 +114,14 @@ impl PeerFsm {
     fn min_index(&self) -> Option<u64> {
         let (matched, committed) = self.min_progress()?;
         let last = self.last_index();
-        // The CommitMerge carries every entry that a member may lack, so a member must not lack
-        // many. Index 0 means that the leader has yet to learn a member's progress.
+        // The CommitMerge has to carry every entry that a member may lack, so the merge waits until
+        // that is only a few. Index 0 means that the leader has yet to learn a member's progress.
         if matched == 0 || committed == 0 || matched + MAX_LOG_GAP < last {
             return None;
         }
 
-        // A change of members or range that some member has not applied could make its source
-        // differ from the others'.
+        // The merge also waits until every member has committed all admin commands. Otherwise the
+        // source could have different members or ranges on different stores when it is merged.
         let mut lacked = self.node.store().entries_from(committed + 1);
         let lacks_only_data = lacked.all(|entry| {
             entry.get_entry_type() == EntryType::EntryNormal && Proposal::is_data(&entry.data)
@@ -165,8 +165,8 @@ impl PeerFsm {
         // Invalidates any change of membership that was proposed before.
         region.epoch.conf_ver += 1;
 
-        // The target's leader offers the log from `min_index` up to here to every peer of the
-        // source.
+        // Persist the merge. The CommitMerge will carry the source's log from `min_index` up to
+        // this entry, for the source's peers that lag behind.
         let commit = self.applied_index();
         let target = entry.target.id;
         let PrepareMerge { min_index, target: expected, epoch: _ } = entry;
@@ -180,6 +180,8 @@ impl PeerFsm {
             ctx.emit(EventKind::MergePrepared { region, target, store }, cause);
             self.wake(ctx);
         }
+
+        // Every peer checks the target on its own store: now, and then periodically.
         self.arm_merge_check(ctx);
         out.merge_checks.push(self.region_id());
     }
@@ -213,28 +215,37 @@ impl PeerFsm {
     /// leader proposes RollbackMerge once a quorum has asked.
     fn want_rollback(&mut self, ctx: &mut Context, out: &mut Outbox) {
         let Some(commit) = self.merge_state().map(|state| state.commit) else { return };
-        // One peer may see a newer target than the others do. Only when a quorum does can no
-        // CommitMerge have been committed for the old one. TiKV: `fsm/peer.rs:{on_check_merge,
-        // rollback_merge}`.
         if self.is_leader() {
-            let own_id = self.id();
-            self.merging.want_rollback.insert(own_id);
-            let forced = self.force_leader.is_some();
-            // A force leader has no quorum to ask. Only some releases let it roll back alone.
-            let may_propose = ctx.behaviors.decide(|proposals| match proposals {
-                ForcedProposals::MembershipOnly => !forced && self.quorum_wants_rollback(),
-                ForcedProposals::RollbackMergeToo => forced || self.quorum_wants_rollback(),
-            });
-            if may_propose && !self.awaits_new_epoch() {
-                let epoch = self.region().epoch;
-                let entry = Proposal::RollbackMerge(RollbackMerge { epoch, commit });
-                self.propose_entry(&entry, None, ctx);
-                self.handle_ready(ctx, out);
-            }
-        } else if self.as_member().role != PeerRole::Learner
+            return self.propose_rollback_if_agreed(commit, ctx, out);
+        }
+        // A learner's request would not count towards the quorum.
+        if self.as_member().role != PeerRole::Learner
             && let Some(leader) = self.leader_id().and_then(|leader| self.find_peer(leader))
         {
             self.send(leader, MessageBody::WantRollback(commit), out);
+        }
+    }
+
+    /// Counts the leader's own request to roll back the merge that was prepared at index `commit`,
+    /// and proposes the rollback once a quorum wants it.
+    ///
+    /// One peer's view is not enough: the target on its store may have changed because the merge
+    /// was in fact committed. TiKV: `fsm/peer.rs:{on_check_merge, rollback_merge}`.
+    fn propose_rollback_if_agreed(&mut self, commit: u64, ctx: &mut Context, out: &mut Outbox) {
+        let own_id = self.id();
+        self.merging.want_rollback.insert(own_id);
+
+        // A force leader has no quorum to ask. Only some releases let it roll back alone.
+        let forced = self.force_leader.is_some();
+        let may_propose = ctx.behaviors.decide(|proposals| match proposals {
+            ForcedProposals::MembershipOnly => !forced && self.quorum_wants_rollback(),
+            ForcedProposals::RollbackMergeToo => forced || self.quorum_wants_rollback(),
+        });
+        if may_propose && !self.awaits_new_epoch() {
+            let epoch = self.region().epoch;
+            let entry = Proposal::RollbackMerge(RollbackMerge { epoch, commit });
+            self.propose_entry(&entry, None, ctx);
+            self.handle_ready(ctx, out);
         }
     }
 
@@ -272,6 +283,8 @@ impl PeerFsm {
         let id = region.id;
         let region = self.change_range(region, ctx);
 
+        // Only the leader announces the rollback, and reports it to PD. Its causes are the last
+        // changes of both regions.
         if self.is_leader() {
             let target_change =
                 target.and_then(|target| ctx.events.latest(EventSubject::Members(target)));
@@ -312,11 +325,13 @@ impl super::Store {
         let Some(peer) = self.peer(source) else { return };
         let Some(state) = peer.merge_state().cloned() else { return };
         let target = self.peer(state.target.id);
+        // The target is already applying the CommitMerge, and only waits for this source.
         if target.is_some_and(|target| target.awaits_source(source)) {
             return self.catch_up_source(state.target.id, ctx);
         }
 
-        // Without an offer to make, the source asks for a rollback.
+        // Offer the CommitMerge to an unchanged target, and wait for one that lags behind. If the
+        // target has changed, or no offer can be made, the source asks for a rollback.
         let offer = match self.merge_target_state(&state.target) {
             MergeTargetState::AsExpected => peer.commit_merge_to_offer(),
             MergeTargetState::Behind => return,
@@ -334,7 +349,8 @@ impl super::Store {
     /// TiKV: `fsm/peer.rs:validate_merge_peer`.
     fn merge_target_state(&self, expected: &Region) -> MergeTargetState {
         let Some(local_epoch) = self.peer(expected.id).map(|peer| peer.region().epoch) else {
-            // The target's peer was destroyed, or has yet to be created.
+            // The target has no peer here. It was destroyed if a tombstone has a later epoch, or
+            // the expected peer's id. Otherwise it has yet to be created.
             let tombstone = self.tombstones.get(&expected.id);
             let expected_id = expected.peer_on(self.id()).map(|peer| peer.id);
             let is_gone = tombstone.is_some_and(|tombstone| {

@@ -1,5 +1,9 @@
 //! The target's side of a merge: proposing and applying CommitMerge, and destroying the source's
 //! peer, also when the merged target arrives as a snapshot.
+//!
+//! A merge joins a region, the *source*, to its neighbour, the *target*. The source first freezes
+//! with a PrepareMerge entry in its own log. The target then commits a CommitMerge entry, and on
+//! each store its peer absorbs the source's peer.
 
 use std::sync::Arc;
 
@@ -81,6 +85,7 @@ impl PeerFsm {
     fn catch_up(&mut self, merge: &CommitMerge, ctx: &mut Context, out: &mut Outbox) {
         let committed = self.commit_index();
         let last = self.last_index();
+        // The PrepareMerge is already committed here, and only has to be applied.
         if merge.commit <= committed {
             return;
         }
@@ -90,22 +95,13 @@ impl PeerFsm {
         let previous = entries.first().map_or(merge.commit, |first| first.index - 1);
 
         if previous > last {
-            // The log has a gap that nothing can fill: raft-rs panics.
-            let unstable = &self.node.raft.raft_log.unstable;
-            let from = unstable.offset;
-            let to = from + unstable.entries.len() as u64;
-            let error = match entries.first() {
-                Some(first) => {
-                    format!("unstable.slice[{from}, {}] out of bound[{from}, {to}]", first.index)
-                }
-                None => format!("to_commit {previous} is out of range [last_index {last}]"),
-            };
-            return self.panic(&error, ctx);
+            return self.panic(&self.log_gap_error(&entries, previous), ctx);
         }
 
         self.with_raft(ctx, |node| {
             let raft = &mut node.raft;
-            // The log may hold no entry of a later term than the peer's own.
+            // A log must not hold an entry of a later term than the peer's own, so adopt that term
+            // first.
             if let Some(newest) = entries.last()
                 && newest.term > raft.term
             {
@@ -119,6 +115,19 @@ impl PeerFsm {
             }
         });
         self.handle_ready(ctx, out);
+    }
+
+    /// The error with which raft-rs panics if a CommitMerge's `entries`, which follow the index
+    /// `previous`, would leave a gap after the end of this peer's log.
+    fn log_gap_error(&self, entries: &[Entry], previous: u64) -> String {
+        let Some(first) = entries.first() else {
+            let last = self.last_index();
+            return format!("to_commit {previous} is out of range [last_index {last}]");
+        };
+        let unstable = &self.node.raft.raft_log.unstable;
+        let from = unstable.offset;
+        let to = from + unstable.entries.len() as u64;
+        format!("unstable.slice[{from}, {}] out of bound[{from}, {to}]", first.index)
     }
 
     /// The source's peer here is ready: goes on applying, beginning with the CommitMerge.
@@ -188,10 +197,11 @@ impl Store {
         let (source, commit) = (merge.source.id, merge.commit);
         let Some(peer) = self.peer(source) else { return };
 
-        // The source's peer here lacks entries. Its leader may be gone with the merge already, so
-        // it takes them from the target's entry.
-        if peer.merge_state().is_none_or(|state| state.commit != commit) {
-            // When it has applied its PrepareMerge, it looks at the target, and comes back here.
+        // If the source's peer has not applied this PrepareMerge yet, it takes the missing entries
+        // from the CommitMerge, because its own leader may already be merged away. Applying them
+        // triggers a merge check, which calls this function again.
+        let is_prepared = peer.merge_state().is_some_and(|state| state.commit == commit);
+        if !is_prepared {
             return self.with_peer(source, ctx, |peer, ctx, out| peer.catch_up(&merge, ctx, out));
         }
 
@@ -199,14 +209,7 @@ impl Store {
         if **peer.region() != merge.source {
             let (store, region) = (self.id(), source);
             let cause = ctx.events.latest(EventSubject::Members(source));
-            let describe = |region: &Region| {
-                let (id, epoch) = (region.id, region.epoch);
-                let (conf_ver, version) = (epoch.conf_ver, epoch.version);
-                format!("id: {id} region_epoch {{ conf_ver: {conf_ver} version: {version} }}")
-            };
-            // TiKV: `fsm/apply.rs:exec_commit_merge`. It prints the keys and the peers as well.
-            let (expected, existing) = (describe(&merge.source), describe(peer.region()));
-            let message = format!("source_region {expected} not match exist region {existing}");
+            let message = source_mismatch_error(&merge.source, peer.region());
             ctx.emit(EventKind::StorePanicked { store, region, message }, cause);
             return ctx.panicked.push(store);
         }
@@ -284,6 +287,7 @@ impl Store {
         }
         self.merge_targets.insert(source, target.clone());
 
+        // `target` is the region before the merge, so a later epoch here is past the merge.
         let target_peer = self.peer(target.id).filter(|peer| peer.is_initialized());
         let tombstone = self.tombstones.get(&target.id).map(|tombstone| &tombstone.region);
         let known = target_peer.map(PeerFsm::region).or(tombstone);
@@ -332,4 +336,16 @@ impl Store {
             }
         }
     }
+}
+
+/// TiKV's panic message for a merge source that differs from the one in the CommitMerge. TiKV
+/// prints the keys and the peers as well: `fsm/apply.rs:exec_commit_merge`.
+fn source_mismatch_error(expected: &Region, existing: &Region) -> String {
+    let describe = |region: &Region| {
+        let id = region.id;
+        let conf_ver = region.epoch.conf_ver;
+        let version = region.epoch.version;
+        format!("id: {id} region_epoch {{ conf_ver: {conf_ver} version: {version} }}")
+    };
+    format!("source_region {} not match exist region {}", describe(expected), describe(existing))
 }
