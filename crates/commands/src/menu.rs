@@ -1,5 +1,5 @@
 //! The context menus of the cluster's parts. Each family of commands has a table of
-//! [`MenuItemSpec`]s. [`actions`] turns them into the items for one store, Region or table, which a
+//! `MenuItemSpec`s. [`actions`] turns them into the items for one store, Region or table, which a
 //! [`MenuContext`] describes.
 
 use std::ops::Range;

@@ -9,7 +9,7 @@
 //! holds labels. Each module here draws one such part with a `Pen` (`pen.rs`), so start there.
 //! Lengths are multiples of `em`, the size of ordinary text.
 //!
-//! A drawing has no event handlers. Its controls name their [`Target`](view::picture::Target) in
+//! A drawing has no event handlers. Its controls name their [`view::picture::ClickTarget`] in
 //! `data-target`, and the page around them listens.
 
 mod application;

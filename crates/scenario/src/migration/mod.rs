@@ -3,7 +3,7 @@
 //!
 //! Each converter produces text, so the current parser does all validation: `packed_link` and
 //! `storage` produce run files of that commit, and `file` updates the keywords of such a file.
-//! Start reading at [`parse_with_migration`]. The tables in these modules describe data that users
+//! Start reading at `parse_with_migration`. The tables in these modules describe data that users
 //! still hold, and must never change.
 
 mod file;
