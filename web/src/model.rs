@@ -349,7 +349,7 @@ pub(crate) enum Effect {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Update {
     pub(crate) redraw: bool,
-    /// What the browser has to do, in order.
+    /// The effects that the browser has to carry out, in order.
     pub(crate) effects: Vec<Effect>,
 }
 

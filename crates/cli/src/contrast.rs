@@ -58,7 +58,7 @@ struct DivergenceReport {
     at_ms: u64,
     /// The event that happened in one cluster and not, or differently, in the other.
     event: String,
-    /// What differs: `recovery`, `resolve`, `membership`, …
+    /// The topic of the difference: `recovery`, `resolve`, `membership`, …
     topic: &'static str,
     /// The event in each cluster; `None` if nothing happened there.
     a: Option<String>,

@@ -1,4 +1,4 @@
-//! What a comparison or a search needs from the program or web worker that runs it: threads, a
+//! The services a comparison or search needs from the program or web worker running it: threads, a
 //! signal to stop, and a way to show progress.
 
 use text::{Lang, rough_duration, text};

@@ -147,7 +147,7 @@ fn next_relevant_event<'a>(
 struct LookupResult {
     store: StoreId,
     target: StoreId,
-    /// What the store decided after a failed lookup; `None` if it got an address.
+    /// The store's verdict after a failed lookup; `None` if it got an address.
     failure: Option<ResolveVerdict>,
     /// Whether a retry failed. This tells a store that asks again from one that gives up silently.
     is_failed_retry: bool,

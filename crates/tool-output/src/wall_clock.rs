@@ -17,12 +17,12 @@ pub struct WallClock {
 }
 
 impl WallClock {
-    /// What the wall clock shows at a simulated moment.
+    /// The wall-clock time at a simulated moment.
     pub fn at(moment: Millis) -> WallClock {
         WallClock::with_skew(moment, 0)
     }
 
-    /// What a wall clock that is ahead by `offset_ms` shows. It never shows a time before 1970.
+    /// The time on a wall clock that is ahead by `offset_ms`. It never shows a time before 1970.
     pub fn with_skew(moment: Millis, offset_ms: i64) -> WallClock {
         let correct = WALL_CLOCK_START_MS + UTC_OFFSET_MS + moment.0;
         let local = correct.saturating_add_signed(offset_ms);

@@ -87,7 +87,7 @@ fn divergence_summary(divergence: &DivergenceText, lang: Lang, send: &Callback<M
     }
 }
 
-/// What happened in one cluster at the moment of divergence, with a *Why?* button.
+/// The event in one cluster at the moment of divergence, with a *Why?* button.
 fn divergence_side(side: &DivergenceSide, lang: Lang, send: &Callback<Msg>) -> Html {
     html! {
         <div class="side-of">

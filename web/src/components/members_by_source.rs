@@ -54,7 +54,7 @@ impl Component for MembersTable {
 /// The text keys of the column headings.
 const SOURCE_KEYS: [&str; 4] = ["belief-leader", "belief-pd", "belief-disk", "belief-store-list"];
 
-/// What each source says about one store. The row is highlighted if the sources disagree.
+/// The row of one store according to each source. It is highlighted if the sources disagree.
 fn store_row(member: &MemberBySource) -> Html {
     html! {
         <tr class={classes!(member.sources_disagree.then_some("bad"))}>

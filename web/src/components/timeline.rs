@@ -62,7 +62,7 @@ pub(crate) fn timeline_slider(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// What happened to a cluster's writes during the time that one bar covers.
+/// The outcome of a cluster's writes during the time that one bar covers.
 #[derive(PartialEq)]
 struct Bar {
     has_succeeded: bool,

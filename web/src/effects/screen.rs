@@ -155,7 +155,7 @@ pub(super) fn enclosing_part(element: &Element) -> Option<(ClickTarget, Element)
     Some((ClickTarget::parse(&part.get_attribute("data-target")?)?, part))
 }
 
-/// What the part that fired `event` stands for, and the part's center.
+/// The click target that the part that fired `event` stands for, and the part's center.
 pub(crate) fn part_at_event(event: &Event) -> Option<(ClickTarget, Point)> {
     let (target, part) = enclosing_part(event.target()?.dyn_ref()?)?;
     Some((target, center_of_part(&part)))

@@ -12,7 +12,7 @@ use super::classroom::lesson::{LessonMsg, LessonStage, LessonState};
 use super::session::Session;
 use super::{BranchMsg, Model, Msg, OverlayMsg, SheetKind};
 
-/// What the visitor is doing. It is derived from the page's state and never stored, because going
+/// The visitor's activity. It is derived from the page's state and never stored, because going
 /// back on the timeline or undoing an action is enough to return from free play to the tour.
 #[derive(Clone, Copy)]
 pub(crate) enum Activity<'a> {

@@ -214,7 +214,7 @@ impl BranchHistory<'_> {
     }
 }
 
-/// What has become of a recorded input.
+/// The result of a recorded input.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum InputResult {
     /// A command that at least one cluster has carried out.

@@ -35,7 +35,7 @@ pub(crate) enum MenuMsg {
     Explain(WhyQuestion),
 }
 
-/// What the rest of the page has to do after a menu's message. The last four close the menu.
+/// The request to the rest of the page after a menu's message. The last four close the menu.
 pub(super) enum MenuRequest {
     /// The message has changed nothing.
     Ignore,

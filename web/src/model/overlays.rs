@@ -51,7 +51,7 @@ pub(crate) struct Overlays {
     pub(crate) recent: Vec<String>,
 }
 
-/// What the menus and the palette need to know about the rest of the page.
+/// The context that the menus and the palette need from the rest of the page.
 pub(super) struct OverlayContext {
     /// The views of all clusters at the shown moment.
     pub(super) frame: Rc<Frame>,

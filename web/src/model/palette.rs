@@ -50,7 +50,7 @@ pub(crate) enum PaletteMsg {
     Complete,
 }
 
-/// What the rest of the page has to do after the palette's message.
+/// The request to the rest of the page after the palette's message.
 pub(super) enum PaletteRequest {
     /// The message has changed nothing.
     Ignore,
@@ -63,7 +63,7 @@ pub(super) enum PaletteRequest {
     ChoseMsg(Msg),
 }
 
-/// What the palette needs to know about the rest of the page.
+/// The context that the palette needs from the rest of the page.
 pub(super) struct PaletteContext<'a> {
     pub(super) page: OverlayContext,
     /// The Region that the inspectors show.
@@ -97,7 +97,7 @@ pub(crate) struct PaletteForm {
 /// One row of the palette.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct PaletteEntry {
-    /// What the entry belongs to, such as a store or the timeline.
+    /// The entry's group, such as a store or the timeline.
     pub(crate) group: String,
     pub(crate) label: String,
     /// The command line of an action, or the ID of an incident. Otherwise empty.
@@ -110,7 +110,7 @@ pub(crate) struct PaletteEntry {
     action: PaletteAction,
 }
 
-/// What choosing an entry does.
+/// The action that choosing an entry triggers.
 #[derive(Clone, Debug, PartialEq)]
 enum PaletteAction {
     /// Performs an action on the cluster.

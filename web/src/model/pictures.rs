@@ -381,7 +381,7 @@ impl Model {
         Drawing::with_still_messages(&picture, self.lang)
     }
 
-    /// What the picture highlights, filters and keeps unfolded.
+    /// The picture's focus: the parts that it highlights, filters and keeps unfolded.
     fn picture_focus(&self) -> PictureFocus {
         let is_lab = self.mode == LayoutMode::Lab;
         let mut focus = PictureFocus::default();

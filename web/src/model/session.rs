@@ -97,7 +97,7 @@ enum RunState {
     Replaying(Replay, AfterReplay),
 }
 
-/// What to do as soon as a replay has ended.
+/// The actions to take as soon as a replay has ended.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct AfterReplay {
     pub(crate) inputs: Vec<RunInput>,

@@ -91,7 +91,7 @@ pub(crate) struct ShareDialog {
     pub(crate) run_notices: Vec<Text>,
 }
 
-/// What the dialog needs from the rest of the page.
+/// The context that the dialog needs from the rest of the page.
 pub(super) struct ShareContext<'a> {
     /// Mutable, because making a link captures the run, and copying it saves all runs.
     pub(super) runs: &'a mut Runs,

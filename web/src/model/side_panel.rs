@@ -70,7 +70,7 @@ pub(crate) struct SidePanel {
     pub(crate) why_answer: Option<Rc<WhyAnswer>>,
     /// The inspector that was open before an entity was selected.
     tab_before_selection: Option<Tab>,
-    /// What the content was built from. The numbers are the clusters' fingerprints.
+    /// The inputs that the content was built from. The numbers are the clusters' fingerprints.
     made_from: Option<(Tab, InspectorFocus, Lang, Vec<u64>)>,
     /// The wall-clock time since the content was built.
     waited_ms: f64,

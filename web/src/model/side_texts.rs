@@ -38,9 +38,9 @@ pub(crate) struct SideTexts {
     logs_key: Option<LogsCacheKey>,
 }
 
-/// What the events were built from: the index of each cluster's newest notable event.
+/// The cache key of the events: the index of each cluster's newest notable event.
 type EventsCacheKey = (Vec<Option<usize>>, Lang);
-/// What the logs were built from: how much each cluster has logged.
+/// The cache key of the logs: how much each cluster has logged.
 type LogsCacheKey = (Vec<usize>, LogFilter, Lang);
 
 /// An event as a sentence, and the indices of the clusters in which it happened.
@@ -69,7 +69,7 @@ pub(crate) struct DivergenceText {
     lang: Lang,
 }
 
-/// What one cluster did at the divergence.
+/// The behavior of one cluster at the divergence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct DivergenceSide {
     pub(crate) cluster: usize,

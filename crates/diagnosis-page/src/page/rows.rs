@@ -59,7 +59,7 @@ pub(super) struct TableGroup {
     pub(super) emptied: usize,
     /// Whether the numbers are totals over all tables, as in the row of all further tables.
     pub(super) is_sum: bool,
-    /// What brings their TiFlash replicas back, for each release; `None` without such replicas.
+    /// The repair of their TiFlash replicas, for each release; `None` without such replicas.
     pub(super) tiflash_repairs: Vec<Option<TiflashRepair>>,
 }
 

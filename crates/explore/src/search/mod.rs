@@ -41,7 +41,7 @@ const MAX_DEMO_REGIONS: usize = 12;
 /// The time before the first try's action. Every Region has elected a leader by then.
 const WARM_UP_MS: u64 = 30 * SECOND;
 
-/// What a search looks for.
+/// The goal of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SearchGoal {
     /// A harm that one of two releases has, and the other does not.

@@ -28,7 +28,7 @@ pub struct Movement {
     after: Drawing,
 }
 
-/// What happens to one item during a movement.
+/// The transition of one item during a movement.
 enum Transition {
     Stays(DrawingItem),
     /// The item before and after.

@@ -242,7 +242,7 @@ impl fmt::Display for ConditionCheck {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Step {
     pub title: Text,
-    /// What happens, and what to look at.
+    /// The step's text, which says what happens and what to look at.
     pub text: Text,
     /// Whether the step is only offered, such as a cure to try, and is not part of the story.
     pub optional: bool,

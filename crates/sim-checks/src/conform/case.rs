@@ -40,10 +40,10 @@ pub struct Case {
     /// The command that starts the recovery.
     #[serde(default)]
     pub command: CaseCommand,
-    /// What each alive store reports first.
+    /// The first reports of each alive store.
     #[serde(default)]
     pub initial_reports: BTreeMap<u64, Vec<CaseReport>>,
-    /// What must follow. Its shape depends on the kind.
+    /// The expected result. Its shape depends on the kind.
     #[serde(default)]
     pub expected: Expected,
     /// A second run, described step by step, in which something fails.
@@ -208,7 +208,7 @@ pub struct Expected {
     stage_sequence_with_injected_failure: Option<Vec<CaseStage>>,
     #[serde(default)]
     plans_by_stage: Vec<StagePlans>,
-    /// What each store reports in the end.
+    /// The final reports of each store.
     #[serde(default)]
     pub final_reports: BTreeMap<u64, Vec<CaseReport>>,
 }

@@ -9,7 +9,7 @@ use sim::release::LearnersOnDemotion;
 use sim::sorted::SortedMap;
 use sim::{RegionId, StoreId};
 
-/// What each alive store would report.
+/// The report that each alive store would send.
 #[derive(Clone, Debug)]
 pub struct FakeStores {
     reports: SortedMap<StoreId, StoreReport>,

@@ -71,7 +71,7 @@ const PORTED: [(&str, &[&str]); 7] = [
     ),
 ];
 
-/// What this model cannot express, and why.
+/// The tests that this model cannot express, and why.
 pub const NOT_EXPRESSED: [(&str, &str); 4] = [
     (
         "test_unsafe_recovery_apply_before_persist",

@@ -10,7 +10,7 @@ pub struct Heading {
     pub level: usize,
     /// Its words, without markup.
     pub text: String,
-    /// What follows the `#` in a link to it.
+    /// The anchor, which follows the `#` in a link to it.
     pub anchor: String,
 }
 

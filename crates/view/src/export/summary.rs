@@ -96,7 +96,7 @@ pub struct BehaviorSummary {
 pub struct RecoverySummary {
     /// PD's name of the stage.
     pub stage: &'static str,
-    /// What `unsafe remove-failed-stores show` prints.
+    /// The output of `unsafe remove-failed-stores show`.
     pub output: Vec<StageSummary>,
 }
 
@@ -106,7 +106,7 @@ pub struct StageSummary {
     pub info: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub time: Option<String>,
-    /// What each store was told to do, by `store N`.
+    /// The actions that each store was told to take, by `store N`.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub actions: BTreeMap<String, Vec<String>>,
     #[serde(skip_serializing_if = "Vec::is_empty")]

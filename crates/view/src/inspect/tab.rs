@@ -5,7 +5,7 @@ use crate::state::entity::EntityRef;
 /// An inspector: a tab of the side panel.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Tab {
-    /// What just happened, and where the clusters diverge.
+    /// The latest events, and where the clusters diverge.
     #[default]
     Story,
     Region,

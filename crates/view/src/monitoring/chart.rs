@@ -22,7 +22,7 @@ const MAX_LINES: usize = 8;
 pub struct Chart {
     /// The title of the panel in Grafana, which is not translated.
     pub title: &'static str,
-    /// What the chart shows, in a few translated words.
+    /// The meaning of the chart, in a few translated words.
     pub meaning: &'static str,
     /// The value at its upper edge. The lower edge is 0.
     pub top: String,

@@ -179,7 +179,7 @@ pub(super) fn cause_picker(
     }
 }
 
-/// What an operator on call can see: the monitoring, the logs, the console and a clock.
+/// The instruments of an operator on call: the monitoring, the logs, the console and a clock.
 pub(in crate::components) fn terminal(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <main class="terminal" data-testid="terminal">

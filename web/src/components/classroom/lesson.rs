@@ -295,7 +295,7 @@ fn current_step(
     }
 }
 
-/// What the learner can do in the current step: continue after it, skip it while it plays, or start
+/// The learner's controls for the current step: continue after it, skip it while it plays, or start
 /// it. Starting needs the prediction first, and for an unsafe recovery the ticked checklist.
 fn step_controls(
     model: &Model,

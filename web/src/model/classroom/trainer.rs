@@ -16,7 +16,7 @@ use crate::model::{Effect, Update};
 /// The ID of the section with the table, which may be below the window's edge.
 pub(crate) const RESULTS_ID: &str = "class-results";
 
-/// What can be handed out. Its lessons can also be added to an own course.
+/// The choice of a handout. Its lessons can also be added to an own course.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) enum HandoutChoice {
     /// The built-in course.

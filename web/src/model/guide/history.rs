@@ -26,7 +26,7 @@ pub(crate) struct PastAction {
 #[derive(Default)]
 pub(crate) struct ActionHistory {
     pub(crate) actions: Vec<Rc<PastAction>>,
-    /// What the list was made from: the run's number, its count of requests, and the language.
+    /// The source of the list: the run's number, its count of requests, and the language.
     source: Option<(u32, usize, Lang)>,
 }
 

@@ -51,7 +51,7 @@ const MAX_OPEN_WAIT_MS: u64 = 5 * MINUTE;
 
 #[derive(Default)]
 pub(crate) struct Pace {
-    /// What the clusters are waiting for next.
+    /// The event that the clusters are waiting for next.
     pub(crate) awaited: Option<Awaited>,
     /// Whether the idle timer has stopped the clock.
     pub(crate) is_idle_paused: bool,
