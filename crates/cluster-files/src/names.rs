@@ -44,12 +44,12 @@ impl Snapshot {
         Some(base_name.unwrap_or(name))
     }
 
-    /// What a report calls a table or partition: its name, or else its ID.
+    /// The label of a table or partition in a report: its name, or else its ID.
     pub fn table_label(&self, id: TableId, lang: Lang) -> String {
         self.table_names.get(&id).cloned().unwrap_or_else(|| text!(lang, "report-table", id))
     }
 
-    /// What a report calls these tables, without duplicates. A partition counts as its table.
+    /// The labels of these tables in a report, without duplicates. A partition counts as its table.
     pub fn table_labels(&self, ids: &[TableId], lang: Lang) -> Vec<String> {
         let name = |id: &TableId| {
             self.base_table_name(*id).map_or_else(|| self.table_label(*id, lang), str::to_owned)

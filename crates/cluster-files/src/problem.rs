@@ -1,4 +1,4 @@
-//! What is missing or wrong in the input files, as opposed to the cluster, and how to say it.
+//! Gaps and errors in the input files, as opposed to the cluster, and their wording.
 
 use std::fmt;
 
@@ -50,7 +50,7 @@ pub enum Problem {
     },
     /// Entries were cut or damaged, and are not used.
     Unreadable {
-        /// What they were.
+        /// The kind of the entries.
         of: ListKind,
         /// The first of them.
         place: FileLine,
@@ -156,7 +156,7 @@ pub enum Problem {
     Keyspaces {
         count: usize,
     },
-    /// What `tikv-ctl` printed may be from any of these stores.
+    /// The output of `tikv-ctl` may be from any of these stores.
     WhichStore {
         file: String,
         #[serde(with = "store_ids")]
@@ -178,7 +178,7 @@ pub enum Problem {
     },
 }
 
-/// What a list in the input is a list of.
+/// The kind of entries in a list in the input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ListKind {
@@ -203,7 +203,7 @@ pub enum DamageCause {
     Garbled,
 }
 
-/// What a file has in place of the answer that was to be saved in it.
+/// The content of a file in place of the answer that was to be saved in it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ExportFault {

@@ -78,13 +78,13 @@ pub struct Snapshot {
     pub tiflash_labels: BTreeMap<TableId, Vec<String>>,
     /// Whether an uncut result of `information_schema.tiflash_replica` was read.
     pub has_tiflash_replicas: bool,
-    /// What that result says of each table, by the row's `TABLE_ID`.
+    /// The progress of each table in that result, by the row's `TABLE_ID`.
     pub tiflash_progress: BTreeMap<TableId, TiflashProgress>,
     pub rules: Vec<Rule>,
     /// Whether an uncut list of rules was read whose voter rules cover all keys.
     pub has_all_rules: bool,
     pub config: Config,
-    /// What `scheduler show` printed.
+    /// The output of `scheduler show`.
     pub schedulers: Option<BTreeSet<String>>,
     /// The stores of the evict-leader scheduler; empty if there is no such scheduler.
     pub evicted_stores: Option<BTreeSet<StoreId>>,
@@ -96,9 +96,9 @@ pub struct Snapshot {
     pub logs_read: usize,
     /// The position of each replica's Raft log, as `tikv-ctl` printed it on its store.
     pub log_positions: BTreeMap<(RegionId, StoreId), LogPosition>,
-    /// What `unsafe remove-failed-stores show` printed, stage by stage.
+    /// The output of `unsafe remove-failed-stores show`, stage by stage.
     pub recovery: Vec<RecoveryStage>,
-    /// What is missing or wrong in what was read, the most important first.
+    /// The gaps and errors in the input that was read, the most important first.
     pub problems: Vec<Problem>,
 }
 
@@ -224,7 +224,7 @@ pub struct RecoveryStage {
     pub info: String,
     /// When it began.
     pub time: String,
-    /// What each store was told to do.
+    /// The actions that each store was told to take.
     pub actions: BTreeMap<StoreId, Vec<String>>,
     /// Further lines, such as `Failed stores 4, 7`.
     pub details: Vec<String>,

@@ -43,7 +43,7 @@ impl Snapshot {
         Release::from_name(self.version()?)
     }
 
-    /// What to call a simulated release: the cluster's own version if the release stands for it.
+    /// The name of a simulated release: the cluster's own version if the release stands for it.
     /// The two may differ, because patch releases that behave alike are simulated as one.
     pub fn release_name(&self, release: Release) -> &str {
         match self.version() {

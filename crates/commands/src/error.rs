@@ -72,9 +72,9 @@ pub enum Problem {
     UnknownColumn(String),
     /// Something else should stand here.
     Expected {
-        /// What would be right, with an example.
+        /// The expected input, with an example.
         what: Expected,
-        /// What stands there; `None` at the end of the line.
+        /// The text found there; `None` at the end of the line.
         found: Option<String>,
     },
     /// No message between peers has this name.
@@ -123,10 +123,10 @@ pub enum Problem {
     OutOfOrder(Millis),
 }
 
-/// What should stand at a place of a line.
+/// The expected input at a place of a line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Expected {
-    /// What the text of this key says.
+    /// The input that the text of this key describes.
     Text(&'static str),
     /// One of these words, as in an example.
     OneOf(Vec<String>, String),
@@ -195,7 +195,7 @@ impl Problem {
         is_unknown.then_some("instead-help")
     }
 
-    /// What is wrong, in words. What the real tools print is the same in all languages.
+    /// The error, in words. The output of the real tools is the same in all languages.
     pub fn text(&self, lang: Lang) -> String {
         match self {
             Self::Empty => lang.text("problem-empty").to_owned(),

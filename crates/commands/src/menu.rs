@@ -49,7 +49,7 @@ pub enum Care {
     Dangerous,
 }
 
-/// What an action is about. Menus keep the actions of a group together, in this order.
+/// The topic of an action. Menus keep the actions of a group together, in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum MenuGroup {
     /// Processes, disks and clocks.
@@ -231,7 +231,7 @@ pub struct StoreFacts<'a> {
     pub zone: &'a str,
     pub address: &'a str,
     pub is_running: bool,
-    /// What PD calls it; `None` where PD has no record of it.
+    /// Its status in PD; `None` where PD has no record of it.
     pub status: Option<StoreStatus>,
 }
 

@@ -14,7 +14,7 @@ use crate::request::{Request, ok_command};
 use crate::syntax::{Syntax, pd_ctl};
 use crate::words::{Words, hex};
 
-/// What pd-ctl prints when PD has accepted an operator.
+/// The output of pd-ctl when PD has accepted an operator.
 const CREATED: &str = "Success! The operator is created.";
 
 /// The operators whose arguments are ids. An entry is all that this crate needs to read one and to

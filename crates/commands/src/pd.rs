@@ -195,7 +195,7 @@ pub(crate) fn line(command: &PdCommand) -> String {
     }
 }
 
-/// What happens to PD's processes, by the key of the sentence about it.
+/// The commands on PD's processes, each with the key of the sentence about it.
 const SENTENCES: &[(PdCommand, &str)] = &[
     (PdCommand::StopPd, "pd-stopped"),
     (PdCommand::StartPd, "pd-started"),

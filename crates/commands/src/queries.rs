@@ -525,7 +525,7 @@ fn parse_store_check(words: &mut Words<'_>) -> Result<Query, ParseError> {
     Ok(Query::StoresShown(word.text.to_ascii_lowercase()))
 }
 
-/// What follows `region`: nothing, or an id.
+/// Parses the argument of `region`: nothing, or an id.
 fn parse_region_query(words: &mut Words<'_>) -> Result<Query, ParseError> {
     let Some(word) = words.next() else {
         return Ok(Query::Regions);
@@ -547,7 +547,7 @@ fn parse_region_check(words: &mut Words<'_>) -> Result<Query, ParseError> {
     known.map(Query::RegionsWith).ok_or_else(unknown)
 }
 
-/// What follows `operator show`.
+/// Parses the arguments of `operator show`.
 fn parse_operator_show(words: &mut Words<'_>) -> Result<Query, ParseError> {
     let Some(word) = words.next() else {
         return Ok(Query::Operators(None));

@@ -1,4 +1,4 @@
-//! What a shell does with a line before a command sees it: quotation marks, pipes and comments.
+//! A shell's processing of a line before a command sees it: quotation marks, pipes and comments.
 
 /// The first word of `text` without its quoting, and its length in bytes with the quoting. An
 /// unquoted space or pipe ends it.

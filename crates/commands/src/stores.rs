@@ -270,7 +270,7 @@ pub(crate) fn line(command: &MachineCommand, path: Option<&str>) -> String {
     }
 }
 
-/// What happens to a machine, in a sentence.
+/// The effect of a command on a machine, in a sentence.
 pub(crate) fn describe(command: &MachineCommand, lang: Lang) -> String {
     match command {
         MachineCommand::Restart(stores) => text!(lang, "store-restarted", stores = List(stores)),

@@ -70,7 +70,7 @@ pub struct Syntax {
     pub arguments: &'static str,
     /// The key of its help text, which also identifies the row.
     pub help: &'static str,
-    /// What the real tool prints when it has accepted the command.
+    /// The output of the real tool when it has accepted the command.
     pub reply: &'static str,
     pub(crate) parse: ParseFn,
 }

@@ -141,7 +141,7 @@ pub enum Condition {
     /// PD's record of the store says so.
     StoreIs {
         store: StoreId,
-        /// What the record says; `None` for no record.
+        /// The state in the record; `None` for no record.
         state: Option<StoreState>,
     },
     /// The store has the other one on its blacklist.

@@ -11,7 +11,7 @@ pub fn code_name(code: Code, lang: Lang) -> &'static str {
     lang.text(code.name_key())
 }
 
-/// What a kind of finding means for the cluster, in a sentence or two.
+/// The meaning of a kind of finding for the cluster, in a sentence or two.
 pub fn code_meaning(code: Code, lang: Lang) -> &'static str {
     lang.text(code.meaning_key())
 }

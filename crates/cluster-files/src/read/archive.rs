@@ -28,7 +28,7 @@ const TAR_SIGNATURE: std::ops::Range<usize> = 257..263;
 /// How much of a long path in a tar archive is read.
 const MAX_PATH_BYTES: u64 = 4_096;
 
-/// What remains of the limits while one input file is unpacked.
+/// The remaining limits while one input file is unpacked.
 struct UnpackBudget {
     bytes_left: Cell<u64>,
     files_left: Cell<u64>,

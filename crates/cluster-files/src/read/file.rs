@@ -51,7 +51,7 @@ pub(super) struct FileParser<'a> {
     /// The list that the last entry belonged to. A cut is attributed to this list.
     pub(super) current_list: Option<ListKind>,
     pub(super) origin: AnswerOrigin,
-    /// What the outermost JSON value has contained so far.
+    /// The contents of the outermost JSON value so far.
     pub(super) current_answer: AnswerContents,
     /// The Regions that are being assembled from rows of `tikv_region_peers`.
     pub(super) regions_from_rows: BTreeMap<RegionId, ParsedRegion>,

@@ -22,7 +22,7 @@ use crate::metadata::{EndLine, FIRST_VERSIONED_FORMAT, FORMAT_VERSION, MetadataL
 use crate::problem::{DamageCause, ListKind};
 use crate::{Problem, RecoveryStage};
 
-/// What the elements of the current answer have contained so far.
+/// The contents of the current answer's elements so far.
 #[derive(Default)]
 pub(super) struct AnswerContents {
     has_store_up: bool,

@@ -44,7 +44,7 @@ impl EarlierSample {
     }
 }
 
-/// What the Regions' missing reports say about the age of PD's leader.
+/// The evidence from the Regions' missing reports about the age of PD's leader.
 struct RegionReports {
     /// How many Regions have a majority on Up stores, and so should be able to report.
     with_majority: usize,

@@ -37,7 +37,7 @@ pub(super) struct ParsedTableName {
     pub(super) table: String,
 }
 
-/// What an SQL result lists.
+/// The kind of rows in an SQL result.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum SqlResultKind {
     Peers,

@@ -85,7 +85,7 @@ impl<'a> PrintedRow<'a> {
     }
 }
 
-/// What the parser has found. Only `Row` has usable cells.
+/// An item that the parser has found. Only `Row` has usable cells.
 pub(super) enum TableEvent<'a> {
     Row(PrintedRow<'a>),
     /// A row with more cells than there are columns.

@@ -84,9 +84,9 @@ macro_rules! behaviors {
 }
 
 behaviors! {
-    /// What TiKV does with a learner in PD's demotion list.
+    /// TiKV's handling of a learner in PD's demotion list.
     learners_on_demotion:
-    /// What TiKV does with a learner in PD's demotion list.
+    /// TiKV's handling of a learner in PD's demotion list.
     LearnersOnDemotion {
         /// Skips it: it stays a member for ever. Up to 8.5.4 (tikv#18458).
         Keep,
@@ -103,9 +103,9 @@ behaviors! {
         /// They are listed too. From 8.5.5 (pd#9554).
         List,
     }
-    /// What a raft client does when PD does not know a store.
+    /// A raft client's behavior when PD does not know a store.
     not_found:
-    /// What a raft client does when PD answers that it does not know the store.
+    /// A raft client's behavior when PD answers that it does not know the store.
     NotFound {
         /// Tries again every 5 s for ever, with an ERROR line each time. Up to 8.5.6 (tikv#17875).
         Retry,
@@ -136,9 +136,9 @@ behaviors! {
         /// By an error in the reply's header, at once. From 6.1.7 and 6.2 (pd#5310).
         Header,
     }
-    /// What a raft client makes of PD's answer that a store is a tombstone.
+    /// A raft client's handling of PD's answer that a store is a tombstone.
     tombstone:
-    /// What a raft client makes of PD's answer that a store is a tombstone.
+    /// A raft client's handling of PD's answer that a store is a tombstone.
     TombstoneAnswer {
         /// An error like any other: it tries again for ever. 5.0.0-rc (tikv#9590).
         Retry,
@@ -187,7 +187,7 @@ behaviors! {
     }
     /// Whether a region with members that are down can hibernate.
     down_members:
-    /// What members that are down mean for a leader that would hibernate.
+    /// The effect of members that are down on a leader that would hibernate.
     DownMembers {
         /// They never agree, and keep their region awake. Up to 8.5.4 (tikv#19070).
         KeepAwake,
@@ -215,9 +215,9 @@ behaviors! {
         /// `pd-ctl unsafe remove-failed-stores`. From 6.1.
         Staged,
     }
-    /// What ends a recovery that waits for ever for a store.
+    /// The condition that ends a recovery that waits for ever for a store.
     recovery_timeout:
-    /// What PD does when a recovery exceeds its timeout.
+    /// PD's behavior when a recovery exceeds its timeout.
     RecoveryTimeout {
         /// Keeps the error and waits on, until every store has reported. 6.1.4, 6.1.5, 6.4, 6.5.0,
         /// 6.5.1 and 6.6 (pd#6107).
@@ -235,9 +235,9 @@ behaviors! {
         /// It does, and destroys TiFlash learners that hold the newest log. From 6.1.0 (pd#5045).
         Collected,
     }
-    /// What is left of a demotion that has only to leave a joint state.
+    /// The remainder of a demotion that has only to leave a joint state.
     residual_joint:
-    /// What a force leader does when leaving an older joint state was all there was to demote.
+    /// A force leader's behavior when leaving an older joint state was all there was to demote.
     ResidualJoint {
         /// Keeps its recovery state for ever, and its store never reports. Builds before 6.1.0
         /// (tikv#12644).
@@ -254,9 +254,9 @@ behaviors! {
         /// Voters only. From 8.5.2 and 7.5.7 (tikv#18211).
         VotersOnly,
     }
-    /// What may be proposed to a force leader.
+    /// The proposals that may be made to a force leader.
     forced_proposals:
-    /// What a force leader accepts besides membership changes.
+    /// The proposals that a force leader accepts besides membership changes.
     ForcedProposals {
         /// Nothing: a merge it has prepared cannot be taken back. Up to 6.5.4, 7.1.1 and 7.3
         /// (tikv#15580).
@@ -287,9 +287,9 @@ behaviors! {
         /// It does. From 6.5.0 (pd#5754).
         Sent,
     }
-    /// What makes one report's log newer than another's.
+    /// The criteria that make one report's log newer than another's.
     leader_choice:
-    /// What PD compares besides the log when it chooses whom to force to lead.
+    /// The criteria that PD compares besides the log when it chooses whom to force to lead.
     LeaderChoice {
         /// Only term, last index and commit index. Before 8.1.
         Log,
@@ -372,9 +372,9 @@ behaviors! {
         /// Only while its cache has a region for each key. Proposed, in no release.
         ByCompleteCache,
     }
-    /// What PD makes of region heartbeats from a store that it has marked as Tombstone.
+    /// PD's handling of region heartbeats from a store that it has marked as Tombstone.
     tombstone_heartbeats:
-    /// What PD makes of region heartbeats from a store that it has marked as Tombstone, and that
+    /// PD's handling of region heartbeats from a store that it has marked as Tombstone, and that
     /// runs all the same.
     TombstoneHeartbeats {
         /// It accepts them, and moves the store's peers away. Up to 8.5.8.
@@ -382,7 +382,7 @@ behaviors! {
         /// It skips them. On master (pd#11127).
         Skipped,
     }
-    /// What PD makes of regions that it has only read from its storage.
+    /// PD's handling of regions that it has only read from its storage.
     stored_regions:
     /// Whether a region that PD has only read from its storage makes a heartbeat stale.
     StoredRegions {
@@ -460,9 +460,9 @@ behaviors! {
         /// Like any other operator. Up to 5.2, and from 6.3 (pd#5315).
         AtOnce,
     }
-    /// What a restart of a store does to labels that were set with pd-ctl.
+    /// The effect of a store's restart on labels that were set with pd-ctl.
     restart_labels:
-    /// What a restart of a store does to labels that were set with pd-ctl.
+    /// The effect of a store's restart on labels that were set with pd-ctl.
     RestartLabels {
         /// They stay, unless its configuration has the same key. All others (pd#6468).
         Merged,
@@ -516,18 +516,18 @@ behaviors! {
         /// It does. From 6.5.10, 7.1.6, 7.5.2 and 8.1.1 (pd#7996).
         Replaced,
     }
-    /// What PD does if the only store for one rule has a peer that counts for another.
+    /// PD's behavior if the only store for one rule has a peer that counts for another.
     rule_swap:
-    /// What PD does if the only store for one rule has a peer that counts for another.
+    /// PD's behavior if the only store for one rule has a peer that counts for another.
     RuleSwap {
         /// Nothing: the rule is never met. Up to 6.5.12, 7.1.2 and 7.4 (pd#7185).
         Stuck,
         /// It moves that peer. From 7.1.3 and 7.5.0 (pd#7219).
         Swaps,
     }
-    /// What PD does with the record of a Tombstone that has been silent for 30 days.
+    /// PD's handling of the record of a Tombstone that has been silent for 30 days.
     old_tombstones:
-    /// What PD does with the record of a Tombstone that has been silent for 30 days.
+    /// PD's handling of the record of a Tombstone that has been silent for 30 days.
     OldTombstones {
         /// Keeps it. Up to 6.4.
         Kept,
@@ -549,9 +549,9 @@ behaviors! {
         /// The `batch` of evict-leader. From 8.3.
         EvictBatch,
     }
-    /// What TiDB's poll of replicas does when a TiFlash store that is Down does not answer.
+    /// The behavior of TiDB's poll of replicas when a TiFlash store that is Down does not answer.
     down_tiflash:
-    /// What TiDB's poll of replicas does when a TiFlash store that is Down does not answer.
+    /// The behavior of TiDB's poll of replicas when a TiFlash store that is Down does not answer.
     DownTiflash {
         /// Gives up, so that no table becomes available (tidb#38484).
         Blocks,

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 
 use crate::base::ids::StoreId;
 
-/// What kind of process a store is. PD distinguishes them by the label `engine=tiflash`.
+/// The kind of a store's process. PD distinguishes them by the label `engine=tiflash`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Engine {
     /// A TiKV store: rows; voters and learners.

@@ -29,7 +29,7 @@ impl Pd {
     /// Whether a command would be carried out.
     ///
     /// # Errors
-    /// What the real tool would answer.
+    /// The refusal that the real tool would answer with.
     pub(crate) fn check(&self, now: Millis, command: &PdCommand) -> Result<(), Refusal> {
         self.check_available(command)?;
         match command {

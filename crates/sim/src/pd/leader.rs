@@ -33,7 +33,8 @@ pub const LEASE_MS: u64 = 5 * SECOND;
 pub const FAILOVER_MS: u64 = 11 * SECOND;
 /// How long a leader that resigns leaves PD without one: the others need not wait for a lease.
 pub const RESIGN_MS: u64 = SECOND;
-/// What `pd-recover --from-old-member` adds to the allocator of ids. PD: `allocIDSafeGuard`.
+/// The amount that `pd-recover --from-old-member` adds to the allocator of ids. PD:
+/// `allocIDSafeGuard`.
 pub const ALLOC_ID_SAFE_GUARD: u64 = 100_000_000;
 
 /// After this long a new leader schedules, however few regions have reported. PD: `collectTimeout`.

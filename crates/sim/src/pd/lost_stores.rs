@@ -13,7 +13,7 @@ use crate::base::store::{DOWN_AFTER, StoreState};
 use crate::proto::event::{EventLog, OperatorName};
 use crate::proto::message::MemberQuestion;
 
-/// What PD remembers of stores it has no record of.
+/// PD's memory of stores it has no record of.
 #[derive(Debug, Default)]
 pub(super) struct LostStores {
     /// Those whose record it erased itself.

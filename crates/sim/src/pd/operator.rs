@@ -106,11 +106,11 @@ pub struct Operator {
     pub region: RegionId,
     /// PD's description.
     pub name: OperatorName,
-    /// What it is to change, in PD's words, e.g. `add peer: store [503]`.
+    /// The intended change, in PD's words, e.g. `add peer: store [503]`.
     pub brief: String,
     pub kind: OperatorKind,
     pub priority: Priority,
-    /// What to do, in order.
+    /// The steps to take, in order.
     pub steps: Vec<OpStep>,
     /// The step that is under way; as many as there are steps when all are done.
     pub current_step: usize,

@@ -127,7 +127,7 @@ impl Patrol {
         }
     }
 
-    /// What keeps the region from being repaired.
+    /// The blockages that keep the region from being repaired.
     pub(super) fn blockages(&self, region: RegionId) -> &[Blockage] {
         self.blocked.get(&region).map_or(&[], Vec::as_slice)
     }

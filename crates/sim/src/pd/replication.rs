@@ -87,7 +87,7 @@ impl Replication {
         self.wait_store_ms
     }
 
-    /// What the stores get with each heartbeat; `None` in mode majority.
+    /// The status that the stores get with each heartbeat; `None` in mode majority.
     pub fn status(&self) -> Option<&Arc<DrStatus>> {
         self.status.as_ref()
     }

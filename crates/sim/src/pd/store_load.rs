@@ -14,12 +14,12 @@ const FEW_REGIONS: u64 = 100;
 const INITIAL_MIN_MIB: u64 = 8 * GIB;
 /// With less available space the Region score rises steeply, whatever `low-space-ratio` is.
 const STEEP_BELOW_GIB: f64 = 50.0;
-/// What the steep part adds to the score of a disk without any space.
+/// The amount that the steep part adds to the score of a disk without any space.
 const FULL_SCORE: f64 = 1e10;
 /// How much the available space weighs before the steep part.
 const SPACE_WEIGHT: f64 = 256.0;
 
-/// What `pd-ctl store` counts on a store.
+/// The counts that `pd-ctl store` shows for a store.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct StoreCounts {
     /// `region_count`.

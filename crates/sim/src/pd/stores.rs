@@ -12,7 +12,7 @@ pub type StoreTable = SortedMap<StoreId, StoreRecord>;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StoreRecord {
-    /// What the store said of itself.
+    /// The metadata that the store reported about itself.
     pub meta: StoreMeta,
     pub state: StoreState,
     /// New, and still taking its share of regions. PD: NodeState Preparing; Serving otherwise.
@@ -35,7 +35,8 @@ pub struct StoreRecord {
     pub last_event: Option<EventId>,
 }
 
-/// What `pd-ctl store weight` sets, in thousandths. PD divides a store's scores by them.
+/// The weights that `pd-ctl store weight` sets, in thousandths. PD divides a store's scores by
+/// them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Weights {
     pub leader: u64,

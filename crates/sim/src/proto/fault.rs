@@ -122,7 +122,7 @@ message_kinds! {
     MsgWantRollbackMerge,
 }
 
-/// What a faulty link does to a message.
+/// The effect of a faulty link on a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum MessageFault {
     /// The message is lost. The sender is told that the receiver is unreachable, as TiKV's raft

@@ -145,7 +145,7 @@ impl ScheduleConfig {
     }
 }
 
-/// What `pd-ctl store label` does to the labels in PD's record of a store.
+/// The change that `pd-ctl store label` makes to the labels in PD's record of a store.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LabelChange {
     /// Adds or changes these labels. An empty value deletes one.

@@ -29,7 +29,7 @@ pub enum RecoveryError {
     PeerInEmptyRange {
         /// The region as that peer knows it.
         peer: Arc<Region>,
-        /// What was to be created.
+        /// The empty region that was to be created.
         empty: Region,
     },
 }

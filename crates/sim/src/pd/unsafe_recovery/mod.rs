@@ -81,7 +81,7 @@ pub struct UnsafeRecovery {
     /// The reports of this round.
     reports: SortedMap<StoreId, StoreReport>,
 
-    /// What `show` prints.
+    /// The output of `show`.
     outputs: Vec<StageOutput>,
     affected: Affected,
     created: SortedSet<RegionId>,
@@ -101,7 +101,7 @@ struct SentPlan {
     expires: Millis,
 }
 
-/// What `unsafe remove-failed-stores` asks for.
+/// The request that `unsafe remove-failed-stores` makes.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct RecoveryRequest<'a> {
     pub failed: &'a [StoreId],

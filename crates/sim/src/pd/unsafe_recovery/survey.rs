@@ -93,7 +93,7 @@ impl<'a> Survey<'a> {
         self.newest.ids.contains(&region)
     }
 
-    /// What the region's peers reported, by ascending store id.
+    /// The reports of the region's peers, by ascending store id.
     pub(super) fn peers(&self, region: RegionId) -> &[ReportedPeer<'a>] {
         self.peers.get(&region).map_or(&[], Vec::as_slice)
     }

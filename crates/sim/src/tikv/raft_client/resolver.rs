@@ -54,7 +54,7 @@ pub struct Entry {
     pub resolved_at: Millis,
 }
 
-/// What the cache says about a store.
+/// The result of a cache lookup for a store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Resolution<'a> {
     /// Never resolved: PD must be asked.

@@ -22,7 +22,7 @@ pub enum RaftRole {
     Leader,
 }
 
-/// What a leader knows of one member's log. raft-rs: `tracker::Progress`.
+/// A leader's view of one member's log. raft-rs: `tracker::Progress`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PeerProgress {
     pub peer: PeerId,

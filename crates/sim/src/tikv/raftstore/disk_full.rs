@@ -1,4 +1,4 @@
-//! What TiKV does about full disks. A full store keeps running and serves reads. Its leaders refuse
+//! TiKV's handling of full disks. A full store keeps running and serves reads. Its leaders refuse
 //! writes and move away, and its followers get new entries only if a quorum needs them.
 //! TiKV: `peer.rs:{check_normal_proposal_with_disk_full_opt, refill_disk_full_peers}`.
 

@@ -122,7 +122,7 @@ struct DiskPeer {
     size_mib: u64,
 }
 
-/// What a store remembers of a peer it has destroyed.
+/// A store's record of a peer it has destroyed.
 #[derive(Debug)]
 struct Tombstone {
     id: PeerId,

@@ -1,4 +1,4 @@
-//! What `tikv-ctl` reads and writes of a store's disk. TiKV: `src/server/debug.rs`.
+//! The data that `tikv-ctl` reads and writes on a store's disk. TiKV: `src/server/debug.rs`.
 
 use crate::base::sorted::SortedMap;
 use std::sync::Arc;
@@ -10,7 +10,7 @@ use crate::base::region::{PeerRole, Region};
 use crate::proto::command::RemoveFailStores;
 use crate::proto::refusal::{Refusal, StartError, TikvCtlError};
 
-/// What a store's disk holds of one peer. kvproto: `RegionLocalState`, `RaftLocalState`,
+/// The state of one peer on a store's disk. kvproto: `RegionLocalState`, `RaftLocalState`,
 /// `RaftApplyState`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PeerOnDisk {

@@ -1,4 +1,4 @@
-//! What the entries of a region's log mean, and their bytes.
+//! The meaning of the entries of a region's log, and their bytes.
 //!
 //! A write carries nothing: the model keeps no data, only how far each replica has got. A change of
 //! membership is an entry of raft-rs's own kind, whose context says on which stores the peers are.

@@ -45,7 +45,7 @@ enum PlanPhase {
     WaitApply { exit_force_leader: bool },
 }
 
-/// What a peer has to do for a plan. TiKV: `UnsafeRecoveryState`.
+/// A peer's task for a plan. TiKV: `UnsafeRecoveryState`.
 #[derive(Clone, Debug)]
 pub(super) enum RecoveryTask {
     /// A conf change is in flight, and done when index `target` is applied. With `after_exit` it

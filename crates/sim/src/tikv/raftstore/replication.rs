@@ -19,10 +19,10 @@ use crate::proto::message::{Integrity, RegionReplication};
 use crate::proto::replication::{DrState, DrStatus};
 use crate::runtime::context::Context;
 
-/// What a peer knows of DR Auto-Sync.
+/// A peer's view of DR Auto-Sync.
 #[derive(Debug, Default)]
 pub(super) struct PeerReplication {
-    /// What PD last told its store; `None` in mode majority.
+    /// The status that PD last sent to its store; `None` in mode majority.
     status: Option<Arc<DrStatus>>,
     /// Whether its leader has seen since then that each data centre has all that is committed.
     in_sync: bool,

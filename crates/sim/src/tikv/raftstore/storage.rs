@@ -1,5 +1,5 @@
-//! What one peer keeps on disk: its log, Raft's hard state, how far it has applied, and the region
-//! as applied. Implements raft-rs's [`Storage`]. TiKV: `peer_storage.rs`.
+//! The on-disk state of one peer: its log, Raft's hard state, how far it has applied, and the
+//! region as applied. Implements raft-rs's [`Storage`]. TiKV: `peer_storage.rs`.
 
 use std::collections::VecDeque;
 use std::sync::Arc;

@@ -45,7 +45,7 @@ pub(crate) struct MergeState {
     pub(crate) commit: u64,
 }
 
-/// What a peer keeps in memory of merges.
+/// A peer's in-memory merge state.
 #[derive(Debug, Default)]
 pub(super) struct Merging {
     /// As a source's leader: the members that have asked for a rollback.
