@@ -68,7 +68,9 @@ impl ReportPage<'_> {
                 </table>
                 if !meanings.is_empty() {
                     <ul class="points meanings">
-                        { for meanings.iter().map(|it| html! { <li>{ sentence(it, *lang) }</li> }) }
+                        { for meanings.iter().map(|meaning| html! {
+                            <li>{ sentence(meaning, *lang) }</li>
+                        }) }
                     </ul>
                 }
             </div>
