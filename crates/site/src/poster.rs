@@ -10,7 +10,9 @@ use figure::screen::{self, Screen};
 use figure::{staging, terms};
 use scenario::{FIRST_ELECTIONS, Run, SavedRun, Scenario, library};
 use text::Lang;
-use view::guide::{ActionBar, AllowedActions, CureCache, NarratorSentence, Suggestion, Verdict};
+use view::guide::{
+    ActionBar, AllowedActions, CureCache, NarratedCluster, Narration, Suggestion, Verdict,
+};
 use view::picture::{PanelInput, PictureFocus, RaftDetail, Size, compose};
 use view::scene::Scene;
 use view::{ClusterView, Projector};
@@ -207,14 +209,15 @@ impl Poster {
 
         let view = &self.view;
         let cluster = &self.run.clusters()[0].cluster;
-        let sentence = NarratorSentence::new(
+        let narrated = NarratedCluster {
             view,
-            &Verdict::from_view(view),
-            cluster.events(),
-            scene.region(),
-            lang,
-        )
-        .text;
+            verdict: &Verdict::from_view(view),
+            events: cluster.events(),
+            release: "",
+            open_region: scene.region(),
+            action: None,
+        };
+        let sentence = Narration::new(&[narrated], lang).sentence;
         if scenario.warm_up_end().is_none() {
             // Only the app knows whether the next action is a step of the scenario.
             return PosterTexts { headline: scenario.title.get(lang), sentence, suggestion: None };

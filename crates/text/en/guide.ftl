@@ -44,7 +44,8 @@ verdict-stopped-members = { $count ->
     [one] { $count } replica is on a stopped store
    *[other] { $count } replicas are on stopped stores
 }
-verdict-store = store { $store } is out of service
+verdict-store = store { $store } is stopped
+verdict-unheard = PD has not heard from store { $store } lately
 verdict-offline = store { $store } is being scaled in (Offline)
 verdict-unregistered = PD has no record of store { $store }
 verdict-cut = a network link is cut
@@ -63,7 +64,6 @@ verdict-tables = { $count } tables
 
 guide-intro = A simulated TiKV cluster. Break it, and see why.
 headline = { $clause }.
-headline-after = { $action }: { $clause }.
 headline-in = In { $release }, { $clause }.
 state-no-majority = { $count ->
     [one] one Region has no majority, so its writes stop
@@ -80,10 +80,10 @@ state-no-leader = { $count ->
 state-recovery-failed = unsafe recovery has failed, and writes still stop
 state-pd-silent = without PD, TiDB can neither read nor write
 state-blocked = { $count ->
-    [one] { $tables } never gets its TiFlash replica
-   *[other] { $tables } never get their TiFlash replicas
+    [one] the TiFlash replica of { $tables } never comes back
+   *[other] the TiFlash replicas of { $tables } never come back
 }
-state-lookups = store { $from } keeps asking for store { $to }
+state-lookups = { $from } keeps asking for the address of { $to }
 state-dead-learners = writes work, but dead learners stay listed
 state-few-replicas = writes go on, with { $count } of { $wanted } replicas
 state-stopped-members = { $count ->
@@ -91,66 +91,53 @@ state-stopped-members = { $count ->
    *[other] writes go on without { $count } replicas
 }
 state-cut = links are cut, but writes go on
+state-stopped = { $store } is stopped
+state-unheard = { $store } runs, but PD has not heard from it
+state-offline = { $store } is being scaled in
+state-unregistered = PD has no record of { $store }
+state-disk-full = the disk of { $store } is full
+state-low-space = PD counts { $store } as low on disk space
+state-merged = Region { $region } was merged into Region { $target }
+state-recreated = Region { $region } is lost, and an empty one took its place
 state-healthy = the cluster is healthy
+guide-store = store { $store }
+guide-pair = { $first } and { $second }
 guide-stores = { $count ->
     [one] { $count } store
    *[other] { $count } stores
 }
 
-## Actions that were taken, in the headline and on the time line
-
-did-stop = { $stores } stopped
-did-start = { $stores } started
-did-restart = { $stores } restarted
-did-add = { $count ->
-    [one] Store added
-   *[other] { $count } stores added
-}
-did-lose-disk = Disk of { $store } lost
-did-lose-records = PD lost its records
-did-lose-records-restart = PD records lost, stores restarted
-did-lose-pd-leader = PD leader lost
-did-cut = Links cut
-did-network = Network changed
-did-heal = Links restored
-did-load = Load changed
-did-tiflash = TiFlash replicas set to { $count }
-did-write = One write
-did-scale-in = Scale-in of { $store }
-did-split = Region split
-did-remove = { $count ->
-    [one] Removal of a replica
-   *[other] Removal of { $count } replicas
-}
-did-lead = Leader transfer
-did-command = Command run
-
 ## The sentence under a cluster: two lines at most
 
 now-healthy = A Region is a slice of a table. Its leader takes each write, and copies it to the other stores.
+now-vanished = That Region no longer exists, so the picture shows the whole cluster.
 now-hopeless = Unsafe recovery needs a survivor. Only a backup helps now; here, you can also undo or start over.
 now-no-majority = A write needs most of the voters. Start the stores again; if they are lost for good, run unsafe recovery.
 now-partitioned = No side of the partition has most of the voters. Restore the links: no data is lost.
 now-voters-silent = A write needs most of the voters, and too few of them answer.
 now-voters-lost = Most voters are lost for good. Only unsafe recovery or a backup is left, and both can lose writes.
 now-recovery-failed = Regions still have no majority. Run it again with every failed store, or restore a backup.
-now-report-missing = PD waits for a report from store { $store }, which is stopped. Start it, or the recovery times out.
-now-learners-out = Store { $store } is out of service. Its replicas are learners, which have no vote.
-now-learners-left = Recovery destroyed learners of { $tables } on store { $store }, but left them on the list.
-now-learners-block = Dead learners of { $tables } are still listed on store { $store }, so PD adds none.
+now-report-missing = PD waits for a report from { $store }, which is stopped. Start it, or the recovery times out.
+now-learners-out = { $store } is stopped. Its replicas are learners, which have no vote.
+now-learners-left = Recovery destroyed learners of { $tables } on { $store }, but left them on the list.
+now-learners-block = Dead learners of { $tables } are still listed on { $store }, so PD adds none.
 now-all-lost = { $count ->
     [one] { $sentence } Each release lost { $count } write.
    *[other] { $sentence } Each release lost { $count } writes.
 }
+now-lost = { $count ->
+    [one] { $sentence } { $count } write is lost.
+   *[other] { $sentence } { $count } writes are lost.
+}
 now-repaired = Every Region has all its replicas again, and no dead replica is left.
 now-event = { $event }.
-now-elected = Store { $store } won the election in Region { $region }: a majority of the voters made it the leader.
-now-new-replica = Region { $region } has a new, empty replica on store { $store }. The leader sends it a snapshot of the data.
-now-snapshot = A snapshot filled the replica of Region { $region } on store { $store }. From here on, it follows the leader's log.
-now-started = Store { $store } started with an empty address cache. It asks PD for the address of each store that it needs.
-now-down = Store { $store } is Down. PD replaces each of its replicas if another store can take it.
-now-tombstone = Store { $store } is now a Tombstone: PD has removed it from the cluster for good.
-now-appended = The leader on store { $store } added the row to its log as entry { $index }. It waits until a majority of the voters has it.
+now-elected = { $store } won the election in Region { $region }: a majority of the voters made it the leader.
+now-new-replica = Region { $region } has a new, empty replica on { $store }. The leader sends it a snapshot of the data.
+now-snapshot = A snapshot filled the replica of Region { $region } on { $store }. From here on, it follows the leader's log.
+now-started = { $store } started with an empty address cache. It asks PD for the address of each store that it needs.
+now-down = { $store } is Down. PD replaces each of its replicas if another store can take it.
+now-tombstone = { $store } is now a Tombstone: PD has removed it from the cluster for good.
+now-appended = The leader on { $store } added the row to its log as entry { $index }. It waits until a majority of the voters has it.
 now-committed = { $learners ->
     [0] A majority of the voters has entry { $index }, so the write is committed.
    *[other] A majority of the voters has entry { $index }, so the write is committed. Learners do not count.
@@ -159,6 +146,7 @@ now-election = A follower that hears from no leader for long enough asks for vot
 now-no-leader = Region { $region } has no working leader. A follower that hears from no leader for long enough asks for votes.
 now-gap = No running store has a Region for some rows, so these cannot be read or written.
 now-pd-silent = Without PD, Raft goes on. But TiDB gets no timestamps, so it can neither read nor write, and nothing is repaired.
+now-pd-silent-too = Without PD, TiDB gets no timestamps, so it can neither read nor write, and nothing is repaired.
 now-collect = PD marks the failed stores as Tombstone (removed for good), and asks the others which replicas they have.
 now-destroy = Some TiFlash learners have a newer log than any voter that is left. They cannot lead, so recovery destroys them.
 now-force = In each Region without a majority, PD forces the survivor with the newest log to lead.
@@ -170,19 +158,20 @@ now-tiflash-back = The destroyed learners are no longer listed, so PD could add 
 now-tiflash-coming = TiFlash for { $table } needs a learner in each Region. Its progress lags: leaders report to PD, and TiDB polls.
 now-tiflash-no-store = Too few TiFlash stores are up for the replicas that { $table } asks for.
 now-tiflash-held = The change of the TiFlash replicas waits until { $table } passes its health check.
-now-store-out = Store { $store } is out of service. Every Region still has a majority of its voters, so writes go on.
-now-offline = Store { $store } is being scaled in. It becomes a Tombstone once PD has moved all its replicas to other stores.
-now-unregistered = Store { $store } runs, but PD has no record of it and cannot give out its address. A restart registers it again.
+now-store-out = { $store } is stopped. Every Region still has a majority of its voters, so writes go on.
+now-unheard = PD knows a store only from its heartbeats. It counts { $store } as Up again when the next one arrives.
+now-offline = { $store } is being scaled in. It becomes a Tombstone once PD has moved all its replicas to other stores.
+now-unregistered = { $store } runs, but PD has no record of it and cannot give out its address. A restart registers it again.
 now-replacing = Some Regions lack a replica or list a dead one. PD repairs them one by one, where its rules allow it.
 now-few-stores = Writes work, but too few TiKV stores are left: each replica of a Region needs a store of its own.
 now-cut = No message passes a cut link. Every leader still reaches a majority, so writes go on.
 now-behind = Some replicas are behind their leader. They need its log or a snapshot to catch up.
 now-unreported = PD knows a Region only from its leader's reports, and has accepted none for some Regions.
-now-no-address = Store { $from } has no address for store { $to }, so it cannot send messages there.
-now-lookup-loud = Store { $store } has no cached address for { $target }, and PD says “not found”. It asks every 5 s, and logs an error each time.
-now-lookup-quiet = Store { $store } has no cached address for { $target }, and PD says “not found”. It keeps asking, but warns only once a minute.
-now-lookup-orphaned = No Region needs store { $target } any more, yet store { $store } keeps asking PD for its address until it is restarted.
-now-lookup-ended = PD has no record of store { $target }. Store { $store } puts it on its blacklist, and stops asking.
+now-no-address = { $from } has no address for { $to }, so it cannot send messages there.
+now-lookup-loud = { $store } has no cached address for { $target }, and PD says “not found”. It asks every 5 s, and logs an error each time.
+now-lookup-quiet = { $store } has no cached address for { $target }, and PD says “not found”. It keeps asking, but warns only once a minute.
+now-lookup-orphaned = No Region needs { $target } any more, yet { $store } keeps asking PD for its address until it is restarted.
+now-lookup-ended = PD has no record of { $target }. { $store } puts it on its blacklist, and stops asking.
 
 ## Actions
 
@@ -300,12 +289,10 @@ verdict-no-space = { $count ->
    *[other] full disks stop the writes of { $count } Regions
 }
 verdict-disk-full = the disk of store { $store } is full
-verdict-low-space = store { $store } is low on disk space
+verdict-low-space = PD counts store { $store } as low on disk space
 now-no-space = A write needs a majority of voters with disk space. Too few are left, so TiKV refuses writes.
-now-disk-full = Store { $store } refuses writes, and hands over the Regions that are written to. The other voters are still a majority.
-now-low-space = Store { $store } is short of disk space. Past low-space-ratio, PD places no new replica on a store.
-did-fill-disk = Disk of store { $store } filled
-did-free-disk = Disk of store { $store } freed
+now-disk-full = { $store } refuses writes, and hands over the Regions that are written to. The other voters are still a majority.
+now-low-space = The heartbeats of { $store } have reported little free space. Past low-space-ratio, PD places no new replica there.
 choice-fill-disk = Fill the disk
 choice-free-disk = Free the disk
 choice-reload = Restart the stores one by one

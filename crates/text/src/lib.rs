@@ -38,6 +38,7 @@ macro_rules! files_in {
             include_str!(concat!("../", $folder, "/cures.ftl")),
             include_str!(concat!("../", $folder, "/diagnosis.ftl")),
             include_str!(concat!("../", $folder, "/embed.ftl")),
+            include_str!(concat!("../", $folder, "/episodes.ftl")),
             include_str!(concat!("../", $folder, "/explore.ftl")),
             include_str!(concat!("../", $folder, "/findings.ftl")),
             include_str!(concat!("../", $folder, "/guide.ftl")),

@@ -23,7 +23,8 @@ verdict-tiflash-partial = { $tables } 的 TiFlash 副本不完整
 verdict-few-replicas = TiKV 副本只剩 { $count }/{ $wanted }
 verdict-dead-members = 副本列表中仍有 { $count } 个残留副本
 verdict-stopped-members = { $count } 个副本位于已停止的 store 上
-verdict-store = store { $store } 未正常服务
+verdict-store = store { $store } 已停止
+verdict-unheard = PD 最近没有收到 store { $store } 的心跳
 verdict-offline = store { $store } 正在缩容（Offline）
 verdict-unregistered = PD 没有 store { $store } 的记录
 verdict-cut = 有网络链路中断
@@ -36,7 +37,6 @@ verdict-tables = { $count } 张表
 
 guide-intro = 一个模拟的 TiKV 集群：弄坏它，看看为什么
 headline = { $clause }
-headline-after = { $action }：{ $clause }
 headline-in = 在 { $release } 中，{ $clause }
 state-no-majority = { $count } 个 Region 失去多数派，写入中断
 state-no-leader-elsewhere = 另有 { $count } 个 Region 需要新的 Leader
@@ -49,59 +49,49 @@ state-pd-silent = PD 无响应，TiDB 无法读写
 state-blocked = { $count ->
    *[other] { $tables } 的 TiFlash 副本一直无法补齐
 }
-state-lookups = store { $from } 不停地查询 store { $to } 的地址
+state-lookups = { $from } 不停地查询 { $to } 的地址
 state-dead-learners = 写入正常，但残留的 Learner 仍在成员列表中
 state-few-replicas = 写入正常，但 { $wanted } 个副本只剩 { $count } 个
 state-stopped-members = 写入正常，但有 { $count } 个副本不可用
 state-cut = 网络中断，但写入正常
+state-stopped = { $store } 已停止
+state-unheard = { $store } 在运行，但 PD 没有收到它的心跳
+state-offline = { $store } 正在缩容
+state-unregistered = PD 没有 { $store } 的记录
+state-disk-full = { $store } 的磁盘已满
+state-low-space = PD 认为 { $store } 磁盘空间不足
+state-merged = Region { $region } 已合并到 Region { $target }
+state-recreated = Region { $region } 已丢失，由空 Region 取代
 state-healthy = 集群状态正常
+guide-store = store { $store }
+guide-pair = { $first } 和 { $second }
 guide-stores = { $count } 个 store
-
-## Actions that were taken, in the headline and on the time line
-
-did-stop = { $stores } 已停止
-did-start = { $stores } 已启动
-did-restart = { $stores } 已重启
-did-add = 已扩容 { $count } 个 store
-did-lose-disk = store { $store } 磁盘丢失
-did-lose-records = PD 丢失记录
-did-lose-records-restart = PD 丢失记录，store 已重启
-did-lose-pd-leader = PD leader 故障
-did-cut = 链路中断
-did-network = 网络已变更
-did-heal = 链路已恢复
-did-load = 负载已变更
-did-tiflash = TiFlash 副本数设为 { $count }
-did-write = 写入一行
-did-scale-in = 缩容 store { $store }
-did-split = 分裂 Region
-did-remove = 移除 { $count } 个副本
-did-lead = 转移 leader
-did-command = 已执行命令
 
 ## The sentence under a cluster: two lines at most
 
 now-healthy = Region 是表的一段数据。它的 Leader 接收每次写入，再复制到其他 store。
+now-vanished = 这个 Region 已不存在，所以图中改为显示整个集群。
 now-hopeless = unsafe recovery 至少需要一个幸存的 store。现在只能从备份恢复；在这里也可以撤销或重新开始。
 now-no-majority = 写入需要多数 Voter。请重新启动这些 store；如果它们已永久丢失，则执行 unsafe recovery。
 now-partitioned = 网络分区的任何一侧都没有多数 Voter。恢复网络即可，数据不会丢失。
 now-voters-silent = 写入需要多数 Voter，但有响应的 Voter 太少。
 now-voters-lost = 多数 Voter 已永久丢失。只能执行 unsafe recovery 或从备份恢复，两者都可能丢失写入。
 now-recovery-failed = Region 仍然没有多数派。请指定所有故障 store 再执行一次，或从备份恢复。
-now-report-missing = PD 在等待 store { $store } 的报告，但它已停止。请启动它，否则恢复会超时。
-now-learners-out = store { $store } 已停止服务。它上面的副本是 Learner，不参与投票。
-now-learners-left = 恢复销毁了 { $tables } 在 store { $store } 上的 Learner，却没有把它们移出列表。
-now-learners-block = { $tables } 在 store { $store } 上残留的 Learner 仍在列表中，所以 PD 不会添加新的。
+now-report-missing = PD 在等待 { $store } 的报告，但它已停止。请启动它，否则恢复会超时。
+now-learners-out = { $store } 已停止。它上面的副本是 Learner，不参与投票。
+now-learners-left = 恢复销毁了 { $tables } 在 { $store } 上的 Learner，却没有把它们移出列表。
+now-learners-block = { $tables } 在 { $store } 上残留的 Learner 仍在列表中，所以 PD 不会添加新的。
 now-all-lost = { $sentence }每个版本都丢失了 { $count } 次写入。
+now-lost = { $sentence }丢失了 { $count } 次写入。
 now-repaired = 所有 Region 的副本都已补齐，也没有残留副本。
 now-event = { $event }。
-now-elected = store { $store } 赢得了 Region { $region } 的选举：多数 voter 选它为 leader。
-now-new-replica = Region { $region } 在 store { $store } 上有了新的空副本，leader 将向它发送数据快照。
-now-snapshot = 快照已填充 Region { $region } 在 store { $store } 上的副本，此后它跟随 leader 的日志。
-now-started = store { $store } 已启动，地址缓存为空。需要联系其他 store 时，它会向 PD 解析地址。
-now-down = store { $store } 已变为 Down。只要有其他 store 可以接收，PD 就会替换其副本。
-now-tombstone = store { $store } 已变为 Tombstone：PD 已将其永久移出集群。
-now-appended = store { $store } 上的 leader 把这一行记为第 { $index } 条日志，并等待多数 voter 确认。
+now-elected = { $store } 赢得了 Region { $region } 的选举：多数 Voter 选它为 Leader。
+now-new-replica = Region { $region } 在 { $store } 上有了新的空副本，Leader 将向它发送数据快照。
+now-snapshot = 快照已填充 Region { $region } 在 { $store } 上的副本，此后它跟随 Leader 的日志。
+now-started = { $store } 已启动，地址缓存为空。需要联系其他 store 时，它会向 PD 解析地址。
+now-down = { $store } 已变为 Down。只要有其他 store 可以接收，PD 就会替换其副本。
+now-tombstone = { $store } 已变为 Tombstone：PD 已将其永久移出集群。
+now-appended = { $store } 上的 Leader 把这一行记为第 { $index } 条日志，并等待多数 Voter 确认。
 now-committed = { $learners ->
     [0] 多数 voter 已有第 { $index } 条日志，写入已提交。
    *[other] 多数 voter 已有第 { $index } 条日志，写入已提交。learner 不计入多数派。
@@ -110,6 +100,7 @@ now-election = follower 长时间收不到 leader 的消息，就会发起选举
 now-no-leader = Region { $region } 没有可用的 leader。follower 长时间收不到 leader 的消息，就会发起选举。
 now-gap = 部分数据行在运行中的 store 上没有对应的 Region，无法读写。
 now-pd-silent = 没有 PD 时 Raft 照常工作，但 TiDB 取不到时间戳，无法读写，副本也不会被修复。
+now-pd-silent-too = 没有 PD 时，TiDB 取不到时间戳，无法读写，副本也不会被修复。
 now-collect = PD 把故障的 store 标记为 Tombstone（永久下线），并询问其余 store 有哪些副本。
 now-destroy = 一些 TiFlash learner 的日志比幸存的 voter 都新，却无法成为 leader，因此恢复流程将其销毁。
 now-force = 在失去多数派的 Region 中，PD 强制日志最新的幸存副本担任 leader。
@@ -121,19 +112,20 @@ now-tiflash-back = 已销毁的 learner 已从副本列表中移除，PD 因此�
 now-tiflash-coming = { $table } 的每个数据 Region 都需要 TiFlash learner。进度会滞后：要等 leader 上报 PD，再由 TiDB 轮询。
 now-tiflash-no-store = 可用的 TiFlash store 不足以容纳 { $table } 要求的副本数。
 now-tiflash-held = TiFlash 副本的变更要等 { $table } 通过健康检查后才会执行。
-now-store-out = store { $store } 未正常服务。每个 Region 仍有多数 voter，写入可以继续。
-now-offline = store { $store } 正在缩容。PD 把其副本全部迁走后，它会变为 Tombstone。
-now-unregistered = store { $store } 在运行，但 PD 没有它的记录，无法提供其地址。重启后它会重新注册。
+now-store-out = { $store } 已停止。每个 Region 仍有多数 Voter，写入可以继续。
+now-unheard = PD 只能通过心跳了解 store。下一次心跳到达后，它就会把 { $store } 重新标记为 Up。
+now-offline = { $store } 正在缩容。PD 把其副本全部迁走后，它会变为 Tombstone。
+now-unregistered = { $store } 在运行，但 PD 没有它的记录，无法提供其地址。重启后它会重新注册。
 now-replacing = 一些 Region 缺少副本或带有残留副本。只要规则允许，PD 会逐个修复。
 now-few-stores = 可以写入，但 TiKV store 不够：同一 Region 的每个副本都需要单独的 store。
 now-cut = 中断的链路无法传递消息。每个 leader 仍能联系到多数派，写入可以继续。
 now-behind = 一些副本落后于 leader，需要通过日志或快照追上。
 now-unreported = PD 只能通过 leader 的上报了解 Region，目前还有 Region 的上报未被接收。
-now-no-address = store { $from } 没有 store { $to } 的地址，无法向其发送消息。
-now-lookup-loud = store { $store } 的缓存中没有 { $target } 的地址，PD 回答“not found”。它每 5 秒重试一次，每次都记录错误。
-now-lookup-quiet = store { $store } 的缓存中没有 { $target } 的地址，PD 回答“not found”。它不断重试，但每分钟只记录一条警告。
-now-lookup-orphaned = 已没有 Region 需要 store { $target }，但 store { $store } 仍不断向 PD 解析其地址，直到重启为止。
-now-lookup-ended = PD 没有 store { $target } 的记录。store { $store } 将其加入黑名单，不再解析。
+now-no-address = { $from } 没有 { $to } 的地址，无法向其发送消息。
+now-lookup-loud = { $store } 的缓存中没有 { $target } 的地址，PD 回答“not found”。它每 5 秒重试一次，每次都记录错误。
+now-lookup-quiet = { $store } 的缓存中没有 { $target } 的地址，PD 回答“not found”。它不断重试，但每分钟只记录一条警告。
+now-lookup-orphaned = 已没有 Region 需要 { $target }，但 { $store } 仍不断向 PD 解析其地址，直到重启为止。
+now-lookup-ended = PD 没有 { $target } 的记录。{ $store } 将其加入黑名单，不再解析。
 
 ## Actions
 
@@ -233,12 +225,10 @@ goal-not = 以下情况不成立：{ $goal }
 
 verdict-no-space = 磁盘已满，{ $count } 个 Region 无法写入
 verdict-disk-full = store { $store } 的磁盘已满
-verdict-low-space = store { $store } 的磁盘空间不足
+verdict-low-space = PD 认为 store { $store } 磁盘空间不足
 now-no-space = 写入需要多数 voter 有磁盘空间。目前数量不够，TiKV 因此拒绝写入。
-now-disk-full = store { $store } 拒绝写入，并移交有写入的 Region 的 leader。其他 voter 仍构成多数派。
-now-low-space = store { $store } 磁盘空间不足。超过 low-space-ratio 后，PD 不再向其放置新副本。
-did-fill-disk = 已占用 store { $store } 的磁盘
-did-free-disk = 已清理 store { $store } 的磁盘
+now-disk-full = { $store } 拒绝写入，并把有写入的 Region 的 Leader 交给其他 store。其余 Voter 仍是多数派。
+now-low-space = { $store } 的心跳报告剩余空间不足。超过 low-space-ratio 后，PD 不会在它上面放置新副本。
 choice-fill-disk = 写满磁盘
 choice-free-disk = 清理磁盘
 choice-reload = 逐个重启 store

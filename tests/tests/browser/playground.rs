@@ -45,7 +45,7 @@ fn journey_tour_three_clicks_lead_to_the_bug_and_the_lab_keeps_the_run() -> Resu
     let size = "return document.querySelector('.picture-box').clientWidth";
     let width = browser.execute(size, &[])?;
     browser.click_at("#why-sentence")?;
-    wait_for_text(&browser, "[data-testid=why-summary]", "503")?;
+    wait_for_text(&browser, "[data-testid=why-summary]", "a bug of this release")?;
     ensure!(browser.execute(size, &[])? == width, "the answer resizes the picture");
     ensure!(browser.count("[data-testid=why-details][open]")? == 0, "the chain is unfolded");
     browser.click_at("#why-close")?;

@@ -11,11 +11,10 @@ use sim::ids::{MINUTE, SECOND};
 use sim::prng::Prng;
 use sim::region::{Peer, PeerRole};
 use sim::store::StoreStatus;
-use sim::{Cluster, DeadReason, EventKind, Millis, RegionId, StoreId};
+use sim::{Cluster, Command, DeadReason, EventId, EventKind, RegionId, StoreId};
 use view::guide::{
     ActionBar, ActionKind, AllowedActions, Awaited, CureCache, Health, LastAction, NarratedCluster,
-    Narration, NarratorSentence, QuickAction, Suggestion, Verdict, action_label, continues_action,
-    top_actions,
+    Narration, QuickAction, Suggestion, Verdict, continues_action, top_actions,
 };
 use view::picture::{
     Column, FaultBadge, Panel, PanelInput, PdActivity, Picture, PictureFocus, RaftDetail,
@@ -31,8 +30,8 @@ struct Visit {
     run: Run,
     projectors: Vec<Projector>,
     views: Vec<ClusterView>,
-    /// The label and moment of the last action, and the number of events before it in each cluster.
-    action: Option<(String, Millis, Vec<usize>)>,
+    /// For each cluster, the last action if it has gone there.
+    actions: Vec<Option<LastAction>>,
 }
 
 impl Visit {
@@ -44,7 +43,7 @@ impl Visit {
         let saved = SavedRun::at_start(scenario);
         let run = Run::replay(saved.scenario, &saved.record).expect("it can be run");
         let projectors = vec![Projector::default(); 2];
-        let mut visit = Visit { run, projectors, views: Vec::new(), action: None };
+        let mut visit = Visit { run, projectors, views: Vec::new(), actions: vec![None; 2] };
         visit.wait(0);
         visit
     }
@@ -83,20 +82,14 @@ impl Visit {
         }
         assert!(choice.requests.is_sorted_by(continues_action), "{}: not one undo", choice.label);
         self.wait(0);
-        let done = self.run.issued()[before..].iter();
-        let done: Vec<_> = done
-            .filter_map(|issued| match &issued.request {
-                Request::Command(command)
-                    if issued.outcomes.contains(&Some(ConsoleOutcome::Done)) =>
-                {
-                    Some((issued.at, command))
-                }
-                Request::Command(_) | Request::Query(_) | Request::Wait(_) => None,
-            })
-            .collect();
-        let commands: Vec<_> = done.iter().map(|(_, command)| *command).collect();
-        if let Some(label) = action_label(&commands, &self.views[0], Lang::En) {
-            self.action = Some((label, done[0].0, events));
+        let first_command = |(world, before): (usize, &usize)| {
+            let mut new_events = self.cluster(world).events()[*before..].iter();
+            let offset = new_events.position(|it| matches!(it.kind, EventKind::Commanded(_)))?;
+            Some(LastAction::Issued(EventId((before + offset) as u64)))
+        };
+        let actions: Vec<_> = events.iter().enumerate().map(first_command).collect();
+        if actions.iter().any(Option::is_some) {
+            self.actions = actions;
         }
         let mut outcomes = self.run.issued()[before..].iter().flat_map(|it| &it.outcomes);
         !outcomes.any(|outcome| matches!(outcome, Some(ConsoleOutcome::Refused(_))))
@@ -145,37 +138,30 @@ impl Visit {
         verdicts.map(|it| format!("{}: {}", it.health.name(), it.finding_text(Lang::En))).collect()
     }
 
-    fn sentence(&self, world: usize) -> String {
-        let events = self.cluster(world).events();
-        let NarratorSentence { text, why } = NarratorSentence::new(
-            &self.views[world],
-            &Verdict::from_view(&self.views[world]),
-            events,
-            None,
-            Lang::En,
-        );
-        let is_answered = why.is_none_or(|why| why.answer(events).is_some());
-        assert!(is_answered, "no answer to {why:?} after {}", self.lines());
-        text
+    /// The narrator's words on one cluster, after the last action or without regard to it.
+    fn narrate(
+        &self,
+        world: usize,
+        open_region: Option<RegionId>,
+        action: Option<LastAction>,
+    ) -> Narration {
+        let (view, events) = (&self.views[world], self.cluster(world).events());
+        let verdict = &Verdict::from_view(view);
+        let cluster = NarratedCluster { view, verdict, events, release: "it", open_region, action };
+        let narration = Narration::new(&[cluster], Lang::En);
+        let is_answered = narration.question.is_none_or(|why| why.answer(events).is_some());
+        assert!(is_answered, "no answer to {:?} after {}", narration.question, self.lines());
+        narration
     }
 
-    /// The narrator's words on one cluster.
-    fn narration(&self, world: usize) -> Narration {
-        let (view, events) = (&self.views[world], self.cluster(world).events());
-        let cluster = NarratedCluster {
-            view,
-            verdict: &Verdict::from_view(view),
-            events,
-            release: "it",
-            open_region: None,
-        };
-        let Some((label, at, before)) = &self.action else {
-            return Narration::new(&[cluster], None, Lang::En);
-        };
-        let earlier = events[..before[world]].iter().filter(|event| event.at == *at);
-        let commands_before =
-            &[earlier.filter(|it| matches!(it.kind, EventKind::Commanded(_))).count()];
-        Narration::new(&[cluster], Some(LastAction { label, at: *at, commands_before }), Lang::En)
+    /// The sentence on a cluster's condition.
+    fn sentence(&self, world: usize) -> String {
+        self.narrate(world, None, None).sentence
+    }
+
+    /// The headline of the last action's episode in the whole cluster.
+    fn headline(&self) -> String {
+        self.narrate(0, None, self.actions[0]).headline
     }
 
     /// The picture of some clusters.
@@ -219,7 +205,7 @@ fn three_suggestions_show_the_bug_beside_the_fix_at_any_pace() {
         }
         visit.wait(MINUTE);
         assert_eq!(visit.verdicts(), [BLOCKED, ONE_COPY], "pause {pause}");
-        assert!(visit.sentence(0).contains("still listed on store 503"), "{}", visit.sentence(0));
+        assert!(visit.sentence(0).contains("still listed on TiFlash 503"), "{}", visit.sentence(0));
         assert!(visit.sentence(1).ends_with("TiFlash is back."), "{}", visit.sentence(1));
         let lost = |world: usize| Verdict::from_view(&visit.views[world]).lost_writes;
         assert!(lost(0) > 0 && lost(0) == lost(1), "pause {pause}");
@@ -240,7 +226,7 @@ fn an_election_is_traced_to_the_failure_of_the_previous_leader() {
         assert!(is_elected, "{line}");
         let events = visit.cluster(0).events();
         let last = events.iter().rposition(|it| matches!(it.kind, EventKind::BecameLeader { .. }));
-        let why = last.map(|at| Question::Event(sim::EventId(at as u64)));
+        let why = last.map(|at| Question::Event(EventId(at as u64)));
         let election = why.and_then(|why| why.answer(events)).expect("it has an answer");
         let root = WhyGraph::new(events, election).chain(events).pop().expect("it has a root");
         let kind = &events[root.0 as usize].kind;
@@ -289,22 +275,20 @@ fn further_suggestions_cure_the_bug_and_the_lookup_loop() {
 }
 
 #[test]
-fn the_headline_names_an_action_only_if_it_caused_the_state() {
+fn the_headline_blames_an_action_only_if_it_caused_the_state() {
     let mut visit = Visit::of(library::PLAYGROUND);
     visit.enter("stop store 1");
     visit.wait(MINUTE);
-    assert_eq!(visit.narration(0).headline, "TiKV 1 stopped: writes go on, with 2 of 3 replicas.");
+    assert_eq!(visit.headline(), "3 Regions have new leaders, and writes go on.");
     visit.enter("stop store 2");
-    let outage = "8 Regions have no majority, so their writes stop.";
-    assert_eq!(visit.narration(0).headline, format!("TiKV 2 stopped: {outage}"));
+    assert_eq!(visit.headline(), "TiKV 2 stopped, and 8 Regions lost their majority.");
     // A learner has no vote, and PD can do without a follower.
-    for line in ["stop store 502", "stop pd 3"] {
+    for (line, name) in [("stop store 502", "TiFlash 502"), ("stop pd 3", "pd-3")] {
         visit.enter(line);
-        assert_eq!(visit.narration(0).headline, outage, "{line}");
+        assert_eq!(visit.headline(), format!("{name} stopped. Writes still fail."));
     }
     visit.enter("stop pd");
-    let outage = "PD stopped: without PD, TiDB can neither read nor write.";
-    assert_eq!(visit.narration(0).headline, outage);
+    assert_eq!(visit.headline(), "PD stopped: TiDB can neither read nor write.");
 }
 
 #[test]
@@ -329,7 +313,7 @@ fn a_recovery_without_any_store_is_called_hopeless() {
     }
     assert!(visit.sentence(0).contains("Start the stores again"), "{}", visit.sentence(0));
     visit.enter("pd-ctl unsafe remove-failed-stores 1,2,502,5,503");
-    assert_eq!(visit.narration(0).headline, "No TiKV store is left, and the data is gone.");
+    assert_eq!(visit.headline(), "No TiKV store is left, and the data is gone.");
     assert!(visit.sentence(0).contains("backup"), "{}", visit.sentence(0));
     assert_eq!(visit.suggestion(), None);
 }
@@ -341,7 +325,7 @@ fn a_refused_suggestion_gives_way_to_another() {
     let recovery = visit.suggestion().expect("Regions have no majority");
     let refused: Vec<_> = recovery.requests.last().into_iter().collect();
     let next = visit.suggested(false, &refused);
-    assert!(matches!(&next, Suggestion::Do(it) if it.label == "Start 2 stores"), "{next:?}");
+    assert!(matches!(&next, Suggestion::Do(it) if it.label == "Start TiKV 1 and 2"), "{next:?}");
 }
 
 #[test]
@@ -391,10 +375,7 @@ fn stopped_tiflash_stores_are_neither_fine_nor_dead() {
 fn a_close_view_and_the_narrator_speak_of_the_same_election() {
     let mut visit = Visit::of(library::PLAYGROUND);
     visit.enter("stop store 1");
-    let (view, events) = (&visit.views[0], visit.cluster(0).events());
-    let said = |shown| {
-        NarratorSentence::new(view, &Verdict::from_view(view), events, shown, Lang::En).text
-    };
+    let said = |shown| visit.narrate(0, shown, None).sentence;
     assert!(said(None).starts_with("Region 30 has no"), "{}", said(None));
     assert!(said(Some(RegionId(60))).starts_with("Region 60 has no"));
     assert!(said(Some(RegionId(70))).starts_with("A follower that"), "Region 70 has its leader");
@@ -456,33 +437,59 @@ fn offers(view: &ClusterView, allowed: AllowedActions) -> Vec<Vec<QuickAction>> 
     ]
 }
 
-/// A headline names the last action only if one of its commands is in the cause graph of the state.
-/// Returns whether it does.
-fn check_headline(visit: &Visit, world: usize, context: &str) -> bool {
-    let (Narration { headline, cause, .. }, events) =
-        (visit.narration(world), visit.cluster(world).events());
-    let Some((label, _, before)) = &visit.action else { return false };
-    assert_eq!(
-        headline.starts_with(&format!("{label}:")),
-        cause.is_some(),
-        "{headline}: {context}"
-    );
-    let Some((command, effect)) = cause else { return false };
-    assert!(
-        matches!(events[command.0 as usize].kind, EventKind::Commanded(_)),
-        "{headline}: {context}"
-    );
-    assert!(before[world] <= command.0 as usize, "{headline} names an earlier action: {context}");
-    assert!(WhyGraph::new(events, effect).contains(command), "{headline}: {context}");
-    true
+/// The episode of the last action can be explained, is told in short sentences, and calls no
+/// running store stopped. Returns its headline.
+fn check_episode(visit: &Visit, world: usize, shown: Option<RegionId>, context: &str) -> String {
+    let action = visit.actions[world];
+    let Narration { headline, sentence, question, .. } = visit.narrate(world, shown, action);
+    let context = format!("“{headline} {sentence}” after {context}");
+    assert!(action.is_none() || question.is_some(), "no Why?: {context}");
+    assert!(headline.chars().count() <= 90 && !context.contains("{ $"), "{context}");
+
+    for store in visit.cluster(world).stores().filter(|store| store.is_running()) {
+        for words in ["stopped", "is stopped", "is out of service", "which is stopped"] {
+            let claims = [format!(" {} {words}", store.id()), format!(" {}, {words}", store.id())];
+            let said = format!("{headline} {sentence}");
+            assert!(!claims.iter().any(|claim| said.contains(claim)), "{context}");
+        }
+    }
+    // A claim that writes work is about the Region that is shown, or else about all.
+    if ["writes go on", "writes work"].iter().any(|it| headline.to_lowercase().contains(it)) {
+        let cluster = visit.cluster(world);
+        let exists = |id: &RegionId| visit.views[world].matrix.row(*id).is_some();
+        let mut regions = cluster.region_ids().filter(exists);
+        let is_subject = |id| action.is_none() || shown.filter(exists).is_none_or(|it| it == id);
+        assert!(regions.all(|id| !is_subject(id) || can_commit(cluster, id)), "{context}");
+    }
+    headline
+}
+
+/// Only a healthy cluster is offered a new failure, and only a stopped store is offered a start.
+fn check_suggestion(visit: &Visit, context: &str) {
+    let Suggestion::Do(action) = visit.suggested(false, &[]) else { return };
+    for request in &action.requests {
+        if let Request::Command(Command::StopStores(_)) = request {
+            let mut healths = visit.views.iter().map(|view| view.findings.health);
+            assert!(healths.all(|it| it == Health::Healthy), "{}: {context}", action.label);
+        }
+        if let Request::Command(Command::StartStores(ids)) = request {
+            let is_stopped = |id: &StoreId| {
+                let mut stores = (0..2).filter_map(|world| visit.cluster(world).store(*id));
+                stores.any(|store| !store.is_running())
+            };
+            assert!(ids.iter().all(is_stopped), "{}: {context}", action.label);
+        }
+    }
 }
 
 /// A scene of free play at a random distance and size can be read, and shows every fault.
 fn check_any_scene(visit: &Visit, random: &mut Prng, context: &str) {
     let worlds: &[usize] = if random.once_in(2) { &[0] } else { &[0, 1] };
     let views: Vec<_> = worlds.iter().map(|at| &visit.views[*at]).collect();
-    let close = worst_region(&views, None).map_or(ZoomLevel::Cluster, ZoomLevel::Region);
-    let mut scene = Scene::for_free_play(&views, random.one_of(&[close, ZoomLevel::Cluster]));
+    let close = worst_region(&views).map_or(ZoomLevel::Cluster, ZoomLevel::Region);
+    let zoom = random.one_of(&[close, ZoomLevel::Region(RegionId(60)), ZoomLevel::Cluster]);
+    let mut scene = Scene::for_free_play(&views, zoom);
+    assert_eq!(scene.zoom, zoom, "the Region stays: {context}");
     if random.once_in(3) {
         scene.layers = scene.layers.with(Layer::Caches, false).with(Layer::Disks, false);
     }
@@ -508,16 +515,8 @@ fn check_any_scene(visit: &Visit, random: &mut Prng, context: &str) {
 fn check_named_region(visit: &Visit, worlds: &[usize], shown: Option<RegionId>, context: &str) {
     let Some(region) = shown else { return };
     for at in worlds {
-        let (view, events) = (&visit.views[*at], visit.cluster(*at).events());
-        let cluster = NarratedCluster {
-            view,
-            verdict: &Verdict::from_view(view),
-            events,
-            release: "it",
-            open_region: shown,
-        };
-        let Narration { headline, sentence, .. } = Narration::new(&[cluster], None, Lang::En);
-        let said = format!("{headline} {}", sentence.text);
+        let Narration { headline, sentence, .. } = visit.narrate(*at, shown, None);
+        let said = format!("{headline} {sentence}");
         for rest in said.split("Region ").skip(1) {
             let number: String = rest.chars().take_while(char::is_ascii_digit).collect();
             assert!(number.is_empty() || number == region.to_string(), "{said}: {context}");
@@ -734,7 +733,7 @@ mod random {
     fn picture_verdict_and_headline_agree_with_the_simulation_after_random_actions() {
         const SEEDS: u64 = 24;
         let seeds = seeds::range(4, SEEDS);
-        let (mut marks, mut healths, mut causes) = (Vec::new(), Vec::new(), 0);
+        let (mut marks, mut healths, mut headlines) = (Vec::new(), Vec::new(), Vec::new());
         for seed in seeds.clone() {
             let (mut visit, mut random) = (Visit::of(library::PLAYGROUND), Prng::new(seed));
             for _ in 0..12 {
@@ -771,10 +770,13 @@ mod random {
                         check_picture(panel, visit.cluster(at), &context);
                         check_verdict(&verdict, visit.cluster(at), &context);
                         visit.sentence(at);
-                        causes += usize::from(check_headline(&visit, at, &context));
+                        for shown in [None, Some(RegionId(60))] {
+                            headlines.push(check_episode(&visit, at, shown, &context));
+                        }
                         marks.extend(panel.rows().flat_map(|row| &row.members).map(|it| it.state));
                         healths.push(verdict.health);
                     }
+                    check_suggestion(&visit, &context);
                     check_any_scene(&visit, &mut random, &context);
                 }
             }
@@ -782,7 +784,9 @@ mod random {
         if !seeds::include_all(&seeds, SEEDS) {
             return;
         }
-        assert!(causes > 50, "only {causes} headlines named an action");
+        for words in [" stopped", " is back", "has caught up", "Writes still fail", "work again"] {
+            assert!(headlines.iter().any(|it| it.contains(words)), "no headline said {words:?}");
+        }
         use ReplicaState::{
             Dead, Follower, ForceLeader, Leader, Leaderless, Learner, Pending, Stopped,
             StrandedLeader,

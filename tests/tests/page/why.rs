@@ -52,7 +52,7 @@ fn an_answer_begins_with_two_sentences_without_identifiers() -> Result<()> {
     let told = |question: Question| {
         let event = question.answer(events).expect("it has an answer");
         let path = CausePath::new(events, event, &cluster.behaviors(), &names, Lang::En);
-        let WhySummary { state, root_cause: root } =
+        let WhySummary { state, root_cause: root, .. } =
             WhySummary::new(question, &path, events, &names, Lang::En);
         format!("{state} {root}")
     };

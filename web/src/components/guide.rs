@@ -1,32 +1,46 @@
-//! The narrator (a headline and a sentence about the cluster's state), the action bar, and the
+//! The narrator (a headline and a sentence), the action bar, and the
 //! commands of the last action.
 
 use figure::action_bar::action_bar;
 use figure::terms;
+use text::text;
+use view::guide::TroubleElsewhere;
 use yew::{Callback, Html, html};
 
 use super::send_on_event;
 use crate::model::guide::GuideMsg;
-use crate::model::side_panel::SidePanelMsg;
+use crate::model::side_panel::{NARRATOR_WHY_ID, SidePanelMsg};
 use crate::model::{Model, Msg};
 
 pub(crate) fn headline(model: &Model) -> Html {
     html! { <h1 data-testid="headline">{ terms::with_code(&model.guide.headline) }</h1> }
 }
 
-pub(crate) fn sentence(model: &Model) -> Html {
-    html! { <p data-testid="sentence">{ terms::with_code(&model.guide.sentence) }</p> }
+/// The narrator's sentence, followed by the line on trouble in another Region.
+pub(crate) fn sentence(model: &Model, send: &Callback<Msg>) -> Html {
+    html! {
+        <p>
+            <span data-testid="sentence">{ terms::with_code(&model.guide.sentence) }</span>
+            if let Some(TroubleElsewhere { text, region }) = &model.guide.elsewhere {
+                { " " }
+                <span class="elsewhere" data-testid="elsewhere">
+                    { text }{ " " }
+                    <button type="button" class="screen-link"
+                        onclick={send_on_event(send, Msg::Guide(GuideMsg::ShowRegion(*region)))}>
+                        { text!(model.lang, "elsewhere-show", region) }
+                    </button>
+                </span>
+            }
+        </p>
+    }
 }
 
-/// The *Why?* button for the state that the narrator describes. Disabled if there is no question.
+/// The *Why?* button for the narrator's headline. Disabled if there is no question.
 pub(crate) fn narrator_why_button(model: &Model, send: &Callback<Msg>) -> Html {
-    let id = "why-sentence";
-    let ask = model
-        .guide
-        .why
-        .map(|kind| send_on_event(send, Msg::SidePanel(SidePanelMsg::AskWhy(kind, id.into()))));
     html! {
-        <button type="button" class="screen-link" {id} disabled={ask.is_none()} onclick={ask}>
+        <button type="button" class="screen-link" id={NARRATOR_WHY_ID}
+            disabled={model.guide.why.is_none()}
+            onclick={send_on_event(send, Msg::SidePanel(SidePanelMsg::AskNarrator))}>
             { model.lang.text("why") }
         </button>
     }

@@ -104,7 +104,7 @@ fn screen_rows(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Scr
         } else {
             guide::headline(model)
         },
-        sentence: guide::sentence(model),
+        sentence: guide::sentence(model, send),
         view: view_choices(model, send),
         notices: notices(model, send),
         scene: cluster_display(model, feed, send),

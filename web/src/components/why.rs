@@ -71,20 +71,39 @@ impl Component for WhyPanel {
                         aria-label={props.lang.text("close")}>{ "✕" }</button>
                 </h2>
                 <div class="in-short" data-testid="why-summary" aria-live="polite">
-                    if let Some(summary) = &props.answer.summary {
-                        <p><b>{ &summary.state }</b></p>
-                        <p>{ with_inline_code(&summary.root_cause) }</p>
-                    } else {
-                        // No event in this cluster answers the question.
-                        <p>{ props.lang.text("why-not-so") }</p>
-                    }
+                    { short_answer(props) }
                 </div>
                 if props.answer.path.is_some() || props.answer.log.is_some() {
                     { cause_details(props) }
                 }
-                { for props.answer.fix.as_ref().map(|fix| suggested_fix(props.lang, fix)) }
+                { for props.answer.fix.as_ref().map(|fix| suggested_fix(props, fix)) }
             </section>
         }
+    }
+}
+
+/// The plain sentences with which the answer begins. For the narrator's headline they explain a
+/// mechanism, and for any other question they name the state and its root cause.
+fn short_answer(props: &Props) -> Html {
+    match (&props.answer.narrated, &props.answer.summary) {
+        (Some((headline, mechanism)), summary) => html! {
+            <>
+                <p><b>{ headline }</b></p>
+                <p>{ mechanism.text(props.lang) }</p>
+                // Any other root cause is the visitor's own action, which the headline has told.
+                if let Some(bug) = summary.as_ref().filter(|summary| summary.is_caused_by_bug) {
+                    <p>{ &bug.root_cause }</p>
+                }
+            </>
+        },
+        (None, Some(summary)) => html! {
+            <>
+                <p><b>{ &summary.state }</b></p>
+                <p>{ with_inline_code(&summary.root_cause) }</p>
+            </>
+        },
+        // No event in this cluster answers the question.
+        (None, None) => html! { <p>{ props.lang.text("why-not-so") }</p> },
     }
 }
 
@@ -153,16 +172,27 @@ fn cause_chain(props: &Props, path: &CausePath) -> Html {
 }
 
 /// The advice on how to fix the problem, in the words of `precheck`, or a note that it is pending.
-fn suggested_fix(lang: Lang, fix: &SuggestedFix) -> Html {
+/// Below the narrator's headline it is collapsed, because the filled button offers the repair.
+fn suggested_fix(props: &Props, fix: &SuggestedFix) -> Html {
+    let lang = props.lang;
     let text = match &fix.advice {
         Some(advice) => advice_text(advice, lang),
         None => lang.text("advice-pending").to_owned(),
     };
-    html! {
+    let advice = html! {
         <div class="fix" role="status" data-testid="fix">
             <time>{ Elapsed(fix.at).to_string() }</time>
             <pre>{ text }</pre>
         </div>
+    };
+    if props.answer.narrated.is_none() {
+        return advice;
+    }
+    html! {
+        <details data-testid="why-fix">
+            <summary>{ lang.text("why-fix") }</summary>
+            { advice }
+        </details>
     }
 }
 

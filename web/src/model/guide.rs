@@ -3,29 +3,29 @@
 //! its suggestion. The *narrator* makes its texts from the events. A *cure* is a repair that the
 //! diagnosis proposes. An *action* is one step of the scenario, or the commands of one click.
 //!
-//! Start at [`Model::refresh_guide`]. `history` groups commands into actions, `acting` tracks the
-//! action in progress, and `pace` adapts the speed to the events.
+//! Start at [`Model::refresh_guide`]. `narration` fills the texts, `history` groups commands into
+//! actions, `acting` tracks the action in progress, and `pace` adapts the speed to the events.
 
 pub(super) mod acting;
 pub(crate) mod history;
+mod narration;
 mod pace;
 
 use std::rc::Rc;
 
 use figure::action_bar::SuggestedButton;
-use figure::staging;
 use scenario::{ConsoleOutcome, Request};
+use sim::RegionId;
 use view::guide::{
-    ActionBar, Awaited, CureCache, LastAction, NarratedCluster, Narration, Suggestion, Verdict,
+    ActionBar, Awaited, CureCache, Mechanism, Suggestion, TroubleElsewhere, Verdict,
 };
 
 use super::side_panel::WhyQuestion;
 use super::tour::TourNext;
-use super::viewing::SceneStep;
-use super::{LayoutMode, Model, Update};
+use super::{Effect, LayoutMode, Model, Update};
 use acting::ActionInProgress;
 use history::{ActionHistory, PastAction};
-use pace::Pace;
+use pace::{MAX_OPEN_WAIT_MS, Pace};
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum GuideMsg {
@@ -37,6 +37,8 @@ pub(crate) enum GuideMsg {
     Skip,
     /// Let the events set the speed.
     FollowEvents,
+    /// Enlarge the Region that the line on trouble elsewhere names.
+    ShowRegion(RegionId),
 }
 
 /// The guide's texts, and the state that they are made from.
@@ -44,8 +46,10 @@ pub(crate) enum GuideMsg {
 pub(crate) struct Guide {
     pub(crate) headline: String,
     pub(crate) sentence: String,
-    /// The question that *Why?* asks.
-    pub(crate) why: Option<WhyQuestion>,
+    pub(crate) elsewhere: Option<TroubleElsewhere>,
+    pub(crate) why: Option<NarratorWhy>,
+    /// Whether the headline tells a stage that passes by itself.
+    is_episode_under_way: bool,
     pub(crate) bar: ActionBar,
     pub(crate) history: ActionHistory,
     /// The last action before the moment that is shown.
@@ -55,6 +59,14 @@ pub(crate) struct Guide {
     verdicts: Vec<Verdict>,
     /// The cures that the diagnosis proposes for each cluster, while a suggestion is shown.
     cures: Vec<CureCache>,
+}
+
+/// The question behind the narrator's *Why?* button.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct NarratorWhy {
+    pub(crate) asked: WhyQuestion,
+    /// The mechanism with which the answer begins.
+    pub(crate) mechanism: Option<Mechanism>,
 }
 
 impl Guide {
@@ -75,6 +87,12 @@ impl Model {
             GuideMsg::ClickButton(name, point) => return self.click_button(&name, point),
             GuideMsg::Skip => self.skip_wait(),
             GuideMsg::FollowEvents => self.playback.clock.speed_index = super::clock::AUTO_SPEED,
+            GuideMsg::ShowRegion(region) => {
+                self.open_region(region);
+                self.note_user_activity();
+                // The link disappears with its line, so the focus has to go elsewhere.
+                return Update { redraw: true, effects: vec![Effect::FocusPicture] };
+            }
         }
         Update::redraw()
     }
@@ -83,19 +101,19 @@ impl Model {
     /// narration is replaced even if the visitor has had no time to read it.
     pub(super) fn refresh_guide(&mut self, must_narrate: bool) {
         let has_health_changed = self.update_verdicts();
-        let has_new_actions = self.guide.history.update(self.runs.on_screen(), self.lang);
+        let has_new_actions = self.guide.history.update(self.runs.on_screen());
         self.guide.last_action = self.guide.history.last_action_at(self.shown_at());
 
-        // Choose the scene, and note whether other clusters get a panel in the picture now.
-        let old_sides = self.viewing.sides;
+        // Choose the scene, and note whether it shows other clusters or another Region now.
+        let old_subject = (self.viewing.sides, self.viewing.scene.region());
         self.choose_scene();
-        let have_panels_changed = self.viewing.sides != old_sides;
+        let has_subject_changed = (self.viewing.sides, self.viewing.scene.region()) != old_subject;
         // On the tour, this may be the end of an act.
         self.mark_act_seen();
 
         // A narration stays until it can have been read, unless it no longer fits the picture.
         let is_read = !self.playback.clock.is_playing() || self.guide.pace.is_sentence_read();
-        let is_outdated = has_new_actions || has_health_changed || have_panels_changed;
+        let is_outdated = has_new_actions || has_health_changed || has_subject_changed;
         // A step of the scenario has texts of its own, which must always match its scene.
         let follows_step = self.scene_step().is_some();
         if must_narrate || is_read || is_outdated || follows_step {
@@ -149,124 +167,6 @@ impl Model {
             }
         }
         awaited
-    }
-
-    /// Sets the headline, the sentence and the question of *Why?*. They are made from the events,
-    /// unless a write is being shown or the scenario's step has texts of its own.
-    fn update_narration(&mut self) {
-        let lang = self.lang;
-        let (cluster, narration) = self.narration();
-        let mut headline = narration.headline;
-        let mut sentence = narration.sentence.text;
-
-        // While a write is shown in slow motion, the sentence reports its progress.
-        if self.is_live()
-            && let Some(write) = self.guide.pace.reported_write(cluster, self.frame.at)
-            && let Some(progress) = write.sentence(&self.run().clusters()[cluster].cluster, lang)
-        {
-            sentence = progress.text;
-        }
-
-        if let Some(scene_step) = self.scene_step() {
-            self.apply_step_texts(scene_step, &mut headline, &mut sentence);
-        } else if self.guide.last_action.is_none() && !self.is_tour_scenario() {
-            // Before the first action, the headline introduces the scenario.
-            let scenario = self.runs.on_screen().run().scenario();
-            let is_playground = scenario.warm_up_end().is_some();
-            let intro =
-                if is_playground { lang.text("guide-intro") } else { scenario.title.get(lang) };
-            headline = intro.into();
-        }
-
-        if headline != self.guide.headline || sentence != self.guide.sentence {
-            self.guide.pace.begin_reading();
-        }
-        self.guide.headline = headline;
-        self.guide.sentence = sentence;
-        self.guide.why = narration.sentence.why.map(|question| WhyQuestion { cluster, question });
-    }
-
-    /// Replaces the narrator's `headline` and `sentence` with the current step's texts, if any.
-    fn apply_step_texts(
-        &self,
-        scene_step: SceneStep,
-        headline: &mut String,
-        sentence: &mut String,
-    ) {
-        let lang = self.lang;
-        let step = scene_step.step_in(self.runs.on_screen());
-        if step.has_title() {
-            *headline = step.title.get(lang).to_owned();
-        }
-
-        if self.activity().is_course() {
-            // A lesson has its own panel of text, so the sentence is shown only while a step plays.
-            if !self.is_lesson_step_playing() {
-                sentence.clear();
-            }
-        } else if scene_step.is_done {
-            let result = self.step_result_sentence(step);
-            if !result.is_empty() {
-                *sentence = result;
-            }
-        } else if self.is_tour_scenario()
-            && let Some(button_label) = &step.instruction
-        {
-            // The step is still playing, and its title would give the result away. The headline
-            // repeats the label of the button that has started it instead.
-            *headline = format!("{}…", button_label.get(lang));
-            *sentence = step.text.get(lang).to_owned();
-        }
-    }
-
-    /// The sentence about the result of a finished step, in the releases that are shown. Empty if
-    /// the step has no such text.
-    fn step_result_sentence(&self, step: &scenario::Step) -> String {
-        // On a narrow screen the visitor switches between the clusters. The result covers them all.
-        let releases = self.runs.on_screen().releases();
-        let clusters: Vec<usize> = if self.has_cluster_switch() {
-            (0..releases.len()).collect()
-        } else {
-            self.shown_clusters()
-        };
-        let scenes = clusters
-            .into_iter()
-            .filter_map(|cluster| staging::spec_for_release(step, releases[cluster]));
-        staging::step_sentence(scenes, self.lang)
-    }
-
-    /// Narrates the events of the shown clusters. Returns the index of the cluster that the
-    /// narration is about, and the narration.
-    fn narration(&self) -> (usize, Narration) {
-        let shown_clusters = self.shown_clusters();
-        let names: Vec<String> =
-            shown_clusters.iter().map(|cluster| self.cluster_name(*cluster)).collect();
-        let mut narrated = Vec::new();
-        for (&cluster, name) in shown_clusters.iter().zip(&names) {
-            narrated.push(NarratedCluster {
-                view: self.cluster_view(cluster),
-                verdict: self.guide.verdict(cluster),
-                events: self.runs.on_screen().events(cluster),
-                release: name,
-                open_region: self.viewing.scene.region(),
-            });
-        }
-
-        // The narrator mentions the visitor's own last action, but not a step of the scenario. To
-        // find its events, it skips the commands of earlier actions at the same moment.
-        let visitor_action = self.guide.last_action.as_ref().filter(|action| action.step.is_none());
-        let earlier_commands_in =
-            |cluster: &usize| visitor_action.map_or(0, |action| action.commands_before[*cluster]);
-        let earlier_commands: Vec<usize> = shown_clusters.iter().map(earlier_commands_in).collect();
-        let last_action = visitor_action.map(|action| LastAction {
-            label: &action.label,
-            at: action.at,
-            commands_before: &earlier_commands,
-        });
-
-        // The narration numbers only the shown clusters, so its index has to be mapped back.
-        let narration = Narration::new(&narrated, last_action, self.lang);
-        (shown_clusters[narration.cluster_index], narration)
     }
 
     /// The action bar's filled button: the next step on the tour, or else the bar's suggestion.
@@ -338,7 +238,9 @@ impl Model {
             return bar;
         }
 
-        let is_busy = self.guide.pace.is_busy() || views.iter().any(|view| view.is_recovering());
+        let is_busy = self.guide.pace.is_busy()
+            || self.is_outcome_expected()
+            || views.iter().any(|view| view.is_recovering());
         // A clicked action that still has commands to issue is watched to its end first.
         let suggestion = if self.guide.current_action.is_pending() {
             Suggestion::Watch
@@ -357,6 +259,13 @@ impl Model {
         let is_pointless = suggestion == Suggestion::StartOver && self.guide.last_action.is_none();
         bar.suggestion = (!is_pointless).then_some(suggestion);
         bar
+    }
+
+    /// Whether the last action's outcome is still to come. After a long time it is no longer
+    /// expected, because the cluster may be stuck for good.
+    fn is_outcome_expected(&self) -> bool {
+        let is_recent = |action: &Rc<PastAction>| self.frame.at < action.at.after(MAX_OPEN_WAIT_MS);
+        self.guide.is_episode_under_way && self.guide.last_action.as_ref().is_some_and(is_recent)
     }
 
     /// The commands that the clusters have refused since the last one that was carried out.

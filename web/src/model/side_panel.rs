@@ -4,6 +4,7 @@
 use std::rc::Rc;
 
 use sim::{EventId, Millis};
+use view::guide::Mechanism;
 use view::inspect::{self, InspectorFocus, MergedBlock, Tab};
 use view::why::{CausePath, Question, WhySummary};
 use view::words::narration::TableNames;
@@ -17,6 +18,9 @@ use super::{Effect, LayoutMode, Model, SeekTarget, Update};
 /// How often an inspector is rebuilt while time passes, in wall-clock milliseconds.
 const REBUILD_INTERVAL_MS: f64 = 200.0;
 
+/// The ID of the narrator's *Why?* button.
+pub(crate) const NARRATOR_WHY_ID: &str = "why-sentence";
+
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum SidePanelMsg {
     Open(Tab),
@@ -25,6 +29,8 @@ pub(crate) enum SidePanelMsg {
     TogglePin,
     /// Ask *Why?*. The string is the ID of the element to which the focus returns afterwards.
     AskWhy(WhyQuestion, String),
+    /// Ask *Why?* about the narrator's headline.
+    AskNarrator,
     /// Ask the same question about the cluster at this index.
     AskInCluster(usize),
     CloseWhy,
@@ -45,6 +51,8 @@ pub(crate) struct WhyAnswer {
     pub(crate) asked: WhyQuestion,
     /// The event that was asked about; `None` if it has not happened in this cluster.
     event: Option<EventId>,
+    /// The narrator's headline and the mechanism behind it, if the question is about that headline.
+    pub(crate) narrated: Option<(String, Mechanism)>,
     /// The state and its cause, in two sentences.
     pub(crate) summary: Option<WhySummary>,
     /// The chain of events that led to it.
@@ -98,6 +106,11 @@ impl SidePanel {
         Some(Effect::Focus(answer.opener.clone()))
     }
 
+    /// Closes the *Why?* panel if it answers the narrator's headline, which a new action replaces.
+    pub(super) fn close_narrated_why(&mut self) {
+        self.why_answer.take_if(|answer| answer.narrated.is_some());
+    }
+
     /// Opens an inspector that the visitor has chosen, in place of the *Why?* panel.
     fn open(&mut self, tab: Tab) {
         self.tab = tab;
@@ -135,6 +148,10 @@ impl Model {
             SidePanelMsg::TogglePin => self.side_panel.pinned = !self.side_panel.pinned,
             SidePanelMsg::AskWhy(asked, opener) => {
                 self.answer_why(asked, opener);
+                effects.push(Effect::Focus("why-close".to_owned()));
+            }
+            SidePanelMsg::AskNarrator => {
+                self.answer_narrator_why();
                 effects.push(Effect::Focus("why-close".to_owned()));
             }
             SidePanelMsg::AskInCluster(cluster) => {
@@ -256,12 +273,26 @@ impl Model {
         self.build_why_answer(asked, event, fix, opener);
     }
 
+    /// Answers *Why?* for the narrator's present headline.
+    fn answer_narrator_why(&mut self) {
+        let Some(why) = self.guide.why else { return };
+        self.answer_why(why.asked, NARRATOR_WHY_ID.to_owned());
+        if let (Some(answer), Some(mechanism)) = (&mut self.side_panel.why_answer, why.mechanism) {
+            Rc::make_mut(answer).narrated = Some((self.guide.headline.clone(), mechanism));
+        }
+    }
+
     /// Rebuilds the answer to *Why?* if the language has changed.
     fn translate_why(&mut self) {
         let lang = self.lang;
-        if let Some(answer) =
-            self.side_panel.why_answer.clone().filter(|answer| answer.lang != lang)
-        {
+        let Some(answer) = self.side_panel.why_answer.clone().filter(|answer| answer.lang != lang)
+        else {
+            return;
+        };
+        // Only the present headline exists in the new language.
+        if answer.narrated.is_some() && self.guide.why.is_some() {
+            self.answer_narrator_why();
+        } else {
             let WhyAnswer { asked, event, fix, opener, .. } = &*answer;
             self.build_why_answer(*asked, *event, fix.clone(), opener.clone());
         }
@@ -296,7 +327,8 @@ impl Model {
         } else {
             None
         };
-        self.side_panel.why_answer =
-            Some(Rc::new(WhyAnswer { asked, event, summary, path, fix, log, lang, opener }));
+        let answer =
+            WhyAnswer { asked, event, narrated: None, summary, path, fix, log, lang, opener };
+        self.side_panel.why_answer = Some(Rc::new(answer));
     }
 }

@@ -383,6 +383,7 @@ mod own_lessons;
 mod exercise;
 mod exploring;
 mod fading;
+mod free_play;
 mod gone;
 mod guide;
 mod hunt;

@@ -9,7 +9,7 @@ use figure::staging::{self, ShownPanels};
 use scenario::{Scenario, Step};
 use sim::event::OperatorName;
 use sim::ids::SECOND;
-use sim::{Millis, StoreId};
+use sim::{Millis, RegionId, StoreId};
 use view::guide::Verdict;
 use view::picture::{Size, look_alike};
 use view::scene::{
@@ -46,6 +46,9 @@ pub(crate) struct SceneChooser {
     pub(crate) scene: Scene,
     /// The clusters that it should show. Fewer may fit.
     pub(crate) sides: ShownPanels,
+    /// The Region that the step or the visitor has enlarged. If it has ceased to exist, `scene`
+    /// shows the whole cluster instead.
+    pub(crate) chosen_region: Option<RegionId>,
     /// The zoom level and the layers that the visitor has chosen.
     pub(crate) overrides: SceneOverrides,
     /// Whether the visitor wants all clusters shown even while they look alike.
@@ -105,6 +108,10 @@ impl SplitSearch {
 
 fn are_alike(frame: &Frame) -> bool {
     frame.clusters.windows(2).all(|pair| look_alike(&pair[0], &pair[1]))
+}
+
+fn has_region(frame: &Frame, region: RegionId) -> bool {
+    frame.clusters.iter().any(|view| view.matrix.row(region).is_some())
 }
 
 /// Whether neither a recovery, an election nor a change of members is under way.
@@ -176,8 +183,9 @@ impl SceneChooser {
             ViewMsg::OneRegion => {
                 // Prefer the Region of the scene or step, then the selected one, then the worst.
                 let selected_region = selected.and_then(EntityRef::region);
-                let worst = || worst_region(&frame.clusters.iter().collect::<Vec<_>>(), None);
-                let region = self.scene.region().or(self.base_scene.region()).or(selected_region);
+                let worst = || worst_region(&frame.clusters.iter().collect::<Vec<_>>());
+                let preferred = [self.scene.region(), self.base_scene.region(), selected_region];
+                let region = preferred.into_iter().flatten().find(|id| has_region(frame, *id));
                 self.overrides.zoom = region.or_else(worst).map(ZoomLevel::Region);
             }
             ViewMsg::WholeCluster => self.overrides.zoom = Some(ZoomLevel::Cluster),
@@ -247,7 +255,12 @@ impl SceneChooser {
             // A single write is shown with the acknowledgements that commit it.
             scene.layers = scene.layers.with(Layer::Raft, cues.is_writing);
         }
-        scene = self.overrides.apply_to(scene);
+        self.chosen_region = self.overrides.apply_to(scene.clone()).region();
+        let mut overrides = self.overrides;
+        if self.chosen_region.is_some_and(|region| !has_region(frame, region)) {
+            overrides.zoom = Some(ZoomLevel::Cluster);
+        }
+        scene = overrides.apply_to(scene);
 
         self.sides = self.adjusted_sides(frame);
 

@@ -3,6 +3,7 @@
 
 use sim::event::{DestroyReason, OperatorName, RecoveryStage};
 use sim::fault::Node;
+use sim::health::Code;
 use sim::message::GetStoreError;
 use sim::pd::leader::PdState;
 use sim::store::{DISCONNECTED_AFTER, Engine, StoreStatus};
@@ -31,7 +32,7 @@ pub enum Awaited {
     Disconnected(Millis, StoreId),
     /// PD adds, moves or removes replicas.
     Replicas,
-    /// Leaders report their Regions to PD.
+    /// Leaders and stores report to PD.
     Reports,
     /// The store's `max-store-down-time` will expire at this time.
     Down(Millis, StoreId),
@@ -71,7 +72,7 @@ impl Awaited {
             return awaited;
         }
         let has_unreported_region = view.matrix.rows.iter().any(|row| row.pd_leader.is_none());
-        if has_unreported_region || !cluster.pd().is_prepared() {
+        if has_unreported_region || has_outdated_reports(view) || !cluster.pd().is_prepared() {
             awaited.push(Awaited::Reports);
         }
         if is_placing_replicas(view, verdict) {
@@ -134,6 +135,21 @@ fn next_store_timeout(cluster: &Cluster, view: &ClusterView, store: &StoreView) 
         StatusInPd::Known(_) | StatusInPd::Unknown => return None,
     };
     (awaited.due()? > cluster.now()).then_some(awaited)
+}
+
+/// Whether PD still believes in a fault of a store or a replica that can be reached again. The next
+/// heartbeats will correct that.
+fn has_outdated_reports(view: &ClusterView) -> bool {
+    let reported = [Code::StoreDown, Code::DownPeer, Code::PendingPeer, Code::DeadPeer];
+    let is_reachable = |id: &StoreId| {
+        view.matrix.store(*id).is_some_and(|store| {
+            let is_only_slow =
+                store.faults.iter().all(|fault| *fault == StoreFault::UnreliableLink);
+            !store.is_stopped() && is_only_slow
+        })
+    };
+    let mut findings = reported.into_iter().filter_map(|code| view.findings.get(code));
+    findings.any(|finding| finding.stores.iter().all(is_reachable))
 }
 
 /// Whether PD is changing the members of a Region, or has enough stores to add missing replicas.

@@ -15,7 +15,8 @@ use sim::{Cluster, Command, Millis, PdCommand};
 use text::text;
 
 use super::allowed::ActionKind;
-use super::quick_action::{self, QuickAction, stores_name};
+use super::names::stores_name;
+use super::quick_action::{self, QuickAction};
 use crate::state::findings::Findings;
 use crate::{ClusterView, Lang};
 
@@ -147,6 +148,9 @@ fn label_and_kind(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (Strin
         }
         Command::Machine(MachineCommand::FillDisk { .. }) => {
             (text!(lang, "choice-free-disk"), ActionKind::Fail)
+        }
+        Command::Heal(_) if !view.matrix.has_cut_link() => {
+            (text!(lang, "choice-restore-link"), ActionKind::Fail)
         }
         Command::Heal(_) => (text!(lang, "choice-reconnect"), ActionKind::Fail),
         // Setting 0 replicas with more to follow is a reset: the replicas are set again afterwards.

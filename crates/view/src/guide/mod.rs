@@ -1,10 +1,10 @@
 //! Guides a newcomer through free play, where the user acts on a live cluster without a script.
 //!
-//! [`Verdict`] judges the cluster's health, and [`Narration`] puts it into words. The action bar
-//! and the menus offer quick actions, each of which takes one click, and [`Suggestion`] picks the
-//! one to try next. [`Awaited`] and [`Highlight`] tell the page when to let time run and when to
-//! pause. All are derived from the cluster's state and events, so they hold after any order of
-//! actions. Start reading at `verdict.rs`.
+//! [`Verdict`] judges the cluster's health, and [`Narration`] tells what the user's last action
+//! has done to it. The action bar and the menus offer quick actions, each of which takes one click,
+//! and [`Suggestion`] picks the one to try next. [`Awaited`] and [`Highlight`] tell the page when
+//! to let time run and when to pause. All are derived from the cluster's state and events, so they
+//! hold after any order of actions. Start reading at `verdict.rs`.
 
 mod allowed;
 mod awaited;
@@ -12,9 +12,8 @@ mod bar;
 mod quick_action;
 mod cures;
 mod context_menu;
-mod label;
+mod names;
 mod narrator;
-mod sentence;
 mod suggestion;
 mod verdict;
 mod write;
@@ -24,12 +23,11 @@ pub use awaited::{Awaited, Highlight};
 pub use bar::{ActionBar, BarButton};
 pub use context_menu::{store_group_actions, top_actions};
 pub use cures::CureCache;
-pub use label::action_label;
-pub use narrator::{LastAction, NarratedCluster, Narration};
+pub use names::stores_name;
+pub use narrator::{LastAction, Mechanism, NarratedCluster, Narration, TroubleElsewhere};
 pub use quick_action::{
-    QuickAction, continues_action, restore_links, stores_name, toggle_stores, written_region,
+    QuickAction, continues_action, restore_links, toggle_stores, written_region,
 };
-pub use sentence::NarratorSentence;
 pub use suggestion::Suggestion;
 pub use verdict::{Health, Verdict, health_text};
-pub use write::TrackedWrite;
+pub use write::{TrackedWrite, WriteProgress};

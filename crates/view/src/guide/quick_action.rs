@@ -13,6 +13,7 @@ use sim::{AddOperator, ClientRequest, Command, PdCommand, RegionId, StoreId, Tab
 use text::text;
 
 use super::allowed::ActionKind;
+use super::names::stores_name;
 use super::verdict::dead_learners;
 use crate::state::cluster_view::{MemberRole, StatusInPd, StoreView};
 use crate::state::links::LinkFault;
@@ -93,7 +94,7 @@ fn continues_commands(before: &Command, next: &Command) -> bool {
     use MachineCommand::{FillDisk, ResizeDisk};
     use PdCommand::{
         CancelDeleteStore, DeleteStore, RecoverPd, RemoveFailedStores, RemoveTombstone, StartPd,
-        StopPd,
+        StopMembers, StopPd,
     };
     let removes_peer = |command: &Command| {
         matches!(command, Pd(PdCommand::AddOperator(AddOperator::RemovePeer { .. })))
@@ -104,7 +105,7 @@ fn continues_commands(before: &Command, next: &Command) -> bool {
 
     let is_next_step = matches!(
         (before, next),
-        (StopStores(_), LoseDisk(_))
+        (StopStores(_), LoseDisk(_) | Pd(StopMembers(_)))
             | (Pd(RecoverPd), Pd(StopPd))
             | (Pd(StopPd), Pd(StartPd))
             | (Pd(RemoveTombstone), StartStores(_))
@@ -144,19 +145,6 @@ pub(super) fn usable_store_count(view: &ClusterView, engine: Engine) -> u64 {
     };
     let running = view.matrix.stores.iter().filter(|store| !store.is_stopped());
     running.filter(|store| store.engine == engine && !is_leaving(store)).count() as u64
-}
-
-/// A name for a set of stores: `TiKV 5` for one, the zone's name for a whole zone, else `3 stores`.
-pub fn stores_name(view: &ClusterView, ids: &[StoreId], lang: Lang) -> String {
-    let is_whole_zone = |zone: &str| {
-        let mut stores = view.matrix.stores.iter();
-        !zone.is_empty() && stores.all(|store| (store.zone == zone) == ids.contains(&store.id))
-    };
-    match ids.first().and_then(|id| view.matrix.store(*id)) {
-        Some(store) if ids.len() == 1 => format!("{} {}", store.engine.name(), store.id),
-        Some(store) if is_whole_zone(&store.zone) => store.zone.clone(),
-        Some(_) | None => text!(lang, "guide-stores", count = ids.len()),
-    }
 }
 
 pub(super) fn stop_stores(view: &ClusterView, ids: Vec<StoreId>, lang: Lang) -> QuickAction {

@@ -1,17 +1,20 @@
-//! Picks the action that free play suggests next: a cure from the diagnosis, or the next step
-//! towards the bug of tikv#18440. Those steps are to stop stores until Regions lose their majority,
-//! to run unsafe recovery, and to set the TiFlash replicas again.
+//! Picks the action that free play suggests next. A cluster with a fault gets a repair, usually a
+//! cure from the diagnosis. Only a healthy one gets a new failure, which leads towards the bug of
+//! tikv#18440: Regions lose their majority, unsafe recovery runs, and the TiFlash replicas are set
+//! again.
 
 use commands::Request;
 use diagnosis::simulated::PlayableCure;
+use sim::event::RecoveryStage;
 use sim::health::Code;
-use sim::store::Engine;
+use sim::store::{Engine, StoreStatus};
+use sim::{Command, StoreId};
 
 use super::allowed::AllowedActions;
 use super::cures::CureCache;
 use super::quick_action::{self, QuickAction, matching_stores, usable_store_count};
-use super::verdict::Verdict;
-use crate::state::cluster_view::StoreView;
+use super::verdict::{Health, Verdict};
+use crate::state::cluster_view::{StatusInPd, StoreView};
 use crate::{ClusterView, Lang};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,7 +26,7 @@ pub enum Suggestion {
     StartOver,
 }
 
-/// Builds one step towards the bug, or returns `None` if the cluster is not ready for that step.
+/// Builds one action, or returns `None` if the action does not fit the cluster's state.
 type StepBuilder = fn(&ClusterView, Lang) -> Option<QuickAction>;
 
 impl Suggestion {
@@ -44,10 +47,10 @@ impl Suggestion {
         if cures.iter().any(CureCache::is_tiup_busy) {
             return Suggestion::Watch;
         }
-        let candidates = Candidates { views, cures, allowed, refused, lang };
+        let candidates = Candidates { views, cures, allowed, is_busy, refused, lang };
 
-        // Restore service first, but not by starting stopped stores: that would undo the steps
-        // that the user has taken towards the bug.
+        // Restore service first. A lost majority is not restored by starting the stopped stores:
+        // that would undo the failure that leads to the bug.
         if let Some(action) = candidates.first_cure(|cure| cure.restores() && !starts_stores(cure))
         {
             return Suggestion::Do(action);
@@ -57,12 +60,11 @@ impl Suggestion {
             return if is_busy { Suggestion::Watch } else { Suggestion::StartOver };
         }
 
-        // Follow the way to the bug, and restore service only where no such step applies.
-        let next_action = candidates
-            .first_step(&[recovery_step, fail_zone_step, stop_store_step])
+        let urgent_action = candidates
+            .first_step(&[recovery_step])
             .or_else(|| candidates.first_cure(PlayableCure::restores))
-            .or_else(|| candidates.first_step(&[reset_tiflash_step]));
-        if let Some(action) = next_action {
+            .or_else(|| candidates.first_step(&[start_stores_step, reset_tiflash_step]));
+        if let Some(action) = urgent_action {
             return Suggestion::Do(action);
         }
 
@@ -72,11 +74,16 @@ impl Suggestion {
             return if must_wait { Suggestion::Watch } else { Suggestion::Do(action) };
         }
 
-        // The remaining cures are not urgent, and wait until the clusters have settled.
+        // Everything else waits until the clusters have settled.
         if is_busy {
             return Suggestion::Watch;
         }
-        candidates.first_cure(|_| true).map_or(Suggestion::StartOver, Suggestion::Do)
+        let action = if views.iter().all(|view| view.findings.health == Health::Healthy) {
+            candidates.first_step(&[fail_zone_step, stop_majority_step])
+        } else {
+            candidates.first_step(&[add_store_step]).or_else(|| candidates.first_cure(|_| true))
+        };
+        action.map_or(Suggestion::StartOver, Suggestion::Do)
     }
 }
 
@@ -86,19 +93,38 @@ struct Candidates<'a> {
     /// One entry for each view.
     cures: &'a [CureCache],
     allowed: AllowedActions,
+    is_busy: bool,
     /// Requests that a cluster has just refused.
     refused: &'a [&'a Request],
     lang: Lang,
 }
 
 impl Candidates<'_> {
-    /// Whether the action is allowed, and contains no request that was just refused.
+    /// Whether the action is allowed, and none of its requests is futile.
     fn is_possible(&self, action: &QuickAction) -> bool {
         self.allowed.contains(action.kind)
-            && !action.requests.iter().any(|request| self.refused.contains(&request))
+            && !action.requests.iter().any(|request| self.is_futile(request))
     }
 
-    /// The first of the `steps` towards the bug that applies to some cluster and is possible.
+    /// Whether a request was just refused, or treats a fault that the picture does not show. The
+    /// diagnosis knows only what PD knows, which lags behind.
+    fn is_futile(&self, request: &Request) -> bool {
+        let can_start = |id: &StoreId| {
+            let mut stores = self.views.iter().filter_map(|view| view.matrix.store(*id));
+            stores.any(|store| store.is_stopped() && !store.has_lost_disk)
+        };
+        let is_needless = match request {
+            Request::Command(Command::StartStores(ids)) => !ids.iter().all(can_start),
+            // Replicas behind a slow link catch up by themselves.
+            Request::Command(Command::Heal(_)) => {
+                self.is_busy && !self.views.iter().any(|view| view.matrix.has_cut_link())
+            }
+            Request::Command(_) | Request::Query(_) | Request::Wait(_) => false,
+        };
+        is_needless || self.refused.contains(&request)
+    }
+
+    /// The first of the `steps` that applies to some cluster and is possible.
     fn first_step(&self, steps: &[StepBuilder]) -> Option<QuickAction> {
         let build = |step: &StepBuilder| self.views.iter().find_map(|view| step(view, self.lang));
         steps.iter().filter_map(build).find(|action| self.is_possible(action))
@@ -141,9 +167,10 @@ fn has_majorities(view: &ClusterView) -> bool {
     view.matrix.rows.iter().all(|row| view.matrix.can_elect(row))
 }
 
-/// Whether no store is gone for good, and no Region has lost its majority.
+/// Whether the cluster has yet to go through an unsafe recovery that gives up stores.
 fn is_intact(view: &ClusterView) -> bool {
-    !view.matrix.stores.iter().any(StoreView::is_gone) && has_majorities(view)
+    view.pd.recovery.stage == RecoveryStage::Idle
+        || !view.matrix.stores.iter().any(StoreView::is_gone)
 }
 
 /// Unsafe recovery, if a Region has lost its majority and a TiKV store survives.
@@ -154,30 +181,52 @@ fn recovery_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
     quick_action::unsafe_recovery(view, lang)
 }
 
-/// Fails the first zone of an intact cluster with two zones, if all other stores are running.
+/// Fails the first zone of an intact cluster with two zones.
 fn fail_zone_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
     let [(first_zone, _), _] = view.matrix.zones()[..] else { return None };
-    let has_stopped_store_elsewhere =
-        view.matrix.stores.iter().any(|store| store.zone != first_zone && store.is_stopped());
-    if has_stopped_store_elsewhere || !is_intact(view) {
+    if !is_intact(view) {
         return None;
     }
     quick_action::fail_zone(view, first_zone, lang)
 }
 
-/// Stops the next TiKV store, as long as no majority is lost and another TiKV store keeps running.
-fn stop_store_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
-    // With two zones, the way to the bug is that the first zone fails and the second survives. So
-    // suggest stopping nothing more while a store of the second zone is stopped.
-    if let [_, (second_zone, _)] = view.matrix.zones()[..]
-        && view.matrix.stores.iter().any(|store| store.zone == second_zone && store.is_stopped())
-    {
+/// Stops the stores of most of the first Region's voters, if the cluster is intact and a voter is
+/// left for the recovery.
+fn stop_majority_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
+    let members = view.matrix.members(view.matrix.rows.first()?).map(|(_, store)| store);
+    let mut voters: Vec<_> =
+        members.filter(|store| store.engine == Engine::TiKv).map(|store| store.id).collect();
+    let majority = voters.len() / 2 + 1;
+    if majority >= voters.len() || !is_intact(view) {
         return None;
     }
-    let running =
-        matching_stores(view, |store| store.engine == Engine::TiKv && !store.is_stopped())?;
-    (running.len() > 1 && is_intact(view))
-        .then(|| quick_action::stop_stores(view, vec![running[0]], lang))
+    voters.truncate(majority);
+    Some(quick_action::stop_stores(view, voters, lang))
+}
+
+/// Starts the stopped stores that can come back with their data. Unlike the diagnosis's cure, this
+/// needs only a view, so it also serves at an earlier moment.
+fn start_stores_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
+    let stores = matching_stores(view, |store| {
+        store.is_stopped() && !store.is_gone() && !store.has_lost_disk
+    })?;
+    Some(quick_action::start_stores(view, stores, lang))
+}
+
+/// Adds a store if a scale-in has too few stores left for its replicas. The diagnosis would rather
+/// cancel the scale-in, which is not what the user has set out to do.
+fn add_store_step(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
+    let mut stores = view.matrix.stores.iter();
+    let engine =
+        stores.find(|store| store.pd_status == StatusInPd::Known(StoreStatus::Offline))?.engine;
+    let needed = match engine {
+        Engine::TiKv => view.matrix.max_replicas,
+        Engine::TiFlash => view.tables.iter().map(|table| table.replica_count).max()?,
+    };
+    if usable_store_count(view, engine) >= needed {
+        return None;
+    }
+    Some(quick_action::add_stores(view, engine, 1, lang))
 }
 
 /// Resets the TiFlash replicas if a table wants more than the remaining TiFlash stores can hold.

@@ -82,7 +82,10 @@ pub(super) enum LeadingFinding {
         count: usize,
     },
     Offline(StoreId),
+    /// A stopped store that has no replica.
     OutOfService(StoreId),
+    /// A running store that PD does not count as Up.
+    Unheard(StoreId),
     Cut,
     Behind {
         count: usize,
@@ -170,6 +173,7 @@ impl Verdict {
                 text!(lang, "verdict-stopped-members", count)
             }
             LeadingFinding::OutOfService(store) => text!(lang, "verdict-store", store),
+            LeadingFinding::Unheard(store) => text!(lang, "verdict-unheard", store),
             LeadingFinding::Offline(store) => text!(lang, "verdict-offline", store),
             LeadingFinding::Unregistered(store) => text!(lang, "verdict-unregistered", store),
             LeadingFinding::Cut => text!(lang, "verdict-cut"),
@@ -253,10 +257,13 @@ pub(super) fn short_table_name(table: &str) -> &str {
 
 /// Lists one or two tables by name. More tables are only counted.
 pub(super) fn table_names(tables: &[Rc<str>], lang: Lang) -> String {
-    match tables.len() {
-        ..=2 => lang
-            .list(&tables.iter().map(|name| short_table_name(name).to_owned()).collect::<Vec<_>>()),
-        count => text!(lang, "verdict-tables", count),
+    match tables {
+        [only] => short_table_name(only).to_owned(),
+        [first, second] => {
+            let [first, second] = [first, second].map(|name| short_table_name(name));
+            text!(lang, "guide-pair", first, second)
+        }
+        _ => text!(lang, "verdict-tables", count = tables.len()),
     }
 }
 
@@ -306,7 +313,10 @@ fn with_details(view: &ClusterView, finding: &FindingSummary) -> Option<LeadingF
                 None => LeadingFinding::StoppedMembers { count },
             }
         }
-        Code::StoreDown => LeadingFinding::OutOfService(store?),
+        Code::StoreDown if view.matrix.store(store?)?.is_stopped() => {
+            LeadingFinding::OutOfService(store?)
+        }
+        Code::StoreDown => LeadingFinding::Unheard(store?),
         Code::DownPeer | Code::SnapshotCanceled | Code::PendingPeer => {
             LeadingFinding::Behind { count }
         }

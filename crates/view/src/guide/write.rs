@@ -1,11 +1,16 @@
 //! Follows a row that the user has written, from the leader's Raft log to its commit.
 
 use sim::region::PeerRole;
-use sim::{Cluster, Millis, RegionId};
-use text::text;
+use sim::{Cluster, Millis, RegionId, StoreId};
 
-use super::sentence::NarratorSentence;
-use crate::Lang;
+/// How far the log entry with this `index` has got.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum WriteProgress {
+    /// Too few voters have it so far.
+    Appended { index: u64, leader: StoreId },
+    /// A majority of the voters has it. The Region also has this many `learners`.
+    Committed { index: u64, learners: usize },
+}
 
 /// A write that a leader has appended to its log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,18 +34,17 @@ impl TrackedWrite {
         })
     }
 
-    /// Says whether the write is only appended or already committed. `None` once the Region has no
+    /// Whether the write is only appended or already committed. `None` once the Region has no
     /// leader in the write's term, because a new leader may have replaced the entry.
-    pub fn sentence(&self, cluster: &Cluster, lang: Lang) -> Option<NarratorSentence> {
+    pub fn progress(&self, cluster: &Cluster) -> Option<WriteProgress> {
         let leader = cluster.leader_of(self.region).filter(|leader| leader.term() == self.term)?;
         let index = self.index;
-        let text = if leader.commit_index() >= index {
+        Some(if leader.commit_index() >= index {
             let peers = leader.region().peers.iter();
             let learners = peers.filter(|peer| peer.role == PeerRole::Learner).count();
-            text!(lang, "now-committed", index, learners)
+            WriteProgress::Committed { index, learners }
         } else {
-            text!(lang, "now-appended", index, store = leader.store())
-        };
-        Some(NarratorSentence { text, why: None })
+            WriteProgress::Appended { index, leader: leader.store() }
+        })
     }
 }

@@ -70,16 +70,8 @@ impl Scene {
         }
     }
 
-    /// The scene of free play, in which a layer appears while it explains a fault. A close-up moves
-    /// on to another Region only if that one is in a worse state.
+    /// The scene of free play, in which a layer appears while it explains a fault.
     pub fn for_free_play(views: &[&ClusterView], zoom: ZoomLevel) -> Scene {
-        let zoom = match zoom {
-            ZoomLevel::Region(shown) => {
-                worst_region(views, Some(shown)).map_or(ZoomLevel::Cluster, ZoomLevel::Region)
-            }
-            ZoomLevel::Cluster => ZoomLevel::Cluster,
-        };
-
         // Turn on each layer that shows a present fault. In a large cluster a row stands for many
         // Regions, so the stores' replica counts are shown as numbers.
         let has_failing_lookup =
@@ -188,9 +180,9 @@ impl SceneOverrides {
 }
 
 /// The Region that most deserves a close-up: one that accepts no writes, then another broken one,
-/// then one in which the clusters differ, then one at risk. Among equals, `preferred` wins, then
-/// one with table data, then the lowest ID.
-pub fn worst_region(views: &[&ClusterView], preferred: Option<RegionId>) -> Option<RegionId> {
+/// then one in which the clusters differ, then one at risk. Among equals, one with table data
+/// wins, then the lowest ID.
+pub fn worst_region(views: &[&ClusterView]) -> Option<RegionId> {
     let first = views.first()?;
     // Only the first two clusters are compared.
     let differing = views.get(1).map(|other| differing_rows(&first.matrix, &other.matrix));
@@ -202,7 +194,6 @@ pub fn worst_region(views: &[&ClusterView], preferred: Option<RegionId>) -> Opti
             health == RegionHealth::Broken,
             differing.as_ref().is_some_and(|differing| differing.contains(&row.region)),
             health,
-            Some(row.region) == preferred,
             row.table.is_some() && !row.is_index,
             Reverse(row.region),
         )

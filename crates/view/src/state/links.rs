@@ -82,6 +82,11 @@ impl ReplicaMatrix {
         self.outages.get(&row.region) != Some(&Code::NoMajority)
     }
 
+    /// Whether a link between two running nodes is cut.
+    pub fn has_cut_link(&self) -> bool {
+        self.live_links().any(|link| link.fault == LinkFault::Cut)
+    }
+
     /// The faulty links that matter: those of which neither end is a stopped store.
     pub fn live_links(&self) -> impl Iterator<Item = &FaultyLink> {
         let is_running = |node| match node {

@@ -19,6 +19,8 @@ pub struct WhySummary {
     pub state: String,
     /// The bug that the chain of causes leads through, or else the command or event at its end.
     pub root_cause: String,
+    /// Whether the root cause is a bug of the release.
+    pub is_caused_by_bug: bool,
 }
 
 impl WhySummary {
@@ -52,7 +54,11 @@ impl WhySummary {
         } else {
             text!(lang, "why-root-none")
         };
-        WhySummary { state: text!(lang, "why-state", state), root_cause: root }
+        WhySummary {
+            state: text!(lang, "why-state", state),
+            root_cause: root,
+            is_caused_by_bug: bug.is_some(),
+        }
     }
 }
 

@@ -137,8 +137,19 @@ impl Session {
             events,
             release: "it",
             open_region: None,
+            action: None,
         };
-        view::guide::Narration::new(&[narrated], None, lang);
+        view::guide::Narration::new(&[narrated], lang);
+        // Any command can be the last action of a visitor.
+        let is_command = |event: &sim::Event| matches!(event.kind, sim::EventKind::Commanded(_));
+        if let Some(index) = events.iter().rposition(is_command) {
+            let action = Some(view::guide::LastAction::Issued(sim::EventId(index as u64)));
+            let first_region = view.matrix.rows.first().map(|row| row.region);
+            for open_region in [None, first_region] {
+                let narrated = view::guide::NarratedCluster { action, open_region, ..narrated };
+                view::guide::Narration::new(&[narrated], lang);
+            }
+        }
         view::guide::ActionBar::new(&[&view], view::guide::AllowedActions::ALL);
         let cures = [view::guide::CureCache::from_cluster(cluster, &view)];
         view::guide::Suggestion::new(

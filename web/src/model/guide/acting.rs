@@ -2,6 +2,7 @@
 //! them, so its inputs go to the run in batches.
 
 use scenario::{Request, RunInput};
+use sim::{Command, PdCommand};
 
 use crate::model::menu::MenuAnchor;
 
@@ -24,6 +25,16 @@ impl ActionInProgress {
     /// Whether some inputs are still held back until a wait ends.
     pub(crate) fn is_pending(&self) -> bool {
         !self.pending.is_empty()
+    }
+
+    /// Whether unsafe recovery is among the inputs that are held back.
+    pub(crate) fn is_recovery_pending(&self) -> bool {
+        self.pending.iter().any(|input| {
+            let RunInput::Issue { request: Request::Command(command), .. } = input else {
+                return false;
+            };
+            matches!(command, Command::Pd(PdCommand::RemoveFailedStores { .. }))
+        })
     }
 
     /// Takes the pending inputs up to and including the first wait.

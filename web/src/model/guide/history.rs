@@ -1,23 +1,21 @@
-//! Groups a run's requests into labelled actions. An action is a step of the scenario, or commands
+//! Groups a run's requests into actions. An action is a step of the scenario, or commands
 //! of the visitor that belong together, such as those of one click.
 
 use std::rc::Rc;
 
 use scenario::{ConsoleOutcome, IssuedRequest, RecordedInput, Request, RunInput, Wait};
-use sim::Millis;
-use view::Lang;
-use view::guide::action_label;
+use sim::{EventId, EventKind, Millis};
 
 use crate::model::session::Session;
 
 /// An action of the visitor, or a step of the scenario.
 pub(crate) struct PastAction {
     pub(crate) at: Millis,
-    pub(crate) label: String,
     /// Its commands, as they are typed.
     pub(crate) lines: Vec<String>,
-    /// For each cluster, the commands that earlier actions carried out at that same moment.
-    pub(crate) commands_before: Vec<usize>,
+    /// For each cluster, the event of the action's first command, if it has carried one out. Empty
+    /// for a step.
+    pub(crate) first_events: Vec<Option<EventId>>,
     /// The index of the step, if the action is one.
     pub(crate) step: Option<usize>,
 }
@@ -26,15 +24,15 @@ pub(crate) struct PastAction {
 #[derive(Default)]
 pub(crate) struct ActionHistory {
     pub(crate) actions: Vec<Rc<PastAction>>,
-    /// The source of the list: the run's number, its count of requests, and the language.
-    source: Option<(u32, usize, Lang)>,
+    /// The source of the list: the run's number, and its count of requests.
+    source: Option<(u32, usize)>,
 }
 
 impl ActionHistory {
-    /// Rebuilds the list if the run or the language has changed. Returns whether it was rebuilt.
-    pub(super) fn update(&mut self, session: &Session, lang: Lang) -> bool {
+    /// Rebuilds the list if the run has changed. Returns whether it was rebuilt.
+    pub(super) fn update(&mut self, session: &Session) -> bool {
         let issued = session.run().issued();
-        let source = Some((session.number, issued.len(), lang));
+        let source = Some((session.number, issued.len()));
         if self.source == source {
             return false;
         }
@@ -52,8 +50,8 @@ impl ActionHistory {
         let mut group_start = 0;
         for group in groups {
             let action = match group[0].origin.step() {
-                Some(step) => step_action(session, step, group, lang),
-                None => visitor_action(session, &issued[..group_start], group, lang),
+                Some(step) => step_action(session, step, group),
+                None => visitor_action(session, &issued[..group_start], group),
             };
             self.actions.extend(action.map(Rc::new));
             group_start += group.len();
@@ -77,53 +75,59 @@ impl ActionHistory {
 
 /// The action for the scenario's step at index `step`, which has issued `requests`. The warm-up of
 /// the playground or the tour is no action.
-fn step_action(
-    session: &Session,
-    step: usize,
-    requests: &[IssuedRequest],
-    lang: Lang,
-) -> Option<PastAction> {
+fn step_action(session: &Session, step: usize, requests: &[IssuedRequest]) -> Option<PastAction> {
     let scenario = session.run().scenario();
     if step == 0 && scenario.warm_up_end().is_some() {
         return None;
     }
     Some(PastAction {
         at: requests[0].at,
-        label: scenario.steps[step].title.get(lang).to_owned(),
         lines: succeeded(requests).map(|issued| issued.request.to_string()).collect(),
-        commands_before: Vec::new(),
+        first_events: Vec::new(),
         step: Some(step),
     })
 }
 
 /// The action for the visitor's `requests`, which follow the `earlier` ones. `None` if no cluster
-/// carried any of them out, or if they have no label.
+/// has carried out a command of them.
 fn visitor_action(
     session: &Session,
     earlier: &[IssuedRequest],
     requests: &[IssuedRequest],
-    lang: Lang,
 ) -> Option<PastAction> {
     let at = succeeded(requests).next()?.at;
-    let commands: Vec<_> = succeeded(requests)
-        .filter_map(|issued| match &issued.request {
-            Request::Command(command) => Some(command),
-            Request::Query(_) | Request::Wait(_) => None,
-        })
-        .collect();
-    let label = action_label(&commands, &session.timeline().frame_at(at)?.clusters[0], lang)?;
-
-    // Several actions can share a moment. For each cluster, count the commands that earlier actions
-    // have carried out at this moment, so that the narrator can skip their events.
-    let earlier_commands_in = |cluster: usize| {
-        let same_moment = earlier.iter().rev().take_while(|issued| issued.at == at);
-        let done =
-            same_moment.filter(|issued| issued.outcomes[cluster] == Some(ConsoleOutcome::Done));
-        done.filter(|issued| matches!(issued.request, Request::Command(_))).count()
-    };
-    let commands_before = (0..session.run().clusters().len()).map(earlier_commands_in).collect();
+    let clusters = 0..session.run().clusters().len();
+    let first_events: Vec<Option<EventId>> =
+        clusters.map(|cluster| first_event(session, cluster, earlier, requests)).collect();
+    if first_events.iter().all(Option::is_none) {
+        return None;
+    }
     let lines = succeeded(requests).map(|issued| issued.request.to_string()).collect();
-    Some(PastAction { at, label, lines, commands_before, step: None })
+    Some(PastAction { at, lines, first_events, step: None })
+}
+
+/// The event of the first command among `requests` that a cluster has carried out.
+fn first_event(
+    session: &Session,
+    cluster: usize,
+    earlier: &[IssuedRequest],
+    requests: &[IssuedRequest],
+) -> Option<EventId> {
+    let is_carried_out = |issued: &&IssuedRequest| {
+        matches!(issued.request, Request::Command(_))
+            && issued.outcomes[cluster] == Some(ConsoleOutcome::Done)
+    };
+    let at = requests.iter().find(is_carried_out)?.at;
+
+    // Each command that is carried out records one event. Several actions can share a moment, so
+    // the events of the `earlier` ones at this moment are skipped.
+    let same_moment = earlier.iter().rev().take_while(|issued| issued.at == at);
+    let skipped = same_moment.filter(is_carried_out).count();
+    let events = session.events(cluster);
+    let start = events.partition_point(|event| event.at < at);
+    let mut commands = (start..events.len())
+        .filter(|index| matches!(events[*index].kind, EventKind::Commanded(_)));
+    commands.nth(skipped).map(|index| EventId(index as u64))
 }
 
 /// The requests that at least one cluster has carried out.

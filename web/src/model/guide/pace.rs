@@ -44,10 +44,10 @@ const WRITE_MS: u64 = 6;
 const ELECTION_SPEED: f64 = 2.0;
 /// How long time stands still for a message of that election: the flight of its dot.
 const VOTE_MS: f64 = 950.0;
-/// How long the narrator reports the progress of a write.
+/// How long the picture shows the log indexes that commit a write.
 const WRITE_SHOWN_MS: u64 = 5 * SECOND;
 /// Work without a timer is no longer awaited after this long: it may be stuck for good.
-const MAX_OPEN_WAIT_MS: u64 = 5 * MINUTE;
+pub(super) const MAX_OPEN_WAIT_MS: u64 = 5 * MINUTE;
 
 #[derive(Default)]
 pub(crate) struct Pace {
@@ -104,9 +104,14 @@ impl Pace {
         self.hold_ms = 0.0;
     }
 
-    /// The last action's write in a cluster, as long as the narrator reports it.
-    pub(crate) fn reported_write(&self, cluster: usize, now: Millis) -> Option<TrackedWrite> {
-        (*self.writes.get(cluster)?).filter(|write| now < write.at.after(WRITE_SHOWN_MS))
+    /// The last action's write in a cluster.
+    pub(super) fn tracked_write(&self, cluster: usize) -> Option<TrackedWrite> {
+        *self.writes.get(cluster)?
+    }
+
+    /// Whether the last action has written a row so recently that the picture still shows it.
+    pub(crate) fn is_showing_write(&self, now: Millis) -> bool {
+        self.tracked_write(0).is_some_and(|write| now < write.at.after(WRITE_SHOWN_MS))
     }
 
     /// Whether a write is shown in slow motion.

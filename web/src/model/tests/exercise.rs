@@ -209,7 +209,7 @@ mod slow {
     }
 
     #[test]
-    fn cluster_without_a_course_runs_and_is_broken_store_by_store() {
+    fn cluster_without_a_course_runs_and_loses_its_majority_by_one_suggestion() {
         let mut model = page();
         send(&mut model, Msg::OpenScenario("own-cluster".into()));
         replay(&mut model);
@@ -222,9 +222,8 @@ mod slow {
                 model.cluster_view(0).matrix.stores.iter().filter(|lane| lane.is_stopped());
             (stopped.count(), model.cluster_view(0).totals.leaderless_regions)
         };
-        assert_eq!(next(&mut model), (1, 0), "two of three voters are enough");
         // Its fifth Region is hibernated, and nobody writes to it.
-        assert_eq!(next(&mut model), (2, 4), "one is not");
+        assert_eq!(next(&mut model), (2, 4), "one of three voters is not enough");
     }
 
     #[test]

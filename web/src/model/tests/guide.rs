@@ -58,7 +58,7 @@ fn three_clicks_show_each_stage_and_the_bug_within_a_minute() {
     for stage in ["as Tombstone", "destroys them", "forces the survivor", "take the vote"] {
         assert!(seen.iter().filter(|it| it.contains(stage)).count() >= 20, "{stage}");
     }
-    let headline = "In 8.5.2, stock never gets its TiFlash replica.";
+    let headline = "In 8.5.2, the TiFlash replica of stock never comes back.";
     assert_eq!(model.guide.headline, headline);
 }
 
@@ -72,7 +72,10 @@ fn each_suggestion_is_one_undo_and_the_warm_up_is_none() {
         assert!(model.overlays.menu.is_none() && before.len() <= 7, "{:?}", model.overlays.menu);
     }
     assert_eq!(model.guide.history.actions.len(), 5);
-    assert_eq!(model.guide.headline, "The cluster is healthy.");
+    assert_eq!(
+        model.guide.sentence,
+        "Every Region has all its replicas, and the cluster is healthy."
+    );
     for inputs in before.into_iter().rev() {
         send(&mut model, Msg::Branch(BranchMsg::Undo));
         replay(&mut model);
@@ -101,7 +104,7 @@ fn an_election_is_shown_and_a_long_wait_is_skipped_on_request() {
     send(&mut model, Msg::Guide(GuideMsg::Skip));
     frame(&mut model);
     assert_eq!(Some(model.frame.at), due);
-    assert!(model.guide.sentence.starts_with("Store 1 is Down"));
+    assert!(model.guide.headline.starts_with("TiKV 1 is Down"));
 }
 
 #[test]

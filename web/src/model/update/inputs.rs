@@ -260,6 +260,9 @@ impl Model {
         let has_succeeded = issued.is_some_and(|index| {
             self.run().issued()[index].outcomes.contains(&Some(ConsoleOutcome::Done))
         });
+        if is_command && has_succeeded {
+            self.side_panel.close_narrated_why();
+        }
         self.start_clock_after_input(is_wait, is_command && has_succeeded);
         Update::redraw()
     }

@@ -54,7 +54,7 @@ impl Model {
             last_step: self.guide.history.last_step_at(self.frame.at),
             is_in_course: self.activity().is_course(),
             is_looking_back: self.playback.cursor.is_some(),
-            is_writing: self.guide.pace.reported_write(0, self.frame.at).is_some(),
+            is_writing: self.guide.pace.is_showing_write(self.frame.at),
         };
         self.viewing.choose_scene(self.runs.on_screen(), &self.frame, &cues);
     }

@@ -1,20 +1,19 @@
-//! The sentence below the narrator's headline: why the cluster is in its condition, and what the
-//! user can do about it. It explains the verdict's *leading finding* (the most important result of
-//! the diagnosis), or reports a recent event.
+//! The sentence on a cluster's condition: why it is so, and what the user can do about it. It
+//! explains the verdict's *leading finding* (the most important result of the diagnosis), or
+//! reports a recent event. Episodes borrow some of its explanations.
 
 use sim::event::{RecoveryStage, ResolveVerdict};
 use sim::health::Code;
 use sim::ids::SECOND;
 use sim::message::GetStoreError;
 use sim::store::{Engine, StoreStatus};
-use sim::{Event, EventId, EventKind as E, RegionId, TableId};
+use sim::{Event, EventId, EventKind as E, RegionId, StoreId, TableId};
 use text::text;
 
-use super::narrator::stopped_voter_questions;
-use super::quick_action::usable_store_count;
-use super::verdict::{Health, LeadingFinding, Verdict, short_table_name, table_names};
+use crate::guide::names::store_name;
+use crate::guide::quick_action::usable_store_count;
+use crate::guide::verdict::{Health, LeadingFinding, Verdict, short_table_name, table_names};
 use crate::state::cluster_view::{FailedLookups, LookupState, PlanProgress, StatusInPd};
-use crate::state::links::LinkFault;
 use crate::why::Question;
 use crate::words::narration::{TableNames, describe};
 use crate::{ClusterView, Lang};
@@ -25,16 +24,16 @@ const RECENT_MS: u64 = 6 * SECOND;
 const MAX_SEARCHED_EVENTS: usize = 500;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct NarratorSentence {
-    pub text: String,
+pub(super) struct NarratorSentence {
+    pub(super) text: String,
     /// The question that the *Why?* button next to the sentence asks.
-    pub why: Option<Question>,
+    pub(super) why: Option<Question>,
 }
 
 impl NarratorSentence {
     /// The sentence for a cluster. Events after the time of `view` are ignored. If the picture
     /// shows one Region enlarged (`open_region`), the sentence names no other Region.
-    pub fn new(
+    pub(super) fn new(
         view: &ClusterView,
         verdict: &Verdict,
         events: &[Event],
@@ -42,16 +41,8 @@ impl NarratorSentence {
         lang: Lang,
     ) -> NarratorSentence {
         let events = &events[..view.event_count];
-        let mut sentence = sentence_for_recent_event(view, verdict, events, open_region, lang)
-            .unwrap_or_else(|| explain_finding(view, &verdict.leading, events, open_region, lang));
-
-        // A Region that has just been split off never had a leader, so *Why?* would find no answer.
-        if let Some(question @ Question::Leader(_)) = sentence.why
-            && question.answer(events).is_none()
-        {
-            sentence.why = None;
-        }
-        sentence
+        sentence_for_recent_event(view, verdict, events, open_region, lang)
+            .unwrap_or_else(|| explain_finding(view, &verdict.leading, events, open_region, lang))
     }
 }
 
@@ -116,19 +107,20 @@ fn describe_routine_event(
     lang: Lang,
 ) -> Option<String> {
     let is_shown = |region: &RegionId| open_region.is_none_or(|open| open == *region);
+    let name = |store| store_name(view, store, lang);
     Some(match &event.kind {
         E::BecameLeader { region, peer, .. } if is_shown(region) => {
-            text!(lang, "now-elected", region, store = peer.store)
+            text!(lang, "now-elected", region, store = name(peer.store))
         }
         E::PeerCreated { region, store, .. } if is_shown(region) => {
-            text!(lang, "now-new-replica", region, store)
+            text!(lang, "now-new-replica", region, store = name(*store))
         }
         E::SnapshotApplied { region, store, .. } if is_shown(region) => {
-            text!(lang, "now-snapshot", region, store)
+            text!(lang, "now-snapshot", region, store = name(*store))
         }
-        E::StoreStarted(store) => text!(lang, "now-started", store),
+        E::StoreStarted(store) => text!(lang, "now-started", store = name(*store)),
         E::StoreStatusChanged { store, to: StoreStatus::Tombstone, .. } => {
-            text!(lang, "now-tombstone", store)
+            text!(lang, "now-tombstone", store = name(*store))
         }
         E::RegionSplit { .. } | E::RegionsMerged { .. } if open_region.is_none() => {
             text!(
@@ -164,6 +156,8 @@ fn describe_failed_lookup(
         return None;
     }
 
+    let question = Question::Resolve(store, target);
+    let [store, target] = [store, target].map(|id| store_name(view, id, lang));
     let text = match verdict {
         ResolveVerdict::Blacklisted => text!(lang, "now-lookup-ended", store, target),
         ResolveVerdict::RetryWarned | ResolveVerdict::RetryQuiet => {
@@ -175,7 +169,23 @@ fn describe_failed_lookup(
         }
         ResolveVerdict::RetryLoud => text!(lang, "now-lookup-loud", store, target),
     };
-    Some(with_question(text, Question::Resolve(store, target)))
+    Some(with_question(text, question))
+}
+
+/// Describes the failing lookup that the picture shows, by its last attempt among `events`.
+pub(super) fn explain_lookup(view: &ClusterView, events: &[Event], lang: Lang) -> Option<String> {
+    let mut newest_first = events.iter().rev();
+    Some(newest_first.find_map(|event| describe_failed_lookup(view, event, lang))?.text)
+}
+
+/// Explains what a cluster cannot do without PD.
+pub(super) fn explain_pd_outage(view: &ClusterView, lang: Lang) -> String {
+    // Raft goes on only in Regions that have their majority.
+    if view.matrix.rows.iter().all(|row| view.matrix.can_elect(row)) {
+        text!(lang, "now-pd-silent")
+    } else {
+        text!(lang, "now-pd-silent-too")
+    }
 }
 
 /// The sentence that explains the verdict's leading `finding`, with the *Why?* question that leads
@@ -187,6 +197,7 @@ fn explain_finding(
     open_region: Option<RegionId>,
     lang: Lang,
 ) -> NarratorSentence {
+    let name = |store: &StoreId| store_name(view, *store, lang);
     match finding {
         LeadingFinding::Hopeless => without_question(text!(lang, "now-hopeless")),
         LeadingFinding::Recovering => {
@@ -207,10 +218,14 @@ fn explain_finding(
             }
         }
         LeadingFinding::NoSpace { .. } => without_question(text!(lang, "now-no-space")),
-        LeadingFinding::DiskFull(store) => without_question(text!(lang, "now-disk-full", store)),
-        LeadingFinding::LowSpace(store) => without_question(text!(lang, "now-low-space", store)),
+        LeadingFinding::DiskFull(store) => {
+            without_question(text!(lang, "now-disk-full", store = name(store)))
+        }
+        LeadingFinding::LowSpace(store) => {
+            without_question(text!(lang, "now-low-space", store = name(store)))
+        }
         LeadingFinding::RowsWithoutRegion => without_question(text!(lang, "now-gap")),
-        LeadingFinding::PdUnavailable => with_question(text!(lang, "now-pd-silent"), Question::Pd),
+        LeadingFinding::PdUnavailable => with_question(explain_pd_outage(view, lang), Question::Pd),
         LeadingFinding::DeadLearners { tables, region, store } => {
             // Unless they already block a new replica, the learners are only left-overs of unsafe
             // recovery.
@@ -218,9 +233,9 @@ fn explain_finding(
                 has_destroyed_learners(view) && !blocks_new_tiflash_replica(view, finding);
             let tables = table_names(tables, lang);
             let text = if are_left_by_recovery {
-                text!(lang, "now-learners-left", tables, store)
+                text!(lang, "now-learners-left", tables, store = name(store))
             } else {
-                text!(lang, "now-learners-block", tables, store)
+                text!(lang, "now-learners-block", tables, store = name(store))
             };
             with_question(text, Question::Member(*region, *store))
         }
@@ -231,18 +246,23 @@ fn explain_finding(
         | LeadingFinding::DeadMembers { .. }
         | LeadingFinding::StoppedMembers { .. } => explain_lost_members(view, lang),
         LeadingFinding::Offline(store) => {
-            with_question(text!(lang, "now-offline", store), Question::Record(*store))
+            with_question(text!(lang, "now-offline", store = name(store)), Question::Record(*store))
         }
-        LeadingFinding::Unregistered(store) => {
-            with_question(text!(lang, "now-unregistered", store), Question::Record(*store))
-        }
+        LeadingFinding::Unregistered(store) => with_question(
+            text!(lang, "now-unregistered", store = name(store)),
+            Question::Record(*store),
+        ),
         LeadingFinding::OutOfService(store) => {
-            without_question(text!(lang, "now-store-out", store))
+            without_question(text!(lang, "now-store-out", store = name(store)))
+        }
+        LeadingFinding::Unheard(store) => {
+            with_question(text!(lang, "now-unheard", store = name(store)), Question::Record(*store))
         }
         LeadingFinding::Cut => without_question(text!(lang, "now-cut")),
         LeadingFinding::Behind { .. } => without_question(text!(lang, "now-behind")),
         LeadingFinding::FailingLookups { from, to } => {
-            with_question(text!(lang, "now-no-address", from, to), Question::Resolve(*from, *to))
+            let text = text!(lang, "now-no-address", from = name(from), to = name(to));
+            with_question(text, Question::Resolve(*from, *to))
         }
         LeadingFinding::Unreported { .. } => without_question(text!(lang, "now-unreported")),
         LeadingFinding::Other(code) => {
@@ -257,7 +277,7 @@ fn explain_finding(
 }
 
 /// Explains how a Region can regain its majority, which depends on what happened to its voters.
-fn explain_no_majority(
+pub(super) fn explain_no_majority(
     view: &ClusterView,
     region: RegionId,
     events: &[Event],
@@ -271,7 +291,7 @@ fn explain_no_majority(
     });
     let text = if can_start_voter {
         text!(lang, "now-no-majority")
-    } else if view.matrix.live_links().any(|link| link.fault == LinkFault::Cut) {
+    } else if view.matrix.has_cut_link() {
         text!(lang, "now-partitioned")
     } else if voter_questions.is_empty() {
         text!(lang, "now-voters-silent")
@@ -283,6 +303,17 @@ fn explain_no_majority(
     // question's answer is the ID of an event, and later events have higher IDs.
     let why = voter_questions.into_iter().max_by_key(|question| question.answer(events));
     NarratorSentence { text, why: why.or(Some(Question::Leader(region))) }
+}
+
+/// The question "Why is this store stopped?" for each stopped TiKV store with a member of `region`.
+/// TiFlash stores are left out, because their learners have no vote.
+pub(super) fn stopped_voter_questions(view: &ClusterView, region: RegionId) -> Vec<Question> {
+    let stopped_voters = view.matrix.stores.iter().filter(|store| {
+        store.is_stopped()
+            && store.engine == Engine::TiKv
+            && view.matrix.has_member(region, store.id)
+    });
+    stopped_voters.map(|store| Question::Process(store.id)).collect()
 }
 
 /// Whether dead learners block a TiFlash replica that was requested after they died. Once a table's
@@ -301,12 +332,13 @@ fn has_destroyed_learners(view: &ClusterView) -> bool {
 }
 
 /// Describes what the running unsafe recovery is doing, or which stopped store it is waiting for.
-fn describe_recovery_stage(view: &ClusterView, lang: Lang) -> String {
+pub(super) fn describe_recovery_stage(view: &ClusterView, lang: Lang) -> String {
     for participant in view.pd.recovery.stores.iter() {
         if participant.progress != PlanProgress::Reported
             && view.matrix.store(participant.store).is_some_and(|store| store.is_stopped())
         {
-            return text!(lang, "now-report-missing", store = participant.store);
+            let store = store_name(view, participant.store, lang);
+            return text!(lang, "now-report-missing", store);
         }
     }
     match view.pd.recovery.stage {
@@ -346,7 +378,7 @@ fn explain_lost_members(view: &ClusterView, lang: Lang) -> NarratorSentence {
     // TiKV before TiFlash, so a TiKV store is preferred.
     let stopped = view.matrix.stores.iter().filter(|store| store.is_stopped() && !store.is_gone());
     if let Some(stopped_store) = stopped.min_by_key(|store| store.engine) {
-        let store = stopped_store.id;
+        let store = store_name(view, stopped_store.id, lang);
         let text = if stopped_store.pd_status == StatusInPd::Known(StoreStatus::Down) {
             text!(lang, "now-down", store)
         } else if stopped_store.engine == Engine::TiFlash {
@@ -354,7 +386,7 @@ fn explain_lost_members(view: &ClusterView, lang: Lang) -> NarratorSentence {
         } else {
             text!(lang, "now-store-out", store)
         };
-        return with_question(text, Question::Process(store));
+        return with_question(text, Question::Process(stopped_store.id));
     }
 
     // The stores are gone for good. PD replaces their members if enough stores remain.

@@ -1,0 +1,397 @@
+### The narrator's episodes: the stages of each action of the user. A headline is a clause without
+### a full stop, of at most 60 characters. The sentence below it has two lines at most.
+
+## What was done. Each is a clause, and may begin a longer headline
+
+done-stopped = { $stores } stopped
+done-zone-failed = zone { $zone } failed
+done-lost-disk = { $store } lost its disk
+done-isolated = { $store } is cut off
+done-cut = { $from } can no longer reach { $to }
+done-paused = { $stores } froze
+done-forced-out = { $count ->
+    [one] { $stores } was removed by force
+   *[other] { $stores } were removed by force
+}
+done-started = { $count ->
+    [one] { $stores } is back
+   *[other] { $stores } are back
+}
+done-restarted = { $stores } restarted
+done-reconnected = { $store }’s links work again
+done-healed = the links work again
+done-added = { $stores } joined
+done-scale-in = { $count ->
+    [one] { $stores } is being scaled in
+   *[other] { $stores } are being scaled in
+}
+done-scale-in-cancelled = { $store } stays in the cluster
+done-disk-filled = { $percent ->
+    [100] the disk of { $store } is full
+   *[other] other files take { $percent }% of the disk of { $store }
+}
+done-disk-freed = { $count ->
+    [one] the disk of { $stores } is free
+   *[other] the disks of { $stores } are free
+}
+done-records-lost = PD lost its records
+done-stores-restarted = the stores restarted
+done-tombstones-erased = PD erased the removed stores from its list
+done-recovered = recovery has finished
+done-tiflash = the TiFlash replicas are set
+done-write = a row was sent to Region { $region }
+done-split = Region { $region } is asked to split
+done-transfer = { $store } is asked to take the lead
+done-remove = { $count ->
+    [one] PD is asked to remove a replica
+   *[other] PD is asked to remove { $count } replicas
+}
+done-change = PD is adding a replica to Region { $region }
+done-delay = { $ms ->
+    [0] the messages of { $nodes } are no longer delayed
+   *[other] the messages of { $nodes } take { $ms } ms longer
+}
+done-share-some = some
+done-share-all = all
+done-messages-dropped = { $share } messages of { $nodes } get lost
+done-messages-duplicated = { $share } messages of { $nodes } arrive twice
+done-messages-reordered = { $share } messages of { $nodes } arrive out of order
+done-messages-pass = those messages of { $nodes } pass again
+done-apply-paused = { $store } stopped applying its logs
+done-apply-resumed = { $store } applies its logs again
+done-disk-slow = { $ms ->
+    [0] the disk of { $store } is fast again
+   *[other] each disk write of { $store } takes { $ms } ms
+}
+done-clock = { $ms ->
+    [0] the clock of { $store } is right again
+   *[other] the clock of { $store } is wrong now
+}
+done-disk-resized = the disk of { $store } has a new capacity
+done-table-created = the table { $table } is created
+done-table-dropped = the table { $table } is dropped
+done-table-split = the table { $table } is split into more Regions
+done-max-replicas = { $count ->
+    [one] PD now wants one replica of each Region
+   *[other] PD now wants { $count } replicas of each Region
+}
+done-halted = PD has halted all scheduling
+done-resumed-scheduling = PD schedules again
+done-evict = PD keeps all leaders off { $store }
+done-scheduler-runs = that scheduler of PD runs now
+done-scheduler-stopped = that scheduler of PD has stopped
+done-rules = the placement rules have changed
+done-labels = { $store } has new labels
+done-weights = { $store } has new weights
+done-store-limit = PD has a new limit for moving replicas
+done-pd-lease-lost = PD’s leader lost its lease
+done-pd-resigned = PD’s leader has handed over
+done-pd-member-deleted = a member was deleted from PD
+done-pd-recover = `pd-recover` ran, and takes effect when PD restarts
+done-merge = Region { $source } is being merged into Region { $target }
+done-setting = PD now has `{ $setting }`
+done-tiup = TiUP was told to { $action }
+done-command = the command has run
+episode-unharmed = Each Region has a leader and all its replicas.
+episode-raft-resends = Raft sends again what gets no answer, so such a fault costs time. It loses no committed write.
+episode-but-writes-go-on = { $done }, but writes go on
+episode-and-writes-work = { $done }, and writes work
+
+## Writes fail
+
+episode-writes-stop = { $done }, so writes stop
+episode-writes-fail = { $done }. Writes fail
+episode-writes-still-fail = { $done }. Writes still fail
+episode-voters-left = { $working ->
+    [0] { $done }: none of { $total } voters is left, so writes stop
+    [one] { $done }: 1 of { $total } voters is left, so writes stop
+   *[other] { $done }: { $working } of { $total } voters are left, so writes stop
+}
+episode-no-side-has-majority = { $done }: no majority is left, so writes stop
+episode-no-majority = { $count ->
+    [one] { $done }, and one Region lost its majority
+   *[other] { $done }, and { $count } Regions lost their majority
+}
+episode-leader-lost = { $count ->
+    [one] { $done }, and Region { $region } lost its leader
+   *[other] { $done }, and { $count } Regions lost their leaders
+}
+episode-writes-wait = Only a leader takes writes, so they fail until the other voters have elected a new one.
+episode-election = { $count ->
+    [one] { $done }, and Region { $region } is electing a leader
+   *[other] { $done }, and { $count } Regions are electing leaders
+}
+episode-leader-not-applying = { $store } still leads, but applies nothing from its log, so no write completes.
+episode-recovery-goes-on = { $done }, and the recovery goes on
+episode-pd-silent = { $done }: TiDB can neither read nor write
+episode-pd-still-silent = { $done }. Without PD, writes still fail
+episode-pd-starting = PD is back, and is electing its leader
+episode-pd-rebuilding = PD lost its records, and is starting afresh
+episode-pd-electing = { $done }, and PD is electing a leader
+episode-pd-election = Only PD’s leader gives TiDB the timestamps that each read and write needs. Until there is one, they fail.
+
+## A store is absent
+
+episode-no-replica-there = { $done }, but Region { $region } has no replica there
+episode-was-empty = { $done }, but no Region has a replica there
+episode-others-unaffected = A store’s failure affects only the Regions that have a replica on it.
+episode-still-has = { $done }: Region { $region } still has { $working } of { $total } voters
+episode-writes-go-on = { $done }: writes go on, with { $working } of { $total } voters
+episode-majority-left = That is a majority, so writes go on. PD replaces a store only after it has been silent for a long time.
+episode-data-gone = That is a majority, so writes go on. But the data on that disk is gone, and the store cannot start as it was.
+episode-falls-behind = That is a majority, so writes go on. The store that is out of reach gets none of them, and falls behind.
+episode-new-leader = { $store } leads now, and writes go on
+episode-new-leaders = { $count ->
+    [one] Region { $region } has a new leader, and writes go on
+   *[other] { $count } Regions have new leaders, and writes go on
+}
+episode-elected = { $done }, but { $working } of { $total } voters are a majority. That is enough to elect a leader and to commit writes.
+episode-analytics-go-on = { $done }, but analytics and writes go on
+episode-other-tiflash = Analytics read the other copy, on { $store }. TiFlash replicas are learners: they have no vote.
+episode-analytics-fail = { $done }: analytics fail, and writes go on
+episode-no-tiflash = Analytics read from TiFlash, and no copy there is within reach. Writes need only the voters, on TiKV.
+episode-rebuilding = { $store } is Down, and PD is rebuilding its replicas
+episode-rebuild-steps = A new replica starts empty. The Region’s leader sends it a snapshot of the data, and then its log.
+episode-cannot-rebuild = { $store } is Down, and no store can take its replicas
+episode-needs-own-store = Each replica of a Region needs a { $engine } store of its own, and no other one is free.
+episode-replica-rebuilt = PD rebuilt the replica of { $absent } on { $store }
+episode-replicas-rebuilt = { $count ->
+    [one] PD rebuilt the replica of { $absent } elsewhere
+   *[other] PD rebuilt the { $count } replicas of { $absent } elsewhere
+}
+episode-rebuilt-after-down = { $absent } stayed silent for too long, so PD copied the data to another store. { $working } of { $total } voters work.
+
+## A store is back
+
+episode-missed-writes = A replica that was away has missed writes. It gets them from its leader’s log, or from a snapshot.
+episode-catching-up = { $count ->
+    [one] { $stores } is catching up with the leader
+   *[other] { $stores } are catching up with the leader
+}
+episode-caught-up = { $count ->
+    [one] { $stores } has caught up: { $working } of { $total } voters work
+   *[other] { $stores } have caught up: { $working } of { $total } voters work
+}
+episode-got-missed-writes = Any missed writes have arrived, so the replicas there count towards the majority again.
+episode-votes-again = { $count ->
+    [one] { $stores } is back: { $working } of { $total } voters work
+   *[other] { $stores } are back: { $working } of { $total } voters work
+}
+episode-behind-slow-link = Any missed writes have arrived. Across the slow link, new ones arrive a little late.
+episode-serves-analytics = { $count ->
+    [one] { $stores } has caught up, and serves analytics
+   *[other] { $stores } have caught up, and serve analytics
+}
+episode-learner-follows = A TiFlash replica is a learner: it copies each write from the leader, but has no vote.
+episode-region-not-there = Region { $region }, which the picture shows, has no replica there.
+episode-back-empty = No Region has a replica there at the moment. PD can place new ones there.
+episode-reloading = TiUP is restarting { $stores }
+episode-evicts-first = TiUP first moves the leaders off a TiKV store, so that no Region has to wait for an election.
+episode-waits-for-pd = { $count ->
+    [one] { $stores } started, and waits for PD
+   *[other] { $stores } started, and wait for PD
+}
+episode-registers = A store registers with PD when it starts, and serves nothing before that.
+
+## Scale-out and scale-in
+
+episode-joined-empty = { $count ->
+    [one] { $stores } joined, and is still empty
+   *[other] { $stores } joined, and are still empty
+}
+episode-gets-replicas-when = PD gives a store replicas when a Region lacks one, or when other stores hold much more data.
+episode-gets-learners-when = PD gives a TiFlash store replicas when a table asks for more, or when other TiFlash stores hold much more.
+episode-moving-to = PD is moving replicas to { $stores }
+episode-holds = { $replicas ->
+    [one] PD has put one replica on { $stores }
+   *[other] PD has put { $replicas } replicas on { $stores }
+}
+episode-all-replicas = Every Region has all its replicas, and the cluster is healthy.
+episode-copied-from-leaders = A new replica gets its data from the Region’s leader, and from then on follows its log.
+episode-leaves-when-empty = A store leaves the cluster only when PD has moved all its replicas to other stores.
+episode-moving-off = { $count ->
+    [one] PD is moving the last replica off { $stores }
+   *[other] PD is moving { $count } replicas off { $stores }
+}
+episode-about-to-leave = { $count ->
+    [one] { $stores } is empty, and is about to leave
+   *[other] { $stores } are empty, and are about to leave
+}
+episode-nowhere-to-put = PD has nowhere to put the replicas of { $stores }
+episode-has-left = { $count ->
+    [one] { $stores } is empty, and has left the cluster
+   *[other] { $stores } are empty, and have left the cluster
+}
+episode-is-tombstone = PD has moved all replicas away, and marks a store that has left for good as Tombstone.
+episode-scale-in-refused = TiUP could not scale in { $stores }
+episode-too-few-would-remain = The command has ended with an error, and PD has not begun to empty the store.
+episode-keeps-replicas = The scale-in is cancelled. The store keeps the replicas that PD has not moved yet.
+
+## Disks
+
+episode-no-new-replicas = PD places no new replica on { $store } while it is short of disk space.
+episode-other-disk-full = The disk of { $store } is still full, but the voters with room are a majority.
+episode-pd-learns-later = PD still thinks that the disk is full. It learns better from the store’s next heartbeats.
+episode-takes-writes-again = With room on its disk, a store accepts writes again, and PD may place replicas there.
+
+## PD
+
+episode-pd-new-leader = { $leader } leads PD now, and writes go on
+episode-pd-serves = PD has a leader, { $leader }, so TiDB gets its timestamps. { $running } of PD’s { $total } members are running.
+episode-stores-register = PD was rebuilt, and knows no store. Each store has to restart in order to register again.
+episode-pd-knows-all = PD was rebuilt, and knows all { $known } stores again
+episode-registered = Each store restarted, and registered again. No data was lost: it is on the stores, not in PD.
+episode-pd-knows-some = PD was rebuilt, and knows only { $known } of { $total } stores
+episode-stopped-unknown = A store registers when it starts. So PD has no record of a stopped store, and cannot give out its address.
+episode-erased-not-found = From now on, PD answers “not found” if a store asks for the address of one of them.
+
+## Unsafe recovery
+
+episode-recovery-pending = unsafe recovery waits for PD to notice the failure
+episode-recovery-needs-silence = PD gives up a store only after it has had no heartbeat from it for 20 seconds.
+episode-recovery-failed = unsafe recovery has failed
+episode-recover-again = It did not reach its end. Run it again with every failed store, or restore a backup.
+episode-recovered-empty = { $count ->
+    [one] writes work again, but one Region lost its data
+   *[other] writes work again, but { $count } Regions lost their data
+}
+episode-recreated-empty = Some rows had no replica left, so the recovery created empty Regions in their place.
+episode-recovered-dead-learner = writes work again, but a dead learner stays listed
+episode-learner-left-listed = The learner on { $store } was ahead of the new leader, so the recovery destroyed it. PD still counts it.
+episode-recovered-clean = writes work again, and no dead learner is listed
+episode-learner-unlisted = The recovery destroyed the learner on { $store }, which was ahead of the new leader, and took it off the list.
+episode-bug-did-not-strike = writes work again, and the bug did not strike
+episode-no-learner-ahead = tikv#18440 needs a TiFlash learner that is ahead of the last voter. None was, so the recovery destroyed none.
+episode-recovered = writes work again, with { $working } of { $wanted } replicas
+episode-survivors-lead = The failed stores are given up for good, and the surviving voters are a majority by themselves.
+episode-recovery-idle = recovery has finished, and found nothing to do
+episode-no-store-failed = No store has failed, and every Region has its majority.
+episode-recovery-gave-up = recovery has finished, and gave up the stopped stores
+episode-majority-never-lost = No leader had to be forced, because a majority was left. The given-up stores can never come back.
+
+## TiFlash replicas
+
+episode-tiflash-asked = { $count ->
+    [0] no TiFlash replica of { $tables } is wanted now
+    [one] one TiFlash replica of { $tables } is wanted now
+   *[other] { $count } TiFlash replicas of { $tables } are wanted now
+}
+episode-pd-checks-list = PD compares that with its list of each Region’s members, and adds or removes learners.
+episode-tiflash-held = the change for { $tables } is held back
+episode-dead-learner-stays = a dead learner of { $tables } stays listed
+episode-tiflash-removing = { $count ->
+    [one] PD is removing a TiFlash replica of { $tables }
+   *[other] PD is removing { $count } TiFlash replicas of { $tables }
+}
+episode-tiflash-surplus = { $count ->
+    [0] No TiFlash replica is wanted any more, so PD takes the learners off its list.
+    [one] Only one TiFlash replica is wanted now, so PD takes the other learners off its list.
+   *[other] Only { $count } TiFlash replicas are wanted now, so PD takes the other learners off its list.
+}
+episode-tiflash-few-stores = { $stores ->
+    [0] no TiFlash store is in service for { $tables }
+    [one] one TiFlash store cannot hold { $count } replicas of { $tables }
+   *[other] { $stores } TiFlash stores cannot hold { $count } replicas of { $tables }
+}
+episode-tiflash-building = { $count ->
+    [one] PD is building the TiFlash replica of { $tables }
+   *[other] PD is building { $count } TiFlash replicas of { $tables }
+}
+episode-learner-per-region = It adds a learner on TiFlash to each Region of the table, and the leaders send them the data.
+episode-tiflash-copied = TiFlash has the data of { $tables }, and TiDB will soon know
+episode-progress-lags = The percentage lags behind: the leaders report to PD, and TiDB asks from time to time.
+episode-tiflash-silent = a TiFlash replica of { $tables } is on a stopped store
+episode-waits-for-down = PD still counts the learner on { $store }, and replaces it only when that store is Down.
+episode-tiflash-none = TiFlash no longer has a replica of { $tables }
+episode-rows-stay-in-tikv = No row is lost: they are all in TiKV. Only the copies for analytics are gone.
+episode-tiflash-ready = { $count ->
+    [one] the TiFlash replica of { $tables } is ready
+   *[other] { $count } TiFlash replicas of { $tables } are ready
+}
+episode-analytics-read = Analytics read from TiFlash. Its replicas are learners, which copy each write from their leaders.
+episode-ready-but-few-stores = Analytics work again. The cluster still has only { $left } of the { $wanted } TiKV stores that its replicas need.
+
+## One Region
+
+episode-row-on-its-way = Region { $region } is copying your row
+episode-row-committed = your row is committed in Region { $region }
+episode-commit-rule = A write is committed as soon as a majority of the voters has it in its log.
+episode-split-in-log = PD asks the leader, and the leader tells the other replicas through its log, like a write.
+episode-split-forming = Region { $region } split, and the new Region { $new } is forming
+episode-split-spreads = Each store splits its own replica when that entry of the log reaches it. The new half also elects a leader.
+episode-split-done = Region { $region } split, and Region { $new } took half of it
+episode-split-halves = No data moves: both halves have replicas on the same stores. Each is now a Raft group of its own.
+episode-split-undone = Region { $region } split, but Region { $new } was merged away
+episode-small-merged = Some time after a split, PD merges small neighbors again.
+episode-merge-needs-same-stores = PD first puts the replicas of both Regions on the same stores. Then one takes over the other’s rows.
+episode-merged-rows = One Region holds the rows of both now, so there is one Raft group less to run.
+episode-change-abandoned = PD has given up the change of Region { $region }
+episode-operator-ended = PD drops a change that takes too long, that no longer fits the Region, or that a more urgent one replaces.
+episode-needs-whole-log = The old leader hands over as soon as { $store } has its whole log.
+episode-leads-now = { $store } leads Region { $region } now
+episode-handed-over = The old leader handed over directly, so nobody had to wait for an election timeout.
+episode-lead-moved-on = { $store } took the lead, but { $leader } has it now
+episode-pd-moves-leaders = A transfer does not pin a leader. PD itself moves leaders, to spread them evenly over the stores.
+episode-removing = PD is removing the replica of Region { $region } on { $store }
+episode-change-in-log = A change of members goes through the leader’s log, and needs a majority like a write.
+episode-removed = the replica of Region { $region } on { $store } is removed
+episode-will-add = { $wanted ->
+    [one] PD wants one such replica, so it will add a new one.
+   *[other] PD wants { $wanted } such replicas, so it will add a new one.
+}
+episode-enough-left = The Region still has as many replicas as PD wants, so PD adds none.
+episode-adding-again = { $wanted ->
+    [one] PD wants a replica, and is adding one on { $store }
+   *[other] PD wants { $wanted } replicas, and is adding one on { $store }
+}
+episode-put-new = PD put a new replica of Region { $region } on { $store }
+episode-wants-count = { $wanted ->
+    [one] You removed the one on { $store }. But PD wants one such replica, so it added a new one.
+   *[other] You removed the one on { $store }. But PD wants { $wanted } such replicas, so it added a new one.
+}
+episode-removed-again = PD added a replica on { $store }, and removed it again
+episode-surplus-removed = PD keeps each Region at the wanted number of replicas, and removes any that is too many.
+episode-removing-dead = { $count ->
+    [one] PD is removing the dead learner
+   *[other] PD is removing { $count } dead learners
+}
+episode-makes-room = Once a dead learner is off the list, PD sees that a replica is missing, and adds a new one.
+
+## Trouble in another Region than the enlarged one
+
+elsewhere-no-leader = { $count ->
+    [one] Region { $region } has no leader.
+   *[other] { $count } other Regions have no leader.
+}
+elsewhere-no-majority = { $count ->
+    [one] Region { $region } has no majority.
+   *[other] { $count } other Regions have no majority.
+}
+elsewhere-no-writes = { $count ->
+    [one] Region { $region } takes no writes.
+   *[other] { $count } other Regions take no writes.
+}
+elsewhere-dead-learner = Region { $region } lists a dead learner.
+elsewhere-show = Show Region { $region }
+
+## The two sentences that begin the answer to Why?
+
+mechanism-majority = A Region keeps several copies of its data, and a write counts only once most of the voting copies have it. So it works while more than half of its voters do, and stops otherwise.
+mechanism-election = Each Region has one leader, which takes all writes and keeps telling its followers that it is there. When it falls silent, a follower asks for votes, and leads if a majority agrees.
+mechanism-catch-up = The leader keeps recent writes in a log, and knows how far each replica has got. A replica that was away gets the missing part of that log, or a whole snapshot if it has missed too much.
+mechanism-replacement = Copying a store’s data is expensive, so PD first waits for a silent store to return, by default for 30 minutes. Then it marks the store as Down, and rebuilds each of its replicas on a store that has none of that Region.
+mechanism-replica-count = PD compares the members of each Region with the number of replicas that is wanted. It adds a missing one and removes a surplus one, whoever has caused the difference.
+mechanism-balance = A store gets data only when PD moves replicas to it. PD does that to replace missing replicas, and to even out stores that differ clearly in size.
+mechanism-scale-in = A scale-in must not leave a Region with fewer replicas, so PD first copies each replica to a store that has none of that Region. Without such a store, the scale-in waits for ever.
+mechanism-tiflash-learners = Analytics read from TiFlash, which keeps its own copies of a table, and they need one such copy that runs. These copies are learners: they receive each write but have no vote, so writes never wait for them.
+mechanism-tiflash-replica = A table’s number of TiFlash replicas is a rule for PD. PD adds or removes learners until each Region of the table has that many, each on a TiFlash store of its own.
+mechanism-dead-learner = PD decides from a Region’s list of members whether a replica is missing. A learner that was destroyed but is still on that list counts as present, so PD adds no new one.
+mechanism-unsafe-recovery = A Region without a majority can do nothing, not even change its members. Unsafe recovery forces a survivor to lead and drops the failed voters, at the price of any write that the survivor lacks.
+mechanism-learner-ahead = Unsafe recovery forces a surviving voter to lead, and no replica may have more log than its leader. So it destroys a TiFlash learner that is ahead of that voter, and only such a one.
+mechanism-disk-space = A TiKV store with a full disk refuses new writes, so that it does not crash. A Region takes writes as long as a majority of its voters has room.
+mechanism-timestamps = Each transaction needs a timestamp from PD, and only PD’s leader gives them out. PD’s members elect that leader, so more than half of them have to run.
+mechanism-store-records = PD keeps the list of all stores and their addresses, and a store enters it by registering when it starts. A store that is not on that list cannot be found by the others.
+mechanism-address-lookup = A Region lists its members by store ID, and a store asks PD for the address behind each ID. If PD has no record of that store, the lookup fails, and most releases keep repeating it.
+mechanism-split-and-merge = A Region is a range of rows, and a split or a merge only moves the borders between such ranges. The replicas stay on their stores, and each Region has a leader of its own.
+mechanism-leader-transfer = A leader can hand over to a follower that has its whole log, by telling it to start an election at once. PD uses the same means to spread the leaders over the stores.
+mechanism-heartbeats = PD knows the cluster only from heartbeats, which the stores and the Regions’ leaders send at intervals. So its view can lag behind what is so.

@@ -1,0 +1,131 @@
+//! The headline that states a cluster's condition, for moments at which no episode is told.
+
+use sim::event::RecoveryStage;
+use sim::{EventId, EventKind};
+use text::text;
+
+use super::sentence::{NarratorSentence, blocks_new_tiflash_replica, leaderless_region_to_name};
+use super::{Mechanism, NarratedCluster, Rank, Statement};
+use crate::guide::names::store_name;
+use crate::guide::verdict::{Health, LeadingFinding, table_names};
+use crate::state::cluster_view::{LookupState, StatusInPd};
+use crate::why::Question;
+use crate::{ClusterView, Lang};
+
+/// States the most serious condition of a cluster.
+pub(super) fn worst_finding(cluster: &NarratedCluster<'_>, lang: Lang) -> Statement {
+    let NarratedCluster { view, verdict, events, open_region, .. } = *cluster;
+    let (rank, clause) = serious_condition(cluster, lang)
+        .or_else(|| Some((Rank::Lookups, endless_lookup_clause(view, lang)?)))
+        .unwrap_or_else(|| mild_condition(cluster, lang));
+    let sentence = NarratorSentence::new(view, verdict, events, open_region, lang);
+    let mechanism = if rank == Rank::Lookups {
+        Mechanism::AddressLookup
+    } else {
+        Mechanism::for_finding(&verdict.leading)
+    };
+    Statement { clause, sentence: sentence.text, mechanism, question: sentence.why, rank }
+}
+
+/// Says that the enlarged Region has ceased to exist, which makes the picture zoom out. `None` if
+/// it exists, or if the user has acted since.
+pub(super) fn vanished_region(cluster: &NarratedCluster<'_>, lang: Lang) -> Option<Statement> {
+    let region = cluster.open_region.filter(|open| cluster.view.matrix.row(*open).is_none())?;
+    let events = &cluster.events[..cluster.view.event_count];
+    let (index, clause) = events.iter().enumerate().rev().find_map(|(index, event)| {
+        let clause = match &event.kind {
+            EventKind::RegionsMerged { source, region: target, .. } if *source == region => {
+                text!(lang, "state-merged", region, target = target.id)
+            }
+            EventKind::EmptyRegionCreated(_) => text!(lang, "state-recreated", region),
+            _ => return None,
+        };
+        Some((index, clause))
+    })?;
+
+    let is_command = |event: &sim::Event| matches!(event.kind, EventKind::Commanded(_));
+    if events[index..].iter().any(is_command) {
+        return None;
+    }
+    let is_merged = matches!(events[index].kind, EventKind::RegionsMerged { .. });
+    Some(Statement {
+        clause,
+        sentence: text!(lang, "now-vanished"),
+        mechanism: if is_merged { Mechanism::SplitAndMerge } else { Mechanism::UnsafeRecovery },
+        question: Some(Question::Event(EventId(index as u64))),
+        rank: Rank::Degraded,
+    })
+}
+
+/// The cluster's condition if its leading finding (the one that the screen reports) is an outage, a
+/// recovery or a blocked TiFlash replica. `None` for milder findings.
+fn serious_condition(cluster: &NarratedCluster<'_>, lang: Lang) -> Option<(Rank, String)> {
+    let NarratedCluster { view, verdict, open_region, .. } = *cluster;
+    Some(match verdict.leading {
+        LeadingFinding::Hopeless => (Rank::Hopeless, verdict.finding_text(lang)),
+        LeadingFinding::Recovering => (Rank::Recovering, verdict.finding_text(lang)),
+        LeadingFinding::NoMajority { .. } if view.pd.recovery.stage == RecoveryStage::Failed => {
+            (Rank::NoMajority, text!(lang, "state-recovery-failed"))
+        }
+        LeadingFinding::NoMajority { count, .. } => {
+            (Rank::NoMajority, text!(lang, "state-no-majority", count))
+        }
+        LeadingFinding::NoLeader { count, region } => {
+            let clause = match leaderless_region_to_name(view, region, open_region) {
+                Some(region) => text!(lang, "state-no-leader", count, region),
+                None => text!(lang, "state-no-leader-elsewhere", count),
+            };
+            (Rank::Electing, clause)
+        }
+        LeadingFinding::PdUnavailable => (Rank::Outage, text!(lang, "state-pd-silent")),
+        LeadingFinding::Unregistered(store) => {
+            let store = store_name(view, store, lang);
+            (Rank::Outage, text!(lang, "state-unregistered", store))
+        }
+        LeadingFinding::DeadLearners { ref tables, .. }
+            if blocks_new_tiflash_replica(view, &verdict.leading) =>
+        {
+            let count = tables.len();
+            let tables = table_names(tables, lang);
+            (Rank::Stuck, text!(lang, "state-blocked", tables, count))
+        }
+        _ if verdict.health == Health::Unavailable => (Rank::Outage, verdict.finding_text(lang)),
+        _ => return None,
+    })
+}
+
+/// Says that a store keeps asking PD for the address of a store that PD has no record of. `None`
+/// if no store does.
+pub(super) fn endless_lookup_clause(view: &ClusterView, lang: Lang) -> Option<String> {
+    let lookup = view.matrix.main_failing_lookup()?;
+    let target = view.matrix.store(lookup.to);
+    let is_target_unknown = target.is_none_or(|store| store.pd_status == StatusInPd::Unknown);
+    if lookup.state != LookupState::Retrying || !is_target_unknown {
+        return None;
+    }
+    let [from, to] = [lookup.from, lookup.to].map(|store| store_name(view, store, lang));
+    Some(text!(lang, "state-lookups", from, to))
+}
+
+/// The condition of a cluster that is healthy, or degraded but still serving.
+fn mild_condition(cluster: &NarratedCluster<'_>, lang: Lang) -> (Rank, String) {
+    let name = |store| store_name(cluster.view, store, lang);
+    let clause = match cluster.verdict.leading {
+        LeadingFinding::None => return (Rank::Healthy, text!(lang, "state-healthy")),
+        LeadingFinding::DeadLearners { .. } => {
+            return (Rank::DeadLearners, text!(lang, "state-dead-learners"));
+        }
+        LeadingFinding::FewReplicas { count, wanted, .. } => {
+            text!(lang, "state-few-replicas", count, wanted)
+        }
+        LeadingFinding::StoppedMembers { count } => text!(lang, "state-stopped-members", count),
+        LeadingFinding::Cut => text!(lang, "state-cut"),
+        LeadingFinding::OutOfService(store) => text!(lang, "state-stopped", store = name(store)),
+        LeadingFinding::Unheard(store) => text!(lang, "state-unheard", store = name(store)),
+        LeadingFinding::Offline(store) => text!(lang, "state-offline", store = name(store)),
+        LeadingFinding::DiskFull(store) => text!(lang, "state-disk-full", store = name(store)),
+        LeadingFinding::LowSpace(store) => text!(lang, "state-low-space", store = name(store)),
+        _ => cluster.verdict.finding_text(lang),
+    };
+    (Rank::Degraded, clause)
+}

@@ -1,0 +1,52 @@
+//! The line that reports trouble in another Region than the enlarged one. The picture never moves
+//! there by itself, so the line comes with a link.
+
+use sim::RegionId;
+use sim::health::Code;
+use text::text;
+
+use crate::guide::verdict::dead_learners;
+use crate::{ClusterView, Lang};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TroubleElsewhere {
+    /// A short sentence, such as `Region 40 has no leader.`
+    pub text: String,
+    /// The Region that the link shows.
+    pub region: RegionId,
+}
+
+impl TroubleElsewhere {
+    /// The worst trouble of another Region than `open_region`, if it is worse than that of
+    /// `open_region` itself. `None` if the picture shows all Regions.
+    pub(super) fn find(
+        view: &ClusterView,
+        open_region: Option<RegionId>,
+        lang: Lang,
+    ) -> Option<TroubleElsewhere> {
+        let open_row = view.matrix.row(open_region?)?;
+        // A recovery concerns all Regions, and the headline tells it.
+        if !view.matrix.accepts_writes(open_row) || view.is_recovering() {
+            return None;
+        }
+
+        // The most important code sorts first.
+        let outages = view.matrix.outages.iter();
+        if let Some((&region, &code)) = outages.min_by_key(|(region, code)| (**code, **region)) {
+            let count = view.matrix.outages.values().filter(|other| **other == code).count();
+            let text = match code {
+                Code::NoLeader => text!(lang, "elsewhere-no-leader", region, count),
+                Code::NoMajority => text!(lang, "elsewhere-no-majority", region, count),
+                _ => text!(lang, "elsewhere-no-writes", region, count),
+            };
+            return Some(TroubleElsewhere { text, region });
+        }
+
+        let regions: Vec<RegionId> = dead_learners(view).map(|(row, _)| row.region).collect();
+        if regions.contains(&open_row.region) {
+            return None;
+        }
+        let region = *regions.first()?;
+        Some(TroubleElsewhere { text: text!(lang, "elsewhere-dead-learner", region), region })
+    }
+}

@@ -1,0 +1,206 @@
+//! The episode of stores that were stopped, frozen, cut off or destroyed, while writes go on: new
+//! leaders take over, and much later PD replaces the replicas.
+
+use sim::sorted::SortedSet;
+use sim::store::{Engine, StoreStatus};
+use sim::{EventKind, RegionId, StoreId};
+use text::text;
+
+use super::action::Action;
+use super::replicas::{
+    VoterCount, has_member_on, has_spare_store, is_being_changed, is_working, member_stores,
+};
+use super::{Episode, Mechanism, Statement};
+use crate::guide::narrator::capitalized;
+use crate::state::cluster_view::{RegionRow, StatusInPd};
+use crate::why::Question;
+
+/// The stage for the absent `stores`. `None` if they have come back without an action of the user.
+pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement> {
+    let is_out_of_reach = matches!(episode.action, Action::Isolate(_) | Action::Pause(_));
+    if !is_out_of_reach && !episode.stores(stores).iter().all(|store| store.is_stopped()) {
+        return None;
+    }
+    let rows = episode.subject_rows().iter().map(|row| &**row);
+    let affected: Vec<&RegionRow> =
+        rows.filter(|row| has_member_on(row, stores, episode.view)).collect();
+
+    if affected.is_empty() {
+        return Some(replaced_stage(episode, stores).unwrap_or_else(|| unaffected_stage(episode)));
+    }
+
+    // The latest stage comes first.
+    down_stage(episode, stores, &affected)
+        .or_else(|| new_leader_stage(episode, stores, &affected))
+        .or_else(|| analytics_stage(episode, stores, &affected))
+        .or_else(|| fewer_voters_stage(episode, &affected))
+}
+
+/// The outcome for a subject that has no replica on the absent stores.
+fn unaffected_stage(episode: &Episode<'_>) -> Statement {
+    let Episode { lang, ref done, .. } = *episode;
+    let clause = match episode.open_row {
+        Some(row) => text!(lang, "episode-no-replica-there", done, region = row.region),
+        None => text!(lang, "episode-was-empty", done),
+    };
+    Statement::outcome(clause, text!(lang, "episode-others-unaffected"), Mechanism::Majority)
+}
+
+/// The outcome in which PD has rebuilt the subject's replicas on other stores. `None` if it has
+/// rebuilt none.
+fn replaced_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement> {
+    let lang = episode.lang;
+    let removed = episode.removed_replicas();
+    let count = removed.iter().filter(|(_, store)| stores.contains(store)).count();
+    let (region, new_store) = *episode.added_replicas().last()?;
+    if count == 0 {
+        return None;
+    }
+
+    let absent = episode.store_names(stores);
+    let clause = match episode.open_row {
+        Some(_) => {
+            text!(lang, "episode-replica-rebuilt", absent, store = episode.store_name(new_store))
+        }
+        None => text!(lang, "episode-replicas-rebuilt", absent, count),
+    };
+    let rows = episode.subject_rows().iter().map(|row| &**row);
+    let VoterCount { working, total } = VoterCount::lowest(rows, episode.view)?;
+    let sentence = text!(lang, "episode-rebuilt-after-down", absent, working, total);
+    let stage = Statement::outcome(clause, sentence, Mechanism::Replacement);
+    Some(stage.with_question(Question::PeerCreated(region, new_store)))
+}
+
+/// The stage after PD has marked an absent store as Down: it rebuilds the replicas, or has no store
+/// for them. `None` before that.
+fn down_stage(
+    episode: &Episode<'_>,
+    stores: &[StoreId],
+    affected: &[&RegionRow],
+) -> Option<Statement> {
+    let Episode { view, lang, .. } = *episode;
+    let absent = episode.stores(stores);
+    let down = absent.iter().find(|store| {
+        store.pd_status == StatusInPd::Known(StoreStatus::Down)
+            && affected.iter().any(|row| has_member_on(row, &[store.id], view))
+    })?;
+    let store = episode.store_name(down.id);
+
+    let can_rebuild = affected
+        .iter()
+        .any(|row| is_being_changed(row.region, view) || has_spare_store(row, down.engine, view));
+    let stage = if can_rebuild {
+        let sentence = text!(lang, "episode-rebuild-steps");
+        Statement::under_way(
+            text!(lang, "episode-rebuilding", store),
+            sentence,
+            Mechanism::Replacement,
+        )
+    } else {
+        let sentence = text!(lang, "episode-needs-own-store", engine = down.engine.name());
+        Statement::stuck(
+            text!(lang, "episode-cannot-rebuild", store),
+            sentence,
+            Mechanism::Replacement,
+        )
+    };
+    Some(stage.with_question(Question::Record(down.id)))
+}
+
+/// The outcome in which other stores have taken the lead from the absent `stores`. `None` if these
+/// led no Region of the subject.
+fn new_leader_stage(
+    episode: &Episode<'_>,
+    stores: &[StoreId],
+    affected: &[&RegionRow],
+) -> Option<Statement> {
+    let lang = episode.lang;
+    let formerly_led = regions_led_before(episode, stores);
+    let led: Vec<&RegionRow> =
+        affected.iter().copied().filter(|row| formerly_led.contains(&row.region)).collect();
+    let first = led.first()?;
+
+    let clause = match led.len() {
+        1 if episode.open_row.is_some() => {
+            text!(lang, "episode-new-leader", store = episode.store_name(first.leader?))
+        }
+        count => text!(lang, "episode-new-leaders", count, region = first.region),
+    };
+    let VoterCount { working, total } = VoterCount::lowest(led.iter().copied(), episode.view)?;
+    let sentence = text!(
+        lang,
+        "episode-elected",
+        done = capitalized(&episode.done, episode.view),
+        working,
+        total
+    );
+    let stage = Statement::outcome(clause, sentence, Mechanism::Election);
+    Some(stage.with_question(Question::Leader(first.region)))
+}
+
+/// The Regions that one of the `stores` led when the action began.
+fn regions_led_before(episode: &Episode<'_>, stores: &[StoreId]) -> SortedSet<RegionId> {
+    let mut led = SortedSet::new();
+    for event in episode.earlier_events {
+        if let EventKind::BecameLeader { region, peer, .. } = &event.kind {
+            if stores.contains(&peer.store) {
+                led.insert(*region);
+            } else {
+                led.remove(region);
+            }
+        }
+    }
+    led
+}
+
+/// The outcome for absent TiFlash stores. `None` if a TiKV store is among the `stores`, since its
+/// voters matter more.
+fn analytics_stage(
+    episode: &Episode<'_>,
+    stores: &[StoreId],
+    affected: &[&RegionRow],
+) -> Option<Statement> {
+    let Episode { view, lang, ref done, .. } = *episode;
+    if episode.stores(stores).iter().any(|store| store.engine == Engine::TiKv) {
+        return None;
+    }
+
+    // For each Region, a TiFlash store that still serves it.
+    let serving_store = |row: &&RegionRow| {
+        let tiflash_stores = member_stores(row, Engine::TiFlash, view);
+        let mut members = view.matrix.members(row);
+        let (_, store) = members.find(|(cell, store)| {
+            tiflash_stores.contains(&store.id) && is_working(row, cell, store, view)
+        })?;
+        Some(store.id)
+    };
+    let serving: Option<Vec<StoreId>> = affected.iter().map(serving_store).collect();
+    Some(match serving.and_then(|stores| stores.first().copied()) {
+        Some(other) => Statement::outcome(
+            text!(lang, "episode-analytics-go-on", done),
+            text!(lang, "episode-other-tiflash", store = episode.store_name(other)),
+            Mechanism::TiflashLearners,
+        ),
+        None => Statement::stuck(
+            text!(lang, "episode-analytics-fail", done),
+            text!(lang, "episode-no-tiflash"),
+            Mechanism::TiflashLearners,
+        ),
+    })
+}
+
+/// The outcome in which the leaders stay, and have fewer followers.
+fn fewer_voters_stage(episode: &Episode<'_>, affected: &[&RegionRow]) -> Option<Statement> {
+    let Episode { view, lang, ref done, .. } = *episode;
+    let VoterCount { working, total } = VoterCount::lowest(affected.iter().copied(), view)?;
+    let clause = match episode.open_row {
+        Some(row) => text!(lang, "episode-still-has", done, region = row.region, working, total),
+        None => text!(lang, "episode-writes-go-on", done, working, total),
+    };
+    let sentence = match episode.action {
+        Action::LoseDisk(_) | Action::ScaleInByForce(_) => text!(lang, "episode-data-gone"),
+        Action::Isolate(_) | Action::Pause(_) => text!(lang, "episode-falls-behind"),
+        _ => text!(lang, "episode-majority-left"),
+    };
+    Some(Statement::outcome(clause, sentence, Mechanism::Majority))
+}

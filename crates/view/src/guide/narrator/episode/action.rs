@@ -1,0 +1,313 @@
+//! Recognizes the user's action from its commands, and says in a clause what was done.
+
+use sim::command::MachineCommand;
+use sim::fault::{Links, Node};
+use sim::tiup::{NodeSelector, TiupAction, TiupCommand, node_id};
+use sim::{
+    AddOperator, ClientRequest, Command, Event, EventKind, PdCommand, PdMemberId, RegionId,
+    StoreId, TableId, TikvTest,
+};
+use text::text;
+
+use super::other_commands;
+use crate::guide::names::{listed_stores, store_name};
+use crate::{ClusterView, Lang};
+
+/// An action, with the stores, Regions or tables that it has touched.
+#[derive(Clone, Debug)]
+pub(super) enum Action {
+    Stop(Vec<StoreId>),
+    LoseDisk(StoreId),
+    /// Cuts the links between one store and all other nodes.
+    Isolate(StoreId),
+    CutLinks(Links),
+    /// Freezes the processes of stores.
+    Pause(Vec<StoreId>),
+    ScaleInByForce(Vec<StoreId>),
+    /// Starts or resumes the processes of stores.
+    Start(Vec<StoreId>),
+    Restart(Vec<StoreId>),
+    /// Restarts stores through TiUP, one at a time.
+    Reload(Vec<StoreId>),
+    /// Ends faults of links. Holds the store that all these links lead to, if there is one.
+    RestoreLinks(Option<StoreId>),
+    AddStores(Vec<StoreId>),
+    ScaleIn(Vec<StoreId>),
+    CancelScaleIn(StoreId),
+    FillDisk {
+        store: StoreId,
+        percent: u64,
+    },
+    FreeDisk(Vec<StoreId>),
+    StopPd,
+    StartPd,
+    PdMembers {
+        ids: Vec<PdMemberId>,
+        are_started: bool,
+    },
+    LosePdRecords,
+    EraseTombstones,
+    Recover,
+    SetTiflashReplicas(Vec<TableId>),
+    Write(RegionId),
+    Split(RegionId),
+    Merge {
+        source: RegionId,
+        target: RegionId,
+    },
+    TransferLeader(RegionId, StoreId),
+    RemoveReplicas(Vec<(RegionId, StoreId)>),
+    /// Adds or moves a replica of a Region.
+    ChangeMembers(RegionId),
+    Other(Command),
+}
+
+impl Action {
+    /// The action whose commands are among `events`. `None` without a command.
+    pub(super) fn from_events(events: &[Event], view: &ClusterView) -> Option<Action> {
+        let commands: Vec<&Command> = events
+            .iter()
+            .filter_map(|event| match &event.kind {
+                EventKind::Commanded(command) => Some(command),
+                _ => None,
+            })
+            .collect();
+
+        // Most procedures are named by their last command. These two are named by their first.
+        Some(match commands.first()? {
+            Command::Pd(PdCommand::RecoverPd) if commands.len() > 1 => Action::LosePdRecords,
+            Command::StopStores(stores) if !matches!(commands.last()?, Command::LoseDisk(_)) => {
+                Action::Stop(stores.clone())
+            }
+            _ => Action::from_last_command(commands.last()?, &commands, view),
+        })
+    }
+
+    /// The action that ends with `last`. Where an action repeats a command for several targets,
+    /// these are collected from all its `commands`.
+    fn from_last_command(last: &Command, commands: &[&Command], view: &ClusterView) -> Action {
+        match last {
+            Command::StartStores(stores) | Command::Machine(MachineCommand::Resume(stores)) => {
+                Action::Start(stores.clone())
+            }
+            Command::Machine(MachineCommand::Pause(stores)) => Action::Pause(stores.clone()),
+            Command::Machine(MachineCommand::Restart(_)) => {
+                Action::Restart(commands.iter().flat_map(|other| restarted_stores(other)).collect())
+            }
+            Command::LoseDisk(store) => Action::LoseDisk(*store),
+            Command::AddStores(stores) => {
+                Action::AddStores(stores.iter().map(|store| store.id).collect())
+            }
+            Command::Cut(links) => {
+                isolated_store(links, view).map_or(Action::CutLinks(links.clone()), Action::Isolate)
+            }
+            Command::Heal(_) => Action::RestoreLinks(store_on_all_healed_links(commands)),
+            Command::Machine(MachineCommand::FillDisk { percent: 0, .. }) => {
+                Action::FreeDisk(commands.iter().filter_map(|other| freed_store(other)).collect())
+            }
+            Command::Machine(MachineCommand::FillDisk { store, percent }) => {
+                Action::FillDisk { store: *store, percent: *percent }
+            }
+            Command::SetTiflashReplica { .. } => {
+                Action::SetTiflashReplicas(changed_tables(commands, view))
+            }
+            Command::TikvTest(TikvTest::Request { region, request: ClientRequest::Put }) => {
+                Action::Write(*region)
+            }
+            Command::Tiup(command) => Action::from_tiup_command(command, view)
+                .unwrap_or_else(|| Action::Other(last.clone())),
+            Command::Pd(command) => Action::from_pd_command(command, commands)
+                .unwrap_or_else(|| Action::Other(last.clone())),
+            _ => Action::Other(last.clone()),
+        }
+    }
+
+    /// The action of a TiUP command that names stores.
+    fn from_tiup_command(command: &TiupCommand, view: &ClusterView) -> Option<Action> {
+        let NodeSelector::At(nodes) = &command.nodes else { return None };
+        let stores = stores_at(nodes, view);
+        if stores.is_empty() {
+            return None;
+        }
+        Some(match command.action {
+            TiupAction::ScaleIn { force: false } => Action::ScaleIn(stores),
+            TiupAction::ScaleIn { force: true } => Action::ScaleInByForce(stores),
+            TiupAction::Reload(rolling) if !rolling.skip_restart => Action::Reload(stores),
+            _ => return None,
+        })
+    }
+
+    fn from_pd_command(last: &PdCommand, commands: &[&Command]) -> Option<Action> {
+        Some(match last {
+            PdCommand::StopPd => Action::StopPd,
+            PdCommand::StartPd => Action::StartPd,
+            PdCommand::StopMembers(ids) => {
+                Action::PdMembers { ids: ids.clone(), are_started: false }
+            }
+            PdCommand::StartMembers(ids) => {
+                Action::PdMembers { ids: ids.clone(), are_started: true }
+            }
+            PdCommand::RemoveFailedStores { .. } => Action::Recover,
+            PdCommand::RemoveTombstone => Action::EraseTombstones,
+            PdCommand::DeleteStore(_) => {
+                Action::ScaleIn(commands.iter().filter_map(|other| deleted_store(other)).collect())
+            }
+            PdCommand::DestroyStore(store) => Action::ScaleIn(vec![*store]),
+            PdCommand::CancelDeleteStore(store) | PdCommand::UpStore(store) => {
+                Action::CancelScaleIn(*store)
+            }
+            PdCommand::SplitRegion { region, .. } => Action::Split(*region),
+            PdCommand::AddOperator(operator) => match *operator {
+                AddOperator::TransferLeader { region, store } => {
+                    Action::TransferLeader(region, store)
+                }
+                AddOperator::RemovePeer { .. } => Action::RemoveReplicas(
+                    commands.iter().filter_map(|other| removed_replica(other)).collect(),
+                ),
+                AddOperator::AddLearner { region, .. }
+                | AddOperator::AddPeer { region, .. }
+                | AddOperator::TransferPeer { region, .. } => Action::ChangeMembers(region),
+                AddOperator::MergeRegion { source, target } => Action::Merge { source, target },
+            },
+            _ => return None,
+        })
+    }
+
+    /// Says what was done, as a clause without a full stop.
+    pub(super) fn clause(&self, view: &ClusterView, lang: Lang) -> String {
+        let name = |id: &StoreId| store_name(view, *id, lang);
+        let names = |ids: &[StoreId]| listed_stores(view, ids, lang);
+        match self {
+            Action::Stop(ids) => match failed_zone(ids, view) {
+                Some(zone) => text!(lang, "done-zone-failed", zone),
+                None => text!(lang, "done-stopped", stores = names(ids)),
+            },
+            Action::LoseDisk(id) => text!(lang, "done-lost-disk", store = name(id)),
+            Action::Isolate(id) => text!(lang, "done-isolated", store = name(id)),
+            Action::CutLinks(links) => other_commands::cut_clause(links, view, lang),
+            Action::Pause(ids) => text!(lang, "done-paused", stores = names(ids)),
+            Action::ScaleInByForce(ids) => {
+                text!(lang, "done-forced-out", stores = names(ids), count = ids.len())
+            }
+            Action::Start(ids) => {
+                text!(lang, "done-started", stores = names(ids), count = ids.len())
+            }
+            Action::Restart(ids) | Action::Reload(ids) => {
+                text!(lang, "done-restarted", stores = names(ids))
+            }
+            Action::RestoreLinks(Some(id)) => text!(lang, "done-reconnected", store = name(id)),
+            Action::RestoreLinks(None) => text!(lang, "done-healed"),
+            Action::AddStores(ids) => text!(lang, "done-added", stores = names(ids)),
+            Action::ScaleIn(ids) => {
+                text!(lang, "done-scale-in", stores = names(ids), count = ids.len())
+            }
+            Action::CancelScaleIn(id) => text!(lang, "done-scale-in-cancelled", store = name(id)),
+            Action::FillDisk { store, percent } => {
+                text!(lang, "done-disk-filled", store = name(store), percent)
+            }
+            Action::FreeDisk(ids) => {
+                text!(lang, "done-disk-freed", stores = names(ids), count = ids.len())
+            }
+            Action::StopPd => text!(lang, "done-stopped", stores = "PD"),
+            Action::StartPd => text!(lang, "done-started", stores = "PD", count = 1),
+            Action::PdMembers { ids, are_started } => {
+                let members = lang.list(&ids.iter().map(|id| id.name()).collect::<Vec<_>>());
+                if *are_started {
+                    text!(lang, "done-started", stores = members, count = ids.len())
+                } else {
+                    text!(lang, "done-stopped", stores = members)
+                }
+            }
+            Action::LosePdRecords => text!(lang, "done-records-lost"),
+            Action::EraseTombstones => text!(lang, "done-tombstones-erased"),
+            Action::Recover => text!(lang, "done-recovered"),
+            Action::SetTiflashReplicas(_) => text!(lang, "done-tiflash"),
+            Action::Write(region) => text!(lang, "done-write", region),
+            Action::Split(region) => text!(lang, "done-split", region),
+            Action::Merge { source, target } => text!(lang, "done-merge", source, target),
+            Action::TransferLeader(_, id) => text!(lang, "done-transfer", store = name(id)),
+            Action::RemoveReplicas(replicas) => text!(lang, "done-remove", count = replicas.len()),
+            Action::ChangeMembers(region) => text!(lang, "done-change", region),
+            Action::Other(command) => other_commands::clause(command, view, lang),
+        }
+    }
+}
+
+/// The zone of the stopped stores `ids`, if they are several and no store of that zone runs.
+fn failed_zone<'a>(ids: &[StoreId], view: &'a ClusterView) -> Option<&'a str> {
+    let zone = view.matrix.store(*ids.first()?)?.zone.as_str();
+    let has_failed = view.matrix.stores.iter().all(|store| {
+        if store.zone == zone { store.is_stopped() } else { !ids.contains(&store.id) }
+    });
+    (ids.len() > 1 && !zone.is_empty() && has_failed).then_some(zone)
+}
+
+/// The store that `links` separate from all other running stores, if there is one.
+fn isolated_store(links: &Links, view: &ClusterView) -> Option<StoreId> {
+    let [Node::Store(isolated)] = links.from[..] else { return None };
+    let mut others = view.matrix.stores.iter().filter(|store| store.id != isolated);
+    let is_cut_from_all =
+        others.all(|store| store.is_stopped() || links.to.contains(&Node::Store(store.id)));
+    (links.both_ways && is_cut_from_all).then_some(isolated)
+}
+
+/// The only store that is an end of each link that the `commands` heal.
+fn store_on_all_healed_links(commands: &[&Command]) -> Option<StoreId> {
+    let mut pairs = Vec::new();
+    for command in commands {
+        let Command::Heal(Some(links)) = command else { return None };
+        for from in &links.from {
+            pairs.extend(links.to.iter().map(|to| [*from, *to]));
+        }
+    }
+    let mut common =
+        pairs.first()?.iter().filter(|end| pairs.iter().all(|pair| pair.contains(end)));
+    match (common.next(), common.next()) {
+        (Some(Node::Store(store)), None) => Some(*store),
+        _ => None,
+    }
+}
+
+/// The stores with these node IDs of TiUP.
+fn stores_at(nodes: &[String], view: &ClusterView) -> Vec<StoreId> {
+    let stores = view.matrix.stores.iter();
+    let named = stores.filter(|store| nodes.contains(&node_id(store.engine, &store.address)));
+    named.map(|store| store.id).collect()
+}
+
+/// The tables whose TiFlash replicas the `commands` set.
+fn changed_tables(commands: &[&Command], view: &ClusterView) -> Vec<TableId> {
+    let is_changed = |name: &str| {
+        commands.iter().any(|command| match command {
+            // A command may name the table without its database.
+            Command::SetTiflashReplica { table, .. } => {
+                name == table || name.split_once('.').is_some_and(|(_, short)| short == table)
+            }
+            _ => false,
+        })
+    };
+    view.tables.iter().filter(|table| is_changed(&table.name)).map(|table| table.id).collect()
+}
+
+fn restarted_stores(command: &Command) -> Vec<StoreId> {
+    let Command::Machine(MachineCommand::Restart(stores)) = command else { return Vec::new() };
+    stores.clone()
+}
+
+fn freed_store(command: &Command) -> Option<StoreId> {
+    let Command::Machine(MachineCommand::FillDisk { store, .. }) = command else { return None };
+    Some(*store)
+}
+
+fn deleted_store(command: &Command) -> Option<StoreId> {
+    let Command::Pd(PdCommand::DeleteStore(store)) = command else { return None };
+    Some(*store)
+}
+
+fn removed_replica(command: &Command) -> Option<(RegionId, StoreId)> {
+    let Command::Pd(PdCommand::AddOperator(AddOperator::RemovePeer { region, store })) = command
+    else {
+        return None;
+    };
+    Some((*region, *store))
+}

@@ -1,0 +1,126 @@
+//! The episode of stores that were started, restarted or reconnected: their replicas catch up with
+//! the leaders.
+
+use sim::StoreId;
+use sim::store::Engine;
+use text::text;
+
+use super::replicas::{VoterCount, has_data, has_member_on, is_working};
+use super::{Episode, Mechanism, Statement};
+use crate::ClusterView;
+use crate::state::cluster_view::{ConnectionState, RegionRow};
+use crate::state::flags::StoreFault;
+use crate::state::links::LinkFault;
+
+/// A leader finds out with its next heartbeat, at most 2 s later, that a follower answers again.
+/// One round trip after that, the follower has the missing entries.
+const CATCH_UP_MS: u64 = 3_000;
+
+/// The stage for the `stores` that are back. `None` if one of them has stopped again.
+pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement> {
+    let Episode { view, lang, ref done, .. } = *episode;
+    let returned = episode.stores(stores);
+    if returned.iter().any(|store| store.is_stopped()) {
+        return None;
+    }
+    let names = episode.store_names(stores);
+    let count = stores.len();
+    if returned.iter().any(|store| store.faults.contains(&StoreFault::WaitsForPd)) {
+        let clause = text!(lang, "episode-waits-for-pd", stores = names, count);
+        return Some(Statement::stuck(
+            clause,
+            text!(lang, "episode-registers"),
+            Mechanism::StoreRecords,
+        ));
+    }
+
+    let rows = episode.subject_rows().iter().map(|row| &**row);
+    let affected: Vec<&RegionRow> = rows.filter(|row| has_member_on(row, stores, view)).collect();
+    if affected.is_empty() {
+        let sentence = match episode.open_row {
+            Some(row) => text!(lang, "episode-region-not-there", region = row.region),
+            None => text!(lang, "episode-back-empty"),
+        };
+        return Some(Statement::outcome(done.clone(), sentence, Mechanism::Balance));
+    }
+
+    let members = || {
+        let members = affected
+            .iter()
+            .flat_map(|row| view.matrix.members(row).map(move |(cell, store)| (*row, cell, store)));
+        members.filter(|(_, _, store)| stores.contains(&store.id))
+    };
+    // A member that is destroyed or still cut off does not catch up at all.
+    if members().any(|(row, cell, store)| !is_working(row, cell, store, view)) {
+        return None;
+    }
+    if episode.has_just_begun() {
+        let sentence = text!(lang, "episode-missed-writes");
+        return Some(Statement::under_way(done.clone(), sentence, Mechanism::CatchUp));
+    }
+    let is_behind = episode.elapsed_ms() < CATCH_UP_MS
+        || members().any(|(row, cell, store)| !has_data(cell) || !is_reached(row, store.id, view));
+    if is_behind {
+        let clause = text!(lang, "episode-catching-up", stores = names, count);
+        return Some(Statement::under_way(
+            clause,
+            text!(lang, "episode-missed-writes"),
+            Mechanism::CatchUp,
+        ));
+    }
+    caught_up_stage(episode, stores, &affected)
+}
+
+/// The stage for the `stores` that TiUP restarts one at a time.
+pub(super) fn reload_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement> {
+    if episode.has_tiup_ended() {
+        return stage(episode, stores);
+    }
+    let clause = text!(episode.lang, "episode-reloading", stores = episode.store_names(stores));
+    let sentence = text!(episode.lang, "episode-evicts-first");
+    Some(Statement::under_way(clause, sentence, Mechanism::LeaderTransfer))
+}
+
+/// Whether the leader of a Region has a connection to a store, or is that store.
+fn is_reached(row: &RegionRow, store: StoreId, view: &ClusterView) -> bool {
+    let Some(leader) = row.leader else { return false };
+    let resolver = view.resolvers.iter().find(|resolver| resolver.store == leader);
+    let mut targets = resolver.into_iter().flat_map(|resolver| resolver.targets.iter());
+    leader == store
+        || targets.any(|to| to.target == store && to.connection == ConnectionState::Established)
+}
+
+/// The outcome in which the `stores` take part in the `affected` Regions again.
+fn caught_up_stage(
+    episode: &Episode<'_>,
+    stores: &[StoreId],
+    affected: &[&RegionRow],
+) -> Option<Statement> {
+    let Episode { view, lang, .. } = *episode;
+    let names = episode.store_names(stores);
+    let count = stores.len();
+    let has_slow_link = affected.iter().filter_map(|row| row.leader).any(|leader| {
+        let mut faults = stores.iter().map(|store| view.matrix.link_fault(leader, *store));
+        faults.any(|fault| matches!(fault, Some(LinkFault::Slow(_) | LinkFault::Unreliable)))
+    });
+
+    if episode.stores(stores).iter().all(|store| store.engine == Engine::TiFlash) {
+        let clause = text!(lang, "episode-serves-analytics", stores = names, count);
+        let sentence = text!(lang, "episode-learner-follows");
+        return Some(Statement::outcome(clause, sentence, Mechanism::TiflashLearners));
+    }
+    let VoterCount { working, total } = VoterCount::lowest(affected.iter().copied(), view)?;
+    // Behind a slow link, a follower always lacks the newest writes.
+    let (clause, sentence) = if has_slow_link {
+        (
+            text!(lang, "episode-votes-again", stores = names, count, working, total),
+            text!(lang, "episode-behind-slow-link"),
+        )
+    } else {
+        (
+            text!(lang, "episode-caught-up", stores = names, count, working, total),
+            text!(lang, "episode-got-missed-writes"),
+        )
+    };
+    Some(Statement::outcome(clause, sentence, Mechanism::CatchUp))
+}

@@ -1,0 +1,38 @@
+//! The episodes of a disk that was filled or freed, while writes go on.
+
+use sim::StoreId;
+use sim::health::Code;
+use text::text;
+
+use super::{Episode, Mechanism, Statement};
+use crate::state::cluster_view::SpaceState;
+
+/// The outcome for a store whose disk was filled with other files. `None` if it still has room.
+pub(super) fn filled_stage(episode: &Episode<'_>, id: StoreId) -> Option<Statement> {
+    let lang = episode.lang;
+    let store = episode.store_name(id);
+    let sentence = match episode.view.matrix.store(id)?.disk_space {
+        SpaceState::Full => text!(lang, "now-disk-full", store),
+        SpaceState::Low => text!(lang, "episode-no-new-replicas", store),
+        SpaceState::Enough => return None,
+    };
+    let clause = text!(lang, "episode-but-writes-go-on", done = episode.done);
+    Some(Statement::outcome(clause, sentence, Mechanism::DiskSpace))
+}
+
+/// The outcome for the `stores` whose disks were freed.
+pub(super) fn freed_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Statement {
+    let Episode { view, lang, .. } = *episode;
+    let stores_with = |code| view.findings.get(code).map_or(&[][..], |finding| &finding.stores);
+    let is_low_for_pd = stores_with(Code::LowSpace).iter().any(|store| stores.contains(store));
+
+    let sentence = if let Some(other) = stores_with(Code::DiskFull).first() {
+        text!(lang, "episode-other-disk-full", store = episode.store_name(*other))
+    } else if is_low_for_pd {
+        text!(lang, "episode-pd-learns-later")
+    } else {
+        text!(lang, "episode-takes-writes-again")
+    };
+    let clause = text!(lang, "episode-and-writes-work", done = episode.done);
+    Statement::outcome(clause, sentence, Mechanism::DiskSpace)
+}

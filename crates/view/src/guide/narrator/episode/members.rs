@@ -1,0 +1,141 @@
+//! The episodes of a replica that was removed, added or moved. PD keeps each Region at its number
+//! of replicas, so it often undoes such a change.
+
+use sim::event::DestroyReason;
+use sim::store::Engine;
+use sim::{EventKind, RegionId, StoreId, TableId};
+use text::text;
+
+use super::regions::abandoned_stage;
+use super::replicas::{has_member_on, has_spare_store, is_being_changed, member_stores};
+use super::{Episode, Mechanism, Statement, tiflash};
+use crate::why::Question;
+
+/// The stage of the removal of `replicas`. Several at once are dead learners, or else the first
+/// stands for all.
+pub(super) fn removal_stage(
+    episode: &Episode<'_>,
+    replicas: &[(RegionId, StoreId)],
+) -> Option<Statement> {
+    let (region, store) = *replicas.first()?;
+    if was_destroyed_by_recovery(episode, region, store) {
+        return repair_stage(episode, replicas);
+    }
+    let episode = &episode.about_region(region)?;
+    let Episode { view, lang, .. } = *episode;
+    let row = episode.open_row?;
+    let engine = view.matrix.store(store)?.engine;
+    let name = episode.store_name(store);
+
+    if !episode.removed_replicas().contains(&(region, store)) {
+        let clause = text!(lang, "episode-removing", store = name, region);
+        let sentence = text!(lang, "episode-change-in-log");
+        let removing = Statement::under_way(clause, sentence, Mechanism::ReplicaCount);
+        return abandoned_stage(episode, region).or(Some(removing));
+    }
+
+    let added = episode.added_replicas();
+    let members = member_stores(row, engine, view);
+    let successor = added.iter().map(|(_, store)| *store).rfind(|store| members.contains(store));
+    let wanted = wanted_replicas(episode, row.table_id, engine);
+    let removed = text!(lang, "episode-removed", store = name, region);
+    let stage = match successor {
+        Some(new) if is_being_changed(region, view) => Statement::under_way(
+            text!(lang, "episode-adding-again", store = episode.store_name(new), wanted),
+            text!(lang, "episode-rebuild-steps"),
+            Mechanism::ReplicaCount,
+        ),
+        Some(new) => Statement::outcome(
+            text!(lang, "episode-put-new", store = episode.store_name(new), region),
+            text!(lang, "episode-wants-count", store = name, wanted),
+            Mechanism::ReplicaCount,
+        )
+        .with_question(Question::PeerCreated(region, new)),
+        None if members.len() as u64 >= wanted => {
+            Statement::outcome(removed, text!(lang, "episode-enough-left"), Mechanism::ReplicaCount)
+        }
+        None if has_spare_store(row, engine, view) => {
+            let sentence = text!(lang, "episode-will-add", wanted);
+            Statement::under_way(removed, sentence, Mechanism::ReplicaCount)
+        }
+        None => {
+            let sentence = text!(lang, "episode-needs-own-store", engine = engine.name());
+            Statement::stuck(removed, sentence, Mechanism::ReplicaCount)
+        }
+    };
+    Some(stage)
+}
+
+/// How many replicas on stores of this engine a Region of the table `table_id` should have.
+fn wanted_replicas(episode: &Episode<'_>, table_id: Option<TableId>, engine: Engine) -> u64 {
+    let view = episode.view;
+    match engine {
+        Engine::TiKv => view.matrix.max_replicas,
+        Engine::TiFlash => {
+            let table = view.tables.iter().find(|table| Some(table.id) == table_id);
+            table.map_or(0, |table| table.replica_count)
+        }
+    }
+}
+
+/// Whether the last thing that happened to a Region's peer on a store, before the action, was that
+/// unsafe recovery destroyed it.
+fn was_destroyed_by_recovery(episode: &Episode<'_>, region: RegionId, store: StoreId) -> bool {
+    let last_change = episode.earlier_events.iter().rev().find_map(|event| match event.kind {
+        EventKind::PeerDestroyed { region: other, store: on, why, .. }
+            if (other, on) == (region, store) =>
+        {
+            Some(why == DestroyReason::Recovery)
+        }
+        EventKind::PeerCreated { region: other, store: on, .. }
+            if (other, on) == (region, store) =>
+        {
+            Some(false)
+        }
+        _ => None,
+    });
+    last_change == Some(true)
+}
+
+/// The stage of the removal of dead `learners`, after which PD builds the TiFlash replicas again.
+fn repair_stage(episode: &Episode<'_>, learners: &[(RegionId, StoreId)]) -> Option<Statement> {
+    let Episode { view, lang, .. } = *episode;
+    let removed = episode.about_all_regions().removed_replicas();
+    if let Some((region, _)) = learners.iter().find(|learner| !removed.contains(learner)) {
+        let clause = text!(lang, "episode-removing-dead", count = learners.len());
+        let sentence = text!(lang, "episode-makes-room");
+        let removing = Statement::under_way(clause, sentence, Mechanism::DeadLearner);
+        return abandoned_stage(episode, *region).or(Some(removing));
+    }
+    let tables: Vec<TableId> =
+        learners.iter().filter_map(|(region, _)| view.matrix.row(*region)?.table_id).collect();
+    tiflash::stage(episode, &tables)
+}
+
+/// The stage of an operator that adds or moves a replica of a Region.
+pub(super) fn change_stage(episode: &Episode<'_>, region: RegionId) -> Option<Statement> {
+    let episode = &episode.about_region(region)?;
+    let Episode { view, lang, .. } = *episode;
+    if is_being_changed(region, view) {
+        let sentence = text!(lang, "episode-rebuild-steps");
+        return Some(Statement::under_way(episode.done.clone(), sentence, Mechanism::ReplicaCount));
+    }
+    if let Some(abandoned) = abandoned_stage(episode, region) {
+        return Some(abandoned);
+    }
+
+    let (_, added) = *episode.added_replicas().first()?;
+    let store = episode.store_name(added);
+    let stage = if has_member_on(episode.open_row?, &[added], view) {
+        let clause = text!(lang, "episode-put-new", store, region);
+        Statement::outcome(
+            clause,
+            text!(lang, "episode-copied-from-leaders"),
+            Mechanism::ReplicaCount,
+        )
+    } else {
+        let clause = text!(lang, "episode-removed-again", store);
+        Statement::outcome(clause, text!(lang, "episode-surplus-removed"), Mechanism::ReplicaCount)
+    };
+    Some(stage.with_question(Question::PeerCreated(region, added)))
+}

@@ -1,0 +1,222 @@
+//! Tells the *episode* of the user's last action: at once what was done, then what the cluster does
+//! about it, and at last how it ended.
+//!
+//! The action only chooses the subject. Each stage is read from the view and from the events since
+//! the action, so it is true however the cluster has reacted. Start reading at [`Episode::stage`],
+//! which passes each kind of action to its module.
+
+mod absence;
+mod action;
+mod comeback;
+mod disks;
+mod members;
+mod other_commands;
+mod outage;
+mod pd;
+mod recovery;
+mod regions;
+mod replicas;
+mod scaling;
+mod tiflash;
+
+use std::rc::Rc;
+
+use sim::ids::SECOND;
+use sim::{Command, Event, EventId, EventKind, PdCommand, RegionId, StoreId};
+
+use super::{LastAction, Mechanism, NarratedCluster, Rank, Statement, condition};
+use crate::guide::names::{listed_stores, store_name};
+use crate::state::cluster_view::{RegionRow, StoreView};
+use crate::why::Question;
+use crate::{ClusterView, Lang};
+use action::Action;
+
+/// How long the first stage lasts, in which the headline only says what was done.
+const FIRST_STAGE_MS: u64 = SECOND;
+
+/// The present stage of the last action's episode. `None` without an action.
+pub(super) fn stage(cluster: &NarratedCluster<'_>, lang: Lang) -> Option<Statement> {
+    if is_recovery_pending(cluster) {
+        return Some(recovery::pending_stage(lang));
+    }
+    Episode::new(cluster, lang)?.stage()
+}
+
+/// Whether the last action is an unsafe recovery whose command is still to come at the time of the
+/// view.
+fn is_recovery_pending(cluster: &NarratedCluster<'_>) -> bool {
+    match cluster.action {
+        Some(LastAction::PendingRecovery) => true,
+        // An earlier moment is shown, and the command is among the later events.
+        Some(LastAction::Issued(EventId(index))) if index as usize >= cluster.view.event_count => {
+            let kind = cluster.events.get(index as usize).map(|event| &event.kind);
+            matches!(
+                kind,
+                Some(EventKind::Commanded(Command::Pd(PdCommand::RemoveFailedStores { .. })))
+            )
+        }
+        Some(LastAction::Issued(_) | LastAction::TrackedWrite(..)) | None => false,
+    }
+}
+
+/// Whether the cluster has lost acknowledged writes since the last action.
+pub(super) fn has_lost_writes(cluster: &NarratedCluster<'_>) -> bool {
+    let mut events = events_since_action(cluster).unwrap_or_default().iter();
+    events.any(|event| matches!(event.kind, EventKind::EntriesLost { .. }))
+}
+
+/// The events from the last action's first command up to the view.
+fn events_since_action<'a>(cluster: &NarratedCluster<'a>) -> Option<&'a [Event]> {
+    let start = cluster.action?.first_event()?.0 as usize;
+    cluster.events.get(start..cluster.view.event_count).filter(|events| !events.is_empty())
+}
+
+/// An action, and all that is known about the cluster since.
+#[derive(Clone)]
+struct Episode<'a> {
+    cluster: &'a NarratedCluster<'a>,
+    view: &'a ClusterView,
+    action: Action,
+    /// The action as a clause, such as `TiKV 1 stopped`.
+    done: String,
+    earlier_events: &'a [Event],
+    /// The events since the action, beginning with its first command.
+    events: &'a [Event],
+    /// The enlarged Region, if any.
+    open_row: Option<&'a Rc<RegionRow>>,
+    lang: Lang,
+}
+
+impl<'a> Episode<'a> {
+    fn new(cluster: &'a NarratedCluster<'a>, lang: Lang) -> Option<Episode<'a>> {
+        let view = cluster.view;
+        let events = events_since_action(cluster)?;
+        let earlier_events = &cluster.events[..view.event_count - events.len()];
+        let action = Action::from_events(events, view)?;
+        let done = action.clause(view, lang);
+        let open_row = cluster.open_region.and_then(|region| view.matrix.row(region));
+        Some(Episode { cluster, view, action, done, earlier_events, events, open_row, lang })
+    }
+
+    /// The stage that the episode has reached. `None` if nothing can bring the data back, which
+    /// matters more than any action.
+    fn stage(&self) -> Option<Statement> {
+        if self.cluster.verdict.is_hopeless() {
+            return None;
+        }
+        let outage = outage::stage(self);
+        let stage = match &self.action {
+            // An outage is a normal stage of these two, so they decide when to tell it.
+            Action::Recover => recovery::stage(self, outage),
+            Action::Split(region) => regions::split_stage(self, *region, outage),
+            _ if outage.is_some() => outage,
+
+            Action::Stop(stores) | Action::Pause(stores) | Action::ScaleInByForce(stores) => {
+                absence::stage(self, stores)
+            }
+            Action::LoseDisk(store) | Action::Isolate(store) => absence::stage(self, &[*store]),
+            Action::Start(stores) | Action::Restart(stores) => comeback::stage(self, stores),
+            Action::Reload(stores) => comeback::reload_stage(self, stores),
+            Action::RestoreLinks(Some(store)) => comeback::stage(self, &[*store]),
+            Action::AddStores(stores) => scaling::scale_out_stage(self, stores),
+            Action::ScaleIn(stores) => scaling::scale_in_stage(self, stores),
+            Action::CancelScaleIn(_) => Some(scaling::cancelled_stage(self)),
+            Action::FillDisk { store, .. } => disks::filled_stage(self, *store),
+            Action::FreeDisk(stores) => Some(disks::freed_stage(self, stores)),
+            Action::StopPd | Action::StartPd | Action::PdMembers { .. } => pd::members_stage(self),
+            Action::LosePdRecords | Action::EraseTombstones => pd::records_stage(self),
+            Action::SetTiflashReplicas(tables) => tiflash::stage(self, tables),
+            Action::Write(region) => regions::write_stage(self, *region),
+            Action::Merge { source, target } => Some(regions::merge_stage(self, *source, *target)),
+            Action::TransferLeader(region, store) => regions::transfer_stage(self, *region, *store),
+            Action::RemoveReplicas(replicas) => members::removal_stage(self, replicas),
+            Action::ChangeMembers(region) => members::change_stage(self, *region),
+            Action::CutLinks(_) | Action::RestoreLinks(None) | Action::Other(_) => None,
+        };
+        Some(stage.unwrap_or_else(|| self.plain_stage()))
+    }
+
+    /// Says what was done, and below it the cluster's condition. This serves where the action has
+    /// no stages of its own.
+    fn plain_stage(&self) -> Statement {
+        let condition = condition::worst_finding(self.cluster, self.lang);
+        let sentence = match (&self.action, condition.rank) {
+            // The health rules do not see these faults, so their all-clear would say nothing.
+            (
+                Action::Other(Command::Delay { .. } | Command::SetMessageFaults { .. }),
+                Rank::Healthy,
+            ) => self.lang.text("episode-raft-resends").to_owned(),
+            (_, Rank::Healthy) => self.lang.text("episode-unharmed").to_owned(),
+            _ => condition.sentence,
+        };
+        Statement { clause: self.done.clone(), sentence, rank: Rank::Degraded, ..condition }
+    }
+
+    /// The event of the action's first command.
+    fn first_event(&self) -> EventId {
+        EventId(self.earlier_events.len() as u64)
+    }
+
+    /// The simulated time since the action.
+    fn elapsed_ms(&self) -> u64 {
+        self.view.at.since(self.events[0].at)
+    }
+
+    fn has_just_begun(&self) -> bool {
+        self.elapsed_ms() < FIRST_STAGE_MS
+    }
+
+    /// The Regions that the headline is about: the enlarged one, or else all.
+    fn subject_rows(&self) -> &'a [Rc<RegionRow>] {
+        self.open_row.map_or(&self.view.matrix.rows, std::slice::from_ref)
+    }
+
+    fn is_about(&self, region: RegionId) -> bool {
+        self.open_row.is_none_or(|row| row.region == region)
+    }
+
+    fn event_kinds(&self) -> impl DoubleEndedIterator<Item = &'a EventKind> + use<'a> {
+        self.events.iter().map(|event| &event.kind)
+    }
+
+    fn has_tiup_ended(&self) -> bool {
+        self.event_kinds().any(|kind| matches!(kind, EventKind::TiupEnded { .. }))
+    }
+
+    fn stores(&self, ids: &[StoreId]) -> Vec<&'a StoreView> {
+        ids.iter().filter_map(|id| self.view.matrix.store(*id)).collect()
+    }
+
+    fn store_name(&self, id: StoreId) -> String {
+        store_name(self.view, id, self.lang)
+    }
+
+    fn store_names(&self, ids: &[StoreId]) -> String {
+        listed_stores(self.view, ids, self.lang)
+    }
+}
+
+impl Statement {
+    /// A stage that passes by itself.
+    fn under_way(clause: String, sentence: String, mechanism: Mechanism) -> Statement {
+        Statement { clause, sentence, mechanism, question: None, rank: Rank::UnderWay }
+    }
+
+    /// The outcome of an action that has done its job, or has done no harm.
+    fn outcome(clause: String, sentence: String, mechanism: Mechanism) -> Statement {
+        Statement { clause, sentence, mechanism, question: None, rank: Rank::Healthy }
+    }
+
+    /// An outcome that is not the wanted one, and stays until the user acts.
+    fn stuck(clause: String, sentence: String, mechanism: Mechanism) -> Statement {
+        Statement { clause, sentence, mechanism, question: None, rank: Rank::Stuck }
+    }
+
+    fn with_question(self, question: Question) -> Statement {
+        Statement { question: Some(question), ..self }
+    }
+
+    fn with_rank(self, rank: Rank) -> Statement {
+        Statement { rank, ..self }
+    }
+}

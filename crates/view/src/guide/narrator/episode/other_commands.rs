@@ -1,0 +1,142 @@
+//! The clauses for commands that have no episode of their own, such as a setting of PD or a slow
+//! disk. The sentence below such a headline tells the cluster's condition.
+
+use commands::Request;
+use sim::command::{Halt, MachineCommand, Scheduler, TableCommand};
+use sim::fault::{Links, MessageFault, MessageFaults, Node};
+use sim::{Command, PdCommand, StoreId};
+use text::text;
+
+use crate::guide::names::{listed_stores, store_name};
+use crate::guide::verdict::short_table_name;
+use crate::{ClusterView, Lang};
+
+/// Says what a command has done, as a clause without a full stop.
+pub(super) fn clause(command: &Command, view: &ClusterView, lang: Lang) -> String {
+    let clause = match command {
+        Command::Machine(command) => machine_clause(command, view, lang),
+        Command::Delay { links, by_ms } => {
+            let nodes = nodes_name(&links.from, view, lang);
+            Some(text!(lang, "done-delay", nodes, ms = by_ms))
+        }
+        Command::SetMessageFaults { links, message_faults, percent } => {
+            Some(message_fault_clause(links, *message_faults, *percent, view, lang))
+        }
+        Command::SetLoad { .. } | Command::SetReads { .. } | Command::SetQueries { .. } => {
+            Some(commands::describe_command(command, lang))
+        }
+        Command::Table(TableCommand::Create { table, .. }) => {
+            Some(text!(lang, "done-table-created", table = short_table_name(table)))
+        }
+        Command::Table(TableCommand::Drop { table, .. }) => {
+            Some(text!(lang, "done-table-dropped", table = short_table_name(table)))
+        }
+        Command::Table(TableCommand::Split { table, .. }) => {
+            Some(text!(lang, "done-table-split", table = short_table_name(table)))
+        }
+        Command::Pd(pd_command) => {
+            pd_clause(pd_command, view, lang).or_else(|| setting_clause(command, lang))
+        }
+        Command::Tiup(tiup) => Some(text!(lang, "done-tiup", action = tiup.action.name())),
+        _ => None,
+    };
+    clause.unwrap_or_else(|| text!(lang, "done-command"))
+}
+
+/// Says which nodes can no longer reach which.
+pub(super) fn cut_clause(links: &Links, view: &ClusterView, lang: Lang) -> String {
+    let [from, to] = [&links.from, &links.to].map(|nodes| nodes_name(nodes, view, lang));
+    text!(lang, "done-cut", from, to)
+}
+
+fn nodes_name(nodes: &[Node], view: &ClusterView, lang: Lang) -> String {
+    let stores: Vec<StoreId> = nodes
+        .iter()
+        .filter_map(|node| match node {
+            Node::Store(store) => Some(*store),
+            Node::Pd => None,
+        })
+        .collect();
+    if stores.is_empty() {
+        "PD".to_owned()
+    } else if nodes.contains(&Node::Pd) {
+        text!(lang, "guide-pair", first = listed_stores(view, &stores, lang), second = "PD")
+    } else {
+        listed_stores(view, &stores, lang)
+    }
+}
+
+fn machine_clause(command: &MachineCommand, view: &ClusterView, lang: Lang) -> Option<String> {
+    let name = |store: &StoreId| store_name(view, *store, lang);
+    Some(match command {
+        MachineCommand::PauseApply(store) => text!(lang, "done-apply-paused", store = name(store)),
+        MachineCommand::ResumeApply(store) => {
+            text!(lang, "done-apply-resumed", store = name(store))
+        }
+        MachineCommand::SlowDisk { store, by_ms } => {
+            text!(lang, "done-disk-slow", store = name(store), ms = by_ms)
+        }
+        MachineCommand::SkewClock { store, by_ms } => {
+            text!(lang, "done-clock", store = name(store), ms = by_ms)
+        }
+        MachineCommand::ResizeDisk { store, .. } => {
+            text!(lang, "done-disk-resized", store = name(store))
+        }
+        _ => return None,
+    })
+}
+
+fn message_fault_clause(
+    links: &Links,
+    faults: MessageFaults,
+    percent: u64,
+    view: &ClusterView,
+    lang: Lang,
+) -> String {
+    let nodes = nodes_name(&links.from, view, lang);
+    if percent == 0 {
+        return text!(lang, "done-messages-pass", nodes);
+    }
+    // A fault for one Region or one type of message hits only a part of the traffic.
+    let is_partial = percent < 100 || faults.region.is_some() || faults.kind.is_some();
+    let share = lang.text(if is_partial { "done-share-some" } else { "done-share-all" });
+    match faults.message_fault {
+        MessageFault::Drop => text!(lang, "done-messages-dropped", nodes, share),
+        MessageFault::Duplicate => text!(lang, "done-messages-duplicated", nodes, share),
+        MessageFault::Reorder => text!(lang, "done-messages-reordered", nodes, share),
+    }
+}
+
+fn pd_clause(command: &PdCommand, view: &ClusterView, lang: Lang) -> Option<String> {
+    let name = |store: &StoreId| store_name(view, *store, lang);
+    Some(match command {
+        PdCommand::SetMaxReplicas(count) => text!(lang, "done-max-replicas", count),
+        PdCommand::SetHaltScheduling(Halt::Halted) => text!(lang, "done-halted"),
+        PdCommand::SetHaltScheduling(Halt::Active) => text!(lang, "done-resumed-scheduling"),
+        PdCommand::AddScheduler(Scheduler::EvictLeader(store)) => {
+            text!(lang, "done-evict", store = name(store))
+        }
+        PdCommand::AddScheduler(_) | PdCommand::PauseScheduler { seconds: 0, .. } => {
+            text!(lang, "done-scheduler-runs")
+        }
+        PdCommand::RemoveScheduler(_)
+        | PdCommand::RemoveEvictLeader
+        | PdCommand::PauseScheduler { .. } => text!(lang, "done-scheduler-stopped"),
+        PdCommand::Rules(_) => text!(lang, "done-rules"),
+        PdCommand::SetStoreLabels { store, .. } => text!(lang, "done-labels", store = name(store)),
+        PdCommand::SetStoreWeight { store, .. } => text!(lang, "done-weights", store = name(store)),
+        PdCommand::SetStoreLimit { .. } => text!(lang, "done-store-limit"),
+        PdCommand::LosePdLeader => text!(lang, "done-pd-lease-lost"),
+        PdCommand::ResignPdLeader => text!(lang, "done-pd-resigned"),
+        PdCommand::DeleteMember(_) => text!(lang, "done-pd-member-deleted"),
+        PdCommand::RecoverPd | PdCommand::RebuildPd { .. } => text!(lang, "done-pd-recover"),
+        _ => return None,
+    })
+}
+
+/// Names the setting and its value as they are typed. `None` unless the command is a `config set`.
+fn setting_clause(command: &Command, lang: Lang) -> Option<String> {
+    let line = Request::Command(command.clone()).to_string();
+    let (_, setting) = line.split_once("config set ")?;
+    Some(text!(lang, "done-setting", setting))
+}

@@ -1,0 +1,144 @@
+//! The episode of unsafe recovery: its stages, and what it has left of the Regions and of their
+//! TiFlash replicas.
+
+use sim::event::{DestroyReason, RecoveryStage};
+use sim::store::Engine;
+use sim::{EventKind, RegionId, StoreId};
+use text::text;
+
+use super::replicas::{VoterCount, is_working};
+use super::{Episode, Mechanism, Rank, Statement};
+use crate::Lang;
+use crate::guide::narrator::sentence::describe_recovery_stage;
+use crate::guide::verdict::dead_learners;
+use crate::state::cluster_view::StoreView;
+use crate::why::Question;
+
+/// The stage before the command, which PD refuses while it considers a failed store to be Up.
+pub(super) fn pending_stage(lang: Lang) -> Statement {
+    Statement::under_way(
+        text!(lang, "episode-recovery-pending"),
+        text!(lang, "episode-recovery-needs-silence"),
+        Mechanism::UnsafeRecovery,
+    )
+}
+
+pub(super) fn running_stage(episode: &Episode<'_>) -> Statement {
+    Statement {
+        clause: text!(episode.lang, "verdict-recovering"),
+        sentence: describe_recovery_stage(episode.view, episode.lang),
+        mechanism: Mechanism::UnsafeRecovery,
+        question: Some(Question::Recovery),
+        rank: Rank::Recovering,
+    }
+}
+
+/// The stage of the recovery that the user has started. `outage` tells why writes fail, if they do.
+pub(super) fn stage(episode: &Episode<'_>, outage: Option<Statement>) -> Option<Statement> {
+    let lang = episode.lang;
+    if episode.view.is_recovering() {
+        return Some(running_stage(episode));
+    }
+    if episode.view.pd.recovery.stage == RecoveryStage::Failed {
+        let clause = match outage {
+            Some(_) => text!(lang, "state-recovery-failed"),
+            None => text!(lang, "episode-recovery-failed"),
+        };
+        let sentence = text!(lang, "episode-recover-again");
+        let stage = Statement::stuck(clause, sentence, Mechanism::UnsafeRecovery);
+        return Some(stage.with_rank(Rank::NoMajority).with_question(Question::Recovery));
+    }
+
+    let stage = outage
+        .or_else(|| emptied_stage(episode))
+        .or_else(|| dead_learner_stage(episode))
+        .or_else(|| finished_stage(episode))?;
+    let question = stage.question.unwrap_or(Question::Recovery);
+    Some(stage.with_question(question))
+}
+
+/// The outcome in which Regions had no replica left. `None` if the recovery created no Region.
+fn emptied_stage(episode: &Episode<'_>) -> Option<Statement> {
+    let kinds = episode.event_kinds();
+    let count = kinds.filter(|kind| matches!(kind, EventKind::EmptyRegionCreated(_))).count();
+    if count == 0 {
+        return None;
+    }
+    Some(Statement::stuck(
+        text!(episode.lang, "episode-recovered-empty", count),
+        text!(episode.lang, "episode-recreated-empty"),
+        Mechanism::UnsafeRecovery,
+    ))
+}
+
+/// The outcome in which a learner that the recovery destroyed is still a member. This is the bug of
+/// tikv#18440. `None` if the subject has no such member.
+fn dead_learner_stage(episode: &Episode<'_>) -> Option<Statement> {
+    let lang = episode.lang;
+    let (row, store) = dead_learners(episode.view).find(|(row, _)| episode.is_about(row.region))?;
+    let stage = Statement::stuck(
+        text!(lang, "episode-recovered-dead-learner"),
+        text!(lang, "episode-learner-left-listed", store = episode.store_name(store)),
+        Mechanism::DeadLearner,
+    );
+    Some(stage.with_rank(Rank::DeadLearners).with_question(Question::Member(row.region, store)))
+}
+
+/// The outcome of a recovery that has left no dead learner.
+fn finished_stage(episode: &Episode<'_>) -> Option<Statement> {
+    let Episode { view, lang, .. } = *episode;
+    let forced: Vec<RegionId> = episode
+        .event_kinds()
+        .filter_map(|kind| match kind {
+            EventKind::ForceLeaderEntered { region, .. } => Some(*region),
+            _ => None,
+        })
+        .collect();
+    let rows = || episode.subject_rows().iter().filter(|row| forced.contains(&row.region));
+    let Some(voters) = VoterCount::lowest(rows().map(|row| &**row), view) else {
+        let (clause, sentence) = if view.matrix.stores.iter().any(StoreView::is_gone) {
+            (text!(lang, "episode-recovery-gave-up"), text!(lang, "episode-majority-never-lost"))
+        } else {
+            (text!(lang, "episode-recovery-idle"), text!(lang, "episode-no-store-failed"))
+        };
+        return Some(Statement::outcome(clause, sentence, Mechanism::UnsafeRecovery));
+    };
+
+    let has_surviving_learner = rows().any(|row| {
+        let mut members = view.matrix.members(row);
+        members.any(|(cell, store)| {
+            store.engine == Engine::TiFlash && is_working(row, cell, store, view)
+        })
+    });
+    Some(if let Some(store) = destroyed_learner_store(episode) {
+        let sentence = text!(lang, "episode-learner-unlisted", store = episode.store_name(store));
+        Statement::outcome(
+            text!(lang, "episode-recovered-clean"),
+            sentence,
+            Mechanism::LearnerAhead,
+        )
+    } else if has_surviving_learner {
+        let sentence = text!(lang, "episode-no-learner-ahead");
+        Statement::outcome(
+            text!(lang, "episode-bug-did-not-strike"),
+            sentence,
+            Mechanism::LearnerAhead,
+        )
+    } else {
+        let wanted = view.matrix.max_replicas;
+        let clause = text!(lang, "episode-recovered", working = voters.working, wanted);
+        Statement::outcome(clause, text!(lang, "episode-survivors-lead"), Mechanism::UnsafeRecovery)
+    })
+}
+
+/// A TiFlash store on which the recovery has destroyed a learner of the subject.
+fn destroyed_learner_store(episode: &Episode<'_>) -> Option<StoreId> {
+    episode.event_kinds().find_map(|kind| {
+        let EventKind::PeerDestroyed { region, store, why: DestroyReason::Recovery, .. } = kind
+        else {
+            return None;
+        };
+        let is_on_tiflash = episode.view.matrix.store(*store)?.engine == Engine::TiFlash;
+        (is_on_tiflash && episode.is_about(*region)).then_some(*store)
+    })
+}

@@ -1,0 +1,166 @@
+//! The episodes of actions on one Region: a write, a split, a merge, and a transfer of the leader.
+
+use sim::event::{OperatorEnd, OperatorName};
+use sim::{EventKind, RegionId, StoreId};
+use text::text;
+
+use super::replicas::has_data;
+use super::{Episode, LastAction, Mechanism, Statement};
+use crate::guide::write::WriteProgress;
+use crate::state::flags::StoreFault;
+use crate::why::Question;
+
+/// The stage of a written row. Only a page that has tracked the write knows whether it is
+/// committed.
+pub(super) fn write_stage(episode: &Episode<'_>, region: RegionId) -> Option<Statement> {
+    let lang = episode.lang;
+    let Some(LastAction::TrackedWrite(_, progress)) = episode.cluster.action else {
+        let sentence = text!(lang, "episode-commit-rule");
+        return Some(Statement::outcome(episode.done.clone(), sentence, Mechanism::Majority));
+    };
+    Some(match progress {
+        WriteProgress::Appended { index, leader } => Statement::under_way(
+            text!(lang, "episode-row-on-its-way", region),
+            text!(lang, "now-appended", index, store = episode.store_name(leader)),
+            Mechanism::Majority,
+        ),
+        WriteProgress::Committed { index, learners } => Statement::outcome(
+            text!(lang, "episode-row-committed", region),
+            text!(lang, "now-committed", index, learners),
+            Mechanism::Majority,
+        ),
+    })
+}
+
+/// The stage of a split. `outage` tells why writes fail, if they do.
+pub(super) fn split_stage(
+    episode: &Episode<'_>,
+    region: RegionId,
+    outage: Option<Statement>,
+) -> Option<Statement> {
+    let Episode { view, lang, .. } = *episode;
+    let accepts_writes =
+        |region| view.matrix.row(region).is_some_and(|row| view.matrix.accepts_writes(row));
+    if outage.is_some() && !accepts_writes(region) {
+        return outage;
+    }
+
+    let split_off = episode.event_kinds().find_map(|kind| match kind {
+        EventKind::RegionSplit { region: parent, new, .. } if parent.id == region => new.first(),
+        _ => None,
+    });
+    let Some(new) = split_off.map(|new| new.id) else {
+        let sentence = text!(lang, "episode-split-in-log");
+        let asked = Statement::under_way(episode.done.clone(), sentence, Mechanism::SplitAndMerge);
+        return outage.or_else(|| abandoned_stage(episode, region)).or(Some(asked));
+    };
+
+    let Some(new_row) = view.matrix.row(new) else {
+        let clause = text!(lang, "episode-split-undone", region, new);
+        let sentence = text!(lang, "episode-small-merged");
+        return Some(Statement::outcome(clause, sentence, Mechanism::SplitAndMerge));
+    };
+
+    let mut members = view.matrix.members(new_row);
+    let lacks_replica = members.any(|(cell, store)| {
+        !has_data(cell) && !store.is_stopped() && !store.faults.contains(&StoreFault::Cut)
+    });
+    if lacks_replica || !accepts_writes(new) {
+        let clause = text!(lang, "episode-split-forming", region, new);
+        let sentence = text!(lang, "episode-split-spreads");
+        return Some(Statement::under_way(clause, sentence, Mechanism::SplitAndMerge));
+    }
+    let clause = text!(lang, "episode-split-done", region, new);
+    let sentence = text!(lang, "episode-split-halves");
+    outage.or(Some(Statement::outcome(clause, sentence, Mechanism::SplitAndMerge)))
+}
+
+/// The stage of the merge of the Region `source` into `target`.
+pub(super) fn merge_stage(episode: &Episode<'_>, source: RegionId, target: RegionId) -> Statement {
+    let lang = episode.lang;
+    let is_merged = episode.event_kinds().any(
+        |kind| matches!(kind, EventKind::RegionsMerged { source: merged, .. } if *merged == source),
+    );
+    if is_merged {
+        let clause = text!(lang, "state-merged", region = source, target);
+        let sentence = text!(lang, "episode-merged-rows");
+        return Statement::outcome(clause, sentence, Mechanism::SplitAndMerge);
+    }
+    abandoned_stage(episode, source).unwrap_or_else(|| {
+        let sentence = text!(lang, "episode-merge-needs-same-stores");
+        Statement::under_way(episode.done.clone(), sentence, Mechanism::SplitAndMerge)
+    })
+}
+
+/// The outcome in which PD has given up the user's operator for a Region. `None` while the operator
+/// runs, and if it has succeeded.
+pub(super) fn abandoned_stage(episode: &Episode<'_>, region: RegionId) -> Option<Statement> {
+    let status = episode.event_kinds().find_map(|kind| match kind {
+        EventKind::OperatorEnded { region: ended, name, status }
+            if *ended == region && is_requested_by_user(*name) =>
+        {
+            Some(*status)
+        }
+        _ => None,
+    })?;
+    if status == OperatorEnd::Success {
+        return None;
+    }
+    let stage = Statement::stuck(
+        text!(episode.lang, "episode-change-abandoned", region),
+        text!(episode.lang, "episode-operator-ended"),
+        Mechanism::ReplicaCount,
+    );
+    Some(stage.with_question(Question::NoOperator(region)))
+}
+
+fn is_requested_by_user(name: OperatorName) -> bool {
+    use OperatorName::{
+        AdminAddLearner, AdminAddPeer, AdminMergeRegion, AdminMovePeer, AdminRemovePeer,
+        AdminSplitRegion, AdminTransferLeader,
+    };
+    matches!(
+        name,
+        AdminAddLearner
+            | AdminAddPeer
+            | AdminMergeRegion
+            | AdminMovePeer
+            | AdminRemovePeer
+            | AdminSplitRegion
+            | AdminTransferLeader
+    )
+}
+
+/// The stage of the transfer of a Region's leader to the store `target`.
+pub(super) fn transfer_stage(
+    episode: &Episode<'_>,
+    region: RegionId,
+    target: StoreId,
+) -> Option<Statement> {
+    let lang = episode.lang;
+    let leader = episode.view.matrix.row(region)?.leader?;
+    let store = episode.store_name(target);
+    let has_led = episode.event_kinds().any(|kind| {
+        matches!(kind, EventKind::BecameLeader { region: led, peer, .. }
+            if *led == region && peer.store == target)
+    });
+
+    let stage = if leader == target {
+        let clause = text!(lang, "episode-leads-now", store, region);
+        Statement::outcome(clause, text!(lang, "episode-handed-over"), Mechanism::LeaderTransfer)
+    } else if has_led {
+        let clause =
+            text!(lang, "episode-lead-moved-on", store, leader = episode.store_name(leader));
+        Statement::outcome(
+            clause,
+            text!(lang, "episode-pd-moves-leaders"),
+            Mechanism::LeaderTransfer,
+        )
+    } else if let Some(abandoned) = abandoned_stage(episode, region) {
+        return Some(abandoned);
+    } else {
+        let sentence = text!(lang, "episode-needs-whole-log", store);
+        Statement::under_way(episode.done.clone(), sentence, Mechanism::LeaderTransfer)
+    };
+    Some(stage.with_question(Question::Leader(region)))
+}

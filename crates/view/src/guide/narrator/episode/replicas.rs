@@ -1,0 +1,133 @@
+//! Facts about replicas that several kinds of episodes need: where they are, which of them work,
+//! and how they have moved.
+
+use sim::event::OperatorName;
+use sim::fault::Node;
+use sim::region::PeerRole;
+use sim::store::{Engine, StoreStatus};
+use sim::{EventKind, RegionId, StoreId};
+
+use super::Episode;
+use crate::ClusterView;
+use crate::state::cluster_view::{Cell, PeerOnDisk, RegionRow, SpaceState, StatusInPd, StoreView};
+use crate::state::flags::StoreFault;
+use crate::state::links::LinkFault;
+
+/// How many voters of a Region take part in its writes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct VoterCount {
+    pub(super) working: usize,
+    pub(super) total: usize,
+}
+
+impl VoterCount {
+    pub(super) fn in_row(row: &RegionRow, view: &ClusterView) -> VoterCount {
+        let is_voter = |cell: &Cell| cell.member.is_some_and(|peer| peer.role != PeerRole::Learner);
+        let mut count = VoterCount { working: 0, total: 0 };
+        for (cell, store) in view.matrix.members(row).filter(|(cell, _)| is_voter(cell)) {
+            count.total += 1;
+            count.working += usize::from(is_working(row, cell, store, view));
+        }
+        count
+    }
+
+    /// The count of the Region that has the fewest working voters. `None` without Regions.
+    pub(super) fn lowest<'a>(
+        rows: impl IntoIterator<Item = &'a RegionRow>,
+        view: &ClusterView,
+    ) -> Option<VoterCount> {
+        rows.into_iter().map(|row| VoterCount::in_row(row, view)).min()
+    }
+}
+
+/// Whether a member runs, and is not cut off from its Region's leader.
+pub(super) fn is_working(
+    row: &RegionRow,
+    cell: &Cell,
+    store: &StoreView,
+    view: &ClusterView,
+) -> bool {
+    let is_cut_from = |leader| view.matrix.link_fault(leader, store.id) == Some(LinkFault::Cut);
+    cell.runs_on(store)
+        && !store.faults.contains(&StoreFault::Paused)
+        && !row.leader.is_some_and(is_cut_from)
+}
+
+/// Whether a member has received the Region's data. A new member first waits for a snapshot.
+pub(super) fn has_data(cell: &Cell) -> bool {
+    matches!(cell.disk, PeerOnDisk::Peer(_))
+}
+
+pub(super) fn has_member_on(row: &RegionRow, stores: &[StoreId], view: &ClusterView) -> bool {
+    view.matrix.members(row).any(|(_, store)| stores.contains(&store.id))
+}
+
+/// The stores of one engine on which a Region has members.
+pub(super) fn member_stores(row: &RegionRow, engine: Engine, view: &ClusterView) -> Vec<StoreId> {
+    let members = view.matrix.members(row).filter(|(_, store)| store.engine == engine);
+    members.map(|(_, store)| store.id).collect()
+}
+
+/// Whether PD has a store for one more replica of a Region. The store has to be in service, have
+/// room, and have no replica of the Region yet.
+pub(super) fn has_spare_store(row: &RegionRow, engine: Engine, view: &ClusterView) -> bool {
+    view.matrix.stores.iter().any(|store| {
+        store.engine == engine
+            && store.is_up()
+            && store.disk_space == SpaceState::Enough
+            && view.matrix.link_fault(store.id, Node::Pd) != Some(LinkFault::Cut)
+            && !has_member_on(row, &[store.id], view)
+    })
+}
+
+/// Whether PD is changing the members of a Region. A transfer of its leader does not count.
+pub(super) fn is_being_changed(region: RegionId, view: &ClusterView) -> bool {
+    view.pd.operators.iter().any(|operator| {
+        operator.region == region
+            && !matches!(operator.name, OperatorName::BalanceLeader | OperatorName::EvictLeader)
+    })
+}
+
+/// Whether PD wants to move all replicas off a store.
+pub(super) fn is_being_emptied(store: &StoreView) -> bool {
+    store.is_gone()
+        || matches!(store.pd_status, StatusInPd::Known(StoreStatus::Down | StoreStatus::Offline))
+}
+
+impl Episode<'_> {
+    /// The members that the subject's Regions have gained since the action, in order.
+    pub(super) fn added_replicas(&self) -> Vec<(RegionId, StoreId)> {
+        self.changed_replicas(true)
+    }
+
+    /// The members that the subject's Regions have lost since the action, in order.
+    pub(super) fn removed_replicas(&self) -> Vec<(RegionId, StoreId)> {
+        self.changed_replicas(false)
+    }
+
+    fn changed_replicas(&self, are_added: bool) -> Vec<(RegionId, StoreId)> {
+        let mut changed = Vec::new();
+        for kind in self.event_kinds() {
+            if let EventKind::MembershipChanged { region, before, .. } = kind
+                && self.is_about(region.id)
+            {
+                let (with, without) = if are_added { (region, before) } else { (before, region) };
+                let peers = with.peers.iter().filter(|peer| without.peer(peer.id).is_none());
+                changed.extend(peers.map(|peer| (region.id, peer.store)));
+            }
+        }
+        changed
+    }
+
+    /// The same episode, about one Region instead of its own subject. `None` if there is no such
+    /// Region.
+    pub(super) fn about_region(&self, region: RegionId) -> Option<Self> {
+        let open_row = Some(self.view.matrix.row(region)?);
+        Some(Episode { open_row, ..self.clone() })
+    }
+
+    /// The same episode, about all Regions.
+    pub(super) fn about_all_regions(&self) -> Self {
+        Episode { open_row: None, ..self.clone() }
+    }
+}

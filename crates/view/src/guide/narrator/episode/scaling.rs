@@ -1,0 +1,124 @@
+//! The episodes of a scale-out and of a scale-in: PD moves replicas to or from the stores.
+
+use sim::StoreId;
+use sim::ids::SECOND;
+use sim::store::{Engine, StoreStatus};
+use text::text;
+
+use super::replicas::{
+    has_data, has_member_on, has_spare_store, is_being_changed, is_being_emptied, member_stores,
+};
+use super::{Episode, Mechanism, Rank, Statement};
+use crate::ClusterView;
+use crate::guide::verdict::Health;
+use crate::state::cluster_view::{RegionRow, StatusInPd, StoreView};
+use crate::why::Question;
+
+/// If PD has begun no move to a new store by this time, the store is expected to stay empty.
+const FIRST_MOVE_MS: u64 = 15 * SECOND;
+
+/// The stage for the new `stores`. It is about all Regions, because any of them may move there.
+pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement> {
+    let Episode { view, lang, .. } = *episode;
+    let new_stores = episode.stores(stores);
+    let engine = new_stores.first()?.engine;
+    if new_stores.iter().any(|store| store.is_stopped()) {
+        return None;
+    }
+    let names = episode.store_names(stores);
+    let count = stores.len();
+
+    let members = view.matrix.rows.iter().flat_map(|row| view.matrix.members(row));
+    let held: Vec<_> = members.filter(|(_, store)| stores.contains(&store.id)).collect();
+    let is_receiving = held.iter().any(|(cell, _)| !has_data(cell))
+        || view.matrix.rows.iter().any(|row| {
+            let is_moving_there =
+                has_member_on(row, stores, view) && is_being_changed(row.region, view);
+            is_moving_there
+                || (needs_replica(row, engine, view) && has_spare_store(row, engine, view))
+        });
+
+    let stage = if held.is_empty() && (episode.has_just_begun() || !is_receiving) {
+        let clause = text!(lang, "episode-joined-empty", stores = names, count);
+        let sentence = match engine {
+            Engine::TiKv => text!(lang, "episode-gets-replicas-when"),
+            Engine::TiFlash => text!(lang, "episode-gets-learners-when"),
+        };
+        let rank =
+            if episode.elapsed_ms() < FIRST_MOVE_MS { Rank::UnderWay } else { Rank::Healthy };
+        Statement::outcome(clause, sentence, Mechanism::Balance).with_rank(rank)
+    } else if is_receiving {
+        let clause = text!(lang, "episode-moving-to", stores = names);
+        Statement::under_way(clause, text!(lang, "episode-rebuild-steps"), Mechanism::Balance)
+    } else {
+        let clause = text!(lang, "episode-holds", stores = names, replicas = held.len());
+        let sentence = match episode.open_row {
+            Some(row) if !has_member_on(row, stores, view) => {
+                text!(lang, "episode-region-not-there", region = row.region)
+            }
+            _ if view.findings.health == Health::Healthy => text!(lang, "episode-all-replicas"),
+            _ => text!(lang, "episode-copied-from-leaders"),
+        };
+        Statement::outcome(clause, sentence, Mechanism::Balance)
+    };
+    Some(stage.with_question(Question::Record(stores[0])))
+}
+
+/// Whether PD wants to give a Region a replica on another store of this engine: the Region has too
+/// few, or one is on a store that PD is emptying.
+fn needs_replica(row: &RegionRow, engine: Engine, view: &ClusterView) -> bool {
+    let members = member_stores(row, engine, view);
+    let has_too_few = match engine {
+        Engine::TiKv => (members.len() as u64) < view.matrix.max_replicas,
+        Engine::TiFlash => {
+            let table = view.tables.iter().find(|table| Some(table.id) == row.table_id);
+            !row.is_index && table.is_some_and(|table| (members.len() as u64) < table.replica_count)
+        }
+    };
+    let is_leaving = |id: &StoreId| view.matrix.store(*id).is_some_and(is_being_emptied);
+    has_too_few || members.iter().any(is_leaving)
+}
+
+/// The stage for the `stores` that are being scaled in. It is about all Regions, because a store
+/// leaves only when it is empty.
+pub(super) fn scale_in_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement> {
+    let Episode { view, lang, .. } = *episode;
+    let leaving = episode.stores(stores);
+    let engine = leaving.first()?.engine;
+    let names = episode.store_names(stores);
+    let is_offline =
+        |store: &&StoreView| store.pd_status == StatusInPd::Known(StoreStatus::Offline);
+
+    let rows = view.matrix.rows.iter().filter(|row| has_member_on(row, stores, view));
+    let remaining: Vec<_> = rows.collect();
+    let can_move = remaining
+        .iter()
+        .any(|row| is_being_changed(row.region, view) || has_spare_store(row, engine, view));
+
+    let stage = if leaving.iter().all(|store| store.is_gone()) {
+        let clause = text!(lang, "episode-has-left", stores = names, count = stores.len());
+        Statement::outcome(clause, text!(lang, "episode-is-tombstone"), Mechanism::ScaleIn)
+    } else if !leaving.iter().any(is_offline) && episode.has_tiup_ended() {
+        let clause = text!(lang, "episode-scale-in-refused", stores = names);
+        Statement::stuck(clause, text!(lang, "episode-too-few-would-remain"), Mechanism::ScaleIn)
+    } else if episode.has_just_begun() || !leaving.iter().any(is_offline) {
+        let sentence = text!(lang, "episode-leaves-when-empty");
+        Statement::under_way(episode.done.clone(), sentence, Mechanism::ScaleIn)
+    } else if remaining.is_empty() {
+        let clause = text!(lang, "episode-about-to-leave", stores = names, count = stores.len());
+        Statement::under_way(clause, text!(lang, "episode-leaves-when-empty"), Mechanism::ScaleIn)
+    } else if can_move {
+        let clause = text!(lang, "episode-moving-off", stores = names, count = remaining.len());
+        Statement::under_way(clause, text!(lang, "episode-leaves-when-empty"), Mechanism::ScaleIn)
+    } else {
+        let clause = text!(lang, "episode-nowhere-to-put", stores = names);
+        let sentence = text!(lang, "episode-needs-own-store", engine = engine.name());
+        Statement::stuck(clause, sentence, Mechanism::ScaleIn)
+    };
+    Some(stage.with_question(Question::Record(stores[0])))
+}
+
+pub(super) fn cancelled_stage(episode: &Episode<'_>) -> Statement {
+    let sentence = text!(episode.lang, "episode-keeps-replicas");
+    Statement::outcome(episode.done.clone(), sentence, Mechanism::ScaleIn)
+}

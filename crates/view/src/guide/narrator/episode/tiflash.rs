@@ -1,0 +1,189 @@
+//! The episode of tables whose TiFlash replicas were set: PD adds or removes learners, unless a
+//! dead learner or a lack of stores prevents it.
+
+use std::rc::Rc;
+
+use sim::store::Engine;
+use sim::{StoreId, TableId};
+use text::text;
+
+use super::action::Action;
+use super::replicas::{has_data, is_being_emptied, is_working, member_stores};
+use super::{Episode, Mechanism, Statement};
+use crate::guide::quick_action::usable_store_count;
+use crate::guide::verdict::{dead_learners, table_names};
+use crate::state::cluster_view::{RegionRow, TableView};
+use crate::why::Question;
+
+/// The tables of an episode.
+struct ChangedTables<'a> {
+    tables: Vec<&'a TableView>,
+    /// Their Regions that can have a TiFlash replica.
+    rows: Vec<&'a RegionRow>,
+    /// Their names for a text.
+    names: String,
+    /// The number of TiFlash replicas that they ask for.
+    count: u64,
+}
+
+/// The stage for the tables `ids`. `None` if they no longer exist.
+pub(super) fn stage(episode: &Episode<'_>, ids: &[TableId]) -> Option<Statement> {
+    let Episode { view, lang, .. } = *episode;
+    let tables: Vec<&TableView> =
+        view.tables.iter().filter(|table| ids.contains(&table.id)).collect();
+    let first = *tables.first()?;
+    let names: Vec<Rc<str>> = tables.iter().map(|table| table.name.clone()).collect();
+    let rows = view.matrix.rows.iter().map(|row| &**row);
+    let rows = rows.filter(|row| !row.is_index && row.table_id.is_some_and(|id| ids.contains(&id)));
+    let changed = ChangedTables {
+        tables,
+        rows: rows.collect(),
+        names: table_names(&names, lang),
+        count: first.replica_count,
+    };
+
+    let stage = if first.held_replica_count.is_some() {
+        Statement::stuck(
+            text!(lang, "episode-tiflash-held", tables = changed.names),
+            text!(lang, "now-tiflash-held", table = changed.names),
+            Mechanism::TiflashReplica,
+        )
+    } else if episode.has_just_begun() && matches!(episode.action, Action::SetTiflashReplicas(_)) {
+        Statement::under_way(
+            text!(lang, "episode-tiflash-asked", tables = changed.names, count = changed.count),
+            text!(lang, "episode-pd-checks-list"),
+            Mechanism::TiflashReplica,
+        )
+    } else {
+        blocked_stage(episode, &changed)
+            .or_else(|| removing_stage(episode, &changed))
+            .or_else(|| building_stage(episode, &changed))
+            .unwrap_or_else(|| settled_stage(episode, &changed))
+    };
+    let question = stage.question.unwrap_or(Question::Table(first.id));
+    Some(stage.with_question(question))
+}
+
+/// The outcome in which dead learners are in the way. `None` if the tables have none.
+fn blocked_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<Statement> {
+    let Episode { view, lang, .. } = *episode;
+    let is_in_table = |row: &RegionRow, table: &TableView| row.table_id == Some(table.id);
+    let (row, store) = dead_learners(view)
+        .find(|(row, _)| changed.tables.iter().any(|table| is_in_table(row, table)))?;
+    let blocked = changed.tables.iter().filter(|table| {
+        let mut dead = dead_learners(view);
+        dead.any(|(row, _)| is_in_table(row, table))
+    });
+    let blocked: Vec<Rc<str>> = blocked.map(|table| table.name.clone()).collect();
+    let tables = table_names(&blocked, lang);
+
+    let clause = if changed.count == 0 {
+        text!(lang, "episode-dead-learner-stays", tables)
+    } else {
+        text!(lang, "state-blocked", tables, count = blocked.len())
+    };
+    let sentence = text!(lang, "now-learners-block", tables, store = episode.store_name(store));
+    let stage = Statement::stuck(clause, sentence, Mechanism::DeadLearner);
+    Some(stage.with_question(Question::Member(row.region, store)))
+}
+
+/// The stage in which a Region has more learners on stores in service than its table asks for.
+fn removing_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<Statement> {
+    let Episode { view, lang, .. } = *episode;
+    let learner_count = |row: &&RegionRow| {
+        let stores = member_stores(row, Engine::TiFlash, view);
+        episode.stores(&stores).iter().filter(|store| !store.is_gone()).count() as u64
+    };
+    let surplus = changed.rows.iter().map(learner_count).max()?.checked_sub(changed.count)?;
+    if surplus == 0 {
+        return None;
+    }
+    Some(Statement::under_way(
+        text!(lang, "episode-tiflash-removing", tables = changed.names, count = surplus),
+        text!(lang, "episode-tiflash-surplus", count = changed.count),
+        Mechanism::TiflashReplica,
+    ))
+}
+
+/// The stage in which the replicas are not ready yet. `None` if they are, or if none is wanted.
+fn building_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<Statement> {
+    let Episode { view, lang, .. } = *episode;
+    let ChangedTables { names: tables, count, .. } = changed;
+    let count = *count;
+    let has_all_learners = changed.rows.iter().all(|row| working_learners(episode, row) >= count);
+    let is_reported_ready = changed.tables.iter().all(|table| table.is_tiflash_ready());
+    if count == 0 || (has_all_learners && is_reported_ready) {
+        return None;
+    }
+
+    let stores = usable_store_count(view, Engine::TiFlash);
+    Some(if stores < count {
+        Statement::stuck(
+            text!(lang, "episode-tiflash-few-stores", tables, count, stores),
+            text!(lang, "episode-needs-own-store", engine = Engine::TiFlash.name()),
+            Mechanism::TiflashReplica,
+        )
+    } else if has_all_learners {
+        Statement::under_way(
+            text!(lang, "episode-tiflash-copied", tables),
+            text!(lang, "episode-progress-lags"),
+            Mechanism::TiflashReplica,
+        )
+    } else if let Some(store) = silent_learner_store(episode, changed) {
+        Statement::stuck(
+            text!(lang, "episode-tiflash-silent", tables),
+            text!(lang, "episode-waits-for-down", store = episode.store_name(store)),
+            Mechanism::Replacement,
+        )
+    } else {
+        Statement::under_way(
+            text!(lang, "episode-tiflash-building", tables, count),
+            text!(lang, "episode-learner-per-region"),
+            Mechanism::TiflashReplica,
+        )
+    })
+}
+
+/// The outcome in which the tables have as many TiFlash replicas as they ask for.
+fn settled_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Statement {
+    let lang = episode.lang;
+    let ChangedTables { names: tables, count, .. } = changed;
+    let (clause, sentence) = if *count == 0 {
+        (text!(lang, "episode-tiflash-none", tables), text!(lang, "episode-rows-stay-in-tikv"))
+    } else {
+        (text!(lang, "episode-tiflash-ready", tables, count), ready_sentence(episode))
+    };
+    Statement::outcome(clause, sentence, Mechanism::TiflashLearners)
+}
+
+/// Says that analytics work, and what is still wrong if a recovery has left too few TiKV stores.
+fn ready_sentence(episode: &Episode<'_>) -> String {
+    let Episode { view, lang, .. } = *episode;
+    let stores = view.matrix.stores.iter().filter(|store| store.engine == Engine::TiKv);
+    let left = stores.filter(|store| !store.is_gone()).count() as u64;
+    let wanted = view.matrix.max_replicas;
+    if left < wanted {
+        text!(lang, "episode-ready-but-few-stores", left, wanted)
+    } else {
+        text!(lang, "episode-analytics-read")
+    }
+}
+
+/// The number of a Region's TiFlash learners that follow its leader.
+fn working_learners(episode: &Episode<'_>, row: &RegionRow) -> u64 {
+    let view = episode.view;
+    let working = view.matrix.members(row).filter(|(cell, store)| {
+        store.engine == Engine::TiFlash && has_data(cell) && is_working(row, cell, store, view)
+    });
+    working.count() as u64
+}
+
+/// A stopped store whose learner PD still counts as a replica of the tables.
+fn silent_learner_store(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<StoreId> {
+    let members = changed.rows.iter().flat_map(|row| episode.view.matrix.members(row));
+    let mut stores = members.map(|(_, store)| store);
+    let silent = stores.find(|store| {
+        store.engine == Engine::TiFlash && store.is_stopped() && !is_being_emptied(store)
+    })?;
+    Some(silent.id)
+}

@@ -1,0 +1,87 @@
+//! The mechanisms of TiKV and PD with which the answer to the narrator's *Why?* begins.
+
+use crate::Lang;
+use crate::guide::verdict::LeadingFinding;
+
+/// A mechanism that a newcomer has to know in order to understand a headline.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mechanism {
+    /// A write is committed by a majority of the voters.
+    Majority,
+    Election,
+    /// A replica that has missed writes gets them from its leader.
+    CatchUp,
+    /// PD replaces the replicas of a store that stays silent.
+    Replacement,
+    /// PD keeps the wanted number of replicas, and changes members through operators.
+    ReplicaCount,
+    /// PD spreads replicas over the stores.
+    Balance,
+    ScaleIn,
+    /// Analytics read from TiFlash, whose replicas are learners.
+    TiflashLearners,
+    /// PD builds a TiFlash replica by adding learners.
+    TiflashReplica,
+    DeadLearner,
+    UnsafeRecovery,
+    /// Unsafe recovery destroys only the learners that are ahead of the forced leader.
+    LearnerAhead,
+    DiskSpace,
+    /// TiDB needs timestamps from PD's leader.
+    Timestamps,
+    /// PD's records of the stores.
+    StoreRecords,
+    AddressLookup,
+    SplitAndMerge,
+    LeaderTransfer,
+    /// PD knows the cluster only from heartbeats.
+    Heartbeats,
+}
+
+impl Mechanism {
+    /// The mechanism in two plain sentences.
+    pub fn text(self, lang: Lang) -> &'static str {
+        lang.text(match self {
+            Mechanism::Majority => "mechanism-majority",
+            Mechanism::Election => "mechanism-election",
+            Mechanism::CatchUp => "mechanism-catch-up",
+            Mechanism::Replacement => "mechanism-replacement",
+            Mechanism::ReplicaCount => "mechanism-replica-count",
+            Mechanism::Balance => "mechanism-balance",
+            Mechanism::ScaleIn => "mechanism-scale-in",
+            Mechanism::TiflashLearners => "mechanism-tiflash-learners",
+            Mechanism::TiflashReplica => "mechanism-tiflash-replica",
+            Mechanism::DeadLearner => "mechanism-dead-learner",
+            Mechanism::UnsafeRecovery => "mechanism-unsafe-recovery",
+            Mechanism::LearnerAhead => "mechanism-learner-ahead",
+            Mechanism::DiskSpace => "mechanism-disk-space",
+            Mechanism::Timestamps => "mechanism-timestamps",
+            Mechanism::StoreRecords => "mechanism-store-records",
+            Mechanism::AddressLookup => "mechanism-address-lookup",
+            Mechanism::SplitAndMerge => "mechanism-split-and-merge",
+            Mechanism::LeaderTransfer => "mechanism-leader-transfer",
+            Mechanism::Heartbeats => "mechanism-heartbeats",
+        })
+    }
+
+    /// The mechanism behind the finding that the screen reports.
+    pub(super) fn for_finding(finding: &LeadingFinding) -> Mechanism {
+        use LeadingFinding as F;
+        match finding {
+            F::Hopeless | F::Recovering | F::RowsWithoutRegion => Mechanism::UnsafeRecovery,
+            F::NoMajority { .. } | F::Cut | F::None => Mechanism::Majority,
+            F::NoLeader { .. } => Mechanism::Election,
+            F::NoSpace { .. } | F::DiskFull(_) | F::LowSpace(_) => Mechanism::DiskSpace,
+            F::PdUnavailable => Mechanism::Timestamps,
+            F::Unregistered(_) => Mechanism::StoreRecords,
+            F::DeadLearners { .. } => Mechanism::DeadLearner,
+            F::TiflashMissing { .. } => Mechanism::TiflashReplica,
+            F::FewReplicas { .. } | F::DeadMembers { .. } => Mechanism::ReplicaCount,
+            F::StoppedMembers { .. } | F::OutOfService(_) => Mechanism::Replacement,
+            F::Offline(_) => Mechanism::ScaleIn,
+            F::Behind { .. } => Mechanism::CatchUp,
+            F::FailingLookups { .. } => Mechanism::AddressLookup,
+            F::Unheard(_) | F::Unreported { .. } | F::Other(_) => Mechanism::Heartbeats,
+        }
+    }
+}

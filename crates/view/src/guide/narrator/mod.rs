@@ -1,0 +1,191 @@
+//! The narrator of free play: a headline, a sentence that explains it, and the answer to *Why?*.
+//!
+//! After an action of the user, the narrator tells that action's *episode*: what was done, what the
+//! cluster does about it, and how it ended (`episode`). Without an action, it states the cluster's
+//! worst finding (`condition` and `sentence`). Both are derived from a view and its events, so an
+//! earlier moment or a shared run gets the same words. Start reading at [`Narration::new`].
+
+mod condition;
+mod elsewhere;
+mod episode;
+mod mechanism;
+mod sentence;
+
+use sim::{Event, EventId, RegionId};
+use text::text;
+
+use super::verdict::Verdict;
+use super::write::WriteProgress;
+use crate::why::Question;
+use crate::{ClusterView, Lang};
+pub use elsewhere::TroubleElsewhere;
+pub use mechanism::Mechanism;
+
+/// The narrator's input for one of the clusters on screen.
+#[derive(Clone, Copy, Debug)]
+pub struct NarratedCluster<'a> {
+    pub view: &'a ClusterView,
+    pub verdict: &'a Verdict,
+    /// The cluster's events. Those after the time of `view` are ignored.
+    pub events: &'a [Event],
+    /// The name of the cluster's release.
+    pub release: &'a str,
+    /// The Region that the picture shows enlarged, if any. The headline is then about that Region.
+    pub open_region: Option<RegionId>,
+    /// The user's last action, if it has gone to this cluster.
+    pub action: Option<LastAction>,
+}
+
+/// The user's last action in one cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LastAction {
+    /// The action began with the command of this event. All later commands belong to it.
+    Issued(EventId),
+    /// A row was written with the command of this event, and the page follows it to its commit.
+    TrackedWrite(EventId, WriteProgress),
+    /// The user has asked for unsafe recovery, whose command has to wait for PD.
+    PendingRecovery,
+}
+
+/// The narrator's words for one moment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Narration {
+    pub headline: String,
+    /// One or two sentences on how the headline comes about.
+    pub sentence: String,
+    /// Trouble in another Region than the enlarged one.
+    pub elsewhere: Option<TroubleElsewhere>,
+    /// The index of the cluster that the words describe.
+    pub cluster_index: usize,
+    /// The mechanism with which the answer to *Why?* begins.
+    pub mechanism: Mechanism,
+    /// The question whose chain of causes follows in that answer. Some event answers it.
+    pub question: Option<Question>,
+    /// Whether a cluster is still working towards the outcome of the last action.
+    pub is_under_way: bool,
+}
+
+/// What the narrator says about one cluster.
+struct Statement {
+    /// The headline, without a capital letter or a full stop.
+    clause: String,
+    sentence: String,
+    mechanism: Mechanism,
+    question: Option<Question>,
+    rank: Rank,
+}
+
+/// Orders the statements about compared clusters. The narrator makes the first one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Rank {
+    Hopeless,
+    Recovering,
+    NoMajority,
+    Electing,
+    Outage,
+    /// Writes work, but something does not, and stays so until the user acts.
+    Stuck,
+    Lookups,
+    DeadLearners,
+    /// The cluster is working towards the outcome of an action.
+    UnderWay,
+    Degraded,
+    Healthy,
+}
+
+impl Rank {
+    /// Whether the state passes by itself.
+    fn is_transient(self) -> bool {
+        matches!(self, Rank::Recovering | Rank::Electing | Rank::UnderWay)
+    }
+}
+
+impl Narration {
+    /// Describes the cluster that is worst off among those on screen. If the last action has gone
+    /// to some clusters only, it describes one of those.
+    pub fn new(clusters: &[NarratedCluster<'_>], lang: Lang) -> Narration {
+        let statements: Vec<Statement> =
+            clusters.iter().map(|cluster| statement(cluster, lang)).collect();
+        let cluster_index = (0..clusters.len())
+            .min_by_key(|&index| (clusters[index].action.is_none(), statements[index].rank))
+            .expect("the screen shows a cluster");
+        let cluster = &clusters[cluster_index];
+        let told = &statements[cluster_index];
+
+        // The headline names the release if the clusters differ. In a passing state it does not:
+        // which cluster finishes first is chance, and says nothing about the release.
+        let is_same_everywhere = statements.iter().all(|other| other.clause == told.clause);
+        let headline = if is_same_everywhere || told.rank.is_transient() {
+            text!(lang, "headline", clause = capitalized(&told.clause, cluster.view))
+        } else {
+            text!(lang, "headline-in", release = cluster.release, clause = told.clause)
+        };
+
+        // After an action, *Why?* can at least show the action's command.
+        let events = &cluster.events[..cluster.view.event_count];
+        let command = cluster.action.and_then(LastAction::first_event).map(Question::Event);
+        let mut questions = told.question.into_iter().chain(command);
+        let question = questions.find(|question| question.answer(events).is_some());
+
+        Narration {
+            headline,
+            sentence: with_lost_writes(&told.sentence, clusters, cluster, lang),
+            elsewhere: TroubleElsewhere::find(cluster.view, cluster.open_region, lang),
+            cluster_index,
+            mechanism: told.mechanism,
+            question,
+            is_under_way: cluster.action.is_some() && told.rank.is_transient(),
+        }
+    }
+}
+
+impl LastAction {
+    fn first_event(self) -> Option<EventId> {
+        match self {
+            LastAction::Issued(event) | LastAction::TrackedWrite(event, _) => Some(event),
+            LastAction::PendingRecovery => None,
+        }
+    }
+}
+
+/// The present stage of the last action's episode, or else the cluster's worst finding.
+fn statement(cluster: &NarratedCluster<'_>, lang: Lang) -> Statement {
+    condition::vanished_region(cluster, lang)
+        .or_else(|| episode::stage(cluster, lang))
+        .unwrap_or_else(|| condition::worst_finding(cluster, lang))
+}
+
+/// Adds the lost writes to the `sentence` about the `told` cluster, if all `clusters` have lost
+/// equally many. An episode mentions them only if they were lost in its course.
+fn with_lost_writes(
+    sentence: &str,
+    clusters: &[NarratedCluster<'_>],
+    told: &NarratedCluster<'_>,
+    lang: Lang,
+) -> String {
+    let count = told.view.totals.lost_writes;
+    let is_same_everywhere = clusters.iter().all(|other| other.view.totals.lost_writes == count);
+    let is_worth_telling = match told.action {
+        Some(_) => !told.view.is_recovering() && episode::has_lost_writes(told),
+        None => clusters.len() > 1,
+    };
+    if count == 0 || !is_same_everywhere || !is_worth_telling {
+        sentence.to_owned()
+    } else if clusters.len() > 1 {
+        text!(lang, "now-all-lost", sentence, count)
+    } else {
+        text!(lang, "now-lost", sentence, count)
+    }
+}
+
+/// Capitalizes a clause to begin a sentence, unless its first word names a member of PD.
+fn capitalized(clause: &str, view: &ClusterView) -> String {
+    let first_word = clause.split([' ', ',']).next().unwrap_or_default();
+    let is_name = view.pd.members.iter().any(|member| member.id.name() == first_word);
+
+    let mut letters = clause.chars();
+    match letters.next() {
+        Some(first) if !is_name => format!("{}{}", first.to_ascii_uppercase(), letters.as_str()),
+        Some(_) | None => clause.to_owned(),
+    }
+}

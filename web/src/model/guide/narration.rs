@@ -1,0 +1,139 @@
+//! Fills the headline, the sentence and *Why?* for the shown moment. The words are the narrator's
+//! (`view::guide::Narration`), unless the scenario's step has texts of its own.
+
+use figure::staging;
+use view::guide::{LastAction, NarratedCluster, Narration};
+
+use super::NarratorWhy;
+use crate::model::Model;
+use crate::model::side_panel::WhyQuestion;
+use crate::model::viewing::SceneStep;
+
+impl Model {
+    /// Replaces the guide's texts by those of the shown moment.
+    pub(super) fn update_narration(&mut self) {
+        let lang = self.lang;
+        let (cluster, narration) = self.narration();
+        let Narration { mut headline, mut sentence, mechanism, question, .. } = narration;
+
+        let scene_step = self.scene_step();
+        if let Some(scene_step) = scene_step {
+            self.apply_step_texts(scene_step, &mut headline, &mut sentence);
+        } else if self.guide.last_action.is_none() && !self.is_tour_scenario() {
+            // Before the first action, the headline introduces the scenario.
+            let scenario = self.runs.on_screen().run().scenario();
+            let is_playground = scenario.warm_up_end().is_some();
+            let intro =
+                if is_playground { lang.text("guide-intro") } else { scenario.title.get(lang) };
+            headline = intro.into();
+        }
+
+        if headline != self.guide.headline || sentence != self.guide.sentence {
+            self.guide.pace.begin_reading();
+        }
+        self.guide.headline = headline;
+        self.guide.sentence = sentence;
+        self.guide.is_episode_under_way = narration.is_under_way;
+
+        // A step says itself where to look. In the course, a pointer to the trouble or to its
+        // mechanism would give the task away.
+        let is_course = self.activity().is_course();
+        self.guide.elsewhere = narration.elsewhere.filter(|_| scene_step.is_none() && !is_course);
+        self.guide.why = question.map(|question| NarratorWhy {
+            asked: WhyQuestion { cluster, question },
+            mechanism: if is_course { None } else { Some(mechanism) },
+        });
+    }
+
+    /// Replaces the narrator's `headline` and `sentence` with the current step's texts, if any.
+    fn apply_step_texts(
+        &self,
+        scene_step: SceneStep,
+        headline: &mut String,
+        sentence: &mut String,
+    ) {
+        let lang = self.lang;
+        let step = scene_step.step_in(self.runs.on_screen());
+        if step.has_title() {
+            *headline = step.title.get(lang).to_owned();
+        }
+
+        if self.activity().is_course() {
+            // A lesson has its own panel of text, so the sentence is shown only while a step plays.
+            if !self.is_lesson_step_playing() {
+                sentence.clear();
+            }
+        } else if scene_step.is_done {
+            let result = self.step_result_sentence(step);
+            if !result.is_empty() {
+                *sentence = result;
+            }
+        } else if self.is_tour_scenario()
+            && let Some(button_label) = &step.instruction
+        {
+            // The step is still playing, and its title would give the result away. The headline
+            // repeats the label of the button that has started it instead.
+            *headline = format!("{}…", button_label.get(lang));
+            *sentence = step.text.get(lang).to_owned();
+        }
+    }
+
+    /// The sentence about the result of a finished step, in the releases that are shown. Empty if
+    /// the step has no such text.
+    fn step_result_sentence(&self, step: &scenario::Step) -> String {
+        // On a narrow screen the visitor switches between the clusters. The result covers them all.
+        let releases = self.runs.on_screen().releases();
+        let clusters: Vec<usize> = if self.has_cluster_switch() {
+            (0..releases.len()).collect()
+        } else {
+            self.shown_clusters()
+        };
+        let scenes = clusters
+            .into_iter()
+            .filter_map(|cluster| staging::spec_for_release(step, releases[cluster]));
+        staging::step_sentence(scenes, self.lang)
+    }
+
+    /// Narrates the shown clusters. Returns the index of the cluster that the narration is about,
+    /// and the narration.
+    fn narration(&self) -> (usize, Narration) {
+        let shown_clusters = self.shown_clusters();
+        let names: Vec<String> =
+            shown_clusters.iter().map(|cluster| self.cluster_name(*cluster)).collect();
+        let mut narrated = Vec::new();
+        for (&cluster, name) in shown_clusters.iter().zip(&names) {
+            narrated.push(NarratedCluster {
+                view: self.cluster_view(cluster),
+                verdict: self.guide.verdict(cluster),
+                events: self.runs.on_screen().events(cluster),
+                release: name,
+                open_region: self.viewing.chosen_region,
+                action: self.narrated_action(cluster),
+            });
+        }
+
+        // The narration numbers only the shown clusters, so its index has to be mapped back.
+        let narration = Narration::new(&narrated, self.lang);
+        (shown_clusters[narration.cluster_index], narration)
+    }
+
+    /// The action whose episode the narrator tells for a cluster: the visitor's last one, unless a
+    /// step of the scenario has come since.
+    fn narrated_action(&self, cluster: usize) -> Option<LastAction> {
+        let is_course = self.activity().is_course();
+        if self.is_live() && self.guide.current_action.is_recovery_pending() && !is_course {
+            return Some(LastAction::PendingRecovery);
+        }
+        let first_event = (*self.guide.last_action.as_ref()?.first_events.get(cluster)?)?;
+
+        // Only the simulated cluster itself tells how far a write has got.
+        if self.is_live()
+            && let Some(write) = self.guide.pace.tracked_write(cluster)
+            && let Some(progress) = write.progress(&self.run().clusters()[cluster].cluster)
+        {
+            return Some(LastAction::TrackedWrite(first_event, progress));
+        }
+        // An episode says what is in the way of a repair, which a learner has to find out.
+        if is_course { None } else { Some(LastAction::Issued(first_event)) }
+    }
+}

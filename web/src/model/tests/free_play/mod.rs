@@ -1,0 +1,184 @@
+//! Free play as a visitor reads it. The two transcripts hold each stage's headline, sentence, line
+//! on (trouble elsewhere), large value and [filled button]. After `UPDATE_EXPECT=1`, read their
+//! changes as prose: each headline has to be true, and a sentence that a person would say.
+
+mod visitor;
+
+use view::guide::Mechanism;
+
+use super::*;
+use crate::model::guide::GuideMsg;
+use visitor::Visitor;
+
+/// A visitor of the close-up who has carried out these lines.
+fn after(lines: &[&str]) -> Visitor {
+    let mut visitor = Visitor::new("One Region");
+    for line in lines {
+        visitor.act(line);
+    }
+    visitor
+}
+
+#[test]
+fn undo_and_scrubbing_show_the_episode_of_their_moment() {
+    let mut visitor = after(&["switch 1"]);
+    let (outcome, moment) = (visitor.model.guide.headline.clone(), visitor.model.frame.at);
+    assert!(outcome.ends_with("leads now, and writes go on."), "{outcome}");
+    visitor.act("switch 502");
+    let model = &mut visitor.model;
+    assert_ne!(model.guide.headline, outcome);
+
+    send(model, Msg::TogglePlay);
+    send(model, Msg::Seek(SeekTarget::Moment(Millis(moment.0 - 1))));
+    assert_eq!(model.guide.headline, outcome, "after scrubbing");
+    send(model, Msg::Seek(SeekTarget::Newest));
+    send(model, Msg::Branch(BranchMsg::Undo));
+    replay(model);
+    assert_eq!(model.guide.headline, outcome, "after Undo");
+}
+
+#[test]
+fn a_shared_link_shows_the_episode_of_its_moment() {
+    let mut sender = after(&["switch 502", "switch 503"]).model;
+    send(&mut sender, Msg::Share(ShareMsg::Show));
+    let mut receiver = page();
+    send(&mut receiver, Msg::Share(ShareMsg::Input(sender.share.link.clone())));
+    send(&mut receiver, Msg::Share(ShareMsg::OpenPasted));
+    replay(&mut receiver);
+    assert_eq!(receiver.guide.headline, "TiFlash 503 stopped: analytics fail, and writes go on.");
+}
+
+#[test]
+fn trouble_elsewhere_is_a_line_whose_link_shows_its_region() {
+    let mut visitor = after(&[]);
+    visitor.click("switch 2");
+    let model = &mut visitor.model;
+    assert_eq!(model.viewing.scene.region(), Some(RegionId(60)));
+    let line = model.guide.elsewhere.clone().expect("TiKV 2 led other Regions");
+    send(model, Msg::Guide(GuideMsg::ShowRegion(line.region)));
+    assert_eq!(model.viewing.scene.region(), Some(RegionId(40)));
+    assert_eq!(model.guide.headline, "TiKV 2 stopped, and Region 40 lost its leader.");
+    assert_eq!(model.guide.elsewhere, None);
+}
+
+#[test]
+fn a_region_that_is_merged_away_is_told_and_the_picture_zooms_out() {
+    let mut visitor = after(&[]);
+    visitor.model.open_region(RegionId(30));
+    type_line(&mut visitor.model, "pd-ctl operator add merge-region 30 40");
+    visitor.watch();
+    assert_eq!(visitor.model.guide.headline, "Region 30 was merged into Region 40.");
+    assert_eq!(visitor.model.viewing.scene.region(), None);
+}
+
+#[test]
+fn why_answers_the_headline_with_a_mechanism_until_the_next_action() {
+    let mut visitor = after(&["switch 502", "switch 503"]);
+    send(&mut visitor.model, Msg::SidePanel(SidePanelMsg::AskNarrator));
+    let answer = visitor.model.side_panel.why_answer.clone().expect("it was asked");
+    let headline = visitor.model.guide.headline.clone();
+    assert_eq!(answer.narrated, Some((headline, Mechanism::TiflashLearners)));
+    assert!(answer.path.is_some());
+    visitor.click("switch 503");
+    assert_eq!(visitor.model.side_panel.why_answer, None);
+}
+
+#[test]
+fn without_the_slow_link_the_recovery_ends_with_why_the_bug_did_not_strike() {
+    let visitor = after(&["link 5 > Restore the link", "suggestion", "suggestion"]);
+    let guide = &visitor.model.guide;
+    assert_eq!(guide.headline, "Writes work again, and the bug did not strike.");
+    assert!(guide.sentence.contains("ahead of the last voter"), "{}", guide.sentence);
+}
+
+mod slow {
+    use std::fmt::Write;
+
+    use expect_test::expect_file;
+    use scenario::Request;
+
+    use super::*;
+    use crate::model::menu::{MenuItem, MenuMsg};
+
+    /// The parts of the opening that have a menu. Stores and replicas that are alike are left out.
+    const MENUS: [&str; 15] = [
+        "Fail something",
+        "TiFlash replicas",
+        "More",
+        "cluster",
+        "PD",
+        "Region 60",
+        "store 1",
+        "store 5",
+        "store 502",
+        "link 5",
+        "replica 1",
+        "replica 2",
+        "replica 502",
+        "table shop.stock",
+        "table shop.orders",
+    ];
+
+    #[test]
+    fn twenty_plays_read_as_recorded() {
+        let mut transcript = String::new();
+        // The first paragraph is a comment.
+        for (number, play) in include_str!("plays.txt").split("\n\n").enumerate().skip(1) {
+            let (view, lines) = play.split_once('\n').expect("a play has actions");
+            let mut visitor = Visitor::new(view);
+            for line in lines.lines() {
+                visitor.act(line);
+                assert!(visitor.model.guide.why.is_some(), "no Why? after {line} in play {number}");
+            }
+            writeln!(transcript, "# Play {number}: {view}\n{}", visitor.transcript).expect("text");
+        }
+        expect_file!["plays-transcript.txt"].assert_eq(&transcript);
+    }
+
+    /// The lines that choose each action of a menu, also those under its "More".
+    fn offered_lines(menu: &str, seen: &mut Vec<Vec<Request>>) -> Vec<String> {
+        let mut lines = Vec::new();
+        let mut visitor = after(&[]);
+        visitor.click(menu);
+        let mut path = menu.to_owned();
+        while let Some(open) = visitor.model.overlays.menu.clone() {
+            for item in open.items.iter() {
+                let requests = if let MenuItem::Quick(action) = item {
+                    action.requests.clone()
+                } else if let MenuItem::Action(action) = item
+                    && action.disabled_reason.is_none()
+                {
+                    vec![action.request.clone()]
+                } else {
+                    continue;
+                };
+                if !seen.contains(&requests) {
+                    seen.push(requests);
+                    let zone =
+                        if item.request_needing_zone().is_some() { " > Zone dc1" } else { "" };
+                    lines.push(format!("{path} > {}{zone}", item.label()));
+                }
+            }
+            let more = open.items.iter().position(|item| matches!(item, MenuItem::More(_)));
+            let Some(more) = more else { break };
+            send(&mut visitor.model, MenuMsg::Choose(Some(more)).into());
+            path.push_str(" > More");
+        }
+        lines
+    }
+
+    #[test]
+    fn each_action_of_the_opening_reads_as_recorded() {
+        let mut transcript = String::new();
+        let mut seen = Vec::new();
+        for line in MENUS.into_iter().flat_map(|menu| offered_lines(menu, &mut seen)) {
+            let visitor = after(&[&line]);
+            // To write a row is to ask for a look at its Region.
+            let has_stayed = visitor.model.viewing.scene.region() == Some(RegionId(60));
+            let is_merged = visitor.model.guide.headline.starts_with("Region 60 was merged");
+            assert!(has_stayed || is_merged || line.ends_with("Write a row"), "{line}");
+            writeln!(transcript, "{}", visitor.transcript).expect("a string takes any text");
+        }
+        expect_file!["actions-transcript.txt"].assert_eq(&transcript);
+    }
+}
