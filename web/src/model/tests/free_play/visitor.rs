@@ -37,10 +37,13 @@ impl Visitor {
         if view.ends_with("on a phone") {
             send(&mut model, ScreenMsg::Resized(Size::new(366, 500)).into());
         }
-        frame(&mut model);
+        for _ in 0..200 {
+            frame(&mut model);
+        }
 
         // The opening is the same in each play, and is left out of the transcript.
         let mut visitor = Visitor { model, transcript: String::new(), last_screen: Vec::new() };
+        visitor.model.refresh();
         visitor.write_screen();
         visitor.transcript.clear();
         visitor
@@ -96,10 +99,11 @@ impl Visitor {
         items.map(|item| item.label().to_owned()).collect()
     }
 
-    /// Chooses the first item of the open menu that begins with `label`.
+    /// Chooses the item of the open menu with this `label`, or else the first that begins with it.
     pub(super) fn choose(&mut self, label: &str) {
         let labels = self.menu_labels();
-        let index = labels.iter().position(|other| other.starts_with(label));
+        let equal = labels.iter().position(|other| other == label);
+        let index = equal.or_else(|| labels.iter().position(|other| other.starts_with(label)));
         assert!(index.is_some(), "there is no {label:?} in {labels:?}");
         send(&mut self.model, MenuMsg::Choose(index).into());
     }

@@ -59,6 +59,8 @@ pub(super) enum Action {
     RemoveReplicas(Vec<(RegionId, StoreId)>),
     /// Adds or moves a replica of a Region.
     ChangeMembers(RegionId),
+    /// Any other command of TiUP, with its verb.
+    Tiup { verb: &'static str, has_ended: bool },
     Other(Command),
 }
 
@@ -73,12 +75,15 @@ impl Action {
             })
             .collect();
 
-        // Most procedures are named by their last command. These two are named by their first.
+        // Most procedures are named by their last command. These are named by their first.
         Some(match commands.first()? {
             Command::Pd(PdCommand::RecoverPd) if commands.len() > 1 => Action::LosePdRecords,
             Command::StopStores(stores) if !matches!(commands.last()?, Command::LoseDisk(_)) => {
                 Action::Stop(stores.clone())
             }
+            Command::Tiup(command) => Action::from_tiup_command(command, view).unwrap_or_else(|| {
+                Action::Tiup { verb: command.action.name(), has_ended: has_tiup_ended(events) }
+            }),
             _ => Action::from_last_command(commands.last()?, &commands, view),
         })
     }
@@ -114,8 +119,6 @@ impl Action {
             Command::TikvTest(TikvTest::Request { region, request: ClientRequest::Put }) => {
                 Action::Write(*region)
             }
-            Command::Tiup(command) => Action::from_tiup_command(command, view)
-                .unwrap_or_else(|| Action::Other(last.clone())),
             Command::Pd(command) => Action::from_pd_command(command, commands)
                 .unwrap_or_else(|| Action::Other(last.clone())),
             _ => Action::Other(last.clone()),
@@ -228,9 +231,15 @@ impl Action {
             Action::TransferLeader(_, id) => text!(lang, "done-transfer", store = name(id)),
             Action::RemoveReplicas(replicas) => text!(lang, "done-remove", count = replicas.len()),
             Action::ChangeMembers(region) => text!(lang, "done-change", region),
+            Action::Tiup { verb, has_ended: false } => text!(lang, "done-tiup-running", action = verb),
+            Action::Tiup { verb, has_ended: true } => text!(lang, "done-tiup-ended", action = verb),
             Action::Other(command) => other_commands::clause(command, view, lang),
         }
     }
+}
+
+pub(super) fn has_tiup_ended(events: &[Event]) -> bool {
+    events.iter().any(|event| matches!(event.kind, EventKind::TiupEnded { .. }))
 }
 
 /// The zone of the stopped stores `ids`, if they are several and no store of that zone runs.

@@ -5,6 +5,7 @@ use sim::StoreId;
 use sim::store::Engine;
 use text::text;
 
+use super::action::has_tiup_ended;
 use super::replicas::{VoterCount, has_data, has_member_on, is_working};
 use super::{Episode, Mechanism, Statement};
 use crate::ClusterView;
@@ -73,7 +74,7 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
 
 /// The stage for the `stores` that TiUP restarts one at a time.
 pub(super) fn reload_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement> {
-    if episode.has_tiup_ended() {
+    if has_tiup_ended(episode.events) {
         return stage(episode, stores);
     }
     let clause = text!(episode.lang, "episode-reloading", stores = episode.store_names(stores));

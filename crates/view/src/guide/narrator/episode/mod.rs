@@ -106,9 +106,12 @@ impl<'a> Episode<'a> {
         }
         let outage = outage::stage(self);
         let stage = match &self.action {
-            // An outage is a normal stage of these two, so they decide when to tell it.
+            // An outage is a normal stage of these, so they decide when to tell it.
             Action::Recover => recovery::stage(self, outage),
             Action::Split(region) => regions::split_stage(self, *region, outage),
+            Action::TransferLeader(region, store) => {
+                regions::transfer_stage(self, *region, *store, outage)
+            }
             _ if outage.is_some() => outage,
 
             Action::Stop(stores) | Action::Pause(stores) | Action::ScaleInByForce(stores) => {
@@ -128,10 +131,9 @@ impl<'a> Episode<'a> {
             Action::SetTiflashReplicas(tables) => tiflash::stage(self, tables),
             Action::Write(region) => regions::write_stage(self, *region),
             Action::Merge { source, target } => Some(regions::merge_stage(self, *source, *target)),
-            Action::TransferLeader(region, store) => regions::transfer_stage(self, *region, *store),
             Action::RemoveReplicas(replicas) => members::removal_stage(self, replicas),
             Action::ChangeMembers(region) => members::change_stage(self, *region),
-            Action::CutLinks(_) | Action::RestoreLinks(None) | Action::Other(_) => None,
+            Action::CutLinks(_) | Action::RestoreLinks(None) | Action::Tiup { .. } | Action::Other(_) => None,
         };
         Some(stage.unwrap_or_else(|| self.plain_stage()))
     }
@@ -149,7 +151,9 @@ impl<'a> Episode<'a> {
             (_, Rank::Healthy) => self.lang.text("episode-unharmed").to_owned(),
             _ => condition.sentence,
         };
-        Statement { clause: self.done.clone(), sentence, rank: Rank::Degraded, ..condition }
+        let is_running = matches!(self.action, Action::Tiup { has_ended: false, .. });
+        let rank = if is_running { Rank::UnderWay } else { Rank::Degraded };
+        Statement { clause: self.done.clone(), sentence, rank, ..condition }
     }
 
     /// The event of the action's first command.
@@ -177,10 +181,6 @@ impl<'a> Episode<'a> {
 
     fn event_kinds(&self) -> impl DoubleEndedIterator<Item = &'a EventKind> + use<'a> {
         self.events.iter().map(|event| &event.kind)
-    }
-
-    fn has_tiup_ended(&self) -> bool {
-        self.event_kinds().any(|kind| matches!(kind, EventKind::TiupEnded { .. }))
     }
 
     fn stores(&self, ids: &[StoreId]) -> Vec<&'a StoreView> {

@@ -34,10 +34,18 @@ pub(super) fn clause(command: &Command, view: &ClusterView, lang: Lang) -> Strin
         Command::Table(TableCommand::Split { table, .. }) => {
             Some(text!(lang, "done-table-split", table = short_table_name(table)))
         }
+        Command::Table(TableCommand::CreateDatabase { name, .. }) => {
+            Some(text!(lang, "done-database-created", name))
+        }
+        Command::Table(
+            TableCommand::CreatePolicy { .. }
+            | TableCommand::AlterPolicy { .. }
+            | TableCommand::DropPolicy { .. }
+            | TableCommand::Place { .. },
+        ) => Some(text!(lang, "done-policies")),
         Command::Pd(pd_command) => {
             pd_clause(pd_command, view, lang).or_else(|| setting_clause(command, lang))
         }
-        Command::Tiup(tiup) => Some(text!(lang, "done-tiup", action = tiup.action.name())),
         _ => None,
     };
     clause.unwrap_or_else(|| text!(lang, "done-command"))

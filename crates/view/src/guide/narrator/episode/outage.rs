@@ -75,7 +75,7 @@ fn unexplained_clause(episode: &Episode<'_>) -> String {
     let Episode { lang, ref done, .. } = *episode;
     match episode.action {
         // Nothing is known about these, so the failure may be older or newer than the action.
-        Action::Other(_) => text!(lang, "episode-writes-fail", done),
+        Action::Tiup { .. } | Action::Other(_) => text!(lang, "episode-writes-fail", done),
         _ => text!(lang, "episode-writes-still-fail", done),
     }
 }

@@ -1,14 +1,18 @@
 //! The episodes of actions on one Region: a write, a split, a merge, and a transfer of the leader.
 
 use sim::event::{OperatorEnd, OperatorName};
+use sim::ids::SECOND;
 use sim::{EventKind, RegionId, StoreId};
 use text::text;
 
 use super::replicas::has_data;
-use super::{Episode, LastAction, Mechanism, Statement};
+use super::{Episode, LastAction, Mechanism, Rank, Statement};
 use crate::guide::write::WriteProgress;
 use crate::state::flags::StoreFault;
 use crate::why::Question;
+
+/// An election that comes later than this after the request is not part of a transfer.
+const LONGEST_TRANSFER_MS: u64 = 20 * SECOND;
 
 /// The stage of a written row. Only a page that has tracked the write knows whether it is
 /// committed.
@@ -131,15 +135,26 @@ fn is_requested_by_user(name: OperatorName) -> bool {
     )
 }
 
-/// The stage of the transfer of a Region's leader to the store `target`.
+/// The stage of the transfer of a Region's leader to the store `target`. `outage` tells why writes
+/// fail, if they do.
 pub(super) fn transfer_stage(
     episode: &Episode<'_>,
     region: RegionId,
     target: StoreId,
+    outage: Option<Statement>,
 ) -> Option<Statement> {
     let lang = episode.lang;
-    let leader = episode.view.matrix.row(region)?.leader?;
     let store = episode.store_name(target);
+    // The new leader holds a short election, which is part of the transfer.
+    if let Some(outage) = outage {
+        if outage.rank != Rank::Electing || episode.elapsed_ms() > LONGEST_TRANSFER_MS {
+            return Some(outage);
+        }
+        let sentence = text!(lang, "episode-asks-for-votes", store);
+        return Some(Statement::under_way(episode.done.clone(), sentence, Mechanism::LeaderTransfer));
+    }
+
+    let leader = episode.view.matrix.row(region)?.leader?;
     let has_led = episode.event_kinds().any(|kind| {
         matches!(kind, EventKind::BecameLeader { region: led, peer, .. }
             if *led == region && peer.store == target)

@@ -5,6 +5,7 @@ use sim::ids::SECOND;
 use sim::store::{Engine, StoreStatus};
 use text::text;
 
+use super::action::has_tiup_ended;
 use super::replicas::{
     has_data, has_member_on, has_spare_store, is_being_changed, is_being_emptied, member_stores,
 };
@@ -98,7 +99,7 @@ pub(super) fn scale_in_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Optio
     let stage = if leaving.iter().all(|store| store.is_gone()) {
         let clause = text!(lang, "episode-has-left", stores = names, count = stores.len());
         Statement::outcome(clause, text!(lang, "episode-is-tombstone"), Mechanism::ScaleIn)
-    } else if !leaving.iter().any(is_offline) && episode.has_tiup_ended() {
+    } else if !leaving.iter().any(is_offline) && has_tiup_ended(episode.events) {
         let clause = text!(lang, "episode-scale-in-refused", stores = names);
         Statement::stuck(clause, text!(lang, "episode-too-few-would-remain"), Mechanism::ScaleIn)
     } else if episode.has_just_begun() || !leaving.iter().any(is_offline) {
