@@ -190,7 +190,11 @@ choice-tiflash = { $count ->
     [one] Set { $count } TiFlash replica
    *[other] Set { $count } TiFlash replicas
 }
-choice-tiflash-again = Set TiFlash replicas again
+choice-tiflash-for = { $count ->
+    [one] Set { $count } TiFlash replica for { $tables }
+   *[other] Set { $count } TiFlash replicas for { $tables }
+}
+choice-tiflash-again = Set TiFlash replicas of { $tables } again
 choice-add = { $count ->
     [one] Add a { $engine } store
    *[other] Add { $count } { $engine } stores

@@ -6,6 +6,7 @@ mod clients;
 mod exports;
 mod figure;
 mod first_view;
+mod labels;
 mod playground;
 mod precheck;
 pub(crate) mod site;

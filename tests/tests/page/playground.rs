@@ -9,6 +9,7 @@ use sim::fault::{Fault, Node};
 use sim::health::{HealthIssue, HealthScope};
 use sim::ids::{MINUTE, SECOND};
 use sim::prng::Prng;
+use sim::raftstore::ProgressState;
 use sim::region::{Peer, PeerRole};
 use sim::store::StoreStatus;
 use sim::{Cluster, Command, DeadReason, EventId, EventKind, RegionId, StoreId};
@@ -198,7 +199,9 @@ fn three_suggestions_show_the_bug_beside_the_fix_at_any_pace() {
     for pause in [0, 333, 1_900, 7_050, 25_000, 2 * MINUTE, 11 * MINUTE, 31 * MINUTE] {
         let mut visit = Visit::of(library::PLAYGROUND);
         assert_eq!(visit.verdicts(), [HEALTHY; 2]);
-        for label in ["Fail zone dc1", "Run unsafe recovery", "Set TiFlash replicas again"] {
+        for label in
+            ["Fail zone dc1", "Run unsafe recovery", "Set TiFlash replicas of orders, stock again"]
+        {
             visit.suggestion();
             visit.wait(pause);
             assert_eq!(visit.follow().as_deref(), Some(label), "pause {pause}");
@@ -629,21 +632,63 @@ fn mark(cluster: &Cluster, id: RegionId, store: StoreId) -> Option<ReplicaState>
     }
     let has_data = machine.peer(id).map(|peer| peer.is_initialized());
     let is_down = info.is_some_and(|it| it.down_peers.iter().any(|(peer, _)| peer.id == member.id));
-    Some(match (cluster.dead_reason(id, member), member.role) {
+    let is_pending = info.is_some_and(|it| it.is_pending(member.id));
+    let is_erased = cluster.dead_reason(id, member) == Some(DeadReason::StoreErased);
+    // PD's report is outdated once the leader hears from the member again.
+    let (is_down, is_pending) = match is_catching_up(cluster, id, member) {
+        _ if is_erased => (false, false),
+        Some(is_behind) => (false, is_behind && (is_down || is_pending)),
+        None => (is_down, is_pending),
+    };
+    let has_peer = machine.peer(id).is_some_and(|peer| peer.id() == member.id);
+    let dead_reason = if is_erased && has_peer { None } else { cluster.dead_reason(id, member) };
+    let is_unsplit = machine.tombstone_of(id).is_none()
+        && machine.peers().any(|peer| {
+            peer.is_initialized() && peer.region_id() != id && peer.region().contains(&region.start)
+        });
+    Some(match (dead_reason, member.role) {
         (Some(DeadReason::StoreStopped), _) => ReplicaState::Stopped,
+        (Some(DeadReason::NoPeerOnStore), _) if is_unsplit => ReplicaState::Pending,
         (Some(_), _) => ReplicaState::Dead,
         _ if has_data.is_none() && machine.tombstone_of(id) == Some(member.id) => {
             ReplicaState::Dead
         }
         _ if is_down && has_data != Some(false) => ReplicaState::Down,
-        _ if has_data != Some(true) || info.is_some_and(|it| it.is_pending(member.id)) => {
-            ReplicaState::Pending
-        }
+        _ if has_data != Some(true) || is_pending => ReplicaState::Pending,
         (_, PeerRole::Learner) => ReplicaState::Learner,
         _ if leader.is_none() => ReplicaState::Leaderless,
         (_, PeerRole::Voter) => ReplicaState::Follower,
         (_, PeerRole::IncomingVoter | PeerRole::DemotingVoter) => ReplicaState::Joint,
     })
+}
+
+/// Whether a member has yet to catch up with its leader. `None` unless the two hear each other, or
+/// are about to after a repair.
+fn is_catching_up(cluster: &Cluster, id: RegionId, member: Peer) -> Option<bool> {
+    let leader = cluster.leader_of(id)?;
+    let ends = [Node::Store(leader.store()), Node::Store(member.store)];
+    let is_cut = cluster.faults().iter().any(|fault| {
+        let Fault::Cut(links) = fault else { return false };
+        let joins = |from, to| links.from.contains(from) && links.to.contains(to);
+        joins(&ends[0], &ends[1]) || joins(&ends[1], &ends[0])
+    });
+    let follows = cluster.store(member.store)?.peer(id)?.leader_id() == Some(leader.id());
+    if is_cut {
+        return None;
+    }
+    let progress = leader.progress().into_iter().find(|progress| progress.peer == member.id)?;
+    let has_whole_log = progress.matched == leader.last_index();
+    if !follows || (progress.state == ProgressState::Probe && !has_whole_log) {
+        let events = cluster.events().iter().rev();
+        let mut recent = events.take_while(|event| cluster.now().since(event.at) < 2 * MINUTE);
+        let is_repaired = recent.any(|event| match &event.kind {
+            EventKind::StoreStarted(store) => *store == member.store,
+            EventKind::Commanded(sim::Command::Heal(_)) => true,
+            _ => false,
+        });
+        return is_repaired.then_some(true);
+    }
+    Some(progress.state == ProgressState::Snapshot || progress.matched + 1 < leader.first_index())
 }
 
 fn can_commit(cluster: &Cluster, id: RegionId) -> bool {

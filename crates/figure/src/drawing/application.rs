@@ -26,7 +26,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     // The box turns red when writes fail. A click on it selects the table.
     let can_write = can_write(pen, detail);
     let paint = if can_write {
-        Paint::outline(Color::Line, Stroke::Thin).with_fill(Color::Paper)
+        Paint::outline(Color::Line, Stroke::Thin).with_fill(Color::Card)
     } else {
         Paint::tinted(Color::Broken, Stroke::Thin)
     };

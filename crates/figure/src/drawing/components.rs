@@ -66,7 +66,7 @@ fn draw_tidb(pen: &mut Pen<'_>, components: &Components, area: Area) {
     // The notes are alternative texts for the line below the name, longest first.
     let (paint, notes, note_color) = match components.error {
         None => (
-            Paint::outline(Color::Line, Stroke::Thin).with_fill(Color::Paper),
+            Paint::outline(Color::Line, Stroke::Thin).with_fill(Color::Card),
             vec![text!(pen.lang, "picture-tidb-is"), text!(pen.lang, "picture-tidb-is-short")],
             Color::Soft,
         ),
@@ -93,7 +93,7 @@ fn draw_member(pen: &mut Pen<'_>, member: &PdMember, area: Area) {
         MemberRole::Leaderless => {
             (Paint::tinted(Color::Warn, Stroke::Thin), (Color::Ink, Color::Warn))
         }
-        MemberRole::Stopped => (Paint::fill(Color::Dark), (Color::OnDark, Color::OnDark)),
+        MemberRole::Stopped => (Paint::stopped(), (Color::OnDark, Color::OnDark)),
     };
     let id = member.id.0;
     pen.draw_rect(("pd-member", id, 0), Depth::Card, area, BOX_ROUNDING, paint);

@@ -164,6 +164,7 @@ pub(super) enum Anchor {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Color {
     Paper,
+    Card,
     Sunk,
     Line,
     Dim,
@@ -188,6 +189,7 @@ impl Color {
     pub(super) fn name(self) -> &'static str {
         match self {
             Color::Paper => "paper",
+            Color::Card => "card",
             Color::Sunk => "sunk",
             Color::Line => "line",
             Color::Dim => "dim",
@@ -217,9 +219,13 @@ impl Color {
             Color::Warn | Color::WarnTint => Color::WarnTint,
             Color::Broken | Color::BrokenTint => Color::BrokenTint,
             Color::Dark | Color::OnDark => Color::Dark,
-            Color::Paper | Color::Sunk | Color::Line | Color::Dim | Color::Soft | Color::Ink => {
-                Color::Paper
-            }
+            Color::Paper
+            | Color::Card
+            | Color::Sunk
+            | Color::Line
+            | Color::Dim
+            | Color::Soft
+            | Color::Ink => Color::Paper,
         }
     }
 }
@@ -251,6 +257,11 @@ pub(super) enum Stroke {
 }
 
 impl Paint {
+    /// The box of something that is stopped. Its outline sets it off from a dark page.
+    pub(super) fn stopped() -> Paint {
+        Paint::outline(Color::Line, Stroke::Thin).with_fill(Color::Dark)
+    }
+
     pub(super) fn fill(color: Color) -> Paint {
         Paint { fill: Some(color), stroke: None }
     }

@@ -12,8 +12,8 @@ use text::text;
 use view::Lang;
 use view::guide::health_text;
 use view::picture::{
-    CacheEntry, CacheState, Column, FaultBadge, HiddenRegions, Panel, PdActivity, Picture,
-    ReplicaState, Row, RowMember, ShownLookup, TableBlock,
+    CacheEntry, CacheState, Column, FaultBadge, HiddenRegions, Panel, PdActivity, PdBelief,
+    Picture, ReplicaState, Row, RowMember, ShownLookup, TableBlock,
 };
 use view::scene::{Amount, ContrastMeasure, Grade, Measurement};
 use view::state::cluster_view::StatusInPd;
@@ -251,14 +251,11 @@ pub(super) fn store_status(
         ));
     }
     let state = column.pd_status?;
+    if let Some(belief) = column.pd_belief {
+        return Some((Color::Warn, pd_belief(belief, lang)));
+    }
     let color = match state {
-        StatusInPd::Known(StoreStatus::Up) if column.is_running && !column.is_cut_from_pd => {
-            Color::Whole
-        }
-        // PD has not noticed yet that the store is stopped or cut off.
-        StatusInPd::Known(StoreStatus::Up) => {
-            return Some((Color::Warn, vec![text!(lang, "picture-still-up"), "Up?".to_owned()]));
-        }
+        StatusInPd::Known(StoreStatus::Up) => Color::Whole,
         StatusInPd::Known(StoreStatus::Disconnected | StoreStatus::Offline) => Color::Warn,
         // A store that was removed from PD is harmless (gray) if it holds no replicas, or does not
         // run. Only a scene about PD's records also flags a stopped, unknown store with replicas.
@@ -272,6 +269,35 @@ pub(super) fn store_status(
         }
     };
     Some((color, vec![status_name(state, lang).to_owned()]))
+}
+
+/// The wordings of something that PD still believes: "Still thinks: Up", and "Up?".
+fn pd_belief(belief: PdBelief, lang: Lang) -> Vec<String> {
+    let belief = match belief {
+        PdBelief::Status(status) => status.name(),
+        PdBelief::LowSpace => lang.text("picture-low-space"),
+        PdBelief::DownPeer => lang.text("picture-down-peer"),
+        PdBelief::PendingPeer => lang.text("picture-pending-peer"),
+    };
+    vec![text!(lang, "picture-still-thinks", belief), format!("{belief}?")]
+}
+
+/// The wordings of a store's entry in PD's list of a Region's members, if PD has an outdated belief
+/// about the store or misses its heartbeats.
+pub(super) fn member_status(column: &Column, lang: Lang) -> Option<Vec<String>> {
+    let [store] = column.stores[..] else { return None };
+    let states = match (column.pd_belief, column.pd_status) {
+        (Some(belief), _) => pd_belief(belief, lang),
+        (None, Some(status)) if status.is_silent() => vec![status.name().to_owned()],
+        (None, _) => return None,
+    };
+    let named = |state: &String| text!(lang, "picture-state-of", stores = store, state);
+    let mut wordings: Vec<_> = states.iter().map(named).collect();
+    // The entry stands above its card, so a belief in full matters more than the store's ID.
+    if column.pd_belief.is_some() {
+        wordings.insert(1, states[0].clone());
+    }
+    Some(wordings)
 }
 
 /// A long and a short wording of `state` that also name the stores of `columns`, which have it.
@@ -371,6 +397,9 @@ pub(super) fn role(member: &RowMember, is_renewed: bool, lang: Lang) -> Vec<Stri
         ReplicaState::Learner if is_renewed => &["picture-new-learner", "picture-learner"],
         ReplicaState::Learner => &["picture-learner"],
         ReplicaState::Joint => &["picture-joint"],
+        ReplicaState::Pending if member.link_fault == Some(LinkFault::Cut) => {
+            &["picture-unreached"]
+        }
         ReplicaState::Pending => &["picture-pending"],
         ReplicaState::Stray => &["picture-stray"],
         ReplicaState::Down => &["picture-down"],
@@ -394,9 +423,14 @@ pub(super) fn role_note(
         return Some((false, wordings));
     }
 
+    if let Some(key) = out_of_reach_note(row, member) {
+        return Some((true, texts(&[key], lang)));
+    }
+
     // The long wordings are used only where they are true. That of a log that is ahead says "cannot
     // lead", which matters only while writes fail. That of a log that is behind says "a voter",
     // which a learner is not. The leader's says that it takes writes.
+    let has_leader = row.members.iter().any(|other| other.state.leads());
     let keys: &[&'static str] = match (log_offset, member.state) {
         (Some(LogOffset::Ahead), _) if row.accepts_writes => &["picture-ahead-short"],
         (Some(LogOffset::Ahead), _) => &["picture-ahead", "picture-ahead-short"],
@@ -409,9 +443,7 @@ pub(super) fn role_note(
         (None, ReplicaState::Follower | ReplicaState::Leaderless) if member.is_candidate => {
             &["picture-candidate-means"]
         }
-        (None, ReplicaState::Follower) if member.link_fault == Some(LinkFault::Cut) => {
-            &["picture-leaderless-means"]
-        }
+        (None, ReplicaState::Follower) if member.is_out_of_reach => &["picture-leaderless-means"],
         (None, ReplicaState::Follower) => &["picture-follower-means"],
         (None, ReplicaState::Leaderless) => &["picture-leaderless-means"],
         (None, ReplicaState::Learner) if member.engine == Engine::TiFlash => {
@@ -419,6 +451,10 @@ pub(super) fn role_note(
         }
         (None, ReplicaState::Learner) => &["picture-learner-means"],
         (None, ReplicaState::Joint) => &["picture-joint-means"],
+        // A replica can catch up only from a leader that reaches it.
+        (None, ReplicaState::Pending) if member.is_out_of_reach || !has_leader => {
+            &["picture-leaderless-means"]
+        }
         (None, ReplicaState::Pending) => &["picture-pending-means"],
         (None, ReplicaState::Stray) => &["picture-stray-means"],
         (None, ReplicaState::Down) => &["picture-down-means"],
@@ -427,6 +463,18 @@ pub(super) fn role_note(
     };
     let is_warning = log_offset.is_some();
     Some((is_warning, texts(keys, lang)))
+}
+
+/// The text key of the note for a member that a working leader does not reach.
+fn out_of_reach_note(row: &Row, member: &RowMember) -> Option<&'static str> {
+    let is_working_member = !member.state.is_unresponsive() && member.state != ReplicaState::Stray;
+    if !member.is_out_of_reach || !is_working_member {
+        return None;
+    }
+    let leader = row.members.iter().find(|other| other.state == ReplicaState::Leader)?;
+    let last_index = member.log.map_or(0, |log| log.last_index);
+    let is_behind = leader.log.is_some_and(|log| log.commit_index > last_index);
+    Some(if is_behind { "picture-falling-behind" } else { "picture-no-entries" })
 }
 
 /// The wordings of a replica's Raft term. `None` if it has no term yet, or does not respond.

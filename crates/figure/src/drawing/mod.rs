@@ -17,6 +17,7 @@ mod caches;
 mod components;
 mod file;
 mod item;
+mod log_window;
 mod pd_lists;
 mod margins;
 mod replica_symbols;

@@ -31,7 +31,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
         if scene.shows_both_pd_lists() { layout.content.left } else { layout.gutter.right() };
     let bar = Area::new(Span { left, width: layout.content.right() - left }, layout.pd);
     let background = if is_unavailable {
-        Paint::fill(Color::Dark)
+        Paint::stopped()
     } else if pen.is_contrast() {
         Paint::outline(Color::Line, Stroke::Thin).with_fill(Color::Paper)
     } else {
@@ -144,8 +144,20 @@ fn draw_members(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
         if slot_width < 3.0 * em { Font::small(Color::Ink) } else { Font::normal(Color::Ink) };
     let font = font.bold();
     let gap = (0.08 * slot_width).min(0.3 * em);
-    let place = |entry| preferred_place(pen, detail, entry, font, slot_width, gap);
-    let preferred: Vec<_> = entries.iter().map(place).collect();
+
+    // The entries with a status share the width that the others leave.
+    let has_status = |entry: &ListEntry<'_>| match entry {
+        ListEntry::Member(listed) => status_wordings(pen, listed).is_some(),
+        ListEntry::Count { .. } => false,
+    };
+    let place = |entry, slot_width| preferred_place(pen, detail, entry, font, slot_width, gap);
+    let plain = entries.iter().filter(|entry| !has_status(entry));
+    let plain_width: f64 = plain.map(|entry| place(entry, slot_width).1 + gap).sum();
+    let status_count = entries.iter().filter(|entry| has_status(entry)).count().max(1);
+    let status_slot =
+        ((available.width - plain_width - gap) / status_count as f64).min(1.5 * slot_width);
+    let slot_for = |entry| if has_status(entry) { status_slot } else { slot_width };
+    let preferred: Vec<_> = entries.iter().map(|entry| place(entry, slot_for(entry))).collect();
 
     let y = pen.layout.pd.middle();
     let height = (0.74 * pen.layout.pd.height).max(1.4 * em);
@@ -155,7 +167,8 @@ fn draw_members(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
             ListEntry::Count { column, count } => draw_member_count(pen, *column, *count, center),
             ListEntry::Member(listed) => {
                 let area = Area::centered_at(center, span.width, height);
-                draw_member(pen, detail, listed, area, font);
+                let text = entry_text(pen, listed, font, status_slot - gap);
+                draw_member(pen, detail, listed, &text, area, font);
             }
         }
     }
@@ -228,7 +241,8 @@ fn preferred_place(
 
     // An entry is most of its card's width, at least that of its text, and never exceeds its slot.
     let card = pen.layout.cards[listed.column];
-    let text_width = pen.text_width(&listed.store.to_string(), font);
+    let text = entry_text(pen, listed, font, slot_width - gap);
+    let text_width = pen.text_width(&text, entry_font(pen, listed, font));
     let width = (4.0 * em).min(0.7 * card.width).max(text_width + 0.9 * em).min(slot_width - gap);
     // The members of a lost zone share one card, so their entries are kept narrow.
     if pen.panel.columns[listed.column].is_lost_zone {
@@ -243,21 +257,54 @@ fn preferred_place(
     (card.middle(), width)
 }
 
+/// The wordings of an entry that also says what PD thinks of its store, if that is worth saying. An
+/// authored scene leaves stopped stores without, so that its list is only about membership.
+fn status_wordings(pen: &Pen<'_>, listed: &PdEntry) -> Option<Vec<String>> {
+    let column = &pen.panel.columns[listed.column];
+    if listed.status == PdEntryStatus::StruckOut
+        || (pen.picture.scene.is_authored && !column.is_running)
+    {
+        return None;
+    }
+    labels::member_status(column, pen.lang)
+}
+
+/// The font of an entry: `font`, or the small one if the entry has a status.
+fn entry_font(pen: &Pen<'_>, listed: &PdEntry, font: Font) -> Font {
+    if status_wordings(pen, listed).is_some() { Font::small(font.color).bold() } else { font }
+}
+
+/// The text of an entry that may be `max_width` wide: the store's ID, with its status if that fits.
+fn entry_text(pen: &Pen<'_>, listed: &PdEntry, font: Font, max_width: f64) -> String {
+    let wordings = status_wordings(pen, listed).unwrap_or_default();
+    let font = entry_font(pen, listed, font);
+    if let Some(text) = pen.first_fitting(&wordings, font, max_width - 0.5 * pen.em) {
+        return text.to_owned();
+    }
+    let store = listed.store;
+    if listed.status == PdEntryStatus::Unlisted { format!("{store}?") } else { store.to_string() }
+}
+
 /// Draws one entry of PD's list: a box with the store's ID. Its style shows whether the replica
 /// exists (correct), is gone (stale), is unknown to PD (unlisted), or was removed (struck out).
 fn draw_member(
     pen: &mut Pen<'_>,
     detail: &RegionDetail,
     listed: &PdEntry,
+    text: &str,
     area: Area,
-    mut font: Font,
+    font: Font,
 ) {
+    let mut font = entry_font(pen, listed, font);
     let store = listed.store.0;
     let is_running = pen.panel.columns[listed.column].is_running;
     let engine_color = engine_color(listed.engine);
     // The entry of a stopped TiKV store is gray instead of red while the Region still takes writes.
     let is_harmless = !is_running && listed.engine == Engine::TiKv && detail.row.accepts_writes;
     let (paint, color) = match listed.status {
+        PdEntryStatus::Correct if status_wordings(pen, listed).is_some() => {
+            (Paint::fill(Color::WarnTint), Color::Warn)
+        }
         PdEntryStatus::Correct => (Paint::fill(engine_color.tint()), engine_color),
         PdEntryStatus::Stale if is_harmless => {
             (Paint::outline(Color::Dim, Stroke::Dashed), Color::Soft)
@@ -271,14 +318,9 @@ fn draw_member(
     // A struck-out entry has its own key, since its replacement may be on the same store.
     let part = if listed.status == PdEntryStatus::StruckOut { "unlisted" } else { "listed" };
     pen.draw_rect((part, store, 0), Depth::Mark, area, 0.4, paint).exit = ExitAnimation::StrikeOut;
-    let text = if listed.status == PdEntryStatus::Unlisted {
-        format!("{store}?")
-    } else {
-        store.to_string()
-    };
-    pen.draw_text((part, store, 1), &text, area.center(), font).exit = ExitAnimation::StrikeOut;
+    pen.draw_text((part, store, 1), text, area.center(), font).exit = ExitAnimation::StrikeOut;
     if listed.status == PdEntryStatus::StruckOut {
-        strike_out(pen, store, area.center(), pen.text_width(&text, font));
+        strike_out(pen, store, area.center(), pen.text_width(text, font));
     }
 
     draw_pointer(pen, detail, listed, area);

@@ -102,9 +102,8 @@ fn state_labels(pen: &Pen<'_>) -> Vec<StateLabel> {
     let is_about_states = pen.picture.scene.subject == SceneSubject::States;
     let state = |column: &Column| {
         let is_healthy = column.pd_status == Some(StatusInPd::Known(StoreStatus::Up))
-            && column.is_running
             && !column.is_report_overdue
-            && !column.is_cut_from_pd;
+            && column.pd_belief.is_none();
         if is_healthy && !is_highlighted(pen, column) {
             return None;
         }

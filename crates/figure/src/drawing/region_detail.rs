@@ -20,10 +20,7 @@ use super::item::{
     Area, Color, ControlRole, Depth, ExitAnimation, Glyph, Paint, Point, Shape, Stroke,
 };
 use super::pen::{Font, Pen, straight_curve};
-use super::{labels, replica_symbols};
-
-/// The index before the first entry of every Region's log. TiKV: `RAFT_INIT_LOG_INDEX`.
-const INIT_LOG_INDEX: u64 = 5;
+use super::{labels, log_window, replica_symbols};
 
 /// The height of a line of a note, in ems.
 const NOTE_LINE_HEIGHT: f64 = 1.1;
@@ -144,15 +141,24 @@ impl LogSummary {
     /// Summarizes the logs of a Region's replicas. Only replicas that answer count as live.
     pub(super) fn new(detail: &RegionDetail, columns: &[Column]) -> LogSummary {
         let members = &detail.row.members;
-        let all = || members.iter().filter_map(|member| Some((member, member.log?)));
-        let live = || all().filter(|(member, _)| !member.state.is_unresponsive());
+        let logs = || members.iter().filter_map(|member| Some((member, member.log?)));
+        let live = || logs().filter(|(member, _)| !member.state.is_unresponsive());
+        let highest_term = live().map(|(_, log)| log.term).max().unwrap_or(0);
+
+        // A recovery gives up the entries that only the failed replicas have committed.
+        let is_given_up = |member: &RowMember, log: &ReplicaLog| {
+            detail.lost_entries.is_some()
+                && member.state.is_unresponsive()
+                && log.term < highest_term
+        };
+        let all = || logs().filter(|(member, log)| !is_given_up(member, log));
         let leader = members.iter().find(|member| member.state == ReplicaState::Leader);
 
-        // The stacks reach up to the leader's log, or else to the highest. Entries that a stopped
+        // The stacks reach up to the leader's log, or else to the highest. Entries that a failed
         // replica has committed count too, to show that the others lack them.
-        let stopped = all().filter(|(member, _)| member.state == ReplicaState::Stopped);
+        let failed = all().filter(|(member, _)| member.state.is_unresponsive());
         let heights =
-            live().map(|(_, log)| log.drawn_index).chain(stopped.map(|(_, log)| log.commit_index));
+            live().map(|(_, log)| log.drawn_index).chain(failed.map(|(_, log)| log.commit_index));
         let top_index = match leader.and_then(|leader| leader.log) {
             Some(log) => log.drawn_index,
             None => heights.max().unwrap_or(0),
@@ -171,7 +177,6 @@ impl LogSummary {
         };
 
         let committed = all().map(|(_, log)| log.commit_index).max().unwrap_or(0);
-        let highest_term = live().map(|(_, log)| log.term).max().unwrap_or(0);
         LogSummary { top_index, committed, reference_index, focused_learner, highest_term }
     }
 
@@ -202,11 +207,12 @@ impl LogSummary {
     }
 
     /// Whether a member's log is ahead (a learner has more than the voter that it is compared with)
-    /// or behind (it lacks committed entries). `None` if neither, or if it does not answer.
+    /// or behind (it lacks committed entries). `None` if neither, if it does not answer, or if
+    /// it is the force leader, whose log is the Region's from now on.
     pub(super) fn log_offset(&self, member: &RowMember) -> Option<LogOffset> {
         let log = member.log?;
         let voter_index = self.reference_index_for(member)?;
-        if member.state.is_unresponsive() {
+        if member.state.is_unresponsive() || member.state == ReplicaState::ForceLeader {
             None
         } else if member.is_learner && log.last_index > voter_index {
             Some(LogOffset::Ahead)
@@ -231,18 +237,21 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     let Some(detail) = &pen.panel.region_detail else { return };
     let body = ReplicaLayout::new(pen);
     let logs = LogSummary::new(detail, &pen.panel.columns);
+    let (capacity, _) = stack_size(pen, body);
+    let shows_internal = pen.picture.scene.layers.has(Layer::Raft);
+    let indexes = log_window::block_indexes(detail, logs.top_index, capacity, shows_internal);
 
     // A card of several stores shows its first (best) member. That of a lost zone shows none.
     for members in detail.row.members.chunk_by(|a, b| a.column == b.column) {
         let member = &members[0];
         if !pen.panel.columns[member.column].is_lost_zone {
             draw_replica(pen, detail, member, body, &logs);
-            draw_log_stack(pen, detail, member, body, &logs);
+            draw_log_stack(pen, detail, member, body, &logs, &indexes);
             draw_leader_link(pen, detail, member, body);
         }
     }
     draw_lost_writes(pen, detail, body);
-    draw_block_legend(pen, detail, body);
+    draw_block_legend(pen, detail, body, indexes.len() as u64);
 }
 
 /// Draws a replica's symbol and, if it runs, its election timer, role and note.
@@ -348,10 +357,12 @@ fn draw_note(
     let Some((is_warning, wordings)) = note else { return };
 
     // A contrast omits the explanations of roles. So does a store with a full disk, where it would
-    // be wrong to say that the follower copies the writes.
+    // be wrong to say that the follower copies the writes, and a leader to which no client can
+    // write for lack of timestamps.
     let is_explanation = !is_warning && !shows_terms;
     let is_disk_full = pen.panel.columns[member.column].disk_space == SpaceState::Full;
-    if is_explanation && (pen.is_contrast() || is_disk_full) {
+    let is_idle_leader = member.state == ReplicaState::Leader && !pen.panel.has_timestamps;
+    if is_explanation && (pen.is_contrast() || is_disk_full || is_idle_leader) {
         return;
     }
 
@@ -382,14 +393,14 @@ fn stack_size(pen: &Pen<'_>, body: ReplicaLayout) -> (u64, f64) {
     (count as u64, (height / count).min(1.7 * pen.em))
 }
 
-/// Draws the last entries of a replica's log as a stack of blocks. All stacks show the same
-/// indexes, so that their heights can be compared.
+/// Draws the entries of a replica's log that have these `indexes` as a stack of blocks.
 fn draw_log_stack(
     pen: &mut Pen<'_>,
     detail: &RegionDetail,
     member: &RowMember,
     body: ReplicaLayout,
     logs: &LogSummary,
+    indexes: &[u64],
 ) {
     let Some(log) = member.log else { return };
     if body.logs.height == 0.0 || matches!(member.state, ReplicaState::Stopped | ReplicaState::Dead)
@@ -397,12 +408,15 @@ fn draw_log_stack(
         return;
     }
 
-    let (count, pitch) = stack_size(pen, body);
+    let (_, pitch) = stack_size(pen, body);
+    let shows_indexes = pen.picture.scene.layers.has(Layer::Raft);
     let color = replica_symbols::engine_color(member.engine);
-    // The stack shows the last `count` indexes, but none from before the start of the log.
-    let first_index = logs.top_index.saturating_sub(count).max(INIT_LOG_INDEX) + 1;
     let last_safe_index = logs.safe_up_to(member, &log);
-    for index in first_index..=logs.top_index {
+    for (level, &index) in (0..).zip(indexes) {
+        // A learner may still have a write where the force leader has an internal entry.
+        if member.state == ReplicaState::ForceLeader && !shows_indexes && log.is_internal(index) {
+            continue;
+        }
         let is_missing = index > log.last_index;
         // An entry that this replica lacks is dashed, one that may be discarded is amber, an
         // uncommitted one is hollow, and a committed one is filled.
@@ -417,20 +431,20 @@ fn draw_log_stack(
             (Paint::outline(color, Stroke::Thin), ExitAnimation::Fade)
         } else {
             // The lowest block sinks out of the stack when a new entry arrives on top.
-            let exit = if index == first_index { ExitAnimation::Sink } else { ExitAnimation::Fade };
+            let exit = if level == 0 { ExitAnimation::Sink } else { ExitAnimation::Fade };
             (Paint::fill(color.tint()), exit)
         };
 
         // The ID has the Region in its upper 32 bits. When the view changes to another Region, the
         // blocks are thus replaced, and not animated as if they were the same entries.
         let entry_id = detail.row.regions[0].0.wrapping_mul(1 << 32).wrapping_add(index);
-        let area = block_area(pen, member, body, index - first_index, pitch);
+        let area = block_area(pen, member, body, level, pitch);
         let block =
             pen.draw_rect(("block", member.store.0, entry_id), Depth::Mark, area, 0.25, paint);
         block.exit = exit;
         // A missing block is faint, so that the stack looks shorter.
         block.opacity = if is_missing { 0.55 } else { 1.0 };
-        if pen.picture.scene.layers.has(Layer::Raft) && !is_missing {
+        if shows_indexes && !is_missing {
             let name = ("index", member.store.0, entry_id);
             pen.draw_text(name, &index.to_string(), area.center(), Font::small(Color::Ink)).exit =
                 exit;
@@ -606,14 +620,13 @@ fn draw_link_fault(
 
 /// Draws the legend of the log's blocks ("Each block is one write"), but only while the table is
 /// healthy. It goes beside the leftmost stack or, without a gutter, into the footer.
-fn draw_block_legend(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayout) {
+fn draw_block_legend(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayout, blocks: u64) {
     let Pen { em, layout, lang, .. } = *pen;
 
     // The legend needs a tall enough stack in the first card to point at.
     let Some(first) = detail.row.members.first() else { return };
-    let Some(log) = first.log else { return };
     let has_stack =
-        first.column == 0 && !first.state.is_unresponsive() && log.last_index > INIT_LOG_INDEX;
+        first.column == 0 && !first.state.is_unresponsive() && first.log.is_some() && blocks > 0;
     let shows_losses = true;
     let status = labels::table_status(&detail.table, shows_losses, lang);
     let is_healthy = status.iter().all(|line| line.grade == Grade::Good);
@@ -621,17 +634,15 @@ fn draw_block_legend(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayo
         return;
     }
 
-    // The legend calls the blocks "writes" only if all visible ones are, and otherwise "entries".
-    let (count, pitch) = stack_size(pen, body);
-    let visible = count.min(log.last_index - INIT_LOG_INDEX);
-    let key =
-        if log.trailing_writes > visible { "picture-block-write" } else { "picture-block-entry" };
+    let (_, pitch) = stack_size(pen, body);
+    let shows_internal = pen.picture.scene.layers.has(Layer::Raft);
+    let key = if shows_internal { "picture-block-entry" } else { "picture-block-write" };
     let block_meaning = lang.text(key);
     if layout.gutter.width == 0.0 {
         draw_legend_in_footer(pen, block_meaning);
     } else {
         // Point at the third block from the bottom, or at the top one of a lower stack.
-        let block_y = body.logs.bottom() - 0.1 * em - (visible.min(3) as f64 - 0.5) * pitch;
+        let block_y = body.logs.bottom() - 0.1 * em - (blocks.min(3) as f64 - 0.5) * pitch;
         draw_legend_in_gutter(pen, block_meaning, block_y);
     }
 }

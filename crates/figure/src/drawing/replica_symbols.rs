@@ -1,5 +1,5 @@
-//! Draws the symbol of a replica. A voter is a circle and a learner a diamond, a leader has a ring,
-//! and a dashed outline stands for a replica that is not there.
+//! Draws the symbol of a replica. A voter is a circle, a learner on TiKV a smaller circle, and one
+//! on TiFlash a diamond. A leader has a ring, and a dashed outline is a replica that is not there.
 //! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
 use sim::store::Engine;
@@ -52,8 +52,10 @@ pub(super) fn draw(
     let color = color(pen, member);
     // With a thick stroke, small symbols would be mostly outline.
     let stroke = if outer_radius > 0.9 * pen.em { Stroke::Thick } else { Stroke::Thin };
-    let (glyph, radius) = if member.is_learner {
+    let (glyph, radius) = if member.engine == Engine::TiFlash {
         (Glyph::Diamond, 0.96 * outer_radius)
+    } else if member.is_learner {
+        (Glyph::Circle, 0.48 * outer_radius)
     } else {
         (Glyph::Circle, 0.74 * outer_radius)
     };
@@ -100,13 +102,15 @@ pub(super) fn draw(
 /// The paint of a replica's symbol, and the factor by which its state shrinks the symbol.
 fn symbol_style(pen: &Pen<'_>, member: &RowMember, color: Color, stroke: Stroke) -> (Paint, f64) {
     let is_running = pen.panel.columns[member.column].is_running;
-    let card_color = if is_running { Color::Paper } else { Color::Dark };
+    let card_color = if is_running { Color::Card } else { Color::Dark };
     match member.state {
         ReplicaState::Leader | ReplicaState::StrandedLeader | ReplicaState::ForceLeader => {
             (Paint::fill(color), 0.95)
         }
-        ReplicaState::Learner => (Paint::fill(color), 1.0),
-        ReplicaState::Follower
+        // A filled circle would look like a leader.
+        ReplicaState::Learner if member.engine == Engine::TiFlash => (Paint::fill(color), 1.0),
+        ReplicaState::Learner
+        | ReplicaState::Follower
         | ReplicaState::Leaderless
         | ReplicaState::Joint
         | ReplicaState::Down => (Paint::tinted(color, stroke), 1.0),

@@ -161,11 +161,20 @@ fn draw_table_status(
     let name_grade = if status.is_empty() { worst } else { Grade::Good };
     let (name, font) = table_title(pen, block, name_grade, span.width);
     pen.draw_text(("table", id, 0), &name, (span.left, name_y), font.align_left());
+    let mut widest_line: f64 = 0.0;
     for (index, line) in status.iter().enumerate() {
         let y = name_y + (index + 1) as f64 * PanelLayout::LINE_HEIGHT * em;
         let font = Font::small(line.grade.into()).bold();
         let text = pen.fitting_or_ellipsized(&line.wordings, font, span.width);
         pen.draw_text(("status", id, index as u64), &text, (span.left, y), font.align_left());
+        widest_line = widest_line.max(pen.text_width(&text, font));
+    }
+
+    // A status that comes close to the Regions' IDs would be read with them, as in "TiFlash 0% 60".
+    if id_width > 0.0 && widest_line > span.width - 0.8 * em {
+        let x = span.right() + 0.17 * em;
+        let paint = Paint::outline(Color::Dim, Stroke::Thin);
+        pen.draw_line(("status-rule", id, 0), (x, band.top), (x, band.bottom()), paint);
     }
 }
 
@@ -365,7 +374,7 @@ fn draw_symbol(
         // Mask the row's line, which would show through the translucent symbol.
         let name = ("mask", region, member.store.0);
         let mask_radius = if member.state.leads() { radius } else { 0.72 * radius };
-        pen.draw_glyph(name, Glyph::Circle, center, mask_radius, Paint::fill(Color::Paper));
+        pen.draw_glyph(name, Glyph::Circle, center, mask_radius, Paint::fill(Color::Card));
     }
     replica_symbols::draw(
         pen,
@@ -448,13 +457,7 @@ fn draw_symbol_label(
         let width = pen.text_width(text, font) + 0.3 * em;
         let background =
             Area::centered_at((left + width / 2.0 - 0.2 * em, band.middle()), width, em);
-        pen.draw_rect(
-            name("label-ground"),
-            Depth::Mark,
-            background,
-            0.0,
-            Paint::fill(Color::Paper),
-        );
+        pen.draw_rect(name("label-ground"), Depth::Mark, background, 0.0, Paint::fill(Color::Card));
         pen.draw_text(name("label"), text, (left, band.middle()), font.align_left());
         return true;
     }
@@ -491,7 +494,7 @@ fn draw_small_stack(pen: &mut Pen<'_>, row: &Row, member: &RowMember, band: Band
         let y = band.middle() + (below_top as f64 - 1.5) * 0.5 * radius;
         let is_missing = log.last_index + below_top < top_index;
         let paint = if is_missing {
-            Paint::outline(Color::Warn, Stroke::Thin).with_fill(Color::Paper)
+            Paint::outline(Color::Warn, Stroke::Thin).with_fill(Color::Card)
         } else {
             Paint::fill(replica_symbols::engine_color(member.engine))
         };

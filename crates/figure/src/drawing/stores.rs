@@ -68,10 +68,13 @@ fn draw_zone(pen: &mut Pen<'_>, first: usize, last: usize) -> bool {
     };
     let area = Area::new(span, Band { top, height: layout.zones.bottom() - top });
     let is_stopped = columns.iter().all(|column| !column.is_running);
-    let (background, text_color) =
-        if is_stopped { (Color::Dark, Color::OnDark) } else { (Color::Sunk, Color::Soft) };
+    let (background, text_color) = if is_stopped {
+        (Paint::stopped(), Color::OnDark)
+    } else {
+        (Paint::fill(Color::Sunk), Color::Soft)
+    };
     let zone_id = card_id(&columns[0]);
-    pen.draw_rect(("zone", zone_id, 0), Depth::Zone, area, 0.9, Paint::fill(background));
+    pen.draw_rect(("zone", zone_id, 0), Depth::Zone, area, 0.9, background);
 
     let name = &columns[0].zone;
     let full_name = full_zone_name(pen, name);
@@ -111,13 +114,13 @@ fn draw_card(pen: &mut Pen<'_>, column: &Column, card: Span, is_in_stopped_zone:
     let paint = if is_in_stopped_zone {
         Paint::outline(Color::Dim, Stroke::Dashed).with_fill(Color::Dark)
     } else if !column.is_running {
-        Paint::fill(Color::Dark)
+        Paint::stopped()
     } else if column.badges.contains(&FaultBadge::CutOff) {
-        Paint::outline(Color::Broken, Stroke::Thick).with_fill(Color::Paper)
+        Paint::outline(Color::Broken, Stroke::Thick).with_fill(Color::Card)
     } else if is_in_focus && has_dimmed {
-        Paint::outline(Color::Ink, Stroke::Thick).with_fill(Color::Paper)
+        Paint::outline(Color::Ink, Stroke::Thick).with_fill(Color::Card)
     } else {
-        Paint::outline(Color::Line, Stroke::Thin).with_fill(Color::Paper)
+        Paint::outline(Color::Line, Stroke::Thin).with_fill(Color::Card)
     };
     let area = Area::new(card, pen.layout.card_band());
     pen.draw_rect(("card", card_id(column), 0), Depth::Card, area, BOX_ROUNDING, paint);
@@ -268,7 +271,7 @@ fn draw_switch(pen: &mut Pen<'_>, column: &Column, (x, y): Point, click_span: Sp
     // The knob is on the right of its track while the store runs, and on the left otherwise.
     let travel = (width - height) / 2.0;
     let (track_paint, knob_color, knob_x) = if column.is_running {
-        (Paint::fill(Color::Soft), Color::Paper, x + travel)
+        (Paint::fill(Color::Soft), Color::Card, x + travel)
     } else {
         (
             Paint::outline(Color::OnDark, Stroke::Thin).with_fill(Color::Dark),

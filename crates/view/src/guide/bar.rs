@@ -126,7 +126,9 @@ fn failure_menu(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
 /// The action that resets the TiFlash replicas, and one for each replica count that fits.
 fn tiflash_menu(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
     let max_count = usable_store_count(view, Engine::TiFlash).min(MAX_LISTED as u64);
-    let set_counts = (0..=max_count).map(|count| quick_action::set_tiflash(view, count, lang));
+    let tables = quick_action::tiflash_tables(view);
+    let set_counts =
+        (0..=max_count).map(|count| quick_action::set_tiflash(view, &tables, count, lang));
     quick_action::reset_tiflash(view, lang).into_iter().chain(set_counts).collect()
 }
 

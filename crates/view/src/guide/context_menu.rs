@@ -176,9 +176,7 @@ fn table_actions(view: &ClusterView, id: TableId, lang: Lang) -> Vec<QuickAction
     // Offer each TiFlash replica count that the stores can hold, except the current one.
     for count in 0..=usable_store_count(view, Engine::TiFlash).min(MAX_OFFERED_TIFLASH_REPLICAS) {
         if count != table.replica_count {
-            let command = Command::SetTiflashReplica { table: table.name.to_string(), count };
-            let label = text!(lang, "choice-tiflash", count);
-            actions.push(QuickAction::from_command(label, ActionKind::Tiflash, command));
+            actions.push(quick_action::set_tiflash(view, &[table], count, lang));
         }
     }
     if let Some(row) = first_row {

@@ -15,9 +15,12 @@ use text::text;
 use super::allowed::ActionKind;
 use super::names::stores_name;
 use super::verdict::dead_learners;
-use crate::state::cluster_view::{MemberRole, StatusInPd, StoreView};
+use crate::state::cluster_view::{MemberRole, StatusInPd, StoreView, TableView};
 use crate::state::links::LinkFault;
 use crate::{ClusterView, Lang};
+
+/// The most tables that a label lists by name.
+const MAX_NAMED_TABLES: usize = 3;
 
 /// An action that takes one click.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -284,29 +287,62 @@ pub(super) fn unsafe_recovery(view: &ClusterView, lang: Lang) -> Option<QuickAct
     Some(QuickAction::new(text!(lang, "choice-recover"), ActionKind::Recovery, requests))
 }
 
-/// The action that sets the TiFlash replica count of the tables that have TiFlash replicas, or of
-/// all tables if none has.
-pub(super) fn set_tiflash(view: &ClusterView, count: u64, lang: Lang) -> QuickAction {
-    let no_table_has_tiflash = view.totals.tiflash_tables == 0;
-    let tables = view.tables.iter().filter(|table| no_table_has_tiflash || table.wants_tiflash());
-    let requests = tables
-        .map(|table| {
-            command_request(Command::SetTiflashReplica { table: table.name.to_string(), count })
-        })
-        .collect();
-    QuickAction::new(text!(lang, "choice-tiflash", count), ActionKind::Tiflash, requests)
+/// The tables that the action bar's TiFlash actions change: those that have TiFlash replicas, or
+/// else those that had some earlier, or else all.
+pub(super) fn tiflash_tables(view: &ClusterView) -> Vec<&TableView> {
+    let present: Vec<_> = view.tables.iter().filter(|table| table.wants_tiflash()).collect();
+    if !present.is_empty() {
+        return present;
+    }
+    let former: Vec<_> = view.tables.iter().filter(|table| table.has_had_tiflash).collect();
+    if former.is_empty() { view.tables.iter().collect() } else { former }
 }
 
-/// The action that sets 0 TiFlash replicas and immediately sets as many as the remaining stores
-/// allow, as the operator in tikv#18440 did. `None` if no replica could be set again.
+/// A name for a set of tables: a few by their names, and more by their number. The database is left
+/// out unless another table has the same name.
+fn tables_name(view: &ClusterView, tables: &[&TableView], lang: Lang) -> String {
+    if tables.len() > MAX_NAMED_TABLES {
+        return text!(lang, "picture-tables", count = tables.len());
+    }
+    let name = |table: &&TableView| {
+        let namesakes = view.tables.iter().filter(|other| other.short_name() == table.short_name());
+        if namesakes.count() > 1 { table.name.to_string() } else { table.short_name().to_owned() }
+    };
+    lang.list(&tables.iter().map(name).collect::<Vec<_>>())
+}
+
+fn set_tiflash_request(table: &TableView, count: u64) -> Request {
+    command_request(Command::SetTiflashReplica { table: table.name.to_string(), count })
+}
+
+/// The action that sets the TiFlash replica count of some tables.
+pub(super) fn set_tiflash(
+    view: &ClusterView,
+    tables: &[&TableView],
+    count: u64,
+    lang: Lang,
+) -> QuickAction {
+    let requests = tables.iter().map(|table| set_tiflash_request(table, count)).collect();
+    let label = text!(lang, "choice-tiflash-for", count, tables = tables_name(view, tables, lang));
+    QuickAction::new(label, ActionKind::Tiflash, requests)
+}
+
+/// The action that sets 0 TiFlash replicas and immediately sets each table's count again, as far as
+/// the remaining stores allow. The operator in tikv#18440 did that. `None` if no replica could be
+/// set again.
 pub(super) fn reset_tiflash(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
-    let highest_count = view.tables.iter().map(|table| table.replica_count).max()?;
-    let new_count = highest_count.min(usable_store_count(view, Engine::TiFlash));
-    if new_count == 0 {
+    let tables: Vec<_> = view.tables.iter().filter(|table| table.replica_count > 0).collect();
+    let store_count = usable_store_count(view, Engine::TiFlash);
+    if tables.is_empty() || store_count == 0 {
         return None;
     }
-    let requests = [0, new_count].map(|count| set_tiflash(view, count, lang).requests).concat();
-    Some(QuickAction::new(text!(lang, "choice-tiflash-again"), ActionKind::Tiflash, requests))
+
+    let mut requests: Vec<_> = tables.iter().map(|table| set_tiflash_request(table, 0)).collect();
+    for table in &tables {
+        requests.push(set_tiflash_request(table, table.replica_count.min(store_count)));
+    }
+    let label = text!(lang, "choice-tiflash-again", tables = tables_name(view, &tables, lang));
+    Some(QuickAction::new(label, ActionKind::Tiflash, requests))
 }
 
 /// The action that adds `count` stores to the last zone that has a running store.

@@ -184,7 +184,7 @@ fn machine_badges(store: &StoreView, view: &ClusterView, scene: &Scene) -> Vec<F
     }
     // With the layer of disks, the gauge shows this instead.
     if !scene.layers.has(Layer::Disks) {
-        match store.disk_space {
+        match store.live_disk_space() {
             SpaceState::Enough => {}
             SpaceState::Low => badges.push(FaultBadge::LowSpace),
             SpaceState::Full => badges.push(FaultBadge::DiskFull),
@@ -202,13 +202,23 @@ fn machine_badges(store: &StoreView, view: &ClusterView, scene: &Scene) -> Vec<F
 }
 
 /// Whether a badge has to show a store's status in PD. Usually PD's bar shows the status, but in a
-/// close-up the bar lists the Region's members instead, unless the scene asks for both lists.
+/// close-up the bar lists the Region's members instead, unless the scene asks for both lists. A
+/// member's entry there says only that PD has not heard from its running store.
 fn needs_status_badge(store: &StoreView, view: &ClusterView, scene: &Scene) -> bool {
     let bar_omits_status = scene.region().is_some() && !scene.shows_both_pd_lists();
     let is_up = store.pd_status == StatusInPd::Known(StoreStatus::Up);
     // The status of a stopped store is obvious, unless the scene is about that store.
     let is_obvious = store.is_stopped() && !scene.stores.contains(&store.id);
-    bar_omits_status && view.pd.is_serving && !is_up && !is_obvious
+    let is_in_entry =
+        !store.is_stopped() && store.pd_status.is_silent() && is_listed(store, view, scene);
+    bar_omits_status && view.pd.is_serving && !is_up && !is_obvious && !is_in_entry
+}
+
+/// Whether PD lists a member of the close-up's Region on a store.
+fn is_listed(store: &StoreView, view: &ClusterView, scene: &Scene) -> bool {
+    let Some(row) = scene.region().and_then(|region| view.matrix.row(region)) else { return false };
+    let mut cells = row.cells.iter().zip(view.matrix.stores.iter());
+    cells.any(|(cell, other)| other.id == store.id && cell.in_pd.is_some())
 }
 
 /// The partition number of each store. A partition is the running stores that reach each other,

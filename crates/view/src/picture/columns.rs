@@ -8,15 +8,14 @@
 
 use commands::words::List;
 use sim::StoreId;
-use sim::fault::Node;
 use sim::sorted::StableSort;
 use sim::store::Engine;
 
 use super::badges::{self, FaultBadge, StoreFaults};
-use super::{CacheEntry, Grid, PictureFocus, ReplicaState, Size};
+use super::beliefs::outdated_beliefs;
+use super::{CacheEntry, Grid, PdBelief, PictureFocus, ReplicaState, Size};
 use crate::scene::{Scene, SceneSubject};
 use crate::state::cluster_view::{PlanProgress, SpaceState, StatusInPd, StoreView};
-use crate::state::links::LinkFault;
 use crate::{ClusterView, EntityRef};
 
 /// More cards than this are hard to tell apart, however wide the picture is.
@@ -62,8 +61,8 @@ pub struct Column {
     /// The group of stores that can talk to each other. The largest group is 0, and so are stopped
     /// stores.
     pub partition: usize,
-    /// Whether the link of one of them to PD is cut.
-    pub is_cut_from_pd: bool,
+    /// The belief of PD about one of them that is no longer true, if there is one.
+    pub pd_belief: Option<PdBelief>,
     /// Whether unsafe recovery has waited unusually long for a report from here.
     pub is_report_overdue: bool,
     /// The address cache, failing entries first. A merged card has only those.
@@ -195,6 +194,7 @@ struct ColumnMerger<'a> {
     view: &'a ClusterView,
     scene: &'a Scene,
     faults: Vec<StoreFaults>,
+    pd_beliefs: Vec<Option<PdBelief>>,
     /// Whether each store is a subject, and not a bystander.
     is_subject: Vec<bool>,
     counts: Vec<PeerCounts>,
@@ -279,6 +279,7 @@ impl<'a> ColumnMerger<'a> {
             counts,
             scene,
             faults: badges::store_faults(view, scene),
+            pd_beliefs: outdated_beliefs(matrix, scene),
             is_subject: matrix.stores.iter().enumerate().map(is_subject).collect(),
             lost_zones: lost_zones(&matrix.stores, scene, focus, is_side_by_side),
         }
@@ -391,7 +392,7 @@ impl<'a> ColumnMerger<'a> {
         let ids: Vec<StoreId> = stores.iter().map(|store| store.id).collect();
         let pd_status = common_value(stores.iter().map(|store| store.pd_status));
 
-        let disk_space = stores.iter().map(|store| store.disk_space).max();
+        let disk_space = stores.iter().map(|store| store.live_disk_space()).max();
         let disk_percent = card.iter().map(|&index| view.matrix.disk_percent[index]).max();
         let named_stores = &self.scene.stores;
         Column {
@@ -407,9 +408,7 @@ impl<'a> ColumnMerger<'a> {
             badges: self.card_badges(card, &stores, pd_status),
             partition: common_value(card.iter().map(|&index| self.faults[index].partition))
                 .unwrap_or(0),
-            is_cut_from_pd: ids
-                .iter()
-                .any(|id| view.matrix.link_fault(*id, Node::Pd) == Some(LinkFault::Cut)),
+            pd_belief: card.iter().find_map(|&index| self.pd_beliefs[index]),
             is_report_overdue: is_report_overdue(view, &ids),
             cache: CacheEntry::for_stores(view, &ids),
             is_dimmed: !named_stores.is_empty() && !ids.iter().any(|id| named_stores.contains(id)),
@@ -431,8 +430,11 @@ impl<'a> ColumnMerger<'a> {
     ) -> Vec<FaultBadge> {
         let mut badges: Vec<FaultBadge> =
             card.iter().flat_map(|&index| self.faults[index].badges.clone()).collect();
-        if common_status.is_none() && !stores[0].is_stopped() {
-            // PD's bar can show only one status for a card, so badges show those that are not Up.
+        // PD's bar can show only one status for a card, and in a close-up none for a merged card.
+        // Badges then show those that are not Up.
+        let is_merged_in_close_up =
+            card.len() > 1 && self.scene.region().is_some() && self.view.pd.is_serving;
+        if (common_status.is_none() || is_merged_in_close_up) && !stores[0].is_stopped() {
             let not_up = stores.iter().filter(|store| !store.is_up());
             badges.extend(not_up.map(|store| FaultBadge::PdStatus(store.pd_status)));
         }

@@ -2,12 +2,12 @@
 //! in PD, but no logs, messages or address caches. Those are omitted, because drawing them idle
 //! would suggest that they are healthy. A *card* is the column of one store or several.
 
-use sim::store::Engine;
+use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId};
 
 use super::{
-    Column, FaultBadge, Grid, Panel, PanelLayout, Picture, RegionHealth, ReplicaState, Row,
-    RowMember, Size, TableBlock,
+    Column, FaultBadge, Grid, Panel, PanelLayout, PdBelief, Picture, RegionHealth, ReplicaState,
+    Row, RowMember, Size, TableBlock,
 };
 use crate::scene::{Grade, Scene};
 use crate::state::cluster_view::{SpaceState, StatusInPd};
@@ -102,6 +102,7 @@ pub fn compose_from_files(
 
 /// The column of a card. Whatever the files do not contain gets a neutral value.
 fn card_column(card: &FileStores) -> Column {
+    let is_up_in_pd = card.pd_status == Some(StatusInPd::Known(StoreStatus::Up));
     Column {
         stores: card.stores.clone(),
         engine: card.engine,
@@ -113,7 +114,7 @@ fn card_column(card: &FileStores) -> Column {
         disk_percent: 0,
         badges: if card.would_help { vec![FaultBadge::WouldHelp] } else { Vec::new() },
         partition: 0,
-        is_cut_from_pd: false,
+        pd_belief: (card.is_failed && is_up_in_pd).then_some(PdBelief::Status(StoreStatus::Up)),
         is_report_overdue: false,
         cache: Vec::new(),
         is_dimmed: false,
@@ -144,6 +145,7 @@ fn table_block(index: usize, tables: &FileTables, cards: &[FileStores]) -> Table
             leader_count: 0,
             is_candidate: false,
             link_fault: None,
+            is_out_of_reach: false,
             is_harmful: costs_majority || is_dead_on_live_store,
             log: None,
         });

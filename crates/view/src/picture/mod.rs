@@ -8,6 +8,7 @@
 //! level and layers. It is *authored* if a scenario prescribes it, and not chosen in free play. A
 //! *lookup* is a store's request to PD for another store's address.
 
+mod beliefs;
 mod caches;
 mod columns;
 mod components;
@@ -38,6 +39,7 @@ use crate::scene::{
 };
 use crate::{ClusterView, EntityRef};
 pub use badges::FaultBadge;
+pub use beliefs::PdBelief;
 pub use caches::{CacheEntry, CacheState, LookupLogLine, ShownLookup};
 pub use columns::Column;
 pub use components::Components;

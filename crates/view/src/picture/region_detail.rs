@@ -3,6 +3,8 @@
 //! An entry of PD's list is *stale* if its replica no longer exists. When clusters are compared,
 //! an entry that is stale in one panel is shown *struck out* in a panel where PD has removed it.
 
+use std::ops::RangeInclusive;
+
 use sim::raftstore::{PeerFsm, RaftRole, Store};
 use sim::region::PeerRole;
 use sim::sorted::{SortedSet, StableSort};
@@ -14,8 +16,8 @@ use super::{ReplicaState, Row, TableBlock};
 use crate::ClusterView;
 use crate::state::cluster_view::{Cell, PeerCondition, RegionRow, StatusInPd, StoreView};
 
-/// The clients' writes at the end of a log are counted up to this number.
-const MAX_TRAILING_WRITES: usize = 12;
+/// The number of entries at the end of a log whose kind is read.
+const ENTRIES_READ: u64 = u32::BITS as u64;
 
 /// The Region of a close-up.
 #[derive(Clone, Debug, PartialEq)]
@@ -33,6 +35,8 @@ pub struct RegionDetail {
     pub serves_analytics: Option<bool>,
     /// The acknowledged writes that it has lost.
     pub lost_writes: u64,
+    /// The indexes of the log entries that its latest recovery has lost.
+    pub lost_entries: Option<RangeInclusive<u64>>,
 }
 
 /// An entry of PD's list.
@@ -71,8 +75,8 @@ pub struct ReplicaLog {
     pub drawn_index: u64,
     /// The index up to which it knows entries to be committed.
     pub commit_index: u64,
-    /// How many entries at the end of the log are clients' writes, counted up to a dozen.
-    pub trailing_writes: u64,
+    /// Bit `n` is set if the entry at `last_index - n` is known not to be a client's write.
+    internal_entries: u32,
     pub is_candidate: bool,
     /// Whether it hibernates, which stops its timers.
     pub is_hibernated: bool,
@@ -130,6 +134,7 @@ impl RegionDetail {
             replaced_on,
             serves_analytics: serves_analytics(row, source.view),
             lost_writes: source.detail.lost_writes,
+            lost_entries: source.view.lost_entries.get(&region).cloned(),
         })
     }
 }
@@ -153,7 +158,10 @@ fn serves_analytics(row: &RegionRow, view: &ClusterView) -> Option<bool> {
     }
     let replicas = || ReplicaState::all_in_row(row, &view.matrix);
     let has_learner = replicas().any(|(index, state)| {
-        state == ReplicaState::Learner && view.matrix.stores[index].engine == Engine::TiFlash
+        let store = &view.matrix.stores[index];
+        state == ReplicaState::Learner
+            && store.engine == Engine::TiFlash
+            && !view.matrix.is_out_of_reach(row, store)
     });
     let has_leader = replicas().any(|(_, state)| state == ReplicaState::Leader);
     Some(table.available && has_learner && has_leader && view.pd.gives_timestamps)
@@ -173,6 +181,13 @@ fn pd_entry_status(cell: &Cell, store: &StoreView) -> Option<PdEntryStatus> {
 }
 
 impl ReplicaLog {
+    /// Whether the entry at `index` is known to be Raft's or TiKV's own, such as the empty entry of
+    /// a new leader, and not a client's write.
+    pub fn is_internal(&self, index: u64) -> bool {
+        let Some(depth) = self.last_index.checked_sub(index) else { return false };
+        depth < ENTRIES_READ && self.internal_entries >> depth & 1 == 1
+    }
+
     pub(super) fn for_region(cluster: &Cluster, region: RegionId) -> Vec<ReplicaLog> {
         cluster.stores().filter_map(|store| ReplicaLog::from_store(store, region)).collect()
     }
@@ -190,20 +205,29 @@ impl ReplicaLog {
         let has_timer = is_voter && !is_hibernated && role != Some(RaftRole::Leader);
 
         let last_index = peer.map_or(disk.last_index, PeerFsm::last_index);
-        let is_write = |index: &u64| peer.is_some_and(|peer| peer.is_write(*index));
-        let trailing_writes =
-            (0..=last_index).rev().take(MAX_TRAILING_WRITES).take_while(is_write).count();
-
         Some(ReplicaLog {
             store: store.id(),
             term: peer.map_or(disk.term, PeerFsm::term),
             last_index,
             drawn_index: last_index,
             commit_index: peer.map_or(disk.commit, PeerFsm::commit_index),
-            trailing_writes: trailing_writes as u64,
+            internal_entries: peer.map_or(0, internal_entries),
             is_candidate: matches!(role, Some(RaftRole::Candidate | RaftRole::PreCandidate)),
             is_hibernated,
             election_timer: if has_timer { peer.map(PeerFsm::election_timer) } else { None },
         })
     }
+}
+
+/// The bits of `ReplicaLog::internal_entries` for a running peer.
+fn internal_entries(peer: &PeerFsm) -> u32 {
+    let mut bits = 0;
+    for depth in 0..ENTRIES_READ.min(peer.last_index()) {
+        let index = peer.last_index() - depth;
+        // A compacted entry cannot be read. It counts as a write, unless the Region has no rows.
+        let is_compacted = index < peer.first_index();
+        let is_write = if is_compacted { peer.rows() > 0 } else { peer.is_write(index) };
+        bits |= u32::from(!is_write) << depth;
+    }
+    bits
 }

@@ -19,13 +19,13 @@ pub enum ReplicaState {
     Learner,
     /// A voter in only one half of a joint configuration.
     Joint,
-    /// A member that waits for a snapshot, or that its leader reports as behind.
+    /// A member that has no data yet, or is so far behind that it needs a snapshot.
     Pending,
     /// A voter of a Region without a leader.
     Leaderless,
     /// A peer that is no longer a member.
     Stray,
-    /// A member that runs, but that its leader reports as down.
+    /// A member that runs, but has not answered its leader for ten minutes.
     Down,
     /// A member on a stopped store, which may start again.
     Stopped,
@@ -41,7 +41,7 @@ impl ReplicaState {
         // A leader is stranded if the diagnosis finds that its Region cannot commit.
         let is_stranded =
             || matches!(matrix.outages.get(&row.region), Some(Code::NoMajority | Code::NoLeader));
-        Some(match (cell.role, cell.condition) {
+        Some(match (cell.role, cell.live_condition) {
             (CellRole::Empty | CellRole::Tombstone, _) => return None,
             (CellRole::Stray, _) => ReplicaState::Stray,
             (CellRole::Leader, _) if is_stranded() => ReplicaState::StrandedLeader,
@@ -51,7 +51,7 @@ impl ReplicaState {
             (_, condition) if condition.is_dead() || cell.is_destroyed() => ReplicaState::Dead,
             (_, Down) => ReplicaState::Down,
             // A member without a peer on the disk has yet to receive its snapshot.
-            _ if cell.condition == Pending || !matches!(cell.disk, PeerOnDisk::Peer(_)) => {
+            _ if cell.live_condition == Pending || !matches!(cell.disk, PeerOnDisk::Peer(_)) => {
                 ReplicaState::Pending
             }
             (CellRole::Learner, _) => ReplicaState::Learner,
@@ -145,11 +145,14 @@ pub fn region_health(row: &RegionRow, matrix: &ReplicaMatrix) -> RegionHealth {
     }
 }
 
-/// Whether a Region has members on TiFlash, and none of them answers.
+/// Whether a Region has members on TiFlash, and none of them answers its leader.
 pub(super) fn is_tiflash_unresponsive(row: &RegionRow, matrix: &ReplicaMatrix) -> bool {
     let is_tiflash_member = |&(index, state): &(usize, ReplicaState)| {
         matrix.stores[index].engine == Engine::TiFlash && state != ReplicaState::Stray
     };
     let mut members = ReplicaState::all_in_row(row, matrix).filter(is_tiflash_member).peekable();
-    members.peek().is_some() && members.all(|(_, state)| state.is_unresponsive())
+    members.peek().is_some()
+        && members.all(|(index, state)| {
+            state.is_unresponsive() || matrix.is_out_of_reach(row, &matrix.stores[index])
+        })
 }

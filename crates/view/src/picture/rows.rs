@@ -73,6 +73,8 @@ pub struct RowMember {
     pub is_candidate: bool,
     /// The fault of the link from the leader.
     pub link_fault: Option<LinkFault>,
+    /// Whether a cut link or a paused process keeps the leader's entries from it.
+    pub is_out_of_reach: bool,
     /// Whether it does not answer, and that costs the Region its majority or a replica.
     pub is_harmful: bool,
     /// Its Raft log, if the row is one Region and the log is known.
@@ -228,6 +230,7 @@ impl RowSource<'_> {
                     && matrix.can_elect(first),
                 // `None` sorts first, so a fault is shown only if all of the Regions have one.
                 link_fault: regions.iter().map(|row| fault_from_leader(row)).min().flatten(),
+                is_out_of_reach: regions.iter().all(|row| matrix.is_out_of_reach(row, store)),
                 is_harmful: state.is_unresponsive() && is_broken && !is_tolerated,
                 log,
             });

@@ -10,6 +10,7 @@
 
 use sim::sorted::{SortedMap, SortedSet};
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use sim::event::{BlockedReason, OperatorName, RecoveryStage};
@@ -39,6 +40,8 @@ pub struct ClusterView {
     pub log_lines: u64,
     /// The tables that have lost something, or wait for TiFlash.
     pub affected_tables: Rc<[AffectedTable]>,
+    /// The indexes of the committed log entries that each Region lost in its latest recovery.
+    pub lost_entries: Rc<SortedMap<RegionId, RangeInclusive<u64>>>,
     /// The result of the health rules.
     pub findings: Rc<Findings>,
     pub totals: ClusterTotals,
@@ -107,7 +110,10 @@ pub struct StoreView {
     pub address: String,
     pub process: ProcessState,
     pub has_lost_disk: bool,
+    /// The room on its disk. `Low` is PD's verdict, from the store's last heartbeat.
     pub disk_space: SpaceState,
+    /// Whether `disk_space` is `Low` although the disk has enough room again.
+    pub is_low_space_outdated: bool,
     /// Whether the command `fill disk` has put other files on its disk.
     pub has_other_files: bool,
     pub pd_status: StatusInPd,
@@ -131,6 +137,15 @@ impl StoreView {
 
     pub fn is_stopped(&self) -> bool {
         self.process == ProcessState::Stopped
+    }
+
+    /// The room on its disk now, even if PD has not heard that the disk was freed.
+    pub fn live_disk_space(&self) -> SpaceState {
+        if self.is_low_space_outdated { SpaceState::Enough } else { self.disk_space }
+    }
+
+    pub fn is_paused(&self) -> bool {
+        self.faults.contains(&StoreFault::Paused)
     }
 
     /// Whether it runs, and PD sees it as Up.
@@ -160,6 +175,11 @@ pub enum StatusInPd {
 }
 
 impl StatusInPd {
+    /// Whether PD misses the store's heartbeats: it is Disconnected or Down.
+    pub fn is_silent(self) -> bool {
+        matches!(self, StatusInPd::Known(StoreStatus::Disconnected | StoreStatus::Down))
+    }
+
     /// PD's `state_name`; a dash where there is no record.
     pub fn name(self) -> &'static str {
         match self {
@@ -213,7 +233,10 @@ pub struct Cell {
     pub in_pd: Option<PeerInPd>,
     pub disk: PeerOnDisk,
     pub role: CellRole,
+    /// The member's health, including PD's records and its last report of the Region.
     pub condition: PeerCondition,
+    /// The member's health now. It is better than `condition` while PD is out of date.
+    pub live_condition: PeerCondition,
 }
 
 impl Cell {
@@ -475,6 +498,8 @@ pub struct TableView {
     pub replica_count: u64,
     /// The replica count of a change that is held back.
     pub held_replica_count: Option<u64>,
+    /// Whether it has had a TiFlash replica at any time of the run.
+    pub has_had_tiflash: bool,
     pub available: bool,
     /// PROGRESS in 1/10000.
     pub progress_bp: u64,
@@ -483,6 +508,11 @@ pub struct TableView {
 }
 
 impl TableView {
+    /// Its name without the database.
+    pub fn short_name(&self) -> &str {
+        self.name.split_once('.').map_or(&self.name, |(_, name)| name)
+    }
+
     /// Whether the table should have a TiFlash replica, now or after a held change.
     pub fn wants_tiflash(&self) -> bool {
         self.replica_count > 0 || self.held_replica_count.is_some()

@@ -4,7 +4,7 @@ use sim::fault::{Fault, Node};
 use sim::health::Code;
 use sim::sorted::StableSort;
 
-use crate::state::cluster_view::{RegionRow, ReplicaMatrix};
+use crate::state::cluster_view::{RegionRow, ReplicaMatrix, StoreView};
 
 /// A link with a fault in at least one direction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -56,6 +56,12 @@ impl FaultyLink {
         faulty.dedup_by_key(|link| link.ends);
         faulty
     }
+
+    /// The fault between two nodes, among `links` that are sorted by their ends.
+    pub(crate) fn find(links: &[FaultyLink], a: Node, b: Node) -> Option<LinkFault> {
+        let index = links.binary_search_by_key(&sorted_ends(a, b), |link| link.ends).ok()?;
+        Some(links[index].fault)
+    }
 }
 
 fn sorted_ends(a: Node, b: Node) -> (Node, Node) {
@@ -65,10 +71,14 @@ fn sorted_ends(a: Node, b: Node) -> (Node, Node) {
 impl ReplicaMatrix {
     /// The worst fault between two nodes.
     pub fn link_fault(&self, a: impl Into<Node>, b: impl Into<Node>) -> Option<LinkFault> {
-        let index = self
-            .faulty_links
-            .binary_search_by_key(&sorted_ends(a.into(), b.into()), |link| link.ends);
-        index.ok().map(|index| self.faulty_links[index].fault)
+        FaultyLink::find(&self.faulty_links, a.into(), b.into())
+    }
+
+    /// Whether a fault keeps the Region's leader from reaching a store: their link is cut, or the
+    /// store's process is paused.
+    pub fn is_out_of_reach(&self, row: &RegionRow, store: &StoreView) -> bool {
+        let Some(leader) = row.leader.filter(|leader| *leader != store.id) else { return false };
+        store.is_paused() || self.link_fault(leader, store.id) == Some(LinkFault::Cut)
     }
 
     /// Whether the Region has a leader, and the diagnosis finds nothing that keeps it from

@@ -1,8 +1,10 @@
 //! Builds a [`ClusterView`] from a cluster. A [`Projector`] remembers the previous view and reuses
 //! each `Rc` whose content is unchanged, which saves memory and makes comparisons cheap.
 
+mod conditions;
 mod startup;
 mod pd;
+mod range_changes;
 mod resolvers;
 mod rows;
 #[cfg(test)]
@@ -10,12 +12,13 @@ pub(crate) mod testing;
 #[cfg(test)]
 mod tests;
 
-use sim::sorted::SortedMap;
+use sim::sorted::{SortedMap, SortedSet};
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use sim::event::{RecoveryStage, ResolveVerdict};
 use sim::health::Diagnosis;
-use sim::{Cluster, Event, EventKind, Millis, RegionId, StoreId, TableId};
+use sim::{Cluster, Command, Event, EventKind, Millis, RegionId, StoreId, TableId};
 use tool_output::log;
 
 use crate::state::affected::AffectedTable;
@@ -38,7 +41,7 @@ impl Projector {
     pub fn project(&mut self, cluster: &Cluster) -> ClusterView {
         self.counts.update(cluster);
         let previous = self.previous.take();
-        let tables = table_views(cluster, previous.as_ref().map(|view| &view.tables));
+        let tables = table_views(cluster, &self.counts, previous.as_ref().map(|view| &view.tables));
         let previous_matrix = previous.as_ref().map(|view| &view.matrix);
         let matrix = rows::build_matrix(
             cluster,
@@ -61,6 +64,7 @@ impl Projector {
                 previous.as_ref().map(|view| &view.affected_tables),
                 &AffectedTable::all(cluster),
             ),
+            lost_entries: self.counts.lost_entries.clone(),
             findings,
             totals,
             requests: RequestCounts::from_stats(cluster.client_stats()),
@@ -98,7 +102,9 @@ fn diagnose(
         return (matrix, previous.findings.clone());
     }
 
-    let diagnosis = Diagnosis::from_facts(&startup::facts(cluster));
+    let mut facts = startup::facts(cluster);
+    range_changes::correct_facts(cluster, &mut facts);
+    let diagnosis = Diagnosis::from_facts(&facts);
     let outages = findings::outages(&diagnosis);
     // Replace the outages only if they differ, because `make_mut` copies a matrix that is shared.
     if *matrix.outages != outages {
@@ -119,8 +125,14 @@ struct EventCounts {
     failed_lookups: SortedMap<(StoreId, StoreId), LookupCounts>,
     /// When each store last started.
     started_at: SortedMap<StoreId, Millis>,
+    /// When faults of the network were last ended.
+    healed_at: Option<Millis>,
     /// When PD last reported that it cannot repair each Region.
     blocked_at: SortedMap<RegionId, Millis>,
+    /// The entries that each Region lost in its latest recovery. The views share this map.
+    lost_entries: Rc<SortedMap<RegionId, RangeInclusive<u64>>>,
+    /// The tables that have had a TiFlash replica.
+    tiflash_tables: SortedSet<TableId>,
     /// The stages of the latest unsafe recovery, and when the last of them began.
     stages: Vec<RecoveryStage>,
     stage_since: Millis,
@@ -138,11 +150,20 @@ struct LookupCounts {
 impl EventCounts {
     /// Counts the events since the previous call.
     fn update(&mut self, cluster: &Cluster) {
+        if self.events_read == 0 {
+            let tables = cluster.setup().tables.iter().filter(|table| table.tiflash_replicas > 0);
+            self.tiflash_tables.extend(tables.map(|table| table.id));
+        }
         let behaviors = cluster.behaviors();
         for event in &cluster.events()[self.events_read..] {
             self.count_event(event, log::line_count(event, &behaviors));
         }
         self.events_read = cluster.events().len();
+    }
+
+    /// When a store last started, or links were last restored.
+    fn repaired_at(&self, store: StoreId) -> Option<Millis> {
+        self.started_at.get(&store).copied().max(self.healed_at)
     }
 
     /// Adds one event, which wrote `lines` log lines, to the totals.
@@ -160,8 +181,14 @@ impl EventCounts {
             }
         } else if let EventKind::StoreStarted(store) = event.kind {
             self.started_at.insert(store, event.at);
+        } else if let EventKind::Commanded(Command::Heal(_)) = event.kind {
+            self.healed_at = Some(event.at);
         } else if let EventKind::RepairBlocked { region, .. } = event.kind {
             self.blocked_at.insert(region, event.at);
+        } else if let EventKind::EntriesLost { region, from, to } = event.kind {
+            Rc::make_mut(&mut self.lost_entries).insert(region, from..=to);
+        } else if let EventKind::ReplicaRuleSet { table, count: 1.. } = event.kind {
+            self.tiflash_tables.insert(table);
         } else if let EventKind::RecoveryStage { stage, .. } = &event.kind {
             // Every recovery begins with `CollectReport`, so forget the stages of an earlier one.
             if *stage == RecoveryStage::CollectReport {
@@ -192,7 +219,11 @@ fn totals(cluster: &Cluster, tables: &[TableView], rows: &[Rc<RegionRow>]) -> Cl
 }
 
 /// The views of all tables. They share their names with the previous view.
-fn table_views(cluster: &Cluster, previous: Option<&Rc<[TableView]>>) -> Rc<[TableView]> {
+fn table_views(
+    cluster: &Cluster,
+    counts: &EventCounts,
+    previous: Option<&Rc<[TableView]>>,
+) -> Rc<[TableView]> {
     let mut names: SortedMap<TableId, Rc<str>> = SortedMap::new();
     // Fill the map with `extend`. `collect` would add a sorting routine to the wasm download.
     let previous_tables = previous.into_iter().flat_map(|tables| tables.iter());
@@ -206,6 +237,7 @@ fn table_views(cluster: &Cluster, previous: Option<&Rc<[TableView]>>) -> Rc<[Tab
             name: names.get(&table.id).cloned().unwrap_or_else(|| table.name.as_str().into()),
             replica_count: table.replica_count,
             held_replica_count: table.held_replica_count,
+            has_had_tiflash: table.replica_count > 0 || counts.tiflash_tables.contains(&table.id),
             available: table.available,
             progress_bp: table.progress_bp,
             regions_without_replica: table.missing_regions.len(),

@@ -6,18 +6,21 @@
 use sim::sorted::{SortedMap, SortedSet, StableSort};
 use std::rc::Rc;
 
-use sim::disk::DiskSpace;
+use sim::disk::{DiskSpace, DiskUsage};
 use sim::fault::Fault;
 use sim::pd::region_tree::RegionInfo;
+use sim::pd::store_load::is_low_space;
 use sim::raft_client::Connection;
 use sim::raftstore::{PeerFsm, Store};
 use sim::region::{Key, Peer, PeerRole, Region};
-use sim::{Cluster, DeadReason, RegionId, StoreId, TableId};
+use sim::{Cluster, RegionId, StoreId, TableId};
 
+use super::conditions::{condition_since_report, live_condition, recorded_condition};
+use super::range_changes::{awaits_split, is_merged_away};
 use super::{EventCounts, LookupCounts, reuse_if_equal, reuse_slice_if_equal, startup};
 use crate::state::cluster_view::{
     Cell, CellRole, FailedLookups, LookupState, PeerCondition, PeerInPd, PeerOnDisk, ProcessState,
-    RegionRow, ReplicaMatrix, StatusInPd, StoreView, TableView,
+    RegionRow, ReplicaMatrix, SpaceState, StatusInPd, StoreView, TableView,
 };
 use crate::state::flags::{RegionFlag, RegionFlags, StoreFault};
 use crate::state::links::FaultyLink;
@@ -31,7 +34,6 @@ pub(super) fn build_matrix(
     previous: Option<&Rc<ReplicaMatrix>>,
 ) -> Rc<ReplicaMatrix> {
     let stores = reuse_slice_if_equal(previous.map(|matrix| &matrix.stores), &store_views(cluster));
-    let rows = cache.rows(cluster, tables, &stores);
     let failed_lookups = reuse_slice_if_equal(
         previous.map(|matrix| &matrix.failed_lookups),
         &failed_lookups(cluster, counts),
@@ -40,6 +42,7 @@ pub(super) fn build_matrix(
         previous.map(|matrix| &matrix.faulty_links),
         &FaultyLink::from_faults(&cluster.faults()),
     );
+    let rows = cache.rows(cluster, tables, &stores, &faulty_links, counts);
 
     let used_percent =
         |store: &StoreView| cluster.disk(store.id).map_or(0, DiskSpace::used_percent);
@@ -93,8 +96,10 @@ fn store_view(cluster: &Cluster, store: &Store, faults: &[Fault]) -> StoreView {
         store_faults.insert(0, StoreFault::WaitsForPd);
     }
 
+    let disk_space = cluster.space(store);
     StoreView {
-        disk_space: cluster.space(store),
+        disk_space,
+        is_low_space_outdated: disk_space == SpaceState::Low && has_enough_room(cluster, store),
         has_other_files: faults
             .iter()
             .any(|fault| matches!(fault, Fault::FilledDisk(id, ..) if *id == store.id())),
@@ -107,6 +112,16 @@ fn store_view(cluster: &Cluster, store: &Store, faults: &[Fault]) -> StoreView {
         pd_status,
         faults: store_faults.into(),
     }
+}
+
+/// Whether PD would find enough room on a store's disk if it got a heartbeat now.
+fn has_enough_room(cluster: &Cluster, store: &Store) -> bool {
+    let ratio = cluster.pd().config().low_space_ratio;
+    // PD exempts a store with few Regions. This count rules the exemption out.
+    let region_count = || u64::MAX;
+    cluster.disk(store.id()).is_some_and(|disk| {
+        disk.usage() == DiskUsage::Normal && !is_low_space(disk, ratio, region_count)
+    })
 }
 
 /// The counted failures of each pair of stores, with the current state of the retries.
@@ -137,6 +152,8 @@ struct RowBuilder<'a> {
     store_views: &'a [StoreView],
     /// In the order of `store_views`.
     stores: Vec<&'a Store>,
+    faulty_links: &'a [FaultyLink],
+    counts: &'a EventCounts,
     /// The index and the name of each table.
     table_names: &'a SortedMap<TableId, (usize, Rc<str>)>,
     regions_lacking_tiflash: SortedSet<RegionId>,
@@ -179,6 +196,8 @@ impl RowCache {
         cluster: &Cluster,
         tables: &[TableView],
         stores: &Rc<[StoreView]>,
+        faulty_links: &[FaultyLink],
+        counts: &EventCounts,
     ) -> Rc<[Rc<RegionRow>]> {
         // A change of the stores or tables invalidates every row.
         let shared = shared_inputs(cluster, tables, stores);
@@ -195,6 +214,8 @@ impl RowCache {
             cluster,
             store_views: stores,
             stores: stores.iter().filter_map(|store| cluster.store(store.id)).collect(),
+            faulty_links,
+            counts,
             table_names: &shared.table_names,
             regions_lacking_tiflash: SortedSet::new(),
             is_startup_over: shared.is_startup_over,
@@ -300,6 +321,7 @@ struct RegionSurvey<'a> {
     newest: &'a Region,
     merging_into: Option<RegionId>,
     is_splitting: bool,
+    running_peers: usize,
     /// A digest of the peers' states, to detect changes.
     digest: u64,
 }
@@ -337,6 +359,7 @@ fn survey_regions(cluster: &Cluster) -> SortedMap<RegionId, RegionSurvey<'_>> {
             survey.newest = leader.region();
         }
     }
+    surveys.retain(|_, survey| !(survey.lacks_peers() && is_merged_away(cluster, survey.newest)));
     surveys
 }
 
@@ -347,12 +370,19 @@ impl<'a> RegionSurvey<'a> {
             newest: region,
             merging_into: None,
             is_splitting: false,
+            running_peers: 0,
             digest: FNV_OFFSET_BASIS,
         }
     }
 
+    /// Whether the Region has fewer running peers than members.
+    fn lacks_peers(&self) -> bool {
+        self.running_peers < self.newest.peers.len()
+    }
+
     /// Adds one running peer. The leader with the highest term and the newest epoch win.
     fn add_peer(&mut self, peer: &'a PeerFsm) {
+        self.running_peers += 1;
         let is_leader = peer.is_leader();
         if is_leader && self.leader.is_none_or(|leader| peer.term() >= leader.term()) {
             self.leader = Some(peer);
@@ -402,9 +432,34 @@ impl RowBuilder<'_> {
             // Separates the down peers from the pending peers.
             add_to_digest(&mut digest, [u64::MAX]);
             add_to_digest(&mut digest, info.pending_peers.iter().map(|peer| peer.id.0));
+
+            // The leader may know better than its last report. 0 stands for no such knowledge.
+            let down_peers = info.down_peers.iter().map(|(peer, _)| peer);
+            for peer in down_peers.chain(&info.pending_peers) {
+                let condition = self.condition_since_report(survey, *peer);
+                add_to_digest(&mut digest, [condition.map_or(0, |known| known as u64 + 1)]);
+            }
+        }
+        // A member without a peer is not dead while an operator or a split is about to create one.
+        if survey.lacks_peers() {
+            add_to_digest(&mut digest, [u64::from(self.cluster.pd().operator(region).is_some())]);
+            for member in &survey.newest.peers {
+                let is_awaited = awaits_split(self.cluster, survey.newest, *member);
+                add_to_digest(&mut digest, [u64::from(is_awaited)]);
+            }
         }
         // Set the lowest bit, so that the result is never 0, which is `INVALID_DIGEST`.
         digest | 1
+    }
+
+    /// The present condition of a member, if its leader's last report is known to be outdated.
+    fn condition_since_report(
+        &self,
+        survey: &RegionSurvey<'_>,
+        member: Peer,
+    ) -> Option<PeerCondition> {
+        let repaired_at = self.counts.repaired_at(member.store);
+        condition_since_report(self.cluster, self.faulty_links, survey.leader?, member, repaired_at)
     }
 
     /// Builds a Region's row. `sort_rows` sets its `index_in_table` later.
@@ -471,13 +526,15 @@ impl RowBuilder<'_> {
             (None, PeerOnDisk::Tombstone(_)) => CellRole::Tombstone,
             (None, PeerOnDisk::Nothing | PeerOnDisk::Unread) => CellRole::Empty,
         };
-        let condition = match member {
-            Some(peer) => {
-                peer_condition(self.cluster.dead_reason(newest.id, peer), peer, disk, in_pd)
-            }
-            None => PeerCondition::Well,
-        };
-        Cell { member, in_pd, disk, role, condition }
+        let mut cell = Cell { member, in_pd, disk, role, ..Cell::default() };
+        if let Some(member) = member {
+            let peer = store.peer(newest.id).filter(|peer| peer.id() == member.id);
+            cell.condition = recorded_condition(self.cluster, newest, member, in_pd);
+            cell.live_condition = live_condition(cell.condition, peer, || {
+                self.condition_since_report(survey, member)
+            });
+        }
+        cell
     }
 }
 
@@ -544,26 +601,5 @@ fn peer_on_disk(store: &Store, region: RegionId) -> PeerOnDisk {
     match store.tombstone_of(region) {
         Some(id) => PeerOnDisk::Tombstone(id),
         None => PeerOnDisk::Nothing,
-    }
-}
-
-/// The worst condition that applies to a member. `dead` says why it will never answer, if so.
-fn peer_condition(
-    dead: Option<DeadReason>,
-    peer: Peer,
-    disk: PeerOnDisk,
-    in_pd: Option<PeerInPd>,
-) -> PeerCondition {
-    // PD's reports count only if they are about this very peer, and not an earlier one.
-    let reported = in_pd.filter(|reported| reported.id == peer.id);
-    match dead {
-        Some(DeadReason::StoreStopped) => PeerCondition::OnStoppedStore,
-        Some(DeadReason::StoreTombstone) => PeerCondition::OnTombstone,
-        Some(DeadReason::StoreErased) => PeerCondition::OnErasedStore,
-        Some(DeadReason::NoPeerOnStore) => PeerCondition::Missing,
-        None if matches!(disk, PeerOnDisk::Uninitialised(_)) => PeerCondition::Uninitialised,
-        None if reported.is_some_and(|reported| reported.down) => PeerCondition::Down,
-        None if reported.is_some_and(|reported| reported.pending) => PeerCondition::Pending,
-        None => PeerCondition::Well,
     }
 }

@@ -1,0 +1,385 @@
+//! The picture's labels say what is so, and only PD's bar says what PD believes.
+
+use figure::drawing::{Color, ControlRole, Drawing, Shape, TOKENS_CSS};
+use scenario::{ClusterTarget, Run, SavedRun, library, parse};
+use sim::ids::{MINUTE, SECOND};
+use sim::{Cluster, RegionId, StoreId};
+use view::guide::{AllowedActions, BarButton, QuickAction, top_actions};
+use view::picture::{
+    ClickTarget, PanelInput, Picture, PictureFocus, RaftDetail, ReplicaState, Size, compose,
+};
+use view::scene::{Layer, Scene, ZoomLevel};
+use view::{ClusterView, EntityRef, Lang, Projector};
+
+const DESKTOP: Size = Size::new(1_345, 579);
+const STOCK: RegionId = RegionId(60);
+const CLOSE: ZoomLevel = ZoomLevel::Region(STOCK);
+const BOTH_DISTANCES: [ZoomLevel; 2] = [CLOSE, ZoomLevel::Cluster];
+
+/// The front page's cluster, in the release with the bug. TiKV 1 leads Region 60, and TiKV 5 is
+/// behind a slow link.
+struct Play {
+    run: Run,
+    projector: Projector,
+    view: ClusterView,
+}
+
+impl Play {
+    fn after(lines: &str) -> Play {
+        let scenario = library::load("tour-replica").expect("it is in the library");
+        let saved = SavedRun::at_start(scenario::Scenario { steps: Vec::new(), ..scenario });
+        let run = Run::replay(saved.scenario, &saved.record).expect("it can be run");
+        let mut projector = Projector::default();
+        let view = projector.project(&run.clusters()[0].cluster);
+        let mut play = Play { run, projector, view };
+        play.enter("load shop.stock 1/s; wait 5s; delay 1,2 5 2s; wait 19500ms");
+        play.enter(lines);
+        play
+    }
+
+    fn cluster(&self) -> &Cluster {
+        &self.run.clusters()[0].cluster
+    }
+
+    fn enter(&mut self, lines: &str) {
+        for line in lines.split(';').filter(|line| !line.is_empty()) {
+            self.run.issue(parse(line.trim()).expect(line), ClusterTarget::All);
+            self.run.finish_script();
+        }
+        self.wait(0);
+    }
+
+    fn choose(&mut self, action: &QuickAction) {
+        for request in &action.requests {
+            self.enter(&request.to_string());
+        }
+    }
+
+    fn wait(&mut self, ms: u64) {
+        self.run.advance(self.run.now().after(ms));
+        self.view = self.projector.project(&self.run.clusters()[0].cluster);
+    }
+
+    fn picture(&self, scene: &Scene, size: Size) -> Picture {
+        let detail = RaftDetail::from_cluster(self.cluster(), &self.view, scene);
+        let input = PanelInput { cluster: 0, view: &self.view, detail: &detail, heading: None };
+        compose(&[input], scene, &PictureFocus::default(), size)
+    }
+
+    fn drawing(&self, zoom: ZoomLevel) -> Drawing {
+        let drawing =
+            Drawing::from_picture(&self.picture(&Scene::with_zoom(zoom), DESKTOP), Lang::En);
+        assert_eq!(tests::drawing::faults(&drawing, DESKTOP), [""; 0]);
+        drawing
+    }
+
+    /// All texts of the picture, separated by ` | `.
+    fn texts(&self, zoom: ZoomLevel) -> String {
+        self.drawing(zoom).texts().collect::<Vec<_>>().join(" | ")
+    }
+
+    /// The states of all replicas of all Regions.
+    fn states(&self) -> Vec<ReplicaState> {
+        let picture = self.picture(&Scene::default(), Size::new(1_345, 1_200));
+        assert_eq!(picture.panels[0].hidden_regions, None);
+        picture.panels[0].rows().flat_map(|row| &row.members).map(|member| member.state).collect()
+    }
+
+    /// The number of blocks that a TiKV store's stack of Region 60 has, without the missing ones.
+    fn blocks_on(&self, store: u64) -> usize {
+        let drawing = self.drawing(CLOSE);
+        let target = ClickTarget::Entity(EntityRef::Peer(STOCK, StoreId(store)));
+        let replica = drawing.controls.iter().find(|control| control.target == target);
+        let card = replica.expect("the store has a replica").area;
+        let blocks = drawing.items.iter().filter(|item| {
+            let Shape::Box(area, _) = item.shape else { return false };
+            area.overlaps(card)
+                && item.colors().any(|color| [Color::Kv, Color::KvTint].contains(&color))
+        });
+        blocks.count()
+    }
+
+    fn tiflash_menu(&self) -> Vec<QuickAction> {
+        let menu = BarButton::Tiflash.actions(&self.view, None, AllowedActions::ALL, Lang::En);
+        menu.expect("the cluster has TiFlash stores")
+    }
+
+    fn choose_tiflash(&mut self, label: &str) {
+        let menu = self.tiflash_menu();
+        let action = menu.iter().find(|action| action.label == label);
+        self.choose(action.unwrap_or_else(|| panic!("no “{label}” in {menu:?}")));
+    }
+
+    fn tiflash_counts(&self) -> Vec<u64> {
+        self.view.tables.iter().map(|table| table.replica_count).collect()
+    }
+}
+
+#[test]
+fn a_routine_change_has_no_dead_replica_and_keeps_its_majority() {
+    let new_store = "add store 6 tikv zone dc1; wait 1s";
+    for (before, operator) in [
+        ("", "split-region 60 --policy=scan"),
+        ("", "merge-region 30 40"),
+        (new_store, "add-peer 60 6"),
+        (new_store, "transfer-peer 60 2 6"),
+        ("", "remove-peer 60 2"),
+    ] {
+        let mut play = Play::after(before);
+        let epochs = |play: &Play| play.view.matrix.rows.iter().map(|row| row.epoch).collect();
+        let epochs_before: Vec<_> = epochs(&play);
+        play.enter(&format!("pd-ctl operator add {operator}"));
+
+        let mut events = 0;
+        for _ in 0..20 * SECOND {
+            play.run.advance(play.run.now().after(1));
+            if play.cluster().events().len() == events {
+                continue;
+            }
+            events = play.cluster().events().len();
+            play.wait(0);
+            let place = format!("{operator} at {:?}", play.view.at);
+            assert!(!play.states().contains(&ReplicaState::Dead), "{place}");
+            assert_eq!(play.view.totals.dead_peers, 0, "{place}");
+            for code in [sim::health::Code::NoMajority, sim::health::Code::DeadPeer] {
+                assert_eq!(play.view.findings.get(code), None, "{place}");
+            }
+        }
+        assert_ne!(epochs(&play), epochs_before, "{operator} has changed nothing");
+    }
+}
+
+#[test]
+fn a_running_replica_is_not_dead_because_pd_has_lost_its_records() {
+    let mut play = Play::after("");
+    let menu = top_actions(&play.view, Some(EntityRef::Pd), AllowedActions::ALL, Lang::En);
+    let mut action = menu.last().expect("PD can lose its records").clone();
+    // Leave out the restart of the stores, with which they register again.
+    action.requests.pop();
+    play.choose(&action);
+    assert!(play.view.matrix.stores.iter().all(|store| store.is_gone() && !store.is_stopped()));
+    assert!(!play.states().contains(&ReplicaState::Dead), "{:?}", play.states());
+}
+
+#[test]
+fn lost_writes_leave_a_gap_until_new_writes_come() {
+    let mut play = Play::after("stop store 1,2,502; wait 30s");
+    assert_eq!(play.blocks_on(5), 4);
+    play.enter("load shop.stock 0/s; pd-ctl unsafe remove-failed-stores 1,2,502");
+    let acknowledged = play.cluster().client_stats().acknowledged_writes();
+    let new_writes =
+        |play: &Play| play.cluster().client_stats().acknowledged_writes() - acknowledged;
+
+    let mut forced_moments = 0;
+    while play.view.is_recovering() && new_writes(&play) == 0 {
+        let texts = play.texts(CLOSE);
+        assert_eq!(play.blocks_on(5), 4, "{texts}");
+        if texts.contains("Force leader") {
+            forced_moments += 1;
+            assert!(!texts.contains("behind"), "{texts}");
+        }
+        play.wait(SECOND / 2);
+    }
+    assert!(forced_moments > 0);
+    assert_eq!(play.view.totals.lost_writes, 2);
+
+    play.enter("load shop.stock 1/s; wait 2m");
+    assert!(new_writes(&play) >= 2);
+    assert_eq!(play.blocks_on(5), 6);
+}
+
+#[test]
+fn a_replica_that_its_leader_cannot_reach_is_falling_behind() {
+    for fault in ["cut 1 2,5,502,503,pd", "cut 2 1,5,502,503,pd", "cut 502 1,2,5", "pause store 2"]
+    {
+        let mut play = Play::after(fault);
+        play.wait(40 * SECOND);
+        for _ in 0..20 {
+            let texts = play.texts(CLOSE);
+            assert!(texts.contains("is falling behind"), "{fault}: {texts}");
+            assert!(!texts.contains("catching up"), "{fault}: {texts}");
+            play.wait(10 * SECOND);
+        }
+    }
+}
+
+#[test]
+fn analytics_fail_while_every_tiflash_replica_is_cut_off() {
+    let play = Play::after("cut 502,503 1,2,5; wait 5s");
+    assert!(play.texts(CLOSE).contains("Analytics fail"));
+    assert!(play.texts(ZoomLevel::Cluster).contains("TiFlash fails"));
+}
+
+#[test]
+fn the_leader_takes_no_writes_without_pd() {
+    let texts = Play::after("stop pd; wait 5s").texts(CLOSE);
+    assert!(texts.contains("Writes fail") && !texts.contains("takes the writes"), "{texts}");
+}
+
+#[test]
+fn the_bar_of_pd_says_what_it_still_thinks_after_a_failure_and_after_a_repair() {
+    let isolate = "cut 2 1,5,502,503,pd";
+    for (lines, belief) in [
+        ("stop store 2".to_owned(), "Up"),
+        ("pause store 2".to_owned(), "Up"),
+        (isolate.to_owned(), "Up"),
+        (format!("{isolate}; wait 1m; heal"), "Disconnected"),
+        (format!("{isolate}; wait 31m; heal"), "Down"),
+        ("fill disk of 2 to 100%; wait 15s; fill disk of 2 to 0%".to_owned(), "low space"),
+    ] {
+        let mut play = Play::after(&lines);
+        for zoom in BOTH_DISTANCES {
+            let texts = play.texts(zoom);
+            assert!(texts.contains(&format!("2: Still thinks: {belief}")), "{lines}: {texts}");
+            assert!(!texts.contains("All stores are Up"), "{lines}: {texts}");
+            assert!(!texts.contains("in PD") && !texts.contains("| low space"), "{lines}: {texts}");
+        }
+        play.wait(2 * MINUTE);
+        for zoom in BOTH_DISTANCES {
+            assert!(!play.texts(zoom).contains("Still thinks"), "{lines}: {}", play.texts(zoom));
+        }
+    }
+}
+
+#[test]
+fn a_replica_that_answers_again_is_not_down() {
+    let mut play = Play::after("load shop.stock 0/s; stop store 502; wait 12m; start store 502");
+    play.wait(5 * SECOND);
+    let in_pd = play.cluster().pd().region(STOCK).expect("PD knows the Region");
+    assert!(!in_pd.down_peers.is_empty(), "PD has heard of it already, so this tests nothing");
+    assert!(!play.states().contains(&ReplicaState::Down));
+    let texts = play.texts(ZoomLevel::Cluster);
+    assert!(texts.contains("store 502: Still thinks: replica down"), "{texts}");
+}
+
+#[test]
+fn a_repaired_store_has_no_replica_that_is_down_while_its_leaders_find_it() {
+    for lines in ["stop store 5; wait 31m; start store 5", "cut 5 1,2,502,503,pd; wait 31m; heal"] {
+        let mut play = Play::after(lines);
+        for _ in 0..180 {
+            assert!(!play.states().contains(&ReplicaState::Down), "{lines}: {:?}", play.view.at);
+            play.wait(SECOND);
+        }
+    }
+    let still_cut = Play::after("cut 5 1,2,502,503,pd; wait 31m; restart store 5; wait 5s");
+    assert!(still_cut.states().contains(&ReplicaState::Down));
+}
+
+#[test]
+fn the_legend_keeps_its_words_while_internal_entries_pass() {
+    let mut play = Play::after("pd-ctl operator add transfer-leader 60 2");
+    let mut with_raft = Scene::with_zoom(CLOSE);
+    with_raft.layers = with_raft.layers.with(Layer::Raft, true);
+    for _ in 0..120 {
+        play.wait(SECOND);
+        assert!(play.texts(CLOSE).contains("is one write"), "{}", play.texts(CLOSE));
+        let drawing = Drawing::from_picture(&play.picture(&with_raft, DESKTOP), Lang::En);
+        assert!(drawing.texts().any(|text| text == "is a log entry"));
+    }
+}
+
+#[test]
+fn only_tiflash_replicas_are_diamonds() {
+    let play = Play::after(
+        "stop store 1,2; wait 30s; pd-ctl unsafe remove-failed-stores 1,2; \
+         wait until recovery finished for at most 5m",
+    );
+    let picture = play.picture(&Scene::default(), DESKTOP);
+    let members = || picture.panels[0].rows().flat_map(|row| &row.members);
+    let on_tiflash = members().filter(|member| member.store.0 > 500).count();
+    assert!(members().filter(|member| member.is_learner).count() > on_tiflash);
+
+    let drawing = Drawing::from_picture(&picture, Lang::En);
+    let diamonds =
+        drawing.items.iter().filter(|item| format!("{:?}", item.shape).contains("Diamond"));
+    assert_eq!(diamonds.count(), on_tiflash);
+}
+
+#[test]
+fn a_status_does_not_run_into_the_number_of_a_region() {
+    let play = Play::after("ALTER TABLE shop.orders SET TIFLASH REPLICA 1");
+    let mut close_pairs = 0;
+    for width in (360..1_400).step_by(40) {
+        let picture = play.picture(&Scene::default(), Size::new(width, 579));
+        let drawing = Drawing::from_picture(&picture, Lang::En);
+        let texts = drawing.items.iter().filter_map(|item| match &item.shape {
+            Shape::Text(text) => Some(text),
+            Shape::Box(..) | Shape::Glyph(..) | Shape::Curve(_) | Shape::Tear(_) => None,
+        });
+        let Some(status) = texts.clone().find(|text| text.content.contains("0%")) else { continue };
+        let Some(number) = texts.clone().find(|text| text.content == "30") else { continue };
+        let gap = status.area().span.right()..number.area().span.left;
+        if gap.end - gap.start < drawing.em {
+            close_pairs += 1;
+            let has_rule = drawing.items.iter().any(|item| {
+                let Shape::Curve(points) = item.shape else { return false };
+                points.iter().all(|(x, _)| gap.contains(x))
+            });
+            assert!(has_rule, "at a width of {width}");
+        }
+    }
+    assert!(close_pairs > 0);
+}
+
+#[test]
+fn a_tiflash_action_changes_only_the_tables_that_it_names() {
+    let mut play = Play::after("");
+    play.choose_tiflash("Set 0 TiFlash replicas for stock");
+    play.wait(MINUTE);
+    play.choose_tiflash("Set 2 TiFlash replicas for stock");
+    assert_eq!(play.tiflash_counts(), [0, 2]);
+
+    let orders = EntityRef::Table(play.view.tables[0].id);
+    let menu = top_actions(&play.view, Some(orders), AllowedActions::ALL, Lang::En);
+    let action = menu.iter().find(|action| action.label == "Set 1 TiFlash replica for orders");
+    play.choose(action.expect("the table's menu offers it"));
+    play.choose_tiflash("Set TiFlash replicas of orders, stock again");
+    assert_eq!(play.tiflash_counts(), [1, 2]);
+}
+
+/// The relative luminance of a colour in the light (0) or dark (1) theme, as WCAG defines it.
+fn luminance(token: &str, theme: usize, has_more_contrast: bool) -> f64 {
+    let prefix = format!("--{token}: ");
+    let mut values = TOKENS_CSS.lines().filter_map(|line| line.trim().strip_prefix(&prefix));
+    let value = if has_more_contrast { values.next_back() } else { values.next() };
+    let colors: Vec<&str> = value.expect(token).split('#').skip(1).collect();
+    let hex = colors[theme.min(colors.len() - 1)];
+    let channel = |index: usize| {
+        let byte = u8::from_str_radix(&hex[2 * index..2 * index + 2], 16).expect(token);
+        let share = f64::from(byte) / 255.0;
+        if share <= 0.04045 { share / 12.92 } else { ((share + 0.055) / 1.055).powf(2.4) }
+    };
+    0.2126 * channel(0) + 0.7152 * channel(1) + 0.0722 * channel(2)
+}
+
+#[test]
+fn a_failed_store_is_darker_than_a_running_one_and_readable_in_every_theme() {
+    for (theme, has_more_contrast) in [(0, false), (1, false), (0, true), (1, true)] {
+        let level = |token| luminance(token, theme, has_more_contrast) + 0.05;
+        let contrast = |a, b| f64::max(level(a) / level(b), level(b) / level(a));
+        let place = format!("theme {theme}, more contrast: {has_more_contrast}");
+        assert!(level("card") > 1.3 * level("dark"), "store, {place}");
+        assert!(level("sunk") > 1.15 * level("dark"), "zone, {place}");
+        assert!(contrast("on-dark", "dark") >= 4.5, "{place}");
+        assert!(
+            contrast("kv", "kv-tint") >= 4.5 && contrast("flash", "flash-tint") >= 4.5,
+            "{place}"
+        );
+        for text in ["ink", "soft", "kv", "flash", "whole", "warn", "broken"] {
+            assert!(contrast(text, "card") >= 4.5, "{text}, {place}");
+        }
+    }
+
+    // The cards have these colours.
+    let drawing = Play::after("stop store 1").drawing(CLOSE);
+    for (is_running, color) in [(false, Color::Dark), (true, Color::Card)] {
+        let switch =
+            drawing.controls.iter().find(|control| control.role == ControlRole::Switch(is_running));
+        let switch = switch.expect("a store is in this state").area;
+        assert!(drawing.items.iter().any(|item| {
+            let Shape::Box(area, _) = item.shape else { return false };
+            let is_card = area.overlaps(switch) && area.band.height > 5.0 * drawing.em;
+            is_card && item.colors().any(|used| used == color)
+        }));
+    }
+}
