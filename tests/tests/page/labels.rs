@@ -261,7 +261,7 @@ fn a_repaired_store_has_no_replica_that_is_down_while_its_leaders_find_it() {
             play.wait(SECOND);
         }
     }
-    let still_cut = Play::after("cut 5 1,2,502,503,pd; wait 31m; restart store 5; wait 5s");
+    let still_cut = Play::after("cut 5 1,2; wait 15m; restart store 5; wait 5s");
     assert!(still_cut.states().contains(&ReplicaState::Down));
 }
 
