@@ -681,10 +681,9 @@ fn is_catching_up(cluster: &Cluster, id: RegionId, member: Peer) -> Option<bool>
     if !follows || (progress.state == ProgressState::Probe && !has_whole_log) {
         let events = cluster.events().iter().rev();
         let mut recent = events.take_while(|event| cluster.now().since(event.at) < 2 * MINUTE);
-        let is_repaired = recent.any(|event| match &event.kind {
-            EventKind::StoreStarted(store) => *store == member.store,
-            EventKind::Commanded(sim::Command::Heal(_)) => true,
-            _ => false,
+        let is_repaired = recent.any(|event| {
+            matches!(event.kind, EventKind::StoreStarted(store) if store == member.store)
+                || matches!(event.kind, EventKind::Commanded(sim::Command::Heal(_)))
         });
         return is_repaired.then_some(true);
     }
