@@ -3,6 +3,8 @@
 //! A frame depends only on the two drawings and the progress (0 to 1), so the page and an exported
 //! animation get the same frames. Items are matched by their keys.
 
+use std::cmp::Ordering;
+
 use sim::sorted::{SortedMap, StableSort};
 use view::picture::{Band, Span};
 
@@ -20,11 +22,17 @@ const POSES_PER_TRACK: usize = 7;
 /// A browser gives each track its own layer, and many layers cost more than redrawing each frame.
 const MAX_TRACKS: usize = 96;
 
+/// When the panels split or merge, a text that would rise or sink by more ems than this fades
+/// instead, so that it does not slide through the texts on its way.
+const MAX_TEXT_TRAVEL_EMS: f64 = 5.0;
+
 /// The animation from one drawing to the next. Items with the same key move and blend, new ones
 /// fade in, and the others play their exit animation.
 pub struct Movement {
     /// In the order in which they are painted.
     transitions: Vec<Transition>,
+    /// The number of panels after the movement, compared with the number before.
+    panel_change: Ordering,
     after: Drawing,
 }
 
@@ -62,20 +70,18 @@ impl Movement {
         let remaining = before.items.iter().filter(|item| !item.is_leaving);
         let mut old_items: SortedMap<ItemKey, (&DrawingItem, bool)> =
             remaining.map(|item| (item.key, (item, false))).collect();
-        let old_panel_count = before.message_paths.len();
+        let panel_change = after.message_paths.len().cmp(&before.message_paths.len());
 
         let mut transitions = Vec::new();
         for item in &after.items {
-            // The items of an added panel grow out of their counterparts in the first panel.
-            let is_in_new_panel = item.key.panel_index >= old_panel_count;
-            let key =
-                if is_in_new_panel { ItemKey { panel_index: 0, ..item.key } } else { item.key };
-            let Some((old, is_continued)) = old_items.get_mut(&key) else {
+            let continued = old_items
+                .get_mut(&item.key)
+                .filter(|(old, _)| panel_change.is_eq() || !is_distant_text(old, item, after.em));
+            let Some((old, is_continued)) = continued else {
                 transitions.push(Transition::Appears(item.clone()));
                 continue;
             };
-            // A copy in a new panel does not continue the original, which may still have to leave.
-            *is_continued |= !is_in_new_panel;
+            *is_continued = true;
             transitions.push(if *old == item {
                 Transition::Stays(item.clone())
             } else {
@@ -91,7 +97,21 @@ impl Movement {
             | Transition::Appears(item)
             | Transition::Leaves(item) => item.depth,
         });
-        Movement { transitions, after: after.clone() }
+        Movement { transitions, panel_change, after: after.clone() }
+    }
+
+    /// How far a transition has come at the movement's `progress`. Panels that split or merge take
+    /// turns, so that they do not collide: the room is made in the first half, and filled in the
+    /// second.
+    fn progress_of(&self, transition: &Transition, progress: f64) -> f64 {
+        let is_in_first_half = match (transition, self.panel_change) {
+            (_, Ordering::Equal) => return progress,
+            (Transition::Leaves(_), _) => true,
+            (Transition::Appears(_), _) => false,
+            (Transition::Stays(_) | Transition::Changes(..), change) => change.is_gt(),
+        };
+        let start = if is_in_first_half { 0.0 } else { 0.5 };
+        (2.0 * (progress - start)).clamp(0.0, 1.0)
     }
 
     /// The frame at `progress`, from 0 to 1. Every frame has the controls of the final drawing.
@@ -102,7 +122,8 @@ impl Movement {
         // The spare capacity is for transitions that draw several items, such as a cross-fade.
         let mut items = Vec::with_capacity(self.transitions.len() + 16);
         for transition in &self.transitions {
-            transition.draw(&mut items, progress.max(0.0), self.after.em);
+            let progress = self.progress_of(transition, progress.max(0.0));
+            transition.draw(&mut items, progress, self.after.em);
         }
         Drawing {
             items,
@@ -124,7 +145,7 @@ impl Movement {
                 items_before += 1;
                 continue;
             }
-            for poses in transition.poses_by_item(self.after.em)? {
+            for poses in transition.poses_by_item(self)? {
                 tracks.push(Track { item: items_before, poses });
                 items_before += 1;
             }
@@ -139,12 +160,13 @@ impl Movement {
 impl Transition {
     /// The keyframes of each item that this transition draws. Returns `None` if one of the items
     /// does more than shift and fade.
-    fn poses_by_item(&self, em: f64) -> Option<Vec<Vec<Pose>>> {
+    fn poses_by_item(&self, movement: &Movement) -> Option<Vec<Vec<Pose>>> {
         // Draw all poses into one list. Each pose adds the same items in the same order, so with
         // two items, the first one is at the indices 0, 2, 4 and so on.
         let mut items = Vec::new();
         for pose in 0..POSES_PER_TRACK {
-            self.draw(&mut items, pose as f64 / (POSES_PER_TRACK - 1) as f64, em);
+            let progress = pose as f64 / (POSES_PER_TRACK - 1) as f64;
+            self.draw(&mut items, movement.progress_of(self, progress), movement.after.em);
         }
         let items_per_pose = items.len() / POSES_PER_TRACK;
 
@@ -195,6 +217,14 @@ impl Drawing {
         self.items.len() != after.items.len()
             || !self.items.iter().zip(&after.items).all(is_unmoved)
     }
+}
+
+/// Whether both items are texts, and lie at very different heights.
+fn is_distant_text(old: &DrawingItem, new: &DrawingItem, em: f64) -> bool {
+    let (Shape::Text(old), Shape::Text(new)) = (&old.shape, &new.shape) else { return false };
+    let (_, old_y) = old.position;
+    let (_, new_y) = new.position;
+    (new_y - old_y).abs() > MAX_TEXT_TRAVEL_EMS * em
 }
 
 /// Whether two texts are the same except for their digits.
