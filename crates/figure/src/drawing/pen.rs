@@ -354,6 +354,15 @@ pub(super) fn wrap(text: &str, max_ems: f64, is_bold: bool) -> Vec<String> {
             Some(_) | None => lines.push(word.to_owned()),
         }
     }
+    // Most Chinese words have two characters, so a single one on the last line is half a word.
+    if let [.., previous, last] = &mut lines[..]
+        && last.chars().count() == 1
+        && [&*previous, &*last].iter().all(|line| line.ends_with(|c: char| c > '\u{2fff}'))
+        && previous.chars().count() > 2
+        && let Some(character) = previous.pop()
+    {
+        last.insert(0, character);
+    }
     lines.iter().map(|line| line.trim().to_owned()).collect()
 }
 
