@@ -63,20 +63,12 @@ impl ReleaseChart<'_> {
 
     /// Everything below the heading of one question: its summary, its rows and the folded details.
     fn answers(&self, question: &QuestionView) -> Html {
-        let lang = self.lang;
         html! {
             <>
                 <p class="strip-summary">
                     { question.summary.as_str() }
                     // If a fix was reverted, link to the incident about that.
-                    if let (Some(root), Some(incident)) = (self.root, question.revert_incident) {
-                        { " " }
-                        <a href={format!(
-                            "{root}{}incidents/{incident}.html", language_folder(lang)
-                        )}>
-                            { lang.text("releases-see-outage") }
-                        </a>
-                    }
+                    { for question.revert_incident.map(|incident| self.outage_link(incident)) }
                 </p>
                 if let Some(common_harm) = &question.common_harm { <p>{ common_harm.as_str() }</p> }
                 <div class="strip-rows">
@@ -87,11 +79,19 @@ impl ReleaseChart<'_> {
         }
     }
 
+    /// The link to the page of an incident, after a space. Empty if the site has no such pages.
+    fn outage_link(&self, incident: &str) -> Html {
+        let Some(root) = self.root else { return Html::default() };
+        let href = format!("{root}{}incidents/{incident}.html", language_folder(self.lang));
+        html! { <>{ " " }<a {href}>{ self.lang.text("releases-see-outage") }</a></> }
+    }
+
     /// Renders the row of one release line, such as 8.5: its name, a bar for each range of releases
-    /// with the same answer, and the release that has the fix.
+    /// with the same answer, the release that has the fix, and a later one to avoid.
     fn row(&self, row: &RowView) -> Html {
         let lang = self.lang;
-        let bars = row.bars.iter().map(|bar| {
+        let bars = row.bars.iter().enumerate().map(|(index, bar)| {
+            let is_last = index + 1 == row.bars.len();
             let content = html! {
                 <>
                     { answer_label(&bar.answer) }
@@ -100,6 +100,9 @@ impl ReleaseChart<'_> {
                     } else {
                         // The name is beside the bar already, so only screen readers get it.
                         <span class="strip-unseen">{ format!(" {}", row.name) }</span>
+                    }
+                    if let (true, Some((release, _))) = (is_last, row.avoided) {
+                        { " " }<mark>{ text!(lang, "releases-avoid", release) }</mark>
                     }
                 </>
             };
@@ -113,6 +116,12 @@ impl ReleaseChart<'_> {
                     <p class="strip-fix">
                         <span>{ text!(lang, "releases-fixed", release) }</span>
                         { for pull_requests.iter().copied().map(pull_request_link) }
+                    </p>
+                }
+                if let Some((release, incident)) = row.avoided {
+                    <p class="strip-avoid">
+                        { text!(lang, "releases-avoid-reason", release) }
+                        { self.outage_link(incident) }
                     </p>
                 }
             </div>

@@ -32,6 +32,9 @@ pub struct RowView {
     pub bars: Vec<BarView>,
     /// The first fixed release of the line, and the pull requests of the fix, such as `pd#9554`.
     pub fix: Option<(Release, Vec<&'static str>)>,
+    /// A release of the last bar that has the fix but should be avoided, and the ID of the incident
+    /// that shows why.
+    pub avoided: Option<(Release, &'static str)>,
 }
 
 /// Consecutive patch releases that give the same answer.

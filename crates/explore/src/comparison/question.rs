@@ -265,6 +265,16 @@ pub(super) fn upgrade_candidates(present: Release) -> impl Iterator<Item = Relea
     candidates.filter(move |release| *release > present)
 }
 
+/// The release of `first`'s line, from `first` on, whose own bug can cause an outage, and the ID of
+/// the incident that shows it.
+pub(super) fn avoided_from(first: Release) -> Option<(Release, &'static str)> {
+    let mut releases = Release::ALL.into_iter();
+    let avoided = releases.find(|release| {
+        *release >= first && release.line() == first.line() && blacklists_unknown_stores(*release)
+    })?;
+    Some((avoided, REVERT_INCIDENT_ID))
+}
+
 /// Whether a release treats a store that PD does not know yet as removed (tikv#19980).
 fn blacklists_unknown_stores(release: Release) -> bool {
     release.behaviors().not_found == NotFound::Blacklist

@@ -8,6 +8,7 @@ use sim::Release;
 use text::Lang;
 use view::releases::{AnswerKind, AnswerView, BarView, ChangeView, QuestionView, RowView};
 
+use super::question::avoided_from;
 use super::{AnswerRow, Boundary, Comparison, HarmQuestion, ReleaseAnswer};
 
 impl Comparison {
@@ -28,6 +29,7 @@ impl Comparison {
         for view in views.iter_mut().skip(1) {
             for row in &mut view.rows {
                 row.fix = None;
+                row.avoided = None;
             }
         }
         views
@@ -64,7 +66,8 @@ fn row_view(row: AnswerRow, lang: Lang) -> RowView {
         span: bar.span(lang),
         newest: bar.last,
     });
-    RowView { name: lang.list(&row.names), bars: bars.collect(), fix: row.fix }
+    let avoided = row.fix.as_ref().and_then(|(fixed, _)| avoided_from(*fixed));
+    RowView { name: lang.list(&row.names), bars: bars.collect(), fix: row.fix, avoided }
 }
 
 fn answer_view(answer: ReleaseAnswer, lang: Lang) -> AnswerView {
