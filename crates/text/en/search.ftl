@@ -7,6 +7,7 @@ found-difference = Only in { $release }, and not in { $spared }: { $fact }.
 found-damage = In { $release }: { $fact }.
 found-affected = Affected
 found-spared = Not affected
+found-dead-learners = In { $release }, dead learners stay listed (TiFlash { $stores }), so PD adds no new replica.
 
 ## Its steps. The page shows what follows the colon on a line of its own.
 

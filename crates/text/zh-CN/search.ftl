@@ -7,6 +7,7 @@ found-difference = 仅在 { $release } 中出现，{ $spared } 不会：{ $fact 
 found-damage = 在 { $release } 中：{ $fact }。
 found-affected = 受影响
 found-spared = 不受影响
+found-dead-learners = 在 { $release } 中，残留的 Learner 仍在列表中（TiFlash { $stores }），所以 PD 不再补新副本。
 
 ## 各个步骤。冒号之后的内容在页面上另起一行。
 

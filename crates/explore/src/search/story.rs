@@ -2,13 +2,18 @@
 //! for each command, and `expect` lines that check the harm. In a search for differences, the
 //! scenario also plays the *unaffected* release, which does not have the harm.
 
+use std::rc::Rc;
+
 use commands::{Bound, ClusterMeasure, Condition, holds, measure_value};
 use scenario::story::{Expectation, IncidentCause, SceneSpec, SceneSubject, StatedHealth};
 use scenario::{ConditionCheck, Releases, Request, Run, Scenario, Step, StepLine, Text};
 use sim::sorted::StableSort;
 use sim::store::{Engine, StoreState};
-use sim::{Cluster, Release, StoreId};
+use sim::{Cluster, RegionId, Release, StoreId};
 use text::{Lang, text};
+use view::scene::{ContrastMeasure, worst_region};
+use view::state::cluster_view::RegionRow;
+use view::{ClusterView, Projector};
 
 use super::{Search, SearchGoal, SearchHit, step_title};
 use crate::outcome::LONGEST_SETTLING_MS;
@@ -38,7 +43,12 @@ impl Search {
 
         // The last step shows the harm and, in a search for differences, explains its cause.
         let last_step = story.steps.len() - 1;
-        story.steps[last_step].scenes = final_scenes(hit, clusters[0]);
+        let view = Projector::default().project(clusters[0]);
+        let scene = scene_for_harm(hit, clusters[0], &view);
+        if let Some(region) = scene.open_region {
+            open_in_all_steps(&mut story, region);
+        }
+        story.steps[last_step].scenes = final_scenes(hit, scene);
         if let Some(unaffected) = unaffected {
             let text = Text::from_fn(|lang| cause_text(behaviors, *release, *unaffected, lang));
             story.steps[last_step].text = text.clone();
@@ -242,9 +252,8 @@ fn offline_stores(cluster: &Cluster) -> impl Iterator<Item = StoreId> {
 }
 
 /// The scenes of the last step, which show the harm: one scene, or one for each of two releases.
-fn final_scenes(hit: &SearchHit, cluster: &Cluster) -> Vec<SceneSpec> {
-    let SearchHit { fact, release, unaffected_release: unaffected, .. } = hit;
-    let scene = scene_for_harm(fact, cluster);
+fn final_scenes(hit: &SearchHit, scene: SceneSpec) -> Vec<SceneSpec> {
+    let SearchHit { release, unaffected_release: unaffected, .. } = hit;
     let Some(unaffected) = unaffected else { return vec![scene] };
 
     // Show the same scene in both releases, each labeled with how it ends.
@@ -253,14 +262,57 @@ fn final_scenes(hit: &SearchHit, cluster: &Cluster) -> Vec<SceneSpec> {
         outcome: Some((health, text_for_key(label_key))),
         ..scene.clone()
     };
+    let spared = scene_in(unaffected, StatedHealth::Whole, "found-spared");
     vec![
         scene_in(release, StatedHealth::Broken, "found-affected"),
-        scene_in(unaffected, StatedHealth::Whole, "found-spared"),
+        SceneSpec { sentence: Text::default(), ..spared },
     ]
 }
 
-/// The scene in which a harm is visible: its subject, such as a table, and the stores to show.
-fn scene_for_harm(fact: &OutcomeFact, cluster: &Cluster) -> SceneSpec {
+/// Lets every step show this Region from close by, so that one picture leads up to the harm.
+fn open_in_all_steps(story: &mut Scenario, region: RegionId) {
+    let stores: Vec<StoreId> = story.setup.stores.iter().map(|store| store.meta.id).collect();
+    for step in &mut story.steps {
+        if step.scenes.is_empty() {
+            step.scenes.push(SceneSpec { stores: stores.clone(), ..SceneSpec::default() });
+        }
+        step.scenes[0].open_region = Some(region);
+    }
+}
+
+/// The Region in which a harm shows best; `None` if the harm concerns stores and not Regions.
+fn harmed_region<'a>(fact: &OutcomeFact, view: &'a ClusterView) -> Option<&'a Rc<RegionRow>> {
+    let matrix = &view.matrix;
+    let mut rows_of_table =
+        matrix.rows.iter().filter(|row| row.table.as_deref() == Some(fact.subject.as_str()));
+    match fact.kind {
+        HarmKind::TiflashMissing => rows_of_table.find(|row| row.lacks_tiflash_replica),
+        HarmKind::Unavailable => rows_of_table.find(|row| !matrix.accepts_writes(row)),
+        HarmKind::LostWrites => rows_of_table.find(|row| !row.is_index),
+        HarmKind::RecoveryStuck
+        | HarmKind::RecoveryFailed
+        | HarmKind::LaggingMembers
+        | HarmKind::DeadMembers => matrix.row(worst_region(&[view], None)?),
+        HarmKind::StuckStore | HarmKind::Lookups | HarmKind::Refused => None,
+    }
+}
+
+/// Says which dead learners keep a Region from its TiFlash replica. Empty if there are none.
+fn dead_learners_sentence(row: &RegionRow, view: &ClusterView, release: Release) -> Text {
+    let dead = view.matrix.members(row).filter(|(cell, store)| {
+        store.engine == Engine::TiFlash && store.is_up() && cell.is_destroyed()
+    });
+    let names: Vec<String> = dead.map(|(_, store)| store.id.to_string()).collect();
+    if names.is_empty() {
+        return Text::default();
+    }
+    Text::from_fn(|lang| text!(lang, "found-dead-learners", release, stores = lang.list(&names)))
+}
+
+/// The scene in which a harm is visible: its subject, such as a table, its Region and the stores to
+/// show. `view` is the view of `cluster`.
+fn scene_for_harm(hit: &SearchHit, cluster: &Cluster, view: &ClusterView) -> SceneSpec {
+    let fact = &hit.fact;
     let running_stores = |engine| {
         let stores = cluster.stores().filter(|store| store.is_running());
         stores
@@ -288,5 +340,13 @@ fn scene_for_harm(fact: &OutcomeFact, cluster: &Cluster) -> SceneSpec {
     if stores.is_empty() {
         stores = cluster.stores().map(|store| store.id()).collect();
     }
-    SceneSpec { subject, stores, ..SceneSpec::default() }
+
+    let row = harmed_region(fact, view);
+    let open_region = row.map(|row| row.region);
+    let mut scene = SceneSpec { subject, stores, open_region, ..SceneSpec::default() };
+    if let (HarmKind::TiflashMissing, Some(row)) = (fact.kind, row) {
+        scene.measure = Some(ContrastMeasure::Tiflash);
+        scene.sentence = dead_learners_sentence(row, view, hit.release);
+    }
+    scene
 }

@@ -41,6 +41,14 @@ fn the_first_search_of_the_tour_and_of_the_talk_soon_finds_their_bug() {
         send(&mut model, SearchMsg::Play.into());
         assert!(model.search.is_none(), "{id}");
         assert!(model.run().scenario().id.starts_with("found-tiflash-missing"), "{id}");
+
+        // All steps show one Region from close by, and the last one says what blocks it.
+        let steps = &model.run().scenario().steps;
+        let mut regions: Vec<_> = steps.iter().map(|step| step.scenes[0].open_region).collect();
+        regions.dedup();
+        assert!(matches!(regions[..], [Some(_)]), "{id}: {regions:?}");
+        let sentence = &steps[steps.len() - 1].scenes[0].sentence.en;
+        assert!(sentence.contains("dead learners stay listed (TiFlash 50"), "{id}: {sentence}");
     }
 }
 
