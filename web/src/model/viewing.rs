@@ -13,8 +13,8 @@ use sim::{Millis, RegionId, StoreId};
 use view::guide::Verdict;
 use view::picture::{Size, look_alike};
 use view::scene::{
-    ContrastMeasure, Layer, Scene, SceneOverrides, SceneSubject, ZoomLevel, differing_measure,
-    worst_region,
+    ContrastMeasure, Layer, Scene, SceneOverrides, SceneSubject, ZoomLevel, contrast_measure,
+    differing_measure, worst_region,
 };
 use view::state::timeline::{Frame, Timeline};
 use view::{ClusterView, EntityRef};
@@ -74,23 +74,30 @@ pub(super) struct SplitSearch {
     searched_to: Millis,
     differ_since: Option<Millis>,
     split_at: Option<Millis>,
+    /// Each change of the measure since the split, oldest first. They come from the recorded
+    /// frames, so that a shared link and Undo show the value that the visitor has seen.
+    measures: Vec<(Millis, ContrastMeasure)>,
 }
 
 impl SplitSearch {
     /// Searches the frames that were recorded since the last call for the first in which the
-    /// clusters differ, and either are at rest or have differed for a long time.
+    /// clusters differ, and either are at rest or have differed for a long time. From there
+    /// on, notes the measure in which they differ.
     pub(super) fn search(&mut self, timeline: &Timeline) {
         let frames = timeline.frames();
         // The moment that was searched last is searched again: a command may have changed its view.
         let first_new = frames.partition_point(|frame| frame.at < self.searched_to);
         for frame in &frames[first_new..] {
-            if self.split_at.is_some() {
-                return;
-            }
             self.searched_to = frame.at;
+            let views: Vec<_> = frame.clusters.iter().collect();
+            if self.split_at.is_some() {
+                if views.iter().all(|view| is_at_rest(view)) {
+                    self.note_measure(&views, frame.at);
+                }
+                continue;
+            }
 
             // A difference counts only if the picture shows it and a measure expresses it.
-            let views: Vec<_> = frame.clusters.iter().collect();
             if are_alike(frame) || differing_measure(&views, &Scene::default()).is_none() {
                 self.differ_since = None;
                 continue;
@@ -101,8 +108,23 @@ impl SplitSearch {
                 || frame.at.since(differ_since) >= LONGEST_UNSETTLED_MS
             {
                 self.split_at = Some(frame.at);
+                self.note_measure(&views, frame.at);
             }
         }
+    }
+
+    fn note_measure(&mut self, views: &[&ClusterView], at: Millis) {
+        let earlier = self.measure_at(at);
+        if let Some(measure) = contrast_measure(views, &Scene::default(), earlier)
+            && Some(measure) != earlier
+        {
+            self.measures.push((at, measure));
+        }
+    }
+
+    /// The last measure in which the clusters have differed by this moment.
+    fn measure_at(&self, moment: Millis) -> Option<ContrastMeasure> {
+        self.measures.iter().rfind(|(at, _)| *at <= moment).map(|(_, measure)| *measure)
     }
 }
 
@@ -268,7 +290,7 @@ impl SceneChooser {
         // updated only when they are at rest, so that it does not change with each passing event.
         if self.sides == ShownPanels::All && scene_step.is_none() {
             if self.measure.is_none() || views.iter().all(|view| is_at_rest(view)) {
-                self.measure = differing_measure(&views, &scene);
+                self.measure = contrast_measure(&views, &scene, self.split.measure_at(frame.at));
             }
             scene.measure = self.measure;
         }

@@ -81,6 +81,7 @@ pub(super) fn value_and_label(value: Measurement, lang: Lang) -> (String, String
         Amount::Stage(_) => (text!(lang, "large-running"), 0),
         Amount::StoreStatus(store, state) => (status_name(state, lang).to_owned(), store.0),
         Amount::Held(true) => (text!(lang, "large-held"), 0),
+        Amount::Hanging => (text!(lang, "large-hangs"), 0),
         Amount::Held(false) => (text!(lang, "large-accepted"), 0),
         Amount::Health(health) => (health_text(health, lang).to_owned(), 0),
     };
@@ -144,11 +145,16 @@ pub(super) fn pd_remark(activity: PdActivity, lang: Lang) -> (Color, Vec<String>
             );
         }
         PdActivity::RecoveryFailed => (Color::Broken, &["picture-pd-recovery-failed"]),
-        PdActivity::ChangeHeld(Some(store)) => {
+        PdActivity::ChangeHeld { unknown: Some(store), dead: Some(dead) } => {
+            let long = text!(lang, "picture-pd-gap-and-dead", store, dead);
+            let short = text!(lang, "picture-pd-gap-and-dead-short", store, dead);
+            return (Color::Warn, vec![long, short]);
+        }
+        PdActivity::ChangeHeld { unknown: Some(store), dead: None } => {
             let long = text!(lang, "picture-pd-gap", store);
             return (Color::Warn, vec![long, text!(lang, "picture-pd-gap-short", store)]);
         }
-        PdActivity::ChangeHeld(None) => {
+        PdActivity::ChangeHeld { unknown: None, .. } => {
             (Color::Warn, &["picture-pd-held", "picture-pd-held-short"])
         }
         PdActivity::LearnerInTheWay(_) => {

@@ -381,7 +381,7 @@ fn draw_remark(pen: &mut Pen<'_>) {
     let subject_column = match activity {
         PdActivity::LearnerInTheWay(store)
         | PdActivity::LearnerAdded(store)
-        | PdActivity::ChangeHeld(Some(store)) => {
+        | PdActivity::ChangeHeld { unknown: Some(store), .. } => {
             pen.panel.columns.iter().position(|column| column.stores.contains(&store))
         }
         _ => None,

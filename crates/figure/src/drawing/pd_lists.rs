@@ -172,14 +172,16 @@ fn draw_pair(
         pen.draw_line(("list-joint", store, 1), (x, lower.band.bottom()), card_top, thin_line);
     }
 
-    // Frame the pair in which PD's health check has found the record missing.
-    if pen.panel.pd_activity == Some(PdActivity::ChangeHeld(Some(listed.store))) {
+    // Frame the pair in which PD's health check has found the record missing, or the member dead.
+    if let Some(PdActivity::ChangeHeld { unknown, dead }) = pen.panel.pd_activity
+        && [unknown, dead].contains(&Some(listed.store))
+    {
         let both = upper.band.through(lower.band);
         let margin = 0.5 * pen.em;
         let area =
             Area::centered_at((x, both.middle()), upper.span.width + margin, both.height + margin);
         pen.draw_rect(
-            ("check", 0, 0),
+            ("check", store, 0),
             Depth::Line,
             area,
             0.6,

@@ -148,6 +148,9 @@ pub struct RaftDetail {
     logs: SortedMap<RegionId, Vec<ReplicaLog>>,
     /// The acknowledged writes that the Region of a close view has lost.
     lost_writes: u64,
+    /// In a contrast of TiFlash replicas: the store on which unsafe recovery last destroyed a
+    /// replica of the close-up's Region.
+    destroyed_on: Option<StoreId>,
     messages: Vec<TrafficMessage>,
     /// The time at which the messages were read. A live cluster is a little ahead of its last view.
     at: Millis,
@@ -172,6 +175,12 @@ impl RaftDetail {
             lost_writes: scene
                 .region()
                 .map_or(0, |region| cluster.client_stats().lost_in_region(region)),
+            destroyed_on: match (scene.region(), scene.measure) {
+                (Some(region), Some(ContrastMeasure::Tiflash)) => {
+                    region_detail::last_destroyed_on(cluster, region)
+                }
+                _ => None,
+            },
             messages: traffic::messages_for_still(cluster),
             at: cluster.now(),
         }

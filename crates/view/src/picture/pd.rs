@@ -7,7 +7,7 @@ use sim::store::Engine;
 
 use super::{RegionDetail, ReplicaState};
 use crate::ClusterView;
-use crate::scene::{Scene, SceneSubject};
+use crate::scene::{ContrastMeasure, Scene, SceneSubject};
 use crate::state::cluster_view::{BlockedRepair, RegionRow, StatusInPd};
 
 /// PD's work, or the reason why it cannot do it. Of several, the first in this order is shown.
@@ -19,8 +19,11 @@ pub enum PdActivity {
     /// Unsafe recovery has failed, and Regions are not repaired yet.
     RecoveryFailed,
     /// It holds a change of TiFlash replicas back until the table is healthy. The health check may
-    /// have found a member on this store, of which PD has no record.
-    ChangeHeld(Option<StoreId>),
+    /// have found a member on a store that is `unknown` to PD, and a `dead` one on a running store.
+    ChangeHeld {
+        unknown: Option<StoreId>,
+        dead: Option<StoreId>,
+    },
     /// A TiFlash replica is missing, and a dead learner takes its place on this running store.
     LearnerInTheWay(StoreId),
     /// It has added a learner on this store, where another compared cluster still lists a dead one.
@@ -63,7 +66,9 @@ impl PdActivity {
         }
 
         if view.tables.iter().any(|table| table.held_replica_count.is_some()) {
-            return Some(PdActivity::ChangeHeld(store_unknown_to_pd(close_up)));
+            let row = scene.region().and_then(|region| view.matrix.row(region));
+            let dead = row.and_then(|row| learner_in_the_way(row, view));
+            return Some(PdActivity::ChangeHeld { unknown: store_unknown_to_pd(close_up), dead });
         }
         // If PD's bar lists both the Region's members and the stores, those lists are the scene's
         // subject, and a remark on routine work would distract from them.
@@ -91,6 +96,12 @@ impl PdActivity {
         }
         if let Some(first) = operators.first() {
             return Some(PdActivity::Operators(first.name, operators.len()));
+        }
+        // Under "100%", a remark about other replicas would read as if this one were still missing.
+        let is_tiflash_contrast =
+            is_side_by_side && scene.measure == Some(ContrastMeasure::Tiflash);
+        if is_tiflash_contrast && !view.matrix.rows.iter().any(|row| row.lacks_tiflash_replica) {
+            return None;
         }
         let blocked = pd
             .blocked_repairs

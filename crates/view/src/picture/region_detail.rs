@@ -5,6 +5,7 @@
 
 use std::ops::RangeInclusive;
 
+use sim::event::{DestroyReason, EventKind};
 use sim::raftstore::{PeerFsm, RaftRole, Store};
 use sim::region::PeerRole;
 use sim::sorted::{SortedSet, StableSort};
@@ -29,7 +30,7 @@ pub struct RegionDetail {
     pub pd_entries: Vec<PdEntry>,
     /// Whether a running voter reaches a majority, and so could lead.
     pub can_elect: bool,
-    /// The store of a working replica, where another panel's PD still lists a destroyed one.
+    /// The store of a working replica, where PD lists a destroyed one in another panel, or did so.
     pub replaced_on: Option<StoreId>,
     /// Whether queries can read it from TiFlash; `None` if no TiFlash replica is wanted.
     pub serves_analytics: Option<bool>,
@@ -126,6 +127,16 @@ impl RegionDetail {
         }
         entries.stable_sort_by_key(|entry| entry.column);
 
+        // After a repair no panel lists the destroyed replica any more, but the new one matters.
+        let is_rebuilt = |store: &StoreId| {
+            let is_listed =
+                |entry: &PdEntry| entry.store == *store && entry.status == PdEntryStatus::Correct;
+            entries.iter().any(is_listed) && matrix.store(*store).is_some_and(StoreView::is_up)
+        };
+        if replaced_on.is_none() && views.len() > 1 {
+            replaced_on = source.detail.destroyed_on.filter(is_rebuilt);
+        }
+
         Some(RegionDetail {
             row: source.row(&[row]),
             table: source.table_status(&SortedSet::from_iter([row.table_id])),
@@ -137,6 +148,18 @@ impl RegionDetail {
             lost_entries: source.view.lost_entries.get(&region).cloned(),
         })
     }
+}
+
+/// The store on which unsafe recovery has last destroyed a replica of the Region.
+pub(super) fn last_destroyed_on(cluster: &Cluster, wanted: RegionId) -> Option<StoreId> {
+    cluster.events().iter().rev().find_map(|event| match event.kind {
+        EventKind::PeerDestroyed { region, store, why: DestroyReason::Recovery, .. }
+            if region == wanted =>
+        {
+            Some(store)
+        }
+        _ => None,
+    })
 }
 
 /// The Region's cell on a store, if PD's entry for it is stale.

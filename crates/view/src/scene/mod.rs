@@ -15,7 +15,7 @@ use sim::{RegionId, StoreId};
 use crate::ClusterView;
 use crate::picture::{RegionHealth, region_health};
 use crate::state::cluster_view::{RegionRow, SpaceState, differing_rows};
-pub use value::{Amount, Grade, Measurement, differing_measure};
+pub use value::{Amount, Grade, Measurement, contrast_measure, differing_measure};
 
 /// With more Regions than this, a row stands for a group, so rows no longer show a store's load.
 const MANY_REGIONS: usize = 60;

@@ -35,6 +35,8 @@ pub enum Amount {
     StoreStatus(StoreId, StatusInPd),
     /// Whether a replica change is held back.
     Held(bool),
+    /// A replica change was accepted, but dead members keep it from ending.
+    Hanging,
     Health(Health),
 }
 
@@ -81,6 +83,35 @@ pub fn differing_measure(views: &[&ClusterView], scene: &Scene) -> Option<Contra
     })
 }
 
+/// The measure to show for clusters that have differed in `earlier` before. A repair ends that
+/// difference, but the measure stays, so that its good end can be seen. `None` stands for the
+/// verdict on the whole cluster.
+pub fn contrast_measure(
+    views: &[&ClusterView],
+    scene: &Scene,
+    earlier: Option<ContrastMeasure>,
+) -> Option<ContrastMeasure> {
+    let differing = differing_measure(views, scene);
+    let Some(earlier) = earlier else { return differing };
+
+    // The old value must not hide an outage, nor stand for replicas that nobody wants any more.
+    let is_tiflash = earlier == ContrastMeasure::Tiflash;
+    let has_outage = views.iter().any(|view| view.findings.health == Health::Unavailable);
+    let lacks_tables = views.iter().any(|view| tiflash_tables(view, scene).next().is_none());
+    if has_outage || (is_tiflash && lacks_tables) {
+        return differing;
+    }
+
+    // PD removes the other dead learners only once the TiFlash replica is back. Until it has done
+    // so, their number is no new difference.
+    let values = Measurement::for_each_cluster(earlier, views, scene);
+    let is_repaired = values.iter().all(|value| value.grade == Grade::Good);
+    if is_tiflash && is_repaired && differing == Some(ContrastMeasure::Dead) {
+        return Some(earlier);
+    }
+    differing.or(Some(earlier))
+}
+
 impl Measurement {
     /// Measures each cluster. A bad count that is at most half of another cluster's is graded amber
     /// instead of red, so that the difference shows. Unavailable Regions are always red.
@@ -114,6 +145,10 @@ impl Measurement {
     fn differs_from(self, other: Measurement) -> bool {
         match (self.amount, other.amount) {
             (Amount::Count(_), Amount::Count(_)) => self.grade != other.grade,
+            // Both have accepted the change. The TiFlash progress tells how far each has come.
+            (Amount::Hanging, Amount::Held(false)) | (Amount::Held(false), Amount::Hanging) => {
+                false
+            }
             _ => self.amount != other.amount,
         }
     }
@@ -162,8 +197,15 @@ fn measure_cluster(
             let is_held =
                 tiflash_tables(view, scene).any(|table| table.held_replica_count.is_some());
             let is_served = tiflash_tables(view, scene).all(TableView::is_tiflash_ready);
-            // A change that is held back has done no harm, but has not repaired anything either.
-            (Amount::Held(is_held), if is_held { Grade::AtRisk } else { Grade::good_if(is_served) })
+            let is_blocked = rows().any(|row| row.lacks_tiflash_replica && row.dead_peers > 0);
+            if is_held {
+                // The change has done no harm, but has not repaired anything either.
+                (Amount::Held(true), Grade::AtRisk)
+            } else if !is_served && is_blocked && view.pd.operators.is_empty() {
+                (Amount::Hanging, Grade::Broken)
+            } else {
+                (Amount::Held(false), Grade::good_if(is_served))
+            }
         }
         ContrastMeasure::Tiflash => {
             let percent = tiflash_tables(view, scene).map(|table| table.progress_bp / 100).min();
